@@ -6,14 +6,13 @@ use std::path::{Path, PathBuf};
 #[path = "src/parts.rs"]
 mod parts;
 
-/// Where they are, from this crate. They may take over what the situations of the tests say.
-const FOLDERS: [&str; 2] = ["../scenario/lessons", "../scenario/incidents"];
-const SITUATIONS: &str = "../../tests/situations";
+/// Where they are, from this crate.
+const FOLDERS: [&str; 2] = ["../../content/lessons", "../../content/incidents"];
 /// Former editions, once there are any.
-const PUBLISHED: &str = "../scenario/lessons/published";
+const PUBLISHED: &str = "../../content/archive";
 
 fn main() {
-    for folder in FOLDERS.into_iter().chain([SITUATIONS]) {
+    for folder in FOLDERS.into_iter().chain([PUBLISHED]) {
         println!("cargo::rerun-if-changed={folder}");
     }
     // Asked for when it runs: a copy of what was built in another folder reads its own texts.

@@ -1,4 +1,4 @@
-// Each diagram on the page, live from its own file of tests/situations: it says what is wrong there, kubectl changes
+// Each diagram on the page, live from its own file of content/examples: it says what is wrong there, kubectl changes
 // what is drawn, and the command that it offers puts it right. All in one page, as a class would open file after file.
 
 import assert from "node:assert/strict";
@@ -35,7 +35,7 @@ after(async () => {
 
 /** The head of a situation: what it says, what helps, and what it says then. */
 function situation(name) {
-  const path = new URL(`../situations/${name}.yaml`, import.meta.url).pathname;
+  const path = new URL(`../../content/examples/${name}.yaml`, import.meta.url).pathname;
   const lines = readFileSync(path, "utf8").matchAll(/^# (\w+): (.*)$/gm);
   return { path, ...Object.fromEntries([...lines].map(([, key, value]) => [key, value])) };
 }

@@ -36,7 +36,7 @@ const PICTURES = {
   cells: {
     async go(page) {
       await more(page, "A new cluster");
-      await page.locator(".fileline input").setInputFiles("tests/situations/dense.yaml");
+      await page.locator(".fileline input").setInputFiles("content/examples/dense.yaml");
       await page.locator('.stage [data-key="node/node-101"]').first().click({ timeout: 120_000 });
     },
   },

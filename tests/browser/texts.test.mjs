@@ -16,8 +16,8 @@ const german = catalogue(read("web/texts/de.txt"));
 
 /** What the diagrams say in the situations of the tests, as the heads of their files have it. */
 function sentences() {
-  const files = readdirSync(new URL("tests/situations/", root)).filter((name) => name.endsWith(".yaml"));
-  const found = files.flatMap((name) => [...read(`tests/situations/${name}`).matchAll(/^# (?:says|then): (.*)$/gm)]);
+  const files = readdirSync(new URL("content/examples/", root)).filter((name) => name.endsWith(".yaml"));
+  const found = files.flatMap((name) => [...read(`content/examples/${name}`).matchAll(/^# (?:says|then): (.*)$/gm)]);
   return [...new Set(found.map(([, sentence]) => sentence))];
 }
 
@@ -44,7 +44,7 @@ test("German stands inside drawings, too, and stays in its boxes", async () => {
   const SAID = { storage: "wartet auf einen Pod", race: "bittet ihn zu enden", "slow-start": "trägt ihn ein", shelf: "verlangt" };
   for (const [situation, words] of Object.entries(SAID)) {
     await more(page, "Ein neuer Cluster");
-    await page.locator("input[type=file]").first().setInputFiles(new URL(`tests/situations/${situation}.yaml`, root).pathname);
+    await page.locator("input[type=file]").first().setInputFiles(new URL(`content/examples/${situation}.yaml`, root).pathname);
     await page.getByLabel("Speed").selectOption("64×");
     await page.locator(".stage .drawing text").getByText(words, { exact: true }).first().waitFor();
     await page.getByLabel("Speed").selectOption("1×");

@@ -1,5 +1,5 @@
-//! One view as the page holds it: see [`drawing::Board`].
+//! One view as the page holds it: see [`diagram::Board`].
 
-pub use drawing::Board;
+pub use diagram::Board;
 #[cfg(test)]
-pub use drawing::sample as tests;
+pub use diagram::sample as tests;

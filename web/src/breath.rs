@@ -4,7 +4,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use drawing::CROWD_FROM;
+use diagram::CROWD_FROM;
 use gloo_timers::callback::Timeout;
 use protocol::{Frame, Speed};
 use wasm_bindgen::JsCast;

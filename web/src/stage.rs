@@ -11,8 +11,8 @@ mod zoom;
 
 use std::rc::Rc;
 
-use drawing::diagrams::TOP;
-use drawing::{Board, CROWD_FROM, Scene, Size, layout, whole};
+use diagram::diagrams::TOP;
+use diagram::{Board, CROWD_FROM, Scene, Size, layout, whole};
 use gloo_timers::callback::Timeout;
 use protocol::{FollowCommand, Key, Sight, Stop, View};
 use wasm_bindgen::JsCast;

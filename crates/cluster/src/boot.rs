@@ -116,7 +116,7 @@ impl Cluster {
             dns.outside = self.config.outside.clone();
             self.add(Component::Dns, Str::new(), Body::Dns(Shared::new(dns)));
             let address = self.config.api_server.service_range.dns().to_string();
-            let manifest = data::text(DNS_MANIFEST).replace("DNS_ADDRESS", &address);
+            let manifest = assets::text(DNS_MANIFEST).replace("DNS_ADDRESS", &address);
             self.run(&Command::Apply(manifest.into()));
         }
         if parts.ingress || parts.gateway {
@@ -127,7 +127,7 @@ impl Cluster {
                     ("LoadBalancer", "--publish-service=$(POD_NAMESPACE)/ingress-nginx-controller")
                 }
             };
-            let manifest = data::text(INGRESS_MANIFEST);
+            let manifest = assets::text(INGRESS_MANIFEST);
             let manifest = manifest.replace("SERVICE_TYPE", type_).replace("PUBLISH", publish);
             self.run(&Command::Apply(manifest.into()));
         }
@@ -137,11 +137,11 @@ impl Cluster {
         }
         if parts.gateway {
             for name in GATEWAY_MANIFESTS {
-                self.run(&Command::Apply(data::text(name).into()));
+                self.run(&Command::Apply(assets::text(name).into()));
             }
         }
         if parts.metrics {
-            self.run(&Command::Apply(data::text(METRICS_MANIFEST).into()));
+            self.run(&Command::Apply(assets::text(METRICS_MANIFEST).into()));
         }
     }
 
@@ -250,8 +250,8 @@ impl Cluster {
     }
 }
 
-fn catalogue(config: &Config) -> kubelet::runtime::Catalogue {
-    let mut catalogue = kubelet::runtime::Catalogue::default();
+fn catalogue(config: &Config) -> runtime::Catalogue {
+    let mut catalogue = runtime::Catalogue::default();
     config.images.iter().cloned().for_each(|image| catalogue.add(image));
     match config.pull {
         Some(pull) => catalogue.uniform(pull, 50 << 20),

@@ -64,7 +64,7 @@ pub enum Command {
         stream: u32,
         /// Its channel.
         channel: u8,
-        /// The bytes, as [`kubelet::runtime::bytes`] writes them in a text.
+        /// The bytes, as [`runtime::bytes`] writes them in a text.
         text: Str,
     },
     /// The client of a stream goes away.
@@ -354,7 +354,7 @@ mod tests {
     fn what_goes_into_a_container_survives() {
         let path = "/api/v1/namespaces/a/pods/b/exec?command=sh&tty=true".into();
         check(Command::Open { path, who: Str::new() });
-        let text = kubelet::runtime::bytes::text(b"ls\n\x04\xff\0");
+        let text = runtime::bytes::text(b"ls\n\x04\xff\0");
         check(Command::Feed { stream: 3, channel: 0, text: text.into() });
         check(Command::Close(3));
     }

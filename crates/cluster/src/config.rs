@@ -47,7 +47,7 @@ pub struct Config {
     /// What there is outside of the cluster.
     pub outside: network::Outside,
     /// Images that the catalogue does not know.
-    pub images: Vec<kubelet::runtime::Image>,
+    pub images: Vec<runtime::Image>,
     /// The longest time that a node takes to put new packet rules in place; with none, all have them at once.
     pub proxy_delay: base::Duration,
     /// How long every pull takes, whatever the image; `None` for what each takes by its size.

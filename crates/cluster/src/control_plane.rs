@@ -36,7 +36,7 @@ impl Cluster {
     /// Starts the node of the control plane, with a manifest for each part.
     pub(crate) fn start_control_plane_node(&mut self) {
         self.start_node(0, NODE.into(), Str::new());
-        let text = data::text(TEXT).replace("ADDRESS", apiserver::bootstrap::ADDRESS);
+        let text = assets::text(TEXT).replace("ADDRESS", apiserver::bootstrap::ADDRESS);
         let names = PARTS.iter().flat_map(|(_, names)| *names);
         let manifests = text.split("---\n").zip(names);
         let Some(pid) = self.nodes.get(NODE).copied() else { return };
@@ -45,7 +45,7 @@ impl Cluster {
                 kubelet.put_manifest(&file(name), text);
             }
         }
-        self.run(&crate::Command::Apply(data::text("kube-proxy.yaml").into()));
+        self.run(&crate::Command::Apply(assets::text("kube-proxy.yaml").into()));
     }
 
     /// Stops and starts parts as their pods end and begin again.

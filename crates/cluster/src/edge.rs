@@ -4,7 +4,7 @@ use api::object::Key;
 use apiserver::WatchId;
 use apiserver::http::{Forward, HttpRequest, Response, Stream};
 use base::{Instant, Str, lit};
-use kubelet::runtime::LogOptions;
+use runtime::LogOptions;
 
 use crate::engine::Route;
 use crate::{Body, Cluster, Command, Component, Entry, Fault, Pid};
@@ -266,7 +266,7 @@ impl Cluster {
                 let _ = self.begin_stream(&HttpRequest::new("POST", path).identified(who));
             }
             Command::Feed { stream, channel, text } => {
-                self.carry_bytes(*stream, *channel, &kubelet::runtime::bytes::bytes(text));
+                self.carry_bytes(*stream, *channel, &runtime::bytes::bytes(text));
             }
             Command::Close(stream) => self.end_stream(*stream),
             Command::Http { method, path, content_type, body, who } => {

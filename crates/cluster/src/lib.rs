@@ -81,7 +81,7 @@ pub struct Cluster {
     off: BTreeMap<Str, ()>,
     /// Kubelets of machines that are gone; new machines take their places.
     retired: Vec<Pid>,
-    catalogue: std::sync::Arc<kubelet::runtime::Catalogue>,
+    catalogue: std::sync::Arc<runtime::Catalogue>,
     cloud: Option<Box<Cloud>>,
     cloud_wake: Option<(Instant, sim::Ticket)>,
     routes: HashMap<WatchId, Route>,
@@ -90,7 +90,7 @@ pub struct Cluster {
     /// Streams into containers.
     opened: streams::Opened,
     /// What lies on the disks that pods have used.
-    disks: kubelet::runtime::Disks,
+    disks: runtime::Disks,
     fabric: Fabric,
     memories: Memories,
     rng: Rng,

@@ -6,7 +6,7 @@
 use apiserver::http::{HttpAnswer, HttpRequest, Response};
 use base::{BTreeMap, Str};
 use client::{Input, Outbox};
-use kubelet::runtime::bytes;
+use runtime::bytes;
 
 use crate::edge::{plain, refused};
 use crate::process::Pid;

@@ -3,7 +3,7 @@
 use api::certificates::v1::{CertificateSigningRequest, CertificateSigningRequestCondition};
 use api::wire::time_of;
 use base::{Instant, Str, lit};
-use credentials::AlternativeName;
+use pki::AlternativeName;
 
 pub mod approver;
 pub mod cleaner;
@@ -19,7 +19,7 @@ pub const CLIENT: &str = "kubernetes.io/kube-apiserver-client";
 pub const LEGACY: &str = "kubernetes.io/legacy-unknown";
 
 /// What a kubelet's signer looks at in a request.
-struct Asked<'a>(&'a credentials::Request);
+struct Asked<'a>(&'a pki::Request);
 
 impl Asked<'_> {
     /// Why a kubelet cannot be known to the API server by it.

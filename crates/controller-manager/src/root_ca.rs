@@ -19,8 +19,7 @@ of Kubernetes clusters."
 /// The cluster's certificate, in PEM. It holds for ten years from the first moment that a cluster can have.
 pub fn certificate() -> Str {
     let end = Instant::START + Duration::secs(10 * 365 * 86_400);
-    credentials::to_pem(&credentials::authority(Instant::START, end), credentials::CERTIFICATE)
-        .into()
+    pki::to_pem(&pki::authority(Instant::START, end), pki::CERTIFICATE).into()
 }
 
 /// The root CA publisher.

@@ -89,7 +89,7 @@ fn token(secret: &Secret, account: &ServiceAccount) -> String {
         r#"{{"iss":"kubernetes/serviceaccount","kubernetes.io/serviceaccount/namespace":"{namespace}","kubernetes.io/serviceaccount/secret.name":"{}","kubernetes.io/serviceaccount/service-account.name":"{name}","kubernetes.io/serviceaccount/service-account.uid":"{}","sub":"system:serviceaccount:{namespace}:{name}"}}"#,
         secret.metadata.name, account.metadata.uid
     );
-    credentials::token::issue(&claims)
+    pki::token::issue(&claims)
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use api::Json;
 use base::{Str, lit};
-use credentials::Certificate;
+use pki::Certificate;
 
 use crate::failure::{Failure, Result, fail};
 use crate::look::{Look, object, put};

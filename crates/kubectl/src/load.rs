@@ -111,7 +111,7 @@ fn folder(cx: &mut Cx<'_>, path: &str) -> Result<Vec<(String, String)>> {
 /// are written, and of what people install.
 pub fn example(url: &str) -> Option<&'static str> {
     let bare = url.split(['?', '#']).next()?.trim_end_matches('/');
-    let rows = data::text("examples.txt").split("\n=== ").skip(1);
+    let rows = assets::text("examples.txt").split("\n=== ").skip(1);
     rows.filter_map(|row| row.split_once('\n'))
         .find(|(names, _)| {
             names.split_whitespace().any(|name| {
@@ -119,7 +119,7 @@ pub fn example(url: &str) -> Option<&'static str> {
                     .is_some_and(|before| before.is_empty() || before.ends_with('/'))
             })
         })
-        .map(|(_, text)| text.strip_prefix("see ").map_or(text, |file| data::text(file.trim())))
+        .map(|(_, text)| text.strip_prefix("see ").map_or(text, |file| assets::text(file.trim())))
 }
 
 fn read(

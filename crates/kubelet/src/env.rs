@@ -14,8 +14,8 @@ use api::{Map, Quantity};
 use base::{Instant, Str};
 
 use crate::refs::{Known, Name, References};
-use crate::runtime::image::Catalogue;
 use crate::worker::container;
+use runtime::image::Catalogue;
 use shell::Env;
 
 /// What downward references look up.

@@ -4,8 +4,8 @@ use base::Str;
 use shell::files::{Files, Node};
 
 use crate::kubelet::Kubelet;
-use crate::runtime::container::Settings;
-use crate::runtime::{ground, net};
+use runtime::container::Settings;
+use runtime::{ground, net};
 
 /// What the kubelet itself runs a command for.
 #[derive(Clone, Debug, PartialEq)]
@@ -34,7 +34,7 @@ impl Kubelet {
         let why = self.machine.look(uid, &set, now, |files| missing(first, &set, files))??;
         let stat =
             if why.starts_with("no such") { format!("stat {first}: ") } else { String::new() };
-        let id = crate::runtime::image::hex(&format!("{uid}/{index}/{}", now.0));
+        let id = runtime::image::hex(&format!("{uid}/{index}/{}", now.0));
         Some(format!(
             "failed to exec in container: failed to start exec \"{id}\": OCI runtime exec failed: exec failed: \
              unable to start container process: exec: \"{first}\": {stat}{why}: unknown"

@@ -15,10 +15,10 @@ use crate::config::NodeConfig;
 use crate::exec::Purpose;
 use crate::node::NodeState;
 use crate::refs::References;
-use crate::runtime::{Catalogue, Machine};
 use crate::statics::{Manifest, Mirror};
 use crate::timers::{Timer, Timers};
 use crate::worker::Worker;
+use runtime::{Catalogue, Machine};
 
 /// The agent of one node, with the machine it runs on.
 #[derive(Clone, Debug)]

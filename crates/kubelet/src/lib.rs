@@ -30,7 +30,6 @@ mod refs;
 mod resize;
 mod resources;
 mod rights;
-pub mod runtime;
 mod sessions;
 mod site;
 mod start;
@@ -46,7 +45,7 @@ mod worker;
 
 pub use config::{NodeConfig, Times};
 pub use kubelet::Kubelet;
-pub use probes::{Kind as Probe, Probed};
+pub use runtime::probe::{Kind as Probe, Probed};
 pub use runtime::{
     Catalogue, Image, LogOptions, Moment, Passing, Program, Says, Server, SiteChange, Term,
 };

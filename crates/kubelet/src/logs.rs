@@ -3,7 +3,7 @@
 use api::object::Key;
 
 use crate::kubelet::Kubelet;
-use crate::runtime::LogOptions;
+use runtime::LogOptions;
 
 impl Kubelet {
     /// The log of a container, as `kubectl logs` prints it; or why there is none.

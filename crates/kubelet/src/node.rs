@@ -202,7 +202,7 @@ impl Kubelet {
     fn node_images(&self) -> base::List<ContainerImage> {
         let mut images: Vec<_> = self.machine.images.iter().collect();
         base::sort::by(&mut images, |a, b| b.1.size.cmp(&a.1.size).then(a.0.cmp(b.0)));
-        let image = |(name, stored): (&Str, &crate::runtime::machine::Stored)| ContainerImage {
+        let image = |(name, stored): (&Str, &runtime::machine::Stored)| ContainerImage {
             names: base::list![stored.id.clone(), name.clone()],
             size_bytes: Some(stored.size),
         };

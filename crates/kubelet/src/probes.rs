@@ -16,36 +16,11 @@ use network::{
 
 use crate::exec::{Purpose, Ran};
 use crate::kubelet::Kubelet;
-use crate::runtime::Passing;
-use crate::runtime::container::Process;
 use crate::timers::Timer;
 use crate::worker::{Stage, container};
-
-/// What a probe decides.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    /// Whether the container has started: until then nobody else asks it.
-    Startup,
-    /// Whether it is to be started again.
-    Liveness,
-    /// Whether it gets requests.
-    Readiness,
-}
-
-/// A single answer to a probe, for whoever tells the story.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Probed {
-    /// The container.
-    pub container: Str,
-    /// What was asked.
-    pub probe: Kind,
-    /// The container passed.
-    pub good: bool,
-    /// It was one failure too many: the container is ended.
-    pub fatal: bool,
-    /// Until something changes the same would come back at this distance, so it is not looked at again.
-    pub every: Option<Duration>,
-}
+use runtime::Passing;
+use runtime::container::Process;
+use runtime::probe::{Kind, Probed};
 
 /// One probe of one container.
 #[derive(Clone, Debug)]
@@ -70,16 +45,6 @@ pub(crate) struct Prober {
 
 /// The sight of a probe: success, or how long it took to fail and why.
 pub(crate) type Sight = Result<Duration, (Duration, String)>;
-
-impl Kind {
-    fn name(self) -> &'static str {
-        match self {
-            Kind::Startup => "Startup",
-            Kind::Liveness => "Liveness",
-            Kind::Readiness => "Readiness",
-        }
-    }
-}
 
 fn probe(spec: &Container, kind: Kind) -> Option<&Probe> {
     match kind {

@@ -16,10 +16,10 @@ use base::{Duration, Str};
 
 use crate::kubelet::{Ask, Kubelet};
 use crate::refs::{Known, Name};
-use crate::runtime::image::{Reference, hex};
-use crate::runtime::images::fill::{self, fill};
-use crate::runtime::machine::Stored;
 use crate::worker::{Backoff, Job};
+use runtime::image::{Reference, hex};
+use runtime::images::fill::{self, fill};
+use runtime::machine::Stored;
 
 /// The pull secrets that a pod names.
 pub(crate) fn secrets(pod: &Pod) -> impl Iterator<Item = Name> {

@@ -13,8 +13,8 @@ use shell::bytes;
 use crate::env;
 use crate::kubelet::Kubelet;
 use crate::refs::Name;
-use crate::runtime::log::{Log, Mark};
-use crate::runtime::{LogOptions, net};
+use runtime::log::{Log, Mark};
+use runtime::{LogOptions, net};
 
 /// What a stream has to say: channel and bytes.
 type Output = Vec<(u8, Vec<u8>)>;

@@ -4,33 +4,14 @@ mod resolver;
 
 use api::object::Key;
 use base::{Duration, Instant, Str};
-use network::{IpAddr, Payload, Place, Protocol, Reply, ResolvConf};
+use network::{IpAddr, Payload, Place, Reply, ResolvConf};
 
 use crate::kubelet::Kubelet;
-use crate::runtime::machine::{Machine, Moment};
-use crate::runtime::{Requests, Server, SiteChange};
+use runtime::machine::Moment;
+use runtime::{Requests, Server, SiteChange};
 
 /// An answer that takes so long could be too late for a probe.
 const SLOW: Duration = Duration::secs(1);
-
-impl Machine {
-    /// A port on which a program cannot listen because another one does, in the pod's network or the node's.
-    pub fn taken(&self, uid: &str, index: usize, server: &Server) -> Option<(u16, Protocol)> {
-        let own = self.pod(uid)?;
-        let shared = self.pods().filter(|(other, pod)| {
-            other.as_str() == uid || own.host_network && pod.host_network && pod.ready
-        });
-        let others = shared.flat_map(|(other, pod)| {
-            let slots = pod.slots.iter().enumerate();
-            slots.filter(move |(at, _)| other.as_str() != uid || *at != index)
-        });
-        let running =
-            others.filter_map(|(_, slot)| slot.current.as_deref().filter(|c| c.running()));
-        let busy: Vec<&Server> = running.filter_map(|container| container.any_server()).collect();
-        let mut wanted = server.ports.iter().copied();
-        wanted.find(|(port, protocol)| busy.iter().any(|other| other.listens(*port, *protocol)))
-    }
-}
 
 impl Kubelet {
     /// The resolver settings of the node itself.

@@ -11,14 +11,14 @@ use shell::files::User;
 use crate::env;
 use crate::exec::{Purpose, Ran};
 use crate::kubelet::Kubelet;
-use crate::runtime::container::{Container, Settings};
-use crate::runtime::ground;
-use crate::runtime::image::Reference;
-use crate::runtime::images::{Around, Inside};
-use crate::runtime::inner::Seen;
-use crate::runtime::program::Program;
 use crate::volumes;
 use crate::worker::{Backoff, Job, Stage};
+use runtime::container::{Container, Settings};
+use runtime::ground;
+use runtime::image::Reference;
+use runtime::images::{Around, Inside};
+use runtime::inner::Seen;
+use runtime::program::Program;
 
 impl Kubelet {
     /// The sandbox of a pod stands.

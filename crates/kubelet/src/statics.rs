@@ -21,9 +21,9 @@ use crate::kubelet::{Ask, Kubelet};
 use crate::node::version;
 use crate::pods::grace_of;
 use crate::publish::deletion;
-use crate::runtime::ground;
 use crate::timers::Timer;
 use crate::volumes::HOST;
+use runtime::ground;
 
 /// Where the manifests lie on the node.
 const FOLDER: &str = "etc/kubernetes/manifests/";

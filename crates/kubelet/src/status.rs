@@ -18,8 +18,8 @@ use crate::eviction::{DISRUPTED, EVICTED};
 use crate::kubelet::Kubelet;
 use crate::resize;
 use crate::resources;
-use crate::runtime::container::{Container, Past};
 use crate::worker::{Stage, Unit, Worker, container, container_of, is_sidecar, restarts};
+use runtime::container::{Container, Past};
 
 impl Kubelet {
     /// Brings what is kept of the containers in step with the runtime.

@@ -13,10 +13,10 @@ use base::{Duration, Str};
 use crate::attach;
 use crate::env::{self, Source};
 use crate::kubelet::Kubelet;
-use crate::runtime::container::Sandbox;
 use crate::timers::Timer;
 use crate::volumes;
 use crate::worker::{Job, Stage, restarts, restarts_all};
+use runtime::container::Sandbox;
 
 /// What a pod needs next.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -20,10 +20,10 @@ use shell::files::{Kind, Mount, Node, Tree, below};
 use crate::env::{Source, field_value, resource_value, text};
 use crate::kubelet::Kubelet;
 use crate::refs::{Known, Name, References};
-use crate::runtime::image::Reference;
-use crate::runtime::tokens::marker;
-use crate::runtime::{Disks, ground};
 use crate::worker::container;
+use runtime::image::Reference;
+use runtime::tokens::marker;
+use runtime::{Disks, ground};
 
 /// The contents of a pod's volumes, and the disk under each; no name where it goes with the pod.
 pub(crate) type Contents = (Vec<Arc<Tree>>, Vec<Str>);

@@ -7,6 +7,7 @@ use api::core::v1::{Container, Pod, PodSpec, PodStatus};
 use base::{Duration, Instant, Str};
 
 use crate::probes::Prober;
+pub(crate) use runtime::spec::{container_of, is_sidecar};
 
 /// A pod on this node, from its arrival until nothing is left of it.
 #[derive(Clone, Debug)]
@@ -210,19 +211,6 @@ impl Worker {
 /// A container of a pod: init containers come first.
 pub(crate) fn container(pod: &Pod, index: usize) -> &Container {
     container_of(&pod.spec, index)
-}
-
-/// A container of a spec: init containers come first.
-pub(crate) fn container_of(spec: &PodSpec, index: usize) -> &Container {
-    match index.checked_sub(spec.init_containers.len()) {
-        None => &spec.init_containers[index],
-        Some(index) => &spec.containers[index],
-    }
-}
-
-/// Whether an init container stays while the pod runs.
-pub(crate) fn is_sidecar(spec: &Container) -> bool {
-    spec.restart_policy.as_deref() == Some("Always")
 }
 
 /// Whether a container is started again after it ended with this code.

@@ -1,7 +1,7 @@
-//! The texts of the built-in lessons, which are data and no code: the files of `crates/scenario/lessons` and
-//! `crates/scenario/incidents`, and former editions of them in `crates/scenario/lessons/published`.
+//! The texts of the built-in lessons, which are data and no code: the files of `content/lessons` and
+//! `content/incidents`, and former editions of them in `content/archive`.
 //!
-//! A native program holds them. The page does not grow by them: its worker, whose build has the feature `beside`, fetches
+//! A native program holds them. The page does not grow by them: its worker, whose build has the feature `external-assets`, fetches
 //! one when somebody opens it, and gets what their cards say with the texts of [`data`].
 
 mod parts;
@@ -14,7 +14,7 @@ pub const CARDS: &str = "cards.yaml";
 /// Behind this, a line of the cards names the file of a former edition.
 pub const EDITION: &str = "edition: ";
 
-#[cfg(not(all(target_family = "wasm", feature = "beside")))]
+#[cfg(not(all(target_family = "wasm", feature = "external-assets")))]
 mod here {
     const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
@@ -34,13 +34,13 @@ mod here {
     }
 }
 
-#[cfg(all(target_family = "wasm", feature = "beside"))]
+#[cfg(all(target_family = "wasm", feature = "external-assets"))]
 mod here {
     use std::sync::Mutex;
 
     /// What each lesson says of itself, as documents of YAML.
     pub fn cards() -> &'static str {
-        data::text(super::CARDS)
+        assets::text(super::CARDS)
     }
 
     /// The text of a lesson by its name. It is fetched once.

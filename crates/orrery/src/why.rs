@@ -7,7 +7,7 @@ use anyhow::{Result, anyhow, ensure};
 use api::Json;
 use base::{Duration, Instant};
 use cluster::Cluster;
-use past::{Act, Link, Past, Place};
+use history::{Act, Link, Past, Place};
 
 /// `orrery why`
 #[derive(clap::Args)]

@@ -8,7 +8,7 @@ use serde_json::Value;
 use server::Server;
 
 /// A cluster with DNS.
-const SCENARIO: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/situations/service.yaml");
+const SCENARIO: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../content/examples/service.yaml");
 
 /// The exit code of `orrery trace`, and all that it prints.
 fn trace(args: &[&str]) -> (Option<i32>, String) {

@@ -1,4 +1,4 @@
-//! Pages of the Kubernetes documentation, step by step: the scripts of `tests/pages` print what they say they print.
+//! Pages of the Kubernetes documentation, step by step: the scripts of `tests/k8s-docs` print what they say they print.
 //!
 //! Each does in our own words and manifests what the page of the same path tells its readers to do. A script that stops
 //! before its page ends says so in its head: `Not whole: …`.
@@ -30,7 +30,7 @@ struct Outcome {
 
 #[test]
 fn the_pages_of_the_documentation_run() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/pages");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/k8s-docs");
     let mut paths = Vec::new();
     gather(&root, &mut paths);
     paths.sort();

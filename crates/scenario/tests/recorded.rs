@@ -4,7 +4,7 @@ use base::Duration;
 use cluster::{Cluster, Command, Component, Fault};
 use scenario::{Recorder, Scenario, prove};
 
-const FILE: &str = include_str!("../../worker/src/default.yaml");
+const FILE: &str = include_str!("../../session/src/default.yaml");
 
 /// The cluster that the page opens on, as a visitor finds it.
 fn sample() -> Cluster {

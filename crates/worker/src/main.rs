@@ -1,15 +1,15 @@
-//! The web worker: the browser's messages, timers and clock around a [`worker::Host`].
+//! The web worker: the browser's messages, timers and clock around a [`session::Host`].
 
 use std::cell::{Cell, RefCell};
 
 use protocol::{Command, Message};
 use scenario::Report;
 use serde::{Deserialize, Serialize};
+use session::{Host, Next, Record};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessagePort};
-use worker::{Host, Next, Record};
 
 thread_local! {
     static HOST: RefCell<Host> = RefCell::default();
@@ -34,12 +34,12 @@ fn main() {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     std::panic::set_hook(Box::new(|info| report(&info.to_string())));
     if let Some(texts) = texts(&scope)
-        && let Err(error) = data::provide(&texts)
+        && let Err(error) = assets::provide(&texts)
     {
         return report(&error);
     }
     lessons::fetch_with(fetched);
-    data::fetch_with(fetched);
+    assets::fetch_with(fetched);
     let Ok(channel) = MessageChannel::new() else { return };
     let (wake, echo) = (channel.port1(), channel.port2());
     let onwake = Closure::new(|event: MessageEvent| {

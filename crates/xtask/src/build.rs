@@ -34,10 +34,16 @@ pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'
      worker-src 'self'; connect-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; \
      img-src 'self' data: blob:; font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
-const START: &str = concat!(include_str!("build/halves.js"), include_str!("build/start.js"));
-const WORKER: &str = concat!(include_str!("build/halves.js"), include_str!("build/worker.js"));
-const UPDATE: &str = include_str!("build/update.js");
-const SERVICE_WORKER: &str = include_str!("build/service-worker.js");
+const START: &str = concat!(
+    include_str!("../../../web/loader/halves.js"),
+    include_str!("../../../web/loader/start.js")
+);
+const WORKER: &str = concat!(
+    include_str!("../../../web/loader/halves.js"),
+    include_str!("../../../web/loader/worker.js")
+);
+const UPDATE: &str = include_str!("../../../web/loader/update.js");
+const SERVICE_WORKER: &str = include_str!("../../../web/loader/service-worker.js");
 
 /// The icons of the installed page, in `web/icons`: with their sizes, and what they are for.
 const ICONS: [(&str, &str, &str); 3] = [
@@ -93,7 +99,7 @@ pub fn page(quick: bool) -> Result<()> {
     }
     // What says the page in another language, and a catalogue for each.
     read_into(&mut files, &process::root().join("web/texts"), TEXTS)?;
-    let late: Vec<_> = lessons::all().iter().copied().chain(data::later()).collect();
+    let late: Vec<_> = lessons::all().iter().copied().chain(assets::later()).collect();
     let build_id = finish(&mut files, page, &texts(), &late, pack)?;
     files.extend(figures::for_articles(quick)?);
     let dist = process::root().join("dist");
@@ -105,7 +111,7 @@ pub fn page(quick: bool) -> Result<()> {
 /// What the model reads at its start.
 pub fn texts() -> String {
     let cards = lessons::cards();
-    format!("{}{} {}\n{cards}", data::bundle(), lessons::CARDS, cards.len())
+    format!("{}{} {}\n{cards}", assets::bundle(), lessons::CARDS, cards.len())
 }
 
 fn binary<'a>(link: &Link<'a>) -> Binary<'a> {

@@ -94,7 +94,7 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "pages",
         options: "[WORD] [--update]",
-        about: "play the documentation's pages in tests/pages (--update: keep what they print now)",
+        about: "play the documentation's pages in tests/k8s-docs (--update: keep what they print now)",
         run: pages::run,
     },
     Command {

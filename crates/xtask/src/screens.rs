@@ -20,7 +20,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let Some(dir) = dir else { bail!("name the folder for the pictures") };
     needs_page()?;
     // The test that plays the situations can write what it sees; what it finds wrong does not stop the pictures.
-    let mut situations = process::cargo(["test", "--quiet", "--package", "worker", "--lib"]);
+    let mut situations = process::cargo(["test", "--quiet", "--package", "session", "--lib"]);
     situations.args(["--", "every_situation"]).env("DRAWINGS", dir.join("diagrams"));
     if let Err(error) = process::run(&mut situations) {
         println!("{error:#}");

@@ -36,10 +36,10 @@ pub fn for_page() -> Result<()> {
 /// The crate `bind`, as a program. It has a folder of its own below `target/`: cargo builds one thing at a time in each,
 /// and this is built beside the page.
 pub fn bind() -> Result<PathBuf> {
-    let folder = process::target_dir().join("bind");
-    let mut cargo = process::cargo(["build", "--quiet", "--locked", "--package", "bind"]);
+    let folder = process::target_dir().join("wasm-split");
+    let mut cargo = process::cargo(["build", "--quiet", "--locked", "--package", "wasm-split"]);
     process::run(cargo.arg("--target-dir").arg(&folder))?;
-    Ok(folder.join("debug").join(format!("bind{}", std::env::consts::EXE_SUFFIX)))
+    Ok(folder.join("debug").join(format!("wasm-split{}", std::env::consts::EXE_SUFFIX)))
 }
 
 /// All that tests on wasm in Node need.

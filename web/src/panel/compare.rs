@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use drawing::{Board, diagrams::TOP};
+use diagram::{Board, diagrams::TOP};
 use protocol::{Compared, Differs, Key, TimeCommand, View};
 use yew::prelude::*;
 

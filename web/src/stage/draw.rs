@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use drawing::diagrams::TOP;
-use drawing::{CHIPS, DEFS, Figure, Part, Scene, markup};
+use diagram::diagrams::TOP;
+use diagram::{CHIPS, DEFS, Figure, Part, Scene, markup};
 use protocol::{Item, Key};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;

@@ -1,13 +1,14 @@
 //! The drawing as a file: SVG as it is, or PNG at twice its size.
 
-use drawing::{Board, Scene, Size, layout, svg};
+use diagram::{Board, Scene, Size, layout, svg};
 use protocol::{Answer, View};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Url};
 
 /// The rules that the drawing's classes need: those of the page itself.
-const STYLE: &str = concat!(include_str!("../../tokens.css"), include_str!("../../stage.css"));
+const STYLE: &str =
+    concat!(include_str!("../../styles/tokens.css"), include_str!("../../styles/stage.css"));
 /// A picture has so many points for each pixel of the drawing.
 const SCALE: f64 = 2.0;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use drawing::{Scene, along, width_of};
+use diagram::{Scene, along, width_of};
 use protocol::{Stop, Tone};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use drawing::{Board, Scene, glyph_of, legend};
+use diagram::{Board, Scene, glyph_of, legend};
 use protocol::{Colour, Grouping, Kind, Mark, Sight, View};
 use yew::prelude::*;
 

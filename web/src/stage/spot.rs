@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use drawing::{Scene, diagrams::TOP};
+use diagram::{Scene, diagrams::TOP};
 use protocol::Key;
 use yew::prelude::*;
 

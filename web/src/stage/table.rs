@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use drawing::Scene;
+use diagram::Scene;
 use protocol::{Grid, GridBlock, Item, Key, Kind};
 use yew::prelude::*;
 

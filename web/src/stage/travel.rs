@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-use drawing::diagrams::TOP;
-use drawing::{Scene, along};
+use diagram::diagrams::TOP;
+use diagram::{Scene, along};
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Object, Reflect};
 use protocol::{Pulse, Tone};

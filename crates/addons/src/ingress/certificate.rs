@@ -2,8 +2,8 @@
 
 use api::core::v1::Secret;
 use base::{Duration, Instant, lit};
-use credentials::{AlternativeName, CERTIFICATE, Certificate as Read, pem};
 use network::Certificate;
+use pki::{AlternativeName, CERTIFICATE, Certificate as Read, pem};
 
 /// How long the controller's own certificate holds.
 const HOLDS: Duration = Duration::secs(365 * 24 * 3600);

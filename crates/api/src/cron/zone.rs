@@ -36,7 +36,7 @@ impl Zone {
             return Ok(Zone::default());
         }
         let mut rule = "";
-        for word in data::text(ZONES).split_ascii_whitespace() {
+        for word in assets::text(ZONES).split_ascii_whitespace() {
             match word.strip_prefix('=') {
                 Some(new) => rule = new,
                 None if word == name => {
@@ -199,7 +199,7 @@ mod tests {
     #[test]
     fn every_rule_of_the_table_can_be_read() {
         let rules =
-            data::text(ZONES).split_ascii_whitespace().filter_map(|word| word.strip_prefix('='));
+            assets::text(ZONES).split_ascii_whitespace().filter_map(|word| word.strip_prefix('='));
         let bad: Vec<&str> = rules.filter(|rule| Zone::parse(rule).is_none()).collect();
         assert!(bad.is_empty(), "{bad:?}");
     }

@@ -72,7 +72,7 @@ impl ApiServer {
     }
 
     fn account_of(&self, now: Instant, token: &str) -> Option<UserInfo> {
-        let claims = Json::parse(&credentials::token::claims(token)?).ok()?;
+        let claims = Json::parse(&pki::token::claims(token)?).ok()?;
         let subject = claims.get("sub").and_then(Json::as_str)?;
         let (namespace, name) = subject.strip_prefix(ACCOUNT_PREFIX)?.split_once(':')?;
         let expires = claims.get("exp").and_then(Json::as_i64).unwrap_or(i64::MAX);

@@ -16,7 +16,7 @@ const ROOT: &[(&str, &str)] = &[
 
 fn table() -> &'static HashMap<&'static str, &'static str> {
     static TABLE: OnceLock<HashMap<&str, &str>> = OnceLock::new();
-    let rows = || data::text("fields.txt").lines().filter_map(|line| line.split_once(": "));
+    let rows = || assets::text("fields.txt").lines().filter_map(|line| line.split_once(": "));
     TABLE.get_or_init(|| rows().collect())
 }
 

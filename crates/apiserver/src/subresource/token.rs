@@ -8,7 +8,7 @@ use api::core::v1::{Node, Pod, Secret};
 use api::object::{Kind, KindInfo, Object};
 use api::wire::{Answer, Reply, failure, not_found, with_details};
 use base::{Duration, list, lit};
-use credentials::token::{Claims, ISSUER, about};
+use pki::token::{Claims, ISSUER, about};
 
 use crate::errors::{self, Refusal, field_error};
 use crate::registry::{self, Row};

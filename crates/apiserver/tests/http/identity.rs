@@ -129,7 +129,7 @@ fn a_log_can_repeat_who_asked() {
 #[test]
 fn a_request_for_a_certificate_says_who_made_it() {
     let mut server = server();
-    let pem = credentials::to_pem(b"0", "CERTIFICATE REQUEST");
+    let pem = pki::to_pem(b"0", "CERTIFICATE REQUEST");
     let body = format!(
         r#"{{"metadata":{{"name":"r"}},"spec":{{"request":"{}","signerName":"example.com/a","usages":["client auth"]}}}}"#,
         base64::Engine::encode(&base64::engine::general_purpose::STANDARD, pem)

@@ -265,7 +265,7 @@ impl kubectl::Server for Desk<'_, '_> {
                 headers: response.headers.clone(),
                 body: response.body.to_string(),
                 took: trace.latency,
-                greeting: kubelet::runtime::net::greeting(&trace),
+                greeting: runtime::net::greeting(&trace),
                 error: None,
             },
             (None, Some(_)) => {

@@ -1,8 +1,8 @@
 //! Programs that the terminal shares with containers; here they call from outside the cluster.
 
 use base::Duration;
-use kubelet::runtime::net::{self, Begun};
 use network::Origin;
+use runtime::net::{self, Begun};
 use shell::{Act, Ask, Files};
 
 use crate::Cluster;

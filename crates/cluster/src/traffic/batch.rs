@@ -8,11 +8,11 @@
 use addons::policy::{Connection, End};
 use api::Object;
 use base::{Duration, Instant, Rng, Str};
-use kubelet::runtime::Requests;
 use network::{
     Call, Entry, NodeState, NodeTables, Origin, Packet, Payload, Protocol, Reply, SocketAddr, To,
     reachable,
 };
+use runtime::Requests;
 
 use super::site::Here;
 use crate::Cluster;

@@ -66,7 +66,7 @@ pub(super) struct Here<'a> {
     pub dns: Option<&'a mut Dns>,
     pub policies: Option<&'a mut Policies>,
     pub ingress: Option<&'a mut IngressController>,
-    pub disks: kubelet::runtime::Disks,
+    pub disks: runtime::Disks,
     /// Kubelets that want to be woken at another moment since they were asked.
     pub stirred: Vec<Pid>,
 }

@@ -54,7 +54,7 @@ fn approval(request: &CertificateSigningRequest) -> Option<&'static str> {
     if spec.signer_name != KUBELET_CLIENT {
         return None;
     }
-    let asked = credentials::Request::of_pem(&spec.request.0)?;
+    let asked = pki::Request::of_pem(&spec.request.0)?;
     Asked(&asked).check_kubelet_client(&spec.usages).ok()?;
     let is_in = |group: &str| spec.groups.iter().any(|known| known == group);
     if spec.username == asked.subject.common_name() && is_in("system:nodes") {

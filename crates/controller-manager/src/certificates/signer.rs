@@ -1,7 +1,7 @@
 //! The CSR signing controllers: give approved requests their certificates.
 //!
 //! Known deviations:
-//! - There is no key: [`credentials::issue`] tells what stands for the signature.
+//! - There is no key: [`pki::issue`] tells what stands for the signature.
 
 use std::sync::Arc;
 
@@ -49,7 +49,7 @@ impl Reconcile for CsrSigner {
         if !ours || !open {
             return plan;
         }
-        let Some(asked) = credentials::Request::of_pem(&request.spec.request.0) else {
+        let Some(asked) = pki::Request::of_pem(&request.spec.request.0) else {
             return plan;
         };
         let mut new = request.clone();
@@ -70,7 +70,7 @@ impl Reconcile for CsrSigner {
 }
 
 /// Why the signer does not sign.
-fn check(request: &CertificateSigningRequest, asked: &credentials::Request) -> Result<(), String> {
+fn check(request: &CertificateSigningRequest, asked: &pki::Request) -> Result<(), String> {
     let usages = &request.spec.usages;
     match &*request.spec.signer_name {
         KUBELET_CLIENT => Asked(asked).check_kubelet_client(usages),
@@ -85,7 +85,7 @@ fn check(request: &CertificateSigningRequest, asked: &credentials::Request) -> R
 fn certificate(
     now: Instant,
     request: &CertificateSigningRequest,
-    asked: &credentials::Request,
+    asked: &pki::Request,
 ) -> base::List<u8> {
     let wanted = request.spec.expiration_seconds.map(|seconds| Duration::secs(seconds.into()));
     let holds = wanted.map_or(DURATION_MAX, |wanted| wanted.min(DURATION_MAX));
@@ -95,17 +95,13 @@ fn certificate(
     let serial: Vec<u8> =
         serial.chunks(2).map(|pair| pair.iter().fold(0, |n, d| n << 4 | d)).collect();
     let not_before = now - BACKDATE;
-    let terms = credentials::Terms {
-        serial: &serial,
-        not_before,
-        not_after: not_before + holds,
-        usages: &usages,
-    };
-    let pem = credentials::to_pem(&credentials::issue(asked, &terms), credentials::CERTIFICATE);
+    let terms =
+        pki::Terms { serial: &serial, not_before, not_after: not_before + holds, usages: &usages };
+    let pem = pki::to_pem(&pki::issue(asked, &terms), pki::CERTIFICATE);
     pem.into_bytes().into_iter().collect()
 }
 
 /// Until when a certificate that was signed here holds.
 pub(super) fn not_after(certificate: &[u8]) -> Option<Instant> {
-    credentials::Certificate::of_pem(certificate).map(|certificate| certificate.not_after)
+    pki::Certificate::of_pem(certificate).map(|certificate| certificate.not_after)
 }

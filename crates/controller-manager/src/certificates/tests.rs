@@ -89,14 +89,14 @@ fn decide(world: &mut World, type_: &'static str) {
 
 #[test]
 fn the_names_of_a_request_are_seen() {
-    let request = credentials::Request::of_pem(NODE_SERVING.as_bytes()).expect("it can be read");
+    let request = pki::Request::of_pem(NODE_SERVING.as_bytes()).expect("it can be read");
     let asked = Asked(&request);
     assert_eq!(
         ["DNS", "IP", "Email", "URI"].map(|sort| asked.has(sort)),
         [true, true, false, false]
     );
     let damaged = b"-----BEGIN CERTIFICATE REQUEST-----\nAAAA\n-----END CERTIFICATE REQUEST-----";
-    assert_eq!(credentials::Request::of_pem(damaged), None);
+    assert_eq!(pki::Request::of_pem(damaged), None);
 }
 
 #[test]
@@ -141,8 +141,7 @@ fn an_approved_person_gets_a_certificate_and_a_denied_one_does_not() {
     decide(&mut world, "Approved");
     check(&world, "Approved ByPerson, signed");
     let request = world.api.get::<CertificateSigningRequest>("", "r").expect("it is there");
-    let made =
-        credentials::Certificate::of_pem(&request.status.certificate.0).expect("a certificate");
+    let made = pki::Certificate::of_pem(&request.status.certificate.0).expect("a certificate");
     assert_eq!(made.subject.to_string(), "O = dev, CN = ana");
     let mut world = ask(CLIENT, PERSON, CLIENT_USAGES, "ana", "dev");
     decide(&mut world, "Denied");

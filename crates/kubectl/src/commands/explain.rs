@@ -45,7 +45,7 @@ struct Field {
 
 /// The row of a field or a kind among the texts on them; one of a struct's own comes first.
 fn text_of(schema: &str, name: &str) -> String {
-    let rows = || data::text("fields.txt").lines().filter_map(|line| line.split_once(": "));
+    let rows = || assets::text("fields.txt").lines().filter_map(|line| line.split_once(": "));
     let own = rows().find(|(of, _)| of.split_once('.') == Some((schema, name)));
     own.or_else(|| rows().find(|(of, _)| *of == name)).map_or("", |(_, text)| text).into()
 }

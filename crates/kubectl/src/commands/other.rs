@@ -12,7 +12,7 @@ pub(super) fn knows(name: &str) -> bool {
 }
 
 fn advice(name: &str) -> Option<&'static str> {
-    let rows = data::text("elsewhere.txt").lines().filter_map(|line| line.split_once('\t'));
+    let rows = assets::text("elsewhere.txt").lines().filter_map(|line| line.split_once('\t'));
     rows.into_iter().find(|(names, _)| names.split(' ').any(|known| known == name)).map(|row| row.1)
 }
 

@@ -2,7 +2,7 @@
 
 use api::{Bytes, Decode, Json, Value};
 use base::Duration;
-use credentials::{AlternativeName, Request};
+use pki::{AlternativeName, Request};
 
 use super::sheet::Sheet;
 use crate::failure::{Result, fail};

@@ -101,7 +101,7 @@ error: unable to read URL "https://example.com/pod.yaml": the page asks nobody o
 
 #[test]
 fn every_example_is_a_good_manifest() {
-    let text = data::text("examples.txt");
+    let text = assets::text("examples.txt");
     let examples: Vec<&str> = text.split("\n=== ").skip(1).collect();
     assert!(examples.len() > 100);
     for example in examples {

@@ -3,7 +3,7 @@
 use api::core::v1::Node;
 use base::Str;
 
-use crate::runtime::machine::Stored;
+use runtime::machine::Stored;
 
 use super::bench::{Bench, pod, sh};
 

@@ -29,7 +29,7 @@ fn a_pod_reads_a_token_of_its_own_that_is_renewed() {
     for name in ["a", "b"] {
         let log = bench.kubelet.logs("default", name, "c", &LogOptions::default()).unwrap();
         for token in log.lines() {
-            let claims = credentials::token::claims(token).expect("it is a token");
+            let claims = pki::token::claims(token).expect("it is a token");
             let claims = Json::parse(&claims).expect("it holds JSON");
             let text = |path: &[&str]| claims.at(path).and_then(Json::as_str).unwrap_or_default();
             assert_eq!(text(&["sub"]), "system:serviceaccount:default:robot");

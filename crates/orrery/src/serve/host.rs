@@ -10,7 +10,7 @@ use apiserver::http::{HttpRequest, Response};
 use base::{Duration, Instant};
 use bytes::Bytes;
 use cluster::{Cluster, StreamId};
-use past::Past;
+use history::Past;
 use tokio::sync::mpsc;
 
 /// How long the model may work before waiting connections are looked at.

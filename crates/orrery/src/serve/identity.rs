@@ -5,7 +5,7 @@
 use apiserver::access::{REMOTE_GROUP, REMOTE_USER, admin, unauthorized};
 use apiserver::http::{HttpRequest, Response};
 use base::Instant;
-use credentials::Certificate;
+use pki::Certificate;
 
 use super::certificates::Certificates;
 
@@ -97,7 +97,7 @@ mod tests {
     /// A client with a certificate of the cluster, which holds so many minutes from the start.
     fn client(minutes: i64) -> Peer {
         let end = Instant::START + Duration::mins(minutes);
-        let bytes = credentials::authority(Instant::START - Duration::mins(5), end);
+        let bytes = pki::authority(Instant::START - Duration::mins(5), end);
         Peer::Somebody(Certificate::read(&bytes).map(Box::new))
     }
 

@@ -144,7 +144,7 @@ pub fn is_shell(name: &str) -> bool {
 
 /// Tools that are scripts themselves, each below a line `== name`.
 fn script(name: &str) -> Option<&'static str> {
-    let text = data::text("tools.txt");
+    let text = assets::text("tools.txt");
     let start = text.find(&format!("== {name}\n"))? + name.len() + 4;
     let end = text[start..].find("\n== ").map_or(text.len(), |end| start + end + 1);
     Some(&text[start..end])

@@ -31,7 +31,7 @@ pub struct Binary<'a> {
 pub fn build(binaries: &[Binary], quick: bool) -> Result<Files> {
     let profile = if quick { "dev" } else { binaries[0].profile };
     let mut cargo = process::cargo(["build", "--locked", "--target", tools::WASM_TARGET]);
-    cargo.args(["--profile", profile, "--features", "worker/beside"]);
+    cargo.args(["--profile", profile, "--features", "worker/external-assets"]);
     cargo.env(FLAGS, if quick { QUICK_FLAGS } else { PUBLISHED_FLAGS });
     for binary in binaries {
         cargo.args(["--package", binary.name]);

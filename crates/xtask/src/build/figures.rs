@@ -20,7 +20,7 @@ pub fn for_articles(quick: bool) -> Result<Files> {
     let stills = process::target_dir().join("stills");
     if !quick {
         println!("drawing the still pictures of figures");
-        let cargo = ["run", "--quiet", "--locked", "--package", "worker", "--example", "stills"];
+        let cargo = ["run", "--quiet", "--locked", "--package", "session", "--example", "stills"];
         process::run(process::cargo(cargo).arg("--").arg(&stills))?;
     }
     let mut files = Files::new();
@@ -39,7 +39,7 @@ pub fn for_articles(quick: bool) -> Result<Files> {
 
 /// The element's script with the page's own colours, and what each picture shows and says.
 fn element(script: &str, style: &str, list: &str) -> Result<String> {
-    let colours = read("tokens.css")?.replace(":root", ".figure");
+    let colours = read("styles/tokens.css")?.replace(":root", ".figure");
     let stills = list.lines().filter_map(|line| {
         let [name, show, says] = line.splitn(3, '\t').collect::<Vec<_>>()[..] else { return None };
         Some((name.to_owned(), json!({"show": show, "says": says})))

@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 
 use crate::process;
 
-const REHEARSAL: &str = "crates/xtask/src/build/rehearse.js";
+const REHEARSAL: &str = "web/loader/rehearse.js";
 
 /// An optimized binary.
 pub struct Whole<'a> {

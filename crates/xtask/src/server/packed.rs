@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use crate::process;
 
-const PACK: &str = "crates/xtask/src/server/pack.js";
+const PACK: &str = "web/loader/pack.js";
 
 /// What a browser calls an encoding, and how files in it end, the smallest first.
 const ENCODINGS: [(&str, &str); 2] = [("br", "br"), ("gzip", "gz")];

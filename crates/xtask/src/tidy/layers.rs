@@ -15,20 +15,22 @@ const LAYER_OF_PARTS: u8 = 4;
 /// Every crate and its layer. `base` is below all others of its layer too.
 const LAYERS: &[(&str, u8)] = &[
     ("base", 0),
-    ("data", 0),
+    ("assets", 0),
+    ("i18n", 0),
     ("sim", 0),
     ("lessons", 1),
     ("api", 1),
     ("network", 1),
     ("protocol", 1),
     ("raft", 1),
-    ("drawing", 2),
+    ("diagram", 2),
     ("etcd", 2),
-    ("credentials", 2),
+    ("pki", 2),
     ("manifest", 2),
     ("shell", 2),
     ("apiserver", 3),
     ("client", 3),
+    ("runtime", 3),
     ("controller-manager", 4),
     ("scheduler", 4),
     ("cloud-controller-manager", 4),
@@ -37,18 +39,19 @@ const LAYERS: &[(&str, u8)] = &[
     ("addons", 4),
     ("kubectl", 4),
     ("cluster", 5),
-    ("past", 6),
+    ("history", 6),
     ("scenario", 6),
-    ("view", 6),
-    ("bind", 7),
-    ("worker", 7),
+    ("viewmodel", 6),
+    ("wasm-split", 7),
+    ("session", 7),
+    ("worker", 8),
     ("orrery", 7),
     ("web", 7),
     ("xtask", 7),
 ];
 
 /// What the page may import: no Kubernetes logic.
-const SEEN_BY_WEB: &[&str] = &["base", "protocol", "drawing"];
+const SEEN_BY_WEB: &[&str] = &["base", "i18n", "protocol", "diagram"];
 
 /// What parts of the cluster never import: they send requests, through `client`.
 const HIDDEN_FROM_PARTS: &[&str] = &["apiserver", "etcd"];
@@ -72,7 +75,7 @@ const FORMATS: &[(&str, &[&str])] = &[
     ("serde_yaml", &["manifest"]),
     (
         "serde_json",
-        &["api", "apiserver", "manifest", "kubectl", "scenario", "worker", "orrery", "xtask"],
+        &["api", "apiserver", "manifest", "kubectl", "scenario", "session", "orrery", "xtask"],
     ),
 ];
 
@@ -154,7 +157,7 @@ mod tests {
         check("base", "sim", false);
         check("api", "network", false);
         check("client", "apiserver", false);
-        check("cluster", "view", false);
+        check("cluster", "viewmodel", false);
     }
 
     #[test]
@@ -175,7 +178,7 @@ mod tests {
     fn the_page_sees_the_protocol_only() {
         check("web", "protocol", true);
         check("web", "api", false);
-        check("web", "view", false);
+        check("web", "viewmodel", false);
     }
 
     #[test]

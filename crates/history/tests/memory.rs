@@ -1,0 +1,53 @@
+//! What a kept moment takes in memory is about what `Past::bytes` says: its budget goes by that.
+
+use std::alloc::System;
+
+use base::Duration;
+use cluster::Command;
+use cluster::bench::{Scale, fill};
+use history::Past;
+use stats_alloc::{INSTRUMENTED_SYSTEM, StatsAlloc};
+
+#[global_allocator]
+static ALLOCATOR: &StatsAlloc<System> = &INSTRUMENTED_SYSTEM;
+
+fn used() -> usize {
+    let stats = ALLOCATOR.stats();
+    stats.bytes_allocated - stats.bytes_deallocated
+}
+
+/// Bytes that a moment takes once the cluster has gone on for a minute, and those that are said. So many clients send one
+/// request after the other.
+fn kept(nodes: usize, pods: usize, clients: usize) -> (usize, usize) {
+    let mut bench = Scale::new(nodes, pods, 1);
+    fill(&mut bench).expect("all pods run");
+    let asks = "while true; do wget -q -O /dev/null http://app-0000/; done";
+    for line in [
+        "kubectl expose deployment app-0000 --port=80".to_owned(),
+        format!(
+            "kubectl create deployment client --image=busybox --replicas={clients} -- sh -c '{asks}'"
+        ),
+    ] {
+        bench.cluster.command(Command::Terminal(line.into()));
+    }
+    bench.cluster.run_for(Duration::mins(1));
+    bench.cluster.take_heard();
+    let past = Past::new(&bench.cluster, "main");
+    bench.cluster.run_for(Duration::mins(1));
+    bench.cluster.take_heard();
+    let (said, with) = (past.bytes(), used());
+    drop(past);
+    (with - used(), said)
+}
+
+#[test]
+fn a_kept_moment_takes_about_what_is_said() {
+    for (nodes, pods, clients) in [(3, 10, 0), (10, 300, 0), (60, 100, 0), (3, 10, 10)] {
+        let (takes, said) = kept(nodes, pods, clients);
+        println!("{nodes} nodes, {pods} pods: {takes} bytes, said {said}");
+        assert!(
+            takes < said && said < takes * 3 / 2,
+            "{nodes} nodes, {pods} pods: {takes}, said {said}"
+        );
+    }
+}

@@ -1,0 +1,357 @@
+//! What every container has under its own files: the system of its image's family, the image's files, `/proc`.
+//!
+//! The systems are rows of `files.txt`: `i` images and `t` tags that have one, `d` directories, `f` files with their
+//! lines, `m` an image and directories that it has more, `h` an image and tools that it has all the same, `l` tools that it lacks and `o` the only images of it where that is known, `p` and `b` the prompts of its shells.
+
+use std::sync::OnceLock;
+
+use base::{Duration, Instant, Str};
+use shell::files::{Below, Files, Kind, Node, Tree, below};
+
+use super::container::Settings;
+use super::images::Inside;
+use super::program::Program;
+use super::server::{Says, Server};
+
+/// The system of an image.
+#[derive(Debug, Default, PartialEq)]
+pub struct System {
+    images: Vec<&'static str>,
+    tag: &'static str,
+    files: Tree,
+    more: Vec<(&'static str, Vec<&'static str>)>,
+    lacks: Vec<&'static str>,
+    has: Vec<(&'static str, Vec<&'static str>)>,
+    known: Vec<&'static str>,
+    /// The prompt of `sh`.
+    pub prompt: &'static str,
+    /// That of bash, if it is another.
+    pub bash: &'static str,
+}
+
+/// All of them, the one for every other image at the end.
+fn systems() -> &'static [System] {
+    static SYSTEMS: OnceLock<Vec<System>> = OnceLock::new();
+    SYSTEMS.get_or_init(|| read(assets::text("files.txt")))
+}
+
+fn read(text: &'static str) -> Vec<System> {
+    let mut all: Vec<System> = Vec::new();
+    let mut file: Option<(Str, String)> = None;
+    for line in text.lines().chain(["=="]) {
+        if let Some((_, content)) = &mut file {
+            if let Some(own) = line.strip_prefix('|') {
+                content.push_str(own);
+                content.push('\n');
+                continue;
+            }
+            if let (Some((path, content)), Some(system)) = (file.take(), all.last_mut()) {
+                system.files.insert(path, Node::file(content));
+            }
+        }
+        let (sort, rest) = line.split_once(' ').unwrap_or((line, ""));
+        if sort == "==" && !rest.is_empty() {
+            all.push(System::default());
+        }
+        let Some(system) = all.last_mut() else { continue };
+        match sort {
+            "i" => system.images = rest.split(' ').collect(),
+            "t" => system.tag = rest,
+            "d" => {
+                for path in rest.split(' ') {
+                    let mode = match path {
+                        "tmp" | "var/tmp" => 0o1777,
+                        "root" => 0o700,
+                        _ => 0o755,
+                    };
+                    system.files.insert(path.into(), Node::new(Kind::Dir, mode));
+                }
+            }
+            "f" => file = Some((rest.into(), String::new())),
+            "m" => {
+                if let Some((image, dirs)) = rest.split_once(' ') {
+                    system.more.push((image, dirs.split(' ').collect()));
+                }
+            }
+            "h" => {
+                if let Some((image, tools)) = rest.split_once(' ') {
+                    system.has.push((image, tools.split(' ').collect()));
+                }
+            }
+            "l" => system.lacks = rest.split(' ').collect(),
+            "o" => system.known = rest.split(' ').collect(),
+            "p" => (system.prompt, system.bash) = (rest, rest),
+            "b" => system.bash = rest,
+            _ => {}
+        }
+    }
+    all
+}
+
+/// Which system a container's image has; [`at`] gives it.
+pub fn system_of(inside: &Inside) -> usize {
+    let all = systems();
+    let named = |system: &System| system.images.iter().any(|name| *name == inside.name);
+    let tagged = |system: &System| !system.tag.is_empty() && inside.tag.contains(system.tag);
+    all.iter().position(named).or_else(|| all.iter().position(tagged)).unwrap_or(all.len() - 1)
+}
+
+/// The system with this number.
+pub fn at(number: usize) -> &'static System {
+    &systems()[number]
+}
+
+/// The files of a node itself, whose machine has this number.
+pub fn node_files(machine: &str) -> Tree {
+    let mut tree = at(systems().len() - 1).files.clone();
+    tree.insert("etc/machine-id".into(), Node::file(format!("{machine}\n")));
+    for path in
+        ["etc/kubernetes/manifests", "var/lib/kubelet", "var/log/containers", "var/log/pods", ""]
+    {
+        tree.insert(path.into(), Node::new(Kind::Dir, 0o755));
+    }
+    tree
+}
+
+/// A program that ends at once because it cannot write where it has to: nginx, as another user or on files that are fixed.
+pub fn cannot_write(set: &Settings, files: &Files<'_>) -> Option<Program> {
+    if set.inside.name != "nginx" || !set.title.starts_with("nginx") {
+        return None;
+    }
+    let place = "/var/cache/nginx/client_temp";
+    let (number, why) = match files.refuses(place)? {
+        why @ "Read-only file system" => (30, why),
+        why => (13, why),
+    };
+    let prints = format!("nginx: [emerg] mkdir() \"{place}\" failed ({number}: {why})\n").into();
+    Some(Program::Task { takes: Duration::millis(60), prints, code: 1 })
+}
+
+impl System {
+    /// Whether a tool is missing in an image of it.
+    pub fn lacks(&self, image: &str, name: &str) -> bool {
+        let mut own = self.has.iter().filter(|(owner, _)| *owner == image);
+        (self.known.is_empty() || self.known.contains(&image))
+            && self.lacks.contains(&name)
+            && !own.any(|(_, tools)| tools.contains(&name))
+    }
+}
+
+/// What lies under the files of a container.
+pub struct Ground<'a> {
+    set: &'a Settings,
+    system: &'static System,
+    hostname: &'a str,
+    now: Instant,
+    listening: &'a str,
+    /// Bytes of memory that it takes.
+    used: i64,
+    /// A server asks, which makes its directories as it needs them.
+    serves: bool,
+    /// The page that the container's own server shows where nobody has written another.
+    page: Option<(String, Str)>,
+}
+
+impl<'a> Ground<'a> {
+    /// Of a container with these settings; `listening` has the ports that `netstat` shows.
+    pub fn new(set: &'a Settings, hostname: &'a str, now: Instant, listening: &'a str) -> Self {
+        let (system, used) = (at(set.system), set.inside.image.memory);
+        Ground { set, system, hostname, now, listening, used, serves: false, page: None }
+    }
+
+    /// The same while the container takes so many bytes.
+    pub fn using(self, used: i64) -> Self {
+        Ground { used, ..self }
+    }
+
+    /// The same as a server sees it.
+    pub fn for_server(self) -> Self {
+        Ground { serves: true, ..self }
+    }
+
+    /// The same with the welcome page of a server.
+    pub fn with_page(mut self, server: Option<&Server>) -> Self {
+        if let Some(Says::Files(root, welcome, _)) = server.map(|server| &server.says) {
+            self.page = Some((format!("{root}/index.html"), welcome.clone()));
+        }
+        self
+    }
+
+    /// Directories that this image has more than others of its system.
+    fn dirs(&self) -> impl Iterator<Item = &'static str> {
+        let more = self.system.more.iter().filter(|(image, _)| *image == self.set.inside.name);
+        more.flat_map(|(_, dirs)| dirs.iter().copied())
+    }
+
+    /// A file of the system itself.
+    fn proc(&self, path: &str) -> Option<String> {
+        // What is not of its own cgroup tells of the node, which misleads many a program.
+        let (cpu, memory) = self.set.node;
+        let kib = memory / 1_024;
+        let limit = |own: i64, all: i64, scale: i64| match own == all {
+            true => "max".to_string(),
+            false => (own * scale).to_string(),
+        };
+        let up = self.now.since(Instant::START - Duration::mins(90)).as_secs();
+        Some(match path {
+            "/etc/hostname" => format!("{}\n", self.hostname),
+            "/proc/cpuinfo" => {
+                let count = (cpu + 999) / 1_000;
+                (0..count.clamp(1, 64))
+                    .map(|i| {
+                        format!(
+                            "processor\t: {i}\nmodel name\t: Virtual CPU\ncpu MHz\t\t: 2400.000\n\n"
+                        )
+                    })
+                    .collect()
+            }
+            "/proc/meminfo" => format!(
+                "MemTotal:       {kib:>8} kB\nMemFree:        {:>8} kB\nMemAvailable:   {:>8} kB\nCached:         {:>8} kB\n\
+                 SwapTotal:             0 kB\nSwapFree:              0 kB\n",
+                kib * 6 / 10,
+                kib * 8 / 10,
+                kib / 5
+            ),
+            "/proc/uptime" => format!("{up}.00 {up}.00\n"),
+            "/proc/loadavg" => "0.08 0.03 0.01 1/210 12\n".into(),
+            "/proc/version" => {
+                "Linux version 6.1.0-generic (gcc 12.2.0) #1 SMP PREEMPT_DYNAMIC\n".into()
+            }
+            "/proc/mounts" | "/proc/self/mounts" | "/etc/mtab" => {
+                let mut out =
+                    String::from("overlay / overlay rw,relatime 0 0\nproc /proc proc rw 0 0\n");
+                for mount in &self.set.mounts {
+                    let flags = if mount.read_only { "ro" } else { "rw" };
+                    let [device, kind] =
+                        if mount.memory { ["tmpfs", "tmpfs"] } else { ["/dev/vda1", "ext4"] };
+                    out += &format!("{device} {} {kind} {flags},relatime 0 0\n", mount.path);
+                }
+                out
+            }
+            "/proc/net/listening" => self.listening.into(),
+            "/sys/fs/cgroup/memory.max" => format!("{}\n", limit(self.set.memory, memory, 1)),
+            "/sys/fs/cgroup/memory.current" => format!("{}\n", self.used),
+            "/sys/fs/cgroup/cpu.max" => format!("{} 100000\n", limit(self.set.cpu, cpu, 100)),
+            _ => {
+                let (pid, file) = path.strip_prefix("/proc/")?.split_once('/')?;
+                // Of other containers one sees what their images brought.
+                if let Some(own) = file.strip_prefix("root") {
+                    let pid = pid.parse::<u32>().ok()?;
+                    let (_, set) = self.set.near.iter().find(|(other, _)| *other == pid)?;
+                    let brought = set.inside.files().iter().find(|(path, _)| path == own);
+                    let system = || at(set.system).files.get(own.strip_prefix('/')?)?.text();
+                    return brought.map(|(_, text)| text).or_else(system).map(Str::to_string);
+                }
+                let pid = if pid == "self" { 1 } else { pid.parse::<u32>().ok()? };
+                match file {
+                    "status" => {
+                        // Somebody who is not root has none of them.
+                        let rights = if self.set.user.uid == 0 { self.set.rights } else { 0 };
+                        let sets: String = ["CapPrm", "CapEff", "CapBnd"]
+                            .map(|name| format!("{name}:\t{rights:016x}\n"))
+                            .concat();
+                        format!(
+                            "Name:\tmain\nState:\tS (sleeping)\nTgid:\t{pid}\nPid:\t{pid}\nPPid:\t0\nThreads:\t1\n\
+                             CapInh:\t{:016x}\n{sets}CapAmb:\t{:016x}\n",
+                            0, 0
+                        )
+                    }
+                    "mounts" => return self.proc("/proc/mounts"),
+                    "maps" => format!(
+                        "55a000000000-55a000021000 r-xp 00000000 fe:01 131 /usr/sbin/{}\n\
+                         7ffc00000000-7ffc00021000 rw-p 00000000 00:00 0 [stack]\n",
+                        self.set.inside.name
+                    ),
+                    "cmdline" => format!("{}\0", self.set.title.replace(' ', "\0")),
+                    "comm" => {
+                        let program = self.set.title.split(' ').next().unwrap_or_default();
+                        format!("{}\n", program.rsplit('/').next().unwrap_or_default())
+                    }
+                    "environ" | "limits" | "stat" => String::new(),
+                    _ => return None,
+                }
+            }
+        })
+    }
+}
+
+const PROC: &str = "/etc/hostname /proc/1/cmdline /proc/1/status /proc/cpuinfo /proc/loadavg /proc/meminfo /proc/mounts \
+                    /proc/uptime /proc/version /sys/fs/cgroup/cpu.max /sys/fs/cgroup/memory.current \
+                    /sys/fs/cgroup/memory.max";
+
+/// Whether a file of a system has what an image says in its place: the same system, by its line `ID=`.
+fn is_told_by(node: &Node, brought: &str) -> bool {
+    let id = brought.lines().find(|line| line.starts_with("ID="));
+    id.is_none_or(|id| node.text().is_some_and(|text| text.lines().any(|line| line == id)))
+}
+
+impl Below for Ground<'_> {
+    fn node(&self, path: &str) -> Option<Node> {
+        if let Some(text) = self.proc(path) {
+            return Some(Node::new(Kind::File(text.into(), 0), 0o444));
+        }
+        if let Some((_, text)) = self.page.as_ref().filter(|(own, _)| own == path) {
+            return Some(Node::file(text.clone()));
+        }
+        // The kubelet mounts a file there into which everybody may write.
+        if path == self.set.message_path {
+            return Some(Node::new(Kind::File(Str::new(), 0), 0o666));
+        }
+        let brought = self.set.inside.files().iter().find(|(own, _)| own == path);
+        // An image may tell of its system more exactly than the family does.
+        if self.set.inside.image.shell
+            && let Some(node) = self.system.files.get(&path[1..])
+            && brought.is_none_or(|(_, text)| is_told_by(node, text))
+        {
+            return Some(node.clone());
+        }
+        // Their images let the server's own user write there.
+        if self.dirs().any(|dir| dir == &path[1..]) {
+            return Some(Node::new(Kind::Dir, 0o777));
+        }
+        let text = brought?.1.clone();
+        let runs = path.contains("/bin/") || text.starts_with("#!");
+        Some(Node::new(Kind::File(text, 0), if runs { 0o755 } else { 0o644 }))
+    }
+
+    fn names(&self, start: &str, add: &mut dyn FnMut(&str)) {
+        if self.set.inside.image.shell {
+            let files = below(&self.system.files, &start[1..]);
+            files.for_each(|(rest, _)| add(&format!("{start}{rest}")));
+            if matches!(start, "/bin/" | "/usr/bin/") {
+                ["sh", "ls", "cat", "echo"].iter().for_each(|name| add(&format!("{start}{name}")));
+            }
+        }
+        self.dirs()
+            .filter(|dir| dir.starts_with(&start[1..]))
+            .for_each(|dir| add(&format!("/{dir}")));
+        let own = self.set.inside.files().iter().map(|(path, _)| path.as_str());
+        let page = self.page.iter().map(|(path, _)| path.as_str());
+        let system =
+            matches!(start.get(..4), None | Some("/etc" | "/pro" | "/sys")).then_some(PROC);
+        let system = system.into_iter().flat_map(|all| all.split(' '));
+        own.chain(page).chain(system).filter(|path| path.starts_with(start)).for_each(add);
+    }
+
+    fn open(&self) -> bool {
+        self.serves || self.set.inside.image.open
+    }
+
+    fn asked(&self, path: &str) -> Option<Str> {
+        self.set.inside.file(path)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_system_has_users_and_a_prompt() {
+        for system in systems() {
+            let users = system.files.get("etc/passwd").and_then(Node::text).expect("users");
+            assert!(users.starts_with("root:x:0:0:root:/root:") && !system.prompt.is_empty());
+        }
+        assert_eq!(systems().len(), 3);
+    }
+}

@@ -1,0 +1,316 @@
+//! Client programs of databases: which server a command line asks, for what, and what it prints then.
+//!
+//! Known deviations:
+//! - A question goes to the server with its format; the server writes the answer as the client shows it.
+
+use std::sync::Arc;
+
+use base::{Duration, Str};
+use network::{Call, HttpRequest, Origin, Outcome, Payload, Response, To, Trace};
+
+use super::fill::{Known, fill};
+use super::inside::{Act, Around};
+use super::store::{Question, WORD};
+use crate::shell::compile;
+
+/// A client program, as `images.txt` describes it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Client {
+    /// Its names.
+    pub names: Vec<Str>,
+    /// The usual port.
+    pub port: u16,
+    /// What options and variables mean: `host`, `port`, `user`, `password`, `database`, `text`, `takes`.
+    pub options: Vec<(Str, Vec<Str>)>,
+    /// What the first plain word means; else all plain words are the text.
+    pub first: Str,
+    /// It only looks whether somebody answers.
+    pub pings: bool,
+    /// It asks for a web page.
+    pub reads: bool,
+    /// What it prints where somebody answers it.
+    pub up: Str,
+    /// What it prints where nobody does.
+    pub down: Str,
+    /// Its code then.
+    pub code: i32,
+    /// What it does with an open input: a script.
+    pub open: Str,
+}
+
+/// A question on its way.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Ask {
+    /// Whom: `localhost` is the pod itself.
+    pub host: Str,
+    /// On which port.
+    pub port: u16,
+    /// What.
+    pub payload: Payload,
+    client: Arc<Client>,
+}
+
+/// What a command line says.
+#[derive(Default)]
+struct Said {
+    question: Question,
+    host: String,
+    port: Option<u16>,
+    page: String,
+    given: bool,
+}
+
+impl Said {
+    fn set(&mut self, what: &str, value: &str) {
+        let question = &mut self.question;
+        match what {
+            "host" => {
+                let (host, port) = value.rsplit_once(':').unwrap_or((value, ""));
+                self.host = host.into();
+                self.port = port.parse().ok().or(self.port);
+            }
+            "port" => self.port = value.parse().ok(),
+            "user" => question.user = value.into(),
+            "password" => question.password = value.into(),
+            "database" => match value.split_once("://") {
+                Some((_, url)) => self.url(url),
+                None => question.database = value.into(),
+            },
+            "page" => {
+                let rest = value.split_once("://").map_or(value, |(_, rest)| rest);
+                let (host, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+                self.page = if path.is_empty() { "/".into() } else { path.into() };
+                self.set("host", host);
+            }
+            "text" => {
+                question.text += &format!("{}{value}", if self.given { ";\n" } else { "" });
+                self.given = true;
+            }
+            _ => {}
+        }
+    }
+
+    /// `user:password@host:port/database?…`
+    fn url(&mut self, url: &str) {
+        let (who, rest) = url.rsplit_once('@').unwrap_or(("", url));
+        let (user, password) = who.split_once(':').unwrap_or((who, ""));
+        let (host, database) = rest.split_once('/').unwrap_or((rest, ""));
+        self.set("host", host);
+        self.set("user", user);
+        self.set("password", password);
+        self.question.database = database.split('?').next().unwrap_or_default().into();
+    }
+}
+
+impl Client {
+    /// What a command line of it does; `input` is what it can read, `None` an open end.
+    pub fn act(
+        self: &Arc<Client>,
+        words: &[String],
+        input: Option<&str>,
+        around: &Around<'_>,
+    ) -> Act {
+        let mut said = self.read(words, around);
+        if !said.given && !self.pings && !self.reads {
+            match input {
+                Some(text) => said.question.text = text.into(),
+                None => {
+                    let args = words[1..].iter().map(Str::from).collect();
+                    return match compile(&self.open) {
+                        Ok(script) => Act::Runs(script, args),
+                        Err(why) => {
+                            Act::Ends { takes: Duration::ZERO, prints: why.into(), code: 2 }
+                        }
+                    };
+                }
+            }
+        }
+        let payload = match (self.pings, self.reads) {
+            (true, _) => Payload::Connect,
+            (_, true) => Payload::Http(HttpRequest::get(said.host.as_str(), said.page.as_str())),
+            _ => Payload::Text(said.question.write().into()),
+        };
+        let host = if said.host.is_empty() { "localhost" } else { &said.host };
+        let port = said.port.unwrap_or(self.port);
+        Act::Asks(Box::new(Ask { host: host.into(), port, payload, client: self.clone() }))
+    }
+
+    fn read(&self, words: &[String], around: &Around<'_>) -> Said {
+        let mut said = Said::default();
+        for (what, names) in &self.options {
+            let variable = names.iter().filter_map(|name| name.strip_prefix('$'));
+            if let Some(value) = { variable }.find_map(|name| around.env.get(name)) {
+                said.set(what, value);
+            }
+        }
+        let terminal = around.env.get("TERM").is_some_and(|name| name != "dumb");
+        said.question.pretty = terminal;
+        let mut plain = Vec::new();
+        let mut rest = words[1..].iter();
+        while let Some(word) = rest.next() {
+            match word.as_str() {
+                "--pretty" => (said.question.pretty, said.question.talks) = (true, true),
+                "--line" => said.set("text", rest.next().map_or("", String::as_str)),
+                _ if word.starts_with('-')
+                    && word.len() > 1
+                    && (plain.is_empty() || !self.first.is_empty()) =>
+                {
+                    let found = self.option(word);
+                    // `-N`, `-t` and `-A`, alone or before an option that takes the next word.
+                    let letters =
+                        !word.starts_with("--") && matches!(found, None | Some((_, None)));
+                    // To mysql, -t asks for a frame.
+                    let frame = letters && self.names[0] == "mysql" && word.contains('t');
+                    said.question.pretty |= frame;
+                    said.question.bare |= letters && !frame && word.contains(['N', 't', 'A']);
+                    match found {
+                        Some((what, Some(value))) => said.set(what, value),
+                        Some((what, None)) => {
+                            said.set(what, rest.next().map_or("", String::as_str))
+                        }
+                        None => {}
+                    }
+                }
+                _ => plain.push(word.as_str()),
+            }
+        }
+        match (plain.first(), self.first.as_str()) {
+            (None, _) => {}
+            (Some(_), "") => {
+                said.question.apart = true;
+                said.set("text", &plain.join(&WORD.to_string()));
+            }
+            (Some(word), what) => said.set(what, word),
+        }
+        if let [_, port] = plain[..]
+            && self.first == "host"
+        {
+            said.set("port", port);
+        }
+        said
+    }
+
+    /// What an option means, and its value if that is part of the word.
+    fn option<'w>(&self, word: &'w str) -> Option<(&Str, Option<&'w str>)> {
+        let all =
+            self.options.iter().flat_map(|(what, names)| names.iter().map(move |n| (what, n)));
+        // `-p=`: the value of a short option stands in the same word or not at all.
+        let mut joined = None;
+        for (what, name) in all {
+            let own = name.strip_suffix('=').unwrap_or(name);
+            match word.strip_prefix(own) {
+                Some("") if own.len() < name.len() => return Some((what, Some(""))),
+                Some("") => return Some((what, None)),
+                Some(rest) if own.starts_with("--") => {
+                    if let Some(value) = rest.strip_prefix('=') {
+                        return Some((what, Some(value)));
+                    }
+                }
+                Some(rest) => joined = Some((what, Some(rest))),
+                None => {}
+            }
+            // `-tAc TEXT`: the last of several letters takes a value.
+            let letters = !word.starts_with("--") && own.len() == 2;
+            if joined.is_none()
+                && letters
+                && word.len() > 2
+                && word.ends_with(&own[1..])
+                && word[1..].chars().all(char::is_alphabetic)
+            {
+                joined = Some((what, None));
+            }
+        }
+        joined
+    }
+}
+
+impl Ask {
+    /// The call to make from a pod.
+    pub fn call(&self, from: Origin) -> Call {
+        let to = self.host.parse().map_or_else(|_| To::Name(self.host.clone()), To::Ip);
+        let mut call = Call::new(from, to, self.port, self.payload.clone());
+        call.timeout = Duration::secs(10);
+        call
+    }
+
+    /// What the program prints, its errors and its code, once its call has ended.
+    pub fn answered(&self, trace: &Trace) -> (String, String, i32) {
+        let client = &self.client;
+        let words = |text: &str| {
+            let why = match &trace.outcome {
+                Outcome::Unresolved { .. } => "Name or service not known",
+                Outcome::ConnectTimeout(_) | Outcome::AnswerTimeout(_) => "Connection timed out",
+                _ => "Connection refused",
+            };
+            let ip = trace.place.as_ref().map(|place| place.at.ip().to_string());
+            let know = |name: &str| {
+                Known::Value(match name {
+                    "host" => self.host.to_string(),
+                    "port" => self.port.to_string(),
+                    "ip" => ip.clone().unwrap_or_default(),
+                    _ => why.into(),
+                })
+            };
+            if text.is_empty() {
+                String::new()
+            } else {
+                fill(text, &know).trim_end().to_string() + "\n"
+            }
+        };
+        match &trace.outcome {
+            Outcome::Answered(Response::Text(text)) => {
+                let (out, err) = text.split_once(WORD).unwrap_or((text, ""));
+                (out.into(), err.into(), i32::from(!err.is_empty()))
+            }
+            Outcome::Answered(Response::Http(page)) if page.status >= 400 => {
+                (String::new(), format!("{} {}\n", page.status, page.reason()), 1)
+            }
+            Outcome::Answered(_) => (words(&client.up), String::new(), 0),
+            _ if client.code == 2 => (words(&client.down), String::new(), 2),
+            _ => (String::new(), words(&client.down), 1),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::Nothing;
+    use super::super::book::book;
+    use super::*;
+    use crate::shell::vm::Env;
+
+    /// Whom a command line asks, and the parts of its question.
+    fn check(line: &str, want: &str) {
+        let words: Vec<String> = line.split(' ').map(str::to_string).collect();
+        let env: Env = [("PGPASSWORD".into(), "word".into())].into_iter().collect();
+        let around = Around { env: &env, hostname: "a", files: &Nothing };
+        let got = match book().client(&words[0]).unwrap().act(&words, None, &around) {
+            Act::Asks(ask) => {
+                let said = match &ask.payload {
+                    Payload::Text(text) => {
+                        text.trim_matches('\u{1f}').replace(['\u{1f}', WORD], " ")
+                    }
+                    Payload::Http(request) => format!("{} {}", request.method, request.path),
+                    other => format!("{other:?}"),
+                };
+                format!("{}:{} {said}", ask.host, ask.port)
+            }
+            Act::Runs(..) => "reads".into(),
+            other => format!("{other:?}"),
+        };
+        assert_eq!(got, want, "{line}");
+    }
+
+    #[test]
+    fn options_are_understood_as_each_client_writes_them() {
+        check("redis-cli -h kv -p 7000 set a -5", "kv:7000 1     set a -5");
+        check("mysql -hdb -uroot -psecret shop -e select", "db:3306 root secret shop select");
+        check("psql --host=db -U me -tAc select", "db:5432 1 me word  select");
+        check("psql postgres://me:pw@db:5433/shop -c select", "db:5433 me pw shop select");
+        check("mongosh mongodb://m-0.m:27017/test --eval db", "m-0.m:27017 test db");
+        check("pg_isready -U me", "localhost:5432 Connect");
+        check("reach db 80", "db:80 Connect");
+        check("fetch http://web:8080/a", "web:8080 GET /a");
+        check("mysql -psecret", "reads");
+    }
+}

@@ -1,0 +1,389 @@
+//! `images.txt`, read once.
+
+use std::sync::{Arc, OnceLock};
+
+use base::{BTreeMap, BTreeSet, Duration, Str};
+use network::Protocol;
+
+use super::ask::Client;
+use super::behaviour::{Behaviour, Does, Port};
+use super::inside::base_name;
+use super::store::{Speaks, Store};
+use crate::image::{Image, Tags};
+use crate::server::{Answer, Row, Says, Server, Term};
+
+/// What `images.txt` tells.
+#[derive(Debug, Default)]
+pub struct Book {
+    images: Vec<Arc<Image>>,
+    names: BTreeMap<Str, usize>,
+    clients: Vec<Arc<Client>>,
+    /// Names of the official library.
+    library: BTreeSet<Str>,
+    /// First words of tags that are no numbers.
+    tag_words: BTreeSet<Str>,
+}
+
+/// What is known of images.
+///
+/// # Panics
+/// If the text has an error; a test finds those.
+pub fn book() -> &'static Book {
+    static BOOK: OnceLock<Book> = OnceLock::new();
+    BOOK.get_or_init(|| {
+        read(assets::text("images.txt")).unwrap_or_else(|why| panic!("images.txt:{why}"))
+    })
+}
+
+impl Book {
+    /// The image of a repository: by its whole name, or by the longest end of it.
+    pub fn find(&self, repository: &str) -> Option<&Arc<Image>> {
+        let mut rest = repository;
+        loop {
+            if let Some(at) = self.names.get(rest) {
+                return self.images.get(*at);
+            }
+            rest = rest.split_once('/')?.1;
+        }
+    }
+
+    /// Images of the official library.
+    pub fn official(&self) -> impl Iterator<Item = &Arc<Image>> {
+        self.images.iter().filter(|image| matches!(image.tags, Tags::UpTo(..)))
+    }
+
+    /// Whether the official library has a name.
+    pub fn in_library(&self, name: &str) -> bool {
+        self.library.contains(name)
+    }
+
+    /// Whether tags begin with such a word.
+    pub fn is_tag(&self, word: &str) -> bool {
+        self.tag_words.contains(word)
+    }
+
+    /// The client program of a name.
+    pub fn client(&self, name: &str) -> Option<&Arc<Client>> {
+        self.clients.iter().find(|client| client.names.iter().any(|own| own == name))
+    }
+}
+
+/// A line with the text of those that go on with it.
+struct Field<'t> {
+    number: usize,
+    deep: bool,
+    word: &'t str,
+    text: String,
+}
+
+fn fields(text: &str) -> Result<Vec<Field<'_>>, String> {
+    let mut all: Vec<Field<'_>> = Vec::new();
+    for (at, line) in text.lines().enumerate() {
+        let number = at + 1;
+        let inner = line.trim_start();
+        if let Some(more) = inner.strip_prefix('|') {
+            let field = all.last_mut().ok_or(format!("{number}: nothing to go on with"))?;
+            if !field.text.is_empty() && !field.text.ends_with('\n') {
+                field.text.push('\n');
+            }
+            field.text += &format!("{more}\n");
+        } else if !inner.is_empty() && !line.starts_with('#') {
+            let (word, rest) = inner.split_once(' ').unwrap_or((inner, ""));
+            let text = rest.replace("\\n", "\n").replace("\\r", "\r");
+            all.push(Field { number, deep: line.starts_with(' '), word, text });
+        }
+    }
+    Ok(all)
+}
+
+/// Reads the text; the error begins with its line.
+fn read(text: &str) -> Result<Book, String> {
+    let mut book = Book::default();
+    let fields = fields(text)?;
+    let mut rest = &fields[..];
+    while let Some(head) = rest.first() {
+        let end = rest.iter().skip(1).position(|field| !field.deep).map_or(rest.len(), |at| at + 1);
+        let (entry, after) = rest.split_at(end);
+        rest = after;
+        let words: Vec<Str> = head.text.split_whitespace().map(Str::from).collect();
+        match head.word {
+            "official" => book.library.extend(words),
+            "tagwords" => book.tag_words.extend(words),
+            "client" => book.clients.push(Arc::new(client(words, &entry[1..])?)),
+            "image" => {
+                let image = image(&book, &words, &entry[1..])?;
+                let at = book.images.len();
+                book.images.push(Arc::new(image));
+                for name in words {
+                    if book.names.insert(name.clone(), at).is_some() {
+                        return Err(format!("{}: there are two of {name}", head.number));
+                    }
+                }
+            }
+            word => return Err(format!("{}: what is {word}?", head.number)),
+        }
+    }
+    Ok(book)
+}
+
+/// Words, some of them in quotes.
+fn words(text: &str) -> Vec<Str> {
+    let parts = text.trim().split('"').enumerate();
+    parts
+        .flat_map(|(at, part)| match at % 2 {
+            1 => vec![Str::from(part)],
+            _ => part.split_whitespace().map(Str::from).collect(),
+        })
+        .collect()
+}
+
+fn image(book: &Book, names: &[Str], fields: &[Field<'_>]) -> Result<Image, String> {
+    let mut image = Image::new(names.first().map_or("", Str::as_str), 50, &[], &[]);
+    let mut files = Vec::new();
+    let mut programs: Vec<Behaviour> = Vec::new();
+    // Which program the lines are about, and whether its ports are those of another image.
+    let (mut at, mut taken) = (0, false);
+    for field in fields {
+        let wrong = || format!("{}: {} {}", field.number, field.word, field.text);
+        let number = || field.text.trim().parse::<i64>().map_err(|_| wrong());
+        match field.word {
+            "like" => {
+                let other = book.names.get(field.text.trim()).ok_or_else(wrong)?;
+                let name = image.name.clone();
+                image = Image { name, ..(*book.images[*other]).clone() };
+                files = image.files.to_vec();
+                programs = image.programs.to_vec();
+                taken = true;
+            }
+            "mb" => image = image.sized(number()?),
+            "memory" => image.memory = number()? << 20,
+            "newest" if field.text == "none" => image.tags = Tags::Any,
+            "newest" => {
+                let (major, minor) = field.text.split_once('.').ok_or_else(wrong)?;
+                let number = |text: &str| text.parse().map_err(|_| wrong());
+                image.tags = Tags::UpTo(number(major)?, number(minor)?);
+            }
+            "only" => image.tags = Tags::Only(words(&field.text)),
+            "entry" => image.entrypoint = words(&field.text),
+            "cmd" => image.cmd = words(&field.text),
+            "shell" => image.shell = false,
+            "user" => image.user = number()? as u32,
+            "language" => image.language = true,
+            "clients" => image.clients = words(&field.text),
+            "env" => {
+                let (name, value) = field.text.split_once('=').ok_or_else(wrong)?;
+                image.env.push((name.into(), value.into()));
+            }
+            "needs" if field.text.is_empty() => image.needs = None,
+            "needs" => {
+                let (names, text) = field.text.split_once('\n').ok_or_else(wrong)?;
+                image.needs = Some((words(names), text.trim_end().into()));
+            }
+            "leaves" => {
+                let words = words(&field.text);
+                let (name, keys) = words.split_first().ok_or_else(wrong)?;
+                image.leaves.push((name.clone(), keys.to_vec()));
+            }
+            "os" => files.push((base::lit!("/etc/os-release"), os_release(&field.text))),
+            "file" => {
+                let (path, text) = field.text.split_once([' ', '\n']).ok_or_else(wrong)?;
+                files.retain(|(own, _)| own != path);
+                files.push((path.into(), text.into()));
+            }
+            "program" => {
+                let (names, first) = field.text.split_once(':').unwrap_or((&field.text, ""));
+                let (names, first) = (words(names), words(first));
+                programs.push(Behaviour { names, first, ..Behaviour::default() });
+                (at, taken) = (programs.len() - 1, false);
+            }
+            _ => {
+                if programs.is_empty() {
+                    programs.push(Behaviour::default());
+                }
+                if field.word == "port" && std::mem::take(&mut taken) {
+                    programs[at].ports.clear();
+                }
+                line(&mut programs[at], field).ok_or_else(wrong)?;
+            }
+        }
+    }
+    if image.entrypoint.is_empty() && image.cmd.is_empty() {
+        image = image.opened();
+    }
+    let main = Str::from(image.main());
+    programs
+        .iter_mut()
+        .filter(|own| own.names.is_empty())
+        .for_each(|own| own.names.push(main.clone()));
+    base::sort::naturally(&mut files);
+    (image.files, image.programs) = (files.into(), programs.into());
+    Ok(image)
+}
+
+fn os_release(name: &str) -> Str {
+    let id = name.split_whitespace().next().unwrap_or_default();
+    format!("PRETTY_NAME=\"{name}\"\nNAME=\"{id}\"\nID={}\n", id.to_lowercase()).into()
+}
+
+/// Takes in a line about a program; `None` if it cannot be read.
+fn line(program: &mut Behaviour, field: &Field<'_>) -> Option<()> {
+    let text = field.text.as_str();
+    let all = words(text);
+    let millis = |at: usize| Some(Duration::millis(all.get(at)?.parse().ok()?));
+    let server = program.server.get_or_insert_with(|| Box::new(Server::new(&[], Says::Connects)));
+    match field.word {
+        "port" => {
+            let (number, protocol) = all.first()?.split_once('/').unwrap_or((all.first()?, ""));
+            let protocol = Protocol::of(&protocol.to_uppercase())?;
+            let from = all[1..].to_vec();
+            program.ports.push(Port { number: number.parse().ok()?, protocol, from });
+        }
+        "starts" => server.starts_in = millis(0)?,
+        "ends" if text == "never" => server.term = Term::Ignores,
+        "ends" => server.term = Term::Ends(all.first()?.parse().ok()?, millis(1)?),
+        "log" => server.greeting.push(text.trim_end_matches('\n').into()),
+        "each" => server.each = text.into(),
+        "on" | "late" | "pass" => {
+            let row = row(field.word, text)?;
+            server.rows = server.rows.iter().cloned().chain([row]).collect();
+        }
+        "files" => {
+            let (root, name) = text.split_once(' ')?;
+            server.says = Says::Files(root.trim_end_matches('/').into(), Str::new(), name.into());
+        }
+        "welcome" => {
+            let Says::Files(_, welcome, _) = &mut server.says else { return None };
+            *welcome = text.into();
+        }
+        "fine" => server.says = Says::Fine,
+        "grpc" => server.says = Says::Grpc,
+        "speaks" => {
+            let (speaks, folder) = (Speaks::of(text)?, Str::new());
+            server.store = Some(Arc::new(Store { speaks, folder, set: Vec::new() }));
+        }
+        "data" => {
+            let store = server.store.as_mut()?;
+            Arc::make_mut(store).folder = text.into();
+        }
+        "set" => program.set.push(text.into()),
+        "settings" => program.settings = text.into(),
+        "cpu" => server.cost = millis(0)?,
+        "work" => server.work = (millis(0)?, millis(1)?),
+        "takes" => program.takes.push((all.first()?.clone(), all[1..].to_vec())),
+        "sh" => program.does = Does::Script(text.into()),
+        "prints" => {
+            let mut parts = text.splitn(3, ' ');
+            let code = parts.next()?.parse().ok()?;
+            let takes = Duration::millis(parts.next()?.parse().ok()?);
+            program.does = Does::Ends(code, takes, parts.next().unwrap_or_default().into());
+        }
+        _ => return None,
+    }
+    Some(())
+}
+
+/// `on PATH [CODE] TEXT`, `late SECONDS PATH [CODE] TEXT`, `pass PATH URL`.
+fn row(word: &str, text: &str) -> Option<Row> {
+    let (after, text) = match word {
+        "late" => text.split_once(' ').map(|(n, rest)| (n.parse().ok(), rest))?,
+        _ => (Some(0), text),
+    };
+    let (path, text) = text.split_once([' ', '\n']).unwrap_or((text, ""));
+    let answer = if word == "pass" {
+        let url = text.split_once("://")?.1;
+        let (authority, path) = url.split_at(url.find('/').unwrap_or(url.len()));
+        let (host, port) = authority.split_once(':').unwrap_or((authority, "80"));
+        Answer::Pass(host.into(), port.parse().ok()?, path.into())
+    } else {
+        let (code, rest) = text.split_once(' ').unwrap_or((text, ""));
+        match code.parse::<u16>() {
+            Ok(code) if (100..600).contains(&code) => Answer::Text(code, rest.into()),
+            _ => Answer::Text(200, text.into()),
+        }
+    };
+    Some(Row { path: path.into(), after: Duration::secs(after?), answer })
+}
+
+fn client(names: Vec<Str>, fields: &[Field<'_>]) -> Result<Client, String> {
+    let mut client = Client { names, code: 1, ..Client::default() };
+    for field in fields {
+        let text = field.text.as_str();
+        let wrong = || format!("{}: {} {text}", field.number, field.word);
+        match field.word {
+            "up" => client.up = text.into(),
+            "down" => client.down = text.into(),
+            "open" => client.open = text.into(),
+            "first" => client.first = text.into(),
+            "code" => client.code = text.parse().map_err(|_| wrong())?,
+            "speaks" => (client.pings, client.reads) = (text == "ping", text == "page"),
+            "port" | "host" | "user" | "password" | "database" | "text" | "takes" => {
+                let mut all = words(text);
+                if field.word == "port" {
+                    client.port =
+                        all.first().and_then(|port| port.parse().ok()).ok_or_else(wrong)?;
+                    all.remove(0);
+                }
+                client.options.push((field.word.into(), all));
+            }
+            _ => return Err(wrong()),
+        }
+    }
+    Ok(client)
+}
+
+impl Image {
+    /// The program that its command line starts.
+    pub fn main(&self) -> &str {
+        let words = self.entrypoint.iter().chain(&self.cmd);
+        let own = { words }.find(|word| {
+            !word.ends_with("docker-entrypoint.sh") && *word != "docker-php-entrypoint"
+        });
+        own.map_or("", |word| base_name(word))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::shell::compile;
+
+    #[test]
+    fn the_text_can_be_read_and_its_scripts_too() {
+        let book = read(assets::text("images.txt")).unwrap();
+        assert!(book.images.len() > 100 && book.clients.len() > 7);
+        let programs = book.images.iter().flat_map(|image| image.programs.iter());
+        for program in programs {
+            if let Does::Script(text) = &program.does {
+                compile(text).unwrap_or_else(|why| panic!("{}: {why}", program.names[0]));
+            }
+        }
+        for client in &book.clients {
+            compile(&client.open).unwrap_or_else(|why| panic!("{}: {why}", client.names[0]));
+        }
+    }
+
+    fn check(text: &str, want: &str) {
+        assert_eq!(read(text).unwrap_err(), want);
+    }
+
+    #[test]
+    fn an_error_names_its_line() {
+        check("image a\n  colour red", "2: colour red");
+        check("# no\nimages a", "2: what is images?");
+        check("image a\nimage a", "2: there are two of a");
+        check("image a\n  port many", "2: port many");
+        check("|more", "1: nothing to go on with");
+    }
+
+    #[test]
+    fn an_image_is_known_by_the_end_of_its_name() {
+        let name = |text: &str| book().find(text).map_or("", |image| image.name.as_str());
+        assert_eq!(name("library/nginx"), "nginx");
+        assert_eq!(name("google-samples/containers/gke/gb-frontend"), "gb-frontend");
+        assert_eq!(
+            name("google-samples/microservices-demo/frontend"),
+            "microservices-demo/frontend"
+        );
+        assert_eq!(name("team/frontend"), "");
+    }
+}

@@ -1,0 +1,377 @@
+//! What a container's image and its place in the pod say of the programs and files in it.
+
+use std::sync::Arc;
+
+use api::core::v1::{Container, PodSpec, Probe};
+use api::int_or_string::IntOrString;
+use api::operator::is_operator;
+use base::{Duration, Str};
+use network::Protocol;
+
+use super::ask::{Ask, Client};
+use super::behaviour::{Behaviour, Line, version};
+use super::book::book;
+use super::fill::{Known, fill};
+use super::{folder, is_userland, language, own};
+use crate::ground;
+use crate::image::{Catalogue, Image, Reference};
+use crate::program::{Program, quoted};
+use crate::server::Server;
+use crate::shell::vm::Env;
+use crate::shell::{Script, compile};
+use crate::spec::{container_of, is_sidecar};
+
+/// What programs see of files.
+pub trait Tree {
+    /// The content of a file.
+    fn read(&self, path: &str) -> Option<Str>;
+    /// The names in a folder.
+    fn list(&self, folder: &str) -> Vec<String>;
+}
+
+/// What surrounds a program that starts.
+pub struct Around<'a> {
+    /// Its variables.
+    pub env: &'a Env,
+    /// The pod's host name.
+    pub hostname: &'a str,
+    /// The files of its container.
+    pub files: &'a dyn Tree,
+}
+
+/// What a command does.
+#[derive(Debug)]
+pub enum Act {
+    /// It listens, or only runs, until it is ended.
+    Serves(Box<Server>),
+    /// It is a script, with its parameters.
+    Runs(Arc<Script>, Vec<Str>),
+    /// It works for a while, prints and ends.
+    Ends {
+        /// How long it takes.
+        takes: Duration,
+        /// What it prints at its end.
+        prints: Str,
+        /// Its code.
+        code: i32,
+    },
+    /// It asks a server and prints the answer.
+    Asks(Box<Ask>),
+}
+
+/// The image of a container, and what the pod's spec says of its part in the pod. Replicas have equal ones.
+#[derive(Clone, Debug)]
+pub struct Inside {
+    /// The image.
+    pub image: Arc<Image>,
+    /// The last part of its name.
+    pub name: Str,
+    /// Its tag.
+    pub tag: Str,
+    /// The folder in which its programs start.
+    pub folder: Str,
+    /// Ports that the container declares, or that its own probes and hooks name.
+    pub ports: Vec<(u16, Protocol)>,
+    /// It is there for a piece of work and ends: an init container, or one of a Job.
+    pub works: bool,
+    /// It is the only one that stays in its pod.
+    pub alone: bool,
+    /// It is an operator, which acts on objects of custom kinds on a real cluster.
+    pub operates: bool,
+}
+
+impl PartialEq for Inside {
+    fn eq(&self, other: &Inside) -> bool {
+        Arc::ptr_eq(&self.image, &other.image)
+            && (&self.name, &self.tag, &self.folder) == (&other.name, &other.tag, &other.folder)
+            && (&self.ports, self.works, self.alone) == (&other.ports, other.works, other.alone)
+    }
+}
+
+impl Inside {
+    /// The variables that its image sets.
+    pub fn env(&self) -> impl Iterator<Item = (Str, Str)> {
+        let known = move |name: &str| match name {
+            "version" => Known::Value(version(&self.tag).into()),
+            _ => Known::Later,
+        };
+        let filled = move |text: &Str| match text.contains("{{") {
+            true => fill(text, &known).into(),
+            false => text.clone(),
+        };
+        self.image.env.iter().map(move |(name, value)| (name.clone(), filled(value)))
+    }
+
+    /// Of a container of a pod; init containers come first.
+    pub fn new(catalogue: &Catalogue, pod: &PodSpec, index: usize) -> Inside {
+        let spec = container_of(pod, index);
+        let (image, short, tag) = match Reference::parse(&spec.image) {
+            Ok(reference) => {
+                let image = catalogue.find(&reference).clone();
+                (image, Str::from(reference.short()), reference.tag)
+            }
+            Err(_) => (catalogue.unknown(), spec.image.clone(), Str::new()),
+        };
+        let init = index < pod.init_containers.len() && !is_sidecar(spec);
+        let ports = ports(spec);
+        let watched = spec.readiness_probe.is_some() || spec.liveness_probe.is_some();
+        let ends = matches!(pod.restart_policy.as_str(), "Never" | "OnFailure");
+        Inside {
+            image,
+            name: short.rsplit('/').next().unwrap_or_default().into(),
+            tag,
+            folder: spec.working_dir.clone(),
+            works: init || ends && ports.is_empty() && !watched,
+            ports,
+            alone: pod.containers.len() == 1,
+            operates: is_operator(spec),
+        }
+    }
+
+    /// What the container runs first; the error is the runtime's.
+    pub fn program(
+        &self,
+        command: &[Str],
+        args: &[Str],
+        around: &Around<'_>,
+    ) -> Result<Program, String> {
+        let image = &*self.image;
+        if let Some(program) = &image.program
+            && command.is_empty()
+        {
+            return Ok(program.clone());
+        }
+        let words = image.command_line(command, args);
+        let name = words.first().map_or("", |word| base_name(word));
+        if let Some((names, message)) = &image.needs
+            && command.is_empty()
+            && name == image.main()
+            && !names.iter().any(|name| around.env.get(name).is_some_and(|v| !v.is_empty()))
+        {
+            let takes = Duration::millis(300);
+            return Ok(Program::Task { takes, prints: format!("{message}\n").into(), code: 1 });
+        }
+        if let Some(program) = script(name, &words) {
+            return Ok(program);
+        }
+        if self.client(name).is_some() {
+            return Ok(Program::Script(quoted(&words), Vec::new()));
+        }
+        match self.command(&words, Some(""), true, around) {
+            Some(Act::Serves(server)) if self.own(name) => {
+                Ok(own::with_calls(*server, &words, around.env))
+            }
+            Some(Act::Serves(server)) => Ok(Program::Server(Arc::new(*server))),
+            Some(Act::Runs(script, args)) => Ok(Program::Script(script, args)),
+            Some(Act::Ends { takes, prints, code }) => Ok(Program::Task { takes, prints, code }),
+            Some(Act::Asks(_)) => Ok(Program::Script(quoted(&words), Vec::new())),
+            None if image.shell && self.has_tool(name) => {
+                Ok(Program::Script(quoted(&words), Vec::new()))
+            }
+            None => Err(not_found(words.first().map_or("", String::as_str))),
+        }
+    }
+
+    /// What a command does that is neither a function nor a builtin of the shell. `input` is what it can read, `None`
+    /// an open end. `last` tells that nothing follows it in the script of a container: then a program of one's own
+    /// serves, if the container is there to serve. `None` leaves it to the tools of the userland.
+    pub fn command(
+        &self,
+        words: &[String],
+        input: Option<&str>,
+        last: bool,
+        around: &Around<'_>,
+    ) -> Option<Act> {
+        let words = &words[wrappers(words)..];
+        let first = words.first()?;
+        let name = base_name(first);
+        if let Some(client) = self.client(name) {
+            return Some(client.act(words, input, around));
+        }
+        if name == own::SERVER {
+            return self.command(&words[1..], input, true, around);
+        }
+        if folder::is_httpd(&self.name, name) {
+            return Some(folder::httpd(words, &self.folder));
+        }
+        if let Some(behaviour) = self.behaviour(name, words.get(1)) {
+            let mut act = behaviour.act(&Line { words, tag: &self.tag, around });
+            if let Act::Serves(server) = &mut act
+                && self.image.open
+                && server.greeting.is_empty()
+            {
+                server.greeting.push(own::greeting(self, &server.ports));
+            }
+            return Some(act);
+        }
+        let brought = if first.contains('/') { around.files.read(first) } else { None };
+        if let Some(text) = brought.as_ref().filter(|text| text.starts_with("#!")) {
+            let head = text.lines().next().unwrap_or_default();
+            if head.ends_with("sh") || head.contains("sh ") {
+                let args = words[1..].iter().map(Str::from).collect();
+                return Some(match compile(text) {
+                    Ok(script) => Act::Runs(script, args),
+                    Err(why) => ends(0, format!("{why}\n"), 2),
+                });
+            }
+        }
+        if let Some(act) = language::act(self, name, words) {
+            return Some(act);
+        }
+        let program = brought.is_some_and(|text| text.starts_with(BINARY));
+        let own = self.own(name) || program && !is_userland(name);
+        own.then(|| own::act(self, words, last, around))
+    }
+
+    /// Whether the image has such a program beside its userland.
+    pub fn has(&self, program: &str) -> bool {
+        let name = base_name(program);
+        self.own(name)
+            || folder::is_httpd(&self.name, name)
+            || self.client(name).is_some()
+            || self.image.programs.iter().any(|own| own.names.iter().any(|own| own == name))
+    }
+
+    /// Whether the image has a program of its own for a name and first argument.
+    pub fn brings(&self, name: &str, first: Option<&str>) -> bool {
+        let first = first.map(str::to_string);
+        self.image.programs.iter().any(|own| own.fits(name, first.as_ref()))
+    }
+
+    /// Whether a tool of the userland is in the image.
+    fn has_tool(&self, name: &str) -> bool {
+        let known = is_userland(name) || shell::commands::knows(name);
+        known && !ground::at(ground::system_of(self)).lacks(&self.name, name)
+    }
+
+    /// A file that the image brings. Of an image that nobody knows every file is there that is asked for by name.
+    pub fn file(&self, path: &str) -> Option<Str> {
+        let known = self.files().iter().find(|(own, _)| own == path);
+        let own = || {
+            let name = base_name(path);
+            let file = self.image.open && !name.is_empty() && !path.starts_with("/dev/");
+            let program = path.contains("/bin/") || !name.contains('.');
+            file.then(|| if program { BINARY.into() } else { Str::new() })
+        };
+        known.map(|(_, text)| text.clone()).or_else(own)
+    }
+
+    /// All files that the image brings beside those of every system, by full path.
+    pub fn files(&self) -> &[(Str, Str)] {
+        &self.image.files
+    }
+
+    /// Whether a program is one that only its author knows.
+    fn own(&self, name: &str) -> bool {
+        (self.image.open || self.image.language) && !is_userland(name)
+    }
+
+    fn behaviour(&self, name: &str, first: Option<&String>) -> Option<&Behaviour> {
+        let fits = |behaviour: &&Behaviour| behaviour.fits(name, first);
+        let of = |image: &'_ Image| -> Option<usize> {
+            // One that is about this first argument goes before one that is about any.
+            let special =
+                image.programs.iter().position(|b| !b.first.is_empty() && b.fits(name, first));
+            special.or_else(|| image.programs.iter().position(|b| fits(&b)))
+        };
+        match of(&self.image) {
+            Some(at) => self.image.programs.get(at),
+            None if self.image.open => {
+                book().official().find_map(|image| image.programs.get(of(image)?))
+            }
+            None => None,
+        }
+    }
+
+    fn client(&self, name: &str) -> Option<&'static Arc<Client>> {
+        let client = book().client(name)?;
+        // The scripts of `images.txt` look at others with these.
+        let plain = matches!(name, "reach" | "fetch" | "keys");
+        let has = plain || self.image.open || self.image.clients.iter().any(|own| own == name);
+        has.then_some(client)
+    }
+}
+
+/// With this a program begins that is no script.
+const BINARY: &str = "\u{7f}ELF";
+
+/// The end of a task.
+pub fn ends(millis: i64, prints: impl Into<Str>, code: i32) -> Act {
+    Act::Ends { takes: Duration::millis(millis), prints: prints.into(), code }
+}
+
+/// The last part of a path.
+pub fn base_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or_default()
+}
+
+/// How many words at the start only hand on to the next ones, as the wrapper scripts of images do.
+pub fn wrappers(words: &[String]) -> usize {
+    let wraps = |word: &String| {
+        matches!(
+            base_name(word),
+            "docker-entrypoint.sh" | "docker-php-entrypoint" | "tini" | "dumb-init" | "--"
+        )
+    };
+    words.iter().take(words.len().saturating_sub(1)).take_while(|word| wraps(word)).count()
+}
+
+/// A shell with its script.
+fn script(name: &str, words: &[String]) -> Option<Program> {
+    if !matches!(name, "sh" | "bash" | "ash" | "dash" | "zsh") {
+        return None;
+    }
+    let flag = |word: &String| word.starts_with('-') && word.ends_with('c') && word.len() < 6;
+    let flag = words.iter().position(flag)?;
+    let text = words.get(flag + 1).cloned().unwrap_or_default();
+    Some(match compile(&text) {
+        Ok(script) => Program::Script(script, words.iter().skip(flag + 3).map(Str::from).collect()),
+        Err(message) => {
+            let prints = format!("{message}\n").into();
+            Program::Task { takes: Duration::millis(5), prints, code: 2 }
+        }
+    })
+}
+
+fn not_found(first: &str) -> String {
+    let why = if first.contains('/') {
+        format!("stat {first}: no such file or directory: unknown")
+    } else {
+        "executable file not found in $PATH: unknown".to_string()
+    };
+    format!(
+        "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc \
+         create failed: unable to start container process: error during container init: exec: \
+         \"{first}\": {why}"
+    )
+}
+
+/// The ports that a container declares, and those that its probes and hooks name by number.
+fn ports(spec: &Container) -> Vec<(u16, Protocol)> {
+    let declared = spec.ports.iter();
+    let mut all: Vec<(u16, Protocol)> = declared
+        .filter_map(|port| Some((port.container_port as u16, Protocol::of(&port.protocol)?)))
+        .collect();
+    let mut add = |port: Option<&IntOrString>| {
+        if let Some(IntOrString::Int(port)) = port
+            && let Ok(port) = u16::try_from(*port)
+            && !all.contains(&(port, Protocol::Tcp))
+        {
+            all.push((port, Protocol::Tcp));
+        }
+    };
+    let own = |host: &str| matches!(host, "" | "localhost" | "127.0.0.1");
+    let probes = [&spec.startup_probe, &spec.liveness_probe, &spec.readiness_probe];
+    for probe in probes.into_iter().flatten() {
+        let probe: &Probe = probe;
+        add(probe.http_get.as_ref().filter(|http| own(&http.host)).map(|http| &http.port));
+        add(probe.tcp_socket.as_ref().filter(|tcp| own(&tcp.host)).map(|tcp| &tcp.port));
+        add(probe.grpc.as_ref().map(|grpc| IntOrString::Int(grpc.port)).as_ref());
+    }
+    if let Some(hooks) = &spec.lifecycle {
+        for hook in [&hooks.post_start, &hooks.pre_stop].into_iter().flatten() {
+            add(hook.http_get.as_ref().filter(|http| own(&http.host)).map(|http| &http.port));
+        }
+    }
+    all
+}

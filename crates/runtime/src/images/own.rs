@@ -1,0 +1,173 @@
+//! Programs that only their authors know: what a manifest says of them is true.
+//!
+//! An init container or a Job does its work and ends well. A server listens on the ports that are declared or
+//! probed, prints a line, and calls the Services that its variables name now and then.
+
+use std::sync::Arc;
+
+use base::{Duration, Str};
+use network::Protocol;
+
+use super::inside::{Act, Around, Inside, ends};
+use super::language;
+use crate::program::{Program, quote};
+use crate::server::{Answer, Row, Says, Server, Term};
+use crate::shell::compile;
+use crate::shell::vm::Env;
+
+/// By this name a script starts the container's own server, whose command line follows.
+pub const SERVER: &str = "own-server";
+
+/// What such a program does.
+pub fn act(inside: &Inside, words: &[String], last: bool, around: &Around<'_>) -> Act {
+    let asks = |word: &String| matches!(word.as_str(), "--version" | "-v" | "--help" | "version");
+    if !last || words.len() == 2 && asks(&words[1]) {
+        return ends(20, "", 0);
+    }
+    if inside.works {
+        let text = language::prints(inside, words, around);
+        let done = || format!("{}: done\n", inside.name);
+        return ends(1_500, text.unwrap_or_else(done), 0);
+    }
+    Act::Serves(Box::new(server(inside, words, around)))
+}
+
+/// The server of a container that is there to serve.
+pub fn server(inside: &Inside, words: &[String], around: &Around<'_>) -> Server {
+    let mut server = Server::new(&[], Says::Fine);
+    server.ports.clone_from(&inside.ports);
+    let source = language::source(inside, words, around);
+    if server.ports.is_empty() {
+        let option = words.iter().find_map(|word| word.strip_prefix("--port="));
+        let named = option.or(around.env.get("PORT").map(Str::as_str));
+        let port = named.and_then(|port| port.parse().ok());
+        let port = port.or_else(|| language::port(source.as_ref()?));
+        server.ports.extend(port.map(|port| (port, Protocol::Tcp)));
+    }
+    server.any_port = server.ports.is_empty() && inside.alone;
+    if let Some(text) = source.as_ref().and_then(|source| language::answer(source)) {
+        let answer = Answer::Text(200, text.into());
+        server.rows = Arc::new([Row { path: base::lit!("*"), after: Duration::ZERO, answer }]);
+    }
+    server.starts_in = Duration::millis(200);
+    server.term = Term::Ends(0, Duration::millis(100));
+    server.greeting.push(greeting(inside, &server.ports));
+    if inside.operates {
+        let text = "this cluster is a model: the operator runs, and nothing acts on its resources";
+        server.greeting.push(text.into());
+    }
+    server
+}
+
+/// What a server prints of which nobody knows the words.
+pub fn greeting(inside: &Inside, ports: &[(u16, Protocol)]) -> Str {
+    match ports.first() {
+        Some((port, _)) => format!("{} is ready on port {port}", inside.name).into(),
+        None => format!("{} is ready", inside.name).into(),
+    }
+}
+
+/// A server that calls others from time to time, if its variables name any.
+pub fn with_calls(server: Server, words: &[String], env: &Env) -> Program {
+    let calls = calls(env);
+    if calls.is_empty() {
+        return Program::Server(Arc::new(server));
+    }
+    let words: Vec<String> = words.iter().map(|word| quote(word)).collect();
+    let text = format!(
+        "trap 'exit 0' TERM\n{SERVER} {} &\nwhile true; do sleep 30\n{}done >/dev/null 2>&1 &\nwait\n",
+        words.join(" "),
+        calls.concat()
+    );
+    match compile(&text) {
+        Ok(script) => Program::Script(script, Vec::new()),
+        Err(_) => Program::Server(Arc::new(server)),
+    }
+}
+
+/// Usual ports by words that stand in an address or in the name of a variable.
+const PORTS: &[(&str, u16)] = &[
+    ("https", 443),
+    ("http", 80),
+    ("postgres", 5432),
+    ("pg", 5432),
+    ("mysql", 3306),
+    ("mariadb", 3306),
+    ("redis", 6379),
+    ("mongo", 27017),
+    ("amqp", 5672),
+    ("rabbit", 5672),
+    ("nats", 4222),
+    ("kafka", 9092),
+    ("memcache", 11211),
+];
+/// A program calls at most so many others.
+const CALLS_MAX: usize = 8;
+
+/// Commands that call the Services whose addresses stand in variables.
+fn calls(env: &Env) -> Vec<String> {
+    let mut all = Vec::new();
+    for (name, value) in env {
+        let names_host = ["HOST", "ADDR", "ADDRESS", "SERVER", "URL", "URI", "ENDPOINT"];
+        let (scheme, rest) = value.split_once("://").unwrap_or(("", value));
+        let authority = rest.split('/').next().unwrap_or_default();
+        let authority = authority.rsplit('@').next().unwrap_or_default();
+        let (host, port) = authority.split_once(':').unwrap_or((authority, ""));
+        let told =
+            !scheme.is_empty() || !port.is_empty() || names_host.iter().any(|e| name.ends_with(e));
+        if !told || !service(host) {
+            continue;
+        }
+        let words = format!("{scheme} {name} {host}").to_lowercase();
+        let usual = PORTS.iter().find(|(word, _)| words.contains(word)).map(|(_, port)| *port);
+        let companion =
+            name.strip_suffix("HOST").and_then(|start| env.get(format!("{start}PORT").as_str()));
+        let port = port.parse().ok().or_else(|| companion?.parse().ok()).or(usual);
+        let Some(port) = port.filter(|port| *port >= 80) else { continue };
+        all.push(match scheme {
+            "http" | "https" => format!("fetch {host}:{port}/\n"),
+            _ => format!("reach {host} {port}\n"),
+        });
+    }
+    base::sort::naturally(&mut all);
+    all.dedup();
+    all.truncate(CALLS_MAX);
+    all
+}
+
+/// Whether a host can be a Service: one word, or a name of the cluster.
+fn service(host: &str) -> bool {
+    let sound =
+        host.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c));
+    let near = !host.contains('.') || host.contains(".svc");
+    sound && near && host.starts_with(|c: char| c.is_ascii_lowercase()) && host != "localhost"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn check(env: &[(&str, &str)], want: &str) {
+        let env = env.iter().map(|(name, value)| (Str::from(*name), Str::from(*value))).collect();
+        assert_eq!(calls(&env).concat(), want);
+    }
+
+    #[test]
+    fn addresses_of_services_are_called() {
+        check(&[("CATALOG", "http://catalog:8080/v1")], "fetch catalog:8080/\n");
+        check(&[("DATABASE_URL", "postgres://me:secret@db/shop")], "reach db 5432\n");
+        check(&[("CARTS_SERVICE_ADDR", "carts:7070")], "reach carts 7070\n");
+        check(&[("DB_HOST", "store"), ("DB_PORT", "3307")], "reach store 3307\n");
+        check(
+            &[("CART_ADDR", "cart.shop.svc.cluster.local:7070")],
+            "reach cart.shop.svc.cluster.local 7070\n",
+        );
+    }
+
+    #[test]
+    fn other_values_are_left_alone() {
+        check(&[("SHOP_SERVICE_HOST", "10.96.0.7"), ("SHOP_PORT", "tcp://10.96.0.7:80")], "");
+        check(&[("API", "https://api.example.com"), ("MODE", "fast"), ("LEVEL", "info:7")], "");
+        check(&[("GREETING", "hello"), ("SELF_HOST", "localhost")], "");
+    }
+}

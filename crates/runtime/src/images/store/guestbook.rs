@@ -1,0 +1,46 @@
+//! The guestbook of the test image agnhost: a front that passes entries on, a primary that keeps them, and replicas.
+//!
+//! Known deviations:
+//! - A replica hands every question on to its primary. Values are kept as they stand in the URL.
+
+use api::Json;
+use network::{HttpRequest, HttpResponse, To};
+
+use super::Store;
+use crate::image::hex;
+use crate::server::{Desk, Next, field};
+
+impl Store {
+    /// The answer to a request, or whom it asks for one.
+    pub fn guestbook(
+        &self,
+        request: &HttpRequest,
+        at: &mut Desk<'_>,
+    ) -> Result<HttpResponse, Box<Next>> {
+        let (key, value) = (field(request, "key"), field(request, "value"));
+        let pass = |host: &str, path: &str| {
+            let port =
+                self.setting("backend").find_map(|port| port.parse().ok()).unwrap_or(at.port);
+            let next = HttpRequest::get(host, format!("{path}?key={key}&value={value}"));
+            Err(Box::new((To::Name(host.into()), port, next)))
+        };
+        let says = |name: &str, text: &str| {
+            Ok(HttpResponse::new(200, format!("{{\"{name}\":{}}}", Json::str(text))))
+        };
+        let file = format!("{}/{}", self.folder, hex(key));
+        let primary = self.setting("replicaof").find(|host| !host.is_empty());
+        match (request.bare_path(), field(request, "cmd"), primary) {
+            ("/guestbook", "set", _) => pass("agnhost-primary", "/set"),
+            ("/guestbook", "get", _) => pass("agnhost-replica", "/get"),
+            ("/guestbook", ..) => Ok(HttpResponse::new(400, "cmd is get or set\n")),
+            ("/get" | "/set", ..) if key.is_empty() => Ok(HttpResponse::new(400, "no key\n")),
+            (path @ ("/get" | "/set"), _, Some(primary)) => pass(primary, path),
+            ("/get", ..) => says("data", &at.files.read(&file).unwrap_or_default()),
+            ("/set", ..) => match at.files.write(&file, value, false) {
+                Ok(()) => says("message", "Updated"),
+                Err(why) => Ok(HttpResponse::new(500, why)),
+            },
+            _ => Ok(HttpResponse::new(404, "404 page not found\n")),
+        }
+    }
+}

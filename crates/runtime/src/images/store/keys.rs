@@ -1,0 +1,539 @@
+//! The keys of redis: texts, lists, sets and maps, with their time to live.
+//!
+//! Known deviations:
+//! - No scripts, streams, transactions or subscriptions; commands that would wait for an item do not wait.
+
+use base::{BTreeMap, Str};
+
+use super::{BYTES_MAX, Question, Store, WORD, escape, unescape};
+use crate::server::Desk;
+use crate::shell::text::fits;
+
+/// A value: `s` text, `l` list, `t` set, `h` map, `z` sorted set; items of maps and sorted sets come in pairs.
+#[derive(Clone, Debug, Default)]
+struct Value {
+    kind: char,
+    /// Seconds since the epoch at which it goes; 0 for never.
+    until: i64,
+    items: Vec<String>,
+}
+
+type Keys = BTreeMap<String, Value>;
+
+enum Reply {
+    Status(&'static str),
+    Text(Option<String>),
+    Number(i64),
+    List(Vec<String>),
+    Error(String),
+}
+
+const WRONG: &str = "WRONGTYPE Operation against a key holding the wrong kind of value";
+
+pub fn answer(
+    store: &Store,
+    question: Option<Question>,
+    text: &str,
+    at: &mut Desk<'_>,
+) -> Result<String, (Str, u16)> {
+    let wire = question.is_none();
+    let question = question.unwrap_or(Question { text: text.into(), ..Question::default() });
+    let path = format!("{}/dump.rdb", store.folder);
+    let now = at.now.unix_seconds();
+    let mut out = String::new();
+    for line in question.text.lines().filter(|line| !line.trim().is_empty()) {
+        let words = if question.apart {
+            line.split(WORD).map(str::to_string).collect()
+        } else {
+            split(line)
+        };
+        let Some(name) = words.first().map(|word| word.to_lowercase()) else { continue };
+        let own = matches!(name.as_str(), "ping" | "config" | "info" | "role" | "auth" | "echo");
+        let leader = store.setting("replicaof").chain(store.setting("slaveof")).next();
+        if let Some((host, port)) = leader.and_then(|leader| leader.split_once(' '))
+            && !own
+        {
+            return Err((host.into(), port.trim().parse().unwrap_or(6379)));
+        }
+        let locked =
+            store.setting("requirepass").any(|word| !word.is_empty() && word != question.password);
+        let reply = if locked && name != "auth" {
+            Reply::Error("NOAUTH Authentication required.".into())
+        } else {
+            let mut keys = read(&at.files.read(&path).unwrap_or_default(), now);
+            let before = keys.len();
+            let mut changed = false;
+            let reply =
+                run(store, &name, &words[1..], &mut keys, &mut changed, at, leader.is_some());
+            if changed || keys.len() != before {
+                let text = write(&keys);
+                if text.len() > BYTES_MAX {
+                    let why = "OOM command not allowed when used memory > 'maxmemory'.";
+                    Reply::Error(why.into())
+                } else {
+                    match at.files.write(&path, &text, false) {
+                        Ok(()) => reply,
+                        Err(why) => {
+                            Reply::Error(format!("MISCONF Errors writing to the disk: {why}"))
+                        }
+                    }
+                }
+            } else {
+                reply
+            }
+        };
+        out += &if wire { reply.wire() } else { reply.show(question.pretty) };
+    }
+    Ok(out)
+}
+
+fn read(text: &str, now: i64) -> Keys {
+    let line = |line: &str| {
+        let mut fields = line.split('\t').map(unescape);
+        let kind = fields.next()?.chars().next()?;
+        let until = fields.next()?.parse().ok()?;
+        let key = fields.next()?;
+        let gone = until != 0 && until <= now;
+        (!gone).then(|| (key, Value { kind, until, items: fields.collect() }))
+    };
+    text.lines().filter_map(line).collect()
+}
+
+fn write(keys: &Keys) -> String {
+    let mut out = String::new();
+    for (key, value) in keys {
+        out += &format!("{}\t{}\t{}", value.kind, value.until, escape(key));
+        value.items.iter().for_each(|item| out += &format!("\t{}", escape(item)));
+        out.push('\n');
+    }
+    out
+}
+
+/// The words of a line; quotes keep them together.
+fn split(line: &str) -> Vec<String> {
+    let (mut words, mut word, mut quote, mut some) = (Vec::new(), String::new(), None, false);
+    for c in line.trim().chars() {
+        match quote {
+            Some(open) if c == open => quote = None,
+            None if c == '"' || c == '\'' => (quote, some) = (Some(c), true),
+            None if c.is_whitespace() => {
+                if some {
+                    words.push(std::mem::take(&mut word));
+                }
+                some = false;
+            }
+            _ => {
+                word.push(c);
+                some = true;
+            }
+        }
+    }
+    if some {
+        words.push(word);
+    }
+    words
+}
+
+/// Runs one command.
+fn run(
+    store: &Store,
+    name: &str,
+    args: &[String],
+    keys: &mut Keys,
+    changed: &mut bool,
+    at: &Desk<'_>,
+    follows: bool,
+) -> Reply {
+    let now = at.now.unix_seconds();
+    let arg = |n: usize| args.get(n).map(String::as_str).unwrap_or_default();
+    let number = |n: usize| arg(n).parse::<i64>().ok();
+    let few = || Reply::Error(format!("ERR wrong number of arguments for '{name}' command"));
+    match name {
+        "ping" => return arg_or(args, "PONG"),
+        "echo" => return Reply::Text(Some(arg(0).into())),
+        "auth" | "select" | "save" | "client" | "multi" | "wait" | "replicaof" | "slaveof" => {
+            return Reply::Status("OK");
+        }
+        "bgsave" => return Reply::Status("Background saving started"),
+        "dbsize" => return Reply::Number(keys.len() as i64),
+        "publish" | "persist" => return Reply::Number(0),
+        "flushall" | "flushdb" => {
+            keys.clear();
+            *changed = true;
+            return Reply::Status("OK");
+        }
+        "role" => return Reply::List(vec![if follows { "slave" } else { "master" }.into()]),
+        "info" => {
+            let role = if follows { "slave" } else { "master" };
+            let count = keys.len();
+            let text = format!(
+                "# Server\nredis_version:7.4.7\n# Replication\nrole:{role}\nconnected_slaves:0\n\
+                 # Keyspace\ndb0:keys={count},expires=0,avg_ttl=0"
+            );
+            return Reply::Text(Some(text));
+        }
+        "config" if arg(0).eq_ignore_ascii_case("get") => return config(store, arg(1)),
+        "config" => return Reply::Status("OK"),
+        "keys" | "scan" => {
+            let pattern = if name == "keys" { arg(0) } else { "*" };
+            return Reply::List(keys.keys().filter(|key| fits(pattern, key)).cloned().collect());
+        }
+        "exists" | "del" | "unlink" => {
+            let known = args.iter().filter(|key| keys.contains_key(*key)).count();
+            if name != "exists" {
+                args.iter().for_each(|key| drop(keys.remove(key)));
+            }
+            return Reply::Number(known as i64);
+        }
+        "mget" => {
+            let value = |key| keys.get(key).and_then(|v: &Value| v.items.first()).cloned();
+            return Reply::List(args.iter().map(|key| value(key).unwrap_or_default()).collect());
+        }
+        "mset" => {
+            for pair in args.chunks_exact(2) {
+                let value = Value { kind: 's', until: 0, items: vec![pair[1].clone()] };
+                keys.insert(pair[0].clone(), value);
+            }
+            *changed = true;
+            return Reply::Status("OK");
+        }
+        _ => {}
+    }
+    let known = matches!(name, "type" | "ttl" | "expire") || shape(name).is_some();
+    let Some(key) = args.first().filter(|_| known).cloned() else {
+        if known {
+            return few();
+        }
+        let rest: String = args.iter().map(|arg| format!("'{arg}' ")).collect();
+        let why = format!("ERR unknown command '{name}', with args beginning with: {rest}");
+        return Reply::Error(why);
+    };
+    match name {
+        "type" => {
+            return Reply::Status(match keys.get(&key).map(|value| value.kind) {
+                None => "none",
+                Some('l') => "list",
+                Some('t') => "set",
+                Some('h') => "hash",
+                Some('z') => "zset",
+                Some(_) => "string",
+            });
+        }
+        "ttl" => {
+            let left = |value: &Value| if value.until == 0 { -1 } else { value.until - now };
+            return Reply::Number(keys.get(&key).map_or(-2, left));
+        }
+        "expire" => {
+            let (Some(value), Some(time)) = (keys.get_mut(&key), number(1)) else {
+                return Reply::Number(0);
+            };
+            value.until = now + time;
+            *changed = true;
+            return Reply::Number(1);
+        }
+        _ => {}
+    }
+    let Some((kind, fewest)) = shape(name) else { return few() };
+    if args.len() < fewest {
+        return few();
+    }
+    let had = keys.get(&key).cloned();
+    if had.as_ref().is_some_and(|value| value.kind != kind) && name != "set" {
+        return Reply::Error(WRONG.into());
+    }
+    let mut value = had.clone().unwrap_or(Value { kind, until: 0, items: Vec::new() });
+    let reply = match kind {
+        's' => text(name, &args[1..], &mut value, now),
+        'l' => list(name, &args[1..], &mut value.items),
+        't' => set(name, &args[1..], &mut value.items),
+        _ => pairs(name, &args[1..], &mut value.items),
+    };
+    let same = had.as_ref().is_some_and(|had| had.items == value.items && had.until == value.until);
+    if !same {
+        *changed = true;
+        if value.items.is_empty() {
+            keys.remove(&key);
+        } else {
+            keys.insert(key, value);
+        }
+    }
+    if let Ok(Reply::Text(Some(item))) = &reply
+        && name == "rpoplpush"
+    {
+        let other = keys.entry(args[1].clone()).or_default();
+        other.kind = 'l';
+        other.items.insert(0, item.clone());
+    }
+    reply.unwrap_or_else(Reply::Error)
+}
+
+fn arg_or(args: &[String], other: &'static str) -> Reply {
+    args.first().map_or(Reply::Status(other), |text| Reply::Text(Some(text.clone())))
+}
+
+/// The kind of value that a command is about, and how many words it takes at least.
+fn shape(name: &str) -> Option<(char, usize)> {
+    Some(match name {
+        "get" | "getdel" | "strlen" | "incr" | "decr" => ('s', 1),
+        "set" | "setnx" | "getset" | "append" | "incrby" | "decrby" => ('s', 2),
+        "lpop" | "rpop" | "blpop" | "brpop" | "llen" => ('l', 1),
+        "lpush" | "rpush" | "lindex" | "rpoplpush" => ('l', 2),
+        "lrange" | "lrem" => ('l', 3),
+        "smembers" | "scard" | "spop" => ('t', 1),
+        "sadd" | "srem" | "sismember" => ('t', 2),
+        "hgetall" | "hkeys" | "hvals" | "hlen" => ('h', 1),
+        "hget" | "hdel" | "hexists" | "hmget" => ('h', 2),
+        "hset" | "hmset" | "hincrby" => ('h', 3),
+        "zcard" => ('z', 1),
+        "zscore" | "zrem" => ('z', 2),
+        "zadd" | "zrange" | "zincrby" => ('z', 3),
+        _ => return None,
+    })
+}
+
+type Done = Result<Reply, String>;
+
+fn text(name: &str, args: &[String], value: &mut Value, now: i64) -> Done {
+    let old = value.items.first().cloned();
+    let new = args.first().cloned().unwrap_or_default();
+    let mut put = |text: String| value.items = vec![text];
+    Ok(match name {
+        "get" => Reply::Text(old),
+        "getdel" => {
+            value.items.clear();
+            Reply::Text(old)
+        }
+        "getset" => {
+            put(new);
+            Reply::Text(old)
+        }
+        "strlen" => Reply::Number(old.map_or(0, |text| text.len() as i64)),
+        "append" => {
+            let text = old.unwrap_or_default() + &new;
+            let length = text.len() as i64;
+            put(text);
+            Reply::Number(length)
+        }
+        "setnx" => {
+            let free = old.is_none();
+            if free {
+                put(new);
+            }
+            Reply::Number(i64::from(free))
+        }
+        "set" => {
+            let option = |name: &str| args.iter().position(|arg| arg.eq_ignore_ascii_case(name));
+            if option("nx").is_some() && old.is_some() || option("xx").is_some() && old.is_none() {
+                return Ok(Reply::Text(None));
+            }
+            let time = option("ex").and_then(|at| args.get(at + 1)?.parse::<i64>().ok());
+            *value =
+                Value { kind: 's', until: time.map_or(0, |time| now + time), items: vec![new] };
+            Reply::Status("OK")
+        }
+        _ => {
+            let wrong = || "ERR value is not an integer or out of range".to_string();
+            let by: i64 = if args.is_empty() { 1 } else { new.parse().map_err(|_| wrong())? };
+            let by = if name.starts_with("decr") { by.wrapping_neg() } else { by };
+            let old: i64 = old.as_deref().unwrap_or("0").parse().map_err(|_| wrong())?;
+            let sum = old.checked_add(by).ok_or_else(wrong)?;
+            put(sum.to_string());
+            Reply::Number(sum)
+        }
+    })
+}
+
+/// A place in a list that may be counted from its end.
+fn place(text: &str, length: usize) -> i64 {
+    let at = text.parse::<i64>().unwrap_or(0);
+    if at < 0 { at + length as i64 } else { at }
+}
+
+fn part(items: &[String], from: &str, to: &str) -> Vec<String> {
+    let (from, to) = (place(from, items.len()).max(0), place(to, items.len()));
+    let keep = |at: usize| (from..=to).contains(&(at as i64));
+    items.iter().enumerate().filter(|(at, _)| keep(*at)).map(|(_, item)| item.clone()).collect()
+}
+
+fn list(name: &str, args: &[String], items: &mut Vec<String>) -> Done {
+    Ok(match name {
+        "lpush" | "rpush" => {
+            for arg in args {
+                let at = if name == "lpush" { 0 } else { items.len() };
+                items.insert(at, arg.clone());
+            }
+            Reply::Number(items.len() as i64)
+        }
+        "lpop" | "blpop" => Reply::Text((!items.is_empty()).then(|| items.remove(0))),
+        "rpop" | "brpop" | "rpoplpush" => Reply::Text(items.pop()),
+        "llen" => Reply::Number(items.len() as i64),
+        "lindex" => {
+            let at = place(&args[0], items.len());
+            Reply::Text(usize::try_from(at).ok().and_then(|at| items.get(at)).cloned())
+        }
+        "lrem" => {
+            let before = items.len();
+            items.retain(|item| *item != args[1]);
+            Reply::Number((before - items.len()) as i64)
+        }
+        _ => Reply::List(part(items, &args[0], &args[1])),
+    })
+}
+
+fn set(name: &str, args: &[String], items: &mut Vec<String>) -> Done {
+    let before = items.len() as i64;
+    Ok(match name {
+        "sadd" => {
+            items.extend(args.iter().cloned());
+            base::sort::naturally(items);
+            items.dedup();
+            Reply::Number(items.len() as i64 - before)
+        }
+        "srem" => {
+            items.retain(|item| !args.contains(item));
+            Reply::Number(before - items.len() as i64)
+        }
+        "sismember" => Reply::Number(i64::from(items.contains(&args[0]))),
+        "scard" => Reply::Number(before),
+        "spop" => Reply::Text(items.pop()),
+        _ => Reply::List(items.clone()),
+    })
+}
+
+/// Maps, and sorted sets, whose pairs are member and score.
+fn pairs(name: &str, args: &[String], items: &mut Vec<String>) -> Done {
+    let find = |items: &[String], key: &str| items.iter().step_by(2).position(|k| k == key);
+    let value = |items: &[String], key: &str| find(items, key).map(|at| items[at * 2 + 1].clone());
+    let before = items.len() as i64 / 2;
+    let mut put = |key: &str, value: String| match find(items, key) {
+        Some(at) => items[at * 2 + 1] = value,
+        None => items.extend([key.to_string(), value]),
+    };
+    Ok(match name {
+        "hset" | "hmset" | "zadd" => {
+            for pair in args.chunks_exact(2) {
+                let (key, value) = if name == "zadd" { (1, 0) } else { (0, 1) };
+                put(&pair[key], pair[value].clone());
+            }
+            match name {
+                "hmset" => Reply::Status("OK"),
+                _ => Reply::Number(items.len() as i64 / 2 - before),
+            }
+        }
+        "hincrby" | "zincrby" => {
+            let (key, by) = if name == "zincrby" { (1, 0) } else { (0, 1) };
+            let number = |text: &str| text.parse::<i64>().unwrap_or(0);
+            let old = value(items, &args[key]).map_or(0, |old| number(&old));
+            let sum = old.saturating_add(number(&args[by]));
+            match find(items, &args[key]) {
+                Some(at) => items[at * 2 + 1] = sum.to_string(),
+                None => items.extend([args[key].clone(), sum.to_string()]),
+            }
+            Reply::Number(sum)
+        }
+        "hget" | "zscore" => Reply::Text(value(items, &args[0])),
+        "hmget" => Reply::List(args.iter().map(|k| value(items, k).unwrap_or_default()).collect()),
+        "hexists" => Reply::Number(i64::from(find(items, &args[0]).is_some())),
+        "hdel" | "zrem" => {
+            for key in args {
+                if let Some(at) = find(items, key) {
+                    items.drain(at * 2..at * 2 + 2);
+                }
+            }
+            Reply::Number(before - items.len() as i64 / 2)
+        }
+        "hlen" | "zcard" => Reply::Number(before),
+        "hkeys" => Reply::List(items.iter().step_by(2).cloned().collect()),
+        "hvals" => Reply::List(items.iter().skip(1).step_by(2).cloned().collect()),
+        "zrange" => {
+            let score = |pair: &[String]| pair[1].parse::<f64>().unwrap_or(0.0);
+            let mut all: Vec<&[String]> = items.chunks_exact(2).collect();
+            base::sort::by(&mut all, |a, b| score(a).total_cmp(&score(b)).then(a[0].cmp(&b[0])));
+            let names: Vec<String> = all.iter().map(|pair| pair[0].clone()).collect();
+            Reply::List(part(&names, &args[0], &args[1]))
+        }
+        _ => Reply::List(items.clone()),
+    })
+}
+
+/// Settings that are asked for although nobody has made them.
+const USUAL: &[&str] = &[
+    "appendonly no",
+    "databases 16",
+    "dir /data",
+    "maxclients 10000",
+    "maxmemory 0",
+    "maxmemory-policy noeviction",
+    "port 6379",
+    "requirepass ",
+    "save 3600 1 300 100 60 10000",
+    "timeout 0",
+];
+
+fn config(store: &Store, pattern: &str) -> Reply {
+    let pattern = pattern.to_lowercase();
+    let mut all: BTreeMap<&str, String> = BTreeMap::new();
+    for line in USUAL.iter().copied().chain(store.set.iter().map(Str::as_str)) {
+        if let Some((name, value)) = line.split_once(' ') {
+            all.insert(name, size(value.trim().trim_matches('"')));
+        }
+    }
+    let found = all.into_iter().filter(|(name, _)| fits(&pattern, name));
+    Reply::List(found.flat_map(|(name, value)| [name.to_string(), value]).collect())
+}
+
+/// `2mb` as redis tells it: in bytes.
+fn size(text: &str) -> String {
+    let at = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
+    let unit = match text[at..].to_lowercase().as_str() {
+        "k" => 1_000,
+        "kb" => 1 << 10,
+        "m" => 1_000_000,
+        "mb" => 1 << 20,
+        "g" => 1_000_000_000,
+        "gb" => 1 << 30,
+        _ => return text.into(),
+    };
+    text[..at].parse::<i64>().map_or(text.into(), |n| n.saturating_mul(unit).to_string())
+}
+
+impl Reply {
+    /// As redis-cli prints it, for a terminal or for a script.
+    fn show(&self, pretty: bool) -> String {
+        match self {
+            Reply::Status(text) => format!("{text}\n"),
+            Reply::Text(None) if pretty => "(nil)\n".into(),
+            Reply::Text(text) if pretty && text.as_ref().is_some_and(|t| !t.contains('\n')) => {
+                format!("{:?}\n", text.as_deref().unwrap_or_default())
+            }
+            Reply::Text(text) => format!("{}\n", text.as_deref().unwrap_or_default()),
+            Reply::Number(number) if pretty => format!("(integer) {number}\n"),
+            Reply::Number(number) => format!("{number}\n"),
+            Reply::List(items) if pretty && items.is_empty() => "(empty array)\n".into(),
+            Reply::List(items) if pretty => {
+                let wide = items.len().to_string().len();
+                let line = |(at, item)| format!("{:>wide$}) {item:?}\n", at + 1);
+                items.iter().enumerate().map(line).collect()
+            }
+            Reply::List(items) if items.is_empty() => "\n".into(),
+            Reply::List(items) => items.iter().map(|item| format!("{item}\n")).collect(),
+            Reply::Error(why) if pretty => format!("(error) {why}\n"),
+            Reply::Error(why) => format!("{why}\n\n"),
+        }
+    }
+
+    /// As it travels.
+    fn wire(&self) -> String {
+        let bulk = |text: &str| format!("${}\r\n{text}\r\n", text.len());
+        match self {
+            Reply::Status(text) => format!("+{text}\r\n"),
+            Reply::Text(None) => "$-1\r\n".into(),
+            Reply::Text(Some(text)) => bulk(text),
+            Reply::Number(number) => format!(":{number}\r\n"),
+            Reply::List(items) => {
+                format!("*{}\r\n", items.len()) + &items.iter().map(|i| bulk(i)).collect::<String>()
+            }
+            Reply::Error(why) => format!("-{why}\r\n"),
+        }
+    }
+}

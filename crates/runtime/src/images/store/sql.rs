@@ -1,0 +1,333 @@
+//! The words of SQL and its expressions.
+
+use crate::shell::text::fits;
+
+/// A word of a statement.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Token {
+    /// A name, a keyword or a sign.
+    Word(String),
+    /// A name in quotes.
+    Name(String),
+    /// A text in quotes.
+    Text(String),
+    /// A number.
+    Number(String),
+}
+
+/// A value; `None` is NULL.
+pub type Cell = Option<String>;
+
+/// Cuts a text into statements, each with its own text.
+pub fn statements(text: &str, mysql: bool) -> Result<Vec<(Vec<Token>, String)>, String> {
+    let chars: Vec<char> = text.chars().collect();
+    let (mut all, mut tokens, mut at, mut from) = (Vec::new(), Vec::new(), 0, 0);
+    while at < chars.len() {
+        let begin = at;
+        let c = chars[at];
+        let run = |at: usize, fits: &dyn Fn(char) -> bool| {
+            at + chars[at..].iter().take_while(|c| fits(**c)).count()
+        };
+        if c.is_whitespace() {
+            at += 1;
+        } else if c == '#' && mysql || c == '-' && chars.get(at + 1) == Some(&'-') {
+            at = run(at, &|c| c != '\n');
+        } else if c == ';' {
+            all.push((std::mem::take(&mut tokens), chars[from..at].iter().collect()));
+            at += 1;
+            from = at;
+        } else if matches!(c, '\'' | '"' | '`') {
+            let mut text = String::new();
+            at += 1;
+            loop {
+                match chars.get(at) {
+                    None => return Err(chars[begin..].iter().collect()),
+                    Some(own) if *own == c && chars.get(at + 1) == Some(&c) => at += 1,
+                    Some(own) if *own == c => break,
+                    Some('\\') if mysql => at += 1,
+                    _ => {}
+                }
+                text.extend(chars.get(at));
+                at += 1;
+            }
+            at += 1;
+            let is_text = c == '\'' || c == '"' && mysql;
+            tokens.push(if is_text { Token::Text(text) } else { Token::Name(text) });
+        } else if c.is_ascii_digit() {
+            at = run(at, &|c| c.is_ascii_digit() || c == '.');
+            tokens.push(Token::Number(chars[begin..at].iter().collect()));
+        } else if c.is_alphanumeric() || matches!(c, '_' | '@') {
+            at = run(at, &|c| c.is_alphanumeric() || matches!(c, '_' | '@' | '$'));
+            tokens.push(Token::Word(chars[begin..at].iter().collect()));
+        } else {
+            let two: String = chars[at..].iter().take(2).collect();
+            let long = matches!(two.as_str(), "<=" | ">=" | "<>" | "!=" | "||" | "::");
+            at += if long { 2 } else { 1 };
+            tokens.push(Token::Word(chars[begin..at].iter().collect()));
+        }
+    }
+    all.push((tokens, chars[from..].iter().collect()));
+    all.retain(|(tokens, _)| !tokens.is_empty());
+    Ok(all)
+}
+
+/// Reads a statement word by word.
+pub struct Reader<'a> {
+    /// Its words.
+    pub tokens: &'a [Token],
+    /// The next one.
+    pub at: usize,
+}
+
+impl Reader<'_> {
+    /// The next word in lower case; empty for texts, numbers and the end.
+    pub fn peek(&self) -> String {
+        match self.tokens.get(self.at) {
+            Some(Token::Word(word)) => word.to_lowercase(),
+            _ => String::new(),
+        }
+    }
+
+    /// Takes these words if they come next.
+    pub fn take(&mut self, words: &str) -> bool {
+        let before = self.at;
+        for word in words.split(' ') {
+            if self.peek() != word {
+                self.at = before;
+                return false;
+            }
+            self.at += 1;
+        }
+        true
+    }
+
+    /// A name.
+    pub fn name(&mut self) -> Result<String, usize> {
+        let name = match self.tokens.get(self.at) {
+            Some(Token::Name(name)) => name.clone(),
+            Some(Token::Word(word))
+                if word.starts_with(|c: char| c.is_alphabetic() || c == '_') =>
+            {
+                word.clone()
+            }
+            _ => return Err(self.at),
+        };
+        self.at += 1;
+        Ok(name)
+    }
+
+    /// A sign that has to come next.
+    pub fn expect(&mut self, word: &str) -> Result<(), usize> {
+        if self.take(word) { Ok(()) } else { Err(self.at) }
+    }
+
+    /// Whether nothing is left.
+    pub fn done(&self) -> bool {
+        self.at >= self.tokens.len()
+    }
+}
+
+/// What an expression can see.
+pub trait Row {
+    /// The value of a column.
+    fn column(&self, name: &str) -> Option<Cell>;
+    /// The value of a function without arguments, or of `@@name`.
+    fn fact(&self, name: &str) -> Option<String>;
+}
+
+/// Why an expression has no value.
+#[derive(Debug, PartialEq)]
+pub enum Wrong {
+    /// A word that does not belong there.
+    Syntax(usize),
+    /// There is no such column.
+    Column(String),
+    /// There is no such function.
+    Function(String),
+}
+
+impl From<usize> for Wrong {
+    fn from(at: usize) -> Wrong {
+        Wrong::Syntax(at)
+    }
+}
+
+type Value = Result<Cell, Wrong>;
+
+fn truth(yes: bool) -> Cell {
+    Some(i32::from(yes).to_string())
+}
+
+/// Whether a value counts as true.
+pub fn holds(cell: &Cell) -> bool {
+    cell.as_deref().is_some_and(|text| !matches!(text, "" | "0" | "f" | "false" | "FALSE"))
+}
+
+/// The order of two values: that of numbers where both are.
+pub fn order(a: &str, b: &str) -> std::cmp::Ordering {
+    match (a.parse::<f64>(), b.parse::<f64>()) {
+        (Ok(a), Ok(b)) => a.total_cmp(&b),
+        _ => a.cmp(b),
+    }
+}
+
+/// The value of the expression that comes next: `or` binds least.
+pub fn value(r: &mut Reader<'_>, row: &dyn Row) -> Value {
+    let mut left = all(r, row)?;
+    while r.take("or") {
+        let right = all(r, row)?;
+        left = truth(holds(&left) || holds(&right));
+    }
+    Ok(left)
+}
+
+fn all(r: &mut Reader<'_>, row: &dyn Row) -> Value {
+    let mut left = compared(r, row)?;
+    while r.take("and") {
+        let right = compared(r, row)?;
+        left = truth(holds(&left) && holds(&right));
+    }
+    Ok(left)
+}
+
+fn compared(r: &mut Reader<'_>, row: &dyn Row) -> Value {
+    if r.take("not") {
+        return Ok(truth(!holds(&compared(r, row)?)));
+    }
+    let left = sum(r, row)?;
+    if r.take("is") {
+        let not = r.take("not");
+        r.expect("null")?;
+        return Ok(truth(left.is_none() != not));
+    }
+    let not = r.take("not");
+    if r.take("like") || r.take("ilike") {
+        let pattern = sum(r, row)?.unwrap_or_default().replace('%', "*").replace('_', "?");
+        return Ok(left.map(|text| i32::from(fits(&pattern, &text) != not).to_string()));
+    }
+    if r.take("in") {
+        r.expect("(")?;
+        let mut hit = false;
+        loop {
+            hit |= value(r, row)? == left;
+            if !r.take(",") {
+                break;
+            }
+        }
+        r.expect(")")?;
+        return Ok(truth(hit != not));
+    }
+    let sign = r.peek();
+    if !matches!(sign.as_str(), "=" | "<" | ">" | "<=" | ">=" | "<>" | "!=") {
+        return Ok(left);
+    }
+    r.at += 1;
+    let right = sum(r, row)?;
+    let (Some(left), Some(right)) = (left, right) else { return Ok(None) };
+    let order = order(&left, &right);
+    Ok(truth(match sign.as_str() {
+        "=" => order.is_eq(),
+        "<" => order.is_lt(),
+        ">" => order.is_gt(),
+        "<=" => order.is_le(),
+        ">=" => order.is_ge(),
+        _ => order.is_ne(),
+    }))
+}
+
+fn sum(r: &mut Reader<'_>, row: &dyn Row) -> Value {
+    let mut left = single(r, row)?;
+    loop {
+        let sign = r.peek();
+        if !matches!(sign.as_str(), "+" | "-" | "*" | "/" | "%" | "||") {
+            return Ok(left);
+        }
+        r.at += 1;
+        let right = single(r, row)?;
+        let (Some(a), Some(b)) = (left, right) else { return Ok(None) };
+        if sign == "||" {
+            left = Some(a + &b);
+            continue;
+        }
+        let number = |text: &str| text.parse::<f64>().unwrap_or(0.0);
+        let (a, b) = (number(&a), number(&b));
+        let result = match sign.as_str() {
+            "+" => a + b,
+            "-" => a - b,
+            "*" => a * b,
+            "/" => a / b,
+            _ => a % b,
+        };
+        left = result.is_finite().then(|| result.to_string());
+    }
+}
+
+fn single(r: &mut Reader<'_>, row: &dyn Row) -> Value {
+    let Some(token) = r.tokens.get(r.at) else { return Err(Wrong::Syntax(r.at)) };
+    r.at += 1;
+    let word = match token {
+        Token::Text(text) | Token::Number(text) => return cast(r, Some(text.clone())),
+        Token::Name(name) => return named(r, name, row),
+        Token::Word(word) => word,
+    };
+    match word.to_lowercase().as_str() {
+        "(" => {
+            let inner = value(r, row)?;
+            r.expect(")")?;
+            cast(r, inner)
+        }
+        "-" => Ok(single(r, row)?.map(|text| format!("-{text}"))),
+        "null" | "default" => Ok(None),
+        "true" | "false" => Ok(truth(word.eq_ignore_ascii_case("true"))),
+        lower if word.starts_with(|c: char| c.is_alphabetic() || matches!(c, '_' | '@')) => {
+            if !r.take("(") {
+                return match row.fact(lower).filter(|_| row.column(word).is_none()) {
+                    Some(fact) => Ok(Some(fact)),
+                    None => named(r, word, row),
+                };
+            }
+            let mut args = Vec::new();
+            while !r.take(")") {
+                args.push(value(r, row)?);
+                r.take(",");
+                if r.done() {
+                    return Err(Wrong::Syntax(r.at));
+                }
+            }
+            function(lower, args, row)
+        }
+        _ => Err(Wrong::Syntax(r.at - 1)),
+    }
+}
+
+/// `'7'::int` is the value as it is.
+fn cast(r: &mut Reader<'_>, cell: Cell) -> Value {
+    while r.take("::") {
+        r.name()?;
+    }
+    Ok(cell)
+}
+
+fn named(r: &mut Reader<'_>, name: &str, row: &dyn Row) -> Value {
+    let mut name = name.to_string();
+    while r.take(".") {
+        name = r.name()?;
+    }
+    let found = row.column(&name).ok_or(Wrong::Column(name))?;
+    cast(r, found)
+}
+
+fn function(name: &str, args: Vec<Cell>, row: &dyn Row) -> Value {
+    let first = args.first().cloned().flatten();
+    Ok(match name {
+        "concat" => Some(args.into_iter().flatten().collect()),
+        "upper" | "ucase" => first.map(|text| text.to_uppercase()),
+        "lower" | "lcase" => first.map(|text| text.to_lowercase()),
+        "length" | "char_length" => first.map(|text| text.chars().count().to_string()),
+        "coalesce" | "ifnull" => args.into_iter().flatten().next(),
+        _ => match row.fact(name) {
+            Some(fact) => Some(fact),
+            None => return Err(Wrong::Function(name.into())),
+        },
+    })
+}

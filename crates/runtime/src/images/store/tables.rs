@@ -1,0 +1,615 @@
+//! Databases and tables of MySQL and PostgreSQL: what tutorials do with them.
+//!
+//! Known deviations:
+//! - One table a query: no joins, groups or subqueries. Types, keys and constraints are read and not held.
+//! - Rights within a database are not held; a wrong password is refused.
+
+mod replication;
+mod select;
+mod show;
+
+use super::sql::{Cell, Reader, Row, Token, Wrong, holds, statements, value};
+use super::{BYTES_MAX, Question, Speaks, Store, WORD, escape, unescape};
+use crate::server::Desk;
+
+/// What a statement gives.
+enum Outcome {
+    /// Heads and rows.
+    Rows(Vec<String>, Vec<Vec<Cell>>),
+    /// It is done: PostgreSQL's word for it, and how many rows it changed.
+    Done(&'static str, usize),
+}
+
+/// MySQL's number and state, and the words; PostgreSQL has the second words.
+type Failure = (u32, &'static str, String, String);
+type Answer = Result<Outcome, Failure>;
+
+#[derive(Clone, Debug, Default)]
+struct Table {
+    /// Names with their types.
+    columns: Vec<(String, String)>,
+    rows: Vec<Vec<Cell>>,
+}
+
+struct Session<'a, 'b> {
+    store: &'a Store,
+    mysql: bool,
+    user: String,
+    database: String,
+    desk: &'a mut Desk<'b>,
+}
+
+pub fn answer(store: &Store, question: &Question, desk: &mut Desk<'_>) -> String {
+    let mysql = store.speaks == Speaks::Mysql;
+    let own = store.setting("user").find(|user| !user.contains(' ') && !user.is_empty());
+    let user = match question.user.as_str() {
+        "" if mysql => "root",
+        "" => own.unwrap_or("postgres"),
+        user => user,
+    };
+    let mut session =
+        Session { store, mysql, user: user.into(), database: question.database.clone(), desk };
+    if !mysql && session.database.is_empty() {
+        session.database = user.into();
+    }
+    if let Some(why) = session.refusal(question) {
+        return format!("{WORD}{why}\n");
+    }
+    if let Some(has) = question.text.strip_prefix(super::replica::DUMP) {
+        return store.dump(has, &session.desk.files);
+    }
+    let mut out = String::new();
+    let parsed = statements(&question.text, mysql);
+    let all = match parsed {
+        Ok(all) => all,
+        Err(rest) => {
+            return format!("{WORD}{}\n", session.words(&syntax(&rest), &question.text));
+        }
+    };
+    for (tokens, text) in all {
+        match session.run(&tokens) {
+            Ok(outcome) => out += &session.show(&outcome, question),
+            Err(why) => return format!("{out}{WORD}{}\n", session.words(&why, text.trim())),
+        }
+    }
+    out
+}
+
+fn syntax(near: &str) -> Failure {
+    let mysql = format!(
+        "You have an error in your SQL syntax; check the manual that corresponds to your MySQL server \
+         version for the right syntax to use near '{near}' at line 1"
+    );
+    let word = near.split_whitespace().next().unwrap_or_default();
+    let postgres = match word {
+        "" => "syntax error at end of input".to_string(),
+        word => format!("syntax error at or near \"{word}\""),
+    };
+    (1064, "42000", mysql, postgres)
+}
+
+fn near(tokens: &[Token], at: usize) -> Failure {
+    let text = |token: &Token| match token {
+        Token::Word(text) | Token::Name(text) | Token::Number(text) => text.clone(),
+        Token::Text(text) => format!("'{text}'"),
+    };
+    let rest: Vec<String> = tokens.iter().skip(at).map(text).collect();
+    syntax(&rest.join(" "))
+}
+
+fn failure(number: u32, state: &'static str, mysql: String, postgres: String) -> Failure {
+    (number, state, mysql, postgres)
+}
+
+/// What an expression sees: a row of a table, or nothing.
+struct Seen<'a> {
+    facts: &'a dyn Fn(&str) -> Option<String>,
+    table: Option<(&'a Table, &'a [Cell])>,
+}
+
+impl Row for Seen<'_> {
+    fn column(&self, name: &str) -> Option<Cell> {
+        let (table, row) = self.table?;
+        let at = table.columns.iter().position(|(own, _)| own.eq_ignore_ascii_case(name))?;
+        Some(row.get(at).cloned().flatten())
+    }
+
+    fn fact(&self, name: &str) -> Option<String> {
+        (self.facts)(name)
+    }
+}
+
+impl Session<'_, '_> {
+    /// Why somebody may not come in.
+    fn refusal(&self, question: &Question) -> Option<String> {
+        let client = self.desk.client;
+        let local = client.is_loopback() || self.desk.ip == Some(client);
+        let mut password = self.store.setting("password").find(|word| !word.is_empty());
+        if self.mysql && self.user != "root" {
+            let users = self.store.setting("user").filter_map(|line| line.split_once(' '));
+            password = Some(users.filter(|(name, _)| *name == self.user).map(|(_, p)| p).next()?);
+        }
+        let wrong = password.is_some_and(|word| word != question.password);
+        if self.mysql {
+            let using = if question.password.is_empty() { "NO" } else { "YES" };
+            let (user, client) = (&self.user, self.desk.client);
+            let at = if local { "localhost".to_string() } else { client.to_string() };
+            if wrong {
+                return Some(format!(
+                    "ERROR 1045 (28000): Access denied for user '{user}'@'{at}' (using password: {using})"
+                ));
+            }
+            let known = self.database.is_empty() || self.databases().contains(&self.database);
+            return (!known)
+                .then(|| format!("ERROR 1049 (42000): Unknown database '{}'", self.database));
+        }
+        let failed = "psql: error: connection to server failed:";
+        if wrong && !local {
+            return Some(match question.password.as_str() {
+                "" => format!("{failed} fe_sendauth: no password supplied"),
+                _ => format!(
+                    "{failed} FATAL:  password authentication failed for user \"{}\"",
+                    self.user
+                ),
+            });
+        }
+        let known = self.databases().contains(&self.database);
+        (!known).then(|| format!("{failed} FATAL:  database \"{}\" does not exist", self.database))
+    }
+
+    /// The value of the expression that comes next.
+    fn value(&self, r: &mut Reader<'_>, table: Option<(&Table, &[Cell])>) -> Result<Cell, Failure> {
+        let seen = Seen { facts: &|name| self.fact(name), table };
+        value(r, &seen).map_err(|why| wrong(why, r.tokens))
+    }
+
+    fn fact(&self, name: &str) -> Option<String> {
+        Some(match name {
+            "version" | "@@version" if self.mysql => "8.4.7".into(),
+            "version" => "PostgreSQL 18.1 on x86_64-pc-linux-gnu, 64-bit".into(),
+            "now" | "current_timestamp" | "localtime" => {
+                let c = api::time::Civil::from(self.desk.now);
+                let date = format!("{:04}-{:02}-{:02}", c.year, c.month, c.day);
+                format!("{date} {:02}:{:02}:{:02}", c.hour, c.minute, c.second)
+            }
+            "database" | "current_database" | "schema" => self.database.clone(),
+            "user" | "current_user" if self.mysql => format!("{}@%", self.user),
+            "user" | "current_user" => self.user.clone(),
+            "@@hostname" => self.desk.hostname.into(),
+            "@@server_id" => {
+                let digits = self.desk.hostname.rsplit('-').next().unwrap_or_default();
+                let usual = digits.parse::<u16>().map_or(1, |ordinal| 100 + u32::from(ordinal));
+                self.store.setting("server-id").next().map_or(usual.to_string(), String::from)
+            }
+            _ => return None,
+        })
+    }
+
+    fn root(&self) -> String {
+        format!("{}{}", self.store.folder, if self.mysql { "" } else { "/base" })
+    }
+
+    fn mark(&self) -> &'static str {
+        if self.mysql { "db.opt" } else { "PG_VERSION" }
+    }
+
+    fn databases(&self) -> Vec<String> {
+        let own: &[&str] = match self.mysql {
+            true => &["information_schema", "mysql", "performance_schema", "sys"],
+            false => &["postgres", "template0", "template1"],
+        };
+        let root = self.root();
+        let made = self.desk.files.list(&root).into_iter();
+        let made = made.filter(|name| {
+            self.desk.files.read(&format!("{root}/{name}/{}", self.mark())).is_some()
+        });
+        let first = self.store.setting("database").filter(|name| !name.is_empty());
+        let mut all: Vec<String> = own
+            .iter()
+            .map(|name| name.to_string())
+            .chain(made)
+            .chain(first.map(str::to_string))
+            .collect();
+        base::sort::naturally(&mut all);
+        all.dedup();
+        all
+    }
+
+    /// The file of a table, whose name may begin with that of its database.
+    fn path(&self, r: &mut Reader<'_>) -> Result<(String, String), Failure> {
+        let fault = |at| near(r.tokens, at);
+        let mut name = match r.name() {
+            Ok(name) => name,
+            Err(at) => return Err(fault(at)),
+        };
+        let mut database = self.database.clone();
+        if r.take(".") {
+            let inner = r.name().map_err(|at| near(r.tokens, at))?;
+            let owner = std::mem::replace(&mut name, inner);
+            if self.mysql {
+                database = owner;
+            }
+        }
+        if database.is_empty() {
+            return Err(failure(1046, "3D000", "No database selected".into(), String::new()));
+        }
+        if !self.databases().contains(&database) {
+            let text = format!("Unknown database '{database}'");
+            return Err(failure(1049, "42000", text, String::new()));
+        }
+        if name.contains('/') {
+            return Err(near(r.tokens, r.at));
+        }
+        let end = if self.mysql { ".ibd" } else { "" };
+        Ok((format!("{}/{database}/{name}{end}", self.root()), format!("{database}.{name}")))
+    }
+
+    fn load(&self, place: &(String, String)) -> Result<Table, Failure> {
+        let (path, name) = place;
+        let Some(text) = self.desk.files.read(path) else {
+            let short = name.rsplit('.').next().unwrap_or_default();
+            let postgres = format!("relation \"{short}\" does not exist");
+            return Err(failure(1146, "42S02", format!("Table '{name}' doesn't exist"), postgres));
+        };
+        let mut lines = text.lines();
+        let split = |field: &str| {
+            let (name, kind) = field.split_once(' ').unwrap_or((field, ""));
+            (unescape(name), unescape(kind))
+        };
+        let columns = lines.next().unwrap_or_default().split('\t').map(split).collect();
+        let cell = |text: &str| (text != "\\N").then(|| unescape(text));
+        let rows = lines.map(|line| line.split('\t').map(cell).collect()).collect();
+        Ok(Table { columns, rows })
+    }
+
+    fn save(&mut self, place: &(String, String), table: &Table) -> Result<(), Failure> {
+        let head =
+            table.columns.iter().map(|(name, kind)| format!("{} {}", escape(name), escape(kind)));
+        let mut text = head.collect::<Vec<_>>().join("\t") + "\n";
+        for row in &table.rows {
+            let cells = row.iter().map(|cell| cell.as_deref().map_or("\\N".into(), escape));
+            text += &(cells.collect::<Vec<String>>().join("\t") + "\n");
+        }
+        let full = |why: &str| {
+            let mysql = format!("The table '{}' is full", place.1);
+            failure(1114, "HY000", mysql, format!("could not extend file \"{}\": {why}", place.0))
+        };
+        if text.len() > BYTES_MAX {
+            return Err(full("No space left on device"));
+        }
+        self.desk.files.write(&place.0, &text, false).map_err(full)
+    }
+
+    fn run(&mut self, tokens: &[Token]) -> Answer {
+        let mut r = Reader { tokens, at: 0 };
+        let first = r.peek();
+        r.at += 1;
+        if self.mysql
+            && let Some(answer) = self.replication(&first, &mut r)
+        {
+            return answer;
+        }
+        match first.as_str() {
+            "\\" => self.look(&mut r),
+            "show" => self.look(&mut r),
+            "describe" | "desc" | "explain" => self.describe(&mut r),
+            "use" => {
+                let name = r.name().map_err(|at| near(tokens, at))?;
+                if !self.databases().contains(&name) {
+                    let text = format!("Unknown database '{name}'");
+                    return Err(failure(1049, "42000", text, String::new()));
+                }
+                self.database = name;
+                Ok(Outcome::Done("", 0))
+            }
+            "create" if r.take("database") || r.take("schema") && self.mysql => self.create(&mut r),
+            "create" if r.take("table") => self.create_table(&mut r),
+            "drop" if r.take("database") || r.take("schema") && self.mysql => self.drop(&mut r),
+            "drop" if r.take("table") => {
+                let lenient = r.take("if exists");
+                let place = self.path(&mut r)?;
+                match self.load(&place) {
+                    Err(why) if !lenient => return Err(why),
+                    _ => drop(self.desk.files.remove(&place.0)),
+                }
+                Ok(Outcome::Done("DROP TABLE", 0))
+            }
+            "truncate" => {
+                r.take("table");
+                let place = self.path(&mut r)?;
+                let table = Table { rows: Vec::new(), ..self.load(&place)? };
+                self.save(&place, &table)?;
+                Ok(Outcome::Done("TRUNCATE TABLE", 0))
+            }
+            "insert" | "replace" => self.insert(&mut r),
+            "select" => self.select(&mut r),
+            "update" => self.update(&mut r),
+            "delete" => {
+                r.expect("from").map_err(|at| near(tokens, at))?;
+                let place = self.path(&mut r)?;
+                let mut table = self.load(&place)?;
+                let hits = self.hits(&mut r, &table)?;
+                let mut at = 0;
+                table.rows.retain(|_| {
+                    at += 1;
+                    !hits[at - 1]
+                });
+                self.save(&place, &table)?;
+                Ok(Outcome::Done("DELETE", hits.iter().filter(|hit| **hit).count()))
+            }
+            "create" | "drop" => {
+                Ok(Outcome::Done(if first == "create" { "CREATE" } else { "DROP" }, 0))
+            }
+            "alter" | "grant" | "flush" | "set" | "begin" | "start" | "commit" | "rollback"
+            | "analyze" | "vacuum" | "lock" | "unlock" | "reset" | "stop" | "change" => {
+                Ok(Outcome::Done("OK", 0))
+            }
+            _ => Err(near(tokens, 0)),
+        }
+    }
+
+    fn create(&mut self, r: &mut Reader<'_>) -> Answer {
+        let lenient = r.take("if not exists");
+        let name = r.name().map_err(|at| near(r.tokens, at))?;
+        if name.contains('/') {
+            return Err(near(r.tokens, r.at - 1));
+        }
+        if !self.databases().contains(&name) {
+            let path = format!("{}/{name}/{}", self.root(), self.mark());
+            let written = self.desk.files.write(&path, "18\n", false);
+            written.map_err(|why| failure(3, "HY000", why.to_string(), why.to_string()))?;
+        } else if !lenient {
+            let mysql = format!("Can't create database '{name}'; database exists");
+            let postgres = format!("database \"{name}\" already exists");
+            return Err(failure(1007, "HY000", mysql, postgres));
+        }
+        Ok(Outcome::Done("CREATE DATABASE", 1))
+    }
+
+    fn drop(&mut self, r: &mut Reader<'_>) -> Answer {
+        let lenient = r.take("if exists");
+        let name = r.name().map_err(|at| near(r.tokens, at))?;
+        if self.desk.files.remove(&format!("{}/{name}", self.root())).is_err() && !lenient {
+            let mysql = format!("Can't drop database '{name}'; database doesn't exist");
+            let postgres = format!("database \"{name}\" does not exist");
+            return Err(failure(1008, "HY000", mysql, postgres));
+        }
+        Ok(Outcome::Done("DROP DATABASE", 0))
+    }
+
+    fn create_table(&mut self, r: &mut Reader<'_>) -> Answer {
+        let lenient = r.take("if not exists");
+        let place = self.path(r)?;
+        if self.load(&place).is_ok() {
+            let short = place.1.rsplit('.').next().unwrap_or_default();
+            let mysql = format!("Table '{short}' already exists");
+            let postgres = format!("relation \"{short}\" already exists");
+            return match lenient {
+                true => Ok(Outcome::Done("CREATE TABLE", 0)),
+                false => Err(failure(1050, "42S01", mysql, postgres)),
+            };
+        }
+        r.expect("(").map_err(|at| near(r.tokens, at))?;
+        let mut table = Table::default();
+        let (mut depth, mut kind) = (0, Vec::new());
+        let mut name = None;
+        while let Some(token) = r.tokens.get(r.at) {
+            let word = r.peek();
+            r.at += 1;
+            match word.as_str() {
+                "(" => depth += 1,
+                ")" if depth > 0 => depth -= 1,
+                "," | ")" if depth == 0 => {
+                    let kind = std::mem::take(&mut kind).join(" ");
+                    table.columns.extend(name.take().map(|name| (name, kind)));
+                    if word == ")" {
+                        break;
+                    }
+                }
+                "primary" | "unique" | "foreign" | "key" | "constraint" | "index" | "check"
+                    if name.is_none() =>
+                {
+                    // No column: what is said of several, up to the next comma.
+                    let mut inner = 0;
+                    while inner > 0 || !matches!(r.peek().as_str(), "," | ")") {
+                        inner += i32::from(r.peek() == "(") - i32::from(r.peek() == ")");
+                        r.at += 1;
+                        if r.done() {
+                            return Err(near(r.tokens, r.at));
+                        }
+                    }
+                }
+                _ => match (token, &name) {
+                    (Token::Word(word) | Token::Name(word), None) => name = Some(word.clone()),
+                    (Token::Word(_), Some(_)) if depth == 0 => kind.push(word),
+                    _ => {}
+                },
+            }
+        }
+        if table.columns.is_empty() {
+            return Err(near(r.tokens, r.at));
+        }
+        self.save(&place, &table)?;
+        Ok(Outcome::Done("CREATE TABLE", 0))
+    }
+
+    fn insert(&mut self, r: &mut Reader<'_>) -> Answer {
+        r.take("ignore");
+        r.take("into");
+        let place = self.path(r)?;
+        let mut table = self.load(&place)?;
+        let mut order: Vec<usize> = (0..table.columns.len()).collect();
+        if r.take("(") {
+            order.clear();
+            while !r.take(")") {
+                let name = r.name().map_err(|at| near(r.tokens, at))?;
+                let at = table.columns.iter().position(|(own, _)| own.eq_ignore_ascii_case(&name));
+                order.push(at.ok_or_else(|| column(&name))?);
+                r.take(",");
+            }
+        }
+        if !r.take("values") {
+            r.expect("value").map_err(|at| near(r.tokens, at))?;
+        }
+        let mut count = 0;
+        while r.take("(") {
+            let mut row: Vec<Cell> = vec![None; table.columns.len()];
+            let mut given = 0;
+            while !r.take(")") {
+                let cell = self.value(r, None)?;
+                if let Some(at) = order.get(given) {
+                    row[*at] = cell;
+                }
+                given += 1;
+                if !r.take(",") && r.peek() != ")" {
+                    return Err(near(r.tokens, r.at));
+                }
+            }
+            if given != order.len() {
+                let mysql = format!("Column count doesn't match value count at row {}", count + 1);
+                let more = if given > order.len() {
+                    "expressions than target columns"
+                } else {
+                    "target columns than expressions"
+                };
+                return Err(failure(1136, "21S01", mysql, format!("INSERT has more {more}")));
+            }
+            for (at, (_, kind)) in table.columns.iter().enumerate() {
+                if row[at].is_none()
+                    && (kind.contains("serial")
+                        || kind.contains("increment")
+                        || kind.contains("identity"))
+                {
+                    let last = table
+                        .rows
+                        .iter()
+                        .filter_map(|row| row[at].as_ref()?.parse::<i64>().ok())
+                        .max();
+                    row[at] = Some((last.unwrap_or(0) + 1).to_string());
+                }
+            }
+            table.rows.push(row);
+            count += 1;
+            r.take(",");
+        }
+        if count == 0 {
+            return Err(near(r.tokens, r.at));
+        }
+        self.save(&place, &table)?;
+        Ok(Outcome::Done("INSERT 0", count))
+    }
+
+    /// Which rows a `where` picks: all without one.
+    fn hits(&self, r: &mut Reader<'_>, table: &Table) -> Result<Vec<bool>, Failure> {
+        if !r.take("where") {
+            return Ok(vec![true; table.rows.len()]);
+        }
+        let from = r.at;
+        let nothing =
+            Table { columns: table.columns.clone(), rows: vec![vec![None; table.columns.len()]] };
+        let mut hits = Vec::new();
+        for row in table.rows.iter().chain(&nothing.rows) {
+            r.at = from;
+            hits.push(holds(&self.value(r, Some((table, row)))?));
+        }
+        // The last one was there to find the end of the condition in an empty table too.
+        hits.pop();
+        Ok(hits)
+    }
+
+    fn update(&mut self, r: &mut Reader<'_>) -> Answer {
+        let place = self.path(r)?;
+        let mut table = self.load(&place)?;
+        r.expect("set").map_err(|at| near(r.tokens, at))?;
+        let from = r.at;
+        let end = (from..r.tokens.len()).find(
+            |at| matches!(&r.tokens[*at], Token::Word(word) if word.eq_ignore_ascii_case("where")),
+        );
+        r.at = end.unwrap_or(r.tokens.len());
+        let hits = self.hits(r, &table)?;
+        for (at, _) in hits.iter().enumerate().filter(|(_, hit)| **hit) {
+            r.at = from;
+            let before = table.rows[at].clone();
+            loop {
+                let name = r.name().map_err(|at| near(r.tokens, at))?;
+                r.expect("=").map_err(|at| near(r.tokens, at))?;
+                let place =
+                    table.columns.iter().position(|(own, _)| own.eq_ignore_ascii_case(&name));
+                let cell = self.value(r, Some((&table, &before)))?;
+                table.rows[at][place.ok_or_else(|| column(&name))?] = cell;
+                if !r.take(",") {
+                    break;
+                }
+            }
+        }
+        self.save(&place, &table)?;
+        Ok(Outcome::Done("UPDATE", hits.iter().filter(|hit| **hit).count()))
+    }
+
+    /// `show databases`, `\l`, `\dt` and their kin.
+    fn look(&self, r: &mut Reader<'_>) -> Answer {
+        let one = |head: &str, names: Vec<String>| {
+            let rows = names.into_iter().map(|name| vec![Some(name)]).collect();
+            Ok(Outcome::Rows(vec![head.into()], rows))
+        };
+        let word = r.peek();
+        r.at += 1;
+        match word.as_str() {
+            "databases" | "schemas" => one("Database", self.databases()),
+            "l" | "list" => one("Name", self.databases()),
+            "tables" | "dt" | "d" if r.done() || word == "tables" => {
+                if self.database.is_empty() {
+                    return Err(failure(
+                        1046,
+                        "3D000",
+                        "No database selected".into(),
+                        String::new(),
+                    ));
+                }
+                let folder = format!("{}/{}", self.root(), self.database);
+                let mut names = self.desk.files.list(&folder);
+                names.retain(|name| name != self.mark());
+                if !self.mysql {
+                    let user = Some(self.user.clone());
+                    let row = |name| {
+                        vec![Some("public".into()), Some(name), Some("table".into()), user.clone()]
+                    };
+                    let heads = ["Schema", "Name", "Type", "Owner"].map(String::from).to_vec();
+                    return Ok(Outcome::Rows(heads, names.into_iter().map(row).collect()));
+                }
+                let names = names.iter().map(|name| name.trim_end_matches(".ibd").to_string());
+                one(&format!("Tables_in_{}", self.database), names.collect())
+            }
+            "d" => self.describe(r),
+            "server_version" => one("server_version", vec!["18.1".into()]),
+            _ => Ok(Outcome::Rows(Vec::new(), Vec::new())),
+        }
+    }
+
+    fn describe(&self, r: &mut Reader<'_>) -> Answer {
+        let place = self.path(r)?;
+        let table = self.load(&place)?;
+        let heads = if self.mysql { ["Field", "Type"] } else { ["Column", "Type"] };
+        let row = |(name, kind): (String, String)| vec![Some(name), Some(kind)];
+        Ok(Outcome::Rows(
+            heads.map(String::from).to_vec(),
+            table.columns.into_iter().map(row).collect(),
+        ))
+    }
+}
+
+fn column(name: &str) -> Failure {
+    let mysql = format!("Unknown column '{name}' in 'field list'");
+    failure(1054, "42S22", mysql, format!("column \"{name}\" does not exist"))
+}
+
+fn wrong(why: Wrong, tokens: &[Token]) -> Failure {
+    match why {
+        Wrong::Syntax(at) => near(tokens, at),
+        Wrong::Column(name) => column(&name),
+        Wrong::Function(name) => {
+            let mysql = format!("FUNCTION {name} does not exist");
+            failure(1305, "42000", mysql, format!("function {name}() does not exist"))
+        }
+    }
+}

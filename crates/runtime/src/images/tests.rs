@@ -1,0 +1,292 @@
+//! What containers of known and unknown images run, and what their servers answer.
+
+use std::sync::Arc;
+
+use api::core::v1::Pod;
+use api::json::Json;
+use api::object::{Kind as _, Object};
+use base::{BTreeMap, Str};
+use network::{HttpRequest, Payload, Reply, Response};
+
+use super::{Around, Inside, Tree};
+use crate::image::Catalogue;
+use crate::program::Program;
+use crate::server::testing::at_desk;
+use crate::server::{Desk, Server};
+use crate::shell::vm::Env;
+
+type Disk = BTreeMap<Str, Str>;
+
+struct Mounted<'a>(&'a Disk, &'a Inside);
+
+impl Tree for Mounted<'_> {
+    fn read(&self, path: &str) -> Option<Str> {
+        self.0.get(path).cloned().or_else(|| self.1.file(path))
+    }
+
+    fn list(&self, folder: &str) -> Vec<String> {
+        let inner = |path: &Str| Some(path.strip_prefix(folder)?.strip_prefix('/')?.to_string());
+        self.0.keys().filter_map(inner).collect()
+    }
+}
+
+fn pod(spec: &str) -> Arc<Pod> {
+    let json = format!(r#"{{"metadata":{{"name":"web-0"}},"spec":{spec}}}"#);
+    let json = Json::parse(json.as_bytes()).expect("JSON");
+    let object = Object::decode(Pod::INFO, json, &mut api::Decode::new());
+    object.arc::<Pod>().expect("a pod")
+}
+
+/// The program of a pod's first container, whose spec is given as JSON; `files` are mounted.
+fn start(spec: &str, files: &[(&str, &str)]) -> Result<Program, String> {
+    let pod = pod(spec);
+    let inside = Inside::new(&Catalogue::default(), &pod.spec, 0);
+    let spec = crate::spec::container_of(&pod.spec, 0);
+    let words = |list: &base::List<Str>| list.iter().cloned().collect::<Vec<_>>();
+    let env: Env = spec.env.iter().map(|var| (var.name.clone(), var.value.clone())).collect();
+    let disk: Disk =
+        files.iter().map(|(path, text)| (Str::from(*path), Str::from(*text))).collect();
+    let around = Around { env: &env, hostname: "web-0", files: &Mounted(&disk, &inside) };
+    inside.program(&words(&spec.command), &words(&spec.args), &around)
+}
+
+fn server(program: Result<Program, String>) -> Arc<Server> {
+    match program {
+        Ok(Program::Server(server)) => server,
+        other => panic!("no server: {other:?}"),
+    }
+}
+
+fn ask(server: &Server, port: u16, path: &str) -> String {
+    if !server.listens(port, network::Protocol::Tcp) {
+        return "refused".into();
+    }
+    let payload = Payload::Http(HttpRequest::get("web", path));
+    let answer = |desk: &mut Desk<'_>| {
+        desk.port = port;
+        server.answer(&payload, desk)
+    };
+    match at_desk(&mut shell::files::Tree::new(), answer) {
+        Reply::Respond { response: Response::Http(response), .. } => {
+            format!("{} {}", response.status, response.body)
+        }
+        Reply::Forward { to, port, .. } => format!("asks {to:?} {port}"),
+        other => format!("{other:?}"),
+    }
+}
+
+/// What the server of an image, with some arguments, answers.
+fn check(image: &str, args: &str, port: u16, path: &str, want: &str) {
+    let spec = format!(r#"{{"containers":[{{"name":"c","image":"{image}","args":{args}}}]}}"#);
+    let got = ask(&server(start(&spec, &[])), port, path);
+    assert!(got.contains(want), "{image} {path}: {got}");
+}
+
+#[test]
+fn known_servers_answer_as_people_know_them() {
+    check("nginx:1.27", "[]", 80, "/", "<h1>Welcome to nginx!</h1>");
+    check("nginxinc/nginx-unprivileged", "[]", 8080, "/", "Welcome to nginx!");
+    check("registry.k8s.io/nginx-slim:0.24", "[]", 80, "/no", "404 ");
+    check("httpd:2.4", "[]", 80, "/", "It works!");
+    check(
+        "gcr.io/google-samples/hello-app:2.0",
+        "[]",
+        8080,
+        "/",
+        "Version: 2.0.0\nHostname: web-0",
+    );
+    check("jocatalin/kubernetes-bootcamp:v2", "[]", 8080, "/", "| Running on: web-0 | v=2\n");
+    check(
+        "registry.k8s.io/echoserver:1.10",
+        "[]",
+        8080,
+        "/",
+        "client_address=10.244.0.9\n\tmethod=GET",
+    );
+    check("hashicorp/http-echo", r#"["-text=apple"]"#, 5678, "/", "200 apple\n");
+    check(
+        "us-docker.pkg.dev/google-samples/containers/gke/gb-frontend:v5",
+        "[]",
+        80,
+        "/",
+        "<title>Guestbook</title>",
+    );
+    check(
+        "ghcr.io/stefanprodan/podinfo:6.9.2",
+        "[]",
+        9898,
+        "/",
+        r#""hostname":"web-0","version":"6.9.2""#,
+    );
+    check(
+        "docker.io/istio/examples-bookinfo-reviews-v3:1.20.3",
+        "[]",
+        9080,
+        "/reviews/0",
+        r#""color": "red""#,
+    );
+    check("dockersamples/examplevotingapp_vote", "[]", 80, "/", "Cats vs Dogs!");
+    check("dockersamples/k8s-wordsmith-web", "[]", 80, "/words/noun", "asks Name(\"api\") 8080");
+    check("weaveworksdemos/carts:0.4.8", "[]", 80, "/health", r#""status":"OK""#);
+    let args = r#"["netexec","--http-port=8000"]"#;
+    check("registry.k8s.io/e2e-test-images/agnhost:2.53", args, 8000, "/echo?msg=hi", "200 hi");
+}
+
+#[test]
+fn the_web_server_of_busybox_serves_a_folder() {
+    check("busybox", r#"["httpd","-f"]"#, 80, "/", "404 <HTML>");
+    check("busybox:1.36", r#"["httpd","-fvp","8080","-h","/www"]"#, 8080, "/", "404 ");
+    check("busybox", r#"["httpd","-f","-p","127.0.0.1:81"]"#, 81, "/", "404 ");
+    // Without -f it goes on behind the command, which is the end of a container that runs nothing else.
+    let behind = r#"{"containers":[{"name":"c","image":"busybox","args":["httpd"]}]}"#;
+    assert!(matches!(start(behind, &[]), Ok(Program::Script(..))));
+    let alpine = r#"{"containers":[{"name":"c","image":"alpine","args":["httpd","-f"]}]}"#;
+    assert!(start(alpine, &[]).is_err());
+}
+
+#[test]
+fn a_server_follows_the_settings_that_are_mounted() {
+    let spec = r#"{"containers":[{"name":"c","image":"nginx"}]}"#;
+    let conf = "server { listen 8080; location / { return 200 'green\\n'; } location = /ok { return 204; }\n\
+                location /api/ { proxy_pass http://api:9000/; } }";
+    let web = server(start(spec, &[("/etc/nginx/conf.d/site.conf", conf)]));
+    assert_eq!(ask(&web, 8080, "/"), "200 green\n");
+    assert_eq!(ask(&web, 8080, "/ok"), "204 ");
+    assert_eq!(ask(&web, 8080, "/api/v1"), "asks Name(\"api\") 9000");
+    assert_eq!(ask(&web, 80, "/"), "refused");
+    let conf = "server { listen 80; location / { return 200 one; } }\n\
+                server { listen 8080; location / { return 200 two; } }";
+    let web = server(start(spec, &[("/etc/nginx/conf.d/site.conf", conf)]));
+    assert_eq!([ask(&web, 80, "/a"), ask(&web, 8080, "/")], ["200 one", "200 two"]);
+    let spec = r#"{"containers":[{"name":"c","image":"redis:8","command":["redis-server","/conf/redis.conf"]}]}"#;
+    let redis = server(start(spec, &[("/conf/redis.conf", "maxmemory 2mb\nport 7000\n")]));
+    assert!(redis.listens(7000, network::Protocol::Tcp));
+    assert!(redis.store.as_ref().unwrap().set.iter().any(|line| line == "maxmemory 2mb"));
+}
+
+/// `kubectl run --image=curlimages/curl -it -- sh` is how many look around in a cluster.
+#[test]
+fn the_curl_image_runs_other_commands_too() {
+    let run = |args: &str| {
+        let spec =
+            format!(r#"{{"containers":[{{"name":"c","image":"curlimages/curl","args":{args}}}]}}"#);
+        match start(&spec, &[]) {
+            Ok(Program::Script(script, _)) => format!("{script:?}"),
+            other => panic!("{other:?}"),
+        }
+    };
+    assert!(!run(r#"["sleep","900"]"#).contains("curl"));
+    assert!(run(r#"["http://web"]"#).contains("curl"));
+    assert!(run(r#"["-s","http://web"]"#).contains("curl"));
+}
+
+#[test]
+fn the_porter_says_at_each_port_what_a_variable_tells() {
+    let spec = |args: &str| {
+        format!(
+            r#"{{"containers":[{{"name":"c","image":"agnhost","args":["porter"{args}],"env":[
+            {{"name":"SERVE_PORT_80","value":"foo"}},{{"name":"SERVE_PORT_160","value":"bar"}}]}}]}}"#
+        )
+    };
+    let plain = server(start(&spec(""), &[]));
+    assert_eq!([ask(&plain, 80, "/"), ask(&plain, 160, "/a")], ["200 foo", "200 bar"]);
+    let json = server(start(&spec(r#","--json-response""#), &[]));
+    assert_eq!(ask(&json, 80, "/"), r#"200 {"Method":"GET","Body":"foo"}"#);
+}
+
+#[test]
+fn an_unknown_server_answers_on_declared_and_probed_ports() {
+    let container = r#""name":"api","image":"example.com/team/api:1""#;
+    let one =
+        |more: &str| server(start(&format!(r#"{{"containers":[{{{container}{more}}}]}}"#), &[]));
+    let declared = one(r#","ports":[{"containerPort":8080}]"#);
+    assert_eq!(ask(&declared, 8080, "/"), "200 OK\n");
+    assert_eq!(ask(&declared, 9001, "/"), "refused");
+    assert_eq!(declared.greeting, ["api is ready on port 8080"]);
+    let probed = one(r#","livenessProbe":{"httpGet":{"path":"/healthz","port":9001}}"#);
+    assert_eq!(ask(&probed, 9001, "/healthz"), "200 OK\n");
+    // Where nothing tells its port, whoever asks knows it.
+    assert_eq!(ask(&one(""), 3000, "/"), "200 OK\n");
+    let beside = format!(r#"{{"containers":[{{{container}}},{{"name":"b","image":"nginx"}}]}}"#);
+    assert_eq!(ask(&server(start(&beside, &[])), 3000, "/"), "refused");
+    let operator =
+        start(r#"{"containers":[{"name":"c","image":"quay.io/acme/shop-operator:v1"}]}"#, &[]);
+    assert!(server(operator).greeting[1].contains("this cluster is a model"));
+}
+
+#[test]
+fn unknown_work_ends_well() {
+    let task = |spec: &str| match start(spec, &[]) {
+        Ok(Program::Task { takes, code, .. }) => (takes.as_millis(), code),
+        other => panic!("{spec}: {other:?}"),
+    };
+    let own = r#"{"name":"c","image":"example.com/team/seed:1","args":["--users=10"]}"#;
+    let web = r#"{"name":"w","image":"nginx"}"#;
+    assert_eq!(task(&format!(r#"{{"initContainers":[{own}],"containers":[{web}]}}"#)), (1_500, 0));
+    assert_eq!(task(&format!(r#"{{"restartPolicy":"Never","containers":[{own}]}}"#)), (1_500, 0));
+    let copy = r#"{"initContainers":[{"name":"c","image":"a.io/b/tool:1","command":["cp","/usr/local/bin/tool","/s/tool"]}],
+                   "containers":[{"name":"w","image":"nginx"}]}"#;
+    assert!(matches!(start(copy, &[]), Ok(Program::Script(..))));
+}
+
+#[test]
+fn arguments_of_an_unknown_image_are_its_own_or_a_command() {
+    let run = |args: &str| {
+        start(
+            &format!(r#"{{"containers":[{{"name":"c","image":"a.io/b/c:1","args":{args}}}]}}"#),
+            &[],
+        )
+    };
+    assert!(matches!(run(r#"["watch","--all"]"#), Ok(Program::Server(_))));
+    assert!(matches!(run(r#"["sh","-c","echo a"]"#), Ok(Program::Script(..))));
+    let calls = r#"{"containers":[{"name":"c","image":"a.io/b/c:1","env":[{"name":"DB","value":"redis://db"}]}]}"#;
+    assert!(matches!(start(calls, &[]), Ok(Program::Script(..))));
+}
+
+#[test]
+fn a_program_in_a_language_serves_its_source() {
+    let spec = r#"{"containers":[{"name":"c","image":"node:22","workingDir":"/app","command":["npm","start"]}]}"#;
+    let package = r#"{"scripts": {"start": "node server.js"}}"#;
+    let source = r#"require("http").createServer((q, a) => a.end("hi")).listen(4000)"#;
+    let web = server(start(spec, &[("/app/package.json", package), ("/app/server.js", source)]));
+    assert_eq!(ask(&web, 4000, "/"), "200 hi");
+    let job = r#"{"restartPolicy":"Never","containers":[{"name":"c","image":"python:3.13","command":["python","/s/job.py"]}]}"#;
+    let Ok(Program::Task { prints, code: 0, .. }) =
+        start(job, &[("/s/job.py", "print(\"worked\")")])
+    else {
+        panic!("no task")
+    };
+    assert_eq!(prints, "worked\n");
+}
+
+#[test]
+fn programs_that_an_image_lacks_are_not_found() {
+    let run = |image: &str, command: &str| {
+        start(
+            &format!(
+                r#"{{"containers":[{{"name":"c","image":"{image}","command":["{command}"]}}]}}"#
+            ),
+            &[],
+        )
+    };
+    assert!(
+        run("busybox", "redis-server")
+            .unwrap_err()
+            .ends_with("executable file not found in $PATH: unknown")
+    );
+    assert!(
+        run("nginx", "/app/run")
+            .unwrap_err()
+            .ends_with("stat /app/run: no such file or directory: unknown")
+    );
+    assert!(run("registry.k8s.io/pause:3.10", "sh").is_err());
+    assert!(run("example.com/team/api", "/app/run").is_ok());
+}
+
+#[test]
+fn equal_replicas_have_equal_insides() {
+    let catalogue = Catalogue::default();
+    let pod = pod(r#"{"containers":[{"name":"c","image":"nginx"}]}"#);
+    let inside = || Inside::new(&catalogue, &pod.spec, 0);
+    assert_eq!(inside(), inside());
+}

@@ -1,0 +1,54 @@
+//! Requests that reach a node: which container has their address and port.
+
+use base::{Instant, Str};
+use network::{IpAddr, Payload, Protocol, Reply, SocketAddr};
+
+use super::Machine;
+use crate::container::Requests;
+
+impl Machine {
+    /// What the process that listens at an address and port does with a request.
+    pub fn answer(
+        &mut self,
+        ip: IpAddr,
+        port: u16,
+        protocol: Protocol,
+        client: IpAddr,
+        payload: &Payload,
+        now: Instant,
+    ) -> Reply {
+        let one = Requests { at: SocketAddr::new(ip, port), protocol, client, payload, count: 1 };
+        let mut answer = Reply::Lost;
+        self.answer_each(&one, now, &mut |reply| answer = reply);
+        answer
+    }
+
+    /// The same for several: `take` gets a reply for each.
+    pub fn answer_each(
+        &mut self,
+        requests: &Requests<'_>,
+        now: Instant,
+        take: &mut dyn FnMut(Reply),
+    ) {
+        let ip = requests.at.ip();
+        let uids: Vec<Str> = match self.by_ip.get(&ip) {
+            Some(uid) => vec![uid.clone()],
+            None if ip == self.node_ip || ip.is_loopback() => {
+                self.host_pods.iter().cloned().collect()
+            }
+            None => return (0..requests.count).for_each(|_| take(Reply::Lost)),
+        };
+        for uid in uids {
+            let count = self.pods.get(&uid).map_or(0, |pod| pod.slots.len());
+            for index in 0..count {
+                let listens = self.with(&uid, index, now, None, |container, host| {
+                    container.answer(requests, host, take)
+                });
+                if listens == Some(true) {
+                    return;
+                }
+            }
+        }
+        (0..requests.count).for_each(|_| take(Reply::NotListening));
+    }
+}

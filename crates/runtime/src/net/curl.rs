@@ -1,0 +1,394 @@
+//! curl in a container: its URLs one after the other, over one connection for each server.
+//!
+//! Known deviations:
+//! - Progress is not shown, nothing is tried again, and nothing is asked in parallel.
+
+use network::Connection;
+use pki::openssl::date;
+use shell::urls::REDIRECTS_MAX;
+
+use super::told::called;
+use super::*;
+
+const TAKES: &str = "o output w write-out H header X request d data data-raw data-binary data-urlencode json m \
+                     max-time connect-timeout A user-agent u user b cookie c cookie-jar e referer retry retry-delay \
+                     retry-max-time resolve cacert capath cert key E T upload-file F form x proxy noproxy connect-to \
+                     url rate D dump-header max-redirs limit-rate r range C interface keepalive-time proto stderr";
+/// So many connections are kept open.
+const OPEN_MAX: usize = 5;
+
+/// What curl was told, and how far it is.
+#[derive(Clone, Debug, Default)]
+pub struct Curl {
+    from: Option<IpAddr>,
+    folder: Str,
+    /// The words that name URLs, and the file for each of the first ones; an empty name is that of the URL.
+    targets: Vec<String>,
+    outputs: Vec<String>,
+    /// Brackets in those words mean nothing.
+    literal: bool,
+    method: Option<String>,
+    headers: Vec<(Str, Str)>,
+    body: Option<String>,
+    trust: Trust,
+    /// Each as `name:port:address`.
+    resolve: Vec<String>,
+    wait_seconds: f64,
+    /// From the start of a request to that of the next.
+    every: Duration,
+    silent: bool,
+    fail: bool,
+    /// It shows the head of the answer; with the second only that.
+    head: (bool, bool),
+    verbose: bool,
+    /// Where the head of each answer goes.
+    dump: Option<String>,
+    /// It follows redirects; how many it has followed for this URL.
+    follows: bool,
+    redirects: u8,
+    format: String,
+    /// What comes next: which word, and which of its URLs.
+    place: (usize, u64),
+    /// Connections that wait for a request, with host and port.
+    open: Vec<(String, u16, Arc<Connection>)>,
+    /// Of the request that is on its way.
+    file: Option<String>,
+    url: Url,
+    /// Its method.
+    asked: String,
+}
+
+/// Reads the command line and makes the first call.
+pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &Files<'_>) -> Begun {
+    let (from, folder) = (Some(ip), ask.process.cwd.clone());
+    let mut curl =
+        Curl { from, folder, trust: Trust::Public, wait_seconds: 300.0, ..Curl::default() };
+    let (mut shows, mut kind) = (false, "application/x-www-form-urlencoded");
+    for (name, value) in flags(args, TAKES) {
+        match name.as_str() {
+            "d" | "data" | "data-raw" | "data-binary" | "data-urlencode" | "json" | "T" | "F" => {
+                let text = match data(value, ask, files) {
+                    Ok(text) => text,
+                    Err(instead) => return instead,
+                };
+                if name == "json" {
+                    kind = "application/json";
+                }
+                curl.body = Some(curl.body.map_or(text.clone(), |old| format!("{old}&{text}")));
+            }
+            "rate" => match distance(value) {
+                Some(every) => curl.every = every,
+                None => return fails("curl: option --rate: is badly used here\n", 2),
+            },
+            "S" | "show-error" => shows = true,
+            "V" | "version" => {
+                return Begun::Said("curl 8.14.1 (x86_64-pc-linux-gnu)\n".into(), String::new(), 0);
+            }
+            name => curl.set(name, value),
+        }
+    }
+    curl.silent &= !shows;
+    if curl.targets.iter().any(|target| url(target).host.is_empty()) {
+        return fails("curl: (3) URL rejected: No host part in the URL\n", 3);
+    }
+    let sends = curl.body.is_some() && curl.method.as_deref() != Some("GET");
+    let usual = [("Content-Type", kind), ("User-Agent", "curl/8.14.1"), ("Accept", "*/*")];
+    for (name, value) in usual.into_iter().skip(usize::from(!sends)) {
+        if curl.header(name).is_none() {
+            curl.headers.push((name.into(), value.into()));
+        }
+    }
+    match curl.call() {
+        Some(call) => Begun::Calls(call, Tool::Curl(Box::new(curl))),
+        None => fails("curl: try 'curl --help' or 'curl --manual' for more information\n", 2),
+    }
+}
+
+/// What `-d` sends: a text, or with an `@` a file or the input.
+fn data(value: &str, ask: &Ask<'_>, files: &Files<'_>) -> Result<String, Begun> {
+    match value.strip_prefix('@') {
+        Some("-") => ask.stdin.map(str::to_string).ok_or(Begun::Reads),
+        Some(path) => match files.load(&join(&ask.process.cwd, path)) {
+            Ok(text) => Ok(text.to_string()),
+            Err(_) => Err(fails("curl: option -d: error encountered when reading a file\n", 26)),
+        },
+        None => Ok(value.to_string()),
+    }
+}
+
+/// The time between two requests at a rate such as `10/s` or `1/5m`; a bare number is of an hour.
+fn distance(rate: &str) -> Option<Duration> {
+    let (count, span) = rate.split_once('/').unwrap_or((rate, "h"));
+    let mut units = [('s', 1), ('m', 60), ('h', 3_600), ('d', 86_400)].into_iter();
+    let (times, unit) =
+        units.find_map(|(letter, unit)| Some((span.strip_suffix(letter)?, unit)))?;
+    let times = if times.is_empty() { 1 } else { times.parse::<u16>().ok()? };
+    let span = Duration::secs(i64::from(times) * unit);
+    span.0.checked_div(count.parse::<u32>().ok()?.into()).map(Duration)
+}
+
+impl Curl {
+    fn set(&mut self, flag: &str, value: &str) {
+        match flag {
+            "" | "url" => self.targets.push(value.into()),
+            "o" | "output" | "O" | "remote-name" => self.outputs.push(value.into()),
+            "g" | "globoff" => self.literal = true,
+            "w" | "write-out" => self.format = value.into(),
+            "H" | "header" => self.headers.extend(header(value)),
+            "X" | "request" => self.method = Some(value.into()),
+            "m" | "max-time" | "connect-timeout" => {
+                self.wait_seconds = self.wait_seconds.min(value.parse().unwrap_or(f64::MAX));
+            }
+            "k" | "insecure" => self.trust = Trust::Anybody,
+            "cacert" => self.trust = Trust::Given,
+            "resolve" => self.resolve.push(value.into()),
+            "A" | "user-agent" => self.headers.push((base::lit!("User-Agent"), value.into())),
+            "u" | "user" => {
+                let basic = format!("Basic {}", encoded(value));
+                self.headers.push((base::lit!("Authorization"), basic.into()));
+            }
+            "b" | "cookie" => self.headers.push((base::lit!("Cookie"), value.into())),
+            "s" | "silent" => self.silent = true,
+            "f" | "fail" => self.fail = true,
+            "i" | "include" => self.head.0 = true,
+            "I" | "head" => (self.head, self.method) = ((true, true), Some("HEAD".into())),
+            "G" | "get" => self.method = Some("GET".into()),
+            "v" | "verbose" => self.verbose = true,
+            "L" | "location" => self.follows = true,
+            "D" | "dump-header" => self.dump = Some(value.into()),
+            _ => {}
+        }
+    }
+
+    fn header(&self, name: &str) -> Option<&Str> {
+        self.headers.iter().find(|(own, _)| own.eq_ignore_ascii_case(name)).map(|(_, value)| value)
+    }
+
+    /// Keeps the connection of an answer; the pause before the next call, and that call.
+    pub(super) fn next(&mut self, trace: &Trace) -> Option<(Duration, Call)> {
+        let closes = self.header("Connection").is_some_and(|is| is.eq_ignore_ascii_case("close"));
+        if let Some(connection) = trace.connection().filter(|_| !closes) {
+            self.open.insert(0, (self.url.host.clone(), self.url.port, connection));
+            self.open.truncate(OPEN_MAX);
+        }
+        if let Some(url) = self.leads_to(trace).filter(|_| self.redirects < REDIRECTS_MAX) {
+            self.redirects += 1;
+            let repeats = trace.http().is_some_and(|answer| answer.status >= 307);
+            return Some((PAUSE_MIN, *self.call_to(url, repeats)?));
+        }
+        Some(((self.every - trace.latency).max(PAUSE_MIN), *self.call()?))
+    }
+
+    /// Where an answer sends it, if it is to follow.
+    fn leads_to(&self, trace: &Trace) -> Option<Url> {
+        self.url.next(trace).filter(|_| self.follows)
+    }
+
+    fn next_url(&mut self) -> Option<Url> {
+        loop {
+            let (word, nth) = self.place;
+            let target = self.targets.get(word)?;
+            let found = match self.literal {
+                true => (nth == 0).then(|| target.clone()),
+                false => shell::urls::nth(target, nth),
+            };
+            self.place = if found.is_some() { (word, nth + 1) } else { (word + 1, 0) };
+            if let Some(found) = found {
+                return Some(url(&found));
+            }
+        }
+    }
+
+    /// The call for the next URL, if there is one.
+    fn call(&mut self) -> Option<Box<Call>> {
+        let url = self.next_url()?;
+        self.redirects = 0;
+        let own = url.path.split('?').next().and_then(|path| path.rsplit('/').next());
+        let file = self.outputs.get(self.place.0).map(String::as_str);
+        let file = if file == Some("") { own } else { file };
+        self.file =
+            file.filter(|file| !matches!(*file, "" | "-")).map(|file| join(&self.folder, file));
+        self.call_to(url, true)
+    }
+
+    /// The call for a URL, with the body or without.
+    fn call_to(&mut self, mut url: Url, sends: bool) -> Option<Box<Call>> {
+        let mut body = self.body.as_deref().filter(|_| sends);
+        let method = self.method.as_deref().unwrap_or(if body.is_none() { "GET" } else { "POST" });
+        if let Some(text) = body.take_if(|_| method == "GET") {
+            let glue = if url.path.contains('?') { '&' } else { '?' };
+            url.path = format!("{}{glue}{text}", url.path);
+        }
+        // A name that was given for one host is not that of another.
+        let moved = self.redirects > 0 && url.host != self.url.host;
+        let headers =
+            self.headers.iter().filter(|(name, _)| !moved || !name.eq_ignore_ascii_case("host"));
+        let payload = request(&url, method, headers.cloned().collect(), body.unwrap_or_default());
+        let mut made = call(self.from?, &url.host, url.port, payload, self.wait_seconds);
+        if url.tls {
+            made.trust = self.trust;
+        }
+        if let Some(address) = self.resolve.iter().find_map(|text| {
+            let (name, rest) = text.split_once(':')?;
+            let (port, address) = rest.split_once(':')?;
+            let fits = name == url.host && (port == "*" || port == url.port.to_string());
+            fits.then(|| address.trim_matches(['[', ']']).parse::<IpAddr>().ok())?
+        }) {
+            made.to = To::Ip(address);
+            made.server_name = Some(url.host.as_str().into());
+        }
+        let open =
+            self.open.iter().position(|(host, port, _)| (host, *port) == (&url.host, url.port));
+        made.over = open.map(|at| self.open.remove(at).2);
+        (self.asked, self.url) = (method.into(), url);
+        Some(made)
+    }
+
+    /// What it prints of one answer, its errors and its status.
+    pub(super) fn finish(&self, trace: &Trace, files: &mut Files<'_>) -> (String, String, i32) {
+        let (host, port, millis) = (&self.url.host, self.url.port, trace.latency.as_millis());
+        let (mut out, mut err, mut code) = (String::new(), String::new(), 0);
+        let goes_on = self.leads_to(trace).is_some();
+        let distrust = trace.certificate().and_then(|(_, distrust)| distrust);
+        match &trace.outcome {
+            Outcome::Answered(Response::Http(response)) => {
+                let status = response.status;
+                if self.fail && status >= 400 {
+                    err = format!("curl: (22) The requested URL returned error: {status}\n");
+                    code = 22;
+                } else if goes_on && self.redirects == REDIRECTS_MAX {
+                    err = format!("curl: (47) Maximum ({REDIRECTS_MAX}) redirects followed\n");
+                    code = 47;
+                } else if self.head.0 {
+                    out = raw(response, self.head.1 || goes_on);
+                } else if !goes_on {
+                    out = response.body.to_string();
+                }
+            }
+            Outcome::Answered(Response::Text(text)) => out += text,
+            Outcome::Answered(_) => {
+                err = "curl: (52) Empty reply from server\n".into();
+                code = 52;
+            }
+            Outcome::Unresolved { name, .. } => {
+                err = format!("curl: (6) Could not resolve host: {name}\n");
+                code = 6;
+            }
+            Outcome::Refused(_) => {
+                err = format!(
+                    "curl: (7) Failed to connect to {host} port {port} after {millis} ms: Could not connect to server\n"
+                );
+                code = 7;
+            }
+            Outcome::Reset(_) => {
+                (err, code) = match distrust {
+                    Some(why) => {
+                        let (code, words) = why.of_curl();
+                        (format!("curl: ({code}) {words}\n"), code)
+                    }
+                    None => ("curl: (56) Recv failure: Connection reset by peer\n".into(), 56),
+                };
+            }
+            Outcome::ConnectTimeout(_) => {
+                err = format!("curl: (28) Connection timed out after {millis} milliseconds\n");
+                code = 28;
+            }
+            Outcome::AnswerTimeout(_) => {
+                err = format!(
+                    "curl: (28) Operation timed out after {millis} milliseconds with 0 bytes received\n"
+                );
+                code = 28;
+            }
+        }
+        if let Some(file) = &self.file
+            && code == 0
+        {
+            if let Err(why) = files.write(file, &out, false) {
+                err = format!("curl: (23) Failure writing output to destination: {why}\n");
+                code = 23;
+            }
+            out.clear();
+        }
+        match (self.dump.as_deref(), trace.http()) {
+            (Some("-"), Some(response)) => out.insert_str(0, &raw(response, true)),
+            // One that cannot be written is not there.
+            (Some(file), Some(response)) => {
+                let _ = files.write(
+                    &join(&self.folder, file),
+                    &raw(response, true),
+                    self.redirects > 0,
+                );
+            }
+            _ => {}
+        }
+        if !goes_on || code != 0 {
+            out += &self.written(trace, code);
+        }
+        if self.silent {
+            err.clear();
+        }
+        if self.verbose {
+            err.insert_str(0, &self.told(trace));
+        }
+        (out, err, code)
+    }
+
+    /// What `-w` asks for.
+    fn written(&self, trace: &Trace, code: i32) -> String {
+        let answer = trace.http();
+        let header = |name| answer.and_then(|answer| answer.header(name)).map(Str::to_string);
+        shell::urls::written(&tools::unescape(&self.format), |name| {
+            Some(match name {
+                "http_code" | "response_code" => format!("{:03}", answer.map_or(0, |a| a.status)),
+                "size_download" => answer.map_or(0, |answer| answer.body.len()).to_string(),
+                "num_connects" => u8::from(trace.connected() && !trace.reused).to_string(),
+                "num_redirects" => self.redirects.to_string(),
+                "remote_ip" => called(trace)?.ip().to_string(),
+                "remote_port" => self.url.port.to_string(),
+                "local_ip" => self.from?.to_string(),
+                "url_effective" | "url" => self.url.to_string(),
+                "redirect_url" => self.url.next(trace)?.to_string(),
+                "content_type" => header("Content-Type")?,
+                "exitcode" => code.to_string(),
+                _ if name.starts_with("time_") => format!("{:.6}", trace.latency.as_secs_f64()),
+                _ => return None,
+            })
+        })
+    }
+
+    /// What `-v` adds.
+    fn told(&self, trace: &Trace) -> String {
+        let Url { host, port, path, authority, .. } = &self.url;
+        let Some(at) =
+            called(trace).filter(|_| !matches!(trace.outcome, Outcome::Unresolved { .. }))
+        else {
+            return String::new();
+        };
+        let mut said = format!("*   Trying {at}...\n");
+        if trace.reused {
+            said = format!("* Re-using existing connection with host {host}\n");
+        } else if trace.connected() {
+            said += &format!("* Connected to {host} ({}) port {port}\n", at.ip());
+        }
+        said += &greeting(trace);
+        if trace.connected() && trace.certificate().is_none_or(|(_, distrust)| distrust.is_none()) {
+            let host = self.header("Host").map_or(authority.as_str(), Str::as_str);
+            said += &format!("> {} {path} HTTP/1.1\n> Host: {host}\n>\n", self.asked);
+        }
+        if let Some(response) = trace.http() {
+            raw(response, true).lines().for_each(|line| said += &format!("< {line}\n"));
+        }
+        said
+    }
+}
+
+/// What `curl -v` tells of the certificate that it was shown; nothing without one.
+pub fn greeting(trace: &Trace) -> String {
+    let Some((own, _)) = trace.certificate() else { return String::new() };
+    let (from, to) = (date(own.not_before), date(own.not_after));
+    format!(
+        "* Server certificate:\n*  subject: {}\n*  start date: {from}\n*  expire date: {to}\n*  issuer: {}\n",
+        own.subject.replace(" = ", "=").replace(", ", "; "),
+        own.issuer.replace(" = ", "=").replace(", ", "; "),
+    )
+}

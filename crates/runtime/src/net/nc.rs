@@ -1,0 +1,117 @@
+//! nc and telnet, and the sockets of bash.
+//!
+//! Known deviations:
+//! - A listener has all of its answer before it listens: its input has to end, and the program of `-e` runs ahead of
+//!   the connection and reads nothing of it.
+
+use shell::compile;
+
+use super::*;
+use crate::program::quote;
+use crate::server::{Says, Term};
+
+pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> Begun {
+    // All that follows `-e` is a program.
+    let runs = args.iter().position(|arg| matches!(*arg, "-e" | "--exec" | "-c" | "--sh-exec"));
+    let (args, program) = args.split_at(runs.unwrap_or(args.len()));
+    let (mut listens, mut stays, mut verbose, mut looks) = (0, false, false, false);
+    let (mut wait, mut plain, mut own, mut protocol) = (30.0, Vec::new(), None, Protocol::Tcp);
+    for (name, value) in flags(args, "w p i s q") {
+        match name.as_str() {
+            "" => plain.push(value),
+            "l" | "listen" => listens += 1,
+            "k" | "keep-open" => stays = true,
+            "v" => verbose = true,
+            "z" => looks = true,
+            "u" => protocol = Protocol::Udp,
+            "w" => wait = value.parse().unwrap_or(wait),
+            "p" => own = value.parse::<u16>().ok(),
+            _ => {}
+        }
+    }
+    if ask.stdin.is_none() && ask.piped && !looks {
+        return Begun::Reads;
+    }
+    if listens > 0 {
+        let port = own.or_else(|| plain.last()?.parse().ok()).unwrap_or(0);
+        let stays = stays || listens > 1 || protocol == Protocol::Udp;
+        return match program {
+            [] => listen((port, protocol), ask.stdin.unwrap_or_default(), stays),
+            [flag, words @ ..] => with_program(port, flag, words, stays),
+        };
+    }
+    let [host, rest @ ..] = plain.as_slice() else { return fails("nc: bad address\n", 1) };
+    let port = rest.first().and_then(|port| port.split('-').next()?.parse().ok());
+    let port = port.unwrap_or(if ask.words[0].ends_with("telnet") { 23 } else { 0 });
+    let payload = match ask.stdin.filter(|text| !looks && !text.is_empty()) {
+        Some(text) => http(text).unwrap_or(Payload::Text(text.into())),
+        None => Payload::Connect,
+    };
+    let mut call = call(ip, host, port, payload, wait);
+    call.protocol = protocol;
+    Begun::Calls(call, Tool::Nc(host.to_string(), port, verbose))
+}
+
+fn listen(port: (u16, Protocol), text: &str, stays: bool) -> Begun {
+    let server = Server::new(&[], Says::Raw { text: text.into(), stays });
+    Begun::Listens(Box::new(
+        Server { ports: vec![port], ..server }.starts(0).on_term(Term::Ignores),
+    ))
+}
+
+/// A listener that answers what a program prints.
+fn with_program(port: u16, flag: &str, words: &[&str], stays: bool) -> Begun {
+    let program = match (flag, words) {
+        ("-c" | "--sh-exec" | "--exec", [line, ..]) | (_, [line]) => {
+            format!("sh -c {}", quote(line))
+        }
+        _ => words.iter().map(|word| quote(word)).collect::<Vec<_>>().join(" "),
+    };
+    let once = format!("{program} </dev/null | nc -l -p {port} >/dev/null");
+    match compile(&if stays { format!("while {once}; do :; done") } else { once }) {
+        Ok(script) => Begun::Runs(script),
+        Err(why) => fails(format!("{why}\n"), 1),
+    }
+}
+
+/// Connects to `/dev/tcp/HOST/PORT`.
+pub(super) fn socket(path: &str, ip: IpAddr) -> Begun {
+    let ends = path.strip_prefix("/dev/tcp/").and_then(|rest| rest.split_once('/'));
+    match ends.and_then(|(host, port)| Some((host, port.parse().ok()?))) {
+        Some((host, port)) => {
+            Begun::Calls(call(ip, host, port, Payload::Connect, 127.0), Tool::Socket(path.into()))
+        }
+        None => fails(format!("bash: line 1: {path}: Invalid argument\n"), 1),
+    }
+}
+
+/// What a listener prints of what it is sent.
+pub fn heard(payload: &Payload) -> String {
+    match payload {
+        Payload::Text(text) => text.to_string(),
+        Payload::Http(request) => {
+            let HttpRequest { method, path, host, body, .. } = request;
+            let more = request.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n"));
+            let more: String = more.collect();
+            format!("{method} {path} HTTP/1.1\r\nHost: {host}\r\n{more}\r\n{body}")
+        }
+        Payload::Connect | Payload::GrpcHealth(_) => String::new(),
+    }
+}
+
+/// What a client makes of a text that a listener sends, whatever it is asked.
+pub fn answer(text: &Str, payload: &Payload) -> Response {
+    let as_http = matches!(payload, Payload::Http(_)).then(|| {
+        let (head, body) = parted(text);
+        let mut lines = head.lines();
+        let status = lines.next()?.strip_prefix("HTTP/")?.split(' ').nth(1)?.parse().ok()?;
+        let mut response = HttpResponse::new(status, Str::from(body));
+        response.headers.extend(lines.filter_map(header));
+        Some(Response::Http(response))
+    });
+    match as_http.flatten() {
+        Some(response) => response,
+        None if text.is_empty() => Response::Connected,
+        None => Response::Text(text.clone()),
+    }
+}

@@ -1,0 +1,128 @@
+//! openssl: `s_client` as far as it shows the certificates of a server; [`pki::openssl`] does the rest.
+//!
+//! Known deviations:
+//! - A certificate that it shows is written anew from the names and dates that the model keeps of it.
+//! - With `-CAfile` every issuer is trusted: the file is not read.
+
+use std::cell::Cell;
+
+use base::{Instant, Rng};
+use network::Certificate;
+use pki::openssl::{Around, date};
+use pki::{AlternativeName, CERTIFICATE, Name, Terms};
+
+use super::told::reason;
+use super::*;
+
+/// What `s_client` was told.
+#[derive(Clone, Debug)]
+pub struct Client {
+    target: String,
+    /// It prints every certificate of the chain.
+    shows_all: bool,
+    /// It was given an authority.
+    trusts: bool,
+}
+
+/// Begins one of its commands.
+pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> Begun {
+    if args.first() != Some(&"s_client") {
+        return on_files(args, ask, files);
+    }
+    let value = |name: &str| {
+        let at = args.iter().position(|arg| *arg == name)?;
+        args.get(at + 1).copied()
+    };
+    let target = value("-connect").unwrap_or("localhost:4433");
+    let (host, port) = target.rsplit_once(':').unwrap_or((target, "443"));
+    let name = value("-servername").unwrap_or(host);
+    let mut asked = HttpRequest::get(name, "/");
+    asked.tls = true;
+    let mut call = call(ip, host, port.parse().unwrap_or(443), Payload::Http(asked), 10.0);
+    (call.server_name, call.trust) = (Some(name.into()), Trust::Anybody);
+    let (shows_all, trusts) = (args.contains(&"-showcerts"), value("-CAfile").is_some());
+    Begun::Calls(call, Tool::Tls(Client { target: target.into(), shows_all, trusts }))
+}
+
+/// A command that calls nobody.
+fn on_files(args: &[&str], ask: &Ask<'_>, files: &mut Files<'_>) -> Begun {
+    let place = |path: &str| join(&ask.process.cwd, path);
+    let lacks_input = Cell::new(false);
+    let read = |path: &str| match path {
+        "-" | "/dev/stdin" => {
+            lacks_input.set(ask.stdin.is_none() && ask.piped);
+            Some(ask.stdin.unwrap_or_default().to_string())
+        }
+        path => files.read(&place(path)).map(|text| text.to_string()),
+    };
+    let rng = Rng::stream(files.now.0 as u64, &format!("openssl {} {}", ask.id, args.join(" ")));
+    let made = pki::openssl::run(args, Around { now: files.now, rng, read: &read });
+    let made = match made {
+        _ if lacks_input.get() => return Begun::Reads,
+        Ok(made) => made,
+        Err(why) => return fails(why, 1),
+    };
+    for (path, text) in made.files.iter().filter(|(path, _)| path != "/dev/null") {
+        if let Err(why) = files.write(&place(path), text, false) {
+            return fails(format!("Can't open \"{path}\" for writing, {why}\n"), 1);
+        }
+    }
+    Begun::Said(made.out, String::new(), 0)
+}
+
+impl Client {
+    /// What it prints of the server's greeting, its errors and its status.
+    pub(super) fn finish(&self, trace: &Trace, now: Instant) -> (String, String, i32) {
+        let Some((own, _)) = trace.certificate() else {
+            let why =
+                if trace.connected() { "wrong version number" } else { reason(&trace.outcome) };
+            return (String::new(), format!("connect:errno=111\n{}: {why}\n", self.target), 1);
+        };
+        let mut out = String::from("CONNECTED(00000003)\n---\nCertificate chain\n");
+        for (depth, one) in std::iter::once(&**own).chain(&own.chain).enumerate() {
+            out += &format!("{depth:>2} s:{}\n   i:{}\n", one.subject, one.issuer);
+            out += &format!(
+                "   v:NotBefore: {}; NotAfter: {}\n",
+                date(one.not_before),
+                date(one.not_after)
+            );
+            if self.shows_all {
+                out += &pem(one);
+            }
+        }
+        out += "---\nServer certificate\n";
+        if !self.shows_all {
+            out += &pem(own);
+        }
+        out += &format!("subject={}\nissuer={}\n---\n", own.subject, own.issuer);
+        out += "New, TLSv1.3, Cipher is TLS_AES_256_GCM_SHA384\n";
+        out += &format!("Verify return code: {}\n---\n", self.verdict(own, now));
+        (out, String::new(), 0)
+    }
+
+    /// The last thing that it holds against a chain. Names are not looked at.
+    fn verdict(&self, own: &Certificate, now: Instant) -> &'static str {
+        let all = || std::iter::once(own).chain(&own.chain);
+        match own.chain.last() {
+            _ if all().any(|one| now > one.not_after) => "10 (certificate has expired)",
+            _ if all().any(|one| now < one.not_before) => "9 (certificate is not yet valid)",
+            _ if own.trusted || self.trusts => "0 (ok)",
+            None if own.subject == own.issuer => "18 (self-signed certificate)",
+            None => "21 (unable to verify the first certificate)",
+            Some(top) if top.subject == top.issuer => {
+                "19 (self-signed certificate in certificate chain)"
+            }
+            Some(_) => "20 (unable to get local issuer certificate)",
+        }
+    }
+}
+
+fn pem(certificate: &Certificate) -> String {
+    let Certificate { subject, issuer, not_before, not_after, .. } = certificate;
+    let [subject, issuer] = [subject, issuer].map(|name| Name::parse(name.split(", ")));
+    let names = certificate.names.iter().filter_map(|name| {
+        AlternativeName::parse("IP", name).or_else(|| AlternativeName::parse("DNS", name))
+    });
+    let terms = Terms { serial: &[1], not_before: *not_before, not_after: *not_after, usages: &[] };
+    pki::to_pem(&pki::like(subject, issuer, names.collect(), &terms), CERTIFICATE)
+}

@@ -1,0 +1,143 @@
+//! From an image and a command line to what runs.
+
+use std::sync::Arc;
+
+use base::{Duration, Str};
+
+use super::image::Image;
+use super::images::{Around, Inside, Nothing};
+use super::server::Server;
+use super::shell::vm::Env;
+use super::shell::{Script, compile};
+
+/// What a container runs.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Program {
+    /// A server.
+    Server(Arc<Server>),
+    /// A script with its positional parameters.
+    Script(Arc<Script>, Vec<Str>),
+    /// Something that works for a while, prints, and ends.
+    Task {
+        /// How long it takes.
+        takes: Duration,
+        /// What it prints at its end.
+        prints: Str,
+        /// Its exit code.
+        code: i32,
+    },
+}
+
+/// What a container is started with.
+pub struct Start<'a> {
+    /// The image as written, for messages.
+    pub image: &'a Image,
+    /// The container's command, after expansion.
+    pub command: &'a [Str],
+    /// Its arguments, after expansion.
+    pub args: &'a [Str],
+    /// Its environment.
+    pub env: &'a Env,
+    /// Ports that its spec names.
+    pub ports: &'a [(u16, network::Protocol)],
+    /// The host name.
+    pub hostname: &'a str,
+}
+
+/// The program of a container, or why the runtime cannot start it.
+pub fn program(start: &Start<'_>) -> Result<Program, String> {
+    let inside = Inside {
+        image: Arc::new(start.image.clone()),
+        name: start.image.name.clone(),
+        tag: Str::new(),
+        folder: Str::new(),
+        ports: start.ports.to_vec(),
+        works: false,
+        alone: false,
+        operates: false,
+    };
+    let around = Around { env: start.env, hostname: start.hostname, files: &Nothing };
+    inside.program(start.command, start.args, &around)
+}
+
+/// A word that a shell takes as it is.
+pub fn quote(word: &str) -> String {
+    format!("'{}'", word.replace('\'', "'\\''"))
+}
+
+/// A script of one command whose words are taken as they are.
+pub fn quoted(words: &[String]) -> Arc<Script> {
+    let words: Vec<String> = words.iter().map(|word| quote(word)).collect();
+    compile(&words.join(" ")).expect("quoted words are a command")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::image::{Catalogue, Reference};
+
+    fn run(image: &str, command: &[&str], args: &[&str]) -> Result<Program, String> {
+        let catalogue = Catalogue::default();
+        let image = catalogue.find(&Reference::parse(image).unwrap()).clone();
+        let words = |words: &[&str]| words.iter().map(|w| Str::from(*w)).collect::<Vec<_>>();
+        let (command, args) = (words(command), words(args));
+        program(&Start {
+            image: &image,
+            command: &command,
+            args: &args,
+            env: &Env::new(),
+            ports: &[(1234, network::Protocol::Tcp)],
+            hostname: "web-0",
+        })
+    }
+
+    fn listens(program: Result<Program, String>) -> Vec<u16> {
+        match program.unwrap() {
+            Program::Server(server) => server.ports.iter().map(|(port, _)| *port).collect(),
+            other => panic!("no server: {other:?}"),
+        }
+    }
+
+    #[test]
+    fn images_run_their_own_programs() {
+        assert_eq!(listens(run("nginx:1.27", &[], &[])), [80]);
+        assert_eq!(listens(run("redis", &[], &["--port", "7000"])), [7000]);
+        assert_eq!(
+            listens(run(
+                "registry.k8s.io/e2e-test-images/agnhost:2.53",
+                &[],
+                &["netexec", "--http-port=9090"]
+            )),
+            [9090, 8081]
+        );
+        assert_eq!(
+            listens(run("hashicorp/http-echo", &[], &["-text=hi", "-listen=:8080"])),
+            [8080]
+        );
+    }
+
+    #[test]
+    fn an_unknown_image_listens_on_its_ports() {
+        assert_eq!(listens(run("acme/shop:7", &[], &[])), [1234]);
+    }
+
+    #[test]
+    fn a_database_without_its_password_ends() {
+        for image in ["mysql:9", "postgres:17", "mariadb"] {
+            assert!(matches!(run(image, &[], &[]), Ok(Program::Task { code: 1, .. })), "{image}");
+        }
+    }
+
+    #[test]
+    fn a_command_that_is_not_there_cannot_start() {
+        let error = run("busybox", &["nosuch"], &[]).unwrap_err();
+        assert!(error.ends_with("exec: \"nosuch\": executable file not found in $PATH: unknown"));
+    }
+
+    #[test]
+    fn the_perl_job_prints_pi() {
+        let program = run("perl:5.34.0", &["perl", "-Mbignum=bpi", "-wle", "print bpi(60)"], &[]);
+        let Ok(Program::Task { prints, code: 0, .. }) = program else { panic!("{program:?}") };
+        assert_eq!(prints, "3.14159265358979323846264338327950288419716939937510582097494\n");
+    }
+}

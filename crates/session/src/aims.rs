@@ -1,0 +1,33 @@
+//! What a lesson still misses, in the keys and kinds of the stage.
+
+use api::Key;
+use protocol::Aim;
+use scenario::Lack;
+use viewmodel::{key_of, key_of_part, kind_of};
+
+/// Aims that are shown.
+const AIMS_MAX: usize = 12;
+
+/// The same for the stage. What no diagram knows is left out.
+pub fn of(lacks: &[Lack]) -> Vec<Aim> {
+    let info = |kind: &str| api::KINDS.iter().copied().find(|info| info.kind == kind);
+    let aim = |lack: &Lack| {
+        Some(match lack {
+            Lack::Missing { kind, name, count, .. } => {
+                Aim::Missing { kind: kind_of(info(kind)?), name: name.to_string(), count: *count }
+            }
+            Lack::Wrong { kind, namespace, name } => {
+                Aim::Wrong(key_of(info(kind)?, &Key::new(namespace.clone(), name.clone())))
+            }
+            Lack::Part { name, node } => Aim::Wrong(key_of_part(name, node)),
+        })
+    };
+    let mut aims: Vec<Aim> = Vec::new();
+    for found in lacks.iter().filter_map(aim).take(AIMS_MAX) {
+        // Two checks may miss the same thing.
+        if !aims.contains(&found) {
+            aims.push(found);
+        }
+    }
+    aims
+}

@@ -1,0 +1,203 @@
+//! More than anybody has in mind, on the stage: what is drawn stays bounded, and no text crosses another.
+
+use api::wire::{Change, WatchEvent};
+use api::{Decode, Json, Object};
+use base::{Duration, Instant};
+use diagram::{Board, Size, layout};
+use protocol::{Subscription, View};
+use viewmodel::{Silent, Views};
+
+/// A diagram of objects that are told as JSON.
+struct Stage {
+    view: View,
+    views: Views,
+    board: Board,
+    now: Instant,
+}
+
+impl Stage {
+    fn about(view: View, focus: &str) -> Stage {
+        let mut views = Views::default();
+        views.subscribe(&[Subscription::new(view, Some(focus.into()))]);
+        Stage { view, views, board: Board::default(), now: Instant::START }
+    }
+
+    fn tell(&mut self, change: Change, kind: &str, text: &str) {
+        let info = crate::feed::kind_named(kind).unwrap();
+        let json = Json::parse(text.as_bytes()).unwrap();
+        let object = Object::decode(info, json, &mut Decode::new());
+        self.views.change(self.now, &WatchEvent { change, object, revision: 1 });
+    }
+
+    /// What is wrong with the drawing. It never has more items than this.
+    fn check(&mut self, items_max: usize) {
+        for frame in self.views.frame(&Silent).0 {
+            self.board.apply(&frame);
+        }
+        assert!(self.board.len() <= items_max, "{} items", self.board.len());
+        for size in [Size { w: 860.0, h: 460.0 }, Size { w: 1290.0, h: 576.0 }] {
+            let scene = layout(self.view, &self.board, size);
+            assert_eq!(scene.faults(), [""; 0], "{:?} at {} x {}", self.view, size.w, size.h);
+            for item in self.board.items() {
+                assert!(scene.figure(&item.key).is_some(), "{:?}: {}", self.view, item.key);
+            }
+        }
+    }
+}
+
+fn pod(name: &str, labels: &str, spec: &str) -> String {
+    format!(
+        r#"{{"apiVersion":"v1","kind":"Pod","metadata":{{"name":"{name}","namespace":"default","labels":{{{labels}}}}},
+        "spec":{{"nodeName":"node-1",{spec}}},"status":{{"phase":"Running"}}}}"#
+    )
+}
+
+fn many(count: usize, one: impl Fn(usize) -> String) -> String {
+    (0..count).map(one).collect::<Vec<_>>().join(",")
+}
+
+#[test]
+fn a_pod_of_forty_containers() {
+    let probe =
+        r#""livenessProbe":{"tcpSocket":{"port":80}},"readinessProbe":{"tcpSocket":{"port":80}}"#;
+    let one = |i| format!(r#"{{"name":"container-{i}-{}","image":"i",{probe}}}"#, "x".repeat(40));
+    let mut stage = Stage::about(View::Pod, "pod/default/big");
+    let spec = format!(r#""containers":[{}]"#, many(40, one));
+    stage.tell(Change::Added, "Pod", &pod("big", "", &spec));
+    stage.check(60);
+}
+
+#[test]
+fn a_pod_with_five_hundred_labels() {
+    let labels = many(500, |i| format!(r#""example.com/a-label-{i:03}":"{}""#, "v".repeat(63)));
+    let mut stage = Stage::about(View::Labels, "service/default/web");
+    let service = r#"{"apiVersion":"v1","kind":"Service","metadata":{"name":"web","namespace":"default"},
+        "spec":{"selector":{"example.com/a-label-007":"v"}}}"#;
+    stage.tell(Change::Added, "Service", service);
+    stage.tell(Change::Added, "Pod", &pod("labelled", &labels, r#""containers":[]"#));
+    stage.check(10);
+}
+
+#[test]
+fn a_service_with_twenty_thousand_pods_that_then_vanishes() {
+    const PODS: usize = 20_000;
+    const SLICE: usize = 1_000;
+    let mut stage = Stage::about(View::Service, "service/default/web");
+    let service = r#"{"apiVersion":"v1","kind":"Service","metadata":{"name":"web","namespace":"default"},
+        "spec":{"type":"ClusterIP","clusterIP":"10.96.0.7","selector":{"app":"web"},"ports":[{"port":80}]}}"#;
+    stage.tell(Change::Added, "Service", service);
+    for i in 0..PODS {
+        let text = pod(&format!("web-{i}"), r#""app":"web""#, r#""containers":[]"#);
+        stage.tell(Change::Added, "Pod", &text);
+    }
+    for slice in 0..PODS / SLICE {
+        let end = |i: usize| {
+            let n = slice * SLICE + i;
+            format!(
+                r#"{{"addresses":["10.{}.{}.{}"],"targetRef":{{"kind":"Pod","namespace":"default","name":"web-{n}"}}}}"#,
+                n >> 16,
+                n >> 8 & 255,
+                n & 255
+            )
+        };
+        let text = format!(
+            r#"{{"apiVersion":"discovery.k8s.io/v1","kind":"EndpointSlice","metadata":{{"name":"web-{slice}",
+            "namespace":"default","labels":{{"kubernetes.io/service-name":"web"}}}},"addressType":"IPv4",
+            "endpoints":[{}]}}"#,
+            many(SLICE, end)
+        );
+        stage.tell(Change::Added, "EndpointSlice", &text);
+    }
+    stage.check(300);
+    assert!(stage.board.answer.text.contains("20000 pods answer"), "{}", stage.board.answer.text);
+    stage.tell(Change::Deleted, "Service", service);
+    stage.check(0);
+}
+
+/// The kinds that come and go, each with the kind of its owner and what it needs to be drawn.
+const RESTLESS: [(&str, &str, &str); 20] = [
+    ("Pod", "ReplicaSet", RUNS),
+    ("Pod", "DaemonSet", RUNS),
+    ("Pod", "StatefulSet", RUNS),
+    ("Pod", "Job", RUNS),
+    ("ReplicaSet", "Deployment", SELECTS),
+    ("Job", "CronJob", SELECTS),
+    ("Deployment", "", SELECTS),
+    ("DaemonSet", "", SELECTS),
+    ("StatefulSet", "", SELECTS),
+    ("CronJob", "", r#""spec":{"schedule":"* * * * *"}"#),
+    ("Service", "", r#""spec":{"selector":{"app":"web"},"ports":[{"port":80}]}"#),
+    (
+        "HorizontalPodAutoscaler",
+        "",
+        r#""spec":{"maxReplicas":3,"scaleTargetRef":{"kind":"Deployment","name":"default"}}"#,
+    ),
+    ("Node", "", r#""spec":{}"#),
+    ("Namespace", "", r#""spec":{}"#),
+    ("Ingress", "", r#""spec":{}"#),
+    ("NetworkPolicy", "", r#""spec":{}"#),
+    ("PersistentVolumeClaim", "", r#""spec":{}"#),
+    ("ConfigMap", "", r#""data":{"a":"b"}"#),
+    ("Secret", "", r#""data":{"a":"Yg=="}"#),
+    (
+        "RoleBinding",
+        "",
+        r#""roleRef":{"kind":"Role","name":"r"},"subjects":[{"kind":"User","name":"ann"}]"#,
+    ),
+];
+const SELECTS: &str = r#""spec":{"selector":{"matchLabels":{"app":"web"}}}"#;
+const RUNS: &str = r#""spec":{"nodeName":"default","containers":[{"name":"c","envFrom":[
+    {"configMapRef":{"name":"default"}},{"secretRef":{"name":"default"}}]}]},"status":{"phase":"Running"}"#;
+
+impl Stage {
+    /// Tells of an object of [`RESTLESS`] by its number. The first of each kind is called `default`.
+    fn restless(&mut self, change: Change, number: usize) {
+        let (kind, owner, body) = RESTLESS[number % RESTLESS.len()];
+        let name = if number < RESTLESS.len() { "default".into() } else { format!("n{number:05}") };
+        let namespace = if matches!(kind, "Node" | "Namespace") { "" } else { "default" };
+        let text = format!(
+            r#"{{"metadata":{{"name":"{name}","namespace":"{namespace}","uid":"{name}","labels":{{"app":"web"}},
+            "ownerReferences":[{{"kind":"{owner}","name":"default","uid":"default","controller":true}}]}},{body}}}"#
+        );
+        self.tell(change, kind, &text);
+    }
+}
+
+#[test]
+fn a_thousand_objects_a_second_come_and_go_and_nothing_grows() {
+    /// Each lives for so many milliseconds, and so often there is a frame.
+    const LIFE: usize = 200;
+    const FRAME: usize = 100;
+    const HALF: usize = 3_000;
+    for row in &protocol::ROWS {
+        let mut stage = Stage::about(row.view, "");
+        // In each half, the most of: operations in a frame, the height, and what page and worker keep, as printed.
+        let mut most = [[0; 4]; 2];
+        for ms in 0..2 * HALF {
+            stage.now = Instant::START + Duration::millis(ms as i64);
+            stage.restless(Change::Added, ms);
+            if ms >= LIFE + RESTLESS.len() {
+                stage.restless(Change::Deleted, ms - LIFE);
+            }
+            if ms % FRAME != FRAME - 1 {
+                continue;
+            }
+            let frames = stage.views.frame(&Silent).0;
+            frames.iter().for_each(|frame| stage.board.apply(frame));
+            let scene = layout(row.view, &stage.board, Size { w: 994.0, h: 580.0 });
+            assert_eq!(scene.faults(), [""; 0], "{}", row.name);
+            // The worker remembers the same whatever is on the stage.
+            let memory = (row.view == View::Race).then(|| stage.views.memory());
+            let seen = [
+                frames.iter().map(|frame| frame.ops.len()).sum(),
+                scene.h as usize,
+                format!("{:?}", stage.board).len(),
+                format!("{memory:?}").len(),
+            ];
+            most[ms / HALF].iter_mut().zip(seen).for_each(|(most, now)| *most = now.max(*most));
+        }
+        assert!(!stage.board.is_empty(), "{}", row.name);
+        let steady = most[0].iter().zip(most[1]).all(|(first, then)| then <= first + first / 10);
+        assert!(steady, "{}: {most:?}", row.name);
+    }
+}

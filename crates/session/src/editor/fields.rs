@@ -1,0 +1,101 @@
+//! What is known of fields beyond their types.
+//!
+//! `values.txt` has what can stand there, `Struct.field: values`: a list with commas, `@` and a resource whose objects
+//! can be named, or `-` for what only the cluster writes. `fields.txt` says what a field means.
+
+use api::schema::{Field, Schema, Ty};
+
+/// What can stand in a field of a struct; empty if that is not known.
+pub fn values(schema: &Schema, field: &str) -> &'static str {
+    row("values.txt", schema, field).unwrap_or_default()
+}
+
+/// What a field of a struct means.
+pub fn meaning(schema: &Schema, field: &str) -> &'static str {
+    row("fields.txt", schema, field).unwrap_or_default()
+}
+
+/// The row about a field of just this struct, else the one about such a field of any.
+fn row(file: &str, schema: &Schema, field: &str) -> Option<&'static str> {
+    let rows = || assets::text(file).lines().filter_map(|line| line.split_once(": "));
+    let own = |(name, _): &(&str, &str)| name.split_once('.') == Some((schema.name(), field));
+    let found = rows().find(own).or_else(|| rows().find(|(name, _)| *name == field));
+    found.map(|(_, text)| text)
+}
+
+/// The type at the end of a path of field names; items of lists and maps are gone into.
+pub fn find<'a>(ty: Ty, steps: impl IntoIterator<Item = &'a str>) -> Option<Ty> {
+    steps.into_iter().try_fold(ty, |ty, step| match ty {
+        Ty::Map(inner) => Some(*inner),
+        ty => schema(&ty)?.field(step).map(|field| field.ty),
+    })
+}
+
+/// The struct that a value of a type is, or that the items of its list are.
+pub fn schema(ty: &Ty) -> Option<&'static Schema> {
+    match ty {
+        Ty::Struct(schema) => Some(schema),
+        Ty::List(item) => schema(item),
+        _ => None,
+    }
+}
+
+/// The type as people read it.
+pub fn word_of(field: &Field) -> String {
+    fn word(ty: &Ty) -> String {
+        match ty {
+            Ty::Bool => "true or false".into(),
+            Ty::Int32 | Ty::Int64 => "whole number".into(),
+            Ty::Float => "number".into(),
+            Ty::Quantity => "amount".into(),
+            Ty::IntOrString => "number or text".into(),
+            Ty::Struct(schema) => schema.name().into(),
+            Ty::List(item) => format!("list of {}", word(item)),
+            Ty::Map(item) => format!("keys with {}", word(item)),
+            Ty::Any | Ty::Open | Ty::Fields => "anything".into(),
+            Ty::Time | Ty::MicroTime => "time".into(),
+            Ty::Str | Ty::Bytes => "text".into(),
+        }
+    }
+    word(&field.ty)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_line_is_about_a_field_that_there_is() {
+        fn walk(schema: &'static Schema, all: &mut Vec<&'static Schema>) {
+            if all.iter().any(|known| std::ptr::eq(*known, schema)) {
+                return;
+            }
+            all.push(schema);
+            for field in schema.fields {
+                let mut ty = field.ty;
+                while let Ty::List(inner) | Ty::Map(inner) = ty {
+                    ty = *inner;
+                }
+                if let Ty::Struct(inner) = ty {
+                    walk(inner, all);
+                }
+            }
+        }
+        let mut all = Vec::new();
+        api::KINDS.iter().for_each(|info| walk(info.schema, &mut all));
+        for line in assets::text("values.txt").lines() {
+            let (name, values) = line.split_once(": ").unwrap();
+            let (kind, field) = name.split_once('.').unwrap_or(("", name));
+            let is_own = |schema: &&&Schema| kind.is_empty() || schema.name() == kind;
+            assert!(
+                all.iter().filter(is_own).any(|schema| schema.field(field).is_some()),
+                "{line}"
+            );
+            let resource = values.strip_prefix('@');
+            assert!(
+                resource.is_none_or(|name| api::KINDS.iter().any(|info| info.plural == name)),
+                "{line}"
+            );
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! Faults in the words of the page and of the cluster.
+
+use base::Str;
+use cluster::faults::is_member;
+use cluster::{Component, Fault};
+
+/// The exit code of a process that was killed.
+const KILLED: i32 = 137;
+
+/// A fault of the page for the cluster; none if it names nothing that can break.
+pub fn of_page(fault: &protocol::Fault) -> Option<Fault> {
+    use protocol::Fault as Page;
+    Some(match fault {
+        Page::NodeOff(key) => Fault::NodeOff(node(key)?),
+        Page::NodeOn(key) => Fault::NodeOn(node(key)?),
+        Page::CutLink(a, b) => Fault::CutLink(far_end(a, b)?),
+        Page::HealLink(a, b) => Fault::MendLink(far_end(a, b)?),
+        Page::Unplug(key) if is_provider(key) => Fault::CutCloud,
+        Page::Plug(key) if is_provider(key) => Fault::MendCloud,
+        Page::Unplug(key) => part(key).map(|(c, n)| Fault::Unplug(c, n))?,
+        Page::Plug(key) => part(key).map(|(c, n)| Fault::Plug(c, n))?,
+        Page::KillPod(key) => {
+            let (namespace, pod) = key.strip_prefix("pod/")?.split_once('/')?;
+            Fault::Crash {
+                namespace: namespace.into(),
+                pod: pod.into(),
+                container: Str::new(),
+                code: KILLED,
+            }
+        }
+    })
+}
+
+fn node(key: &str) -> Option<Str> {
+    key.strip_prefix("node/").map(Str::from)
+}
+
+/// What is cut off when the link between two things is: a node, or a member of etcd.
+fn far_end(a: &str, b: &str) -> Option<Str> {
+    let member =
+        |key| viewmodel::part_of_key(key).map(|(name, _)| name).filter(|name| is_member(name));
+    node(a).or_else(|| node(b)).or_else(|| member(a).or_else(|| member(b)).map(Str::from))
+}
+
+fn part(key: &str) -> Option<(Component, Str)> {
+    let (name, node) = viewmodel::part_of_key(key)?;
+    Some((Component::parse(name)?, node.into()))
+}
+
+/// Whether the key is that of the cloud provider.
+fn is_provider(key: &str) -> bool {
+    viewmodel::part_of_key(key).is_some_and(|(name, _)| cluster::Provider::parse(name).is_some())
+}
+
+/// The item of the stage that a fault is about.
+pub fn hit(fault: &Fault) -> protocol::Key {
+    match fault {
+        Fault::CutLink(name) | Fault::MendLink(name) if is_member(name) => {
+            viewmodel::key_of_part(name, "")
+        }
+        Fault::NodeOff(node)
+        | Fault::NodeOn(node)
+        | Fault::CutLink(node)
+        | Fault::MendLink(node)
+        | Fault::StopMachine(node)
+        | Fault::StartMachine(node)
+        | Fault::TerminateMachine(node) => format!("node/{node}"),
+        Fault::Unplug(part, node) | Fault::ShutDown(part, node) | Fault::Plug(part, node) => {
+            viewmodel::key_of_part(part.as_str(), node)
+        }
+        Fault::CutCloud | Fault::MendCloud => {
+            viewmodel::key_of_part("cloud-controller-manager", "")
+        }
+        Fault::Crash { namespace, pod, .. } => format!("pod/{namespace}/{pod}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::Fault as Page;
+
+    fn check(fault: Page, want: &str) {
+        assert_eq!(of_page(&fault).map(|fault| fault.to_string()).unwrap_or_default(), want);
+    }
+
+    #[test]
+    fn faults_name_what_they_break() {
+        check(Page::NodeOff("node/node-1".into()), "node-1 lost its power.");
+        check(Page::Unplug("part/kube-scheduler".into()), "kube-scheduler is unplugged.");
+        check(Page::Plug("part/kubelet/node-2".into()), "kubelet of node-2 is plugged in.");
+        check(Page::Unplug("part/aws".into()), "The cloud provider does not answer.");
+        check(Page::KillPod("pod/shop/web-1".into()), "The process of shop/web-1 was killed.");
+        let link = Page::CutLink("part/kube-apiserver".into(), "node/node-3".into());
+        check(link, "node-3 is cut off from the control plane.");
+    }
+    #[test]
+    fn what_cannot_break_is_refused() {
+        check(Page::Unplug("part/etcd".into()), "");
+        check(Page::Unplug("part/etcd-2".into()), "etcd-2 is unplugged.");
+        let link = Page::CutLink("part/kube-apiserver".into(), "part/etcd-2".into());
+        check(link, "etcd-2 is cut off from the other members.");
+        check(Page::NodeOff("pod/default/web".into()), "");
+    }
+}

@@ -1,0 +1,400 @@
+//! What the views hear of a cluster: changes of objects, writes, requests, and what runs.
+
+use std::ops::Range;
+
+use api::core::v1::{Event, Pod};
+use api::object::Key;
+use api::wire::{Change as WatchChange, Interest, Trigger, WatchEvent};
+use api::{Kind as _, KindInfo};
+use apiserver::WatchId;
+use apiserver::ledger::WriteRecord;
+use base::{BTreeMap, Instant};
+use cluster::{Body, Cluster, Component, MemberState};
+use kubelet::Passing;
+use network::Family;
+use protocol::{Answer, Kind, View};
+use viewmodel::{Facts, Infra, Machine, Part, Remembered, Source, Usage, Views, Write};
+
+use scenario::History;
+
+use crate::source::{LOOK_BACK, Reading};
+
+/// The kinds that are followed: those that are drawn, and those that lessons ask about. Objects are shared with
+/// the API server, so one more costs a pointer.
+const KINDS: [&str; 26] = [
+    "Node",
+    "Pod",
+    "ReplicaSet",
+    "Deployment",
+    "Service",
+    "EndpointSlice",
+    "DaemonSet",
+    "StatefulSet",
+    "Job",
+    "CronJob",
+    "ConfigMap",
+    "Secret",
+    "PersistentVolumeClaim",
+    "PersistentVolume",
+    "StorageClass",
+    "Namespace",
+    "ResourceQuota",
+    "Ingress",
+    "IngressClass",
+    "HorizontalPodAutoscaler",
+    "Role",
+    "ClusterRole",
+    "RoleBinding",
+    "ClusterRoleBinding",
+    "ServiceAccount",
+    "NetworkPolicy",
+];
+
+/// More writes than this between two looks are not drawn one by one.
+const WRITES_MAX: usize = 64;
+
+/// Rules are printed while there are so many Services; the page shows so many rules.
+const SERVICES_MAX: usize = 300;
+const RULES_MAX: usize = 12;
+
+/// The API group of the custom kinds that are followed, too, from when they are served.
+const GATEWAYS: &str = "gateway.networking.k8s.io";
+
+/// The open watches on one cluster, and on every copy of it.
+#[derive(Clone, Default)]
+pub struct Feed {
+    /// What is followed, and by which watch.
+    watches: Vec<(&'static KindInfo, WatchId)>,
+    /// The watch on events.
+    events: Option<WatchId>,
+    /// How often definitions of custom kinds had changed when they were looked at.
+    definitions: u64,
+    revision: i64,
+    /// For which Service the rules were printed last, and how often rules had been published.
+    printed: Option<(Key, u64)>,
+    rules: Vec<String>,
+}
+
+impl Feed {
+    /// Opens the watches; what exists already comes as added.
+    pub fn open(cluster: &mut Cluster) -> Feed {
+        let mut feed = Feed { revision: cluster.server().revision(), ..Feed::default() };
+        let kinds = KINDS.iter().filter_map(|kind| kind_named(kind));
+        kinds.for_each(|kind| feed.follow(cluster, kind));
+        feed.events = cluster.watch(Interest::all(Event::INFO));
+        feed.discover(cluster);
+        feed
+    }
+
+    fn follow(&mut self, cluster: &mut Cluster, kind: &'static KindInfo) {
+        self.watches.extend(cluster.watch(Interest::all(kind)).map(|watch| (kind, watch)));
+    }
+
+    /// Follows the custom kinds that diagrams know.
+    fn discover(&mut self, cluster: &mut Cluster) {
+        let changes = cluster.server().definition_changes();
+        if std::mem::replace(&mut self.definitions, changes) == changes {
+            return;
+        }
+        for kind in cluster.server().custom_kinds() {
+            let known = self.watches.iter().any(|(followed, _)| followed.kind == kind.kind);
+            let wanted = viewmodel::DEFINED.iter().any(|(name, _)| *name == kind.kind);
+            if kind.group == GATEWAYS && wanted && !known {
+                self.follow(cluster, kind);
+            }
+        }
+    }
+
+    /// The same for a copy at another moment, where nobody may follow the custom kinds yet.
+    pub fn of_copy(&self) -> Feed {
+        let watches = self.watches.iter().take(KINDS.len()).copied().collect();
+        Feed { watches, definitions: 0, ..self.clone() }
+    }
+
+    /// Shows a cluster at another moment in place of what was shown.
+    pub fn turn(&mut self, cluster: &mut Cluster, views: &mut Views, memory: Remembered) {
+        self.discover(cluster);
+        for watch in self.watches.iter().map(|(_, watch)| *watch).chain(self.events) {
+            cluster.take_watched(watch);
+        }
+        let kinds = self.watches.iter().map(|(kind, _)| *kind);
+        let list = |kind| {
+            let list = cluster.server().list(&Interest::all(kind));
+            list.map(|list| list.items).unwrap_or_default()
+        };
+        let lists = kinds.map(|kind| (kind.kind, list(kind))).collect();
+        views.turn(cluster.now(), lists, memory);
+        views.set_infra(infra(cluster));
+        self.revision = cluster.server().revision();
+    }
+
+    /// Hands on everything that is new.
+    pub fn drain(&mut self, cluster: &mut Cluster, views: &mut Views, history: &mut History) {
+        let now = cluster.now();
+        self.discover(cluster);
+        let mut events: Vec<WatchEvent> = Vec::new();
+        for (_, watch) in &self.watches {
+            events.extend(cluster.take_watched(*watch));
+        }
+        base::sort::by_key(&mut events, |event| event.revision);
+        for event in &events {
+            let at = cluster.server().cause_of(event.revision).map_or(now, |record| record.time);
+            views.change(at, event);
+            if event.change != WatchChange::Bookmark {
+                history.note(at, event);
+            }
+        }
+        for event in self.events.map(|watch| cluster.take_watched(watch)).unwrap_or_default() {
+            if let Some(told) = event.object.get().filter(|_| event.change == WatchChange::Added) {
+                let record = cluster.server().cause_of(event.revision);
+                views.event(record.map_or(now, |record| record.time), told);
+            }
+        }
+        let fresh: Vec<Write> = cluster
+            .server()
+            .writes()
+            .take_while(|record| record.revision > self.revision)
+            .take(WRITES_MAX)
+            .map(write)
+            .collect();
+        for write in fresh.iter().rev() {
+            views.write(write);
+        }
+        self.revision = cluster.server().revision();
+        for heard in cluster.take_heard() {
+            match heard.from {
+                Some((namespace, name)) => {
+                    views.request(heard.at, &Key::new(namespace, name), &heard.trace);
+                }
+                None => views.visit(heard.at, &heard.trace),
+            }
+        }
+        for moment in cluster.take_moments() {
+            let pod = Key::new(moment.pod.0, moment.pod.1);
+            match moment.what {
+                Passing::Asked => views.passes(moment.at, &pod, viewmodel::Passing::Asked),
+                Passing::Closed => views.passes(moment.at, &pod, viewmodel::Passing::Closed),
+                Passing::Gone => views.passes(moment.at, &pod, viewmodel::Passing::Gone),
+                Passing::Probed(told) => views.probed(moment.at, &pod, &probed(told)),
+            }
+        }
+        views.pass(now);
+        views.set_infra(infra(cluster));
+        self.rules(cluster, views);
+    }
+}
+
+/// An answer to a probe as the views take it.
+fn probed(told: kubelet::Probed) -> viewmodel::Probed {
+    let kubelet::Probed { container, probe, good, fatal, every } = told;
+    let probe = match probe {
+        kubelet::Probe::Startup => viewmodel::Probe::Started,
+        kubelet::Probe::Liveness => viewmodel::Probe::Alive,
+        kubelet::Probe::Readiness => viewmodel::Probe::Ready,
+    };
+    viewmodel::Probed { container, probe, good, fatal, every }
+}
+
+/// What the parts of the cluster know and no object says.
+pub struct Known<'a>(pub &'a Feed, pub &'a Cluster);
+
+impl Facts for Known<'_> {
+    fn why(&self, kind: &'static KindInfo, key: &Key) -> Option<Answer> {
+        let source = Reading(self.1);
+        let object = source.object(kind, key)?;
+        Some(viewmodel::explain(&source, &object))
+    }
+
+    fn tries(&self, calls: &[network::Call], egress: bool) -> Vec<network::Trace> {
+        self.1.try_requests(calls, egress)
+    }
+
+    fn let_go(&self, node: &str, to: network::SocketAddr, pod: network::IpAddr) -> Option<Instant> {
+        match &self.1.process(Component::KubeProxy, "")?.body {
+            Body::Proxy(proxy) => proxy.let_go(node, to, pod),
+            _ => None,
+        }
+    }
+
+    fn write(&self, revision: i64) -> Option<Write> {
+        self.1.server().cause_of(revision).map(write)
+    }
+
+    fn writes(&self, within: &Range<Instant>, most: usize) -> Vec<Write> {
+        let records = self.1.server().writes().take(LOOK_BACK);
+        let told = records.take_while(|record| record.time >= within.start).filter(|record| {
+            record.time < within.end && !matches!(record.kind.kind, "Event" | "Lease")
+        });
+        told.take(most).map(write).collect()
+    }
+
+    fn certificate(&self, secret: &Key) -> Option<network::Certificate> {
+        self.1.certificate_in(secret)
+    }
+
+    fn rules(&self, service: &Key) -> &[String] {
+        let Feed { printed, rules, .. } = self.0;
+        let same = printed.as_ref().is_some_and(|(printed, _)| printed == service);
+        if same { rules } else { &[] }
+    }
+
+    fn stored(&self, volume: &str) -> Option<u64> {
+        self.1.stored_on(volume)
+    }
+
+    fn is_closed(&self, pod: &Pod, port: u16) -> bool {
+        let process = self.1.process(Component::Kubelet, &pod.spec.node_name);
+        let Some(Body::Kubelet(kubelet)) = process.map(|process| &process.body) else {
+            return false;
+        };
+        kubelet.is_closed(&pod.metadata.uid, port)
+    }
+
+    fn usage(&self, node: &str) -> BTreeMap<Key, Usage> {
+        let Known(_, cluster) = self;
+        let mut pods: BTreeMap<Key, Usage> = BTreeMap::new();
+        let process = cluster.process(Component::Kubelet, node).filter(|_| cluster.has_power(node));
+        if let Some(Body::Kubelet(kubelet)) = process.map(|process| &process.body) {
+            for one in kubelet.stats(cluster.now()) {
+                let pod = pods.entry(Key::new(one.namespace, one.pod)).or_default();
+                pod.cpu += one.rate.max(0) as u64;
+                pod.memory += one.memory.max(0) as u64;
+            }
+        }
+        pods
+    }
+}
+
+impl Feed {
+    /// The packet rules about the Service on the stage, printed anew when rules were published.
+    fn rules(&mut self, cluster: &Cluster, views: &mut Views) {
+        let proxy = cluster.process(Component::KubeProxy, "").map(|process| &process.body);
+        let (Some(Body::Proxy(proxy)), Some(service)) = (proxy, views.service_shown()) else {
+            return;
+        };
+        let state = (service.clone(), proxy.publications());
+        if self.printed.as_ref() == Some(&state) {
+            return;
+        }
+        let node = cluster.processes().iter().find(|p| matches!(p.body, Body::Kubelet(_)));
+        let node = node.map(|process| process.node.clone()).unwrap_or_default();
+        let few = proxy.rules(&node).services() <= SERVICES_MAX;
+        let tables = proxy.view(&node).filter(|_| few);
+        let rules = tables.map(|tables| rules_about(service, &tables.save(Family::V4)));
+        self.rules = rules.unwrap_or_default();
+        self.printed = Some(state);
+        views.refresh(View::Service);
+    }
+}
+
+/// The lines of a node's tables that are about a Service, without their comments.
+fn rules_about(service: &Key, saved: &str) -> Vec<String> {
+    let name = format!("\"{}/{}", service.namespace, service.name);
+    let about = |line: &&str| {
+        let rest = line.split_once(&name).map(|(_, rest)| rest);
+        line.starts_with("-A") && rest.is_some_and(|rest| rest.starts_with(['"', ':', ' ']))
+    };
+    let lines = saved.lines().filter(about);
+    lines.take(RULES_MAX).map(viewmodel::bare).collect()
+}
+
+/// The kind of this name, in its newest version.
+pub fn kind_named(kind: &str) -> Option<&'static KindInfo> {
+    api::KINDS.iter().copied().rfind(|info| info.kind == kind)
+}
+
+/// A record of the ledger as the views take it.
+pub fn write(record: &WriteRecord) -> Write {
+    Write {
+        revision: record.revision,
+        kind: record.kind,
+        key: record.key.clone(),
+        verb: record.verb,
+        actor: record.cause.actor.clone(),
+        trigger: record.cause.trigger,
+        by_hand: matches!(record.cause.trigger, Trigger::Command(_)),
+        at: record.time,
+    }
+}
+
+/// What runs and what is joined.
+pub fn infra(cluster: &Cluster) -> Infra {
+    let runs = |component: Component| {
+        let replicas = cluster.processes().iter().filter(|process| process.component == component);
+        replicas.map(|process| process.running).reduce(|one, other| one || other)
+    };
+    let mut parts = vec![part(Kind::ApiServer, "kube-apiserver", cluster.server_running())];
+    let members = cluster.etcd_members();
+    match members.is_empty() {
+        true => parts.push(part(Kind::Etcd, "etcd", true)),
+        false => parts.extend(members.iter().map(member)),
+    }
+    for (component, kind) in [
+        (Component::ControllerManager, Kind::ControllerManager),
+        (Component::Scheduler, Kind::Scheduler),
+        (Component::CloudControllerManager, Kind::CloudControllerManager),
+    ] {
+        parts.extend(runs(component).map(|running| part(kind, component.as_str(), running)));
+    }
+    let provider = cluster.cloud().map(|cloud| (cloud.provider().name(), cloud.is_reachable()));
+    parts.extend(provider.map(|(name, answers)| part(Kind::Provider, name, answers)));
+    let proxies = cluster.process(Component::KubeProxy, "");
+    let is_stopped = |node: &str| match proxies.map(|process| &process.body) {
+        Some(Body::Proxy(proxy)) => proxy.is_stopped(node),
+        _ => false,
+    };
+    let mut machines = BTreeMap::new();
+    for process in cluster.processes() {
+        // Kubelets without a node are those of machines that are gone.
+        if !matches!(process.body, Body::Kubelet(_)) || process.node.is_empty() {
+            continue;
+        }
+        let machine = Machine {
+            powered: cluster.has_power(&process.node),
+            joined: !process.link.is_partitioned(),
+            kubelet: process.running,
+            kube_proxy: proxies.map(|all| all.running && !is_stopped(&process.node)),
+        };
+        if machine != Machine::default() {
+            machines.insert(process.node.clone(), machine);
+        }
+    }
+    Infra { parts, machines }
+}
+
+fn part(kind: Kind, name: &str, running: bool) -> Part {
+    Part { kind, name: name.into(), running, member: None }
+}
+
+fn member(state: &MemberState) -> Part {
+    let part = part(Kind::Etcd, Component::Etcd(state.id).as_str(), state.running);
+    Part { member: Some(viewmodel::Member { leads: state.leads, joined: !state.cut }), ..part }
+}
+
+/// Microseconds since the start.
+pub fn micros(at: Instant) -> u64 {
+    (at - Instant::START).0.max(0) as u64
+}
+
+/// So many microseconds after the start.
+pub fn instant(at: u64) -> Instant {
+    Instant(Instant::START.0.saturating_add_unsigned(at))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rules_about_a_service_are_told_from_those_of_its_neighbours() {
+        let saved = "\
+-A KUBE-SERVICES -d 10.96.0.7/32 -m comment --comment \"default/web cluster IP\" -j KUBE-SVC-A
+-A KUBE-SERVICES -d 10.96.0.8/32 -m comment --comment \"default/web-2 cluster IP\" -j KUBE-SVC-B
+-A KUBE-SVC-A -m comment --comment \"default/web:http -> 10.244.1.2:80\" -j KUBE-SEP-A
+";
+        assert_eq!(
+            rules_about(&Key::new("default", "web"), saved),
+            ["-A KUBE-SERVICES -d 10.96.0.7/32 -j KUBE-SVC-A", "-A KUBE-SVC-A -j KUBE-SEP-A"]
+        );
+    }
+}

@@ -1,0 +1,640 @@
+//! Commands in, messages out, and virtual time in between.
+
+use base::{Duration, Instant};
+use cluster::{Command as Input, Fault};
+use protocol::{
+    Clock, ClockState, Command, FollowCommand, Frame, Inspection, LessonCommand, LessonState,
+    LogLine, Message, Recording, Start, Subscription, Talk,
+};
+use scenario::{Grader, Share, ViewSpec, catalogue};
+use viewmodel::inspect;
+
+use crate::beside::{self, Beside};
+use crate::editor::Drafts;
+use crate::follow::Following;
+use crate::milestones::Scout;
+use crate::pace::Pace;
+use crate::requests::Ways;
+use crate::run::{Run, Typed};
+use crate::source::Reading;
+use crate::trip::Looking;
+use crate::{apply, bench, deeds, faults, feed, terminal};
+
+/// The model works for so long before messages are looked at.
+pub(crate) const SLICE_MS: f64 = 8.0;
+/// Checks and the inspector are not looked at more often.
+const LOOK_MS: f64 = 120.0;
+/// A frame that only moves the clock is sent so often.
+const CLOCK_MS: f64 = 80.0;
+/// Between two slices while time passes.
+const PAUSE_MS: f64 = 12.0;
+/// So long at most the model is left alone while nothing happens in it. Whoever asks for a frame wakes it.
+const REST_MS: f64 = 200.0;
+/// The wall is read once in so many events.
+const EVENTS_BETWEEN: u32 = 16;
+/// A step goes on until something is written, over at most so much virtual time.
+const STEP_MAX: Duration = Duration::secs(60);
+
+/// The owner of a cluster.
+pub struct Host {
+    pub(crate) run: Option<Run>,
+    /// The cluster that the page is likely to ask for, on its way to where it opens.
+    expected: Option<Run>,
+    pub(crate) pace: Pace,
+    pub(crate) out: Vec<Message>,
+    views: Vec<Subscription>,
+    seq: u32,
+    in_flight: bool,
+    /// Something that a frame shows changed besides the views.
+    restless: bool,
+    /// When the last frame was sent.
+    sent: f64,
+    announced: Vec<LogLine>,
+    looked: f64,
+    looked_revision: i64,
+    pub(crate) inspection: Option<Inspection>,
+    /// The lesson as it was sent, and when to look at it again.
+    pub(crate) lesson: Option<LessonState>,
+    pub(crate) lesson_due: Option<Instant>,
+    /// How many clusters were built or went on from another moment.
+    pub(crate) boots: u32,
+    /// What is followed; the cluster waits meanwhile.
+    pub(crate) following: Option<Following>,
+    /// What is looked at in place of the present; the cluster waits here too.
+    pub(crate) looking: Option<Looking>,
+    /// Looks for the next timer.
+    pub(crate) scout: Option<Scout>,
+    /// The branch that is compared.
+    pub(crate) beside: Option<Beside>,
+    /// The ways of the last requests.
+    pub(crate) requests: Ways,
+    /// When the page was told last how far a way is.
+    pub(crate) told_way: f64,
+    /// The question or answer as it was told.
+    pub(crate) told: Option<Talk>,
+    /// The recording as it was told.
+    pub(crate) recorded: Option<Recording>,
+    /// The hand-ins that are being repeated.
+    pub(crate) grader: Option<Grader>,
+    /// The files of the editor.
+    pub(crate) drafts: Drafts,
+}
+
+/// When the host wants to be called again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Next {
+    /// At once: there is work left.
+    Now,
+    /// After so many milliseconds: time passes.
+    In(i32),
+    /// When a command arrives.
+    Never,
+}
+
+impl Default for Host {
+    fn default() -> Host {
+        Host {
+            run: None,
+            expected: None,
+            pace: Pace::new(0.0, Instant::START),
+            out: Vec::new(),
+            views: Vec::new(),
+            seq: 0,
+            in_flight: false,
+            restless: false,
+            sent: 0.0,
+            announced: Vec::new(),
+            looked: 0.0,
+            looked_revision: 0,
+            inspection: None,
+            lesson: None,
+            lesson_due: None,
+            boots: 0,
+            following: None,
+            looking: None,
+            scout: None,
+            beside: None,
+            requests: Ways::default(),
+            told_way: 0.0,
+            told: None,
+            recorded: None,
+            grader: None,
+            drafts: Drafts::default(),
+        }
+    }
+}
+
+impl Host {
+    /// The messages to send, in order.
+    pub fn take(&mut self) -> Vec<Message> {
+        std::mem::take(&mut self.out)
+    }
+
+    /// The cluster, once there is one.
+    pub(crate) fn run(&self) -> Option<&Run> {
+        self.run.as_ref()
+    }
+
+    /// Another number means that the log began anew.
+    pub(crate) fn boots(&self) -> u32 {
+        self.boots
+    }
+
+    /// Builds the first cluster before the page asks for it, while that still loads.
+    pub fn expect(&mut self) {
+        self.expected = Some(Run::default_one());
+    }
+
+    /// Brings the cluster that is expected nearly to where it opens.
+    fn prepare(&mut self, clock: &dyn Fn() -> f64) -> Next {
+        let Some(run) = &mut self.expected else { return Next::Never };
+        let nearly = run.ahead_until - Duration::micros(1);
+        if work(run, nearly, clock(), clock) { Next::Now } else { Next::Never }
+    }
+
+    /// Takes a command. `clock` gives the wall time in milliseconds, `memory` the bytes in use.
+    pub fn handle(&mut self, command: Command, clock: &dyn Fn() -> f64, memory: &dyn Fn() -> f64) {
+        let wall = clock();
+        match command {
+            Command::Boot { start: Start::Bench { nodes, pods } } => {
+                self.out.push(Message::Bench { json: bench::run(nodes, pods, clock, memory) });
+            }
+            Command::Boot { start } => self.boot(&start, wall),
+            Command::Ack { seq } => self.in_flight &= seq != self.seq,
+            Command::Subscribe(views) => {
+                if let Some(run) = &mut self.run {
+                    run.views.subscribe(&views);
+                }
+                self.views = views;
+                self.subscribe_beside();
+                self.restless = true;
+            }
+            Command::Clock(clock) => self.clock(clock, wall),
+            Command::Lesson(LessonCommand::Start(name)) => self.boot(&Start::Lesson(name), wall),
+            Command::Lesson(LessonCommand::Again) => self.again(wall),
+            Command::Lesson(LessonCommand::Anew) => self.anew(wall),
+            Command::Apply { yaml } if apply::of_scenario(&yaml).is_some_and(|p| p.is_empty()) => {
+                self.boot(&Start::File(yaml), wall);
+            }
+            Command::Find(text) => {
+                self.out.extend(self.run.as_ref().map(|run| Message::Found(run.views.find(&text))));
+            }
+            Command::Grade(text) => self.grade(&text),
+            Command::Follow(command) => self.follow(command, wall),
+            Command::Time(command) => self.time(command, wall),
+            Command::Link(command) => self.link(command),
+            Command::Record(command) => self.record(command, wall),
+            other => {
+                if input(&other).is_some() || matches!(other, Command::Lesson(_)) {
+                    self.end_follow(wall);
+                    self.scout = None;
+                    if self.looking.is_some() && self.is_answered(&other, wall) {
+                        return;
+                    }
+                }
+                self.act(other);
+            }
+        }
+    }
+
+    /// Carries out a command that is about the cluster that runs.
+    pub(crate) fn act(&mut self, command: Command) {
+        let view = self.shown();
+        let Some(run) = &mut self.run else { return };
+        let deeds = run.own.deeds.len();
+        // What else happens at this instant comes first, as it will when the log is replayed.
+        run.cluster.run_until(run.cluster.now());
+        let input = input(&command);
+        if input.is_some() {
+            run.leave_link();
+        }
+        let Some(mut desk) = self.desk() else { return };
+        match (command, input) {
+            (Command::Apply { yaml }, Some(input)) => desk.apply(&yaml, input),
+            (Command::Terminal(command), _) => desk.terminal(command),
+            (_, Some(Input::Fault(fault))) => desk.fault(fault),
+            (Command::Request { from, url }, _) => desk.request(from, url),
+            (Command::Share { from_start }, _) => desk.share(from_start, view),
+            (Command::Inspect(key), _) => {
+                desk.run.inspected = key;
+                self.inspection = None;
+            }
+            (Command::Lesson(command), _) => {
+                desk.lesson(&command);
+                self.lesson = None;
+            }
+            _ => {}
+        }
+        if self.run.as_ref().is_some_and(|run| run.own.deeds.len() > deeds) {
+            self.tell_branches();
+        }
+        self.tell_talk();
+        self.tell_recording();
+        self.show_anew();
+    }
+
+    /// The cluster on the stage, and the messages about it.
+    pub(crate) fn desk(&mut self) -> Option<Desk<'_>> {
+        let run = self.run.as_mut()?;
+        Some(Desk {
+            run,
+            out: &mut self.out,
+            announced: &mut self.announced,
+            requests: &mut self.requests,
+            drafts: &mut self.drafts,
+        })
+    }
+
+    /// What was just done is shown at once.
+    pub(crate) fn show_anew(&mut self) {
+        self.looked = f64::NEG_INFINITY;
+        self.looked_revision = -1;
+        self.restless = true;
+    }
+
+    pub(crate) fn boot(&mut self, start: &Start, wall: f64) {
+        let expected = self.expected.take().filter(|_| *start == Start::Default);
+        let run = match expected.map_or_else(|| Run::new(start), Ok) {
+            Ok(run) => run,
+            Err(reason) => {
+                self.out.push(Message::Refused { reason });
+                // What runs already goes on.
+                if self.run.is_some() {
+                    return;
+                }
+                Run::default_one()
+            }
+        };
+        self.pace = Pace::new(wall, run.cluster.now());
+        self.following = None;
+        self.requests.clear();
+        (self.looking, self.scout, self.beside) = (None, None, None);
+        self.boots += 1;
+        self.drafts.forget_opened();
+        self.out.push(Message::Ready {
+            version: "v1.36".into(),
+            seed: run.seed.to_string(),
+            lessons: catalogue::cards(),
+            show: run.show.clone(),
+        });
+        self.out.extend(run.notice.clone().map(|text| Message::Notice { text }));
+        let lesson =
+            run.own.session.as_ref().map(|session| Box::new(session.state(run.cluster.now())));
+        self.out.push(Message::Lesson(lesson));
+        self.inspection = None;
+        (self.lesson, self.lesson_due) = (None, None);
+        self.run = Some(run);
+        if let Some(run) = &mut self.run {
+            run.views.subscribe(&self.views);
+        }
+        self.desk().iter_mut().for_each(Desk::place);
+        self.tell_branches();
+        self.tell_talk();
+        self.tell_recording();
+        self.restless = true;
+    }
+
+    /// Goes back to where the open step of the lesson began.
+    fn again(&mut self, wall: f64) {
+        if let Some(link) = self.run.as_ref().and_then(Run::start_of_step) {
+            let talk = self.run.as_mut().and_then(|run| run.talk.take());
+            self.boot(&Start::Share(link), wall);
+            let Some(run) = &mut self.run else { return };
+            // Nobody has to be told where a link leads that nobody has seen.
+            run.leave_link();
+            run.talk = talk;
+            self.tell_talk();
+        }
+    }
+
+    pub(crate) fn clock(&mut self, clock: Clock, wall: f64) {
+        if let Some(at) = self.following.as_ref().map(Following::at) {
+            match clock {
+                Clock::Step => return self.follow(FollowCommand::Go(at + 1), wall),
+                Clock::Play => return self.end_follow(wall),
+                Clock::Pause => return,
+                Clock::Speed(_) => {}
+            }
+        }
+        if clock == Clock::Step && self.looking.is_some() {
+            return self.go_to_event(false, None, wall);
+        }
+        let Some(run) = &mut self.run else { return };
+        let now = run.cluster.now();
+        match clock {
+            Clock::Play => self.pace.play(true, wall, now),
+            Clock::Pause => self.pace.play(false, wall, now),
+            Clock::Speed(speed) => self.pace.set_speed(speed, wall, now),
+            Clock::Step => {
+                let (until, before) = (now + STEP_MAX, run.cluster.server().revision());
+                while run.step_before(until) && run.cluster.server().revision() == before {}
+                self.pace.play(false, wall, run.cluster.now());
+            }
+        }
+        self.restless = true;
+    }
+
+    /// Lets the model work for a slice, and puts together what is to be sent.
+    pub fn slice(&mut self, clock: &dyn Fn() -> f64) -> Next {
+        if self.grades(clock) {
+            return Next::Now;
+        }
+        if self.run.is_none() {
+            return self.prepare(clock);
+        }
+        let on_way = self.walk(clock) || self.scouts(clock);
+        if self.is_coming() {
+            return Next::Now;
+        }
+        let Some(run) = &mut self.run else { return Next::Never };
+        let begun = clock();
+        let (ahead, end) = (run.is_ahead(), run.copy_ends().unwrap_or(Instant(i64::MAX)));
+        let due = match () {
+            () if on_way || self.following.is_some() => None,
+            () if ahead => Some(run.ahead_until),
+            () if !self.pace.playing() => None,
+            () => Some(self.pace.due(begun).unwrap_or(end).min(end)),
+        };
+        let (mut behind, holds) = (false, self.following.is_some());
+        if let Some(due) = due {
+            behind = work(run, due, begun, clock);
+            let wall = clock();
+            if !behind && due.0 < i64::MAX {
+                run.cluster.run_until(due);
+            }
+            if ahead || behind {
+                self.pace.anchor(wall, run.cluster.now());
+            }
+            self.pace.measure(wall, run.cluster.now());
+            if ahead && !behind {
+                self.out.extend(run.arrived());
+                if std::mem::take(&mut run.held) {
+                    self.pace.play(false, wall, run.cluster.now());
+                }
+                // What lines on the way here have opened in the editor was closed long ago.
+                run.cluster.take_edits();
+                self.desk().iter_mut().for_each(Desk::place);
+                self.tell_branches();
+                self.resume();
+                self.hear_answer(wall);
+            } else if run.cluster.now() >= end {
+                self.caught_up(wall);
+            }
+            self.come_beside();
+        }
+        if let Some(mut desk) = self.desk().filter(|_| !holds) {
+            desk.run.drain();
+            if ahead {
+                // What was written on the way to where it opens is long past.
+                desk.run.views.still();
+            }
+            desk.printed();
+            desk.run.keep();
+        }
+        let wall = clock();
+        if wall - self.looked >= LOOK_MS {
+            self.looked = wall;
+            self.look();
+        }
+        self.frame(wall);
+        match (behind || on_way, due) {
+            (true, _) => Next::Now,
+            (_, Some(_)) => Next::In(self.rest_ms(wall)),
+            (_, None) if self.restless || self.in_flight => Next::In(PAUSE_MS as i32),
+            _ => Next::Never,
+        }
+    }
+
+    /// How long the model may be left alone: until something happens in it.
+    fn rest_ms(&self, wall: f64) -> i32 {
+        let next = self.run.as_ref().and_then(|run| run.cluster.next_event());
+        let ms = next.map_or(REST_MS, |next| self.pace.until(next, wall));
+        ms.ceil().clamp(PAUSE_MS, REST_MS) as i32
+    }
+
+    /// The inspector and the lesson, when something may have changed.
+    fn look(&mut self) {
+        let Some(run) = &mut self.run else { return };
+        let (now, revision) = (run.cluster.now(), run.cluster.server().revision());
+        let changed = revision != self.looked_revision;
+        if self.following.is_none() && (changed || self.lesson_due.is_some_and(|at| at <= now)) {
+            self.look_at_lesson();
+        }
+        let Some(run) = &mut self.run else { return };
+        if changed
+            && let Some(key) = &run.inspected
+            && let Some(seen) = inspect(&Reading(&run.cluster), key)
+        {
+            let change = deeds::behind(&run.cluster, key);
+            let seen = Inspection { key: key.clone(), change, ..seen };
+            if self.inspection.as_ref() != Some(&seen) {
+                self.out.push(Message::Inspection(Box::new(seen.clone())));
+                self.inspection = Some(seen);
+            }
+        }
+        self.looked_revision = revision;
+        if changed {
+            self.tell_difference();
+        }
+    }
+
+    /// The diagram that somebody sees.
+    pub(crate) fn on_stage(&self) -> Vec<Subscription> {
+        self.views.last().cloned().into_iter().collect()
+    }
+
+    /// The same, as a link keeps it.
+    pub(crate) fn shown(&self) -> Option<ViewSpec> {
+        let shown = self.views.last()?;
+        let focus = shown.focus.as_deref().map(Into::into);
+        Some(ViewSpec { diagram: shown.view.row().name.into(), focus })
+    }
+
+    fn look_at_lesson(&mut self) {
+        let looked_at = self.looking.as_ref().map(Looking::of);
+        let Some(run) = &mut self.run else { return };
+        let Some((state, due)) = run.lesson_state(looked_at) else { return };
+        self.lesson_due = due;
+        if self.lesson.as_ref() == Some(&state) {
+            return;
+        }
+        let step = self.lesson.as_ref().map(|lesson| lesson.at);
+        self.out.push(Message::Lesson(Some(Box::new(state.clone()))));
+        if looked_at.is_none() {
+            run.own.note_lesson(run.cluster.now());
+            if step != Some(state.at) {
+                self.tell_branches();
+            }
+        }
+        self.lesson = Some(state);
+    }
+
+    /// One frame, unless one is on its way or there is nothing to show.
+    fn frame(&mut self, wall: f64) {
+        let Some(run) = &mut self.run else { return };
+        if self.in_flight || self.views.is_empty() {
+            return;
+        }
+        let (views, mut log) = run.frame();
+        if run.copy_ends().is_some() {
+            // What is repeated is not told again.
+            log.clear();
+        }
+        let at = feed::micros(run.cluster.now());
+        let clock = self.pace.state();
+        let clock = ClockState { playing: clock.playing && self.following.is_none(), ..clock };
+        log.append(&mut self.announced);
+        let requests = beside::requests(&run.cluster);
+        let beside = self.frame_beside();
+        let quiet = views.is_empty() && beside.is_empty() && log.is_empty() && !self.restless;
+        // The clock alone is worth some frames a second.
+        if quiet && (!clock.playing || wall - self.sent < CLOCK_MS) {
+            return;
+        }
+        self.sent = wall;
+        self.seq = self.seq.wrapping_add(1);
+        self.in_flight = true;
+        self.restless = false;
+        let frame = Frame { seq: self.seq, at, clock, views, log, requests, beside };
+        self.out.push(Message::Frame(Box::new(frame)));
+    }
+}
+
+/// Carries out events up to `due` for as long as a slice lasts; true if some are left.
+fn work(run: &mut Run, due: Instant, begun: f64, clock: &dyn Fn() -> f64) -> bool {
+    let mut count = 0;
+    while run.step_before(due) {
+        count += 1;
+        if count % EVENTS_BETWEEN == 0 && clock() - begun >= SLICE_MS {
+            return true;
+        }
+    }
+    false
+}
+
+/// What a command does to the cluster; none if it only asks, or is about the page.
+pub(crate) fn input(command: &Command) -> Option<Input> {
+    Some(match command {
+        Command::Apply { yaml } => Input::Apply(yaml.as_str().into()),
+        Command::Terminal(command) => return terminal::input(command),
+        Command::Fault(fault) => Input::Fault(faults::of_page(fault)?),
+        Command::Request { from, url } => {
+            Input::Request { from: sender(from).into(), url: url.as_str().into() }
+        }
+        _ => return None,
+    })
+}
+
+/// The name by which the network knows a sender: a pod, a node, or nobody for the outside.
+pub(crate) fn sender(from: &str) -> &str {
+    match from.split_once('/') {
+        Some(("pod" | "client", pod)) if pod.contains('/') => pod,
+        Some(("node", node)) => node,
+        _ => "",
+    }
+}
+
+/// A running cluster and the messages about it.
+pub(crate) struct Desk<'a> {
+    pub(crate) run: &'a mut Run,
+    pub(crate) out: &'a mut Vec<Message>,
+    announced: &'a mut Vec<LogLine>,
+    pub(crate) requests: &'a mut Ways,
+    pub(crate) drafts: &'a mut Drafts,
+}
+
+impl Desk<'_> {
+    fn apply(&mut self, yaml: &str, input: Input) {
+        let problems = apply::of_scenario(yaml).unwrap_or_else(|| apply::problems(yaml));
+        if !problems.is_empty() {
+            self.out.push(Message::Applied { lines: Vec::new(), problems });
+            return;
+        }
+        let session = self.run.cluster.sessions();
+        self.run.typed.insert(session, Typed::Editor(yaml.into(), String::new()));
+        self.change(input, None);
+        self.printed();
+    }
+
+    /// Carries out a command of the terminal, or of the editor, and says if it can be followed.
+    pub(crate) fn change(&mut self, input: Input, line: Option<u32>) {
+        let revision = self.run.cluster.server().revision();
+        self.run.cluster.command(input);
+        let number = self.run.note_deed(revision);
+        if let Some(deed) = self.run.own.deeds.last().filter(|_| number.is_some()) {
+            let (at, text) = (feed::micros(deed.at), format!("You did: {}", deed.text));
+            self.announced.push(LogLine { at, text, about: None, warning: false });
+        }
+        self.out.extend(number.map(|number| Message::Changed { line, number }));
+    }
+
+    /// Hands what sessions printed to those who wait for it.
+    pub(crate) fn printed(&mut self) {
+        for output in self.run.cluster.take_printed() {
+            match self.run.typed.get_mut(&output.session) {
+                Some(Typed::Line(id)) => {
+                    let id = *id;
+                    self.out.push(terminal::printed(&self.run.cluster, id, &output));
+                    output.asked.into_iter().for_each(|asked| self.asked(id, *asked));
+                }
+                Some(Typed::Editor(yaml, text)) => {
+                    text.push_str(&output.text);
+                    if output.done.is_some() {
+                        let (lines, problems) = apply::outcome(yaml, text);
+                        self.out.push(Message::Applied { lines, problems });
+                    }
+                }
+                None => {}
+            }
+            if output.done.is_some() {
+                self.run.typed.remove(&output.session);
+            }
+        }
+    }
+
+    fn fault(&mut self, fault: Fault) {
+        let text = fault.to_string();
+        let at = feed::micros(self.run.cluster.now());
+        self.announced.push(LogLine { at, text, about: None, warning: true });
+        self.change(Input::Fault(fault), None);
+    }
+
+    fn share(&mut self, from_start: bool, view: Option<ViewSpec>) {
+        let fragment = match from_start {
+            true => self.run.link_to_start(),
+            false => Share { view, ..self.run.share_at(&self.run.cluster) }.to_fragment(),
+        };
+        let moment = (!from_start).then(|| self.run.moment());
+        self.out.push(Message::Share { fragment, moment });
+    }
+
+    fn lesson(&mut self, command: &LessonCommand) {
+        let now = self.run.cluster.now();
+        match command {
+            LessonCommand::Start(_) | LessonCommand::Again | LessonCommand::Anew => {}
+            LessonCommand::Predict(key) => {
+                if let Some(session) = &mut self.run.own.session {
+                    session.predict(key);
+                }
+            }
+            LessonCommand::HandIn { name, locks } => {
+                let code = self.run.hand_in(name, *locks);
+                self.out.push(Message::HandIn { code });
+            }
+            LessonCommand::Leave => self.run.own.session = None,
+            LessonCommand::Return => self.run.return_to_lesson(),
+            LessonCommand::Next => {
+                if let Some(session) = &mut self.run.own.session {
+                    session.next(now);
+                }
+            }
+            LessonCommand::Answer(option) => {
+                if let Some(session) = &mut self.run.own.session {
+                    session.answer(*option as usize);
+                }
+            }
+        }
+        let state = self.run.own.session.as_ref().map(|session| Box::new(session.state(now)));
+        self.out.push(Message::Lesson(state));
+    }
+}

@@ -1,0 +1,639 @@
+//! The worker as the page meets it: commands in, messages out, on a clock of the test's own.
+
+use std::cell::Cell;
+use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use base::Duration;
+use protocol::{
+    Branch, Clock, Command, Compared, Fault, Inspection, Item, Kind, LessonState, LogLine, Look,
+    Message, Moment, Op, Outcome, Problem, Requests, Speed, Start, Subscription, TerminalCommand,
+    TerminalMessage, TimeCommand, TimeMessage, Trace, View, Written,
+};
+use scenario::{Fragment, Report, Scenario, Share, parse_fragment};
+
+use crate::{Host, Next, Record};
+
+/// A page without a screen: it keeps what it is told and acknowledges every frame.
+pub(crate) struct Page {
+    pub(crate) host: Host,
+    wall: Cell<f64>,
+    pub(crate) items: BTreeMap<View, BTreeMap<String, Item>>,
+    pub(crate) terminal: String,
+    pub(crate) code: Option<i32>,
+    pub(crate) applied: (Vec<String>, Vec<Problem>),
+    pub(crate) inspection: Option<Inspection>,
+    trace: Option<Trace>,
+    pub(crate) lesson: Option<LessonState>,
+    pub(crate) fragment: String,
+    pub(crate) hand_in: String,
+    pub(crate) moment: Option<Moment>,
+    /// The question or answer of a link.
+    pub(crate) talk: Option<protocol::Talk>,
+    /// The lesson that is being written, and its file in the editor.
+    pub(crate) recording: Option<protocol::Recording>,
+    pub(crate) edited: String,
+    /// The run as a file.
+    pub(crate) saved: String,
+    pub(crate) repeated: Option<(Moment, Option<bool>)>,
+    pub(crate) record: Record,
+    pub(crate) refused: String,
+    pub(crate) notice: String,
+    pub(crate) at: u64,
+    pulses: usize,
+    pub(crate) look: Option<Look>,
+    pub(crate) written: Option<Written>,
+    pub(crate) compared: Option<Compared>,
+    /// Lines of the terminal that were ended.
+    pub(crate) ended: Vec<u32>,
+    /// The branch that runs, and all of them.
+    pub(crate) branches: (u32, Vec<Branch>),
+    /// What can be taken back, and done again.
+    pub(crate) undo: [Option<String>; 2],
+    pub(crate) requests: Requests,
+    pub(crate) log: Vec<LogLine>,
+}
+
+impl Page {
+    pub(crate) fn open(start: Start) -> Page {
+        let mut page = Page {
+            host: Host::default(),
+            wall: Cell::new(0.0),
+            items: BTreeMap::new(),
+            terminal: String::new(),
+            code: None,
+            applied: Default::default(),
+            inspection: None,
+            trace: None,
+            lesson: None,
+            fragment: String::new(),
+            hand_in: String::new(),
+            moment: None,
+            talk: None,
+            recording: None,
+            edited: String::new(),
+            saved: String::new(),
+            repeated: None,
+            record: Record::default(),
+            refused: String::new(),
+            notice: String::new(),
+            at: 0,
+            pulses: 0,
+            look: None,
+            written: None,
+            compared: None,
+            ended: Vec::new(),
+            branches: Default::default(),
+            undo: Default::default(),
+            requests: Requests::default(),
+            log: Vec::new(),
+        };
+        page.send(Command::Boot { start });
+        page.look_at(View::Deployment);
+        page
+    }
+
+    pub(crate) fn look_at(&mut self, view: View) {
+        let views = [View::Cluster, view].map(|view| Subscription::new(view, None));
+        self.send(Command::Subscribe(views.to_vec()));
+    }
+
+    pub(crate) fn send(&mut self, command: Command) {
+        self.record.before(&self.host, &command);
+        self.host.handle(command, &|| self.wall.get(), &|| 0.0);
+        self.record.after(&self.host);
+        self.hear();
+    }
+
+    fn hear(&mut self) {
+        for message in self.host.take() {
+            match message {
+                Message::Frame(frame) => {
+                    (self.at, self.requests) = (frame.at, frame.requests);
+                    self.log.extend(frame.log);
+                    for view in frame.views {
+                        let items = self.items.entry(view.view).or_default();
+                        if view.reset.is_some() {
+                            items.clear();
+                        }
+                        for op in view.ops {
+                            match op {
+                                Op::Upsert(item) => {
+                                    items.insert(item.key.clone(), *item);
+                                }
+                                Op::Remove(key) => {
+                                    items.remove(&key);
+                                }
+                                Op::Move { key, parent } => {
+                                    items.get_mut(&key).unwrap().parent = parent;
+                                }
+                                Op::Pulse(pulse) => {
+                                    assert!(pulse.path.len() > 1);
+                                    self.pulses += 1;
+                                }
+                            }
+                        }
+                    }
+                    let ack = Command::Ack { seq: frame.seq };
+                    self.host.handle(ack, &|| self.wall.get(), &|| 0.0);
+                }
+                Message::Terminal(TerminalMessage::Printed { id, text, code, .. }) => {
+                    self.terminal.push_str(&text);
+                    self.ended.extend(code.filter(|code| *code == 130).map(|_| id));
+                    self.code = code;
+                }
+                Message::Applied { lines, problems } => {
+                    self.applied = (lines.into_iter().map(|line| line.text).collect(), problems);
+                }
+                Message::Inspection(seen) => self.inspection = Some(*seen),
+                Message::Trace(trace) => self.trace = Some(*trace),
+                Message::Lesson(lesson) => self.lesson = lesson.map(|lesson| *lesson),
+                Message::Share { fragment, moment } => {
+                    (self.fragment, self.moment) = (fragment, moment);
+                }
+                Message::HandIn { code } => self.hand_in = code,
+                Message::Repeated { moment, same } => self.repeated = Some((moment, same)),
+                Message::Talk(talk) => self.talk = talk.map(|talk| *talk),
+                Message::Saved { text } => self.saved = text,
+                Message::Recording(recording) => self.recording = recording,
+                Message::Terminal(TerminalMessage::Edit { text, .. }) => self.edited = text,
+                Message::Notice { text } => self.notice = text,
+                Message::Refused { reason } => self.refused = reason,
+                Message::Time(TimeMessage::Look(look)) => self.look = look,
+                Message::Time(TimeMessage::Branches { runs, all, undo }) => {
+                    (self.branches, self.undo) = ((runs, all), undo);
+                }
+                Message::Time(TimeMessage::Kept { fragment }) => self.fragment = fragment,
+                Message::Time(TimeMessage::Written(written)) => self.written = Some(written),
+                Message::Time(TimeMessage::Compared(found)) => {
+                    self.compared = found.map(|found| *found);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Lets so many milliseconds of the wall pass, in slices.
+    pub(crate) fn pass(&mut self, ms: f64) {
+        let end = self.wall.get() + ms;
+        while self.wall.get() < end {
+            self.wall.set(self.wall.get() + 10.0);
+            self.host.slice(&|| self.wall.get());
+            self.record.after(&self.host);
+            self.hear();
+        }
+    }
+
+    /// A slice of a machine on which every look at the clock takes ten milliseconds.
+    pub(crate) fn creep(&mut self) {
+        let slow = || self.wall.replace(self.wall.get() + 10.0);
+        self.host.slice(&slow);
+        self.hear();
+    }
+
+    /// Lets such a machine come to the moment that was asked for, and counts the pieces of the way.
+    pub(crate) fn crawl(&mut self) -> u32 {
+        let mut pieces = 0;
+        while self.host.is_on_way() {
+            self.creep();
+            pieces += 1;
+        }
+        pieces
+    }
+
+    /// Lets time pass until something holds.
+    pub(crate) fn until(&mut self, what: &str, holds: impl Fn(&Page) -> bool) {
+        for _ in 0..600 {
+            if holds(self) {
+                return;
+            }
+            self.pass(100.0);
+        }
+        let items: Vec<String> = self
+            .items
+            .get(&View::Cluster)
+            .map(|items| items.values().map(|i| format!("{} {:?}", i.key, i.state)).collect())
+            .unwrap_or_default();
+        for item in self.items.get(&View::Service).into_iter().flat_map(|items| items.values()) {
+            println!("{:?} {} {:?}", item.kind, item.key, item.state);
+        }
+        panic!("not after a minute: {what}\n{}\n{}", items.join("\n"), self.terminal);
+    }
+
+    pub(crate) fn words(&self, kind: Kind, prefix: &str) -> Vec<String> {
+        let all = self.items.get(&View::Cluster).into_iter().flat_map(|items| items.values());
+        all.filter(|item| item.kind == kind && item.name.starts_with(prefix))
+            .map(|item| item.state.word.clone())
+            .collect()
+    }
+
+    pub(crate) fn pods(&self) -> Vec<String> {
+        let all = self.items.get(&View::Cluster).into_iter().flat_map(|items| items.values());
+        all.filter(|item| item.kind == Kind::Pod).map(|item| item.key.clone()).collect()
+    }
+
+    pub(crate) fn alive(&self) -> bool {
+        self.words(Kind::Node, "node-") == ["Ready"; 3]
+            && self.words(Kind::Pod, "web-") == ["Running"; 3]
+    }
+
+    pub(crate) fn run(&mut self, line: &str) {
+        self.terminal.clear();
+        self.code = None;
+        self.send(Command::Terminal(TerminalCommand::Run { id: 1, line: line.into() }));
+    }
+
+    /// Runs a line to its end.
+    pub(crate) fn finish(&mut self, line: &str) {
+        self.run(line);
+        self.until(line, |page| page.code.is_some());
+    }
+}
+
+pub(crate) fn running() -> Page {
+    let mut page = Page::open(Start::Default);
+    page.until("a running cluster", Page::alive);
+    page
+}
+
+#[test]
+fn who_leaves_a_link_before_all_of_it_is_repeated_loses_nothing() {
+    let mut page = Page::open(Start::Default);
+    page.run("kubectl create deployment own --image=nginx");
+    page.send(Command::Share { from_start: false });
+    let log = |fragment: &str| match parse_fragment(fragment) {
+        Ok(Fragment::Share(share)) => share.log,
+        _ => panic!("no link: {fragment}"),
+    };
+    let mut host = Host::default();
+    let start = Start::Share(page.fragment.clone());
+    host.handle(Command::Boot { start }, &|| 0.0, &|| 0.0);
+    host.take();
+    host.handle(Command::Time(TimeCommand::Keep), &|| 0.0, &|| 0.0);
+    let kept = host.take().into_iter().find_map(|message| match message {
+        Message::Time(TimeMessage::Kept { fragment }) => Some(fragment),
+        _ => None,
+    });
+    assert!(log(&page.fragment).contains("create deployment own"));
+    assert_eq!(log(&kept.unwrap()), log(&page.fragment));
+}
+
+#[test]
+fn a_cluster_that_was_built_before_it_was_asked_for_is_the_same() {
+    let opened = |expects: bool| {
+        let mut host = Host::default();
+        if expects {
+            host.expect();
+            while host.slice(&|| 0.0) == Next::Now {}
+        }
+        host.handle(Command::Boot { start: Start::Default }, &|| 0.0, &|| 0.0);
+        while host.slice(&|| 0.0) == Next::Now {}
+        let run = host.run().unwrap();
+        assert!(!run.is_ahead());
+        (run.cluster.now(), run.cluster.trace_hash())
+    };
+    assert_eq!(opened(true), opened(false));
+}
+
+#[test]
+fn a_visitor_meets_a_running_cluster_within_a_second() {
+    let mut page = Page::open(Start::Default);
+    page.pass(1_000.0);
+    assert!(page.alive(), "{:?}", page.words(Kind::Pod, ""));
+}
+
+#[test]
+fn the_machine_of_the_control_plane_is_drawn_as_its_parts_until_others_run_there() {
+    let mut page = running();
+    assert_eq!(page.words(Kind::Node, ""), ["Ready"; 3]);
+    let is_part = |key: &String| key.contains("kube-proxy") || key.contains("control-plane");
+    assert!(!page.pods().iter().any(is_part), "{:?}", page.pods());
+    let there = r#"{"spec":{"nodeName":"control-plane"}}"#;
+    page.run(&format!("kubectl run guest --image=nginx --overrides='{there}'"));
+    page.until("the guest is on its node", |page| {
+        page.words(Kind::Pod, "guest") == ["Running"]
+            && page.words(Kind::Node, "control-plane") == ["Ready"]
+    });
+    page.run("kubectl delete pod guest --wait=false");
+    page.until("it is parts again", |page| page.words(Kind::Node, "").len() == 3);
+}
+
+#[test]
+fn a_deleted_pod_comes_back_and_the_frames_tell_it() {
+    let mut page = running();
+    let before = page.pods();
+    page.run("kubectl delete pod -l app=web --wait=false");
+    page.until("three new pods", |page| {
+        page.alive() && !page.pods().iter().any(|pod| pod.contains("/web-") && before.contains(pod))
+    });
+    assert!(page.pulses > 0, "no ticket travelled");
+    let deployment = page.items[&View::Deployment].values();
+    assert_eq!(deployment.filter(|item| item.kind == Kind::Pod).count(), 3);
+}
+
+#[test]
+fn a_held_clock_holds_and_a_step_moves_it() {
+    let mut page = running();
+    page.send(Command::Clock(Clock::Pause));
+    page.pass(50.0);
+    let held = page.at;
+    page.pass(500.0);
+    assert_eq!(page.at, held);
+    page.send(Command::Clock(Clock::Step));
+    page.pass(50.0);
+    assert!(page.at > held);
+    assert_eq!(page.host.slice(&|| page.wall.get()), Next::Never);
+}
+
+#[test]
+fn time_passes_as_fast_as_the_timeline_says() {
+    let mut page = running();
+    page.send(Command::Clock(Clock::Speed(Speed::Times(8.0))));
+    let from = page.at;
+    page.pass(1_000.0);
+    let passed = (page.at - from) as f64 / 1e6;
+    assert!((7.0..9.0).contains(&passed), "{passed} s at 8×");
+}
+
+#[test]
+fn the_terminal_answers_and_a_watch_is_interrupted() {
+    let mut page = running();
+    page.run("kubectl get nodes");
+    page.until("an answer", |page| page.code.is_some());
+    assert!(page.terminal.contains("node-2"), "{}", page.terminal);
+    page.run("kubectl get pods -w");
+    page.pass(200.0);
+    assert_eq!(page.code, None);
+    page.send(Command::Terminal(TerminalCommand::Interrupt { id: 1 }));
+    assert_eq!(page.code, Some(130));
+}
+
+#[test]
+fn the_editor_applies_and_places_what_is_wrong() {
+    let mut page = running();
+    let map = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  k: v\n";
+    page.send(Command::Apply { yaml: map.into() });
+    page.until("an answer", |page| !page.applied.0.is_empty());
+    assert_eq!(page.applied.0, ["configmap/a created"]);
+    page.send(Command::Apply { yaml: map.replace("\ndata:", "\ndato:") });
+    page.until("a refusal", |page| !page.applied.1.is_empty());
+    assert_eq!((page.applied.1[0].line, page.applied.1[0].column), (5, 1), "{:?}", page.applied.1);
+    page.send(Command::Apply { yaml: "a: b\n  c: d\n".into() });
+    page.pass(50.0);
+    assert!(page.applied.1[0].line > 0);
+}
+
+#[test]
+fn an_unplugged_scheduler_leaves_a_pod_waiting() {
+    let mut page = running();
+    page.send(Command::Fault(Fault::Unplug("part/kube-scheduler".into())));
+    page.run("kubectl scale deployment web --replicas=4");
+    page.until("a pod without a node", |page| {
+        page.words(Kind::Pod, "web-").iter().any(|word| word == "Pending")
+    });
+    assert_eq!(page.words(Kind::Scheduler, ""), ["off"]);
+    page.send(Command::Fault(Fault::Plug("part/kube-scheduler".into())));
+    page.until("four running pods", |page| page.words(Kind::Pod, "web-") == ["Running"; 4]);
+}
+
+#[test]
+fn a_node_without_power_is_not_ready_after_its_grace() {
+    let mut page = running();
+    page.send(Command::Fault(Fault::NodeOff("node/node-2".into())));
+    page.send(Command::Clock(Clock::Speed(Speed::Times(16.0))));
+    page.until("node-2 NotReady", |page| page.words(Kind::Node, "node-2") == ["NotReady"]);
+    page.send(Command::Fault(Fault::NodeOn("node/node-2".into())));
+    page.until("node-2 Ready", |page| page.words(Kind::Node, "node-2") == ["Ready"]);
+}
+
+#[test]
+fn the_inspector_leads_from_a_pod_back_to_its_deployment() {
+    let mut page = running();
+    let pod = page.pods().into_iter().find(|pod| pod.contains("/web-")).unwrap();
+    page.send(Command::Inspect(Some(pod)));
+    page.until("an inspection", |page| page.inspection.is_some());
+    let seen = page.inspection.clone().unwrap();
+    assert!(seen.yaml.contains("kind: Pod") && !seen.yaml.contains("managedFields"));
+    assert!(!seen.events.is_empty() && !seen.actions.is_empty());
+    let causes: Vec<&str> = seen.causes.iter().map(|cause| cause.text.as_str()).collect();
+    let all = causes.join("\n");
+    for part in ["The scheduler picked node-", "made it from its template", "was set up so"] {
+        assert!(all.contains(part), "{part} is not in\n{all}");
+    }
+}
+
+#[test]
+fn requests_travel_and_one_is_followed_to_its_pod() {
+    let mut page = running();
+    page.look_at(View::Service);
+    page.until("the Service with its endpoints", |page| {
+        let items = page.items.get(&View::Service);
+        let count = |kind| items.map_or(0, |all| all.values().filter(|i| i.kind == kind).count());
+        count(Kind::Endpoint) == 3 && count(Kind::Client) == 1 && count(Kind::Rule) > 3
+    });
+    let before = page.pulses;
+    page.pass(3_000.0);
+    assert!(page.pulses > before, "no request travelled");
+    let from = page.pods().into_iter().find(|pod| pod.contains("/client-")).unwrap();
+    page.send(Command::Request { from, url: "http://web/".into() });
+    let trace = page.trace.clone().unwrap();
+    assert!(trace.ok && trace.result.contains("from web-"), "{trace:?}");
+    assert!(trace.hops.iter().any(|hop| hop.outcome == Outcome::Chosen && !hop.rules.is_empty()));
+}
+
+#[test]
+fn a_link_opens_the_same_cluster_at_the_same_moment() {
+    let mut page = running();
+    page.run("kubectl create deployment shared --image=nginx:1.27 --replicas=2");
+    page.until("five pods", |page| page.words(Kind::Pod, "shared-") == ["Running"; 2]);
+    page.send(Command::Clock(Clock::Pause));
+    page.pass(50.0);
+    page.send(Command::Share { from_start: false });
+    assert!(page.fragment.starts_with("#1") && page.fragment.len() < 1_900, "{}", page.fragment);
+    let mut copy = Page::open(Start::Share(page.fragment.clone()));
+    copy.send(Command::Clock(Clock::Pause));
+    copy.until("the same moment", |copy| copy.at >= page.at);
+    assert_eq!((copy.refused.as_str(), copy.at), ("", page.at));
+    assert_eq!(copy.pods(), page.pods());
+    let moment = page.moment.clone().expect("the link is about a moment");
+    assert_eq!(copy.repeated, Some((moment, Some(true))));
+}
+
+#[test]
+fn a_link_made_between_two_events_of_an_instant_opens_the_same() {
+    let mut page = running();
+    page.run("kubectl scale deployment web --replicas=5");
+    page.send(Command::Clock(Clock::Pause));
+    for step in 0..12 {
+        page.send(Command::Clock(Clock::Step));
+        page.pass(20.0);
+        if step == 6 {
+            page.run("kubectl create configmap a --from-literal=b=c");
+        }
+        page.send(Command::Share { from_start: false });
+        let mut copy = Page::open(Start::Share(page.fragment.clone()));
+        copy.until("the moment of the link", |copy| copy.repeated.is_some());
+        assert_eq!(
+            copy.repeated,
+            page.moment.clone().map(|moment| (moment, Some(true))),
+            "step {step}"
+        );
+    }
+}
+
+#[test]
+fn what_ctrl_c_ended_ends_when_the_log_is_repeated() {
+    let mut page = running();
+    page.run("kubectl drain node-1 --ignore-daemonsets --force --delete-emptydir-data");
+    page.pass(20.0);
+    page.send(Command::Terminal(TerminalCommand::Interrupt { id: 1 }));
+    page.pass(5_000.0);
+    page.send(Command::Share { from_start: false });
+    let mut copy = Page::open(Start::Share(page.fragment.clone()));
+    copy.until("the moment of the link", |copy| copy.repeated.is_some());
+    assert_eq!(copy.repeated, page.moment.clone().map(|moment| (moment, Some(true))));
+}
+
+#[test]
+fn a_link_from_another_build_says_that_it_differs() {
+    let mut page = running();
+    page.send(Command::Share { from_start: false });
+    let Ok(Fragment::Share(share)) = parse_fragment(&page.fragment) else { panic!("a link") };
+    let other = Share { trace: share.trace.map(|trace| trace ^ 1), ..*share };
+    let mut copy = Page::open(Start::Share(other.to_fragment()));
+    copy.until("the moment of the link", |copy| copy.repeated.is_some());
+    assert_eq!(copy.repeated.unwrap().1, Some(false));
+}
+
+/// Lets the page crash and returns what it would show.
+pub(crate) fn crash(page: &mut Page) -> String {
+    let command = Command::Terminal(TerminalCommand::Run { id: 9, line: "orrery crash".into() });
+    page.record.before(&page.host, &command);
+    let host = &mut page.host;
+    let crashed = catch_unwind(AssertUnwindSafe(|| host.handle(command, &|| 0.0, &|| 0.0)));
+    let said = crashed.expect_err("the model stops").downcast::<String>().expect("a sentence");
+    page.record.report(&said).write()
+}
+
+fn check_report(mut page: Page) {
+    let report = crash(&mut page);
+    let (scenario, seen) = Report::read(&report);
+    let (scenario, seen) = (Scenario::parse(&scenario.unwrap()).unwrap(), seen.unwrap());
+    let log = cluster::read_log(&report).unwrap();
+    assert_eq!(log.len(), seen.done + 1, "the last line is what crashed\n{report}");
+    let outcome = scenario::run(&scenario, &log[..seen.done], seen.at).unwrap();
+    assert_eq!(outcome.trace, seen.trace, "{report}");
+    let again = catch_unwind(|| scenario::run(&scenario, &log, seen.at + Duration::secs(1)));
+    let said = again.expect_err("it crashes again").downcast::<String>().unwrap();
+    assert!(report.contains(&format!("# said {said}")), "{said}\n{report}");
+}
+
+#[test]
+fn the_report_of_a_crash_repeats_the_run_natively() {
+    let mut page = running();
+    page.run("kubectl create deployment more --image=nginx:1.27 --replicas=2");
+    page.pass(3_000.0);
+    page.send(Command::Fault(Fault::NodeOff("node/node-3".into())));
+    let from = page.pods().into_iter().find(|pod| pod.contains("/client-")).unwrap();
+    page.send(Command::Request { from, url: "http://web/".into() });
+    page.pass(3_000.0);
+    check_report(page);
+}
+
+#[test]
+fn after_a_crash_the_run_is_back_as_it_was_just_before() {
+    let mut page = running();
+    page.run("kubectl create deployment more --image=nginx:1.27 --replicas=2");
+    page.pass(3_000.0);
+    let (report, at) = (crash(&mut page), page.at);
+    let mut again = Page::open(Start::Report(report));
+    assert!(again.notice.contains("stopped at \"asked for with"), "{}", again.notice);
+    again.until("the moment of the crash", |again| again.at >= at);
+    again.run("kubectl get deployment more");
+    assert!(again.terminal.contains("2/2"), "{}", again.terminal);
+    let stands = again.at;
+    again.pass(2_000.0);
+    assert_eq!(again.at, stands, "time is paused");
+}
+
+#[test]
+fn so_does_that_of_a_lesson_and_of_a_link() {
+    let mut page = Page::open(Start::Lesson("self-heal".into()));
+    page.until("a running cluster", Page::alive);
+    page.run("kubectl delete pod -l app=web --wait=false");
+    page.pass(2_000.0);
+    page.send(Command::Share { from_start: false });
+    let fragment = page.fragment.clone();
+    check_report(page);
+    let mut copy = Page::open(Start::Share(fragment));
+    copy.until("the moment of the link", |copy| copy.repeated.is_some());
+    check_report(copy);
+}
+
+#[test]
+fn the_buttons_of_a_lesson_split_etcd_and_the_lesson_sees_it_without_a_write() {
+    let mut page = Page::open(Start::Share("#lesson/etcd-members/4".into()));
+    page.until("the step", |page| page.lesson.as_ref().is_some_and(|lesson| lesson.at == 3));
+    page.send(Command::Clock(Clock::Play));
+    for member in ["node/etcd-2", "node/etcd-3"] {
+        page.send(Command::Fault(Fault::CutLink("part/kube-apiserver".into(), member.into())));
+    }
+    let done = |page: &Page| page.lesson.as_ref().unwrap().steps[3].checks[0].done;
+    assert!(!done(&page));
+    page.pass(10_000.0);
+    assert!(done(&page));
+}
+
+#[test]
+fn a_link_that_would_stop_the_model_is_refused() {
+    let mut page = running();
+    page.send(Command::Share { from_start: false });
+    let Ok(Fragment::Share(share)) = parse_fragment(&page.fragment) else { panic!("a link") };
+    let log = "21000000 panic \"boo\"\n";
+    let page = Page::open(Start::Share(Share { log: log.into(), ..*share }.to_fragment()));
+    assert!(page.refused.contains("on purpose"), "{}", page.refused);
+}
+
+#[test]
+fn a_damaged_link_is_refused_with_a_reason_and_the_default_cluster_runs() {
+    let mut page = Page::open(Start::Share("#112.abcdefghijkl.AAAAAA".into()));
+    assert!(page.refused.contains("damaged"), "{}", page.refused);
+    page.until("the default cluster", Page::alive);
+}
+
+#[test]
+fn the_first_step_of_the_lesson_is_solved_by_its_solution() {
+    let mut page = Page::open(Start::Lesson("self-heal".into()));
+    page.until("a running cluster", Page::alive);
+    let step = |page: &Page| page.lesson.as_ref().unwrap().steps.last().cloned().unwrap();
+    assert!(!step(&page).done && page.lesson.as_ref().unwrap().at == 0);
+    let solution = step(&page).solution[0].text.clone();
+    page.run(&solution);
+    page.send(Command::Lesson(protocol::LessonCommand::Answer(1)));
+    page.until("a done step", |page| step(page).done);
+    page.send(Command::Lesson(protocol::LessonCommand::Next));
+    assert_eq!(page.lesson.as_ref().unwrap().at, 1);
+}
+
+#[test]
+fn a_lesson_in_the_editor_opens_and_a_wrong_one_is_told_and_changes_nothing() {
+    let mut page = running();
+    let text = include_str!("../../../content/lessons/self-heal.yaml");
+    page.send(Command::Apply { yaml: text.replace("seed: 7", "seed: x") });
+    let told: Vec<_> =
+        page.applied.1.iter().map(|problem| (problem.line, problem.column)).collect();
+    assert!(page.lesson.is_none() && told == [(9, 1)], "{:?}", page.applied);
+    page.send(Command::Apply { yaml: text.into() });
+    assert_eq!(page.lesson.as_ref().map(|lesson| &*lesson.card.name), Some("self-heal"));
+}
+
+#[test]
+fn a_step_that_is_started_over_begins_as_it_began() {
+    let mut page = Page::open(Start::Lesson("self-heal".into()));
+    page.until("a running cluster", Page::alive);
+    page.run("kubectl delete deployment web");
+    page.until("no pods", |page| !page.alive());
+    page.send(Command::Lesson(protocol::LessonCommand::Again));
+    page.until("a running cluster", Page::alive);
+    assert!(page.repeated.is_none() && page.lesson.as_ref().is_some_and(|lesson| lesson.at == 0));
+}

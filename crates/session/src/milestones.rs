@@ -1,0 +1,150 @@
+//! What the timeline shows of each branch: what was done, what broke, the steps of a lesson, and the next timer.
+
+use api::wire::Trigger;
+use apiserver::ledger::WriteRecord;
+use base::{Duration, Instant};
+use cluster::{Cluster, Command as Input};
+use history::BranchId;
+use protocol::{Branch, Message, Milestone, Sort, TimeMessage};
+
+use crate::Host;
+use crate::branch::Own;
+use crate::feed::micros;
+use crate::host::SLICE_MS;
+use crate::run::Run;
+
+/// Letters of a text.
+const SHORT_MAX: usize = 32;
+/// Milestones of a branch that are told: the last ones.
+const TOLD_MAX: usize = 200;
+/// A timer that fires later is not looked for.
+const TIMER_MAX: Duration = Duration::secs(24 * 3600);
+/// Events that are looked through before the wall is read.
+const EVENTS_BETWEEN: u32 = 64;
+
+/// A copy that goes ahead to find out when the next timer fires.
+pub struct Scout {
+    copy: Cluster,
+    until: Instant,
+    seen: i64,
+}
+
+impl Scout {
+    /// One event further: true if a timer fired, none if nothing is due any more.
+    fn step(&mut self) -> Option<bool> {
+        self.copy.step_before(self.until).then(|| {
+            let server = self.copy.server();
+            let mut fresh = server.writes().take_while(|write| write.revision > self.seen);
+            let fires = fresh.any(|w| w.cause.trigger == Trigger::Timer && !is_routine(w));
+            self.seen = server.revision();
+            fires
+        })
+    }
+}
+
+impl Host {
+    /// Begins to look for the next timer.
+    pub(crate) fn scout(&mut self, wall: f64) {
+        self.end_follow(wall);
+        self.present(wall);
+        let Some(run) = self.run.as_ref().filter(|run| !run.is_ahead()) else { return };
+        let copy = run.cluster.clone();
+        let (until, seen) = (copy.now() + TIMER_MAX, copy.server().revision());
+        self.scout = Some(Scout { copy, until, seen });
+    }
+
+    /// Goes on looking for as long as a slice lasts; true while it takes. What runs goes to that moment at once.
+    pub(crate) fn scouts(&mut self, clock: &dyn Fn() -> f64) -> bool {
+        let (Some(run), Some(scout)) = (&mut self.run, &mut self.scout) else { return false };
+        let begun = clock();
+        loop {
+            let fired =
+                (0..EVENTS_BETWEEN).map(|_| scout.step()).find(|fired| *fired != Some(false));
+            match fired {
+                None if clock() - begun >= SLICE_MS => return true,
+                None => continue,
+                Some(Some(_)) => run.ahead_until = scout.copy.now(),
+                Some(None) => {
+                    let text = "No timer fires within a day.".into();
+                    self.out.push(Message::Notice { text });
+                }
+            }
+            self.scout = None;
+            self.pace.anchor(clock(), run.cluster.now());
+            return false;
+        }
+    }
+
+    /// Tells all branches with what stands out on them.
+    pub(crate) fn tell_branches(&mut self) {
+        let Some(run) = &self.run else { return };
+        let all = run.past.branches().filter_map(|(id, branch)| {
+            Some(Branch {
+                id: id.0,
+                name: branch.name().to_string(),
+                from: branch.from().map(|(of, at)| (of.0, micros(at))),
+                end: micros(run.newest(id)?.now()),
+                milestones: milestones(run, id)?,
+            })
+        });
+        let (runs, all) = (run.past.live().0, all.collect());
+        let last = |own: &Own| own.deeds.last().map(|deed| short(&deed.text));
+        let undone = run.undone.last().and_then(|left| run.own(*left));
+        let undo = [last(&run.own), undone.and_then(last)];
+        self.out.push(Message::Time(TimeMessage::Branches { runs, all, undo }));
+    }
+}
+
+/// What stands out on a branch, oldest first.
+fn milestones(run: &Run, of: BranchId) -> Option<Vec<Milestone>> {
+    let (own, newest) = (run.own(of)?, run.newest(of)?);
+    let deeds = own.deeds.iter().map(|deed| {
+        let sort = if deed.fault { Sort::Fault } else { Sort::Deed };
+        Milestone { at: micros(deed.at), text: short(&deed.text), sort }
+    });
+    let planned = newest.config().timeline.iter();
+    let faults = planned.filter(|entry| matches!(entry.command, Input::Fault(_))).map(|entry| {
+        Milestone { at: micros(entry.at), text: short(&entry.command.words()), sort: Sort::Fault }
+    });
+    let mut all: Vec<Milestone> = deeds.chain(faults).chain(steps(own)).collect();
+    base::sort::by_key(&mut all, |milestone| milestone.at);
+    all.drain(..all.len().saturating_sub(TOLD_MAX));
+    Some(all)
+}
+
+/// When each step of the lesson was opened.
+fn steps(own: &Own) -> impl Iterator<Item = Milestone> {
+    let mut last = None;
+    own.lessons.iter().filter_map(move |(at, session)| {
+        let new = last.replace(session.at()) != Some(session.at());
+        let text = format!("Step {}", session.at() + 1);
+        new.then(|| Milestone { at: micros(*at), text, sort: Sort::Step })
+    })
+}
+
+/// A text in a few words, as it fits on the timeline.
+pub fn short(text: &str) -> String {
+    let text = text.trim().trim_start_matches("kubectl ").trim_end_matches('.');
+    if text.chars().count() <= SHORT_MAX {
+        return text.to_owned();
+    }
+    let cut: String = text.chars().take(SHORT_MAX).collect();
+    cut.rsplit_once(' ').map_or(cut.as_str(), |(whole, _)| whole).to_owned()
+}
+
+/// A write that happens again and again while nothing happens: signs of life, and events that tell of others.
+pub fn is_routine(write: &WriteRecord) -> bool {
+    matches!(write.kind.kind, "Lease" | "Node" | "Event")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_text_is_cut_between_two_words() {
+        assert_eq!(short("kubectl scale deployment web --replicas=4"), "scale deployment web");
+        assert_eq!(short("node-2 lost its power."), "node-2 lost its power");
+        assert_eq!(short("ä".repeat(80).as_str()).chars().count(), SHORT_MAX);
+    }
+}

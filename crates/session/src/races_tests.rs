@@ -1,0 +1,96 @@
+//! A thousand requests a second while a pod leaves: what the diagram draws, what the panel says and what the clients have
+//! counted themselves is the same.
+
+use std::time::Instant as Wall;
+
+use diagram::{Board, Size, layout, svg};
+use protocol::{Command, Mark, Op, Start, TimeCommand, View, ViewFrame};
+
+use crate::host_tests::Page;
+
+/// Clients, and the requests of each: their shells take some 35 ms for one.
+const CLIENTS: usize = 40;
+const REQUESTS: usize = 100;
+
+/// One pod of a Service that is replaced while it is asked; nodes hear of it a second and a half later.
+const RACE: &str = "
+apiVersion: orrery.dev/v1
+kind: Scenario
+metadata: {name: race, title: A thousand requests a second}
+cluster: {nodes: 3, provider: none, addons: [dns], proxyDelay: 1500ms}
+seed: 1
+timeline:
+- {at: 15s, run: kubectl rollout restart deployment web}
+manifests: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: web}
+  spec:
+    selector: {matchLabels: {app: web}}
+    template:
+      metadata: {labels: {app: web}}
+      spec:
+        containers:
+        - {name: nginx, image: nginx, readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}}
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: {name: web}
+  spec: {selector: {app: web}, ports: [{port: 80}]}
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: client}
+  spec:
+    replicas: CLIENTS
+    selector: {matchLabels: {app: client}}
+    template:
+      metadata: {labels: {app: client}}
+      spec:
+        containers:
+        - name: client
+          image: busybox
+          command: [sh, -c, 'sleep 6; for i in $(seq REQUESTS); do
+            wget -q -T 1 -O /dev/null http://web/ || echo lost; done; sleep 10000']
+";
+
+/// The crosses in the lane of requests.
+fn crosses(page: &Page) -> usize {
+    let items = page.items[&View::Race].values();
+    let marks = items.filter(|item| item.key == "service/default/web").flat_map(|item| &item.spans);
+    marks.filter(|span| span.mark == Mark::Failed).count()
+}
+
+#[test]
+fn lanes_panel_and_clients_count_the_same() {
+    let text = RACE.replace("CLIENTS", &CLIENTS.to_string());
+    let mut page = Page::open(Start::File(text.replace("REQUESTS", &REQUESTS.to_string())));
+    page.look_at(View::Race);
+    page.until("the clients are done", |page| page.requests.all as usize == CLIENTS * REQUESTS);
+    page.pass(1_500.0);
+    page.run("kubectl logs -l app=client --tail=-1 --max-log-requests=50");
+    page.pass(500.0);
+    let own = page.terminal.lines().filter(|line| *line == "lost").count();
+    assert!(own >= 500, "{own} were lost");
+    assert_eq!(page.requests.all as usize, CLIENTS * REQUESTS);
+    assert_eq!((crosses(&page), page.requests.lost as usize), (own, own));
+
+    // The same as a stretch that somebody has chosen, which comes in pieces.
+    let stretch = Some((page.at - 12_000_000, page.at));
+    page.send(Command::Time(TimeCommand::Stretch(stretch)));
+    assert!(page.crawl() > 10);
+    page.pass(200.0);
+    assert_eq!(crosses(&page), own, "in the stretch");
+
+    let begun = Wall::now();
+    let mut board = Board::default();
+    let ops = page.items[&View::Race].values().map(|item| Op::Upsert(Box::new(item.clone())));
+    let (view, ops) = (View::Race, ops.collect());
+    let frame = ViewFrame { view, reset: None, answer: None, grid: None, choices: None, ops };
+    board.apply(&frame);
+    let scene = layout(View::Race, &board, Size { w: 994.0, h: 580.0 });
+    let text = svg(&scene, &board.answer, "");
+    let took = begun.elapsed().as_secs_f64() * 1e3;
+    println!("{own} lost requests are drawn in {took:.1} ms");
+    assert!(text.contains("lost"));
+}

@@ -1,0 +1,433 @@
+//! One cluster that runs, with everything that belongs to it alone.
+
+use std::collections::VecDeque;
+
+use base::BTreeMap;
+use std::rc::Rc;
+
+use base::{Duration, Instant, Str};
+use cluster::{Cluster, Entry, read_log, write_log};
+use history::{BranchId, Past};
+use protocol::{Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
+use scenario::{
+    Fragment, History, Names, Origin, Recorder, Report, Scenario, Session, Share, Standing,
+    ViewSpec, Way, catalogue, copy, parse_fragment, places, way_to,
+};
+use viewmodel::{Remembered, Views};
+
+use crate::branch::{Own, Waiting};
+use crate::feed::{Feed, Known};
+use crate::resume::Waits;
+use crate::talk::Talking;
+use crate::{apply, deeds};
+
+/// The cluster the page opens on.
+const DEFAULT: &str = include_str!("default.yaml");
+/// What the branch is called that nobody forked.
+const FIRST: &str = "What happened";
+
+/// One cluster.
+pub struct Run {
+    /// The model: the cluster that runs, or a copy of it at another moment.
+    pub cluster: Cluster,
+    /// The cluster that runs, while a copy has its place.
+    pub(crate) waiting: Option<Box<Waiting>>,
+    /// Every moment again.
+    pub past: Past,
+    /// When it began.
+    pub begun: Instant,
+    /// What belongs to the branch that runs besides its cluster.
+    pub own: Own,
+    /// The same of the others.
+    pub(crate) others: BTreeMap<BranchId, Own>,
+    /// The branches that were left by taking something back, oldest first.
+    pub undone: Vec<BranchId>,
+    /// What the page sees of it.
+    pub views: Views,
+    /// Lines of the terminal that run, by the cluster's number of their session.
+    pub typed: BTreeMap<usize, Typed>,
+    /// Commands to repeat, oldest first.
+    pub replay: VecDeque<Entry>,
+    /// Finds who is meant by the names in them, while those of a link are repeated.
+    names: Option<Names>,
+    /// The question or answer that a link has brought.
+    pub talk: Option<Talking>,
+    /// A lesson that somebody writes by doing it.
+    pub recorder: Option<Recorder>,
+    /// Runs as fast as it can up to here, before time follows the wall.
+    pub ahead_until: Instant,
+    /// A link is repeated up to `ahead_until`; what it says of its trace there.
+    promised: Option<Option<u64>>,
+    /// The link that it opened with, until all of it is repeated.
+    pub(crate) arriving: Option<Box<Share>>,
+    /// What comes back once it is.
+    pub(crate) waits: Waits,
+    /// What the inspector shows.
+    pub inspected: Option<Key>,
+    /// The seed.
+    pub seed: u64,
+    /// What to show first.
+    pub show: Option<Subscription>,
+    /// Time is paused once it stands where it opens.
+    pub held: bool,
+    /// What to say about how it opened.
+    pub notice: Option<String>,
+    pub(crate) feed: Feed,
+    origin: Origin,
+}
+
+/// Who waits for a session.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Typed {
+    /// A line of the terminal.
+    Line(u32),
+    /// The editor: the text, and what was printed so far.
+    Editor(Str, String),
+}
+
+/// What a scenario wants to be seen first. The error says that the page has no such diagram.
+pub(crate) fn show(spec: &ViewSpec) -> Result<Subscription, String> {
+    let view = View::named(&spec.diagram).ok_or_else(|| {
+        format!("There is no diagram {:?}: the cluster is shown.", &*spec.diagram)
+    })?;
+    let focus = spec.focus.as_ref().and_then(|focus| {
+        let key = match focus.split('/').count() {
+            // Without a namespace the default one is meant.
+            2 => focus.replacen('/', "/default/", 1),
+            _ => focus.to_string(),
+        };
+        [key, focus.to_string()].into_iter().find(|key| viewmodel::subject_of(key).is_some())
+    });
+    Ok(Subscription::new(view, focus))
+}
+
+/// Why a start cannot be had.
+pub type Refused = String;
+
+impl Run {
+    /// Builds the cluster that is asked for.
+    pub fn new(start: &Start) -> Result<Run, Refused> {
+        match start {
+            Start::Default | Start::Bench { .. } => Ok(Run::default_one()),
+            Start::Sample(file) => {
+                let manifests = DEFAULT.find("\nmanifests:").map_or("", |at| &DEFAULT[at..]);
+                Run::file(&format!("{}{manifests}", file.trim_end()))
+            }
+            Start::Lesson(name) => Run::lesson(name, 1),
+            Start::Pupil { lesson, name } => Run::pupil(lesson, name),
+            Start::File(text) => Run::file(text),
+            Start::Report(text) => Run::again(text),
+            Start::Share(fragment) => match parse_fragment(fragment) {
+                Ok(Fragment::Nothing) => Ok(Run::default_one()),
+                Ok(Fragment::Lesson { address, step }) => Run::lesson(&address, step),
+                Ok(Fragment::Share(share)) => Run::share(&share),
+                Err(error) => Err(format!("This link cannot be opened: {error}.")),
+            },
+        }
+    }
+
+    /// The cluster the page opens on.
+    pub fn default_one() -> Run {
+        let scenario = Scenario::parse(DEFAULT).expect("the built-in scenario is read by a test");
+        let origin = Origin::Bare {
+            cluster: scenario.cluster.clone(),
+            seed: scenario.seed,
+            manifests: scenario.manifests.clone(),
+        };
+        Run::of(&scenario, origin).expect("the built-in manifests are applied by a test")
+    }
+
+    /// `name` is the address of a built-in lesson.
+    pub(crate) fn lesson(name: &str, step: usize) -> Result<Run, Refused> {
+        let lesson =
+            catalogue::lesson(name).ok_or_else(|| format!("There is no lesson {name:?}."))?;
+        let mut run = Run::of(&lesson, Origin::Lesson(name.into()))?;
+        run.open_step(lesson, step.saturating_sub(1));
+        Ok(run)
+    }
+
+    /// Opens a step as everybody finds it: what the steps before it ask for is done.
+    fn open_step(&mut self, lesson: Scenario, step: usize) {
+        if let Some(Way { log, at }) = way_to(&Rc::new(lesson.clone()), step) {
+            self.replay = log.into();
+            self.ahead_until = at;
+            self.notice = Some(match step {
+                1 => "What the first step asks for is done already.".into(),
+                _ => format!("What the {step} steps before this one ask for is done already."),
+            });
+        }
+        self.begin(lesson, step, self.ahead_until);
+    }
+
+    fn file(text: &str) -> Result<Run, Refused> {
+        if Report::is_saved(text) {
+            return Run::saved_one(text);
+        }
+        if !apply::is_scenario(text) {
+            return Run::copy_of(text);
+        }
+        let scenario = Scenario::parse(text)
+            .map_err(|error| format!("This file cannot be opened: {error}."))?;
+        let mut run = Run::of(&scenario, Origin::File(text.into()))?;
+        run.begin(scenario, 0, run.ahead_until);
+        Ok(run)
+    }
+
+    /// A run that somebody saved.
+    fn saved_one(text: &str) -> Result<Run, Refused> {
+        let (scenario, seen) = Report::read(text);
+        let seen = seen.filter(|_| Report::is_whole(text));
+        let (Some(scenario), Some(seen)) = (scenario, seen) else {
+            return Err("This file cannot be opened: a part of it is missing.".into());
+        };
+        let step = Report::read_step(text);
+        Run::share(&Share {
+            log: text.into(),
+            moment: Some(seen.at),
+            trace: Some(seen.trace),
+            step: step.map(|(step, _)| step),
+            opened: step.map(|(_, opened)| opened),
+            standing: Report::read_standing(text),
+            ..Share::new(Origin::File(scenario.into()))
+        })
+    }
+
+    /// A copy of a real cluster.
+    fn copy_of(text: &str) -> Result<Run, Refused> {
+        let copied = copy(text).map_err(|error| format!("This cannot be opened: {error}."))?;
+        let scenario = Scenario::parse(&copied.file)
+            .map_err(|error| format!("This cannot be opened: {error}."))?;
+        let mut run = Run::of(&scenario, Origin::File(copied.file.into()))?;
+        let left_out = match &copied.left_out[..] {
+            [] => String::new(),
+            all => format!(" Left out: {}.", all.join(", ")),
+        };
+        run.notice = Some(format!(
+            "A copy of your cluster, with {} object{}. Secrets are blank.{left_out}",
+            copied.objects,
+            if copied.objects == 1 { "" } else { "s" },
+        ));
+        Ok(run)
+    }
+
+    /// Repeats the run of a crash report without what crashed it.
+    fn again(text: &str) -> Result<Run, Refused> {
+        let (scenario, seen) = Report::read(text);
+        let damaged = || "The run cannot be repeated: its report is damaged.".to_owned();
+        let own = scenario.ok_or_else(damaged)?;
+        let scenario = Scenario::parse(&own).map_err(|_| damaged())?;
+        let mut log = read_log(text).map_err(|_| damaged())?;
+        let seen = seen.ok_or("The model stopped before anything had happened.")?;
+        let broke = log.get(seen.done).map(|entry| entry.command.words());
+        log.truncate(seen.done);
+        let mut run = Run::of(&scenario, Origin::File(own.into()))?;
+        run.ahead_until = Instant::START + seen.at;
+        run.replay = log.into();
+        run.held = true;
+        run.notice = Some(match broke {
+            Some(what) => {
+                format!("The model stopped at {what:?}. Everything before that is back; time is paused.")
+            }
+            None => "The model stopped in the middle of its own work. The cluster is back as it was just \
+                     before; time is paused."
+                .into(),
+        });
+        let (step, opened) = Report::read_step(text).unwrap_or((1, scenario.opens));
+        run.begin(scenario, step.saturating_sub(1) as usize, Instant::START + opened);
+        run.expect(Waits { standing: Report::read_standing(text), ..Waits::default() });
+        Ok(run)
+    }
+
+    pub(crate) fn share(share: &Share) -> Result<Run, Refused> {
+        let scenario =
+            share.scenario().map_err(|error| format!("This link cannot be opened: {error}."))?;
+        let (log, end) =
+            share.run().map_err(|error| format!("This link cannot be opened: {error}."))?;
+        let mut run = Run::of(&scenario, share.origin.clone())?;
+        run.arriving = Some(Box::new(share.clone()));
+        // A lesson that is shared from its start opens as it does for everybody.
+        let fresh = share.moment.is_none() && log.is_empty() && !scenario.steps.is_empty();
+        let step = share.step.unwrap_or(1).saturating_sub(1) as usize;
+        if fresh {
+            match &share.origin {
+                Origin::Lesson(_) => run.open_step(scenario, step),
+                // Nobody has proven that the steps of a foreign file come to an end.
+                _ => run.begin(scenario, step, run.ahead_until),
+            }
+            return Ok(run);
+        }
+        run.ahead_until = end;
+        run.talk = Talking::of(share, &log);
+        run.replay = log.into();
+        run.names = Some(Names::new(&share.log, &share.places));
+        run.promised = share.moment.map(|_| share.trace);
+        if let Some(Ok(shown)) = share.view.as_ref().map(show) {
+            run.show = Some(shown);
+        }
+        run.begin(scenario, step, Instant::START + share.opened.unwrap_or_default());
+        run.expect(Waits { standing: share.standing.clone(), recording: share.recording.clone() });
+        Ok(run)
+    }
+
+    /// The same start as a file says it now.
+    pub fn set_origin(&mut self, origin: Origin) {
+        self.origin = origin;
+    }
+
+    /// The scenario file that starts this run.
+    pub fn scenario_text(&self) -> String {
+        self.origin.file()
+    }
+
+    fn of(scenario: &Scenario, origin: Origin) -> Result<Run, Refused> {
+        let mut cluster = Cluster::new(scenario.config());
+        cluster
+            .apply_start(&scenario.manifests)
+            .map_err(|error| format!("Its manifests cannot be applied: {error}"))?;
+        let feed = Feed::open(&mut cluster);
+        let (past, begun) = (Past::new(&cluster, FIRST), cluster.now());
+        let (show, notice) = match scenario.view.as_ref().map(show) {
+            Some(Ok(shown)) => (Some(shown), None),
+            Some(Err(notice)) => (None, Some(notice)),
+            None => (None, None),
+        };
+        Ok(Run {
+            cluster,
+            waiting: None,
+            past,
+            begun,
+            own: Own::default(),
+            others: BTreeMap::new(),
+            undone: Vec::new(),
+            views: Views::default(),
+            typed: BTreeMap::new(),
+            replay: VecDeque::new(),
+            names: None,
+            talk: None,
+            recorder: None,
+            ahead_until: Instant::START + scenario.opens,
+            promised: None,
+            arriving: None,
+            waits: Waits::default(),
+            inspected: None,
+            seed: scenario.seed,
+            show,
+            held: false,
+            notice,
+            feed,
+            origin,
+        })
+    }
+
+    /// Opens a step of a lesson at a moment, which may be to come. A scenario has none.
+    fn begin(&mut self, lesson: Scenario, step: usize, opened: Instant) {
+        self.own.session = Session::start(Rc::new(lesson), opened);
+        if let Some(session) = &mut self.own.session
+            && step > 0
+        {
+            session.open(step, opened);
+            session.set_begun(step, opened);
+        }
+    }
+
+    /// Hands everything new to the views and the history; a copy only repeats what the history has.
+    pub fn drain(&mut self) {
+        let mut known = History::default();
+        let history = if self.waiting.is_some() { &mut known } else { &mut self.own.history };
+        self.feed.drain(&mut self.cluster, &mut self.views, history);
+    }
+
+    /// Whether it is still on the way to where it opens.
+    pub fn is_ahead(&self) -> bool {
+        let left = self.cluster.now() < self.ahead_until || !self.replay.is_empty();
+        self.waiting.is_none() && left
+    }
+
+    /// The cluster is on the stage again, after another moment of it.
+    pub fn turn(&mut self, memory: Remembered) {
+        self.feed.turn(&mut self.cluster, &mut self.views, memory);
+    }
+
+    /// Everything that is new on the stage, and what to say about it.
+    pub fn frame(&mut self) -> (Vec<ViewFrame>, Vec<LogLine>) {
+        self.views.frame(&Known(&self.feed, &self.cluster))
+    }
+
+    /// This run at the moment of a cluster of it, as a link carries it. What somebody hands in has their name in `by`.
+    pub fn share_at(&self, cluster: &Cluster) -> Share {
+        let moment = cluster.now() - Instant::START;
+        let session = self.own.lesson(cluster.now());
+        Share {
+            trace: Some(cluster.trace_hash()),
+            places: places(cluster.log(), cluster),
+            ..self.link(session, write_log(cluster.log()), Some(moment))
+        }
+    }
+
+    /// The fragment of a link to the start of this run.
+    pub fn link_to_start(&self) -> String {
+        let share = self.link(self.own.lesson(self.cluster.now()), String::new(), None);
+        share.short().unwrap_or_else(|| share.to_fragment())
+    }
+
+    /// The same for the moment at which the open step of the lesson began.
+    pub fn start_of_step(&self) -> Option<String> {
+        let session = self.own.session.as_ref()?;
+        let opened = session.opened();
+        let before = self.cluster.log().partition_point(|entry| entry.at < opened);
+        let log = write_log(&self.cluster.log()[..before]);
+        let link = self.link(Some(session), log, Some(opened - Instant::START));
+        Some(Share { standing: self.standing().map(Standing::at_start), ..link }.to_fragment())
+    }
+
+    fn link(&self, session: Option<&Session>, log: String, moment: Option<Duration>) -> Share {
+        Share {
+            log: log.into(),
+            moment,
+            step: session.map(|session| session.at() as u32 + 1),
+            opened: session.filter(|_| moment.is_some()).map(|s| s.opened() - Instant::START),
+            ..Share::new(self.origin.clone())
+        }
+    }
+
+    /// This moment of the run.
+    pub fn moment(&self) -> Moment {
+        let at = crate::feed::micros(self.cluster.now());
+        Moment { at, trace: format!("{:016x}", self.cluster.trace_hash()) }
+    }
+
+    /// What to say once the moment of a link is reached.
+    pub fn arrived(&mut self) -> Option<Message> {
+        self.names = None;
+        // An answer is repeated twice, the second time without what was done for it.
+        if !self.talk.as_ref().is_some_and(Talking::compares_next) {
+            self.arriving = None;
+        }
+        if self.own.deeds.is_empty() {
+            self.own.deeds = deeds::all(&self.cluster);
+        }
+        let same = self.promised.take()?.map(|trace| trace == self.cluster.trace_hash());
+        Some(Message::Repeated { moment: self.moment(), same })
+    }
+
+    /// Something is done that the link does not know: its promise is void.
+    pub fn leave_link(&mut self) {
+        self.promised = None;
+    }
+
+    /// Carries out the next thing that is due by `until`: an event of the model or a command to
+    /// repeat.
+    pub fn step_before(&mut self, until: Instant) -> bool {
+        let next = self.replay.front().map(|entry| entry.at).filter(|at| *at <= until);
+        if let (Some(names), Some(at)) = (&mut self.names, next) {
+            if self.cluster.step_before(at) {
+                return true;
+            }
+            self.cluster.run_until(at);
+            if let Some(entry) = self.replay.front_mut() {
+                names.put(entry, &self.cluster);
+            }
+        }
+        history::step(&mut self.cluster, &mut self.replay, until)
+    }
+}

@@ -1,0 +1,228 @@
+//! What diagrams say of clusters that differ in one thing: a sentence for each cause.
+
+use base::Duration;
+use diagram::layout;
+
+use super::{Page, SENTENCE_MAX, SIZES, fits};
+
+/// Opens a cluster with a diagram and compares what it says after a while.
+pub(super) fn check(view: &str, cluster: &str, manifests: &str, after: i64, want: &str) {
+    let text = format!(
+        "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {{name: one, title: One}}\n\
+         cluster: {cluster}\nseed: 1\nview: {view}\nmanifests: |\n  {}\n",
+        manifests.trim().replace('\n', "\n  ")
+    );
+    let mut page = Page::open(&text);
+    page.until(Duration::secs(after));
+    let said = &page.answer().text;
+    assert!(fits(said, want), "says {said:?}, not {want:?}");
+    assert!(said.chars().count() <= SENTENCE_MAX, "{said:?} is too long");
+    for size in SIZES {
+        assert_eq!(layout(page.view, &page.board, size).faults(), [""; 0], "{want}");
+    }
+}
+
+/// A Deployment with its Service.
+pub(super) fn app(name: &str, port: u16) -> String {
+    format!(
+        "apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: {name}}}
+spec:
+  replicas: 2
+  selector: {{matchLabels: {{app: {name}}}}}
+  template:
+    metadata: {{labels: {{app: {name}}}}}
+    spec:
+      terminationGracePeriodSeconds: 2
+      containers: [{{name: {name}, image: \"nginx:1.27\"}}]
+---
+apiVersion: v1
+kind: Service
+metadata: {{name: {name}}}
+spec: {{selector: {{app: {name}}}, ports: [{{port: 80, targetPort: {port}}}]}}
+---
+"
+    )
+}
+
+mod ingress {
+    use super::app;
+
+    const ON: &str = "{nodes: 2, addons: [dns, ingress]}";
+
+    fn shop(spec: &str, path: &str, service: &str, port: u16) -> String {
+        format!(
+            "apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {{name: shop}}
+spec:
+  {spec}
+  rules:
+  - host: shop.example
+    http:
+      paths:
+      - {{path: {path}, pathType: Prefix, backend: {{service: {{name: {service}, port: {{number: {port}}}}}}}}}
+"
+        )
+    }
+
+    fn check(cluster: &str, manifests: &str, want: &str) {
+        let view = "{diagram: ingress, focus: ingress/shop}";
+        super::check(view, cluster, manifests, 40, want);
+    }
+
+    #[test]
+    fn a_path_that_leads_nowhere_says_why() {
+        let web = app("web", 80);
+        let of = |spec: &str, path: &str, service: &str, port: u16| {
+            format!("{web}{}", shop(spec, path, service, port))
+        };
+        check(ON, &of("", "/", "wep", 80), "shop.example answers 503: there is no Service wep.");
+        check(
+            ON,
+            &of("", "/", "web", 8080),
+            "shop.example answers 503: Service web has no port 8080.",
+        );
+        let deaf = app("web", 8080) + &shop("", "/", "web", 80);
+        check(ON, &deaf, "shop.example answers 502: the pods of web do not listen at port 8080.");
+        let fence = "apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: nobody}
+spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress]}
+---
+";
+        let fenced = format!("{fence}{}", of("", "/", "web", 80));
+        check(ON, &fenced, "shop.example answers 504: ingress policy default/nobody stops it.");
+    }
+
+    #[test]
+    fn without_a_controller_nobody_listens() {
+        let text = app("web", 80) + &shop("", "/", "web", 80);
+        check("{nodes: 2}", &text, "Nobody listens to shop: it names no class.");
+        let text = app("web", 80) + &shop("ingressClassName: nginx", "/", "web", 80);
+        check("{nodes: 2}", &text, "Nobody listens to shop: there is no class nginx.");
+    }
+
+    #[test]
+    fn a_secret_that_is_missing_or_empty_is_named() {
+        let web = app("web", 80);
+        let tls = "tls: [{hosts: [shop.example], secretName: shop-tls}]";
+        let shop = shop(tls, "/", "web", 80);
+        let want = "shop.example has no certificate: there is no Secret shop-tls.";
+        check(ON, &format!("{web}{shop}"), want);
+        let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: shop-tls}\ntype: kubernetes.io/tls\n\
+                      stringData: {tls.crt: nothing, tls.key: nothing}\n---\n";
+        let want = "shop.example has no certificate: Secret shop-tls holds none.";
+        check(ON, &format!("{web}{secret}{shop}"), want);
+    }
+}
+
+mod reach {
+    use super::app;
+
+    fn policy(name: &str, pods: &str, spec: &str) -> String {
+        format!(
+            "apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {{name: {name}}}
+spec: {{podSelector: {pods}, {spec}}}
+---
+"
+        )
+    }
+
+    fn check(policies: &str, want: &str) {
+        let text = app("web", 80) + &app("db", 80) + policies;
+        let view = "{diagram: reach, focus: namespace/default}";
+        super::check(
+            view,
+            "{nodes: 2}",
+            text.trim_end().trim_end_matches("---").trim_end(),
+            40,
+            want,
+        );
+    }
+
+    #[test]
+    fn each_kind_of_policy_is_told_by_what_it_shuts() {
+        check("", "Everybody reaches everybody: there is no policy.");
+        let deny = policy("deny", "{}", "policyTypes: [Ingress]");
+        check(&deny, "4 of 8 ways are shut, by deny.");
+        let none = policy("none", "{}", "policyTypes: [Egress]");
+        check(&none, "db reaches nobody: none lets nothing out.");
+        let out = policy(
+            "out",
+            "{matchLabels: {app: web}}",
+            "egress: [{ports: [{port: 80}]}], policyTypes: [Egress]",
+        );
+        check(&out, "web reaches nobody by name: its policy forgot the way to DNS.");
+        check(&format!("{out}{none}"), "db reaches nobody: none lets nothing out.");
+        let names =
+            "egress: [{ports: [{port: 50, endPort: 60, protocol: UDP}]}], policyTypes: [Egress]";
+        let names = policy("names", "{matchLabels: {app: web}}", names);
+        check(&names, "3 of 8 ways are shut, by names.");
+        let other = "ingress: [{from: [{namespaceSelector: {matchLabels: {team: a}}}]}]";
+        check(&policy("team", "{matchLabels: {app: db}}", other), "2 of 8 ways are shut, by team.");
+        let open = policy("open", "{}", "ingress: [{}]");
+        check(&open, "Everybody reaches everybody: 1 policy shuts nothing.");
+    }
+}
+
+#[test]
+fn crosses_of_a_race_are_what_the_clients_count() {
+    let file = super::root().join("content/examples/race.yaml");
+    let text = std::fs::read_to_string(file).unwrap();
+    for seed in 1..=2 {
+        let mut page = Page::open(&text.replace("seed: 1", &format!("seed: {seed}")));
+        page.until(Duration::secs(45));
+        let head = page.board.root(protocol::Kind::Service).expect("the Service is drawn");
+        let spans = head.item.spans.iter();
+        let crosses = spans.filter(|span| span.mark == protocol::Mark::Failed).count();
+        page.run("kubectl logs -l app=client --tail=-1 --since=16s").unwrap();
+        let counted = page.printed.lines().filter(|line| *line == "lost").count();
+        assert!(crosses > 0);
+        assert_eq!(crosses, counted, "seed {seed}: {}", page.answer().text);
+        assert!(page.answer().text.starts_with(&format!("{crosses} request")));
+    }
+}
+
+#[test]
+fn the_waits_of_a_crashing_container_double() {
+    let file = super::root().join("content/examples/pod.yaml");
+    let mut page = Page::open(&std::fs::read_to_string(file).unwrap());
+    page.until(Duration::secs(120));
+    let words = page.board.items().flat_map(|item| &item.spans).map(|span| span.word.as_str());
+    let waits: Vec<&str> = words.filter(|word| word.starts_with("waits")).collect();
+    assert_eq!(waits, ["waits 10 s", "waits 20 s", "waits 40 s"]);
+}
+
+#[test]
+fn a_ready_pod_in_which_nothing_listens_is_named_and_a_long_name_is_cut() {
+    let (long, cut) = ("long".repeat(60), format!("{}…longlong", "long".repeat(4)));
+    for (name, said) in [("idle", "idle"), (&long, &cut)] {
+        let idle = format!(
+            "apiVersion: v1
+kind: Pod
+metadata: {{name: {name}, labels: {{app: web}}}}
+spec: {{containers: [{{name: idle, image: busybox, command: [sleep, infinity]}}]}}"
+        );
+        let want = format!("2 of 3 pods answer: nothing in {said} listens at port 80.");
+        check("{diagram: service}", "{nodes: 2}", &(app("web", 80) + &idle), 40, &want);
+    }
+}
+
+#[test]
+fn the_first_nodes_stand_in_their_order_and_none_looks_broken() {
+    let text = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: one, title: One}\n\
+                cluster: {nodes: 12}\nseed: 1\nview: {diagram: cluster}\n";
+    let mut page = Page::open(text);
+    for tenth in 1..150 {
+        page.until(Duration::millis(100 * tenth));
+        for seat in page.board.children(None, protocol::Kind::Node) {
+            assert_eq!(seat.item.name, format!("node-{}", seat.slot + 1));
+            assert_ne!(seat.item.state.mark, protocol::Mark::Failed, "{}", seat.item.name);
+        }
+    }
+    assert_eq!(page.board.children(None, protocol::Kind::Node).count(), 12);
+}

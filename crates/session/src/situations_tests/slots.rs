@@ -1,0 +1,82 @@
+//! What every layout promises, on the board of each situation: the same items give the same picture, and one more object
+//! moves no other.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use diagram::sample::frame;
+use diagram::{Board, Scene, layout};
+use protocol::{Item, Kind, Op, ROWS, View};
+
+use super::SIZES;
+
+/// Layouts that make room when there are more of a kind than ever before. Taking a slot that was freed moves nothing.
+const MAKE_ROOM: &[(View, Kind)] = &[
+    (View::Cluster, Kind::Node),
+    (View::Cluster, Kind::Pod),
+    (View::DaemonSet, Kind::Node),
+    (View::Dense, Kind::Pod),
+    (View::Deployment, Kind::Pod),
+    (View::Ingress, Kind::Rule),
+    (View::Labels, Kind::Pod),
+    (View::Namespace, Kind::Deployment),
+    (View::Namespace, Kind::Pod),
+    (View::Namespace, Kind::StatefulSet),
+    (View::Reach, Kind::Pod),
+    (View::Rights, Kind::Binding),
+    (View::Service, Kind::Pod),
+    (View::Storage, Kind::Claim),
+];
+/// Where moving is the meaning, and the promise does not hold.
+const MOVES: &[(View, Kind)] = &[
+    // The newest version stands on top.
+    (View::Deployment, Kind::ReplicaSet),
+    // A part shows its last two tries, in their order.
+    (View::Job, Kind::Pod),
+    // Blocks are packed, so that what is free is one length.
+    (View::Shelf, Kind::Pod),
+];
+
+/// Where a diagram breaks these promises.
+pub(super) fn unsteady(view: View, board: &Board) -> Vec<String> {
+    let with = |items: Vec<Item>| {
+        let mut board = board.clone();
+        board.apply(&frame(items.into_iter().rev().map(Box::new).map(Op::Upsert).collect()));
+        board
+    };
+    let mut wrong = Vec::new();
+    let again = with(board.items().map(|item| (**item).clone()).collect());
+    if SIZES.into_iter().any(|size| layout(view, board, size) != layout(view, &again, size)) {
+        wrong.push("the same items give another picture".into());
+    }
+    // Of each kind of object in each parent there comes one more, like the last.
+    let objects = board.items().filter(|item| viewmodel::subject_of(&item.key).is_some());
+    let last: BTreeMap<_, _> = objects.map(|item| ((&item.parent, item.kind), item)).collect();
+    for like in last.into_values().filter(|item| !MOVES.contains(&(view, item.kind))) {
+        let new = Item { key: format!("{}z", like.key), ..(**like).clone() };
+        let mut more = with(vec![new.clone()]);
+        let after = layout(view, &more, SIZES[1]);
+        more.apply(&frame(vec![Op::Remove(new.key)]));
+        let before = if MAKE_ROOM.contains(&(view, like.kind)) { &more } else { board };
+        let before = layout(view, before, SIZES[1]);
+        let place = |scene: &Scene, key: &str| scene.figure(key).map(|figure| (figure.x, figure.y));
+        let moved =
+            before.items().find(|item| place(&before, &item.key) != place(&after, &item.key));
+        wrong.extend(moved.map(|item| {
+            let (from, to) = (place(&before, &item.key), place(&after, &item.key));
+            format!(
+                "in {view:?} one more {:?} moves {} from {from:.0?} to {to:.0?}",
+                like.kind, item.key
+            )
+        }));
+    }
+    wrong
+}
+
+#[test]
+fn every_diagram_has_a_situation() {
+    let files = std::fs::read_dir(super::root().join("content/examples")).unwrap();
+    let texts = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
+    let shown =
+        texts.filter_map(|text| View::named(&scenario::Scenario::parse(&text).ok()?.view?.diagram));
+    assert_eq!(shown.collect::<BTreeSet<_>>(), ROWS.iter().map(|row| row.view).collect());
+}

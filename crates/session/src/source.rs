@@ -1,0 +1,110 @@
+//! Where the inspector reads: the cluster itself.
+
+use api::Kind as _;
+use api::Object;
+use api::core::v1::Event;
+use api::object::{Key, KindInfo};
+use api::selector::Selector;
+use api::wire::{Interest, Trigger};
+use apiserver::ledger::WriteRecord;
+use cluster::{Body, Cluster, Command, Component};
+use protocol::Verdict;
+use viewmodel::{Infra, Source, Write};
+
+use crate::feed::{infra, write};
+
+/// Records of the ledger that are looked through for one object.
+pub const LOOK_BACK: usize = 50_000;
+/// Lines of a container's log that are shown.
+const LINES_MAX: usize = 20;
+/// Nodes whose verdict on a pod is told.
+const VERDICTS_MAX: usize = 100;
+
+/// A cluster, lent to the inspector.
+pub struct Reading<'a>(pub &'a Cluster);
+
+impl Source for Reading<'_> {
+    fn object(&self, kind: &'static KindInfo, key: &Key) -> Option<Object> {
+        self.0.server().get(kind, &key.namespace, &key.name)
+    }
+
+    fn events(&self, object: &Object) -> Vec<Event> {
+        let mut namespace = object.namespace().clone();
+        if namespace.is_empty() {
+            namespace = base::lit!("default");
+        }
+        let interest = Interest { namespace, ..Interest::all(Event::INFO) };
+        let list = self.0.server().list(&interest).map(|list| list.items).unwrap_or_default();
+        let (kind, name, uid) = (object.info().kind, object.name(), &object.meta().uid);
+        list.iter()
+            .filter_map(|item| item.get::<Event>())
+            .filter(|event| {
+                let about = &event.involved_object;
+                about.kind == kind
+                    && about.name == *name
+                    && (about.uid.is_empty() || about.uid == *uid || kind == "Node")
+            })
+            .cloned()
+            .collect()
+    }
+
+    fn write_at(&self, revision: i64) -> Option<Write> {
+        self.0.server().cause_of(revision).map(write)
+    }
+
+    fn writes_to(&self, kind: &'static KindInfo, key: &Key) -> Vec<Write> {
+        let records = self.0.server().writes().take(LOOK_BACK);
+        let mut found: Vec<Write> =
+            records.filter(|record| record.kind == kind && record.key == *key).map(write).collect();
+        // An older object of the same name has a history of its own.
+        if let Some(first) = found.iter().position(|write| write.verb == "create") {
+            found.truncate(first + 1);
+        }
+        found
+    }
+
+    fn command(&self, number: u32) -> Option<String> {
+        self.0.command_of(number).map(Command::words)
+    }
+
+    fn infra(&self) -> Infra {
+        infra(self.0)
+    }
+
+    fn defined(&self, singular: &str) -> Option<&'static KindInfo> {
+        self.0.server().custom_kinds().into_iter().find(|info| info.singular == singular)
+    }
+
+    fn select(&self, kind: &'static KindInfo, namespace: &str, labels: &Selector) -> Vec<Object> {
+        let interest =
+            Interest { namespace: namespace.into(), labels: labels.clone(), ..Interest::all(kind) };
+        self.0.server().list(&interest).map(|list| list.items).unwrap_or_default()
+    }
+
+    fn caused_by(&self, revision: i64) -> Vec<Write> {
+        let later = self.0.server().writes().take_while(|record| record.revision > revision);
+        let reacted = |record: &&WriteRecord| record.cause.trigger == Trigger::Revision(revision);
+        later.take(LOOK_BACK).filter(reacted).map(write).collect()
+    }
+
+    fn verdicts(&self, pod: &Key) -> Vec<Verdict> {
+        let scheduler = self.0.process(Component::Scheduler, "").map(|process| &process.body);
+        let Some(Body::Scheduler(scheduler)) = scheduler else { return Vec::new() };
+        let decision = scheduler.decision(&pod.namespace, &pod.name);
+        let reports = decision.iter().flat_map(|decision| &decision.nodes);
+        let refused = reports.filter_map(|report| {
+            let (plugin, reasons) = report.rejected.as_ref()?;
+            let reasons: Vec<&str> = reasons.iter().map(|reason| reason.as_str()).collect();
+            Some(Verdict {
+                node: report.node.to_string(),
+                plugin: plugin.to_string(),
+                reason: reasons.join(", "),
+            })
+        });
+        refused.take(VERDICTS_MAX).collect()
+    }
+
+    fn last_words(&self, pod: &Key, container: &str) -> Option<String> {
+        self.0.last_words(pod, container, LINES_MAX)
+    }
+}

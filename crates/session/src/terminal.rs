@@ -1,0 +1,276 @@
+//! The terminal of the page: its lines as sessions of the cluster.
+
+use std::collections::BTreeMap;
+
+use api::KINDS;
+use api::object::{Key as ObjectKey, KindInfo};
+use cluster::{Cluster, Command as Input, TerminalOutput};
+use protocol::{Completion, Key, Mention, Message, TerminalCommand, TerminalMessage};
+
+use crate::host::Desk;
+use crate::run::Typed;
+use crate::values;
+
+/// The line that ends the model on purpose, to see how that is reported.
+const CRASH: &str = "orrery crash";
+/// The exit code of a line that was ended.
+const INTERRUPTED: i32 = 130;
+
+/// What a command of the terminal does to the cluster; none if it only concerns the page.
+pub(crate) fn input(command: &TerminalCommand) -> Option<Input> {
+    match command {
+        TerminalCommand::Run { line, .. } if line.trim() == CRASH => {
+            Some(Input::Panic("asked for with `orrery crash`".into()))
+        }
+        TerminalCommand::Run { line, .. } => Some(Input::Terminal(line.as_str().into())),
+        _ => None,
+    }
+}
+
+/// What a session printed, as a message to the page.
+pub(crate) fn printed(cluster: &Cluster, id: u32, output: &TerminalOutput) -> Message {
+    Message::Terminal(TerminalMessage::Printed {
+        id,
+        text: output.text.clone(),
+        mentions: mentions(cluster, &output.text),
+        fresh: output.fresh,
+        reads: output.reads,
+        code: output.done,
+    })
+}
+
+/// Nobody hears any more of a line: its branch was left.
+pub(crate) fn ended(id: u32) -> Message {
+    let (text, mentions) = (String::new(), Vec::new());
+    let code = Some(INTERRUPTED);
+    Message::Terminal(TerminalMessage::Printed {
+        id,
+        text,
+        mentions,
+        fresh: false,
+        reads: false,
+        code,
+    })
+}
+
+impl Desk<'_> {
+    pub(crate) fn terminal(&mut self, command: TerminalCommand) {
+        match (input(&command), command) {
+            (Some(input), TerminalCommand::Run { id, line }) => {
+                for file in self.drafts.before(&line, &self.run.cluster) {
+                    self.run.cluster.command(file);
+                }
+                let session = self.run.cluster.sessions();
+                self.run.typed.insert(session, Typed::Line(id));
+                self.change(input, Some(id));
+                self.printed();
+                self.place();
+            }
+            (_, TerminalCommand::Interrupt { id }) => self.tell(id, Input::Interrupt),
+            (_, TerminalCommand::Input { id, text }) => {
+                self.tell(id, |session| Input::Input { session, text: text.into() });
+            }
+            (_, TerminalCommand::Complete { id, line }) => {
+                let found = self.run.cluster.complete(&line);
+                let choices = found.choices.into_iter();
+                let choices = choices.map(|(text, hint)| Completion { text, hint }).collect();
+                let from = found.from as u32;
+                self.out.push(Message::Terminal(TerminalMessage::Completions {
+                    id,
+                    from,
+                    choices,
+                }));
+            }
+            _ => {}
+        }
+    }
+
+    /// Does something to the session of a line.
+    fn tell(&mut self, id: u32, command: impl FnOnce(usize) -> Input) {
+        let session = self.run.typed.iter().find(|(_, typed)| **typed == Typed::Line(id));
+        if let Some((&session, _)) = session {
+            self.run.cluster.command(command(session));
+            self.printed();
+        }
+    }
+
+    /// Says where the next line works, and hands over texts for the editor.
+    pub(crate) fn place(&mut self) {
+        let (context, namespace) = self.run.cluster.terminal_place();
+        let (context, namespace) = (context.to_string(), namespace.to_string());
+        self.out.push(Message::Terminal(TerminalMessage::Prompt { context, namespace }));
+        for (name, text) in self.run.cluster.take_edits() {
+            if !name.is_empty() {
+                self.drafts.open(&name, &text, &self.run.cluster);
+            }
+            self.out.push(Message::Terminal(TerminalMessage::Edit { name, text }));
+        }
+    }
+}
+
+/// Words of one message that are looked up: what is beyond stays text.
+const WORDS_MAX: usize = 4_000;
+
+/// The kinds that a bare name may belong to, in the order in which they are tried.
+const TRIED: &str = "pod node deployment service statefulset daemonset replicaset job cronjob ingress configmap secret \
+    persistentvolumeclaim persistentvolume namespace serviceaccount";
+
+fn kind_of(word: &str) -> Option<&'static KindInfo> {
+    let word = word.split('.').next().unwrap_or(word);
+    KINDS.iter().copied().find(|kind| kind.singular == word || kind.plural == word)
+}
+
+/// The names of objects in a text.
+fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
+    let own = cluster.terminal_place().1;
+    let tried: Vec<&KindInfo> = TRIED.split_whitespace().filter_map(kind_of).collect();
+    let mut known: BTreeMap<(String, String), Option<Key>> = BTreeMap::new();
+    let (mut mentions, mut first, mut spread, mut left) =
+        (Vec::new(), Vec::new(), false, WORDS_MAX);
+    let mut columns = Vec::new();
+    let mut start = 0;
+    for line in text.split_inclusive('\n') {
+        let is_head = line.split_whitespace().any(|word| word == "NAME" || word == "NAMESPACE");
+        if is_head {
+            spread = line.starts_with("NAMESPACE");
+            columns = columns_of(line);
+            let kinds = values::kinds_with(columns.iter().map(|(_, name)| *name));
+            first = kinds.into_iter().filter_map(kind_of).collect();
+            known.clear();
+        }
+        let namespace = match spread {
+            true => line.split_whitespace().next().unwrap_or(&own),
+            false => own.as_str(),
+        };
+        for (at, word) in words(line) {
+            if is_head || left == 0 {
+                break;
+            }
+            left -= 1;
+            let kind = line[..at].strip_suffix('/').and_then(|before| {
+                kind_of(
+                    before
+                        .rsplit(|c: char| !c.is_ascii_lowercase() && c != '.')
+                        .next()
+                        .unwrap_or(""),
+                )
+            });
+            let find = || {
+                let kinds = kind.into_iter().chain(first.iter().chain(&tried).copied());
+                let kinds = kinds.take(if kind.is_some() { 1 } else { usize::MAX });
+                kinds.into_iter().find_map(|kind| key_of(cluster, kind, namespace, word))
+            };
+            let key = match kind {
+                Some(_) => find(),
+                None => known.entry((namespace.into(), word.into())).or_insert_with(find).clone(),
+            };
+            if let Some(key) = key {
+                let (start, end) = ((start + at) as u32, (start + at + word.len()) as u32);
+                mentions.push(Mention { start, end, key, field: String::new() });
+            }
+        }
+        if !is_head && left > 0 {
+            cells(line, start, &columns, &mut mentions);
+        }
+        start += line.len();
+    }
+    mentions
+}
+
+/// Where the columns of a table begin, and what they are called.
+fn columns_of(head: &str) -> Vec<(usize, &str)> {
+    let names = head.split("  ").map(str::trim).filter(|name| !name.is_empty());
+    let mut end = 0;
+    let place = |name| {
+        let at = end + head[end..].find(name)?;
+        end = at + str::len(name);
+        Some((at, name))
+    };
+    names.filter_map(place).collect()
+}
+
+/// Values in a row of a table whose fields are known. The row is about the object under NAME.
+fn cells(line: &str, start: usize, columns: &[(usize, &str)], mentions: &mut Vec<Mention>) {
+    let Some((named, _)) = columns.iter().find(|(_, name)| *name == "NAME") else { return };
+    let own = mentions.partition_point(|mention| (mention.start as usize) < start + named);
+    let Some(key) = mentions.get(own).map(|mention| mention.key.clone()) else { return };
+    let kind = key.split('/').next().unwrap_or_default();
+    for (at, (from, name)) in columns.iter().enumerate() {
+        let to = columns.get(at + 1).map_or(line.len(), |(next, _)| *next);
+        let Some(cell) = line.get(*from..to).map(str::trim_end) else { continue };
+        let Some(field) = values::of_column(kind, name).filter(|_| !cell.is_empty()) else {
+            continue;
+        };
+        let (start, end) = ((start + from) as u32, (start + from + cell.len()) as u32);
+        if mentions[own..].iter().all(|other| other.end <= start || other.start >= end) {
+            mentions.push(Mention { start, end, key: key.clone(), field: field.into() });
+        }
+    }
+    base::sort::by_key(&mut mentions[own..], |mention| mention.start);
+}
+
+/// Words that could be names, and where they stand.
+fn words(line: &str) -> impl Iterator<Item = (usize, &str)> {
+    let in_name = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '.';
+    let mut rest = 0;
+    std::iter::from_fn(move || {
+        loop {
+            let start = rest + line[rest..].find(in_name)?;
+            let end = line[start..].find(|c| !in_name(c)).map_or(line.len(), |at| start + at);
+            rest = end;
+            // `Running` is no name of `unning`, and a number is none either.
+            let whole = !line[..start].ends_with(|c: char| c.is_alphanumeric() || c == '_')
+                && !line[end..].starts_with(|c: char| c.is_alphanumeric() || c == '_' || c == ':');
+            let word = line[start..end].trim_end_matches(['.', '-']);
+            if whole && word.len() > 1 && word.contains(|c: char| c.is_ascii_lowercase()) {
+                return Some((start, word));
+            }
+        }
+    })
+}
+
+fn key_of(cluster: &Cluster, kind: &'static KindInfo, namespace: &str, name: &str) -> Option<Key> {
+    let namespace = if kind.namespaced { namespace } else { "" };
+    cluster.server().get(kind, namespace, name)?;
+    Some(viewmodel::key_of(kind, &ObjectKey::new(namespace, name)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn check(text: &str, want: &str) {
+        let mut cluster = Cluster::new(cluster::Config::default());
+        for line in [
+            "kubectl create deployment web --image=nginx",
+            "kubectl create service clusterip web --tcp=80",
+        ] {
+            cluster.command(Input::Terminal(line.into()));
+        }
+        cluster.take_printed();
+        let place = |m: &Mention| format!("{}={}", &text[m.start as usize..m.end as usize], m.key);
+        let found: Vec<String> = mentions(&cluster, text)
+            .iter()
+            .map(|mention| [place(mention).as_str(), &mention.field].join("."))
+            .map(|found| found.trim_end_matches('.').to_owned())
+            .collect();
+        assert_eq!(found.join(" "), want, "{text}");
+    }
+
+    #[test]
+    fn names_lead_to_their_objects() {
+        check("service/web created\n", "web=service/default/web");
+        check("deployment.apps/web scaled\n", "web=deployment/default/web");
+        check("NAME   TYPE   CLUSTER-IP\nweb    x\n", "web=service/default/web");
+        check(
+            "NAME   READY   UP-TO-DATE\nweb    1/1     1\n",
+            "web=deployment/default/web 1/1=deployment/default/web.status.readyReplicas \
+             1=deployment/default/web.status.updatedReplicas",
+        );
+        check(
+            "NAMESPACE   NAME   TYPE\ndefault     web    X\n",
+            "default=namespace/default web=service/default/web X=service/default/web.spec.type",
+        );
+        check("webs web2 Web web_1 10.96.0.1\n", "");
+    }
+}

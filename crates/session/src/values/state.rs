@@ -1,0 +1,74 @@
+//! Columns that show one field or another, as the state of the object is.
+
+use api::Object;
+use api::batch::v1::Job;
+use api::core::v1::{ContainerStatus, Node, Pod, Service};
+
+const DELETED: &str = "metadata.deletionTimestamp";
+
+/// The field behind the word under STATUS.
+pub fn status(object: &Object) -> String {
+    if let Some(pod) = object.get::<Pod>() {
+        return of_pod(pod);
+    }
+    let field = if let Some(node) = object.get::<Node>() {
+        let ready = node.status.conditions.iter().any(|c| c.type_ == "Ready" && c.status == "True");
+        if ready && node.spec.unschedulable { "spec.unschedulable" } else { "Ready" }
+    } else if object.meta().deletion_timestamp.is_some() {
+        DELETED
+    } else if let Some(job) = object.get::<Job>() {
+        let last = job.status.conditions.iter().rfind(|c| c.status == "True");
+        last.map_or("status.active", |condition| condition.type_.as_str())
+    } else {
+        "status.phase"
+    };
+    field.into()
+}
+
+fn of_pod(pod: &Pod) -> String {
+    let word = viewmodel::pod_state(pod).word;
+    let init = word.strip_prefix("Init:");
+    let reason = init.unwrap_or(&word);
+    let others = if init.is_some() { 0 } else { pod.status.init_container_statuses.len() };
+    for (place, ContainerStatus { state, .. }) in containers(pod).skip(others) {
+        if state.waiting.as_ref().is_some_and(|waiting| waiting.reason == reason) {
+            return format!("{place}.state.waiting.reason");
+        }
+        if state.terminated.as_ref().is_some_and(|ended| ended.reason == reason) {
+            return format!("{place}.state.terminated.reason");
+        }
+    }
+    let field = match reason {
+        "Terminating" => DELETED,
+        "SchedulingGated" => "spec.schedulingGates",
+        "NotReady" => "Ready",
+        _ if init.is_some() => "Initialized",
+        _ if pod.status.reason == reason => "status.reason",
+        _ => "status.phase",
+    };
+    field.into()
+}
+
+/// The count of the container that was restarted most.
+pub fn restarts(object: &Object) -> String {
+    let all = object.get::<Pod>().into_iter().flat_map(containers);
+    let most = all.max_by_key(|(_, container)| container.restart_count);
+    most.map_or("status.containerStatuses".into(), |(place, _)| format!("{place}.restartCount"))
+}
+
+/// Where the outer address of a Service stands.
+pub fn external(object: &Object) -> String {
+    let field = match object.get::<Service>().map(|service| service.spec.type_.as_str()) {
+        Some("LoadBalancer") => "status.loadBalancer",
+        Some("ExternalName") => "spec.externalName",
+        _ => "spec.externalIPs",
+    };
+    field.into()
+}
+
+/// The statuses of a pod's containers with their fields, those of init containers first.
+fn containers(pod: &Pod) -> impl Iterator<Item = (String, &ContainerStatus)> {
+    let inits = pod.status.init_container_statuses.iter().map(|one| ("initContainer", one));
+    let all = inits.chain(pod.status.container_statuses.iter().map(|one| ("container", one)));
+    all.map(|(list, one)| (format!("status.{list}Statuses[{}]", one.name), one))
+}

@@ -1,0 +1,126 @@
+//! The largest cluster there may be, as cells and when somebody looks for something in it.
+
+use api::wire::{Change, WatchEvent};
+use api::{Decode, Json, Object};
+use base::{Duration, Instant};
+use diagram::{Board, Scene, Size, layout};
+use protocol::{Colour, Grouping, Sight, Subscription, View};
+use viewmodel::{Silent, Views};
+
+const READY: &str = r#""conditions":[{"type":"Ready","status":"True"}]"#;
+const CRASHES: &str =
+    r#""containerStatuses":[{"name":"c","state":{"waiting":{"reason":"CrashLoopBackOff"}}}]"#;
+
+#[derive(Default)]
+struct Stage {
+    views: Views,
+    board: Board,
+    nodes: usize,
+    now: Instant,
+}
+
+impl Stage {
+    /// Nodes of four cores in two zones, and pods of three workloads that ask for a tenth of a core. `web-1-7` crashes.
+    fn of(nodes: usize, pods: usize) -> Stage {
+        let mut stage = Stage { nodes, now: Instant::START, ..Stage::default() };
+        for i in 0..nodes {
+            let zone = ["a", "b"][i % 2];
+            let node = format!(
+                r#"{{"metadata":{{"name":"node-{i}","labels":{{"topology.kubernetes.io/zone":"{zone}"}}}},
+                "status":{{"allocatable":{{"cpu":"4"}},{READY}}}}}"#
+            );
+            stage.tell(Change::Added, "Node", &node);
+        }
+        (0..pods).for_each(|i| stage.pod(Change::Added, i));
+        stage
+    }
+
+    fn pod(&mut self, change: Change, i: usize) {
+        let (app, node, status) = (i % 3, i % self.nodes, if i == 7 { CRASHES } else { READY });
+        let pod = format!(
+            r#"{{"metadata":{{"name":"web-{app}-{i}","namespace":"default","labels":{{"app":"web-{app}"}},
+            "ownerReferences":[{{"kind":"StatefulSet","name":"web-{app}","controller":true}}]}},
+            "spec":{{"nodeName":"node-{node}","containers":[{{"name":"c","resources":{{"requests":{{"cpu":"100m"}}}}}}]}},
+            "status":{{"phase":"Running",{status}}}}}"#
+        );
+        self.tell(change, "Pod", &pod);
+    }
+
+    fn tell(&mut self, change: Change, kind: &str, text: &str) {
+        let info = api::KINDS.iter().copied().find(|info| info.kind == kind).unwrap();
+        let object =
+            Object::decode(info, Json::parse(text.as_bytes()).unwrap(), &mut Decode::new());
+        self.views.change(self.now, &WatchEvent { change, object, revision: 1 });
+    }
+
+    /// The drawing a second later, in which the shades are counted so.
+    fn check(&mut self, group: Grouping, colour: Colour, focus: Option<&str>, want: &str) -> Scene {
+        let (sight, focus) = (Sight { colour, group }, focus.map(Into::into));
+        self.views.subscribe(&[Subscription { view: View::Dense, focus, sight }]);
+        self.now += Duration::secs(1);
+        self.views.pass(self.now);
+        self.views.frame(&Silent).0.iter().for_each(|frame| self.board.apply(frame));
+        let shades = self.board.grid.shades.iter().filter(|shade| shade.number > 0);
+        let shades: Vec<String> =
+            shades.map(|shade| format!("{} {}", shade.number, shade.word)).collect();
+        assert_eq!(shades.join(", "), want);
+        let scenes = [390.0, 994.0].map(|w| layout(View::Dense, &self.board, Size { w, h: 600.0 }));
+        scenes.iter().for_each(|scene| assert_eq!(scene.faults(), [""; 0]));
+        let [_, wide] = scenes;
+        wide
+    }
+
+    fn find(&self, text: &str) -> String {
+        let found = self.views.find(text);
+        let first = found.hits.first().map_or("", |hit| &hit.key);
+        format!("{first} of {}", found.hits.len() + found.more as usize)
+    }
+}
+
+#[test]
+fn one_failing_pod_of_150000_has_its_cell() {
+    let mut stage = Stage::of(5_000, 150_000);
+    stage.check(Grouping::Zone, Colour::Status, None, "4999 ready, 1 with failing pods");
+    assert_eq!(stage.board.answer.text, "5000 nodes are ready, but pods fail on 1.");
+    stage.check(Grouping::Zone, Colour::Cpu, None, "5000 under 80 %");
+    let scene = stage.check(Grouping::Owner, Colour::Status, None, "149999 ready or done, 1 fail");
+    assert_eq!(stage.board.answer.text, "1 of 150000 pods is not ready, in web-1.");
+    assert!(scene.h <= 600.0 && scene.parts.len() < 10, "{} high", scene.h);
+    let cells = scene.cells.unwrap();
+    assert_eq!((cells.all().count(), &*cells.grid.note), (6_000, "A cell is 25 pods."));
+    assert_eq!(cells.of("pod/default/web-1-7").unwrap().shade, 3);
+    assert_eq!(stage.find("crash"), "pod/default/web-1-7 of 1");
+}
+
+#[test]
+fn shades_follow_the_pods() {
+    let mut stage = Stage::of(30, 300);
+    stage.check(Grouping::Zone, Colour::Cpu, None, "30 under 50 %");
+    stage.pod(Change::Deleted, 7);
+    stage.pod(Change::Modified, 8);
+    stage.check(Grouping::Zone, Colour::Cpu, None, "1 under 25 % full, 29 under 50 %");
+    stage.check(Grouping::Zone, Colour::Status, None, "30 ready");
+    stage.check(Grouping::Namespace, Colour::Memory, None, "299 ask for none");
+}
+
+#[test]
+fn a_cell_is_reached_by_pointer_and_keys_and_shows_its_pods() {
+    let pod = "pod/default/web-1-4";
+    let scene = Stage::of(300, 6).check(Grouping::Zone, Colour::Status, Some(pod), "300 ready");
+    assert_eq!(scene.items().map(|item| &*item.key).collect::<Vec<_>>(), ["node/node-4", pod]);
+    let cells = scene.cells.unwrap();
+    let cell = cells.of("node/node-4").unwrap();
+    assert_eq!(cells.at(cell.x + 2.0, cell.y + 2.0), Some(cell));
+    assert_eq!(cells.neighbour(Some(cell.key), 1.0, 0.0).unwrap().name(), "node-6");
+    assert_eq!(cells.neighbour(Some(cell.key), 0.0, -1.0), None);
+}
+
+#[test]
+fn objects_are_found_by_name_kind_label_and_status() {
+    let stage = Stage::of(30, 30);
+    assert_eq!(stage.find(" Node-2 "), "node/node-2 of 11");
+    assert_eq!(stage.find("po/web-2-29"), "pod/default/web-2-29 of 1");
+    assert_eq!(stage.find("app=web-1 running"), "pod/default/web-1-1 of 9");
+    assert_eq!(stage.find(""), "pod/default/web-1-7 of 1");
+    assert_eq!(stage.find("ウェブ"), " of 0");
+}

@@ -1,0 +1,293 @@
+//! What the inspector says would help does help: each trouble is made, read, and mended by the offered command.
+
+use std::cell::Cell;
+use std::collections::BTreeSet;
+
+use protocol::{
+    Clock, Command, Inspection, Key, Message, Op, ROWS, Speed, Start, Subscription,
+    TerminalCommand, TerminalMessage, View, ViewFrame,
+};
+use session::Host;
+
+/// A page without a screen.
+struct Page {
+    host: Host,
+    wall: Cell<f64>,
+    seen: Option<Inspection>,
+    printed: String,
+    running: u32,
+    /// What the diagram shows.
+    drawn: BTreeSet<Key>,
+}
+
+impl Page {
+    fn open() -> Page {
+        Page::with(Start::Default, View::Cluster)
+    }
+
+    fn with(start: Start, view: View) -> Page {
+        let host = Host::default();
+        let (wall, printed) = (Cell::new(0.0), String::new());
+        let mut page = Page { host, wall, seen: None, printed, running: 0, drawn: BTreeSet::new() };
+        page.send(Command::Boot { start });
+        page.send(Command::Subscribe(vec![Subscription::new(view, None)]));
+        page.pass(1_000.0);
+        page.send(Command::Clock(Clock::Speed(Speed::Times(8.0))));
+        page
+    }
+
+    fn send(&mut self, command: Command) {
+        self.host.handle(command, &|| self.wall.get(), &|| 0.0);
+        self.hear();
+    }
+
+    fn hear(&mut self) {
+        for message in self.host.take() {
+            match message {
+                Message::Inspection(seen) => self.seen = Some(*seen),
+                Message::Frame(frame) => {
+                    frame.views.into_iter().for_each(|view| self.draw(view));
+                    self.host.handle(Command::Ack { seq: frame.seq }, &|| self.wall.get(), &|| 0.0);
+                }
+                Message::Terminal(TerminalMessage::Printed { text, code, .. }) => {
+                    self.printed.push_str(&text);
+                    self.running -= u32::from(code.is_some());
+                }
+                Message::Applied { problems, .. } => {
+                    assert_eq!(problems, [], "the manifest is good")
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn draw(&mut self, view: ViewFrame) {
+        if view.reset.is_some() {
+            self.drawn.clear();
+        }
+        for op in view.ops {
+            match op {
+                Op::Upsert(item) => drop(self.drawn.insert(item.key)),
+                Op::Remove(key) => drop(self.drawn.remove(&key)),
+                _ => {}
+            }
+        }
+    }
+
+    fn pass(&mut self, ms: f64) {
+        let end = self.wall.get() + ms;
+        while self.wall.get() < end {
+            self.wall.set(self.wall.get() + 20.0);
+            self.host.slice(&|| self.wall.get());
+            self.hear();
+        }
+    }
+
+    fn run(&mut self, line: &str) {
+        self.running += 1;
+        self.send(Command::Terminal(TerminalCommand::Run { id: 1, line: line.into() }));
+        for _ in 0..100 {
+            if self.running == 0 {
+                return;
+            }
+            self.pass(20.0);
+        }
+        panic!("{line} does not end: {}", self.printed);
+    }
+
+    /// Looks at an object until it is said to be so.
+    fn until(&mut self, key: &str, says: &str) -> Inspection {
+        self.wait(key, says, |_| true)
+    }
+
+    fn wait(&mut self, key: &str, says: &str, good: impl Fn(&Inspection) -> bool) -> Inspection {
+        self.seen = None;
+        self.send(Command::Inspect(Some(key.into())));
+        for _ in 0..400 {
+            if let Some(seen) =
+                self.seen.clone().filter(|seen| seen.answer.text.contains(says) && good(seen))
+            {
+                return seen;
+            }
+            self.pass(50.0);
+        }
+        let seen = self.seen.as_ref().map(|seen| (&seen.answer, &seen.causes));
+        panic!("{key} is never said to be {says:?} but {seen:#?}\n{}", self.printed);
+    }
+}
+
+/// Makes a trouble, reads the sentence, runs the first command that would help, and waits for the good end.
+fn check(trouble: &str, key: &str, says: &str, well: &str) {
+    let mut page = Page::open();
+    if trouble.starts_with("kubectl") {
+        trouble.lines().for_each(|line| page.run(line));
+    } else {
+        page.send(Command::Apply { yaml: trouble.into() });
+    }
+    let seen = page.wait(key, says, |seen| !seen.answer.help.is_empty());
+    page.run(&seen.answer.help[0].line.clone());
+    page.until(key, well);
+}
+
+/// Of a pod, and of a Deployment with one.
+const READY: &str = "is ready.";
+const ONE: &str = "The pod that it asks for is ready.";
+
+#[test]
+fn an_image_that_does_not_exist() {
+    let trouble = "kubectl create deployment shop --image=nginx:nonexistent --replicas=2";
+    let well = "Both pods that it asks for are ready.";
+    check(trouble, "deployment/default/shop", "0 of 2 pods are ready.", well);
+}
+
+#[test]
+fn a_bad_rollout_is_undone() {
+    let trouble = "kubectl set image deployment/web nginx=nginx:nonexistent";
+    let well = "All 3 pods that it asks for are ready.";
+    check(trouble, "deployment/default/web", "The new version does not start", well);
+}
+
+#[test]
+fn a_request_that_fits_nowhere() {
+    let trouble = "kubectl create deployment big --image=nginx\nkubectl set resources deployment big --requests=cpu=64";
+    check(trouble, "deployment/default/big", "0 of 1 pod is ready.", ONE);
+}
+
+#[test]
+fn a_pod_that_asks_for_too_much_by_itself() {
+    let trouble = "
+apiVersion: v1
+kind: Pod
+metadata: {name: big}
+spec: {containers: [{name: c, image: nginx, resources: {requests: {memory: 900Gi}}}]}
+";
+    check(trouble, "pod/default/big", "too little free memory", READY);
+}
+
+#[test]
+fn a_label_that_no_node_has() {
+    let trouble = "
+apiVersion: v1
+kind: Pod
+metadata: {name: fast}
+spec: {nodeSelector: {disk: ssd}, containers: [{name: c, image: nginx}]}
+";
+    check(trouble, "pod/default/fast", "lack the labels", READY);
+}
+
+#[test]
+fn nodes_that_are_tainted_or_cordoned() {
+    let taint = "kubectl taint nodes --all only=gpu:NoSchedule\nkubectl run p --image=nginx";
+    check(taint, "pod/default/p", "a taint that it does not tolerate", READY);
+    let cordon = "kubectl cordon node-1 node-2 node-3\nkubectl run p --image=nginx";
+    check(cordon, "pod/default/p", "are cordoned", READY);
+}
+
+#[test]
+fn settings_that_nobody_made() {
+    let trouble = |kind: &str| {
+        format!(
+            "
+apiVersion: v1
+kind: Pod
+metadata: {{name: p}}
+spec: {{containers: [{{name: c, image: nginx, env: [{{name: A, valueFrom: {{{kind}: {{name: app, key: level}}}}}}]}}]}}
+"
+        )
+    };
+    check(&trouble("configMapKeyRef"), "pod/default/p", "there is no ConfigMap app", READY);
+    check(&trouble("secretKeyRef"), "pod/default/p", "there is no Secret app", READY);
+}
+
+#[test]
+fn a_volume_from_a_config_map_that_nobody_made() {
+    let trouble = "
+apiVersion: v1
+kind: Pod
+metadata: {name: p}
+spec:
+  containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /etc/app}]}]
+  volumes: [{name: v, configMap: {name: app}}]
+";
+    check(trouble, "pod/default/p", "there is no ConfigMap app", READY);
+}
+
+#[test]
+fn a_database_without_its_password() {
+    check("kubectl create deployment db --image=mysql:8", "deployment/default/db", "0 of 1", ONE);
+}
+
+#[test]
+fn a_selector_that_is_misspelt() {
+    let trouble = r#"kubectl patch service web -p '{"spec":{"selector":{"app":"wep"}}}'"#;
+    check(trouble, "service/default/web", "no pod has app=wep", "All 3 of its pods answer.");
+}
+
+#[test]
+fn a_service_that_leads_to_a_wrong_port() {
+    let trouble = r#"kubectl patch service web --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":9999}]'"#;
+    check(trouble, "service/default/web", "but they listen at 80", "All 3 of its pods answer.");
+}
+
+#[test]
+fn a_quota_that_is_used_up() {
+    let trouble =
+        "kubectl create quota few --hard=pods=4\nkubectl scale deployment web --replicas=6";
+    let well = "All 6 pods that it asks for are ready.";
+    check(trouble, "deployment/default/web", "the quota few is used up", well);
+}
+
+#[test]
+fn a_probe_that_asks_at_a_wrong_port() {
+    let trouble = r#"kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/port","value":81}]'"#;
+    let well = "All 3 pods that it asks for are ready.";
+    check(trouble, "deployment/default/web", "the old one goes on", well);
+}
+
+#[test]
+fn a_container_with_too_little_memory() {
+    let trouble = "kubectl set resources deployment web --limits=memory=4Mi";
+    let well = "All 3 pods that it asks for are ready.";
+    check(trouble, "deployment/default/web", "the old one goes on", well);
+}
+
+#[test]
+fn an_object_that_a_finalizer_holds() {
+    let mut page = Page::open();
+    let yaml =
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kept, finalizers: [example.com/lock]}\n";
+    page.send(Command::Apply { yaml: yaml.into() });
+    page.pass(100.0);
+    page.run("kubectl delete configmap kept --wait=false");
+    let seen = page.until("configmap/default/kept", "example.com/lock");
+    page.run(&seen.answer.help[0].line.clone());
+    assert!(page.until("configmap/default/kept", "There is no ConfigMap").gone);
+}
+
+#[test]
+fn a_deleted_pod_says_who_deleted_it_and_what_came_instead() {
+    let mut page = Page::open();
+    page.run("kubectl get pods -l app=web -o name");
+    let name = page.printed.lines().next().expect("a pod").to_owned();
+    page.run(&format!("kubectl delete {name}"));
+    let seen = page.until(&name.replace('/', "/default/"), "There is no Pod");
+    let told: Vec<String> =
+        seen.causes.iter().map(|cause| format!("{} {}", cause.text, cause.said)).collect();
+    assert!(told[0].starts_with("The ReplicaSet controller made web-"), "{told:?}");
+    assert!(told[1].contains("kubectl delete"), "{told:?}");
+}
+
+#[test]
+fn a_diagram_without_objects_offers_a_line_that_makes_one() {
+    let blank = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: blank}\ncluster: {nodes: 2, addons: []}\n";
+    for row in ROWS.iter().filter(|row| !row.first.is_empty()) {
+        let mut page = Page::with(Start::File(blank.into()), row.view);
+        let before = page.drawn.clone();
+        if row.view == View::Autoscaler {
+            page.run(View::Deployment.row().first);
+        }
+        page.run(row.first);
+        page.pass(500.0);
+        assert!(!page.drawn.is_subset(&before), "{}: {}", row.name, page.printed);
+    }
+}
