@@ -30,7 +30,7 @@ const STILL_MS: f64 = 85.0;
 
 /// Decides when to ask the worker for the next frame.
 #[derive(Clone)]
-pub struct Breath(Rc<State>);
+pub struct FramePacer(Rc<State>);
 
 struct State {
     /// Tells the worker that a frame was drawn.
@@ -44,12 +44,12 @@ struct State {
     crowd: Cell<bool>,
 }
 
-impl Breath {
+impl FramePacer {
     /// Asks through this function.
-    pub fn new(ask: impl Fn(u32) + 'static) -> Breath {
+    pub fn new(ask: impl Fn(u32) + 'static) -> FramePacer {
         let ask = Box::new(ask);
         let (took, typed) = (Cell::new(0.0), Cell::new(f64::NEG_INFINITY));
-        Breath(Rc::new(State {
+        FramePacer(Rc::new(State {
             ask,
             waiting: RefCell::default(),
             took,

@@ -1,7 +1,7 @@
 //! A figure in somebody's article: the stage alone, on a plinth with the clock and what one can do. `?embed` in the
 //! address asks for it; `web/embed/frame.js` talks to the article.
 
-use protocol::{Action, Command, Deed, Stop};
+use protocol::{Action, Command, Stop, UserAction};
 use yew::prelude::*;
 
 use crate::app::{notice, use_heard};
@@ -68,7 +68,7 @@ fn deeds(page: &Page) -> Vec<Action> {
     let Some(key) = page.selected.as_deref() else {
         let help = page.board(page.view).answer.help.clone().into_iter().map(|help| Action {
             label: help.label,
-            deed: Deed::Run(help.line),
+            deed: UserAction::Run(help.line),
             expect: String::new(),
             undo: None,
         });
@@ -80,7 +80,7 @@ fn deeds(page: &Page) -> Vec<Action> {
 }
 
 fn ends(mut actions: Vec<Action>) -> Vec<Action> {
-    actions.retain(|action| !matches!(&action.deed, Deed::Run(line) if only_asks(line)));
+    actions.retain(|action| !matches!(&action.deed, UserAction::Run(line) if only_asks(line)));
     if actions.len() > 2 {
         actions.drain(1..actions.len() - 1);
     }
@@ -101,7 +101,7 @@ mod tests {
     fn check(lines: &[&str], want: &[&str]) {
         let action = |line: &&str| Action {
             label: (*line).into(),
-            deed: Deed::Run((*line).into()),
+            deed: UserAction::Run((*line).into()),
             expect: String::new(),
             undo: None,
         };

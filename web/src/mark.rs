@@ -1,57 +1,57 @@
 //! The status marks: one shape per status, told apart without colour.
 
-use protocol::Mark;
+use protocol::StatusIcon;
 use yew::prelude::*;
 
 /// The class that colours a mark and whatever it stands in.
-pub fn class(mark: Mark) -> &'static str {
+pub fn class(mark: StatusIcon) -> &'static str {
     match mark {
-        Mark::Ready => "is-ready",
-        Mark::NotReady => "is-notready",
-        Mark::Pending => "is-pending",
-        Mark::Creating => "is-creating",
-        Mark::CrashLoop => "is-crash",
-        Mark::Terminating => "is-terminating",
-        Mark::Succeeded => "is-succeeded",
-        Mark::Failed => "is-failed",
-        Mark::Unknown => "is-unknown",
-        Mark::Off => "is-off",
-        Mark::Plain => "is-plain",
+        StatusIcon::Ready => "is-ready",
+        StatusIcon::NotReady => "is-notready",
+        StatusIcon::Pending => "is-pending",
+        StatusIcon::Creating => "is-creating",
+        StatusIcon::CrashLoop => "is-crash",
+        StatusIcon::Terminating => "is-terminating",
+        StatusIcon::Succeeded => "is-succeeded",
+        StatusIcon::Failed => "is-failed",
+        StatusIcon::Unknown => "is-unknown",
+        StatusIcon::Off => "is-off",
+        StatusIcon::Plain => "is-plain",
     }
 }
 
 /// The shape, drawn around (0, 0) with a radius of 6: one path, so that a change of status changes
 /// two
 /// attributes and no element.
-pub fn shape(mark: Mark) -> Html {
-    if mark == Mark::Plain {
+pub fn shape(mark: StatusIcon) -> Html {
+    if mark == StatusIcon::Plain {
         return Html::default();
     }
     html! { <path class={classes!("mark", class(mark))} d={outline(mark)} /> }
 }
 
 /// The path of a mark. Filled ones count overlaps (even-odd); the others are strokes.
-fn outline(mark: Mark) -> &'static str {
+fn outline(mark: StatusIcon) -> &'static str {
     match mark {
-        Mark::Ready => "M-5.5 0A5.5 5.5 0 1 0 5.5 0 5.5 5.5 0 1 0-5.5 0Z",
-        Mark::NotReady => {
+        StatusIcon::Ready => "M-5.5 0A5.5 5.5 0 1 0 5.5 0 5.5 5.5 0 1 0-5.5 0Z",
+        StatusIcon::NotReady => {
             "M-5.8 0A5.8 5.8 0 1 0 5.8 0 5.8 5.8 0 1 0-5.8 0ZM-4.2 0A4.2 4.2 0 1 0 4.2 0 4.2 4.2 0 1 0-4.2 0Z\
              M0-4.2A4.2 4.2 0 0 1 0 4.2Z"
         }
-        Mark::Creating => {
+        StatusIcon::Creating => {
             "M-5.8 0A5.8 5.8 0 1 0 5.8 0 5.8 5.8 0 1 0-5.8 0ZM-4.2 0A4.2 4.2 0 1 0 4.2 0 4.2 4.2 0 1 0-4.2 0Z\
              M0 0V-4.2A4.2 4.2 0 0 1 4.2 0Z"
         }
-        Mark::Pending => "M-5 0A5 5 0 1 0 5 0 5 5 0 1 0-5 0Z",
-        Mark::CrashLoop => "M0-6 6.2 5H-6.2Z",
-        Mark::Terminating => "M-5 0A5 5 0 1 0 5 0 5 5 0 1 0-5 0ZM-4 2 2-4M-2.5 4.3 4.3-2.5",
-        Mark::Succeeded => "M-5-5H5V5H-5Z",
-        Mark::Failed => {
+        StatusIcon::Pending => "M-5 0A5 5 0 1 0 5 0 5 5 0 1 0-5 0Z",
+        StatusIcon::CrashLoop => "M0-6 6.2 5H-6.2Z",
+        StatusIcon::Terminating => "M-5 0A5 5 0 1 0 5 0 5 5 0 1 0-5 0ZM-4 2 2-4M-2.5 4.3 4.3-2.5",
+        StatusIcon::Succeeded => "M-5-5H5V5H-5Z",
+        StatusIcon::Failed => {
             "M-5.5-3.5-3.5-5.5 0-2 3.5-5.5 5.5-3.5 2 0 5.5 3.5 3.5 5.5 0 2-3.5 5.5-5.5 3.5-2 0Z"
         }
-        Mark::Unknown => "M-3-2.5C-3-6.5 3-6.5 3-2.5 3 0 0 0 0 2.6M0 5.2V5.3",
-        Mark::Off => "M-5 0A5 5 0 1 0 5 0 5 5 0 1 0-5 0ZM-3.5 3.5 3.5-3.5",
-        Mark::Plain => "",
+        StatusIcon::Unknown => "M-3-2.5C-3-6.5 3-6.5 3-2.5 3 0 0 0 0 2.6M0 5.2V5.3",
+        StatusIcon::Off => "M-5 0A5 5 0 1 0 5 0 5 5 0 1 0-5 0ZM-3.5 3.5 3.5-3.5",
+        StatusIcon::Plain => "",
     }
 }
 
@@ -59,13 +59,13 @@ fn outline(mark: Mark) -> &'static str {
 #[derive(Clone, PartialEq, Properties)]
 pub struct SymbolProps {
     /// Which mark.
-    pub mark: Mark,
+    pub mark: StatusIcon,
 }
 
 /// A mark in a line of text.
 #[component]
 pub fn Symbol(props: &SymbolProps) -> Html {
-    if props.mark == Mark::Plain {
+    if props.mark == StatusIcon::Plain {
         return Html::default();
     }
     html! {

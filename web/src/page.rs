@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use protocol::{
-    Action, AppliedLine, ClockState, Compared, Deed, Found, Inspection, Item, Key, LessonCard,
-    LessonState, LogLine, Look, Message, Micros, Moment, Problem, Recording, Requests, Sight,
-    Speed, Story, Subscription, Talk, TimeCommand, Trace, Value, View, Written,
+    Action, AppliedLine, ClockState, Compared, Found, GridOptions, Inspection, Item, Key,
+    LessonCard, LessonState, LogLine, Look, Message, Micros, Moment, Problem, Recording, Requests,
+    Speed, Story, Subscription, Talk, TimeCommand, Trace, UserAction, Value, View, Written,
 };
 use yew::{AttrValue, Callback};
 
@@ -141,7 +141,7 @@ pub struct Notice {
     /// The sentence.
     pub text: String,
     /// What takes back that which it tells.
-    pub undo: Option<Deed>,
+    pub undo: Option<UserAction>,
     /// The way to another cluster.
     pub back: Option<Back>,
 }
@@ -217,7 +217,7 @@ pub struct Page {
     /// It was chosen elsewhere than on the stage, which shows it as soon as it is known to exist.
     pub sought: bool,
     /// How cells are shown.
-    pub sight: Sight,
+    pub sight: GridOptions,
     /// What fits the words that somebody looks for.
     pub found: Option<Rc<Found>>,
     /// The stops of the model that it was started anew after, oldest first.
@@ -312,7 +312,7 @@ impl Default for Page {
             focus: BTreeMap::new(),
             selected: None,
             sought: false,
-            sight: Sight::default(),
+            sight: GridOptions::default(),
             found: None,
             reports: Vec::new(),
             inspection: None,
@@ -380,7 +380,7 @@ pub enum Act {
     /// The diagram that shows the selected object best.
     Closer,
     /// Cells are shown in another way.
-    Sight(Sight),
+    GridOptions(GridOptions),
     /// Another tab of the dock.
     Dock(Dock),
     /// Another screen.
@@ -448,10 +448,10 @@ impl Bus {
     }
 
     /// Does something.
-    pub fn perform(&self, deed: &Deed) {
+    pub fn perform(&self, deed: &UserAction) {
         match deed {
-            Deed::Run(line) => self.run.emit(line.clone()),
-            Deed::Fault(fault) => self.send.emit(protocol::Command::Fault(fault.clone())),
+            UserAction::Run(line) => self.run.emit(line.clone()),
+            UserAction::Fault(fault) => self.send.emit(protocol::Command::Fault(fault.clone())),
         }
     }
 

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use diagram::diagrams::TOP;
 use diagram::{Board, CROWD_FROM, Scene, Size, layout, whole};
 use gloo_timers::callback::Timeout;
-use protocol::{FollowCommand, Key, Sight, Stop, View};
+use protocol::{FollowCommand, GridOptions, Key, Stop, View};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, ResizeObserver};
@@ -63,7 +63,7 @@ pub struct StageProps {
     pub whole: bool,
     /// How cells are shown.
     #[prop_or_default]
-    pub sight: Sight,
+    pub sight: GridOptions,
 }
 
 /// The stage.

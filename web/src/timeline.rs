@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::keys::{StageKey, stage_key};
 use crate::page::Bus;
-use crate::panel::follow::Told;
+use crate::panel::follow::EditorReply;
 use crate::panel::moments::Moments;
 use crate::panel::past::{Branches, Undo};
 use crate::panel::share::Wall;
@@ -68,7 +68,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         <section class="timeline" aria-label="Timeline" {onkeydown}>
             <Hands playing={props.clock.playing} speed={props.clock.speed} enabled={props.enabled} />
             if presenting || props.story.is_some() {
-                <Told story={props.story.clone()} headline={props.headline.clone().unwrap_or_default()} {presenting}
+                <EditorReply story={props.story.clone()} headline={props.headline.clone().unwrap_or_default()} {presenting}
                     spot={props.spot} tour={props.tour.clone()} strays={props.strays} {list} />
             } else {
                 <Line at={props.at} look={props.look.clone()} track={props.track.clone()} filter={props.filter}

@@ -229,7 +229,7 @@ mod tests {
 
     #[test]
     fn labels_that_would_touch_give_way_to_the_latest() {
-        let milestone = |at| Milestone { at, text: "a".into(), sort: Sort::Deed };
+        let milestone = |at| Milestone { at, text: "a".into(), sort: Sort::UserAction };
         let all = [0, 50, 55, 90].map(milestone);
         assert_eq!(Scale { from: 0, to: 100 }.labelled(&all), [true, false, true, true]);
     }

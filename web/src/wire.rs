@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::address::{self, is_figure};
 use crate::app::use_heard;
-use crate::breath::Breath;
+use crate::breath::FramePacer;
 use crate::link::Link;
 use crate::page::{Act, Bus, Notice, Page, Phase};
 use crate::panel::learn::is_without_hints;
@@ -33,7 +33,7 @@ pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
         let act = Callback::from(move |act: Act| dispatch.dispatch(act));
         let breath = {
             let wire = wire.clone();
-            Breath::new(move |seq| tell(&wire, Command::Ack { seq }))
+            FramePacer::new(move |seq| tell(&wire, Command::Ack { seq }))
         };
         let session = Session::default();
         let send = {
@@ -124,7 +124,7 @@ fn tell(wire: &Wire, command: Command) {
 fn start(
     wire: &Wire,
     act: &Callback<Act>,
-    (breath, session): (&Breath, &Session),
+    (breath, session): (&FramePacer, &Session),
     wish: Option<Start>,
 ) {
     let heard = {

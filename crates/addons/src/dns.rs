@@ -13,10 +13,10 @@ use std::sync::Arc;
 
 use api::core::v1::{Namespace, Service};
 use api::discovery::v1::EndpointSlice;
-use api::wire::{Change, Interest, WatchEvent};
+use api::wire::{Change, WatchEvent, WatchSpec};
 use api::{Key, Kind, Object};
 use base::Instant;
-use client::{Input, Outbox, Part};
+use client::{Component, Input, Outbox};
 use network::dns::{Answer, Code, Question, Record, Type};
 use network::{DnsReply, IpAddr, Outside, Shards};
 
@@ -132,13 +132,13 @@ impl Dns {
 const SERVICES: usize = 0;
 const SLICES: usize = 1;
 
-impl Part for Dns {
+impl Component for Dns {
     fn name(&self) -> &str {
         "coredns"
     }
 
-    fn interests(&self) -> Vec<Interest> {
-        [Service::INFO, EndpointSlice::INFO, Namespace::INFO].map(Interest::all).to_vec()
+    fn interests(&self) -> Vec<WatchSpec> {
+        [Service::INFO, EndpointSlice::INFO, Namespace::INFO].map(WatchSpec::all).to_vec()
     }
 
     fn handle(&mut self, now: Instant, input: Input, _: &mut Outbox) {

@@ -18,10 +18,10 @@ use std::sync::Arc;
 use api::core::v1::{ObjectReference, Secret, Service};
 use api::discovery::v1::EndpointSlice;
 use api::networking::v1::{Ingress, IngressClass, IngressLoadBalancerIngress};
-use api::wire::{Cause, Change, Interest, Request, Trigger, WatchEvent};
+use api::wire::{Cause, Change, Request, Trigger, WatchEvent, WatchSpec};
 use api::{Key, Kind, KindInfo, Object};
 use base::{BTreeMap, Duration, HashMap, Instant, Str, lit};
-use client::{Input, Note, Outbox, Part, Recorder};
+use client::{Component, EventSpec, Input, Outbox, Recorder};
 use network::{
     Certificate, HttpRequest, HttpResponse, IpAddr, Payload, Reply, Response, Shards, To,
 };
@@ -280,7 +280,7 @@ impl IngressController {
             old.spec != ingress.spec || old.metadata.annotations != ingress.metadata.annotations
         });
         if changed && self.is_ours(&ingress) {
-            let note = Note {
+            let note = EventSpec {
                 about: reference(&ingress),
                 type_: lit!("Normal"),
                 reason: lit!("Sync"),
@@ -441,18 +441,18 @@ const SECRETS: usize = 4;
 /// So many kinds are watched from the start; those of the Gateway API follow once they are served.
 const OWN: usize = 5;
 
-impl Part for IngressController {
+impl Component for IngressController {
     fn name(&self) -> &str {
         "nginx-ingress-controller"
     }
 
-    fn interests(&self) -> Vec<Interest> {
+    fn interests(&self) -> Vec<WatchSpec> {
         let kinds =
             [IngressClass::INFO, Ingress::INFO, Service::INFO, EndpointSlice::INFO, Secret::INFO];
-        kinds.map(Interest::all).to_vec()
+        kinds.map(WatchSpec::all).to_vec()
     }
 
-    fn served(&mut self, kind: &'static KindInfo) -> Option<Interest> {
+    fn served(&mut self, kind: &'static KindInfo) -> Option<WatchSpec> {
         self.gateways.served(kind)
     }
 

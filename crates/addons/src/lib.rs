@@ -5,9 +5,9 @@ pub mod ingress;
 pub mod policy;
 
 use api::KindInfo;
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use base::Instant;
-use client::{Input, Outbox, Part};
+use client::{Component, Input, Outbox};
 
 pub use dns::Dns;
 pub use ingress::IngressController;
@@ -23,7 +23,7 @@ pub enum Addon {
 }
 
 impl Addon {
-    fn part(&self) -> &dyn Part {
+    fn part(&self) -> &dyn Component {
         match self {
             Addon::Policies(part) => part,
             Addon::Ingress(part) => &**part,
@@ -31,16 +31,16 @@ impl Addon {
     }
 }
 
-impl Part for Addon {
+impl Component for Addon {
     fn name(&self) -> &str {
         self.part().name()
     }
 
-    fn interests(&self) -> Vec<Interest> {
+    fn interests(&self) -> Vec<WatchSpec> {
         self.part().interests()
     }
 
-    fn served(&mut self, kind: &'static KindInfo) -> Option<Interest> {
+    fn served(&mut self, kind: &'static KindInfo) -> Option<WatchSpec> {
         match self {
             Addon::Policies(part) => part.served(kind),
             Addon::Ingress(part) => part.served(kind),

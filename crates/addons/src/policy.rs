@@ -12,10 +12,10 @@ use std::sync::Arc;
 use api::core::v1::{Namespace, Pod};
 use api::meta::v1::ObjectMeta;
 use api::networking::v1::NetworkPolicy;
-use api::wire::{Change, Interest, WatchEvent};
+use api::wire::{Change, WatchEvent, WatchSpec};
 use api::{Kind, Map, Object};
 use base::{BTreeMap, HashMap, Instant, Str};
-use client::{Input, Outbox, Part};
+use client::{Component, Input, Outbox};
 use network::{IpAddr, Protocol};
 
 use rules::Policy;
@@ -206,13 +206,13 @@ impl Policies {
 
 const NAMESPACES: usize = 1;
 
-impl Part for Policies {
+impl Component for Policies {
     fn name(&self) -> &str {
         "network-policies"
     }
 
-    fn interests(&self) -> Vec<Interest> {
-        [NetworkPolicy::INFO, Namespace::INFO].map(Interest::all).to_vec()
+    fn interests(&self) -> Vec<WatchSpec> {
+        [NetworkPolicy::INFO, Namespace::INFO].map(WatchSpec::all).to_vec()
     }
 
     fn handle(&mut self, _: Instant, input: Input, _: &mut Outbox) {

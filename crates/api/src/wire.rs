@@ -198,7 +198,7 @@ pub struct WatchEvent {
 
 /// What a watch follows: one kind, perhaps in one namespace, perhaps selected.
 #[derive(Clone, Debug)]
-pub struct Interest {
+pub struct WatchSpec {
     /// The kind.
     pub kind: &'static KindInfo,
     /// One namespace; empty for all.
@@ -209,10 +209,10 @@ pub struct Interest {
     pub fields: FieldSelector,
 }
 
-impl Interest {
+impl WatchSpec {
     /// All objects of a kind.
-    pub fn all(kind: &'static KindInfo) -> Interest {
-        Interest {
+    pub fn all(kind: &'static KindInfo) -> WatchSpec {
+        WatchSpec {
             kind,
             namespace: Str::new(),
             labels: Selector::default(),

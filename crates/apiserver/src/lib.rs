@@ -37,8 +37,8 @@ use std::sync::Arc;
 use api::authentication::v1::UserInfo;
 use api::object::Object;
 use api::wire::{
-    Answer, Cause, Change, Interest, ListOptions, ObjectList, Reply, Request, Subresource, Trigger,
-    Verb, WatchEvent,
+    Answer, Cause, Change, ListOptions, ObjectList, Reply, Request, Subresource, Trigger, Verb,
+    WatchEvent, WatchSpec,
 };
 use base::{BTreeMap, BTreeSet, Instant, Rng, Str};
 use etcd::{Etcd, Retention};
@@ -268,7 +268,7 @@ impl ApiServer {
     /// A revision that is compacted gives 410.
     pub fn watch(
         &mut self,
-        interest: Interest,
+        interest: WatchSpec,
         from_revision: Option<i64>,
     ) -> Result<WatchId, Refusal> {
         let (row, at) = self.row_of(&interest)?;
@@ -305,14 +305,17 @@ impl ApiServer {
     }
 
     /// Lists what a watch would show, and opens it from there on.
-    pub fn list_and_watch(&mut self, interest: Interest) -> Result<(WatchId, ObjectList), Refusal> {
+    pub fn list_and_watch(
+        &mut self,
+        interest: WatchSpec,
+    ) -> Result<(WatchId, ObjectList), Refusal> {
         let list = self.list(&interest)?;
         let (_, at) = self.row_of(&interest)?;
         Ok((self.hub.open(at, interest), list))
     }
 
     /// The objects that `interest` covers now.
-    pub fn list(&self, interest: &Interest) -> Result<ObjectList, Refusal> {
+    pub fn list(&self, interest: &WatchSpec) -> Result<ObjectList, Refusal> {
         let (row, _) = self.row_of(interest)?;
         let options = ListOptions {
             labels: interest.labels.clone(),
@@ -348,7 +351,7 @@ impl ApiServer {
         Ok(found.first().map(|kv| row.present(&kv.value, kind)))
     }
 
-    fn row_of(&self, interest: &Interest) -> Result<(&'static Row, usize), Refusal> {
+    fn row_of(&self, interest: &WatchSpec) -> Result<(&'static Row, usize), Refusal> {
         let served = registry::of(interest.kind).ok_or_else(errors::unknown_resource)?;
         let info = served.stored.as_ref().map_or(served.info, |stored| stored.info);
         let at = registry::index_of(info).expect("stored kinds are registered");

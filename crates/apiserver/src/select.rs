@@ -2,7 +2,7 @@
 
 use api::object::Object;
 use api::selector::{FieldSelector, Selector};
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use base::Str;
 
 use crate::registry::Row;
@@ -27,7 +27,7 @@ pub fn fields(row: &Row, fields: &FieldSelector, object: &Object) -> bool {
 }
 
 /// Whether a watch of `interest` sees `object`.
-pub fn matches(row: &Row, interest: &Interest, object: &Object) -> bool {
+pub fn matches(row: &Row, interest: &WatchSpec, object: &Object) -> bool {
     (interest.namespace.is_empty() || interest.namespace == *object.namespace())
         && labels(&interest.labels, object)
         && fields(row, &interest.fields, object)

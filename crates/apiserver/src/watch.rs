@@ -8,7 +8,7 @@
 
 use api::KindInfo;
 use api::object::Object;
-use api::wire::{Change, Interest, WatchEvent};
+use api::wire::{Change, WatchEvent, WatchSpec};
 use base::{HashMap, Shared, Str};
 
 use crate::registry::Row;
@@ -31,7 +31,7 @@ pub struct Hub {
 struct Watcher {
     /// The row of the stored kind.
     row: usize,
-    interest: Interest,
+    interest: WatchSpec,
 }
 
 /// The watches of one stored kind, each in the narrowest list that holds it.
@@ -50,7 +50,7 @@ enum Place {
     Node(Str),
 }
 
-fn place(interest: &Interest) -> Place {
+fn place(interest: &WatchSpec) -> Place {
     if let Some(node) = select::required(&interest.fields, "spec.nodeName")
         && interest.kind.kind == "Pod"
     {
@@ -78,7 +78,7 @@ impl Watched {
 
 impl Hub {
     /// Opens a watch of the kind in row `row`.
-    pub fn open(&mut self, row: usize, interest: Interest) -> WatchId {
+    pub fn open(&mut self, row: usize, interest: WatchSpec) -> WatchId {
         self.last += 1;
         let id = WatchId(self.last);
         self.kinds.entry(row).or_default().list(place(&interest)).push(id);
@@ -105,7 +105,7 @@ impl Hub {
     }
 
     /// What a watch follows.
-    pub fn interest(&self, id: WatchId) -> Option<&Interest> {
+    pub fn interest(&self, id: WatchId) -> Option<&WatchSpec> {
         self.watchers.get(&id).map(|watcher| &watcher.interest)
     }
 
@@ -183,7 +183,7 @@ pub fn stamped(object: Option<&Object>, revision: i64) -> Object {
 /// The change by which a watch of `interest` sees one event of the past.
 pub fn seen(
     row: &Row,
-    interest: &Interest,
+    interest: &WatchSpec,
     old: Option<&Object>,
     new: Option<&Object>,
     revision: i64,

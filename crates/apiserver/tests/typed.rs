@@ -14,7 +14,7 @@ use api::int_or_string::IntOrString;
 use api::meta::v1::{DeleteOptions, LabelSelector, ObjectMeta, OwnerReference};
 use api::object::{Key, Kind, Object};
 use api::selector::FieldSelector;
-use api::wire::{Answer, Cause, Change, Interest, Request, Subresource, Trigger, Verb};
+use api::wire::{Answer, Cause, Change, Request, Subresource, Trigger, Verb, WatchSpec};
 use apiserver::ApiServer;
 use base::{Instant, Str, list, lit};
 
@@ -228,13 +228,13 @@ fn an_object_with_finalizers_goes_with_the_last_of_them() {
 #[test]
 fn a_watch_of_a_node_hears_of_its_pods_only_and_of_their_coming_and_going() {
     let mut server = server();
-    let of_node = |node: &str| Interest {
+    let of_node = |node: &str| WatchSpec {
         fields: FieldSelector::equals("spec.nodeName", node),
-        ..Interest::all(Pod::INFO)
+        ..WatchSpec::all(Pod::INFO)
     };
     let n1 = server.watch(of_node("n1"), Some(server.revision())).expect("a watch");
     let n2 = server.watch(of_node("n2"), Some(server.revision())).expect("a watch");
-    let all = server.watch(Interest::all(Pod::INFO), Some(server.revision())).expect("a watch");
+    let all = server.watch(WatchSpec::all(Pod::INFO), Some(server.revision())).expect("a watch");
     ask(&mut server, Request::create(pod("a").into()));
     let binding = api::core::v1::Binding {
         metadata: meta("a"),
@@ -310,7 +310,7 @@ fn equal_seeds_make_equal_objects() {
         for _ in 0..3 {
             ask(&mut server, Request::create(replica(&spec).into()));
         }
-        let list = server.list(&Interest::all(Pod::INFO)).expect("a list");
+        let list = server.list(&WatchSpec::all(Pod::INFO)).expect("a list");
         let mut text = Vec::new();
         list.items.iter().for_each(|item| item.write(&mut text));
         text

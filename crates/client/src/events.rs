@@ -13,7 +13,7 @@ use api::wire::{Answer, Cause, Patch, Reply, Request, Trigger, Verb};
 use base::{BTreeMap, Duration, HashMap, Instant, List, Str};
 use std::sync::Arc;
 
-use crate::plan::Note;
+use crate::plan::EventSpec;
 
 /// Events of one reason about one object with so many different messages are combined.
 const MESSAGES_MAX: usize = 10;
@@ -107,7 +107,7 @@ impl Recorder {
     }
 
     /// Records a note.
-    pub fn record(&mut self, now: Instant, note: &Note, trigger: Trigger) {
+    pub fn record(&mut self, now: Instant, note: &EventSpec, trigger: Trigger) {
         self.record_action(now, note, "", None, trigger);
     }
 
@@ -115,7 +115,7 @@ impl Recorder {
     pub fn record_action(
         &mut self,
         now: Instant,
-        note: &Note,
+        note: &EventSpec,
         action: &str,
         related: Option<ObjectReference>,
         trigger: Trigger,
@@ -165,7 +165,7 @@ impl Recorder {
         }
     }
 
-    fn event(&mut self, now: Instant, note: &Note) -> Event {
+    fn event(&mut self, now: Instant, note: &EventSpec) -> Event {
         let about = &note.about;
         let namespace: Str = if about.namespace.is_empty() {
             base::lit!("default")
@@ -421,7 +421,7 @@ mod tests {
         for message in messages {
             recorder.record(
                 now,
-                &Note::new(&Pod::default(), "Normal", "Pulled", *message),
+                &EventSpec::new(&Pod::default(), "Normal", "Pulled", *message),
                 Trigger::Timer,
             );
             now += Duration::secs(1);

@@ -16,7 +16,7 @@ use api::time::MicroTime;
 use api::wire::{Answer, Reply, Request, Verb};
 use base::{Duration, Instant, Rng, Str};
 
-use crate::plan::Note;
+use crate::plan::EventSpec;
 
 const LEASE_DURATION: Duration = Duration::secs(15);
 const RENEW_DEADLINE: Duration = Duration::secs(10);
@@ -35,7 +35,7 @@ pub struct Elector {
     renewed: Option<Instant>,
     next: Instant,
     busy: bool,
-    note: Option<Note>,
+    note: Option<EventSpec>,
     rng: Rng,
 }
 
@@ -145,7 +145,7 @@ impl Elector {
     }
 
     /// The event of having won, once.
-    pub fn take_note(&mut self) -> Option<Note> {
+    pub fn take_note(&mut self) -> Option<EventSpec> {
         self.note.take()
     }
 
@@ -159,7 +159,7 @@ impl Elector {
         }
         if self.renewed.is_none() {
             let message = format!("{} became leader", self.identity);
-            self.note = Some(Note::new(lease, "Normal", "LeaderElection", message));
+            self.note = Some(EventSpec::new(lease, "Normal", "LeaderElection", message));
             self.next = now + RETRY_PERIOD;
         }
         self.renewed = Some(at);

@@ -2,10 +2,10 @@
 
 pub mod cache;
 pub mod cloud;
+pub mod component;
 pub mod events;
 pub mod leader;
 pub mod owner;
-pub mod part;
 pub mod plan;
 pub mod queue;
 pub mod reconcile;
@@ -16,10 +16,10 @@ pub mod testing;
 
 pub use cache::{Caches, Delta, Lister};
 pub use cloud::{CloudAnswer, CloudError, CloudReply, CloudRequest};
+pub use component::{Component, Input, Outbox};
 pub use events::Recorder;
 pub use leader::Elector;
-pub use part::{Input, Outbox, Part};
-pub use plan::{Ask, Failure, Note, Plan, Write};
+pub use plan::{Ask, EventSpec, Failure, Plan, Write};
 pub use queue::WorkQueue;
 pub use reconcile::{Cx, Enqueue, Reconcile};
 pub use runner::Runner;

@@ -16,7 +16,7 @@ use crate::owner::reference_to;
 #[derive(Clone, Debug, Default)]
 pub struct Plan {
     pub(crate) steps: Vec<Step>,
-    pub(crate) notes: Vec<Note>,
+    pub(crate) notes: Vec<EventSpec>,
     pub(crate) again: Option<Duration>,
     pub(crate) retry: bool,
 }
@@ -32,7 +32,7 @@ pub(crate) struct Step {
 #[derive(Clone, Debug)]
 pub struct Ask {
     pub(crate) request: CloudRequest,
-    or_said: Option<Box<Note>>,
+    or_said: Option<Box<EventSpec>>,
     or_failed: bool,
 }
 
@@ -40,8 +40,8 @@ pub struct Ask {
 #[derive(Clone, Debug)]
 pub struct Write {
     pub(crate) request: Request,
-    said: Option<Box<Note>>,
-    or_said: Option<Box<Note>>,
+    said: Option<Box<EventSpec>>,
+    or_said: Option<Box<EventSpec>>,
     or_exists: bool,
     or_failed: bool,
     unless: Option<Str>,
@@ -49,7 +49,7 @@ pub struct Write {
 
 /// An event to record.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Note {
+pub struct EventSpec {
     /// The object it is about.
     pub about: ObjectReference,
     /// `Normal` or `Warning`.
@@ -82,15 +82,15 @@ impl Failure {
     }
 }
 
-impl Note {
+impl EventSpec {
     /// An event about an object.
     pub fn new(
         about: &dyn Resource,
         type_: impl Into<Str>,
         reason: impl Into<Str>,
         message: impl Into<Str>,
-    ) -> Note {
-        Note {
+    ) -> EventSpec {
+        EventSpec {
             about: reference_to(about),
             type_: type_.into(),
             reason: reason.into(),
@@ -204,11 +204,11 @@ impl Plan {
         reason: impl Into<Str>,
         message: impl Into<Str>,
     ) {
-        self.notes.push(Note::new(about, type_, reason, message));
+        self.notes.push(EventSpec::new(about, type_, reason, message));
     }
 
     /// Records a note before the first write.
-    pub fn note(&mut self, note: Note) {
+    pub fn note(&mut self, note: EventSpec) {
         self.notes.push(note);
     }
 
@@ -249,7 +249,7 @@ impl Ask {
     }
 
     /// Records an event if the request is refused; `{took}` stands for the time that it took.
-    pub fn or_said(&mut self, note: Note) -> &mut Ask {
+    pub fn or_said(&mut self, note: EventSpec) -> &mut Ask {
         self.or_said = Some(Box::new(note));
         self
     }
@@ -265,14 +265,14 @@ impl Ask {
         !self.or_failed
     }
 
-    pub(crate) fn note_of_failure(&self, error: &str, took: Duration) -> Option<Note> {
+    pub(crate) fn note_of_failure(&self, error: &str, took: Duration) -> Option<EventSpec> {
         let note = with_error(self.or_said.as_ref()?, error);
-        Some(Note { message: note.message.replace("{took}", &took.go()).into(), ..note })
+        Some(EventSpec { message: note.message.replace("{took}", &took.go()).into(), ..note })
     }
 }
 
-fn with_error(note: &Note, error: &str) -> Note {
-    Note { message: note.message.replace("{error}", error).into(), ..note.clone() }
+fn with_error(note: &EventSpec, error: &str) -> EventSpec {
+    EventSpec { message: note.message.replace("{error}", error).into(), ..note.clone() }
 }
 
 /// The request to delete this very object.
@@ -309,13 +309,13 @@ impl Write {
     }
 
     /// Records an event once the write has succeeded.
-    pub fn said(&mut self, note: Note) -> &mut Write {
+    pub fn said(&mut self, note: EventSpec) -> &mut Write {
         self.said = Some(Box::new(note));
         self
     }
 
     /// Records an event if the write fails.
-    pub fn or_said(&mut self, note: Note) -> &mut Write {
+    pub fn or_said(&mut self, note: EventSpec) -> &mut Write {
         self.or_said = Some(Box::new(note));
         self
     }
@@ -360,13 +360,13 @@ impl Write {
         self.unless.as_ref().is_some_and(|uid| *uid == meta.uid)
     }
 
-    pub(crate) fn note_of_success(&self, name: &str) -> Option<Note> {
+    pub(crate) fn note_of_success(&self, name: &str) -> Option<EventSpec> {
         let mut note = (**self.said.as_ref()?).clone();
         note.message = note.message.replace("{name}", name).into();
         Some(note)
     }
 
-    pub(crate) fn note_of_failure(&self, error: &str) -> Option<Note> {
+    pub(crate) fn note_of_failure(&self, error: &str) -> Option<EventSpec> {
         Some(with_error(self.or_said.as_ref()?, error))
     }
 }

@@ -3,14 +3,14 @@
 use std::collections::VecDeque;
 
 use api::object::{Key, KindInfo, Object};
-use api::wire::{Answer, Cause, Interest, Reply, Request, Subresource, Trigger, Verb};
+use api::wire::{Answer, Cause, Reply, Request, Subresource, Trigger, Verb, WatchSpec};
 use base::{BTreeMap, Duration, HashMap, Instant, Str};
 
 use crate::cache::{Caches, Delta, revision_of};
 use crate::cloud::CloudReply;
+use crate::component::{Component, Input, Outbox};
 use crate::events::Recorder;
 use crate::leader::Elector;
-use crate::part::{Input, Outbox, Part};
 use crate::plan::{Ask, Failure, Plan, Step, Write};
 use crate::queue::WorkQueue;
 use crate::reconcile::{Cx, Enqueue, Reconcile};
@@ -90,16 +90,16 @@ enum Flight {
     Lease,
 }
 
-impl Part for Runner {
+impl Component for Runner {
     fn name(&self) -> &str {
         &self.name
     }
 
-    fn interests(&self) -> Vec<Interest> {
-        self.kinds.iter().map(|kind| Interest::all(kind)).collect()
+    fn interests(&self) -> Vec<WatchSpec> {
+        self.kinds.iter().map(|kind| WatchSpec::all(kind)).collect()
     }
 
-    fn served(&mut self, kind: &'static KindInfo) -> Option<Interest> {
+    fn served(&mut self, kind: &'static KindInfo) -> Option<WatchSpec> {
         let followers = self.slots.iter().enumerate();
         let followers = followers.filter(|(_, slot)| slot.logic.follows_custom_kinds());
         let readers: Vec<usize> = followers.map(|(at, _)| at).collect();
@@ -111,7 +111,7 @@ impl Part for Runner {
         self.kinds.push(kind);
         self.readers.push(readers);
         self.listed.push(false);
-        Some(Interest::all(kind))
+        Some(WatchSpec::all(kind))
     }
 
     fn handle(&mut self, now: Instant, input: Input, out: &mut Outbox) {

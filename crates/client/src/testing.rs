@@ -10,13 +10,13 @@ use api::meta::v1::{ObjectMeta, Status};
 use api::object::{Key, Kind, KindInfo, Object};
 use api::time::Time;
 use api::wire::{
-    self, Answer, Change, Interest, Patch, Reply, Request, Subresource, Verb, WatchEvent,
+    self, Answer, Change, Patch, Reply, Request, Subresource, Verb, WatchEvent, WatchSpec,
 };
 use base::{BTreeMap, Duration, Instant, Str};
 
 use crate::cache::Caches;
 use crate::cloud::{CloudReply, CloudRequest};
-use crate::part::{Input, Outbox, Part};
+use crate::component::{Component, Input, Outbox};
 use crate::plan::Plan;
 
 /// Caches that hold these objects.
@@ -351,10 +351,10 @@ pub struct Bench<P> {
     pub events: Vec<String>,
     /// What the cloud provider was asked and has not answered: see [`Bench::told`].
     pub asked: Vec<(u64, CloudRequest)>,
-    interests: Vec<Interest>,
+    interests: Vec<WatchSpec>,
 }
 
-impl<P: Part> Bench<P> {
+impl<P: Component> Bench<P> {
     /// Starts the part on a server with these objects and lets it settle.
     pub fn new(part: P, objects: impl IntoIterator<Item = Object>) -> Bench<P> {
         let interests = part.interests();

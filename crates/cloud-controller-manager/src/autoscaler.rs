@@ -26,7 +26,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::policy::v1::PodDisruptionBudget;
 use base::{BTreeMap, Duration, Instant, Str, lit};
 use client::cloud::{CloudAnswer, CloudError, CloudRequest, GroupFacts};
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use missing::{Growing, Rest};
 
@@ -57,7 +57,7 @@ pub struct Autoscaler {
 #[derive(Clone, Debug)]
 struct After {
     /// What to say.
-    notes: Vec<Note>,
+    notes: Vec<EventSpec>,
     /// The group that was to grow, if that was it.
     grown: Option<Str>,
 }
@@ -156,8 +156,8 @@ impl Autoscaler {
 }
 
 /// Something to say of the autoscaler as a whole.
-fn status_note(type_: &'static str, reason: &'static str, message: String) -> Note {
-    Note {
+fn status_note(type_: &'static str, reason: &'static str, message: String) -> EventSpec {
+    EventSpec {
         about: ObjectReference {
             api_version: lit!("v1"),
             kind: lit!("ConfigMap"),

@@ -9,7 +9,7 @@ use api::core::v1::Node;
 use api::object::{Key, Kind, KindInfo};
 use base::{Duration, Str};
 use client::cloud::{CloudAnswer, CloudRequest, MachineFacts};
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use crate::nodes::{UNINITIALIZED, is_tainted, untainted};
 
@@ -102,7 +102,7 @@ fn initialize(node: &Node, facts: &MachineFacts) -> Plan {
     }
     let mut plan = Plan::settled();
     plan.update(new.clone());
-    let synced = Note::new(node, "Normal", "Synced", "Node synced successfully");
+    let synced = EventSpec::new(node, "Normal", "Synced", "Node synced successfully");
     plan.status(with_addresses(&new, facts)).said(synced);
     plan
 }

@@ -8,7 +8,7 @@ use api::meta::v1::DeleteOptions;
 use api::object::{Key, Kind, KindInfo};
 use base::{Duration, Str, lit};
 use client::cloud::CloudAnswer;
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use crate::node::machine_of;
 use crate::nodes::{SHUTDOWN, condition, is_ready, is_tainted, tainted, untainted};
@@ -68,9 +68,9 @@ impl Reconcile for CloudNodeLifecycle {
     }
 }
 
-fn farewell(node: &Node) -> Note {
+fn farewell(node: &Node) -> EventSpec {
     let name = &node.metadata.name;
-    Note {
+    EventSpec {
         about: ObjectReference {
             kind: lit!("Node"),
             name: name.clone(),

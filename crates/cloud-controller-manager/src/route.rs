@@ -10,7 +10,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::wire::{Patch, Subresource};
 use base::{BTreeMap, Duration, Str};
 use client::cloud::{CloudAnswer, CloudRequest, Route};
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use crate::nodes::condition;
 
@@ -99,7 +99,7 @@ fn changes(cx: &Cx<'_>, known: &BTreeMap<Str, Str>) -> Plan {
             node.metadata.uid
         );
         let route = Route { destination: destination.clone(), node: name.clone() };
-        let failed = Note::new(node, "Warning", "FailedToCreateRoute", text);
+        let failed = EventSpec::new(node, "Warning", "FailedToCreateRoute", text);
         plan.ask(CloudRequest::CreateRoute(route)).or_said(failed).or_failed();
     }
     if !plan.is_empty() {

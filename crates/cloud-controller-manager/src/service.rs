@@ -17,7 +17,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::wire::{Patch, Subresource};
 use base::{BTreeMap, Duration, Str};
 use client::cloud::{BalancerAddress, CloudAnswer, CloudRequest};
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use crate::nodes::{TO_BE_DELETED, is_tainted};
 
@@ -36,7 +36,7 @@ pub struct Services {
     /// The nodes that each Service's load balancer was last told of.
     told: BTreeMap<Key, Arc<[Str]>>,
     /// What changed about Services and has not been said yet.
-    notes: BTreeMap<Key, Vec<Note>>,
+    notes: BTreeMap<Key, Vec<EventSpec>>,
 }
 
 impl Reconcile for Services {
@@ -162,7 +162,7 @@ impl Services {
             shown.join(" "),
             nodes.len()
         );
-        let failed = Note::new(service, "Warning", "UpdateLoadBalancerFailed", text);
+        let failed = EventSpec::new(service, "Warning", "UpdateLoadBalancerFailed", text);
         let name = spec::name(service);
         plan.ask(CloudRequest::UpdateBalancer { name, nodes }).or_said(failed);
         plan
@@ -206,7 +206,7 @@ fn clean_up(service: &Service, exists: bool) -> Plan {
         let failed = sync_failed(service, "failed to delete load balancer");
         plan.ask(CloudRequest::DeleteBalancer(spec::name(service))).or_said(failed);
     }
-    let deleted = Note::new(service, "Normal", "DeletedLoadBalancer", "Deleted load balancer");
+    let deleted = EventSpec::new(service, "Normal", "DeletedLoadBalancer", "Deleted load balancer");
     plan.patch(service, finalizers("$deleteFromPrimitiveList/finalizers")).said(deleted);
     if !service.status.load_balancer.ingress.is_empty() {
         let mut balancer = Json::object();
@@ -247,14 +247,14 @@ fn finalizers(field: &'static str) -> Json {
     body
 }
 
-fn sync_failed(service: &Service, what: &str) -> Note {
+fn sync_failed(service: &Service, what: &str) -> EventSpec {
     let text = format!("Error syncing load balancer: {what}: {{error}}");
-    Note::new(service, "Warning", "SyncLoadBalancerFailed", text)
+    EventSpec::new(service, "Warning", "SyncLoadBalancerFailed", text)
 }
 
-fn unavailable(service: &Service) -> Note {
+fn unavailable(service: &Service) -> EventSpec {
     let text = "There are no available nodes for LoadBalancer";
-    Note::new(service, "Warning", "UnAvailableLoadBalancer", text)
+    EventSpec::new(service, "Warning", "UnAvailableLoadBalancer", text)
 }
 
 /// Whether the Service is to have a load balancer of the provider's: one with a class is somebody else's.

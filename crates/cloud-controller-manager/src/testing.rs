@@ -102,7 +102,8 @@ impl World {
         loop {
             self.post();
             let first = self.under_way.first_key_value().map(|((at, _), _)| *at);
-            let wakes = [first, self.cloud.next_wake(), client::Part::next_wake(&self.bench.part)];
+            let wakes =
+                [first, self.cloud.next_wake(), client::Component::next_wake(&self.bench.part)];
             let next = wakes.into_iter().flatten().min().filter(|at| *at <= end);
             let Some(next) = next.map(|at| at.max(self.bench.now)) else { break };
             self.bench.run(next - self.bench.now);

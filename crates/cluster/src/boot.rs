@@ -13,7 +13,7 @@ use crate::command::Command;
 use crate::config::{Config, Provider};
 use crate::control_plane;
 use crate::engine::Event;
-use crate::faults::Component;
+use crate::faults::ComponentKind;
 use crate::process::{Body, Process};
 use crate::quorum::Quorum;
 use crate::{Cloud, Cluster};
@@ -86,15 +86,15 @@ impl Cluster {
         let parts = self.config.parts;
         let mut components = Vec::new();
         if parts.controller_manager || parts.namespace_basics {
-            components.push(Component::ControllerManager);
+            components.push(ComponentKind::ControllerManager);
         }
         if parts.scheduler {
-            components.push(Component::Scheduler);
+            components.push(ComponentKind::Scheduler);
         }
         let provider = self.config.provider;
         let has_cloud = parts.cloud_controller_manager && provider != Provider::None;
         if has_cloud {
-            components.push(Component::CloudControllerManager);
+            components.push(ComponentKind::CloudControllerManager);
         }
         for component in components {
             for host in hosts(self.config.control_plane_replicas) {
@@ -108,13 +108,13 @@ impl Cluster {
         }
         if parts.kube_proxy {
             let proxy = Shared::new(kube_proxy::Proxy::new(self.proxy_config()));
-            self.add(Component::KubeProxy, Str::new(), Body::Proxy(proxy));
+            self.add(ComponentKind::KubeProxy, Str::new(), Body::Proxy(proxy));
             self.start_network_addons();
         }
         if parts.dns {
             let mut dns = addons::Dns::default();
             dns.outside = self.config.outside.clone();
-            self.add(Component::Dns, Str::new(), Body::Dns(Shared::new(dns)));
+            self.add(ComponentKind::Dns, Str::new(), Body::Dns(Shared::new(dns)));
             let address = self.config.api_server.service_range.dns().to_string();
             let manifest = assets::text(DNS_MANIFEST).replace("DNS_ADDRESS", &address);
             self.run(&Command::Apply(manifest.into()));
@@ -149,10 +149,10 @@ impl Cluster {
     fn start_network_addons(&mut self) {
         let policies =
             Body::Addon(Shared::new(addons::Addon::Policies(addons::Policies::default())));
-        self.add(Component::Policies, Str::new(), policies);
+        self.add(ComponentKind::Policies, Str::new(), policies);
         let ingress = addons::IngressController::new(addons::ingress::Config::default());
         let body = Body::Addon(Shared::new(addons::Addon::Ingress(Box::new(ingress))));
-        let process = Process::new(Component::Ingress, Str::new(), self.config.seed, body);
+        let process = Process::new(ComponentKind::Ingress, Str::new(), self.config.seed, body);
         self.processes.push(process);
     }
 
@@ -221,7 +221,7 @@ impl Cluster {
         let body = Body::Kubelet(Shared::new(part));
         let pid = match self.retired.pop() {
             Some(pid) => self.replace(pid, name.clone(), body),
-            None => self.add(Component::Kubelet, name.clone(), body),
+            None => self.add(ComponentKind::Kubelet, name.clone(), body),
         };
         self.nodes.insert(name, pid);
     }
@@ -229,13 +229,13 @@ impl Cluster {
     /// Puts a new kubelet where one of a machine was that is gone.
     fn replace(&mut self, pid: usize, node: Str, body: Body) -> usize {
         let epoch = self.processes[pid].epoch;
-        let process = Process::new(Component::Kubelet, node, self.config.seed, body);
+        let process = Process::new(ComponentKind::Kubelet, node, self.config.seed, body);
         self.processes[pid] = Process { epoch, ..process };
         self.start(pid);
         pid
     }
 
-    fn add(&mut self, component: Component, node: Str, body: Body) -> usize {
+    fn add(&mut self, component: ComponentKind, node: Str, body: Body) -> usize {
         let pid = self.processes.len();
         self.processes.push(Process::new(component, node, self.config.seed, body));
         self.start(pid);
@@ -287,14 +287,19 @@ fn hosts(replicas: usize) -> Vec<Str> {
 
 /// The part as its process starts for the `life`th time, without memory of an earlier one. `None` for parts of which
 /// something outlives the process: they are told of the start instead.
-pub(crate) fn fresh(config: &Config, component: Component, host: &Str, life: u32) -> Option<Body> {
+pub(crate) fn fresh(
+    config: &Config,
+    component: ComponentKind,
+    host: &Str,
+    life: u32,
+) -> Option<Body> {
     let identity = (!host.is_empty()).then(|| {
         let stream = format!("identity/{component:?}/{host}/{life}");
         Str::from(format!("{host}_{}", Rng::stream(config.seed, &stream).uuid()))
     });
     let elector = identity.clone().map(|identity| Elector::new(component.as_str(), identity));
     Some(match component {
-        Component::ControllerManager => {
+        ComponentKind::ControllerManager => {
             let options = controller_options(config);
             let mut runner = match config.parts.controller_manager {
                 true => controller_manager::runner(&options),
@@ -305,11 +310,11 @@ pub(crate) fn fresh(config: &Config, component: Component, host: &Str, life: u32
             }
             Body::ControllerManager(Shared::new(runner))
         }
-        Component::CloudControllerManager => {
+        ComponentKind::CloudControllerManager => {
             let options = cloud_controller_manager::Options { provider: config.provider, identity };
             Body::CloudControllerManager(Shared::new(cloud_controller_manager::runner(&options)))
         }
-        Component::Scheduler => {
+        ComponentKind::Scheduler => {
             let seed = config.seed.wrapping_add(u64::from(life - 1));
             let mut scheduler = scheduler::Scheduler::with_config(seed, config.scheduler.clone());
             if let Some(elector) = elector {

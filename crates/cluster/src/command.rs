@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use base::{Instant, Str};
 
-use crate::faults::{Component, Fault};
+use crate::faults::{ComponentKind, Fault};
 
 /// One thing done to the cluster from outside.
 #[derive(Clone, Debug, PartialEq)]
@@ -203,7 +203,7 @@ fn words_of(command: &Command) -> Vec<String> {
 
 fn command_of(word: &str, args: &[String]) -> Option<Command> {
     let arg = |i: usize| args.get(i).map(|a| Str::from(a.as_str()));
-    let component = || args.first().and_then(|name| Component::parse(name));
+    let component = || args.first().and_then(|name| ComponentKind::parse(name));
     Some(match word {
         "apply" => Command::Apply(arg(0)?),
         "terminal" => Command::Terminal(arg(0)?),
@@ -319,10 +319,10 @@ mod tests {
         check(Command::Fault(Fault::TerminateMachine(node.clone())));
         check(Command::Fault(Fault::CutCloud));
         check(Command::Fault(Fault::MendCloud));
-        check(Command::Fault(Fault::Plug(Component::Kubelet, node)));
-        check(Command::Fault(Fault::Unplug(Component::Scheduler, Str::new())));
-        check(Command::Fault(Fault::ShutDown(Component::Scheduler, Str::new())));
-        check(Command::Fault(Fault::Unplug(Component::Etcd(7), Str::new())));
+        check(Command::Fault(Fault::Plug(ComponentKind::Kubelet, node)));
+        check(Command::Fault(Fault::Unplug(ComponentKind::Scheduler, Str::new())));
+        check(Command::Fault(Fault::ShutDown(ComponentKind::Scheduler, Str::new())));
+        check(Command::Fault(Fault::Unplug(ComponentKind::Etcd(7), Str::new())));
         check(Command::Fault(Fault::Crash {
             namespace: "default".into(),
             pod: "web".into(),

@@ -8,7 +8,7 @@
 use base::{Str, lit};
 use client::Input;
 
-use crate::faults::{Component, Fault};
+use crate::faults::{ComponentKind, Fault};
 use crate::{Body, Cluster, Pid};
 
 /// The node's name.
@@ -16,10 +16,10 @@ pub(crate) const NODE: &str = "control-plane";
 const TEXT: &str = "control-plane.yaml";
 
 /// Which manifests each part runs by, in the order of the text.
-const PARTS: [(Component, &[&str]); 3] = [
-    (Component::ApiServer, &["etcd", "kube-apiserver"]),
-    (Component::ControllerManager, &["kube-controller-manager"]),
-    (Component::Scheduler, &["kube-scheduler"]),
+const PARTS: [(ComponentKind, &[&str]); 3] = [
+    (ComponentKind::ApiServer, &["etcd", "kube-apiserver"]),
+    (ComponentKind::ControllerManager, &["kube-controller-manager"]),
+    (ComponentKind::Scheduler, &["kube-scheduler"]),
 ];
 
 /// What has become of the pod of kube-proxy on a node that had one.
@@ -90,15 +90,15 @@ impl Cluster {
         self.proxy_pods.insert(node, state);
     }
 
-    fn part_runs(&self, component: Component) -> bool {
+    fn part_runs(&self, component: ComponentKind) -> bool {
         match component {
-            Component::ApiServer => self.server_running,
+            ComponentKind::ApiServer => self.server_running,
             _ => self.process(component, "").is_some_and(|process| process.running),
         }
     }
 
     /// Takes the manifests of a part away that is unplugged by hand, and puts them back when it is plugged in.
-    pub(crate) fn hold_static_pods(&mut self, component: Component, hold: bool) {
+    pub(crate) fn hold_static_pods(&mut self, component: ComponentKind, hold: bool) {
         let Some(pid) = self.nodes.get(NODE).copied().filter(|_| self.config.control_plane_node)
         else {
             return;

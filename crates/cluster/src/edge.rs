@@ -7,7 +7,7 @@ use base::{Instant, Str, lit};
 use runtime::LogOptions;
 
 use crate::engine::Route;
-use crate::{Body, Cluster, Command, Component, Entry, Fault, Pid};
+use crate::{Body, Cluster, Command, ComponentKind, Entry, Fault, Pid};
 
 /// What an HTTP request is answered with.
 #[derive(Debug)]
@@ -194,7 +194,7 @@ impl Cluster {
     fn nodes_ready(&self) -> usize {
         use api::Kind as _;
         use api::core::v1::Node;
-        let list = self.server.list(&api::wire::Interest::all(Node::INFO));
+        let list = self.server.list(&api::wire::WatchSpec::all(Node::INFO));
         let nodes = list.map(|list| list.items).unwrap_or_default();
         let ready = |node: &Node| {
             node.status.conditions.iter().any(|c| c.type_ == "Ready" && c.status == "True")
@@ -302,19 +302,19 @@ impl Cluster {
             | Fault::MendCloud => self.change_cloud(fault),
             Fault::CutLink(node) | Fault::MendLink(node) => {
                 let cut = matches!(fault, Fault::CutLink(_));
-                let Some(pid) = self.pid_of(Component::Kubelet, node) else { return };
+                let Some(pid) = self.pid_of(ComponentKind::Kubelet, node) else { return };
                 self.processes[pid].link.set_partitioned(cut);
                 self.fabric.links.set_isolated(node, cut);
                 if !cut {
                     self.reconnect(pid);
                 }
             }
-            Fault::Unplug(Component::ApiServer, _) => self.server_running = false,
-            Fault::Plug(Component::ApiServer, _) => self.server_running = true,
-            Fault::Unplug(Component::KubeProxy, node) if !node.is_empty() => {
+            Fault::Unplug(ComponentKind::ApiServer, _) => self.server_running = false,
+            Fault::Plug(ComponentKind::ApiServer, _) => self.server_running = true,
+            Fault::Unplug(ComponentKind::KubeProxy, node) if !node.is_empty() => {
                 self.with_proxy(|proxy| proxy.stop(node, now));
             }
-            Fault::Plug(Component::KubeProxy, node) if !node.is_empty() => {
+            Fault::Plug(ComponentKind::KubeProxy, node) if !node.is_empty() => {
                 self.with_proxy(|proxy| proxy.resume(node));
             }
             Fault::ShutDown(component, node) => {
@@ -350,7 +350,7 @@ impl Cluster {
 
     /// A node's machine loses its power.
     pub(crate) fn power_off(&mut self, node: &Str) {
-        let Some(pid) = self.pid_of(Component::Kubelet, node) else { return };
+        let Some(pid) = self.pid_of(ComponentKind::Kubelet, node) else { return };
         self.stop(pid);
         self.off.insert(node.clone(), ());
         self.with_kubelet(pid, |kubelet| kubelet.power_off());
@@ -359,7 +359,7 @@ impl Cluster {
 
     /// A node's machine comes back.
     pub(crate) fn power_on(&mut self, node: &Str) {
-        let Some(pid) = self.pid_of(Component::Kubelet, node) else { return };
+        let Some(pid) = self.pid_of(ComponentKind::Kubelet, node) else { return };
         self.off.remove(node);
         self.start(pid);
     }

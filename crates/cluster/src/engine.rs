@@ -1,6 +1,6 @@
 //! The event loop: what is under way, and who gets it when.
 
-use api::wire::{Interest, Reply, Request, WatchEvent, failure};
+use api::wire::{Reply, Request, WatchEvent, WatchSpec, failure};
 use apiserver::{Needs, Probed};
 use base::{Duration, Instant};
 use client::{CloudReply, CloudRequest};
@@ -10,7 +10,7 @@ use network::{Journey, Trace};
 use crate::command::TIMELINE;
 use crate::process::{Body, Pid};
 use crate::quorum::Waits;
-use crate::{Cluster, Component, boot};
+use crate::{Cluster, ComponentKind, boot};
 
 /// Everything that can happen at a moment of virtual time.
 #[derive(Clone, Debug)]
@@ -140,7 +140,7 @@ impl Cluster {
         }
         if let Some(needs) = self.must_wait(|| Needs::of(&request)) {
             let request = Box::new(request);
-            self.wait_for_members(needs, Waits::Part { from, epoch, id, request });
+            self.wait_for_members(needs, Waits::Component { from, epoch, id, request });
             return;
         }
         self.carry_out(from, epoch, id, request);
@@ -349,10 +349,10 @@ impl Cluster {
     }
 
     /// Tells the API server whether a part of the control plane answers probes.
-    fn tell_health(&mut self, component: Component) {
+    fn tell_health(&mut self, component: ComponentKind) {
         let probed = match component {
-            Component::ControllerManager => Probed::ControllerManager,
-            Component::Scheduler => Probed::Scheduler,
+            ComponentKind::ControllerManager => Probed::ControllerManager,
+            ComponentKind::Scheduler => Probed::Scheduler,
             _ => return,
         };
         let mut own = self.processes.iter().filter(|process| process.component == component);
@@ -377,7 +377,7 @@ impl Cluster {
     }
 
     /// Opens the next watch of a process.
-    fn open(&mut self, pid: Pid, interest: Interest) {
+    fn open(&mut self, pid: Pid, interest: WatchSpec) {
         let revision = Some(self.server.revision());
         match self.server.watch(interest, revision) {
             Ok(watch) => {

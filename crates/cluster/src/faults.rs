@@ -6,7 +6,7 @@ use base::Str;
 
 /// A kind of process that can be unplugged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Component {
+pub enum ComponentKind {
     /// kube-apiserver
     ApiServer,
     /// kube-controller-manager
@@ -33,32 +33,32 @@ pub enum Component {
 const MEMBERS: [&str; etcd::members::MEMBERS_MAX as usize] =
     ["etcd-1", "etcd-2", "etcd-3", "etcd-4", "etcd-5", "etcd-6", "etcd-7"];
 
-impl Component {
+impl ComponentKind {
     /// Every component that can be unplugged, with its name, control plane first. The others run as pods: break those.
     /// Members of etcd are not among them, as most clusters have but one.
-    pub const ALL: &'static [(Component, &'static str)] = &[
-        (Component::ApiServer, "kube-apiserver"),
-        (Component::ControllerManager, "kube-controller-manager"),
-        (Component::Scheduler, "kube-scheduler"),
-        (Component::CloudControllerManager, "cloud-controller-manager"),
-        (Component::Kubelet, "kubelet"),
-        (Component::KubeProxy, "kube-proxy"),
-        (Component::Dns, "coredns"),
+    pub const ALL: &'static [(ComponentKind, &'static str)] = &[
+        (ComponentKind::ApiServer, "kube-apiserver"),
+        (ComponentKind::ControllerManager, "kube-controller-manager"),
+        (ComponentKind::Scheduler, "kube-scheduler"),
+        (ComponentKind::CloudControllerManager, "cloud-controller-manager"),
+        (ComponentKind::Kubelet, "kubelet"),
+        (ComponentKind::KubeProxy, "kube-proxy"),
+        (ComponentKind::Dns, "coredns"),
     ];
 
     /// The component's name.
     pub fn as_str(self) -> &'static str {
         match self {
-            Component::Etcd(number) => MEMBERS[usize::from(number) - 1],
+            ComponentKind::Etcd(number) => MEMBERS[usize::from(number) - 1],
             _ => Self::ALL.iter().find(|(c, _)| *c == self).map_or("", |(_, name)| name),
         }
     }
 
     /// The component with this name.
-    pub fn parse(name: &str) -> Option<Component> {
+    pub fn parse(name: &str) -> Option<ComponentKind> {
         let member = (1..).zip(MEMBERS).find(|(_, known)| *known == name);
         let known = Self::ALL.iter().find(|(_, known)| *known == name).map(|(c, _)| *c);
-        known.or(member.map(|(number, _)| Component::Etcd(number)))
+        known.or(member.map(|(number, _)| ComponentKind::Etcd(number)))
     }
 }
 
@@ -75,11 +75,11 @@ pub enum Fault {
     /// The link is mended.
     MendLink(Str),
     /// A process is killed. Without a node, every replica of the control plane.
-    Unplug(Component, Str),
+    Unplug(ComponentKind, Str),
     /// A process is told to end, as by SIGTERM, and ends after what it does then.
-    ShutDown(Component, Str),
+    ShutDown(ComponentKind, Str),
     /// It is started again with empty memory.
-    Plug(Component, Str),
+    Plug(ComponentKind, Str),
     /// The cloud machine of a node is stopped, as at the provider's console.
     StopMachine(Str),
     /// A stopped cloud machine is started.
@@ -134,10 +134,10 @@ impl fmt::Display for Fault {
 
 /// Whether this is the name of one of several members of etcd.
 pub fn is_member(name: &str) -> bool {
-    matches!(Component::parse(name), Some(Component::Etcd(_)))
+    matches!(ComponentKind::parse(name), Some(ComponentKind::Etcd(_)))
 }
 
-fn place(component: Component, node: &str) -> String {
+fn place(component: ComponentKind, node: &str) -> String {
     let name = component.as_str();
     if node.is_empty() { name.into() } else { format!("{name} of {node}") }
 }

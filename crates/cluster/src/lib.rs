@@ -23,7 +23,7 @@ mod traffic;
 
 use api::Kind as _;
 use api::core::v1::Pod;
-use api::wire::{Interest, WatchEvent};
+use api::wire::{WatchEvent, WatchSpec};
 use apiserver::ledger::WriteRecord;
 use apiserver::{ApiServer, WatchId};
 use base::{BTreeMap, BTreeSet, HashMap, Instant, Rng, Shared, Str};
@@ -37,7 +37,7 @@ pub use command::{Command, Entry, LogError, read_log, write_log};
 pub use config::{Config, NodeGroup, Parts, Provider, SchedulerConfig};
 pub use edge::{HttpAnswer, HttpWatch};
 pub use etcd::members::{MEMBERS_MAX, MemberState};
-pub use faults::{Component, Fault};
+pub use faults::{ComponentKind, Fault};
 pub use process::{Body, Pid, Process};
 pub use quorum::Later;
 pub use streams::{StreamId, refused_late};
@@ -48,7 +48,7 @@ use engine::{Event, Route};
 
 /// A request that a pod made over the cluster's network.
 #[derive(Clone, Debug)]
-pub struct Heard {
+pub struct RequestRecord {
     /// When it was sent.
     pub at: Instant,
     /// The pod, as namespace and name; none for somebody outside.
@@ -74,7 +74,7 @@ pub struct Cluster {
     /// The kubelet of each node.
     nodes: BTreeMap<Str, Pid>,
     /// Parts whose pods run, where the control plane has a node.
-    parts_as_pods: BTreeSet<Component>,
+    parts_as_pods: BTreeSet<ComponentKind>,
     /// The same for kube-proxy, by node.
     proxy_pods: BTreeMap<Str, control_plane::ProxyPod>,
     /// Nodes without power.
@@ -100,9 +100,9 @@ pub struct Cluster {
     events_done: u64,
     trace: u64,
     traced: i64,
-    heard: std::collections::VecDeque<Heard>,
+    heard: std::collections::VecDeque<RequestRecord>,
     /// The same for requests without an answer, which are fewer and matter more.
-    lost: std::collections::VecDeque<Heard>,
+    lost: std::collections::VecDeque<RequestRecord>,
     /// How many requests pods have made, and how many of them nobody answered.
     asked: (u64, u64),
     /// What happened to pods until somebody takes it.
@@ -148,14 +148,14 @@ impl Cluster {
     }
 
     /// The process of a component on a node. Without a node, the first of the control plane.
-    pub fn process(&self, component: Component, node: &str) -> Option<&Process> {
+    pub fn process(&self, component: ComponentKind, node: &str) -> Option<&Process> {
         self.pid_of(component, node).map(|pid| &self.processes[pid])
     }
 
     /// The last lines of a container's log: those of its last run if it has printed nothing in this one.
     pub fn last_words(&self, pod: &api::Key, container: &str, lines: usize) -> Option<String> {
         let object = self.server.get(Pod::INFO, &pod.namespace, &pod.name)?;
-        let process = self.process(Component::Kubelet, &object.get::<Pod>()?.spec.node_name)?;
+        let process = self.process(ComponentKind::Kubelet, &object.get::<Pod>()?.spec.node_name)?;
         let Body::Kubelet(kubelet) = &process.body else { return None };
         [false, true].into_iter().find_map(|previous| {
             let options = LogOptions { tail: Some(lines), previous, ..LogOptions::default() };
@@ -219,7 +219,7 @@ impl Cluster {
     }
 
     /// Opens a watch for somebody outside (the page, a test). Fetch its events with [`Cluster::take_watched`].
-    pub fn watch(&mut self, interest: Interest) -> Option<WatchId> {
+    pub fn watch(&mut self, interest: WatchSpec) -> Option<WatchId> {
         let id = self.server.watch(interest, None).ok()?;
         self.routes.insert(id, Route::Outside);
         self.pump();
@@ -233,8 +233,8 @@ impl Cluster {
 
     /// Takes the requests of pods and of people outside since the last call, in order; of many the newest, and all that
     /// were lost.
-    pub fn take_heard(&mut self) -> Vec<Heard> {
-        let mut all: Vec<Heard> = self.heard.drain(..).chain(self.lost.drain(..)).collect();
+    pub fn take_heard(&mut self) -> Vec<RequestRecord> {
+        let mut all: Vec<RequestRecord> = self.heard.drain(..).chain(self.lost.drain(..)).collect();
         base::sort::by_key(&mut all, |heard| heard.at);
         all
     }
@@ -251,7 +251,7 @@ impl Cluster {
 
     /// How many pods of namespace `default` are Running.
     pub fn pods_running(&self) -> usize {
-        let interest = Interest { namespace: "default".into(), ..Interest::all(Pod::INFO) };
+        let interest = WatchSpec { namespace: "default".into(), ..WatchSpec::all(Pod::INFO) };
         let pods = self.server.list(&interest).map(|list| list.items).unwrap_or_default();
         let phase =
             |object: &api::Object| object.get::<Pod>().is_some_and(|p| p.status.phase == "Running");
@@ -276,16 +276,16 @@ impl Cluster {
         chain
     }
 
-    pub(crate) fn pid_of(&self, component: Component, node: &str) -> Option<Pid> {
-        if component == Component::Kubelet {
+    pub(crate) fn pid_of(&self, component: ComponentKind, node: &str) -> Option<Pid> {
+        if component == ComponentKind::Kubelet {
             return self.nodes.get(node).copied();
         }
         self.pids_of(component, node).first().copied()
     }
 
     /// The processes of a component; without a node, all of the control plane.
-    pub(crate) fn pids_of(&self, component: Component, node: &str) -> Vec<Pid> {
-        if component == Component::Kubelet {
+    pub(crate) fn pids_of(&self, component: ComponentKind, node: &str) -> Vec<Pid> {
+        if component == ComponentKind::Kubelet {
             return self.nodes.get(node).copied().into_iter().collect();
         }
         let meant = |p: &Process| p.component == component && (node.is_empty() || p.node == node);

@@ -2,10 +2,10 @@
 
 use api::wire::WatchEvent;
 use base::{Duration, Instant, Rng, Shared, Str};
-use client::{Input, Outbox, Part};
+use client::{Component, Input, Outbox};
 use sim::{Link, Ticket};
 
-use crate::faults::Component;
+use crate::faults::ComponentKind;
 
 /// The number of a process in the cluster.
 pub type Pid = usize;
@@ -14,7 +14,7 @@ pub type Pid = usize;
 #[derive(Clone)]
 pub struct Process {
     /// What it is.
-    pub component: Component,
+    pub component: ComponentKind,
     /// The node it runs on; empty for a control plane of one machine.
     pub node: Str,
     /// Whether it runs.
@@ -56,7 +56,7 @@ pub enum Body {
 
 impl Body {
     /// The part, whatever it is.
-    pub fn part(&mut self) -> &mut dyn Part {
+    pub fn part(&mut self) -> &mut dyn Component {
         match self {
             Body::ControllerManager(part) => &mut **part,
             Body::Scheduler(part) => &mut **part,
@@ -71,9 +71,11 @@ impl Body {
 
 impl Process {
     /// A process that has not been started.
-    pub fn new(component: Component, node: Str, seed: u64, body: Body) -> Process {
+    pub fn new(component: ComponentKind, node: Str, seed: u64, body: Body) -> Process {
         let (low, high) = match component {
-            Component::Kubelet | Component::KubeProxy | Component::Dns => (1_000, 4_000),
+            ComponentKind::Kubelet | ComponentKind::KubeProxy | ComponentKind::Dns => {
+                (1_000, 4_000)
+            }
             _ => (500, 2_000),
         };
         let stream = format!("link/{component:?}/{node}");

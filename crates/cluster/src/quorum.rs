@@ -22,7 +22,7 @@ use sim::Ticket;
 use crate::edge::{HttpAnswer, plain, refused};
 use crate::engine::Event;
 use crate::process::Pid;
-use crate::{Cluster, Component, Config, Fault};
+use crate::{Cluster, ComponentKind, Config, Fault};
 
 /// The members of etcd, and what waits for them.
 #[derive(Clone, Debug)]
@@ -38,7 +38,7 @@ pub(crate) struct Quorum {
 #[derive(Clone, Debug)]
 pub(crate) enum Waits {
     /// A part of the cluster.
-    Part { from: Pid, epoch: u32, id: u64, request: Box<Request> },
+    Component { from: Pid, epoch: u32, id: u64, request: Box<Request> },
     /// Somebody outside; in a replay nobody fetches the answer.
     Http { request: Box<HttpRequest>, is_heard: bool },
     /// A command of the terminal.
@@ -188,7 +188,7 @@ impl Cluster {
         for (number, agreed) in quorum.members.take_done() {
             let waiting = self.quorum.as_mut().and_then(|quorum| quorum.waiting.remove(&number));
             match waiting {
-                Some(Waits::Part { from, epoch, id, request }) => match agreed {
+                Some(Waits::Component { from, epoch, id, request }) => match agreed {
                     Ok(()) if self.server_running => self.carry_out(from, epoch, id, *request),
                     Ok(()) => {}
                     Err(why) => self.reply(from, epoch, id, Err(status(why))),
@@ -250,13 +250,13 @@ impl Cluster {
             return false;
         };
         let component = match fault {
-            Fault::CutLink(name) | Fault::MendLink(name) => Component::parse(name),
+            Fault::CutLink(name) | Fault::MendLink(name) => ComponentKind::parse(name),
             Fault::Unplug(component, _)
             | Fault::ShutDown(component, _)
             | Fault::Plug(component, _) => Some(*component),
             _ => None,
         };
-        let Some(Component::Etcd(id)) = component else { return false };
+        let Some(ComponentKind::Etcd(id)) = component else { return false };
         if quorum.members.has(id) {
             match fault {
                 Fault::Unplug(..) => quorum.members.stop(now, id),

@@ -10,7 +10,7 @@ use api::Kind as _;
 use api::core::v1::Pod;
 use base::{BTreeMap, Duration, Rng, Str};
 use kube_proxy::Proxy;
-use kubelet::{Moment, Passing};
+use kubelet::{LifecycleEvent, Moment};
 use network::journey::Step;
 use network::tables::Ruleset;
 use network::{
@@ -19,7 +19,7 @@ use network::{
 };
 
 use crate::engine::Event;
-use crate::faults::Component;
+use crate::faults::ComponentKind;
 use crate::process::{Body, Pid, Process};
 use crate::{Cluster, HttpAnswer};
 
@@ -206,7 +206,7 @@ impl Cluster {
         if list.len() == most {
             list.pop_front();
         }
-        list.push_back(crate::Heard { at: self.now, from, trace: trace.clone() });
+        list.push_back(crate::RequestRecord { at: self.now, from, trace: trace.clone() });
     }
 
     /// Keeps the network in step with what a process has just done.
@@ -216,7 +216,7 @@ impl Cluster {
             Body::Kubelet(kubelet) => {
                 let few = self.moments.len() < MOMENTS_MAX / 2;
                 let new = kubelet.take_moments().into_iter();
-                let told = |one: &Moment| few || !matches!(one.what, Passing::Probed(_));
+                let told = |one: &Moment| few || !matches!(one.what, LifecycleEvent::Probed(_));
                 self.moments.extend(new.filter(told));
                 let excess = self.moments.len().saturating_sub(MOMENTS_MAX);
                 self.moments.drain(..excess);
@@ -237,7 +237,7 @@ impl Cluster {
 
 /// The control plane's processes come first, then the kubelets: where those begin.
 fn first_kubelet(processes: &[Process]) -> usize {
-    let first = processes.iter().position(|p| p.component == Component::Kubelet);
+    let first = processes.iter().position(|p| p.component == ComponentKind::Kubelet);
     first.unwrap_or(processes.len())
 }
 

@@ -2,7 +2,7 @@
 
 use api::Kind as _;
 use api::core::v1::{Event, Node, Pod, Service};
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use base::Duration;
 use cluster::{Cluster, Command, Config, Fault, Provider, read_log, write_log};
 use network::What;
@@ -55,7 +55,7 @@ fn served(provider: Provider, policy: &str) -> Cluster {
 }
 
 fn nodes(cluster: &Cluster) -> Vec<std::sync::Arc<Node>> {
-    let list = cluster.server().list(&Interest::all(Node::INFO)).expect("nodes are listed");
+    let list = cluster.server().list(&WatchSpec::all(Node::INFO)).expect("nodes are listed");
     list.items.iter().filter_map(|object| object.arc()).collect()
 }
 
@@ -79,7 +79,7 @@ fn address(cluster: &Cluster) -> String {
 }
 
 fn said(cluster: &Cluster, reason: &str) -> Vec<String> {
-    let list = cluster.server().list(&Interest::all(Event::INFO)).expect("events are listed");
+    let list = cluster.server().list(&WatchSpec::all(Event::INFO)).expect("events are listed");
     let events = list.items.iter().filter_map(|object| object.get::<Event>());
     let about = events.filter(|event| event.reason == reason);
     about.map(|event| event.message.to_string()).collect()
@@ -97,7 +97,7 @@ fn ask(cluster: &mut Cluster) -> (Option<u16>, String) {
 }
 
 fn running(cluster: &Cluster) -> usize {
-    let interest = Interest { namespace: "default".into(), ..Interest::all(Pod::INFO) };
+    let interest = WatchSpec { namespace: "default".into(), ..WatchSpec::all(Pod::INFO) };
     let pods = cluster.server().list(&interest).expect("pods are listed").items;
     let runs = |pod: &Pod| pod.status.phase == "Running";
     pods.iter().filter(|object| object.get::<Pod>().is_some_and(runs)).count()
@@ -137,7 +137,7 @@ fn a_service_on_digitalocean_answers_the_world_by_its_address() {
 #[test]
 fn with_the_local_policy_only_nodes_with_a_pod_get_traffic() {
     let mut cluster = served(Provider::Aws, "Local");
-    let list = cluster.server().list(&Interest::all(Pod::INFO)).expect("pods are listed");
+    let list = cluster.server().list(&WatchSpec::all(Pod::INFO)).expect("pods are listed");
     let web = list.items.iter().filter_map(|object| object.get::<Pod>());
     let web = web.filter(|pod| pod.metadata.labels.text("app") == Some("web"));
     let homes: Vec<String> = web.map(|pod| pod.spec.node_name.to_string()).collect();
@@ -151,7 +151,7 @@ fn with_the_local_policy_only_nodes_with_a_pod_get_traffic() {
 #[test]
 fn a_pod_reaches_the_load_balancer_by_its_name_too() {
     let mut cluster = served(Provider::Aws, "Cluster");
-    let list = cluster.server().list(&Interest::all(Pod::INFO)).expect("pods are listed");
+    let list = cluster.server().list(&WatchSpec::all(Pod::INFO)).expect("pods are listed");
     let web = list.items.iter().filter_map(|object| object.get::<Pod>());
     let mut web = web.filter(|pod| pod.metadata.labels.text("app") == Some("web"));
     let name = web.next().expect("there is one").metadata.name.clone();
@@ -379,7 +379,7 @@ fn a_run_on_a_cloud_repeats_from_its_log_and_from_a_checkpoint() {
 fn a_restarted_cloud_controller_manager_finds_its_way() {
     let mut cluster = served(Provider::Aws, "Cluster");
     let before = address(&cluster);
-    let part = cluster::Component::CloudControllerManager;
+    let part = cluster::ComponentKind::CloudControllerManager;
     cluster.command(Command::Fault(Fault::Unplug(part, "".into())));
     cluster.command(Command::Fault(Fault::TerminateMachine("node-3".into())));
     cluster.run_for(Duration::mins(3));

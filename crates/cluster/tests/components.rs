@@ -1,7 +1,7 @@
 //! The health of the control plane, as kubectl tells it.
 
 use base::Duration;
-use cluster::{Cluster, Command, Component, Config, Fault};
+use cluster::{Cluster, Command, ComponentKind, Config, Fault};
 
 const REFUSED: &str = "scheduler Unhealthy Get \"https://127.0.0.1:10259/healthz\": dial tcp \
                        127.0.0.1:10259: connect: connection refused";
@@ -27,9 +27,9 @@ fn a_part_that_is_unplugged_is_unhealthy_until_it_is_plugged_in() {
         "scheduler Healthy ok",
     ];
     check(&mut cluster, &all);
-    cluster.command(Command::Fault(Fault::Unplug(Component::Scheduler, "".into())));
+    cluster.command(Command::Fault(Fault::Unplug(ComponentKind::Scheduler, "".into())));
     check(&mut cluster, &[all[0], all[1], all[2], REFUSED]);
-    cluster.command(Command::Fault(Fault::Plug(Component::Scheduler, "".into())));
+    cluster.command(Command::Fault(Fault::Plug(ComponentKind::Scheduler, "".into())));
     check(&mut cluster, &all);
 }
 
@@ -43,7 +43,7 @@ fn of_several_replicas_one_that_runs_is_enough() {
     };
     check(&mut cluster, &rows("scheduler Healthy ok"));
     let unplug =
-        |machine: &str| Command::Fault(Fault::Unplug(Component::Scheduler, machine.into()));
+        |machine: &str| Command::Fault(Fault::Unplug(ComponentKind::Scheduler, machine.into()));
     cluster.command(unplug("control-plane-1"));
     check(&mut cluster, &rows("scheduler Healthy ok"));
     cluster.command(unplug("control-plane-2"));

@@ -1,7 +1,7 @@
 //! Objects of custom kinds in a whole cluster: they go with their namespace, their owners and their definition.
 
 use base::Duration;
-use cluster::{Cluster, Command, Component, Config, Fault};
+use cluster::{Cluster, Command, ComponentKind, Config, Fault};
 
 const DEFINITION: &str = r#"
 apiVersion: apiextensions.k8s.io/v1
@@ -137,7 +137,7 @@ fn custom_objects_are_collected_by_a_controller_manager_that_was_started_after_t
     let mut world = World::new();
     let uid = world.make("ConfigMap", "harbour", "");
     world.make("Fleet", "boat", &owned_by("ConfigMap", "v1", "harbour", &uid));
-    let part = Component::ControllerManager;
+    let part = ComponentKind::ControllerManager;
     world.0.command(Command::Fault(Fault::Unplug(part, "".into())));
     world.type_in("kubectl delete configmap harbour -n blue", 10);
     world.check("fleet.example.com/boat");

@@ -3,9 +3,9 @@
 use api::Kind as _;
 use api::coordination::v1::Lease;
 use base::{Duration, Str};
-use cluster::{Cluster, Command, Component, Config, Fault};
+use cluster::{Cluster, Command, ComponentKind, Config, Fault};
 
-const PARTS: [Component; 2] = [Component::ControllerManager, Component::Scheduler];
+const PARTS: [ComponentKind; 2] = [ComponentKind::ControllerManager, ComponentKind::Scheduler];
 
 fn two() -> Cluster {
     let config = Config { nodes: 1, control_plane_replicas: 2, ..Config::default() };
@@ -15,7 +15,7 @@ fn two() -> Cluster {
 }
 
 /// The machine of the leader, and how often the lead has changed.
-fn leader(cluster: &Cluster, part: Component) -> (Str, i32) {
+fn leader(cluster: &Cluster, part: ComponentKind) -> (Str, i32) {
     let object = cluster.server().get(Lease::INFO, "kube-system", part.as_str());
     let object = object.expect("there is a lease");
     let spec = &object.get::<Lease>().expect("it is a lease").spec;
@@ -62,21 +62,21 @@ fn the_other_takes_over_when_the_lease_has_run_out() {
 #[test]
 fn a_leader_that_cannot_renew_ends_and_starts_anew() {
     let mut cluster = two();
-    let (host, _) = leader(&cluster, Component::Scheduler);
+    let (host, _) = leader(&cluster, ComponentKind::Scheduler);
     let lives = |cluster: &Cluster| {
-        cluster.process(Component::Scheduler, &host).expect("it is there").lives
+        cluster.process(ComponentKind::Scheduler, &host).expect("it is there").lives
     };
     assert_eq!(lives(&cluster), 1);
-    cluster.command(Command::Fault(Fault::Unplug(Component::ApiServer, Str::new())));
+    cluster.command(Command::Fault(Fault::Unplug(ComponentKind::ApiServer, Str::new())));
     cluster.run_for(Duration::secs(13));
     assert_eq!(lives(&cluster), 2);
-    cluster.command(Command::Fault(Fault::Plug(Component::ApiServer, Str::new())));
+    cluster.command(Command::Fault(Fault::Plug(ComponentKind::ApiServer, Str::new())));
     cluster.run_for(Duration::secs(30));
     assert_eq!(pods(&mut cluster, "web"), 2);
 }
 
 /// Whether the other replica leads so long after the leader was shut down.
-fn is_followed(part: Component, span: Duration) -> bool {
+fn is_followed(part: ComponentKind, span: Duration) -> bool {
     let mut cluster = two();
     let (first, _) = leader(&cluster, part);
     cluster.command(Command::Fault(Fault::ShutDown(part, first.clone())));
@@ -89,7 +89,7 @@ fn is_followed(part: Component, span: Duration) -> bool {
 
 #[test]
 fn a_scheduler_that_is_shut_down_lets_the_other_lead_and_a_controller_manager_lets_it_wait() {
-    assert!(is_followed(Component::Scheduler, Duration::secs(5)));
-    assert!(!is_followed(Component::ControllerManager, Duration::secs(10)));
-    assert!(is_followed(Component::ControllerManager, Duration::secs(25)));
+    assert!(is_followed(ComponentKind::Scheduler, Duration::secs(5)));
+    assert!(!is_followed(ComponentKind::ControllerManager, Duration::secs(10)));
+    assert!(is_followed(ComponentKind::ControllerManager, Duration::secs(25)));
 }

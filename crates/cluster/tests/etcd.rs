@@ -2,7 +2,7 @@
 
 use apiserver::http::HttpRequest;
 use base::{Duration, Str};
-use cluster::{Cluster, Command, Component, Config, Fault, HttpAnswer};
+use cluster::{Cluster, Command, ComponentKind, Config, Fault, HttpAnswer};
 
 fn three() -> Cluster {
     let mut cluster = Cluster::new(Config { nodes: 1, etcd_members: 3, ..Config::default() });
@@ -12,7 +12,7 @@ fn three() -> Cluster {
 
 fn unplug(cluster: &mut Cluster, members: &[u8]) {
     for member in members {
-        cluster.command(Command::Fault(Fault::Unplug(Component::Etcd(*member), Str::new())));
+        cluster.command(Command::Fault(Fault::Unplug(ComponentKind::Etcd(*member), Str::new())));
     }
 }
 
@@ -59,7 +59,7 @@ fn without_a_majority_requests_end_as_those_of_a_real_server() {
     assert_eq!(ask(&mut cluster, HttpRequest::new("GET", "/version")).0, 200);
     let cached = HttpRequest::new("GET", "/api/v1/pods?resourceVersion=0");
     assert_eq!(ask(&mut cluster, cached).0, 200, "the cache still answers");
-    let back = Fault::Plug(Component::Etcd(3), Str::new());
+    let back = Fault::Plug(ComponentKind::Etcd(3), Str::new());
     cluster.command(Command::Fault(back));
     cluster.run_for(Duration::secs(3));
     assert_eq!(ask(&mut cluster, config_map("b")).0, 201);

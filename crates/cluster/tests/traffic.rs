@@ -3,7 +3,7 @@
 use api::Json;
 use base::Duration;
 use cluster::bench::Traffic;
-use cluster::{Body, Cluster, Component, Config, HttpAnswer, trace_text};
+use cluster::{Body, Cluster, ComponentKind, Config, HttpAnswer, trace_text};
 use network::{Call, HttpRequest, Payload, To};
 
 const SHOP: &str = "
@@ -140,7 +140,7 @@ fn the_requests_of_the_benchmark_pass_a_policy_and_count_in_the_metrics() {
     let cluster = &mut traffic.cluster;
     cluster.run_for(Duration::secs(5));
     let used: i64 = (1..=3)
-        .filter_map(|node| cluster.process(Component::Kubelet, &format!("node-{node}")))
+        .filter_map(|node| cluster.process(ComponentKind::Kubelet, &format!("node-{node}")))
         .flat_map(|process| match &process.body {
             Body::Kubelet(kubelet) => kubelet.stats(cluster.now()),
             _ => Vec::new(),

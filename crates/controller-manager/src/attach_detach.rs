@@ -12,7 +12,7 @@ use api::storage::v1::{CSIDriver, VolumeAttachment, VolumeAttachmentSource, Volu
 use api::time::Time;
 use api::wire::{Patch, Subresource};
 use base::{BTreeMap, BTreeSet, Duration, HashMap, Instant, List, Str};
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 use sha2::{Digest, Sha256};
 use std::sync::Arc;
 
@@ -226,7 +226,7 @@ impl AttachDetach {
         let write = plan.create(attachment);
         write.or_exists();
         if let Some(pod) = wish.pods.first() {
-            write.or_said(Note::new(*pod, "Warning", "FailedAttachVolume", failed));
+            write.or_said(EventSpec::new(*pod, "Warning", "FailedAttachVolume", failed));
         }
     }
 

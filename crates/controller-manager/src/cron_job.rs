@@ -14,7 +14,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::time::Time;
 use base::{HashSet, Instant, Str, list, lit};
 use client::owner::{controller_reference, reference_to};
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile, Write};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
 
 use crate::claim::is_kind;
 use crate::job::finished_condition;
@@ -242,8 +242,13 @@ impl Sync<'_> {
             return;
         }
         let write = self.plan.create(job_for(cron, at, name));
-        write.said(Note::new(cron, "Normal", "SuccessfulCreate", "Created job {name}"));
-        write.or_said(Note::new(cron, "Warning", "FailedCreate", "Error creating job: {error}"));
+        write.said(EventSpec::new(cron, "Normal", "SuccessfulCreate", "Created job {name}"));
+        write.or_said(EventSpec::new(
+            cron,
+            "Warning",
+            "FailedCreate",
+            "Error creating job: {error}",
+        ));
     }
 
     fn delete(&mut self, job: &Job) {
@@ -257,8 +262,8 @@ impl Sync<'_> {
         let options = DeleteOptions { propagation_policy: background, ..Default::default() };
         let mut write = Write::delete(job, options);
         let message = format!("Deleted job {}", job.metadata.name);
-        write.said(Note::new(self.cron, "Normal", "SuccessfulDelete", message));
-        write.or_said(Note::new(self.cron, "Warning", "FailedDelete", "Deleted job: {error}"));
+        write.said(EventSpec::new(self.cron, "Normal", "SuccessfulDelete", message));
+        write.or_said(EventSpec::new(self.cron, "Warning", "FailedDelete", "Deleted job: {error}"));
         self.plan.batch(vec![write]);
     }
 

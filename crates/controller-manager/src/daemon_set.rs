@@ -14,7 +14,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::selector::Selector;
 use base::{BTreeMap, Duration, HashMap, Instant, Str, lit};
 use client::owner::{controller_of, selects};
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile, Write};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
 
 use crate::taints::{NOT_READY, UNREACHABLE, UNSCHEDULABLE};
 use crate::{claim, pods, revisions, template};
@@ -264,8 +264,13 @@ impl<'a> Look<'a> {
         let template = self.template();
         let writes = nodes.iter().take(BURST_MAX).map(|node| {
             let mut write = Write::create(placement::bound_to(template.clone(), node));
-            write.said(Note::new(self.set, "Normal", "SuccessfulCreate", "Created pod: {name}"));
-            write.or_said(Note::new(
+            write.said(EventSpec::new(
+                self.set,
+                "Normal",
+                "SuccessfulCreate",
+                "Created pod: {name}",
+            ));
+            write.or_said(EventSpec::new(
                 self.set,
                 "Warning",
                 "FailedCreate",
@@ -281,8 +286,8 @@ impl<'a> Look<'a> {
         let writes = pods.into_iter().take(BURST_MAX).map(|pod| {
             let mut write = Write::delete(pod, Default::default());
             let message = format!("Deleted pod: {}", pod.metadata.name);
-            write.said(Note::new(self.set, "Normal", "SuccessfulDelete", message));
-            write.or_said(Note::new(
+            write.said(EventSpec::new(self.set, "Normal", "SuccessfulDelete", message));
+            write.or_said(EventSpec::new(
                 self.set,
                 "Warning",
                 "FailedDelete",

@@ -17,7 +17,7 @@ use api::object::{Key, Kind, KindInfo, Object};
 use api::selector::Selector;
 use api::wire::{Patch, Request, Subresource, Verb, time_of};
 use base::{Duration, HashMap, Str};
-use client::{Cx, Delta, Enqueue, Failure, Note, Plan, Reconcile};
+use client::{Cx, Delta, Enqueue, EventSpec, Failure, Plan, Reconcile};
 
 use behavior::{Bounds, History};
 
@@ -220,8 +220,8 @@ impl<'a> Look<'a> {
         let write = self.plan.write(Request { subresource: Subresource::Scale, ..request });
         let what = format!("New size: {wanted}; reason: {reason}");
         let failed = format!("{what}; error: {{error}}");
-        write.said(Note::new(self.scaler, "Normal", "SuccessfulRescale", what));
-        write.or_said(Note::new(self.scaler, "Warning", "FailedRescale", failed));
+        write.said(EventSpec::new(self.scaler, "Normal", "SuccessfulRescale", what));
+        write.or_said(EventSpec::new(self.scaler, "Warning", "FailedRescale", failed));
         let message = format!("the HPA controller was able to update the target scale to {wanted}");
         self.set("AbleToScale", true, "SucceededRescale", message);
         self.status.last_scale_time = Some(time_of(self.cx.now));

@@ -14,7 +14,7 @@ use api::selector::Selector;
 use api::wire::{Verb, time_of};
 use base::{BTreeMap, BTreeSet, Duration, HashMap, HashSet, Str};
 use client::owner::selects;
-use client::{Cx, Delta, Enqueue, Failure, Note, Plan, Reconcile};
+use client::{Cx, Delta, Enqueue, EventSpec, Failure, Plan, Reconcile};
 
 use crate::{claim, pods};
 
@@ -144,7 +144,7 @@ struct Sync<'a> {
     /// Failed pods that are kept until another of their index runs, for they hold the failure count.
     kept: BTreeMap<i32, Arc<Pod>>,
     /// What to say once the status is written.
-    note: Option<Note>,
+    note: Option<EventSpec>,
 }
 
 impl<'a> Sync<'a> {

@@ -11,7 +11,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::time::{MicroTime, Time};
 use api::wire::time_of;
 use base::{BTreeMap, Duration, Instant, Str, lit};
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile, Write};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
 
 use crate::taints::{NOT_READY, UNREACHABLE, UNSCHEDULABLE};
 
@@ -420,7 +420,7 @@ impl Reconcile for NodeAnnouncer {
         if let Some(node) = cx.nodes().get(key) {
             let name = &node.metadata.name;
             let message = format!("Node {name} event: Registered Node {name} in Controller");
-            let mut note = Note::new(node, "Normal", "RegisteredNode", message);
+            let mut note = EventSpec::new(node, "Normal", "RegisteredNode", message);
             note.about.resource_version = Str::new();
             plan.note(note);
         }
@@ -428,8 +428,8 @@ impl Reconcile for NodeAnnouncer {
     }
 }
 
-fn farewell(name: &Str, uid: Str) -> Note {
-    Note {
+fn farewell(name: &Str, uid: Str) -> EventSpec {
+    EventSpec {
         about: ObjectReference {
             api_version: lit!("v1"),
             kind: lit!("Node"),

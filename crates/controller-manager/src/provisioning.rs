@@ -8,7 +8,7 @@ use api::object::Key;
 use api::storage::v1::StorageClass;
 use base::{Duration, HashMap, Instant, Str, lit};
 use client::owner::reference_to;
-use client::{Cx, Note, Plan};
+use client::{Cx, EventSpec, Plan};
 
 /// The annotation by which the persistent volume controller asks a provisioner.
 pub const ASKED: &str = "volume.kubernetes.io/storage-provisioner";
@@ -103,8 +103,8 @@ impl Wish<'_> {
             format!("failed to provision volume with StorageClass {:?}: {{error}}", &**class);
         let write = plan.create(volume);
         write.or_exists();
-        write.said(Note::new(self.claim, "Normal", "ProvisioningSucceeded", done));
-        write.or_said(Note::new(self.claim, "Warning", "ProvisioningFailed", failed));
+        write.said(EventSpec::new(self.claim, "Normal", "ProvisioningSucceeded", done));
+        write.or_said(EventSpec::new(self.claim, "Warning", "ProvisioningFailed", failed));
     }
 
     /// The volume as far as claim and class say how it is; what holds the data is still missing.

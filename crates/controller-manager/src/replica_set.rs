@@ -12,7 +12,7 @@ use api::selector::Selector;
 use api::wire::{Verb, time_of};
 use base::{Duration, Instant, lit};
 use client::owner::{controller_of, selects};
-use client::{Cx, Delta, Enqueue, Failure, Note, Plan, Reconcile, Write};
+use client::{Cx, Delta, Enqueue, EventSpec, Failure, Plan, Reconcile, Write};
 
 use crate::{claim, pods, template};
 
@@ -131,16 +131,16 @@ fn scale(cx: &Cx<'_>, set: &ReplicaSet, owner: &dyn Resource, active: &[&Pod], p
 
 fn create(set: &dyn Resource, pod: Pod) -> Write {
     let mut write = Write::create(pod);
-    write.said(Note::new(set, "Normal", "SuccessfulCreate", "Created pod: {name}"));
-    write.or_said(Note::new(set, "Warning", "FailedCreate", "Error creating: {error}"));
+    write.said(EventSpec::new(set, "Normal", "SuccessfulCreate", "Created pod: {name}"));
+    write.or_said(EventSpec::new(set, "Warning", "FailedCreate", "Error creating: {error}"));
     write
 }
 
 fn delete(set: &dyn Resource, pod: &Pod) -> Write {
     let mut write = Write::delete(pod, Default::default());
     let message = format!("Deleted pod: {}", pod.metadata.name);
-    write.said(Note::new(set, "Normal", "SuccessfulDelete", message));
-    write.or_said(Note::new(set, "Warning", "FailedDelete", "Error deleting: {error}"));
+    write.said(EventSpec::new(set, "Normal", "SuccessfulDelete", message));
+    write.or_said(EventSpec::new(set, "Warning", "FailedDelete", "Error deleting: {error}"));
     write
 }
 

@@ -12,7 +12,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::selector::Selector;
 use base::{BTreeMap, Str};
 use client::owner::selects;
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile, Write};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
 
 use crate::{claim, pods, revisions};
 
@@ -301,9 +301,9 @@ impl<'a> Look<'a> {
         let (name, set) = (pod.metadata.name.clone(), &self.set.metadata.name);
         let mut write = Write::create(pod);
         let message = format!("Create Pod {name} in StatefulSet {set} successful");
-        write.said(Note::new(self.set, "Normal", "SuccessfulCreate", message));
+        write.said(EventSpec::new(self.set, "Normal", "SuccessfulCreate", message));
         let message = format!("Create Pod {name} in StatefulSet {set} failed error: {{error}}");
-        write.or_said(Note::new(self.set, "Warning", "FailedCreate", message));
+        write.or_said(EventSpec::new(self.set, "Warning", "FailedCreate", message));
         // The status counts it once the cache shows it.
         self.plan.batch(vec![write]);
     }
@@ -315,11 +315,11 @@ impl<'a> Look<'a> {
         let (name, set) = (claim.metadata.name.clone(), &self.set.metadata.name);
         let mut write = Write::create(claim);
         let message = format!("Create Claim {name} Pod {pod} in StatefulSet {set} success");
-        write.said(Note::new(self.set, "Normal", "SuccessfulCreate", message));
+        write.said(EventSpec::new(self.set, "Normal", "SuccessfulCreate", message));
         let message = format!(
             "Create Claim {name} for Pod {pod} in StatefulSet {set} failed error: {{error}}"
         );
-        write.or_said(Note::new(self.set, "Warning", "FailedCreate", message));
+        write.or_said(EventSpec::new(self.set, "Warning", "FailedCreate", message));
         write.or_exists();
         self.plan.batch(vec![write]);
     }
@@ -328,9 +328,9 @@ impl<'a> Look<'a> {
         let (name, set) = (&pod.metadata.name, &self.set.metadata.name);
         let mut write = Write::delete(pod, Default::default());
         let message = format!("Delete Pod {name} in StatefulSet {set} successful");
-        write.said(Note::new(self.set, "Normal", "SuccessfulDelete", message));
+        write.said(EventSpec::new(self.set, "Normal", "SuccessfulDelete", message));
         let message = format!("Delete Pod {name} in StatefulSet {set} failed error: {{error}}");
-        write.or_said(Note::new(self.set, "Warning", "FailedDelete", message));
+        write.or_said(EventSpec::new(self.set, "Warning", "FailedDelete", message));
         self.plan.batch(vec![write]);
         self.count_revision(identity::revision_of(pod).unwrap_or(""), -1);
     }

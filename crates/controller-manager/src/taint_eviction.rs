@@ -6,7 +6,7 @@ use api::core::v1::{Node, Pod, PodCondition};
 use api::object::{Key, Kind, KindInfo};
 use api::wire::time_of;
 use base::{BTreeMap, Instant, lit};
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use crate::taints::{Stay, stay};
 
@@ -104,7 +104,7 @@ fn evict(now: Instant, pod: &Pod, plan: &mut Plan) {
         ..PodCondition::default()
     };
     let message = format!("Marking for deletion Pod {}", Key::of(&pod.metadata));
-    let mut note = Note::new(pod, "Normal", "TaintManagerEviction", message);
+    let mut note = EventSpec::new(pod, "Normal", "TaintManagerEviction", message);
     note.about.resource_version = base::Str::new();
     plan.note(note);
     let mut new = pod.clone();

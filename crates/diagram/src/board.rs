@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use base::BTreeMap;
-use protocol::{Aim, Answer, Choice, Grid, Item, Key, Kind, Mark, Op, Pulse, View, ViewFrame};
+use protocol::{
+    Answer, Choice, GoalMarker, Grid, Item, Key, Kind, Op, Pulse, StatusIcon, View, ViewFrame,
+};
 
 /// The items of one view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,14 +23,14 @@ pub struct Board {
     /// Grows whenever `pulses` is new.
     pub beat: u32,
     /// What a lesson still misses.
-    pub aims: Rc<Vec<Aim>>,
-    items: BTreeMap<Rc<str>, Seat>,
+    pub aims: Rc<Vec<GoalMarker>>,
+    items: BTreeMap<Rc<str>, Slot>,
     rows: BTreeMap<(Option<Rc<str>>, Kind), Slots>,
 }
 
 /// An item and its slot among the items of its kind in the same parent.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Seat {
+pub struct Slot {
     /// The item.
     pub item: Rc<Item>,
     /// Its slot.
@@ -114,13 +116,13 @@ impl Board {
     }
 
     /// The items of a kind in a parent, by slot.
-    pub fn children(&self, parent: Option<&str>, kind: Kind) -> impl Iterator<Item = &Seat> {
+    pub fn children(&self, parent: Option<&str>, kind: Kind) -> impl Iterator<Item = &Slot> {
         let row = self.rows.get(&(parent.map(Rc::from), kind));
         row.into_iter().flat_map(|slots| slots.0.iter().flatten()).map(|key| &self.items[key])
     }
 
     /// The first item of a kind that sits nowhere.
-    pub fn root(&self, kind: Kind) -> Option<&Seat> {
+    pub fn root(&self, kind: Kind) -> Option<&Slot> {
         self.children(None, kind).next()
     }
 
@@ -162,7 +164,7 @@ impl Board {
         let key: Rc<str> = Rc::from(item.key.as_str());
         let row = (item.parent.as_deref().map(Rc::from), item.kind);
         let slot = self.rows.entry(row).or_default().take(&key, item.seat.map(usize::from));
-        self.items.insert(key, Seat { item: Rc::new(item.clone()), slot });
+        self.items.insert(key, Slot { item: Rc::new(item.clone()), slot });
     }
 
     fn remove(&mut self, key: &str) {
@@ -183,7 +185,9 @@ impl Board {
             for from in wanted..slots.0.len() {
                 let Some(free) = slots.0[..wanted].iter().position(Option::is_none) else { break };
                 let seat = slots.0[from].as_ref().and_then(|key| self.items.get_mut(key));
-                if let Some(seat) = seat.filter(|seat| seat.item.state.mark != Mark::Terminating) {
+                if let Some(seat) =
+                    seat.filter(|seat| seat.item.state.mark != StatusIcon::Terminating)
+                {
                     seat.slot = free;
                     slots.0.swap(from, free);
                 }

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use crate::marks::DEFS;
-use crate::pen::{Ink, Pen, n};
+use crate::pen::{Painter, Shape, n};
 use crate::scene::{Figure, Part, Scene};
 use crate::shapes::CHIP;
 
@@ -25,7 +25,7 @@ struct Chip<'a> {
 
 impl Chip<'_> {
     fn of(figure: &Figure) -> Option<Chip<'_>> {
-        let [Ink::Glyph { name, x, y, w, h, .. }] = figure.ink.as_slice() else { return None };
+        let [Shape::Glyph { name, x, y, w, h, .. }] = figure.ink.as_slice() else { return None };
         // A symbol keeps its form, in the middle of its room.
         let times = (w / CHIP.0).min(h / CHIP.1);
         let (dx, dy) = ((w - times * CHIP.0) / 2.0, (h - times * CHIP.1) / 2.0);
@@ -62,7 +62,7 @@ impl Scene {
 /// A path for each stroke of each look.
 fn merge(run: &[Part]) -> Part {
     let mut chips: Vec<Chip> = run.iter().filter_map(Chip::in_part).collect();
-    let mut pen = Pen::default();
+    let mut pen = Painter::default();
     while let Some(look) = chips.first().map(|chip| chip.look) {
         let alike = chips.extract_if(.., |chip| chip.look == look);
         let places: Vec<String> =
@@ -109,7 +109,7 @@ fn number(word: &str) -> Option<f64> {
 
 #[cfg(test)]
 mod tests {
-    use protocol::{Kind, Mark};
+    use protocol::{Kind, StatusIcon};
 
     use super::*;
     use crate::sample::item;
@@ -123,7 +123,7 @@ mod tests {
             scene.item(&tray, [x, 0.0, 30.0, 200.0, 0.0], "node", |_| {});
             for slot in 0..10 {
                 let pod = Rc::new(item(&format!("pod/{node}-{slot}"), Kind::Pod, None));
-                let mark = if slot == 0 { Mark::Failed } else { Mark::Ready };
+                let mark = if slot == 0 { StatusIcon::Failed } else { StatusIcon::Ready };
                 let at = [x + 4.0, f64::from(slot) * 20.0, CHIP.0, CHIP.1, 7.0];
                 scene.item(&pod, at, "capsule", |pen| pen.chip(0.0, 0.0, mark));
             }
@@ -141,7 +141,7 @@ mod tests {
         assert_eq!(merged.len(), 2 * 15);
         let Part::Loose(ink) = &merged[3] else { panic!("{:?}", merged[3]) };
         let paths = ink.iter().map(|ink| match ink {
-            Ink::Path { d, class } => (&**class, d.matches('M').count(), d.split('m').next()),
+            Shape::Path { d, class } => (&**class, d.matches('M').count(), d.split('m').next()),
             other => panic!("{other:?}"),
         });
         let want = [

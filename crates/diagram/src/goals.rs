@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
-use protocol::{Aim, Item, Key, Kind, Mark, State};
+use protocol::{GoalMarker, Item, Key, Kind, State, StatusIcon};
 
 use crate::board::Board;
-use crate::pen::{Ink, n};
+use crate::pen::{Shape, n};
 use crate::scene::{Figure, Part, Scene};
 
 /// The keys of outlines begin so.
@@ -19,8 +19,8 @@ const FLAG: f64 = 15.0;
 /// A board with the outlines of what is to come; none where nothing is.
 pub fn with_outlines(board: &Board) -> Option<Board> {
     let missing = board.aims.iter().filter_map(|aim| match aim {
-        Aim::Missing { kind, name, count } => Some((*kind, name, *count)),
-        Aim::Wrong(_) => None,
+        GoalMarker::Missing { kind, name, count } => Some((*kind, name, *count)),
+        GoalMarker::Wrong(_) => None,
     });
     let mut full: Option<Board> = None;
     let mut number = 0;
@@ -37,7 +37,7 @@ pub fn with_outlines(board: &Board) -> Option<Board> {
 }
 
 fn outline(kind: Kind, name: &str, parent: Option<Key>, number: u32) -> Item {
-    let state = State { mark: Mark::Plain, word: "missing".into(), note: String::new() };
+    let state = State { mark: StatusIcon::Plain, word: "missing".into(), note: String::new() };
     Item {
         key: format!("{WANTED}{number}"),
         kind,
@@ -64,7 +64,7 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
         return of_kind(kind).next().map(|like| like.parent.clone());
     }
     let crowd = |key: &str| board.children(Some(key), Kind::Pod).count();
-    let nodes = of_kind(Kind::Node).filter(|node| node.state.mark == Mark::Ready);
+    let nodes = of_kind(Kind::Node).filter(|node| node.state.mark == StatusIcon::Ready);
     if let Some(node) = nodes.min_by_key(|node| crowd(&node.key)) {
         return Some(Some(node.key.clone()));
     }
@@ -95,7 +95,7 @@ pub fn mark(scene: &mut Scene, board: &Board) {
         }
     }
     for aim in &*board.aims {
-        let Aim::Wrong(key) = aim else { continue };
+        let GoalMarker::Wrong(key) = aim else { continue };
         let Some(figure) = scene.figure(key).cloned() else { continue };
         let (right, top) = (figure.x + figure.w + 2.0, figure.y - 2.0);
         let d = format!("M{} {1}H{2}V{3}Z", n(right - FLAG), n(top), n(right), n(top + FLAG));
@@ -104,13 +104,13 @@ pub fn mark(scene: &mut Scene, board: &Board) {
 }
 
 /// A plus, where the pods that are there have the mark of their status.
-fn plus(figure: &Figure) -> Option<Ink> {
+fn plus(figure: &Figure) -> Option<Shape> {
     let is_pod = figure.item.as_ref().is_some_and(|item| item.kind == Kind::Pod);
-    let [left, ..] = figure.ink.iter().find_map(Ink::text_box).filter(|_| is_pod)?;
+    let [left, ..] = figure.ink.iter().find_map(Shape::text_box).filter(|_| is_pod)?;
     let (arm, gap) = if figure.h > 36.0 { (4.5, 15.0) } else { (3.5, 10.5) };
     let (x, y) = (left - gap, figure.h / 2.0);
     let d = format!("M{} {}h{}M{} {}v{}", n(x - arm), n(y), arm * 2.0, n(x), n(y - arm), arm * 2.0);
-    (x > arm).then(|| Ink::Path { d, class: "plus".into() })
+    (x > arm).then(|| Shape::Path { d, class: "plus".into() })
 }
 
 #[cfg(test)]
@@ -127,14 +127,14 @@ mod tests {
         Op::Upsert(Box::new(item(key, kind, parent)))
     }
 
-    fn aims(aims: Vec<Aim>, ops: Vec<Op>) -> Board {
+    fn aims(aims: Vec<GoalMarker>, ops: Vec<Op>) -> Board {
         let mut board = board(ops);
         board.aims = Rc::new(aims);
         board
     }
 
-    fn missing(kind: Kind, name: &str, count: u32) -> Aim {
-        Aim::Missing { kind, name: name.into(), count }
+    fn missing(kind: Kind, name: &str, count: u32) -> GoalMarker {
+        GoalMarker::Missing { kind, name: name.into(), count }
     }
 
     /// A Deployment with two revisions; the newer one has a pod.
@@ -176,17 +176,20 @@ mod tests {
     }
     #[test]
     fn what_is_wrong_has_a_mark_at_its_corner() {
-        let flags = |aims: Vec<Aim>| {
+        let flags = |aims: Vec<GoalMarker>| {
             let scene = layout(View::Deployment, &self::aims(aims, web()), SIZE);
             let loose = scene.parts.iter().filter_map(|part| match part {
                 Part::Loose(ink) => Some(ink.iter()),
                 Part::Figure(_) => None,
             });
-            let is_flag = |ink: &&crate::pen::Ink| matches!(ink, crate::pen::Ink::Path { class, .. } if class == "flag");
+            let is_flag = |ink: &&crate::pen::Shape| matches!(ink, crate::pen::Shape::Path { class, .. } if class == "flag");
             loose.flatten().filter(is_flag).count()
         };
         assert_eq!(
-            flags(vec![Aim::Wrong("pod/web-x5tc4".into()), Aim::Wrong("pod/none".into())]),
+            flags(vec![
+                GoalMarker::Wrong("pod/web-x5tc4".into()),
+                GoalMarker::Wrong("pod/none".into())
+            ]),
             1
         );
         assert_eq!(flags(Vec::new()), 0);

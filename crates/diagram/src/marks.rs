@@ -1,24 +1,24 @@
 //! The family of symbols: a glyph for each kind, a mark for each status, a chip for a pod among hundreds.
 
-use protocol::{Kind, Mark};
+use protocol::{Kind, StatusIcon};
 
 /// The symbols, patterns and arrow heads that drawings refer to: the content of a `defs` element.
 pub const DEFS: &str = include_str!("symbols.svg");
 
 /// The name of a status in the family: `m-…` is its mark, `c-…` its chip, `p-…` the class of its pod.
-pub fn mark_name(mark: Mark) -> &'static str {
+pub fn mark_name(mark: StatusIcon) -> &'static str {
     match mark {
-        Mark::Ready => "ready",
-        Mark::NotReady => "notready",
-        Mark::Pending => "pending",
-        Mark::Creating => "creating",
-        Mark::CrashLoop => "crash",
-        Mark::Terminating => "ending",
-        Mark::Succeeded => "done",
-        Mark::Failed => "failed",
-        Mark::Off => "off",
-        Mark::Unknown => "unknown",
-        Mark::Plain => "plain",
+        StatusIcon::Ready => "ready",
+        StatusIcon::NotReady => "notready",
+        StatusIcon::Pending => "pending",
+        StatusIcon::Creating => "creating",
+        StatusIcon::CrashLoop => "crash",
+        StatusIcon::Terminating => "ending",
+        StatusIcon::Succeeded => "done",
+        StatusIcon::Failed => "failed",
+        StatusIcon::Off => "off",
+        StatusIcon::Unknown => "unknown",
+        StatusIcon::Plain => "plain",
     }
 }
 
@@ -65,16 +65,16 @@ mod tests {
     #[test]
     fn every_symbol_that_is_named_is_drawn() {
         let marks = [
-            Mark::Ready,
-            Mark::NotReady,
-            Mark::Pending,
-            Mark::Creating,
-            Mark::CrashLoop,
-            Mark::Terminating,
-            Mark::Succeeded,
-            Mark::Failed,
-            Mark::Off,
-            Mark::Unknown,
+            StatusIcon::Ready,
+            StatusIcon::NotReady,
+            StatusIcon::Pending,
+            StatusIcon::Creating,
+            StatusIcon::CrashLoop,
+            StatusIcon::Terminating,
+            StatusIcon::Succeeded,
+            StatusIcon::Failed,
+            StatusIcon::Off,
+            StatusIcon::Unknown,
         ];
         for mark in marks {
             assert!(DEFS.contains(&format!("id=\"m-{}\"", mark_name(mark))), "{mark:?}");

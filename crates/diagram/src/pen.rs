@@ -21,7 +21,7 @@ pub struct Run {
 /// One element of a drawing.
 #[derive(Clone, Debug, PartialEq)]
 #[allow(missing_docs)]
-pub enum Ink {
+pub enum Shape {
     Rect {
         x: f64,
         y: f64,
@@ -61,9 +61,9 @@ pub enum Ink {
 
 /// Collects what is drawn, in order.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Pen {
+pub struct Painter {
     /// The elements so far.
-    pub ink: Vec<Ink>,
+    pub ink: Vec<Shape>,
 }
 
 /// A length with at most one decimal, as it stands in a path.
@@ -72,20 +72,20 @@ pub fn n(length: f64) -> String {
     format!("{}", if rounded == 0.0 { 0.0 } else { rounded })
 }
 
-impl Pen {
+impl Painter {
     /// A rectangle with round corners.
     pub fn rect(&mut self, x: f64, y: f64, w: f64, h: f64, r: f64, class: impl Into<Class>) {
-        self.ink.push(Ink::Rect { x, y, w: w.max(0.0), h: h.max(0.0), r, class: class.into() });
+        self.ink.push(Shape::Rect { x, y, w: w.max(0.0), h: h.max(0.0), r, class: class.into() });
     }
 
     /// A circle.
     pub fn circle(&mut self, x: f64, y: f64, r: f64, class: impl Into<Class>) {
-        self.ink.push(Ink::Circle { x, y, r, class: class.into() });
+        self.ink.push(Shape::Circle { x, y, r, class: class.into() });
     }
 
     /// A path.
     pub fn path(&mut self, d: impl Into<String>, class: impl Into<Class>) {
-        self.ink.push(Ink::Path { d: d.into(), class: class.into() });
+        self.ink.push(Shape::Path { d: d.into(), class: class.into() });
     }
 
     /// A vertical line.
@@ -110,7 +110,7 @@ impl Pen {
     /// A line of text.
     pub fn text(&mut self, x: f64, y: f64, text: impl Into<String>, class: impl Into<Class>) {
         let run = Run { text: text.into(), class: Class::Borrowed(""), gap: 0.0 };
-        self.ink.push(Ink::Text { x, y, class: class.into(), runs: vec![run] });
+        self.ink.push(Shape::Text { x, y, class: class.into(), runs: vec![run] });
     }
 
     /// A line of text that is cut to a width; its end stays.
@@ -137,7 +137,7 @@ impl Pen {
             class: Class::Borrowed(class),
             gap: if i == 0 { 0.0 } else { gap },
         });
-        self.ink.push(Ink::Text { x, y, class: class.into(), runs: runs.collect() });
+        self.ink.push(Shape::Text { x, y, class: class.into(), runs: runs.collect() });
     }
 
     /// A square symbol of the family.
@@ -154,14 +154,14 @@ impl Pen {
         (w, h): (f64, f64),
         class: impl Into<Class>,
     ) {
-        self.ink.push(Ink::Glyph { name: name.into(), x, y, w, h, class: class.into() });
+        self.ink.push(Shape::Glyph { name: name.into(), x, y, w, h, class: class.into() });
     }
 }
 
-impl Ink {
+impl Shape {
     /// The box of a text: left, top, right, bottom; none for what is no text.
     pub fn text_box(&self) -> Option<[f64; 4]> {
-        let Ink::Text { x, y, class, runs } = self else { return None };
+        let Shape::Text { x, y, class, runs } = self else { return None };
         let (mut w, mut high) = (0.0, 0.0_f64);
         for run in runs {
             let both = format!("{class} {}", run.class);
@@ -178,14 +178,14 @@ impl Ink {
 
     /// The point of a text that stays where it is when the text becomes shorter.
     pub fn anchor(&self) -> f64 {
-        if let Ink::Text { x, .. } = self { *x } else { 0.0 }
+        if let Shape::Text { x, .. } = self { *x } else { 0.0 }
     }
 
     /// Shortens a text until it stands between two borders: its widest words first.
     pub fn shorten(&mut self, left: f64, right: f64) {
         for _ in 0..4 {
             let Some([l, _, r, _]) = self.text_box() else { return };
-            let Ink::Text { class, runs, .. } = self else { return };
+            let Shape::Text { class, runs, .. } = self else { return };
             // Centred words lose on both sides.
             let sides = if class.split(' ').any(|word| word == "m") { 2.0 } else { 1.0 };
             let excess = sides * (left - l).max(r - right);

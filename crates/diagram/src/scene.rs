@@ -6,7 +6,7 @@ use base::BTreeMap;
 use protocol::{Item, Kind, Pulse, Tone};
 
 use crate::cells::Cells;
-use crate::pen::{Class, Ink, Pen};
+use crate::pen::{Class, Painter, Shape};
 use crate::text::width_of;
 
 /// The room a diagram has.
@@ -38,14 +38,14 @@ pub struct Figure {
     /// The classes of the group.
     pub class: Class,
     /// What it is made of, from its own left top corner.
-    pub ink: Vec<Ink>,
+    pub ink: Vec<Shape>,
 }
 
 /// A part of a scene, in the order of drawing.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Part {
     /// Lines, words and grounds that stand for no item.
-    Loose(Rc<Vec<Ink>>),
+    Loose(Rc<Vec<Shape>>),
     /// An item.
     Figure(Rc<Figure>),
 }
@@ -74,7 +74,7 @@ pub struct Scene {
     pub ways: Vec<Way>,
     /// Things that are too many to be figures.
     pub cells: Option<Rc<Cells>>,
-    pen: Pen,
+    pen: Painter,
     /// What stands before the ways: left, top, right, bottom.
     covers: Vec<[f64; 4]>,
     index: BTreeMap<Rc<str>, usize>,
@@ -104,7 +104,7 @@ impl Figure {
 
 impl Scene {
     /// The pen for what stands for no item; it draws above everything so far.
-    pub fn pen(&mut self) -> &mut Pen {
+    pub fn pen(&mut self) -> &mut Painter {
         &mut self.pen
     }
 
@@ -120,10 +120,10 @@ impl Scene {
         item: &Rc<Item>,
         [x, y, w, h, r]: [f64; 5],
         class: impl Into<Class>,
-        ink: impl FnOnce(&mut Pen),
+        ink: impl FnOnce(&mut Painter),
     ) {
         self.flush();
-        let mut pen = Pen::default();
+        let mut pen = Painter::default();
         ink(&mut pen);
         self.index.insert(Rc::from(item.key.as_str()), self.parts.len());
         let item = Some(item.clone());
@@ -136,7 +136,7 @@ impl Scene {
     pub fn act(&mut self, x: f64, y: f64, w: f64, label: &str, line: &str) {
         const H: f64 = 28.0;
         self.flush();
-        let mut pen = Pen::default();
+        let mut pen = Painter::default();
         pen.rect(0.0, 0.0, w, H, 8.0, "act");
         pen.text(w / 2.0, 18.5, crate::text::fit(label, w - 12.0, "t13 b"), "t13 b m acc");
         let (run, class) = (Some(line.to_owned()), Class::Borrowed("press"));
@@ -148,7 +148,7 @@ impl Scene {
     pub fn link(&mut self, right: f64, base: f64, label: &str, line: &str) {
         const H: f64 = 24.0;
         self.flush();
-        let (mut pen, w) = (Pen::default(), width_of(label, "t12 b") + 16.0);
+        let (mut pen, w) = (Painter::default(), width_of(label, "t12 b") + 16.0);
         pen.rect(0.0, 0.0, w, H, 4.0, "hit");
         pen.text(w - 8.0, 16.5, label, "t12 b e acc");
         let (run, class) = (Some(line.to_owned()), Class::Borrowed("press"));
@@ -241,7 +241,7 @@ impl Scene {
     }
 
     /// Where a part stands, its width and what it is made of.
-    fn place(&mut self, at: usize) -> (f64, f64, f64, &mut [Ink]) {
+    fn place(&mut self, at: usize) -> (f64, f64, f64, &mut [Shape]) {
         match &mut self.parts[at] {
             Part::Loose(ink) => (0.0, 0.0, self.w, Rc::make_mut(ink).as_mut_slice()),
             Part::Figure(figure) => {
@@ -498,7 +498,7 @@ impl Scene {
                 Part::Figure(figure) => (figure.x, figure.y, figure.w, figure.ink.as_slice()),
             };
             for ink in ink {
-                let (Some([l, t, r, b]), Ink::Text { runs, .. }) = (ink.text_box(), ink) else {
+                let (Some([l, t, r, b]), Shape::Text { runs, .. }) = (ink.text_box(), ink) else {
                     continue;
                 };
                 let words: String = runs.iter().map(|run| run.text.as_str()).collect();
@@ -556,8 +556,8 @@ mod tests {
             Part::Loose(ink) => ink.iter(),
             Part::Figure(figure) => figure.ink.iter(),
         });
-        let runs =
-            ink.filter_map(|ink| if let Ink::Text { runs, .. } = ink { Some(runs) } else { None });
+        let runs = ink
+            .filter_map(|ink| if let Shape::Text { runs, .. } = ink { Some(runs) } else { None });
         runs.flatten().map(|run| run.text.as_str()).collect()
     }
 
@@ -634,7 +634,7 @@ mod tests {
             let still = scene.still(&[pulse(tone)]);
             let Some(Part::Loose(ink)) = still.parts.last() else { return Vec::new() };
             ink.iter()
-                .filter_map(|ink| if let Ink::Circle { x, .. } = ink { Some(*x) } else { None })
+                .filter_map(|ink| if let Shape::Circle { x, .. } = ink { Some(*x) } else { None })
                 .collect()
         };
         assert_eq!(dots(Tone::Request), [50.0]);

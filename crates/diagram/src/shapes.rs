@@ -1,9 +1,9 @@
 //! The silhouettes: each a path with fixed corners and a stretched middle.
 
-use protocol::{Item, Mark};
+use protocol::{Item, StatusIcon};
 
 use crate::marks::mark_name;
-use crate::pen::{Pen, n};
+use crate::pen::{Painter, n};
 use crate::text::{begin, fit, width_of};
 
 /// A pod among hundreds, and the grid that it stands on.
@@ -26,11 +26,11 @@ pub struct PodLook<'a> {
     pub own: bool,
 }
 
-impl Pen {
+impl Painter {
     /// A pod: a capsule with its status and its name.
     pub fn pod(&mut self, x: f64, y: f64, w: f64, h: f64, item: &Item, look: PodLook<'_>) {
         let mark = item.state.mark;
-        let own = if look.own && mark == Mark::Ready { " sel" } else { "" };
+        let own = if look.own && mark == StatusIcon::Ready { " sel" } else { "" };
         self.rect(x, y, w, h, h / 2.0, format!("pod p-{}{own}", mark_name(mark)));
         // The mark stands in the round end, as far as that leaves room for a name.
         let [pad, size, gap, end] = match w {
@@ -73,8 +73,8 @@ impl Pen {
     }
 
     /// The mark of a status.
-    pub fn mark(&mut self, mark: Mark, x: f64, y: f64, size: f64) {
-        if mark != Mark::Plain {
+    pub fn mark(&mut self, mark: StatusIcon, x: f64, y: f64, size: f64) {
+        if mark != StatusIcon::Plain {
             self.glyph(format!("m-{}", mark_name(mark)), x, y, size);
         }
     }
@@ -88,15 +88,15 @@ impl Pen {
     }
 
     /// A pod as a chip.
-    pub fn chip(&mut self, x: f64, y: f64, mark: Mark) {
+    pub fn chip(&mut self, x: f64, y: f64, mark: StatusIcon) {
         self.chip_as(x, y, CHIP, mark);
     }
 
     /// A pod as a chip of another size.
-    pub fn chip_as(&mut self, x: f64, y: f64, size: (f64, f64), mark: Mark) {
+    pub fn chip_as(&mut self, x: f64, y: f64, size: (f64, f64), mark: StatusIcon) {
         let name = match mark {
-            Mark::Failed => "crash",
-            Mark::Plain | Mark::Unknown | Mark::Off => "pending",
+            StatusIcon::Failed => "crash",
+            StatusIcon::Plain | StatusIcon::Unknown | StatusIcon::Off => "pending",
             other => mark_name(other),
         };
         self.glyph_as(format!("c-{name}"), x, y, size, "");

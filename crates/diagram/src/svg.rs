@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use protocol::Answer;
 
 use crate::marks::{DEFS, mark_name};
-use crate::pen::{Ink, n};
+use crate::pen::{Shape, n};
 use crate::scene::{Part, Scene};
 
 /// Writes a scene with its answer as the headline. `style` is the text of the style sheets that the classes
@@ -56,7 +56,7 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
 
 /// The elements of a part of a scene, for a document that has the family of symbols; `title` is what a pointer that
 /// rests on them reads.
-pub fn markup(title: &str, ink: &[Ink]) -> String {
+pub fn markup(title: &str, ink: &[Shape]) -> String {
     let mut out = String::new();
     if !title.is_empty() {
         write(&mut out, format_args!("<title>{}</title>", escaped(title)));
@@ -69,9 +69,9 @@ fn write(out: &mut String, what: std::fmt::Arguments<'_>) {
     out.write_fmt(what).expect("a string takes all");
 }
 
-fn put(out: &mut String, ink: &Ink) {
+fn put(out: &mut String, ink: &Shape) {
     match ink {
-        Ink::Rect { x, y, w, h, r, class } => write(
+        Shape::Rect { x, y, w, h, r, class } => write(
             out,
             format_args!(
                 "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"{}\" class=\"{}\"/>",
@@ -83,7 +83,7 @@ fn put(out: &mut String, ink: &Ink) {
                 escaped(class)
             ),
         ),
-        Ink::Circle { x, y, r, class } => write(
+        Shape::Circle { x, y, r, class } => write(
             out,
             format_args!(
                 "<circle cx=\"{}\" cy=\"{}\" r=\"{}\" class=\"{}\"/>",
@@ -93,10 +93,10 @@ fn put(out: &mut String, ink: &Ink) {
                 escaped(class)
             ),
         ),
-        Ink::Path { d, class } => {
+        Shape::Path { d, class } => {
             write(out, format_args!("<path d=\"{}\" class=\"{}\"/>", escaped(d), escaped(class)));
         }
-        Ink::Text { x, y, class, runs } => {
+        Shape::Text { x, y, class, runs } => {
             write(
                 out,
                 format_args!("<text x=\"{}\" y=\"{}\" class=\"{}\">", n(*x), n(*y), escaped(class)),
@@ -114,7 +114,7 @@ fn put(out: &mut String, ink: &Ink) {
             }
             out.push_str("</text>");
         }
-        Ink::Glyph { name, x, y, w, h, class } => write(
+        Shape::Glyph { name, x, y, w, h, class } => write(
             out,
             format_args!(
                 "<use href=\"#{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" class=\"{}\"/>",
@@ -149,7 +149,7 @@ fn escaped(text: &str) -> String {
 mod tests {
     use super::*;
     use crate::Size;
-    use protocol::Mark;
+    use protocol::StatusIcon;
 
     #[test]
     fn a_sentence_too_long_for_the_drawing_takes_more_lines() {
@@ -170,7 +170,7 @@ mod tests {
         scene.pen().text(10.0, 20.0, "<script>alert(1)</script>\u{1}", "t13");
         scene.close(Size { w: 900.0, h: 400.0 });
         let answer =
-            Answer { mark: Mark::Failed, text: "a \"b\" & <c>".into(), ..Answer::default() };
+            Answer { mark: StatusIcon::Failed, text: "a \"b\" & <c>".into(), ..Answer::default() };
         let text = svg(&scene, &answer, "text{fill:red}");
         assert!(!text.contains("<script") && !text.contains('\u{1}'));
         assert!(text.contains("aria-label=\"a &quot;b&quot; &amp; &lt;c&gt;\""));

@@ -6,7 +6,7 @@ use std::time::{Duration as Wall, Instant as Clock};
 
 use api::Kind as _;
 use api::apps::v1::Deployment;
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use base::Duration;
 use cluster::Command;
 use cluster::bench::{Scale, fill};
@@ -32,7 +32,7 @@ fn measure(nodes: usize, pods: usize) {
     let mut cluster = bench.cluster;
     let mut past = Past::new(&cluster, "main");
     drop(timed("a copy of the cluster", || cluster.clone()));
-    let all = Interest { namespace: "default".into(), ..Interest::all(Deployment::INFO) };
+    let all = WatchSpec { namespace: "default".into(), ..WatchSpec::all(Deployment::INFO) };
     let all = cluster.server().list(&all).expect("they can be listed").items;
     let (pause, before) = (Duration::mins(10).0 / all.len() as i64, cluster.server().revision());
     timed(&format!("ten minutes with {} rollouts", all.len()), || {

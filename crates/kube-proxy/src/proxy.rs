@@ -12,10 +12,10 @@ use std::sync::Arc;
 
 use api::core::v1::{Node, Service};
 use api::discovery::v1::EndpointSlice;
-use api::wire::{Change, Interest, WatchEvent};
+use api::wire::{Change, WatchEvent, WatchSpec};
 use api::{Key, Kind, Object};
 use base::{BTreeMap, Duration, Instant, Str};
-use client::{Input, Outbox, Part};
+use client::{Component, Input, Outbox};
 use network::{
     Entry, Family, HttpResponse, IpAddr, Packet, Protocol, Shards, SocketAddr, reachable,
 };
@@ -340,13 +340,13 @@ impl Proxy {
 const SERVICES: usize = 0;
 const SLICES: usize = 1;
 
-impl Part for Proxy {
+impl Component for Proxy {
     fn name(&self) -> &str {
         "kube-proxy"
     }
 
-    fn interests(&self) -> Vec<Interest> {
-        [Service::INFO, EndpointSlice::INFO, Node::INFO].map(Interest::all).to_vec()
+    fn interests(&self) -> Vec<WatchSpec> {
+        [Service::INFO, EndpointSlice::INFO, Node::INFO].map(WatchSpec::all).to_vec()
     }
 
     fn handle(&mut self, now: Instant, input: Input, _: &mut Outbox) {

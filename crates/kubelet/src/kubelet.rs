@@ -5,10 +5,10 @@ use std::sync::Arc;
 use api::core::v1::{Node, ObjectReference, Pod};
 use api::object::{Key, Kind, Object};
 use api::selector::FieldSelector;
-use api::wire::{self, Answer, Cause, Change, Interest, Request, Trigger, Verb, WatchEvent};
+use api::wire::{self, Answer, Cause, Change, Request, Trigger, Verb, WatchEvent, WatchSpec};
 use base::{BTreeMap, BTreeSet, Duration, HashMap, Instant, Rng, Str};
-use client::part::{Input, Outbox, Part};
-use client::{Note, Recorder};
+use client::component::{Component, Input, Outbox};
+use client::{EventSpec, Recorder};
 use network::Trace;
 
 use crate::config::NodeConfig;
@@ -238,7 +238,7 @@ impl Kubelet {
             resource_version: meta.resource_version.clone(),
             field_path: index.map(|index| worker.field_path(index)).unwrap_or_default(),
         };
-        self.note(Note {
+        self.note(EventSpec {
             about,
             type_: type_.into(),
             reason: reason.into(),
@@ -246,7 +246,7 @@ impl Kubelet {
         });
     }
 
-    pub(crate) fn note(&mut self, note: Note) {
+    pub(crate) fn note(&mut self, note: EventSpec) {
         let (now, trigger) = (self.now, self.agent.trigger);
         self.agent.recorder.record(now, &note, trigger);
     }
@@ -419,15 +419,15 @@ impl Kubelet {
     }
 }
 
-impl Part for Kubelet {
+impl Component for Kubelet {
     fn name(&self) -> &str {
         "kubelet"
     }
 
-    fn interests(&self) -> Vec<Interest> {
-        let mut pods = Interest::all(Pod::INFO);
+    fn interests(&self) -> Vec<WatchSpec> {
+        let mut pods = WatchSpec::all(Pod::INFO);
         pods.fields = FieldSelector::equals("spec.nodeName", self.config.name.clone());
-        let mut node = Interest::all(Node::INFO);
+        let mut node = WatchSpec::all(Node::INFO);
         node.fields = FieldSelector::equals("metadata.name", self.config.name.clone());
         vec![pods, node]
     }

@@ -47,7 +47,8 @@ pub use config::{NodeConfig, Times};
 pub use kubelet::Kubelet;
 pub use runtime::probe::{Kind as Probe, Probed};
 pub use runtime::{
-    Catalogue, Image, LogOptions, Moment, Passing, Program, Says, Server, SiteChange, Term,
+    Catalogue, DefaultResponse, Image, LifecycleEvent, LogOptions, Moment, Program, Server,
+    SiteChange, Term,
 };
 pub use sessions::failure;
 pub use stats::ContainerStats;

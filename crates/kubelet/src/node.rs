@@ -20,7 +20,7 @@ use api::object::{Key, Kind, Object};
 use api::time::{MicroTime, Time};
 use api::wire::{Answer, Reply, Request, Verb};
 use base::{Duration, Instant, Rng, Str};
-use client::Note;
+use client::EventSpec;
 
 use crate::kubelet::{Ask, Kubelet, get};
 use crate::timers::Timer;
@@ -584,7 +584,7 @@ impl Kubelet {
             ..ObjectReference::default()
         };
         let message = message.into();
-        self.note(Note { about, type_: type_.into(), reason: reason.into(), message });
+        self.note(EventSpec { about, type_: type_.into(), reason: reason.into(), message });
     }
 }
 

@@ -18,7 +18,7 @@ use crate::exec::{Purpose, Ran};
 use crate::kubelet::Kubelet;
 use crate::timers::Timer;
 use crate::worker::{Stage, container};
-use runtime::Passing;
+use runtime::LifecycleEvent;
 use runtime::container::Process;
 use runtime::probe::{Kind, Probed};
 
@@ -244,7 +244,7 @@ impl Kubelet {
             fatal: counts && !good && kind != Kind::Readiness,
             every: idle.then_some(period),
         };
-        self.machine.passes(uid, self.now, Passing::Probed(told));
+        self.machine.passes(uid, self.now, LifecycleEvent::Probed(told));
         if !held && !idle {
             self.next_tick(uid, index, place);
         } else if !held {

@@ -16,7 +16,7 @@ use crate::worker::{Backoff, Job, Stage};
 use runtime::container::{Container, Settings};
 use runtime::ground;
 use runtime::image::Reference;
-use runtime::images::{Around, Inside};
+use runtime::images::{ImageContext, ProcessEnv};
 use runtime::inner::Seen;
 use runtime::program::Program;
 
@@ -106,7 +106,7 @@ impl Kubelet {
             meta.name, meta.namespace, meta.uid, spec.name
         );
         let asked = own.and_then(|c| c.run_as_user).or(pod.and_then(|c| c.run_as_user));
-        let image = Inside::new(&self.machine.catalogue, &worker.pod.spec, index).image;
+        let image = ImageContext::new(&self.machine.catalogue, &worker.pod.spec, index).image;
         match asked {
             Some(0) => Err(format!("container's runAsUser breaks non-root policy {place}")),
             None if image.user == 0 && !image.open => {
@@ -127,7 +127,7 @@ impl Kubelet {
     fn settings(&self, uid: &Str, index: usize, mut env: Env) -> Settings {
         let worker = &self.agent.workers[uid];
         let (pod, spec) = (&worker.pod, worker.spec(index));
-        let inside = Inside::new(&self.machine.catalogue, &pod.spec, index);
+        let inside = ImageContext::new(&self.machine.catalogue, &pod.spec, index);
         for (name, value) in inside.env() {
             env.entry(name).or_insert(value);
         }
@@ -196,7 +196,7 @@ impl Kubelet {
             if let Some(program) = ground::cannot_write(&set, files) {
                 return Ok(program);
             }
-            let around = Around { env: &env, hostname: &hostname, files: &Seen(files) };
+            let around = ProcessEnv { env: &env, hostname: &hostname, files: &Seen(files) };
             set.inside.program(&command, &args, &around)
         });
         let made = made.unwrap_or_else(|| Err("the sandbox is gone".into()));

@@ -25,7 +25,7 @@ pub struct Certificate {
 
 /// Why a client does not accept a certificate.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Distrust {
+pub enum CertificateError {
     /// Nobody else signed it.
     SelfSigned,
     /// Who signed it is unknown to the client.
@@ -40,18 +40,22 @@ pub enum Distrust {
 
 impl Certificate {
     /// What a client that asks for `host` at `now` holds against it; `trusts` says that it knows the issuer.
-    pub fn fault(&self, host: &str, now: Instant, trusts: bool) -> Option<Distrust> {
+    pub fn fault(&self, host: &str, now: Instant, trusts: bool) -> Option<CertificateError> {
         if !trusts && !self.trusted {
             let alone = self.subject == self.issuer;
-            return Some(if alone { Distrust::SelfSigned } else { Distrust::UnknownIssuer });
+            return Some(if alone {
+                CertificateError::SelfSigned
+            } else {
+                CertificateError::UnknownIssuer
+            });
         }
         if now < self.not_before {
-            return Some(Distrust::NotYet);
+            return Some(CertificateError::NotYet);
         }
         if now > self.not_after {
-            return Some(Distrust::Expired);
+            return Some(CertificateError::Expired);
         }
-        (!self.is_for(host)).then(|| Distrust::WrongName(host.into()))
+        (!self.is_for(host)).then(|| CertificateError::WrongName(host.into()))
     }
 
     /// Whether it is for this host.
@@ -70,26 +74,30 @@ const ADVICE: &str = "More details here: https://curl.se/docs/sslcerts.html\n\n\
     establish a secure connection to it. To learn more about this situation and\n\
     how to fix it, please visit the webpage mentioned above.";
 
-impl Distrust {
+impl CertificateError {
     /// The code with which curl ends, and all that it says.
     pub fn of_curl(&self) -> (i32, String) {
         (60, format!("{self}\n{ADVICE}"))
     }
 }
 
-impl fmt::Display for Distrust {
+impl fmt::Display for CertificateError {
     /// The reason as OpenSSL and curl word it.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Distrust::SelfSigned => f.write_str("SSL certificate problem: self-signed certificate"),
-            Distrust::UnknownIssuer => {
+            CertificateError::SelfSigned => {
+                f.write_str("SSL certificate problem: self-signed certificate")
+            }
+            CertificateError::UnknownIssuer => {
                 f.write_str("SSL certificate problem: unable to get local issuer certificate")
             }
-            Distrust::NotYet => {
+            CertificateError::NotYet => {
                 f.write_str("SSL certificate problem: certificate is not yet valid")
             }
-            Distrust::Expired => f.write_str("SSL certificate problem: certificate has expired"),
-            Distrust::WrongName(host) => write!(
+            CertificateError::Expired => {
+                f.write_str("SSL certificate problem: certificate has expired")
+            }
+            CertificateError::WrongName(host) => write!(
                 f,
                 "SSL: no alternative certificate subject name matches target host name '{host}'"
             ),

@@ -22,7 +22,7 @@ pub mod tables;
 pub mod trace;
 
 pub use addr::{Cidr, Family, authority};
-pub use certificate::{Certificate, Distrust};
+pub use certificate::{Certificate, CertificateError};
 pub use connection::Connection;
 pub use conntrack::NodeState;
 pub use core::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use base::{Duration, Str};
 
-use crate::certificate::{Certificate, Distrust};
+use crate::certificate::{Certificate, CertificateError};
 use crate::dns;
 use crate::evaluate::{Evaluation, Verdict};
 use crate::packet::{HttpResponse, Protocol};
@@ -116,7 +116,7 @@ pub enum What {
         /// The certificate.
         certificate: Arc<Certificate>,
         /// Why the caller did not take it; the outcome is then [`Outcome::Reset`].
-        distrust: Option<Distrust>,
+        distrust: Option<CertificateError>,
     },
     /// A DNS server answered the questions of the call, in their order.
     LookedUp(Vec<dns::Answer>),
@@ -209,7 +209,7 @@ impl Trace {
     }
 
     /// The certificate that the server showed, and what the caller held against it.
-    pub fn certificate(&self) -> Option<(&Arc<Certificate>, Option<&Distrust>)> {
+    pub fn certificate(&self) -> Option<(&Arc<Certificate>, Option<&CertificateError>)> {
         self.hops.iter().find_map(|hop| match &hop.what {
             What::Greeted { certificate, distrust } => Some((certificate, distrust.as_ref())),
             _ => None,

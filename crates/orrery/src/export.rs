@@ -11,7 +11,7 @@ use std::process::ExitCode;
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use api::Json;
 use cluster::Cluster;
-use scenario::{Addon, Happening, Scenario, format_span};
+use scenario::{Addon, Scenario, TimelineEvent, format_span};
 
 /// `orrery export`
 #[derive(clap::Args)]
@@ -125,11 +125,11 @@ fn timeline(scenario: &Scenario) -> String {
             now = at;
         }
         match &event.what {
-            Happening::Run(line) => text.push_str(&format!("{line}\n")),
-            Happening::Apply(yaml) => {
+            TimelineEvent::Run(line) => text.push_str(&format!("{line}\n")),
+            TimelineEvent::Apply(yaml) => {
                 text.push_str(&format!("kubectl apply -f - <<'END'\n{}\nEND\n", yaml.trim_end()));
             }
-            Happening::Fail(_) | Happening::Mend(_) => {
+            TimelineEvent::Fail(_) | TimelineEvent::Mend(_) => {
                 text.push_str(&format!(
                     "echo {}\n",
                     checks::quote(&format!("By hand: {}", event.what.words()))

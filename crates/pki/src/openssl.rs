@@ -20,7 +20,7 @@ use base64::engine::general_purpose::STANDARD;
 pub use show::date;
 
 /// What a command has at hand.
-pub struct Around<'a> {
+pub struct OpensslEnv<'a> {
     /// The moment.
     pub now: Instant,
     /// Chance for new keys and numbers.
@@ -46,7 +46,7 @@ const SWITCHES: &str = "new x509 nodes noenc noout text subject issuer dates sta
 const RANDOM_MAX: usize = 4_096;
 
 /// Runs a command. The error is what it says as it ends with 1.
-pub fn run(args: &[&str], around: Around<'_>) -> Result<Made, String> {
+pub fn run(args: &[&str], around: OpensslEnv<'_>) -> Result<Made, String> {
     let (command, rest) = args.split_first().unwrap_or((&"", &[]));
     let mut call = Call { flags: flags(rest), around, made: Made::default() };
     match *command {
@@ -85,7 +85,7 @@ fn flags<'a>(args: &[&'a str]) -> Vec<(&'a str, &'a str)> {
 /// A command while it runs.
 struct Call<'a> {
     flags: Vec<(&'a str, &'a str)>,
-    around: Around<'a>,
+    around: OpensslEnv<'a>,
     made: Made,
 }
 

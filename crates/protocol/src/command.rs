@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    EditorCommand, FollowCommand, Key, LessonCommand, LinkCommand, RecordCommand, Sight, Speed,
-    TerminalCommand, TimeCommand, View,
+    EditorCommand, FollowCommand, GridOptions, Key, LessonCommand, LinkCommand, RecordCommand,
+    Speed, TerminalCommand, TimeCommand, View,
 };
 
 /// Where a cluster comes from.
@@ -46,13 +46,13 @@ pub struct Subscription {
     /// The object the view is about; none lets the worker choose.
     pub focus: Option<Key>,
     /// How it shows cells, where it has some.
-    pub sight: Sight,
+    pub sight: GridOptions,
 }
 
 impl Subscription {
     /// A view as it opens.
     pub fn new(view: View, focus: Option<Key>) -> Subscription {
-        Subscription { view, focus, sight: Sight::default() }
+        Subscription { view, focus, sight: GridOptions::default() }
     }
 }
 

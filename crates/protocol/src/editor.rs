@@ -52,12 +52,12 @@ pub struct EditorMessage {
     /// That of the question.
     pub number: u32,
     /// The answer.
-    pub answer: Told,
+    pub answer: EditorReply,
 }
 
 /// What the editor is told.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Told {
+pub enum EditorReply {
     /// Remarks about a text, each at its place: what is wrong, or what the cluster has instead.
     Remarks(Vec<Problem>),
     /// About a place.

@@ -28,7 +28,7 @@ pub struct GridBlock {
 
 /// How the cells are coloured and put together.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Sight {
+pub struct GridOptions {
     /// What the shade of a cell tells.
     pub colour: Colour,
     /// What the cells of a block have in common.

@@ -76,7 +76,7 @@ pub struct Verdict {
 
 /// How something is done.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Deed {
+pub enum UserAction {
     /// A command line that the terminal runs.
     Run(String),
     /// A fault, or the end of one.
@@ -89,11 +89,11 @@ pub struct Action {
     /// The words of the button.
     pub label: String,
     /// What it does.
-    pub deed: Deed,
+    pub deed: UserAction,
     /// It breaks something, and this is what one will see; empty for what is harmless.
     pub expect: String,
     /// What puts it right again; none where nothing does, or where the cluster does it by itself.
-    pub undo: Option<Deed>,
+    pub undo: Option<UserAction>,
 }
 
 /// An object from all sides.

@@ -65,7 +65,7 @@ pub enum Kind {
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
-pub enum Mark {
+pub enum StatusIcon {
     /// Works as wanted.
     Ready,
     /// Runs, but is not ready.
@@ -95,7 +95,7 @@ pub enum Mark {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct State {
     /// The shape and colour.
-    pub mark: Mark,
+    pub mark: StatusIcon,
     /// The word, as `kubectl get` prints it: `Running`, `Ready`, `CrashLoopBackOff`.
     pub word: String,
     /// A few more words, or nothing: `not ready`, `3 restarts`.
@@ -140,20 +140,20 @@ pub struct Tag {
 
 /// A stretch of virtual time: a run of a container, a wait, a Job of a CronJob.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Stretch {
+pub struct TimeRange {
     /// When it began.
     pub from: Micros,
     /// When it ended; none while it lasts.
     pub to: Option<Micros>,
     /// How it went.
-    pub mark: Mark,
+    pub mark: StatusIcon,
     /// What to say of it: `exit 143`, `waits 20 s`.
     pub word: String,
 }
 
 /// A line from an item to another one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Tie {
+pub struct Edge {
     /// The other end.
     pub to: Key,
     /// What the line means, or nothing.
@@ -190,11 +190,11 @@ pub struct Item {
     /// Labels, ports, modes.
     pub tags: Vec<Tag>,
     /// What it did over time.
-    pub spans: Vec<Stretch>,
+    pub spans: Vec<TimeRange>,
     /// Lines of the card.
     pub facts: Vec<Fact>,
     /// Lines to other items.
-    pub ties: Vec<Tie>,
+    pub ties: Vec<Edge>,
 }
 
 /// What a travelling thing means.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Deed, Fault, Key, Kind, Locks};
+use crate::{Fault, Key, Kind, Locks, UserAction};
 
 /// A lesson on a card.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -117,7 +117,7 @@ pub struct Remedy {
     /// In words; a command line as it is typed.
     pub text: String,
     /// How the page does it; none where it cannot.
-    pub deed: Option<Deed>,
+    pub deed: Option<UserAction>,
 }
 
 /// One step of a lesson.
@@ -145,7 +145,7 @@ pub struct StepState {
 
 /// Something that a step still misses, for the stage to show.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Aim {
+pub enum GoalMarker {
     /// Items that are to come.
     Missing {
         /// What they are.
@@ -175,7 +175,7 @@ pub struct LessonState {
     /// The last step is done.
     pub done: bool,
     /// What the open step still misses.
-    pub aims: Vec<Aim>,
+    pub aims: Vec<GoalMarker>,
     /// How many things were done for the lesson, and how many its shortest way has.
     pub effort: (u32, u32),
 }

@@ -25,15 +25,17 @@ mod view;
 
 pub use class::{ClassLink, ClassReport, Graded, Locks, Stopped};
 pub use command::{Clock, Command, Fault, Start, Subscription};
-pub use editor::{Ask, EditorCommand, EditorMessage, Hint, Template, Told};
+pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, Hint, Template};
 pub use follow::{FollowCommand, Stop, Story};
-pub use grid::{Colour, Grid, GridBlock, Grouping, Sight};
+pub use grid::{Colour, Grid, GridBlock, GridOptions, Grouping};
 pub use inspect::{
-    Action, Cause, Deed, EventRow, Fact, Found, Hit, Inspection, Log, Section, Verdict,
+    Action, Cause, EventRow, Fact, Found, Hit, Inspection, Log, Section, UserAction, Verdict,
 };
-pub use item::{Fit, Gauge, Item, Key, Kind, Mark, Op, Pulse, State, Stretch, Tag, Tie, Tone};
+pub use item::{
+    Edge, Fit, Gauge, Item, Key, Kind, Op, Pulse, State, StatusIcon, Tag, TimeRange, Tone,
+};
 pub use lesson::{
-    Aim, Block, CheckState, LessonCard, LessonCommand, LessonState, Prediction, Quiz,
+    Block, CheckState, GoalMarker, LessonCard, LessonCommand, LessonState, Prediction, Quiz,
     RecordCommand, Recording, Remedy, Span, StepState,
 };
 pub use message::{

@@ -61,7 +61,7 @@ pub enum TimeCommand {
         value: Value,
     },
     /// Shows a stretch of the run in the lanes of the race; none leaves it to the diagram.
-    Stretch(Option<(Micros, Micros)>),
+    TimeRange(Option<(Micros, Micros)>),
     /// Asks for a link to what runs, to be kept for a reload.
     Keep,
 }
@@ -70,7 +70,7 @@ pub enum TimeCommand {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Sort {
     /// Somebody changed something.
-    Deed,
+    UserAction,
     /// Something broke, or was put right.
     Fault,
     /// A step of a lesson began.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::Mark;
+use crate::StatusIcon;
 
 /// One diagram of the stage. Each has a row in [`ROWS`], a module in `view` that turns the state into
 /// items, and a layout in `drawing`.
@@ -257,7 +257,7 @@ impl View {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
     /// How it stands; `Plain` where nothing is wrong or right.
-    pub mark: Mark,
+    pub mark: StatusIcon,
     /// One sentence: what is so, and where something is wrong, what and why.
     pub text: String,
     /// A further sentence about the cause, or nothing: `The registry has no nginx:1.82.`
@@ -272,7 +272,7 @@ pub struct Answer {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Count {
     /// The status.
-    pub mark: Mark,
+    pub mark: StatusIcon,
     /// Its word: `Running`.
     pub word: String,
     /// How many.

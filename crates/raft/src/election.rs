@@ -19,9 +19,10 @@ impl Raft {
     /// Meets a message of a later term. False if the message is to be ignored.
     pub(crate) fn enter(&mut self, from: Id, term: u64, body: &Body) -> bool {
         match body {
-            Body::AskVote { is_transfer: false, .. } if self.hears_leader() => return false,
+            Body::RequestVote { is_transfer: false, .. } if self.hears_leader() => return false,
             // Who only asks has not begun the term, and who agrees only repeats it.
-            Body::AskVote { is_pre: true, .. } | Body::Vote { is_pre: true, granted: true } => {}
+            Body::RequestVote { is_pre: true, .. } | Body::Vote { is_pre: true, granted: true } => {
+            }
             Body::Append { .. } | Body::Heartbeat { .. } | Body::Snapshot(_) => {
                 self.become_follower(term, Some(from));
             }
@@ -40,7 +41,7 @@ impl Raft {
         match body {
             // A leader that was cut off learns of the new term.
             Body::Append { .. } | Body::Heartbeat { .. } => self.send(from, Body::Appended(0)),
-            Body::AskVote { is_pre: true, .. } => {
+            Body::RequestVote { is_pre: true, .. } => {
                 self.send(from, Body::Vote { is_pre: true, granted: false });
             }
             _ => {}
@@ -95,7 +96,7 @@ impl Raft {
         let last = self.log.last();
         let is_transfer = why == Campaign::Transfer;
         for place in 0..self.others.len() {
-            let body = Body::AskVote { last, is_pre, is_transfer };
+            let body = Body::RequestVote { last, is_pre, is_transfer };
             self.send_in(term, self.others[place].id, body);
         }
         self.count_vote(self.id, is_pre, true);

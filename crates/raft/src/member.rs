@@ -199,7 +199,7 @@ impl Raft {
             return self.answer_late(from, &body);
         }
         match body {
-            Body::AskVote { last, is_pre, .. } => self.answer_vote(from, term, last, is_pre),
+            Body::RequestVote { last, is_pre, .. } => self.answer_vote(from, term, last, is_pre),
             Body::Vote { is_pre, granted } => self.count_vote(from, is_pre, granted),
             Body::Append { after, entries, committed } => {
                 self.follow(from);

@@ -58,7 +58,7 @@ pub enum Body {
         index: u64,
     },
     /// Would you vote for me, or do you?
-    AskVote {
+    RequestVote {
         /// The end of the candidate's log.
         last: Mark,
         /// It only asks whether an election would be worth it.

@@ -9,15 +9,15 @@ use network::{Call, IpAddr, Protocol, Trace};
 use shell::files::{Files, Mount, Tree, User};
 use shell::{Env, Handle, Processes, Start, Terminal, World, command};
 
-use super::ground::{Ground, at};
-use super::images::Inside;
+use super::ground::{RootFs, at};
+use super::images::ImageContext;
 use super::inner::{Inner, NOBODY, Planned, Reach, ending};
 use super::log::Log;
 use super::processor::Processor;
 use super::program::Program;
 use super::server::{Server, Term};
 use super::streams::Streams;
-use super::tokens::Shown;
+use super::tokens::ProjectedTokens;
 
 pub use serve::Requests;
 
@@ -45,7 +45,7 @@ pub struct Sandbox {
     /// For each volume the disk of the node on which it lies; empty where it goes with the pod.
     pub disks: Vec<Str>,
     /// The tokens that it was given, once somebody could read them.
-    pub tokens: Option<Box<Shown>>,
+    pub tokens: Option<Box<ProjectedTokens>>,
     /// Its containers by the position that the kubelet gives them.
     pub slots: Vec<Slot>,
 }
@@ -89,7 +89,7 @@ pub struct Exit {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
     /// Its image, and its part in the pod.
-    pub inside: Inside,
+    pub inside: ImageContext,
     /// The system of that image: see [`super::ground`].
     pub system: usize,
     /// Its environment.
@@ -298,7 +298,7 @@ impl Container {
         let server =
             if let Process::Server(server) = &self.process { Some(&**server) } else { None };
         let ground =
-            Ground::new(&set, host.hostname, now, &listening).with_page(server).using(self.memory);
+            RootFs::new(&set, host.hostname, now, &listening).with_page(server).using(self.memory);
         let files = Files {
             own: &mut self.files,
             mounts: &set.mounts,

@@ -9,9 +9,9 @@ use base::{Duration, Instant, Str};
 use shell::files::{Below, Files, Kind, Node, Tree, below};
 
 use super::container::Settings;
-use super::images::Inside;
+use super::images::ImageContext;
 use super::program::Program;
-use super::server::{Says, Server};
+use super::server::{DefaultResponse, Server};
 
 /// The system of an image.
 #[derive(Debug, Default, PartialEq)]
@@ -89,7 +89,7 @@ fn read(text: &'static str) -> Vec<System> {
 }
 
 /// Which system a container's image has; [`at`] gives it.
-pub fn system_of(inside: &Inside) -> usize {
+pub fn system_of(inside: &ImageContext) -> usize {
     let all = systems();
     let named = |system: &System| system.images.iter().any(|name| *name == inside.name);
     let tagged = |system: &System| !system.tag.is_empty() && inside.tag.contains(system.tag);
@@ -138,7 +138,7 @@ impl System {
 }
 
 /// What lies under the files of a container.
-pub struct Ground<'a> {
+pub struct RootFs<'a> {
     set: &'a Settings,
     system: &'static System,
     hostname: &'a str,
@@ -152,26 +152,26 @@ pub struct Ground<'a> {
     page: Option<(String, Str)>,
 }
 
-impl<'a> Ground<'a> {
+impl<'a> RootFs<'a> {
     /// Of a container with these settings; `listening` has the ports that `netstat` shows.
     pub fn new(set: &'a Settings, hostname: &'a str, now: Instant, listening: &'a str) -> Self {
         let (system, used) = (at(set.system), set.inside.image.memory);
-        Ground { set, system, hostname, now, listening, used, serves: false, page: None }
+        RootFs { set, system, hostname, now, listening, used, serves: false, page: None }
     }
 
     /// The same while the container takes so many bytes.
     pub fn using(self, used: i64) -> Self {
-        Ground { used, ..self }
+        RootFs { used, ..self }
     }
 
     /// The same as a server sees it.
     pub fn for_server(self) -> Self {
-        Ground { serves: true, ..self }
+        RootFs { serves: true, ..self }
     }
 
     /// The same with the welcome page of a server.
     pub fn with_page(mut self, server: Option<&Server>) -> Self {
-        if let Some(Says::Files(root, welcome, _)) = server.map(|server| &server.says) {
+        if let Some(DefaultResponse::Files(root, welcome, _)) = server.map(|server| &server.says) {
             self.page = Some((format!("{root}/index.html"), welcome.clone()));
         }
         self
@@ -285,7 +285,7 @@ fn is_told_by(node: &Node, brought: &str) -> bool {
     id.is_none_or(|id| node.text().is_some_and(|text| text.lines().any(|line| line == id)))
 }
 
-impl Below for Ground<'_> {
+impl Below for RootFs<'_> {
     fn node(&self, path: &str) -> Option<Node> {
         if let Some(text) = self.proc(path) {
             return Some(Node::new(Kind::File(text.into(), 0), 0o444));

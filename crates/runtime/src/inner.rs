@@ -5,7 +5,7 @@ use network::{Call, IpAddr, Origin, Protocol};
 use shell::{Act, Ask, Files, Processes};
 
 use super::ground::System;
-use super::images::{self, Around, Inside};
+use super::images::{self, ImageContext, ProcessEnv};
 use super::log::Log;
 use super::net::{self, Tool};
 use super::server::{Server, Term};
@@ -62,7 +62,7 @@ pub struct Reach<'a> {
     /// The moment.
     pub now: Instant,
     /// The image.
-    pub inside: &'a Inside,
+    pub inside: &'a ImageContext,
     /// Its system.
     pub system: &'static System,
     /// The pod's host name.
@@ -201,11 +201,11 @@ impl shell::Host for Reach<'_> {
             None if ask.open || ask.piped => None,
             None => Some(""),
         };
-        let around = Around { env: &env, hostname: self.hostname, files: &Seen(files) };
+        let around = ProcessEnv { env: &env, hostname: self.hostname, files: &Seen(files) };
         // What somebody else starts in the container is no server of its own.
         let last = ask.last && ask.process.terminal == Some(0);
         let folder = ask.process.cwd.trim_end_matches('/').into();
-        let here = Inside { folder, ..self.inside.clone() };
+        let here = ImageContext { folder, ..self.inside.clone() };
         let act = here.command(ask.words, input, last, &around)?;
         Some(match act {
             images::Act::Serves(server) => self.serve(ask.process.pid, *server),

@@ -27,6 +27,6 @@ pub use ::shell::{bytes, files};
 pub use container::{Container, Exit, Requests, Sandbox, Slot};
 pub use image::{Catalogue, Image, Reference};
 pub use log::LogOptions;
-pub use machine::{Disks, Machine, Moment, Passing, SiteChange};
+pub use machine::{Disks, LifecycleEvent, Machine, Moment, SiteChange};
 pub use program::Program;
-pub use server::{Says, Server, Term};
+pub use server::{DefaultResponse, Server, Term};

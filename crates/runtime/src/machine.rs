@@ -14,7 +14,7 @@ use shell::Env;
 use shell::files::{Files, Tree};
 
 use super::container::{Container, Host, Sandbox, Settings, Slot};
-use super::ground::Ground;
+use super::ground::RootFs;
 use super::image::Catalogue;
 use super::program::Program;
 use super::server::Server;
@@ -42,12 +42,12 @@ pub struct Moment {
     /// The pod, by namespace and name.
     pub pod: (Str, Str),
     /// What.
-    pub what: Passing,
+    pub what: LifecycleEvent,
 }
 
 /// What happened to a pod: a step on the way to its end, or an answer to a probe.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Passing {
+pub enum LifecycleEvent {
     /// A container is asked to end.
     Asked,
     /// A container that listened does so no longer.
@@ -259,7 +259,7 @@ impl Machine {
         }
         sandbox.ready = false;
         let pod = (sandbox.namespace.clone(), sandbox.name.clone());
-        self.moments.push(Moment { at: now, pod, what: Passing::Gone });
+        self.moments.push(Moment { at: now, pod, what: LifecycleEvent::Gone });
         self.host_pods.remove(uid);
         if let Some(ip) = sandbox.ip.take()
             && !sandbox.host_network
@@ -355,13 +355,13 @@ impl Machine {
     /// Sends the termination signal.
     pub fn terminate(&mut self, uid: &Str, index: usize, now: Instant) {
         if self.container(uid, index).is_some_and(Container::running) {
-            self.passes(uid, now, Passing::Asked);
+            self.passes(uid, now, LifecycleEvent::Asked);
         }
         self.with(uid, index, now, None, Container::terminate);
     }
 
     /// Notes what happened to a pod.
-    pub fn passes(&mut self, uid: &str, at: Instant, what: Passing) {
+    pub fn passes(&mut self, uid: &str, at: Instant, what: LifecycleEvent) {
         if let Some(sandbox) = self.pods.get(uid) {
             let pod = (sandbox.namespace.clone(), sandbox.name.clone());
             self.moments.push(Moment { at, pod, what });
@@ -456,7 +456,7 @@ impl Machine {
             .find(|container| std::ptr::eq(&*container.set, set))
             .map(|container| container.files.clone())
             .unwrap_or_default();
-        let ground = Ground::new(set, &sandbox.hostname, now, "");
+        let ground = RootFs::new(set, &sandbox.hostname, now, "");
         let files = Files {
             own: &mut own,
             mounts: &set.mounts,
@@ -598,7 +598,7 @@ impl Machine {
         }
         exchange(&mut self.disks, sandbox);
         if closed {
-            self.passes(uid, now, Passing::Closed);
+            self.passes(uid, now, LifecycleEvent::Closed);
         }
         Some(result)
     }

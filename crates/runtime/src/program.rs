@@ -5,7 +5,7 @@ use std::sync::Arc;
 use base::{Duration, Str};
 
 use super::image::Image;
-use super::images::{Around, Inside, Nothing};
+use super::images::{ImageContext, Nothing, ProcessEnv};
 use super::server::Server;
 use super::shell::vm::Env;
 use super::shell::{Script, compile};
@@ -46,7 +46,7 @@ pub struct Start<'a> {
 
 /// The program of a container, or why the runtime cannot start it.
 pub fn program(start: &Start<'_>) -> Result<Program, String> {
-    let inside = Inside {
+    let inside = ImageContext {
         image: Arc::new(start.image.clone()),
         name: start.image.name.clone(),
         tag: Str::new(),
@@ -56,7 +56,7 @@ pub fn program(start: &Start<'_>) -> Result<Program, String> {
         alone: false,
         operates: false,
     };
-    let around = Around { env: start.env, hostname: start.hostname, files: &Nothing };
+    let around = ProcessEnv { env: start.env, hostname: start.hostname, files: &Nothing };
     inside.program(start.command, start.args, &around)
 }
 

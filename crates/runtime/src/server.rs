@@ -8,7 +8,7 @@ use network::{HttpRequest, HttpResponse, IpAddr, Payload, Protocol, Reply, Respo
 
 use super::files::Files;
 use super::images::fill::{Known, fill};
-use super::images::store::{Speaks, Store};
+use super::images::store::{DbProtocol, Store};
 use super::log::Log;
 
 /// A program that listens and runs until it is ended.
@@ -21,7 +21,7 @@ pub struct Server {
     /// What it answers at a path: the first that fits.
     pub rows: Arc<[Row]>,
     /// What it answers where no row fits.
-    pub says: Says,
+    pub says: DefaultResponse,
     /// What it prints for a request, with places to fill in; nothing if it is empty.
     pub each: Str,
     /// What it keeps for its clients: a database.
@@ -79,7 +79,7 @@ pub enum Answer {
 
 /// What a server answers where no row fits.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Says {
+pub enum DefaultResponse {
     /// The same text to every HTTP request.
     Text(Str),
     /// Files below a directory, or else a welcome page; the second text is the server's name.
@@ -101,7 +101,7 @@ pub enum Says {
 
 impl Server {
     /// A server on TCP ports.
-    pub fn new(ports: &[u16], says: Says) -> Server {
+    pub fn new(ports: &[u16], says: DefaultResponse) -> Server {
         Server {
             ports: ports.iter().map(|port| (*port, Protocol::Tcp)).collect(),
             any_port: false,
@@ -146,14 +146,14 @@ impl Server {
     }
 
     /// What it keeps, if it speaks this language.
-    pub fn store_of(&self, speaks: Speaks) -> Option<&Arc<Store>> {
+    pub fn store_of(&self, speaks: DbProtocol) -> Option<&Arc<Store>> {
         self.store.as_ref().filter(|store| store.speaks == speaks)
     }
 
     /// Whether a probe would always see the same.
     pub fn steady(&self) -> bool {
         let changes = |row: &Row| row.after > Duration::ZERO;
-        !matches!(self.says, Says::Raw { .. })
+        !matches!(self.says, DefaultResponse::Raw { .. })
             && self.errors_per_mille == 0
             && !self.hangs
             && !self.rows.iter().any(changes)
@@ -166,11 +166,11 @@ impl Server {
         }
         let (low, high) = (self.work.0.as_micros(), self.work.1.as_micros());
         let after = Duration::micros(at.rng.between(low, high.max(low)));
-        if let Says::Raw { text, .. } = &self.says {
+        if let DefaultResponse::Raw { text, .. } = &self.says {
             return Reply::Respond { after, response: super::net::answer(text, payload) };
         }
         let response = match payload {
-            Payload::Connect => match self.store_of(Speaks::Backup) {
+            Payload::Connect => match self.store_of(DbProtocol::Backup) {
                 Some(store) => Response::Text(store.backup(&at.files).into()),
                 None => Response::Connected,
             },
@@ -194,7 +194,9 @@ impl Server {
                 Response::Http(response)
             }
             Payload::GrpcHealth(_) => match self.says {
-                Says::Grpc | Says::Fine => Response::GrpcHealth(base::lit!("SERVING")),
+                DefaultResponse::Grpc | DefaultResponse::Fine => {
+                    Response::GrpcHealth(base::lit!("SERVING"))
+                }
                 _ => return Reply::Reset,
             },
             Payload::Text(text) => match &self.store {
@@ -247,14 +249,18 @@ impl Server {
                 }
             });
         }
-        if let Some(store) = self.store_of(Speaks::Guestbook) {
+        if let Some(store) = self.store_of(DbProtocol::Guestbook) {
             return Some(store.guestbook(request, at).map_err(|next| *next));
         }
         Some(Ok(match &self.says {
-            Says::Text(text) => typed(200, text.clone()),
-            Says::Files(root, welcome, name) => self.file(request, root, welcome, name, at),
-            Says::Fine => typed(200, base::lit!("OK\n")),
-            Says::Connects | Says::Grpc | Says::Raw { .. } => return None,
+            DefaultResponse::Text(text) => typed(200, text.clone()),
+            DefaultResponse::Files(root, welcome, name) => {
+                self.file(request, root, welcome, name, at)
+            }
+            DefaultResponse::Fine => typed(200, base::lit!("OK\n")),
+            DefaultResponse::Connects | DefaultResponse::Grpc | DefaultResponse::Raw { .. } => {
+                return None;
+            }
         }))
     }
 

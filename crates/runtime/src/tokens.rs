@@ -26,7 +26,7 @@ pub struct Issuer {
 
 /// The tokens that a pod has been given.
 #[derive(Clone, Debug)]
-pub struct Shown {
+pub struct ProjectedTokens {
     /// When they are renewed.
     pub renewed: Instant,
     /// Where each lies: its volume, its path and its marker.
@@ -41,7 +41,7 @@ pub fn marker(account: &Key, audience: &str, seconds: i64) -> Str {
     format!("{MARK}{} {} {seconds} {audience}", account.namespace, account.name).into()
 }
 
-impl Shown {
+impl ProjectedTokens {
     /// Puts the tokens that a volume held into its new contents.
     pub fn keep(&self, volume: usize, old: &shell::files::Tree, new: &mut Arc<shell::files::Tree>) {
         for (_, path, marker) in self.files.iter().filter(|(at, ..)| *at == volume) {
@@ -75,7 +75,7 @@ impl Issuer {
                 node.kind = Kind::File(token.into(), 0);
             }
         }
-        sandbox.tokens = Some(Box::new(Shown { renewed, files }));
+        sandbox.tokens = Some(Box::new(ProjectedTokens { renewed, files }));
     }
 
     fn issue(&self, uid: &str, pod: &Sandbox, marker: &str, now: Instant) -> Option<(String, i64)> {

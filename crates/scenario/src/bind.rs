@@ -5,16 +5,17 @@ use std::collections::VecDeque;
 use api::core::v1::Pod;
 use api::json::Json;
 use api::selector::Selector;
-use api::wire::{Change as WatchChange, Interest, WatchEvent};
+use api::wire::{Change as WatchChange, WatchEvent, WatchSpec};
 use api::{Kind as _, KindInfo};
 use base::{Duration, Instant, Str};
-use cluster::{Body, Cluster, Command, Component, Config, Entry, Process, SchedulerConfig};
-use kubelet::{Image as KubeletImage, Says, Server};
+use cluster::{Body, Cluster, Command, ComponentKind, Config, Entry, Process, SchedulerConfig};
+use kubelet::{DefaultResponse, Image as KubeletImage, Server};
 use network::{Call, HttpRequest, Outcome, Outside, Payload, To, Trace};
 
 use crate::typing::Typing;
 use crate::{
-    Addon, Answer, Ask, Change, ChangeKind, Event, Fault, Happening, Image, Query, Scenario, World,
+    Addon, Answer, Ask, Change, ChangeKind, Event, Fault, Image, Query, Scenario, TimelineEvent,
+    World,
 };
 
 /// Changes that are remembered for checks.
@@ -64,7 +65,7 @@ fn scheduler_of(given: Option<&Json>) -> SchedulerConfig {
 }
 
 fn image(image: &Image) -> KubeletImage {
-    let says = Says::Text(format!("{}\n", image.name).into());
+    let says = DefaultResponse::Text(format!("{}\n", image.name).into());
     let server = Server {
         starts_in: image.starts_in.unwrap_or(Duration::millis(500)),
         errors_per_mille: (image.error_rate.clamp(0.0, 1.0) * 1_000.0).round() as u32,
@@ -81,25 +82,25 @@ fn entry(event: &Event) -> Option<Entry> {
     Some(Entry { at: Instant::START + event.at, command: event.what.command()? })
 }
 
-impl Happening {
+impl TimelineEvent {
     /// What is done to the cluster. Nothing for the end of a fault that does not end.
     pub fn command(&self) -> Option<Command> {
         Some(match self {
-            Happening::Apply(manifests) => Command::Apply(manifests.clone()),
-            Happening::Run(line) => Command::Terminal(line.clone()),
-            Happening::Fail(fault) => Command::Fault(fault_of(fault, true)?),
-            Happening::Mend(fault) => Command::Fault(fault_of(fault, false)?),
+            TimelineEvent::Apply(manifests) => Command::Apply(manifests.clone()),
+            TimelineEvent::Run(line) => Command::Terminal(line.clone()),
+            TimelineEvent::Fail(fault) => Command::Fault(fault_of(fault, true)?),
+            TimelineEvent::Mend(fault) => Command::Fault(fault_of(fault, false)?),
         })
     }
 
     /// What a person did with a command; none for what no file can say, such as typing into a container.
-    pub fn of(command: &Command) -> Option<Happening> {
+    pub fn of(command: &Command) -> Option<TimelineEvent> {
         Some(match command {
-            Command::Apply(manifests) => Happening::Apply(manifests.clone()),
-            Command::Terminal(line) => Happening::Run(line.clone()),
+            Command::Apply(manifests) => TimelineEvent::Apply(manifests.clone()),
+            Command::Terminal(line) => TimelineEvent::Run(line.clone()),
             Command::Fault(fault) => match fault_from(fault)? {
-                (fault, true) => Happening::Fail(fault),
-                (fault, false) => Happening::Mend(fault),
+                (fault, true) => TimelineEvent::Fail(fault),
+                (fault, false) => TimelineEvent::Mend(fault),
             },
             _ => return None,
         })
@@ -119,8 +120,8 @@ fn fault_from(fault: &cluster::Fault) -> Option<(Fault, bool)> {
         F::TerminateMachine(node) => (Fault::MachineGone(node.clone()), true),
         F::CutCloud => (Fault::Cloud, true),
         F::MendCloud => (Fault::Cloud, false),
-        F::Unplug(part, node) => (Fault::Component(part.as_str().into(), node.clone()), true),
-        F::Plug(part, node) => (Fault::Component(part.as_str().into(), node.clone()), false),
+        F::Unplug(part, node) => (Fault::ComponentKind(part.as_str().into(), node.clone()), true),
+        F::Plug(part, node) => (Fault::ComponentKind(part.as_str().into(), node.clone()), false),
         F::Crash { namespace, pod, container, code } => {
             let (namespace, name) = (namespace.clone(), pod.clone());
             let (container, exit_code) = (container.clone(), *code);
@@ -142,8 +143,12 @@ fn fault_of(fault: &Fault, fails: bool) -> Option<cluster::Fault> {
         (Fault::MachineGone(node), true) => F::TerminateMachine(node.clone()),
         (Fault::Cloud, true) => F::CutCloud,
         (Fault::Cloud, false) => F::MendCloud,
-        (Fault::Component(name, node), true) => F::Unplug(Component::parse(name)?, node.clone()),
-        (Fault::Component(name, node), false) => F::Plug(Component::parse(name)?, node.clone()),
+        (Fault::ComponentKind(name, node), true) => {
+            F::Unplug(ComponentKind::parse(name)?, node.clone())
+        }
+        (Fault::ComponentKind(name, node), false) => {
+            F::Plug(ComponentKind::parse(name)?, node.clone())
+        }
         (Fault::Pod { namespace, name, container, exit_code }, true) => F::Crash {
             namespace: namespace.clone(),
             pod: name.clone(),
@@ -213,7 +218,7 @@ impl World for Looking<'_> {
             let found = self.cluster.server().get(info, &namespace, &query.name);
             return found.iter().map(|object| object.to_json()).collect();
         }
-        let interest = Interest { namespace, ..Interest::all(info) };
+        let interest = WatchSpec { namespace, ..WatchSpec::all(info) };
         let list = self.cluster.server().list(&interest).map(|list| list.items).unwrap_or_default();
         list.iter().map(|object| object.to_json()).collect()
     }
@@ -272,11 +277,11 @@ impl World for Looking<'_> {
     }
 
     fn runs(&self, part: &str, node: &str) -> bool {
-        let Some(component) = Component::parse(part) else { return false };
-        if component == Component::ApiServer {
+        let Some(component) = ComponentKind::parse(part) else { return false };
+        if component == ComponentKind::ApiServer {
             return self.cluster.server_running();
         }
-        if let Component::Etcd(id) = component {
+        if let ComponentKind::Etcd(id) = component {
             return self
                 .cluster
                 .etcd_members()
@@ -284,7 +289,7 @@ impl World for Looking<'_> {
                 .any(|member| member.id == id && member.running);
         }
         // The kube-proxies of all nodes are one process.
-        if component == Component::KubeProxy && !node.is_empty() {
+        if component == ComponentKind::KubeProxy && !node.is_empty() {
             let all = self.cluster.process(component, "").filter(|process| process.running);
             return match all.map(|process| &process.body) {
                 Some(Body::Proxy(proxy)) => {
@@ -326,10 +331,10 @@ fn kind_of(query: &Query) -> Option<&'static KindInfo> {
 
 /// A running pod of the default namespace with such labels: somebody inside the cluster.
 fn somebody(cluster: &Cluster, labels: &Selector) -> Option<Str> {
-    let interest = Interest {
+    let interest = WatchSpec {
         namespace: "default".into(),
         labels: labels.clone(),
-        ..Interest::all(Pod::INFO)
+        ..WatchSpec::all(Pod::INFO)
     };
     let pods = cluster.server().list(&interest).ok()?.items;
     pods.iter()
@@ -363,7 +368,7 @@ mod tests {
         cluster.run_for(Duration::secs(20));
         let fault = |component: &str, node: &str| {
             Command::Fault(cluster::Fault::Unplug(
-                Component::parse(component).expect("a known part"),
+                ComponentKind::parse(component).expect("a known part"),
                 node.into(),
             ))
         };

@@ -81,7 +81,7 @@ pub enum Goal {
         text: Str,
     },
     /// A process of the cluster itself.
-    Part {
+    Component {
         /// Its name, such as `kube-scheduler`.
         name: Str,
         /// On which node; empty for any.

@@ -1,24 +1,24 @@
 //! What solves a step, as the page does it: command lines run in the terminal, and what is no command has words of its
 //! own, such as `Unplug kube-scheduler`, which prose can use as well.
 
-use protocol::{Deed, Fault as Broken, Key, Remedy};
+use protocol::{Fault as Broken, Key, Remedy, UserAction};
 
-use crate::file::{Fault, Happening};
+use crate::file::{Fault, TimelineEvent};
 
 /// One thing that somebody does, as the page shows it and does it again.
-pub fn remedy(what: &Happening) -> Remedy {
+pub fn remedy(what: &TimelineEvent) -> Remedy {
     let text = what.words();
     let deed = match what {
-        Happening::Run(line) => Some(Deed::Run(line.to_string())),
-        Happening::Apply(yaml) => {
-            Some(Deed::Run(format!("kubectl apply -f - <<'EOF'\n{}\nEOF", yaml.trim_end())))
+        TimelineEvent::Run(line) => Some(UserAction::Run(line.to_string())),
+        TimelineEvent::Apply(yaml) => {
+            Some(UserAction::Run(format!("kubectl apply -f - <<'EOF'\n{}\nEOF", yaml.trim_end())))
         }
-        Happening::Fail(_) | Happening::Mend(_) => fault(&text).map(Deed::Fault),
+        TimelineEvent::Fail(_) | TimelineEvent::Mend(_) => fault(&text).map(UserAction::Fault),
     };
     Remedy { text, deed }
 }
 
-impl Happening {
+impl TimelineEvent {
     /// What is done, as a person would say or type it.
     pub fn words(&self) -> String {
         let part = |name: &str, node: &str| match node {
@@ -26,21 +26,21 @@ impl Happening {
             node => format!("{name} of {node}"),
         };
         match self {
-            Happening::Run(line) => line.to_string(),
-            Happening::Apply(_) => "Apply the manifests".into(),
-            Happening::Fail(fault) => match fault {
+            TimelineEvent::Run(line) => line.to_string(),
+            TimelineEvent::Apply(_) => "Apply the manifests".into(),
+            TimelineEvent::Fail(fault) => match fault {
                 Fault::Node(node) => format!("Switch off {node}"),
                 Fault::Link(node) => format!("Cut off {node}"),
-                Fault::Component(name, node) => format!("Unplug {}", part(name, node)),
+                Fault::ComponentKind(name, node) => format!("Unplug {}", part(name, node)),
                 Fault::Pod { namespace, name, .. } => format!("Kill {namespace}/{name}"),
                 Fault::Machine(node) => format!("Stop the machine of {node}"),
                 Fault::MachineGone(node) => format!("Terminate the machine of {node}"),
                 Fault::Cloud => "Silence the cloud provider".into(),
             },
-            Happening::Mend(fault) => match fault {
+            TimelineEvent::Mend(fault) => match fault {
                 Fault::Node(node) => format!("Switch on {node}"),
                 Fault::Link(node) => format!("Join {node}"),
-                Fault::Component(name, node) => format!("Plug in {}", part(name, node)),
+                Fault::ComponentKind(name, node) => format!("Plug in {}", part(name, node)),
                 Fault::Machine(node) => format!("Start the machine of {node}"),
                 Fault::Cloud => "Let the cloud provider answer".into(),
                 Fault::Pod { .. } | Fault::MachineGone(_) => "Wait".into(),
@@ -74,27 +74,27 @@ pub(crate) fn fault(words: &str) -> Option<Broken> {
 mod tests {
     use super::*;
 
-    fn check(what: Happening, text: &str, deed: Option<Deed>) {
+    fn check(what: TimelineEvent, text: &str, deed: Option<UserAction>) {
         assert_eq!(remedy(&what), Remedy { text: text.into(), deed });
     }
 
     #[test]
     fn what_is_no_command_can_be_done_by_a_button() {
-        let kubelet = Fault::Component("kubelet".into(), "node-2".into());
-        let deed = Deed::Fault(Broken::Plug("part/kubelet/node-2".into()));
-        check(Happening::Mend(kubelet), "Plug in kubelet of node-2", Some(deed));
-        let deed = Deed::Fault(Broken::NodeOff("node/node-1".into()));
-        check(Happening::Fail(Fault::Node("node-1".into())), "Switch off node-1", Some(deed));
+        let kubelet = Fault::ComponentKind("kubelet".into(), "node-2".into());
+        let deed = UserAction::Fault(Broken::Plug("part/kubelet/node-2".into()));
+        check(TimelineEvent::Mend(kubelet), "Plug in kubelet of node-2", Some(deed));
+        let deed = UserAction::Fault(Broken::NodeOff("node/node-1".into()));
+        check(TimelineEvent::Fail(Fault::Node("node-1".into())), "Switch off node-1", Some(deed));
         check(
-            Happening::Run("kubectl get pods".into()),
+            TimelineEvent::Run("kubectl get pods".into()),
             "kubectl get pods",
-            Some(Deed::Run("kubectl get pods".into())),
+            Some(UserAction::Run("kubectl get pods".into())),
         );
         assert_eq!(fault("Unplugged"), None);
     }
 
     #[test]
     fn what_only_a_provider_does_has_words_alone() {
-        check(Happening::Fail(Fault::Cloud), "Silence the cloud provider", None);
+        check(TimelineEvent::Fail(Fault::Cloud), "Silence the cloud provider", None);
     }
 }

@@ -19,7 +19,7 @@ pub use lesson::{Failed, Hint, Leads, Predict, Quiz, Step, Truth, Wrong};
 pub use outfit::{Image, ViewSpec};
 pub use spec::{Addon, ClusterSpec};
 pub(crate) use spec::{PROXY_DELAY_MAX, REPLICAS_MAX, bare_text, groups_of};
-pub use timeline::{Event, Fault, Happening};
+pub use timeline::{Event, Fault, TimelineEvent};
 pub use variants::Variant;
 
 /// Whether a file has steps.

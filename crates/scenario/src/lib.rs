@@ -36,8 +36,8 @@ pub use check::{Check, Goal, Lack, Progress, Verdict};
 pub use class::{Grader, HandIn, Rows, plain_name, seat, table};
 pub use deeds::remedy;
 pub use file::{
-    Addon, ClusterSpec, Event, Failed, Fault, Happening, Hint, Image, Kind, Leads, Predict, Quiz,
-    Scenario, Step, Truth, Variant, ViewSpec, Wrong,
+    Addon, ClusterSpec, Event, Failed, Fault, Hint, Image, Kind, Leads, Predict, Quiz, Scenario,
+    Step, TimelineEvent, Truth, Variant, ViewSpec, Wrong,
 };
 pub use link::{Fragment, LinkError, Meter, Origin, Share, Talk, Unrepeatable, parse_fragment};
 pub use names::{Names, places};
@@ -49,7 +49,7 @@ pub use real::{Copied, copy};
 pub use record::Recorder;
 pub use report::{Report, Seen};
 pub use script::{Played, Script, ScriptError};
-pub use session::{Session, Standing};
+pub use session::{LessonProgress, Session};
 pub use short::short;
 pub use span::{format_span, parse_span};
 pub use world::{Answer, Ask, Change, ChangeKind, Query, World};

@@ -22,7 +22,7 @@ use cluster::{Command, Entry, read_log};
 use crate::catalogue;
 use crate::file::{ClusterSpec, Scenario, ViewSpec};
 use crate::read::{Invalid, distance};
-use crate::session::Standing;
+use crate::session::LessonProgress;
 
 pub use talk::Talk;
 
@@ -78,7 +78,7 @@ pub struct Share {
     /// Who did it; empty where nobody says.
     pub by: Str,
     /// Where they stand in the open step. A link for others leaves it out, and so gives no answer away.
-    pub standing: Option<Standing>,
+    pub standing: Option<LessonProgress>,
     /// The lesson that they record, see [`Recorder::keep`](crate::Recorder::keep); empty where there is none.
     pub recording: Str,
 }

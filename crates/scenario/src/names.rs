@@ -66,10 +66,10 @@ fn with_word(text: &str, old: &str, new: &str) -> String {
 }
 
 /// Everybody who ever had a role in a run, in the order in which they were made.
-struct Cast<'a>(BTreeMap<(&'static str, Str), Vec<&'a Key>>);
+struct NameMap<'a>(BTreeMap<(&'static str, Str), Vec<&'a Key>>);
 
-impl<'a> Cast<'a> {
-    fn of(cluster: &'a Cluster) -> Cast<'a> {
+impl<'a> NameMap<'a> {
+    fn of(cluster: &'a Cluster) -> NameMap<'a> {
         let kinds = [Pod::INFO.kind, ReplicaSet::INFO.kind];
         let made = cluster.server().writes().filter(|write| write.verb == "create");
         let made = made.filter(|write| kinds.contains(&write.kind.kind));
@@ -80,7 +80,7 @@ impl<'a> Cast<'a> {
             }
         }
         all.values_mut().for_each(|names| names.reverse());
-        Cast(all)
+        NameMap(all)
     }
 
     /// Those with the role that a name tells.
@@ -101,7 +101,7 @@ pub fn places(log: &[Entry], cluster: &Cluster) -> Vec<u32> {
     if names.is_empty() || !is_whole {
         return Vec::new();
     }
-    let cast = Cast::of(cluster);
+    let cast = NameMap::of(cluster);
     let place = |name: &str| cast.like(name).iter().position(|own| own.name == *name);
     names.into_iter().map(|name| place(name).map_or(0, |at| at as u32 + 1)).collect()
 }
@@ -130,7 +130,7 @@ impl Names {
         if names.is_empty() {
             return;
         }
-        let cast = Cast::of(cluster);
+        let cast = NameMap::of(cluster);
         let mut changed = text.clone();
         for name in names {
             if let Some(now) = self.now(name, cast.like(name), cluster) {
@@ -197,7 +197,7 @@ mod tests {
         cluster.command(Command::Terminal(line.into()));
         cluster.run_for(Duration::secs(5));
         let pods: Vec<Str> =
-            Cast::of(&cluster).like("web-bcdfg").iter().map(|key| key.name.clone()).collect();
+            NameMap::of(&cluster).like("web-bcdfg").iter().map(|key| key.name.clone()).collect();
         assert_eq!(pods.len(), 3);
         (cluster, pods)
     }

@@ -1,7 +1,7 @@
 //! A headless run of a scenario from start to end.
 
 use api::json::Json;
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use base::{Duration, Instant};
 use cluster::{Cluster, Entry};
 
@@ -85,7 +85,7 @@ impl Follower {
     /// Begins to follow; what is there already counts as added at the start.
     pub fn new(cluster: &mut Cluster) -> Follower {
         let kinds = api::KINDS.iter().filter(|kind| !is_restless(kind.kind));
-        let watches = kinds.filter_map(|kind| cluster.watch(Interest::all(kind))).collect();
+        let watches = kinds.filter_map(|kind| cluster.watch(WatchSpec::all(kind))).collect();
         Follower { watches, history: History::default() }
     }
 
@@ -111,7 +111,7 @@ pub(crate) fn objects(cluster: &Cluster) -> Vec<Json> {
         if apiserver::registry::of(kind).is_none_or(|row| row.stored.is_some()) {
             continue;
         }
-        let list = cluster.server().list(&Interest::all(kind)).map(|list| list.items);
+        let list = cluster.server().list(&WatchSpec::all(kind)).map(|list| list.items);
         objects.extend(list.unwrap_or_default().iter().map(|object| object.to_json().sorted()));
     }
     objects

@@ -56,7 +56,7 @@ impl<'d> Reader<'d> {
     /// The fields of the whole file.
     pub fn root<'r>(&'r self) -> Fields<'r> {
         Fields {
-            reader: Complaints(self),
+            reader: Diagnostics(self),
             path: String::new(),
             value: &self.document.value,
             known: RefCell::default(),
@@ -76,9 +76,9 @@ impl<'d> Reader<'d> {
 
 /// Takes complaints about paths of a file.
 #[derive(Clone, Copy)]
-struct Complaints<'r>(&'r Reader<'r>);
+struct Diagnostics<'r>(&'r Reader<'r>);
 
-impl Complaints<'_> {
+impl Diagnostics<'_> {
     fn complain(self, path: &str, message: String) {
         let position = self.0.document.locate(path).map(|place| place.mark());
         self.0.problems.borrow_mut().push(Problem { position, message });
@@ -95,7 +95,7 @@ pub(crate) enum Entry<'r> {
 
 /// The fields of one object of a file. Whoever reads one calls [`Fields::finish`] in the end.
 pub(crate) struct Fields<'r> {
-    reader: Complaints<'r>,
+    reader: Diagnostics<'r>,
     path: String,
     value: &'r Json,
     known: RefCell<Vec<&'static str>>,

@@ -11,7 +11,7 @@ use cluster::{Cluster, Command, Entry, Fault};
 
 use crate::bind::{History, Looking};
 use crate::check::{Goal, Verdict};
-use crate::file::{Happening, Scenario, Variant, ViewSpec};
+use crate::file::{Scenario, TimelineEvent, Variant, ViewSpec};
 use crate::names::{made_up, role};
 use crate::outcome::objects;
 use crate::real::{loosen, wished_for};
@@ -114,8 +114,8 @@ impl Recorder {
             let typed = |entry: &&Entry| matches!(entry.command, Command::Terminal(_));
             did.extend(self.done(cluster).iter().rev().find(typed));
         }
-        let did: Vec<Happening> =
-            did.into_iter().filter_map(|entry| Happening::of(&entry.command)).collect();
+        let did: Vec<TimelineEvent> =
+            did.into_iter().filter_map(|entry| TimelineEvent::of(&entry.command)).collect();
         let solution: Vec<Json> = did.iter().map(|what| self.told(what)).collect();
         let said = Json::Array(solution.clone()).to_string();
         let mut checks = if reads { Vec::new() } else { self.checks(cluster, &said) };
@@ -130,7 +130,7 @@ impl Recorder {
         checks.retain(|check| self.tells(&step, check, &solution, cluster));
         checks.truncate(CHECKS_MAX);
         // It only asks, or all that it changed is another in every run.
-        if let Some(Happening::Run(line)) = did.last().filter(|_| checks.is_empty()) {
+        if let Some(TimelineEvent::Run(line)) = did.last().filter(|_| checks.is_empty()) {
             checks.push(ran(line));
         }
         if checks.is_empty() || solution.is_empty() {
@@ -172,8 +172,8 @@ impl Recorder {
     }
 
     /// One thing of a solution, as a file has it. Names that the cluster has made up are other ones for everybody else.
-    fn told(&self, what: &Happening) -> Json {
-        let Happening::Run(line) = what else { return what.to_json() };
+    fn told(&self, what: &TimelineEvent) -> Json {
+        let TimelineEvent::Run(line) = what else { return what.to_json() };
         let mut line = line.to_string();
         for name in made_up(&line).into_iter().map(str::to_owned).collect::<Vec<_>>() {
             if let Some(found) = self.by_labels(&name) {
@@ -249,7 +249,7 @@ fn manifests(cluster: &Cluster, file: &Json) -> String {
 /// What was broken and mended, as entries of a timeline.
 fn faults(log: &[Entry]) -> Vec<Json> {
     let broken = log.iter().filter(|entry| matches!(entry.command, Command::Fault(_)));
-    broken.filter_map(|entry| Some(Happening::of(&entry.command)?.to_json())).collect()
+    broken.filter_map(|entry| Some(TimelineEvent::of(&entry.command)?.to_json())).collect()
 }
 
 fn file(start: &[(Str, Json)], view: Option<&ViewSpec>, title: &str, steps: &[Json]) -> String {
@@ -280,13 +280,13 @@ fn name_of(title: &str) -> String {
 }
 
 /// The commands of a step as its text, where nobody has written one.
-fn prose(solution: &[Json], did: &[Happening]) -> String {
+fn prose(solution: &[Json], did: &[TimelineEvent]) -> String {
     let mut text = String::from("Do this, and watch the diagram:\n\n");
     for (told, what) in solution.iter().zip(did) {
         let line = told.as_str().map_or_else(|| what.words(), str::to_owned);
-        let way = if matches!(what, Happening::Run(_)) { "{run}" } else { "{do}" };
+        let way = if matches!(what, TimelineEvent::Run(_)) { "{run}" } else { "{do}" };
         match what {
-            Happening::Apply(yaml) => text += &format!("```\n{}\n```\n", yaml.trim_end()),
+            TimelineEvent::Apply(yaml) => text += &format!("```\n{}\n```\n", yaml.trim_end()),
             _ if line.contains(['`', '\n']) => text += &format!("```\n{line}\n```\n"),
             _ => text += &format!("- `{line}`{way}\n"),
         }

@@ -7,7 +7,7 @@ use std::fmt::Write as _;
 
 use base::Duration;
 
-use crate::session::Standing;
+use crate::session::LessonProgress;
 
 /// A run, as it is saved, or reported after a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub struct Report {
     /// The open step of a lesson, counted from 1, and since when.
     pub step: Option<(u32, Duration)>,
     /// Where somebody stands in it.
-    pub standing: Option<Standing>,
+    pub standing: Option<LessonProgress>,
     /// The scenario file of the run.
     pub scenario: String,
     /// What was done, as `cluster::write_log` writes it. The last line may be what crashed.
@@ -99,8 +99,8 @@ impl Report {
     }
 
     /// Where somebody stands in that step.
-    pub fn read_standing(text: &str) -> Option<Standing> {
-        Standing::parse(text.lines().find_map(|line| line.strip_prefix(STANDING))?)
+    pub fn read_standing(text: &str) -> Option<LessonProgress> {
+        LessonProgress::parse(text.lines().find_map(|line| line.strip_prefix(STANDING))?)
     }
 
     /// What a replay needs besides the log: the scenario, where the text holds one, and the last moment.
@@ -140,7 +140,7 @@ mod tests {
             message: "one\ntwo".into(),
             seen,
             step: Some((2, Duration::secs(5))),
-            standing: Some(Standing { answer: Some(1), ..Standing::default() }),
+            standing: Some(LessonProgress { answer: Some(1), ..LessonProgress::default() }),
             scenario: scenario.into(),
             log: log.into(),
         };

@@ -16,7 +16,7 @@ use crate::prose;
 use crate::world::World;
 use opened::Opened;
 
-pub use standing::Standing;
+pub use standing::LessonProgress;
 
 /// How far somebody is in a lesson.
 ///
@@ -55,13 +55,13 @@ impl Session {
     }
 
     /// What the log of the cluster does not tell of it.
-    pub fn standing(&self) -> Standing {
+    pub fn standing(&self) -> LessonProgress {
         let (first, begun) = (self.begun.0, self.begun.1 - Instant::START);
-        Standing { first, begun, ..self.steps[self.at].standing() }
+        LessonProgress { first, begun, ..self.steps[self.at].standing() }
     }
 
     /// Takes that over, once the run is where it was then.
-    pub fn resume(&mut self, kept: &Standing) {
+    pub fn resume(&mut self, kept: &LessonProgress) {
         self.set_begun(kept.first, Instant::START + kept.begun);
         self.steps[self.at].resume(kept);
     }

@@ -1,7 +1,7 @@
 //! Whatever somebody records is a lesson that can be proven: it passes `orrery lesson check`.
 
 use base::Duration;
-use cluster::{Cluster, Command, Component, Fault};
+use cluster::{Cluster, Command, ComponentKind, Fault};
 use scenario::{Recorder, Scenario, prove};
 
 const FILE: &str = include_str!("../../session/src/default.yaml");
@@ -73,8 +73,8 @@ fn objects_that_are_made_changed_and_deleted() {
 
 #[test]
 fn a_part_that_is_unplugged() {
-    let unplug = Command::Fault(Fault::Unplug(Component::Scheduler, "".into()));
-    let plug = Command::Fault(Fault::Plug(Component::Scheduler, "".into()));
+    let unplug = Command::Fault(Fault::Unplug(ComponentKind::Scheduler, "".into()));
+    let plug = Command::Fault(Fault::Plug(ComponentKind::Scheduler, "".into()));
     check(&[], &[&[unplug], &[plug]]);
 }
 

@@ -11,7 +11,7 @@ mod scripts;
 mod settled;
 
 use base::{Duration, Instant, Rng, Str};
-use cluster::{Cluster, Command, Component, Entry, Fault};
+use cluster::{Cluster, Command, ComponentKind, Entry, Fault};
 
 use settled::{Ranges, Settled, difference};
 
@@ -34,8 +34,11 @@ const AUTOSCALED: &[&str] = &["autoscaling", "metrics"];
 const FORGOTTEN: Duration = Duration::mins(6);
 
 /// What is restarted; the last only where there is a cloud.
-const PARTS: &[Component] =
-    &[Component::ControllerManager, Component::Scheduler, Component::CloudControllerManager];
+const PARTS: &[ComponentKind] = &[
+    ComponentKind::ControllerManager,
+    ComponentKind::Scheduler,
+    ComponentKind::CloudControllerManager,
+];
 
 /// A scenario as it went without a restart.
 struct Run {
@@ -83,7 +86,7 @@ impl Run {
     }
 
     /// Whether the scenario itself leaves the part alone, and running, from `moment` on for a while.
-    fn is_running(&self, part: Component, moment: Instant, away: Duration) -> bool {
+    fn is_running(&self, part: ComponentKind, moment: Instant, away: Duration) -> bool {
         let touched = |entry: &&Entry| matches!(&entry.command, Command::Fault(Fault::Unplug(c, _) | Fault::ShutDown(c, _) | Fault::Plug(c, _)) if *c == part);
         let runs = |entry: &Entry| matches!(entry.command, Command::Fault(Fault::Plug(..)));
         let back = moment + away;
@@ -94,7 +97,7 @@ impl Run {
     }
 
     /// What differs after `part` was away from `moment` on for a while.
-    fn restarted(&self, part: Component, moment: Instant, away: Duration) -> Option<String> {
+    fn restarted(&self, part: ComponentKind, moment: Instant, away: Duration) -> Option<String> {
         let before = self.checkpoints.iter().rev().find(|(at, ..)| *at <= moment)?;
         let (mut cluster, back) = (before.2.clone(), moment + away);
         let mut faults =

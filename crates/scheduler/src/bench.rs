@@ -14,7 +14,7 @@ use api::object::{Kind as _, Object};
 use api::wire::{Answer, Change, Subresource, Verb, WatchEvent};
 use api::{Map, PlacedSpec, Quantity};
 use base::{Duration, Instant, Str, lit};
-use client::{Input, Outbox, Part as _};
+use client::{Component as _, Input, Outbox};
 
 use crate::Scheduler;
 

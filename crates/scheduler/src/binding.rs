@@ -28,7 +28,7 @@ pub(crate) enum Asked {
     /// A step towards the volumes of a pod.
     Volume(Key),
     /// An event of a profile's recorder.
-    Note(Str, u64),
+    EventSpec(Str, u64),
     /// The Lease of the election.
     Lease,
     /// An event of the election.
@@ -181,7 +181,7 @@ impl Scheduler {
                     self.unbind(now, &key, &why, out);
                 }
             }
-            Some(Asked::Note(name, token)) => {
+            Some(Asked::EventSpec(name, token)) => {
                 if let Some(recorder) = self.recorders.get_mut(&name) {
                     recorder.answered(token, &reply);
                 }

@@ -144,7 +144,7 @@ fn pods_placed_at_the_same_moment_see_each_other() {
 fn a_restart_forgets_everything_and_schedules_what_is_listed() {
     let mut bench = bench(&["a cpu=2"], &["x cpu=1"]);
     let mut out = client::Outbox::default();
-    use client::Part as _;
+    use client::Component as _;
     bench.part.handle(bench.now, client::Input::Start, &mut out);
     assert_eq!(bench.part.queue_lengths(), (0, 0, 0));
     assert!(bench.part.decision("default", "x").is_none());

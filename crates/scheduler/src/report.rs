@@ -6,7 +6,7 @@ use api::object::{Key, Kind};
 use api::time::Time;
 use api::wire::{Patch, Request, Subresource, Verb};
 use base::{Instant, lit};
-use client::plan::Note;
+use client::plan::EventSpec;
 
 /// The condition of a pod that found no node.
 pub fn unschedulable(now: Instant, pod: &Pod, reason: &str, message: &str) -> PodCondition {
@@ -99,8 +99,8 @@ pub fn reference(pod: &Pod) -> ObjectReference {
 }
 
 /// A note about a pod.
-pub fn note(pod: &Pod, type_: &str, reason: &str, message: &str) -> Note {
-    Note {
+pub fn note(pod: &Pod, type_: &str, reason: &str, message: &str) -> EventSpec {
+    EventSpec {
         about: reference(pod),
         type_: type_.into(),
         reason: reason.into(),

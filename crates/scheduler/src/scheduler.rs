@@ -12,9 +12,9 @@ use api::object::{Key, Kind, Object};
 use api::policy::v1::PodDisruptionBudget;
 use api::selector::Selector;
 use api::storage::v1::{CSIDriver, CSINode, CSIStorageCapacity, StorageClass};
-use api::wire::{Cause, Interest, Request, Trigger, WatchEvent};
+use api::wire::{Cause, Request, Trigger, WatchEvent, WatchSpec};
 use base::{BTreeMap, HashMap, Instant, Rng, Str, lit};
-use client::{Caches, Delta, Input, Outbox, Part, Recorder};
+use client::{Caches, Component, Delta, Input, Outbox, Recorder};
 
 use crate::binding::{Asked, Pending};
 use crate::cache::{Cache, ClassId};
@@ -419,13 +419,13 @@ impl Scheduler {
     }
 }
 
-impl Part for Scheduler {
+impl Component for Scheduler {
     fn name(&self) -> &str {
         "kube-scheduler"
     }
 
-    fn interests(&self) -> Vec<Interest> {
-        kinds().iter().map(|kind| Interest::all(kind)).collect()
+    fn interests(&self) -> Vec<WatchSpec> {
+        kinds().iter().map(|kind| WatchSpec::all(kind)).collect()
     }
 
     fn handle(&mut self, now: Instant, input: Input, out: &mut Outbox) {

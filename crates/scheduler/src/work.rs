@@ -56,7 +56,7 @@ impl Scheduler {
             events.extend(drained.map(|(token, request)| (name.clone(), token, request)));
         }
         for (name, token, request) in events {
-            self.send(out, Asked::Note(name, token), request);
+            self.send(out, Asked::EventSpec(name, token), request);
         }
     }
 

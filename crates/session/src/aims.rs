@@ -1,7 +1,7 @@
 //! What a lesson still misses, in the keys and kinds of the stage.
 
 use api::Key;
-use protocol::Aim;
+use protocol::GoalMarker;
 use scenario::Lack;
 use viewmodel::{key_of, key_of_part, kind_of};
 
@@ -9,20 +9,22 @@ use viewmodel::{key_of, key_of_part, kind_of};
 const AIMS_MAX: usize = 12;
 
 /// The same for the stage. What no diagram knows is left out.
-pub fn of(lacks: &[Lack]) -> Vec<Aim> {
+pub fn of(lacks: &[Lack]) -> Vec<GoalMarker> {
     let info = |kind: &str| api::KINDS.iter().copied().find(|info| info.kind == kind);
     let aim = |lack: &Lack| {
         Some(match lack {
-            Lack::Missing { kind, name, count, .. } => {
-                Aim::Missing { kind: kind_of(info(kind)?), name: name.to_string(), count: *count }
-            }
+            Lack::Missing { kind, name, count, .. } => GoalMarker::Missing {
+                kind: kind_of(info(kind)?),
+                name: name.to_string(),
+                count: *count,
+            },
             Lack::Wrong { kind, namespace, name } => {
-                Aim::Wrong(key_of(info(kind)?, &Key::new(namespace.clone(), name.clone())))
+                GoalMarker::Wrong(key_of(info(kind)?, &Key::new(namespace.clone(), name.clone())))
             }
-            Lack::Part { name, node } => Aim::Wrong(key_of_part(name, node)),
+            Lack::Component { name, node } => GoalMarker::Wrong(key_of_part(name, node)),
         })
     };
-    let mut aims: Vec<Aim> = Vec::new();
+    let mut aims: Vec<GoalMarker> = Vec::new();
     for found in lacks.iter().filter_map(aim).take(AIMS_MAX) {
         // Two checks may miss the same thing.
         if !aims.contains(&found) {

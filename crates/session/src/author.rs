@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use protocol::{AppliedLine, Message, RecordCommand, Recording, Start, TerminalMessage};
-use scenario::{Happening, Origin, Recorder, Scenario, remedy};
+use scenario::{Origin, Recorder, Scenario, TimelineEvent, remedy};
 
 use crate::run::Run;
 use crate::{Host, apply};
@@ -90,7 +90,7 @@ impl Host {
         let state = run.and_then(|run| {
             let open = run.recorder.as_ref()?;
             let done =
-                open.done(run.live()).iter().filter_map(|entry| Happening::of(&entry.command));
+                open.done(run.live()).iter().filter_map(|entry| TimelineEvent::of(&entry.command));
             let done = done.map(|what| remedy(&what)).take(DONE_MAX).collect();
             Some(Recording { step: open.steps() as u32 + 1, done })
         });

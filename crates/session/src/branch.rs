@@ -13,7 +13,7 @@ use scenario::{History, Looking, Session};
 use viewmodel::Remembered;
 
 use crate::aims;
-use crate::deeds::{self, Deed};
+use crate::deeds::{self, UserAction};
 use crate::feed::{Feed, instant, micros};
 use crate::run::{Run, Typed};
 
@@ -45,7 +45,7 @@ pub struct Own {
     /// The same as it was, oldest first.
     pub lessons: VecDeque<(Instant, Session)>,
     /// What was done.
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<UserAction>,
     /// What the diagrams remember of it, while another one runs.
     memory: Remembered,
     /// The eyes on it, then.

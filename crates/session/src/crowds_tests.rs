@@ -5,7 +5,7 @@ use api::{Decode, Json, Object};
 use base::{Duration, Instant};
 use diagram::{Board, Size, layout};
 use protocol::{Subscription, View};
-use viewmodel::{Silent, Views};
+use viewmodel::{NoFacts, Views};
 
 /// A diagram of objects that are told as JSON.
 struct Stage {
@@ -31,7 +31,7 @@ impl Stage {
 
     /// What is wrong with the drawing. It never has more items than this.
     fn check(&mut self, items_max: usize) {
-        for frame in self.views.frame(&Silent).0 {
+        for frame in self.views.frame(&NoFacts).0 {
             self.board.apply(&frame);
         }
         assert!(self.board.len() <= items_max, "{} items", self.board.len());
@@ -182,7 +182,7 @@ fn a_thousand_objects_a_second_come_and_go_and_nothing_grows() {
             if ms % FRAME != FRAME - 1 {
                 continue;
             }
-            let frames = stage.views.frame(&Silent).0;
+            let frames = stage.views.frame(&NoFacts).0;
             frames.iter().for_each(|frame| stage.board.apply(frame));
             let scene = layout(row.view, &stage.board, Size { w: 994.0, h: 580.0 });
             assert_eq!(scene.faults(), [""; 0], "{}", row.name);

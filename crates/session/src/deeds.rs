@@ -12,7 +12,7 @@ const WRITES_MAX: usize = 12;
 
 /// Something that was done.
 #[derive(Clone, Debug)]
-pub struct Deed {
+pub struct UserAction {
     /// Its place in the log, from 1.
     pub number: u32,
     /// When.
@@ -23,30 +23,31 @@ pub struct Deed {
     pub fault: bool,
 }
 
-impl Deed {
+impl UserAction {
     /// An entry of the log, if it changed something; `wrote` knows the commands that wrote.
-    fn of(entry: &Entry, number: u32, mut wrote: impl FnMut(u32) -> bool) -> Option<Deed> {
+    fn of(entry: &Entry, number: u32, mut wrote: impl FnMut(u32) -> bool) -> Option<UserAction> {
         let fault = matches!(entry.command, Command::Fault(_));
-        let deed = || Deed { number, at: entry.at, text: entry.command.words(), fault };
+        let deed = || UserAction { number, at: entry.at, text: entry.command.words(), fault };
         (fault || wrote(number)).then(deed)
     }
 }
 
 /// Everything that was done to a cluster, as far as its ledger goes back.
-pub fn all(cluster: &Cluster) -> Vec<Deed> {
+pub fn all(cluster: &Cluster) -> Vec<UserAction> {
     let command =
         |trigger| if let Trigger::Command(number) = trigger { Some(number) } else { None };
     let wrote: BTreeSet<u32> =
         cluster.server().writes().filter_map(|write| command(write.cause.trigger)).collect();
     let log = cluster.log().iter().zip(1..);
-    log.filter_map(|(entry, number)| Deed::of(entry, number, |n| wrote.contains(&n))).collect()
+    log.filter_map(|(entry, number)| UserAction::of(entry, number, |n| wrote.contains(&n)))
+        .collect()
 }
 
 /// What the last command did, if it changed anything since a revision.
-pub fn last(cluster: &Cluster, revision: i64) -> Option<Deed> {
+pub fn last(cluster: &Cluster, revision: i64) -> Option<UserAction> {
     let (entry, number) = (cluster.log().last()?, cluster.log().len() as u32);
     let mut fresh = cluster.server().writes().take_while(|write| write.revision > revision);
-    Deed::of(entry, number, |n| fresh.any(|write| write.cause.trigger == Trigger::Command(n)))
+    UserAction::of(entry, number, |n| fresh.any(|write| write.cause.trigger == Trigger::Command(n)))
 }
 
 /// The command that the state of an object goes back to, by its place in the log.

@@ -11,7 +11,7 @@ mod fields;
 mod hints;
 mod place;
 
-use protocol::{Ask, EditorCommand, Message, Problem, Template, Told};
+use protocol::{Ask, EditorCommand, EditorReply, Message, Problem, Template};
 
 use crate::Host;
 
@@ -28,20 +28,20 @@ impl Host {
     pub fn answer(&mut self, command: EditorCommand) -> Message {
         let cluster = self.run.as_ref().map(|run| &run.cluster);
         let answer = match command.ask {
-            Ask::Check { text } if text.len() > TEXT_MAX => Told::Remarks(Vec::new()),
-            Ask::Check { text } => Told::Remarks(check::problems(&text)),
+            Ask::Check { text } if text.len() > TEXT_MAX => EditorReply::Remarks(Vec::new()),
+            Ask::Check { text } => EditorReply::Remarks(check::problems(&text)),
             Ask::Look { text, line, column } => {
                 hints::look(&text, line as usize, column as usize, cluster)
             }
-            Ask::Compare { text } => {
-                Told::Remarks(cluster.map_or_else(Vec::new, |own| compare::remarks(&text, own)))
-            }
-            Ask::Clean { text } => Told::Text(clean::clean(&text)),
+            Ask::Compare { text } => EditorReply::Remarks(
+                cluster.map_or_else(Vec::new, |own| compare::remarks(&text, own)),
+            ),
+            Ask::Clean { text } => EditorReply::Text(clean::clean(&text)),
             Ask::Files(files) => {
                 self.drafts.set(files);
-                Told::Remarks(Vec::new())
+                EditorReply::Remarks(Vec::new())
             }
-            Ask::Templates => Told::Templates(templates()),
+            Ask::Templates => EditorReply::Templates(templates()),
         };
         Message::Editor(protocol::EditorMessage { number: command.number, answer })
     }

@@ -2,7 +2,7 @@
 
 use base::Str;
 use cluster::faults::is_member;
-use cluster::{Component, Fault};
+use cluster::{ComponentKind, Fault};
 
 /// The exit code of a process that was killed.
 const KILLED: i32 = 137;
@@ -42,9 +42,9 @@ fn far_end(a: &str, b: &str) -> Option<Str> {
     node(a).or_else(|| node(b)).or_else(|| member(a).or_else(|| member(b)).map(Str::from))
 }
 
-fn part(key: &str) -> Option<(Component, Str)> {
+fn part(key: &str) -> Option<(ComponentKind, Str)> {
     let (name, node) = viewmodel::part_of_key(key)?;
-    Some((Component::parse(name)?, node.into()))
+    Some((ComponentKind::parse(name)?, node.into()))
 }
 
 /// Whether the key is that of the cloud provider.

@@ -4,16 +4,16 @@ use std::ops::Range;
 
 use api::core::v1::{Event, Pod};
 use api::object::Key;
-use api::wire::{Change as WatchChange, Interest, Trigger, WatchEvent};
+use api::wire::{Change as WatchChange, Trigger, WatchEvent, WatchSpec};
 use api::{Kind as _, KindInfo};
 use apiserver::WatchId;
 use apiserver::ledger::WriteRecord;
 use base::{BTreeMap, Instant};
-use cluster::{Body, Cluster, Component, MemberState};
-use kubelet::Passing;
+use cluster::{Body, Cluster, ComponentKind, MemberState};
+use kubelet::LifecycleEvent;
 use network::Family;
 use protocol::{Answer, Kind, View};
-use viewmodel::{Facts, Infra, Machine, Part, Remembered, Source, Usage, Views, Write};
+use viewmodel::{Component, Facts, Infra, Machine, Remembered, Source, Usage, Views, Write};
 
 use scenario::History;
 
@@ -81,13 +81,13 @@ impl Feed {
         let mut feed = Feed { revision: cluster.server().revision(), ..Feed::default() };
         let kinds = KINDS.iter().filter_map(|kind| kind_named(kind));
         kinds.for_each(|kind| feed.follow(cluster, kind));
-        feed.events = cluster.watch(Interest::all(Event::INFO));
+        feed.events = cluster.watch(WatchSpec::all(Event::INFO));
         feed.discover(cluster);
         feed
     }
 
     fn follow(&mut self, cluster: &mut Cluster, kind: &'static KindInfo) {
-        self.watches.extend(cluster.watch(Interest::all(kind)).map(|watch| (kind, watch)));
+        self.watches.extend(cluster.watch(WatchSpec::all(kind)).map(|watch| (kind, watch)));
     }
 
     /// Follows the custom kinds that diagrams know.
@@ -119,7 +119,7 @@ impl Feed {
         }
         let kinds = self.watches.iter().map(|(kind, _)| *kind);
         let list = |kind| {
-            let list = cluster.server().list(&Interest::all(kind));
+            let list = cluster.server().list(&WatchSpec::all(kind));
             list.map(|list| list.items).unwrap_or_default()
         };
         let lists = kinds.map(|kind| (kind.kind, list(kind))).collect();
@@ -172,10 +172,16 @@ impl Feed {
         for moment in cluster.take_moments() {
             let pod = Key::new(moment.pod.0, moment.pod.1);
             match moment.what {
-                Passing::Asked => views.passes(moment.at, &pod, viewmodel::Passing::Asked),
-                Passing::Closed => views.passes(moment.at, &pod, viewmodel::Passing::Closed),
-                Passing::Gone => views.passes(moment.at, &pod, viewmodel::Passing::Gone),
-                Passing::Probed(told) => views.probed(moment.at, &pod, &probed(told)),
+                LifecycleEvent::Asked => {
+                    views.passes(moment.at, &pod, viewmodel::LifecycleEvent::Asked)
+                }
+                LifecycleEvent::Closed => {
+                    views.passes(moment.at, &pod, viewmodel::LifecycleEvent::Closed)
+                }
+                LifecycleEvent::Gone => {
+                    views.passes(moment.at, &pod, viewmodel::LifecycleEvent::Gone)
+                }
+                LifecycleEvent::Probed(told) => views.probed(moment.at, &pod, &probed(told)),
             }
         }
         views.pass(now);
@@ -210,7 +216,7 @@ impl Facts for Known<'_> {
     }
 
     fn let_go(&self, node: &str, to: network::SocketAddr, pod: network::IpAddr) -> Option<Instant> {
-        match &self.1.process(Component::KubeProxy, "")?.body {
+        match &self.1.process(ComponentKind::KubeProxy, "")?.body {
             Body::Proxy(proxy) => proxy.let_go(node, to, pod),
             _ => None,
         }
@@ -243,7 +249,7 @@ impl Facts for Known<'_> {
     }
 
     fn is_closed(&self, pod: &Pod, port: u16) -> bool {
-        let process = self.1.process(Component::Kubelet, &pod.spec.node_name);
+        let process = self.1.process(ComponentKind::Kubelet, &pod.spec.node_name);
         let Some(Body::Kubelet(kubelet)) = process.map(|process| &process.body) else {
             return false;
         };
@@ -253,7 +259,8 @@ impl Facts for Known<'_> {
     fn usage(&self, node: &str) -> BTreeMap<Key, Usage> {
         let Known(_, cluster) = self;
         let mut pods: BTreeMap<Key, Usage> = BTreeMap::new();
-        let process = cluster.process(Component::Kubelet, node).filter(|_| cluster.has_power(node));
+        let process =
+            cluster.process(ComponentKind::Kubelet, node).filter(|_| cluster.has_power(node));
         if let Some(Body::Kubelet(kubelet)) = process.map(|process| &process.body) {
             for one in kubelet.stats(cluster.now()) {
                 let pod = pods.entry(Key::new(one.namespace, one.pod)).or_default();
@@ -268,7 +275,7 @@ impl Facts for Known<'_> {
 impl Feed {
     /// The packet rules about the Service on the stage, printed anew when rules were published.
     fn rules(&mut self, cluster: &Cluster, views: &mut Views) {
-        let proxy = cluster.process(Component::KubeProxy, "").map(|process| &process.body);
+        let proxy = cluster.process(ComponentKind::KubeProxy, "").map(|process| &process.body);
         let (Some(Body::Proxy(proxy)), Some(service)) = (proxy, views.service_shown()) else {
             return;
         };
@@ -319,7 +326,7 @@ pub fn write(record: &WriteRecord) -> Write {
 
 /// What runs and what is joined.
 pub fn infra(cluster: &Cluster) -> Infra {
-    let runs = |component: Component| {
+    let runs = |component: ComponentKind| {
         let replicas = cluster.processes().iter().filter(|process| process.component == component);
         replicas.map(|process| process.running).reduce(|one, other| one || other)
     };
@@ -330,15 +337,15 @@ pub fn infra(cluster: &Cluster) -> Infra {
         false => parts.extend(members.iter().map(member)),
     }
     for (component, kind) in [
-        (Component::ControllerManager, Kind::ControllerManager),
-        (Component::Scheduler, Kind::Scheduler),
-        (Component::CloudControllerManager, Kind::CloudControllerManager),
+        (ComponentKind::ControllerManager, Kind::ControllerManager),
+        (ComponentKind::Scheduler, Kind::Scheduler),
+        (ComponentKind::CloudControllerManager, Kind::CloudControllerManager),
     ] {
         parts.extend(runs(component).map(|running| part(kind, component.as_str(), running)));
     }
     let provider = cluster.cloud().map(|cloud| (cloud.provider().name(), cloud.is_reachable()));
     parts.extend(provider.map(|(name, answers)| part(Kind::Provider, name, answers)));
-    let proxies = cluster.process(Component::KubeProxy, "");
+    let proxies = cluster.process(ComponentKind::KubeProxy, "");
     let is_stopped = |node: &str| match proxies.map(|process| &process.body) {
         Some(Body::Proxy(proxy)) => proxy.is_stopped(node),
         _ => false,
@@ -362,13 +369,13 @@ pub fn infra(cluster: &Cluster) -> Infra {
     Infra { parts, machines }
 }
 
-fn part(kind: Kind, name: &str, running: bool) -> Part {
-    Part { kind, name: name.into(), running, member: None }
+fn part(kind: Kind, name: &str, running: bool) -> Component {
+    Component { kind, name: name.into(), running, member: None }
 }
 
-fn member(state: &MemberState) -> Part {
-    let part = part(Kind::Etcd, Component::Etcd(state.id).as_str(), state.running);
-    Part { member: Some(viewmodel::Member { leads: state.leads, joined: !state.cut }), ..part }
+fn member(state: &MemberState) -> Component {
+    let part = part(Kind::Etcd, ComponentKind::Etcd(state.id).as_str(), state.running);
+    Component { member: Some(viewmodel::Member { leads: state.leads, joined: !state.cut }), ..part }
 }
 
 /// Microseconds since the start.

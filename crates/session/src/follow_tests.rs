@@ -2,7 +2,7 @@
 
 use api::Kind as _;
 use api::core::v1::Pod;
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use protocol::{
     Clock, Command, Fault, FollowCommand, Frame, Message, Speed, Start, Story, Subscription,
     TerminalCommand, Tone, View,
@@ -206,7 +206,7 @@ fn a_change_that_nobody_acts_on_says_who_is_missing() {
 #[test]
 fn a_request_is_told_from_the_name_to_the_answer() {
     let mut page = Page::open();
-    let pods = page.host.run().unwrap().cluster.server().list(&Interest::all(Pod::INFO)).unwrap();
+    let pods = page.host.run().unwrap().cluster.server().list(&WatchSpec::all(Pod::INFO)).unwrap();
     let client = pods.items.iter().find(|pod| pod.name().starts_with("client-")).unwrap();
     let from = format!("pod/default/{}", client.name());
     let mut follow = |url: &str, want: &[&str]| {

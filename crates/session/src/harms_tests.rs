@@ -1,6 +1,6 @@
 //! What the inspector offers to break does what it says, and can be taken back.
 
-use protocol::{Clock, Command, Deed, Speed, Start};
+use protocol::{Clock, Command, Speed, Start, UserAction};
 
 use crate::host_tests::Page;
 use crate::values_tests::situation;
@@ -41,7 +41,7 @@ fn check(page: &mut Page, key: &str, label: &str, ask: &str, [well, ill]: [&str;
     page.pass(300.0);
     let actions = page.inspection.clone().expect("it is there").actions;
     let action = actions.iter().find(|action| action.label.contains(label)).expect(label);
-    let (Deed::Run(deed), Some(Deed::Run(undo))) = (&action.deed, &action.undo) else {
+    let (UserAction::Run(deed), Some(UserAction::Run(undo))) = (&action.deed, &action.undo) else {
         panic!("{action:?}")
     };
     succeed(page, deed);

@@ -12,12 +12,12 @@ use viewmodel::inspect;
 use crate::beside::{self, Beside};
 use crate::editor::Drafts;
 use crate::follow::Following;
-use crate::milestones::Scout;
+use crate::milestones::TimerLookahead;
 use crate::pace::Pace;
 use crate::requests::Ways;
 use crate::run::{Run, Typed};
 use crate::source::Reading;
-use crate::trip::Looking;
+use crate::trip::HistoryView;
 use crate::{apply, bench, deeds, faults, feed, terminal};
 
 /// The model works for so long before messages are looked at.
@@ -61,9 +61,9 @@ pub struct Host {
     /// What is followed; the cluster waits meanwhile.
     pub(crate) following: Option<Following>,
     /// What is looked at in place of the present; the cluster waits here too.
-    pub(crate) looking: Option<Looking>,
+    pub(crate) looking: Option<HistoryView>,
     /// Looks for the next timer.
-    pub(crate) scout: Option<Scout>,
+    pub(crate) scout: Option<TimerLookahead>,
     /// The branch that is compared.
     pub(crate) beside: Option<Beside>,
     /// The ways of the last requests.
@@ -451,7 +451,7 @@ impl Host {
     }
 
     fn look_at_lesson(&mut self) {
-        let looked_at = self.looking.as_ref().map(Looking::of);
+        let looked_at = self.looking.as_ref().map(HistoryView::of);
         let Some(run) = &mut self.run else { return };
         let Some((state, due)) = run.lesson_state(looked_at) else { return };
         self.lesson_due = due;

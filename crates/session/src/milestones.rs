@@ -23,13 +23,13 @@ const TIMER_MAX: Duration = Duration::secs(24 * 3600);
 const EVENTS_BETWEEN: u32 = 64;
 
 /// A copy that goes ahead to find out when the next timer fires.
-pub struct Scout {
+pub struct TimerLookahead {
     copy: Cluster,
     until: Instant,
     seen: i64,
 }
 
-impl Scout {
+impl TimerLookahead {
     /// One event further: true if a timer fired, none if nothing is due any more.
     fn step(&mut self) -> Option<bool> {
         self.copy.step_before(self.until).then(|| {
@@ -50,7 +50,7 @@ impl Host {
         let Some(run) = self.run.as_ref().filter(|run| !run.is_ahead()) else { return };
         let copy = run.cluster.clone();
         let (until, seen) = (copy.now() + TIMER_MAX, copy.server().revision());
-        self.scout = Some(Scout { copy, until, seen });
+        self.scout = Some(TimerLookahead { copy, until, seen });
     }
 
     /// Goes on looking for as long as a slice lasts; true while it takes. What runs goes to that moment at once.
@@ -99,7 +99,7 @@ impl Host {
 fn milestones(run: &Run, of: BranchId) -> Option<Vec<Milestone>> {
     let (own, newest) = (run.own(of)?, run.newest(of)?);
     let deeds = own.deeds.iter().map(|deed| {
-        let sort = if deed.fault { Sort::Fault } else { Sort::Deed };
+        let sort = if deed.fault { Sort::Fault } else { Sort::UserAction };
         Milestone { at: micros(deed.at), text: short(&deed.text), sort }
     });
     let planned = newest.config().timeline.iter();

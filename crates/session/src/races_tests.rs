@@ -4,7 +4,7 @@
 use std::time::Instant as Wall;
 
 use diagram::{Board, Size, layout, svg};
-use protocol::{Command, Mark, Op, Start, TimeCommand, View, ViewFrame};
+use protocol::{Command, Op, Start, StatusIcon, TimeCommand, View, ViewFrame};
 
 use crate::host_tests::Page;
 
@@ -58,7 +58,7 @@ manifests: |
 fn crosses(page: &Page) -> usize {
     let items = page.items[&View::Race].values();
     let marks = items.filter(|item| item.key == "service/default/web").flat_map(|item| &item.spans);
-    marks.filter(|span| span.mark == Mark::Failed).count()
+    marks.filter(|span| span.mark == StatusIcon::Failed).count()
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn lanes_panel_and_clients_count_the_same() {
 
     // The same as a stretch that somebody has chosen, which comes in pieces.
     let stretch = Some((page.at - 12_000_000, page.at));
-    page.send(Command::Time(TimeCommand::Stretch(stretch)));
+    page.send(Command::Time(TimeCommand::TimeRange(stretch)));
     assert!(page.crawl() > 10);
     page.pass(200.0);
     assert_eq!(crosses(&page), own, "in the stretch");

@@ -3,7 +3,7 @@
 use base::{Duration, Instant};
 use cluster::{Entry, write_log};
 use protocol::{BUILD, Command, Start};
-use scenario::{Report, Seen, Standing};
+use scenario::{LessonProgress, Report, Seen};
 
 use crate::Host;
 use crate::apply;
@@ -22,7 +22,7 @@ pub struct Record {
     seen: Option<Seen>,
     /// The open step of the lesson, and where somebody stands in it.
     step: Option<(u32, Duration)>,
-    standing: Option<Standing>,
+    standing: Option<LessonProgress>,
     under_way: String,
 }
 

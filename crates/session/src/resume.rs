@@ -2,7 +2,7 @@
 
 use base::{Instant, Str};
 use protocol::{Message, Start};
-use scenario::{Recorder, Session, Share, Standing};
+use scenario::{LessonProgress, Recorder, Session, Share};
 
 use crate::Host;
 use crate::run::Run;
@@ -11,7 +11,7 @@ use crate::run::Run;
 #[derive(Default)]
 pub struct Waits {
     /// Where somebody stood in the lesson.
-    pub standing: Option<Standing>,
+    pub standing: Option<LessonProgress>,
     /// What they recorded; empty for nothing.
     pub recording: Str,
 }
@@ -23,7 +23,7 @@ impl Run {
     }
 
     /// Where somebody stands in it, or will once the run is repeated.
-    pub(crate) fn standing(&self) -> Option<Standing> {
+    pub(crate) fn standing(&self) -> Option<LessonProgress> {
         self.waits.standing.clone().or_else(|| self.last_lesson().map(Session::standing))
     }
 

@@ -10,7 +10,7 @@ use cluster::{Cluster, Entry, read_log, write_log};
 use history::{BranchId, Past};
 use protocol::{Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
 use scenario::{
-    Fragment, History, Names, Origin, Recorder, Report, Scenario, Session, Share, Standing,
+    Fragment, History, LessonProgress, Names, Origin, Recorder, Report, Scenario, Session, Share,
     ViewSpec, Way, catalogue, copy, parse_fragment, places, way_to,
 };
 use viewmodel::{Remembered, Views};
@@ -377,7 +377,9 @@ impl Run {
         let before = self.cluster.log().partition_point(|entry| entry.at < opened);
         let log = write_log(&self.cluster.log()[..before]);
         let link = self.link(Some(session), log, Some(opened - Instant::START));
-        Some(Share { standing: self.standing().map(Standing::at_start), ..link }.to_fragment())
+        Some(
+            Share { standing: self.standing().map(LessonProgress::at_start), ..link }.to_fragment(),
+        )
     }
 
     fn link(&self, session: Option<&Session>, log: String, moment: Option<Duration>) -> Share {

@@ -5,9 +5,9 @@ use api::Object;
 use api::core::v1::Event;
 use api::object::{Key, KindInfo};
 use api::selector::Selector;
-use api::wire::{Interest, Trigger};
+use api::wire::{Trigger, WatchSpec};
 use apiserver::ledger::WriteRecord;
-use cluster::{Body, Cluster, Command, Component};
+use cluster::{Body, Cluster, Command, ComponentKind};
 use protocol::Verdict;
 use viewmodel::{Infra, Source, Write};
 
@@ -33,7 +33,7 @@ impl Source for Reading<'_> {
         if namespace.is_empty() {
             namespace = base::lit!("default");
         }
-        let interest = Interest { namespace, ..Interest::all(Event::INFO) };
+        let interest = WatchSpec { namespace, ..WatchSpec::all(Event::INFO) };
         let list = self.0.server().list(&interest).map(|list| list.items).unwrap_or_default();
         let (kind, name, uid) = (object.info().kind, object.name(), &object.meta().uid);
         list.iter()
@@ -76,8 +76,11 @@ impl Source for Reading<'_> {
     }
 
     fn select(&self, kind: &'static KindInfo, namespace: &str, labels: &Selector) -> Vec<Object> {
-        let interest =
-            Interest { namespace: namespace.into(), labels: labels.clone(), ..Interest::all(kind) };
+        let interest = WatchSpec {
+            namespace: namespace.into(),
+            labels: labels.clone(),
+            ..WatchSpec::all(kind)
+        };
         self.0.server().list(&interest).map(|list| list.items).unwrap_or_default()
     }
 
@@ -88,7 +91,7 @@ impl Source for Reading<'_> {
     }
 
     fn verdicts(&self, pod: &Key) -> Vec<Verdict> {
-        let scheduler = self.0.process(Component::Scheduler, "").map(|process| &process.body);
+        let scheduler = self.0.process(ComponentKind::Scheduler, "").map(|process| &process.body);
         let Some(Body::Scheduler(scheduler)) = scheduler else { return Vec::new() };
         let decision = scheduler.decision(&pod.namespace, &pod.name);
         let reports = decision.iter().flat_map(|decision| &decision.nodes);

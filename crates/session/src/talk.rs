@@ -9,7 +9,7 @@ use base::{Instant, Str};
 use cluster::{Cluster, Entry};
 use history::BranchId;
 use protocol::{LinkCommand, Message, Remedy, Reply};
-use scenario::{Happening, Recorder, Report, Seen, Session, Share, Talk, remedy};
+use scenario::{Recorder, Report, Seen, Session, Share, Talk, TimelineEvent, remedy};
 
 use crate::Host;
 use crate::feed::micros;
@@ -91,7 +91,7 @@ impl Talking {
 
 /// One thing that was done, as the page does it again.
 fn done(entry: &Entry) -> Option<Remedy> {
-    Happening::of(&entry.command).map(|what| remedy(&what))
+    TimelineEvent::of(&entry.command).map(|what| remedy(&what))
 }
 
 /// A text that people wrote, in a length that people read.

@@ -11,7 +11,7 @@ use history::BranchId;
 use protocol::{Look, Message, TimeMessage};
 
 use crate::Host;
-use crate::deeds::Deed;
+use crate::deeds::UserAction;
 use crate::feed::micros;
 use crate::host::SLICE_MS;
 use crate::run::Run;
@@ -32,17 +32,17 @@ const TICK: Duration = Duration::micros(1);
 type Goal = (BranchId, Instant);
 
 /// What one looks at in place of the present.
-pub struct Looking {
+pub struct HistoryView {
     /// The branch.
     pub(crate) of: BranchId,
     /// Time passed when it began.
     pub(crate) played: bool,
     /// The way to another moment, while it takes.
-    pub(crate) trip: Option<Trip>,
+    pub(crate) trip: Option<SeekTask>,
 }
 
 /// A way: first a copy goes to where the diagrams begin to look, then it comes to the goal on the stage.
-pub(crate) struct Trip {
+pub(crate) struct SeekTask {
     goal: Goal,
     what: Purpose,
     /// Where it began.
@@ -60,28 +60,28 @@ pub(crate) enum Purpose {
     /// The moment is looked at.
     Look,
     /// Everything that happened in a stretch is shown in the lanes of the race.
-    Stretch(Range<Instant>),
+    TimeRange(Range<Instant>),
     /// What was done is taken back there.
-    Undo(Deed),
+    Undo(UserAction),
 }
 
-impl Looking {
+impl HistoryView {
     /// The branch.
     pub fn of(&self) -> BranchId {
         self.of
     }
 }
 
-impl Trip {
+impl SeekTask {
     /// Sets out to look at a moment; the diagrams will see what happened since `from`.
-    fn begin(run: &Run, goal: Goal, from: Instant, what: Purpose, wall: f64) -> Option<Trip> {
+    fn begin(run: &Run, goal: Goal, from: Instant, what: Purpose, wall: f64) -> Option<SeekTask> {
         let seek = run.past.seek(run.live(), goal.0, from.max(run.begun))?;
-        Some(Trip::new(goal, what, Way::new(seek), wall))
+        Some(SeekTask::new(goal, what, Way::new(seek), wall))
     }
 
     /// Sets out on a way.
-    pub(crate) fn new(goal: Goal, what: Purpose, way: Way, wall: f64) -> Trip {
-        Trip { goal, what, from: way.now(), way: Some(way), begun: wall, wish: None }
+    pub(crate) fn new(goal: Goal, what: Purpose, way: Way, wall: f64) -> SeekTask {
+        SeekTask { goal, what, from: way.now(), way: Some(way), begun: wall, wish: None }
     }
 
     /// What it takes back.
@@ -100,7 +100,7 @@ impl Host {
     pub(crate) fn bound_for(&self) -> Option<Goal> {
         let run = self.run.as_ref()?;
         Some(match &self.looking {
-            Some(Looking { trip: Some(trip), .. }) => trip.end(),
+            Some(HistoryView { trip: Some(trip), .. }) => trip.end(),
             Some(looking) => (looking.of, run.cluster.now()),
             None => (run.past.live(), run.cluster.now()),
         })
@@ -119,12 +119,12 @@ impl Host {
         let Some(run) = &self.run else { return };
         let played = self.pace.playing();
         self.pace.play(false, wall, run.cluster.now());
-        let new = Looking { of: live, played, trip: None };
+        let new = HistoryView { of: live, played, trip: None };
         let looking = self.looking.get_or_insert(new);
         let to = (of, at.min(end).max(run.begun));
         match &mut looking.trip {
             Some(trip) if wall - trip.begun < PATIENCE_MS => trip.wish = Some(to),
-            _ => looking.trip = Trip::begin(run, to, to.1 - BEFORE, Purpose::Look, wall),
+            _ => looking.trip = SeekTask::begin(run, to, to.1 - BEFORE, Purpose::Look, wall),
         }
         self.tell_look();
     }
@@ -142,7 +142,7 @@ impl Host {
         let Some(goal) = self.bound_for() else { return };
         let (Some(run), Some(looking)) = (&self.run, &mut self.looking) else { return };
         let from = stretch.start.min(to) - AROUND;
-        looking.trip = Trip::begin(run, goal, from, Purpose::Stretch(stretch), wall);
+        looking.trip = SeekTask::begin(run, goal, from, Purpose::TimeRange(stretch), wall);
         self.tell_look();
     }
 
@@ -193,7 +193,7 @@ impl Host {
             let (Some(run), Some(looking)) = (&mut self.run, &mut self.looking) else { return };
             let Some(trip) = &mut looking.trip else { return };
             if let Some(wish) = trip.wish.take() {
-                looking.trip = Trip::begin(run, wish, wish.1 - BEFORE, Purpose::Look, wall);
+                looking.trip = SeekTask::begin(run, wish, wish.1 - BEFORE, Purpose::Look, wall);
                 continue;
             }
             while trip.way.is_none() && !run.come(trip.goal.1) {}
@@ -218,7 +218,7 @@ impl Host {
             let end = newest.now();
             run.show(then, left, end);
             looking.of = of;
-            if let Purpose::Stretch(stretch) = what {
+            if let Purpose::TimeRange(stretch) = what {
                 run.views.set_stretch(Some(stretch));
             }
             return;
@@ -226,7 +226,7 @@ impl Host {
         self.pace.anchor(wall, to);
         let wish = trip.wish.take();
         looking.trip =
-            wish.and_then(|wish| Trip::begin(run, wish, wish.1 - BEFORE, Purpose::Look, wall));
+            wish.and_then(|wish| SeekTask::begin(run, wish, wish.1 - BEFORE, Purpose::Look, wall));
         self.come_beside();
         self.tell_look();
         self.show_anew();

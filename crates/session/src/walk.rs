@@ -15,11 +15,11 @@ use scenario::Share;
 use viewmodel::reference;
 
 use crate::Host;
-use crate::deeds::Deed;
+use crate::deeds::UserAction;
 use crate::feed::instant;
 use crate::host::input;
 use crate::milestones;
-use crate::trip::{Looking, Purpose, Trip};
+use crate::trip::{HistoryView, Purpose, SeekTask};
 use crate::way::Way;
 
 /// What is asked of another moment may take so long there.
@@ -39,7 +39,7 @@ impl Host {
             }
             TimeCommand::Compare(with) => self.compare(with.map(BranchId), wall),
             TimeCommand::Who { key, value } => self.who_wrote(key, &value),
-            TimeCommand::Stretch(stretch) => {
+            TimeCommand::TimeRange(stretch) => {
                 self.show_stretch(stretch.map(|(from, to)| instant(from)..instant(to)), wall);
             }
             TimeCommand::Event { back, about } => self.go_to_event(back, about.as_deref(), wall),
@@ -209,20 +209,20 @@ impl Host {
         };
         let (of, to, played) = (run.past.live(), deed.at, self.pace.playing());
         self.pace.play(false, wall, run.cluster.now());
-        let trip = Some(Trip::new((of, to), Purpose::Undo(deed), Way::new(seek), wall));
-        self.looking = Some(Looking { of, played, trip });
+        let trip = Some(SeekTask::new((of, to), Purpose::Undo(deed), Way::new(seek), wall));
+        self.looking = Some(HistoryView { of, played, trip });
     }
 
     /// What is being taken back is taken back before anything else is done.
     fn end_undo(&mut self, wall: f64) {
         let trip = self.looking.as_ref().and_then(|looking| looking.trip.as_ref());
-        if trip.is_some_and(Trip::undoes) {
+        if trip.is_some_and(SeekTask::undoes) {
             self.arrive(wall);
         }
     }
 
     /// Goes on without the last thing that was done; `then` is where the way before it has led.
-    pub(crate) fn take_back(&mut self, deed: &Deed, then: Cluster, wall: f64) {
+    pub(crate) fn take_back(&mut self, deed: &UserAction, then: Cluster, wall: f64) {
         let Some(run) = &mut self.run else { return };
         let (left, then) = (run.past.live(), run.just_before(deed.number, then));
         let end = then.now();

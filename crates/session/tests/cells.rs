@@ -4,8 +4,8 @@ use api::wire::{Change, WatchEvent};
 use api::{Decode, Json, Object};
 use base::{Duration, Instant};
 use diagram::{Board, Scene, Size, layout};
-use protocol::{Colour, Grouping, Sight, Subscription, View};
-use viewmodel::{Silent, Views};
+use protocol::{Colour, GridOptions, Grouping, Subscription, View};
+use viewmodel::{NoFacts, Views};
 
 const READY: &str = r#""conditions":[{"type":"Ready","status":"True"}]"#;
 const CRASHES: &str =
@@ -55,11 +55,11 @@ impl Stage {
 
     /// The drawing a second later, in which the shades are counted so.
     fn check(&mut self, group: Grouping, colour: Colour, focus: Option<&str>, want: &str) -> Scene {
-        let (sight, focus) = (Sight { colour, group }, focus.map(Into::into));
+        let (sight, focus) = (GridOptions { colour, group }, focus.map(Into::into));
         self.views.subscribe(&[Subscription { view: View::Dense, focus, sight }]);
         self.now += Duration::secs(1);
         self.views.pass(self.now);
-        self.views.frame(&Silent).0.iter().for_each(|frame| self.board.apply(frame));
+        self.views.frame(&NoFacts).0.iter().for_each(|frame| self.board.apply(frame));
         let shades = self.board.grid.shades.iter().filter(|shade| shade.number > 0);
         let shades: Vec<String> =
             shades.map(|shade| format!("{} {}", shade.number, shade.word)).collect();

@@ -81,6 +81,6 @@ pub trait Facts {
 
 /// A cluster that tells nothing but its objects.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Silent;
+pub struct NoFacts;
 
-impl Facts for Silent {}
+impl Facts for NoFacts {}

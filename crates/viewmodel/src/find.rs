@@ -2,7 +2,7 @@
 
 use api::Object;
 use api::object::Key;
-use protocol::{Found, Hit, Mark};
+use protocol::{Found, Hit, StatusIcon};
 
 use crate::inspect::{place, state_of};
 use crate::item::key_of;
@@ -23,7 +23,7 @@ pub fn find(world: &World, text: &str) -> Found {
     let fits = |(key, object): &(&Key, &Object)| {
         if words.is_empty() && labels.is_empty() {
             let mark = state_of(object, &world.infra).mark;
-            return !matches!(mark, Mark::Plain | Mark::Ready | Mark::Succeeded);
+            return !matches!(mark, StatusIcon::Plain | StatusIcon::Ready | StatusIcon::Succeeded);
         }
         let has = |(name, value): &(&str, &str)| {
             object.meta().labels.get(name).is_some_and(|own| value.is_empty() || own == value)

@@ -7,14 +7,14 @@ use protocol::Kind;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Infra {
     /// The control plane, in drawing order.
-    pub parts: Vec<Part>,
+    pub parts: Vec<Component>,
     /// What is not as usual with a machine; one that is not listed runs and is joined.
     pub machines: BTreeMap<Str, Machine>,
 }
 
 /// A part of the control plane.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct Component {
     /// What it is.
     pub kind: Kind,
     /// Its name.

@@ -13,7 +13,7 @@ use api::object::{Key as ObjectKey, KindInfo};
 use api::selector::Selector;
 use api::wire::Trigger;
 use base::{Instant, Str};
-use protocol::{Answer, EventRow, Inspection, Kind, Log, Mark, State, Verdict};
+use protocol::{Answer, EventRow, Inspection, Kind, Log, State, StatusIcon, Verdict};
 
 pub use causes::who;
 
@@ -109,7 +109,7 @@ pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
         return Some(Inspection {
             gone: true,
             place: place(info.kind, &object_key.namespace, ""),
-            answer: Answer { mark: Mark::Off, text, ..Answer::default() },
+            answer: Answer { mark: StatusIcon::Off, text, ..Answer::default() },
             causes: causes::of_gone(info, &object_key, source),
             ..empty(&key, kind_of(info), object_key.name.to_string())
         });
@@ -159,7 +159,7 @@ fn empty(key: &str, kind: Kind, title: String) -> Inspection {
         place: String::new(),
         title,
         answer: Answer::default(),
-        state: state(Mark::Plain, ""),
+        state: state(StatusIcon::Plain, ""),
         gone: false,
         summary: Vec::new(),
         yaml: String::new(),
@@ -185,8 +185,8 @@ pub(crate) fn state_of(object: &Object, infra: &Infra) -> State {
         return crate::status::deployment_state(deployment);
     }
     match object.meta().deletion_timestamp {
-        Some(_) => state(Mark::Terminating, "Terminating"),
-        None => state(Mark::Plain, ""),
+        Some(_) => state(StatusIcon::Terminating, "Terminating"),
+        None => state(StatusIcon::Plain, ""),
     }
 }
 

@@ -4,7 +4,7 @@ use api::core::v1::Pod;
 use api::object::{Key as ObjectKey, KindInfo};
 use api::{Object, Resource};
 use base::Str;
-use protocol::{Fact, Item, Key, Kind, Mark, State};
+use protocol::{Fact, Item, Key, Kind, State, StatusIcon};
 
 use crate::diagrams::Subject;
 use crate::status::pod_state;
@@ -111,7 +111,7 @@ pub fn linked(name: &str, value: impl Into<String>, link: Key) -> Fact {
 }
 
 /// A status.
-pub fn state(mark: Mark, word: impl Into<String>) -> State {
+pub fn state(mark: StatusIcon, word: impl Into<String>) -> State {
     State { mark, word: word.into(), note: String::new() }
 }
 
@@ -125,7 +125,7 @@ pub fn plain(key: &str, kind: Kind, label: &str) -> Item {
         name: label.into(),
         label: label.into(),
         spoken: label.into(),
-        state: state(Mark::Plain, ""),
+        state: state(StatusIcon::Plain, ""),
         rank: 0,
         seat: None,
         gauges: Vec::new(),

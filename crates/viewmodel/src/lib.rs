@@ -35,12 +35,12 @@ mod visits;
 mod words;
 mod world;
 
-pub use facts::{Facts, Silent, Usage};
-pub use infra::{Infra, Machine, Member, Part};
+pub use facts::{Facts, NoFacts, Usage};
+pub use infra::{Component, Infra, Machine, Member};
 pub use inspect::{Source, Write, explain, inspect, who};
 pub use item::{DEFINED, key_of, key_of_part, kind_of, part_of_key, reference, subject_of};
 pub use probes::{Probe, Probed};
-pub use races::Passing;
+pub use races::LifecycleEvent;
 pub use status::pod_state;
 pub use story::{Thread, of_request};
 pub use trace::{bare, trace};

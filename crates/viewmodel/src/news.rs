@@ -6,7 +6,7 @@ use api::Resource;
 use api::core::v1::{Event, Node, Pod};
 use api::object::Key;
 use base::Instant;
-use protocol::{LogLine, Mark};
+use protocol::{LogLine, StatusIcon};
 
 use crate::item::{key_of, of_pod};
 use crate::status::node_state;
@@ -33,9 +33,9 @@ pub fn of_pods(now: Instant, before: Option<&Pod>, after: Option<&Pod>) -> Optio
             } else if was.word == is.word && was.mark == is.mark {
                 return None;
             } else {
-                warning = matches!(is.mark, Mark::CrashLoop | Mark::Failed);
+                warning = matches!(is.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
                 match is.mark {
-                    Mark::Ready => format!("{name} is ready."),
+                    StatusIcon::Ready => format!("{name} is ready."),
                     _ if is.note.is_empty() => format!("{name} is {}.", is.word),
                     _ => format!("{name} is {}, {}.", is.word, is.note),
                 }
@@ -72,7 +72,7 @@ pub fn of_nodes(now: Instant, before: Option<&Node>, after: Option<&Node>) -> Op
             if was == is {
                 return None;
             }
-            warning = is.mark == Mark::Failed;
+            warning = is.mark == StatusIcon::Failed;
             format!("Node {name} is {}.", is.word)
         }
     };

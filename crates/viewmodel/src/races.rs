@@ -35,7 +35,7 @@ const NODES_MAX: usize = 3;
 
 /// A step towards the end of a pod that no object tells.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Passing {
+pub enum LifecycleEvent {
     /// A container is asked to end.
     Asked,
     /// A container that listened does so no longer.
@@ -164,12 +164,12 @@ impl Races {
     }
 
     /// The runtime tells a step of a pod.
-    pub fn passes(&mut self, at: Instant, pod: &Key, what: Passing) {
+    pub fn passes(&mut self, at: Instant, pod: &Key, what: LifecycleEvent) {
         let Some(left) = self.left.iter_mut().rev().find(|left| left.key == *pod) else { return };
         let step = match what {
-            Passing::Asked => &mut left.asked,
-            Passing::Closed => &mut left.closed,
-            Passing::Gone => &mut left.gone,
+            LifecycleEvent::Asked => &mut left.asked,
+            LifecycleEvent::Closed => &mut left.closed,
+            LifecycleEvent::Gone => &mut left.gone,
         };
         step.get_or_insert(at);
     }

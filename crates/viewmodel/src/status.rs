@@ -2,7 +2,7 @@
 
 use api::apps::v1::Deployment;
 use api::core::v1::{ContainerStatus, Node, NodeCondition, Pod};
-use protocol::{Mark, State};
+use protocol::{State, StatusIcon};
 
 use crate::item::state;
 
@@ -12,28 +12,28 @@ pub fn pod_state(pod: &Pod) -> State {
     let mark = pod_mark(pod, &word);
     let restarts: i32 = pod.status.container_statuses.iter().map(|c| c.restart_count).sum();
     let note = match mark {
-        Mark::NotReady => "not ready".into(),
-        Mark::CrashLoop if restarts == 1 => "1 restart".into(),
-        Mark::CrashLoop if restarts > 1 => format!("{restarts} restarts"),
+        StatusIcon::NotReady => "not ready".into(),
+        StatusIcon::CrashLoop if restarts == 1 => "1 restart".into(),
+        StatusIcon::CrashLoop if restarts > 1 => format!("{restarts} restarts"),
         _ => String::new(),
     };
     State { mark, word, note }
 }
 
-fn pod_mark(pod: &Pod, word: &str) -> Mark {
+fn pod_mark(pod: &Pod, word: &str) -> StatusIcon {
     if pod.metadata.deletion_timestamp.is_some() {
-        return if word == "Unknown" { Mark::Unknown } else { Mark::Terminating };
+        return if word == "Unknown" { StatusIcon::Unknown } else { StatusIcon::Terminating };
     }
     match (pod.status.phase.as_str(), word) {
-        ("Succeeded", _) => Mark::Succeeded,
-        ("Failed", _) => Mark::Failed,
-        ("Unknown", _) => Mark::Unknown,
-        (_, "CrashLoopBackOff" | "Error" | "OOMKilled" | "Completed") => Mark::CrashLoop,
-        (_, word) if is_trouble(word) => Mark::CrashLoop,
-        ("Running", _) if condition(pod, "Ready") => Mark::Ready,
-        ("Running", _) => Mark::NotReady,
-        _ if pod.spec.node_name.is_empty() => Mark::Pending,
-        _ => Mark::Creating,
+        ("Succeeded", _) => StatusIcon::Succeeded,
+        ("Failed", _) => StatusIcon::Failed,
+        ("Unknown", _) => StatusIcon::Unknown,
+        (_, "CrashLoopBackOff" | "Error" | "OOMKilled" | "Completed") => StatusIcon::CrashLoop,
+        (_, word) if is_trouble(word) => StatusIcon::CrashLoop,
+        ("Running", _) if condition(pod, "Ready") => StatusIcon::Ready,
+        ("Running", _) => StatusIcon::NotReady,
+        _ if pod.spec.node_name.is_empty() => StatusIcon::Pending,
+        _ => StatusIcon::Creating,
     }
 }
 
@@ -164,19 +164,19 @@ pub fn node_state(node: &Node, powered: bool) -> State {
         times.is_some_and(|(since, made)| since.instant().since(made.instant()).as_secs() <= 1)
     };
     let (mark, word) = match ready.map(|c| c.status.as_str()) {
-        Some("True") => (Mark::Ready, "Ready"),
-        Some("False") if ready.is_some_and(is_first) => (Mark::Creating, "NotReady"),
-        Some(_) => (Mark::Failed, "NotReady"),
-        None => (Mark::Unknown, "Unknown"),
+        Some("True") => (StatusIcon::Ready, "Ready"),
+        Some("False") if ready.is_some_and(is_first) => (StatusIcon::Creating, "NotReady"),
+        Some(_) => (StatusIcon::Failed, "NotReady"),
+        None => (StatusIcon::Unknown, "Unknown"),
     };
     let cordoned = if node.spec.unschedulable { ",SchedulingDisabled" } else { "" };
-    let mark = if powered { mark } else { Mark::Off };
+    let mark = if powered { mark } else { StatusIcon::Off };
     State { mark, word: format!("{word}{cordoned}"), note: String::new() }
 }
 
 /// Whether a node of this status has stopped answering.
 pub fn is_down(node: &State) -> bool {
-    !matches!(node.mark, Mark::Ready | Mark::Creating)
+    !matches!(node.mark, StatusIcon::Ready | StatusIcon::Creating)
 }
 
 /// The status of a Deployment, from its conditions and counts.
@@ -188,23 +188,23 @@ pub fn deployment_state(deployment: &Deployment) -> State {
         .iter()
         .any(|c| c.type_ == "Progressing" && c.status == "False" && c.reason != "DeploymentPaused");
     if stuck {
-        state(Mark::Failed, "stuck")
+        state(StatusIcon::Failed, "stuck")
     } else if spec.paused {
-        state(Mark::Pending, "paused")
+        state(StatusIcon::Pending, "paused")
     } else if deployment.metadata.deletion_timestamp.is_some() {
-        state(Mark::Terminating, "Terminating")
+        state(StatusIcon::Terminating, "Terminating")
     } else if status.updated_replicas < wanted || status.replicas > wanted {
-        state(Mark::Creating, "rolling out")
+        state(StatusIcon::Creating, "rolling out")
     } else if status.available_replicas < wanted {
-        state(Mark::NotReady, "not all ready")
+        state(StatusIcon::NotReady, "not all ready")
     } else {
-        state(Mark::Ready, "complete")
+        state(StatusIcon::Ready, "complete")
     }
 }
 
 /// The status of a part.
 pub fn running(runs: bool) -> State {
-    if runs { state(Mark::Ready, "running") } else { state(Mark::Off, "off") }
+    if runs { state(StatusIcon::Ready, "running") } else { state(StatusIcon::Off, "off") }
 }
 
 #[cfg(test)]
@@ -221,7 +221,7 @@ mod tests {
         object.get::<Pod>().unwrap().clone()
     }
 
-    fn check(status: &str, word: &str, mark: Mark) {
+    fn check(status: &str, word: &str, mark: StatusIcon) {
         let state = pod_state(&pod(status));
         assert_eq!((state.word.as_str(), state.mark), (word, mark));
     }
@@ -231,31 +231,31 @@ mod tests {
         check(
             r#"{"phase":"Running","conditions":[{"type":"Ready","status":"True"}],"containerStatuses":[{"ready":true,"state":{"running":{}}}]}"#,
             "Running",
-            Mark::Ready,
+            StatusIcon::Ready,
         );
     }
     #[test]
     fn a_running_pod_that_is_not_ready_says_so() {
         let state = pod_state(&pod(r#"{"phase":"Running"}"#));
         assert_eq!((state.word.as_str(), state.note.as_str()), ("Running", "not ready"));
-        assert_eq!(state.mark, Mark::NotReady);
+        assert_eq!(state.mark, StatusIcon::NotReady);
     }
     #[test]
     fn a_waiting_container_gives_its_reason() {
         check(
             r#"{"phase":"Pending","containerStatuses":[{"state":{"waiting":{"reason":"ContainerCreating"}}}]}"#,
             "ContainerCreating",
-            Mark::Creating,
+            StatusIcon::Creating,
         );
         check(
             r#"{"phase":"Running","containerStatuses":[{"restartCount":2,"state":{"waiting":{"reason":"CrashLoopBackOff"}}}]}"#,
             "CrashLoopBackOff",
-            Mark::CrashLoop,
+            StatusIcon::CrashLoop,
         );
         check(
             r#"{"phase":"Pending","containerStatuses":[{"state":{"waiting":{"reason":"ImagePullBackOff"}}}]}"#,
             "ImagePullBackOff",
-            Mark::CrashLoop,
+            StatusIcon::CrashLoop,
         );
     }
     #[test]
@@ -263,12 +263,12 @@ mod tests {
         check(
             r#"{"phase":"Pending","initContainerStatuses":[{"name":"i","state":{"running":{}}}]}"#,
             "Init:0/1",
-            Mark::Creating,
+            StatusIcon::Creating,
         );
         check(
             r#"{"phase":"Pending","initContainerStatuses":[{"name":"i","state":{"terminated":{"exitCode":1,"reason":"Error"}}}]}"#,
             "Init:Error",
-            Mark::CrashLoop,
+            StatusIcon::CrashLoop,
         );
     }
     #[test]
@@ -276,8 +276,8 @@ mod tests {
         check(
             r#"{"phase":"Succeeded","containerStatuses":[{"state":{"terminated":{"exitCode":0,"reason":"Completed"}}}]}"#,
             "Completed",
-            Mark::Succeeded,
+            StatusIcon::Succeeded,
         );
-        check(r#"{"phase":"Failed","reason":"Evicted"}"#, "Evicted", Mark::Failed);
+        check(r#"{"phase":"Failed","reason":"Evicted"}"#, "Evicted", StatusIcon::Failed);
     }
 }

@@ -9,7 +9,7 @@ use api::wire::Trigger;
 use api::{Kind as _, Object};
 use base::{BTreeMap, BTreeSet, Duration, Instant};
 use network::{Outcome, Response, Trace, Verdict, What};
-use protocol::{Key, Mark, Stop, Tone};
+use protocol::{Key, StatusIcon, Stop, Tone};
 
 use crate::inspect::causes::who;
 use crate::inspect::{Source, Write, explain};
@@ -217,25 +217,27 @@ impl Thread {
                 let state = pod_state(pod);
                 sort = format!("{name} is {} {}", state.word, state.note);
                 match state.mark {
-                    Mark::Pending if who == SCHEDULER => {
+                    StatusIcon::Pending if who == SCHEDULER => {
                         tone = Tone::Failed;
                         format!("{who} finds no node for {name}. {}", explain(source, object).text)
                     }
-                    Mark::Pending | Mark::Plain => return None,
-                    Mark::Creating => {
+                    StatusIcon::Pending | StatusIcon::Plain => return None,
+                    StatusIcon::Creating => {
                         format!(
                             "The kubelet of {node} hears that {name} is its own, and starts it."
                         )
                     }
-                    Mark::NotReady => format!("{name} runs. It is not ready for requests yet."),
-                    Mark::Ready => format!("{name} is ready."),
-                    Mark::Terminating if state.word != "Terminating" => {
+                    StatusIcon::NotReady => {
+                        format!("{name} runs. It is not ready for requests yet.")
+                    }
+                    StatusIcon::Ready => format!("{name} is ready."),
+                    StatusIcon::Terminating if state.word != "Terminating" => {
                         format!("The program of {name} has ended.")
                     }
-                    Mark::Terminating => {
+                    StatusIcon::Terminating => {
                         format!("The kubelet of {node} asks the program of {name} to end.")
                     }
-                    Mark::Succeeded => format!("{name} has done its work."),
+                    StatusIcon::Succeeded => format!("{name} has done its work."),
                     _ => {
                         tone = Tone::Failed;
                         format!("{name} is {}. {}", state.word, explain(source, object).text)
@@ -309,8 +311,10 @@ impl Thread {
             Some(_) => ("That is all that came of it.".into(), key_of(kind, &key)),
             None => (format!("{} is gone. That is all.", title(kind, &key)), key_of(kind, &key)),
         };
-        let good =
-            matches!(answer.mark, Mark::Ready | Mark::Plain | Mark::Succeeded | Mark::Unknown);
+        let good = matches!(
+            answer.mark,
+            StatusIcon::Ready | StatusIcon::Plain | StatusIcon::Succeeded | StatusIcon::Unknown
+        );
         self.stops.push(Stop {
             at: micros(now),
             text,

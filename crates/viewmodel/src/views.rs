@@ -9,11 +9,14 @@ use api::object::Key;
 use api::wire::{Change, WatchEvent};
 use base::{BTreeSet, Instant};
 use network::{Outcome, Trace};
-use protocol::{Answer, Choice, Found, LogLine, Pulse, Sight, Subscription, Tone, View, ViewFrame};
+use protocol::{
+    Answer, Choice, Found, GridOptions, LogLine, Pulse, Subscription, Tone, View, ViewFrame,
+};
 
 use crate::canvas::Canvas;
 use crate::diagrams::{
-    Diagram, Entry, Look, Subject, client_key, endpoint_key, entry, service_key, settings_shown,
+    Diagram, DiagramContext, Entry, Subject, client_key, endpoint_key, entry, service_key,
+    settings_shown,
 };
 use crate::facts::Facts;
 use crate::infra::Infra;
@@ -21,7 +24,7 @@ use crate::inspect::Write;
 use crate::item::{key_of_subject, subject_of};
 use crate::memory::Memory;
 use crate::probes::Probed;
-use crate::races::{Passing, Races};
+use crate::races::{LifecycleEvent, Races};
 use crate::traffic::Traffic;
 use crate::world::World;
 use crate::{news, tickets, visits};
@@ -56,7 +59,7 @@ struct Open {
     canvas: Canvas,
     /// What was asked for.
     wanted: Option<Subject>,
-    sight: Sight,
+    sight: GridOptions,
     about: Subject,
     answer: Option<Answer>,
     dirty: bool,
@@ -159,7 +162,7 @@ impl Views {
     }
 
     /// The runtime of a node tells how far a pod is with its end.
-    pub fn passes(&mut self, at: Instant, pod: &Key, what: Passing) {
+    pub fn passes(&mut self, at: Instant, pod: &Key, what: LifecycleEvent) {
         self.races.passes(at, pod, what);
     }
 
@@ -313,7 +316,7 @@ impl Views {
             }
             let mut answer = None;
             if open.due(self.now) {
-                let look = Look {
+                let look = DiagramContext {
                     world: &self.world,
                     now: self.now,
                     facts,
@@ -370,7 +373,7 @@ fn choice(subject: &Subject) -> Option<Choice> {
 }
 
 impl Open {
-    fn new(view: View, wanted: Option<Subject>, sight: Sight) -> Open {
+    fn new(view: View, wanted: Option<Subject>, sight: GridOptions) -> Open {
         let entry = entry(view);
         Open {
             entry,

@@ -6,8 +6,8 @@ use api::{Decode, Json, Object};
 use base::{Instant, Str};
 use protocol::{Kind, Op, Subscription, View, ViewFrame};
 
-use crate::facts::Silent;
-use crate::infra::{Infra, Part};
+use crate::facts::NoFacts;
+use crate::infra::{Component, Infra};
 use crate::inspect::Write;
 use crate::views::Views;
 
@@ -68,10 +68,10 @@ fn a_pod_waits_in_the_lane_and_moves_to_its_node() {
     let mut views = subscribed(View::Cluster);
     change(&mut views, Change::Added, node("node-1"));
     change(&mut views, Change::Added, pod("a", ""));
-    let first = ops(&views.frame(&Silent).0, View::Cluster);
+    let first = ops(&views.frame(&NoFacts).0, View::Cluster);
     assert!(first.contains(&"+pod/default/a@lane/waiting".to_owned()), "{first:?}");
     change(&mut views, Change::Modified, pod("a", "node-1"));
-    let second = ops(&views.frame(&Silent).0, View::Cluster);
+    let second = ops(&views.frame(&NoFacts).0, View::Cluster);
     assert!(second.iter().any(|op| op == "+pod/default/a@node/node-1"), "{second:?}");
     assert!(
         !second.iter().any(|op| op.contains("node-1/")),
@@ -83,10 +83,10 @@ fn a_pod_waits_in_the_lane_and_moves_to_its_node() {
 fn a_frame_without_a_change_is_empty() {
     let mut views = subscribed(View::Cluster);
     change(&mut views, Change::Added, node("node-1"));
-    views.frame(&Silent);
-    assert_eq!(views.frame(&Silent).0, vec![]);
+    views.frame(&NoFacts);
+    assert_eq!(views.frame(&NoFacts).0, vec![]);
     change(&mut views, Change::Modified, node("node-1"));
-    assert_eq!(views.frame(&Silent).0, vec![], "the same again is nothing new");
+    assert_eq!(views.frame(&NoFacts).0, vec![], "the same again is nothing new");
 }
 
 #[test]
@@ -98,7 +98,7 @@ fn a_crowded_node_shows_its_share_and_counts_the_rest() {
     for p in 0..20 {
         change(&mut views, Change::Added, pod(&format!("p{p:02}"), "node-001"));
     }
-    let frames = views.frame(&Silent).0;
+    let frames = views.frame(&NoFacts).0;
     let all = ops(&frames, View::Cluster);
     let shown = all.iter().filter(|op| op.starts_with("+pod/")).count();
     assert_eq!(shown, 6);
@@ -108,7 +108,7 @@ fn a_crowded_node_shows_its_share_and_counts_the_rest() {
     });
     assert_eq!(more.as_deref(), Some("+14 more"));
     change(&mut views, Change::Deleted, pod("p00", "node-001"));
-    let next = ops(&views.frame(&Silent).0, View::Cluster);
+    let next = ops(&views.frame(&NoFacts).0, View::Cluster);
     assert!(next.contains(&"-pod/default/p00".to_owned()));
     assert!(next.contains(&"+pod/default/p06@node/node-001".to_owned()), "{next:?}");
 }
@@ -123,7 +123,7 @@ fn a_deployment_brings_its_sets_and_pods_and_nothing_else() {
     change(&mut views, Change::Added, object(set));
     change(&mut views, Change::Added, owned("web-abc-x7k2p", "web-abc"));
     change(&mut views, Change::Added, pod("other", "node-1"));
-    let (frames, _) = views.frame(&Silent);
+    let (frames, _) = views.frame(&NoFacts);
     assert_eq!(
         ops(&frames, View::Deployment),
         [
@@ -138,15 +138,19 @@ fn a_deployment_brings_its_sets_and_pods_and_nothing_else() {
     });
     assert_eq!(label.as_deref(), Some("web ·x7k2p"));
     change(&mut views, Change::Deleted, owned("web-abc-x7k2p", "web-abc"));
-    assert_eq!(ops(&views.frame(&Silent).0, View::Deployment), ["-pod/default/web-abc-x7k2p"]);
+    assert_eq!(ops(&views.frame(&NoFacts).0, View::Deployment), ["-pod/default/web-abc-x7k2p"]);
 }
 
 #[test]
 fn a_write_becomes_a_ticket_and_news_for_those_who_can_hear() {
     let check = |scheduler: bool, want: &[&str]| {
         let mut views = subscribed(View::Cluster);
-        let part =
-            |kind, name: &str, running| Part { kind, name: Str::from(name), running, member: None };
+        let part = |kind, name: &str, running| Component {
+            kind,
+            name: Str::from(name),
+            running,
+            member: None,
+        };
         views.set_infra(Infra {
             parts: vec![
                 part(Kind::ApiServer, "kube-apiserver", true),
@@ -155,7 +159,7 @@ fn a_write_becomes_a_ticket_and_news_for_those_who_can_hear() {
             ..Infra::default()
         });
         change(&mut views, Change::Added, pod("a", ""));
-        views.frame(&Silent);
+        views.frame(&NoFacts);
         views.write(&Write {
             revision: 5,
             kind: api::KINDS.iter().find(|info| info.kind == "Pod").unwrap(),
@@ -166,7 +170,7 @@ fn a_write_becomes_a_ticket_and_news_for_those_who_can_hear() {
             by_hand: false,
             at: Instant::START,
         });
-        assert_eq!(ops(&views.frame(&Silent).0, View::Cluster), want);
+        assert_eq!(ops(&views.frame(&NoFacts).0, View::Cluster), want);
     };
     let ticket = "*part/kube-controller-manager>part/kube-apiserver>part/etcd";
     check(true, &[ticket, "*part/kube-apiserver>part/kube-scheduler"]);
@@ -195,7 +199,7 @@ fn a_ticket_tells_how_many_pods_there_were() {
             by_hand: true,
             at: Instant::START,
         });
-        let ops = views.frame(&Silent).0.into_iter().flat_map(|frame| frame.ops);
+        let ops = views.frame(&NoFacts).0.into_iter().flat_map(|frame| frame.ops);
         let words = ops.filter_map(|op| match op {
             Op::Pulse(pulse) if !pulse.word.is_empty() => Some(pulse.word),
             _ => None,
@@ -210,7 +214,7 @@ fn the_news_tell_of_pods_in_sentences() {
     change(&mut views, Change::Added, pod("a", ""));
     change(&mut views, Change::Modified, pod("a", "node-1"));
     change(&mut views, Change::Deleted, pod("a", "node-1"));
-    let text: Vec<String> = views.frame(&Silent).1.into_iter().map(|line| line.text).collect();
+    let text: Vec<String> = views.frame(&NoFacts).1.into_iter().map(|line| line.text).collect();
     assert_eq!(
         text,
         ["Pod default/a was created.", "Pod default/a goes to node-1.", "Pod default/a is gone."]
@@ -236,7 +240,7 @@ fn opens_on(maps: &[&str], used: &str) -> Option<String> {
             "containers":[{{"name":"c","volumeMounts":[{{"name":"v","mountPath":"/etc/c"}}]}}]}}}}"#
         )),
     );
-    let frame = views.frame(&Silent).0.into_iter().find(|frame| frame.view == View::ConfigMap);
+    let frame = views.frame(&NoFacts).0.into_iter().find(|frame| frame.view == View::ConfigMap);
     frame.and_then(|frame| frame.reset).and_then(|reset| reset.focus)
 }
 

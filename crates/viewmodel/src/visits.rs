@@ -1,7 +1,7 @@
 //! Requests from outside: where they come into the cluster, and whom they meet there.
 
 use network::{Outcome, Response, Trace, What};
-use protocol::{Item, Key, Kind, Mark, Pulse, Tone};
+use protocol::{Item, Key, Kind, Pulse, StatusIcon, Tone};
 
 use crate::item::{plain, state};
 
@@ -49,9 +49,9 @@ pub fn pulse(story: &Trace) -> Option<Pulse> {
 /// All who ask from outside, with how many requests there were in the last second and how many of them were lost.
 pub fn item((all, lost): (usize, usize)) -> Item {
     let (mark, word) = match (all, lost) {
-        (0, _) => (Mark::Plain, "nobody just now".into()),
-        (all, 0) => (Mark::Ready, format!("{all} a second, all answered")),
-        (all, lost) => (Mark::Failed, format!("{lost} of {all} a second lost")),
+        (0, _) => (StatusIcon::Plain, "nobody just now".into()),
+        (all, 0) => (StatusIcon::Ready, format!("{all} a second, all answered")),
+        (all, lost) => (StatusIcon::Failed, format!("{lost} of {all} a second lost")),
     };
     Item {
         state: state(mark, word),

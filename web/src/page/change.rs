@@ -384,7 +384,7 @@ impl Reducible for Page {
             }
             Act::Select(key) => page.select(key),
             Act::Closer => page.closer(),
-            Act::Sight(sight) => page.sight = sight,
+            Act::GridOptions(sight) => page.sight = sight,
             Act::Dock(dock) => page.open_dock(dock),
             Act::Screen(screen) => {
                 (page.screen, page.spot) = (screen, false);

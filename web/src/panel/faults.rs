@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{Action, Deed, Fault, Inspection, Item, Key, Kind, Mark};
+use protocol::{Action, Fault, Inspection, Item, Key, Kind, StatusIcon, UserAction};
 use yew::prelude::*;
 
 use crate::about;
@@ -118,7 +118,7 @@ pub fn groups(board: &Board, selected: Option<&str>, seen: Option<&Inspection>) 
 }
 
 fn is_off(node: &Item) -> bool {
-    node.state.mark == Mark::Off
+    node.state.mark == StatusIcon::Off
 }
 
 fn is_cut(node: &Item) -> bool {
@@ -130,10 +130,10 @@ pub fn of(item: &Item) -> Vec<Action> {
     let key = item.key.clone();
     let pair = |off: bool, [mend, harm]: [String; 2], [on, away]: [Fault; 2], expect: &str| {
         if off {
-            Action { label: mend, deed: Deed::Fault(on), expect: String::new(), undo: None }
+            Action { label: mend, deed: UserAction::Fault(on), expect: String::new(), undo: None }
         } else {
-            let undo = Some(Deed::Fault(on));
-            Action { label: harm, deed: Deed::Fault(away), expect: expect.into(), undo }
+            let undo = Some(UserAction::Fault(on));
+            Action { label: harm, deed: UserAction::Fault(away), expect: expect.into(), undo }
         }
     };
     match item.kind {
@@ -174,7 +174,7 @@ pub fn of(item: &Item) -> Vec<Action> {
             vec![process, link]
         }
         kind if !about::without(kind).is_empty() => {
-            let off = item.state.mark == Mark::Off;
+            let off = item.state.mark == StatusIcon::Off;
             let names =
                 [format!("Plug in {}", about::the(kind)), format!("Unplug {}", about::the(kind))];
             vec![pair(
@@ -195,7 +195,7 @@ mod tests {
     use protocol::{Op, State};
 
     /// The labels of the menu for a node and a scheduler with the given marks.
-    fn check(node: Mark, scheduler: Mark, selected: Option<&str>, want: &[&str]) {
+    fn check(node: StatusIcon, scheduler: StatusIcon, selected: Option<&str>, want: &[&str]) {
         let state = |mark| State { mark, ..State::default() };
         let board = board(vec![
             Op::Upsert(Box::new(Item { state: state(node), ..item("node/n1", Kind::Node, None) })),
@@ -213,13 +213,21 @@ mod tests {
 
     #[test]
     fn what_works_can_be_broken() {
-        check(Mark::Ready, Mark::Ready, None, &["Switch n1 off", "Unplug the scheduler"]);
+        check(
+            StatusIcon::Ready,
+            StatusIcon::Ready,
+            None,
+            &["Switch n1 off", "Unplug the scheduler"],
+        );
     }
     #[test]
     fn a_member_of_etcd_can_be_broken_where_there_are_several() {
         let labels = |name: &str, live| {
-            let ties =
-                vec![protocol::Tie { to: "part/kube-apiserver".into(), word: String::new(), live }];
+            let ties = vec![protocol::Edge {
+                to: "part/kube-apiserver".into(),
+                word: String::new(),
+                live,
+            }];
             let item = Item { name: name.into(), ties, ..item("part/etcd-2", Kind::Etcd, None) };
             of(&item).into_iter().map(|action| action.label).collect::<Vec<_>>()
         };
@@ -229,11 +237,16 @@ mod tests {
     }
     #[test]
     fn what_is_off_comes_first_and_can_be_put_right() {
-        check(Mark::Off, Mark::Off, None, &["Plug in the scheduler", "Switch n1 on", "Cut n1 off"]);
+        check(
+            StatusIcon::Off,
+            StatusIcon::Off,
+            None,
+            &["Plug in the scheduler", "Switch n1 on", "Cut n1 off"],
+        );
     }
     #[test]
     fn the_node_of_a_selected_pod_can_be_cut_off_too() {
         let want = ["Switch n1 off", "Cut n1 off", "Unplug the scheduler"];
-        check(Mark::Ready, Mark::Ready, Some("pod/default/p"), &want);
+        check(StatusIcon::Ready, StatusIcon::Ready, Some("pod/default/p"), &want);
     }
 }

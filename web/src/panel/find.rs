@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use protocol::{Command, Found, Mark, ROWS};
+use protocol::{Command, Found, ROWS, StatusIcon};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -25,7 +25,7 @@ pub struct FindProps {
 
 /// Something to go to.
 struct Offer {
-    mark: Mark,
+    mark: StatusIcon,
     name: String,
     note: String,
     act: Act,
@@ -106,7 +106,7 @@ fn offers(found: &Found) -> Vec<Offer> {
         .iter()
         .filter(|row| !text.is_empty() && row.title.to_ascii_lowercase().contains(&text));
     let diagrams = rows.take(DIAGRAMS_MAX).map(|row| Offer {
-        mark: Mark::Plain,
+        mark: StatusIcon::Plain,
         name: row.title.into(),
         note: "Diagram".into(),
         act: Act::Show(row.view),

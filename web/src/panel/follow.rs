@@ -39,7 +39,7 @@ pub fn Follow(props: &FollowProps) -> Html {
     }
 }
 
-/// Properties of [`Told`].
+/// Properties of [`EditorReply`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToldProps {
     /// What is followed.
@@ -60,7 +60,7 @@ pub struct ToldProps {
 
 /// The caption with its beads and its buttons.
 #[component]
-pub fn Told(props: &ToldProps) -> Html {
+pub fn EditorReply(props: &ToldProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     {
         // The keyboard goes to the way on, and back to the stage.

@@ -5,7 +5,7 @@ mod why;
 
 use std::rc::Rc;
 
-use protocol::{Action, Fact, Inspection, Item, Key, Mark, State, Value, Written};
+use protocol::{Action, Fact, Inspection, Item, Key, State, StatusIcon, Value, Written};
 use yew::prelude::*;
 
 use crate::about;
@@ -120,7 +120,7 @@ fn Part(props: &PartProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let item = &props.item;
     let (does, without) = (about::does(item.kind), about::without(item.kind));
-    let off = item.state.mark == Mark::Off;
+    let off = item.state.mark == StatusIcon::Off;
     let actions = faults::of(item);
     let place = if without.is_empty() { kind(item.kind) } else { "Part of Kubernetes" };
     html! {
@@ -176,7 +176,7 @@ fn Seen(props: &SeenProps) -> Html {
             }) }
         },
     };
-    let gone = State { mark: Mark::Off, word: "gone".into(), note: String::new() };
+    let gone = State { mark: StatusIcon::Off, word: "gone".into(), note: String::new() };
     let state = if seen.gone { &gone } else { &seen.state };
     html! {
         <>
@@ -230,8 +230,8 @@ pub fn button(action: &Action, first: bool, bus: &Bus) -> Html {
     let harm = !action.expect.is_empty();
     let class = classes!("button", (first && !harm).then_some("primary"), harm.then_some("harm"));
     let title = match &action.deed {
-        protocol::Deed::Run(line) => line.clone(),
-        protocol::Deed::Fault(_) => action.expect.clone(),
+        protocol::UserAction::Run(line) => line.clone(),
+        protocol::UserAction::Fault(_) => action.expect.clone(),
     };
     let (bus, action) = (bus.clone(), action.clone());
     let label = action.label.clone();

@@ -221,11 +221,11 @@ fn step(rows: &[Row], at: usize, key: &str) -> Option<usize> {
 mod tests {
     use super::*;
     use crate::board::tests::{board, item};
-    use protocol::{Mark, Op, State};
+    use protocol::{Op, State, StatusIcon};
 
     fn sample(of_one: Option<&str>) -> Vec<Row> {
         let state = |word: &str, note: &str| State {
-            mark: Mark::Ready,
+            mark: StatusIcon::Ready,
             word: word.into(),
             note: note.into(),
         };

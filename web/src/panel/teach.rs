@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use protocol::{
-    ClassLink, ClassReport, Command, Graded, LessonCard, Locks, Mark, Message, Stopped,
+    ClassLink, ClassReport, Command, Graded, LessonCard, Locks, Message, StatusIcon, Stopped,
 };
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
@@ -190,9 +190,9 @@ fn outcome(report: &Rc<ClassReport>, bus: &Bus) -> Html {
 fn row(graded: &Graded, bus: &Bus) -> Html {
     let name = if graded.name.is_empty() { "?" } else { &graded.name };
     let mark = match graded.steps {
-        0 => Mark::Failed,
-        _ if is_solved(graded) => Mark::Ready,
-        _ => Mark::Creating,
+        0 => StatusIcon::Failed,
+        _ if is_solved(graded) => StatusIcon::Ready,
+        _ => StatusIcon::Creating,
     };
     let steps = match graded.steps {
         0 => "refused".to_owned(),

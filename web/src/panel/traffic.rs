@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use protocol::{Command, FollowCommand, Hop, Kind, Mark, Outcome, Requests, Trace};
+use protocol::{Command, FollowCommand, Hop, Kind, Outcome, Requests, StatusIcon, Trace};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -78,7 +78,7 @@ pub fn Traffic(props: &TrafficProps) -> Html {
                     { for props.traces.iter().map(|trace| {
                         let (open, id) = (open.setter(), trace.id);
                         let onclick = Callback::from(move |_: MouseEvent| open.set(Some(id)));
-                        let mark = if trace.ok { Mark::Ready } else { Mark::Failed };
+                        let mark = if trace.ok { StatusIcon::Ready } else { StatusIcon::Failed };
                         html! {
                             <li key={id}><button type="button" class="link" {onclick}>
                                 <Symbol {mark} />{ format!("{} {} {}", moment(trace.at), trace.url, trace.result) }
@@ -126,10 +126,10 @@ fn Way(props: &WayProps) -> Html {
 
 fn stop(hop: &Hop, bus: &Bus) -> Html {
     let (mark, word) = match hop.outcome {
-        Outcome::Passed => (Mark::Succeeded, "passed"),
-        Outcome::Chosen => (Mark::Ready, "chosen"),
-        Outcome::Rejected => (Mark::Off, "not taken"),
-        Outcome::Dropped => (Mark::Failed, "ended here"),
+        Outcome::Passed => (StatusIcon::Succeeded, "passed"),
+        Outcome::Chosen => (StatusIcon::Ready, "chosen"),
+        Outcome::Rejected => (StatusIcon::Off, "not taken"),
+        Outcome::Dropped => (StatusIcon::Failed, "ended here"),
     };
     let place = match hop.key.clone() {
         Some(key) => {

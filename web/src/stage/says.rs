@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use diagram::{Board, Scene, glyph_of, legend};
-use protocol::{Colour, Grouping, Kind, Mark, Sight, View};
+use protocol::{Colour, GridOptions, Grouping, Kind, StatusIcon, View};
 use yew::prelude::*;
 
 use super::export;
@@ -37,7 +37,7 @@ pub struct SaysProps {
     /// A table stands in its place.
     pub as_table: UseStateHandle<bool>,
     /// How cells are shown.
-    pub sight: Sight,
+    pub sight: GridOptions,
     /// How large it is.
     pub zoom: Zoom,
 }
@@ -84,11 +84,11 @@ pub fn Says(props: &SaysProps) -> Html {
 }
 
 /// What cells stand for, and what their colours tell.
-fn sights(sight: Sight, bus: &Bus) -> Html {
+fn sights(sight: GridOptions, bus: &Bus) -> Html {
     html! {
         <>
-            { one_of("Group", &GROUPS, sight.group, bus.act.reform(move |group| Act::Sight(Sight { group, ..sight }))) }
-            { one_of("Colour by", &COLOURS, sight.colour, bus.act.reform(move |colour| Act::Sight(Sight { colour, ..sight }))) }
+            { one_of("Group", &GROUPS, sight.group, bus.act.reform(move |group| Act::GridOptions(GridOptions { group, ..sight }))) }
+            { one_of("Colour by", &COLOURS, sight.colour, bus.act.reform(move |colour| Act::GridOptions(GridOptions { colour, ..sight }))) }
         </>
     }
 }
@@ -136,7 +136,7 @@ struct ChooserProps {
 
 /// What the silhouettes, the marks and the moving dots mean, the table, and the drawing as a file.
 fn more(props: &SaysProps) -> Html {
-    use Mark::*;
+    use StatusIcon::*;
     let marks = [
         (Ready, "works"),
         (NotReady, "runs, not ready"),

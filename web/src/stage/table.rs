@@ -122,11 +122,12 @@ fn counts(item: &Item) -> bool {
 mod tests {
     use super::*;
     use crate::board::tests::item;
-    use protocol::{Mark, State};
+    use protocol::{State, StatusIcon};
 
     fn check(items: &[(&str, Kind, &str)], want: &str) {
         let item = |(key, kind, word): &(&str, Kind, &str)| {
-            let state = State { mark: Mark::Ready, word: (*word).into(), note: String::new() };
+            let state =
+                State { mark: StatusIcon::Ready, word: (*word).into(), note: String::new() };
             Rc::new(Item { state, ..item(key, *kind, None) })
         };
         let items: Vec<Rc<Item>> = items.iter().map(item).collect();

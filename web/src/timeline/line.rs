@@ -156,7 +156,7 @@ pub fn Line(props: &LineProps) -> Html {
                 }
             </div>
             if zoom.is_some() || chosen.is_some() {
-                <Stretch {chosen} {zoom} />
+                <TimeRange {chosen} {zoom} />
             }
         </div>
     }
@@ -182,14 +182,14 @@ struct StretchProps {
 
 /// What can be done with a stretch that was chosen, and the way back from one that is shown large.
 #[component]
-fn Stretch(props: &StretchProps) -> Html {
+fn TimeRange(props: &StretchProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let StretchProps { chosen, zoom } = props;
     let lanes = |from: Micros, to: Micros| {
         let (bus, chosen) = (bus.clone(), chosen.setter());
         Callback::from(move |_: MouseEvent| {
             bus.act.emit(Act::Show(View::Race));
-            bus.send.emit(Command::Time(TimeCommand::Stretch(Some((from, to)))));
+            bus.send.emit(Command::Time(TimeCommand::TimeRange(Some((from, to)))));
             chosen.set(None);
         })
     };
@@ -257,7 +257,7 @@ fn Marks(props: &MarksProps) -> Html {
     let labels = scale.labelled(milestones);
     let milestones = milestones.iter().zip(labels).filter(|(milestone, _)| has(milestone.at));
     let sort = |sort| match sort {
-        Sort::Deed => "deed",
+        Sort::UserAction => "deed",
         Sort::Fault => "deed fault",
         Sort::Step => "deed step",
     };

@@ -10,7 +10,7 @@ use api::discovery::v1::{Endpoint, EndpointPort, EndpointSlice};
 use api::meta::v1::ObjectMeta;
 use api::{Json, Object};
 use base::{Instant, Str};
-use client::{Input, Outbox, Part};
+use client::{Component, Input, Outbox};
 use network::Outside;
 use network::dns::{Answer, Code, Record, Type};
 use network::outside::Host;

@@ -12,7 +12,7 @@ use api::networking::v1::{Ingress, IngressBackend};
 use api::wire::Verb;
 use api::{Bytes, Decode, Json, Key, Kind, Object};
 use base::{BTreeMap, Instant, Str};
-use client::{Input, Outbox, Part};
+use client::{Component, Input, Outbox};
 use network::{HttpRequest, IpAddr, Reply, Response, To};
 
 use super::{Report, strings, text};

@@ -14,7 +14,7 @@ pub mod table;
 use std::sync::Arc;
 
 use api::json::Json;
-use api::wire::{Cause, Change, Interest, Request, Trigger, WatchEvent};
+use api::wire::{Cause, Change, Request, Trigger, WatchEvent, WatchSpec};
 use api::{Decode, Key, KindInfo, Object};
 use base::{BTreeMap, Instant, Str, lit};
 use client::Outbox;
@@ -52,14 +52,14 @@ pub(super) struct Gateways {
 
 impl Gateways {
     /// Whether a custom kind is one to watch; then it is the next one.
-    pub(super) fn served(&mut self, kind: &'static KindInfo) -> Option<Interest> {
+    pub(super) fn served(&mut self, kind: &'static KindInfo) -> Option<WatchSpec> {
         let ours = kind.group == GROUP && [CLASS, GATEWAY, ROUTE].contains(&kind.kind);
         // Other versions show the same objects.
         if !ours || self.watched.iter().any(|(known, _)| known.kind == kind.kind) {
             return None;
         }
         self.watched.push((kind, BTreeMap::new()));
-        Some(Interest::all(kind))
+        Some(WatchSpec::all(kind))
     }
 
     /// The objects of a kind, which may not be served yet.

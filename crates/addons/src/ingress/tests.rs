@@ -236,7 +236,7 @@ fn the_certificate_is_the_hosts_own_if_it_is_for_the_host() {
 fn a_certificate_that_has_expired_is_shown_and_not_taken() {
     let (controller, _) = controller(vec![ingress("web", &["* / Prefix a"], &[], &["old.io=old"])]);
     let fault = controller.certificate("old.io").fault("old.io", Instant::START, true);
-    assert_eq!(fault, Some(network::Distrust::Expired));
+    assert_eq!(fault, Some(network::CertificateError::Expired));
 }
 
 #[test]

@@ -11,7 +11,7 @@ use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::batch::v1::{CronJob, Job};
 use api::core::v1::*;
 use api::object::{Kind, Object};
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use base::Str;
 
 use crate::ApiServer;
@@ -82,7 +82,7 @@ pub(super) fn of_namespace(server: &ApiServer, old: &Namespace, new: &Namespace)
         return Vec::new();
     }
     let namespace = &new.metadata.name;
-    let own = Interest { namespace: namespace.clone(), ..Interest::all(Pod::INFO) };
+    let own = WatchSpec { namespace: namespace.clone(), ..WatchSpec::all(Pod::INFO) };
     let pods = server.list(&own).unwrap_or_default().items;
     let mut reasons: Vec<(String, Vec<Str>)> = Vec::new();
     for object in pods.iter().take(PODS_MAX) {

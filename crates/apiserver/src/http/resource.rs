@@ -5,7 +5,7 @@ use std::sync::Arc;
 use api::meta::v1::StatusDetails;
 use api::object::{Key, Kind, KindInfo};
 use api::selector::{FieldSelector, Selector};
-use api::wire::{Answer, Interest, ListOptions, Request, Subresource, Verb, failure};
+use api::wire::{Answer, ListOptions, Request, Subresource, Verb, WatchSpec, failure};
 use base::{Instant, Str};
 
 use super::path::ResourcePath;
@@ -382,13 +382,17 @@ fn check_versions(
 }
 
 /// The interest of a watch.
-pub(super) fn interest(row: &Row, path: &ResourcePath, query: &Query) -> Result<Interest, Refusal> {
+pub(super) fn interest(
+    row: &Row,
+    path: &ResourcePath,
+    query: &Query,
+) -> Result<WatchSpec, Refusal> {
     let options = list_options(row, query)?;
     let mut fields = options.fields;
     if !path.name.is_empty() {
         fields = FieldSelector::equals("metadata.name", path.name.as_str());
     }
-    Ok(Interest {
+    Ok(WatchSpec {
         kind: row.info,
         namespace: path.namespace.as_str().into(),
         labels: options.labels,

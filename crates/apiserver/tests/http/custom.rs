@@ -1,7 +1,7 @@
 //! Custom resources, from their definition to their end.
 
 use api::Json;
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use apiserver::ApiServer;
 use apiserver::http::HttpRequest;
 
@@ -196,7 +196,7 @@ fn a_definition_goes_with_its_objects_and_watches_hear_of_it() {
     let mut server = server();
     post(&mut server, TABS, &tab("a", GOOD));
     let kind = server.kinds().into_iter().find(|kind| kind.kind == "CronTab").expect("served");
-    let watch = server.watch(Interest::all(kind), Some(server.revision())).expect("a watch");
+    let watch = server.watch(WatchSpec::all(kind), Some(server.revision())).expect("a watch");
     server.take_events();
     let (code, going) = send(
         &mut server,

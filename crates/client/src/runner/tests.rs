@@ -10,9 +10,9 @@ use base::{Duration, lit};
 
 use super::Runner;
 use crate::cache::Delta;
+use crate::component::Component as _;
 use crate::leader::Elector;
-use crate::part::Part as _;
-use crate::plan::{Failure, Note, Plan, Write};
+use crate::plan::{EventSpec, Failure, Plan, Write};
 use crate::reconcile::{Cx, Enqueue, Reconcile};
 use crate::testing::Bench;
 
@@ -44,8 +44,8 @@ impl Reconcile for Maps {
         let mut plan = Plan::settled();
         let creates = (maps.len()..want).map(|_| {
             let mut write = Write::create(map(&key.name, "", "m-"));
-            write.said(Note::new(namespace, "Normal", "Created", "Created {name}"));
-            write.or_said(Note::new(
+            write.said(EventSpec::new(namespace, "Normal", "Created", "Created {name}"));
+            write.or_said(EventSpec::new(
                 namespace,
                 "Warning",
                 "FailedCreate",
@@ -147,7 +147,7 @@ fn a_conflict_is_retried_quietly() {
 
 #[test]
 fn writes_carry_their_cause() {
-    use crate::part::{Input, Outbox};
+    use crate::component::{Input, Outbox};
     use api::wire::{Cause, Change, Trigger, WatchEvent};
     let mut runner = Runner::new("test-manager", vec![Box::new(Maps)]);
     let (now, mut out) = (base::Instant::START, Outbox::default());

@@ -9,7 +9,7 @@ use api::wire::{Request, Subresource, Verb};
 use base::{BTreeMap, Duration, Str};
 use client::cloud::{CloudRequest, GroupFacts};
 use client::resources::{Resources, of_pod};
-use client::{Cx, Note, Plan, Write};
+use client::{Cx, EventSpec, Plan, Write};
 
 use super::drain::{movable, to_move};
 use super::room::Room;
@@ -186,9 +186,9 @@ impl Autoscaler {
         }
         let since = cx.now.unix_seconds().to_string();
         let text = "marked the node as toBeDeleted/unschedulable";
-        let marked = Note::new(node, "Normal", "ScaleDown", text);
+        let marked = EventSpec::new(node, "Normal", "ScaleDown", text);
         let text = "failed to mark the node as toBeDeleted/unschedulable: {error}";
-        let failed = Note::new(node, "Warning", "ScaleDownFailed", text);
+        let failed = EventSpec::new(node, "Warning", "ScaleDownFailed", text);
         let node_marked = tainted(node, TO_BE_DELETED, since.into(), None);
         plan.update(node_marked).said(marked).or_said(failed);
         if empty {
@@ -204,13 +204,13 @@ impl Autoscaler {
         let Some(leaving) = self.leaving.get_mut(name) else { return };
         leaving.handed_over = true;
         let text = "failed to delete the node: {error}";
-        let failed = Note::new(node, "Warning", "ScaleDownFailed", text);
+        let failed = EventSpec::new(node, "Warning", "ScaleDownFailed", text);
         plan.ask(CloudRequest::Terminate { node: name.clone() }).or_said(failed);
         let (reason, text) = match leaving.empty {
             true => ("ScaleDownEmpty", format!("Scale-down: empty node {name} removed")),
             false => ("ScaleDown", format!("Scale-down: node {name} removed with drain")),
         };
-        let own = Note::new(node, "Normal", "ScaleDown", "node removed by cluster autoscaler");
+        let own = EventSpec::new(node, "Normal", "ScaleDown", "node removed by cluster autoscaler");
         let notes = vec![own, status_note("Normal", reason, text)];
         self.after.push_back(After { notes, grown: None });
     }
@@ -245,7 +245,7 @@ fn evict(pods: Vec<&Pod>, plan: &mut Plan) {
         let mut write = Write::new(request);
         let text = "deleting pod for node scale down";
         write.on(Subresource::Eviction).or_failed();
-        write.said(Note::new(pod, "Normal", "ScaleDown", text));
+        write.said(EventSpec::new(pod, "Normal", "ScaleDown", text));
         plan.batch(vec![write]);
     }
 }

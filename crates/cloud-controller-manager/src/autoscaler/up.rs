@@ -5,7 +5,7 @@ use api::object::Key;
 use base::{BTreeMap, Duration, Str};
 use client::cloud::{CloudRequest, GroupFacts};
 use client::resources::{Resources, of_pod};
-use client::{Cx, Note, Plan};
+use client::{Cx, EventSpec, Plan};
 
 use super::room::{Room, is_choosy};
 use super::{After, Autoscaler, status_note};
@@ -97,7 +97,7 @@ impl Autoscaler {
         let mut notes = vec![status_note("Normal", "ScaledUpGroup", text)];
         let text =
             Str::from(format!("pod triggered scale-up: [{{{name} {old}->{new} (max: {max})}}]"));
-        let note = |pod: &&Pod| Note::new(*pod, "Normal", "TriggeredScaleUp", text.clone());
+        let note = |pod: &&Pod| EventSpec::new(*pod, "Normal", "TriggeredScaleUp", text.clone());
         notes.extend(helped.iter().map(note));
         self.after.push_back(After { notes, grown: Some(name.clone()) });
         self.grown = Some(cx.now);

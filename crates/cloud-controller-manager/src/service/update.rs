@@ -2,19 +2,20 @@
 
 use api::core::v1::{Service, ServicePort};
 use base::Str;
-use client::Note;
+use client::EventSpec;
 
 use super::wants_balancer;
 
 /// `None` if the load balancer need not know; else that it must, and perhaps what to say.
-pub(super) fn needed(old: &Service, new: &Service) -> Option<Option<Note>> {
+pub(super) fn needed(old: &Service, new: &Service) -> Option<Option<EventSpec>> {
     let (was, is) = (wants_balancer(old), wants_balancer(new));
     if !was && !is {
         return None;
     }
     let (before, after) = (&old.spec, &new.spec);
-    let note =
-        |reason: &'static str, text: String| Some(Some(Note::new(new, "Normal", reason, text)));
+    let note = |reason: &'static str, text: String| {
+        Some(Some(EventSpec::new(new, "Normal", reason, text)))
+    };
     let arrow = |reason, a: &str, b: &str| note(reason, format!("{a} -> {b}"));
     if was != is {
         return arrow("Type", &before.type_, &after.type_);

@@ -9,7 +9,7 @@ use base::Duration;
 use etcd::Range;
 use shell::Act;
 
-use crate::{Cluster, Component, MemberState};
+use crate::{Cluster, ComponentKind, MemberState};
 
 /// So long it takes until one is given up that does not answer.
 const TIMEOUT: Duration = Duration::secs(5);
@@ -82,7 +82,7 @@ fn is_reached(member: &MemberState) -> bool {
 }
 
 fn endpoint(member: &MemberState) -> String {
-    format!("https://{}:2379", Component::Etcd(member.id).as_str())
+    format!("https://{}:2379", ComponentKind::Etcd(member.id).as_str())
 }
 
 fn status(members: &[MemberState], has_leader: bool) -> (String, String) {

@@ -11,7 +11,7 @@ use base::Str;
 use network::{HostPort, IpAddr, PodSite, Protocol, SocketAddr};
 
 use crate::Cluster;
-use crate::faults::Component;
+use crate::faults::ComponentKind;
 use crate::process::Body;
 
 /// The label of the pods that serve the cluster's names.
@@ -72,13 +72,13 @@ impl Cluster {
         let was = self.fronts.remove(&ip);
         let left = self.fronts.values().any(|front| *front == Front::Ingress);
         if was == Some(Front::Ingress) && !left {
-            self.pids_of(Component::Ingress, "").into_iter().for_each(|pid| self.stop(pid));
+            self.pids_of(ComponentKind::Ingress, "").into_iter().for_each(|pid| self.stop(pid));
         }
     }
 
     /// The first pod of an ingress controller brings it to life, with what the container is told.
     fn start_ingress(&mut self, pod: &Pod, container: &Container, node: &Str) {
-        let Some(pid) = self.pids_of(Component::Ingress, "").first().copied() else { return };
+        let Some(pid) = self.pids_of(ComponentKind::Ingress, "").first().copied() else { return };
         let address = self.fabric.node(node).and_then(|site| site.ips.first());
         let address = address.map(ToString::to_string).unwrap_or_default();
         let args = container.command.iter().chain(&container.args);

@@ -9,7 +9,7 @@ use api::{Kind as _, Object};
 use apiserver::ApiServer;
 use apiserver::bootstrap::ADDRESS;
 use base::{BTreeMap, Duration, Instant, Str, lit};
-use client::Part as _;
+use client::Component as _;
 use kube_proxy::Proxy;
 use network::dns::{self, Question};
 use network::{

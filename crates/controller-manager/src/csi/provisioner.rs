@@ -15,7 +15,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::storage::v1::{CSIDriver, CSINode, StorageClass, VolumeAttachment};
 use base::{BTreeSet, Str, list, lit};
 use client::cloud::{CloudAnswer, CloudRequest, DiskFacts, DiskSpec};
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use super::{Driver, TAKES};
 use crate::provisioning::{ASKED, PROVISIONED_BY, Wish, Work, is_reclaimable, wish};
@@ -188,7 +188,7 @@ fn ask_for_disk(cx: &Cx<'_>, wish: &Wish<'_>, driver: Driver<'_>, plan: &mut Pla
     };
     let class = &wish.class.metadata.name;
     let text = format!("failed to provision volume with StorageClass {:?}: {{error}}", &**class);
-    let failed = Note::new(wish.claim, "Warning", "ProvisioningFailed", text);
+    let failed = EventSpec::new(wish.claim, "Warning", "ProvisioningFailed", text);
     plan.ask(CloudRequest::CreateDisk(Box::new(spec))).or_said(failed);
 }
 
@@ -211,7 +211,7 @@ fn hand_over(cx: &Cx<'_>, claim: &PersistentVolumeClaim, facts: &DiskFacts, plan
 /// Lets the cloud delete a volume's disk.
 fn give_back_disk(volume: &PersistentVolume, plan: &mut Plan) {
     let Some(csi) = &volume.spec.csi else { return };
-    let failed = Note::new(volume, "Warning", "VolumeFailedDelete", "{error}");
+    let failed = EventSpec::new(volume, "Warning", "VolumeFailedDelete", "{error}");
     plan.ask(CloudRequest::DeleteDisk(csi.volume_handle.clone())).or_said(failed);
 }
 

@@ -16,7 +16,7 @@ use api::storage::v1::{CSIDriver, VolumeAttributesClass};
 use api::wire::time_of;
 use base::{Duration, List, Str, list, lit};
 use client::cloud::{CloudAnswer, CloudRequest};
-use client::{Cx, Delta, Enqueue, Note, Plan, Reconcile};
+use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use super::{Driver, TAKES};
 use crate::provisioning::Work;
@@ -207,7 +207,7 @@ impl<'a> Look<'a> {
             "resize volume {:?} by resizer {:?} failed: {{error}}",
             &*self.volume.metadata.name, &*csi.driver
         );
-        let failed = Note::new(self.claim, "Warning", "VolumeResizeFailed", text);
+        let failed = EventSpec::new(self.claim, "Warning", "VolumeResizeFailed", text);
         let (disk, gib) = (csi.volume_handle.clone(), (wanted.value() + (1 << 30) - 1) >> 30);
         self.plan.ask(CloudRequest::GrowDisk { disk, gib }).or_said(failed);
         true
@@ -251,8 +251,8 @@ impl<'a> Look<'a> {
             &**volume, pod.spec.node_name
         );
         for note in [
-            Note::new(pod, "Normal", "FileSystemResizeSuccessful", message.clone()),
-            Note::new(self.claim, "Normal", "FileSystemResizeSuccessful", message),
+            EventSpec::new(pod, "Normal", "FileSystemResizeSuccessful", message.clone()),
+            EventSpec::new(self.claim, "Normal", "FileSystemResizeSuccessful", message),
         ] {
             self.plan.note(note);
         }

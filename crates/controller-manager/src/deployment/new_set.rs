@@ -10,7 +10,7 @@ use api::meta::v1::ObjectMeta;
 use api::object::Key;
 use base::{Str, list};
 use client::owner::{controller_reference, is_controlled_by};
-use client::{Cx, Failure, Note, Plan, Write};
+use client::{Cx, EventSpec, Failure, Plan, Write};
 
 use super::{
     HASH_LABEL, Rollout, annotations, condition, new_condition, oldest_first, set_condition, status,
@@ -96,10 +96,15 @@ impl Rollout<'_> {
         let mut write = Write::create(set.clone());
         if count > 0 {
             let message = format!("Scaled up replica set {name} from 0 to {count}");
-            write.said(Note::new(&self.deployment, "Normal", "ScalingReplicaSet", message));
+            write.said(EventSpec::new(&self.deployment, "Normal", "ScalingReplicaSet", message));
         }
         let message = format!("Failed to create new replica set {:?}: {{error}}", &*name);
-        write.or_said(Note::new(&self.deployment, "Warning", "ReplicaSetCreateError", message));
+        write.or_said(EventSpec::new(
+            &self.deployment,
+            "Warning",
+            "ReplicaSetCreateError",
+            message,
+        ));
         self.plan.batch(vec![write]);
         let mut dirty = self.take_revision(revision);
         if status::has_deadline(&self.deployment) {

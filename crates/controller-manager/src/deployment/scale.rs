@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use api::apps::v1::{Deployment, ReplicaSet};
 use base::BTreeMap;
-use client::Note;
+use client::EventSpec;
 
 use super::{Rollout, annotations, replicas};
 
@@ -148,7 +148,7 @@ impl Rollout<'_> {
         if before != size {
             let way = if size > before { "up" } else { "down" };
             let message = format!("Scaled {way} replica set {name} from {before} to {size}");
-            write.said(Note::new(&self.deployment, "Normal", "ScalingReplicaSet", message));
+            write.said(EventSpec::new(&self.deployment, "Normal", "ScalingReplicaSet", message));
         }
         before != size
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use api::batch::v1::Job;
 use api::core::v1::{Container, EnvVar, EnvVarSource, ObjectFieldSelector, Pod, PodTemplateSpec};
 use base::{BTreeMap, BTreeSet, Duration, HashMap, Str, lit};
-use client::{Note, Write};
+use client::{EventSpec, Write};
 
 use super::indexes::{INDEX, index_of};
 use super::{BURST_MAX, Sync, TRACKING, backoff, claimed, condition, is_indexed, is_suspended};
@@ -69,7 +69,7 @@ impl Sync<'_> {
         if !suspended {
             self.status.start_time = Some(api::wire::time_of(self.cx.now));
         }
-        self.note = Some(Note::new(self.known, "Normal", word, message));
+        self.note = Some(EventSpec::new(self.known, "Normal", word, message));
     }
 
     fn resize(&mut self) {
@@ -259,15 +259,15 @@ fn generate_name(job: &str, index: i32) -> Str {
 
 fn create(job: &Job, pod: Pod) -> Write {
     let mut write = Write::create(pod);
-    write.said(Note::new(job, "Normal", "SuccessfulCreate", "Created pod: {name}"));
-    write.or_said(Note::new(job, "Warning", "FailedCreate", "Error creating: {error}"));
+    write.said(EventSpec::new(job, "Normal", "SuccessfulCreate", "Created pod: {name}"));
+    write.or_said(EventSpec::new(job, "Warning", "FailedCreate", "Error creating: {error}"));
     write
 }
 
 fn delete(job: &Job, pod: &Pod) -> Write {
     let mut write = Write::delete(pod, Default::default());
     let message = format!("Deleted pod: {}", pod.metadata.name);
-    write.said(Note::new(job, "Normal", "SuccessfulDelete", message));
-    write.or_said(Note::new(job, "Warning", "FailedDelete", "Error deleting: {error}"));
+    write.said(EventSpec::new(job, "Normal", "SuccessfulDelete", message));
+    write.or_said(EventSpec::new(job, "Warning", "FailedDelete", "Error deleting: {error}"));
     write
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use api::batch::v1::{Job, JobStatus};
 use api::core::v1::Pod;
 use base::{HashSet, Str};
-use client::Note;
+use client::EventSpec;
 
 use super::indexes::index_of;
 use super::policy::{self, Verdict};
@@ -135,10 +135,10 @@ impl Sync<'_> {
                 let message = "Too many succeeded pods running after completion count reached";
                 self.plan.event(job, "Warning", "TooManySucceededPods", message);
             }
-            self.note = Some(Note::new(job, "Normal", "Completed", "Job completed"));
+            self.note = Some(EventSpec::new(job, "Normal", "Completed", "Job completed"));
         } else {
             let (reason, message) = (finished.reason.clone(), finished.message.clone());
-            self.note = Some(Note::new(job, "Warning", reason, message));
+            self.note = Some(EventSpec::new(job, "Warning", reason, message));
         }
         self.status.conditions.push(finished);
     }

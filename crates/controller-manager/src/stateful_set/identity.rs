@@ -11,7 +11,7 @@ use api::object::Key;
 use api::wire::Request;
 use base::{List, Str};
 use client::owner::owner_reference;
-use client::{Note, Write};
+use client::{EventSpec, Write};
 
 use super::Look;
 use crate::template;
@@ -114,9 +114,9 @@ impl Look<'_> {
         let set = &self.set.metadata.name;
         let mut write = Write::new(Request::update(new.into()));
         let message = format!("Update Pod {name} in StatefulSet {set} successful");
-        write.said(Note::new(self.set, "Normal", "SuccessfulUpdate", message));
+        write.said(EventSpec::new(self.set, "Normal", "SuccessfulUpdate", message));
         let message = format!("Update Pod {name} in StatefulSet {set} failed error: {{error}}");
-        write.or_said(Note::new(self.set, "Warning", "FailedUpdate", message));
+        write.or_said(EventSpec::new(self.set, "Warning", "FailedUpdate", message));
         self.plan.batch(vec![write]);
     }
 

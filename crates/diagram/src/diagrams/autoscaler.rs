@@ -8,7 +8,7 @@ use protocol::{Item, Kind};
 use super::axis::Axis;
 use super::{MARGIN, TOP, fact};
 use crate::board::Board;
-use crate::pen::Pen;
+use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -100,7 +100,7 @@ impl Chart {
         self.floor - pods / self.top * (self.floor - self.ceiling)
     }
 
-    fn ground(&self, pen: &mut Pen, scaler: &Item, lines: &[Rc<Item>]) {
+    fn ground(&self, pen: &mut Painter, scaler: &Item, lines: &[Rc<Item>]) {
         let Chart { axis, left, right, ceiling, floor, .. } = *self;
         let (window, now) = (number(scaler, "window"), axis.x(axis.now));
         let from = axis.x(axis.now - window * 1e6);
@@ -144,7 +144,7 @@ impl Chart {
     }
 
     /// Says what the last minutes are tinted for: among them, where the lines leave room for it.
-    fn counts(&self, pen: &mut Pen, window: f64, lines: &[Rc<Item>]) {
+    fn counts(&self, pen: &mut Painter, window: f64, lines: &[Rc<Item>]) {
         const LINE: f64 = 17.0;
         if window == 0.0 {
             return;
@@ -199,7 +199,7 @@ impl Chart {
     }
 
     /// Marks the moment until which more pods were needed, and returns where it is.
-    fn peak(&self, pen: &mut Pen, scaler: &Item, lines: &[Rc<Item>]) -> Option<f64> {
+    fn peak(&self, pen: &mut Painter, scaler: &Item, lines: &[Rc<Item>]) -> Option<f64> {
         let span = scaler.spans.get(2)?;
         let pods = count(&span.word).filter(|pods| *pods <= self.top)?;
         let (x, y) = (self.axis.x(span.from as f64), self.y(pods));
@@ -222,7 +222,7 @@ impl Chart {
 
     /// The last numbers, each at its own line and away from the other one. `peak` is where more ceased to be needed, and
     /// `window` where the minutes that count begin.
-    fn words(&self, pen: &mut Pen, lines: &[Rc<Item>], (peak, window): (Option<f64>, f64)) {
+    fn words(&self, pen: &mut Painter, lines: &[Rc<Item>], (peak, window): (Option<f64>, f64)) {
         let last = |name: &str| {
             let span = lines.iter().find(|line| line.label == name)?.spans.last()?;
             Some((count(&span.word)?, self.axis.ends(span).0))
@@ -251,7 +251,7 @@ impl Chart {
 }
 
 /// The dial: what is used, with the goal as a mark, and how the number of pods follows.
-fn dial(pen: &mut Pen, scaler: &Item) {
+fn dial(pen: &mut Painter, scaler: &Item) {
     let (cx, cy) = (RADIUS + 10.0, 184.0);
     let fact = |name: &str| fact(scaler, name);
     pen.glyph("k-hpa", 0.0, 4.0, 24.0);
@@ -282,7 +282,7 @@ pub fn patience(scaler: &Item) -> [String; 2] {
 }
 
 /// The dial itself, around a point: what is used, and the goal as a mark.
-pub fn arcs(pen: &mut Pen, scaler: &Item, (cx, cy, radius): (f64, f64, f64)) {
+pub fn arcs(pen: &mut Painter, scaler: &Item, (cx, cy, radius): (f64, f64, f64)) {
     // Pods may use more than they asked for.
     let highest = scaler.gauges.first().map_or(0, |gauge| gauge.value.max(gauge.max));
     let end = if highest <= 100 { 100.0 } else { 200.0 };

@@ -1,8 +1,8 @@
 //! The time axis that several diagrams share: `now` and the window come with the head item's spans.
 
-use protocol::{Item, Stretch};
+use protocol::{Item, TimeRange};
 
-use crate::pen::Pen;
+use crate::pen::Painter;
 
 /// A stretch of virtual time on the stage.
 #[derive(Clone, Copy, Debug)]
@@ -18,7 +18,7 @@ pub struct Axis {
 impl Axis {
     /// The axis of an item: its first span is the window, its second one is now.
     pub fn of(item: &Item, left: f64, right: f64) -> Option<Axis> {
-        let [Stretch { from, to: Some(to), .. }, now, ..] = item.spans.as_slice() else {
+        let [TimeRange { from, to: Some(to), .. }, now, ..] = item.spans.as_slice() else {
             return None;
         };
         if to <= from {
@@ -34,7 +34,7 @@ impl Axis {
     }
 
     /// Both ends of a span; one that lasts ends now.
-    pub fn ends(&self, span: &Stretch) -> (f64, f64) {
+    pub fn ends(&self, span: &TimeRange) -> (f64, f64) {
         (self.x(span.from as f64), self.x(span.to.map_or(self.now, |to| to as f64)))
     }
 
@@ -65,7 +65,7 @@ impl Axis {
     }
 
     /// The mark of this moment with its words in a brass plate below `y`.
-    pub fn now(&self, pen: &mut Pen, top: f64, y: f64, words: &str) {
+    pub fn now(&self, pen: &mut Painter, top: f64, y: f64, words: &str) {
         let x = self.x(self.now);
         let w = crate::text::width_of(words, "t12 b") + 14.0;
         // It may leave the axis as far as the margins of all diagrams allow.

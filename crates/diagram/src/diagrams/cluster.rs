@@ -7,7 +7,7 @@ mod street;
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP};
 use crate::board::Board;
@@ -60,7 +60,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 }
 
 fn runs(item: &Item) -> bool {
-    item.state.mark != Mark::Off
+    item.state.mark != StatusIcon::Off
 }
 
 fn pod(scene: &mut Scene, item: &Rc<Item>, [x, y, w, h, r]: [f64; 5]) {

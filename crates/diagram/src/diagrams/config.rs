@@ -3,12 +3,12 @@
 
 use std::rc::Rc;
 
-use protocol::{Help, Item, Kind, Mark};
+use protocol::{Help, Item, Kind, StatusIcon};
 
 use super::{MARGIN, NAME_GAP, TOP, fact};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::marks::mark_name;
-use crate::pen::Pen;
+use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::CHIP_PITCH;
 use crate::text::fit;
@@ -34,8 +34,8 @@ pub struct Places {
 
 impl Places {
     /// Finds them.
-    pub fn of(keys: &[&Seat], uses: &[&Seat]) -> Places {
-        let own = |seat: &&Seat| {
+    pub fn of(keys: &[&Slot], uses: &[&Slot]) -> Places {
+        let own = |seat: &&Slot| {
             let tie = seat.item.ties.first()?;
             keys.iter().position(|key| key.item.key == tie.to)
         };
@@ -81,11 +81,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let sheet = board.root(Kind::ConfigMap).or_else(|| board.root(Kind::Secret));
     let Some(sheet) = sheet.map(|seat| seat.item.clone()) else { return scene };
-    let keys: Vec<&Seat> = board.children(Some(&sheet.key), Kind::Cell).collect();
-    let pods: Vec<&Seat> = board.children(None, Kind::Pod).collect();
-    let troubled = pods.iter().find(|seat| seat.item.state.mark == Mark::CrashLoop);
+    let keys: Vec<&Slot> = board.children(Some(&sheet.key), Kind::Cell).collect();
+    let pods: Vec<&Slot> = board.children(None, Kind::Pod).collect();
+    let troubled = pods.iter().find(|seat| seat.item.state.mark == StatusIcon::CrashLoop);
     let shown = troubled.or(pods.first()).map(|seat| seat.item.clone());
-    let uses: Vec<&Seat> =
+    let uses: Vec<&Slot> =
         shown.iter().flat_map(|pod| board.children(Some(&pod.key), Kind::Container)).collect();
     let places = Places::of(&keys, &uses);
     let rows = places.count.clamp(3, ROWS_MAX);
@@ -145,8 +145,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 }
 
 /// What the button will bring about. It corrects one key at a time.
-fn effect(help: &Help, uses: &[&Seat]) -> &'static str {
-    let missing = uses.iter().filter(|seat| seat.item.state.mark == Mark::Failed).count();
+fn effect(help: &Help, uses: &[&Slot]) -> &'static str {
+    let missing = uses.iter().filter(|seat| seat.item.state.mark == StatusIcon::Failed).count();
     match help.line.split(' ').nth(1) {
         Some("rollout") => "renews variables",
         Some("patch") if missing == 1 => "then it starts",
@@ -155,16 +155,16 @@ fn effect(help: &Help, uses: &[&Seat]) -> &'static str {
 }
 
 /// Whether nothing that the pod takes is this key.
-fn is_idle(key: &Item, uses: &[&Seat]) -> bool {
-    let other = |seat: &&Seat| match seat.item.ties.first() {
+fn is_idle(key: &Item, uses: &[&Slot]) -> bool {
+    let other = |seat: &&Slot| match seat.item.ties.first() {
         Some(tie) => tie.to != key.key,
-        None => seat.item.state.mark == Mark::Failed,
+        None => seat.item.state.mark == StatusIcon::Failed,
     };
     !uses.is_empty() && uses.iter().all(other)
 }
 
 /// What one has to know of it, around a height.
-fn rule(pen: &mut Pen, sheet: &Item, x: f64, y: f64) {
+fn rule(pen: &mut Painter, sheet: &Item, x: f64, y: f64) {
     for (i, words) in words(sheet).iter().enumerate() {
         pen.text(x, y - 4.0 + i as f64 * 17.0, *words, "t12 q");
     }
@@ -222,7 +222,7 @@ fn capsule(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]
     scene.item(pod, [x, y, w, h, 40.0], "capsule", |pen| {
         pen.rect(0.0, 0.0, w, h, 40.0, format!("pod p-{}", mark_name(pod.state.mark)));
         pen.mark(pod.state.mark, 24.0, 18.0, 16.0);
-        let bad = pod.state.mark == Mark::CrashLoop;
+        let bad = pod.state.mark == StatusIcon::CrashLoop;
         let right = if bad {
             pod.state.word.clone()
         } else if all > 1 {
@@ -260,14 +260,14 @@ fn to_come(scene: &mut Scene, sheet: &Item, [x, y, w, h]: [f64; 4], pitch: f64) 
 /// A variable or a file of the pod, and the line from its key.
 fn user(
     scene: &mut Scene,
-    from: Option<(&Seat, usize)>,
+    from: Option<(&Slot, usize)>,
     item: &Rc<Item>,
     row: usize,
     [left, x, w, pitch]: [f64; 4],
 ) {
     let middle = |row: usize| FIRST + row as f64 * pitch + BOX_H / 2.0 - 10.0;
     let (y, mid) = (FIRST + row as f64 * pitch, middle(row));
-    let missing = item.state.mark == Mark::Failed;
+    let missing = item.state.mark == StatusIcon::Failed;
     let live = item.ties.first().is_none_or(|tie| tie.live);
     if missing {
         // Another user of the key that is nearly meant takes the straight way.
@@ -294,10 +294,10 @@ fn user(
     let box_w = w - 40.0;
     scene.item(item, [x + 20.0, y, box_w, BOX_H, 8.0], "part", |pen| {
         let (class, words) = match item.state.mark {
-            Mark::Failed => ("miss", "t12 b e badt"),
-            Mark::NotReady => ("stale", "t12 b e warnt"),
-            Mark::Ready => ("trayf", "t12 b e okt"),
-            Mark::Creating => ("trayf", "t12 b e"),
+            StatusIcon::Failed => ("miss", "t12 b e badt"),
+            StatusIcon::NotReady => ("stale", "t12 b e warnt"),
+            StatusIcon::Ready => ("trayf", "t12 b e okt"),
+            StatusIcon::Creating => ("trayf", "t12 b e"),
             _ => ("trayf", "t12 e q"),
         };
         pen.rect(0.0, 0.0, box_w, BOX_H, 8.0, class);
@@ -327,7 +327,7 @@ fn user(
 fn others(
     scene: &mut Scene,
     board: &Board,
-    pods: &[&Seat],
+    pods: &[&Slot],
     shown: Option<&Rc<Item>>,
     (x, y, w): (f64, f64, f64),
 ) -> bool {

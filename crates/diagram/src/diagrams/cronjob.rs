@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::axis::Axis;
 use super::{MARGIN, TOP};
@@ -102,8 +102,8 @@ fn job(
     scene.pen().down(from, y + h, rows.ruler, "timel");
     scene.item(item, [from, y, w, h, 4.0], "workload", |pen| {
         let class = match span.mark {
-            Mark::Failed => "bads",
-            Mark::Creating => "next",
+            StatusIcon::Failed => "bads",
+            StatusIcon::Creating => "next",
             _ => "donesoft",
         };
         let (neck, mid) = ((w - 14.0).max(1.0), h / 2.0);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use protocol::{Item, Kind};
 
 use super::{MARGIN, NAME_GAP, TOP, word};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::pen::n;
 use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
@@ -24,7 +24,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         return scene;
     };
     let slots = board.capacity(None, Kind::Node);
-    let nodes: Vec<&Seat> = board.children(None, Kind::Node).collect();
+    let nodes: Vec<&Slot> = board.children(None, Kind::Node).collect();
     let w = size.w - 2.0 * MARGIN;
     if slots > TRAYS_MAX {
         return tiles(board, &set, &nodes, w);
@@ -101,7 +101,7 @@ fn comb(
     scene: &mut Scene,
     board: &Board,
     set: &Rc<Item>,
-    nodes: &[&Seat],
+    nodes: &[&Slot],
     w: f64,
     middle: &dyn Fn(usize) -> f64,
 ) {
@@ -155,7 +155,7 @@ fn comb(
 }
 
 /// Many nodes: a tile with one chip each.
-fn tiles(board: &Board, set: &Rc<Item>, nodes: &[&Seat], w: f64) -> Scene {
+fn tiles(board: &Board, set: &Rc<Item>, nodes: &[&Slot], w: f64) -> Scene {
     const TILE: (f64, f64) = (30.0, 34.0);
     let mut scene = Scene::default();
     comb(&mut scene, board, set, &[], w, &|_| 0.0);

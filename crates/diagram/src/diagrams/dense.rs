@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
-use protocol::{Count, Grid, GridBlock, Item, Kind, Mark};
+use protocol::{Count, Grid, GridBlock, Item, Kind, StatusIcon};
 
 use super::tall::EDGE;
 use super::{MARGIN, TOP, WIDE, fact};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::cells::Cells;
 use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP, CHIP_PITCH};
@@ -155,10 +155,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 /// The class of a shade.
 fn fill(at: usize, shade: &Count) -> &'static str {
     match shade.mark {
-        Mark::Plain => ["step1", "step2", "step3", "step4"][at.min(3)],
-        Mark::Ready => "cellok",
-        Mark::Creating => "newf",
-        Mark::NotReady => "warnf",
+        StatusIcon::Plain => ["step1", "step2", "step3", "step4"][at.min(3)],
+        StatusIcon::Ready => "cellok",
+        StatusIcon::Creating => "newf",
+        StatusIcon::NotReady => "warnf",
         _ => "badf",
     }
 }
@@ -168,7 +168,8 @@ fn paint(scene: &mut Scene, cells: &Cells) {
     let (grid, pitch, pen) = (&cells.grid, cells.pitch, scene.pen());
     let wide = cells.across as f64 * pitch;
     for (block, &(x, y)) in grid.blocks.iter().zip(&cells.corners) {
-        let trouble = block.shades.iter().any(|at| grid.shades[*at as usize].mark == Mark::Failed);
+        let trouble =
+            block.shades.iter().any(|at| grid.shades[*at as usize].mark == StatusIcon::Failed);
         pen.fitted(
             x,
             y - 6.0,
@@ -221,7 +222,7 @@ fn shades(scene: &mut Scene, grid: &Grid, [left, mut y, right]: [f64; 3]) -> f64
 /// near `foot`; returns where.
 fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64) -> f64 {
     const ROW_H: f64 = 42.0;
-    let mut seats: Vec<&Seat> = board.children(None, Kind::Node).collect();
+    let mut seats: Vec<&Slot> = board.children(None, Kind::Node).collect();
     base::sort::by_key(&mut seats, |seat| seat.item.rank);
     let Some((first, others)) = seats.split_first() else {
         scene.pen().rect(x, y, w, 72.0, 14.0, "card");
@@ -229,7 +230,7 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
         scene.pen().text(x + 16.0, y + 51.0, "Pick a cell to look into it.", "t13 q");
         return y + 88.0;
     };
-    let is_well = first.item.state.mark == Mark::Ready;
+    let is_well = first.item.state.mark == StatusIcon::Ready;
     let down = board.grid.shades.iter().find(|shade| shade.word == "down");
     let all = down.map_or(seats.len(), |down| down.number as usize + usize::from(is_well));
     let own = lens_h(board, &first.item, w);
@@ -247,7 +248,7 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
         let (item, top) = (&seat.item, y + own + i as f64 * ROW_H);
         scene.item(item, [x + 8.0, top, w - 16.0, ROW_H - 4.0, 6.0], "node", |pen| {
             pen.rect(0.0, 0.0, w - 16.0, ROW_H - 4.0, 6.0, "hit");
-            pen.mark(Mark::Failed, 8.0, 4.0, 14.0);
+            pen.mark(StatusIcon::Failed, 8.0, 4.0, 14.0);
             pen.fitted(30.0, 15.5, w - 54.0, &item.label, "t13 b");
             pen.fitted(30.0, 32.0, w - 54.0, &item.state.note, "t12 q");
         });
@@ -285,8 +286,8 @@ fn lens(scene: &mut Scene, board: &Board, node: &Rc<Item>, [x, y, w, h]: [f64; 4
         pen.fitted(12.0, 25.0, w - 32.0, &node.label, "t15 b");
         // In the colour of its cell.
         let (mark, words, class) = match node.state.mark {
-            Mark::Ready => (Mark::Ready, &node.state.word, "t12"),
-            _ => (Mark::Failed, &node.state.note, "t12 b badt"),
+            StatusIcon::Ready => (StatusIcon::Ready, &node.state.word, "t12"),
+            _ => (StatusIcon::Failed, &node.state.note, "t12 b badt"),
         };
         pen.mark(mark, 12.0, 36.0, 14.0);
         pen.fitted(32.0, 47.5, w - 52.0, words, class);

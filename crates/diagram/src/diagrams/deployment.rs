@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, NAME_GAP, TOP, word};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP, CHIP_PITCH, PodLook};
 use crate::text::{fit, width_of};
@@ -27,7 +27,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let Some(head) = board.root(Kind::Deployment).map(|seat| seat.item.clone()) else {
         return scene;
     };
-    let mut sets: Vec<&Seat> = board.children(Some(&head.key), Kind::ReplicaSet).collect();
+    let mut sets: Vec<&Slot> = board.children(Some(&head.key), Kind::ReplicaSet).collect();
     base::sort::by_key(&mut sets, |seat| std::cmp::Reverse(seat.item.rank));
     let number = |name: &str| {
         let fact = head.facts.iter().find(|fact| fact.name == name);
@@ -113,11 +113,11 @@ fn per_row(right: f64, zoom: f64) -> usize {
     ((right - 16.0 - FIRST) / (CHIP_PITCH.0 * zoom)).floor().max(1.0) as usize
 }
 
-fn rows(board: &Board, sets: &[&Seat], least: usize, most: usize, right: f64) -> Vec<Row> {
+fn rows(board: &Board, sets: &[&Slot], least: usize, most: usize, right: f64) -> Vec<Row> {
     let fitting = ((right - 16.0 - FIRST) / PITCH).floor().max(1.0) as usize;
     let several =
         sets.iter().filter(|seat| board.capacity(Some(&seat.item.key), Kind::Pod) > 0).count() > 1;
-    let has_pods = |seat: &&Seat| board.children(Some(&seat.item.key), Kind::Pod).next().is_some();
+    let has_pods = |seat: &&Slot| board.children(Some(&seat.item.key), Kind::Pod).next().is_some();
     let takes_over = sets.iter().skip(1).any(has_pods);
     let chips = most.max(1) > fitting
         || sets.iter().any(|seat| board.capacity(Some(&seat.item.key), Kind::Pod) > fitting);
@@ -126,7 +126,7 @@ fn rows(board: &Board, sets: &[&Seat], least: usize, most: usize, right: f64) ->
     // A few chips are larger, as long as their row is not.
     let large = |zoom: &f64| lines(fullest.unwrap_or(0), *zoom) * CHIP_PITCH.1 * zoom <= 54.0;
     let zoom = [2.0, 1.5].into_iter().find(large).unwrap_or(1.0);
-    let row = |(i, seat): (usize, &&Seat)| {
+    let row = |(i, seat): (usize, &&Slot)| {
         let pods = board.capacity(Some(&seat.item.key), Kind::Pod);
         let lines = lines(pods, zoom);
         let h = match (pods, chips) {
@@ -158,11 +158,11 @@ fn places(
     from: usize,
     most: usize,
 ) -> (Vec<(Rc<Item>, usize)>, Vec<usize>) {
-    let seats: Vec<&Seat> = board.children(Some(set), Kind::Pod).collect();
+    let seats: Vec<&Slot> = board.children(Some(set), Kind::Pod).collect();
     let slots = board.capacity(Some(set), Kind::Pod).min(most);
     let free = (0..slots).filter(|slot| !seats.iter().any(|seat| seat.slot == *slot));
     let mut free: std::collections::VecDeque<usize> = free.collect();
-    let place = |seat: &&Seat| {
+    let place = |seat: &&Slot| {
         let beyond = seat.slot >= most;
         let slot = if beyond { free.pop_front().unwrap_or(seat.slot) } else { seat.slot };
         (seat.item.clone(), from + slot)
@@ -180,7 +180,7 @@ fn bounds(scene: &mut Scene, rows: &[Row], (least, most): (usize, usize), y: f64
     let (leaving, staying): (Vec<_>, Vec<_>) = rows
         .iter()
         .flat_map(|row| &row.pods)
-        .partition(|(pod, _)| pod.state.mark == Mark::Terminating);
+        .partition(|(pod, _)| pod.state.mark == StatusIcon::Terminating);
     if !leaving.is_empty() && staying.len() <= most && staying.iter().any(|(_, at)| *at >= most) {
         return;
     }
@@ -249,7 +249,7 @@ fn pods(scene: &mut Scene, row: &Row, (x, y, w): (f64, f64, f64)) {
             continue;
         }
         let px = FIRST + *place as f64 * PITCH;
-        let bad = matches!(pod.state.mark, Mark::CrashLoop | Mark::Failed);
+        let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
         let look = PodLook { word: Some(word(pod)), bad, tail: true, ..PodLook::default() };
         scene.item(pod, [px, y + 34.0, POD_W, 46.0, 23.0], "capsule", |pen| {
             pen.pod(0.0, 0.0, POD_W, 46.0, pod, look)
@@ -262,7 +262,7 @@ mod tests {
     use protocol::{Fact, Gauge, Op, View, ViewFrame};
 
     use super::*;
-    use crate::pen::Ink;
+    use crate::pen::Shape;
     use crate::sample::{frame, item};
     use crate::scene::Part;
 
@@ -280,7 +280,8 @@ mod tests {
         for word in script.split(' ') {
             let (key, set) = (&word[1..], &word[2..]);
             let mut pod = item(key, Kind::Pod, Some(set));
-            pod.state.mark = if word.starts_with('~') { Mark::Terminating } else { Mark::Ready };
+            pod.state.mark =
+                if word.starts_with('~') { StatusIcon::Terminating } else { StatusIcon::Ready };
             let set =
                 Item { rank: set.parse().unwrap(), ..item(set, Kind::ReplicaSet, Some("web")) };
             let mut ops = [head.clone(), set, pod].map(|item| Op::Upsert(Box::new(item))).to_vec();
@@ -291,7 +292,7 @@ mod tests {
         let pods = board.items().filter(|item| item.kind == Kind::Pod);
         let place = |pod: &Rc<Item>| (scene.figure(&pod.key).unwrap().x - FIRST) / PITCH;
         let mut told: Vec<String> = pods.map(|pod| format!("{}:{}", pod.key, place(pod))).collect();
-        let is_line = |ink: &Ink| format!("{ink:?}").contains("at most 4");
+        let is_line = |ink: &Shape| format!("{ink:?}").contains("at most 4");
         let has_line = |part: &Part| matches!(part, Part::Loose(ink) if ink.iter().any(is_line));
         told.extend(scene.parts.iter().any(has_line).then(|| "line".into()));
         assert_eq!(told.join(" "), want, "{script}");

@@ -4,11 +4,11 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP, fact};
-use crate::board::{Board, Seat};
-use crate::pen::Pen;
+use crate::board::{Board, Slot};
+use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -38,13 +38,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let Some(ingress) = board.root(Kind::Ingress).map(|seat| seat.item.clone()) else {
         return scene;
     };
-    let rows: Vec<&Seat> = board.children(Some(&ingress.key), Kind::Rule).collect();
+    let rows: Vec<&Slot> = board.children(Some(&ingress.key), Kind::Rule).collect();
     let at = Plan::of(size);
     visitor(&mut scene, board, &ingress, at.row_y(1) + ROW_H / 2.0);
     let doors = arch(&mut scene, board, &ingress, at.arch_h);
     // What the headline says of a path is not said again beside it, and what helps stands there.
     let mut certificates = board.children(Some(&ingress.key), Kind::Secret);
-    let certified = certificates.all(|seat| seat.item.state.mark != Mark::Failed);
+    let certified = certificates.all(|seat| seat.item.state.mark != StatusIcon::Failed);
     let alone = board.capacity(Some(&ingress.key), Kind::Secret) == 1;
     let heard = !fact(&ingress, "run by").is_empty();
     let told = rows.iter().find(|seat| is_bad(&seat.item)).filter(|_| certified && heard);
@@ -141,7 +141,7 @@ fn rule_x() -> f64 {
 
 /// Whether a visitor gets no page there.
 pub fn is_bad(item: &Item) -> bool {
-    matches!(item.state.mark, Mark::Failed | Mark::NotReady)
+    matches!(item.state.mark, StatusIcon::Failed | StatusIcon::NotReady)
 }
 
 /// Who comes from outside, and what they ask for.
@@ -180,11 +180,11 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, h: f64) -> f64 {
     let (x, w) = (ARCH_X + POST + 8.0, DOOR_W);
     let secure = ingress.tags.iter().any(|tag| tag.value == "443");
     // Below one that fails stands what helps.
-    let failed = |seat: &Seat| seat.item.state.mark == Mark::Failed;
+    let failed = |seat: &Slot| seat.item.state.mark == StatusIcon::Failed;
     let mut all = board.children(Some(&ingress.key), Kind::Secret);
     let places = board.capacity(Some(&ingress.key), Kind::Secret) + usize::from(all.any(failed));
     let secure_h = 38.0 + places.clamp(1, CERTIFICATES) as f64 * CERTIFICATE_H;
-    let certificates: Vec<&Seat> = board.children(Some(&ingress.key), Kind::Secret).collect();
+    let certificates: Vec<&Slot> = board.children(Some(&ingress.key), Kind::Secret).collect();
     let pen = scene.pen();
     pen.rect(x, DOOR_Y, w, secure_h, 6.0, "card");
     pen.words(x + 12.0, DOOR_Y + 24.0, 8.0, &[("443", "t20 b"), ("HTTPS", "t13 b")]);
@@ -227,7 +227,7 @@ fn outline(h: f64) -> String {
     )
 }
 
-fn certificate(scene: &mut Scene, ingress: &Item, seat: &Seat, (x, w): (f64, f64)) {
+fn certificate(scene: &mut Scene, ingress: &Item, seat: &Slot, (x, w): (f64, f64)) {
     let item = &seat.item;
     if seat.slot >= CERTIFICATES {
         scene.stand_in(&item.key, &ingress.key);
@@ -238,8 +238,8 @@ fn certificate(scene: &mut Scene, ingress: &Item, seat: &Seat, (x, w): (f64, f64
         pen.rect(0.0, 0.0, w, CERTIFICATE_H, 4.0, "hit");
         pen.fitted(12.0, 15.0, w - 20.0, &item.label, "t12 mono b");
         let (says, class) = match item.state.mark {
-            Mark::Failed => ("certificate", "t12 b badt"),
-            Mark::NotReady => ("certificate valid for", "t12 b warnt"),
+            StatusIcon::Failed => ("certificate", "t12 b badt"),
+            StatusIcon::NotReady => ("certificate valid for", "t12 b warnt"),
             _ => ("certificate valid for", "t12 b"),
         };
         pen.text(12.0, 32.0, says, "t12 q");
@@ -271,7 +271,7 @@ fn row(
     scene: &mut Scene,
     board: &Board,
     ingress: &Item,
-    seat: &Seat,
+    seat: &Slot,
     (at, is_told): (&Plan, bool),
 ) {
     let (rule, y, x) = (&seat.item, at.row_y(seat.slot), rule_x());
@@ -328,14 +328,14 @@ fn row(
     let ready = service.gauges.first().map_or(0, |gauge| gauge.value);
     let pen = scene.pen();
     pen.rect(pods_x, mid - 22.0, Plan::PODS_W, 44.0, 22.0, "pod p-ready");
-    pen.mark(Mark::Ready, pods_x + 13.0, mid - 8.0, 16.0);
+    pen.mark(StatusIcon::Ready, pods_x + 13.0, mid - 8.0, 16.0);
     let pods = if ready == 1 { "1 pod".into() } else { format!("{ready} pods") };
     pen.text(pods_x + 36.0, mid - 2.0, pods, "t13 b");
     pen.text(pods_x + 36.0, mid + 14.0, "ready", "t12 q");
 }
 
 /// What a visitor gets in the place of a page.
-pub fn outcome(pen: &mut Pen, rule: &Item, note: &str, (x, mid, w): (f64, f64, f64)) {
+pub fn outcome(pen: &mut Painter, rule: &Item, note: &str, (x, mid, w): (f64, f64, f64)) {
     let class = if is_bad(rule) { "t20 b badt" } else { "t20 b" };
     pen.text(x, mid + 7.0, fit(&rule.state.word, w, "t20 b"), class);
     for (i, line) in crate::text::lines(note, w, "t12", 2).into_iter().enumerate() {

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP, fact};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::pen::n;
 use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
@@ -42,7 +42,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let Some(job) = board.root(Kind::Job).map(|seat| seat.item.clone()) else { return scene };
     let w = size.w - 2.0 * MARGIN;
     let fact = |name: &str| fact(&job, name);
-    let parts: Vec<&Seat> = board.children(Some(&job.key), Kind::Cell).collect();
+    let parts: Vec<&Slot> = board.children(Some(&job.key), Kind::Cell).collect();
     let many = parts.len() > SEATS_MAX;
     let per_row = if many { ((w - 60.0) / 30.0).floor() as usize } else { parts.len().max(1) };
     let rows = parts.len().div_ceil(per_row.max(1)).max(1) as f64;
@@ -79,7 +79,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 }
 
 fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w, rows): (f64, f64, Rows)) {
-    let done = item.state.mark == Mark::Succeeded;
+    let done = item.state.mark == StatusIcon::Succeeded;
     let (y, cx) = (TOP + 56.0, x + w / 2.0);
     let (h, mid) = (rows.seat, rows.seat / 2.0);
     scene.item(item, [x, y, w, h, 4.0], "part", |pen| {
@@ -106,7 +106,7 @@ fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w, rows): (f64, f
             let text = fit(&waited.value, w / 2.0 - 8.0, "t12 b");
             scene.pen().text(cx + 8.0, (from + top) / 2.0 + 4.5, text, "t12 b time");
         }
-        let bad = matches!(pod.state.mark, Mark::Failed | Mark::CrashLoop);
+        let bad = matches!(pod.state.mark, StatusIcon::Failed | StatusIcon::CrashLoop);
         let look = PodLook { word: Some(&pod.state.note), bad, tail: true, ..PodLook::default() };
         scene.item(pod, [x - 2.0, top, w + 4.0, 48.0, 24.0], "capsule", |pen| {
             pen.pod(0.0, 0.0, w + 4.0, 48.0, pod, look);
@@ -125,9 +125,9 @@ fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w, rows): (f64, f
 /// A part without room for its pods.
 pub fn small(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, y): (f64, f64)) {
     let class = match item.state.mark {
-        Mark::Succeeded => "donef",
-        Mark::Failed => "badf",
-        Mark::Creating => "newf",
+        StatusIcon::Succeeded => "donef",
+        StatusIcon::Failed => "badf",
+        StatusIcon::Creating => "newf",
         _ => "seat",
     };
     scene.item(item, [x, y, 24.0, 28.0, 3.0], "part", |pen| {
@@ -139,7 +139,7 @@ pub fn small(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, y): (f64, f6
 }
 
 /// How the pods that failed ended, as far as they are still there.
-pub fn codes(board: &Board, parts: &[&Seat]) -> Vec<String> {
+pub fn codes(board: &Board, parts: &[&Slot]) -> Vec<String> {
     let pods = parts.iter().flat_map(|part| board.children(Some(&part.item.key), Kind::Pod));
     let failed = pods.filter(|pod| pod.item.state.note.starts_with("exit "));
     failed.map(|pod| pod.item.state.note.clone()).collect()

@@ -6,7 +6,7 @@ use protocol::{Fit, Item, Kind, Tag};
 
 use super::tall::{EDGE, acts};
 use super::{MARGIN, TOP, WIDE, fact};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
 use crate::shapes::CHIP_PITCH;
@@ -57,7 +57,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let Some(head) = head.map(|seat| seat.item.clone()) else { return scene };
     let plan = Plan::of(size);
     selector(&mut scene, &head, plan, Scene::help_w(&board.answer));
-    let pods: Vec<&Seat> = board.children(None, Kind::Pod).collect();
+    let pods: Vec<&Slot> = board.children(None, Kind::Pod).collect();
     let slots = board.capacity(None, Kind::Pod);
     let rows = slots.div_ceil(plan.cols).max(1) as f64;
     if slots <= CARDS_MAX {
@@ -173,7 +173,7 @@ fn card(scene: &mut Scene, head: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4])
     });
 }
 
-fn label(pen: &mut crate::pen::Pen, tag: &Tag, x: f64, y: f64, w: f64) {
+fn label(pen: &mut crate::pen::Painter, tag: &Tag, x: f64, y: f64, w: f64) {
     let (plate, key, value) = match tag.fit {
         Fit::Fits => ("tag on", "t15 mono ont", "t15 mono ont b"),
         Fit::Differs => ("tag no", "t15 mono badt", "t15 mono badt b"),

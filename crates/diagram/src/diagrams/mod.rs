@@ -28,7 +28,7 @@ mod trays;
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark, View};
+use protocol::{Item, Kind, StatusIcon, View};
 
 use crate::board::Board;
 use crate::goals;
@@ -56,7 +56,7 @@ fn word(pod: &Item) -> &str {
         "ImagePullBackOff" | "ErrImagePull" | "InvalidImageName" => "no image",
         "ContainerCreating" | "PodInitializing" => "Starting",
         "CrashLoopBackOff" => "crashes",
-        "Running" if pod.state.mark == Mark::NotReady => "not ready",
+        "Running" if pod.state.mark == StatusIcon::NotReady => "not ready",
         other => other,
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use protocol::{Item, Kind};
 
 use super::{MARGIN, TOP, fact, places};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP_PITCH, PodLook};
@@ -26,7 +26,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     };
     let side = 224.0;
     let w = size.w - 2.0 * MARGIN - side - 24.0;
-    let of = |kind: Kind| -> Vec<&Seat> { board.children(Some(&own.key), kind).collect() };
+    let of = |kind: Kind| -> Vec<&Slot> { board.children(Some(&own.key), kind).collect() };
     let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
     let (workloads, hidden) = places(board, Some(&own.key), &kinds, FOLDERS_MAX);
     let rows = workloads.len().div_ceil(2).max(1) as f64;
@@ -64,7 +64,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let room = w - 40.0 - answer.help.len() as f64 * 150.0;
     scene.pen().text(MARGIN + 16.0, foot - 18.0, fit(&answer.why, room, "t13"), "t13");
     scene.help(answer, MARGIN + w - 16.0, foot - 10.0);
-    let others: Vec<&Seat> =
+    let others: Vec<&Slot> =
         board.children(None, Kind::Namespace).filter(|seat| seat.item.key != own.key).collect();
     neighbours(&mut scene, board, &own, &others, (MARGIN + w + 24.0, side, TOP + 12.0, foot));
     scene.h = foot + 16.0;
@@ -75,7 +75,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 fn ways_in<'a>(
     scene: &mut Scene,
     own: &Item,
-    of: &dyn Fn(Kind) -> Vec<&'a Seat>,
+    of: &dyn Fn(Kind) -> Vec<&'a Slot>,
     (workloads, w, air): (&[Option<&Rc<Item>>], f64, f64),
 ) {
     let top = TOP + air;
@@ -125,7 +125,7 @@ fn ways_in<'a>(
             pen.text(58.0, 28.0, named("Ingress", &item.label, 92.0), "t13 b m");
         });
     }
-    let sheets: Vec<&Seat> =
+    let sheets: Vec<&Slot> =
         [Kind::ConfigMap, Kind::Secret, Kind::CronJob].into_iter().flat_map(of).collect();
     // Beside the Ingresses, or above them where there is no room.
     let free = arches.iter().rposition(|taken| *taken).map_or(0, |last| last + 1);
@@ -198,7 +198,7 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, [x, y, w, h]: [f64;
             });
         }
     }
-    let claims: Vec<&Seat> = board.children(Some(&item.key), Kind::Claim).collect();
+    let claims: Vec<&Slot> = board.children(Some(&item.key), Kind::Claim).collect();
     for (i, seat) in claims.into_iter().enumerate() {
         if i == 0 && slots == 1 && refused == 0 {
             disk(scene, &seat.item, (x + 12.0 + cell, y + 34.0 + pod_h / 2.0));
@@ -228,7 +228,7 @@ fn disk(scene: &mut Scene, claim: &Rc<Item>, (x, y): (f64, f64)) {
 }
 
 /// How much of each limit is taken.
-pub fn limits(scene: &mut Scene, quotas: &[&Seat], (x, y, w): (f64, f64, f64)) {
+pub fn limits(scene: &mut Scene, quotas: &[&Slot], (x, y, w): (f64, f64, f64)) {
     const SHOWN: usize = 3;
     let Some((first, others)) = quotas.split_first() else {
         return scene.pen().text(
@@ -275,7 +275,7 @@ pub fn neighbours(
     scene: &mut Scene,
     board: &Board,
     own: &Item,
-    others: &[&Seat],
+    others: &[&Slot],
     (x, w, top, foot): (f64, f64, f64, f64),
 ) -> f64 {
     const H: f64 = 92.0;
@@ -284,8 +284,8 @@ pub fn neighbours(
     const NOWHERE_H: f64 = 84.0;
     let (mut y, mut hidden) = (top, 0);
     // Those in which nobody lives are told.
-    let empty = |seat: &&&Seat| board.children(Some(&seat.item.key), Kind::Pod).next().is_none();
-    let (empty, full): (Vec<&&Seat>, Vec<&&Seat>) = others.iter().partition(empty);
+    let empty = |seat: &&&Slot| board.children(Some(&seat.item.key), Kind::Pod).next().is_none();
+    let (empty, full): (Vec<&&Slot>, Vec<&&Slot>) = others.iter().partition(empty);
     for seat in &empty {
         hidden += 1;
         scene.stand_in(&seat.item.key, &own.key);

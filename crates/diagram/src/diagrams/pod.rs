@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::axis::Axis;
 use super::{MARGIN, TOP};
 use crate::board::Board;
 use crate::marks::mark_name;
-use crate::pen::Pen;
+use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -56,7 +56,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let word = &pod.state.word;
         let left = w - 32.0 - width_of(word, "t13 b") - 20.0;
         pen.mark(pod.state.mark, left, 21.0, 16.0);
-        let bad = matches!(pod.state.mark, Mark::CrashLoop | Mark::Failed);
+        let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
         pen.text(w - 32.0, 34.0, word.as_str(), if bad { "t13 b badt e" } else { "t13 b e" });
     });
     let foot = top + lanes_h + 2.0;
@@ -89,12 +89,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
 /// The class of the capsule. What crashes in it is seen in its lanes.
 pub fn outline(pod: &Item) -> String {
-    let mark = if pod.state.mark == Mark::CrashLoop { Mark::Ready } else { pod.state.mark };
+    let mark =
+        if pod.state.mark == StatusIcon::CrashLoop { StatusIcon::Ready } else { pod.state.mark };
     format!("pod p-{}", mark_name(mark))
 }
 
 /// The seconds since the start, with a line for each step.
-pub fn ruler(pen: &mut Pen, axis: &Axis, top: f64, foot: f64) {
+pub fn ruler(pen: &mut Painter, axis: &Axis, top: f64, foot: f64) {
     let now = axis.x(axis.now);
     for (at, after) in axis.steps(72.0) {
         let x = axis.x(at);
@@ -137,7 +138,7 @@ fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, lane_h): (f
             let (from, to) = axis.ends(span);
             answer(scene.pen(), (from, to), base - 4.0, span.mark);
             // The failure too many ends the run above it.
-            if span.mark == Mark::CrashLoop && i == 0 {
+            if span.mark == StatusIcon::CrashLoop && i == 0 {
                 scene.pen().down(from, base - 11.0, y + lane_h - 12.0, "edge thin arrow bad");
             }
         }
@@ -145,7 +146,7 @@ fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, lane_h): (f
 }
 
 /// The runs of a container and the waits between them, from `top` on and `h` high. `left` is where its item begins.
-pub fn runs(pen: &mut Pen, axis: &Axis, item: &Item, [left, top, h]: [f64; 3]) {
+pub fn runs(pen: &mut Painter, axis: &Axis, item: &Item, [left, top, h]: [f64; 3]) {
     let mid = top + h / 2.0;
     for span in item.spans.iter().filter(|span| !span.word.ends_with('?')) {
         let (from, to) = axis.ends(span);
@@ -154,7 +155,7 @@ pub fn runs(pen: &mut Pen, axis: &Axis, item: &Item, [left, top, h]: [f64; 3]) {
             if width_of(&span.word, "t12 b") + 12.0 <= room { span.word.as_str() } else { "" }
         };
         match span.mark {
-            Mark::Pending => {
+            StatusIcon::Pending => {
                 pen.rect(x, top, w, h, 4.0, "timehat");
                 let text = word(w - 8.0);
                 if !text.is_empty() {
@@ -168,7 +169,7 @@ pub fn runs(pen: &mut Pen, axis: &Axis, item: &Item, [left, top, h]: [f64; 3]) {
                     pen.text(centre, mid + 4.5, text, "t12 time m b");
                 }
             }
-            Mark::Succeeded => {
+            StatusIcon::Succeeded => {
                 pen.rect(x, top, w, h, 4.0, "donef");
                 // A short run has its word beside it.
                 match word(w) {
@@ -176,7 +177,7 @@ pub fn runs(pen: &mut Pen, axis: &Axis, item: &Item, [left, top, h]: [f64; 3]) {
                     word => pen.text(x + 8.0, mid + 4.5, word, "t12 b mk"),
                 }
             }
-            Mark::Failed => {
+            StatusIcon::Failed => {
                 pen.rect(x, top, w, h, 4.0, "mach2f");
                 let text = word(w - 20.0);
                 pen.text(x + 8.0, mid + 4.5, text, "t12 b inv");
@@ -193,11 +194,11 @@ pub fn runs(pen: &mut Pen, axis: &Axis, item: &Item, [left, top, h]: [f64; 3]) {
 }
 
 /// An answer to a probe: a tick or a cross. Where answers would touch, a bar stands for all of them.
-pub fn answer(pen: &mut Pen, (from, to): (f64, f64), y: f64, mark: Mark) {
+pub fn answer(pen: &mut Painter, (from, to): (f64, f64), y: f64, mark: StatusIcon) {
     match (mark, to > from) {
-        (Mark::Ready, false) => pen.rect(from - 2.0, y - 6.0, 4.0, 12.0, 2.0, "okf"),
+        (StatusIcon::Ready, false) => pen.rect(from - 2.0, y - 6.0, 4.0, 12.0, 2.0, "okf"),
         (_, false) => pen.cross(from, y, 4.5),
-        (Mark::Ready, true) => pen.rect(from, y - 5.0, to - from, 10.0, 3.0, "okf"),
+        (StatusIcon::Ready, true) => pen.rect(from, y - 5.0, to - from, 10.0, 3.0, "okf"),
         (_, true) => pen.rect(from, y - 5.0, to - from, 10.0, 3.0, "badf"),
     }
 }

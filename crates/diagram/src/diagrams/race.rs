@@ -8,7 +8,7 @@ use protocol::{Item, Kind};
 use super::axis::Axis;
 use super::{MARGIN, TOP, WIDE};
 use crate::board::Board;
-use crate::pen::{Pen, n};
+use crate::pen::{Painter, n};
 use crate::scene::{Scene, Size};
 
 /// The width of the names, and on a narrow stage.
@@ -33,7 +33,7 @@ fn begins(axis: &Axis) -> f64 {
 }
 
 /// The name of a lane, and a line below it.
-fn names(pen: &mut Pen, axis: &Axis, item: &Item, mid: f64, (name, below): (&str, &str)) {
+fn names(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (name, below): (&str, &str)) {
     let room = begins(axis) - 10.0;
     let base = if below.is_empty() { mid + 4.5 } else { mid - 2.0 };
     if item.kind == Kind::Pod {

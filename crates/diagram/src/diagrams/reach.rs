@@ -3,12 +3,12 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::tall::{EDGE, acts};
 use super::{MARGIN, TOP, WIDE};
-use crate::board::{Board, Seat};
-use crate::pen::{Pen, n};
+use crate::board::{Board, Slot};
+use crate::pen::{Painter, n};
 use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
 use crate::text::{fit, lines, width_of};
@@ -59,7 +59,7 @@ impl Grid {
 /// Lays it out.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let groups: Vec<&Seat> = board.children(None, Kind::Pod).collect();
+    let groups: Vec<&Slot> = board.children(None, Kind::Pod).collect();
     let outside = board.root(Kind::Client).map(|seat| &seat.item);
     let dns = board.root(Kind::Service).map(|seat| &seat.item);
     let Some(outside) = outside else { return scene };
@@ -134,7 +134,7 @@ fn way_that_matters(
 ) -> Option<(Rc<Item>, Rc<Item>, Rc<Item>)> {
     ends.iter().find_map(|(_, from)| {
         let mut cells = board.children(Some(&from.key), Kind::Cell);
-        let cell = &cells.find(|seat| seat.item.state.mark == Mark::Failed)?.item;
+        let cell = &cells.find(|seat| seat.item.state.mark == StatusIcon::Failed)?.item;
         let to = ends.iter().find(|(_, to)| cell.ties.iter().any(|tie| tie.to == to.key))?.1;
         Some((cell.clone(), (*from).clone(), to.clone()))
     })
@@ -184,7 +184,7 @@ fn name(scene: &mut Scene, grid: &Grid, row: usize, item: &Rc<Item>, matters: bo
 /// Whether one reaches the other.
 fn cell(scene: &mut Scene, item: &Rc<Item>, (x, y): (f64, f64), pitch: (f64, f64)) {
     let (w, h) = (pitch.0 - 6.0, pitch.1 - 6.0);
-    let bad = item.state.mark == Mark::Failed;
+    let bad = item.state.mark == StatusIcon::Failed;
     let open = item.ties.iter().any(|tie| tie.live);
     let some = open && item.state.word.starts_with("port") && h > 40.0;
     let ground = if bad {
@@ -263,7 +263,7 @@ fn fences(
     end(pen, left, foot, to);
 }
 
-fn end(pen: &mut Pen, x: f64, y: f64, item: &Item) {
+fn end(pen: &mut Painter, x: f64, y: f64, item: &Item) {
     let one = item.facts.iter().find(|fact| fact.name == "one of them");
     let label = one.map_or_else(|| item.label.clone(), |fact| fact.value.clone());
     let pod = Item { label, ..item.clone() };
@@ -277,7 +277,7 @@ fn end(pen: &mut Pen, x: f64, y: f64, item: &Item) {
 fn policies(scene: &mut Scene, board: &Board, [x, top, panel_w]: [f64; 3]) {
     const ROW: f64 = 50.0;
     let (left, w) = (x + 16.0, panel_w - 32.0);
-    let seats: Vec<&Seat> = board.children(None, Kind::Object).collect();
+    let seats: Vec<&Slot> = board.children(None, Kind::Object).collect();
     scene.pen().text(left, top + 32.0, "Policies", "t20 b");
     if seats.is_empty() {
         scene.pen().text(left, top + 56.0, "There is none: every way is open.", "t13 q");

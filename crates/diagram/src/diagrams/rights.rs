@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use protocol::{Fit, Item, Kind, Mark};
+use protocol::{Fit, Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP, fact};
-use crate::board::{Board, Seat};
-use crate::pen::Pen;
+use crate::board::{Board, Slot};
+use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -17,8 +17,8 @@ const FIRST: f64 = TOP + 112.0;
 /// Lays it out.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let rows: Vec<&Seat> = board.children(None, Kind::Binding).collect();
-    let asked = |seat: &&&Seat| seat.item.facts.iter().any(|fact| fact.name == "asked");
+    let rows: Vec<&Slot> = board.children(None, Kind::Binding).collect();
+    let asked = |seat: &&&Slot| seat.item.facts.iter().any(|fact| fact.name == "asked");
     let Some(first) = rows.iter().find(asked).or(rows.first()) else { return scene };
     let slots = board.capacity(None, Kind::Binding);
     let free = (size.h - FIRST - 30.0) / slots.max(1) as f64;
@@ -54,7 +54,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 }
 
 /// Something that one could ask for, and the answer: it shows where a right ends.
-fn question(pen: &mut Pen, first: &Item, w: f64) {
+fn question(pen: &mut Painter, first: &Item, w: f64) {
     let fact = |name: &str| first.facts.iter().find(|fact| fact.name == name);
     pen.rect(MARGIN, TOP + 12.0, w, 48.0, 8.0, "card");
     pen.glyph("k-client", MARGIN + 12.0, TOP + 24.0, 24.0);
@@ -75,7 +75,7 @@ fn columns(left: f64) -> (f64, f64, f64) {
 }
 
 /// Where the lines behind who, binding and role begin: after the longest words of all rows.
-fn ends(rows: &[&Seat], left: f64) -> [f64; 3] {
+fn ends(rows: &[&Slot], left: f64) -> [f64; 3] {
     let (binding, role, w) = columns(left);
     let longest = |from: f64, room: f64, width: &dyn Fn(&Item) -> f64| {
         from + rows.iter().map(|seat| width(&seat.item)).fold(0.0, f64::max).min(room) + 12.0
@@ -111,7 +111,7 @@ fn row(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), (left, ends): (f6
         pen.fitted(role + 36.0, mid + shift, w - role - 62.0, fact("role"), "t13 b");
         if two {
             pen.text(binding + 36.0, mid + 15.0, fact("binding"), "t12 q");
-            let bad = item.state.mark == Mark::Failed;
+            let bad = item.state.mark == StatusIcon::Failed;
             let text = fit(fact("allows"), w - role - 62.0, "t12");
             pen.text(role + 36.0, mid + 15.0, text, if bad { "t12 badt" } else { "t12 q" });
         }

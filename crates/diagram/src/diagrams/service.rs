@@ -6,7 +6,7 @@ use std::rc::Rc;
 use protocol::{Fit, Item, Kind, Tag};
 
 use super::{MARGIN, TOP};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP_PITCH, PodLook};
 use crate::text::{fit, lines, width_of};
@@ -38,7 +38,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         return scene;
     };
     let w = size.w - 2.0 * MARGIN;
-    let pods: Vec<&Seat> = board.children(Some(&service.key), Kind::Pod).collect();
+    let pods: Vec<&Slot> = board.children(Some(&service.key), Kind::Pod).collect();
     let slots = board.capacity(Some(&service.key), Kind::Pod).max(1);
     let cols = slots.clamp(COLS, 6);
     let gap = 52.0 * COLS as f64 / cols as f64;
@@ -49,7 +49,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let rows = Rows::of(size.h);
 
     // The way from outside leads to the first pod that the Service picks, in the column of that pod.
-    let picked = |seat: &&&Seat| seat.item.ties.iter().all(|tie| tie.live || tie.to != service.key);
+    let picked = |seat: &&&Slot| seat.item.ties.iter().all(|tie| tie.live || tie.to != service.key);
     let entry = pods.iter().find(picked).map_or(0, |seat| seat.slot);
     let entry = if chips { 0 } else { entry };
     let leads = pods.iter().any(|seat| picked(&seat));
@@ -247,7 +247,7 @@ fn backend(
     }
     let address = pod.facts.iter().find(|fact| fact.name == "IP").map(|fact| fact.value.as_str());
     let word = match pod.state.mark {
-        protocol::Mark::Ready => address.unwrap_or("no address"),
+        protocol::StatusIcon::Ready => address.unwrap_or("no address"),
         _ => pod.state.word.as_str(),
     };
     let look = PodLook { word: Some(word), ..PodLook::default() };
@@ -272,7 +272,7 @@ fn nobody(scene: &mut Scene, service: &Item, rows: Rows, (x, w): (f64, f64)) {
 }
 
 /// Many pods: chips under one broad stream.
-fn crowd(scene: &mut Scene, service: &Rc<Item>, pods: &[&Seat], (rows, w): (Rows, f64)) {
+fn crowd(scene: &mut Scene, service: &Rc<Item>, pods: &[&Slot], (rows, w): (Rows, f64)) {
     let per_row = (w / CHIP_PITCH.0).floor().max(1.0) as usize;
     let (top, foot) = (rows.gate + GATE_H, rows.pods);
     scene.pen().rect(MARGIN + w * 0.25, top + 14.0, w * 0.5, foot - top - 26.0, 8.0, "flow");

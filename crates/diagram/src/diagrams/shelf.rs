@@ -3,12 +3,12 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::marks::mark_name;
-use crate::pen::Pen;
+use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, lines, width_of};
 
@@ -35,7 +35,7 @@ const TOLD: f64 = 56.0;
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(node) = board.root(Kind::Node).map(|seat| seat.item.clone()) else { return scene };
-    let pods: Vec<&Seat> = board.children(Some(&node.key), Kind::Pod).collect();
+    let pods: Vec<&Slot> = board.children(Some(&node.key), Kind::Pod).collect();
     let waiting = board.root(Kind::Pod).map(|seat| seat.item.clone());
     let room = size.w - LEFT - MARGIN - BESIDE;
     let block_h = BLOCK_H + ((size.h - TRAY - TRAY_H - 16.0) / 2.0).clamp(0.0, 44.0);
@@ -114,7 +114,7 @@ fn block(
     let limit = gauge(name).map_or(0.0, |gauge| gauge.max as f64);
     let w = (ask * scale).max(SLIVER).min((end - x).max(2.0));
     let killed = name == "Memory" && item.state.word == "OOMKilled";
-    let draw = |pen: &mut Pen, ox: f64, oy: f64| {
+    let draw = |pen: &mut Painter, ox: f64, oy: f64| {
         let corner = 12.0_f64.min(w / 2.0 - 3.0).max(0.0);
         let class = if killed { "card bad" } else { "pod" };
         pen.rect(ox + 3.0, oy, w - 6.0, h, corner, class);
@@ -139,7 +139,7 @@ fn block(
                 pen.rect(ox + 10.0, oy + h - 19.0, inner * share, 9.0, 3.0, "machf");
             }
             if killed {
-                pen.mark(Mark::Failed, ox + w - 24.0, oy + 10.0, 16.0);
+                pen.mark(StatusIcon::Failed, ox + w - 24.0, oy + 10.0, 16.0);
             }
         }
         if limit > ask {
@@ -175,7 +175,7 @@ fn hanging(scene: &mut Scene, node: &Item, pod: &Rc<Item>, room: f64, free_at: [
     let x = from.min(end - 150.0).max(LEFT);
     let (w, y) = (end - x, TOP + 12.0);
     scene.item(pod, [x, y, w, 56.0, 12.0], "capsule", |pen| {
-        pen.rect(0.0, 0.0, w, 56.0, 12.0, format!("pod p-{}", mark_name(Mark::Pending)));
+        pen.rect(0.0, 0.0, w, 56.0, 12.0, format!("pod p-{}", mark_name(StatusIcon::Pending)));
         pen.rect(wall - x, 0.0, end - wall, 56.0, 10.0, "over");
         let inner = wall - x - 20.0;
         pen.fitted(14.0, 24.0, inner, &pod.label, "t15 b");

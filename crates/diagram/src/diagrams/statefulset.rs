@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, NAME_GAP, TOP, word};
 use crate::board::Board;
-use crate::pen::Pen;
+use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
 use crate::text::{fit, width_of};
@@ -99,7 +99,7 @@ fn column(
     let pod_y = TOP + 52.0;
     let (dns, address) = match &chain.pod {
         Some(pod) => {
-            let bad = matches!(pod.state.mark, Mark::CrashLoop | Mark::Failed);
+            let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
             let look = PodLook { word: Some(word(pod)), bad, ..PodLook::default() };
             scene.item(pod, [x + 12.0, pod_y, inner, 52.0, 26.0], "capsule", |pen| {
                 pen.pod(0.0, 0.0, inner, 52.0, pod, look);
@@ -140,7 +140,7 @@ fn column(
 }
 
 /// How much lies on a disk, and how large it is: from `y` on, across a drum of a width.
-fn filled(pen: &mut Pen, drum: &Item, (w, y): (f64, f64)) {
+fn filled(pen: &mut Painter, drum: &Item, (w, y): (f64, f64)) {
     let text = |name: &str| {
         let gauge = drum.gauges.iter().find(|gauge| gauge.name == name);
         gauge.map_or("", |gauge| gauge.text.as_str())

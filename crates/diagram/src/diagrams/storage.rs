@@ -3,12 +3,12 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, NAME_GAP, TOP, fact};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::marks::mark_name;
-use crate::pen::Pen;
+use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
 use crate::text::{fit, lines};
@@ -23,8 +23,8 @@ const CLASS_H: f64 = 64.0;
 /// Lays it out.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let claims: Vec<&Seat> = board.children(None, Kind::Claim).collect();
-    let free: Vec<&Seat> = board.children(None, Kind::Volume).collect();
+    let claims: Vec<&Slot> = board.children(None, Kind::Claim).collect();
+    let free: Vec<&Slot> = board.children(None, Kind::Volume).collect();
     let taken = board.capacity(None, Kind::Claim);
     let slots = taken + board.capacity(None, Kind::Volume);
     let w = size.w - 2.0 * MARGIN;
@@ -37,7 +37,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         for seat in &claims {
             let (item, at) = (&seat.item, (x(seat.slot), col_w));
             match board.children(Some(&item.key), Kind::Volume).next() {
-                Some(disk) if item.state.mark == Mark::Off => {
+                Some(disk) if item.state.mark == StatusIcon::Off => {
                     left_over(&mut scene, &disk.item, at);
                     scene.stand_in(&item.key, &disk.item.key);
                 }
@@ -53,8 +53,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         (size.h - CLASS_H - 16.0).clamp(TOP + 348.0, TOP + 430.0)
     };
     classes(&mut scene, board, w, foot);
-    let lacks = |mark: Mark| claims.iter().find(|seat| seat.item.state.mark == mark);
-    let lacking = lacks(Mark::Failed).or_else(|| lacks(Mark::Pending));
+    let lacks = |mark: StatusIcon| claims.iter().find(|seat| seat.item.state.mark == mark);
+    let lacking = lacks(StatusIcon::Failed).or_else(|| lacks(StatusIcon::Pending));
     let lacking = lacking.filter(|_| slots <= COLUMNS_MAX);
     let column = lacking.and_then(|seat| scene.figure(&seat.item.key));
     // Below the claim that it is about, or at the foot.
@@ -113,7 +113,7 @@ pub fn pins(item: &Item) -> usize {
 }
 
 /// How large a disk is and where it stands, in a drum of a width. Its name is made up and says nothing.
-fn told(pen: &mut Pen, volume: &Item, w: f64) {
+fn told(pen: &mut Painter, volume: &Item, w: f64) {
     let size = volume.gauges.first().map_or("", |gauge| gauge.text.as_str());
     pen.text(w / 2.0, 60.0, fit(size, w - 8.0, "t20 b"), "t20 b m");
     let node = fact(volume, "on");
@@ -160,7 +160,7 @@ fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w): (f64, f64)) 
             told(pen, volume, width);
         });
     }
-    let bad = item.state.mark == Mark::Failed;
+    let bad = item.state.mark == StatusIcon::Failed;
     let pen = scene.pen();
     pen.glyph(format!("m-{}", mark_name(item.state.mark)), cx - 11.0, DRUM + 12.0, 22.0);
     pen.text(
@@ -193,7 +193,7 @@ fn left_over(scene: &mut Scene, item: &Rc<Item>, (x, w): (f64, f64)) {
 }
 
 /// Many claims: a small socket and drum for each.
-pub fn small(scene: &mut Scene, board: &Board, claims: &[&Seat], free: &[&Seat], w: f64) -> f64 {
+pub fn small(scene: &mut Scene, board: &Board, claims: &[&Slot], free: &[&Slot], w: f64) -> f64 {
     const PITCH: (f64, f64) = (44.0, 62.0);
     let per_row = (w / PITCH.0).floor().max(1.0) as usize;
     for (i, seat) in claims.iter().chain(free).enumerate() {
@@ -201,7 +201,7 @@ pub fn small(scene: &mut Scene, board: &Board, claims: &[&Seat], free: &[&Seat],
         let at =
             (MARGIN + (i % per_row) as f64 * PITCH.0, TOP + 24.0 + (i / per_row) as f64 * PITCH.1);
         scene.item(item, [at.0, at.1, 36.0, 50.0, 4.0], "claim", |pen| {
-            let bound = item.state.mark == Mark::Ready;
+            let bound = item.state.mark == StatusIcon::Ready;
             if item.kind == Kind::Claim {
                 pen.socket(0.0, 0.0, 36.0, 12.0, 6.0, if bound { "" } else { "open" });
             }
@@ -231,7 +231,7 @@ pub fn small(scene: &mut Scene, board: &Board, claims: &[&Seat], free: &[&Seat],
 /// The classes, which make the drums: one over the whole width, several side by side.
 fn classes(scene: &mut Scene, board: &Board, w: f64, y: f64) {
     const SHOWN_MAX: usize = 3;
-    let classes: Vec<&Seat> = board.children(None, Kind::StorageClass).collect();
+    let classes: Vec<&Slot> = board.children(None, Kind::StorageClass).collect();
     let Some(first) = classes.first() else {
         let words = "No StorageClass: nobody makes disks, they must be there.";
         scene.pen().rect(MARGIN, y, w, CLASS_H, 8.0, "trayf");

@@ -9,7 +9,7 @@ mod storage;
 use super::*;
 use crate::sample::{board, item};
 use crate::scene::Figure;
-use protocol::{Fact, Item, Kind, Op, Tie};
+use protocol::{Edge, Fact, Item, Kind, Op};
 
 fn up(item: Item) -> Op {
     Op::Upsert(Box::new(item))
@@ -70,7 +70,7 @@ fn service(pods: usize) -> Vec<Op> {
     ops.extend(clients);
     for p in 0..pods {
         let pod = format!("pod/p{p}");
-        let tie = Tie { to: pod.clone(), word: String::new(), live: true };
+        let tie = Edge { to: pod.clone(), word: String::new(), live: true };
         let end = item(&format!("endpoint/e{p}"), Kind::Endpoint, Some("service/web"));
         ops.push(up(Item { ties: vec![tie], ..end }));
         ops.push(up(item(&pod, Kind::Pod, Some("service/web"))));

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP, CHIP_PITCH, PodLook};
 use crate::text::{fit, width_of};
@@ -27,7 +27,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let (wide, high) = (size.w - 2.0 * MARGIN + GAP, size.h - TOP - 26.0 + GAP);
     let cols = columns(count, wide, high);
     let (w, h) = (wide / cols as f64 - GAP, (high / count.div_ceil(cols) as f64 - GAP).max(70.0));
-    let seats: Vec<&Seat> = board.children(None, Kind::Node).collect();
+    let seats: Vec<&Slot> = board.children(None, Kind::Node).collect();
     let pods = seats.iter().map(|seat| board.capacity(Some(&seat.item.key), Kind::Pod));
     let room = Room::of(pods.max().unwrap_or(0), (w, h));
     // Where the pods need more height than there is, the stage scrolls.
@@ -96,7 +96,7 @@ fn tray(scene: &mut Scene, board: &Board, node: &Rc<Item>, room: &Room, [x, y, w
             let (px, py) = place(slot);
             pen.slot(px, py, room.pod.0, room.pod.1, "");
         }
-        let trouble = node.state.mark != Mark::Ready;
+        let trouble = node.state.mark != StatusIcon::Ready;
         if trouble {
             pen.rect(0.0, 0.0, w, h, 8.0, "ringbad");
         }

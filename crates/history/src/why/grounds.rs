@@ -5,10 +5,10 @@ use api::apps::v1::DaemonSet;
 use api::batch::v1::CronJob;
 use api::core::v1::{ContainerStatus, Event, Node, Pod, PodSpec, Service, Taint};
 use api::object::{Key, Kind as _, KindInfo};
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use api::{Json, Object};
 use base::Duration;
-use cluster::{Command, Component, Fault};
+use cluster::{Command, ComponentKind, Fault};
 
 use super::leads::{To, belongs, seen};
 use super::{Act, End, Link, shut};
@@ -94,7 +94,7 @@ pub(super) fn of(records: &Records<'_>, link: &Link) -> Option<To> {
 }
 
 fn list(records: &Records<'_>, kind: &'static KindInfo, namespace: &str) -> Vec<Object> {
-    let interest = Interest { namespace: namespace.into(), ..Interest::all(kind) };
+    let interest = WatchSpec { namespace: namespace.into(), ..WatchSpec::all(kind) };
     records.then().server().list(&interest).map(|list| list.items).unwrap_or_default()
 }
 
@@ -182,13 +182,13 @@ fn is_unseen(pod: &Object) -> bool {
 /// The fault that stopped the last scheduler, while none runs.
 fn no_scheduler(records: &Records<'_>) -> Option<End> {
     let then = records.then();
-    if then.processes().iter().any(|one| one.component == Component::Scheduler && one.running) {
+    if then.processes().iter().any(|one| one.component == ComponentKind::Scheduler && one.running) {
         return None;
     }
     let faults = then.commands().filter_map(|(number, at, command)| match command {
         Command::Fault(
-            fault @ (Fault::Unplug(Component::Scheduler, _)
-            | Fault::ShutDown(Component::Scheduler, _)),
+            fault @ (Fault::Unplug(ComponentKind::Scheduler, _)
+            | Fault::ShutDown(ComponentKind::Scheduler, _)),
         ) if at <= then.now() => Some(End { act: Act::Fault(number), at, said: fault.to_string() }),
         _ => None,
     });

@@ -2,7 +2,7 @@
 
 use api::core::v1::Event;
 use api::object::{Key, Kind as _, KindInfo};
-use api::wire::{Interest, Trigger};
+use api::wire::{Trigger, WatchSpec};
 use api::{Json, Object};
 use apiserver::ledger::WriteRecord;
 use base::{Duration, Instant, Str};
@@ -70,7 +70,7 @@ pub(super) fn next(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
 fn complaint(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let server = records.then().server();
     let interest =
-        Interest { namespace: link.place.key.namespace.clone(), ..Interest::all(Event::INFO) };
+        WatchSpec { namespace: link.place.key.namespace.clone(), ..WatchSpec::all(Event::INFO) };
     let events = server.list(&interest).ok()?.items;
     // Events tell their time in whole seconds.
     let since = link.at - Duration::secs(1);

@@ -45,7 +45,7 @@ const FLAGS: &[Flag] = &[
 
 /// One object that is to go.
 #[derive(Clone, Debug)]
-struct Doomed {
+struct DeleteTarget {
     kind: Kind,
     namespace: String,
     name: String,
@@ -116,10 +116,10 @@ pub(super) const NOTHING_NAMED: &str = "You must provide one or more resources b
     Example resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   \
     '<resource> <name>'\n   '<resource>'";
 
-fn doomed(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Doomed>, Vec<Failure>)> {
+fn doomed(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<DeleteTarget>, Vec<Failure>)> {
     if args.has_files() {
         let (loaded, failures) = load::load(cx, args)?;
-        let doomed = loaded.into_iter().map(|l| Doomed {
+        let doomed = loaded.into_iter().map(|l| DeleteTarget {
             kind: l.kind,
             namespace: l.namespace,
             name: l.name,
@@ -143,7 +143,7 @@ fn doomed(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Doomed>, Vec<Failure>)> {
             false => String::new(),
         };
         if let Some(name) = &target.name {
-            doomed.push(Doomed {
+            doomed.push(DeleteTarget {
                 kind: target.kind,
                 namespace: scope(&cx.place.namespace),
                 name: name.to_string(),
@@ -163,7 +163,7 @@ fn doomed(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Doomed>, Vec<Failure>)> {
         ];
         for (namespace, name) in cx.names(&target.kind, &namespace, &query)? {
             let (uid, source) = (String::new(), None);
-            doomed.push(Doomed { kind: target.kind, namespace, name, uid, source });
+            doomed.push(DeleteTarget { kind: target.kind, namespace, name, uid, source });
         }
     }
     Ok((doomed, Vec::new()))
@@ -201,7 +201,7 @@ fn options(args: &Args) -> Result<Json> {
     Ok(options)
 }
 
-fn said(item: &Doomed, is_forced: bool, dry_run: DryRun, name_only: bool) -> String {
+fn said(item: &DeleteTarget, is_forced: bool, dry_run: DryRun, name_only: bool) -> String {
     if name_only {
         return format!("{}\n", item.kind.named(&item.name));
     }
@@ -221,7 +221,7 @@ const LOOK_AGAIN: Duration = Duration::millis(500);
 /// Waits for objects to go, the last of the list first.
 #[derive(Clone, Debug)]
 struct Waiting {
-    left: Vec<Doomed>,
+    left: Vec<DeleteTarget>,
     failures: Vec<Failure>,
     deadline: Option<Instant>,
 }

@@ -11,7 +11,7 @@ use api::wire::{
     already_exists, conflict, not_found,
 };
 use base::{BTreeMap, Duration, Instant, Str};
-use client::part::{Input, Outbox, Part};
+use client::component::{Component, Input, Outbox};
 use network::{Outcome, Trace};
 
 use crate::{Catalogue, Kubelet, NodeConfig};

@@ -75,7 +75,7 @@ fn body(goal: &Goal) -> Option<String> {
             format!("ask {words} {times} {status}")
         }
         Goal::Script { text } => text.trim_end().to_owned(),
-        Goal::Ran { .. } | Goal::Part { .. } => return None,
+        Goal::Ran { .. } | Goal::Component { .. } => return None,
     })
 }
 

@@ -17,7 +17,7 @@ fn played(lines: &[&str]) -> (String, BTreeMap<String, String>) {
         let args: Vec<&str> = line.split(' ').collect();
         let read = |path: &str| files.get(path).cloned();
         let now = Instant::START + Duration::secs(86_400 * at as i64);
-        match run(&args, Around { now, rng: Rng::stream(at as u64, "test"), read: &read }) {
+        match run(&args, OpensslEnv { now, rng: Rng::stream(at as u64, "test"), read: &read }) {
             Ok(made) => {
                 said += &made.out;
                 files.extend(made.files);

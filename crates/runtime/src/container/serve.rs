@@ -7,11 +7,11 @@ use network::{IpAddr, Payload, Protocol, Reply, SocketAddr};
 use shell::files::Files;
 
 use super::{Container, Host, Process};
-use crate::ground::Ground;
-use crate::images::store::Speaks;
+use crate::ground::RootFs;
+use crate::images::store::DbProtocol;
 use crate::inner::{NOBODY, Planned};
 use crate::net::{Tool, heard};
-use crate::server::{Desk, Kept, Says, Server};
+use crate::server::{DefaultResponse, Desk, Kept, Server};
 
 /// Equal requests that arrive at one moment; mostly a single one.
 #[derive(Clone, Copy, Debug)]
@@ -38,7 +38,7 @@ impl Container {
     ) -> bool {
         let Some(server) = self.listener(requests, host.now) else { return false };
         let set = &*self.set;
-        let ground = Ground::new(set, host.hostname, host.now, "").for_server();
+        let ground = RootFs::new(set, host.hostname, host.now, "").for_server();
         let mut desk = Desk {
             now: host.now,
             started: self.started,
@@ -71,14 +71,14 @@ impl Container {
             }
             take(reply);
         }
-        if let (Some(store), Some(ip)) = (server.store_of(Speaks::Mysql), host.ip)
+        if let (Some(store), Some(ip)) = (server.store_of(DbProtocol::Mysql), host.ip)
             && !self.inner.as_ref().is_some_and(|inner| inner.follows())
             && let Some(call) = store.ask_source(ip, &desk.files)
         {
             let tool = Tool::Follows(store.clone(), ip);
             self.plan(Planned { at: host.now, ask: NOBODY, call, tool });
         }
-        if let Says::Raw { stays, .. } = server.says {
+        if let DefaultResponse::Raw { stays, .. } = server.says {
             self.hear(requests, stays, host);
         }
         true

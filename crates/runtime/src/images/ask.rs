@@ -9,7 +9,7 @@ use base::{Duration, Str};
 use network::{Call, HttpRequest, Origin, Outcome, Payload, Response, To, Trace};
 
 use super::fill::{Known, fill};
-use super::inside::{Act, Around};
+use super::inside::{Act, ProcessEnv};
 use super::store::{Question, WORD};
 use crate::shell::compile;
 
@@ -108,7 +108,7 @@ impl Client {
         self: &Arc<Client>,
         words: &[String],
         input: Option<&str>,
-        around: &Around<'_>,
+        around: &ProcessEnv<'_>,
     ) -> Act {
         let mut said = self.read(words, around);
         if !said.given && !self.pings && !self.reads {
@@ -135,7 +135,7 @@ impl Client {
         Act::Asks(Box::new(Ask { host: host.into(), port, payload, client: self.clone() }))
     }
 
-    fn read(&self, words: &[String], around: &Around<'_>) -> Said {
+    fn read(&self, words: &[String], around: &ProcessEnv<'_>) -> Said {
         let mut said = Said::default();
         for (what, names) in &self.options {
             let variable = names.iter().filter_map(|name| name.strip_prefix('$'));
@@ -283,7 +283,7 @@ mod tests {
     fn check(line: &str, want: &str) {
         let words: Vec<String> = line.split(' ').map(str::to_string).collect();
         let env: Env = [("PGPASSWORD".into(), "word".into())].into_iter().collect();
-        let around = Around { env: &env, hostname: "a", files: &Nothing };
+        let around = ProcessEnv { env: &env, hostname: "a", files: &Nothing };
         let got = match book().client(&words[0]).unwrap().act(&words, None, &around) {
             Act::Asks(ask) => {
                 let said = match &ask.payload {

@@ -6,10 +6,10 @@ use base::{Duration, Str};
 use network::Protocol;
 
 use super::fill::{Known, fill};
-use super::inside::{Act, Around};
+use super::inside::{Act, ProcessEnv};
 use super::settings;
 use super::store::Store;
-use crate::server::{Answer, Row, Says, Server};
+use crate::server::{Answer, DefaultResponse, Row, Server};
 use crate::shell::compile;
 
 /// A program.
@@ -63,7 +63,7 @@ pub struct Line<'a> {
     /// The tag of its image.
     pub tag: &'a str,
     /// Variables, files, the host name.
-    pub around: &'a Around<'a>,
+    pub around: &'a ProcessEnv<'a>,
 }
 
 impl Line<'_> {
@@ -147,7 +147,7 @@ impl Behaviour {
     fn server(&self, line: &Line<'_>) -> Server {
         let mut server = match &self.server {
             Some(server) => (**server).clone(),
-            None => Server::new(&[], Says::Connects),
+            None => Server::new(&[], DefaultResponse::Connects),
         };
         server.ports = self.ports.iter().map(|p| (p.number(line), p.protocol)).collect();
         let port = server.ports.first().map_or(0, |(port, _)| *port);
@@ -160,7 +160,7 @@ impl Behaviour {
             if text.contains("{{") { fill(&text, &known).into() } else { text }
         };
         server.greeting = server.greeting.iter().map(host).collect();
-        if let Says::Files(_, _, name) = &mut server.says {
+        if let DefaultResponse::Files(_, _, name) = &mut server.says {
             *name = line.fill(name, port);
         }
         if server.rows.iter().any(Row::depends) {

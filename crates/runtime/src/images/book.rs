@@ -8,13 +8,13 @@ use network::Protocol;
 use super::ask::Client;
 use super::behaviour::{Behaviour, Does, Port};
 use super::inside::base_name;
-use super::store::{Speaks, Store};
+use super::store::{DbProtocol, Store};
 use crate::image::{Image, Tags};
-use crate::server::{Answer, Row, Says, Server, Term};
+use crate::server::{Answer, DefaultResponse, Row, Server, Term};
 
 /// What `images.txt` tells.
 #[derive(Debug, Default)]
-pub struct Book {
+pub struct ImageCatalog {
     images: Vec<Arc<Image>>,
     names: BTreeMap<Str, usize>,
     clients: Vec<Arc<Client>>,
@@ -28,14 +28,14 @@ pub struct Book {
 ///
 /// # Panics
 /// If the text has an error; a test finds those.
-pub fn book() -> &'static Book {
-    static BOOK: OnceLock<Book> = OnceLock::new();
+pub fn book() -> &'static ImageCatalog {
+    static BOOK: OnceLock<ImageCatalog> = OnceLock::new();
     BOOK.get_or_init(|| {
         read(assets::text("images.txt")).unwrap_or_else(|why| panic!("images.txt:{why}"))
     })
 }
 
-impl Book {
+impl ImageCatalog {
     /// The image of a repository: by its whole name, or by the longest end of it.
     pub fn find(&self, repository: &str) -> Option<&Arc<Image>> {
         let mut rest = repository;
@@ -97,8 +97,8 @@ fn fields(text: &str) -> Result<Vec<Field<'_>>, String> {
 }
 
 /// Reads the text; the error begins with its line.
-fn read(text: &str) -> Result<Book, String> {
-    let mut book = Book::default();
+fn read(text: &str) -> Result<ImageCatalog, String> {
+    let mut book = ImageCatalog::default();
     let fields = fields(text)?;
     let mut rest = &fields[..];
     while let Some(head) = rest.first() {
@@ -137,7 +137,7 @@ fn words(text: &str) -> Vec<Str> {
         .collect()
 }
 
-fn image(book: &Book, names: &[Str], fields: &[Field<'_>]) -> Result<Image, String> {
+fn image(book: &ImageCatalog, names: &[Str], fields: &[Field<'_>]) -> Result<Image, String> {
     let mut image = Image::new(names.first().map_or("", Str::as_str), 50, &[], &[]);
     let mut files = Vec::new();
     let mut programs: Vec<Behaviour> = Vec::new();
@@ -230,7 +230,8 @@ fn line(program: &mut Behaviour, field: &Field<'_>) -> Option<()> {
     let text = field.text.as_str();
     let all = words(text);
     let millis = |at: usize| Some(Duration::millis(all.get(at)?.parse().ok()?));
-    let server = program.server.get_or_insert_with(|| Box::new(Server::new(&[], Says::Connects)));
+    let server =
+        program.server.get_or_insert_with(|| Box::new(Server::new(&[], DefaultResponse::Connects)));
     match field.word {
         "port" => {
             let (number, protocol) = all.first()?.split_once('/').unwrap_or((all.first()?, ""));
@@ -249,16 +250,17 @@ fn line(program: &mut Behaviour, field: &Field<'_>) -> Option<()> {
         }
         "files" => {
             let (root, name) = text.split_once(' ')?;
-            server.says = Says::Files(root.trim_end_matches('/').into(), Str::new(), name.into());
+            server.says =
+                DefaultResponse::Files(root.trim_end_matches('/').into(), Str::new(), name.into());
         }
         "welcome" => {
-            let Says::Files(_, welcome, _) = &mut server.says else { return None };
+            let DefaultResponse::Files(_, welcome, _) = &mut server.says else { return None };
             *welcome = text.into();
         }
-        "fine" => server.says = Says::Fine,
-        "grpc" => server.says = Says::Grpc,
+        "fine" => server.says = DefaultResponse::Fine,
+        "grpc" => server.says = DefaultResponse::Grpc,
         "speaks" => {
-            let (speaks, folder) = (Speaks::of(text)?, Str::new());
+            let (speaks, folder) = (DbProtocol::of(text)?, Str::new());
             server.store = Some(Arc::new(Store { speaks, folder, set: Vec::new() }));
         }
         "data" => {

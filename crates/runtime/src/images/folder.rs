@@ -4,7 +4,7 @@ use base::Str;
 
 use super::inside::{Act, ends};
 use crate::program::quote;
-use crate::server::{Says, Server, Term};
+use crate::server::{DefaultResponse, Server, Term};
 use crate::shell::compile;
 
 /// Whether a command is the web server of busybox; alpine has it in a package of its own.
@@ -52,5 +52,5 @@ pub fn python(port: u16, folder: &str) -> Server {
 
 fn server(port: u16, folder: &str, welcome: Str, name: Str) -> Server {
     let root = if folder == "/" { "" } else { folder };
-    Server::new(&[port], Says::Files(root.into(), welcome, name)).on_term(Term::Ignores)
+    Server::new(&[port], DefaultResponse::Files(root.into(), welcome, name)).on_term(Term::Ignores)
 }

@@ -30,7 +30,7 @@ pub trait Tree {
 }
 
 /// What surrounds a program that starts.
-pub struct Around<'a> {
+pub struct ProcessEnv<'a> {
     /// Its variables.
     pub env: &'a Env,
     /// The pod's host name.
@@ -61,7 +61,7 @@ pub enum Act {
 
 /// The image of a container, and what the pod's spec says of its part in the pod. Replicas have equal ones.
 #[derive(Clone, Debug)]
-pub struct Inside {
+pub struct ImageContext {
     /// The image.
     pub image: Arc<Image>,
     /// The last part of its name.
@@ -80,15 +80,15 @@ pub struct Inside {
     pub operates: bool,
 }
 
-impl PartialEq for Inside {
-    fn eq(&self, other: &Inside) -> bool {
+impl PartialEq for ImageContext {
+    fn eq(&self, other: &ImageContext) -> bool {
         Arc::ptr_eq(&self.image, &other.image)
             && (&self.name, &self.tag, &self.folder) == (&other.name, &other.tag, &other.folder)
             && (&self.ports, self.works, self.alone) == (&other.ports, other.works, other.alone)
     }
 }
 
-impl Inside {
+impl ImageContext {
     /// The variables that its image sets.
     pub fn env(&self) -> impl Iterator<Item = (Str, Str)> {
         let known = move |name: &str| match name {
@@ -103,7 +103,7 @@ impl Inside {
     }
 
     /// Of a container of a pod; init containers come first.
-    pub fn new(catalogue: &Catalogue, pod: &PodSpec, index: usize) -> Inside {
+    pub fn new(catalogue: &Catalogue, pod: &PodSpec, index: usize) -> ImageContext {
         let spec = container_of(pod, index);
         let (image, short, tag) = match Reference::parse(&spec.image) {
             Ok(reference) => {
@@ -116,7 +116,7 @@ impl Inside {
         let ports = ports(spec);
         let watched = spec.readiness_probe.is_some() || spec.liveness_probe.is_some();
         let ends = matches!(pod.restart_policy.as_str(), "Never" | "OnFailure");
-        Inside {
+        ImageContext {
             image,
             name: short.rsplit('/').next().unwrap_or_default().into(),
             tag,
@@ -133,7 +133,7 @@ impl Inside {
         &self,
         command: &[Str],
         args: &[Str],
-        around: &Around<'_>,
+        around: &ProcessEnv<'_>,
     ) -> Result<Program, String> {
         let image = &*self.image;
         if let Some(program) = &image.program
@@ -180,7 +180,7 @@ impl Inside {
         words: &[String],
         input: Option<&str>,
         last: bool,
-        around: &Around<'_>,
+        around: &ProcessEnv<'_>,
     ) -> Option<Act> {
         let words = &words[wrappers(words)..];
         let first = words.first()?;

@@ -6,10 +6,10 @@
 use base::Str;
 
 use super::folder;
-use super::inside::{Act, Around, Inside, base_name, ends};
+use super::inside::{Act, ImageContext, ProcessEnv, base_name, ends};
 
 /// An interpreter with a program on its command line, or without any.
-pub fn act(inside: &Inside, name: &str, words: &[String]) -> Option<Act> {
+pub fn act(inside: &ImageContext, name: &str, words: &[String]) -> Option<Act> {
     const NAMES: &[&str] = &[
         "python", "python3", "perl", "node", "ruby", "php", "java", "go", "jshell", "irb", "deno",
     ];
@@ -61,7 +61,7 @@ fn printed(text: &str) -> String {
 }
 
 /// The source that a command line starts, if somebody has mounted one.
-pub fn source(inside: &Inside, words: &[String], around: &Around<'_>) -> Option<Str> {
+pub fn source(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) -> Option<Str> {
     const ENDS: &[&str] = &[".js", ".mjs", ".ts", ".py", ".rb", ".php", ".go", ".java", ".pl"];
     let read = |name: &str| {
         let path =
@@ -82,7 +82,7 @@ pub fn source(inside: &Inside, words: &[String], around: &Around<'_>) -> Option<
 }
 
 /// What a source prints that a command line starts.
-pub fn prints(inside: &Inside, words: &[String], around: &Around<'_>) -> Option<String> {
+pub fn prints(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) -> Option<String> {
     source(inside, words, around).map(|text| printed(&text))
 }
 

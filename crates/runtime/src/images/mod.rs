@@ -1,6 +1,6 @@
 //! What images do: their programs, files and clients.
 //!
-//! [`book`] reads the known ones from `images.txt`; [`own`] has the rules for all others; [`Inside`] is what a
+//! [`book`] reads the known ones from `images.txt`; [`own`] has the rules for all others; [`ImageContext`] is what a
 //! container asks.
 
 pub mod ask;
@@ -18,7 +18,7 @@ mod tests;
 
 pub use ask::Ask;
 pub use folder::is_httpd;
-pub use inside::{Act, Around, Inside, Tree, base_name, wrappers};
+pub use inside::{Act, ImageContext, ProcessEnv, Tree, base_name, wrappers};
 
 use base::Str;
 
@@ -41,7 +41,7 @@ impl Tree for Nothing {
 /// The server that a command line starts, if it is one.
 pub fn server(words: &[String], env: &Env, hostname: &str) -> Option<Server> {
     let name = words.first()?.rsplit('/').next()?;
-    let around = Around { env, hostname, files: &Nothing };
+    let around = ProcessEnv { env, hostname, files: &Nothing };
     let mut programs = book::book().official().flat_map(|image| image.programs.iter());
     let program = programs.find(|program| program.fits(name, words.get(1)))?;
     match program.act(&behaviour::Line { words, tag: "", around: &around }) {

@@ -8,10 +8,10 @@ use std::sync::Arc;
 use base::{Duration, Str};
 use network::Protocol;
 
-use super::inside::{Act, Around, Inside, ends};
+use super::inside::{Act, ImageContext, ProcessEnv, ends};
 use super::language;
 use crate::program::{Program, quote};
-use crate::server::{Answer, Row, Says, Server, Term};
+use crate::server::{Answer, DefaultResponse, Row, Server, Term};
 use crate::shell::compile;
 use crate::shell::vm::Env;
 
@@ -19,7 +19,7 @@ use crate::shell::vm::Env;
 pub const SERVER: &str = "own-server";
 
 /// What such a program does.
-pub fn act(inside: &Inside, words: &[String], last: bool, around: &Around<'_>) -> Act {
+pub fn act(inside: &ImageContext, words: &[String], last: bool, around: &ProcessEnv<'_>) -> Act {
     let asks = |word: &String| matches!(word.as_str(), "--version" | "-v" | "--help" | "version");
     if !last || words.len() == 2 && asks(&words[1]) {
         return ends(20, "", 0);
@@ -33,8 +33,8 @@ pub fn act(inside: &Inside, words: &[String], last: bool, around: &Around<'_>) -
 }
 
 /// The server of a container that is there to serve.
-pub fn server(inside: &Inside, words: &[String], around: &Around<'_>) -> Server {
-    let mut server = Server::new(&[], Says::Fine);
+pub fn server(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) -> Server {
+    let mut server = Server::new(&[], DefaultResponse::Fine);
     server.ports.clone_from(&inside.ports);
     let source = language::source(inside, words, around);
     if server.ports.is_empty() {
@@ -60,7 +60,7 @@ pub fn server(inside: &Inside, words: &[String], around: &Around<'_>) -> Server 
 }
 
 /// What a server prints of which nobody knows the words.
-pub fn greeting(inside: &Inside, ports: &[(u16, Protocol)]) -> Str {
+pub fn greeting(inside: &ImageContext, ports: &[(u16, Protocol)]) -> Str {
     match ports.first() {
         Some((port, _)) => format!("{} is ready on port {port}", inside.name).into(),
         None => format!("{} is ready", inside.name).into(),

@@ -11,7 +11,7 @@ use base::{Duration, Str};
 use network::Protocol;
 
 use super::behaviour::Line;
-use crate::server::{Answer, Row, Says, Server};
+use crate::server::{Answer, DefaultResponse, Row, Server};
 
 /// Lets a server follow its files and its command line.
 pub fn read(server: &mut Server, format: &str, line: &Line<'_>) {
@@ -126,7 +126,7 @@ fn nginx(server: &mut Server, line: &Line<'_>) {
                 rows.push((here.clone(), place.clone(), answer));
             }
             ["root", path] => {
-                if let Says::Files(root, ..) = &mut server.says {
+                if let DefaultResponse::Files(root, ..) = &mut server.says {
                     *root = path.trim_end_matches('/').into();
                 }
             }

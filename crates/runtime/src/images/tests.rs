@@ -8,7 +8,7 @@ use api::object::{Kind as _, Object};
 use base::{BTreeMap, Str};
 use network::{HttpRequest, Payload, Reply, Response};
 
-use super::{Around, Inside, Tree};
+use super::{ImageContext, ProcessEnv, Tree};
 use crate::image::Catalogue;
 use crate::program::Program;
 use crate::server::testing::at_desk;
@@ -17,7 +17,7 @@ use crate::shell::vm::Env;
 
 type Disk = BTreeMap<Str, Str>;
 
-struct Mounted<'a>(&'a Disk, &'a Inside);
+struct Mounted<'a>(&'a Disk, &'a ImageContext);
 
 impl Tree for Mounted<'_> {
     fn read(&self, path: &str) -> Option<Str> {
@@ -40,13 +40,13 @@ fn pod(spec: &str) -> Arc<Pod> {
 /// The program of a pod's first container, whose spec is given as JSON; `files` are mounted.
 fn start(spec: &str, files: &[(&str, &str)]) -> Result<Program, String> {
     let pod = pod(spec);
-    let inside = Inside::new(&Catalogue::default(), &pod.spec, 0);
+    let inside = ImageContext::new(&Catalogue::default(), &pod.spec, 0);
     let spec = crate::spec::container_of(&pod.spec, 0);
     let words = |list: &base::List<Str>| list.iter().cloned().collect::<Vec<_>>();
     let env: Env = spec.env.iter().map(|var| (var.name.clone(), var.value.clone())).collect();
     let disk: Disk =
         files.iter().map(|(path, text)| (Str::from(*path), Str::from(*text))).collect();
-    let around = Around { env: &env, hostname: "web-0", files: &Mounted(&disk, &inside) };
+    let around = ProcessEnv { env: &env, hostname: "web-0", files: &Mounted(&disk, &inside) };
     inside.program(&words(&spec.command), &words(&spec.args), &around)
 }
 
@@ -287,6 +287,6 @@ fn programs_that_an_image_lacks_are_not_found() {
 fn equal_replicas_have_equal_insides() {
     let catalogue = Catalogue::default();
     let pod = pod(r#"{"containers":[{"name":"c","image":"nginx"}]}"#);
-    let inside = || Inside::new(&catalogue, &pod.spec, 0);
+    let inside = || ImageContext::new(&catalogue, &pod.spec, 0);
     assert_eq!(inside(), inside());
 }

@@ -8,7 +8,7 @@ use shell::compile;
 
 use super::*;
 use crate::program::quote;
-use crate::server::{Says, Term};
+use crate::server::{DefaultResponse, Term};
 
 pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> Begun {
     // All that follows `-e` is a program.
@@ -53,7 +53,7 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> Begun {
 }
 
 fn listen(port: (u16, Protocol), text: &str, stays: bool) -> Begun {
-    let server = Server::new(&[], Says::Raw { text: text.into(), stays });
+    let server = Server::new(&[], DefaultResponse::Raw { text: text.into(), stays });
     Begun::Listens(Box::new(
         Server { ports: vec![port], ..server }.starts(0).on_term(Term::Ignores),
     ))

@@ -8,7 +8,7 @@ use std::cell::Cell;
 
 use base::{Instant, Rng};
 use network::Certificate;
-use pki::openssl::{Around, date};
+use pki::openssl::{OpensslEnv, date};
 use pki::{AlternativeName, CERTIFICATE, Name, Terms};
 
 use super::told::reason;
@@ -56,7 +56,7 @@ fn on_files(args: &[&str], ask: &Ask<'_>, files: &mut Files<'_>) -> Begun {
         path => files.read(&place(path)).map(|text| text.to_string()),
     };
     let rng = Rng::stream(files.now.0 as u64, &format!("openssl {} {}", ask.id, args.join(" ")));
-    let made = pki::openssl::run(args, Around { now: files.now, rng, read: &read });
+    let made = pki::openssl::run(args, OpensslEnv { now: files.now, rng, read: &read });
     let made = match made {
         _ if lacks_input.get() => return Begun::Reads,
         Ok(made) => made,

@@ -65,7 +65,7 @@ impl Goal {
                     .find(|line| !line.is_empty() && !line.starts_with('#'));
                 format!("`{}` ends well", line.unwrap_or_default())
             }
-            Goal::Part { name, node, runs } => {
+            Goal::Component { name, node, runs } => {
                 let of = if node.is_empty() { String::new() } else { format!(" of {node}") };
                 format!("{name}{of} {}", if *runs { "runs" } else { "is off" })
             }

@@ -46,7 +46,7 @@ pub enum Lack {
         name: Str,
     },
     /// A process that should run, or should not.
-    Part {
+    Component {
         /// Its name.
         name: Str,
         /// Its node; empty for the control plane.
@@ -62,8 +62,8 @@ impl Goal {
                 objects(world, object, *at_least, *at_most)
             }
             Goal::Request { url, .. } => service(world, url).into_iter().collect(),
-            Goal::Part { name, node, .. } => {
-                vec![Lack::Part { name: name.clone(), node: node.clone() }]
+            Goal::Component { name, node, .. } => {
+                vec![Lack::Component { name: name.clone(), node: node.clone() }]
             }
             Goal::History { .. } | Goal::Ran { .. } | Goal::Script { .. } => Vec::new(),
         }
@@ -153,7 +153,7 @@ mod tests {
         let lacks = goal.lacks(&world).into_iter().map(|lack| match lack {
             Lack::Missing { kind, name, count, .. } => format!("{count} {kind} {name}"),
             Lack::Wrong { kind, name, .. } => format!("wrong {kind} {name}"),
-            Lack::Part { name, .. } => format!("part {name}"),
+            Lack::Component { name, .. } => format!("part {name}"),
         });
         assert_eq!(lacks.collect::<Vec<_>>().join(", "), want);
     }

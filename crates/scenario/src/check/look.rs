@@ -102,7 +102,7 @@ impl Goal {
                     ..Outcome::default()
                 }
             }
-            Goal::Part { name, node, runs } => Outcome {
+            Goal::Component { name, node, runs } => Outcome {
                 holds: world.runs(name, node) == *runs,
                 words: if *runs { "It is off.".into() } else { "It still runs.".into() },
                 ..Outcome::default()

@@ -92,5 +92,5 @@ fn part(fields: Fields<'_>) -> Option<Goal> {
     let node = fields.text("node").unwrap_or_default();
     let runs = fields.word("is", &[("running", true), ("stopped", false)]).unwrap_or(true);
     fields.finish();
-    Some(Goal::Part { name: Str::from(name?), node, runs })
+    Some(Goal::Component { name: Str::from(name?), node, runs })
 }

@@ -7,7 +7,7 @@ use crate::read::{Entry, Fields};
 use crate::world::ChangeKind;
 
 use super::checks::{self, CHANGES};
-use super::timeline::{Happening, happening};
+use super::timeline::{TimelineEvent, happening};
 
 /// One step of a lesson.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,7 +25,7 @@ pub struct Step {
     /// How one sees that the step cannot be won any more.
     pub failed: Option<Failed>,
     /// What makes the checks true, in order.
-    pub solution: Vec<Happening>,
+    pub solution: Vec<TimelineEvent>,
     /// What people do instead, and what the lesson has to say then.
     pub wrong: Vec<Wrong>,
     /// A question.
@@ -92,7 +92,7 @@ pub struct Failed {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Wrong {
     /// What they do.
-    pub what: Happening,
+    pub what: TimelineEvent,
     /// What they are told.
     pub leads: Leads,
 }
@@ -133,9 +133,9 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
 }
 
 /// A command line, or what else can be done.
-fn deed(entry: Entry<'_>) -> Option<Happening> {
+fn deed(entry: Entry<'_>) -> Option<TimelineEvent> {
     match entry {
-        Entry::Text(line) => Some(Happening::Run(line)),
+        Entry::Text(line) => Some(TimelineEvent::Run(line)),
         Entry::Object(fields) => {
             let what = happening(&fields);
             fields.finish();

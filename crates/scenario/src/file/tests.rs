@@ -74,17 +74,20 @@ steps:
     );
     let faults: Vec<_> =
         lesson.timeline.iter().map(|event| (event.at.as_secs(), &event.what)).collect();
-    assert_eq!(faults[0], (30, &Happening::Fail(Fault::Node(lit!("node-2")))));
-    assert_eq!(faults[1], (60, &Happening::Mend(Fault::Node(lit!("node-2")))));
-    assert_eq!(faults[2], (90, &Happening::Run(lit!("kubectl get pods"))));
-    assert_eq!(faults[3].1, &Happening::Fail(Fault::Component(lit!("kubelet"), lit!("node-1"))));
+    assert_eq!(faults[0], (30, &TimelineEvent::Fail(Fault::Node(lit!("node-2")))));
+    assert_eq!(faults[1], (60, &TimelineEvent::Mend(Fault::Node(lit!("node-2")))));
+    assert_eq!(faults[2], (90, &TimelineEvent::Run(lit!("kubectl get pods"))));
+    assert_eq!(
+        faults[3].1,
+        &TimelineEvent::Fail(Fault::ComponentKind(lit!("kubelet"), lit!("node-1")))
+    );
     let crash = Fault::Pod {
         namespace: lit!("shop"),
         name: lit!("api"),
         container: Str::new(),
         exit_code: 1,
     };
-    assert_eq!(faults[4].1, &Happening::Fail(crash));
+    assert_eq!(faults[4].1, &TimelineEvent::Fail(crash));
     let step = &lesson.steps[0];
     assert_eq!(step.checks.len(), 3);
     assert_eq!(step.checks[0].hold, Duration::secs(2));

@@ -2,7 +2,7 @@
 
 use api::json::Json;
 use base::{Duration, Str};
-use cluster::{Component, MEMBERS_MAX};
+use cluster::{ComponentKind, MEMBERS_MAX};
 
 use crate::read::Fields;
 
@@ -12,12 +12,12 @@ pub struct Event {
     /// When, since the start.
     pub at: Duration,
     /// What.
-    pub what: Happening,
+    pub what: TimelineEvent,
 }
 
 /// What can happen by itself.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Happening {
+pub enum TimelineEvent {
     /// Manifests are applied.
     Apply(Str),
     /// A command line runs.
@@ -36,7 +36,7 @@ pub enum Fault {
     /// A node's link to the control plane is cut.
     Link(Str),
     /// A process stops; of which node, if it runs on nodes.
-    Component(Str, Str),
+    ComponentKind(Str, Str),
     /// A node's cloud machine is stopped.
     Machine(Str),
     /// A node's cloud machine is terminated. Cannot be mended.
@@ -73,26 +73,26 @@ pub(super) fn event(fields: Fields<'_>) -> Option<Event> {
 }
 
 /// The one thing that an entry says.
-pub(super) fn happening(fields: &Fields<'_>) -> Option<Happening> {
+pub(super) fn happening(fields: &Fields<'_>) -> Option<TimelineEvent> {
     if HAPPENINGS.iter().filter(|kind| fields.has(kind)).count() != 1 {
         fields.complain("", format!("one of {} is expected", HAPPENINGS.join(", ")));
     }
-    let apply = fields.text("apply").map(Happening::Apply);
-    let run = fields.text("run").map(Happening::Run);
-    let fail = fields.object("fail").and_then(|f| fault(f, false)).map(Happening::Fail);
-    let mend = fields.object("mend").and_then(|f| fault(f, true)).map(Happening::Mend);
+    let apply = fields.text("apply").map(TimelineEvent::Apply);
+    let run = fields.text("run").map(TimelineEvent::Run);
+    let fail = fields.object("fail").and_then(|f| fault(f, false)).map(TimelineEvent::Fail);
+    let mend = fields.object("mend").and_then(|f| fault(f, true)).map(TimelineEvent::Mend);
     apply.or(run).or(fail).or(mend)
 }
 
-impl Happening {
+impl TimelineEvent {
     /// The same as a file has it: `run: …` is a bare text, as in a solution.
     pub(crate) fn to_json(&self) -> Json {
         let mut json = Json::object();
         match self {
-            Happening::Run(line) => return Json::str(line.clone()),
-            Happening::Apply(manifests) => json.set("apply", Json::str(manifests.clone())),
-            Happening::Fail(fault) => json.set("fail", fault.to_json()),
-            Happening::Mend(fault) => json.set("mend", fault.to_json()),
+            TimelineEvent::Run(line) => return Json::str(line.clone()),
+            TimelineEvent::Apply(manifests) => json.set("apply", Json::str(manifests.clone())),
+            TimelineEvent::Fail(fault) => json.set("fail", fault.to_json()),
+            TimelineEvent::Mend(fault) => json.set("mend", fault.to_json()),
         }
         json
     }
@@ -104,7 +104,7 @@ impl Fault {
         let fields: Vec<(&str, Option<Str>)> = match self {
             Fault::Node(name) => vec![("node", node(name))],
             Fault::Link(name) => vec![("link", node(name))],
-            Fault::Component(name, on) => vec![("component", node(name)), ("node", node(on))],
+            Fault::ComponentKind(name, on) => vec![("component", node(name)), ("node", node(on))],
             Fault::Machine(name) => vec![("machine", node(name))],
             Fault::MachineGone(name) => {
                 vec![("machine", node(name)), ("how", Some("terminate".into()))]
@@ -141,7 +141,7 @@ pub(super) const COMPONENTS: &[&str] = &[
 pub(super) fn members(fields: &Fields<'_>) -> Vec<&'static str> {
     let count = fields.file().get("cluster").and_then(|cluster| cluster.get("etcd"));
     let count = count.and_then(Json::as_i64).unwrap_or(1).clamp(1, MEMBERS_MAX.into()) as u8;
-    (1..=count).filter(|_| count > 1).map(|number| Component::Etcd(number).as_str()).collect()
+    (1..=count).filter(|_| count > 1).map(|number| ComponentKind::Etcd(number).as_str()).collect()
 }
 
 fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
@@ -162,7 +162,7 @@ fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
                 let known = known.join(", ");
                 fields.complain("component", format!("{:?} is none of {known}", &*name));
             }
-            Some(Fault::Component(name, node.unwrap_or_default()))
+            Some(Fault::ComponentKind(name, node.unwrap_or_default()))
         }
         (None, Some(node), None, None) => Some(Fault::Link(node)),
         (None, None, Some(pod), None) => {

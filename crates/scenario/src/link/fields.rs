@@ -8,7 +8,7 @@ use cluster::{MEMBERS_MAX, NodeGroup, Provider};
 
 use crate::catalogue;
 use crate::file::{Addon, ClusterSpec, PROXY_DELAY_MAX, REPLICAS_MAX, ViewSpec, groups_of};
-use crate::session::Standing;
+use crate::session::LessonProgress;
 
 const LESSON: u8 = 1;
 const FILE: u8 = 2;
@@ -296,7 +296,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Share, String> {
             OPENED => share.opened = Some(Duration(input.number(MOMENT_MAX)? as i64)),
             CONTROL_PLANE => cluster.control_plane_node = input.number(1)? == 1,
             ETCD => cluster.etcd = (input.number(MEMBERS_MAX.into())? as u8).max(1),
-            STANDING => share.standing = Standing::parse(&input.text()?),
+            STANDING => share.standing = LessonProgress::parse(&input.text()?),
             RECORDING => share.recording = input.text()?,
             other => read_people(&mut share, other, &mut input)?,
         }

@@ -16,7 +16,7 @@ fn group() -> cluster::NodeGroup {
     cluster::NodeGroup::from_json(&given, cluster::Provider::Aws).expect("it is a group")
 }
 
-const WEB: &str = include_str!("../../lessons/self-heal.yaml");
+const WEB: &str = include_str!("../../../../content/lessons/self-heal.yaml");
 
 fn check_round_trip(share: Share) -> usize {
     let link = share.to_fragment();
@@ -64,7 +64,11 @@ fn what_goes_in_comes_out() {
             asked: Some((Duration::secs(30), 4)),
             says: Some(lit!("")),
         }),
-        standing: Some(Standing { answer: Some(2), checked: true, ..Standing::default() }),
+        standing: Some(LessonProgress {
+            answer: Some(2),
+            checked: true,
+            ..LessonProgress::default()
+        }),
         recording: "{}".into(),
     });
     check_round_trip(Share { origin: Origin::Lesson(lit!("self-heal")), ..bare("") });

@@ -7,7 +7,7 @@ use cluster::{Cluster, Command};
 
 use crate::Looking;
 use crate::check::{Check, Verdict};
-use crate::file::{Happening, Scenario, Step};
+use crate::file::{Scenario, Step, TimelineEvent};
 use crate::outcome::Follower;
 use crate::session::Session;
 use crate::typing::Typing;
@@ -129,7 +129,7 @@ impl Learner {
     }
 
     /// Does something and waits for its end; what it printed.
-    pub fn act(&mut self, what: &Happening) -> String {
+    pub fn act(&mut self, what: &TimelineEvent) -> String {
         let Some(command) = what.command() else { return String::new() };
         let is_fault = matches!(command, Command::Fault(_));
         self.cluster.take_printed();

@@ -1,7 +1,7 @@
 //! The words of a script's commands.
 
 use base::{Duration, Str};
-use cluster::{Component, Fault};
+use cluster::{ComponentKind, Fault};
 
 use crate::parse_span;
 
@@ -88,8 +88,8 @@ fn process(word: &str, args: &[&str]) -> Result<Vec<Fault>, String> {
         _ => return Err(format!("`{word}` is used as `{word} PART [HOST]`")),
     };
     let full = format!("kube-{name}");
-    let Some(component) = Component::parse(name).or_else(|| Component::parse(&full)) else {
-        let known: Vec<&str> = Component::ALL.iter().map(|(_, name)| *name).collect();
+    let Some(component) = ComponentKind::parse(name).or_else(|| ComponentKind::parse(&full)) else {
+        let known: Vec<&str> = ComponentKind::ALL.iter().map(|(_, name)| *name).collect();
         return Err(format!("there is no part called {name:?}; there are {}", known.join(", ")));
     };
     let (stop, start) =

@@ -5,7 +5,7 @@ use api::selector::Selector;
 use base::{Duration, Instant, Str};
 use protocol::{CheckState, Prediction, Quiz, StepState};
 
-use super::{Standing, choices};
+use super::{LessonProgress, choices};
 use crate::check::{Check, Goal, Lack, Progress, Verdict};
 use crate::deeds;
 use crate::file::{Predict, Step, Truth};
@@ -70,19 +70,19 @@ impl Opened {
     }
 
     /// What is to be kept of it.
-    pub fn standing(&self) -> Standing {
+    pub fn standing(&self) -> LessonProgress {
         let (picked, came) = (self.picked.clone(), self.came.clone());
-        Standing {
+        LessonProgress {
             checked: self.checked,
             answer: self.answered,
             picked,
             came,
-            ..Standing::default()
+            ..LessonProgress::default()
         }
     }
 
     /// Takes over what was kept. What was answered since counts more.
-    pub fn resume(&mut self, kept: &Standing) {
+    pub fn resume(&mut self, kept: &LessonProgress) {
         self.answered = self.answered.or(kept.answer);
         self.picked = kept.picked.clone().or(self.picked.take());
         self.came = kept.came.clone().or(self.came.take());
@@ -146,7 +146,7 @@ impl Opened {
         let hints = step.hints.iter().map(|hint| self.at + hint.after);
         // These change without a write, and a cluster whose etcd has no majority makes none.
         let unwritten = |goal: &Goal| {
-            matches!(goal, Goal::Ran { .. } | Goal::Script { .. } | Goal::Part { .. })
+            matches!(goal, Goal::Ran { .. } | Goal::Script { .. } | Goal::Component { .. })
         };
         let again = !self.checked && step.checks.iter().any(|check| unwritten(&check.goal));
         let again = again.then_some(now + Duration::secs(2));

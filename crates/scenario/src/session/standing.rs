@@ -8,7 +8,7 @@ use base::{Duration, Str};
 ///
 /// Nothing of it is proven: whoever checks a hand-in works it out from the commands.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Standing {
+pub struct LessonProgress {
     /// The step at which they began, counted from 0.
     pub first: usize,
     /// When, since the start.
@@ -26,17 +26,17 @@ pub struct Standing {
 /// Stands for what there is not.
 const NONE: &str = "-";
 
-impl Standing {
+impl LessonProgress {
     /// The same when the open step began.
-    pub fn at_start(self) -> Standing {
-        Standing { first: self.first, begun: self.begun, ..Standing::default() }
+    pub fn at_start(self) -> LessonProgress {
+        LessonProgress { first: self.first, begun: self.begun, ..LessonProgress::default() }
     }
 
     /// Reads what [`fmt::Display`] writes: one line of words, of which later versions may have more.
-    pub fn parse(text: &str) -> Option<Standing> {
+    pub fn parse(text: &str) -> Option<LessonProgress> {
         let mut words = text.split(' ').map(|word| Some(word).filter(|word| *word != NONE));
         let mut next = || words.next();
-        Some(Standing {
+        Some(LessonProgress {
             first: next()??.parse().ok()?,
             // More than a lifetime of any run, and less than overflows.
             begun: Duration::micros(next()??.parse().ok().filter(|at| (0..1 << 53).contains(at))?),
@@ -48,7 +48,7 @@ impl Standing {
     }
 }
 
-impl fmt::Display for Standing {
+impl fmt::Display for LessonProgress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let answer = self.answer.map(|answer| answer.to_string());
         write!(f, "{} {}", self.first, self.begun.as_micros())?;
@@ -71,11 +71,11 @@ mod tests {
     fn it_is_read_as_it_was_written() {
         let (picked, came) = (Some("pod/default/a".into()), Some("b".into()));
         let begun = Duration::secs(20);
-        let far = Standing { first: 1, begun, checked: true, answer: Some(0), picked, came };
-        assert_eq!(Standing::parse("1 20000000 1 0 pod/default/a b"), Some(far.clone()));
-        for standing in [far, Standing::default()] {
-            assert_eq!(Standing::parse(&standing.to_string()), Some(standing));
+        let far = LessonProgress { first: 1, begun, checked: true, answer: Some(0), picked, came };
+        assert_eq!(LessonProgress::parse("1 20000000 1 0 pod/default/a b"), Some(far.clone()));
+        for standing in [far, LessonProgress::default()] {
+            assert_eq!(LessonProgress::parse(&standing.to_string()), Some(standing));
         }
-        assert_eq!(["", "1 2", "0 -5 - - - -"].map(Standing::parse), [None, None, None]);
+        assert_eq!(["", "1 2", "0 -5 - - - -"].map(LessonProgress::parse), [None, None, None]);
     }
 }

@@ -1,7 +1,7 @@
 //! The state of a cluster without what chance and the clock decide.
 
 use api::core::v1::Node;
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use api::{Json, Kind as _};
 use base::{BTreeMap, BTreeSet, Str};
 use cluster::Cluster;
@@ -46,7 +46,7 @@ impl Settled {
             .filter(|kind| apiserver::registry::of(kind).is_some_and(|row| row.stored.is_none()));
         let mut objects: Vec<Json> = Vec::new();
         for kind in stored {
-            let list = cluster.server().list(&Interest::all(kind)).map(|list| list.items);
+            let list = cluster.server().list(&WatchSpec::all(kind)).map(|list| list.items);
             objects.extend(list.unwrap_or_default().iter().map(|object| object.to_json().sorted()));
         }
         let names = Names::of(&objects, &ranges(cluster));
@@ -61,7 +61,7 @@ pub type Ranges = BTreeMap<Str, Str>;
 
 /// Which range of pod addresses each node has now.
 pub fn ranges(cluster: &Cluster) -> Ranges {
-    let list = cluster.server().list(&Interest::all(Node::INFO)).map(|list| list.items);
+    let list = cluster.server().list(&WatchSpec::all(Node::INFO)).map(|list| list.items);
     let range = |node: &Node| (node.metadata.uid.clone(), node.spec.pod_cidr.clone());
     let nodes = list.unwrap_or_default();
     nodes.iter().filter_map(|node| node.get::<Node>().map(range)).collect()

@@ -2,9 +2,9 @@
 
 use api::object::KindInfo;
 use api::schema::{Schema, Ty};
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use cluster::Cluster;
-use protocol::{Hint, Told};
+use protocol::{EditorReply, Hint};
 
 use super::{fields, place, templates};
 
@@ -14,7 +14,7 @@ const NAMES_MAX: usize = 50;
 const NOT_WRITTEN: &str = "-";
 
 /// Looks at a place, both numbers from 1.
-pub fn look(text: &str, line: usize, column: usize, cluster: Option<&Cluster>) -> Told {
+pub fn look(text: &str, line: usize, column: usize, cluster: Option<&Cluster>) -> EditorReply {
     let (lines, at) = place::document(text, line.saturating_sub(1));
     let own = lines[at];
     let cut = own.char_indices().nth(column.saturating_sub(1)).map_or(own.len(), |(byte, _)| byte);
@@ -26,7 +26,7 @@ pub fn look(text: &str, line: usize, column: usize, cluster: Option<&Cluster>) -
         None => (start, desk.keys(start)),
     };
     let from = typed[..from].chars().count() as u32 + 1;
-    Told::Place { from, hints, about: desk.about().unwrap_or_default() }
+    EditorReply::Place { from, hints, about: desk.about().unwrap_or_default() }
 }
 
 struct Desk<'a> {
@@ -115,7 +115,7 @@ impl Desk<'_> {
         let info = api::KINDS.iter().copied().find(|info| info.plural == resource);
         let live = info
             .zip(self.cluster)
-            .and_then(|(info, cluster)| cluster.server().list(&Interest::all(info)).ok());
+            .and_then(|(info, cluster)| cluster.server().list(&WatchSpec::all(info)).ok());
         let items = live.map(|list| list.items).unwrap_or_default();
         items.iter().take(NAMES_MAX).map(|object| object.name().to_string()).collect()
     }
@@ -139,7 +139,7 @@ mod tests {
         let line = text.split('\n').position(|line| line.contains('|')).unwrap();
         let column = text.split('\n').nth(line).unwrap().chars().position(|c| c == '|').unwrap();
         match look(&text.replace('|', ""), line + 1, column + 1, None) {
-            Told::Place { from, hints, about } => {
+            EditorReply::Place { from, hints, about } => {
                 (from, hints.into_iter().map(|hint| hint.text).collect(), about)
             }
             other => panic!("{other:?}"),

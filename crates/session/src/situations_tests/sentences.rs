@@ -178,7 +178,7 @@ fn crosses_of_a_race_are_what_the_clients_count() {
         page.until(Duration::secs(45));
         let head = page.board.root(protocol::Kind::Service).expect("the Service is drawn");
         let spans = head.item.spans.iter();
-        let crosses = spans.filter(|span| span.mark == protocol::Mark::Failed).count();
+        let crosses = spans.filter(|span| span.mark == protocol::StatusIcon::Failed).count();
         page.run("kubectl logs -l app=client --tail=-1 --since=16s").unwrap();
         let counted = page.printed.lines().filter(|line| *line == "lost").count();
         assert!(crosses > 0);
@@ -221,7 +221,7 @@ fn the_first_nodes_stand_in_their_order_and_none_looks_broken() {
         page.until(Duration::millis(100 * tenth));
         for seat in page.board.children(None, protocol::Kind::Node) {
             assert_eq!(seat.item.name, format!("node-{}", seat.slot + 1));
-            assert_ne!(seat.item.state.mark, protocol::Mark::Failed, "{}", seat.item.name);
+            assert_ne!(seat.item.state.mark, protocol::StatusIcon::Failed, "{}", seat.item.name);
         }
     }
     assert_eq!(page.board.children(None, protocol::Kind::Node).count(), 12);

@@ -23,7 +23,7 @@ fn pod(spec: &str, container: &str) -> String {
 
 impl Page {
     fn choose(&mut self, from: u64, to: u64) {
-        self.send(Command::Time(TimeCommand::Stretch(Some((from * 1_000_000, to * 1_000_000)))));
+        self.send(Command::Time(TimeCommand::TimeRange(Some((from * 1_000_000, to * 1_000_000)))));
         for _ in 0..5 {
             self.wall += 100.0;
             self.until(Duration::ZERO);

@@ -16,11 +16,11 @@ use std::time::{Duration as Wall, Instant as Clock};
 
 use api::Json;
 use api::selector::Selector;
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use base::{Duration, Instant};
 use cluster::{Cluster, Entry};
 use history::{Act, Link, Past, Place, Seek, Step};
-use protocol::{Answer, Mark};
+use protocol::{Answer, StatusIcon};
 use scenario::{History, Scenario, parse_span};
 use viewmodel::Views;
 
@@ -52,10 +52,10 @@ impl<'a> Symptom<'a> {
         if !name.contains(['=', '*']) {
             return Some(place);
         }
-        let interest = Interest {
+        let interest = WatchSpec {
             namespace: place.key.namespace.clone(),
             labels: Selector::parse(labels).expect("a label and its value"),
-            ..Interest::all(place.kind)
+            ..WatchSpec::all(place.kind)
         };
         let found = cluster.server().list(&interest).expect("a kind that can be listed").items;
         let key = api::Key::of(found.iter().find(|one| one.name().starts_with(begins))?.meta());
@@ -151,7 +151,7 @@ fn without(scenario: &Scenario, run: &Watched, link: &Link, says: &str) -> Optio
     let gone = |what: &str, mut other: Watched, is_fork: bool| {
         let Answer { text: said, mark, .. } = other.says(scenario);
         // A manifest that fails in another way without the field proves nothing.
-        (!fits(&said, says) && (mark != Mark::Failed || is_fork))
+        (!fits(&said, says) && (mark != StatusIcon::Failed || is_fork))
             .then(|| format!("without {what}: {said:?}"))
     };
     let end = link.end.as_ref()?;

@@ -3,7 +3,7 @@
 use api::core::v1::{Pod, ResourceQuota};
 use api::discovery::v1::EndpointSlice;
 use api::selector::Selector;
-use api::wire::Interest;
+use api::wire::WatchSpec;
 use api::{Kind as _, Object};
 use cluster::Cluster;
 
@@ -22,13 +22,14 @@ pub fn of(cluster: &Cluster, object: &Object, text: &str) -> Option<(Object, Str
         "Service" => {
             let own = format!("kubernetes.io/service-name={}", object.name());
             let (namespace, labels) = (object.namespace().clone(), Selector::parse(&own).ok()?);
-            let slices = list(Interest { namespace, labels, ..Interest::all(EndpointSlice::INFO) });
+            let slices =
+                list(WatchSpec { namespace, labels, ..WatchSpec::all(EndpointSlice::INFO) });
             let written = |slice: &Object| slice.meta().resource_version.parse::<i64>().ok();
             return Some((slices.into_iter().max_by_key(written)?, "endpoints".into()));
         }
         // What is asked of a node is a sum: the newest pod that adds to it stands for it.
         "Node" => {
-            let adds = list(Interest::all(Pod::INFO)).into_iter().filter_map(|one| {
+            let adds = list(WatchSpec::all(Pod::INFO)).into_iter().filter_map(|one| {
                 let pod = one.get::<Pod>().filter(|pod| pod.spec.node_name == *object.name())?;
                 let ended = matches!(pod.status.phase.as_str(), "Succeeded" | "Failed");
                 request(pod, text).filter(|_| !ended).map(|field| (one, field))

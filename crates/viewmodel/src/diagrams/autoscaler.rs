@@ -2,9 +2,9 @@
 
 use api::autoscaling::v2::HorizontalPodAutoscaler;
 use base::{Duration, Instant};
-use protocol::{Answer, Gauge, Item, Kind, Mark, Stretch};
+use protocol::{Answer, Gauge, Item, Kind, StatusIcon, TimeRange};
 
-use super::{Look, Picture, count, help, in_namespace, marked};
+use super::{DiagramContext, Picture, count, help, in_namespace, marked};
 use crate::item::{fact, of_object, plain};
 use crate::news::micros;
 
@@ -14,7 +14,7 @@ const SHOWN: Duration = Duration::secs(600);
 const WINDOW: i64 = 300;
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (key, now) = (&look.about.key, look.now);
     let Some(scaler) = look.world.get::<HorizontalPodAutoscaler>(key) else {
         return Picture::default();
@@ -47,13 +47,13 @@ pub fn draw(look: &Look<'_>) -> Picture {
     }];
     let from = Instant((now.0 - SHOWN.0).max(Instant::START.0));
     head.spans = vec![
-        Stretch {
+        TimeRange {
             from: micros(from),
             to: Some(micros(from) + SHOWN.0 as u64),
-            mark: Mark::Plain,
+            mark: StatusIcon::Plain,
             word: String::new(),
         },
-        Stretch { from: micros(now), to: None, mark: Mark::Plain, word: "now".into() },
+        TimeRange { from: micros(now), to: None, mark: StatusIcon::Plain, word: "now".into() },
     ];
     let mut pods = line("pods", &head);
     let mut need = line("need", &head);
@@ -78,10 +78,10 @@ pub fn draw(look: &Look<'_>) -> Picture {
     // The moment until which more was needed is what keeps the pods.
     let keeps =
         |(peak, until): &(i32, u64)| *until < micros(now) && needed.is_some_and(|n| n < *peak);
-    head.spans.extend(highest.filter(keeps).map(|(peak, until)| Stretch {
+    head.spans.extend(highest.filter(keeps).map(|(peak, until)| TimeRange {
         from: until,
         to: None,
-        mark: Mark::Plain,
+        mark: StatusIcon::Plain,
         word: peak.to_string(),
     }));
     let answer = answer(scaler, look, used, goal, needed, highest, window);
@@ -94,7 +94,7 @@ fn line(name: &str, head: &Item) -> Item {
 }
 
 /// A number that holds from a moment on; the one before ends there.
-fn step(spans: &mut Vec<Stretch>, at: Instant, number: u32) {
+fn step(spans: &mut Vec<TimeRange>, at: Instant, number: u32) {
     let (at, word) = (micros(at), number.to_string());
     if let Some(last) = spans.last_mut() {
         if last.word == word {
@@ -102,11 +102,11 @@ fn step(spans: &mut Vec<Stretch>, at: Instant, number: u32) {
         }
         last.to = Some(at);
     }
-    spans.push(Stretch { from: at, to: None, mark: Mark::Plain, word });
+    spans.push(TimeRange { from: at, to: None, mark: StatusIcon::Plain, word });
 }
 
 /// The highest number within the window, and when it ceased to hold.
-fn highest(spans: &[Stretch], now: u64, window: u64) -> Option<(i32, u64)> {
+fn highest(spans: &[TimeRange], now: u64, window: u64) -> Option<(i32, u64)> {
     let recent = spans.iter().filter(|span| span.to.is_none_or(|to| to + window > now));
     let numbers =
         recent.filter_map(|span| Some((span.word.parse::<i32>().ok()?, span.to.unwrap_or(now))));
@@ -115,7 +115,7 @@ fn highest(spans: &[Stretch], now: u64, window: u64) -> Option<(i32, u64)> {
 
 fn answer(
     scaler: &HorizontalPodAutoscaler,
-    look: &Look<'_>,
+    look: &DiagramContext<'_>,
     used: Option<i32>,
     goal: i32,
     needed: Option<i32>,
@@ -144,20 +144,24 @@ fn answer(
             target.name
         );
         let help = silent.then(|| help("Ask for CPU", line)).into_iter().collect();
-        return Answer { why: refused.message.to_string(), help, ..marked(Mark::Failed, text) };
+        return Answer {
+            why: refused.message.to_string(),
+            help,
+            ..marked(StatusIcon::Failed, text)
+        };
     }
     let (Some(used), Some(needed)) = (used, needed) else {
-        return marked(Mark::Pending, "It waits for the first measurement.");
+        return marked(StatusIcon::Pending, "It waits for the first measurement.");
     };
     let least = scaler.spec.min_replicas.unwrap_or(1);
     if needed > scaler.spec.max_replicas {
         let text =
             format!("{needed} pods would be needed; it may make {}.", scaler.spec.max_replicas);
-        return marked(Mark::NotReady, text);
+        return marked(StatusIcon::NotReady, text);
     }
     if needed.max(least) > pods {
         return marked(
-            Mark::Creating,
+            StatusIcon::Creating,
             format!("{used} % are used, {goal} % is the goal: it wants more pods."),
         );
     }
@@ -173,11 +177,12 @@ fn answer(
             let why = format!("What counts is the highest need of the last {}: {peak} pods.", {
                 lasting(Duration::secs(window))
             });
-            Answer { why, ..marked(Mark::Plain, text) }
+            Answer { why, ..marked(StatusIcon::Plain, text) }
         }
-        _ => {
-            marked(Mark::Ready, format!("{} for {used} % of use, {goal} % is the goal.", are(pods)))
-        }
+        _ => marked(
+            StatusIcon::Ready,
+            format!("{} for {used} % of use, {goal} % is the goal.", are(pods)),
+        ),
     }
 }
 

@@ -6,12 +6,12 @@
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, Duration, HashMap, HashSet, Instant, Str};
-use protocol::{Answer, Count, Gauge, Item, Kind, Mark, Tie};
+use protocol::{Answer, Count, Edge, Gauge, Item, Kind, StatusIcon};
 
 use super::config::spoken;
-use super::{Diagram, Look, count, marked, says};
+use super::{Diagram, DiagramContext, count, marked, says};
 use crate::canvas::Canvas;
-use crate::infra::{Infra, Member, Part};
+use crate::infra::{Component, Infra, Member};
 use crate::item::{fact, key_of_part, of_object, of_pod, plain, state};
 use crate::order::counted;
 use crate::status::{is_down, node_state, pod_state, running};
@@ -56,7 +56,7 @@ pub struct Cluster {
     /// Where each pod was last, what it asks for, and its status.
     known: HashMap<Key, Known>,
     shown: usize,
-    counts: BTreeMap<(Mark, String), u32>,
+    counts: BTreeMap<(StatusIcon, String), u32>,
 }
 
 /// The pods of one node.
@@ -84,7 +84,7 @@ struct Ask {
 struct Known {
     room: Str,
     ask: Ask,
-    status: (Mark, String),
+    status: (StatusIcon, String),
 }
 
 impl Default for Cluster {
@@ -121,14 +121,14 @@ impl Diagram for Cluster {
         self.infra_changed = true;
     }
 
-    fn draw(&mut self, look: &Look<'_>, canvas: &mut Canvas) -> Answer {
+    fn draw(&mut self, look: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
         let world = look.world;
         self.is_young = look.now < Instant::START + JOINING;
         if !std::mem::replace(&mut self.begun, true) {
             self.dirty_pods = world.keys("Pod").cloned().collect();
             self.dirty_nodes = world.keys("Node").map(|key| key.name.clone()).collect();
             canvas.put(Item {
-                state: state(Mark::Plain, "you ask here"),
+                state: state(StatusIcon::Plain, "you ask here"),
                 ..plain("client/kubectl", Kind::Client, "kubectl")
             });
         }
@@ -165,9 +165,10 @@ impl Diagram for Cluster {
         }
         let mut counts = self.counts();
         let (all, lost) = look.traffic.per_second(look.now);
-        for (mark, word, number) in
-            [(Mark::Ready, "answered a second", all - lost), (Mark::Failed, "lost a second", lost)]
-        {
+        for (mark, word, number) in [
+            (StatusIcon::Ready, "answered a second", all - lost),
+            (StatusIcon::Failed, "lost a second", lost),
+        ] {
             if number > 0 {
                 counts.push(Count { mark, word: word.into(), number: number as u32 });
             }
@@ -211,7 +212,7 @@ impl Cluster {
             self.nodes_hidden.remove(name);
             self.nodes.insert(name.clone());
         }
-        let joined = Tie {
+        let joined = Edge {
             to: key_of_part("kube-apiserver", ""),
             word: String::new(),
             live: machine.joined,
@@ -313,7 +314,7 @@ impl Cluster {
     }
 
     /// Nodes, waiting pods and pods in trouble, in one sentence; parts that are unplugged come first.
-    fn answer(&self, look: &Look<'_>) -> Answer {
+    fn answer(&self, look: &DiagramContext<'_>) -> Answer {
         let (world, now) = (look.world, look.now);
         let served = matches!(look.traffic.visits_per_second(now), (1.., 0));
         let waiting = self.rooms.get("").map_or(0, |room| room.shown.len() + room.hidden.len());
@@ -335,27 +336,29 @@ impl Cluster {
                 let holds = self.rooms.contains_key(name);
                 let pods = given_up(node, now).filter(|_| holds);
                 let pods = pods.map_or_else(String::new, |when| format!(": its pods are {when}"));
-                return marked(Mark::Failed, format!("{name} does not answer{pods}."));
+                return marked(StatusIcon::Failed, format!("{name} does not answer{pods}."));
             }
             [(name, _), ..] => {
-                return marked(Mark::Failed, format!("{name} and others do not answer."));
+                return marked(StatusIcon::Failed, format!("{name} and others do not answer."));
             }
         }
-        let of = |marks: &[Mark]| -> u32 {
+        let of = |marks: &[StatusIcon]| -> u32 {
             let counts = self.counts.iter().filter(|((mark, _), _)| marks.contains(mark));
             counts.map(|(_, number)| number).sum()
         };
-        let crashing = of(&[Mark::CrashLoop, Mark::Failed]) as usize;
-        let starting = of(&[Mark::Creating]) as usize;
+        let crashing = of(&[StatusIcon::CrashLoop, StatusIcon::Failed]) as usize;
+        let starting = of(&[StatusIcon::Creating]) as usize;
         match (waiting, crashing, starting) {
             (0, 0, 0) if all == 0 => says("No pod runs yet."),
             (0, 0, 0) => match &self.silent {
-                Some(name) => marked(Mark::NotReady, format!("Nobody answers at Service {name}.")),
+                Some(name) => {
+                    marked(StatusIcon::NotReady, format!("Nobody answers at Service {name}."))
+                }
                 None => says("Everything is as you asked for it."),
             },
-            (0, 0, _) => marked(Mark::Creating, format!("{} on the way.", is(starting))),
-            (_, 0, _) => marked(Mark::Pending, format!("{} for a node.", waits(waiting))),
-            _ => marked(Mark::CrashLoop, format!("{} not work.", does(crashing))),
+            (0, 0, _) => marked(StatusIcon::Creating, format!("{} on the way.", is(starting))),
+            (_, 0, _) => marked(StatusIcon::Pending, format!("{} for a node.", waits(waiting))),
+            _ => marked(StatusIcon::CrashLoop, format!("{} not work.", does(crashing))),
         }
     }
 
@@ -391,7 +394,7 @@ impl Cluster {
             let word =
                 if shown + hidden == 0 { "none".into() } else { (shown + hidden).to_string() };
             canvas.put(Item {
-                state: state(Mark::Plain, word),
+                state: state(StatusIcon::Plain, word),
                 ..plain(WAITING, Kind::Waiting, "Waiting for a node")
             });
         } else if hidden > 0 && self.nodes.contains(name) {
@@ -498,8 +501,8 @@ fn services(world: &World, canvas: &mut Canvas) -> Option<Str> {
         .map(|(key, service)| {
             let (ready, all) = endpoints(world, key);
             let status = match (ready, service.spec.selector.is_empty()) {
-                (0, false) => state(Mark::NotReady, "nobody answers"),
-                _ => state(Mark::Plain, ""),
+                (0, false) => state(StatusIcon::NotReady, "nobody answers"),
+                _ => state(StatusIcon::Plain, ""),
             };
             let address = match (service.spec.cluster_ip.as_str(), service.spec.ports.first()) {
                 ("", _) => service.spec.external_name.to_string(),
@@ -541,7 +544,8 @@ fn unplugged(infra: &Infra, waiting: usize, pods: usize, served: bool) -> Option
             format!("The API server is unplugged: nothing changes, {} on.", go(others))
         }
         Kind::Etcd => {
-            let members: Vec<&Part> = infra.parts.iter().filter(|p| p.kind == Kind::Etcd).collect();
+            let members: Vec<&Component> =
+                infra.parts.iter().filter(|p| p.kind == Kind::Etcd).collect();
             let (all, left) = (members.len(), members.iter().filter(|p| !is_lost(p)).count());
             match 2 * left > all {
                 true => format!("{} is lost: {left} of {all} members of etcd go on.", off.name),
@@ -561,11 +565,11 @@ fn unplugged(infra: &Infra, waiting: usize, pods: usize, served: bool) -> Option
         }
         _ => format!("{} is unplugged.", off.name),
     };
-    Some(marked(Mark::Off, text))
+    Some(marked(StatusIcon::Off, text))
 }
 
 /// Whether the rest of the cluster has to do without a part.
-fn is_lost(part: &Part) -> bool {
+fn is_lost(part: &Component) -> bool {
     !part.running || part.member.is_some_and(|member| !member.joined)
 }
 
@@ -587,18 +591,18 @@ fn does(pods: usize) -> String {
     format!("{} {verb}", count(pods, "pod"))
 }
 
-fn part_item(part: &Part) -> Item {
+fn part_item(part: &Component) -> Item {
     let member = part.member.filter(|_| part.running);
-    let joined = |member: Member| Tie {
+    let joined = |member: Member| Edge {
         to: key_of_part("kube-apiserver", ""),
         word: String::new(),
         live: member.joined,
     };
     Item {
         state: match member {
-            Some(Member { joined: false, .. }) => state(Mark::NotReady, "cut off"),
-            Some(Member { leads: true, .. }) => state(Mark::Ready, "leads"),
-            Some(_) => state(Mark::Ready, "follows"),
+            Some(Member { joined: false, .. }) => state(StatusIcon::NotReady, "cut off"),
+            Some(Member { leads: true, .. }) => state(StatusIcon::Ready, "leads"),
+            Some(_) => state(StatusIcon::Ready, "follows"),
             _ => running(part.running),
         },
         facts: vec![fact("part of", "the control plane")],

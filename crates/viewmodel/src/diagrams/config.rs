@@ -7,10 +7,12 @@
 use api::core::v1::{ConfigMap, Container, Pod, Secret};
 use api::object::Key;
 use base::{Duration, Instant, Str};
-use protocol::{Answer, Fit, Help, Item, Kind, Mark, Tag, Tie};
+use protocol::{Answer, Edge, Fit, Help, Item, Kind, StatusIcon, Tag};
 
 use super::service::alike;
-use super::{Look, Picture, Subject, count, help, in_namespace, marked, says, strangeness};
+use super::{
+    DiagramContext, Picture, Subject, count, help, in_namespace, marked, says, strangeness,
+};
 use crate::item::{fact, key_of, of_object, of_pod, plain, short_name, state};
 use crate::memory::preview;
 use crate::world::World;
@@ -28,7 +30,7 @@ const FILES_MAX: usize = 6;
 const RENEWED_WITHIN: Duration = Duration::secs(90);
 
 /// Draws a ConfigMap.
-pub fn config_map(look: &Look<'_>) -> Picture {
+pub fn config_map(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let Some(map) = look.world.get::<ConfigMap>(key) else { return Picture::default() };
     let texts = map.data.iter().map(|(name, value)| (name.clone(), preview(value)));
@@ -37,7 +39,7 @@ pub fn config_map(look: &Look<'_>) -> Picture {
 }
 
 /// Draws a Secret; its values stay masked.
-pub fn secret(look: &Look<'_>) -> Picture {
+pub fn secret(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let Some(secret) = look.world.get::<Secret>(key) else { return Picture::default() };
     let masked = secret.data.iter().map(|(name, _)| (name.clone(), "••••••••".to_owned()));
@@ -87,7 +89,7 @@ struct Use {
     optional: bool,
 }
 
-fn picture(look: &Look<'_>, mut head: Item, keys: Vec<(Str, String)>) -> Picture {
+fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) -> Picture {
     let about = &look.about.key;
     let secret = head.kind == Kind::Secret;
     let mut items = Vec::new();
@@ -100,7 +102,7 @@ fn picture(look: &Look<'_>, mut head: Item, keys: Vec<(Str, String)>) -> Picture
             cell.facts.push(fact("read with", reading(about, name)));
         }
         if let Some(at) = changed {
-            cell.state = state(Mark::Plain, "changed");
+            cell.state = state(StatusIcon::Plain, "changed");
             cell.state.note = format!("{} ago", spoken(look.now.since(at)));
         }
         items.push(cell);
@@ -141,7 +143,7 @@ fn picture(look: &Look<'_>, mut head: Item, keys: Vec<(Str, String)>) -> Picture
                         variable: (seen.how == "variable")
                             .then(|| (container.clone(), seen.name.clone())),
                     });
-                    state(Mark::Failed, "no such key")
+                    state(StatusIcon::Failed, "no such key")
                 }
                 Some(key) => {
                     let changed = look.world.memory.changed(about, key);
@@ -163,22 +165,24 @@ fn picture(look: &Look<'_>, mut head: Item, keys: Vec<(Str, String)>) -> Picture
                         row.facts.push(fact("value", value.unwrap_or_default()));
                     }
                     match () {
-                        () if is_old => state(Mark::NotReady, "old until a restart"),
-                        () if follows && renewed => state(Mark::Ready, "new after up to 90 s"),
-                        () if follows => state(Mark::Creating, "follows within 90 s"),
-                        () if secret => state(Mark::Ready, "found"),
-                        () => state(Mark::Plain, "same"),
+                        () if is_old => state(StatusIcon::NotReady, "old until a restart"),
+                        () if follows && renewed => {
+                            state(StatusIcon::Ready, "new after up to 90 s")
+                        }
+                        () if follows => state(StatusIcon::Creating, "follows within 90 s"),
+                        () if secret => state(StatusIcon::Ready, "found"),
+                        () => state(StatusIcon::Plain, "same"),
                     }
                 }
-                None => state(Mark::Plain, "all keys"),
+                None => state(StatusIcon::Plain, "all keys"),
             };
             if let Some(key) = &seen.key {
-                let live = exists(key) && row.state.mark != Mark::NotReady;
+                let live = exists(key) && row.state.mark != StatusIcon::NotReady;
                 // The line of a key that is not there leads to the one that is spelt nearly like it.
                 let near = || keys.iter().map(|(name, _)| name).find(|name| alike(name, key));
                 let to = if exists(key) { Some(key) } else { near() };
                 let word = key.to_string();
-                row.ties.extend(to.map(|to| Tie { to: format!("key/{to}"), word, live }));
+                row.ties.extend(to.map(|to| Edge { to: format!("key/{to}"), word, live }));
                 let fit = if exists(key) { Fit::Fits } else { Fit::Differs };
                 row.tags.push(Tag { key: "key".into(), value: key.to_string(), fit });
             }
@@ -209,7 +213,7 @@ struct Missing {
 
 impl Missing {
     /// The command that asks for the key that is there.
-    fn correct(&self, look: &Look<'_>, secret: bool) -> Option<Help> {
+    fn correct(&self, look: &DiagramContext<'_>, secret: bool) -> Option<Help> {
         let (near, (container, variable)) = (self.near.as_ref()?, self.variable.as_ref()?);
         let owner = deployment(look, &self.pod)?;
         let source = if secret { "secretKeyRef" } else { "configMapKeyRef" };
@@ -233,14 +237,14 @@ fn workload(pod: &Pod) -> String {
 }
 
 /// The Deployment that a pod belongs to.
-fn deployment(look: &Look<'_>, pod: &Key) -> Option<Key> {
+fn deployment(look: &DiagramContext<'_>, pod: &Key) -> Option<Key> {
     let set = look.world.controller(&Subject { kind: "Pod", key: pod.clone() })?;
     let owner = look.world.controller(&set)?;
     (owner.kind == "Deployment").then_some(owner.key)
 }
 
 fn answer(
-    look: &Look<'_>,
+    look: &DiagramContext<'_>,
     secret: bool,
     users: usize,
     (old, both): (&[&Key], Option<Str>),
@@ -259,7 +263,7 @@ fn answer(
         );
         let line = format!("kubectl describe {} {name}{place}", kind.to_lowercase());
         let help = missing.correct(look, secret).unwrap_or_else(|| help("See its keys", line));
-        return Answer { help: vec![help], ..marked(Mark::CrashLoop, text) };
+        return Answer { help: vec![help], ..marked(StatusIcon::CrashLoop, text) };
     }
     if let Some(first) = old.first() {
         let verb = if old.len() == 1 { "keeps" } else { "keep" };
@@ -277,11 +281,14 @@ fn answer(
             let line = format!("kubectl rollout restart deployment/{}{place}", owner.name);
             help("Restart the pods", line)
         });
-        return Answer { help: restart.into_iter().collect(), ..marked(Mark::NotReady, text) };
+        return Answer {
+            help: restart.into_iter().collect(),
+            ..marked(StatusIcon::NotReady, text)
+        };
     }
     match users {
         0 => says(format!("No pod uses the {kind} {name}.")),
-        _ => marked(Mark::Ready, format!("{} what {name} says.", sees(users))),
+        _ => marked(StatusIcon::Ready, format!("{} what {name} says.", sees(users))),
     }
 }
 

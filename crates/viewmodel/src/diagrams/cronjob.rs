@@ -6,10 +6,10 @@ use api::cron::Schedule;
 use api::object::Key;
 use api::time::Time;
 use base::{Duration, Instant};
-use protocol::{Answer, Item, Kind, Mark, Stretch};
+use protocol::{Answer, Item, Kind, StatusIcon, TimeRange};
 
 use super::job::outcome;
-use super::{Look, Picture, help, in_namespace, marked};
+use super::{DiagramContext, Picture, help, in_namespace, marked};
 use crate::item::{fact, of_object, plain, state};
 use crate::news::micros;
 use crate::world::World;
@@ -24,7 +24,7 @@ const SCHEDULED: &str = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 const WAITS: &str = "waits";
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (world, key, now) = (look.world, &look.about.key, look.now);
     let Some(cron) = world.get::<CronJob>(key) else { return Picture::default() };
     let mut head = of_object(cron, key);
@@ -55,29 +55,29 @@ pub fn draw(look: &Look<'_>) -> Picture {
     let Ok(schedule) = api::cron::of(&cron.spec.schedule, zone) else {
         return Picture {
             items: vec![head],
-            answer: marked(Mark::Failed, "Its schedule is none."),
+            answer: marked(StatusIcon::Failed, "Its schedule is none."),
             ..Picture::default()
         };
     };
     let Some(next) = schedule.next(now) else {
         return Picture {
             items: vec![head],
-            answer: marked(Mark::Plain, "It never fires."),
+            answer: marked(StatusIcon::Plain, "It never fires."),
             ..Picture::default()
         };
     };
     let span = schedule.next(next).map_or(Duration::secs(3_600), |after| after.since(next));
     let from = Instant(next.0 - span.0.saturating_mul(FIRINGS as i64 - 1));
     let to = Instant(next.0 + span.0);
-    let stretch = |from: Instant, to: Option<Instant>, mark: Mark, word: String| Stretch {
+    let stretch = |from: Instant, to: Option<Instant>, mark: StatusIcon, word: String| TimeRange {
         from: micros_of(from),
         to: to.map(micros_of),
         mark,
         word,
     };
     head.spans = vec![
-        stretch(from, Some(to), Mark::Plain, String::new()),
-        stretch(now, None, Mark::Plain, clock(now, true)),
+        stretch(from, Some(to), StatusIcon::Plain, String::new()),
+        stretch(now, None, StatusIcon::Plain, clock(now, true)),
     ];
     let holder = head.key.clone();
     let mut items = Vec::new();
@@ -99,13 +99,13 @@ pub fn draw(look: &Look<'_>) -> Picture {
         }
         let took = ended.unwrap_or(now).since(begun);
         let (mark, word) = match (failed.is_some(), ended) {
-            (true, _) => (Mark::Failed, exit(world, name)),
-            (_, None) => (Mark::Creating, "runs".into()),
+            (true, _) => (StatusIcon::Failed, exit(world, name)),
+            (_, None) => (StatusIcon::Creating, "runs".into()),
             // The next run had to wait for it.
             _ if forbids && took > span => {
-                (Mark::Succeeded, format!("{}, too long", lasting(took)))
+                (StatusIcon::Succeeded, format!("{}, too long", lasting(took)))
             }
-            _ => (Mark::Succeeded, lasting(took)),
+            _ => (StatusIcon::Succeeded, lasting(took)),
         };
         let mut item = of_object(job, name);
         item.state = state(mark, word.as_str());
@@ -130,12 +130,12 @@ pub fn draw(look: &Look<'_>) -> Picture {
         let in_time = deadline.is_none_or(|seconds| now.since(at).as_secs() <= seconds);
         let waits = busy && is_busy && in_time && !suspended && schedule.next(at) == Some(next);
         let (mark, word, why) = match () {
-            () if at >= next => (Mark::Plain, "next", ""),
+            () if at >= next => (StatusIcon::Plain, "next", ""),
             () if at < created => continue,
-            () if waits => (Mark::Pending, WAITS, "the one before still runs"),
-            () if busy => (Mark::Off, "skipped", "the one before still ran"),
-            () if suspended => (Mark::Off, "skipped", "it was suspended"),
-            () => (Mark::Off, "no job", "gone, or it could not start in time"),
+            () if waits => (StatusIcon::Pending, WAITS, "the one before still runs"),
+            () if busy => (StatusIcon::Off, "skipped", "the one before still ran"),
+            () if suspended => (StatusIcon::Off, "skipped", "it was suspended"),
+            () => (StatusIcon::Off, "no job", "gone, or it could not start in time"),
         };
         if at >= next && at > next {
             continue;
@@ -228,7 +228,7 @@ fn clock(at: Instant, seconds: bool) -> String {
 
 fn answer(
     cron: &CronJob,
-    look: &Look<'_>,
+    look: &DiagramContext<'_>,
     until: Duration,
     skipped: Option<Instant>,
     items: &[Item],
@@ -237,7 +237,8 @@ fn answer(
     if cron.spec.suspend == Some(true) {
         let line =
             format!("kubectl patch cronjob/{name} -p '{{\"spec\":{{\"suspend\":false}}}}'{place}");
-        let mut answer = marked(Mark::Pending, format!("{name} is suspended: it does not fire."));
+        let mut answer =
+            marked(StatusIcon::Pending, format!("{name} is suspended: it does not fire."));
         answer.help.push(help("Let it fire again", line));
         return answer;
     }
@@ -247,7 +248,7 @@ fn answer(
             "{next} The run at {} was skipped: the one before still ran.",
             clock(at, false)
         );
-        let mut answer = marked(Mark::NotReady, text);
+        let mut answer = marked(StatusIcon::NotReady, text);
         let allow = r#"'{"spec":{"concurrencyPolicy":"Allow"}}'"#;
         let line = format!("kubectl patch cronjob {name} -p {allow}{place}");
         answer.help.push(help("Let runs overlap", line));
@@ -255,17 +256,17 @@ fn answer(
     }
     if let Some(firing) = items.iter().find(|item| item.state.word == WAITS) {
         let text = format!("The run of {} waits until the one before is done.", firing.name);
-        return marked(Mark::Pending, text);
+        return marked(StatusIcon::Pending, text);
     }
     let last = items.iter().find(|item| item.kind == Kind::Job);
     match last.map(|job| job.state.mark) {
-        Some(Mark::Failed) => {
+        Some(StatusIcon::Failed) => {
             let job = last.map_or("", |job| job.name.as_str());
-            let mut answer = marked(Mark::Failed, format!("{next} The last one failed."));
+            let mut answer = marked(StatusIcon::Failed, format!("{next} The last one failed."));
             answer.help.push(help("Read its log", format!("kubectl logs job/{job}{place}")));
             answer
         }
-        _ => marked(Mark::Plain, next),
+        _ => marked(StatusIcon::Plain, next),
     }
 }
 

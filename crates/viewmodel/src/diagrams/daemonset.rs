@@ -5,9 +5,9 @@ use api::core::v1::{Node, Pod};
 use api::node_fit;
 use api::object::Key;
 use base::{BTreeMap, Str};
-use protocol::{Fit, Item, Mark, Tag, Tie};
+use protocol::{Edge, Fit, Item, StatusIcon, Tag};
 
-use super::{Look, Picture, count, help, marked};
+use super::{DiagramContext, Picture, count, help, marked};
 use crate::item::{fact, of_object, of_pod, state};
 use crate::order::counted;
 use crate::status::{node_state, pod_state};
@@ -19,7 +19,7 @@ const NEIGHBOURS_UP_TO: usize = 8;
 const NEIGHBOURS_MAX: usize = 3;
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (world, key) = (look.world, &look.about.key);
     let Some(set) = world.get::<DaemonSet>(key) else { return Picture::default() };
     let spec = &set.spec.template.spec;
@@ -71,27 +71,27 @@ pub fn draw(look: &Look<'_>) -> Picture {
         items.push(item);
         if let Some(pod) = pod {
             have += 1;
-            ready += usize::from(pod_state(pod).mark == Mark::Ready);
-            let tie = Tie { to: head.key.clone(), word: String::new(), live: true };
+            ready += usize::from(pod_state(pod).mark == StatusIcon::Ready);
+            let tie = Edge { to: head.key.clone(), word: String::new(), live: true };
             items.push(Item { parent: Some(holder.clone()), ties: vec![tie], ..of_pod(pod) });
         }
         let near = others.get(&name.name).into_iter().flatten();
         items.extend(near.map(|pod| Item { parent: Some(holder.clone()), ..of_pod(pod) }));
     }
-    head.state = state(Mark::Plain, format!("{have} of {}", nodes.len()));
+    head.state = state(StatusIcon::Plain, format!("{have} of {}", nodes.len()));
     items.insert(0, head);
     let name = &key.name;
     let answer = match locked {
         Some((node, taint)) => {
             let text = format!("Each node has its {name}, except {node}: it is locked by a taint.");
             let line = format!("kubectl taint node {node} {taint}-");
-            let mut answer = marked(Mark::Plain, text);
+            let mut answer = marked(StatusIcon::Plain, text);
             answer.help.push(help("Take the taint away", line));
             answer
         }
         None if have < nodes.len() && set.status.desired_number_scheduled as usize <= have => {
             marked(
-                Mark::Plain,
+                StatusIcon::Plain,
                 format!(
                     "{} of {} have {name}: it asks for no others.",
                     have,
@@ -100,12 +100,13 @@ pub fn draw(look: &Look<'_>) -> Picture {
             )
         }
         None if ready < nodes.len() => marked(
-            Mark::Creating,
+            StatusIcon::Creating,
             format!("{ready} of {} have a ready {name}.", count(nodes.len(), "node")),
         ),
-        None => {
-            marked(Mark::Ready, format!("Each of {} has its {name}.", count(nodes.len(), "node")))
-        }
+        None => marked(
+            StatusIcon::Ready,
+            format!("Each of {} has its {name}.", count(nodes.len(), "node")),
+        ),
     };
     Picture { items, answer, ..Picture::default() }
 }

@@ -8,11 +8,11 @@ mod census;
 use api::core::v1::{Node, Pod};
 use api::object::Key;
 use base::{Duration, Instant};
-use protocol::{Answer, Grouping, Item, Mark, Sight};
+use protocol::{Answer, GridOptions, Grouping, Item, StatusIcon};
 
 use super::cluster::borne;
 use super::config::spoken;
-use super::{Diagram, Look, count, marked, says};
+use super::{Diagram, DiagramContext, count, marked, says};
 use crate::canvas::Canvas;
 use crate::item::{fact, of_object, of_pod};
 use crate::order::counted;
@@ -37,9 +37,10 @@ impl Diagram for Dense {
         self.0.touched(touched);
     }
 
-    fn draw(&mut self, look: &Look<'_>, canvas: &mut Canvas) -> Answer {
+    fn draw(&mut self, look: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
         self.0.count(look.world);
-        let few = look.sight == Sight::default() && look.world.keys("Node").nth(FEW).is_none();
+        let few =
+            look.sight == GridOptions::default() && look.world.keys("Node").nth(FEW).is_none();
         let (grid, tally) = cells::grid(look, &self.0);
         canvas.replace(self.told(look, few));
         canvas.cells((!few).then_some(grid));
@@ -49,7 +50,7 @@ impl Diagram for Dense {
 
 impl Dense {
     /// The nodes that are told by name, ranked, and their pods.
-    fn told(&self, look: &Look<'_>, all: bool) -> Vec<Item> {
+    fn told(&self, look: &DiagramContext<'_>, all: bool) -> Vec<Item> {
         let world = look.world;
         let state = |key: &Key, node| node_state(node, world.infra.machine(&key.name).powered);
         let pod =
@@ -100,10 +101,10 @@ fn sentence(tally: &Tally, group: Grouping, failing: usize) -> Answer {
     match (tally.all, bad) {
         (0, _) => says(format!("There is no {one}.")),
         (_, 0) if failing > 0 => marked(
-            Mark::NotReady,
+            StatusIcon::NotReady,
             format!("{all} {} {well}, but pods fail on {failing}.", be(tally.all)),
         ),
-        (_, 0) => marked(Mark::Ready, format!("{all} {} {well}.", be(tally.all))),
+        (_, 0) => marked(StatusIcon::Ready, format!("{all} {} {well}.", be(tally.all))),
         _ => marked(tally.worst, format!("{bad} of {all} {} {ill}{place}.", be(bad))),
     }
 }

@@ -3,9 +3,9 @@
 use api::apps::v1::{Deployment, ReplicaSet};
 use api::core::v1::{Pod, PodTemplateSpec};
 use api::object::Key;
-use protocol::{Answer, Gauge, Item, Kind, Mark};
+use protocol::{Answer, Gauge, Item, Kind, StatusIcon};
 
-use super::{Look, Picture, count, help, in_namespace, marked};
+use super::{DiagramContext, Picture, count, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, plain, state};
 use crate::status::{deployment_state, pod_state, waiting_message};
 use crate::world::World;
@@ -17,7 +17,7 @@ const SETS_MAX: usize = 8;
 const REVISION: &str = "deployment.kubernetes.io/revision";
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let Some(deployment) = look.world.get::<Deployment>(key) else { return Picture::default() };
     let head = head(deployment, key);
@@ -81,7 +81,7 @@ fn answer(
     let wanted = deployment.spec.replicas.unwrap_or(1).max(0) as usize;
     let place = in_namespace(&key.namespace);
     let Some(((newest, set), older)) = sets.split_first() else {
-        return marked(Mark::Creating, format!("{} has no ReplicaSet yet.", key.name));
+        return marked(StatusIcon::Creating, format!("{} has no ReplicaSet yet.", key.name));
     };
     let ready = |set: &ReplicaSet| set.status.ready_replicas.max(0) as usize;
     let old: usize = older.iter().map(|(_, set)| ready(set)).sum();
@@ -101,12 +101,12 @@ fn answer(
             0 => format!("{} was accepted, but its pods are refused.", key.name),
             _ => format!("{} may not start all its pods.", key.name),
         };
-        return Answer { why: first_clause(&refused.message), ..marked(Mark::Failed, text) };
+        return Answer { why: first_clause(&refused.message), ..marked(StatusIcon::Failed, text) };
     }
     let broken = world
         .owned::<ReplicaSet, Pod>(newest)
         .map(|(_, pod)| pod)
-        .find(|pod| matches!(pod_state(pod).mark, Mark::CrashLoop | Mark::Failed));
+        .find(|pod| matches!(pod_state(pod).mark, StatusIcon::CrashLoop | StatusIcon::Failed));
     if let Some(pod) = broken {
         let text = match old {
             0 if older.is_empty() => format!("{} cannot start.", key.name),
@@ -114,27 +114,36 @@ fn answer(
             _ => format!("The new version cannot start. {} answering.", keep(old)),
         };
         let why = waiting_message(pod).unwrap_or_else(|| format!("{}.", pod_state(pod).word));
-        return Answer { why, help: undo.into_iter().collect(), ..marked(Mark::Failed, text) };
+        return Answer {
+            why,
+            help: undo.into_iter().collect(),
+            ..marked(StatusIcon::Failed, text)
+        };
     }
     if wanted == 0 {
         let line = format!("kubectl scale deployment/{} --replicas=1{place}", key.name);
         let text = format!("{} is scaled to 0: nobody asks for pods.", key.name);
-        return Answer { help: vec![help("Start one pod", line)], ..marked(Mark::Plain, text) };
+        return Answer {
+            help: vec![help("Start one pod", line)],
+            ..marked(StatusIcon::Plain, text)
+        };
     }
     if deployment.spec.paused {
         let line = format!("kubectl rollout resume deployment/{}{place}", key.name);
         let text = format!("The rollout of {} is paused.", key.name);
-        return Answer { help: vec![help("Go on", line)], ..marked(Mark::Pending, text) };
+        return Answer { help: vec![help("Go on", line)], ..marked(StatusIcon::Pending, text) };
     }
     let (new, image) = (ready(set), images(&set.spec.template));
     if old > 0 {
         let text = format!("The new version takes over: {new} of {wanted} pods are new.");
-        return marked(Mark::Creating, text);
+        return marked(StatusIcon::Creating, text);
     }
     match new {
-        _ if new >= wanted && wanted == 1 => marked(Mark::Ready, format!("1 pod runs {image}.")),
-        _ if new >= wanted => marked(Mark::Ready, format!("All {wanted} pods run {image}.")),
-        _ => marked(Mark::Creating, format!("{new} of {wanted} pods are ready.")),
+        _ if new >= wanted && wanted == 1 => {
+            marked(StatusIcon::Ready, format!("1 pod runs {image}."))
+        }
+        _ if new >= wanted => marked(StatusIcon::Ready, format!("All {wanted} pods run {image}.")),
+        _ => marked(StatusIcon::Creating, format!("{new} of {wanted} pods are ready.")),
     }
 }
 
@@ -166,10 +175,10 @@ fn images(template: &PodTemplateSpec) -> String {
 fn set_items(world: &World, key: &Key, set: &ReplicaSet, parent: &str, out: &mut Vec<Item>) {
     let (wanted, ready) = (set.spec.replicas.unwrap_or(1), set.status.ready_replicas);
     let status = match (wanted, set.status.replicas) {
-        (0, 0) => state(Mark::Succeeded, "empty"),
-        (0, _) => state(Mark::Terminating, "draining"),
-        _ if ready >= wanted => state(Mark::Ready, format!("{ready} of {wanted}")),
-        _ => state(Mark::NotReady, format!("{ready} of {wanted}")),
+        (0, 0) => state(StatusIcon::Succeeded, "empty"),
+        (0, _) => state(StatusIcon::Terminating, "draining"),
+        _ if ready >= wanted => state(StatusIcon::Ready, format!("{ready} of {wanted}")),
+        _ => state(StatusIcon::NotReady, format!("{ready} of {wanted}")),
     };
     let item = Item {
         parent: Some(parent.into()),

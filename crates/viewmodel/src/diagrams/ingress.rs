@@ -13,10 +13,10 @@ use api::networking::v1::Ingress;
 use api::object::Key;
 use base::Str;
 use network::{Call, HttpRequest, To, Trace, What};
-use protocol::{Answer, Fit, Gauge, Item, Kind, Mark, Pulse, Tag, Tie, Tone};
+use protocol::{Answer, Edge, Fit, Gauge, Item, Kind, Pulse, StatusIcon, Tag, Tone};
 
 use super::service::alike;
-use super::{Look, Picture, count, marked, shortened};
+use super::{DiagramContext, Picture, count, marked, shortened};
 use crate::item::{fact, key_of, of_object, plain, short_name, state};
 use crate::visits::{VISITORS, is_answered};
 use crate::world::World;
@@ -26,7 +26,7 @@ use front::{Front, Secured, Way};
 const WAYS_MAX: usize = 12;
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let front = match look.about.kind {
         "Gateway" => look.world.object("Gateway", key).map(|one| gateway::front(look, one)),
@@ -61,7 +61,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
         found.extend(said);
     }
     // The first path that leads nowhere is asked for, or else the first one.
-    let asked = found.iter().position(|said| said.mark != Mark::Ready).unwrap_or(0);
+    let asked = found.iter().position(|said| said.mark != StatusIcon::Ready).unwrap_or(0);
     items.extend(ways.get(asked).map(|way| visitor(way, &door)));
     let pulses = traces.get(asked).zip(legs.get(asked));
     let pulses = pulses.map(|(trace, legs)| travels(&head.key, legs, trace)).into_iter().collect();
@@ -137,7 +137,7 @@ fn address(door: &Option<To>) -> String {
 
 /// What the head item tells of the way in: the address, the doors, and the pod that stands there.
 fn describe_door(
-    look: &Look<'_>,
+    look: &DiagramContext<'_>,
     head: &mut Item,
     door: &Option<To>,
     certificates: &[certificate::Shown],
@@ -193,10 +193,10 @@ fn row(world: &World, head: &str, way: &Way, said: Option<&tried::Said>) -> Vec<
     let Some(service) = &way.service else { return vec![rule] };
     let at = Key::new(way.text.of.namespace.clone(), service.clone());
     let own = format!("{}#{id}", key_of(<Service as api::Kind>::INFO, &at));
-    rule.ties.push(Tie {
+    rule.ties.push(Edge {
         to: own.clone(),
         word: String::new(),
-        live: rule.state.mark == Mark::Ready,
+        live: rule.state.mark == StatusIcon::Ready,
     });
     let (ready, all) = pods_behind(world, &at);
     let gauge = Gauge {
@@ -208,7 +208,7 @@ fn row(world: &World, head: &str, way: &Way, said: Option<&tried::Said>) -> Vec<
     let item = match world.get::<Service>(&at) {
         Some(service) => Item { gauges: vec![gauge], ..of_object(service, &at) },
         None => Item {
-            state: state(Mark::Failed, "does not exist"),
+            state: state(StatusIcon::Failed, "does not exist"),
             ..plain(&own, Kind::Service, service)
         },
     };
@@ -226,7 +226,7 @@ fn fallback(head: &str, default: Option<&Str>, trace: Option<&Trace>) -> Item {
     let note = default.map_or_else(String::new, |service| format!("from {service}"));
     let mut item = Item {
         parent: Some(head.to_owned()),
-        state: state(Mark::Plain, word),
+        state: state(StatusIcon::Plain, word),
         ..plain(&format!("{head}#other"), Kind::Cell, "any other host or path")
     };
     item.state.note = note;
@@ -246,13 +246,13 @@ fn pods_behind(world: &World, service: &Key) -> (usize, usize) {
 fn nobody(door: &Option<To>, trace: Option<&Trace>) -> Option<Answer> {
     trace.filter(|trace| trace.http().is_none())?;
     let text = format!("Nobody answers at {}: no ingress controller listens.", address(door));
-    Some(marked(Mark::Failed, text))
+    Some(marked(StatusIcon::Failed, text))
 }
 
 /// The first path that does not lead to a page.
 fn troubled(ways: &[Way], found: &[tried::Said]) -> Option<Answer> {
     let one_host = ways.windows(2).all(|pair| pair[0].host == pair[1].host) && ways.len() > 1;
-    let bad = |said: &&tried::Said| said.mark != Mark::Ready;
+    let bad = |said: &&tried::Said| said.mark != StatusIcon::Ready;
     let (way, said) = ways.iter().zip(found).find(|(_, said)| bad(said))?;
     let text = format!("{} answers {}: {}.", way.name(one_host), said.word, said.why);
     Some(Answer { help: said.help.clone(), ..marked(said.mark, text) })
@@ -262,17 +262,17 @@ fn troubled(ways: &[Way], found: &[tried::Said]) -> Option<Answer> {
 fn fine(world: &World, key: &Key, ways: &[Way]) -> Answer {
     match ways {
         [] => marked(
-            Mark::NotReady,
+            StatusIcon::NotReady,
             format!("{} has no rule: every request is answered 404.", key.name),
         ),
         [way] => {
             let service = way.service.clone().unwrap_or_default();
             let (ready, _) = pods_behind(world, &Key::new(key.namespace.clone(), service.clone()));
             let pods = count(ready, "pod");
-            marked(Mark::Ready, format!("{} leads to {pods} of {service}.", way.name(false)))
+            marked(StatusIcon::Ready, format!("{} leads to {pods} of {service}.", way.name(false)))
         }
         all => marked(
-            Mark::Ready,
+            StatusIcon::Ready,
             format!("All {} paths of {} lead to ready pods.", all.len(), key.name),
         ),
     }

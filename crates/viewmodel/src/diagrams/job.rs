@@ -4,10 +4,10 @@ use api::batch::v1::Job;
 use api::core::v1::Pod;
 use api::object::Key;
 use base::{Duration, Instant, Str};
-use protocol::{Answer, Gauge, Item, Kind, Mark};
+use protocol::{Answer, Gauge, Item, Kind, StatusIcon};
 
 use super::config::spoken;
-use super::{Look, Picture, count, help, in_namespace, marked, nth};
+use super::{DiagramContext, Picture, count, help, in_namespace, marked, nth};
 use crate::item::{fact, of_object, of_pod, plain, state};
 
 /// Parts that are drawn.
@@ -15,7 +15,7 @@ const PARTS_MAX: usize = 200;
 const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (world, key) = (look.world, &look.about.key);
     let Some(job) = world.get::<Job>(key) else { return Picture::default() };
     let (spec, status) = (&job.spec, &job.status);
@@ -61,14 +61,14 @@ pub fn draw(look: &Look<'_>) -> Picture {
     for (n, tries) in cells.iter().enumerate() {
         let last = tries.last().map_or("", |pod| pod.status.phase.as_str());
         let status = match last {
-            "Succeeded" => state(Mark::Succeeded, "done"),
-            "" if n < done => state(Mark::Succeeded, "done"),
-            "" => state(Mark::Plain, "waits"),
-            "Failed" => state(Mark::Failed, "failed"),
-            _ => state(Mark::Creating, "runs"),
+            "Succeeded" => state(StatusIcon::Succeeded, "done"),
+            "" if n < done => state(StatusIcon::Succeeded, "done"),
+            "" => state(StatusIcon::Plain, "waits"),
+            "Failed" => state(StatusIcon::Failed, "failed"),
+            _ => state(StatusIcon::Creating, "runs"),
         };
         let own = format!("part/{}/{n}", head.key);
-        let next = again.as_ref().filter(|_| status.mark == Mark::Failed);
+        let next = again.as_ref().filter(|_| status.mark == StatusIcon::Failed);
         items.push(Item {
             parent: Some(head.key.clone()),
             state: status,
@@ -95,7 +95,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
         Some((through, runs)) => {
             let text = format!("{through} has done its work, but {runs} still runs.");
             let why = "A Job ends when all its containers have ended; sidecars do not count.";
-            Answer { why: why.into(), ..marked(Mark::NotReady, text) }
+            Answer { why: why.into(), ..marked(StatusIcon::NotReady, text) }
         }
         None => answer(job, key, (done, parts), (failed, limit)),
     };
@@ -188,13 +188,13 @@ fn answer(
             _ => format!("{name} has failed."),
         };
         let line = format!("kubectl logs job/{name}{place}");
-        let mut answer = marked(Mark::Failed, text);
+        let mut answer = marked(StatusIcon::Failed, text);
         answer.help.push(help("Read its log", line));
         return answer;
     }
     if holds("Complete").is_some() {
         return marked(
-            Mark::Succeeded,
+            StatusIcon::Succeeded,
             match parts {
                 1 => format!("{name} is done."),
                 _ => format!("All {parts} parts are done."),
@@ -204,7 +204,7 @@ fn answer(
     if job.spec.suspend == Some(true) {
         let line =
             format!("kubectl patch job/{name} -p '{{\"spec\":{{\"suspend\":false}}}}'{place}");
-        let mut answer = marked(Mark::Pending, format!("{name} is suspended."));
+        let mut answer = marked(StatusIcon::Pending, format!("{name} is suspended."));
         answer.help.push(help("Let it run", line));
         return answer;
     }
@@ -213,7 +213,7 @@ fn answer(
         _ => format!("{done} of {parts} parts are done."),
     };
     match failed {
-        0 => marked(Mark::Creating, progress),
+        0 => marked(StatusIcon::Creating, progress),
         _ => {
             let tries = if failed == 1 { "1 try".into() } else { format!("{failed} tries") };
             let last = match nth(limit + 1) {
@@ -221,7 +221,7 @@ fn answer(
                 Some(nth) => format!("the {nth} failure"),
                 None => format!("failure {}", limit + 1),
             };
-            marked(Mark::Creating, format!("{progress} {tries} failed; {last} ends the job."))
+            marked(StatusIcon::Creating, format!("{progress} {tries} failed; {last} ends the job."))
         }
     }
 }

@@ -5,9 +5,9 @@ use api::core::v1::{Pod, Service};
 use api::object::Key;
 use api::selector::Selector;
 use base::Str;
-use protocol::{Fit, Item, Mark, Tag, Tie};
+use protocol::{Edge, Fit, Item, StatusIcon, Tag};
 
-use super::{Look, Picture, Subject, count, help, in_namespace, marked};
+use super::{DiagramContext, Picture, Subject, count, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, state};
 
 /// Pods that are drawn.
@@ -18,7 +18,7 @@ const LOOKED_AT_MAX: usize = 5_000;
 const HASH: &str = "pod-template-hash";
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (world, about) = (look.world, look.about);
     let service = world.get::<Service>(&about.key).filter(|_| about.kind == "Service");
     let deployment = world.get::<Deployment>(&about.key).filter(|_| about.kind == "Deployment");
@@ -74,7 +74,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
         let mut item = Item { tags: tags.collect(), ..of_pod(pod) };
         base::sort::by_key(&mut item.tags, |tag| tag.fit == Fit::Plain);
         item.ties = if fits {
-            vec![Tie { to: head.key.clone(), word: String::new(), live: true }]
+            vec![Edge { to: head.key.clone(), word: String::new(), live: true }]
         } else {
             Vec::new()
         };
@@ -89,7 +89,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
         }
         items.push(item);
     }
-    let mark = if picked == 0 { Mark::NotReady } else { Mark::Plain };
+    let mark = if picked == 0 { StatusIcon::NotReady } else { StatusIcon::Plain };
     head.state = state(mark, count(picked, "pod"));
     let mut answer = marked(mark, format!("{text} picks {picked} of {}.", count(all, "pod")));
     if text.is_empty() {

@@ -27,7 +27,7 @@ mod storage;
 
 use api::object::Key;
 use base::{Duration, Instant, Str};
-use protocol::{Answer, Help, Item, Mark, Pulse, Sight, View};
+use protocol::{Answer, GridOptions, Help, Item, Pulse, StatusIcon, View};
 
 use crate::canvas::Canvas;
 use crate::facts::Facts;
@@ -48,7 +48,7 @@ pub struct Subject {
 }
 
 /// What a diagram looks at.
-pub struct Look<'a> {
+pub struct DiagramContext<'a> {
     /// The objects.
     pub world: &'a World,
     /// The virtual time.
@@ -64,16 +64,18 @@ pub struct Look<'a> {
     /// What somebody asked to see in it.
     pub wanted: Option<&'a Subject>,
     /// How cells are to be shown.
-    pub sight: Sight,
+    pub sight: GridOptions,
 }
 
-impl Look<'_> {
+impl DiagramContext<'_> {
     /// What the inspector says of the subject, where something is wrong with it.
     fn trouble(&self) -> Option<Answer> {
         let info = api::KINDS.iter().copied().find(|info| info.kind == self.about.kind)?;
         let told = self.facts.why(info, &self.about.key)?;
-        let fine =
-            matches!(told.mark, Mark::Plain | Mark::Ready | Mark::Succeeded | Mark::Creating);
+        let fine = matches!(
+            told.mark,
+            StatusIcon::Plain | StatusIcon::Ready | StatusIcon::Succeeded | StatusIcon::Creating
+        );
         (!fine).then(|| shortened(told))
     }
 }
@@ -113,14 +115,14 @@ pub trait Diagram {
     fn infra(&mut self) {}
 
     /// Brings the canvas up to date.
-    fn draw(&mut self, look: &Look<'_>, canvas: &mut Canvas) -> Answer;
+    fn draw(&mut self, look: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer;
 }
 
 /// A diagram that is drawn whole each time; the canvas finds what is new.
-struct Whole(fn(&Look<'_>) -> Picture);
+struct Whole(fn(&DiagramContext<'_>) -> Picture);
 
 impl Diagram for Whole {
-    fn draw(&mut self, look: &Look<'_>, canvas: &mut Canvas) -> Answer {
+    fn draw(&mut self, look: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
         let Picture { items, answer, pulses } = (self.0)(look);
         canvas.replace(items);
         pulses.into_iter().for_each(|pulse| canvas.pulse(pulse));
@@ -132,7 +134,7 @@ impl Diagram for Whole {
 #[derive(Clone, Copy)]
 pub enum Draws {
     /// All of them each time.
-    Whole(fn(&Look<'_>) -> Picture),
+    Whole(fn(&DiagramContext<'_>) -> Picture),
     /// It keeps what it has and follows the changes.
     Kept(fn() -> Box<dyn Diagram>),
 }
@@ -423,11 +425,11 @@ fn relates(world: &World, choice: &Subject, asked: &Subject) -> bool {
 
 /// A sentence without a mark.
 pub fn says(text: impl Into<String>) -> Answer {
-    marked(Mark::Plain, text)
+    marked(StatusIcon::Plain, text)
 }
 
 /// A sentence with a mark.
-pub fn marked(mark: Mark, text: impl Into<String>) -> Answer {
+pub fn marked(mark: StatusIcon, text: impl Into<String>) -> Answer {
     Answer { mark, text: text.into(), ..Answer::default() }
 }
 

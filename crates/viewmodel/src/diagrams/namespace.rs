@@ -10,10 +10,10 @@ use api::networking::v1::Ingress;
 use api::object::Key;
 use api::quantity::Quantity;
 use base::Str;
-use protocol::{Answer, Gauge, Item, Kind, Mark, Tie};
+use protocol::{Answer, Edge, Gauge, Item, Kind, StatusIcon};
 
 use super::shelf::{milli, short_cores};
-use super::{Look, Picture, amount, count, help, marked, nth};
+use super::{DiagramContext, Picture, amount, count, help, marked, nth};
 use crate::item::{fact, key_of, of_object, of_pod, plain, state};
 use crate::world::World;
 
@@ -26,13 +26,13 @@ const NEIGHBOURS_MAX: usize = 7;
 const LOOKED_AT_MAX: usize = 1_000;
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let world = look.world;
     let name = &look.about.key.name;
     let Some(space) = world.get::<Namespace>(&look.about.key) else { return Picture::default() };
     let mut head = of_object(space, &look.about.key);
     if space.metadata.deletion_timestamp.is_some() {
-        head.state = state(Mark::Terminating, "Terminating");
+        head.state = state(StatusIcon::Terminating, "Terminating");
     }
     let classes = match world.keys("StorageClass").count() {
         1 => "1 class".into(),
@@ -164,8 +164,8 @@ fn claims(world: &World, pod: &Pod, workload: &str) -> Vec<Item> {
     found.collect()
 }
 
-fn tie(to: protocol::Key) -> Tie {
-    Tie { to, word: String::new(), live: true }
+fn tie(to: protocol::Key) -> Edge {
+    Edge { to, word: String::new(), live: true }
 }
 
 /// The workloads of a namespace with the labels of their pods.
@@ -223,7 +223,7 @@ fn answer(
     if let Some((workload, next)) = refused {
         let nth = nth(next.max(0) as usize).unwrap_or("next");
         let mut answer = marked(
-            Mark::Failed,
+            StatusIcon::Failed,
             format!("{name} is full: {workload} may not start its {nth} pod."),
         );
         answer.why =
@@ -236,7 +236,7 @@ fn answer(
     }
     let pods = world.within::<Pod>(name).count();
     match (full, pods) {
-        (Some((_, what)), _) => marked(Mark::NotReady, format!("{name} has no {what} left.")),
+        (Some((_, what)), _) => marked(StatusIcon::NotReady, format!("{name} has no {what} left.")),
         (None, 0) => {
             let others = world.all::<Namespace>().filter(|(key, _)| !key.name.starts_with("kube-"));
             let others = others.map(|(key, _)| (world.within::<Pod>(&key.name).count(), &key.name));
@@ -245,12 +245,15 @@ fn answer(
                     let verb = if pods == 1 { "lives" } else { "live" };
                     let text = format!("No pod lives in {name}, but {pods} {verb} in {other}.");
                     let line = format!("kubectl get all -n {other}");
-                    Answer { help: vec![help("Look there", line)], ..marked(Mark::Plain, text) }
+                    Answer {
+                        help: vec![help("Look there", line)],
+                        ..marked(StatusIcon::Plain, text)
+                    }
                 }
-                None => marked(Mark::Plain, format!("No pod lives in {name}.")),
+                None => marked(StatusIcon::Plain, format!("No pod lives in {name}.")),
             }
         }
-        (None, _) => marked(Mark::Plain, format!("{} in {name}.", lives(pods))),
+        (None, _) => marked(StatusIcon::Plain, format!("{} in {name}.", lives(pods))),
     }
 }
 

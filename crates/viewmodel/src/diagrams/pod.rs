@@ -3,10 +3,10 @@
 use api::core::v1::{Container, ContainerStatus, Pod, Volume};
 use api::object::Key;
 use base::{Duration, Instant};
-use protocol::{Answer, Item, Kind, Mark, Stretch};
+use protocol::{Answer, Item, Kind, StatusIcon, TimeRange};
 
 use super::config::spoken;
-use super::{Look, Picture, count, help, in_namespace, marked, says};
+use super::{DiagramContext, Picture, count, help, in_namespace, marked, says};
 use crate::item::{fact, of_pod, plain, state};
 use crate::memory::back_off;
 use crate::news::micros;
@@ -19,7 +19,7 @@ const LANES_MAX: usize = 40;
 const VOLUMES_MAX: usize = 4;
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let Some(pod) = look.world.get::<Pod>(key) else { return Picture::default() };
     let now = look.now;
@@ -49,7 +49,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
         if let Some(span) = lasts {
             span.word = "runs beside the others".into();
         }
-        item.state = seen.map_or_else(|| state(Mark::Pending, "waits"), container_state);
+        item.state = seen.map_or_else(|| state(StatusIcon::Pending, "waits"), container_state);
         item
     };
     let mut items = Vec::new();
@@ -76,8 +76,8 @@ pub fn draw(look: &Look<'_>) -> Picture {
         item.spans.extend(told);
     }
     head.spans = vec![
-        Stretch { from, to: Some(from + length), mark: Mark::Plain, word: String::new() },
-        Stretch { from: micros(now), to: None, mark: Mark::Plain, word: "now".into() },
+        TimeRange { from, to: Some(from + length), mark: StatusIcon::Plain, word: String::new() },
+        TimeRange { from: micros(now), to: None, mark: StatusIcon::Plain, word: "now".into() },
     ];
     items.extend(
         pod.spec.volumes.iter().filter_map(|volume| shared(volume, &holder)).take(VOLUMES_MAX),
@@ -87,20 +87,20 @@ pub fn draw(look: &Look<'_>) -> Picture {
 }
 
 /// What a container answered to its probes while it ran: a moment each, or a stretch where they would touch.
-fn answers(look: &Look<'_>, pod: &Key, lane: &Item, length: u64) -> Vec<Stretch> {
+fn answers(look: &DiagramContext<'_>, pod: &Key, lane: &Item, length: u64) -> Vec<TimeRange> {
     /// So many stand side by side on the axis.
     const MOMENTS_MAX: u64 = 90;
     let now = micros(look.now);
-    let runs = lane.spans.iter().filter(|span| span.mark != Mark::Pending);
+    let runs = lane.spans.iter().filter(|span| span.mark != StatusIcon::Pending);
     let runs: Vec<(u64, u64)> = runs.map(|run| (run.from, run.to.unwrap_or(now))).collect();
     let mut out = Vec::new();
     for (probe, answers) in look.world.memory.answers(pod, &lane.name) {
         for row in answers.rows() {
             let (first, last, every) = row.span(look.now);
-            let mark = if row.good { Mark::Ready } else { Mark::Failed };
+            let mark = if row.good { StatusIcon::Ready } else { StatusIcon::Failed };
             let mut tell = |from: u64, to: u64| {
                 let word = probe.question().into();
-                out.push(Stretch { from, to: Some(to), mark, word });
+                out.push(TimeRange { from, to: Some(to), mark, word });
             };
             if every.0 > 0 && every.0 as u64 * MOMENTS_MAX < length {
                 let (first, last) = (micros(first), micros(last));
@@ -111,7 +111,7 @@ fn answers(look: &Look<'_>, pod: &Key, lane: &Item, length: u64) -> Vec<Stretch>
             let ran = |at: &u64| runs.iter().any(|(from, to)| (*from..=*to).contains(at));
             row.times(look.now).map(micros).filter(ran).for_each(|at| tell(at, at));
             if let Some(last) = out.last_mut().filter(|_| row.fatal) {
-                last.mark = Mark::CrashLoop;
+                last.mark = StatusIcon::CrashLoop;
             }
         }
     }
@@ -137,63 +137,63 @@ fn probes(container: &Container, seen: Option<&ContainerStatus>) -> Vec<protocol
 
 /// Ended runs, the wait after them, and the run that lasts.
 fn spans(
-    look: &Look<'_>,
+    look: &DiagramContext<'_>,
     pod: &Key,
     container: &Container,
     seen: Option<&ContainerStatus>,
-) -> Vec<Stretch> {
-    let mut spans: Vec<Stretch> = Vec::new();
+) -> Vec<TimeRange> {
+    let mut spans: Vec<TimeRange> = Vec::new();
     let mut said = None;
     for run in look.world.memory.runs(pod, &container.name) {
-        let mark = if run.code == 0 { Mark::Succeeded } else { Mark::Failed };
+        let mark = if run.code == 0 { StatusIcon::Succeeded } else { StatusIcon::Failed };
         let word = match run.reason.as_str() {
             "OOMKilled" => "out of memory".into(),
             _ => format!("exit {}", run.code),
         };
         wait(&mut spans, said, run.from);
         said = run.back_off;
-        spans.push(Stretch { from: micros(run.from), to: Some(micros(run.to)), mark, word });
+        spans.push(TimeRange { from: micros(run.from), to: Some(micros(run.to)), mark, word });
     }
     let Some(seen) = seen else { return spans };
     if let Some(at) = seen.state.running.as_ref().and_then(|running| running.started_at) {
         wait(&mut spans, said, at.instant());
-        let mark = if seen.ready { Mark::Ready } else { Mark::NotReady };
-        spans.push(Stretch { from: micros(at.instant()), to: None, mark, word: "runs".into() });
+        let mark = if seen.ready { StatusIcon::Ready } else { StatusIcon::NotReady };
+        spans.push(TimeRange { from: micros(at.instant()), to: None, mark, word: "runs".into() });
     } else if let (Some(waits), Some(last)) = (&seen.state.waiting, spans.last().and_then(|s| s.to))
     {
         let word = back_off(&waits.message)
             .map_or_else(|| "waits".into(), |time| format!("waits {}", spoken(time)));
         let to = back_off(&waits.message).map(|time| last + time.0 as u64);
-        spans.push(Stretch { from: last, to, mark: Mark::Pending, word });
+        spans.push(TimeRange { from: last, to, mark: StatusIcon::Pending, word });
     }
     spans
 }
 
 /// The wait between the last run and the next, if it can be seen. Its word is what the kubelet `said`, though the wait
 /// ends only at its next look at the pod.
-fn wait(spans: &mut Vec<Stretch>, said: Option<Duration>, next: Instant) {
+fn wait(spans: &mut Vec<TimeRange>, said: Option<Duration>, next: Instant) {
     let Some(last) = spans.last().and_then(|span| span.to) else { return };
     let next = micros(next);
     let whole = Duration(next.saturating_sub(last) as i64);
     let time = said.map_or(whole, |said| said.min(whole));
     if time > Duration::secs(2) {
         let word = format!("waits {}", spoken(time));
-        spans.push(Stretch { from: last, to: Some(next), mark: Mark::Pending, word });
+        spans.push(TimeRange { from: last, to: Some(next), mark: StatusIcon::Pending, word });
     }
 }
 
 fn container_state(seen: &ContainerStatus) -> protocol::State {
     let now = &seen.state;
     match (&now.running, &now.terminated, &now.waiting) {
-        (Some(_), ..) if seen.ready => state(Mark::Ready, "runs"),
-        (Some(_), ..) => state(Mark::NotReady, "runs, not ready"),
-        (_, Some(ended), _) if ended.exit_code == 0 => state(Mark::Succeeded, "done"),
-        (_, Some(ended), _) => state(Mark::Failed, format!("exit {}", ended.exit_code)),
+        (Some(_), ..) if seen.ready => state(StatusIcon::Ready, "runs"),
+        (Some(_), ..) => state(StatusIcon::NotReady, "runs, not ready"),
+        (_, Some(ended), _) if ended.exit_code == 0 => state(StatusIcon::Succeeded, "done"),
+        (_, Some(ended), _) => state(StatusIcon::Failed, format!("exit {}", ended.exit_code)),
         (_, _, Some(waits)) if seen.restart_count > 0 || waits.reason.ends_with("BackOff") => {
-            state(Mark::CrashLoop, waits.reason.as_str())
+            state(StatusIcon::CrashLoop, waits.reason.as_str())
         }
-        (_, _, Some(waits)) => state(Mark::Creating, waits.reason.as_str()),
-        _ => state(Mark::Pending, "waits"),
+        (_, _, Some(waits)) => state(StatusIcon::Creating, waits.reason.as_str()),
+        _ => state(StatusIcon::Pending, "waits"),
     }
 }
 
@@ -216,11 +216,11 @@ fn shared(volume: &Volume, holder: &str) -> Option<Item> {
     };
     let mut item = plain(&format!("volume/{holder}/{}", volume.name), kind, &volume.name);
     item.parent = Some(holder.into());
-    item.state = state(Mark::Plain, word);
+    item.state = state(StatusIcon::Plain, word);
     Some(item)
 }
 
-fn answer(look: &Look<'_>, pod: &Pod) -> Answer {
+fn answer(look: &DiagramContext<'_>, pod: &Pod) -> Answer {
     let name = &pod.metadata.name;
     let place = in_namespace(&pod.metadata.namespace);
     let status = pod_state(pod);
@@ -246,7 +246,7 @@ fn answer(look: &Look<'_>, pod: &Pod) -> Answer {
             },
             _ => format!("crashed {times}"),
         };
-        let mut answer = marked(Mark::CrashLoop, format!("{} {did}.{next}", container.name));
+        let mut answer = marked(StatusIcon::CrashLoop, format!("{} {did}.{next}", container.name));
         answer.why =
             look.trouble().map(|told| told.text).or(waiting_message(pod)).unwrap_or_default();
         let line = format!("kubectl logs {name} -c {} --previous{place}", container.name);
@@ -264,44 +264,46 @@ fn answer(look: &Look<'_>, pod: &Pod) -> Answer {
     });
     if let Some(first) = first {
         let text = format!("{} runs first: the others start when it is done.", first.name);
-        return marked(Mark::Creating, text);
+        return marked(StatusIcon::Creating, text);
     }
     match status.mark {
-        Mark::Pending => {
+        StatusIcon::Pending => {
             let why = pod.status.conditions.iter().find(|c| c.type_ == "PodScheduled");
-            let mut answer = marked(Mark::Pending, "It waits for a node.");
+            let mut answer = marked(StatusIcon::Pending, "It waits for a node.");
             answer.why = why.map_or_else(String::new, |why| why.message.to_string());
             answer.help.push(help("See why", format!("kubectl describe pod {name}{place}")));
             answer
         }
-        Mark::CrashLoop | Mark::Failed => {
+        StatusIcon::CrashLoop | StatusIcon::Failed => {
             let mut answer = marked(status.mark, format!("It cannot start: {}.", status.word));
             answer.why = waiting_message(pod).unwrap_or_default();
             answer.help.push(help("See why", format!("kubectl describe pod {name}{place}")));
             answer
         }
-        Mark::NotReady => {
+        StatusIcon::NotReady => {
             let silent = all().filter(|c| !c.ready && c.state.running.is_some()).count();
             let text = format!(
                 "It runs and is not ready: {} does not answer its probe.",
                 count(silent, "container")
             );
-            marked(Mark::NotReady, text)
+            marked(StatusIcon::NotReady, text)
         }
-        Mark::Ready => {
+        StatusIcon::Ready => {
             let running = all().filter(|c| c.state.running.is_some()).count();
             let text = if running == 1 {
                 "Its container runs and is ready.".into()
             } else {
                 format!("Its {running} containers run and are ready.")
             };
-            marked(Mark::Ready, text)
+            marked(StatusIcon::Ready, text)
         }
-        Mark::Succeeded => marked(Mark::Succeeded, "Its work is done."),
-        Mark::Terminating => {
-            marked(Mark::Terminating, "It was asked to end, and has its grace time.")
+        StatusIcon::Succeeded => marked(StatusIcon::Succeeded, "Its work is done."),
+        StatusIcon::Terminating => {
+            marked(StatusIcon::Terminating, "It was asked to end, and has its grace time.")
         }
-        Mark::Creating => marked(Mark::Creating, format!("It is being made: {}.", status.word)),
+        StatusIcon::Creating => {
+            marked(StatusIcon::Creating, format!("It is being made: {}.", status.word))
+        }
         _ => says(format!("{}.", status.word)),
     }
 }

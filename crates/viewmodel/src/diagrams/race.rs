@@ -12,9 +12,9 @@ use std::ops::Range;
 
 use api::core::v1::{Pod, Service};
 use base::{Duration, Instant};
-use protocol::{Mark, Stretch};
+use protocol::{StatusIcon, TimeRange};
 
-use super::{Look, Picture};
+use super::{DiagramContext, Picture};
 use crate::news::micros;
 use crate::races::picks;
 use end::Round;
@@ -28,7 +28,7 @@ const STEPS_MAX: usize = 10;
 type Among<'a> = &'a dyn Fn(&Pod) -> bool;
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (kind, key) = (look.about.kind, &look.about.key);
     if look.world.object(kind, key).is_none() {
         return Picture::default();
@@ -47,7 +47,11 @@ pub fn draw(look: &Look<'_>) -> Picture {
 }
 
 /// What there is to tell of some pods, if anything.
-fn story(look: &Look<'_>, service: Option<&Service>, among: Among<'_>) -> Option<Picture> {
+fn story(
+    look: &DiagramContext<'_>,
+    service: Option<&Service>,
+    among: Among<'_>,
+) -> Option<Picture> {
     let round = Round::last(look, service, among);
     let service = round.as_ref().map_or(service, |round| round.service);
     let asked = end::asked(look, service, &end::within(look, round.as_ref()));
@@ -67,14 +71,19 @@ fn story(look: &Look<'_>, service: Option<&Service>, among: Among<'_>) -> Option
     }
 }
 
-fn stretch(from: Instant, to: Option<Instant>, mark: Mark, word: impl Into<String>) -> Stretch {
-    Stretch { from: micros(from), to: to.map(micros), mark, word: word.into() }
+fn stretch(
+    from: Instant,
+    to: Option<Instant>,
+    mark: StatusIcon,
+    word: impl Into<String>,
+) -> TimeRange {
+    TimeRange { from: micros(from), to: to.map(micros), mark, word: word.into() }
 }
 
 /// The first spans of the head: the time that is shown, and this moment.
-fn axis(within: &Range<Instant>, now: Instant) -> Vec<Stretch> {
-    let shown = stretch(within.start, Some(within.end), Mark::Plain, "");
-    vec![shown, stretch(now, None, Mark::Plain, "")]
+fn axis(within: &Range<Instant>, now: Instant) -> Vec<TimeRange> {
+    let shown = stretch(within.start, Some(within.end), StatusIcon::Plain, "");
+    vec![shown, stretch(now, None, StatusIcon::Plain, "")]
 }
 
 /// `0.6`, `12`

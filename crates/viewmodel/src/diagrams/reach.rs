@@ -10,9 +10,9 @@ use api::networking::v1::NetworkPolicy;
 use api::object::Key;
 use base::Str;
 use network::{Payload, Trace, What};
-use protocol::{Answer, Help, Item, Kind, Mark, Tie};
+use protocol::{Answer, Edge, Help, Item, Kind, StatusIcon};
 
-use super::{Look, Picture, count, create, help, in_namespace, marked, says, shortened};
+use super::{DiagramContext, Picture, count, create, help, in_namespace, marked, says, shortened};
 use crate::item::{fact, of_object, plain, state};
 use crate::traffic::Refusal;
 use ends::End;
@@ -45,7 +45,7 @@ impl Pair {
 }
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let space = &look.about.key.name;
     let ends = ends::all(look.world, space);
     let pairs = pairs(look, &ends);
@@ -54,7 +54,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
     for (i, pair) in pairs.iter().enumerate() {
         let mut item = cell(&ends, pair);
         if chosen == Some(i) {
-            item.state.mark = Mark::Failed;
+            item.state.mark = StatusIcon::Failed;
             item.facts.extend(fences(look, &ends, pair));
         }
         items.push(item);
@@ -68,7 +68,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
 }
 
 /// Tries every pair.
-fn pairs(look: &Look<'_>, ends: &[End]) -> Vec<Pair> {
+fn pairs(look: &DiagramContext<'_>, ends: &[End]) -> Vec<Pair> {
     let (mut pairs, mut calls, mut asked) = (Vec::new(), Vec::new(), Vec::new());
     for from in 0..ends.len() {
         for to in 0..ends.len() {
@@ -119,11 +119,11 @@ fn cell(ends: &[End], pair: &Pair) -> Item {
         all if all == pair.ports.len() => "open".to_owned(),
         _ => format!("port {} only", open.join(", ")),
     };
-    let mark = if open.is_empty() { Mark::Off } else { Mark::Ready };
+    let mark = if open.is_empty() { StatusIcon::Off } else { StatusIcon::Ready };
     let mut item = Item {
         parent: Some(from.key.clone()),
         state: state(mark, word),
-        ties: vec![Tie { to: to.key.clone(), word: String::new(), live: !open.is_empty() }],
+        ties: vec![Edge { to: to.key.clone(), word: String::new(), live: !open.is_empty() }],
         ..plain(
             &format!("way/{}>{}", from.key, to.key),
             Kind::Cell,
@@ -140,7 +140,7 @@ fn cell(ends: &[End], pair: &Pair) -> Item {
 }
 
 /// Both sides of a pair: each has to let a connection through.
-fn fences(look: &Look<'_>, ends: &[End], pair: &Pair) -> Vec<protocol::Fact> {
+fn fences(look: &DiagramContext<'_>, ends: &[End], pair: &Pair) -> Vec<protocol::Fact> {
     let space = &look.about.key.name;
     let by = pair.ports.iter().find_map(|(_, by)| by.as_ref());
     let leaves = by.is_none_or(|by| !by.starts_with("egress"));
@@ -167,7 +167,7 @@ fn fences(look: &Look<'_>, ends: &[End], pair: &Pair) -> Vec<protocol::Fact> {
 }
 
 /// What matters most: names that nobody can look up, connections that were refused, or how much is shut.
-fn answer(look: &Look<'_>, ends: &[End], pairs: &[Pair]) -> (Option<usize>, Answer) {
+fn answer(look: &DiagramContext<'_>, ends: &[End], pairs: &[Pair]) -> (Option<usize>, Answer) {
     let deaf = pairs.iter().position(|pair| ends[pair.to].is_dns() && pair.shut().is_some());
     if let Some(at) = deaf {
         return (Some(at), no_names(look, &ends[pairs[at].from], &pairs[at]));
@@ -219,7 +219,7 @@ fn deny_all(space: &str) -> Help {
 }
 
 /// Pods that cannot ask the cluster's DNS.
-fn no_names(look: &Look<'_>, from: &End, pair: &Pair) -> Answer {
+fn no_names(look: &DiagramContext<'_>, from: &End, pair: &Pair) -> Answer {
     let by = pair.shut().cloned().unwrap_or_default();
     let names = words::names(&by, &from.namespace);
     let policy = |name: &String| {
@@ -246,11 +246,11 @@ fn no_names(look: &Look<'_>, from: &End, pair: &Pair) -> Answer {
         let empty = policy.spec.egress.is_empty();
         help(format!("Let {who} ask DNS"), patch(policy, "egress", empty, rule))
     });
-    Answer { help: cure.into_iter().collect(), ..marked(Mark::Failed, text) }
+    Answer { help: cure.into_iter().collect(), ..marked(StatusIcon::Failed, text) }
 }
 
 /// A connection that somebody wanted.
-fn refused(look: &Look<'_>, ends: &[End], pair: &Pair, refusal: &Refusal) -> Answer {
+fn refused(look: &DiagramContext<'_>, ends: &[End], pair: &Pair, refusal: &Refusal) -> Answer {
     let (from, to) = (&ends[pair.from], &ends[pair.to]);
     let by = pair.stopped(ends, refusal).cloned().unwrap_or_default();
     let way = if by.starts_with("egress") { "egress" } else { "ingress" };
@@ -280,7 +280,7 @@ fn refused(look: &Look<'_>, ends: &[End], pair: &Pair, refusal: &Refusal) -> Ans
         help(label, patch(policy, way, empty, &rule))
     });
     let help: Vec<Help> = cure.into_iter().collect();
-    Answer { help, ..marked(Mark::Failed, text) }
+    Answer { help, ..marked(StatusIcon::Failed, text) }
 }
 
 /// A command that adds a rule to a policy.

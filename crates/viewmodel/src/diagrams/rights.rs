@@ -4,9 +4,9 @@ use api::core::v1::Namespace;
 use api::object::Key;
 use api::rbac::v1::{ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef};
 use base::{List, Str};
-use protocol::{Answer, Fit, Item, Kind, Mark, Tag};
+use protocol::{Answer, Fit, Item, Kind, StatusIcon, Tag};
 
-use super::{Look, Picture, count, help, marked, says, shortened};
+use super::{DiagramContext, Picture, count, help, marked, says, shortened};
 use crate::item::{fact, of_object, state};
 use crate::world::World;
 
@@ -17,7 +17,7 @@ const SPACES_MAX: usize = 4;
 const SPACES_MIN: usize = 3;
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let world = look.world;
     let mut rows = Vec::new();
     for (key, binding) in world.all::<RoleBinding>() {
@@ -111,7 +111,7 @@ fn alike<'a>(rows: &'a [Item], row: &'a Item) -> impl Iterator<Item = &'a Item> 
 /// The first namespace in which nothing gives the subject of a row the right that the row gives: one in which somebody
 /// has a right tells more.
 fn refusal(rows: &[Item], at: usize, spaces: &[Str]) -> Option<usize> {
-    let row = rows.get(at).filter(|row| row.state.mark != Mark::Failed)?;
+    let row = rows.get(at).filter(|row| row.state.mark != StatusIcon::Failed)?;
     let given = |space: &Str| {
         alike(rows, row).any(|row| row.namespace.is_empty() || row.namespace == *space.as_str())
     };
@@ -131,7 +131,7 @@ fn refuses(rows: &[Item], row: &Item, space: &str) -> Answer {
         [one, other] => format!("{no}, only in {one} and {other}."),
         all => format!("{no}, only in {} other namespaces.", all.len()),
     };
-    marked(Mark::Failed, text)
+    marked(StatusIcon::Failed, text)
 }
 
 /// A right that ends nowhere.
@@ -162,8 +162,8 @@ fn row(
         _ => world.get::<ClusterRole>(&Key::new("", role.name.clone())).map(|role| &role.rules),
     };
     let (word, mark) = match rules {
-        Some(rules) => (may(rules), Mark::Plain),
-        None => ("nothing: there is no such role", Mark::Failed),
+        Some(rules) => (may(rules), StatusIcon::Plain),
+        None => ("nothing: there is no such role", StatusIcon::Failed),
     };
     let each = subjects.iter().enumerate().map(|(i, subject)| {
         let mut row = item.clone();

@@ -3,9 +3,9 @@
 use api::core::v1::{Pod, Service};
 use api::object::Key;
 use base::{BTreeMap, Str};
-use protocol::{Answer, Fit, Item, Kind, Mark, Tag, Tie};
+use protocol::{Answer, Edge, Fit, Item, Kind, StatusIcon, Tag};
 
-use super::{Look, Picture, Subject, count, help, in_namespace, marked};
+use super::{DiagramContext, Picture, Subject, count, help, in_namespace, marked};
 use crate::item::{fact, key_of, of_object, of_pod, pairs, plain, state};
 use crate::world::World;
 
@@ -22,7 +22,7 @@ pub fn endpoint_key(service: &Key, ip: &str) -> String {
 }
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let Some(service) = look.world.get::<Service>(key) else { return Picture::default() };
     let behind = behind(look.world, key);
@@ -31,7 +31,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
     let near = near(look.world, service, key, &behind);
     let mut items = Vec::new();
     for (ip, end) in behind.iter().take(PODS_MAX) {
-        head.ties.push(Tie { to: endpoint_key(key, ip), word: String::new(), live: end.ready });
+        head.ties.push(Edge { to: endpoint_key(key, ip), word: String::new(), live: end.ready });
         items.extend(end_items(look.world, service, key, ip, end));
     }
     if behind.len() > PODS_MAX {
@@ -42,7 +42,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
     for near in &near {
         let word = format!("{} is not {}", near.has, near.wants);
         let mut pod = backend(near.pod, service, &head.key);
-        pod.ties.push(Tie { to: head.key.clone(), word, live: false });
+        pod.ties.push(Edge { to: head.key.clone(), word, live: false });
         items.push(pod);
     }
     let clients = look.traffic.clients(key).take(CLIENTS_MAX);
@@ -54,13 +54,14 @@ pub fn draw(look: &Look<'_>) -> Picture {
     items.push(head);
     let answer = answer(service, key, &behind, &near);
     // Pods that are ready may still be asked at a port where nobody listens.
-    let trouble = if answer.mark == Mark::Ready { look.trouble() } else { None };
-    let trouble = trouble.or_else(|| deaf(look, &behind).filter(|_| answer.mark == Mark::Ready));
+    let trouble = if answer.mark == StatusIcon::Ready { look.trouble() } else { None };
+    let trouble =
+        trouble.or_else(|| deaf(look, &behind).filter(|_| answer.mark == StatusIcon::Ready));
     Picture { items, answer: trouble.unwrap_or(answer), ..Picture::default() }
 }
 
 /// Pods that count as ready although nothing in them listens: without a probe nobody finds that out.
-fn deaf(look: &Look<'_>, behind: &BTreeMap<Str, End>) -> Option<Answer> {
+fn deaf(look: &DiagramContext<'_>, behind: &BTreeMap<Str, End>) -> Option<Answer> {
     let ready = behind.values().filter(|end| end.ready && !end.leaves);
     let all = ready.clone().count();
     let mut deaf = ready.take(PODS_MAX).filter_map(|end| {
@@ -72,11 +73,11 @@ fn deaf(look: &Look<'_>, behind: &BTreeMap<Str, End>) -> Option<Answer> {
         0 => format!("Nobody answers: nothing in {name} listens at port {port}."),
         rest => format!("{rest} of {all} pods answer: nothing in {name} listens at port {port}."),
     };
-    Some(marked(Mark::NotReady, text))
+    Some(marked(StatusIcon::NotReady, text))
 }
 
 /// A pod that asks, with the pod to which it keeps a connection open.
-fn client(look: &Look<'_>, key: &Key, behind: &BTreeMap<Str, End>) -> Option<Item> {
+fn client(look: &DiagramContext<'_>, key: &Key, behind: &BTreeMap<Str, End>) -> Option<Item> {
     let pod = look.world.get::<Pod>(key)?;
     let mut item = Item { key: client_key(key), kind: Kind::Client, ..of_pod(pod) };
     let ours = |to: &&Key| behind.values().any(|end| end.pod.as_ref() == Some(to));
@@ -126,9 +127,9 @@ fn behind(world: &World, key: &Key) -> BTreeMap<Str, End> {
 fn end_items(world: &World, service: &Service, key: &Key, ip: &str, end: &End) -> Vec<Item> {
     let parent = service_key(key);
     let status = match (end.leaves, end.ready) {
-        (true, _) => state(Mark::Terminating, "terminating"),
-        (_, true) => state(Mark::Ready, "ready"),
-        (_, false) => state(Mark::NotReady, "not ready"),
+        (true, _) => state(StatusIcon::Terminating, "terminating"),
+        (_, true) => state(StatusIcon::Ready, "ready"),
+        (_, false) => state(StatusIcon::NotReady, "not ready"),
     };
     let mut item = Item {
         parent: Some(parent.clone()),
@@ -142,9 +143,9 @@ fn end_items(world: &World, service: &Service, key: &Key, ip: &str, end: &End) -
     let mut pod = backend(pod, service, &parent);
     if !end.ready {
         let word = if end.leaves { "it is about to end" } else { "it is not ready" };
-        pod.ties.push(Tie { to: parent, word: word.into(), live: false });
+        pod.ties.push(Edge { to: parent, word: word.into(), live: false });
     }
-    item.ties.push(Tie { to: pod.key.clone(), word: String::new(), live: end.ready });
+    item.ties.push(Edge { to: pod.key.clone(), word: String::new(), live: end.ready });
     vec![pod, item]
 }
 
@@ -230,7 +231,7 @@ fn answer(service: &Service, key: &Key, behind: &BTreeMap<Str, End>, near: &[Nea
     let cure = fix.into_iter().collect();
     if service.spec.type_ == "ExternalName" {
         let text = format!("{} is another name for {}.", key.name, service.spec.external_name);
-        return marked(Mark::Plain, text);
+        return marked(StatusIcon::Plain, text);
     }
     let selector = pairs(service.spec.selector.iter());
     if let (0, [first, _, ..]) = (ready, near) {
@@ -244,7 +245,7 @@ fn answer(service: &Service, key: &Key, behind: &BTreeMap<Str, End>, near: &[Nea
         );
         return Answer {
             help: vec![help("Correct the selector", line)],
-            ..marked(Mark::NotReady, format!("Nobody answers: the pods say {wrong}."))
+            ..marked(StatusIcon::NotReady, format!("Nobody answers: the pods say {wrong}."))
         };
     }
     if let Some(near) = near.first() {
@@ -253,21 +254,23 @@ fn answer(service: &Service, key: &Key, behind: &BTreeMap<Str, End>, near: &[Nea
             0 => format!("Nobody answers: a pod says {wrong}."),
             _ => format!("{ready} of {all} pods answer: {} says {wrong}.", other(all, all - ready)),
         };
-        return Answer { help: cure, ..marked(Mark::NotReady, text) };
+        return Answer { help: cure, ..marked(StatusIcon::NotReady, text) };
     }
     match (ready, all) {
         (0, 0) if selector.is_empty() => {
-            marked(Mark::Plain, "It names no pods: its endpoints are set by hand.")
+            marked(StatusIcon::Plain, "It names no pods: its endpoints are set by hand.")
         }
-        (0, 0) => marked(Mark::Failed, format!("Nobody answers: no pod says {selector}.")),
-        (0, _) => marked(Mark::Failed, format!("Nobody answers: {} not ready.", are(all))),
+        (0, 0) => marked(StatusIcon::Failed, format!("Nobody answers: no pod says {selector}.")),
+        (0, _) => marked(StatusIcon::Failed, format!("Nobody answers: {} not ready.", are(all))),
         _ if ready == all && all == 1 => {
-            marked(Mark::Ready, format!("1 pod answers at {}.", key.name))
+            marked(StatusIcon::Ready, format!("1 pod answers at {}.", key.name))
         }
-        _ if ready == all => marked(Mark::Ready, format!("All {all} pods answer at {}.", key.name)),
+        _ if ready == all => {
+            marked(StatusIcon::Ready, format!("All {all} pods answer at {}.", key.name))
+        }
         _ => {
             let text = format!("{ready} of {all} pods answer: {} not ready.", are(all - ready));
-            marked(Mark::NotReady, text)
+            marked(StatusIcon::NotReady, text)
         }
     }
 }

@@ -3,9 +3,9 @@
 use api::core::v1::{Node, Pod};
 use api::object::Key;
 use api::quantity::Quantity;
-use protocol::{Answer, Gauge, Item, Mark};
+use protocol::{Answer, Gauge, Item, StatusIcon};
 
-use super::{Look, Picture, help, in_namespace, marked};
+use super::{DiagramContext, Picture, help, in_namespace, marked};
 use crate::facts::Usage;
 use crate::item::{fact, of_object, of_pod};
 use crate::status::node_state;
@@ -16,7 +16,7 @@ const PODS_MAX: usize = 110;
 const GIB: f64 = 1_073_741_824.0;
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (world, name) = (look.world, &look.about.key.name);
     let Some(node) = world.get::<Node>(&look.about.key) else { return Picture::default() };
     let mut head = of_object(node, &look.about.key);
@@ -73,7 +73,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
                 all => format!("{all} pods ask for nothing: they take no room, whatever they use."),
             },
             ..marked(
-                Mark::Plain,
+                StatusIcon::Plain,
                 format!("{name} has {} free, and {} of memory.", cores_of(free.0), gib_of(free.1)),
             )
         },
@@ -152,7 +152,7 @@ fn misfit(
     };
     let name = of_pod(pod).label;
     let text = format!("{name} does not fit on {node}: it asks for {wants}, only {left} are free.");
-    let mut answer = marked(Mark::Pending, text);
+    let mut answer = marked(StatusIcon::Pending, text);
     answer.why = match ask.0 > all.0 || ask.1 > all.1 {
         true => "No node of this size can ever hold it.".into(),
         false => "What counts is what pods ask for, not what they use.".into(),

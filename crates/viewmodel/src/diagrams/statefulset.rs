@@ -4,9 +4,9 @@ use api::apps::v1::StatefulSet;
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use api::object::Key;
 use base::{BTreeMap, Duration};
-use protocol::{Answer, Gauge, Mark};
+use protocol::{Answer, Gauge, StatusIcon};
 
-use super::{Look, Picture, amount, help, in_namespace, marked};
+use super::{DiagramContext, Picture, amount, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, state};
 use crate::status::pod_state;
 
@@ -14,7 +14,7 @@ use crate::status::pod_state;
 const ORDINALS_MAX: usize = 100;
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (world, key) = (look.world, &look.about.key);
     let Some(set) = world.get::<StatefulSet>(key) else { return Picture::default() };
     let first = set.spec.ordinals.as_ref().map_or(0, |ordinals| ordinals.start.max(0));
@@ -55,7 +55,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
         let made = |at: Option<api::time::Time>| at.map(api::time::Time::instant);
         let disk = claims.get(n).and_then(|(_, claim)| made(claim.metadata.creation_timestamp));
         let since = pod.map_or(Some(look.now), |pod| made(pod.metadata.creation_timestamp));
-        let starts = pod.is_none_or(|pod| pod_state(pod).mark != Mark::Ready);
+        let starts = pod.is_none_or(|pod| pod_state(pod).mark != StatusIcon::Ready);
         starts && disk.zip(since).is_some_and(|(disk, pod)| pod.since(disk) > Duration::secs(5))
     });
     let mut items = Vec::new();
@@ -65,8 +65,8 @@ pub fn draw(look: &Look<'_>) -> Picture {
         if let Some(pod) = pods.get(&n) {
             let mut item = of_pod(pod);
             (item.parent, item.rank) = (Some(head.key.clone()), rank);
-            if back == Some(n) && item.state.mark == Mark::NotReady {
-                item.state = state(Mark::Creating, "starting again");
+            if back == Some(n) && item.state.mark == StatusIcon::NotReady {
+                item.state = state(StatusIcon::Creating, "starting again");
             }
             let service = &set.spec.service_name;
             if !service.is_empty() {
@@ -80,7 +80,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
         (socket.parent, socket.rank) = (Some(head.key.clone()), rank);
         let holder = socket.key.clone();
         socket.state = state(
-            if claim.status.phase == "Bound" { Mark::Ready } else { Mark::Pending },
+            if claim.status.phase == "Bound" { StatusIcon::Ready } else { StatusIcon::Pending },
             claim.status.phase.as_str(),
         );
         items.push(socket);
@@ -124,12 +124,13 @@ fn answer(
     let name = &key.name;
     let place = in_namespace(&key.namespace);
     let disks = !set.spec.volume_claim_templates.is_empty();
-    let broken =
-        pods.iter().find(|(_, pod)| matches!(pod_state(pod).mark, Mark::CrashLoop | Mark::Failed));
+    let broken = pods
+        .iter()
+        .find(|(_, pod)| matches!(pod_state(pod).mark, StatusIcon::CrashLoop | StatusIcon::Failed));
     if let Some((n, pod)) = broken {
         let text = format!("{name}-{n} does not start: the ones after it wait.");
         let line = format!("kubectl logs {}{place}", pod.metadata.name);
-        let mut answer = marked(Mark::CrashLoop, text);
+        let mut answer = marked(StatusIcon::CrashLoop, text);
         answer.why = crate::status::waiting_message(pod).unwrap_or_default();
         answer.help.push(help("Read its log", line));
         return answer;
@@ -138,35 +139,40 @@ fn answer(
         let stays = kept
             .map_or_else(String::new, |kept| format!(" {name}-{kept} is gone, its disk stays."));
         let text = format!("{name}-{n} comes back with its name and its disk.{stays}");
-        return marked(Mark::Creating, text);
+        return marked(StatusIcon::Creating, text);
     }
     let missing = (first..first + wanted)
-        .find(|n| pods.get(n).is_none_or(|pod| pod_state(pod).mark != Mark::Ready));
+        .find(|n| pods.get(n).is_none_or(|pod| pod_state(pod).mark != StatusIcon::Ready));
     match (missing, kept) {
-        (Some(n), _) if disks => {
-            marked(Mark::Creating, format!("{name}-{n} starts with its own name and its own disk."))
-        }
+        (Some(n), _) if disks => marked(
+            StatusIcon::Creating,
+            format!("{name}-{n} starts with its own name and its own disk."),
+        ),
         (Some(n), _) => {
-            marked(Mark::Creating, format!("{name}-{n} starts; the ones after it wait."))
+            marked(StatusIcon::Creating, format!("{name}-{n} starts; the ones after it wait."))
         }
         (None, Some(n)) => {
-            let mut answer = marked(Mark::Ready, format!("{name}-{n} is gone, its disk stays."));
+            let mut answer =
+                marked(StatusIcon::Ready, format!("{name}-{n} is gone, its disk stays."));
             let line =
                 format!("kubectl scale statefulset/{name} --replicas={}{place}", n - first + 1);
             answer.help.push(help(format!("Bring {name}-{n} back"), line));
             answer
         }
-        (None, None) if wanted == 0 => marked(Mark::Plain, format!("{name} is scaled to 0.")),
+        (None, None) if wanted == 0 => marked(StatusIcon::Plain, format!("{name} is scaled to 0.")),
         (None, None) if wanted == 1 => {
             let disk = if disks { " and its disk" } else { "" };
             marked(
-                Mark::Ready,
+                StatusIcon::Ready,
                 format!("{name}-{first} keeps its name{disk}, however often it is made anew."),
             )
         }
-        (None, None) if disks => {
-            marked(Mark::Ready, format!("Each of {wanted} pods has its own name and its own disk."))
+        (None, None) if disks => marked(
+            StatusIcon::Ready,
+            format!("Each of {wanted} pods has its own name and its own disk."),
+        ),
+        (None, None) => {
+            marked(StatusIcon::Ready, format!("Each of {wanted} pods keeps its own name."))
         }
-        (None, None) => marked(Mark::Ready, format!("Each of {wanted} pods keeps its own name.")),
     }
 }

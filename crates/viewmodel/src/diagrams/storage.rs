@@ -4,9 +4,9 @@ use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use api::object::Key;
 use api::storage::v1::StorageClass;
 use base::{BTreeMap, Str};
-use protocol::{Answer, Fit, Gauge, Item, Kind, Mark, Tag};
+use protocol::{Answer, Fit, Gauge, Item, Kind, StatusIcon, Tag};
 
-use super::{Look, Picture, amount, count, create, help, in_namespace, marked, says};
+use super::{DiagramContext, Picture, amount, count, create, help, in_namespace, marked, says};
 use crate::item::{fact, key_of, of_object, of_pod, plain, state};
 use crate::world::World;
 
@@ -20,7 +20,7 @@ const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 const NO_CLASS: &str = "no such class";
 
 /// Draws it.
-pub fn draw(look: &Look<'_>) -> Picture {
+pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let world = look.world;
     let users = users(world);
     let mut items = Vec::new();
@@ -37,8 +37,8 @@ pub fn draw(look: &Look<'_>) -> Picture {
         item.state = status;
         item.state.note = note;
         match item.state.mark {
-            Mark::Pending => waits.push(key),
-            Mark::Failed => misses.push((key, item.state.word == NO_CLASS)),
+            StatusIcon::Pending => waits.push(key),
+            StatusIcon::Failed => misses.push((key, item.state.word == NO_CLASS)),
             _ => {}
         }
         let holder = item.key.clone();
@@ -64,7 +64,7 @@ pub fn draw(look: &Look<'_>) -> Picture {
         // A disk stays in the place of its claim, where that is gone and nobody else has its name.
         let gone = owner.filter(|_| claim.is_none()).map(|key| {
             let own = key_of(<PersistentVolumeClaim as api::Kind>::INFO, &key);
-            let deleted = state(Mark::Off, "claim deleted");
+            let deleted = state(StatusIcon::Off, "claim deleted");
             Item { state: deleted, ..plain(&own, Kind::Claim, &key.name) }
         });
         let first = gone.filter(|gone| items.iter().all(|item: &Item| item.key != gone.key));
@@ -130,8 +130,8 @@ fn mode_tag(mode: &Str) -> Tag {
 /// Whether a claim has its disk, and what it waits for.
 fn status(world: &World, claim: &PersistentVolumeClaim, used: bool) -> (protocol::State, String) {
     match claim.status.phase.as_str() {
-        "Bound" => return (state(Mark::Ready, "bound"), String::new()),
-        "Lost" => return (state(Mark::Failed, "its disk is gone"), String::new()),
+        "Bound" => return (state(StatusIcon::Ready, "bound"), String::new()),
+        "Lost" => return (state(StatusIcon::Failed, "its disk is gone"), String::new()),
         _ => {}
     }
     let name = claim.spec.storage_class_name.as_deref().unwrap_or_default();
@@ -140,21 +140,22 @@ fn status(world: &World, claim: &PersistentVolumeClaim, used: bool) -> (protocol
         == Some("WaitForFirstConsumer");
     match (class, late && !used) {
         (_, true) => (
-            state(Mark::Pending, "waits for a pod"),
+            state(StatusIcon::Pending, "waits for a pod"),
             "no error: the disk is made where the pod will run".into(),
         ),
-        (None, _) if name.is_empty() => {
-            (state(Mark::Failed, "no disk fits"), "it names no class, and no free disk fits".into())
-        }
+        (None, _) if name.is_empty() => (
+            state(StatusIcon::Failed, "no disk fits"),
+            "it names no class, and no free disk fits".into(),
+        ),
         (None, _) => (
-            state(Mark::Failed, NO_CLASS),
+            state(StatusIcon::Failed, NO_CLASS),
             format!("it names the class {name}, which nobody has made"),
         ),
         (Some(class), _) if class.provisioner == "kubernetes.io/no-provisioner" => (
-            state(Mark::Failed, "no disk fits"),
+            state(StatusIcon::Failed, "no disk fits"),
             format!("{name} makes no disks: one must be there"),
         ),
-        _ => (state(Mark::Creating, "is being made"), String::new()),
+        _ => (state(StatusIcon::Creating, "is being made"), String::new()),
     }
 }
 
@@ -164,11 +165,11 @@ fn volume_item(volume: &PersistentVolume) -> Item {
     let bytes = size.map_or(0, |size| size.value().max(0) as u64);
     let words = size.map(amount::size).unwrap_or_default();
     let (mark, word, note) = match volume.status.phase.as_str() {
-        "Bound" => (Mark::Ready, "bound", ""),
-        "Available" => (Mark::Plain, "free", "a claim can have it"),
-        "Released" => (Mark::Plain, "free of its claim", "its data is kept"),
-        "Failed" => (Mark::Failed, "failed", "it could not be taken back"),
-        _ => (Mark::Creating, "is being made", ""),
+        "Bound" => (StatusIcon::Ready, "bound", ""),
+        "Available" => (StatusIcon::Plain, "free", "a claim can have it"),
+        "Released" => (StatusIcon::Plain, "free of its claim", "its data is kept"),
+        "Failed" => (StatusIcon::Failed, "failed", "it could not be taken back"),
+        _ => (StatusIcon::Creating, "is being made", ""),
     };
     let mut item = of_object(volume, &key);
     item.state = state(mark, word);
@@ -244,7 +245,7 @@ fn answer(
             Some(class) => help("Make the class", create(&class)),
             None => help("See why", line),
         };
-        return Answer { help: vec![help], ..marked(Mark::Failed, text) };
+        return Answer { help: vec![help], ..marked(StatusIcon::Failed, text) };
     }
     if let Some(claim) = waits.first() {
         let name = &claim.name;
@@ -253,18 +254,18 @@ fn answer(
             _ => format!("{bound} of {all} claims have a disk: {name} waits for its pod."),
         };
         let start = help("Start a pod for it", create(&user_of(claim)));
-        return Answer { help: vec![start], ..marked(Mark::Pending, text) };
+        return Answer { help: vec![start], ..marked(StatusIcon::Pending, text) };
     }
     if bound < all {
         let text = format!("{bound} of {all} claims have a disk; the others are being made.");
-        return marked(Mark::Creating, text);
+        return marked(StatusIcon::Creating, text);
     }
     let text = match (all, kept) {
         (1, 0) => "The claim has its disk.".to_owned(),
         (_, 0) => format!("All {all} claims have their disks."),
         _ => format!("{bound} of {all} claims have a disk; {} kept without a claim.", are(kept)),
     };
-    marked(Mark::Ready, text)
+    marked(StatusIcon::Ready, text)
 }
 
 /// The class that a claim names, with disks from where those of another class come.

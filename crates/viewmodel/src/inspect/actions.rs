@@ -7,7 +7,7 @@ mod typical;
 use api::apps::v1::Deployment;
 use api::core::v1::{Node, Pod, Service};
 use api::{Kind as _, Object};
-use protocol::{Action, Deed, Fault, Key};
+use protocol::{Action, Fault, Key, UserAction};
 
 use super::Source;
 use super::why::{owner, patch, quoted, within};
@@ -39,7 +39,7 @@ pub fn of(object: &Object, key: &Key, source: &dyn Source) -> Vec<Action> {
             };
         out.push(harm(
             "Delete",
-            Deed::Run(format!("kubectl delete {kind} {name}{on} --wait=false")),
+            UserAction::Run(format!("kubectl delete {kind} {name}{on} --wait=false")),
             &expect,
             None,
         ));
@@ -48,10 +48,10 @@ pub fn of(object: &Object, key: &Key, source: &dyn Source) -> Vec<Action> {
 }
 
 fn run(label: &str, line: String) -> Action {
-    Action { label: label.into(), deed: Deed::Run(line), expect: String::new(), undo: None }
+    Action { label: label.into(), deed: UserAction::Run(line), expect: String::new(), undo: None }
 }
 
-fn harm(label: &str, deed: Deed, expect: &str, undo: Option<Deed>) -> Action {
+fn harm(label: &str, deed: UserAction, expect: &str, undo: Option<UserAction>) -> Action {
     Action { label: label.into(), deed, expect: expect.into(), undo }
 }
 
@@ -67,7 +67,12 @@ fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
     if statuses.iter().any(|c| c.state.running.is_some()) {
         let expect =
             "The kubelet starts it anew: the pod keeps its name, its node and its address.";
-        out.push(harm("Kill its process", Deed::Fault(Fault::KillPod(key.clone())), expect, None));
+        out.push(harm(
+            "Kill its process",
+            UserAction::Fault(Fault::KillPod(key.clone())),
+            expect,
+            None,
+        ));
     }
     let set = owner(pod, "ReplicaSet")
         .and_then(|set| source.object(api::apps::v1::ReplicaSet::INFO, &set));
@@ -80,7 +85,7 @@ fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
     });
     if let Some((label, value)) = label {
         let to = |value: &str| {
-            Deed::Run(format!(
+            UserAction::Run(format!(
                 "kubectl label pod {name}{on} {} --overwrite",
                 quoted(&format!("{label}={value}"))
             ))
@@ -96,7 +101,7 @@ fn of_deployment(deployment: &Deployment) -> Vec<Action> {
     let (name, on) = (&deployment.metadata.name, within(&deployment.metadata.namespace));
     let wanted = deployment.spec.replicas.unwrap_or(1);
     let scale = |to: i32| format!("kubectl scale deployment {name}{on} --replicas={to}");
-    let undo = || Some(Deed::Run(format!("kubectl rollout undo deployment {name}{on}")));
+    let undo = || Some(UserAction::Run(format!("kubectl rollout undo deployment {name}{on}")));
     let mut out = vec![
         run("One more", scale(wanted + 1)),
         run("One less", scale((wanted - 1).max(0))),
@@ -106,14 +111,19 @@ fn of_deployment(deployment: &Deployment) -> Vec<Action> {
         let image = nonexistent(&container.image);
         let line = format!("kubectl set image deployment {name}{on} {}={image}", container.name);
         let expect = "The new pods cannot start, and the old ones go on.";
-        out.push(harm("Give it an image that does not exist", Deed::Run(line), expect, undo()));
+        out.push(harm(
+            "Give it an image that does not exist",
+            UserAction::Run(line),
+            expect,
+            undo(),
+        ));
         let line = format!(
             "kubectl set resources deployment {name}{on} -c {} --limits=memory=4Mi",
             container.name
         );
         let expect =
             "The new pods are killed for using more than they may, and the old ones go on.";
-        out.push(harm("Give it too little memory", Deed::Run(line), expect, undo()));
+        out.push(harm("Give it too little memory", UserAction::Run(line), expect, undo()));
     }
     out
 }
@@ -131,7 +141,7 @@ fn of_service(service: &Service) -> Vec<Action> {
     if let Some((key, value)) = service.spec.selector.iter().next() {
         let select = |value: &str| {
             let body = format!(r#"{{"spec":{{"selector":{{"{key}":"{value}"}}}}}}"#);
-            Deed::Run(patch("service", &meta.name, &meta.namespace, &body))
+            UserAction::Run(patch("service", &meta.name, &meta.namespace, &body))
         };
         let expect = "It finds no pods, so nobody answers. The pods themselves go on.";
         out.push(harm(
@@ -148,7 +158,7 @@ fn of_service(service: &Service) -> Vec<Action> {
             .map_or_else(|| port.port.to_string(), |target| target.to_string());
         let target = if target.parse::<i32>().is_ok() { target } else { format!("\"{target}\"") };
         let lead = |to: &str| {
-            Deed::Run(format!(
+            UserAction::Run(format!(
                 "kubectl patch service {}{} --type=json -p '[{{\"op\":\"replace\",\"path\":\
                  \"/spec/ports/0/targetPort\",\"value\":{to}}}]'",
                 meta.name,
@@ -172,13 +182,13 @@ fn of_node(node: &Node) -> Vec<Action> {
         let expect = "Its pods go on, and no new ones come.";
         out.push(harm(
             "Cordon",
-            Deed::Run(format!("kubectl cordon {name}")),
+            UserAction::Run(format!("kubectl cordon {name}")),
             expect,
-            Some(Deed::Run(uncordon.clone())),
+            Some(UserAction::Run(uncordon.clone())),
         ));
     }
     let expect =
         "Its pods are moved to other nodes, as far as budgets allow, and no new ones come.";
-    out.push(harm("Drain", Deed::Run(drain), expect, Some(Deed::Run(uncordon))));
+    out.push(harm("Drain", UserAction::Run(drain), expect, Some(UserAction::Run(uncordon))));
     out
 }

@@ -19,7 +19,7 @@ use api::core::v1::{Event, Node, Pod, Service};
 use api::object::Key;
 use api::{Object, Resource};
 use base::Str;
-use protocol::{Answer, Help, Mark};
+use protocol::{Answer, Help, StatusIcon};
 
 use super::Source;
 
@@ -51,7 +51,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Answer {
 fn warned(object: &Object, source: &dyn Source) -> Option<Answer> {
     let events = source.events(object);
     let newest = events.iter().filter(|e| e.type_ == "Warning").max_by_key(|e| seen(e))?;
-    Some(says(Mark::Failed, sentence(&newest.message)))
+    Some(says(StatusIcon::Failed, sentence(&newest.message)))
 }
 
 /// When an event was seen last.
@@ -62,7 +62,7 @@ pub fn seen(event: &Event) -> base::Instant {
 }
 
 /// An answer without a cure.
-fn says(mark: Mark, text: impl Into<String>) -> Answer {
+fn says(mark: StatusIcon, text: impl Into<String>) -> Answer {
     Answer { mark, text: text.into(), ..Answer::default() }
 }
 

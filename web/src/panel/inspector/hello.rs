@@ -1,6 +1,6 @@
 //! What there is to do, for somebody who has done nothing yet.
 
-use protocol::{Kind, Mark};
+use protocol::{Kind, StatusIcon};
 use yew::prelude::*;
 
 use super::why::Run;
@@ -69,7 +69,9 @@ pub fn deletable(board: &Board) -> Option<AttrValue> {
         .children(None, Kind::Node)
         .flat_map(|node| board.children(Some(&node.item.key), Kind::Pod));
     let good = |item: &protocol::Item| {
-        item.namespace == "default" && item.state.mark == Mark::Ready && item.label.contains(" ·")
+        item.namespace == "default"
+            && item.state.mark == StatusIcon::Ready
+            && item.label.contains(" ·")
     };
     pods.map(|seat| &seat.item)
         .filter(|item| good(item))

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{Command, LessonCard, LessonCommand, Mark};
+use protocol::{Command, LessonCard, LessonCommand, StatusIcon};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -125,7 +125,7 @@ fn card_row(card: &LessonCard, done: bool, language: &str, (bus, visits): (&Bus,
     html! {
         <li>
             <button type="button" class="card" {onclick}>
-                <Symbol mark={if done { Mark::Ready } else { Mark::Pending }} />
+                <Symbol mark={if done { StatusIcon::Ready } else { StatusIcon::Pending }} />
                 <span>{ title }<small>{ format!("{} minutes{about}", card.minutes) }</small></span>
                 if done {
                     <span class="unseen">{ "done" }</span>

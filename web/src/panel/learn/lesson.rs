@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use protocol::{
-    Aim, ClassLink, Key, LessonCommand, LessonState, Mark, Prediction, Quiz, StepState,
+    ClassLink, GoalMarker, Key, LessonCommand, LessonState, Prediction, Quiz, StatusIcon, StepState,
 };
 use yew::prelude::*;
 
@@ -102,7 +102,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                     { for step.solution.iter().map(|remedy| html! { <p>{ prose::remedy(remedy) }</p> }) }
                 }
                 if lesson.done {
-                    <p class="done" role="status"><Symbol mark={Mark::Ready} /><strong>{ "Done." }</strong></p>
+                    <p class="done" role="status"><Symbol mark={StatusIcon::Ready} /><strong>{ "Done." }</strong></p>
                     if let Some(words) = effort(lesson.effort) { <p class="quiet">{ words }</p> }
                     { for lesson.next.iter().map(prose::block) }
                 }
@@ -146,9 +146,9 @@ fn effort((own, shortest): (u32, u32)) -> Option<String> {
 fn checks(step: &StepState) -> Html {
     let check = |check: &protocol::CheckState| {
         let (mark, word) = match (check.done, check.kept) {
-            (true, _) => (Mark::Ready, "done"),
-            (_, true) => (Mark::Ready, "stays so"),
-            _ => (Mark::Creating, &*check.why),
+            (true, _) => (StatusIcon::Ready, "done"),
+            (_, true) => (StatusIcon::Ready, "stays so"),
+            _ => (StatusIcon::Creating, &*check.why),
         };
         html! { <li><Symbol {mark} /><span>{ &check.text }</span><span class="quiet">{ word }</span></li> }
     };
@@ -157,9 +157,9 @@ fn checks(step: &StepState) -> Html {
 
 /// What the stage marks for the step, as far as it marks anything. The style sheet hides the signs that the diagram
 /// on the stage has no place for.
-fn signs(aims: &[Aim]) -> Html {
-    let missing = aims.iter().any(|aim| matches!(aim, Aim::Missing { .. }));
-    let wrong = aims.iter().any(|aim| matches!(aim, Aim::Wrong(_)));
+fn signs(aims: &[GoalMarker]) -> Html {
+    let missing = aims.iter().any(|aim| matches!(aim, GoalMarker::Missing { .. }));
+    let wrong = aims.iter().any(|aim| matches!(aim, GoalMarker::Wrong(_)));
     if !missing && !wrong {
         return Html::default();
     }
@@ -217,7 +217,8 @@ fn prediction(predict: &Prediction, selected: Option<&Key>, bus: &Bus) -> Html {
 fn question(quiz: &Quiz, bus: &Bus) -> Html {
     let option = |(at, option): (usize, &String)| {
         let chosen = quiz.answered.filter(|(own, _)| *own as usize == at);
-        let mark = chosen.map(|(_, right)| if right { Mark::Ready } else { Mark::Failed });
+        let mark =
+            chosen.map(|(_, right)| if right { StatusIcon::Ready } else { StatusIcon::Failed });
         html! {
             <button type="button" class="button soft" aria-pressed={chosen.is_some().to_string()}
                 onclick={tell(bus, LessonCommand::Answer(at as u32))}>

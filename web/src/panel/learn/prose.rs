@@ -1,6 +1,6 @@
 //! The texts of lessons on the page, with buttons for what they say can be done.
 
-use protocol::{Block, Deed, Remedy, Span};
+use protocol::{Block, Remedy, Span, UserAction};
 use yew::prelude::*;
 
 use crate::page::Bus;
@@ -38,8 +38,8 @@ fn span(span: &Span) -> Html {
             <a href={address.clone()} title={address.clone()} target="_blank" rel="noopener noreferrer">{ text }</a>
         },
         Span::Code(text) => html! { <code>{ text }</code> },
-        Span::Run(line) => does(line, Deed::Run(line.clone())),
-        Span::Do(words, fault) => does(words, Deed::Fault(fault.clone())),
+        Span::Run(line) => does(line, UserAction::Run(line.clone())),
+        Span::Do(words, fault) => does(words, UserAction::Fault(fault.clone())),
         Span::Copy(text) => {
             let copied = text.clone();
             let onclick = Callback::from(move |_: MouseEvent| copy(&copied));
@@ -56,24 +56,24 @@ pub fn remedy(remedy: &Remedy) -> Html {
     }
 }
 
-fn does(words: &str, deed: Deed) -> Html {
+fn does(words: &str, deed: UserAction) -> Html {
     html! { <Does words={words.to_owned()} {deed} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct DoesProps {
     words: AttrValue,
-    deed: Deed,
+    deed: UserAction,
 }
 
 /// A button that does something, and has a tick once it was pressed.
 #[component]
 fn Does(props: &DoesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let did = use_state(|| None::<Deed>);
+    let did = use_state(|| None::<UserAction>);
     let title = match props.deed {
-        Deed::Run(_) => "Runs in the terminal",
-        Deed::Fault(_) => "Does this to the cluster",
+        UserAction::Run(_) => "Runs in the terminal",
+        UserAction::Fault(_) => "Does this to the cluster",
     };
     let ran = did.as_ref() == Some(&props.deed);
     let onclick = {

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use protocol::{Item, Kind};
 
 use super::{Form, TILES_FROM, chip, pod, runs, street};
-use crate::board::{Board, Seat};
-use crate::pen::Pen;
+use crate::board::{Board, Slot};
+use crate::pen::Painter;
 use crate::scene::Scene;
 use crate::shapes::CHIP_PITCH;
 use crate::text::{fit, width_of};
@@ -97,7 +97,7 @@ pub(super) fn nodes(
     let cols = ((across / (least_w + form.gap)).floor() as usize).clamp(1, count.max(1));
     let cols = if count < 3 && !form.narrow { cols.max(3) } else { cols };
     let node_w = across / cols as f64 - form.gap;
-    let seats: Vec<&Seat> = board.children(None, Kind::Node).collect();
+    let seats: Vec<&Slot> = board.children(None, Kind::Node).collect();
     let slots = seats.iter().map(|seat| board.capacity(Some(&seat.item.key), Kind::Pod));
     let lines = count.div_ceil(cols);
     let between = form.gap + 6.0;
@@ -206,7 +206,7 @@ fn node(
 }
 
 /// The front of a node: its status, its name, how many of its pods are not drawn, and how much of it is asked for.
-fn lip(pen: &mut Pen, item: &Item, more: Option<&Item>, (w, h): (f64, f64), room: &Room) {
+fn lip(pen: &mut Painter, item: &Item, more: Option<&Item>, (w, h): (f64, f64), room: &Room) {
     let base = h - room.lip / 2.0 + 4.5;
     pen.mark(item.state.mark, 10.0, h - room.lip / 2.0 - 7.0, 14.0);
     let bars = if w < WIDE_NODE {

@@ -7,7 +7,7 @@ use protocol::{Item, Kind};
 use super::{Form, chip, pod, runs};
 use crate::board::Board;
 use crate::diagrams::places;
-use crate::pen::{Pen, n};
+use crate::pen::{Painter, n};
 use crate::scene::Scene;
 use crate::shapes::CHIP_PITCH;
 use crate::text::{fit, width_of};
@@ -163,7 +163,7 @@ fn members(
 }
 
 /// A plug that hangs out of its socket: the part is off, or nobody listens.
-fn plug(pen: &mut Pen, x: f64, foot: f64, socket: f64) {
+fn plug(pen: &mut Painter, x: f64, foot: f64, socket: f64) {
     pen.down(x, foot, foot + 7.0, "edge");
     let (l, y) = (n(x - 10.0), n(foot + 7.0));
     pen.path(

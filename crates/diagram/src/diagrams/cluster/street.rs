@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::{Form, TILES_FROM};
 use crate::board::Board;
 use crate::diagrams::{fact, places};
-use crate::pen::Pen;
+use crate::pen::Painter;
 use crate::scene::{Figure, Scene};
 use crate::text::width_of;
 
@@ -89,8 +89,8 @@ pub(super) fn street(scene: &mut Scene, board: &Board, form: &Form, w: f64, top:
 fn visitors(scene: &mut Scene, form: &Form, item: &Rc<Item>, (street, w): (f64, f64)) {
     const H: f64 = 36.0;
     let class = match item.state.mark {
-        Mark::Failed => "t12 b badt",
-        Mark::Ready => "t12 b okt",
+        StatusIcon::Failed => "t12 b badt",
+        StatusIcon::Ready => "t12 b okt",
         _ => "t12 q",
     };
     scene.item(item, [form.margin, street - H / 2.0, w, H, 4.0], "client", |pen| {
@@ -144,10 +144,10 @@ fn services(
 }
 
 /// Its name, and below it its address, or that nobody answers there.
-fn service(pen: &mut Pen, item: &Item, w: f64) {
+fn service(pen: &mut Painter, item: &Item, w: f64) {
     const INSET: f64 = 10.0;
     const KIND: &str = "Service";
-    let (room, silent) = (w - 2.0 * INSET, item.state.mark == Mark::NotReady);
+    let (room, silent) = (w - 2.0 * INSET, item.state.mark == StatusIcon::NotReady);
     pen.rect(0.0, 0.0, w, SERVICE_H, 4.0, if silent { "shutb" } else { "hit" });
     // A long name says more than the word that all of them have.
     if width_of(KIND, "t12") + 5.0 + width_of(&item.label, "t13 b") <= room {

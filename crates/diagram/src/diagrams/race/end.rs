@@ -3,14 +3,14 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark, Stretch};
+use protocol::{Item, Kind, StatusIcon, TimeRange};
 
 use super::{FIRST, begins, names, scale};
 use crate::board::Board;
 use crate::diagrams::axis::Axis;
 use crate::diagrams::tall::acts;
 use crate::diagrams::{MARGIN, WIDE};
-use crate::pen::Pen;
+use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -77,7 +77,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
 }
 
 /// What the lanes will tell once a pod leaves.
-fn to_come(pen: &mut Pen, rows: Rows, (left, helped, right): (f64, f64, f64)) {
+fn to_come(pen: &mut Painter, rows: Rows, (left, helped, right): (f64, f64, f64)) {
     const STORY: [(&str, &str); 5] = [
         ("a pod", "is told to go, and closes"),
         ("kubelet", "asks it to stop"),
@@ -121,7 +121,7 @@ fn moment(axis: &Axis, item: &Item) -> Option<f64> {
 /// When the pod closed.
 fn closed(lanes: &[(usize, Rc<Item>)]) -> Option<f64> {
     let (_, pod) = find(lanes, Kind::Pod)?;
-    pod.spans.iter().find(|span| span.mark == Mark::Failed).map(|span| span.from as f64)
+    pod.spans.iter().find(|span| span.mark == StatusIcon::Failed).map(|span| span.from as f64)
 }
 
 /// Tints the time from the moment at which the pod closed until the last node knew.
@@ -209,10 +209,10 @@ fn draw_lane(
 }
 
 /// Dots for answers, a cross for each request that was lost, and what became of the later ones.
-fn requests(pen: &mut Pen, axis: &Axis, item: &Item, mid: f64, right: f64) {
-    let x = |span: &Stretch| axis.x(span.from as f64) - MARGIN;
-    let (later, mut marks): (Vec<&Stretch>, Vec<&Stretch>) =
-        item.spans.iter().skip(2).partition(|span| span.mark == Mark::Plain);
+fn requests(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, right: f64) {
+    let x = |span: &TimeRange| axis.x(span.from as f64) - MARGIN;
+    let (later, mut marks): (Vec<&TimeRange>, Vec<&TimeRange>) =
+        item.spans.iter().skip(2).partition(|span| span.mark == StatusIcon::Plain);
     base::sort::by_key(&mut marks, |span| span.from);
     let room = right - axis.from.1;
     let (apart, size, rows) = match marks.len() as f64 {
@@ -234,7 +234,7 @@ fn requests(pen: &mut Pen, axis: &Axis, item: &Item, mid: f64, right: f64) {
         for (row, span) in column.iter().enumerate() {
             let y = mid + (row as f64 - (rows - 1.0) / 2.0) * CLOSE;
             match span.mark {
-                Mark::Failed => lost.push((x, y)),
+                StatusIcon::Failed => lost.push((x, y)),
                 _ => pen.circle(x, y, size, "dot tone-request"),
             }
         }
@@ -264,13 +264,13 @@ fn shortest<'a>(words: &'a str, room: f64, class: &str) -> Option<&'a str> {
 }
 
 /// What a part was like over time.
-fn bars(pen: &mut Pen, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64, &[f64])) {
+fn bars(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64, &[f64])) {
     for span in &item.spans {
         let (a, b) = axis.ends(span);
         let (x, w) = (a - MARGIN, b.min(right) - a);
         let (ground, class) = match (item.kind, span.mark) {
-            (_, Mark::Failed) => ("shutb", "t12 b badt"),
-            (Kind::Pod, _) | (_, Mark::NotReady) => ("machf", "t12 b inv2"),
+            (_, StatusIcon::Failed) => ("shutb", "t12 b badt"),
+            (Kind::Pod, _) | (_, StatusIcon::NotReady) => ("machf", "t12 b inv2"),
             _ => ("trayf", "t12 b q"),
         };
         if w > 0.0 {
@@ -284,7 +284,7 @@ fn bars(pen: &mut Pen, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64
         }
         if let Some(words) = shortest(&span.word, x + w - at - 7.0, class) {
             pen.text(at, mid + 4.5, words, class);
-        } else if span.mark == Mark::Failed
+        } else if span.mark == StatusIcon::Failed
             && let Some(words) = shortest(&span.word, right - b - 16.0, class)
         {
             pen.text(x + w.max(3.0) + 8.0, mid + 4.5, words, class);
@@ -293,7 +293,7 @@ fn bars(pen: &mut Pen, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64
 }
 
 /// What a part did at a moment; a stretch before it is a wait.
-fn events(pen: &mut Pen, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64, &[f64])) {
+fn events(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64, &[f64])) {
     pen.across(begins(axis), right - MARGIN, mid, "edge hair");
     let mut free = f64::MIN;
     for span in &item.spans {

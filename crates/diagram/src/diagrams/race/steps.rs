@@ -3,14 +3,14 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark, Stretch};
+use protocol::{Item, Kind, StatusIcon, TimeRange};
 
 use super::{FIRST, begins, names, scale};
 use crate::board::Board;
 use crate::diagrams::axis::Axis;
 use crate::diagrams::tall::acts;
 use crate::diagrams::{MARGIN, WIDE};
-use crate::pen::Pen;
+use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{begin, width_of};
 
@@ -30,7 +30,8 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
     let pitch = ((size.h - FIRST - 42.0) / LANES).clamp(PITCH.0, PITCH.1).floor();
     let y_of = |lane: usize| FIRST + (lane as f64 + 0.5) * pitch;
     let (foot, right, tall) = (FIRST + lanes.len() as f64 * pitch, axis.to.1, size.w < WIDE);
-    let is_longest = |item: &Item| item.kind == Kind::Cell && item.state.mark == Mark::Pending;
+    let is_longest =
+        |item: &Item| item.kind == Kind::Cell && item.state.mark == StatusIcon::Pending;
     for span in lanes.iter().filter(|item| is_longest(item)).flat_map(|item| &item.spans) {
         let (a, b) = axis.ends(span);
         scene.pen().rect(a, FIRST, b - a, foot - FIRST, 0.0, "times");
@@ -76,17 +77,17 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
 }
 
 /// Both ends of a bar; they are the same for what is drawn as a moment.
-fn ends(axis: &Axis, span: &Stretch) -> (f64, f64) {
+fn ends(axis: &Axis, span: &TimeRange) -> (f64, f64) {
     let (a, b) = axis.ends(span);
-    (a, if span.mark == Mark::Plain || b - a < DOT { a } else { b })
+    (a, if span.mark == StatusIcon::Plain || b - a < DOT { a } else { b })
 }
 
 /// The bars and dots of a lane that is `w` wide. Words stand in their bar, else beside all of them; those of the head
 /// stand in their bar or nowhere.
 fn marks(
-    pen: &mut Pen,
+    pen: &mut Painter,
     axis: &Axis,
-    spans: &[Stretch],
+    spans: &[TimeRange],
     (mid, w): (f64, f64),
     (is_head, is_longest): (bool, bool),
 ) {
@@ -96,8 +97,8 @@ fn marks(
         let (a, b) = ends(axis, span);
         let (a, b) = (a - MARGIN, b - MARGIN);
         let (ground, class) = match span.mark {
-            Mark::Failed => ("shutb", "t12 b badt"),
-            Mark::Ready => ("okf", "t12 b inv2"),
+            StatusIcon::Failed => ("shutb", "t12 b badt"),
+            StatusIcon::Ready => ("okf", "t12 b inv2"),
             _ if is_longest => ("machf", "t12 b inv2"),
             _ if is_head => ("trayf", "t12 b q"),
             _ => ("seat", "t12 b"),

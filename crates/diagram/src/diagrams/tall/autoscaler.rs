@@ -7,7 +7,7 @@ use super::super::axis::Axis;
 use super::super::fact;
 use super::{EDGE, START, acts};
 use crate::board::Board;
-use crate::pen::Pen;
+use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, lines};
 
@@ -35,7 +35,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-fn dial(pen: &mut Pen, scaler: &Item, w: f64) {
+fn dial(pen: &mut Painter, scaler: &Item, w: f64) {
     const RADIUS: f64 = 56.0;
     const SUM: f64 = 2.0 * RADIUS + 44.0;
     pen.glyph("k-hpa", 0.0, 0.0, 22.0);

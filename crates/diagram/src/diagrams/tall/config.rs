@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::super::config::{Places, ROWS_MAX, words};
 use super::super::fact;
 use super::{EDGE, START, acts};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::marks::mark_name;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, lines};
@@ -39,11 +39,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let sheet = board.root(Kind::ConfigMap).or_else(|| board.root(Kind::Secret));
     let Some(sheet) = sheet.map(|seat| seat.item.clone()) else { return scene };
-    let keys: Vec<&Seat> = board.children(Some(&sheet.key), Kind::Cell).collect();
-    let pods: Vec<&Seat> = board.children(None, Kind::Pod).collect();
-    let troubled = pods.iter().find(|seat| seat.item.state.mark == Mark::CrashLoop);
+    let keys: Vec<&Slot> = board.children(Some(&sheet.key), Kind::Cell).collect();
+    let pods: Vec<&Slot> = board.children(None, Kind::Pod).collect();
+    let troubled = pods.iter().find(|seat| seat.item.state.mark == StatusIcon::CrashLoop);
     let shown = troubled.or(pods.first()).map(|seat| seat.item.clone());
-    let uses: Vec<&Seat> =
+    let uses: Vec<&Slot> =
         shown.iter().flat_map(|pod| board.children(Some(&pod.key), Kind::Container)).collect();
     let places = Places::of(&keys, &uses);
     let rows = places.count.clamp(2, ROWS_MAX) as f64;
@@ -124,7 +124,7 @@ fn capsule(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]
         pen.mark(pod.state.mark, 14.0, 11.0, 16.0);
         pen.pod_name(36.0, 23.0, w - 50.0, &pod.label, false);
         let (says, class) = match pod.state.mark {
-            Mark::CrashLoop => (pod.state.word.clone(), "t12 badt"),
+            StatusIcon::CrashLoop => (pod.state.word.clone(), "t12 badt"),
             _ if all > 1 => (format!("and {} more", all - 1), "t12 q"),
             _ => (String::new(), "t12 q"),
         };
@@ -133,11 +133,11 @@ fn capsule(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]
 }
 
 /// The line from a key to whoever uses it.
-fn line(scene: &mut Scene, from: Option<(&Seat, usize)>, item: &Rc<Item>, row: usize, plan: Plan) {
+fn line(scene: &mut Scene, from: Option<(&Slot, usize)>, item: &Rc<Item>, row: usize, plan: Plan) {
     let (left, right) = (EDGE + plan.sheet_w, plan.pod_x);
     let middle = |row: usize| plan.y(row) + BOX_H / 2.0;
     let (mid, lane) = (middle(row), (left + right) / 2.0);
-    if item.state.mark == Mark::Failed {
+    if item.state.mark == StatusIcon::Failed {
         let start = if from.is_some_and(|(_, at)| at != row) { lane } else { left };
         scene.pen().across(start, right, mid, "edge gone");
         return scene.pen().cross(lane, mid, 7.0);
@@ -155,9 +155,9 @@ fn line(scene: &mut Scene, from: Option<(&Seat, usize)>, item: &Rc<Item>, row: u
 fn user(scene: &mut Scene, item: &Rc<Item>, (x, y, w): (f64, f64, f64)) {
     scene.item(item, [x, y, w, BOX_H, 8.0], "part", |pen| {
         let (ground, words) = match item.state.mark {
-            Mark::Failed => ("miss", "t12 b badt"),
-            Mark::NotReady => ("stale", "t12 b warnt"),
-            Mark::Ready => ("trayf", "t12 b okt"),
+            StatusIcon::Failed => ("miss", "t12 b badt"),
+            StatusIcon::NotReady => ("stale", "t12 b warnt"),
+            StatusIcon::Ready => ("trayf", "t12 b okt"),
             _ => ("trayf", "t12 q"),
         };
         pen.rect(0.0, 0.0, w, BOX_H, 8.0, ground);

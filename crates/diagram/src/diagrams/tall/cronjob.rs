@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::super::axis::Axis;
 use super::super::cronjob::clock;
@@ -79,8 +79,8 @@ fn run(scene: &mut Scene, axis: &Axis, item: &Rc<Item>, (w, before): (f64, f64))
     scene.pen().across(EDGE + RULER_W, RUNS + aside, from, "timel");
     scene.item(item, [RUNS + aside, from, w - aside, h, 4.0], "workload", |pen| {
         let class = match span.mark {
-            Mark::Failed => "bads",
-            Mark::Creating => "next",
+            StatusIcon::Failed => "bads",
+            StatusIcon::Creating => "next",
             _ => "donesoft",
         };
         pen.rect(0.0, 0.0, w - aside, h, 4.0, class);

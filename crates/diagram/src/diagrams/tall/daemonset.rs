@@ -7,7 +7,7 @@ use protocol::{Item, Kind};
 use super::super::daemonset::{self, own, taint};
 use super::super::{NAME_GAP, word};
 use super::{EDGE, START, acts};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::pen::n;
 use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP_PITCH, PodLook};
@@ -30,7 +30,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         return daemonset::layout(board, size);
     }
     let mut scene = Scene::default();
-    let nodes: Vec<&Seat> = board.children(None, Kind::Node).collect();
+    let nodes: Vec<&Slot> = board.children(None, Kind::Node).collect();
     let w = size.w - EDGE - LEFT;
     for seat in &nodes {
         node(&mut scene, board, &set, &seat.item, (FIRST + seat.slot as f64 * ROW, w));
@@ -90,7 +90,7 @@ fn pods(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, (y, w): (
 }
 
 /// The comb: a head with the name, a spine, and tines that reach the pods.
-fn comb(scene: &mut Scene, board: &Board, set: &Rc<Item>, nodes: &[&Seat], w: f64) {
+fn comb(scene: &mut Scene, board: &Board, set: &Rc<Item>, nodes: &[&Slot], w: f64) {
     const SPINE: (f64, f64) = (8.0, 22.0);
     let (l, r, foot) = (EDGE, EDGE + w, START + HEAD_H);
     let (near, far) = (n(l + SPINE.0), n(l + SPINE.1));

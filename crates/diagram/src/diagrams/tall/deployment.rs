@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::super::{NAME_GAP, fact, word};
 use super::{EDGE, START, acts, why};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP, CHIP_PITCH, PodLook};
 use crate::text::{fit, width_of};
@@ -52,9 +52,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let Some(head) = board.root(Kind::Deployment).map(|seat| seat.item.clone()) else {
         return scene;
     };
-    let mut sets: Vec<&Seat> = board.children(Some(&head.key), Kind::ReplicaSet).collect();
+    let mut sets: Vec<&Slot> = board.children(Some(&head.key), Kind::ReplicaSet).collect();
     base::sort::by_key(&mut sets, |seat| std::cmp::Reverse(seat.item.rank));
-    let pods = |seat: &Seat| board.capacity(Some(&seat.item.key), Kind::Pod);
+    let pods = |seat: &Slot| board.capacity(Some(&seat.item.key), Kind::Pod);
     let shown = &sets[..sets.len().min(ROWS_MAX)];
     let w = size.w - 2.0 * EDGE;
     let most = shown.iter().map(|seat| pods(seat)).max().unwrap_or(0);
@@ -93,7 +93,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 /// A revision with its image and its pods, and the places that pods have left.
 fn revision(scene: &mut Scene, board: &Board, set: &Rc<Item>, at: (Room, [f64; 4])) {
     let (room, [x, y, w, h]) = at;
-    let seats: Vec<&Seat> = board.children(Some(&set.key), Kind::Pod).collect();
+    let seats: Vec<&Slot> = board.children(Some(&set.key), Kind::Pod).collect();
     let slots = board.capacity(Some(&set.key), Kind::Pod);
     let place = |slot: usize| {
         let (col, row) = ((slot % room.cols) as f64, (slot / room.cols) as f64);
@@ -125,7 +125,7 @@ fn revision(scene: &mut Scene, board: &Board, set: &Rc<Item>, at: (Room, [f64; 4
             scene.item(pod, at, "capsule", |pen| pen.chip_as(0.0, 0.0, chip, pod.state.mark));
             continue;
         }
-        let bad = matches!(pod.state.mark, Mark::CrashLoop | Mark::Failed);
+        let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
         let look = PodLook { word: Some(word(pod)), bad, tail: true, ..PodLook::default() };
         scene.item(pod, [x + px, y + py, pod_w, 44.0, 22.0], "capsule", |pen| {
             pen.pod(0.0, 0.0, pod_w, 44.0, pod, look);

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::super::fact;
 use super::super::ingress::{is_bad, outcome};
 use super::{EDGE, START, acts};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -46,7 +46,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     };
     let (w, plan) = (size.w - 2.0 * EDGE, Plan::of(size.w));
     visitor(&mut scene, board, &ingress, w);
-    let rules: Vec<&Seat> = board.children(Some(&ingress.key), Kind::Rule).collect();
+    let rules: Vec<&Slot> = board.children(Some(&ingress.key), Kind::Rule).collect();
     let mut y = RULES_Y + board.capacity(Some(&ingress.key), Kind::Rule) as f64 * ROW;
     scene.pen().down(TRUNK, ARCH_Y + ARCH_H, y + RULE_H / 2.0, "edge");
     arch(&mut scene, board, &ingress, w);
@@ -91,7 +91,7 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, w: f64) {
         let by = if runs.is_empty() { "nobody runs it".into() } else { format!("run by {runs}") };
         pen.text(w / 2.0, 44.0, fit(&by, w * 0.7, "t12"), "t12 q m");
     });
-    let certificates: Vec<&Seat> = board.children(Some(&ingress.key), Kind::Secret).collect();
+    let certificates: Vec<&Slot> = board.children(Some(&ingress.key), Kind::Secret).collect();
     let (half, y) = ((w - 58.0) / 2.0, ARCH_Y + 56.0);
     let (left, right) = (EDGE + 24.0, EDGE + 34.0 + half);
     let pen = scene.pen();
@@ -115,8 +115,8 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, w: f64) {
     scene.item(item, [left, y + 28.0, half, 56.0, 4.0], "certificate", |pen| {
         pen.rect(0.0, 0.0, half, 56.0, 4.0, "hit");
         let class = match item.state.mark {
-            Mark::Failed => "t12 b badt",
-            Mark::NotReady => "t12 b warnt",
+            StatusIcon::Failed => "t12 b badt",
+            StatusIcon::NotReady => "t12 b warnt",
             _ => "t12 b",
         };
         pen.fitted(10.0, 14.0, half - 18.0, &item.label, "t12 mono b");
@@ -161,7 +161,7 @@ fn rule(scene: &mut Scene, board: &Board, ingress: &Item, rule: &Rc<Item>, at: (
     let pen = scene.pen();
     pen.across(gate_x + gate_w, pods_x, mid, "edge");
     pen.rect(pods_x, mid - 17.0, pods_w, 34.0, 17.0, "pod p-ready");
-    pen.mark(Mark::Ready, pods_x + 9.0, mid - 7.0, 14.0);
+    pen.mark(StatusIcon::Ready, pods_x + 9.0, mid - 7.0, 14.0);
     let word = if pods == "1" { "pod" } else { "pods" };
     let text = format!("{pods} {word}");
     pen.text(pods_x + 28.0, mid + 4.5, fit(&text, pods_w - 34.0, "t12 b"), "t12 b");

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::super::{fact, job::codes, job::small};
 use super::{EDGE, START, acts};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::pen::n;
 use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
@@ -26,7 +26,7 @@ const WAIT_W: f64 = 40.0;
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(job) = board.root(Kind::Job).map(|seat| seat.item.clone()) else { return scene };
-    let parts: Vec<&Seat> = board.children(Some(&job.key), Kind::Cell).collect();
+    let parts: Vec<&Slot> = board.children(Some(&job.key), Kind::Cell).collect();
     let (w, many) = (size.w - 2.0 * EDGE, parts.len() > ROWS_MAX);
     let per_row = ((w - 16.0) / 30.0).floor().max(1.0) as usize;
     let h = match many {
@@ -57,7 +57,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 /// A part and its last two tries.
 fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (y, w): (f64, f64)) {
     const SEAT: (f64, f64) = (48.0, 40.0);
-    let done = item.state.mark == Mark::Succeeded;
+    let done = item.state.mark == StatusIcon::Succeeded;
     let pods: Vec<&Rc<Item>> =
         board.children(Some(&item.key), Kind::Pod).map(|seat| &seat.item).collect();
     let mid = y + SEAT.1 / 2.0;
@@ -85,7 +85,7 @@ fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (y, w): (f64, f64)) {
             let waited = fit(fact(pod, "waited"), WAIT_W - 6.0, "t12 b");
             scene.pen().text(x - WAIT_W / 2.0, mid - 5.0, waited, "t12 b time m");
         }
-        let bad = matches!(pod.state.mark, Mark::Failed | Mark::CrashLoop);
+        let bad = matches!(pod.state.mark, StatusIcon::Failed | StatusIcon::CrashLoop);
         let look = PodLook { word: Some(&pod.state.note), bad, tail: true, ..PodLook::default() };
         scene.item(pod, [x, y - 1.0, pod_w, 42.0, 21.0], "capsule", |pen| {
             pen.pod(0.0, 0.0, pod_w, 42.0, pod, look);

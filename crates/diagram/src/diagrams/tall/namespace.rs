@@ -6,7 +6,7 @@ use protocol::{Item, Kind};
 
 use super::super::namespace::{limits, neighbours, refused};
 use super::{EDGE, START, acts, why};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP_PITCH, PodLook};
@@ -25,13 +25,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         return scene;
     };
     let w = size.w - 2.0 * EDGE;
-    let of = |kind: Kind| -> Vec<&Seat> { board.children(Some(&own.key), kind).collect() };
-    let workloads: Vec<&Seat> =
+    let of = |kind: Kind| -> Vec<&Slot> { board.children(Some(&own.key), kind).collect() };
+    let workloads: Vec<&Slot> =
         [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet].into_iter().flat_map(of).collect();
     let shown = &workloads[..workloads.len().min(FOLDERS_MAX)];
     let room = Room::of(w - 24.0);
     let things = [Kind::Ingress, Kind::ConfigMap, Kind::Secret, Kind::CronJob];
-    let things: Vec<&Seat> = things.into_iter().flat_map(of).collect();
+    let things: Vec<&Slot> = things.into_iter().flat_map(of).collect();
     let folders = START + 42.0 + things.len().div_ceil(3) as f64 * 30.0;
     let heights: Vec<f64> = shown.iter().map(|seat| room.height(board, &seat.item)).collect();
     let limits_y = folders + heights.iter().map(|h| h + 10.0).sum::<f64>().max(30.0) + 2.0;
@@ -45,7 +45,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let mut y = folders;
     let mut gates = of(Kind::Service);
     for (seat, h) in shown.iter().zip(heights) {
-        let leads = |gate: &&Seat| gate.item.ties.iter().any(|tie| tie.to == seat.item.key);
+        let leads = |gate: &&Slot| gate.item.ties.iter().any(|tie| tie.to == seat.item.key);
         let gate = gates.iter().position(leads).map(|at| gates.remove(at));
         folder(&mut scene, board, &seat.item, (room, [EDGE + 12.0, y, w - 24.0, h]));
         if let Some(gate) = gate {
@@ -67,7 +67,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     limits(&mut scene, &of(Kind::Quota), (EDGE + 12.0, limits_y, w - 24.0));
     let y = why(&mut scene, &board.answer, size.w, foot + 4.0);
     let y = acts(&mut scene, &board.answer, size.w, y);
-    let others: Vec<&Seat> =
+    let others: Vec<&Slot> =
         board.children(None, Kind::Namespace).filter(|seat| seat.item.key != own.key).collect();
     scene.h = neighbours(&mut scene, board, &own, &others, (EDGE, w, y + 8.0, y + 520.0)) + 12.0;
     scene
@@ -149,7 +149,7 @@ fn service(scene: &mut Scene, item: &Rc<Item>, (right, y): (f64, f64)) {
 }
 
 /// What else lies on the plot, three side by side.
-fn sheets(scene: &mut Scene, things: &[&Seat], (y, w): (f64, f64)) {
+fn sheets(scene: &mut Scene, things: &[&Slot], (y, w): (f64, f64)) {
     let each = (w - 24.0) / 3.0;
     for (i, seat) in things.iter().enumerate() {
         let (item, at) = (&seat.item, ((i % 3) as f64 * each, (i / 3) as f64 * 30.0));

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::super::axis::Axis;
 use super::super::fact;
 use super::super::pod::{answer, outline, ruler, runs};
 use super::{EDGE, START, acts};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -29,7 +29,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let probes = |item: &Item| item.facts.iter().filter(|fact| fact.name.ends_with('?')).count();
     let lanes_h: f64 = shown.iter().map(|item| LANE + probes(item) as f64 * PROBE).sum();
     let kinds = [Kind::Volume, Kind::ConfigMap, Kind::Secret];
-    let volumes: Vec<&Seat> =
+    let volumes: Vec<&Slot> =
         kinds.into_iter().flat_map(|kind| board.children(Some(&pod.key), kind)).collect();
     let w = size.w - 2.0 * EDGE;
     let shared_h = 56.0 + volumes.len().div_ceil(2) as f64 * 42.0;
@@ -40,7 +40,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         pen.fitted(INSET, 41.0, w * 0.5, fact(&pod, "place"), "t12 q");
         let word = fit(&pod.state.word, w * 0.4, "t12 b");
         pen.mark(pod.state.mark, w - INSET - width_of(&word, "t12 b") - 20.0, 12.0, 15.0);
-        let bad = matches!(pod.state.mark, Mark::CrashLoop | Mark::Failed);
+        let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
         pen.text(w - INSET, 24.0, word, if bad { "t12 b badt e" } else { "t12 b e" });
     });
     let top = START + HEAD;
@@ -87,7 +87,7 @@ fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, w): (f64, f
 }
 
 /// One address, and the volumes that all containers can mount.
-fn shared(scene: &mut Scene, pod: &Item, volumes: &[&Seat], [x, y, w, h]: [f64; 4]) {
+fn shared(scene: &mut Scene, pod: &Item, volumes: &[&Slot], [x, y, w, h]: [f64; 4]) {
     let pen = scene.pen();
     pen.rect(x, y, w, h, 20.0, "trayf");
     pen.text(x + 14.0, y + 20.0, "Shared by all containers", "t12 b");

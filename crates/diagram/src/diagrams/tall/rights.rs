@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use protocol::{Fit, Item, Kind, Mark};
+use protocol::{Fit, Item, Kind, StatusIcon};
 
 use super::super::fact;
 use super::{EDGE, START, acts};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -23,8 +23,8 @@ struct Columns {
 /// Lays it out.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let rows: Vec<&Seat> = board.children(None, Kind::Binding).collect();
-    let asked = |seat: &&&Seat| seat.item.facts.iter().any(|fact| fact.name == "asked");
+    let rows: Vec<&Slot> = board.children(None, Kind::Binding).collect();
+    let asked = |seat: &&&Slot| seat.item.facts.iter().any(|fact| fact.name == "asked");
     let Some(first) = rows.iter().find(asked).or(rows.first()) else { return scene };
     let slots = board.capacity(None, Kind::Binding) as f64;
     let w = size.w - 2.0 * EDGE;
@@ -91,7 +91,7 @@ fn binding(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), columns: Colu
         } else if width_of(&tag.value, ink) <= own {
             pen.text(x + own / 2.0, top + 17.5, tag.value.as_str(), ink);
         } else {
-            pen.mark(Mark::Succeeded, x + own / 2.0 - 7.0, top + 6.0, 14.0);
+            pen.mark(StatusIcon::Succeeded, x + own / 2.0 - 7.0, top + 6.0, 14.0);
         }
     }
 }

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use protocol::{Fit, Item, Kind, Mark};
+use protocol::{Fit, Item, Kind, StatusIcon};
 
 use super::super::fact;
 use super::{EDGE, START, acts};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP, CHIP_PITCH, PodLook};
 use crate::text::fit;
@@ -27,7 +27,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     };
     let w = size.w - 2.0 * EDGE;
     let gate = clients(&mut scene, board, &service, w);
-    let pods: Vec<&Seat> = board.children(Some(&service.key), Kind::Pod).collect();
+    let pods: Vec<&Slot> = board.children(Some(&service.key), Kind::Pod).collect();
     let slots = board.capacity(Some(&service.key), Kind::Pod);
     let first = inside(&mut scene, &service, gate + GATE_H + 14.0);
     let foot = if slots > ROWS_MAX {
@@ -59,7 +59,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 /// Who asks: somebody outside through numbered doors, and pods. Returns where the gate stands.
 fn clients(scene: &mut Scene, board: &Board, service: &Rc<Item>, w: f64) -> f64 {
     const SHOWN: usize = 2;
-    let seats: Vec<&Seat> = board.children(None, Kind::Client).collect();
+    let seats: Vec<&Slot> = board.children(None, Kind::Client).collect();
     let door = service.tags.iter().position(|tag| tag.key == "the Service").unwrap_or(0);
     let outside = door > 0;
     let gate = START + if outside || !seats.is_empty() { 104.0 } else { 30.0 };
@@ -141,8 +141,8 @@ fn backend(scene: &mut Scene, service: &Item, pod: &Rc<Item>, (y, gate, w): (f64
         scene.route_only(&service.key, &pod.key, &way);
     }
     let word = match (pod.state.mark, fact(pod, "IP")) {
-        (Mark::Ready, "") => "no address",
-        (Mark::Ready, address) => address,
+        (StatusIcon::Ready, "") => "no address",
+        (StatusIcon::Ready, address) => address,
         _ => pod.state.word.as_str(),
     };
     let look = PodLook { word: Some(word), ..PodLook::default() };
@@ -166,7 +166,7 @@ fn backend(scene: &mut Scene, service: &Item, pod: &Rc<Item>, (y, gate, w): (f64
 }
 
 /// Many pods: chips below the gate.
-fn crowd(scene: &mut Scene, service: &Item, pods: &[&Seat], (y, w): (f64, f64)) -> f64 {
+fn crowd(scene: &mut Scene, service: &Item, pods: &[&Slot], (y, w): (f64, f64)) -> f64 {
     const ZOOM: f64 = 1.25;
     let pitch = (CHIP_PITCH.0 * ZOOM, CHIP_PITCH.1 * ZOOM);
     let chip = (CHIP.0 * ZOOM, CHIP.1 * ZOOM);

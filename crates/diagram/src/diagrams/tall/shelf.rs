@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::super::fact;
 use super::{EDGE, START, acts, why};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::marks::mark_name;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
@@ -38,7 +38,7 @@ struct Pile {
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(node) = board.root(Kind::Node).map(|seat| seat.item.clone()) else { return scene };
-    let pods: Vec<&Seat> = board.children(Some(&node.key), Kind::Pod).collect();
+    let pods: Vec<&Slot> = board.children(Some(&node.key), Kind::Pod).collect();
     let waiting = board.root(Kind::Pod).map(|seat| seat.item.clone());
     let w = size.w - 2.0 * EDGE;
     let high = (size.h - RIM - LIP - 90.0).clamp(HIGH.0, HIGH.1);
@@ -98,7 +98,7 @@ fn block(scene: &mut Scene, item: &Rc<Item>, pile: Pile, foot: f64) -> f64 {
     let (ask, used) = (number(gauge(name)), number(gauge(&format!("{name} in use"))));
     let h = (ask * scale).max(5.0).min((foot - RIM).max(1.0));
     let killed = name == "Memory" && item.state.word == "OOMKilled";
-    let draw = |pen: &mut crate::Pen, ox: f64, oy: f64| {
+    let draw = |pen: &mut crate::Painter, ox: f64, oy: f64| {
         let corner = 10.0_f64.min(h / 2.0 - 1.0).max(0.0);
         pen.rect(ox, oy, w, h - 2.0, corner, if killed { "card bad" } else { "pod" });
         if h < NAMED {
@@ -113,7 +113,7 @@ fn block(scene: &mut Scene, item: &Rc<Item>, pile: Pile, foot: f64) -> f64 {
         pen.text(ox + w - 10.0, base, text.clone(), "t12 q e");
         if killed {
             let mark = ox + w - 28.0 - width_of(&text, "t12");
-            pen.mark(Mark::Failed, mark, base - 11.0, 14.0);
+            pen.mark(StatusIcon::Failed, mark, base - 11.0, 14.0);
         }
         if h >= USED {
             let share = if ask > 0.0 { (used / ask).min(1.0) } else { 0.0 };
@@ -140,7 +140,7 @@ fn on_top(scene: &mut Scene, pod: &Rc<Item>, pile: Pile, foot: f64) {
     let top = (foot - wants * scale).clamp(RIM - ABOVE + 22.0, RIM - 16.0);
     let h = (foot - top).max(46.0);
     scene.item(pod, [x, top, w, h, 10.0], "capsule", |pen| {
-        pen.rect(0.0, 0.0, w, h, 10.0, format!("pod p-{}", mark_name(Mark::Pending)));
+        pen.rect(0.0, 0.0, w, h, 10.0, format!("pod p-{}", mark_name(StatusIcon::Pending)));
         pen.rect(0.0, 0.0, w, RIM - top, 10.0, "over");
         let base = (RIM - top + h) / 2.0 + 5.0;
         let text = fit(&format!("asks for {text}"), w * 0.55, "t12");

@@ -1,6 +1,6 @@
 //! StatefulSet, narrow: a row for each ordinal, from the pod with its name to its claim and disk.
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::super::statefulset::{self, Chain};
 use super::super::{NAME_GAP, fact, word};
@@ -58,7 +58,7 @@ fn ordinal(scene: &mut Scene, set: &Item, chain: &Chain, (y, w, disks): (f64, f6
     scene.pen().across(x + w, disks, y + 18.0, line);
     let (dns, address) = match &chain.pod {
         Some(pod) => {
-            let bad = matches!(pod.state.mark, Mark::CrashLoop | Mark::Failed);
+            let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
             let look = PodLook { word: Some(word(pod)), bad, ..PodLook::default() };
             scene.item(pod, [x, y, w, 44.0, 22.0], "capsule", |pen| {
                 pen.pod(0.0, 0.0, w, 44.0, pod, look);

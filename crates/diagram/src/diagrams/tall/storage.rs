@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Mark};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::super::fact;
 use super::super::storage::{COLUMNS_MAX, pins, small};
 use super::{EDGE, START, acts};
-use crate::board::{Board, Seat};
+use crate::board::{Board, Slot};
 use crate::marks::mark_name;
 use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
@@ -28,8 +28,8 @@ struct Row {
 /// Lays it out.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let claims: Vec<&Seat> = board.children(None, Kind::Claim).collect();
-    let free: Vec<&Seat> = board.children(None, Kind::Volume).collect();
+    let claims: Vec<&Slot> = board.children(None, Kind::Claim).collect();
+    let free: Vec<&Slot> = board.children(None, Kind::Volume).collect();
     let taken = board.capacity(None, Kind::Claim);
     let slots = taken + board.capacity(None, Kind::Volume);
     let classes = board.capacity(None, Kind::StorageClass).clamp(1, 3) as f64 * 58.0;
@@ -44,7 +44,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         for seat in &claims {
             let (item, at) = (&seat.item, row(seat.slot));
             match board.children(Some(&item.key), Kind::Volume).next() {
-                Some(disk) if item.state.mark == Mark::Off => {
+                Some(disk) if item.state.mark == StatusIcon::Off => {
                     left_over(&mut scene, &disk.item, at);
                     scene.stand_in(&item.key, &disk.item.key);
                 }
@@ -89,7 +89,7 @@ fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, at: Row) {
     if let Some(seat) = disk {
         return drum(scene, &seat.item, [x + 14.0, y + 44.0, w - 28.0, h - 56.0]);
     }
-    let (pen, bad) = (scene.pen(), item.state.mark == Mark::Failed);
+    let (pen, bad) = (scene.pen(), item.state.mark == StatusIcon::Failed);
     pen.glyph(format!("m-{}", mark_name(item.state.mark)), EDGE, y + 48.0, 16.0);
     let word = fit(&item.state.word, pod_w - 24.0, "t13 b");
     pen.text(EDGE + 22.0, y + 61.0, word, if bad { "t13 b badt" } else { "t13 b" });
@@ -140,7 +140,7 @@ fn to_come(scene: &mut Scene, w: f64) -> f64 {
 fn kinds(scene: &mut Scene, board: &Board, (y, w): (f64, f64)) -> f64 {
     const SHOWN_MAX: usize = 3;
     const H: f64 = 50.0;
-    let classes: Vec<&Seat> = board.children(None, Kind::StorageClass).collect();
+    let classes: Vec<&Slot> = board.children(None, Kind::StorageClass).collect();
     let Some(first) = classes.first() else {
         scene.pen().rect(EDGE, y, w, 32.0, 8.0, "trayf");
         scene.pen().text(EDGE + 12.0, y + 20.5, "No StorageClass: nobody makes disks.", "t13 q");

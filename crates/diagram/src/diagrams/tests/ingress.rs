@@ -1,6 +1,6 @@
 //! Ingresses of any shape.
 
-use protocol::{Item, Kind, Mark, Op, State};
+use protocol::{Item, Kind, Op, State, StatusIcon};
 
 use super::{check, check_still, item, up};
 use crate::diagrams::View;
@@ -13,7 +13,7 @@ fn ingress(paths: usize, certificates: usize, bad: usize) -> Vec<Op> {
     ops.extend((0..paths).flat_map(|n| path(n, n < bad)));
     for n in 0..certificates {
         let word = "expired 400 days ago".into();
-        let state = State { mark: Mark::Failed, word, note: String::new() };
+        let state = State { mark: StatusIcon::Failed, word, note: String::new() };
         let key = format!("secret/default/tls#{n}.a-rather-long-host.shop.example");
         ops.push(up(Item { state, ..item(&key, Kind::Secret, Some(INGRESS)) }));
     }
@@ -25,11 +25,11 @@ fn path(n: usize, bad: bool) -> [Op; 2] {
     let key = format!("{INGRESS}#{n}");
     let state = match bad {
         true => State {
-            mark: Mark::Failed,
+            mark: StatusIcon::Failed,
             word: "503".into(),
             note: "its Service storefront-backend has no ready pod at this moment".into(),
         },
-        false => State { mark: Mark::Ready, word: "200".into(), note: String::new() },
+        false => State { mark: StatusIcon::Ready, word: "200".into(), note: String::new() },
     };
     let rule = Item {
         name: "a-rather-long-host.shop.example".into(),

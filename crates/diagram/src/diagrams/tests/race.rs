@@ -1,40 +1,45 @@
 //! Lanes with few and with many requests, nodes and events.
 
-use protocol::{Item, Kind, Mark, Op, Stretch};
+use protocol::{Item, Kind, Op, StatusIcon, TimeRange};
 
 use super::{check, check_still, item, up};
 use crate::diagrams::View;
 
 const SERVICE: &str = "service/default/a-storefront-with-a-long-name";
 
-fn span(from: u64, to: Option<u64>, mark: Mark, word: &str) -> Stretch {
-    Stretch { from: from * 1_000, to: to.map(|to| to * 1_000), mark, word: word.into() }
+fn span(from: u64, to: Option<u64>, mark: StatusIcon, word: &str) -> TimeRange {
+    TimeRange { from: from * 1_000, to: to.map(|to| to * 1_000), mark, word: word.into() }
 }
 
 fn race(nodes: usize, lost: u64, closed: u64) -> Vec<Op> {
-    let mut head = vec![span(0, Some(10_000), Mark::Plain, ""), span(9_000, None, Mark::Plain, "")];
-    head.extend((0..40).map(|n| span(n * 200, Some(n * 200 + 200), Mark::Ready, "2 requests")));
-    head.extend((0..lost).map(|n| span(closed + n * 20, None, Mark::Failed, "lost")));
-    head.push(span(closed + 900, None, Mark::Plain, "from here on to other pods"));
+    let mut head = vec![
+        span(0, Some(10_000), StatusIcon::Plain, ""),
+        span(9_000, None, StatusIcon::Plain, ""),
+    ];
+    head.extend(
+        (0..40).map(|n| span(n * 200, Some(n * 200 + 200), StatusIcon::Ready, "2 requests")),
+    );
+    head.extend((0..lost).map(|n| span(closed + n * 20, None, StatusIcon::Failed, "lost")));
+    head.push(span(closed + 900, None, StatusIcon::Plain, "from here on to other pods"));
     let mut ops = vec![up(Item { spans: head, ..item(SERVICE, Kind::Service, None) })];
-    let mut lane = |key: &str, kind: Kind, spans: Vec<Stretch>| {
+    let mut lane = |key: &str, kind: Kind, spans: Vec<TimeRange>| {
         ops.push(up(Item { spans, ..item(key, kind, Some(SERVICE)) }));
     };
-    let answers = span(0, Some(closed), Mark::Ready, "answers");
+    let answers = span(0, Some(closed), StatusIcon::Ready, "answers");
     lane(
         "pod/a",
         Kind::Pod,
-        vec![answers, span(closed, Some(closed + 60), Mark::Failed, "closed")],
+        vec![answers, span(closed, Some(closed + 60), StatusIcon::Failed, "closed")],
     );
-    let event = |at: u64, word: &str| span(at, None, Mark::Plain, word);
+    let event = |at: u64, word: &str| span(at, None, StatusIcon::Plain, word);
     lane("part/kubelet/n", Kind::Kubelet, vec![event(closed, "asks it to stop")]);
     lane("part/api", Kind::ApiServer, vec![event(1_000, "deleted by replicaset-controller")]);
     let off = event(1_100, "takes it off the list: nodes hear of it later");
     lane("part/endpoints", Kind::ControllerManager, vec![off]);
     for n in 0..nodes {
         let known = 1_200 + n as u64 * 2_000;
-        let old = span(0, Some(known), Mark::NotReady, "old rules: still sends here");
-        let new = span(known, None, Mark::Ready, "new rules");
+        let old = span(0, Some(known), StatusIcon::NotReady, "old rules: still sends here");
+        let new = span(known, None, StatusIcon::Ready, "new rules");
         lane(&format!("part/kube-proxy/n{n}"), Kind::KubeProxy, vec![old, new]);
     }
     ops

@@ -1,6 +1,6 @@
 //! Any number of groups, with all ways open or some shut.
 
-use protocol::{Fact, Item, Kind, Mark, Op, State, Tie};
+use protocol::{Edge, Fact, Item, Kind, Op, State, StatusIcon};
 
 use super::{check, check_still, item, up};
 use crate::diagrams::View;
@@ -17,9 +17,9 @@ fn reach(groups: usize, policies: usize, bad: bool) -> Vec<Op> {
         for (n, to) in ends.iter().enumerate() {
             let key = format!("way/{}>{}", from.key, to.key);
             let chosen = bad && from.key.ends_with("-0") && n == 1;
-            let mark = if chosen { Mark::Failed } else { Mark::Ready };
+            let mark = if chosen { StatusIcon::Failed } else { StatusIcon::Ready };
             let state = State { mark, word: "port 80, 8080 only".into(), note: String::new() };
-            let ties = vec![Tie { to: to.key.clone(), word: String::new(), live: !chosen }];
+            let ties = vec![Edge { to: to.key.clone(), word: String::new(), live: !chosen }];
             let long = "neither default-deny nor a-policy-with-a-long-name lets it out to anybody";
             let fact = |name: &str, value: &str| Fact {
                 name: name.into(),

@@ -1,6 +1,6 @@
 //! Claims, disks and classes in any number.
 
-use protocol::{Item, Kind, Mark, Op, State};
+use protocol::{Item, Kind, Op, State, StatusIcon};
 
 use super::{check, check_still, item, up};
 use crate::diagrams::View;
@@ -9,11 +9,12 @@ fn storage(claims: usize, free: usize, classes: usize) -> Vec<Op> {
     let mut ops = Vec::new();
     for n in 0..claims {
         let key = format!("persistentvolumeclaim/default/a-claim-with-a-long-name-{n}");
-        let (mark, word) = [(Mark::Ready, "bound"), (Mark::Failed, "no disk fits")][n % 2];
+        let (mark, word) =
+            [(StatusIcon::Ready, "bound"), (StatusIcon::Failed, "no disk fits")][n % 2];
         let note = "it names the class shared, which does not exist".into();
         let state = State { mark, word: word.into(), note };
         ops.push(up(Item { state, ..item(&key, Kind::Claim, None) }));
-        if mark == Mark::Ready {
+        if mark == StatusIcon::Ready {
             ops.push(up(item(&format!("persistentvolume/pvc-{n}"), Kind::Volume, Some(&key))));
             ops.push(up(item(&format!("pod/default/p{n}"), Kind::Pod, Some(&key))));
         }

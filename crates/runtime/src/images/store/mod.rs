@@ -22,7 +22,7 @@ use crate::server::Desk;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Store {
     /// Its language.
-    pub speaks: Speaks,
+    pub speaks: DbProtocol,
     /// The folder of its files.
     pub folder: Str,
     /// Settings, each a name and its value.
@@ -31,7 +31,7 @@ pub struct Store {
 
 /// The language of a database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Speaks {
+pub enum DbProtocol {
     /// redis
     Keys,
     /// MySQL and MariaDB
@@ -46,16 +46,16 @@ pub enum Speaks {
     Guestbook,
 }
 
-impl Speaks {
+impl DbProtocol {
     /// The language that `images.txt` calls so.
-    pub fn of(name: &str) -> Option<Speaks> {
+    pub fn of(name: &str) -> Option<DbProtocol> {
         Some(match name {
-            "keys" => Speaks::Keys,
-            "mysql" => Speaks::Mysql,
-            "postgres" => Speaks::Postgres,
-            "documents" => Speaks::Documents,
-            "backup" => Speaks::Backup,
-            "guestbook" => Speaks::Guestbook,
+            "keys" => DbProtocol::Keys,
+            "mysql" => DbProtocol::Mysql,
+            "postgres" => DbProtocol::Postgres,
+            "documents" => DbProtocol::Documents,
+            "backup" => DbProtocol::Backup,
+            "guestbook" => DbProtocol::Guestbook,
             _ => return None,
         })
     }
@@ -129,14 +129,14 @@ impl Store {
     pub fn answer(&self, text: &str, at: &mut Desk<'_>) -> Result<String, (Str, u16)> {
         let question = Question::read(text);
         match self.speaks {
-            Speaks::Keys => keys::answer(self, question, text, at),
-            Speaks::Mysql | Speaks::Postgres => Ok(match question {
+            DbProtocol::Keys => keys::answer(self, question, text, at),
+            DbProtocol::Mysql | DbProtocol::Postgres => Ok(match question {
                 Some(question) => tables::answer(self, &question, at),
                 None => String::new(),
             }),
-            Speaks::Guestbook => Ok(String::new()),
-            Speaks::Backup => Ok(self.backup(&at.files)),
-            Speaks::Documents => Ok(match question {
+            DbProtocol::Guestbook => Ok(String::new()),
+            DbProtocol::Backup => Ok(self.backup(&at.files)),
+            DbProtocol::Documents => Ok(match question {
                 Some(question) => documents::answer(self, &question, at),
                 None => String::new(),
             }),

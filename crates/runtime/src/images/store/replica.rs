@@ -12,7 +12,7 @@ use shell::bytes;
 use shell::commands::archive::{self, Member};
 use shell::files::{Files, Kind, Node};
 
-use super::{Question, Speaks, Store, WORD, escape, unescape};
+use super::{DbProtocol, Question, Store, WORD, escape, unescape};
 use crate::image::hex;
 
 /// How a replica's question begins; a digest of what it has follows.
@@ -103,7 +103,7 @@ impl Store {
     }
 
     pub(super) fn source(&self, files: &Files<'_>) -> Option<Source> {
-        (self.speaks == Speaks::Mysql).then_some(())?;
+        (self.speaks == DbProtocol::Mysql).then_some(())?;
         let text = files.read(&format!("{}/master.info", self.folder))?;
         let mut lines = text.lines().map(unescape);
         Some(Source {

@@ -9,7 +9,7 @@ mod select;
 mod show;
 
 use super::sql::{Cell, Reader, Row, Token, Wrong, holds, statements, value};
-use super::{BYTES_MAX, Question, Speaks, Store, WORD, escape, unescape};
+use super::{BYTES_MAX, DbProtocol, Question, Store, WORD, escape, unescape};
 use crate::server::Desk;
 
 /// What a statement gives.
@@ -40,7 +40,7 @@ struct Session<'a, 'b> {
 }
 
 pub fn answer(store: &Store, question: &Question, desk: &mut Desk<'_>) -> String {
-    let mysql = store.speaks == Speaks::Mysql;
+    let mysql = store.speaks == DbProtocol::Mysql;
     let own = store.setting("user").find(|user| !user.contains(' ') && !user.is_empty());
     let user = match question.user.as_str() {
         "" if mysql => "root",

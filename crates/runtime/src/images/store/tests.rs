@@ -3,10 +3,10 @@
 use base::Str;
 use shell::files::Tree;
 
-use super::{Question, Speaks, Store, WORD};
+use super::{DbProtocol, Question, Store, WORD};
 use crate::server::testing::at_desk;
 
-fn ask(disk: &mut Tree, speaks: Speaks, set: &[&str], question: &Question) -> String {
+fn ask(disk: &mut Tree, speaks: DbProtocol, set: &[&str], question: &Question) -> String {
     let store = Store {
         speaks,
         folder: "/data".into(),
@@ -19,7 +19,7 @@ fn ask(disk: &mut Tree, speaks: Speaks, set: &[&str], question: &Question) -> St
 }
 
 /// Runs statements one after the other, and compares what the last one prints.
-fn check(speaks: Speaks, database: &str, pretty: bool, lines: &[&str], want: &str) {
+fn check(speaks: DbProtocol, database: &str, pretty: bool, lines: &[&str], want: &str) {
     let mut disk = Tree::new();
     let mut last = String::new();
     for text in lines {
@@ -37,7 +37,7 @@ fn check(speaks: Speaks, database: &str, pretty: bool, lines: &[&str], want: &st
 
 #[test]
 fn redis_keeps_texts_lists_sets_and_maps() {
-    let run = |lines: &[&str], want: &str| check(Speaks::Keys, "", true, lines, want);
+    let run = |lines: &[&str], want: &str| check(DbProtocol::Keys, "", true, lines, want);
     run(&["set a 'b c'", "get a"], "\"b c\"\n");
     run(&["get a"], "(nil)\n");
     run(&["incr n", "incrby n 4"], "(integer) 5\n");
@@ -53,7 +53,7 @@ fn redis_keeps_texts_lists_sets_and_maps() {
     );
     run(&["rpush a 1 2", "rpoplpush a b", "lrange b 0 -1"], "1) \"2\"\n");
     run(&["fly"], "(error) ERR unknown command 'fly', with args beginning with: \n");
-    check(Speaks::Keys, "", false, &["set a 1", "get a"], "1\n");
+    check(DbProtocol::Keys, "", false, &["set a 1", "get a"], "1\n");
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn redis_tells_its_settings_and_hands_on_to_its_leader() {
     let mut disk = Tree::new();
     let mut run = |set: &[&str], text: &str| {
         let question = Question { pretty: true, text: text.into(), ..Question::default() };
-        ask(&mut disk, Speaks::Keys, set, &question)
+        ask(&mut disk, DbProtocol::Keys, set, &question)
     };
     let set = ["maxmemory 2mb", "maxmemory-policy allkeys-lru"];
     assert_eq!(run(&set, "CONFIG GET maxmemory"), "1) \"maxmemory\"\n2) \"2097152\"\n");
@@ -75,7 +75,7 @@ fn redis_tells_its_settings_and_hands_on_to_its_leader() {
 
 #[test]
 fn mysql_keeps_databases_and_tables() {
-    let run = |lines: &[&str], want: &str| check(Speaks::Mysql, "", false, lines, want);
+    let run = |lines: &[&str], want: &str| check(DbProtocol::Mysql, "", false, lines, want);
     let make = "create database test; create table test.m (id int auto_increment, text varchar(250), primary key (id));";
     let fill = "insert into test.m (text) values ('hello'), ('it''s')";
     run(&["SELECT 1"], "1\n1\n");
@@ -103,7 +103,7 @@ fn mysql_keeps_databases_and_tables() {
     );
     run(&["create table t (a int)"], "!ERROR 1046 (3D000) at line 1: No database selected\n");
     check(
-        Speaks::Mysql,
+        DbProtocol::Mysql,
         "shop",
         true,
         &["create table t (a int)", "insert into t values (7)", "select * from t"],
@@ -113,7 +113,7 @@ fn mysql_keeps_databases_and_tables() {
 
 #[test]
 fn postgres_draws_its_tables() {
-    let run = |lines: &[&str], want: &str| check(Speaks::Postgres, "shop", false, lines, want);
+    let run = |lines: &[&str], want: &str| check(DbProtocol::Postgres, "shop", false, lines, want);
     let make = "create table users (id serial primary key, name text not null)";
     run(&[make], "CREATE TABLE\n");
     run(&[make, "insert into users (name) values ('alice')"], "INSERT 0 1\n");
@@ -140,20 +140,20 @@ fn a_wrong_password_is_refused() {
             Question { password: password.into(), text: "select 1".into(), ..Question::default() };
         ask(&mut disk, speaks, &["password secret", "database postgres"], &question)
     };
-    assert_eq!(run(Speaks::Mysql, "secret"), "1\n1\n");
+    assert_eq!(run(DbProtocol::Mysql, "secret"), "1\n1\n");
     assert_eq!(
-        run(Speaks::Mysql, "guess"),
+        run(DbProtocol::Mysql, "guess"),
         "!ERROR 1045 (28000): Access denied for user 'root'@'10.244.0.9' (using password: YES)\n"
     );
     assert!(
-        run(Speaks::Postgres, "guess")
+        run(DbProtocol::Postgres, "guess")
             .contains("password authentication failed for user \"postgres\"")
     );
 }
 
 #[test]
 fn mongo_keeps_documents() {
-    let run = |lines: &[&str], want: &str| check(Speaks::Documents, "", false, lines, want);
+    let run = |lines: &[&str], want: &str| check(DbProtocol::Documents, "", false, lines, want);
     let put = "db.pets.insertMany([{name: 'Rex', legs: 4}, {name: \"Tweety\", legs: 2}])";
     run(&["db.runCommand({ping: 1})"], "{ ok: 1 }\n");
     run(&[put, "db.pets.countDocuments({legs: 4})"], "1\n");
@@ -168,7 +168,7 @@ fn what_is_kept_has_a_limit() {
     let long = "x".repeat(40_000);
     let mut put = |key: &str| {
         let question = Question { text: format!("set {key} {long}"), ..Question::default() };
-        ask(&mut disk, Speaks::Keys, &[], &question)
+        ask(&mut disk, DbProtocol::Keys, &[], &question)
     };
     assert_eq!(put("a"), "OK\n");
     assert!(put("b").starts_with("OOM command not allowed"));

@@ -7,10 +7,10 @@ use api::Kind;
 use api::core::v1::{Node, Pod};
 use api::object::Key;
 use base::{BTreeMap, Instant};
-use protocol::{Colour, Count, Grid, GridBlock, Grouping, Mark, Sight};
+use protocol::{Colour, Count, Grid, GridBlock, GridOptions, Grouping, StatusIcon};
 
 use super::census::Census;
-use crate::diagrams::Look;
+use crate::diagrams::DiagramContext;
 use crate::diagrams::shelf::{bytes, milli};
 use crate::item::key_of;
 use crate::order::counted;
@@ -24,7 +24,8 @@ const CELLS_MAX: usize = 6_000;
 /// Groups that have blocks of their own: the largest.
 const GROUPS_MAX: usize = 40;
 /// The marks of the four shades of a status.
-const MARKS: [Mark; 4] = [Mark::Ready, Mark::Creating, Mark::NotReady, Mark::Failed];
+const MARKS: [StatusIcon; 4] =
+    [StatusIcon::Ready, StatusIcon::Creating, StatusIcon::NotReady, StatusIcon::Failed];
 /// Where the shades of an amount part: seconds, hundredths of a node, and what a pod asks for.
 const AGES: [u64; 3] = [60, 600, 3_600];
 const SHARES: [u64; 3] = [25, 50, 80];
@@ -38,7 +39,7 @@ pub struct Tally {
     /// How many are in trouble.
     pub bad: usize,
     /// The worst status of them.
-    pub worst: Mark,
+    pub worst: StatusIcon,
     /// The one group among several that has them all.
     pub place: Option<String>,
 }
@@ -56,7 +57,7 @@ struct Thing<'a> {
 type Groups<'a> = Vec<(String, Vec<Thing<'a>>)>;
 
 /// The cells as somebody wants to see them.
-pub fn grid(look: &Look<'_>, census: &Census) -> (Grid, Tally) {
+pub fn grid(look: &DiagramContext<'_>, census: &Census) -> (Grid, Tally) {
     let (info, groups) = match look.sight.group {
         Grouping::Zone => (Node::INFO, nodes(look, census)),
         Grouping::Owner | Grouping::Namespace => (Pod::INFO, pods(look, census)),
@@ -85,7 +86,7 @@ pub fn grid(look: &Look<'_>, census: &Census) -> (Grid, Tally) {
     (grid, tally)
 }
 
-fn nodes<'a>(look: &Look<'a>, census: &Census) -> Groups<'a> {
+fn nodes<'a>(look: &DiagramContext<'a>, census: &Census) -> Groups<'a> {
     let mut zones: BTreeMap<&str, Vec<Thing>> = BTreeMap::new();
     for (key, node) in look.world.all::<Node>() {
         let (load, has) = (census.load(&key.name), &node.status.allocatable);
@@ -120,13 +121,13 @@ fn nodes<'a>(look: &Look<'a>, census: &Census) -> Groups<'a> {
     groups
 }
 
-fn pods<'a>(look: &Look<'_>, census: &'a Census) -> Groups<'a> {
+fn pods<'a>(look: &DiagramContext<'_>, census: &'a Census) -> Groups<'a> {
     let mut groups: BTreeMap<(&str, &str), Vec<Thing>> = BTreeMap::new();
     for (key, pod) in &census.pods {
         let trouble = match pod.mark {
-            Mark::Ready | Mark::Succeeded => 0,
-            Mark::Creating | Mark::Terminating => 1,
-            Mark::Pending | Mark::NotReady => 2,
+            StatusIcon::Ready | StatusIcon::Succeeded => 0,
+            StatusIcon::Creating | StatusIcon::Terminating => 1,
+            StatusIcon::Pending | StatusIcon::NotReady => 2,
             _ => 3,
         };
         let shade = match look.sight.colour {
@@ -158,7 +159,7 @@ fn youth(now: Instant, born: Option<Instant>) -> usize {
 }
 
 /// What the shades mean, with nothing counted yet.
-fn shades(Sight { colour, group }: Sight) -> Vec<Count> {
+fn shades(GridOptions { colour, group }: GridOptions) -> Vec<Count> {
     let words = match (colour, group == Grouping::Zone) {
         (Colour::Status, true) => ["ready", "start or stop pods", "with failing pods", "down"],
         (Colour::Status, false) => ["ready or done", "start or stop", "not ready", "fail"],
@@ -169,7 +170,7 @@ fn shades(Sight { colour, group }: Sight) -> Vec<Count> {
             ["ask for none", "under 256 MiB", "under 1 GiB", "1 GiB or more"]
         }
     };
-    let marks = if colour == Colour::Status { MARKS } else { [Mark::Plain; 4] };
+    let marks = if colour == Colour::Status { MARKS } else { [StatusIcon::Plain; 4] };
     words
         .into_iter()
         .zip(marks)

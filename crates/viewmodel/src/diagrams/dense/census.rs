@@ -3,7 +3,7 @@
 use api::core::v1::Pod;
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, HashMap, Instant, Str};
-use protocol::Mark;
+use protocol::StatusIcon;
 
 use crate::diagrams::Subject;
 use crate::diagrams::shelf::{bytes, milli};
@@ -28,7 +28,7 @@ pub struct Counted {
     /// The name of its workload; empty where it has none.
     pub owner: Str,
     /// Its status.
-    pub mark: Mark,
+    pub mark: StatusIcon,
     /// When it was made.
     pub born: Option<Instant>,
     /// Thousandths of a core and bytes that it asks for.
@@ -89,9 +89,9 @@ impl Census {
         let load = self.loads.entry(pod.node.clone()).or_default();
         match pod.mark {
             // One that has ended takes no room.
-            Mark::Succeeded | Mark::Failed => return load,
-            Mark::Creating | Mark::Terminating => load.moving += sign,
-            Mark::CrashLoop => load.failing += sign,
+            StatusIcon::Succeeded | StatusIcon::Failed => return load,
+            StatusIcon::Creating | StatusIcon::Terminating => load.moving += sign,
+            StatusIcon::CrashLoop => load.failing += sign,
             _ => {}
         }
         for (sum, ask) in load.asks.iter_mut().zip(pod.asks) {

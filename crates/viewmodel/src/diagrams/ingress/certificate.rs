@@ -3,11 +3,11 @@
 use api::core::v1::Secret;
 use api::object::Key;
 use base::{Duration, Instant, Str};
-use network::{Certificate, Distrust};
-use protocol::{Answer, Item, Kind, Mark, State};
+use network::{Certificate, CertificateError};
+use protocol::{Answer, Item, Kind, State, StatusIcon};
 
 use super::front::{Front, Secured};
-use crate::diagrams::{Look, count, help, in_namespace, marked};
+use crate::diagrams::{DiagramContext, count, help, in_namespace, marked};
 use crate::item::{fact, key_of, plain, state};
 
 /// Hosts whose certificates are looked at.
@@ -27,7 +27,7 @@ pub struct Shown {
 }
 
 /// The certificate of each host that has one.
-pub fn all(look: &Look<'_>, front: &Front) -> Vec<Shown> {
+pub fn all(look: &DiagramContext<'_>, front: &Front) -> Vec<Shown> {
     let mut found: Vec<Shown> = Vec::new();
     for one in &front.secured {
         if found.len() < SHOWN_MAX && !found.iter().any(|known| known.host == one.host) {
@@ -38,7 +38,7 @@ pub fn all(look: &Look<'_>, front: &Front) -> Vec<Shown> {
 }
 
 fn shown(
-    look: &Look<'_>,
+    look: &DiagramContext<'_>,
     namespace: &Str,
     Secured { host, secret, text: named }: &Secured,
 ) -> Shown {
@@ -67,10 +67,10 @@ fn shown(
         }
     };
     let state = match &wrong {
-        Some((word, _)) => state(Mark::Failed, word.as_str()),
+        Some((word, _)) => state(StatusIcon::Failed, word.as_str()),
         None => {
             let days = days.unwrap_or(0);
-            let mark = if days < SOON { Mark::NotReady } else { Mark::Ready };
+            let mark = if days < SOON { StatusIcon::NotReady } else { StatusIcon::Ready };
             state(mark, format!("{} more {}", days, if days == 1 { "day" } else { "days" }))
         }
     };
@@ -82,20 +82,25 @@ fn shown(
         let cure = fitting(look, &key, &asked)
             .map(|other| named.put(format!("Take {other}"), "", &format!("\"{other}\"")));
         let help = cure.or_else(|| exists.then(look_at)).into_iter().collect();
-        Answer { help, ..marked(Mark::Failed, text) }
+        Answer { help, ..marked(StatusIcon::Failed, text) }
     });
     let names = own.map(|own| own.names).unwrap_or_default();
     Shown { host: host.clone(), secret: key, state, names, days, trouble }
 }
 
 /// What a visitor holds against a certificate, in a few words and in a sentence.
-fn worded(host: &str, own: &Certificate, fault: &Distrust, now: Instant) -> (String, String) {
+fn worded(
+    host: &str,
+    own: &Certificate,
+    fault: &CertificateError,
+    now: Instant,
+) -> (String, String) {
     match fault {
-        Distrust::Expired => {
+        CertificateError::Expired => {
             let ago = count(whole_days(now - own.not_after).max(0) as usize, "day");
             (format!("expired {ago} ago"), format!("The certificate of {host} expired {ago} ago."))
         }
-        Distrust::NotYet => {
+        CertificateError::NotYet => {
             let days = count(whole_days(own.not_before - now).max(0) as usize + 1, "day");
             (format!("holds in {days}"), format!("The certificate of {host} holds only in {days}."))
         }
@@ -111,7 +116,7 @@ fn whole_days(time: Duration) -> i64 {
 }
 
 /// Another Secret of the namespace whose certificate a visitor of the host would take.
-fn fitting(look: &Look<'_>, not: &Key, host: &str) -> Option<Str> {
+fn fitting(look: &DiagramContext<'_>, not: &Key, host: &str) -> Option<Str> {
     const LOOKED_AT_MAX: usize = 200;
     let all = look.world.within::<Secret>(&not.namespace).take(LOOKED_AT_MAX);
     let tls = all.filter(|(key, secret)| *key != not && secret.type_ == "kubernetes.io/tls");
@@ -144,7 +149,10 @@ impl Shown {
     pub fn soon(&self) -> Option<Answer> {
         let days = self.days.filter(|days| *days < SOON)?;
         let days = count(days.max(0) as usize, "more day");
-        Some(marked(Mark::NotReady, format!("The certificate of {} holds {days}.", self.host)))
+        Some(marked(
+            StatusIcon::NotReady,
+            format!("The certificate of {} holds {days}.", self.host),
+        ))
     }
 
     /// Its item.

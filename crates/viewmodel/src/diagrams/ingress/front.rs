@@ -4,9 +4,9 @@ use api::networking::v1::{Ingress, IngressBackend, IngressClass};
 use api::object::Key;
 use base::Str;
 use network::{IpAddr, To};
-use protocol::{Answer, Help, Item, Mark};
+use protocol::{Answer, Help, Item, StatusIcon};
 
-use crate::diagrams::{Look, help, in_namespace, marked};
+use crate::diagrams::{DiagramContext, help, in_namespace, marked};
 use crate::item::{fact, of_object};
 use crate::world::World;
 
@@ -146,7 +146,7 @@ pub fn door_of(ingress: &Ingress) -> Option<To> {
 }
 
 /// What an Ingress says.
-pub fn of_ingress(look: &Look<'_>, ingress: &Ingress) -> Front {
+pub fn of_ingress(look: &DiagramContext<'_>, ingress: &Ingress) -> Front {
     let key = &look.about.key;
     let class = class_of(ingress);
     let mut head = of_object(ingress, key);
@@ -269,12 +269,12 @@ impl Classes<'_> {
             help(format!("Name {class}"), line)
         };
         let help = known.first().map(name).into_iter().collect();
-        Answer { help, ..marked(Mark::Failed, text) }
+        Answer { help, ..marked(StatusIcon::Failed, text) }
     }
 }
 
 /// What to say of an object that its controller has not taken up.
 pub fn unserved(name: &str, class: &str) -> Answer {
     let text = format!("{name} has no address: no controller of class {class} serves it yet.");
-    marked(Mark::Pending, text)
+    marked(StatusIcon::Pending, text)
 }

@@ -6,10 +6,10 @@ use api::object::Key;
 use api::{Json, Object};
 use base::Str;
 use network::To;
-use protocol::{Answer, Mark};
+use protocol::{Answer, StatusIcon};
 
 use super::front::{Classes, Front, Place, Port, Secured, Way, door, unserved};
-use crate::diagrams::{Look, marked};
+use crate::diagrams::{DiagramContext, marked};
 use crate::item::{fact, of_object};
 use crate::world::World;
 
@@ -35,7 +35,7 @@ fn refusal(of: &Json) -> Option<Str> {
 }
 
 /// What a Gateway and the routes that name it say.
-pub fn front(look: &Look<'_>, gateway: &Object) -> Front {
+pub fn front(look: &DiagramContext<'_>, gateway: &Object) -> Front {
     let key = &look.about.key;
     let (spec, status) = (field(gateway, "spec"), field(gateway, "status"));
     let class = text(spec, "gatewayClassName");
@@ -150,7 +150,7 @@ fn unheard(world: &World, key: &Key, class: &str, status: &Json, has_door: bool)
     }
     let refused = refusal(status).map(|why| {
         let text = format!("{} has no address: {why}.", key.name);
-        marked(Mark::Failed, text)
+        marked(StatusIcon::Failed, text)
     });
     Some(refused.unwrap_or_else(|| unserved(&key.name, class)))
 }

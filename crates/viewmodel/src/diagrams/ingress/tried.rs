@@ -4,18 +4,18 @@ use api::core::v1::{Pod, Service};
 use api::networking::v1::Ingress;
 use api::object::Key;
 use network::{Call, HttpRequest, IpAddr, Ipv4Addr, Origin, Payload, Place, To, Trace, What};
-use protocol::{Help, Mark};
+use protocol::{Help, StatusIcon};
 
 use super::front::{Port, Way};
 use super::{nearly, pods_behind};
-use crate::diagrams::{Look, help, in_namespace};
+use crate::diagrams::{DiagramContext, help, in_namespace};
 
 /// Somebody on the Internet.
 pub const VISITOR: IpAddr = IpAddr::V4(Ipv4Addr::new(203, 0, 113, 7));
 
 /// What became of a request.
 pub struct Said {
-    pub mark: Mark,
+    pub mark: StatusIcon,
     /// `503`
     pub word: String,
     /// Why, without a full stop.
@@ -66,10 +66,10 @@ fn last(trace: &Trace) -> Option<(&Place, bool)> {
 }
 
 /// What a path's request came to.
-pub fn said(look: &Look<'_>, way: &Way, trace: &Trace) -> Said {
+pub fn said(look: &DiagramContext<'_>, way: &Way, trace: &Trace) -> Said {
     let Some(http) = trace.http() else {
         let (word, why) = (trace.outcome.to_string(), "the controller does not answer".into());
-        return Said { mark: Mark::Failed, word, why, help: Vec::new() };
+        return Said { mark: StatusIcon::Failed, word, why, help: Vec::new() };
     };
     let arrivals = trace.hops.iter().filter(|hop| matches!(hop.what, What::Arrive { .. })).count();
     let (why, help) = match http.status {
@@ -88,7 +88,7 @@ pub fn said(look: &Look<'_>, way: &Way, trace: &Trace) -> Said {
         404 if &*way.path != "/" => no_page(look, way),
         _ => ("its pod says so".into(), Vec::new()),
     };
-    let mark = if http.status < 400 { Mark::Ready } else { Mark::Failed };
+    let mark = if http.status < 400 { StatusIcon::Ready } else { StatusIcon::Failed };
     Said { mark, word: http.status.to_string(), why, help }
 }
 
@@ -97,7 +97,7 @@ fn denied(trace: &Trace) -> bool {
 }
 
 /// The controller knows no pod to ask.
-fn by_controller(look: &Look<'_>, way: &Way) -> (String, Vec<Help>) {
+fn by_controller(look: &DiagramContext<'_>, way: &Way) -> (String, Vec<Help>) {
     if let Some(why) = &way.refused {
         return (why.clone(), Vec::new());
     }
@@ -140,7 +140,7 @@ fn by_controller(look: &Look<'_>, way: &Way) -> (String, Vec<Help>) {
 }
 
 /// What helps a Service, or else the first of its pods that is not ready.
-fn cures(look: &Look<'_>, service: &Key) -> Vec<Help> {
+fn cures(look: &DiagramContext<'_>, service: &Key) -> Vec<Help> {
     let told = look.facts.why(<Service as api::Kind>::INFO, service);
     let own = told.map(|told| told.help).unwrap_or_default();
     if !own.is_empty() {
@@ -161,7 +161,7 @@ fn cures(look: &Look<'_>, service: &Key) -> Vec<Help> {
 }
 
 /// The pod is there, and nobody listens at the port.
-fn refused(look: &Look<'_>, way: &Way, trace: &Trace) -> (String, Vec<Help>) {
+fn refused(look: &DiagramContext<'_>, way: &Way, trace: &Trace) -> (String, Vec<Help>) {
     let port = last(trace).map_or(0, |(place, _)| place.at.port());
     let name = way.service.clone().unwrap_or_default();
     let key = Key::new(way.text.of.namespace.clone(), name.clone());
@@ -169,7 +169,7 @@ fn refused(look: &Look<'_>, way: &Way, trace: &Trace) -> (String, Vec<Help>) {
 }
 
 /// The pod knows the page by another path.
-fn no_page(look: &Look<'_>, way: &Way) -> (String, Vec<Help>) {
+fn no_page(look: &DiagramContext<'_>, way: &Way) -> (String, Vec<Help>) {
     const REWRITE: &str = "nginx.ingress.kubernetes.io/rewrite-target";
     let label = "Ask its pods for /";
     let cure = match look.world.get::<Ingress>(&way.text.of).filter(|_| way.text.kind == "ingress")

@@ -11,10 +11,10 @@ use api::object::Key;
 use api::wire::Trigger;
 use base::{BTreeMap, Duration, Instant, Str};
 use network::IpAddr;
-use protocol::{Answer, Help, Item, Kind, Mark, Stretch, Tie};
+use protocol::{Answer, Edge, Help, Item, Kind, StatusIcon, TimeRange};
 
 use super::{Among, ROUND, axis, seconds, stretch};
-use crate::diagrams::{Look, Picture, Subject, count, help, in_namespace, marked, says};
+use crate::diagrams::{DiagramContext, Picture, Subject, count, help, in_namespace, marked, says};
 use crate::item::{fact, key_of_part, of_object, of_pod, plain, short_name};
 use crate::races::{Asked, Left, picks};
 
@@ -30,14 +30,14 @@ const BIN: Duration = Duration::millis(200);
 const LOST_MAX: usize = 5_000;
 
 /// The time that is shown.
-pub(super) fn within(look: &Look<'_>, round: Option<&Round<'_>>) -> Range<Instant> {
+pub(super) fn within(look: &DiagramContext<'_>, round: Option<&Round<'_>>) -> Range<Instant> {
     let chosen = round.map(|round| &round.within).or(look.races.stretch.as_ref());
     chosen.cloned().unwrap_or(look.now - WINDOW..look.now)
 }
 
 /// The requests to a Service in some time.
 pub(super) fn asked<'a>(
-    look: &Look<'a>,
+    look: &DiagramContext<'a>,
     service: Option<&Service>,
     within: &Range<Instant>,
 ) -> Vec<&'a Asked> {
@@ -47,7 +47,7 @@ pub(super) fn asked<'a>(
 
 /// Draws a round, or the requests alone where no pod left.
 pub(super) fn draw(
-    look: &Look<'_>,
+    look: &DiagramContext<'_>,
     service: Option<&Service>,
     round: Option<Round<'_>>,
 ) -> Picture {
@@ -83,7 +83,7 @@ pub(super) fn draw(
             }
             (all, lost) => format!("{lost} of {} got no answer.", count(all, "request")),
         };
-        let mark = if lost(&asked) > 0 { Mark::Failed } else { Mark::Plain };
+        let mark = if lost(&asked) > 0 { StatusIcon::Failed } else { StatusIcon::Plain };
         let help = end_one(look).into_iter().collect();
         let answer = Answer { help, ..marked(mark, text) };
         return Picture { items: vec![head], answer, ..Picture::default() };
@@ -92,7 +92,8 @@ pub(super) fn draw(
     let moved = round.knows().filter(|at| {
         is_own && all.iter().any(|asked| asked.answered && asked.at > *at && asked.to != ip)
     });
-    head.spans.extend(moved.map(|at| stretch(at, None, Mark::Plain, "from here on to other pods")));
+    head.spans
+        .extend(moved.map(|at| stretch(at, None, StatusIcon::Plain, "from here on to other pods")));
     let mut items = lanes(look, &head.key, &round);
     items.extend(proxies(&head.key, from, &round));
     items.push(head);
@@ -101,7 +102,7 @@ pub(super) fn draw(
 }
 
 /// A command that ends a pod of the Service, so that there is something to see.
-pub(super) fn end_one(look: &Look<'_>) -> Option<Help> {
+pub(super) fn end_one(look: &DiagramContext<'_>) -> Option<Help> {
     let key = Some(&look.about.key).filter(|_| look.about.kind == "Service")?;
     let mut ends = look.world.slices_of(key).flat_map(|slice| &slice.endpoints);
     let pod = &ends.find_map(|end| end.target_ref.as_ref()).filter(|to| to.kind == "Pod")?.name;
@@ -130,7 +131,11 @@ pub(super) struct Round<'a> {
 
 impl<'a> Round<'a> {
     /// The latest one, or all that left in the stretch. Without a Service it finds one that led to the pod.
-    pub fn last(look: &Look<'a>, service: Option<&'a Service>, among: Among<'_>) -> Option<Self> {
+    pub fn last(
+        look: &DiagramContext<'a>,
+        service: Option<&'a Service>,
+        among: Among<'_>,
+    ) -> Option<Self> {
         let stretch = look.races.stretch.as_ref();
         let asked_for = |left: &&Left| {
             let (from, to) = (left.deleted.0, left.deleted.0 + left.took(look.now));
@@ -177,20 +182,20 @@ fn whole(story: Duration) -> Duration {
 }
 
 /// The requests: answered ones that came together as one, and each that was lost.
-fn requests(from: Instant, asked: &[&Asked]) -> Vec<Stretch> {
+fn requests(from: Instant, asked: &[&Asked]) -> Vec<TimeRange> {
     let mut bins = BTreeMap::<i64, (Instant, usize)>::new();
     for asked in asked.iter().filter(|asked| asked.answered) {
         bins.entry(asked.at.since(from).0 / BIN.0).or_insert((asked.at, 0)).1 += 1;
     }
-    let answered = bins
-        .into_values()
-        .map(|(at, number)| stretch(at, Some(at + BIN), Mark::Ready, count(number, "request")));
+    let answered = bins.into_values().map(|(at, number)| {
+        stretch(at, Some(at + BIN), StatusIcon::Ready, count(number, "request"))
+    });
     let lost = asked.iter().filter(|asked| !asked.answered).take(LOST_MAX);
-    answered.chain(lost.map(|asked| stretch(asked.at, None, Mark::Failed, "lost"))).collect()
+    answered.chain(lost.map(|asked| stretch(asked.at, None, StatusIcon::Failed, "lost"))).collect()
 }
 
 /// What the pod, its kubelet and the control plane did.
-fn lanes(look: &Look<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
+fn lanes(look: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
     let (left, begin) = (round.chosen, round.within.start);
     let (deleted, revision) = left.deleted;
     let part = |kind: Kind, name: &str, node: &str, label: &str| Item {
@@ -203,33 +208,37 @@ fn lanes(look: &Look<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
         all => format!("one of {all} that left"),
     };
     let open = left.closed.or(left.gone);
-    pod.spans.push(stretch(begin, open, Mark::Ready, "answers"));
-    pod.spans.extend(open.map(|at| stretch(at, None, Mark::Failed, "closed: nobody answers here")));
+    pod.spans.push(stretch(begin, open, StatusIcon::Ready, "answers"));
+    pod.spans.extend(
+        open.map(|at| stretch(at, None, StatusIcon::Failed, "closed: nobody answers here")),
+    );
     let mut kubelet = part(Kind::Kubelet, "kubelet", &left.pod.spec.node_name, "kubelet");
     kubelet.name = left.pod.spec.node_name.to_string();
     let waits = left.asked.filter(|at| at.since(deleted) > Duration::millis(300));
     if waits.is_some() {
-        kubelet.spans.push(stretch(deleted, waits, Mark::Pending, "lets it wait"));
+        kubelet.spans.push(stretch(deleted, waits, StatusIcon::Pending, "lets it wait"));
     }
-    kubelet.spans.extend(left.asked.map(|at| stretch(at, None, Mark::Plain, "asks it to stop")));
+    kubelet
+        .spans
+        .extend(left.asked.map(|at| stretch(at, None, StatusIcon::Plain, "asks it to stop")));
     let mut server = part(Kind::ApiServer, "kube-apiserver", "", "API server");
     let by = look.facts.write(revision).map(|write| write.actor).unwrap_or_default();
     let word = if by.is_empty() { "deleted".into() } else { format!("deleted by {by}") };
-    server.spans.push(stretch(deleted, None, Mark::Plain, word));
+    server.spans.push(stretch(deleted, None, StatusIcon::Plain, word));
     let mut endpoints = part(Kind::ControllerManager, "kube-controller-manager", "", "endpoints");
     if let Some((at, revision)) = left.off {
         let word = match round.nodes.len() {
             0 => "takes it off the list",
             _ => "takes it off the list: nodes hear of it later",
         };
-        endpoints.spans.push(stretch(at, None, Mark::Plain, word));
+        endpoints.spans.push(stretch(at, None, StatusIcon::Plain, word));
         // The ledger says whether that was for this pod.
         let because = look.facts.write(revision).and_then(|write| match write.trigger {
             Trigger::Revision(earlier) => look.facts.write(earlier),
             _ => None,
         });
         let live = because.is_some_and(|write| write.key == left.key);
-        endpoints.ties.push(Tie { to: server.key.clone(), word: String::new(), live });
+        endpoints.ties.push(Edge { to: server.key.clone(), word: String::new(), live });
     }
     vec![pod, kubelet, server, endpoints]
 }
@@ -248,15 +257,20 @@ fn proxies(head: &str, from: Instant, round: &Round<'_>) -> Vec<Item> {
         if many && known.is_some() {
             item.state.note = if i == 0 { "the first" } else { "the last" }.into();
         }
-        item.spans.push(stretch(from, *known, Mark::NotReady, "old rules: still sends here"));
-        item.spans.extend(known.map(|at| stretch(at, None, Mark::Ready, "new rules")));
+        item.spans.push(stretch(from, *known, StatusIcon::NotReady, "old rules: still sends here"));
+        item.spans.extend(known.map(|at| stretch(at, None, StatusIcon::Ready, "new rules")));
         item
     });
     items.collect()
 }
 
 /// What the end of the pod cost, and why. `asked` are the requests that are shown, `all` those of the time.
-fn answer(look: &Look<'_>, round: &Round<'_>, asked: &Vec<&Asked>, all: &[&Asked]) -> Answer {
+fn answer(
+    look: &DiagramContext<'_>,
+    round: &Round<'_>,
+    asked: &Vec<&Asked>,
+    all: &[&Asked],
+) -> Answer {
     let left = round.chosen;
     let who = short_name(&left.pod);
     let Some(closed) = left.closed.or(left.gone) else {
@@ -271,7 +285,7 @@ fn answer(look: &Look<'_>, round: &Round<'_>, asked: &Vec<&Asked>, all: &[&Asked
     if lost == 0 {
         let ahead = (knows.is_some() || round.nodes.is_empty()) && late == Duration::ZERO;
         let why = if ahead { ": every node knew before the pod closed" } else { ", by luck" };
-        return marked(Mark::Ready, format!("No request was lost{why}."));
+        return marked(StatusIcon::Ready, format!("No request was lost{why}."));
     }
     let gone = asked.iter().any(|one| !one.answered && one.to.is_some() && one.to == left.ip);
     let were = |lost: usize| if lost == 1 { "was" } else { "were" };
@@ -290,11 +304,11 @@ fn answer(look: &Look<'_>, round: &Round<'_>, asked: &Vec<&Asked>, all: &[&Asked
         more => format!("{more} more {} lost with other pods that left.", were(more)),
     };
     let cure = if gone { wait(look, left) } else { None };
-    Answer { why, help: cure.into_iter().collect(), ..marked(Mark::Failed, text) }
+    Answer { why, help: cure.into_iter().collect(), ..marked(StatusIcon::Failed, text) }
 }
 
 /// A command that lets the pods of a workload wait before they close; none where they do.
-fn wait(look: &Look<'_>, left: &Left) -> Option<Help> {
+fn wait(look: &DiagramContext<'_>, left: &Left) -> Option<Help> {
     let mut top = Subject { kind: "Pod", key: left.key.clone() };
     // The pod may be gone: what owned it is told by what it said itself.
     let owner = left.pod.metadata.owner_references.iter().find(|o| o.controller == Some(true))?;

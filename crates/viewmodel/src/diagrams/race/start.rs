@@ -6,10 +6,10 @@ use api::Kind as _;
 use api::core::v1::Pod;
 use api::object::Key;
 use base::{Duration, Instant};
-use protocol::{Answer, Item, Kind, Mark, Stretch, Tie};
+use protocol::{Answer, Edge, Item, Kind, StatusIcon, TimeRange};
 
 use super::{Among, ROUND, STEPS_MAX, axis, end, seconds, stretch, writer};
-use crate::diagrams::{Look, Picture, marked};
+use crate::diagrams::{DiagramContext, Picture, marked};
 use crate::item::{of_pod, plain, short_name, state};
 use crate::races::KEPT;
 use crate::races::starts::{Start, Step, Wait, claims};
@@ -25,7 +25,10 @@ struct Lane<'a> {
 }
 
 /// The slowest start of the stretch, or of the latest round, and of how many.
-pub(super) fn slowest<'a>(look: &Look<'a>, among: Among<'_>) -> Option<(&'a Start, usize)> {
+pub(super) fn slowest<'a>(
+    look: &DiagramContext<'a>,
+    among: Among<'_>,
+) -> Option<(&'a Start, usize)> {
     let (now, stretch) = (look.now, look.races.stretch.as_ref());
     let counts = |start: &&Start| {
         let in_time = match stretch {
@@ -44,18 +47,18 @@ pub(super) fn slowest<'a>(look: &Look<'a>, among: Among<'_>) -> Option<(&'a Star
 }
 
 /// The pod as it is, if it is still there.
-fn present<'a>(look: &Look<'a>, start: &Start) -> Option<&'a Pod> {
+fn present<'a>(look: &DiagramContext<'a>, start: &Start) -> Option<&'a Pod> {
     let meta = &start.pod.metadata;
     look.world.get::<Pod>(&Key::of(meta)).filter(|pod| pod.metadata.uid == meta.uid)
 }
 
 /// Draws a start, which is the slowest `of` so many.
-pub(super) fn draw(look: &Look<'_>, start: &Start, of: usize) -> Picture {
+pub(super) fn draw(look: &DiagramContext<'_>, start: &Start, of: usize) -> Picture {
     let pod = present(look, start).unwrap_or(&start.pod);
     let lanes = lanes(start, look.now);
     let longest = lanes.iter().max_by_key(|lane| lane.took);
     let mut items = vec![head(look, start, pod, of)];
-    let moment = |at, word| vec![stretch(at, None, Mark::Plain, word)];
+    let moment = |at, word| vec![stretch(at, None, StatusIcon::Plain, word)];
     let by = look.facts.write(start.revision).map(|write| writer(&write.actor));
     let (who, below) = by.unwrap_or(("API server".into(), ""));
     add(&mut items, (&who, below), moment(start.made, "makes the pod"));
@@ -72,12 +75,12 @@ pub(super) fn draw(look: &Look<'_>, start: &Start, of: usize) -> Picture {
             false => format!("{does}: {} s", seconds(lane.took)),
         };
         let is_longest = longest.is_some_and(|longest| longest.step == lane.step);
-        let mark = if is_trouble(*wait) { Mark::Failed } else { Mark::Creating };
+        let mark = if is_trouble(*wait) { StatusIcon::Failed } else { StatusIcon::Creating };
         let span = |time: &Range<Instant>| {
             stretch(time.start, Some(time.end), mark, std::mem::take(&mut word))
         };
         let item = add(&mut items, (who, below), lane.times.iter().map(span).collect());
-        item.state.mark = if is_longest { Mark::Pending } else { Mark::Plain };
+        item.state.mark = if is_longest { StatusIcon::Pending } else { StatusIcon::Plain };
     }
     if let Some((at, service)) = &start.listed {
         add(&mut items, ("endpoints", service), moment(*at, "puts it on the list"));
@@ -86,7 +89,7 @@ pub(super) fn draw(look: &Look<'_>, start: &Start, of: usize) -> Picture {
 }
 
 /// The lane of the pod itself, with the time that is shown.
-fn head(look: &Look<'_>, start: &Start, pod: &Pod, of: usize) -> Item {
+fn head(look: &DiagramContext<'_>, start: &Start, pod: &Pod, of: usize) -> Item {
     let end = start.end(look.now);
     let last = start.listed.as_ref().map_or(end, |(at, _)| *at);
     let length = (last.since(start.made).as_secs_f64() * 1.12).ceil().max(1.0) as u64;
@@ -95,23 +98,29 @@ fn head(look: &Look<'_>, start: &Start, pod: &Pod, of: usize) -> Item {
     let within = start.made..start.made + Duration::secs(length as i64);
     let mut head = Item { spans: axis(&within, look.now.min(within.end)), ..of_pod(pod) };
     head.state.note = if of == 1 { "the pod".into() } else { format!("slowest of {of}") };
-    head.spans.push(stretch(start.made, Some(end), Mark::Creating, "not ready"));
+    head.spans.push(stretch(start.made, Some(end), StatusIcon::Creating, "not ready"));
     head.spans.extend(start.over.map(|(at, well)| match well {
-        true if start.pod.status.phase == "Succeeded" => stretch(at, None, Mark::Ready, "done"),
-        true => stretch(at, None, Mark::Ready, "ready"),
-        false => stretch(at, None, Mark::Failed, "ended"),
+        true if start.pod.status.phase == "Succeeded" => {
+            stretch(at, None, StatusIcon::Ready, "done")
+        }
+        true => stretch(at, None, StatusIcon::Ready, "ready"),
+        false => stretch(at, None, StatusIcon::Failed, "ended"),
     }));
     head
 }
 
 /// Adds a lane that follows from the last one; the first item is the head.
-fn add<'a>(items: &'a mut Vec<Item>, (who, of): (&str, &str), spans: Vec<Stretch>) -> &'a mut Item {
+fn add<'a>(
+    items: &'a mut Vec<Item>,
+    (who, of): (&str, &str),
+    spans: Vec<TimeRange>,
+) -> &'a mut Item {
     let (head, place) = (items[0].key.clone(), items.len());
     let cause = items[1..].last().map(|last| last.key.clone());
     let mut item = Item {
-        state: state(Mark::Plain, spans[0].word.clone()),
+        state: state(StatusIcon::Plain, spans[0].word.clone()),
         rank: -(place as i64),
-        ties: cause.map(|to| Tie { to, word: "after".into(), live: true }).into_iter().collect(),
+        ties: cause.map(|to| Edge { to, word: "after".into(), live: true }).into_iter().collect(),
         spans,
         ..plain(&format!("{head}#{place:02}"), Kind::Cell, who)
     };
@@ -168,7 +177,7 @@ fn is_trouble(wait: Wait) -> bool {
 }
 
 /// How long it took, and what took longest.
-fn answer(look: &Look<'_>, start: &Start, longest: Option<&Lane<'_>>) -> Answer {
+fn answer(look: &DiagramContext<'_>, start: &Start, longest: Option<&Lane<'_>>) -> Answer {
     let (who, took) = (short_name(&start.pod), seconds(start.took(look.now)));
     let waited = longest.map_or_else(String::new, |lane| {
         format!(": it waited {} s for {}", seconds(lane.took), words(lane.step.0)[2])
@@ -176,16 +185,18 @@ fn answer(look: &Look<'_>, start: &Start, longest: Option<&Lane<'_>>) -> Answer 
     match start.over {
         Some((_, true)) => Answer {
             help: end::end_one(look).into_iter().collect(),
-            ..marked(Mark::Ready, format!("{who} took {took} s to start{waited}."))
+            ..marked(StatusIcon::Ready, format!("{who} took {took} s to start{waited}."))
         },
-        Some(_) => marked(Mark::Failed, format!("{who} ended unready after {took} s{waited}.")),
+        Some(_) => {
+            marked(StatusIcon::Failed, format!("{who} ended unready after {took} s{waited}."))
+        }
         None => {
             let text = format!("{who} is not ready after {took} s{waited}.");
             let stuck = start.waits(look.now).last().is_some_and(|(step, _)| is_trouble(step.0));
             let key = Key::of(&start.pod.metadata);
             match stuck.then(|| look.facts.why(Pod::INFO, &key)).flatten() {
                 Some(told) => Answer { why: told.text, help: told.help, ..marked(told.mark, text) },
-                None => marked(Mark::Creating, text),
+                None => marked(StatusIcon::Creating, text),
             }
         }
     }

@@ -4,10 +4,10 @@ use std::ops::Range;
 
 use api::wire::Trigger;
 use base::{BTreeSet, Instant};
-use protocol::{Item, Kind, Mark, Tie};
+use protocol::{Edge, Item, Kind, StatusIcon};
 
 use super::{STEPS_MAX, axis, seconds, stretch, writer};
-use crate::diagrams::{Look, Picture, count, says};
+use crate::diagrams::{DiagramContext, Picture, count, says};
 use crate::inspect::Write;
 use crate::item::{key_of, plain};
 
@@ -16,7 +16,7 @@ const WRITES_MAX: usize = 500;
 const HEAD: &str = "lane/stretch";
 
 /// Draws them; none if nothing was written.
-pub(super) fn draw(look: &Look<'_>, within: &Range<Instant>) -> Option<Picture> {
+pub(super) fn draw(look: &DiagramContext<'_>, within: &Range<Instant>) -> Option<Picture> {
     let writes = look.facts.writes(within, WRITES_MAX);
     let mut lanes: Vec<Vec<&Write>> = Vec::new();
     for write in writes.iter().rev() {
@@ -41,7 +41,7 @@ pub(super) fn draw(look: &Look<'_>, within: &Range<Instant>) -> Option<Picture> 
         false => format!("{shown} of the last {all} are shown."),
     };
     let mut head = Item { spans: axis(within, look.now), ..plain(HEAD, Kind::Object, "writes") };
-    let each = writes.iter().rev().map(|write| stretch(write.at, None, Mark::Plain, ""));
+    let each = writes.iter().rev().map(|write| stretch(write.at, None, StatusIcon::Plain, ""));
     head.spans.extend(each);
     let items = std::iter::once(head).chain(lanes.iter().map(|own| lane(own, &lanes))).collect();
     Some(Picture { items, answer, ..Picture::default() })
@@ -52,11 +52,11 @@ fn lane(own: &[&Write], all: &[Vec<&Write>]) -> Item {
     let first = own[0];
     let (who, below) = writer(&first.actor);
     let from = all.iter().find(|lane| lane.iter().any(|w| Some(w.revision) == cause(first)));
-    let tie = from.map(|lane| Tie { to: key(lane[0]), word: "after".into(), live: true });
+    let tie = from.map(|lane| Edge { to: key(lane[0]), word: "after".into(), live: true });
     let mut item = Item {
         parent: Some(HEAD.into()),
         rank: -first.revision,
-        spans: own.iter().map(|write| stretch(write.at, None, Mark::Plain, "")).collect(),
+        spans: own.iter().map(|write| stretch(write.at, None, StatusIcon::Plain, "")).collect(),
         ties: tie.into_iter().collect(),
         ..plain(&key(first), Kind::Cell, &who)
     };

@@ -5,7 +5,7 @@ use api::core::v1::{Node, PersistentVolume, PersistentVolumeClaim};
 use api::object::Key;
 use api::selector::Selector;
 use api::{Json, Kind as _, Object};
-use protocol::{Action, Deed};
+use protocol::{Action, UserAction};
 
 use super::{harm, nonexistent};
 use crate::inspect::Source;
@@ -29,7 +29,9 @@ pub fn of(object: &Object, source: &dyn Source) -> Vec<Action> {
     let it = Victim(object, object.to_json());
     let all = of_workload(&it).into_iter().chain(of_settings(&it, source)).chain(of_access(&it));
     let action = |(label, expect, lines): Offer| {
-        lines.map(|(deed, undo)| harm(label, Deed::Run(deed), expect, Some(Deed::Run(undo))))
+        lines.map(|(deed, undo)| {
+            harm(label, UserAction::Run(deed), expect, Some(UserAction::Run(undo)))
+        })
     };
     all.filter(|_| object.meta().deletion_timestamp.is_none()).filter_map(action).collect()
 }

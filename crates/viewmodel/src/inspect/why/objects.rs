@@ -6,7 +6,7 @@ use api::networking::v1::{Ingress, IngressClass};
 use api::object::Key;
 use api::selector::Selector;
 use api::{Kind as _, Object};
-use protocol::{Answer, Mark};
+use protocol::{Answer, StatusIcon};
 
 use super::pod::{Workload, patch};
 use super::{help, listed, says, sentence, storage};
@@ -17,7 +17,7 @@ pub fn node(node: &Node, source: &dyn Source) -> Answer {
     let name = &node.metadata.name;
     let machine = source.infra().machine(name);
     let ready = node.status.conditions.iter().find(|c| c.type_ == "Ready");
-    let lost = |text: String| says(Mark::Failed, text);
+    let lost = |text: String| says(StatusIcon::Failed, text);
     if !machine.powered {
         return lost("It is switched off. Five minutes after the cluster has noticed, its pods are replaced.".into());
     }
@@ -33,21 +33,21 @@ pub fn node(node: &Node, source: &dyn Source) -> Answer {
     match ready {
         Some(ready) if ready.status == "True" => {}
         Some(ready) => return lost(format!("It is not ready: {}", sentence(&ready.message))),
-        None => return says(Mark::Creating, "It has just joined."),
+        None => return says(StatusIcon::Creating, "It has just joined."),
     }
     if node.spec.unschedulable {
         let line = format!("kubectl uncordon {name}");
         let text = "It is cordoned: its pods go on, and no new ones come.";
         return Answer {
             help: vec![help("Let it take pods again", line)],
-            ..says(Mark::Pending, text)
+            ..says(StatusIcon::Pending, text)
         };
     }
     let pressed =
         node.status.conditions.iter().find(|c| c.type_.ends_with("Pressure") && c.status == "True");
     match pressed {
         Some(pressed) => lost(sentence(&pressed.message)),
-        None => says(Mark::Ready, "It is ready and takes pods."),
+        None => says(StatusIcon::Ready, "It is ready and takes pods."),
     }
 }
 
@@ -59,17 +59,20 @@ pub fn leaving(object: &Object, source: &dyn Source) -> Answer {
     {
         let line = format!("kubectl delete pod {pod}{}", super::within(&meta.namespace));
         let text = format!("It was deleted, but stays until the pod {pod} no longer uses it.");
-        return Answer { help: vec![help("End the pod", line)], ..says(Mark::Terminating, text) };
+        return Answer {
+            help: vec![help("End the pod", line)],
+            ..says(StatusIcon::Terminating, text)
+        };
     }
     if let Some(namespace) = object.get::<Namespace>() {
         let blocks =
             |c: &&api::core::v1::NamespaceCondition| c.status == "True" && !c.message.is_empty();
         let why = namespace.status.conditions.iter().rfind(blocks).map(|c| sentence(&c.message));
         let text = "It was deleted, and goes once everything in it is gone.";
-        return Answer { why: why.unwrap_or_default(), ..says(Mark::Terminating, text) };
+        return Answer { why: why.unwrap_or_default(), ..says(StatusIcon::Terminating, text) };
     }
     if meta.finalizers.is_empty() {
-        return says(Mark::Terminating, "It was deleted and is about to go.");
+        return says(StatusIcon::Terminating, "It was deleted and is about to go.");
     }
     held(object.info().singular, meta)
 }
@@ -81,7 +84,7 @@ pub fn held(kind: &str, meta: &ObjectMeta) -> Answer {
         "It was deleted, but stays until {names} is taken off: somebody has to tidy up first."
     );
     let line = patch(kind, &meta.name, &meta.namespace, r#"{"metadata":{"finalizers":null}}"#);
-    Answer { help: vec![help("Let it go without", line)], ..says(Mark::Terminating, text) }
+    Answer { help: vec![help("Let it go without", line)], ..says(StatusIcon::Terminating, text) }
 }
 
 /// Settings that running pods have not seen, and an Ingress that nobody reads.
@@ -89,7 +92,7 @@ pub fn other(object: &Object, source: &dyn Source) -> Option<Answer> {
     if object.get::<Ingress>().is_some() {
         let classes = source.select(IngressClass::INFO, "", &Selector::default());
         return classes.is_empty().then(|| {
-            says(Mark::NotReady, "No Ingress controller is installed, so nobody acts on it.")
+            says(StatusIcon::NotReady, "No Ingress controller is installed, so nobody acts on it.")
         });
     }
     if object.get::<ConfigMap>().is_none() && object.get::<Secret>().is_none() {
@@ -112,11 +115,14 @@ pub fn other(object: &Object, source: &dyn Source) -> Option<Answer> {
             "It changed after {} had started, which reads it as variables and so has the old values.",
             crate::item::short_name(old)
         );
-        return Some(Answer { help: cure.into_iter().collect(), ..says(Mark::NotReady, text) });
+        return Some(Answer {
+            help: cure.into_iter().collect(),
+            ..says(StatusIcon::NotReady, text)
+        });
     }
     Some(match readers.len() {
-        0 => says(Mark::Plain, "No pod reads it as variables."),
-        _ => says(Mark::Ready, "The pods that read it as variables have its present values."),
+        0 => says(StatusIcon::Plain, "No pod reads it as variables."),
+        _ => says(StatusIcon::Ready, "The pods that read it as variables have its present values."),
     })
 }
 

@@ -7,7 +7,7 @@ use api::core::v1::{Container, ContainerStateTerminated, ContainerStatus, Event,
 use api::object::Key;
 use api::selector::Selector;
 use api::{Kind as _, KindInfo, Object};
-use protocol::{Answer, Help, Mark};
+use protocol::{Answer, Help, StatusIcon};
 
 use super::near::nearest;
 use super::{count, help, owner, quoted, refused, says, scheduling, seen, sentence, within};
@@ -43,7 +43,7 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
     match pod.status.phase.as_str() {
         "Succeeded" => {
             return says(
-                Mark::Succeeded,
+                StatusIcon::Succeeded,
                 "Its work is done: every container ended with exit code 0.",
             );
         }
@@ -53,7 +53,7 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
             } else {
                 &pod.status.message
             };
-            return says(Mark::Failed, format!("It failed for good: {}", sentence(words)));
+            return says(StatusIcon::Failed, format!("It failed for good: {}", sentence(words)));
         }
         _ if pod.spec.node_name.is_empty() => return scheduling::of(pod, source),
         _ => {}
@@ -94,10 +94,16 @@ fn leaving(pod: &Pod, source: &dyn Source) -> Answer {
             meta.name,
             within(&meta.namespace)
         );
-        return Answer { help: vec![help("Forget it", line)], ..says(Mark::Terminating, text) };
+        return Answer {
+            help: vec![help("Forget it", line)],
+            ..says(StatusIcon::Terminating, text)
+        };
     }
     let grace = meta.deletion_grace_period_seconds.unwrap_or(30);
-    says(Mark::Terminating, format!("It was deleted and has up to {grace} s to end its work."))
+    says(
+        StatusIcon::Terminating,
+        format!("It was deleted and has up to {grace} s to end its work."),
+    )
 }
 
 /// What the API shows of a pod whose node is silent is old.
@@ -110,7 +116,7 @@ fn unreachable(pod: &Pod, source: &dyn Source) -> Option<Answer> {
         () if !machine.kubelet => format!("The kubelet of {node} does not run"),
         () => return None,
     };
-    Some(says(Mark::Unknown, format!("{why}: what you see is how the pod was before.")))
+    Some(says(StatusIcon::Unknown, format!("{why}: what you see is how the pod was before.")))
 }
 
 struct Case<'a> {
@@ -132,7 +138,7 @@ impl Case<'_> {
             "CreateContainerConfigError" | "CreateContainerError" => {
                 let cure = refused::config(self.pod, words, self.source);
                 Some(cure.unwrap_or_else(|| {
-                    says(Mark::CrashLoop, format!("It cannot start: {}", sentence(words)))
+                    says(StatusIcon::CrashLoop, format!("It cannot start: {}", sentence(words)))
                 }))
             }
             "CrashLoopBackOff" | "RunContainerError" => Some(self.crash(spec, ended, words)),
@@ -183,7 +189,7 @@ impl Case<'_> {
             cures.push(help(format!("Use {path}{instead}"), line));
         }
         let text = format!("Its image {image} cannot be pulled.");
-        Answer { why, help: cures, ..says(Mark::CrashLoop, text) }
+        Answer { why, help: cures, ..says(StatusIcon::CrashLoop, text) }
     }
 
     fn crash(
@@ -192,7 +198,7 @@ impl Case<'_> {
         ended: Option<&ContainerStateTerminated>,
         words: &str,
     ) -> Answer {
-        let Some(ended) = ended else { return says(Mark::CrashLoop, sentence(words)) };
+        let Some(ended) = ended else { return says(StatusIcon::CrashLoop, sentence(words)) };
         let workload = Workload::of(self.pod, self.source);
         let changeable = workload.as_ref().filter(|workload| workload.can_change());
         let name = if self.pod.spec.containers.len() + self.pod.spec.init_containers.len() > 1 {
@@ -204,7 +210,7 @@ impl Case<'_> {
             if self.pod.spec.restart_policy == "Never" { "" } else { " each time it starts" };
         let answer = |text: String, help: Option<Help>| Answer {
             help: help.into_iter().collect(),
-            ..says(Mark::CrashLoop, text)
+            ..says(StatusIcon::CrashLoop, text)
         };
         if ended.reason == "OOMKilled" {
             let limit = spec.resources.limits.get("memory");
@@ -268,7 +274,7 @@ impl Case<'_> {
         let (pod, node) = (self.pod, &self.pod.spec.node_name);
         let state = pod_state(pod);
         match state.mark {
-            Mark::Ready => {
+            StatusIcon::Ready => {
                 let restarts: i32 =
                     pod.status.container_statuses.iter().map(|c| c.restart_count).sum();
                 let last = pod
@@ -284,16 +290,19 @@ impl Case<'_> {
                             "It was started anew {times}, after exit code {}.",
                             ended.exit_code
                         );
-                        Answer { why, ..says(Mark::Ready, text) }
+                        Answer { why, ..says(StatusIcon::Ready, text) }
                     }
-                    _ => says(Mark::Ready, text),
+                    _ => says(StatusIcon::Ready, text),
                 }
             }
-            Mark::NotReady => {
+            StatusIcon::NotReady => {
                 let told =
                     self.newest(|e| e.reason == "Unhealthy" && !e.message.starts_with("Liveness"));
                 let Some(told) = told else {
-                    return says(Mark::NotReady, "It runs, but has not yet said that it is ready.");
+                    return says(
+                        StatusIcon::NotReady,
+                        "It runs, but has not yet said that it is ready.",
+                    );
                 };
                 let text =
                     "It runs, but its readiness probe fails, so no Service sends it requests.";
@@ -301,7 +310,7 @@ impl Case<'_> {
                 let cure = probed
                     .and_then(|c| self.probe(c, "readinessProbe", c.readiness_probe.as_deref()));
                 let why = sentence(&probe_words(&told.message));
-                Answer { why, help: cure.into_iter().collect(), ..says(Mark::NotReady, text) }
+                Answer { why, help: cure.into_iter().collect(), ..says(StatusIcon::NotReady, text) }
             }
             mark => {
                 if let Some(told) =

@@ -4,7 +4,7 @@ use api::core::v1::{ConfigMap, Pod, Secret};
 use api::object::Key;
 use api::selector::Selector;
 use api::{Kind as _, KindInfo, Object};
-use protocol::{Answer, Help, Mark};
+use protocol::{Answer, Help, StatusIcon};
 
 use super::near::nearest;
 use super::pod::{Workload, between, patch};
@@ -42,7 +42,10 @@ pub fn config(pod: &Pod, words: &str, source: &dyn Source) -> Option<Answer> {
             let body = r#"'{"spec":{"template":{"spec":{"securityContext":{"runAsUser":1000}}}}}'"#;
             help("Run it as user 1000", workload.command("patch", &format!("-p {body}")))
         });
-        return Some(Answer { help: cure.into_iter().collect(), ..says(Mark::CrashLoop, text) });
+        return Some(Answer {
+            help: cure.into_iter().collect(),
+            ..says(StatusIcon::CrashLoop, text)
+        });
     }
     None
 }
@@ -72,7 +75,7 @@ fn missing(pod: &Pod, info: &'static KindInfo, name: &str, source: &dyn Source) 
     Answer {
         why,
         help: vec![help(format!("Make the {}", info.kind), line)],
-        ..says(Mark::CrashLoop, text)
+        ..says(StatusIcon::CrashLoop, text)
     }
 }
 
@@ -95,7 +98,7 @@ fn missing_key(
     let why =
         if has.is_empty() { String::new() } else { format!("It has {}.", super::listed(&has)) };
     let text = format!("It cannot start, because the {} {name} has no key {key}.", info.kind);
-    Answer { why, help: vec![help("Add the key", line)], ..says(Mark::CrashLoop, text) }
+    Answer { why, help: vec![help("Add the key", line)], ..says(StatusIcon::CrashLoop, text) }
 }
 
 /// The keys of a ConfigMap or a Secret that a pod names.
@@ -201,7 +204,7 @@ pub fn pods(
     } else {
         (format!("Its pods may not be made: {}", sentence(refused)), None)
     };
-    Answer { help: cure.into_iter().collect(), ..says(Mark::Failed, text) }
+    Answer { help: cure.into_iter().collect(), ..says(StatusIcon::Failed, text) }
 }
 
 /// A quota that has room for what is missing: `q, requested: pods=1, used: pods=3, limited: pods=3`.

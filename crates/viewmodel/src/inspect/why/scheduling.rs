@@ -3,7 +3,7 @@
 use api::core::v1::{Node, Pod, Taint};
 use api::{Kind as _, node_fit};
 use base::Str;
-use protocol::{Answer, Help, Kind, Mark};
+use protocol::{Answer, Help, Kind, StatusIcon};
 
 use super::room::room_for;
 use super::{help, quoted, says, sentence, storage, within};
@@ -112,16 +112,19 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
             pod.metadata.name,
             within(&pod.metadata.namespace)
         );
-        return Answer { help: vec![help("Take it off", line)], ..says(Mark::Pending, text) };
+        return Answer { help: vec![help("Take it off", line)], ..says(StatusIcon::Pending, text) };
     }
     let infra = source.infra();
     if !infra.parts.is_empty() && !infra.runs(Kind::Scheduler) {
-        return says(Mark::Pending, "The scheduler does not run, so nobody picks a node for it.");
+        return says(
+            StatusIcon::Pending,
+            "The scheduler does not run, so nobody picks a node for it.",
+        );
     }
     let found =
         pod.status.conditions.iter().find(|c| c.type_ == "PodScheduled" && c.status == "False");
     let Some(refused) = found.filter(|c| !c.message.is_empty()) else {
-        return says(Mark::Pending, "It waits for the scheduler to pick a node.");
+        return says(StatusIcon::Pending, "It waits for the scheduler to pick a node.");
     };
     if let Some(claim) = storage::waits_for(pod, source) {
         return claim;
@@ -129,9 +132,9 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
     let Some((all, refusals)) = refusals(&refused.message) else {
         return match refused.message.as_str() {
             "no nodes available to schedule pods" => {
-                says(Mark::Pending, "There is no node that could run it.")
+                says(StatusIcon::Pending, "There is no node that could run it.")
             }
-            other => says(Mark::Pending, sentence(other)),
+            other => says(StatusIcon::Pending, sentence(other)),
         };
     };
     let mut parts: Vec<&Refusal> = refusals.iter().collect();
@@ -153,7 +156,7 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
     }
     cures.dedup();
     cures.truncate(2);
-    Answer { help: cures, ..says(Mark::Pending, text) }
+    Answer { help: cures, ..says(StatusIcon::Pending, text) }
 }
 
 /// What would change a node's mind.

@@ -6,7 +6,7 @@ use api::discovery::v1::EndpointSlice;
 use api::object::Key;
 use api::selector::Selector;
 use base::Str;
-use protocol::{Answer, Help, Kind, Mark};
+use protocol::{Answer, Help, Kind, StatusIcon};
 
 use super::near::nearest;
 use super::pod::patch;
@@ -19,7 +19,7 @@ use crate::status::pod_state;
 pub fn of(service: &Service, source: &dyn Source) -> Answer {
     let (meta, spec) = (&service.metadata, &service.spec);
     if spec.type_ == "ExternalName" {
-        return says(Mark::Plain, format!("It is another name for {}.", spec.external_name));
+        return says(StatusIcon::Plain, format!("It is another name for {}.", spec.external_name));
     }
     let label = Str::from("kubernetes.io/service-name");
     let slices = source.select(
@@ -35,11 +35,12 @@ pub fn of(service: &Service, source: &dyn Source) -> Answer {
         .count();
     if spec.selector.is_empty() {
         return match ready {
-            0 => {
-                says(Mark::NotReady, "It selects no pods and has no endpoints, so nobody answers.")
-            }
+            0 => says(
+                StatusIcon::NotReady,
+                "It selects no pods and has no endpoints, so nobody answers.",
+            ),
             _ => says(
-                Mark::Ready,
+                StatusIcon::Ready,
                 format!("It leads to {} that somebody listed.", count(ready, "address")),
             ),
         };
@@ -51,9 +52,12 @@ pub fn of(service: &Service, source: &dyn Source) -> Answer {
         return nobody(service, source);
     }
     if ready == 0 {
-        let Some(worst) = pods.iter().find(|pod| pod_state(pod).mark != Mark::Ready) else {
+        let Some(worst) = pods.iter().find(|pod| pod_state(pod).mark != StatusIcon::Ready) else {
             return unnamed_port(service, pods[0]).unwrap_or_else(|| {
-                says(Mark::Creating, "Its pods are ready; their addresses are on their way to it.")
+                says(
+                    StatusIcon::Creating,
+                    "Its pods are ready; their addresses are on their way to it.",
+                )
             });
         };
         let told = pod::of(worst, source);
@@ -62,7 +66,7 @@ pub fn of(service: &Service, source: &dyn Source) -> Answer {
             more => format!("Nobody answers: none of its {more} pods is ready."),
         };
         let why = format!("{}: {}", short_name(worst), told.text);
-        return Answer { why, help: told.help, ..says(Mark::NotReady, text) };
+        return Answer { why, help: told.help, ..says(StatusIcon::NotReady, text) };
     }
     if let Some(answer) = wrong_port(service, pods[0]) {
         return answer;
@@ -72,7 +76,7 @@ pub fn of(service: &Service, source: &dyn Source) -> Answer {
         (ready, all) if ready >= all => format!("All {all} of its pods answer."),
         (ready, all) => format!("{ready} of its {all} pods answer."),
     };
-    let mark = if ready < pods.len() { Mark::NotReady } else { Mark::Ready };
+    let mark = if ready < pods.len() { StatusIcon::NotReady } else { StatusIcon::Ready };
     let outside = spec.type_ == "LoadBalancer" && service.status.load_balancer.ingress.is_empty();
     let why = if outside && !source.infra().runs(Kind::Provider) {
         "From outside nobody reaches it: there is no cloud that gives it an address.".into()
@@ -107,7 +111,7 @@ fn nobody(service: &Service, source: &dyn Source) -> Answer {
     let closest =
         pods.map(|pod| ((same(&pod) + alike(&pod), named(&pod)), pod)).max_by_key(|(fit, _)| *fit);
     let Some((_, pod)) = closest.filter(|((alike, named), _)| *alike > 0 || *named) else {
-        return says(Mark::NotReady, text);
+        return says(StatusIcon::NotReady, text);
     };
     let labels = &pod.metadata.labels;
     let differ = selector.iter().filter(|(key, value)| labels.get(key.as_str()) != Some(*value));
@@ -131,7 +135,7 @@ fn nobody(service: &Service, source: &dyn Source) -> Answer {
         let body = format!(r#"{{"spec":{{"selector":{{{}}}}}}}"#, pairs.join(","));
         help("Select what the pods have", patch("service", &meta.name, &meta.namespace, &body))
     });
-    Answer { why, help: cure.into_iter().collect(), ..says(Mark::NotReady, text) }
+    Answer { why, help: cure.into_iter().collect(), ..says(StatusIcon::NotReady, text) }
 }
 
 /// A port that goes by a name which no container gives to one of its own.
@@ -148,7 +152,7 @@ fn unnamed_port(service: &Service, pod: &Pod) -> Option<Answer> {
             .map(|port| lead(service, at, port.container_port))
             .into_iter()
             .collect(),
-        ..says(Mark::NotReady, text)
+        ..says(StatusIcon::NotReady, text)
     })
 }
 
@@ -171,7 +175,7 @@ fn wrong_port(service: &Service, pod: &Pod) -> Option<Answer> {
         (!ports.contains(&target)).then_some((at, target))
     })?;
     let text = format!("It sends requests to port {port} of its pods, but they listen at {first}.");
-    Some(Answer { help: vec![lead(service, at, first)], ..says(Mark::NotReady, text) })
+    Some(Answer { help: vec![lead(service, at, first)], ..says(StatusIcon::NotReady, text) })
 }
 
 fn lead(service: &Service, at: usize, port: i32) -> Help {

@@ -5,7 +5,7 @@ use api::object::Key;
 use api::selector::Selector;
 use api::storage::v1::StorageClass;
 use api::{Kind as _, Object};
-use protocol::{Answer, Mark};
+use protocol::{Answer, StatusIcon};
 
 use super::near::nearest;
 use super::pod::patch;
@@ -23,7 +23,9 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
     let claim =
         volume.spec.claim_ref.as_ref().map(|claim| format!("{}/{}", claim.namespace, claim.name));
     Some(match (volume.status.phase.as_str(), claim) {
-        ("Bound", Some(claim)) => says(Mark::Ready, format!("It belongs to the claim {claim}.")),
+        ("Bound", Some(claim)) => {
+            says(StatusIcon::Ready, format!("It belongs to the claim {claim}."))
+        }
         ("Released", Some(claim)) => {
             let line = patch("pv", object.name(), "", r#"{"spec":{"claimRef":null}}"#);
             let text = format!(
@@ -31,21 +33,23 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
             );
             Answer {
                 help: vec![help("Give it to the next claim", line)],
-                ..says(Mark::Pending, text)
+                ..says(StatusIcon::Pending, text)
             }
         }
-        ("Failed", _) => says(Mark::Failed, sentence(&volume.status.message)),
-        _ => says(Mark::Plain, "No claim has asked for it yet."),
+        ("Failed", _) => says(StatusIcon::Failed, sentence(&volume.status.message)),
+        _ => says(StatusIcon::Plain, "No claim has asked for it yet."),
     })
 }
 
 fn of_claim(claim: &PersistentVolumeClaim, source: &dyn Source) -> Answer {
     let spec = &claim.spec;
     match claim.status.phase.as_str() {
-        "Bound" => return says(Mark::Ready, format!("It has the volume {}.", spec.volume_name)),
+        "Bound" => {
+            return says(StatusIcon::Ready, format!("It has the volume {}.", spec.volume_name));
+        }
         "Lost" => {
             return says(
-                Mark::Failed,
+                StatusIcon::Failed,
                 format!("Its volume {} is gone, and the data with it.", spec.volume_name),
             );
         }
@@ -64,14 +68,14 @@ fn of_claim(claim: &PersistentVolumeClaim, source: &dyn Source) -> Answer {
             let body = format!(r#"{{"metadata":{{"annotations":{{"{DEFAULT_CLASS}":"true"}}}}}}"#);
             help(format!("Make {class} the default"), patch("storageclass", class, "", &body))
         });
-        return Answer { help: cure.into_iter().collect(), ..says(Mark::Pending, text) };
+        return Answer { help: cure.into_iter().collect(), ..says(StatusIcon::Pending, text) };
     };
     let Some(class) = source.object(StorageClass::INFO, &Key::new("", wanted)) else {
         let near = nearest(wanted, names()).or_else(|| names().next());
         let why = near.map_or(String::new(), |near| format!("There is {near}."));
         return Answer {
             why,
-            ..says(Mark::Pending, format!("There is no storage class {wanted}."))
+            ..says(StatusIcon::Pending, format!("There is no storage class {wanted}."))
         };
     };
     let late = class
@@ -80,13 +84,15 @@ fn of_claim(claim: &PersistentVolumeClaim, source: &dyn Source) -> Answer {
     if late && users(claim, source).is_empty() {
         let text =
             "It gets its volume as soon as a pod uses it, on that pod's node. That is no error.";
-        return says(Mark::Pending, text);
+        return says(StatusIcon::Pending, text);
     }
     let events = source.events(&Object::new(claim.clone()));
     let newest = events.iter().filter(|e| e.type_ == "Warning").max_by_key(|e| super::seen(e));
     match newest {
-        Some(event) => says(Mark::Pending, sentence(&event.message)),
-        None => says(Mark::Creating, format!("The storage class {wanted} is making its volume.")),
+        Some(event) => says(StatusIcon::Pending, sentence(&event.message)),
+        None => {
+            says(StatusIcon::Creating, format!("The storage class {wanted} is making its volume."))
+        }
     }
 }
 
@@ -114,7 +120,7 @@ pub fn waits_for(pod: &Pod, source: &dyn Source) -> Option<Answer> {
         let key = Key::new(pod.metadata.namespace.clone(), name.clone());
         let Some(object) = source.object(PersistentVolumeClaim::INFO, &key) else {
             return Some(says(
-                Mark::Pending,
+                StatusIcon::Pending,
                 format!("It waits for the claim {name}, which does not exist."),
             ));
         };
@@ -122,9 +128,9 @@ pub fn waits_for(pod: &Pod, source: &dyn Source) -> Option<Answer> {
             object.get::<PersistentVolumeClaim>().filter(|claim| claim.status.phase != "Bound")?;
         let told = of_claim(claim, source);
         // A claim that waits for this very pod is not what holds it up.
-        (told.mark != Mark::Creating).then(|| {
+        (told.mark != StatusIcon::Creating).then(|| {
             let text = format!("It waits for its claim {name}, which has no volume.");
-            Answer { why: told.text, help: told.help, ..says(Mark::Pending, text) }
+            Answer { why: told.text, help: told.help, ..says(StatusIcon::Pending, text) }
         })
     })
 }

@@ -5,7 +5,7 @@ use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::autoscaling::v2::HorizontalPodAutoscaler;
 use api::batch::v1::{CronJob, Job};
 use api::object::Key;
-use protocol::{Answer, Kind, Mark};
+use protocol::{Answer, Kind, StatusIcon};
 
 use super::pod::{Workload, patch};
 use super::{count, help, owner, pod, refused, says, sentence};
@@ -37,7 +37,10 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
         if spec.paused && numbers.updated < numbers.wanted {
             let line = workload.command("rollout resume", "");
             let text = "Its rollout is paused: changes wait until it goes on.";
-            return Some(Answer { help: vec![help("Go on", line)], ..says(Mark::Pending, text) });
+            return Some(Answer {
+                help: vec![help("Go on", line)],
+                ..says(StatusIcon::Pending, text)
+            });
         }
         let refusal =
             status.conditions.iter().find(|c| c.type_ == "ReplicaFailure" && c.status == "True");
@@ -49,7 +52,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
         if wanted == 0 && owner(set, "Deployment").is_some() {
             let text =
                 "It is an earlier version, kept without pods, so that one can go back to it.";
-            return Some(says(Mark::Plain, text));
+            return Some(says(StatusIcon::Plain, text));
         }
         let (there, ready) = (number(set.status.replicas), number(set.status.ready_replicas));
         let refusal = set
@@ -80,7 +83,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
         let wanted = number(status.desired_number_scheduled);
         if wanted == 0 {
             return Some(says(
-                Mark::NotReady,
+                StatusIcon::NotReady,
                 "No node has the labels that it asks for, or all have taints that it does not tolerate.",
             ));
         }
@@ -112,12 +115,12 @@ fn replicas(
     if wanted == 0 && there == 0 {
         let line = workload.command("scale", "--replicas=1");
         let text = "It has no pods, because none are asked for.";
-        return Answer { help: vec![help("Ask for one", line)], ..says(Mark::Plain, text) };
+        return Answer { help: vec![help("Ask for one", line)], ..says(StatusIcon::Plain, text) };
     }
     let infra = source.infra();
     if there != wanted && !infra.parts.is_empty() && !infra.runs(Kind::ControllerManager) {
         return says(
-            Mark::Pending,
+            StatusIcon::Pending,
             "The controller manager does not run, so nobody makes or removes its pods.",
         );
     }
@@ -135,17 +138,18 @@ fn replicas(
             2 => "Both pods that it asks for are ready.".into(),
             more => format!("All {more} pods that it asks for are ready."),
         };
-        return says(Mark::Ready, text);
+        return says(StatusIcon::Ready, text);
     }
     let mut pods = workload.pods(source);
     // The newest version is what somebody waits for.
     base::sort::by_key(&mut pods, |pod| std::cmp::Reverse(pod.metadata.creation_timestamp));
-    let stuck = [Mark::CrashLoop, Mark::Failed, Mark::Pending, Mark::Unknown];
+    let stuck =
+        [StatusIcon::CrashLoop, StatusIcon::Failed, StatusIcon::Pending, StatusIcon::Unknown];
     let worst = pods.iter().find(|pod| stuck.contains(&pod_state(pod).mark));
     let told = worst.map(|pod| (pod, pod::of(pod, source)));
     // A pod that runs is in trouble if something says why it is not ready.
     let unready = || {
-        let unready = pods.iter().filter(|pod| pod_state(pod).mark == Mark::NotReady);
+        let unready = pods.iter().filter(|pod| pod_state(pod).mark == StatusIcon::NotReady);
         unready
             .take(1)
             .map(|pod| (pod, pod::of(pod, source)))
@@ -159,7 +163,7 @@ fn replicas(
         } else {
             format!("{ready} of {wanted} pods are ready; the others are on their way.")
         };
-        return says(Mark::Creating, text);
+        return says(StatusIcon::Creating, text);
     };
     let text = if ready >= wanted {
         format!("The new version does not start, so the old one goes on: {ready} pods are ready.")
@@ -170,7 +174,7 @@ fn replicas(
         )
     };
     let why = format!("{}: {}", short_name(worst), told.text);
-    Answer { why, help: told.help, ..says(Mark::NotReady, text) }
+    Answer { why, help: told.help, ..says(StatusIcon::NotReady, text) }
 }
 
 /// What the API server said when it refused a pod of a set that has no condition for it.
@@ -188,7 +192,7 @@ fn of_job(object: &Object, job: &Job, source: &dyn Source) -> Answer {
     let wanted = spec.completions.or(spec.parallelism).unwrap_or(1);
     if is("Complete").is_some() {
         return says(
-            Mark::Succeeded,
+            StatusIcon::Succeeded,
             format!("It is done: {} ended well.", count(status.succeeded.max(0) as usize, "pod")),
         );
     }
@@ -208,13 +212,13 @@ fn of_job(object: &Object, job: &Job, source: &dyn Source) -> Answer {
         let pods = Workload::named(object).pods(source);
         let why = pods.iter().max_by_key(|pod| pod.metadata.creation_timestamp);
         let why = why.map(|pod| format!("{}: {}", short_name(pod), pod::of(pod, source).text));
-        return Answer { why: why.unwrap_or_default(), ..says(Mark::Failed, text) };
+        return Answer { why: why.unwrap_or_default(), ..says(StatusIcon::Failed, text) };
     }
     if spec.suspend == Some(true) {
         let line = patch("job", object.name(), object.namespace(), r#"{"spec":{"suspend":false}}"#);
         return Answer {
             help: vec![help("Let it run", line)],
-            ..says(Mark::Pending, "It is suspended, so no pod runs.")
+            ..says(StatusIcon::Pending, "It is suspended, so no pod runs.")
         };
     }
     let failures = if status.failed > 0 {
@@ -230,13 +234,13 @@ fn of_job(object: &Object, job: &Job, source: &dyn Source) -> Answer {
     let bad = Workload::named(object)
         .pods(source)
         .into_iter()
-        .find(|pod| pod_state(pod).mark == Mark::CrashLoop);
+        .find(|pod| pod_state(pod).mark == StatusIcon::CrashLoop);
     match bad.map(|pod| (short_name(&pod), pod::of(&pod, source))) {
         Some((name, told)) => {
             let why = format!("{name}: {}", told.text);
-            Answer { why, help: told.help, ..says(Mark::NotReady, text) }
+            Answer { why, help: told.help, ..says(StatusIcon::NotReady, text) }
         }
-        None => says(Mark::Creating, text),
+        None => says(StatusIcon::Creating, text),
     }
 }
 
@@ -246,7 +250,7 @@ fn of_cron_job(cron: &CronJob) -> Answer {
         let line = patch("cronjob", &meta.name, &meta.namespace, r#"{"spec":{"suspend":false}}"#);
         return Answer {
             help: vec![help("Let it run", line)],
-            ..says(Mark::Pending, "It is suspended, so it starts no Jobs.")
+            ..says(StatusIcon::Pending, "It is suspended, so it starts no Jobs.")
         };
     }
     let running = cron.status.active.len();
@@ -264,7 +268,7 @@ fn of_cron_job(cron: &CronJob) -> Answer {
         super::within(&meta.namespace)
     );
     let now = if running == 0 { vec![help("Run it now", line)] } else { Vec::new() };
-    Answer { help: now, ..says(Mark::Plain, text) }
+    Answer { help: now, ..says(StatusIcon::Plain, text) }
 }
 
 fn of_autoscaler(scaler: &HorizontalPodAutoscaler, source: &dyn Source) -> Answer {
@@ -277,7 +281,7 @@ fn of_autoscaler(scaler: &HorizontalPodAutoscaler, source: &dyn Source) -> Answe
         let info = api::KINDS.iter().copied().find(|info| info.kind == target.kind);
         let object = info.and_then(|info| source.object(info, &key));
         let Some(object) = object else {
-            return says(Mark::Failed, format!("There is no {name} to scale."));
+            return says(StatusIcon::Failed, format!("There is no {name} to scale."));
         };
         let resource = pod::between(&no.message, "missing request for ", " ");
         if let Some(resource) = resource {
@@ -289,10 +293,10 @@ fn of_autoscaler(scaler: &HorizontalPodAutoscaler, source: &dyn Source) -> Answe
             );
             return Answer {
                 help: vec![help("Say how much a pod asks for", line)],
-                ..says(Mark::Failed, text)
+                ..says(StatusIcon::Failed, text)
             };
         }
-        return says(Mark::Failed, sentence(&no.message));
+        return says(StatusIcon::Failed, sentence(&no.message));
     }
     let (now, wanted) = (status.current_replicas, status.desired_replicas);
     let limited =
@@ -306,5 +310,5 @@ fn of_autoscaler(scaler: &HorizontalPodAutoscaler, source: &dyn Source) -> Answe
         _ if now == wanted => format!("{name} has the {now} pods that its load asks for."),
         _ => format!("{name} goes from {now} to {wanted} pods."),
     };
-    says(Mark::Ready, text)
+    says(StatusIcon::Ready, text)
 }

@@ -1,7 +1,7 @@
 //! What every part of the cluster looks like from outside: a machine without I/O that speaks the API.
 
 use api::object::{KindInfo, Object};
-use api::wire::{Interest, Reply, Request, WatchEvent};
+use api::wire::{Reply, Request, WatchEvent, WatchSpec};
 use base::Instant;
 use network::{Call, Trace};
 
@@ -9,18 +9,18 @@ use crate::cloud::{CloudReply, CloudRequest};
 
 /// A part of the cluster: the scheduler, a kubelet, the controller manager.
 ///
-/// The cluster calls [`Part::handle`] with what arrived and carries out what the part put into the outbox.
+/// The cluster calls [`Component::handle`] with what arrived and carries out what the part put into the outbox.
 /// A part never blocks, never reads a clock and never sees another part.
-pub trait Part {
+pub trait Component {
     /// The name it uses as user agent and field manager: `kube-scheduler`.
     fn name(&self) -> &str;
 
     /// What it watches, in the order of watch numbers.
-    fn interests(&self) -> Vec<Interest>;
+    fn interests(&self) -> Vec<WatchSpec>;
 
     /// A custom kind is served. A part that follows every kind says that it wants to watch it, under the next number;
     /// from then on it is one of its interests, until the process starts anew.
-    fn served(&mut self, _kind: &'static KindInfo) -> Option<Interest> {
+    fn served(&mut self, _kind: &'static KindInfo) -> Option<WatchSpec> {
         None
     }
 
@@ -41,7 +41,7 @@ pub enum Input {
     Start,
     /// The first contents of watch number `watch`, at a revision. Replaces all that was known of it.
     Listed {
-        /// The position in [`Part::interests`].
+        /// The position in [`Component::interests`].
         watch: usize,
         /// The objects, ordered by namespace and name.
         objects: Vec<Object>,
@@ -50,7 +50,7 @@ pub enum Input {
     },
     /// Changes seen by watch number `watch`, in revision order.
     Watch {
-        /// The position in [`Part::interests`].
+        /// The position in [`Component::interests`].
         watch: usize,
         /// The events.
         events: Vec<WatchEvent>,
