@@ -29,3 +29,5 @@ pub use pen::{Class, Painter, Run, Shape};
 pub use scene::{Figure, Part, Scene, Size, Way, along};
 pub use svg::{markup, svg};
 pub use text::{fit, width_of};
+
+i18n::catalog!("../..", "diagram-labels", "diagram-cluster");

@@ -45,3 +45,14 @@ pub use status::pod_state;
 pub use story::{Thread, of_request};
 pub use trace::{bare, trace};
 pub use views::{Remembered, Views};
+
+i18n::catalog!(
+    "../..",
+    "viewmodel-workloads",
+    "viewmodel-network",
+    "viewmodel-config",
+    "viewmodel-cluster",
+    "viewmodel-inspector",
+    "viewmodel-why",
+    "viewmodel-follow"
+);

@@ -1,0 +1,1 @@
+### Labels in the cluster diagram, the grid and the Pod timeline.

@@ -1,0 +1,1 @@
+### Labels that the page draws in diagrams.

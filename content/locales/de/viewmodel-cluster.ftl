@@ -1,0 +1,1 @@
+### The cluster diagram, the grid, statuses and announcements.

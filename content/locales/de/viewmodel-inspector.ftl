@@ -1,0 +1,1 @@
+### The inspector: summaries, related objects and actions.

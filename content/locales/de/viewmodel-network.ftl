@@ -1,0 +1,1 @@
+### Network diagrams: texts that the worker sends.

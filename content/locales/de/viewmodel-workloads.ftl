@@ -1,0 +1,1 @@
+### Workload diagrams: texts that the worker sends.

@@ -1,0 +1,1 @@
+### Configuration, storage and RBAC diagrams: texts that the worker sends.

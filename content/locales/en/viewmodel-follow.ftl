@@ -1,0 +1,1 @@
+### Follow, cause chains and the Pod timeline.
