@@ -15,12 +15,12 @@ mod ingress;
 mod job;
 mod labels;
 mod namespace;
+mod network_policy;
+mod node_resources;
 mod pod;
 mod race;
-mod reach;
-mod rights;
+mod rbac;
 mod service;
-mod shelf;
 mod statefulset;
 mod storage;
 mod tall;
@@ -95,13 +95,13 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
         (View::Dense, _) => dense::layout,
         (View::Labels, _) => labels::layout,
         (View::Race, _) => race::layout,
-        (View::Reach, _) => reach::layout,
+        (View::Reach, _) => network_policy::layout,
         (View::Deployment, false) => deployment::layout,
         (View::Deployment, true) => tall::deployment::layout,
         (View::Service, false) => service::layout,
         (View::Service, true) => tall::service::layout,
-        (View::Shelf, false) => shelf::layout,
-        (View::Shelf, true) => tall::shelf::layout,
+        (View::Shelf, false) => node_resources::layout,
+        (View::Shelf, true) => tall::node_resources::layout,
         (View::Pod, false) => pod::layout,
         (View::Pod, true) => tall::pod::layout,
         (View::DaemonSet, false) => daemonset::layout,
@@ -122,8 +122,8 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
         (View::CronJob, true) => tall::cronjob::layout,
         (View::Namespace, false) => namespace::layout,
         (View::Namespace, true) => tall::namespace::layout,
-        (View::Rights, false) => rights::layout,
-        (View::Rights, true) => tall::rights::layout,
+        (View::Rights, false) => rbac::layout,
+        (View::Rights, true) => tall::rbac::layout,
     };
     let mut scene = place(board, size);
     goals::mark(&mut scene, board);

@@ -16,12 +16,12 @@ mod ingress;
 mod job;
 mod labels;
 mod namespace;
+mod network_policy;
+mod node_resources;
 mod pod;
 mod race;
-mod reach;
-mod rights;
+mod rbac;
 mod service;
-mod shelf;
 mod statefulset;
 mod storage;
 
@@ -180,7 +180,7 @@ pub static ENTRIES: &[Entry] = &[
         about: &["Node"],
         reads: &["Node", "Pod"],
         ticks: SECOND,
-        draws: Draws::Whole(shelf::draw),
+        draws: Draws::Whole(node_resources::draw),
     },
     Entry {
         view: View::Dense,
@@ -321,14 +321,14 @@ pub static ENTRIES: &[Entry] = &[
         about: &["Namespace"],
         reads: &["Pod", "Service", "NetworkPolicy", "Namespace", "Ingress", "Gateway", "HTTPRoute"],
         ticks: SECOND,
-        draws: Draws::Whole(reach::draw),
+        draws: Draws::Whole(network_policy::draw),
     },
     Entry {
         view: View::Rights,
         about: &[],
         reads: &["RoleBinding", "ClusterRoleBinding", "Role", "ClusterRole"],
         ticks: None,
-        draws: Draws::Whole(rights::draw),
+        draws: Draws::Whole(rbac::draw),
     },
 ];
 

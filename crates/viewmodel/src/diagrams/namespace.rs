@@ -12,7 +12,7 @@ use api::quantity::Quantity;
 use base::Str;
 use protocol::{Answer, Edge, Gauge, Item, Kind, StatusIcon};
 
-use super::shelf::{milli, short_cores};
+use super::node_resources::{milli, short_cores};
 use super::{DiagramContext, Picture, amount, count, help, marked, nth};
 use crate::item::{fact, key_of, of_object, of_pod, plain, state};
 use crate::world::World;

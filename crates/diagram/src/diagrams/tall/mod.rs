@@ -9,10 +9,10 @@ pub mod deployment;
 pub mod ingress;
 pub mod job;
 pub mod namespace;
+pub mod node_resources;
 pub mod pod;
-pub mod rights;
+pub mod rbac;
 pub mod service;
-pub mod shelf;
 pub mod statefulset;
 pub mod storage;
 

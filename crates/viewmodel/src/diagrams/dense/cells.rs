@@ -11,7 +11,7 @@ use protocol::{Colour, Count, Grid, GridBlock, GridOptions, Grouping, StatusIcon
 
 use super::census::Census;
 use crate::diagrams::DiagramContext;
-use crate::diagrams::shelf::{bytes, milli};
+use crate::diagrams::node_resources::{bytes, milli};
 use crate::item::key_of;
 use crate::order::counted;
 use crate::status::{is_down, node_state};

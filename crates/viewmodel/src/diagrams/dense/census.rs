@@ -6,7 +6,7 @@ use base::{BTreeMap, BTreeSet, HashMap, Instant, Str};
 use protocol::StatusIcon;
 
 use crate::diagrams::Subject;
-use crate::diagrams::shelf::{bytes, milli};
+use crate::diagrams::node_resources::{bytes, milli};
 use crate::status::pod_state;
 use crate::world::{Touched, World};
 
