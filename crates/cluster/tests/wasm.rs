@@ -4,6 +4,7 @@
 
 #[cfg(target_arch = "wasm32")]
 mod memory;
+#[path = "it/runs.rs"]
 mod runs;
 
 use wasm_bindgen_test::wasm_bindgen_test;

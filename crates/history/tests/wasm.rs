@@ -1,6 +1,7 @@
 //! Forks in wasm (`cargo xtask test --only wasm`): one that changes nothing differs in nothing there either. `FORKS=200`
 //! takes so many seeds; it is read when the test is compiled, since wasm has no environment.
 
+#[path = "it/forks_of.rs"]
 mod forks_of;
 
 use wasm_bindgen_test::wasm_bindgen_test;

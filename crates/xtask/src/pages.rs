@@ -7,7 +7,7 @@ use crate::process;
 
 /// Plays the pages with a word in their path, or all.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
-    let mut test = process::cargo(["test", "-q", "-p", "scenario", "--test", "pages", "--"]);
+    let mut test = process::cargo(["test", "-q", "-p", "scenario", "--test", "it", "--"]);
     test.args(["the_pages", "--nocapture"]);
     while let Some(arg) = args.next()? {
         match arg {

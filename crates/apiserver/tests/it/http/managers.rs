@@ -1,0 +1,66 @@
+//! Who manages which fields, beyond a single apply.
+
+use api::Json;
+use apiserver::http::HttpRequest;
+
+use crate::http::{MAPS, send, server};
+
+/// The managers of an object, in their order.
+fn managers(json: &Json) -> String {
+    let entries = json.at(&["metadata", "managedFields"]).map_or(&[][..], Json::items);
+    let names = entries.iter().filter_map(|entry| entry.get("manager")?.as_str());
+    names.collect::<Vec<_>>().join(",")
+}
+
+fn map(colour: &str, more: &str) -> String {
+    format!(
+        r#"{{"apiVersion":"v1","kind":"ConfigMap","metadata":{{"name":"wall"{more}}},"data":{{"colour":"{colour}"}}}}"#
+    )
+}
+
+/// Applies `red` on the server where `kubectl apply` said `blue`, which somebody may have changed since.
+fn check(manager: &str, changed: Option<&str>, expected: u16) {
+    let mut server = server();
+    let last = map("blue", "").replace('"', "\\\"");
+    let annotation = "kubectl.kubernetes.io/last-applied-configuration";
+    let note = format!(r#","annotations":{{"{annotation}":"{last}"}}"#);
+    let path = format!("{MAPS}?fieldManager=kubectl-client-side-apply");
+    let made = send(&mut server, HttpRequest::new("POST", &path).body(map("blue", &note)));
+    assert_eq!(made.0, 201, "{}", made.1);
+    if let Some(colour) = changed {
+        let body = format!(r#"{{"data":{{"colour":"{colour}"}}}}"#);
+        let patch = HttpRequest::new("PATCH", &format!("{MAPS}/wall?fieldManager=edit")).body(body);
+        send(&mut server, patch.header("content-type", "application/merge-patch+json"));
+    }
+    let apply = HttpRequest::new("PATCH", &format!("{MAPS}/wall?fieldManager={manager}"))
+        .header("content-type", "application/apply-patch+yaml")
+        .body(map("red", ""));
+    let (code, json) = send(&mut server, apply);
+    assert_eq!(code, expected, "{json}");
+    if code == 200 {
+        let kept = json.at(&["metadata", "annotations", annotation]).and_then(Json::as_str);
+        assert!(kept.is_some_and(|text| text.contains("red")), "{json}");
+    }
+}
+
+#[test]
+fn apply_on_the_server_goes_on_where_kubectl_apply_was() {
+    check("kubectl", None, 200);
+    check("kubectl", Some("green"), 409);
+    check("another", None, 409);
+}
+
+#[test]
+fn what_a_part_of_the_cluster_made_has_managers_once_somebody_writes_to_it() {
+    let mut server = server();
+    let path = "/api/v1/namespaces/kube-public";
+    assert_eq!(managers(&send(&mut server, HttpRequest::new("GET", path)).1), "");
+    let label = |value: &str| {
+        HttpRequest::new("PATCH", &format!("{path}?fieldManager=kubectl-label"))
+            .header("content-type", "application/merge-patch+json")
+            .body(format!(r#"{{"metadata":{{"labels":{value}}}}}"#))
+    };
+    assert_eq!(managers(&send(&mut server, label("{}")).1), "", "nothing was changed");
+    let (_, json) = send(&mut server, label(r#"{"disk":"ssd"}"#));
+    assert_eq!(managers(&json), "kube-apiserver,kubectl-label");
+}

@@ -1,0 +1,4 @@
+//! Integration tests of `history`, in one binary so that they link once.
+
+mod forks;
+mod forks_of;

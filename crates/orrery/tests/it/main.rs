@@ -1,0 +1,9 @@
+//! Integration tests of `orrery`, in one binary so that they link once.
+
+mod kube_client;
+mod real_kubectl;
+mod replay;
+mod serve;
+mod server;
+mod trace;
+mod windows;

@@ -1,0 +1,13 @@
+//! Integration tests of `scenario`, in one binary so that they link once.
+
+mod compat;
+mod conformance;
+mod lessons;
+mod pages;
+mod proof;
+mod recorded;
+mod restarts;
+mod scenarios;
+mod scripts;
+mod settled;
+mod talk;
