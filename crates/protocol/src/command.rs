@@ -144,4 +144,8 @@ pub enum Command {
     Record(RecordCommand),
     /// Repeat the hand-ins in a text and tell what came of them. A worker that does it needs no cluster.
     Grade(String),
+    /// Switches the interface language. Holds the language's concatenated Fluent catalogs, or is
+    /// empty for English. The worker resends everything that contains text. Never logged or
+    /// replayed.
+    Translation(String),
 }

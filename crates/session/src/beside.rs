@@ -208,6 +208,14 @@ impl Host {
         beside.views.frame(&Known(&beside.feed, &beside.cluster)).0
     }
 
+    /// Makes the next frame carry the comparison diagram in full.
+    pub(crate) fn reopen_comparison_views(&mut self) {
+        if let Some(beside) = &mut self.beside {
+            beside.views.subscribe(&[]);
+        }
+        self.subscribe_beside();
+    }
+
     /// Shows another diagram on the second stage too.
     pub(crate) fn subscribe_beside(&mut self) {
         let views = self.on_stage();

@@ -180,6 +180,7 @@ impl Host {
                 self.out.extend(self.run.as_ref().map(|run| Message::Found(run.views.find(&text))));
             }
             Command::Grade(text) => self.grade(&text),
+            Command::Translation(catalogs) => self.set_translation(&catalogs),
             Command::Follow(command) => self.follow(command, wall),
             Command::Time(command) => self.time(command, wall),
             Command::Link(command) => self.link(command),
@@ -250,6 +251,22 @@ impl Host {
         self.looked = f64::NEG_INFINITY;
         self.looked_revision = -1;
         self.restless = true;
+    }
+
+    /// Switches the interface language and resends everything that contains text.
+    fn set_translation(&mut self, catalogs: &str) {
+        i18n::set_translation(catalogs);
+        let Some(run) = &mut self.run else { return };
+        // A view that is reopened is sent in full.
+        run.views.subscribe(&[]);
+        run.views.subscribe(&self.views);
+        self.reopen_comparison_views();
+        (self.inspection, self.lesson) = (None, None);
+        self.tell_branches();
+        self.tell_look();
+        self.tell_talk();
+        self.tell_recording();
+        self.show_anew();
     }
 
     pub(crate) fn boot(&mut self, start: &Start, wall: f64) {
