@@ -111,7 +111,7 @@ pub fn App() -> Html {
                 }
                 <main {class} {style}>
                     if presenting {
-                        <h1 class="unseen">{ page.view.row().title }</h1>
+                        <h1 class="unseen">{ page.view.row().title.text() }</h1>
                     }
                     <Rail view={page.view} />
                     <Outline board={cluster.clone()} selected={page.selected.clone()} open={page.outline} />

@@ -98,7 +98,7 @@ pub fn Stage(props: &StageProps) -> Html {
     };
     let sum = use_memo(scene.clone(), |scene| summary(scene.items()));
     let row = props.view.row();
-    let (title, answer) = (row.title, props.board.answer.clone());
+    let (title, answer) = (row.title.text(), props.board.answer.clone());
     let high = (scene.h - TOP).max(0.0);
     let (w, h) = (px(scene.w * zoom), px(high * zoom));
     let view_box = AttrValue::from(format!("0 {TOP} {} {high}", scene.w));
@@ -111,11 +111,11 @@ pub fn Stage(props: &StageProps) -> Html {
             } else {
                 <div class={classes!("canvas", (larger.times > 1.0).then_some("larger"))} ref={frame} tabindex="0"
                     role="application" {onkeydown} {onwheel} onpointermove={larger.pan()}
-                    aria-label={format!("{title} diagram. {} Arrow keys go from item to item.", row.asks)}
+                    aria-label={format!("{title} diagram. {} Arrow keys go from item to item.", row.asks.text())}
                     aria-describedby="stage-summary">
                     if props.board.is_empty() && props.board.grid.blocks.is_empty() {
                         <div class="empty">
-                            <p>{ row.empty }</p>
+                            <p>{ row.empty.text() }</p>
                             if !row.first.is_empty() {
                                 <Run line={row.first} run={bus.run.clone()} />
                             }

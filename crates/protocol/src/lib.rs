@@ -61,3 +61,5 @@ pub const BUILD: &str = match option_env!("ORRERY_BUILD") {
     Some(build) => build,
     None => "dev",
 };
+
+i18n::catalog!("../..", "protocol");

@@ -1,5 +1,6 @@
 //! The diagrams of the stage: their names, their order, and the sentence that each begins with.
 
+use i18n::{Message, msg};
 use serde::{Deserialize, Serialize};
 
 use crate::StatusIcon;
@@ -47,166 +48,185 @@ pub struct Row {
     /// Its name in scenario files, addresses and file names.
     pub name: &'static str,
     /// Its title.
-    pub title: &'static str,
+    pub title: Message,
     /// The group in which the rail shows it; a key from 1 on opens each group.
     pub group: &'static str,
     /// The question that it answers.
-    pub asks: &'static str,
+    pub asks: Message,
     /// What it says while there is nothing to show.
-    pub empty: &'static str,
+    pub empty: Message,
     /// A line that makes a first object for it, or nothing.
     pub first: &'static str,
 }
 
 /// Every diagram in the order of the course; those of a group stand together.
-pub const ROWS: [Row; 20] = [
+pub static ROWS: [Row; 20] = [
     row(
         View::Cluster,
-        ["cluster", "Cluster", "Cluster"],
-        "Who talks to whom, and what stops when one part is gone?",
-        "The cluster starts…",
+        ["cluster", "Cluster"],
+        [msg!("view-cluster-title"), msg!("view-cluster-question"), msg!("view-cluster-empty")],
         "",
     ),
     row(
         View::Shelf,
-        ["shelf", "Room on a node", "Cluster"],
-        "Why does a pod not fit on a node that is half idle?",
-        "There is no node.",
+        ["shelf", "Cluster"],
+        [
+            msg!("view-node-resources-title"),
+            msg!("view-node-resources-question"),
+            msg!("view-node-resources-empty"),
+        ],
         "",
     ),
     row(
         View::Dense,
-        ["dense", "All nodes", "Cluster"],
-        "Where in a large cluster is something wrong?",
-        "There is no node.",
+        ["dense", "Cluster"],
+        [
+            msg!("view-all-nodes-title"),
+            msg!("view-all-nodes-question"),
+            msg!("view-all-nodes-empty"),
+        ],
         "",
     ),
     row(
         View::Pod,
-        ["pod", "Pod", "Pod"],
-        "What happens inside a pod, and why does it start again?",
-        "There is no pod to show.",
+        ["pod", "Pod"],
+        [msg!("view-pod-title"), msg!("view-pod-question"), msg!("view-pod-empty")],
         "kubectl run web --image=nginx",
     ),
     row(
         View::Labels,
-        ["labels", "Labels", "Pod"],
-        "Which objects does this selector pick?",
-        "Nothing here selects pods.",
+        ["labels", "Pod"],
+        [msg!("view-labels-title"), msg!("view-labels-question"), msg!("view-labels-empty")],
         "kubectl create deployment web --image=nginx --replicas=3",
     ),
     row(
         View::Deployment,
-        ["deployment", "Deployment", "Deployment"],
-        "How does a new version take over, and what if it is broken?",
-        "There is no Deployment to show.",
+        ["deployment", "Deployment"],
+        [
+            msg!("view-deployment-title"),
+            msg!("view-deployment-question"),
+            msg!("view-deployment-empty"),
+        ],
         "kubectl create deployment web --image=nginx --replicas=3",
     ),
     row(
         View::DaemonSet,
-        ["daemonset", "DaemonSet", "Deployment"],
-        "Does every node have its one pod?",
-        "There is no DaemonSet to show.",
+        ["daemonset", "Deployment"],
+        [
+            msg!("view-daemonset-title"),
+            msg!("view-daemonset-question"),
+            msg!("view-daemonset-empty"),
+        ],
         "kubectl apply -f https://k8s.io/examples/controllers/daemonset.yaml",
     ),
     row(
         View::StatefulSet,
-        ["statefulset", "StatefulSet", "Deployment"],
-        "Which pod keeps which name and which data?",
-        "There is no StatefulSet to show.",
+        ["statefulset", "Deployment"],
+        [
+            msg!("view-statefulset-title"),
+            msg!("view-statefulset-question"),
+            msg!("view-statefulset-empty"),
+        ],
         "kubectl apply -f https://k8s.io/examples/application/web/web.yaml",
     ),
     row(
         View::Autoscaler,
-        ["autoscaler", "Autoscaler", "Deployment"],
-        "Why are there this many pods just now?",
-        "There is no autoscaler to show.",
+        ["autoscaler", "Deployment"],
+        [
+            msg!("view-autoscaler-title"),
+            msg!("view-autoscaler-question"),
+            msg!("view-autoscaler-empty"),
+        ],
         "kubectl autoscale deployment web --min=2 --max=6 --cpu=50%",
     ),
     row(
         View::Service,
-        ["service", "Service", "Service"],
-        "Which pods answer at this address, and which do not?",
-        "There is no Service to show.",
+        ["service", "Service"],
+        [msg!("view-service-title"), msg!("view-service-question"), msg!("view-service-empty")],
         "",
     ),
     row(
         View::Ingress,
-        ["ingress", "Ingress", "Service"],
-        "Where does a request from outside go, and who answers?",
-        "There is no Ingress to show.",
+        ["ingress", "Service"],
+        [msg!("view-ingress-title"), msg!("view-ingress-question"), msg!("view-ingress-empty")],
         "kubectl create ingress web --class=nginx --rule=\"shop.example/*=web:80\"",
     ),
     row(
         View::Reach,
-        ["reach", "Who reaches whom", "Service"],
-        "Who reaches whom, and which policy says no?",
-        "There is no namespace to show.",
+        ["reach", "Service"],
+        [
+            msg!("view-network-policies-title"),
+            msg!("view-network-policies-question"),
+            msg!("view-network-policies-empty"),
+        ],
         "",
     ),
     row(
         View::Race,
-        ["race", "Race", "Service"],
-        "What did each part do while a pod started or left, and which requests were lost?",
-        "There is no Service to show.",
+        ["race", "Service"],
+        [
+            msg!("view-pod-timeline-title"),
+            msg!("view-pod-timeline-question"),
+            msg!("view-pod-timeline-empty"),
+        ],
         "",
     ),
     row(
         View::Storage,
-        ["storage", "Storage", "Storage"],
-        "Which claim has which disk, and why does one wait?",
-        "Nothing is claimed.",
+        ["storage", "Storage"],
+        [msg!("view-storage-title"), msg!("view-storage-question"), msg!("view-storage-empty")],
         "kubectl apply -f https://k8s.io/examples/application/mysql/mysql-pv.yaml",
     ),
     row(
         View::ConfigMap,
-        ["configmap", "ConfigMap", "Config"],
-        "When does a changed key reach the pod?",
-        "There is no ConfigMap to show.",
+        ["configmap", "Config"],
+        [
+            msg!("view-configmap-title"),
+            msg!("view-configmap-question"),
+            msg!("view-configmap-empty"),
+        ],
         "",
     ),
     row(
         View::Secret,
-        ["secret", "Secret", "Config"],
-        "Does the pod get its password, and who can read it?",
-        "There is no Secret to show.",
+        ["secret", "Config"],
+        [msg!("view-secret-title"), msg!("view-secret-question"), msg!("view-secret-empty")],
         "kubectl create secret generic db --from-literal=password=s3cret",
     ),
     row(
         View::Job,
-        ["job", "Job", "Jobs"],
-        "How much is done, and how many failures are left?",
-        "There is no Job to show.",
+        ["job", "Jobs"],
+        [msg!("view-job-title"), msg!("view-job-question"), msg!("view-job-empty")],
         "kubectl create job hello --image=busybox -- echo hello",
     ),
     row(
         View::CronJob,
-        ["cronjob", "CronJob", "Jobs"],
-        "When did it run, when does it run next?",
-        "There is no CronJob to show.",
+        ["cronjob", "Jobs"],
+        [msg!("view-cronjob-title"), msg!("view-cronjob-question"), msg!("view-cronjob-empty")],
         "kubectl create cronjob hello --image=busybox --schedule=\"* * * * *\" -- echo hello",
     ),
     row(
         View::Namespace,
-        ["namespace", "Namespace", "Namespace"],
-        "What belongs to this namespace, and how much room is left?",
-        "There is no namespace to show.",
+        ["namespace", "Namespace"],
+        [
+            msg!("view-namespace-title"),
+            msg!("view-namespace-question"),
+            msg!("view-namespace-empty"),
+        ],
         "",
     ),
     row(
         View::Rights,
-        ["rights", "Rights", "Namespace"],
-        "Who may do what, and where?",
-        "Nobody was given any right.",
+        ["rights", "Namespace"],
+        [msg!("view-rbac-title"), msg!("view-rbac-question"), msg!("view-rbac-empty")],
         "",
     ),
 ];
 
 const fn row(
     view: View,
-    [name, title, group]: [&'static str; 3],
-    asks: &'static str,
-    empty: &'static str,
+    [name, group]: [&'static str; 2],
+    [title, asks, empty]: [Message; 3],
     first: &'static str,
 ) -> Row {
     Row { view, name, title, group, asks, empty, first }

@@ -104,10 +104,10 @@ fn offers(found: &Found) -> Vec<Offer> {
     });
     let rows = ROWS
         .iter()
-        .filter(|row| !text.is_empty() && row.title.to_ascii_lowercase().contains(&text));
+        .filter(|row| !text.is_empty() && row.title.text().to_ascii_lowercase().contains(&text));
     let diagrams = rows.take(DIAGRAMS_MAX).map(|row| Offer {
         mark: StatusIcon::Plain,
-        name: row.title.into(),
+        name: row.title.text().into(),
         note: "Diagram".into(),
         act: Act::Show(row.view),
     });

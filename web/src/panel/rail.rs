@@ -28,14 +28,14 @@ pub fn Rail(props: &RailProps) -> Html {
         html! {
             <li key={name} class={classes!(open.then_some("open"))}>
                 <button type="button" class={classes!("lens", open.then_some("open"))} onclick={show(first.view)}
-                    title={first.asks} aria-pressed={(first.view == props.view).to_string()}>
+                    title={first.asks.text()} aria-pressed={(first.view == props.view).to_string()}>
                     { silhouette(name) }{ name }
                 </button>
                 if open && members.len() > 1 {
                     <ul>{ for members.iter().skip(1).map(|row| html! {
-                        <li key={row.name}><button type="button" onclick={show(row.view)} title={row.asks}
+                        <li key={row.name}><button type="button" onclick={show(row.view)} title={row.asks.text()}
                             class={classes!("further", (row.view == props.view).then_some("open"))}
-                            aria-pressed={(row.view == props.view).to_string()}>{ row.title }</button></li>
+                            aria-pressed={(row.view == props.view).to_string()}>{ row.title.text() }</button></li>
                     }) }</ul>
                 }
             </li>

@@ -293,7 +293,7 @@ fn Ways(props: &WaysProps) -> Html {
 fn element(link: &str, view: View, still: &str) -> String {
     let (page, fragment) = link.split_once('#').unwrap_or((link, ""));
     let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
-    let (show, asks) = (view.row().name, view.row().asks);
+    let (show, asks) = (view.row().name, view.row().asks.text());
     format!(
         "<script type=\"module\" src=\"{folder}/embed/orrery.js\"></script>\n\
          <orrery-cluster style=\"display: block; height: 420px\" show=\"{show}\" src=\"#{fragment}\">{asks}\n\

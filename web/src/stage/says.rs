@@ -122,7 +122,7 @@ fn Chooser(props: &ChooserProps) -> Html {
             (AttrValue::from(choice.key.clone()), AttrValue::from(choice.label.clone()))
         });
     html! {
-        <Pick class="pick" label={format!("Which {}", view.row().title)}
+        <Pick class="pick" label={format!("Which {}", view.row().title.text())}
             options={options.collect::<Vec<_>>()}
             value={props.board.focus.clone().unwrap_or_default()} {onpick} />
     }
@@ -175,7 +175,7 @@ fn more(props: &SaysProps) -> Html {
     }
     html! {
         <div class="popup up">
-            <p><b>{ props.view.row().asks }</b></p>
+            <p><b>{ props.view.row().asks.text() }</b></p>
             <ul class="plain">
                 { for kinds.into_iter().map(|one| html! {
                     <li>
