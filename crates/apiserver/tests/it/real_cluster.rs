@@ -1,7 +1,7 @@
 //! Replays what a real v1.36 was asked, and counts how often we answer alike.
 //!
-//! The recordings lie beside the repository; without them there is nothing to replay. `SHOW=n` prints the first
-//! differences of each aspect, `ONLY=part` restricts to one part.
+//! The recordings lie beside the repository. `SHOW=n` prints the first
+//! differences of each aspect.
 
 use std::collections::BTreeMap;
 
@@ -443,9 +443,7 @@ fn selects_by_labels_as_recorded() {
 #[ignore = "needs ../shared; `cargo xtask test` runs it when that is there"]
 fn refuses_as_a_recorded_cluster_did() {
     let path = format!("{CASES}../golden/14-api-errors/transcript.jsonl");
-    let Ok(recording) = std::fs::read_to_string(&path) else {
-        return println!("{path} is not there: nothing to replay");
-    };
+    let recording = std::fs::read_to_string(&path).expect("the recordings are in ../shared");
     let mut exam = Exam::new("errors");
     exam.ask(
         &HttpRequest::new("POST", "/api/v1/nodes")
