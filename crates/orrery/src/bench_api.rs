@@ -46,7 +46,7 @@ pub fn main(args: &Args) -> Result<()> {
     if !args.json {
         eprintln!(
             "{creates_per_s:.0} typed creates/s; over HTTP {posts_per_s:.0} POSTs/s, {:.0} GETs/s ({:.1} µs \
-             of the server's core each), LIST of {} pods {list_ms:.0} ms, {:.1} MB",
+             of server CPU each), LIST of {} pods {list_ms:.0} ms, {:.1} MB",
             gets.per_s,
             gets.cpu_us,
             args.pods,
@@ -135,14 +135,14 @@ impl Server {
             .stdout(Stdio::piped())
             .spawn()?;
         let mut line = String::new();
-        let out = process.stdout.take().context("its output is a pipe")?;
+        let out = process.stdout.take().context("the server's stdout isn't piped")?;
         BufReader::new(out).read_line(&mut line)?;
         let address = line.trim().rsplit("http://").next().unwrap_or_default().to_owned();
         let server = Server { process, address };
         let account = "/api/v1/namespaces/default/serviceaccounts/default";
         let end = WallInstant::now() + std::time::Duration::from_secs(10);
         while server.connect()?.ask("GET", account, b"")?.0 != 200 {
-            anyhow::ensure!(WallInstant::now() < end, "the server has no service account");
+            anyhow::ensure!(WallInstant::now() < end, "timed out waiting for the default ServiceAccount");
             std::thread::sleep(std::time::Duration::from_millis(20));
         }
         Ok(server)
@@ -249,7 +249,7 @@ impl Connection {
         let mut line = String::new();
         self.reader.read_line(&mut line)?;
         let code = line.split(' ').nth(1).and_then(|word| word.parse().ok());
-        let code = code.context("an answer without a code")?;
+        let code = code.context("the response has no status code")?;
         let mut length = 0;
         loop {
             line.clear();

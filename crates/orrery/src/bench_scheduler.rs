@@ -27,7 +27,7 @@ const TABLE: [(usize, usize); 3] = [(100, 1_000), (1_000, 10_000), (5_000, 10_00
 pub fn main(args: &Args) {
     let one = args.nodes.map(|nodes| vec![(nodes, args.pods)]);
     if !args.json {
-        println!("| pods with | nodes | pods | pods/s | µs a pod |");
+        println!("| pods with | nodes | pods | pods/s | µs per pod |");
         println!("|--|--:|--:|--:|--:|");
     }
     for (nodes, pods) in one.unwrap_or_else(|| TABLE.to_vec()) {

@@ -27,7 +27,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     let scenario = crate::run::read_scenario(&args.file)?;
     let files = files(&scenario).with_context(|| args.file.display().to_string())?;
     let dir = args.dir.display();
-    std::fs::create_dir_all(&args.dir).with_context(|| format!("making {dir}"))?;
+    std::fs::create_dir_all(&args.dir).with_context(|| format!("creating {dir}"))?;
     ensure!(std::fs::read_dir(&args.dir)?.next().is_none(), "{dir} is not empty");
     for (name, text) in &files {
         write(&args.dir.join(name), text)?;
@@ -67,7 +67,7 @@ fn files(scenario: &Scenario) -> Result<Files> {
 fn accepted(scenario: &Scenario) -> Result<()> {
     let documents =
         manifest::parse(&scenario.manifests).map_err(|error| anyhow!("{}", error.reason()))?;
-    ensure!(!documents.is_empty(), "it starts with no manifests, so there is nothing to export");
+    ensure!(!documents.is_empty(), "the file has no manifests, so there is nothing to export");
     let mut names: Vec<String> = Vec::new();
     for document in &documents {
         let text =
@@ -78,13 +78,13 @@ fn accepted(scenario: &Scenario) -> Result<()> {
         }
         let id =
             format!("{} {kind} {}/{name}", text(&["apiVersion"]), text(&["metadata", "namespace"]));
-        ensure!(name.is_empty() || !names.contains(&id), "kustomize takes each object once: {id}");
+        ensure!(name.is_empty() || !names.contains(&id), "kustomize rejects duplicate objects: {id}");
         names.push(id);
     }
     let mut cluster = Cluster::new(scenario.config());
     cluster
         .apply_start(&scenario.manifests)
-        .map_err(|why| anyhow!("its manifests are refused: {why}"))
+        .map_err(|why| anyhow!("the manifests were rejected: {why}"))
 }
 
 /// The nodes for kind, with the names and zones that they have in the model.
@@ -114,7 +114,7 @@ fn nodes(scenario: &Scenario) -> String {
 
 /// What happens by itself, as a script.
 fn timeline(scenario: &Scenario) -> String {
-    let mut text = String::from("#!/bin/sh\n# What happens by itself after the start.\n");
+    let mut text = String::from("#!/bin/sh\n# Replays the scenario's timeline.\n");
     let mut now = 0;
     let mut events: Vec<_> = scenario.timeline.iter().collect();
     events.sort_by_key(|event| event.at);
@@ -132,7 +132,7 @@ fn timeline(scenario: &Scenario) -> String {
             TimelineEvent::Fail(_) | TimelineEvent::Mend(_) => {
                 text.push_str(&format!(
                     "echo {}\n",
-                    checks::quote(&format!("By hand: {}", event.what.words()))
+                    checks::quote(&format!("Manual step: {}", event.what.words()))
                 ));
             }
         }
@@ -145,7 +145,7 @@ fn readme(scenario: &Scenario) -> String {
     // Writing to a string cannot fail; the same below.
     let _ = writeln!(
         text,
-        "For a real cluster, here one of [kind](https://kind.sigs.k8s.io):\n\n```sh\nkind create cluster --config kind.yaml"
+        "To run this on a real cluster with [kind](https://kind.sigs.k8s.io):\n\n```sh\nkind create cluster --config kind.yaml"
     );
     for addon in &scenario.cluster.addons {
         text.push_str(match addon {
@@ -155,7 +155,7 @@ fn readme(scenario: &Scenario) -> String {
             Addon::Metrics => {
                 "kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml\n"
             }
-            Addon::Gateway => "# install a controller for the Gateway API with the class nginx\n",
+            Addon::Gateway => "# install a Gateway API controller with a GatewayClass named nginx\n",
             Addon::Dns | Addon::Storage => "",
         });
     }
@@ -166,27 +166,27 @@ fn readme(scenario: &Scenario) -> String {
     if !scenario.steps.is_empty() {
         text.push_str("sh check.sh          # waits for each step; needs jq\n");
     }
-    text.push_str("```\n\nThe nodes have the names of the model. For Docker node-1 is the container kind-worker, node-2 is kind-worker2.\n");
+    text.push_str("```\n\nThe nodes have the same names as in Orrery. In Docker, node-1 is the container kind-worker, node-2 is kind-worker2, and so on.\n");
     if !scenario.images.is_empty() {
         let names: Vec<&str> = scenario.images.iter().map(|image| &*image.name).collect();
-        let _ = writeln!(text, "\nThese images exist in the model only: {}.", names.join(", "));
+        let _ = writeln!(text, "\nThese images exist only in Orrery: {}.", names.join(", "));
     }
     for secret in without_key(&scenario.manifests) {
         let _ = writeln!(
             text,
-            "\nThe Secret {secret} has no private key: the model needs none. For HTTPS on a real cluster, make a key and a \
-             certificate with `openssl req -x509 -newkey rsa:2048 -nodes` and put both into it."
+            "\nThe Secret {secret} has no private key, because Orrery doesn't need one. For HTTPS on a real cluster, create a key and a \
+             certificate with `openssl req -x509 -newkey rsa:2048 -nodes` and add both to the Secret."
         );
     }
     for (number, step) in scenario.steps.iter().enumerate() {
         let _ = write!(text, "\n## {}. {}\n\n{}", number + 1, step.name, plain(&step.text));
         for line in checks::by_hand(step) {
-            let _ = writeln!(text, "\nCheck by hand: {line}");
+            let _ = writeln!(text, "\nCheck manually: {line}");
         }
     }
     let _ = writeln!(
         text,
-        "\nMade by `orrery export`. The lesson opens {} after the start.",
+        "\nGenerated by `orrery export`. In Orrery, the cluster runs for {} before the lesson opens.",
         format_span(scenario.opens)
     );
     text
@@ -287,7 +287,7 @@ mod tests {
         let scenario = Scenario::bare(Default::default(), 1, twice.into());
         assert_eq!(
             files(&scenario).unwrap_err().to_string(),
-            "kustomize takes each object once: v1 ConfigMap /a"
+            "kustomize rejects duplicate objects: v1 ConfigMap /a"
         );
         let none = Scenario::bare(Default::default(), 1, "".into());
         assert!(files(&none).unwrap_err().to_string().contains("nothing to export"));

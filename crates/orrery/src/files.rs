@@ -14,3 +14,8 @@ pub fn read(path: &Path) -> Result<String> {
 pub fn text_of(path: &Path) -> Result<String> {
     lessons::join(&read(path)?, |base| read(&path.with_file_name(base)))
 }
+
+/// Returns whether `path` has one of `extensions`, ignoring case.
+pub fn has_extension(path: &Path, extensions: &[&str]) -> bool {
+    path.extension().is_some_and(|found| extensions.iter().any(|e| found.eq_ignore_ascii_case(e)))
+}

@@ -15,7 +15,7 @@ use api::Json;
 use clap::Subcommand;
 use scenario::{Flaw, Kind, Proof, Scenario, prove};
 
-use crate::files::{read, text_of};
+use crate::files::{has_extension, read, text_of};
 
 /// `orrery lesson`
 #[derive(clap::Args)]
@@ -53,7 +53,8 @@ enum What {
         csv: bool,
     },
     /// Let a class that does not exist hand in, and tell how long it takes to repeat that.
-    Pupils(pupils::Args),
+    #[command(alias = "pupils")]
+    Students(pupils::Args),
     /// Pack a lesson with the page for a school's platform, after SCORM 1.2.
     Scorm(scorm::Args),
 }
@@ -64,7 +65,7 @@ pub fn main(args: Args) -> Result<ExitCode> {
         What::Check { paths, json } => check(&paths, json),
         What::Import { dir, output } => killercoda::main(&dir, output.as_deref()),
         What::Grade { files, csv } => grade::main(&files, csv),
-        What::Pupils(args) => pupils::main(&args),
+        What::Students(args) => pupils::main(&args),
         What::Scorm(args) => scorm::main(&args),
     }
 }
@@ -84,7 +85,7 @@ fn check(paths: &[PathBuf], json: bool) -> Result<ExitCode> {
     for path in paths {
         collect(path, &mut files)?;
     }
-    ensure!(!files.is_empty(), "there is no lesson in {}", paths[0].display());
+    ensure!(!files.is_empty(), "no lesson files found in {}", paths[0].display());
     let checked = check_all(files);
     let flawed = checked.iter().filter(|checked| !checked.is_proven()).count();
     if json {
@@ -92,7 +93,7 @@ fn check(paths: &[PathBuf], json: bool) -> Result<ExitCode> {
     } else {
         checked.iter().for_each(Checked::print);
         let (count, took) = (checked.len(), begun.elapsed().as_secs_f64());
-        println!("{count} lessons, {} proven, in {took:.1} s", count - flawed);
+        println!("{count} lessons, {} valid, in {took:.1} s", count - flawed);
     }
     Ok(if flawed == 0 { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }
@@ -107,13 +108,13 @@ fn collect(path: &Path, files: &mut Vec<File>) -> Result<()> {
     let mut paths: Vec<PathBuf> = entries.map(|entry| Ok(entry?.path())).collect::<Result<_>>()?;
     paths.sort();
     let is_lesson =
-        |text: &str| lessons::head(text).lines().any(|line| line.starts_with("kind: Lesson"));
+        |text: &str| text.lines().filter_map(|line| line.strip_prefix("kind:")).any(|kind| kind.contains("Lesson"));
     for path in paths {
         if path.is_dir() {
             if let Err(error) = collect(&path, files) {
                 files.push((path, Err(error)));
             }
-        } else if path.extension().is_some_and(|ending| ending == "yaml") {
+        } else if has_extension(&path, &["yaml", "yml"]) {
             let text = text_of(&path);
             // Of a file without its base the own head is known.
             let known = text.as_ref().cloned().or_else(|_| read(&path));
@@ -151,7 +152,7 @@ fn check_all(files: Vec<File>) -> Vec<Checked> {
 fn prove_file(path: &Path, text: &str) -> Result<Proof, String> {
     let lesson = Scenario::parse(text).map_err(|error| error.to_string())?;
     if lesson.kind != Kind::Lesson {
-        return Err("it is a Scenario: only a Lesson has something to prove".into());
+        return Err("this file is a Scenario; only a Lesson can be validated".into());
     }
     let mut proof = prove(text).map_err(|error| error.to_string())?;
     for texts in texts_beside(path) {
@@ -159,7 +160,7 @@ fn prove_file(path: &Path, text: &str) -> Result<Proof, String> {
         let fit =
             said.and_then(|said| lesson.clone().say(&said).map_err(|error| error.to_string()));
         let name = texts.file_name().unwrap_or_default().to_string_lossy();
-        let flaw = |why| Flaw { step: "".into(), what: format!("{name} does not fit: {why}") };
+        let flaw = |why| Flaw { step: "".into(), what: format!("translation {name} doesn't match the lesson: {why}") };
         proof.flaws.extend(fit.err().map(flaw));
     }
     Ok(proof)
@@ -196,12 +197,12 @@ impl Checked {
                 };
                 let mut parts = vec![count(proof.steps, "step"), count(proof.hints, "hint")];
                 if proof.wrong > 0 {
-                    parts.push(count(proof.wrong, "wrong way"));
+                    parts.push(count(proof.wrong, "wrong solution"));
                 }
                 if proof.variants > 0 {
                     parts.push(count(proof.variants as usize, "variant"));
                 }
-                println!("{name}: proven, {}", parts.join(", "));
+                println!("{name}: valid, {}", parts.join(", "));
             }
             Ok(proof) => proof.flaws.iter().for_each(|flaw| println!("{name}: {flaw}")),
         }

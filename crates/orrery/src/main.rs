@@ -1,5 +1,8 @@
 //! The native binary: serve, run, link, trace, why, bench.
 
+#[macro_use]
+mod output;
+
 mod bench;
 mod bench_api;
 mod bench_scheduler;

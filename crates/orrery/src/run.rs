@@ -46,7 +46,7 @@ pub fn read_scenario(path: &Path) -> Result<Scenario> {
 
 /// Runs and prints; exit code 1 where a check fails.
 pub fn main(args: Args) -> Result<ExitCode> {
-    let is_script = |path: &&PathBuf| path.extension().is_some_and(|ending| ending == "md");
+    let is_script = |path: &&PathBuf| crate::files::has_extension(path, &["md", "markdown"]);
     if let Some(path) = args.file.as_ref().filter(is_script) {
         return play(path);
     }
@@ -60,7 +60,7 @@ pub fn main(args: Args) -> Result<ExitCode> {
         (None, Some(own)) => {
             Scenario::parse(&own).map_err(|e| anyhow!("the scenario in the log: {e}"))?
         }
-        (None, None) => bail!("the log does not hold its scenario: name the file as well"),
+        (None, None) => bail!("the log doesn't include a scenario; pass the scenario file too"),
     };
     let log = cluster::read_log(&text).map_err(|e| anyhow!("{}: {e}", place(&args)))?;
     if let Some(seen) = seen {
@@ -100,7 +100,7 @@ fn compare(scenario: &Scenario, log: &[Entry], seen: Seen) -> Result<()> {
     let verdict = if outcome.trace == seen.trace {
         "as reported"
     } else {
-        "which is not what was reported: another build crashed"
+        "differs from the report, which may come from another version"
     };
     eprintln!("trace {:016x} at {}, {verdict}", outcome.trace, outcome.at);
     Ok(())
@@ -118,12 +118,12 @@ fn play(path: &Path) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     let same = written.lines().zip(played.text.lines()).take_while(|(a, b)| a == b).count();
-    eprintln!("{}: line {} is written otherwise", path.display(), same + 1);
+    eprintln!("{}: the output differs from the script, starting at line {}", path.display(), same + 1);
     Ok(ExitCode::from(1))
 }
 
-/// Reads a span of time such as `90s`.
+/// Reads a duration such as `90s`.
 pub fn span(text: &str) -> Result<Duration, String> {
     scenario::parse_span(text)
-        .ok_or_else(|| format!("{text:?} is not a span of time such as 90s, 5m or 1h30m"))
+        .ok_or_else(|| format!("{text:?} is not a duration such as 90s, 5m or 1h30m"))
 }

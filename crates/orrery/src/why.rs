@@ -54,7 +54,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
 pub fn answer(past: &Past, cluster: &Cluster, object: &str, field: &str) -> Result<Vec<Link>> {
     let place = Place::read(cluster, object, field)?;
     let links = past.why(cluster, past.live(), &place);
-    ensure!(!links.is_empty(), "there is no {}, and never was", place.object());
+    ensure!(!links.is_empty(), "{} not found in the cluster or its history", place.object());
     Ok(links)
 }
 
@@ -73,12 +73,12 @@ fn line(link: &Link) -> String {
     let values = match (&link.before, &link.after) {
         (None, None) => String::new(),
         (None, Some(after)) => format!(": {}", short(after)),
-        (Some(before), None) => format!(": {} is gone", short(before)),
+        (Some(before), None) => format!(": {} removed", short(before)),
         (Some(before), Some(after)) => format!(": {} → {}", short(before), short(after)),
     };
     let end = link.end.as_ref().map_or(String::new(), |end| match end.act {
         Act::Command(_) | Act::Fault(_) => format!(": {} (at {})", end.said, since(end.at)),
-        Act::Timer => ", by itself".to_owned(),
+        Act::Timer => ", on a timer".to_owned(),
         Act::Start => ", at the start".to_owned(),
     });
     format!("{}  {}{values}  by {}{end}", since(link.at), link.place, link.who)

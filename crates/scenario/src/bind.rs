@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use i18n::t;
 use api::core::v1::Pod;
 use api::json::Json;
 use api::selector::Selector;
@@ -258,11 +259,11 @@ impl World for Looking<'_> {
                 Some(code) => {
                     let last = typing.text.lines().rfind(|line| !line.trim().is_empty());
                     return Err(
-                        last.map_or_else(|| format!("It ended with {code}."), str::to_owned)
+                        last.map_or_else(|| t!("check-script-failed", code), str::to_owned)
                     );
                 }
                 None if copy.step_before(end) => {}
-                None => return Err("It did not end.".into()),
+                None => return Err(t!("check-script-timeout").into()),
             }
         }
     }
@@ -310,8 +311,8 @@ impl World for Looking<'_> {
 /// Asks for another site than the URL says, as `curl --header Host:…` does.
 fn ask_site(cluster: &mut Cluster, sender: &str, ask: Ask<'_>) -> Result<Trace, String> {
     let parts = ask.url.strip_prefix("http://").and_then(|url| url.split_once('/'));
-    let (to, path) = parts.ok_or("the URL is not of the form http://NAME/PATH")?;
-    let from = cluster.origin(sender).ok_or("there is nobody to ask")?;
+    let (to, path) = parts.ok_or(t!("check-bad-url"))?;
+    let from = cluster.origin(sender).ok_or(t!("check-no-client"))?;
     let get = Payload::Http(HttpRequest::get(ask.host, format!("/{path}")));
     Ok(cluster.request(&Call::new(from, To::Name(to.into()), 80, get)))
 }

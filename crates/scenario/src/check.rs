@@ -5,6 +5,7 @@ mod lack;
 mod look;
 mod pattern;
 
+use i18n::t;
 use api::json::Json;
 use base::{Duration, Instant, Str};
 
@@ -125,7 +126,7 @@ impl Progress {
                         // Whoever waits counts in seconds.
                         let held = Duration::millis(held.as_micros() / 100_000 * 100);
                         let (held, hold) = (format_span(held), format_span(check.hold));
-                        format!("True for {held}; it has to stay so for {hold}.")
+                        t!("check-holding", held, hold)
                     }
                 };
             }

@@ -1,48 +1,76 @@
 //! What solves a step, as the page does it: command lines run in the terminal, and what is no command has words of its
 //! own, such as `Unplug kube-scheduler`, which prose can use as well.
 
+use i18n::t;
 use protocol::{Fault as Broken, Key, Remedy, UserAction};
 
 use crate::file::{Fault, TimelineEvent};
 
 /// One thing that somebody does, as the page shows it and does it again.
 pub fn remedy(what: &TimelineEvent) -> Remedy {
-    let text = what.words();
+    let text = what.label();
     let deed = match what {
         TimelineEvent::Run(line) => Some(UserAction::Run(line.to_string())),
         TimelineEvent::Apply(yaml) => {
             Some(UserAction::Run(format!("kubectl apply -f - <<'EOF'\n{}\nEOF", yaml.trim_end())))
         }
-        TimelineEvent::Fail(_) | TimelineEvent::Mend(_) => fault(&text).map(UserAction::Fault),
+        TimelineEvent::Fail(_) | TimelineEvent::Mend(_) => fault(&what.words()).map(UserAction::Fault),
     };
     Remedy { text, deed }
 }
 
 impl TimelineEvent {
+    /// Returns the action's label in the reader's language.
+    fn label(&self) -> String {
+        match self {
+            TimelineEvent::Run(line) => line.to_string(),
+            TimelineEvent::Apply(_) => t!("solution-apply").into(),
+            TimelineEvent::Fail(fault) => match fault {
+                Fault::Node(node) => t!("solution-node-off", node),
+                Fault::Link(node) => t!("solution-partition", node),
+                Fault::ComponentKind(name, node) if node.is_empty() => t!("solution-unplug", name),
+                Fault::ComponentKind(name, node) => t!("solution-unplug-on-node", name, node),
+                Fault::Pod { namespace, name, .. } => t!("solution-kill", namespace, name),
+                Fault::Machine(node) => t!("solution-vm-stop", node),
+                Fault::MachineGone(node) => t!("solution-vm-terminate", node),
+                Fault::Cloud => t!("solution-cloud-disconnect").into(),
+            },
+            TimelineEvent::Mend(fault) => match fault {
+                Fault::Node(node) => t!("solution-node-on", node),
+                Fault::Link(node) => t!("solution-reconnect", node),
+                Fault::ComponentKind(name, node) if node.is_empty() => t!("solution-plug", name),
+                Fault::ComponentKind(name, node) => t!("solution-plug-on-node", name, node),
+                Fault::Machine(node) => t!("solution-vm-start", node),
+                Fault::Cloud => t!("solution-cloud-reconnect").into(),
+                Fault::Pod { .. } | Fault::MachineGone(_) => t!("solution-wait").into(),
+            },
+        }
+    }
+
     /// What is done, as a person would say or type it.
     pub fn words(&self) -> String {
         let part = |name: &str, node: &str| match node {
             "" => name.to_owned(),
-            node => format!("{name} of {node}"),
+            node => format!("{name} on {node}"),
         };
         match self {
             TimelineEvent::Run(line) => line.to_string(),
             TimelineEvent::Apply(_) => "Apply the manifests".into(),
             TimelineEvent::Fail(fault) => match fault {
                 Fault::Node(node) => format!("Switch off {node}"),
-                Fault::Link(node) => format!("Cut off {node}"),
+                Fault::Link(node) => format!("Partition {node}"),
                 Fault::ComponentKind(name, node) => format!("Unplug {}", part(name, node)),
                 Fault::Pod { namespace, name, .. } => format!("Kill {namespace}/{name}"),
-                Fault::Machine(node) => format!("Stop the machine of {node}"),
-                Fault::MachineGone(node) => format!("Terminate the machine of {node}"),
-                Fault::Cloud => "Silence the cloud provider".into(),
+                Fault::Machine(node) => format!("Stop the VM of {node}"),
+                Fault::MachineGone(node) => format!("Terminate the VM of {node}"),
+                Fault::Cloud => "Disconnect the cloud provider".into(),
             },
             TimelineEvent::Mend(fault) => match fault {
                 Fault::Node(node) => format!("Switch on {node}"),
-                Fault::Link(node) => format!("Join {node}"),
+                Fault::Link(node) => format!("Reconnect {node}"),
                 Fault::ComponentKind(name, node) => format!("Plug in {}", part(name, node)),
-                Fault::Machine(node) => format!("Start the machine of {node}"),
-                Fault::Cloud => "Let the cloud provider answer".into(),
+                Fault::Machine(node) => format!("Start the VM of {node}"),
+                Fault::Cloud => "Reconnect the cloud provider".into(),
                 Fault::Pod { .. } | Fault::MachineGone(_) => "Wait".into(),
             },
         }
@@ -54,17 +82,17 @@ pub(crate) fn fault(words: &str) -> Option<Broken> {
     let after = |verb: &str| words.strip_prefix(verb).filter(|rest| !rest.is_empty());
     let node = |name: &str| format!("node/{name}");
     let part = |name: &str| -> Key {
-        let (name, node) = name.split_once(" of ").unwrap_or((name, ""));
+        let (name, node) = name.split_once(" on ").or(name.split_once(" of ")).unwrap_or((name, ""));
         if node.is_empty() { format!("part/{name}") } else { format!("part/{name}/{node}") }
     };
     let server = || "part/kube-apiserver".to_owned();
     let done = [
         after("Unplug ").map(|name| Broken::Unplug(part(name))),
         after("Plug in ").map(|name| Broken::Plug(part(name))),
-        after("Switch off ").map(|name| Broken::NodeOff(node(name))),
-        after("Switch on ").map(|name| Broken::NodeOn(node(name))),
-        after("Cut off ").map(|name| Broken::CutLink(server(), node(name))),
-        after("Join ").map(|name| Broken::HealLink(server(), node(name))),
+        after("Switch off ").or(after("Power off ")).map(|name| Broken::NodeOff(node(name))),
+        after("Switch on ").or(after("Power on ")).map(|name| Broken::NodeOn(node(name))),
+        after("Partition ").or(after("Cut off ")).map(|name| Broken::CutLink(server(), node(name))),
+        after("Reconnect ").filter(|name| !name.contains(' ')).or(after("Join ")).map(|name| Broken::HealLink(server(), node(name))),
         after("Kill ").map(|name| Broken::KillPod(format!("pod/{name}"))),
     ];
     done.into_iter().flatten().next()
@@ -82,7 +110,7 @@ mod tests {
     fn what_is_no_command_can_be_done_by_a_button() {
         let kubelet = Fault::ComponentKind("kubelet".into(), "node-2".into());
         let deed = UserAction::Fault(Broken::Plug("part/kubelet/node-2".into()));
-        check(TimelineEvent::Mend(kubelet), "Plug in kubelet of node-2", Some(deed));
+        check(TimelineEvent::Mend(kubelet), "Plug in kubelet on node-2", Some(deed));
         let deed = UserAction::Fault(Broken::NodeOff("node/node-1".into()));
         check(TimelineEvent::Fail(Fault::Node("node-1".into())), "Switch off node-1", Some(deed));
         check(
@@ -94,7 +122,22 @@ mod tests {
     }
 
     #[test]
+    fn standard_actions_equal_the_older_ones() {
+        let pairs = [
+            ("Partition node-1", "Cut off node-1"),
+            ("Reconnect node-1", "Join node-1"),
+            ("Power off node-1", "Switch off node-1"),
+            ("Power on node-1", "Switch on node-1"),
+            ("Unplug kubelet on node-1", "Unplug kubelet of node-1"),
+        ];
+        for (standard, older) in pairs {
+            assert_eq!(fault(standard).unwrap(), fault(older).unwrap());
+        }
+        check(TimelineEvent::Mend(Fault::Cloud), "Reconnect the cloud provider", None);
+    }
+
+    #[test]
     fn what_only_a_provider_does_has_words_alone() {
-        check(TimelineEvent::Fail(Fault::Cloud), "Silence the cloud provider", None);
+        check(TimelineEvent::Fail(Fault::Cloud), "Disconnect the cloud provider", None);
     }
 }

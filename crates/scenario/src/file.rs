@@ -3,6 +3,7 @@
 mod checks;
 mod lesson;
 mod outfit;
+mod paste;
 mod spec;
 mod texts;
 mod timeline;
@@ -94,7 +95,7 @@ impl Scenario {
         variant.fill(&mut document.value);
         let reader = Reader::new(&document);
         let scenario = scenario(reader.root(), &document, variant);
-        reader.finish(scenario)
+        reader.finish(scenario).map_err(|invalid| paste::explain(text, invalid))
     }
 
     /// The bare scenario: a cluster and a seed.
@@ -125,11 +126,11 @@ impl Scenario {
 fn single(text: &str, what: &str) -> Result<Document, Invalid> {
     let one = |position, message: String| Invalid(vec![Problem { position, message }]);
     let mut documents =
-        manifest::parse(text).map_err(|e| one(e.position(), e.reason().to_owned()))?;
+        manifest::parse(text).map_err(|e| Invalid(vec![paste::syntax_error(text, &e)]))?;
     match (documents.len(), documents.pop()) {
         (1, Some(document)) if document.value.is_object() => Ok(document),
-        (1, _) => Err(one(None, format!("{what} is an object with fields"))),
-        (count, _) => Err(one(None, format!("{what} is one document, not {count}"))),
+        (1, _) => Err(one(None, format!("{what} must be a YAML mapping"))),
+        (count, _) => Err(one(None, format!("{what} must contain one YAML document, not {count}"))),
     }
 }
 
@@ -140,7 +141,7 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
     let head = metadata.map(head);
     if root.has("base") {
         root.any("base");
-        let why = "\"base\" names a file beside this one: only `orrery` and the built-in lessons can read that";
+        let why = "\"base\" refers to another file, so it only works with the `orrery` CLI and in built-in lessons";
         root.complain("base", why);
     }
     variants::check(&root);
@@ -150,7 +151,7 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
     match kind {
         Some(Kind::Lesson) if !root.has("steps") => root.complain("", "a Lesson needs steps"),
         Some(Kind::Scenario) if root.has("steps") => {
-            root.complain("steps", "a Scenario has no steps; make it a Lesson");
+            root.complain("steps", "a Scenario can't have steps; set \"kind: Lesson\"");
         }
         _ => {}
     }
@@ -158,7 +159,7 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
     let seed = root.whole("seed", 0, i64::MAX).unwrap_or(1) as u64;
     let opens = root.span("opens").unwrap_or(OPENS);
     if opens > OPENS_MAX {
-        root.complain("opens", "nobody waits for more than an hour until it opens");
+        root.complain("opens", "\"opens\" must be at most 1h");
     }
     let images = root.objects("images").into_iter().filter_map(outfit::image).collect();
     let outside = root.objects("outside").into_iter().filter_map(outfit::host).collect();
@@ -194,11 +195,12 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
 /// Complains about manifests that cannot be read, at the line of the file.
 fn check_manifests(root: &Fields<'_>, manifests: &Str, document: &Document) {
     let Err(error) = manifest::parse(manifests) else { return };
-    let line = error.position().map_or(1, |at| at.line);
+    let Problem { position, message } = paste::syntax_error(manifests, &error);
+    let line = position.map_or(1, |at| at.line);
     let first = document.locate("manifests").map_or(0, |place| place.value.line);
     root.complain(
         "manifests",
-        format!("manifests cannot be read: line {}: {}", first + line, error.reason()),
+        format!("invalid YAML in \"manifests\": line {}: {message}", first + line),
     );
 }
 
@@ -209,7 +211,7 @@ fn head(fields: Fields<'_>) -> Option<Head> {
     if let Some(name) = &name
         && !is_name(name)
     {
-        fields.complain("name", format!("{:?} is no name: use a-z, 0-9 and dashes", &**name));
+        fields.complain("name", format!("{:?} is not a valid name: use a-z, 0-9 and dashes", &**name));
     }
     let title = fields.text("title");
     let minutes = fields.whole("minutes", 1, 600).unwrap_or(5) as u32;

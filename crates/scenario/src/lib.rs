@@ -31,6 +31,8 @@ mod template;
 mod typing;
 mod world;
 
+i18n::catalog!("../..", "scenario");
+
 pub use bind::{History, Looking};
 pub use check::{Check, Goal, Lack, Progress, Verdict};
 pub use class::{Grader, HandIn, Rows, plain_name, seat, table};

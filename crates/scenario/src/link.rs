@@ -14,6 +14,7 @@ mod fields;
 mod squeeze;
 mod talk;
 
+use i18n::t;
 use base::{Duration, Instant, Str};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -118,13 +119,13 @@ impl Origin {
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum LinkError {
     /// The fragment is something else.
-    #[error("this is no link of Orrery")]
+    #[error("{}", t!("link-error-not-a-link"))]
     NotALink,
     /// It comes from a newer program.
-    #[error("the link has version {0:?}, which this page does not know; reload the page")]
+    #[error("{}", t!("link-error-version", version = .0))]
     Version(char),
     /// Its end is missing.
-    #[error("the link was cut: {arrived} of {expected} characters arrived")]
+    #[error("{}", t!("link-error-truncated", arrived = .arrived, expected = .expected))]
     Cut {
         /// Characters that are there.
         arrived: usize,
@@ -132,13 +133,13 @@ pub enum LinkError {
         expected: usize,
     },
     /// Something in it was changed.
-    #[error("the link was damaged on its way: its checksum does not fit")]
+    #[error("{}", t!("link-error-checksum"))]
     Damaged,
     /// It asks for too much.
-    #[error("the link is refused: {0}")]
+    #[error("{}", t!("link-error-invalid", reason = .0))]
     Refused(String),
     /// It names a lesson that is not there.
-    #[error("there is no lesson {name:?}{hint}")]
+    #[error("{}", unknown_lesson(.name, .hint))]
     NoLesson {
         /// The name.
         name: String,
@@ -146,7 +147,7 @@ pub enum LinkError {
         hint: String,
     },
     /// Its scenario file is wrong.
-    #[error("the scenario in the link is wrong: {0}")]
+    #[error("{}", t!("link-error-scenario", reason = .0))]
     Invalid(#[from] Invalid),
 }
 
@@ -154,16 +155,16 @@ pub enum LinkError {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unrepeatable {
     /// Its log cannot be read.
-    #[error("its log is damaged: {0}")]
+    #[error("{}", t!("replay-error-log", reason = .0))]
     Damaged(String),
     /// It holds a command that is there for tests of crashes.
-    #[error("it would stop the model on purpose")]
+    #[error("{}", t!("replay-error-crash"))]
     Stops,
     /// Nobody waits for its end.
-    #[error("it takes more than a day of the cluster")]
+    #[error("{}", t!("replay-error-too-long"))]
     Long,
     /// No run writes its log so.
-    #[error("what it holds is not in the order of time")]
+    #[error("{}", t!("replay-error-order"))]
     Disordered,
 }
 
@@ -267,7 +268,7 @@ pub fn parse_fragment(text: &str) -> Result<Fragment, LinkError> {
         return Ok(Fragment::Nothing);
     }
     if text.len() > LINK_CHARS_MAX {
-        return Err(LinkError::Refused(format!("it is longer than {LINK_CHARS_MAX} characters")));
+        return Err(LinkError::Refused(t!("link-reason-too-long", max = LINK_CHARS_MAX)));
     }
     let text = without_marks(text);
     match text.strip_prefix("lesson/") {
@@ -298,14 +299,21 @@ fn lesson(rest: &str) -> Result<Fragment, LinkError> {
     };
     match step {
         Some(step) => Ok(Fragment::Lesson { address: Str::from(name), step }),
-        None => Err(LinkError::Refused(format!("{name} has steps 1 to {count}"))),
+        None => Err(LinkError::Refused(t!("link-reason-step", name, count))),
+    }
+}
+
+fn unknown_lesson(name: &str, suggestion: &str) -> String {
+    match suggestion {
+        "" => t!("link-error-no-lesson", name),
+        _ => t!("link-error-no-lesson-suggestion", name, suggestion),
     }
 }
 
 fn no_lesson(name: &str) -> LinkError {
     let near = catalogue::names().map(|known| (distance(known, name), known));
     let hint = match near.min().filter(|(distance, _)| *distance <= 4) {
-        Some((_, known)) => format!("; did you mean {known}?"),
+        Some((_, known)) => known.to_owned(),
         None => String::new(),
     };
     LinkError::NoLesson { name: name.chars().take(63).collect(), hint }
@@ -343,7 +351,7 @@ fn share(text: &str) -> Result<Share, LinkError> {
     if let Origin::Lesson(address) = &share.origin
         && !catalogue::is_address(address)
     {
-        return Err(LinkError::Refused("its lesson has no proper name".into()));
+        return Err(LinkError::Refused(t!("link-reason-lesson-name").into()));
     }
     Ok(share)
 }

@@ -95,13 +95,13 @@ fn unfinished(step: &Step) -> Vec<Flaw> {
     let late = step.hints.iter().any(|hint| hint.after > HINT_MAX);
     let fails = step.wrong.iter().any(|wrong| wrong.leads == Leads::Failed);
     let lacks = [
-        (step.checks.is_empty(), "it checks nothing".to_owned()),
-        (step.solution.is_empty(), "it has no solution".to_owned()),
-        (late, format!("a hint comes later than after {}", format_span(HINT_MAX))),
-        (!prose::can_be_done(&step.text), "its text has a {do} that does nothing".to_owned()),
+        (step.checks.is_empty(), "no checks are defined".to_owned()),
+        (step.solution.is_empty(), "no solution is defined".to_owned()),
+        (late, format!("a hint's \"after\" is longer than {}", format_span(HINT_MAX))),
+        (!prose::can_be_done(&step.text), "the text has a {do} with an unknown action".to_owned()),
         (
             step.failed.is_some() && !fails,
-            "it says when it has failed: name the wrong way there, with \"failed: true\""
+            "the \"failed\" condition is untested: add a \"wrong\" entry with \"failed: true\""
                 .to_owned(),
         ),
     ];
@@ -117,7 +117,7 @@ fn walk(lesson: &Rc<Scenario>, pace: Pace, closely: bool) -> Vec<Flaw> {
         Err(why) => {
             return vec![Flaw {
                 step: Str::new(),
-                what: format!("its manifests are refused: {why}"),
+                what: format!("the manifests were rejected: {why}"),
             }];
         }
     };
@@ -133,7 +133,7 @@ fn walk(lesson: &Rc<Scenario>, pace: Pace, closely: bool) -> Vec<Flaw> {
         if !learner.session.is_step_done() {
             let missing = learner.session.missing().join(" ");
             note(format!(
-                "at {}, its solution does not do it. {missing} It printed:\n{printed}",
+                "at {}, the solution doesn't pass the checks. {missing} Output:\n{printed}",
                 pace.name
             ));
             return flaws;
@@ -143,12 +143,12 @@ fn walk(lesson: &Rc<Scenario>, pace: Pace, closely: bool) -> Vec<Flaw> {
             seen.extend(&learner.seen);
             let unseen = (0..step.hints.len()).filter(|number| !seen.contains(number));
             unseen
-                .map(|number| format!("nothing leads to the hint {:?}", &*step.hints[number].text))
+                .map(|number| format!("nothing triggers the hint {:?}", &*step.hints[number].text))
                 .for_each(&mut note);
             if matches!(&step.predict, Some(p) if p.truth.is_of_run())
                 && !learner.session.has_come()
             {
-                note("the run does not answer what is to be foretold".into());
+                note("the event that the prediction asks about never happens".into());
             }
         }
         learner.next();
@@ -163,9 +163,9 @@ fn already(learner: &Learner, step: &Step) -> Vec<String> {
         let what = check.describe();
         match (is_true, check.keep) {
             (true, false) => Some(format!(
-                "true from the start: {what}. Say \"keep: true\" if it has to stay so"
+                "check already passes when the step opens: {what}. Set \"keep: true\" if it must stay true"
             )),
-            (false, true) => Some(format!("to be kept, but not so at the start: {what}")),
+            (false, true) => Some(format!("check has \"keep: true\" but fails when the step opens: {what}")),
             _ => None,
         }
     });
@@ -180,9 +180,9 @@ fn wait(learner: &Learner, step: &Step, seen: &mut BTreeSet<usize>) -> Vec<Strin
     let most = WAIT.max(longest.min(HINT_MAX) + Duration::secs(1));
     let solved = learner.until(most, |session| session.is_step_done() || session.has_failed());
     seen.extend(&learner.seen);
-    let how = if learner.session.has_failed() { "fails" } else { "is done" };
+    let how = if learner.session.has_failed() { "fails" } else { "passes" };
     solved
-        .map(|after| format!("it {how} by waiting for {}", format_span(after)))
+        .map(|after| format!("the step {how} without any action after {}", format_span(after)))
         .into_iter()
         .collect()
 }
@@ -202,11 +202,11 @@ fn stray(learner: &Learner, step: &Step, seen: &mut BTreeSet<usize>) -> Vec<Stri
         if !told {
             let aim = match wrong.leads {
                 Leads::Hint(number) => format!("the hint {:?}", &*step.hints[number].text),
-                Leads::Failed => "the end of the step".into(),
+                Leads::Failed => "the \"failed\" condition".into(),
             };
-            flaws.push(format!("`{way}` does not lead to {aim}. It printed:\n{printed}"));
+            flaws.push(format!("`{way}` doesn't trigger {aim}. Output:\n{printed}"));
         } else if learner.session.is_step_done() {
-            flaws.push(format!("`{way}` is no wrong way: it does the step"));
+            flaws.push(format!("`{way}` is listed under \"wrong\" but completes the step"));
         }
         seen.extend(&learner.seen);
     }

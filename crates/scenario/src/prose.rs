@@ -1,161 +1,203 @@
-//! The prose of lessons: a small part of Markdown, no HTML.
+//! Converts the Markdown of lesson text into the blocks that the page renders.
 //!
-//! Known are headings (`#`), paragraphs, lists (`-`, `*` or `1.`), fenced code, `**strong**`, `*emphasis*`,
-//! `[links](https://…)` and `` `code` ``. Code with `{run}` behind it is a command line that runs when clicked, with `{copy}`
-//! one that is copied. `` `Unplug kube-scheduler`{do} `` is a button for what is no command. Everything else is text.
+//! `pulldown-cmark` parses the text as CommonMark. The page shows headings, paragraphs, flat lists, code blocks, strong and
+//! emphasized text, `http(s)` links and inline code. HTML, images and other links stay literal text.
+//!
+//! A suffix turns inline code into a control: `{run}` runs the command, `{copy}` copies it, and `{do}` performs an action
+//! that has no command, as in `` `Unplug kube-scheduler`{do} ``.
+
+use std::ops::Range;
 
 use protocol::{Block, Span};
+use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use crate::deeds;
 
-/// What the address of a link may begin with: no other runs a script or leads into the computer.
+/// The URL schemes that become links. Others could run a script or open a local file.
 const SCHEMES: [&str; 2] = ["https://", "http://"];
 
-/// Takes a text apart.
+/// Parses Markdown into blocks.
 pub fn blocks(text: &str) -> Vec<Block> {
-    let mut blocks = Vec::new();
-    let mut lines = text.lines().peekable();
-    while let Some(line) = lines.next() {
-        let trimmed = line.trim();
-        if trimmed.is_empty() {
-            continue;
-        }
-        if trimmed.starts_with("```") {
-            let code: Vec<&str> =
-                lines.by_ref().take_while(|line| !line.trim().starts_with("```")).collect();
-            blocks.push(Block::Code(code.join("\n")));
-        } else if let Some(title) = heading(trimmed) {
-            blocks.push(Block::Heading(title.to_owned()));
-        } else {
-            let first = item(trimmed);
-            let mut items = Vec::new();
-            let mut words = first.map_or(trimmed, |(_, text)| text).to_owned();
-            while let Some(next) = lines.next_if(|next| goes_on(next, first.map(|(n, _)| n))) {
-                match item(next.trim()).filter(|_| first.is_some()) {
-                    Some((_, text)) => {
-                        items.push(spans(&std::mem::replace(&mut words, text.to_owned())));
-                    }
-                    None => {
-                        words.push(' ');
-                        words.push_str(next.trim());
-                    }
-                }
-            }
-            items.push(spans(&words));
-            blocks.push(match first {
-                None => Block::Paragraph(items.concat()),
-                Some((None, _)) => Block::List(items),
-                Some((Some(number), _)) => Block::Numbered(number, items),
-            });
-        }
+    let mut builder = Builder { source: text, ..Builder::default() };
+    let mut events = Parser::new(text).into_offset_iter();
+    while let Some((event, range)) = events.next() {
+        builder.event(event, range, &mut events);
     }
-    blocks
+    builder.blocks
 }
 
-fn heading(line: &str) -> Option<&str> {
-    line.starts_with('#').then(|| line.trim_start_matches('#').trim())
-}
-
-/// Whether a line belongs to the block before it: a paragraph, or a list with the number that it begins with, if it counts.
-fn goes_on(line: &str, list: Option<Option<u32>>) -> bool {
-    let line = line.trim();
-    let is_other_list = item(line).is_some_and(|(number, _)| match list {
-        Some(first) => first.is_some() != number.is_some(),
-        // Another number ends a sentence more often than it begins a list.
-        None => number.is_none_or(|number| number == 1),
+/// Parses Markdown into a single run of inline spans, for hints and other text that has no block layout.
+pub(crate) fn spans(text: &str) -> Vec<Span> {
+    let runs = blocks(text).into_iter().flat_map(|block| match block {
+        Block::Heading(text) => vec![vec![Span::Strong(text)]],
+        Block::Code(text) => vec![vec![Span::Code(text)]],
+        Block::Paragraph(spans) => vec![spans],
+        Block::List(items) | Block::Numbered(_, items) => items,
     });
-    !line.is_empty() && !line.starts_with("```") && heading(line).is_none() && !is_other_list
+    runs.collect::<Vec<_>>().join(&Span::Text(" ".into()))
 }
 
-/// The number of an item of a list, if it has one, and its text.
-fn item(line: &str) -> Option<(Option<u32>, &str)> {
-    let (mark, text) = line.split_once(' ')?;
-    let number = match mark {
-        "-" | "*" => None,
-        _ if !mark.starts_with(|c: char| c.is_ascii_digit()) => return None,
-        _ => Some(mark.strip_suffix('.')?.parse().ok()?),
-    };
-    Some((number, text.trim()))
-}
-
-/// Whether everything in a text that is to be done with a click is something that can be done.
+/// Returns whether every `{do}` in `text` names a known action.
 pub(crate) fn can_be_done(text: &str) -> bool {
     text.match_indices("`{do}").all(|(end, _)| {
-        let words = text[..end].rsplit('`').next().unwrap_or_default();
-        deeds::fault(words).is_some()
+        let action = text[..end].rsplit('`').next().unwrap_or_default();
+        deeds::fault(action).is_some()
     })
 }
 
-/// The pieces of a line.
-pub(crate) fn spans(text: &str) -> Vec<Span> {
-    let mut spans = Vec::new();
-    let mut plain = String::new();
-    let mut rest = text;
-    while let Some(c) = rest.chars().next() {
-        let in_word = plain.ends_with(char::is_alphanumeric);
-        let found =
-            marked(rest).or_else(|| link(rest)).or_else(|| emphasis(rest).filter(|_| !in_word));
-        if let Some((span, after)) = found {
-            if !plain.is_empty() {
-                spans.push(Span::Text(std::mem::take(&mut plain)));
+/// Parser events, each with its byte range in the source.
+type Events<'a> = dyn Iterator<Item = (Event<'a>, Range<usize>)> + 'a;
+
+/// Collects parser events into blocks. Nested lists are flattened into the outermost one.
+#[derive(Default)]
+struct Builder<'a> {
+    source: &'a str,
+    blocks: Vec<Block>,
+    /// The spans of the current paragraph or list item.
+    spans: Vec<Span>,
+    /// The finished items of the current list.
+    items: Vec<Vec<Span>>,
+    /// The number of `items[0]`, or `None` in a bulleted list.
+    first_number: Option<u32>,
+    list_depth: usize,
+}
+
+impl<'a> Builder<'a> {
+    fn event(&mut self, event: Event<'a>, range: Range<usize>, events: &mut Events<'a>) {
+        let source = &self.source[range.clone()];
+        match event {
+            Event::Start(Tag::Heading { .. }) => self.block(Block::Heading(inner_text(events))),
+            Event::Start(Tag::CodeBlock(_)) => {
+                let code = inner_text(events);
+                self.block(Block::Code(code.strip_suffix('\n').unwrap_or(&code).to_owned()));
             }
-            spans.push(span);
-            rest = after;
-        } else {
-            plain.push(c);
-            rest = &rest[c.len_utf8()..];
+            Event::Start(Tag::List(first)) => {
+                self.end_run();
+                if self.list_depth == 0 {
+                    self.first_number = first.map(|number| number as u32);
+                }
+                self.list_depth += 1;
+            }
+            Event::End(TagEnd::List(_)) => {
+                self.list_depth -= 1;
+                if self.list_depth == 0 {
+                    self.end_list();
+                }
+            }
+            Event::Start(Tag::Paragraph) if !self.spans.is_empty() => self.text(" "),
+            Event::End(TagEnd::Paragraph) if self.list_depth > 0 => {}
+            Event::End(TagEnd::Paragraph | TagEnd::Item) => self.end_run(),
+            Event::Start(Tag::HtmlBlock) | Event::Rule => {
+                if event != Event::Rule {
+                    inner_text(events);
+                }
+                self.text(&one_line(source));
+                self.end_run();
+            }
+            Event::Start(Tag::Strong) => self.spans.push(Span::Strong(inner_text(events))),
+            // CommonMark also emphasizes inside a word, which would eat the operators of `2*3*4`.
+            Event::Start(Tag::Emphasis)
+                if !self.source[..range.start].ends_with(char::is_alphanumeric) =>
+            {
+                self.spans.push(Span::Emphasis(inner_text(events)));
+            }
+            Event::Start(Tag::Link { dest_url, .. })
+                if SCHEMES.iter().any(|scheme| dest_url.starts_with(scheme)) =>
+            {
+                match inner_text(events).replace('*', "") {
+                    label if label.trim().is_empty() => self.text(source),
+                    label => self.spans.push(Span::Link(label, dest_url.to_string())),
+                }
+            }
+            Event::Start(Tag::Emphasis | Tag::Link { .. } | Tag::Image { .. }) => {
+                inner_text(events);
+                self.text(&one_line(source));
+            }
+            Event::Code(code) => self.spans.push(Span::Code(code.to_string())),
+            Event::Text(text) => {
+                let rest = self.apply_suffix(&text);
+                self.text(rest);
+            }
+            Event::InlineHtml(html) => self.text(&html),
+            Event::SoftBreak | Event::HardBreak => self.text(" "),
+            _ => {}
         }
     }
-    if !plain.is_empty() {
-        spans.push(Span::Text(plain));
-    }
-    spans
-}
 
-/// The code or strong text that `rest` starts with, and what follows it.
-fn marked(rest: &str) -> Option<(Span, &str)> {
-    if let Some(inside) = rest.strip_prefix('`') {
-        let (code, after) = inside.split_once('`').filter(|(code, _)| !code.is_empty())?;
-        let code = code.to_owned();
-        if let Some(after) = after.strip_prefix("{do}")
-            && let Some(fault) = deeds::fault(&code)
-        {
-            return Some((Span::Do(code, fault), after));
+    /// Turns the preceding inline code into a control if `text` starts with a suffix. Returns the rest of `text`.
+    fn apply_suffix<'t>(&mut self, text: &'t str) -> &'t str {
+        let Some(last) = self.spans.last_mut() else { return text };
+        let (Span::Code(code), Some((suffix, rest))) = (&*last, text.split_once('}')) else {
+            return text;
+        };
+        *last = match (suffix, deeds::fault(code)) {
+            ("{run", _) => Span::Run(code.clone()),
+            ("{copy", _) => Span::Copy(code.clone()),
+            ("{do", Some(fault)) => Span::Do(code.clone(), fault),
+            _ => return text,
+        };
+        rest
+    }
+
+    fn text(&mut self, text: &str) {
+        match self.spans.last_mut() {
+            Some(Span::Text(last)) => last.push_str(text),
+            _ if text.is_empty() => {}
+            _ => self.spans.push(Span::Text(text.to_owned())),
         }
-        return Some(if let Some(after) = after.strip_prefix("{run}") {
-            (Span::Run(code), after)
-        } else if let Some(after) = after.strip_prefix("{copy}") {
-            (Span::Copy(code), after)
-        } else {
-            (Span::Code(code), after)
-        });
     }
-    let (strong, after) = rest.strip_prefix("**")?.split_once("**")?;
-    (!strong.is_empty()).then(|| (Span::Strong(strong.to_owned()), after))
+
+    /// Adds a block. One inside a list item splits the list, and the numbering continues after it.
+    fn block(&mut self, block: Block) {
+        self.end_run();
+        self.end_list();
+        self.blocks.push(block);
+    }
+
+    /// Ends the current paragraph or list item.
+    fn end_run(&mut self) {
+        match std::mem::take(&mut self.spans) {
+            spans if spans.is_empty() => {}
+            spans if self.list_depth > 0 => self.items.push(spans),
+            spans => self.blocks.push(Block::Paragraph(spans)),
+        }
+    }
+
+    fn end_list(&mut self) {
+        let items = std::mem::take(&mut self.items);
+        match self.first_number {
+            _ if items.is_empty() => {}
+            None => self.blocks.push(Block::List(items)),
+            Some(first) => {
+                self.first_number = Some(first.saturating_add(items.len() as u32));
+                self.blocks.push(Block::Numbered(first, items));
+            }
+        }
+    }
 }
 
-/// The same of a link.
-fn link(rest: &str) -> Option<(Span, &str)> {
-    let inside = rest.strip_prefix('[')?;
-    let (words, after) = inside.split_at(inside.find(['[', ']'])?);
-    let after = after.strip_prefix("](")?;
-    let mut depth = 0;
-    let end = after.find(|c: char| {
-        depth += i32::from(c == '(') - i32::from(c == ')');
-        depth < 0 || c == '[' || c.is_whitespace()
-    })?;
-    let (address, after) = (&after[..end], after[end..].strip_prefix(')')?);
-    let is_safe = SCHEMES.iter().any(|scheme| address.starts_with(scheme));
-    let words = words.replace(['`', '*'], "");
-    (is_safe && !words.trim().is_empty()).then(|| (Span::Link(words, address.to_owned()), after))
+/// Consumes the rest of the element that just started, and returns its text. Spans don't nest, so nested emphasis keeps
+/// its asterisks.
+fn inner_text(events: &mut Events<'_>) -> String {
+    let (mut text, mut depth) = (String::new(), 0);
+    for (event, _) in events {
+        if depth > 0 && event == Event::End(TagEnd::Emphasis) || event == Event::Start(Tag::Emphasis) {
+            text.push('*');
+        }
+        match event {
+            Event::Start(_) => depth += 1,
+            Event::End(_) if depth == 0 => break,
+            Event::End(_) => depth -= 1,
+            Event::Text(part) | Event::Code(part) | Event::InlineHtml(part) => text.push_str(&part),
+            Event::SoftBreak | Event::HardBreak => text.push(' '),
+            _ => {}
+        }
+    }
+    text
 }
 
-/// The same of stressed words. A star that stands by itself or in a word is a star.
-fn emphasis(rest: &str) -> Option<(Span, &str)> {
-    let (words, after) = rest.strip_prefix('*')?.split_once('*')?;
-    let is_tight = !words.is_empty() && words.trim() == words && !words.contains('`');
-    let ends = !after.starts_with(char::is_alphanumeric);
-    (is_tight && ends).then(|| (Span::Emphasis(words.to_owned()), after))
+fn one_line(text: &str) -> String {
+    text.lines().map(str::trim).collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]
@@ -247,6 +289,19 @@ mod tests {
     #[test]
     fn marks_without_an_end_and_html_are_text() {
         check("a ` b ** c <b>d</b> {run}", "P a ` b ** c <b>d</b> {run}");
+    }
+
+    #[test]
+    fn html_blocks_and_images_are_text() {
+        check("<script>\nalert(1)\n</script>\n\nafter", "P <script> alert(1) </script> | P after");
+        check("![a](https://a.example/b.png)", "P ![a](https://a.example/b.png)");
+        check("<javascript:alert(1)> [a][b]\n\n[b]: file:///c", "P <javascript:alert(1)> [a][b]");
+    }
+
+    #[test]
+    fn nested_blocks_are_flattened() {
+        check("1. a\n   ```\n   b\n   ```\n2. c\n   - d", "1 a | C b | 2 c/d");
+        check("> a\n\n- b\n\n  c\n- d", "P a | L b c/d");
     }
 
     proptest! {

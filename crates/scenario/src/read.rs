@@ -46,7 +46,7 @@ impl<'d> Reader<'d> {
     pub fn new(document: &'d Document) -> Reader<'d> {
         let reader = Reader { document, problems: RefCell::default() };
         for duplicate in &document.duplicates {
-            let message = format!("{:?} is given twice", &*duplicate.key);
+            let message = format!("{:?} is set twice", &*duplicate.key);
             let position = Some(duplicate.position);
             reader.problems.borrow_mut().push(Problem { position, message });
         }
@@ -131,6 +131,11 @@ impl<'r> Fields<'r> {
         self.value.get(key).is_some_and(|value| !value.is_null())
     }
 
+    /// Returns the spelling of a renamed field that this object uses: `old` if only that is set, otherwise `key`.
+    pub fn spelling(&self, key: &'static str, old: &'static str) -> &'static str {
+        if self.has(old) && !self.has(key) { old } else { key }
+    }
+
     fn typed<T>(
         &self,
         key: &'static str,
@@ -146,7 +151,7 @@ impl<'r> Fields<'r> {
                 Json::Object(_) => "an object".to_owned(),
                 other => other.to_string(),
             };
-            self.complain(key, format!("{:?} is {wanted}, not {found}", self.below(key)));
+            self.complain(key, format!("{:?} must be {wanted}, not {found}", self.below(key)));
         }
         typed
     }
@@ -159,7 +164,7 @@ impl<'r> Fields<'r> {
     }
 
     pub fn text(&self, key: &'static str) -> Option<Str> {
-        self.typed(key, "a text", |value| match value {
+        self.typed(key, "a string", |value| match value {
             Json::Str(text) => Some(text.clone()),
             _ => None,
         })
@@ -171,8 +176,8 @@ impl<'r> Fields<'r> {
 
     pub fn whole(&self, key: &'static str, low: i64, high: i64) -> Option<i64> {
         let wanted = match high {
-            i64::MAX => format!("a whole number from {low}"),
-            high => format!("a whole number from {low} to {high}"),
+            i64::MAX => format!("an integer of at least {low}"),
+            high => format!("an integer from {low} to {high}"),
         };
         self.typed(key, &wanted, |value| value.as_i64().filter(|n| (low..=high).contains(n)))
     }
@@ -184,7 +189,7 @@ impl<'r> Fields<'r> {
     }
 
     pub fn span(&self, key: &'static str) -> Option<Duration> {
-        self.typed(key, "a span of time such as 90s or 1m30s", |value| match value {
+        self.typed(key, "a duration such as 90s or 1m30s", |value| match value {
             Json::Int(0) => Some(Duration::ZERO),
             value => parse_span(value.as_str()?),
         })
@@ -227,7 +232,7 @@ impl<'r> Fields<'r> {
     }
 
     pub fn texts(&self, key: &'static str) -> Vec<Str> {
-        self.each(key, "a list of texts", |value| match value {
+        self.each(key, "a list of strings", |value| match value {
             Json::Str(text) => Some(text.clone()),
             _ => None,
         })
@@ -252,7 +257,7 @@ impl<'r> Fields<'r> {
                 Some(value) => out.push(value),
                 None => self.reader.complain(
                     &format!("{}[{i}]", self.below(key)),
-                    format!("{:?} is {wanted}, and {item} is none", self.below(key)),
+                    format!("{:?} must be {wanted}, but contains {item}", self.below(key)),
                 ),
             }
         }
@@ -270,7 +275,7 @@ impl<'r> Fields<'r> {
 
     /// A list whose elements are texts or objects.
     pub fn entries(&self, key: &'static str) -> Vec<Entry<'r>> {
-        self.elements(key, "a text or an object", |path, item| match item {
+        self.elements(key, "a string or an object", |path, item| match item {
             Json::Str(text) => Some(Entry::Text(text.clone())),
             item => item.is_object().then(|| Entry::Object(self.fields(path, item))),
         })
@@ -294,7 +299,7 @@ impl<'r> Fields<'r> {
             let path = format!("{}[{i}]", self.below(key));
             match read(path.clone(), item) {
                 Some(element) => out.push(element),
-                None => self.reader.complain(&path, format!("{path:?} is {wanted}, not {item}")),
+                None => self.reader.complain(&path, format!("{path:?} must be {wanted}, not {item}")),
             }
         }
         out
@@ -314,7 +319,7 @@ impl<'r> Fields<'r> {
             let near = known.iter().filter(|name| distance(name, key) <= 2);
             let hint = match near.min_by_key(|name| distance(name, key)) {
                 Some(name) => format!("did you mean {name:?}?"),
-                None => format!("known are {}", known.join(", ")),
+                None => format!("expected one of {}", known.join(", ")),
             };
             self.complain(key, format!("unknown field {:?}; {hint}", self.below(key)));
         }

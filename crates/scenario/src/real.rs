@@ -3,6 +3,7 @@
 //! What only that cluster knows goes: addresses, machines' names, what its controllers made and will make again here. Of
 //! Secrets and of variables with such names only the keys stay, before anything else sees the text.
 
+use i18n::t;
 use api::json::Json;
 use base::BTreeSet;
 use cluster::Cluster;
@@ -102,10 +103,10 @@ pub fn copy(text: &str) -> Result<Copied, String> {
     documents.into_iter().for_each(|document| flatten(document.value, &mut objects));
     objects.retain(|object| object.get("kind").is_some() && object.get("apiVersion").is_some());
     if objects.is_empty() {
-        return Err("there is no object of Kubernetes in it".into());
+        return Err(t!("import-no-objects").into());
     }
     if objects.len() > OBJECTS_MAX {
-        return Err(format!("{} objects are more than {OBJECTS_MAX}", objects.len()));
+        return Err(t!("import-too-many-objects", count = objects.len(), max = OBJECTS_MAX));
     }
     let spec = spec_of(&objects);
     let (known, foreign): (Vec<Json>, Vec<Json>) = objects.into_iter().partition(is_known);
@@ -473,10 +474,10 @@ mod tests {
             let error = copy(text).unwrap_err();
             assert!(error.contains(why), "{text:?}: {error}");
         };
-        check("hello", "no object of Kubernetes");
-        check("", "no object of Kubernetes");
+        check("hello", "no Kubernetes objects");
+        check("", "no Kubernetes objects");
         check("a: [", "line");
         let one = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n";
-        check(&one.repeat(OBJECTS_MAX + 1), "more than 5000");
+        check(&one.repeat(OBJECTS_MAX + 1), "limit is 5000");
     }
 }

@@ -281,7 +281,7 @@ fn name_of(title: &str) -> String {
 
 /// The commands of a step as its text, where nobody has written one.
 fn prose(solution: &[Json], did: &[TimelineEvent]) -> String {
-    let mut text = String::from("Do this, and watch the diagram:\n\n");
+    let mut text = String::from("Follow these steps and watch the diagram:\n\n");
     for (told, what) in solution.iter().zip(did) {
         let line = told.as_str().map_or_else(|| what.words(), str::to_owned);
         let way = if matches!(what, TimelineEvent::Run(_)) { "{run}" } else { "{do}" };
@@ -458,7 +458,7 @@ fn of_fault(command: &Command) -> Option<Json> {
     let Command::Fault(fault) = command else { return None };
     let mut check = Json::object();
     let part = |check: &mut Json, name: &str, node: &str, is: &str| {
-        let part = check.entry("part");
+        let part = check.entry("component");
         part.set("name", Json::str(name));
         part.set("is", Json::str(is));
         if !node.is_empty() {

@@ -115,7 +115,7 @@ impl<'a> Reader<'a> {
             body.push(line);
         }
         let fail = |line: usize, reason: &str| ScriptError { line, reason: reason.to_string() };
-        let Some(last) = last else { return Err(fail(at + 1, "this block does not end")) };
+        let Some(last) = last else { return Err(fail(at + 1, "the code block is never closed")) };
         if info == "console" {
             let turns = turns(at + 1, &body)?;
             self.blocks.push(Block::Console(turns));
@@ -126,7 +126,7 @@ impl<'a> Reader<'a> {
         self.text(last);
         match info.strip_prefix("yaml ").map(str::trim) {
             Some("cluster") if self.cluster.is_some() => {
-                Err(fail(at + 1, "a script has one cluster"))
+                Err(fail(at + 1, "a script can have only one `yaml cluster` block"))
             }
             Some("cluster") => {
                 self.cluster = Some((at + 1, body.concat()));
@@ -143,9 +143,10 @@ impl<'a> Reader<'a> {
     fn finish(self) -> Result<Script, ScriptError> {
         let (line, cluster) = self.cluster.unwrap_or_default();
         const HEAD_LINES: usize = 3;
+        // The name usually comes from a file name, which need not be a valid scenario name.
+        let name = if crate::file::is_name(self.name) { self.name } else { "script" };
         let text = format!(
-            "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {{name: {}}}\n{cluster}",
-            self.name
+            "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {{name: {name:?}}}\n{cluster}"
         );
         let scenario = Scenario::parse(&text).map_err(|invalid| {
             let problem = &invalid.0[0];
@@ -163,7 +164,7 @@ fn turns(first: usize, body: &[&str]) -> Result<Vec<Turn>, ScriptError> {
     while let Some((i, line)) = lines.next() {
         let Some(start) = line.strip_prefix("$ ") else {
             if turns.is_empty() {
-                let reason = "a console begins with a command after `$ `".to_string();
+                let reason = "a console block must start with a `$ ` command".to_string();
                 return Err(ScriptError { line: first + i + 1, reason });
             }
             continue;

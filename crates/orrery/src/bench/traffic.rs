@@ -32,7 +32,7 @@ pub fn main(args: &Args) -> Result<()> {
         println!("{figures}");
     } else {
         println!(
-            "{requests:.0} requests/s to {PODS} pods, {traced:.0}/s with every rule on the way"
+            "{requests:.0} requests/s to {PODS} Pods, {traced:.0}/s with iptables tracing"
         );
     }
     Ok(())

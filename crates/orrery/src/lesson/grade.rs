@@ -14,7 +14,7 @@ pub fn main(files: &[PathBuf], csv: bool) -> Result<ExitCode> {
     for file in files {
         if file.as_os_str() == "-" {
             let mut bytes = Vec::new();
-            std::io::stdin().read_to_end(&mut bytes).context("reading the standard input")?;
+            std::io::stdin().read_to_end(&mut bytes).context("reading stdin")?;
             text += &manifest::decode(&bytes);
         } else {
             text += &crate::files::read(file)?;
@@ -22,7 +22,7 @@ pub fn main(files: &[PathBuf], csv: bool) -> Result<ExitCode> {
         text.push('\n');
     }
     let report = repeat(&text)?;
-    ensure!(!report.all.is_empty(), "there is no hand-in: a code begins with handin:");
+    ensure!(!report.all.is_empty(), "no submissions found; a submission code starts with \"handin:\"");
     print!("{}", if csv { report.csv } else { table(&report) });
     Ok(ExitCode::SUCCESS)
 }
@@ -39,6 +39,6 @@ pub fn repeat(text: &str) -> Result<ClassReport> {
         let started: Vec<_> = (0..threads).map(|first| scope.spawn(move || part(first))).collect();
         started.into_iter().map(|part| part.join()).collect::<Result<Vec<Rows>, _>>()
     });
-    let parts = parts.map_err(|_| anyhow!("a hand-in has stopped the model"))?;
+    let parts = parts.map_err(|_| anyhow!("a submission crashed the simulator"))?;
     Ok(Rows::join(parts).report())
 }

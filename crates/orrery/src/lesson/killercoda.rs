@@ -41,7 +41,7 @@ pub fn main(dir: &Path, output: Option<&Path>) -> Result<ExitCode> {
         None => print!("{lesson}"),
     }
     for what in &left {
-        eprintln!("does not fit: {what}");
+        eprintln!("not imported: {what}");
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -56,7 +56,7 @@ struct Imported {
 /// Puts the files of a scenario together; `read` gives them by their names.
 fn import(read: &dyn Fn(&str) -> Option<String>) -> Result<Imported> {
     let index =
-        read("index.json").ok_or_else(|| anyhow!("there is no index.json that can be read"))?;
+        read("index.json").ok_or_else(|| anyhow!("index.json is missing or unreadable"))?;
     let index = Json::parse(index.as_bytes()).map_err(|error| anyhow!("index.json: {error}"))?;
     let details = index.get("details").ok_or_else(|| anyhow!("index.json has no \"details\""))?;
     let mut maker = Maker { read, left: Vec::new() };
@@ -73,11 +73,11 @@ fn import(read: &dyn Fn(&str) -> Option<String>) -> Result<Imported> {
     let image = text_at(&index, &["backend", "imageid"]).unwrap_or_default();
     if !image.starts_with("kubernetes") {
         maker.left.push(format!(
-            "the machine {image:?}: there is a cluster here, and no shell of a machine"
+            "backend image {image:?}: Orrery simulates a cluster, not a Linux VM"
         ));
     }
     if details.get("assets").is_some() {
-        maker.left.push("assets: files that are copied to the machine".into());
+        maker.left.push("assets: files that are copied to the VM".into());
     }
     let scripts = ["background", "foreground"].map(|kind| maker.script(details, &["intro", kind]));
     let setup: Vec<Json> = scripts.into_iter().flatten().map(|text| setup(&text)).collect();
@@ -96,7 +96,7 @@ fn import(read: &dyn Fn(&str) -> Option<String>) -> Result<Imported> {
     lesson.set("next", next);
     let lesson = manifest::to_yaml(&lesson);
     Scenario::parse(&lesson)
-        .map_err(|error| anyhow!("the lesson that came of it is wrong: {error}"))?;
+        .map_err(|error| anyhow!("the imported lesson is invalid: {error}"))?;
     Ok(Imported { lesson, left: maker.left })
 }
 
@@ -123,10 +123,10 @@ impl Maker<'_> {
         match self.script(step, &["verify"]) {
             Some(script) => made.set(
                 "checks",
-                vec![object([("script", script.into()), ("text", "The step is verified".into())])],
+                vec![object([("script", script.into()), ("text", "The verify script succeeds".into())])],
             ),
             None => {
-                self.left.push(format!("step {number}: nothing verifies it, so it needs checks"))
+                self.left.push(format!("step {number}: no verify script; add checks by hand"))
             }
         }
         let hints = prose.hints.iter().enumerate().map(|(at, hint)| {
@@ -140,7 +140,7 @@ impl Maker<'_> {
             made.set("hints", hints);
         }
         if prose.solution.is_empty() {
-            self.left.push(format!("step {number}: it has no solution, so it cannot be proven"));
+            self.left.push(format!("step {number}: no solution; add one so that `orrery lesson check` can validate it"));
         } else {
             made.set("solution", prose.solution.into_iter().map(Json::from).collect::<Vec<_>>());
         }
@@ -163,7 +163,7 @@ impl Maker<'_> {
         let name = text_at(json, path)?;
         let text = (self.read)(name);
         if text.is_none() {
-            self.left.push(format!("{name}: it cannot be read"));
+            self.left.push(format!("{name}: the file is missing or unreadable"));
         }
         text
     }
@@ -256,9 +256,9 @@ mod tests {
             left,
             [
                 "step 2: its foreground script",
-                "step 2: nothing verifies it, so it needs checks",
-                "step 2: it has no solution, so it cannot be proven",
-                "assets: files that are copied to the machine",
+                "step 2: no verify script; add checks by hand",
+                "step 2: no solution; add one so that `orrery lesson check` can validate it",
+                "assets: files that are copied to the VM",
             ]
         );
     }
@@ -292,7 +292,7 @@ mod tests {
         };
         assert_eq!(
             import(&|_: &str| None).unwrap_err().to_string(),
-            "there is no index.json that can be read"
+            "index.json is missing or unreadable"
         );
         assert!(no("{").starts_with("index.json: "));
         assert_eq!(no("{}"), "index.json has no \"details\"");

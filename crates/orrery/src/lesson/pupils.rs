@@ -34,14 +34,14 @@ pub struct Args {
     #[arg(default_value = "nobody-answers")]
     lesson: String,
     /// How many there are.
-    #[arg(long, default_value_t = 30)]
-    pupils: usize,
+    #[arg(long, alias = "pupils", default_value_t = 30)]
+    students: usize,
     /// What each of them types before the solution and with it.
     #[arg(long, default_value_t = 20)]
     commands: usize,
     /// How long each of them takes, in the time of the cluster.
-    #[arg(long, default_value = "6m", value_parser = crate::run::span)]
-    during: Duration,
+    #[arg(long, alias = "during", default_value = "6m", value_parser = crate::run::span)]
+    duration: Duration,
     /// Print the codes instead, to be pasted into the page.
     #[arg(long)]
     codes: bool,
@@ -51,7 +51,7 @@ pub struct Args {
 pub fn main(args: &Args) -> Result<ExitCode> {
     let lesson = catalogue::lesson(&args.lesson);
     let lesson = lesson.with_context(|| format!("there is no lesson {:?}", args.lesson))?;
-    let names = (1..=args.pupils).map(|number| format!("Pupil {number}"));
+    let names = (1..=args.students).map(|number| format!("Student {number}"));
     let codes = names.map(|name| Ok(hand_in(args, &lesson, name)?.to_code()));
     let codes = codes.collect::<Result<Vec<String>>>()?.join("\n");
     if args.codes {
@@ -62,10 +62,10 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     let (report, took) = (super::grade::repeat(&codes)?, begun.elapsed().as_secs_f64());
     let solved = report.all.iter().filter(|one| one.steps > 0 && one.done == one.steps).count();
     println!(
-        "{} hand-ins of {} commands in {}: {solved} solved, repeated in {took:.2} s",
-        args.pupils,
+        "{} submissions of {} commands over {}: {solved} solved, graded in {took:.2} s",
+        args.students,
         args.commands,
-        format_span(args.during)
+        format_span(args.duration)
     );
     Ok(ExitCode::SUCCESS)
 }
@@ -87,15 +87,15 @@ fn hand_in(args: &Args, lesson: &Scenario, name: String) -> Result<HandIn> {
     cluster.run_until(at);
     let solution: Vec<Command> = last.solution.iter().filter_map(|what| what.command()).collect();
     let known = cluster.log().len() + solution.len();
-    ensure!(known <= args.commands, "the solution alone has {known} commands");
+    ensure!(known <= args.commands, "--commands must be at least {known}, the length of the solution");
     let tries = TRIES.iter().cycle().take(args.commands - known);
     let tries = tries.map(|line| Command::Terminal((*line).into()));
-    let pause = Duration(args.during.0 / (args.commands as i64 + 1));
+    let pause = Duration(args.duration.0 / (args.commands as i64 + 1));
     for command in tries.chain(solution) {
         cluster.run_for(pause);
         cluster.command(command);
     }
-    cluster.run_until(cluster.now().max(opens + args.during));
+    cluster.run_until(cluster.now().max(opens + args.duration));
     let share = Share {
         log: write_log(cluster.log()).into(),
         moment: Some(cluster.now() - Instant::START),
@@ -120,14 +120,14 @@ mod tests {
 
     #[test]
     fn thirty_hand_ins_of_twenty_commands_are_checked() {
-        let (lesson, during) = ("nobody-answers".to_owned(), Duration::secs(360));
-        let args = Args { lesson, pupils: 30, commands: 20, during, codes: false };
+        let (lesson, duration) = ("nobody-answers".to_owned(), Duration::secs(360));
+        let args = Args { lesson, students: 30, commands: 20, duration, codes: false };
         let lesson = catalogue::lesson(&args.lesson).unwrap();
-        let name = |number: usize| format!("Pupil {number}");
+        let name = |number: usize| format!("Student {number}");
         let code = |number: usize| {
             // Everybody has a pace of their own, and every fifth leaves out the solution.
-            let during = during + Duration::secs(number as i64);
-            let args = Args { lesson: args.lesson.clone(), during, ..args };
+            let duration = duration + Duration::secs(number as i64);
+            let args = Args { lesson: args.lesson.clone(), duration, ..args };
             let mut hand_in = hand_in(&args, &lesson, name(number)).unwrap();
             if number.is_multiple_of(5) {
                 let Ok(scenario::Fragment::Share(share)) = scenario::parse_fragment(&hand_in.link)
@@ -141,7 +141,7 @@ mod tests {
             }
             hand_in.to_code()
         };
-        let codes: Vec<String> = (1..=args.pupils).map(code).collect();
+        let codes: Vec<String> = (1..=args.students).map(code).collect();
         let report = crate::lesson::grade::repeat(&codes.join("\n")).unwrap();
         let rows = report.all.into_iter().map(|row| (row.name, row.done, row.deeds, row.notes));
         let solved = |number: usize| u32::from(!number.is_multiple_of(5));

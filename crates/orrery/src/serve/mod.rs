@@ -70,10 +70,10 @@ pub struct Args {
     #[arg(long, alias = "disable-admission-plugins", value_name = "NAME", value_delimiter = ',')]
     disable_admission: Vec<String>,
     /// The block from which Services get their addresses; 10.96.0.0/12 if it is not given.
-    #[arg(long, alias = "service-cluster-ip-range", value_name = "BLOCK")]
+    #[arg(long, alias = "service-cluster-ip-range", value_name = "CIDR")]
     service_cidr: Option<String>,
     /// The block from which nodes get the addresses of their pods; 10.244.0.0/16 for up to 256 nodes.
-    #[arg(long, value_name = "BLOCK")]
+    #[arg(long, value_name = "CIDR")]
     cluster_cidr: Option<String>,
     /// Who decides what users may do; RBAC, but AlwaysAllow, as kube-apiserver by itself, with `--only apiserver`.
     #[arg(long, value_name = "RBAC|AlwaysAllow")]
@@ -108,7 +108,7 @@ fn config_of(args: &Args) -> Result<cluster::Config> {
     if let Some(name) = &args.provider {
         let known: Vec<&str> = cluster::Provider::ALL.iter().map(|(name, _)| *name).collect();
         config.provider = cluster::Provider::parse(name).with_context(|| {
-            format!("--provider: there is no {name:?}; use {}", known.join(", "))
+            format!("--provider: unknown provider {name:?}; use {}", known.join(", "))
         })?;
     }
     for text in &args.node_group {
@@ -116,7 +116,7 @@ fn config_of(args: &Args) -> Result<cluster::Config> {
             .map_err(|why| anyhow::anyhow!("--node-group {text:?}: {why}"))?;
         anyhow::ensure!(
             config.groups.iter().all(|known| known.name != group.name),
-            "--node-group: there are two groups called {:?}",
+            "--node-group: duplicate node group {:?}",
             group.name
         );
         config.groups.push(group);
@@ -127,7 +127,7 @@ fn config_of(args: &Args) -> Result<cluster::Config> {
     if let Some(members) = args.etcd {
         anyhow::ensure!(
             members == 1 || !config.control_plane_node,
-            "--etcd: the node of the control plane has one etcd, as a pod"
+            "--etcd: a control plane node runs a single etcd member, as a static Pod"
         );
         config.etcd_members = members;
     }
@@ -135,7 +135,7 @@ fn config_of(args: &Args) -> Result<cluster::Config> {
     if !args.only.is_empty() {
         config.restrict_to(&args.only).map_err(|unknown| {
             anyhow::anyhow!(
-                "--only: there is no part called {unknown:?}; use {}",
+                "--only: unknown component {unknown:?}; use {}",
                 cluster::Config::PART_NAMES
             )
         })?;
@@ -193,7 +193,7 @@ fn api_server_options(args: &Args) -> Result<apiserver::Options> {
     let authorization = match args.authorization_mode.as_deref() {
         Some("RBAC" | "Node,RBAC") => apiserver::Authorization::Rbac,
         Some("AlwaysAllow") => apiserver::Authorization::AlwaysAllow,
-        Some(other) => anyhow::bail!("--authorization-mode: no mode {other:?}"),
+        Some(other) => anyhow::bail!("--authorization-mode: unknown mode {other:?}; use RBAC or AlwaysAllow"),
         None if is_bare => apiserver::Authorization::AlwaysAllow,
         None => apiserver::Authorization::Rbac,
     };
@@ -223,7 +223,7 @@ async fn serve(args: Args, config: cluster::Config) -> Result<ExitCode> {
         let scenario = crate::run::read_scenario(path)?;
         cluster.apply_start(&scenario.manifests).map_err(|why| anyhow::anyhow!(why))?;
     }
-    let certificates = Certificates::make().context("making certificates")?;
+    let certificates = Certificates::make().context("generating certificates")?;
     if let Some(path) = &args.kubeconfig_out {
         std::fs::write(path, certificates.kubeconfig(address))
             .with_context(|| format!("writing {}", path.display()))?;

@@ -43,7 +43,7 @@ fn a_report_needs_no_file_besides() {
 fn a_run_is_told_from_another() {
     let first = errors(&run("first", REPORT, &["--until", "20s"]));
     let trace = first.split_whitespace().nth(1).expect("the trace is printed").to_owned();
-    for (done, verdict) in [("1", "as reported"), ("0", "not what was reported")] {
+    for (done, verdict) in [("1", "as reported"), ("0", "differs from the report")] {
         let report = REPORT.replace("# said", &format!("# seen 20000000 {trace} {done}\n# said"));
         let output = run("seen", &report, &["--until", "20s"]);
         assert!(errors(&output).contains(verdict), "{done}: {}", errors(&output));
@@ -61,5 +61,5 @@ fn what_crashed_crashes_again() {
 fn a_log_without_its_scenario_asks_for_the_file() {
     let output = run("bare", "5 interrupt \"0\"\n", &[]);
     assert_eq!(output.status.code(), Some(2));
-    assert!(errors(&output).contains("name the file"), "{}", errors(&output));
+    assert!(errors(&output).contains("pass the scenario file"), "{}", errors(&output));
 }

@@ -29,7 +29,7 @@ impl Server {
             .spawn()
             .expect("the server starts");
         let mut line = String::new();
-        let out = process.stdout.take().expect("its output is a pipe");
+        let out = process.stdout.take().expect("the server's stdout isn't piped");
         BufReader::new(out).read_line(&mut line).expect("it says where it serves");
         let address = line.trim().rsplit("http://").next().unwrap_or_default().to_owned();
         let server = Server { process, address, dir };

@@ -91,7 +91,7 @@ fn one_bad_file_leaves_the_others_of_a_folder_checked() {
     ];
     let (code, printed) = orrery(&folder("bad", &files, |text| text.into()), "lesson check .");
     assert_eq!(code, Some(1), "{printed}");
-    for told in ["a.yaml: reading ", "menu.yaml: proven", "2 lessons, 1 proven"] {
+    for told in ["a.yaml: reading ", "menu.yaml: valid", "2 lessons, 1 valid"] {
         assert!(printed.contains(told), "{printed}");
     }
 }

@@ -1,5 +1,6 @@
 //! What a goal asks for, in words.
 
+use i18n::t;
 use api::json::Json;
 
 use super::{Goal, pattern};
@@ -8,69 +9,53 @@ use crate::world::ChangeKind;
 impl Goal {
     pub(super) fn describe(&self) -> String {
         match self {
-            Goal::Expect { object, at_least, at_most } => {
-                let fields = pattern::leaves(object);
-                let fields: Vec<String> = fields
-                    .iter()
-                    .filter(|(path, _)| {
-                        !matches!(
-                            path.as_str(),
-                            "apiVersion" | "kind" | "metadata.name" | "metadata.namespace"
-                        )
-                    })
-                    .map(|(path, value)| format!("{path} is {value}"))
-                    .collect();
-                let count = match (at_least, at_most) {
-                    (_, Some(0)) => "No ".to_owned(),
-                    (1, None) => String::new(),
-                    (least, None) => format!("{least} × "),
-                    (0, Some(most)) => format!("At most {most} × "),
-                    (least, Some(most)) => format!("{least} to {most} × "),
-                };
-                let what = subject(object);
-                match fields.is_empty() {
-                    true if count.is_empty() => format!("{what} exists"),
-                    true => format!("{count}{what}"),
-                    false => format!("{count}{what}: {}", fields.join(", ")),
+            Goal::Expect { object, at_least, at_most } => expect(object, *at_least, *at_most),
+            Goal::History { event, kind, selector, name, at_least: count, .. } => {
+                let mut subject = name.as_ref().map_or(kind.to_string(), |name| format!("{kind} {name}"));
+                if !selector.is_empty() {
+                    subject = t!("check-subject-labeled", subject, selector);
                 }
-            }
-            Goal::History { event, kind, selector, name, at_least, .. } => {
-                let done = match event {
-                    ChangeKind::Added => "created",
-                    ChangeKind::Modified => "changed",
-                    ChangeKind::Deleted => "deleted",
-                };
-                let name = name.as_ref().map(|name| format!(" {name}")).unwrap_or_default();
-                let which =
-                    if selector.is_empty() { String::new() } else { format!(" with {selector}") };
-                match at_least {
-                    1 => format!("A {kind}{name}{which} is {done}"),
-                    n => format!("{n} × {kind}{name}{which} {done}"),
+                match event {
+                    ChangeKind::Added => t!("check-created", subject, count),
+                    ChangeKind::Modified => t!("check-modified", subject, count),
+                    ChangeKind::Deleted => t!("check-deleted", subject, count),
                 }
             }
             Goal::Request { url, host, times, status, distinct_pods, .. } => {
-                let site = if host.is_empty() { String::new() } else { format!(" for {host}") };
-                let times = if *times == 1 { String::new() } else { format!("{times} × ") };
-                let pods = match distinct_pods {
-                    0 | 1 => String::new(),
-                    n => format!(" from {n} pods"),
-                };
-                format!("{times}GET {url}{site} answers {status}{pods}")
+                let url = if host.is_empty() { url.to_string() } else { format!("{url} (Host: {host})") };
+                let request = if *times == 1 { format!("GET {url}") } else { format!("{times} × GET {url}") };
+                t!("check-request", request, status, pods = distinct_pods.max(&1))
             }
-            Goal::Ran { words } => format!("`{words}` is run"),
+            Goal::Ran { words } => t!("check-ran", command = words),
             Goal::Script { text } => {
-                let line = text
-                    .lines()
-                    .map(str::trim)
-                    .find(|line| !line.is_empty() && !line.starts_with('#'));
-                format!("`{}` ends well", line.unwrap_or_default())
+                let mut lines = text.lines().map(str::trim);
+                let line = lines.find(|line| !line.is_empty() && !line.starts_with('#'));
+                t!("check-script", command = line.unwrap_or_default())
             }
-            Goal::Component { name, node, runs } => {
-                let of = if node.is_empty() { String::new() } else { format!(" of {node}") };
-                format!("{name}{of} {}", if *runs { "runs" } else { "is off" })
-            }
+            Goal::Component { name, node, runs } if node.is_empty() => t!("check-component", name, runs),
+            Goal::Component { name, node, runs } => t!("check-component-on-node", name, node, runs),
         }
     }
+}
+
+/// Describes an `expect` check: how many objects must match, and on which fields.
+fn expect(pattern: &Json, min: u32, max: Option<u32>) -> String {
+    const IDENTITY: [&str; 4] = ["apiVersion", "kind", "metadata.name", "metadata.namespace"];
+    let fields: Vec<String> = pattern::leaves(pattern)
+        .iter()
+        .filter(|(path, _)| !IDENTITY.contains(&path.as_str()))
+        .map(|(path, value)| t!("check-field-is", path, value))
+        .collect();
+    let subject = subject(pattern);
+    let counted = match (min, max) {
+        (_, Some(0)) => t!("check-count-none", subject),
+        (1, None) if fields.is_empty() => t!("check-exists", subject),
+        (1, None) => subject,
+        (min, None) => format!("{min} × {subject}"),
+        (0, Some(max)) => t!("check-count-at-most", subject, max),
+        (min, Some(max)) => t!("check-count-between", subject, min, max),
+    };
+    if fields.is_empty() { counted } else { format!("{counted}: {}", fields.join(", ")) }
 }
 
 pub(super) fn text_at<'j>(object: &'j Json, path: &[&str]) -> &'j str {

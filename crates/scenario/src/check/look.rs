@@ -1,5 +1,6 @@
 //! One look at the cluster: whether a goal is reached, and what to say where it is not.
 
+use i18n::t;
 use api::json::Json;
 use api::selector::Selector;
 use base::{BTreeSet, Instant, Str};
@@ -44,7 +45,7 @@ impl Outcome {
         let expected = self.pattern.as_ref().and_then(|pattern| lookup(pattern, name));
         match expected {
             Some(Json::Int(_) | Json::Float(_)) => "0".to_owned(),
-            _ => "nothing".to_owned(),
+            _ => t!("check-value-missing").to_owned(),
         }
     }
 
@@ -77,7 +78,7 @@ impl Goal {
                 let count = world.history(kind, opened).iter().filter(|c| fits(c)).count() as u32;
                 Outcome {
                     holds: count >= *at_least,
-                    words: format!("Seen {count} of {at_least}."),
+                    words: t!("check-seen", count, min = at_least),
                     facts: vec![("count", count.to_string()), ("atLeast", at_least.to_string())],
                     ..Outcome::default()
                 }
@@ -91,7 +92,7 @@ impl Goal {
                     .iter()
                     .flat_map(|typed| typed.lines())
                     .any(|line| says(line, words)),
-                words: "It was not run yet.".into(),
+                words: t!("check-not-run").into(),
                 ..Outcome::default()
             },
             Goal::Script { text } => {
@@ -104,7 +105,7 @@ impl Goal {
             }
             Goal::Component { name, node, runs } => Outcome {
                 holds: world.runs(name, node) == *runs,
-                words: if *runs { "It is off.".into() } else { "It still runs.".into() },
+                words: t!("check-component-differs", name, runs),
                 ..Outcome::default()
             },
         }
@@ -135,10 +136,10 @@ fn expect(world: &dyn World, object: &Json, at_least: u32, at_most: Option<u32>)
     let holds = count >= at_least && at_most.is_none_or(|most| count <= most);
     let nearest = misses.iter().position(Option::is_some).or(found.len().checked_sub(1));
     let words = match (misses.iter().flatten().next(), at_most) {
-        (_, Some(most)) if count > most => format!("There are {count}, not {most} or fewer."),
+        (_, Some(most)) if count > most => t!("check-too-many", count, max = most),
         (Some(miss), _) if at_least == 1 => miss.to_string(),
-        _ if found.is_empty() => format!("There is no {}.", subject(object)),
-        _ => format!("There are {count} of {at_least}."),
+        _ if found.is_empty() => t!("check-not-found", subject = subject(object)),
+        _ => t!("check-too-few", count, min = at_least),
     };
     Outcome {
         holds,
@@ -166,9 +167,9 @@ fn request(
                 Some(other) => format!("{other}"),
                 None => bad.problem.to_string(),
             };
-            format!("{good} of {times} answered {status}; one ended with {how}.")
+            t!("check-requests-failed", good, times, status, result = how)
         }
-        None => format!("{} of {distinct_pods} pods answered.", pods.len()),
+        None => t!("check-too-few-pods", count = pods.len(), min = distinct_pods),
     };
     Outcome {
         holds: all_good && pods.len() as u32 >= distinct_pods,

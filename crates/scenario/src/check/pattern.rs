@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use i18n::t;
 use api::json::Json;
 
 /// The first field of a pattern that an object does not have.
@@ -15,14 +16,13 @@ pub(super) struct Mismatch {
 impl fmt::Display for Mismatch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Mismatch { path, wanted, found } = self;
-        match (wanted, found) {
-            (Json::Array(_), _) => write!(f, "{path} has no such element."),
-            (_, Some(found)) => write!(f, "{path} is {}, not {}.", words(found), words(wanted)),
-            (Json::Int(_) | Json::Float(_), None) => {
-                write!(f, "{path} is 0, not {}.", words(wanted))
-            }
-            (_, None) => write!(f, "{path} is not set."),
-        }
+        let expected = words(wanted);
+        f.write_str(&match (wanted, found) {
+            (Json::Array(_), _) => t!("check-no-element", path),
+            (_, Some(found)) => t!("check-mismatch", path, found = words(found), expected),
+            (Json::Int(_) | Json::Float(_), None) => t!("check-mismatch", path, found = 0, expected),
+            (_, None) => t!("check-field-unset", path),
+        })
     }
 }
 
@@ -85,7 +85,7 @@ fn collect(value: &Json, path: String, out: &mut Vec<(String, String)>) {
 pub(super) fn words(value: &Json) -> String {
     match value {
         Json::Str(text) => text.to_string(),
-        Json::Null => "not set".to_owned(),
+        Json::Null => t!("check-value-unset").to_owned(),
         other => other.to_string(),
     }
 }

@@ -118,7 +118,7 @@ fn of_lists_each_wanted_element_must_be_there() {
     check(
         &containers("[{image: busy, name: a}]"),
         WEB,
-        "spec.template.spec.containers has no such element.",
+        "spec.template.spec.containers has no matching element.",
     );
 }
 
@@ -127,7 +127,7 @@ fn the_first_field_that_differs_is_told() {
     check(&expect("status: {readyReplicas: 3}"), WEB, "status.readyReplicas is 2, not 3.");
     check(&expect("status: {availableReplicas: 3}"), WEB, "status.availableReplicas is 0, not 3.");
     check(&expect("spec: {paused: true}"), WEB, "spec.paused is not set.");
-    check(&expect("status: {readyReplicas: 2}"), "", "There is no Deployment web.");
+    check(&expect("status: {readyReplicas: 2}"), "", "Deployment web not found.");
 }
 
 #[test]
@@ -177,11 +177,11 @@ status: {phase: Running}
 fn objects_can_be_counted() {
     let running = "expect: {apiVersion: v1, kind: Pod, metadata: {labels: {app: web}}, status: {phase: Running}}";
     check(running, PODS, "true");
-    check(&format!("{running}\natLeast: 2"), PODS, "There are 1 of 2.");
-    check(&format!("{running}\natLeast: 0\natMost: 0"), PODS, "There are 1, not 0 or fewer.");
+    check(&format!("{running}\natLeast: 2"), PODS, "Found 1 of 2.");
+    check(&format!("{running}\natLeast: 0\natMost: 0"), PODS, "Found 1, expected at most 0.");
     check(&format!("{running}\natLeast: 2\nwhy: \"{{count}} of {{atLeast}}\""), PODS, "1 of 2");
     let elsewhere = running.replace("metadata: {", "metadata: {namespace: other, ");
-    check(&format!("{elsewhere}\natLeast: 2"), PODS, "There are 1 of 2.");
+    check(&format!("{elsewhere}\natLeast: 2"), PODS, "Found 1 of 2.");
     check("expect: {apiVersion: v1, kind: Pod}\natLeast: 0\natMost: 0", "", "true");
 }
 
@@ -230,15 +230,15 @@ fn every_request_must_be_answered_and_by_enough_pods() {
         said
     };
     assert_eq!(see(vec![good("a"), good("b"), good("a")]), "true");
-    assert_eq!(see(vec![good("a"), good("a"), good("a")]), "1 of 2 pods answered.");
+    assert_eq!(see(vec![good("a"), good("a"), good("a")]), "1 of 2 Pods responded.");
     let refused = Answer { problem: lit!("connection refused"), ..Answer::default() };
     assert_eq!(
         see(vec![good("a"), good("b"), refused]),
-        "2 of 3 answered 200; one ended with connection refused."
+        "2 of 3 requests returned 200; one failed with connection refused."
     );
     let error = Answer { status: Some(503), ..Answer::default() };
-    assert_eq!(see(vec![error, good("b"), good("a")]), "2 of 3 answered 200; one ended with 503.");
-    assert_eq!(see(vec![good("a"), good("b")]), "2 of 2 pods answered.");
+    assert_eq!(see(vec![error, good("b"), good("a")]), "2 of 3 requests returned 200; one failed with 503.");
+    assert_eq!(see(vec![good("a"), good("b")]), "2 of 2 Pods responded.");
 }
 
 #[test]
@@ -249,7 +249,7 @@ fn a_command_line_is_known_by_how_its_words_begin() {
     };
     assert_eq!(see("kubectl get -n shop endpointslices web-7d4x"), "true");
     assert_eq!(see("cd\nkubectl get endpointslices.discovery.k8s.io web"), "true");
-    assert_eq!(see("kubectl web get endpointslice"), "It was not run yet.");
+    assert_eq!(see("kubectl web get endpointslice"), "You haven't run this command yet.");
 }
 
 #[test]
@@ -265,8 +265,8 @@ fn a_part_can_have_to_run_or_to_be_off() {
     let world = Fake { off: vec![lit!("kube-scheduler")], ..Fake::default() };
     let see = |part: &str| say(a_check(&format!("part: {part}")).verdict(&world, Instant::START));
     assert_eq!(see("{name: kube-scheduler, is: stopped}"), "true");
-    assert_eq!(see("{name: kube-scheduler}"), "It is off.");
-    assert_eq!(see("{name: kubelet, node: node-1, is: stopped}"), "It still runs.");
+    assert_eq!(see("{name: kube-scheduler}"), "kube-scheduler isn't running.");
+    assert_eq!(see("{name: kubelet, node: node-1, is: stopped}"), "kubelet is still running.");
 }
 
 #[test]
@@ -285,10 +285,10 @@ fn a_check_that_has_to_hold_starts_anew_when_it_breaks() {
         (progress.done, progress.why.clone())
     };
     assert_eq!(at(0, 2), (false, "status.readyReplicas is 2, not 3.".to_owned()));
-    assert_eq!(at(1, 3), (false, "True for 0s; it has to stay so for 2s.".to_owned()));
+    assert_eq!(at(1, 3), (false, "True for 0s; must stay true for 2s.".to_owned()));
     assert!(!at(2, 2).0);
     assert!(!at(3, 3).0);
-    assert_eq!(at(4, 3), (false, "True for 1s; it has to stay so for 2s.".to_owned()));
+    assert_eq!(at(4, 3), (false, "True for 1s; must stay true for 2s.".to_owned()));
     assert_eq!(at(5, 3), (true, String::new()));
 }
 
@@ -316,12 +316,12 @@ fn checks_describe_themselves() {
     assert_eq!(describe("history: {event: Added, kind: Pod, atLeast: 2}"), "2 × Pod created");
     assert_eq!(
         describe("request: {get: \"http://web/\", times: 10, distinctPods: 2}"),
-        "10 × GET http://web/ answers 200 from 2 pods"
+        "10 × GET http://web/ returns 200 from 2 Pods"
     );
-    assert_eq!(describe("ran: kubectl get pods"), "`kubectl get pods` is run");
+    assert_eq!(describe("ran: kubectl get pods"), "Run `kubectl get pods`");
     assert_eq!(
         describe("part: {name: kubelet, node: node-2, is: stopped}"),
-        "kubelet of node-2 is off"
+        "kubelet on node-2 is stopped"
     );
     assert_eq!(
         describe("expect: {apiVersion: v1, kind: Pod}\ntext: A pod is there"),

@@ -6,6 +6,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use i18n::t;
 use protocol::Locks;
 
 use super::{mail, plain_name};
@@ -19,7 +20,6 @@ const DIGITS_MAX: usize = 6;
 const LENGTH_MIN: usize = 32;
 /// A word of so many characters is a line of a code, and none of a greeting.
 const LINE_MIN: usize = 20;
-const EDITED: &str = "It was edited or damaged: its checksum does not fit.";
 /// Of more codes in one text the first are read.
 const CODES_MAX: usize = 500;
 
@@ -83,10 +83,10 @@ fn read(text: &str) -> Option<Result<HandIn, Unread>> {
     let length = digits.parse::<usize>().ok().filter(|length| *length >= LENGTH_MIN)?;
     let unread = |name: String, why: String| Some(Err(Unread { name, why }));
     if chars.next() != Some('.') {
-        return unread(String::new(), EDITED.into()).filter(|_| text.starts_with(&digits));
+        return unread(String::new(), t!("submission-bad-checksum").into()).filter(|_| text.starts_with(&digits));
     }
     if length > LINK_CHARS_MAX {
-        return unread(String::new(), format!("It is longer than {LINK_CHARS_MAX} characters."));
+        return unread(String::new(), t!("submission-too-long", max = LINK_CHARS_MAX));
     }
     let expected = length + 1 + CHECKSUM_CHARS;
     let code: String = chars.take(expected).collect();
@@ -99,10 +99,10 @@ fn read(text: &str) -> Option<Result<HandIn, Unread>> {
     if whole.is_none_or(|(body, sum)| sum.strip_prefix('.') != Some(&checksum(body))) {
         let right = whole.map(|(body, _)| format!("{digits}.{body}.{}", checksum(body)));
         if has_end(text, &right.unwrap_or_default()) {
-            return unread(name, EDITED.into());
+            return unread(name, t!("submission-bad-checksum").into());
         }
         let arrived = arrived(text).saturating_sub(digits.len() + 1).min(expected - 1);
-        return unread(name, format!("It was cut: {arrived} of {expected} characters arrived."));
+        return unread(name, t!("submission-truncated", arrived, expected));
     }
     let (locks, _) = Locks::read(lines.next().unwrap_or_default());
     Some(Ok(HandIn {
@@ -231,11 +231,11 @@ mod tests {
             "\n\nBest regards,\nAnna Berg, class 10b. Sent from my telephone, as you see.";
         for lost in 1..36 {
             let cut = &code[..code.len() - lost];
-            assert!(why(cut).1.starts_with("It was cut: "), "{cut}");
+            assert!(why(cut).1.starts_with("The code is truncated: "), "{cut}");
             assert_eq!(why(&format!("{cut}{regards}")), why(cut), "{cut}");
         }
         for edit in ["eNqW", "eNq", "eNqVV"] {
-            assert_eq!(why(&(code.replace("eNqV", edit) + regards)).1, EDITED, "{edit}");
+            assert_eq!(why(&(code.replace("eNqV", edit) + regards)).1, t!("submission-bad-checksum"), "{edit}");
         }
     }
 
@@ -244,9 +244,9 @@ mod tests {
         let code = hand_in("Anna").to_code();
         let (name, told) = why(&code[..code.len() - 9]);
         assert_eq!(name, "Anna");
-        assert!(told.starts_with("It was cut: "), "{told}");
+        assert!(told.starts_with("The code is truncated: "), "{told}");
         let (name, told) = why(&code.replace("eNqV", "eNqW"));
-        assert_eq!((&*name, &told[..14]), ("Anna", "It was edited "));
+        assert_eq!((&*name, &told[..19]), ("Anna", "The code was edited"));
         let (_, told) = why("handin:999999.abc");
         assert!(told.contains("longer than"), "{told}");
     }

@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use i18n::t;
 use api::Json;
 use base::{Duration, Instant, Str};
 use cluster::{Cluster, Entry};
@@ -164,7 +165,7 @@ impl Replay {
         while self.cluster.step_before(until.min(self.look_at)) {
             self.notice();
             if self.cluster.events_done() > EVENTS_MAX {
-                return Err("It takes too much work to be repeated.".into());
+                return Err(t!("submission-too-expensive").into());
             }
         }
         self.cluster.run_until(until.min(self.look_at));

@@ -36,7 +36,7 @@ pub fn table(report: &ClassReport) -> String {
     for graded in &report.all {
         let name = if graded.name.is_empty() { "?" } else { &graded.name };
         let said = if graded.steps == 0 {
-            "refused".to_owned()
+            "rejected".to_owned()
         } else {
             format!(
                 "{} of {} in {}, {} commands. {}",
@@ -54,7 +54,7 @@ pub fn table(report: &ClassReport) -> String {
         }
     }
     let solved = report.all.iter().filter(|all| all.steps > 0 && all.done == all.steps).count();
-    let _ = writeln!(text, "{} hand-ins, {solved} solved", report.all.len());
+    let _ = writeln!(text, "{} submissions, {solved} solved", report.all.len());
     for place in &report.stopped {
         let (count, names) = (place.names.len(), place.names.join(", "));
         let _ = writeln!(

@@ -9,9 +9,6 @@ use crate::world::ChangeKind;
 
 use super::timeline::{COMPONENTS, members};
 
-/// The fields that say what a check looks at, of which it has one.
-const GOALS: [&str; 6] = ["expect", "history", "request", "ran", "script", "part"];
-
 pub(super) const CHANGES: &[(&str, ChangeKind)] = &[
     ("Added", ChangeKind::Added),
     ("Modified", ChangeKind::Modified),
@@ -19,8 +16,10 @@ pub(super) const CHANGES: &[(&str, ChangeKind)] = &[
 ];
 
 pub(super) fn check(fields: Fields<'_>) -> Option<Check> {
-    if GOALS.iter().filter(|kind| fields.has(kind)).count() != 1 {
-        fields.complain("", format!("one of {} is expected", GOALS.join(", ")));
+    let component = fields.spelling("component", "part");
+    let goals = ["expect", "history", "request", "ran", "script", component];
+    if goals.iter().filter(|kind| fields.has(kind)).count() != 1 {
+        fields.complain("", format!("expected exactly one of {}", goals.join(", ")));
     }
     let object = fields.object("expect").and_then(|inner| expected(inner, &fields));
     let expect = object.map(|object| Goal::Expect {
@@ -32,7 +31,7 @@ pub(super) fn check(fields: Fields<'_>) -> Option<Check> {
     let request = fields.object("request").and_then(request);
     let ran = fields.text("ran").map(|words| Goal::Ran { words });
     let script = fields.text("script").map(|text| Goal::Script { text });
-    let part = fields.object("part").and_then(part);
+    let part = fields.object(component).and_then(part);
     let hold = fields.span("hold").unwrap_or(Duration::ZERO);
     let keep = fields.flag("keep");
     let why = fields.text("why");
@@ -76,7 +75,7 @@ fn request(fields: Fields<'_>) -> Option<Goal> {
         url.strip_prefix("http://").is_some_and(|rest| rest.contains('/') && !rest.contains(':'))
     });
     if !host.is_empty() && !plain {
-        fields.complain("get", "with \"host\" it has to be of the form http://NAME/PATH");
+        fields.complain("get", "with \"host\" set, the URL must have the form http://NAME/PATH");
     }
     let times = fields.whole("times", 1, 100).map_or(1, |n| n as u32);
     let status = fields.whole("status", 100, 599).map_or(200, |n| n as u16);

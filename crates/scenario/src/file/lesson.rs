@@ -149,7 +149,7 @@ fn hint(fields: Fields<'_>) -> Option<Hint> {
     let when = fields.object("when").map(checks::check);
     let text = fields.required_text("text");
     if !fields.has("after") && !fields.has("when") {
-        fields.complain("", "a hint needs \"after\", a span of time, or \"when\", a check");
+        fields.complain("", "a hint needs \"after\", a duration, or \"when\", a check");
     }
     fields.finish();
     let when = match when {
@@ -165,18 +165,19 @@ const PART: &str = "part";
 fn predict(fields: Fields<'_>) -> Option<Predict> {
     let ask = fields.required_text("ask");
     let pick = fields.required_text("pick");
+    let pick = pick.map(|pick| if pick == "component" { Str::from(PART) } else { pick });
     let kind = pick.as_ref().and_then(|pick| kind_of(pick));
     if let Some(pick) = pick.as_ref().filter(|pick| **pick != PART && kind.is_none()) {
-        let why = format!("{:?} cannot be picked: say part, node, pod or another kind", &**pick);
+        let why = format!("{:?} is not a valid \"pick\": use component, or a kind in lowercase such as node or pod", &**pick);
         fields.complain("pick", why);
     }
     let answer = fields.text("answer").map(Truth::Given);
     let first = fields.object("first").map(|first| happens_first(first, kind));
     if answer.is_some() && first.is_some() {
-        fields.complain("first", "the answer is given already; leave one of the two out");
+        fields.complain("first", "set either \"answer\" or \"first\", not both");
     }
     if pick.as_ref().is_some_and(|pick| *pick == PART) && answer.is_none() {
-        fields.complain("", "a part of the cluster needs \"answer\", its name");
+        fields.complain("", "\"pick: component\" needs the component's name in \"answer\"");
     }
     fields.finish();
     let usual = || kind.map(first_of);
@@ -210,7 +211,7 @@ fn happens_first(fields: Fields<'_>, pick: Option<&str>) -> Option<Truth> {
         && **kind != *pick
         && !(**kind == *"Pod" && pick == "Node")
     {
-        fields.complain("kind", format!("{pick} is to be picked, so {kind} cannot be the answer"));
+        fields.complain("kind", format!("\"pick\" asks for a {pick}, so the answer can't be a {kind}"));
     }
     let selector = checks::selector(&fields);
     let namespace = fields.text("namespace").unwrap_or_else(|| Str::from("default"));
@@ -241,11 +242,11 @@ fn wrong_way(fields: Fields<'_>, hints: &[Hint], can_fail: bool) -> Option<Wrong
     let fails = fields.flag("failed");
     match (hint.is_some(), fails) {
         (true, true) | (false, false) => {
-            let why = "a wrong way leads to one thing: \"hint\" with its first words, or \"failed: true\"";
+            let why = "a \"wrong\" entry needs either \"hint\" (the first words of a hint) or \"failed: true\"";
             fields.complain("", why);
         }
         (false, true) if !can_fail => {
-            fields.complain("failed", "the step does not say when it has failed");
+            fields.complain("failed", "\"failed: true\" needs a \"failed\" condition on the step");
         }
         _ => {}
     }
@@ -259,10 +260,10 @@ fn quiz(fields: Fields<'_>) -> Option<Quiz> {
     let options = fields.texts("options");
     let last = options.len().saturating_sub(1) as i64;
     if options.len() < 2 {
-        fields.complain("options", "a question needs at least two options");
+        fields.complain("options", "a quiz needs at least two options");
     }
     if !fields.has("answer") {
-        fields.complain("", "\"answer\" is missing: the right option, counted from 0");
+        fields.complain("", "\"answer\" is missing: set it to the zero-based index of the correct option");
     }
     let answer = fields.whole("answer", 0, last);
     fields.finish();

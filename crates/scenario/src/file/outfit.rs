@@ -44,13 +44,13 @@ pub(super) fn host(fields: Fields<'_>) -> Option<Host> {
     let address = fields.text("address").and_then(|text| {
         let ip = text.parse().ok();
         if ip.is_none() {
-            fields.complain("address", format!("{:?} is no IP address", &*text));
+            fields.complain("address", format!("{:?} is not an IP address", &*text));
         }
         ip
     });
     let ports = fields.has("listens").then(|| fields.ports("listens"));
     let status = fields.whole("status", 100, 599);
-    let says = fields.text("says").unwrap_or_default();
+    let says = fields.text(fields.spelling("body", "says")).unwrap_or_default();
     fields.finish();
     let usual = Host::new(name?);
     let ports = ports.unwrap_or_else(|| usual.ports.clone());

@@ -101,7 +101,7 @@ pub(super) fn cluster(fields: Fields<'_>) -> ClusterSpec {
     let provider = fields.word("provider", Provider::ALL).unwrap_or_default();
     let autoscale = fields.object("autoscale").map(|limits| autoscale(limits, nodes));
     if autoscale.is_some() && provider == Provider::None {
-        fields.complain("autoscale", "without a provider there are no machines to add");
+        fields.complain("autoscale", "\"autoscale\" needs a cloud provider; set \"provider\"");
     }
     let groups = fields.any("groups").map_or_else(Vec::new, |given| {
         groups_of(given, provider).unwrap_or_else(|why| {
@@ -115,7 +115,7 @@ pub(super) fn cluster(fields: Fields<'_>) -> ClusterSpec {
             let addon = Addon::ALL.iter().find(|(known, _)| known == name);
             if addon.is_none() {
                 let known: Vec<&str> = Addon::ALL.iter().map(|(name, _)| *name).collect();
-                let message = format!("{:?} is no addon; known are {}", &**name, known.join(", "));
+                let message = format!("{:?} is not an add-on; expected one of {}", &**name, known.join(", "));
                 fields.complain("addons", message);
             }
             addon.map(|(_, addon)| *addon)
@@ -139,16 +139,16 @@ pub(super) fn cluster(fields: Fields<'_>) -> ClusterSpec {
     let etcd = fields.whole("etcd", 1, MEMBERS_MAX.into()).map_or(usual.etcd, |n| n as u8);
     let proxy_delay = fields.span("proxyDelay").unwrap_or_default();
     if proxy_delay > PROXY_DELAY_MAX {
-        fields.complain("proxyDelay", "a node takes at most 60s to put new rules in place");
+        fields.complain("proxyDelay", "\"proxyDelay\" must be at most 60s");
     }
     let places = [("hidden", false), ("node", true)];
     let control_plane_node = fields.word("controlPlane", &places).unwrap_or_default();
     if control_plane_node && provider != Provider::None {
         fields
-            .complain("controlPlane", "a provider keeps the control plane on machines of its own");
+            .complain("controlPlane", "\"controlPlane: node\" can't be used with a cloud provider, which hosts the control plane");
     }
     if control_plane_node && etcd > 1 {
-        fields.complain("etcd", "the node of the control plane has one etcd, as a pod");
+        fields.complain("etcd", "a control plane node runs a single etcd member, as a static Pod");
     }
     fields.finish();
     ClusterSpec {
@@ -171,12 +171,12 @@ pub(super) fn cluster(fields: Fields<'_>) -> ClusterSpec {
 
 /// The groups of machines in a list of them.
 pub(crate) fn groups_of(given: &Json, provider: Provider) -> Result<Vec<NodeGroup>, String> {
-    let items = given.as_array().ok_or("\"groups\" is a list of groups of machines")?;
+    let items = given.as_array().ok_or("\"groups\" must be a list of node groups")?;
     let mut groups: Vec<NodeGroup> = Vec::new();
     for item in items {
         let group = NodeGroup::from_json(item, provider)?;
         if groups.iter().any(|known| known.name == group.name) {
-            return Err(format!("there are two groups called {:?}", group.name));
+            return Err(format!("duplicate node group {:?}", group.name));
         }
         groups.push(group);
     }

@@ -132,7 +132,7 @@ fn a_cluster_may_run_on_the_machines_of_a_provider() {
     assert_eq!((cluster.provider.name(), cluster.autoscale), ("aws", Some((1, 5))));
     check(
         "cluster: {autoscale: {max: 5}}\n",
-        "4:11: without a provider there are no machines to add",
+        "4:11: \"autoscale\" needs a cloud provider; set \"provider\"",
     );
     check(
         "cluster: {provider: aws, autoscale: {min: 4, max: 1}}\n",
@@ -141,7 +141,7 @@ fn a_cluster_may_run_on_the_machines_of_a_provider() {
     check("cluster: {provider: aws, groups: [{name: big, type: m5.8xlarge, max: 2}]}\n", "fine");
     check(
         "cluster: {provider: aws, groups: [{name: big}, {name: big}]}\n",
-        "4:26: there are two groups called \"big\"",
+        "4:26: duplicate node group \"big\"",
     );
     check(
         "cluster: {groups: [{name: big}]}\n",
@@ -160,7 +160,7 @@ fn a_file_says_what_there_is_outside() {
     assert_eq!(outside[0], Host::new("api.partner.com"));
     let (address, ports, says) = ("198.51.100.7".parse().ok(), vec![443], lit!("busy"));
     assert_eq!(outside[1], Host { address, ports, status: 503, says, ..Host::new("old.io") });
-    check("outside: [{name: a.io, address: here}]\n", "4:24: \"here\" is no IP address");
+    check("outside: [{name: a.io, address: here}]\n", "4:24: \"here\" is not an IP address");
 }
 
 #[test]
@@ -168,27 +168,27 @@ fn unknown_fields_are_named_with_their_place() {
     check("cluster: {node: 3}\n", r#"4:11: unknown field "cluster.node"; did you mean "nodes"?"#);
     check(
         "view:\n  diagram: pod\n  zoom: 2\n",
-        r#"6:3: unknown field "view.zoom"; known are diagram, focus"#,
+        r#"6:3: unknown field "view.zoom"; expected one of diagram, focus"#,
     );
     check("manifest: x\n", r#"4:1: unknown field "manifest"; did you mean "manifests"?"#);
 }
 
 #[test]
 fn wrong_types_are_named_with_what_was_found() {
-    check("seed: seven\n", r#"4:1: "seed" is a whole number from 0, not "seven""#);
-    check("cluster: [3]\n", r#"4:1: "cluster" is an object, not a list"#);
+    check("seed: seven\n", r#"4:1: "seed" must be an integer of at least 0, not "seven""#);
+    check("cluster: [3]\n", r#"4:1: "cluster" must be an object, not a list"#);
     check(
         "cluster: {nodes: 9000}\n",
-        r#"4:11: "cluster.nodes" is a whole number from 0 to 5000, not 9000"#,
+        r#"4:11: "cluster.nodes" must be an integer from 0 to 5000, not 9000"#,
     );
     check(
         "images:\n- {name: a, listens: [80, x]}\n",
-        r#"5:27: "images[0].listens" is a list of port numbers, and "x" is none"#,
+        r#"5:27: "images[0].listens" must be a list of port numbers, but contains "x""#,
     );
-    check("images: [1]\n", r#"4:10: "images[0]" is an object, not 1"#);
+    check("images: [1]\n", r#"4:10: "images[0]" must be an object, not 1"#);
     check(
         "timeline: [{at: 5, run: x}]\n",
-        r#"4:13: "timeline[0].at" is a span of time such as 90s or 1m30s, not 5"#,
+        r#"4:13: "timeline[0].at" must be a duration such as 90s or 1m30s, not 5"#,
     );
 }
 
@@ -197,27 +197,27 @@ fn everything_wrong_is_told_at_once_in_order() {
     check(
         "seed: -1\ntimeline:\n- {run: x}\ncluster: {provider: gcp, addons: [ingres]}\n",
         concat!(
-            "4:1: \"seed\" is a whole number from 0, not -1\n",
+            "4:1: \"seed\" must be an integer of at least 0, not -1\n",
             "6:3: \"timeline[0].at\" is missing\n",
-            "7:11: \"cluster.provider\" is one of none, aws, digitalocean, not \"gcp\"\n",
-            "7:26: \"ingres\" is no addon; known are dns, ingress, gateway, metrics, storage",
+            "7:11: \"cluster.provider\" must be one of none, aws, digitalocean, not \"gcp\"\n",
+            "7:26: \"ingres\" is not an add-on; expected one of dns, ingress, gateway, metrics, storage",
         ),
     );
 }
 
 #[test]
 fn a_timeline_entry_does_one_thing() {
-    check("timeline: [{at: 1s}]\n", "4:12: one of apply, run, fail, mend is expected");
+    check("timeline: [{at: 1s}]\n", "4:12: expected exactly one of apply, run, fail, fix");
     check(
         "timeline: [{at: 1s, fail: {nodes: a}}]\n",
         concat!(
-            "4:21: one of node, link, component, machine, cloud or pod is expected\n",
+            "4:21: expected exactly one of node, link, component, machine, cloud or pod\n",
             "4:28: unknown field \"timeline[0].fail.nodes\"; did you mean \"node\"?",
         ),
     );
     check(
         "timeline: [{at: 1s, fail: {component: etcd-1}}]\n",
-        "4:28: \"etcd-1\" is none of kube-apiserver, kube-controller-manager, kube-scheduler, cloud-controller-manager, kubelet, kube-proxy, coredns",
+        "4:28: \"etcd-1\" is not a component; expected one of kube-apiserver, kube-controller-manager, kube-scheduler, cloud-controller-manager, kubelet, kube-proxy, coredns",
     );
 }
 
@@ -227,18 +227,18 @@ fn members_of_etcd_have_names_where_there_are_several() {
     check("cluster: {etcd: 3}\ntimeline: [{at: 1s, fail: {link: etcd-3}}]\n", "fine");
     check(
         "cluster: {etcd: 3}\ntimeline: [{at: 1s, fail: {component: etcd-4}}]\n",
-        "5:28: \"etcd-4\" is none of kube-apiserver, kube-controller-manager, kube-scheduler, cloud-controller-manager, kubelet, kube-proxy, coredns, etcd-1, etcd-2, etcd-3",
+        "5:28: \"etcd-4\" is not a component; expected one of kube-apiserver, kube-controller-manager, kube-scheduler, cloud-controller-manager, kubelet, kube-proxy, coredns, etcd-1, etcd-2, etcd-3",
     );
-    check("cluster: {etcd: 8}\n", "4:11: \"cluster.etcd\" is a whole number from 1 to 7, not 8");
+    check("cluster: {etcd: 8}\n", "4:11: \"cluster.etcd\" must be an integer from 1 to 7, not 8");
     check(
         "cluster: {etcd: 3, controlPlane: node}\n",
-        "4:11: the node of the control plane has one etcd, as a pod",
+        "4:11: a control plane node runs a single etcd member, as a static Pod",
     );
 }
 
 #[test]
 fn steps_belong_to_lessons() {
-    check("steps: []\n", "4:1: a Scenario has no steps; make it a Lesson");
+    check("steps: []\n", "4:1: a Scenario can't have steps; set \"kind: Lesson\"");
     let lesson = "apiVersion: orrery.dev/v1\nkind: Lesson\nmetadata: {name: x}\n";
     assert_eq!(Scenario::parse(lesson).unwrap_err().to_string(), "1:1: a Lesson needs steps");
 }
@@ -259,32 +259,32 @@ fn what_helps_in_a_step_is_checked_as_well() {
     check_step("solution: [a, {fail: {component: kubelet, node: node-1}}]", "fine");
     check_step(
         "hints: [{text: c}]",
-        "5:30: a hint needs \"after\", a span of time, or \"when\", a check",
+        "5:30: a hint needs \"after\", a duration, or \"when\", a check",
     );
     check_step("predict: {ask: c, pick: pod, first: {event: Modified}}", "fine");
     check_step("predict: {ask: c, pick: part, answer: kube-scheduler}", "fine");
     check_step(
         "predict: {ask: c, pick: Pod}",
-        "5:40: \"Pod\" cannot be picked: say part, node, pod or another kind",
+        "5:40: \"Pod\" is not a valid \"pick\": use component, or a kind in lowercase such as node or pod",
     );
     check_step(
         "hints: [{after: 1s, text: cd}], wrong: [{run: x, hint: d}]",
         "5:71: 0 hints of this step begin with \"d\"",
     );
-    check_step("wrong: [{run: x, failed: true}]", "5:39: the step does not say when it has failed");
+    check_step("wrong: [{run: x, failed: true}]", "5:39: \"failed: true\" needs a \"failed\" condition on the step");
 }
 
 #[test]
 fn variants_are_lists_of_plain_values() {
     check("variants: {app: [web, shop], spot: [{port: 1}, {port: 2}]}\nvariant: 3\n", "fine");
-    check("variants: [a]\n", "4:1: \"variants\" is an object with a list for each name");
+    check("variants: [a]\n", "4:1: \"variants\" must map each variable name to a list of values");
     check(
         "variants: {run: [a]}\n",
-        "4:12: \"run\" cannot be drawn: use letters and digits, and not run or copy",
+        "4:12: \"run\" is not a valid variable name: use letters and digits; run and copy are reserved",
     );
     check(
         "variants: {a: []}\n",
-        "4:12: a list of 1 to 100 values is expected: texts, numbers, or objects with such fields",
+        "4:12: expected a list of 1 to 100 values: strings, numbers, or objects with such fields",
     );
 }
 
@@ -292,7 +292,7 @@ fn variants_are_lists_of_plain_values() {
 fn a_base_is_only_read_from_a_folder() {
     check(
         "base: ../a.yaml\n",
-        "4:1: \"base\" names a file beside this one: only `orrery` and the built-in lessons can read that",
+        "4:1: \"base\" refers to another file, so it only works with the `orrery` CLI and in built-in lessons",
     );
 }
 
@@ -300,27 +300,27 @@ fn a_base_is_only_read_from_a_folder() {
 fn a_check_looks_at_one_thing_that_is_named() {
     check(
         "checks: [{hold: 2s}]\n",
-        "4:10: one of expect, history, request, ran, script, part is expected",
+        "4:10: expected exactly one of expect, history, request, ran, script, component",
     );
     check("checks: [{expect: {kind: Pod}}]\n", "fine");
     check("checks: [{expect: {name: a}}]\n", r#"4:11: "checks[0].expect.kind" is missing"#);
     check(
         "checks: [{history: {event: Gone, kind: Pod}}]\n",
-        r#"4:21: "checks[0].history.event" is one of Added, Modified, Deleted, not "Gone""#,
+        r#"4:21: "checks[0].history.event" must be one of Added, Modified, Deleted, not "Gone""#,
     );
 }
 
 #[test]
 fn yaml_errors_and_repeated_keys_have_a_place() {
     check("a: b: c\n", "4:5: mapping values are not allowed in this context");
-    check("seed: 1\nseed: 2\n", "5:1: \"seed\" is given twice");
+    check("seed: 1\nseed: 2\n", "5:1: \"seed\" is set twice");
     assert_eq!(
         Scenario::parse("").unwrap_err().to_string(),
-        "a scenario file is one document, not 0"
+        "a scenario file must contain one YAML document, not 0"
     );
     assert_eq!(
         Scenario::parse("- 1\n").unwrap_err().to_string(),
-        "a scenario file is an object with fields"
+        "a scenario file must be a YAML mapping"
     );
 }
 
@@ -328,7 +328,7 @@ fn yaml_errors_and_repeated_keys_have_a_place() {
 fn manifests_that_cannot_be_read_are_told_at_their_line() {
     check(
         "manifests: |\n  a: 1\n  b: [\n",
-        "4:1: manifests cannot be read: line 7: did not find expected node content",
+        "4:1: invalid YAML in \"manifests\": line 7: did not find expected node content",
     );
 }
 
@@ -337,8 +337,21 @@ fn names_are_fit_for_links() {
     let text = HEAD.replace("name: x", "name: Self Heal");
     assert_eq!(
         Scenario::parse(&text).unwrap_err().to_string(),
-        "3:12: \"Self Heal\" is no name: use a-z, 0-9 and dashes"
+        "3:12: \"Self Heal\" is not a valid name: use a-z, 0-9 and dashes"
     );
+}
+
+#[test]
+fn standard_spellings_equal_the_older_ones() {
+    let lesson = |fix: &str, component: &str, body: &str| {
+        let step = format!(
+            "{{name: a, text: b, checks: [{{{component}: {{name: kubelet}}}}], solution: [{{{fix}: {{node: n}}}}], \
+             predict: {{ask: c, pick: {component}, answer: kubelet}}}}"
+        );
+        let head = HEAD.replace("Scenario", "Lesson");
+        Scenario::parse(&format!("{head}outside: [{{name: a.io, {body}: x}}]\nsteps: [{step}]\n")).unwrap()
+    };
+    assert_eq!(lesson("fix", "component", "body"), lesson("mend", "part", "says"));
 }
 
 proptest::proptest! {

@@ -4,17 +4,17 @@ use base::Str;
 
 use crate::read::{Fields, Invalid, Reader};
 
-use super::{Scenario, Step, single};
+use super::{Scenario, Step, paste, single};
 
 impl Scenario {
     /// Puts the texts of such a file in place of the lesson's own. What it leaves out stays. An error changes nothing.
     pub fn say(&mut self, texts: &str) -> Result<(), Invalid> {
-        let mut document = single(texts, "a file of texts")?;
+        let mut document = single(texts, "a translation file")?;
         self.variant.fill(&mut document.value);
         let reader = Reader::new(&document);
         let mut said = self.clone();
         lesson(reader.root(), &mut said);
-        *self = reader.finish(Some(said))?;
+        *self = reader.finish(Some(said)).map_err(|invalid| paste::explain(texts, invalid))?;
         Ok(())
     }
 }
@@ -25,7 +25,7 @@ fn lesson(root: Fields<'_>, lesson: &mut Scenario) {
     if let Some(metadata) = root.required_object("metadata") {
         let name = metadata.required_text("name");
         if name.is_some_and(|name| name != lesson.name) {
-            metadata.complain("name", format!("the texts stand beside {}", lesson.name));
+            metadata.complain("name", format!("the name must match the lesson's name, {}", lesson.name));
         }
         metadata.required_text("language");
         put(&metadata, "title", &mut lesson.title);
@@ -82,7 +82,7 @@ fn put(fields: &Fields<'_>, key: &'static str, place: &mut Str) {
 /// Whether a list is there and as long as that of the lesson.
 fn same(fields: &Fields<'_>, key: &str, count: usize, own: usize) -> bool {
     if fields.has(key) && count != own {
-        fields.complain(key, format!("the lesson has {own} of them, not {count}"));
+        fields.complain(key, format!("expected {own} to match the lesson, found {count}"));
     }
     fields.has(key) && count == own
 }
@@ -138,11 +138,11 @@ steps:
         assert_eq!(told("steps: [{name: heal}]\n"), "4:10: x has no step \"heal\"");
         assert_eq!(
             told("steps: [{name: kill, hints: []}]\n"),
-            "4:22: the lesson has 1 of them, not 0"
+            "4:22: expected 1 to match the lesson, found 0"
         );
         assert_eq!(
             told("steps: [{name: kill, solution: [x]}]\n"),
-            "4:22: unknown field \"steps[0].solution\"; known are name, text, checks, hints, quiz"
+            "4:22: unknown field \"steps[0].solution\"; expected one of name, text, checks, hints, quiz"
         );
     }
 }

@@ -59,13 +59,10 @@ pub enum Fault {
 /// Everything later than this is never reached.
 const AT_MAX: Duration = Duration::secs(7 * 24 * 3600);
 
-/// The fields of what can happen, of which an entry has one.
-const HAPPENINGS: [&str; 4] = ["apply", "run", "fail", "mend"];
-
 pub(super) fn event(fields: Fields<'_>) -> Option<Event> {
     let at = fields.required_span("at");
     if at.is_some_and(|at| at > AT_MAX) {
-        fields.complain("at", "the timeline ends after seven days");
+        fields.complain("at", "\"at\" must be at most 168h (seven days)");
     }
     let what = happening(&fields);
     fields.finish();
@@ -74,13 +71,15 @@ pub(super) fn event(fields: Fields<'_>) -> Option<Event> {
 
 /// The one thing that an entry says.
 pub(super) fn happening(fields: &Fields<'_>) -> Option<TimelineEvent> {
-    if HAPPENINGS.iter().filter(|kind| fields.has(kind)).count() != 1 {
-        fields.complain("", format!("one of {} is expected", HAPPENINGS.join(", ")));
+    let fix = fields.spelling("fix", "mend");
+    let actions = ["apply", "run", "fail", fix];
+    if actions.iter().filter(|kind| fields.has(kind)).count() != 1 {
+        fields.complain("", format!("expected exactly one of {}", actions.join(", ")));
     }
     let apply = fields.text("apply").map(TimelineEvent::Apply);
     let run = fields.text("run").map(TimelineEvent::Run);
     let fail = fields.object("fail").and_then(|f| fault(f, false)).map(TimelineEvent::Fail);
-    let mend = fields.object("mend").and_then(|f| fault(f, true)).map(TimelineEvent::Mend);
+    let mend = fields.object(fix).and_then(|f| fault(f, true)).map(TimelineEvent::Mend);
     apply.or(run).or(fail).or(mend)
 }
 
@@ -92,7 +91,7 @@ impl TimelineEvent {
             TimelineEvent::Run(line) => return Json::str(line.clone()),
             TimelineEvent::Apply(manifests) => json.set("apply", Json::str(manifests.clone())),
             TimelineEvent::Fail(fault) => json.set("fail", fault.to_json()),
-            TimelineEvent::Mend(fault) => json.set("mend", fault.to_json()),
+            TimelineEvent::Mend(fault) => json.set("fix", fault.to_json()),
         }
         json
     }
@@ -160,7 +159,7 @@ fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
             let known = [COMPONENTS, &members(&fields)].concat();
             if !known.contains(&&*name) {
                 let known = known.join(", ");
-                fields.complain("component", format!("{:?} is none of {known}", &*name));
+                fields.complain("component", format!("{:?} is not a component; expected one of {known}", &*name));
             }
             Some(Fault::ComponentKind(name, node.unwrap_or_default()))
         }
@@ -177,7 +176,7 @@ fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
         (None, None, None, Some(node)) => Some(Fault::Node(node)),
         _ => {
             let pod = if mend { "" } else { " or pod" };
-            let text = format!("one of node, link, component, machine, cloud{pod} is expected");
+            let text = format!("expected exactly one of node, link, component, machine, cloud{pod}");
             fields.complain("", text);
             None
         }

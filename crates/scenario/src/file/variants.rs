@@ -147,13 +147,13 @@ pub(super) fn check(root: &Fields<'_>) {
     root.whole("variant", 0, i64::MAX);
     let Some(lists) = root.any("variants") else { return };
     if !lists.is_object() {
-        root.complain("variants", "\"variants\" is an object with a list for each name");
+        root.complain("variants", "\"variants\" must map each variable name to a list of values");
     }
     for (name, list) in lists.fields() {
         let place = format!("variants.{name}");
         if RESERVED.contains(&&**name) || !name.bytes().all(|b| b.is_ascii_alphanumeric()) {
             let why = format!(
-                "{:?} cannot be drawn: use letters and digits, and not run or copy",
+                "{:?} is not a valid variable name: use letters and digits; run and copy are reserved",
                 &**name
             );
             root.complain(&place, why);
@@ -163,7 +163,7 @@ pub(super) fn check(root: &Fields<'_>) {
             item => is_plain(item),
         };
         if !(1..=VALUES_MAX).contains(&list.items().len()) || !list.items().iter().all(fine) {
-            let why = "a list of 1 to 100 values is expected: texts, numbers, or objects with such fields";
+            let why = "expected a list of 1 to 100 values: strings, numbers, or objects with such fields";
             root.complain(&place, why);
         }
     }

@@ -1,5 +1,6 @@
 //! The payload of a link: fields with a tag, a length and bytes, in the order of their tags.
 
+use i18n::t;
 use api::json::Json;
 use base::{Duration, Str};
 
@@ -171,7 +172,7 @@ fn read_people(share: &mut Share, tag: u8, input: &mut Input<'_>) -> Result<(), 
         }
         _ => {}
     }
-    let unknown = || "it has a field that this page does not know".to_owned();
+    let unknown = || t!("link-reason-unknown-field").to_owned();
     let talk = share.talk.as_mut().ok_or_else(unknown)?;
     match tag {
         ABOUT => talk.about = Some(input.text()?),
@@ -250,7 +251,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Share, String> {
     let mut last = 0;
     while let Some(tag) = input.byte() {
         if tag < last || tag == last && !LISTS.contains(&tag) {
-            return Err("its fields are out of order".into());
+            return Err(t!("link-reason-field-order").into());
         }
         last = tag;
         match tag {
@@ -271,7 +272,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Share, String> {
             SCHEDULER => cluster.scheduler = Some(scheduler(&input.text()?)?),
             PROVIDER => {
                 let provider = Provider::parse(&input.text()?);
-                cluster.provider = provider.ok_or("it names an unknown provider")?;
+                cluster.provider = provider.ok_or(t!("link-reason-provider"))?;
             }
             MACHINES_MIN => cluster.autoscale = Some((input.number(NODES_MAX)? as u32, 0)),
             MACHINES_MAX => {
@@ -310,7 +311,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Share, String> {
         }
         (None, Some(text), None, None) => Origin::File(text),
         (None, None, Some(seed), Some(manifests)) => Origin::Bare { cluster, seed, manifests },
-        _ => return Err("it does not say where to start".into()),
+        _ => return Err(t!("link-reason-no-scenario").into()),
     };
     Ok(share)
 }
@@ -329,7 +330,7 @@ fn addons(text: &str) -> Result<Vec<Addon>, String> {
     names
         .map(|name| {
             let known = Addon::ALL.iter().find(|(known, _)| *known == name);
-            known.map(|(_, addon)| *addon).ok_or_else(|| "it names an unknown addon".to_owned())
+            known.map(|(_, addon)| *addon).ok_or_else(|| t!("link-reason-addon").to_owned())
         })
         .collect()
 }
@@ -346,10 +347,10 @@ impl<'a> Input<'a> {
     fn number(&mut self, max: u64) -> Result<u64, String> {
         let (mut n, mut shift) = (0u64, 0);
         loop {
-            let byte = self.byte().ok_or("a number does not end")?;
+            let byte = self.byte().ok_or(t!("link-reason-number-truncated"))?;
             let bits = u64::from(byte & 0x7f);
             if shift > 63 || shift == 63 && bits > 1 {
-                return Err("a number is too large".into());
+                return Err(t!("link-reason-number-overflow").into());
             }
             n |= bits << shift;
             shift += 7;
@@ -357,15 +358,15 @@ impl<'a> Input<'a> {
                 break;
             }
         }
-        if n > max { Err(format!("{n} is more than {max}")) } else { Ok(n) }
+        if n > max { Err(t!("link-reason-over-limit", value = n, max)) } else { Ok(n) }
     }
 
     fn text(&mut self) -> Result<Str, String> {
         let len = usize::try_from(self.number(u64::MAX)?).unwrap_or(usize::MAX);
         let Some((text, rest)) = self.0.split_at_checked(len) else {
-            return Err("a text does not end".into());
+            return Err(t!("link-reason-string-truncated").into());
         };
         self.0 = rest;
-        std::str::from_utf8(text).map(Str::from).map_err(|_| "a text is no text".into())
+        std::str::from_utf8(text).map(Str::from).map_err(|_| t!("link-reason-string-encoding").into())
     }
 }

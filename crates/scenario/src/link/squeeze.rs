@@ -4,6 +4,7 @@
 //! what comes out up to a flush; unpacking lets it write behind a copy of the dictionary, which it
 //! may then refer to.
 
+use i18n::t;
 use miniz_oxide::deflate::core::{
     CompressorOxide, TDEFLFlush, TDEFLStatus, compress_to_output, create_comp_flags_from_zip_params,
 };
@@ -48,12 +49,12 @@ pub(super) fn unpack(packed: &[u8], max: usize) -> Result<Vec<u8>, &'static str>
         read += took;
         written += gave;
         if written - start > max {
-            return Err("it unpacks to too much");
+            return Err(t!("link-reason-too-large"));
         }
         match status {
             TINFLStatus::Done if read == packed.len() => break,
             TINFLStatus::HasMoreOutput if written == out.len() => {}
-            _ => return Err("it cannot be unpacked"),
+            _ => return Err(t!("link-reason-compression")),
         }
     }
     out.truncate(written);
@@ -87,7 +88,7 @@ mod tests {
     fn a_bomb_is_stopped_at_the_limit() {
         let packed = pack(&vec![b'x'; 50_000_000]);
         assert!(packed.len() < 100_000);
-        assert_eq!(unpack(&packed, 1 << 20), Err("it unpacks to too much"));
+        assert_eq!(unpack(&packed, 1 << 20), Err(t!("link-reason-too-large")));
     }
 
     #[test]

@@ -148,7 +148,7 @@ fn a_cut_link_says_how_much_arrived() {
         let LinkError::Cut { arrived: told, expected } = error else { panic!("{text}: {error}") };
         assert!(told <= arrived && expected == body.len(), "{text}: {told} of {expected}");
     }
-    check_error(&link[..20], &format!("the link was cut: 19 of {} characters arrived", body.len()));
+    check_error(&link[..20], &format!("the link is truncated (19 of {} characters); copy the whole link", body.len()));
 }
 
 #[test]
@@ -178,18 +178,18 @@ fn any_changed_character_is_noticed() {
 
 #[test]
 fn other_texts_are_refused_with_a_reason() {
-    check_error("#hello", "this is no link of Orrery");
-    check_error("#1", "this is no link of Orrery");
-    check_error("#1x.abc", "this is no link of Orrery");
+    check_error("#hello", "this isn't an Orrery link");
+    check_error("#1", "this isn't an Orrery link");
+    check_error("#1x.abc", "this isn't an Orrery link");
     check_error(
         "#9340.abc",
-        "the link has version '9', which this page does not know; reload the page",
+        "the link uses format version 9, which this page doesn't support; reload the page to update it",
     );
     check_error(
         &"1".repeat(LINK_CHARS_MAX + 1),
-        "the link is refused: it is longer than 200000 characters",
+        "the link is invalid: it is longer than 200000 characters",
     );
-    check_error("#14.AAAA.AAAAAA", "the link was damaged on its way: its checksum does not fit");
+    check_error("#14.AAAA.AAAAAA", "the link is corrupted (checksum mismatch); copy it again");
     assert_eq!(parse_fragment(""), Ok(Fragment::Nothing));
     assert_eq!(parse_fragment("#"), Ok(Fragment::Nothing));
 }
@@ -203,21 +203,21 @@ fn framed(payload: &[u8]) -> String {
 
 #[test]
 fn hostile_payloads_are_refused() {
-    check_error(&framed(b""), "the link is refused: it does not say where to start");
-    check_error(&framed(&[4, 200]), "the link is refused: a number does not end");
-    check_error(&framed(&[4, 9, b'x']), "the link is refused: a text does not end");
-    check_error(&framed(&[3, 1, 4, 1, 0xff]), "the link is refused: a text is no text");
+    check_error(&framed(b""), "the link is invalid: it contains no scenario");
+    check_error(&framed(&[4, 200]), "the link is invalid: a number is truncated");
+    check_error(&framed(&[4, 9, b'x']), "the link is invalid: a string is truncated");
+    check_error(&framed(&[3, 1, 4, 1, 0xff]), "the link is invalid: a string isn't valid UTF-8");
     check_error(
         &framed(&[3, 1, 4, 0, 5, 0xff, 0xff, 3]),
-        "the link is refused: 65535 is more than 5000",
+        "the link is invalid: 65535 exceeds the limit of 5000",
     );
-    check_error(&framed(&[3, 1, 3, 1]), "the link is refused: its fields are out of order");
-    check_error(&framed(&[77]), "the link is refused: it has a field that this page does not know");
-    check_error(&framed(&[1, 2, b'.', b'.']), "the link is refused: its lesson has no proper name");
+    check_error(&framed(&[3, 1, 3, 1]), "the link is invalid: its fields are out of order");
+    check_error(&framed(&[77]), "the link is invalid: it has a field that this version doesn't support");
+    check_error(&framed(&[1, 2, b'.', b'.']), "the link is invalid: the lesson name is malformed");
     let mut big = vec![3, 1, 4];
     big.extend_from_slice(&[0x80, 0x80, 0x80, 0x01]);
     big.resize(4_000_000, b'x');
-    check_error(&framed(&big), "the link is refused: it unpacks to too much");
+    check_error(&framed(&big), "the link is invalid: the decompressed data is too large");
 }
 
 #[test]
@@ -226,8 +226,8 @@ fn lessons_have_a_short_form() {
     assert_eq!(parse_fragment("#lesson/self-heal/2"), lesson("self-heal", 2));
     assert_eq!(parse_fragment("lesson/self-heal"), lesson("self-heal", 1));
     assert_eq!(parse_fragment("#lesson/self-heal/"), lesson("self-heal", 1));
-    check_error("#lesson/self-heal/99", "the link is refused: self-heal has steps 1 to 3");
-    check_error("#lesson/self-heal/x", "the link is refused: self-heal has steps 1 to 3");
+    check_error("#lesson/self-heal/99", "the link is invalid: self-heal has steps 1 to 3");
+    check_error("#lesson/self-heal/x", "the link is invalid: self-heal has steps 1 to 3");
     check_error("#lesson/selfheal/1", "there is no lesson \"selfheal\"; did you mean self-heal?");
     check_error("#lesson/quantum", "there is no lesson \"quantum\"");
 }
@@ -259,7 +259,7 @@ fn a_link_leads_to_a_scenario() {
     assert_eq!(scenario(Origin::File(Str::from(WEB))).unwrap().steps.len(), 3);
     assert_eq!(bare("a: 1\n").scenario().unwrap().manifests, "a: 1\n");
     let wrong = scenario(Origin::File(lit!("kind: x\n"))).unwrap_err().to_string();
-    assert!(wrong.starts_with("the scenario in the link is wrong: 1:1: "), "{wrong}");
+    assert!(wrong.starts_with("the scenario in the link is invalid: 1:1: "), "{wrong}");
 }
 
 fn any_share() -> impl Strategy<Value = Share> {

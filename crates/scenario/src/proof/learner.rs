@@ -55,12 +55,12 @@ pub(super) struct Learner {
 }
 
 impl Learner {
-    /// Opens a lesson. The error says why its manifests are refused.
+    /// Opens a lesson. The error says why the manifests were rejected.
     pub fn sit_down(lesson: &Rc<Scenario>, pace: Pace) -> Result<Learner, String> {
         let (mut cluster, mut follower) = Follower::start(lesson)?;
         cluster.run_until(Instant::START + lesson.opens);
         follower.follow(&mut cluster);
-        let session = Session::start(lesson.clone(), cluster.now()).ok_or("it has no steps")?;
+        let session = Session::start(lesson.clone(), cluster.now()).ok_or("the lesson has no steps")?;
         Ok(Learner {
             cluster,
             follower,

@@ -103,13 +103,33 @@ web    1/1     Running   0          20s
 
 #[test]
 fn a_mistake_names_its_line() {
-    check_wrong("a\n```console\n$ run fast\n```\n", "line 3: `run` is used as `run 30s`");
-    check_wrong("```console\nhello\n```\n", "line 2: a console begins with a command after `$ `");
-    check_wrong("\n```console\n$ run 1s\n", "line 2: this block does not end");
+    check_wrong("a\n```console\n$ run fast\n```\n", "line 3: usage: `run 30s`");
+    check_wrong("```console\nhello\n```\n", "line 2: a console block must start with a `$ ` command");
+    check_wrong("\n```console\n$ run 1s\n", "line 2: the code block is never closed");
     check_wrong(
         "```yaml cluster\ncluster: {nodes: 1}\nseeds: 3\n```\n",
         "line 3: unknown field \"seeds\"; did you mean \"seed\"?",
     );
     let error = Script::parse("page", "```console\n$ stop everything\n```\n").unwrap_err();
-    assert!(error.to_string().contains("there is no part called \"everything\""));
+    assert!(error.to_string().contains("unknown component \"everything\""));
+}
+
+#[test]
+fn any_file_name_is_accepted() {
+    for name in ["README", "my_test", "yes", "123", "a: {b", "", "Grüße", &"x".repeat(100)] {
+        assert!(Script::parse(name, SCRIPT).is_ok(), "{name}");
+    }
+}
+
+#[test]
+fn standard_fault_commands_equal_the_older_ones() {
+    let pairs = [
+        ("partition node-1", "cut node-1"),
+        ("reconnect node-1", "mend node-1"),
+        ("cloud partition", "cloud cut"),
+        ("cloud reconnect", "cloud mend"),
+    ];
+    for (standard, older) in pairs {
+        assert_eq!(Act::of(standard).unwrap(), Act::of(older).unwrap());
+    }
 }

@@ -25,7 +25,7 @@ impl Act {
     pub fn of(command: &str) -> Result<Act, String> {
         let words: Vec<&str> = command.split_whitespace().collect();
         let (&word, args) = words.split_first().ok_or("a command is missing after `$ `")?;
-        let usage = |form: &str| format!("`{word}` is used as `{word} {form}`");
+        let usage = |form: &str| format!("usage: `{word} {form}`");
         let node = || match args {
             [node] => Ok(Str::from(*node)),
             _ => Err(usage("NODE")),
@@ -40,7 +40,8 @@ impl Act {
             "cut" if args.first().is_none_or(|arg| !arg.starts_with('-')) => {
                 Act::Faults(vec![Fault::CutLink(node()?)])
             }
-            "mend" => Act::Faults(vec![Fault::MendLink(node()?)]),
+            "partition" => Act::Faults(vec![Fault::CutLink(node()?)]),
+            "reconnect" | "mend" => Act::Faults(vec![Fault::MendLink(node()?)]),
             "stop" | "start" | "restart" | "shutdown" => Act::Faults(process(word, args)?),
             "machine" => Act::Faults(vec![match args {
                 ["stop", node] => Fault::StopMachine((*node).into()),
@@ -49,9 +50,9 @@ impl Act {
                 _ => return Err(usage("stop|start|terminate NODE")),
             }]),
             "cloud" => Act::Faults(vec![match args {
-                ["cut"] => Fault::CutCloud,
-                ["mend"] => Fault::MendCloud,
-                _ => return Err(usage("cut|mend")),
+                ["partition" | "cut"] => Fault::CutCloud,
+                ["reconnect" | "mend"] => Fault::MendCloud,
+                _ => return Err(usage("partition|reconnect")),
             }]),
             "crash" => {
                 let pod = args.first().ok_or_else(|| usage("POD [CONTAINER [CODE]]"))?;
@@ -70,7 +71,7 @@ impl Act {
                 _ => return Err(usage("URL [from POD]")),
             },
             "interrupt" if args.is_empty() => Act::Interrupt,
-            "interrupt" => return Err("`interrupt` takes nothing".into()),
+            "interrupt" => return Err("`interrupt` takes no arguments".into()),
             _ => {
                 let stays = command.ends_with(" &");
                 let line = command.strip_suffix(" &").unwrap_or(command);
@@ -85,12 +86,12 @@ fn process(word: &str, args: &[&str]) -> Result<Vec<Fault>, String> {
     let (name, host) = match args {
         [name] => (*name, Str::new()),
         [name, host] => (*name, Str::from(*host)),
-        _ => return Err(format!("`{word}` is used as `{word} PART [HOST]`")),
+        _ => return Err(format!("usage: `{word} COMPONENT [HOST]`")),
     };
     let full = format!("kube-{name}");
     let Some(component) = ComponentKind::parse(name).or_else(|| ComponentKind::parse(&full)) else {
         let known: Vec<&str> = ComponentKind::ALL.iter().map(|(_, name)| *name).collect();
-        return Err(format!("there is no part called {name:?}; there are {}", known.join(", ")));
+        return Err(format!("unknown component {name:?}; expected one of {}", known.join(", ")));
     };
     let (stop, start) =
         (Fault::Unplug(component, host.clone()), Fault::Plug(component, host.clone()));

@@ -54,8 +54,8 @@ fn what_is_true_already_or_comes_by_itself_is_found() {
     check(
         &format!("  checks: [{{{two}}}]\n  solution: [{UP}]\n"),
         &[
-            "step scale: true from the start: Deployment web",
-            "step scale: it is done by waiting for",
+            "step scale: check already passes when the step opens: Deployment web",
+            "step scale: the step passes without any action after",
         ],
     );
 }
@@ -66,7 +66,7 @@ fn a_solution_that_does_not_solve_is_found() {
         &format!(
             "  checks: [{{{THREE}}}]\n  solution: [kubectl scale deployment web --replicas=1]\n"
         ),
-        &["step scale: at 1×, its solution does not do it. Deployment web"],
+        &["step scale: at 1×, the solution doesn't pass the checks. Deployment web"],
     );
 }
 
@@ -77,8 +77,8 @@ fn hints_that_nobody_sees_and_wrong_ways_that_lead_nowhere_are_found() {
     check(
         &format!("  checks: [{{{THREE}}}]\n  solution: [{UP}]\n  hints: [{gone}]\n  {wrong}\n"),
         &[
-            "step scale: `kubectl get pods` does not lead to the hint \"Gone.\"",
-            "step scale: nothing leads to the hint \"Gone.\"",
+            "step scale: `kubectl get pods` doesn't trigger the hint \"Gone.\"",
+            "step scale: nothing triggers the hint \"Gone.\"",
         ],
     );
 }

@@ -1,5 +1,7 @@
 //! Killercoda's Markdown as the prose of a lesson, with the hints and solutions that it folds away.
 
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
+
 /// A text, and what was hidden in it.
 #[derive(Debug, Default, PartialEq)]
 pub struct Prose {
@@ -33,58 +35,92 @@ pub fn read(text: &str) -> Prose {
     prose
 }
 
-/// The lines of fenced code; one that goes on in the next stays whole.
+/// Moves Killercoda's action suffix from a closing fence to the next line, where CommonMark allows it.
+fn normalize_fences(text: &str) -> String {
+    let line = |line: &str| match line.trim_start().starts_with("```{{") {
+        true => line.replacen("```", "```\n", 1) + "\n",
+        false => format!("{line}\n"),
+    };
+    text.lines().map(line).collect()
+}
+
+/// Consumes the code block that just started, and returns its contents.
+fn code_block<'a>(events: impl Iterator<Item = Event<'a>>) -> String {
+    let text = |event| if let Event::Text(text) = event { Some(text.into_string()) } else { None };
+    events.map_while(text).collect()
+}
+
+/// Returns the commands in the code blocks of `text`. Continued lines and blocks with a heredoc stay in one piece.
 fn commands(text: &str) -> Vec<String> {
+    let text = normalize_fences(text);
     let mut commands: Vec<String> = Vec::new();
-    for block in text.split("```").skip(1).step_by(2) {
-        // The first line names the language.
-        let lines = block.split_once('\n').map_or("", |(_, lines)| lines).trim();
-        if lines.contains("<<") {
-            commands.push(lines.to_owned());
+    let mut events = Parser::new(&text);
+    while events.any(|event| matches!(event, Event::Start(Tag::CodeBlock(_)))) {
+        let code = code_block(&mut events);
+        if code.contains("<<") {
+            commands.push(code.trim().to_owned());
             continue;
         }
-        let mut goes_on = false;
-        for line in lines.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('#')) {
-            match commands.last_mut().filter(|_| goes_on) {
+        let mut continues = false;
+        for line in code.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('#')) {
+            match commands.last_mut().filter(|_| continues) {
                 Some(last) => *last = format!("{last}\n{line}"),
                 None => commands.push(line.to_owned()),
             }
-            goes_on = line.ends_with('\\');
+            continues = line.ends_with('\\');
         }
     }
     commands
 }
 
-/// Marks as lessons have them. What a lesson cannot show stays as text, and is told.
+/// Splits a leading action such as `{{exec interrupt}}` from `text`. Returns its first word and the remaining text.
+fn action(text: &str) -> Option<(&str, &str)> {
+    let (action, rest) = text.strip_prefix("{{")?.split_once("}}")?;
+    let name = action.split(' ').next().filter(|name| ["exec", "copy", ""].contains(name))?;
+    Some((name, rest))
+}
+
+/// Rewrites Killercoda's code actions as those of a lesson. Unsupported content stays as text and is added to `left`.
 fn converted(text: &str, left: &mut Vec<String>) -> String {
-    let mut out = String::new();
-    let mut code: Option<Vec<&str>> = None;
-    for line in text.lines() {
-        let Some(rest) = line.trim_start().strip_prefix("```") else {
-            match &mut code {
-                Some(lines) => lines.push(line),
-                None => {
-                    if line.contains("![") {
-                        left.push("a picture".into());
-                    }
-                    if line.contains("{{TRAFFIC") {
-                        left.push("a link to a port of the machine".into());
-                    }
-                    let line = line.replace("`{{exec}}", "`{run}").replace("`{{copy}}", "`{copy}");
-                    out.push_str(&(line + "\n"));
+    let text = normalize_fences(text);
+    let (mut out, mut copied) = (String::new(), 0);
+    let mut events = Parser::new(&text).into_offset_iter();
+    while let Some((event, range)) = events.next() {
+        let after = &text[range.end..];
+        let (replacement, rest) = match event {
+            Event::Code(_) => {
+                let Some((name, rest)) = action(after) else { continue };
+                let suffix = match name {
+                    "exec" => "{run}",
+                    "copy" => "{copy}",
+                    _ => "",
+                };
+                (format!("{}{suffix}", &text[range.clone()]), rest)
+            }
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))) => {
+                let code = code_block(events.by_ref().map(|(event, _)| event));
+                let Some((name, rest)) = after.strip_prefix('\n').and_then(action) else { continue };
+                match name == "exec" && code.lines().count() == 1 && !code.contains('`') {
+                    true => (format!("`{}`{{run}}", code.trim()), rest),
+                    false => (text[range.clone()].to_owned(), rest),
                 }
             }
-            continue;
-        };
-        match code.take() {
-            None => code = Some(Vec::new()),
-            Some(lines) if rest.starts_with("{{exec}}") && lines.len() == 1 => {
-                out.push_str(&format!("`{}`{{run}}\n", lines[0].trim()));
+            Event::Start(Tag::Image { .. }) => {
+                left.push("an image".into());
+                continue;
             }
-            Some(lines) => out.push_str(&format!("```\n{}\n```\n", lines.join("\n"))),
+            _ => continue,
+        };
+        if let Some(unchanged) = text.get(copied..range.start) {
+            out.push_str(unchanged);
+            out.push_str(&replacement);
+            copied = text.len() - rest.len();
         }
     }
-    out
+    if text.contains("{{TRAFFIC") {
+        left.push("a link to a port of the VM".into());
+    }
+    out + &text[copied..]
 }
 
 #[cfg(test)]
@@ -110,6 +146,13 @@ mod tests {
             ("Do it.\nThen go on.\n", &["Think.".to_owned()][..])
         );
         assert_eq!(prose.solution, ["kubectl a \\\n  -b", "kubectl c"]);
+    }
+
+    #[test]
+    fn code_is_not_mistaken_for_markup() {
+        let text = "~~~yaml\na: \"![x](y) `ls`{{exec}}\"\n~~~\n";
+        assert_eq!(read(text), Prose { text: text.into(), ..Prose::default() });
+        assert_eq!(read("```sh\na\nb\n```{{exec interrupt}}\nc\n").text, "```sh\na\nb\n```\nc\n");
     }
 
     #[test]

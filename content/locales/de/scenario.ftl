@@ -1,0 +1,122 @@
+## What a lesson check asks for
+
+check-exists = { $subject } existiert
+check-field-is = { $path } ist { $value }
+check-count-none = Kein Objekt { $subject }
+check-count-at-most = Höchstens { $max } × { $subject }
+check-count-between = { $min } bis { $max } × { $subject }
+check-subject-labeled = { $subject } mit { $selector }
+check-created = { $count ->
+    [one] { $subject } wird erstellt
+   *[other] { $count } × { $subject } erstellt
+}
+check-modified = { $count ->
+    [one] { $subject } wird geändert
+   *[other] { $count } × { $subject } geändert
+}
+check-deleted = { $count ->
+    [one] { $subject } wird gelöscht
+   *[other] { $count } × { $subject } gelöscht
+}
+check-request = { $pods ->
+    [one] { $request } liefert { $status }
+   *[other] { $request } liefert { $status } von { $pods } Pods
+}
+check-ran = Führe `{ $command }` aus
+check-script = `{ $command }` ist erfolgreich
+check-component = { $runs ->
+    [true] { $name } läuft
+   *[false] { $name } ist gestoppt
+}
+check-component-on-node = { $runs ->
+    [true] { $name } auf { $node } läuft
+   *[false] { $name } auf { $node } ist gestoppt
+}
+
+## Why a check hasn't passed yet
+
+check-holding = Seit { $held } erfüllt; muss { $hold } lang erfüllt bleiben.
+check-seen = { $count } von { $min } beobachtet.
+check-not-run = Du hast diesen Befehl noch nicht ausgeführt.
+check-component-differs = { $runs ->
+    [true] { $name } läuft nicht.
+   *[false] { $name } läuft noch.
+}
+check-too-many = { $count } gefunden, höchstens { $max } erwartet.
+check-too-few = { $count } von { $min } gefunden.
+check-not-found = { $subject } nicht gefunden.
+check-requests-failed = { $good } von { $times } Anfragen lieferten { $status }; eine schlug mit { $result } fehl.
+check-too-few-pods = { $count } von { $min } Pods haben geantwortet.
+check-no-element = { $path } hat kein passendes Element.
+check-mismatch = { $path } ist { $found }, nicht { $expected }.
+check-field-unset = { $path } ist nicht gesetzt.
+check-value-unset = nicht gesetzt
+check-value-missing = nichts
+check-script-failed = Das Skript endete mit Exit-Code { $code }.
+check-script-timeout = Das Skript hat das Zeitlimit überschritten.
+check-bad-url = die URL muss die Form http://NAME/PFAD haben
+check-no-client = kein Client-Pod, der die Anfrage senden kann
+
+## Actions in a step's solution
+
+solution-apply = Manifeste anwenden
+solution-node-off = { $node } ausschalten
+solution-node-on = { $node } einschalten
+solution-partition = { $node } vom Netz trennen
+solution-reconnect = { $node } wieder verbinden
+solution-unplug = { $name } ausstecken
+solution-unplug-on-node = { $name } auf { $node } ausstecken
+solution-plug = { $name } einstecken
+solution-plug-on-node = { $name } auf { $node } einstecken
+solution-kill = { $namespace }/{ $name } hart beenden
+solution-vm-stop = VM von { $node } stoppen
+solution-vm-start = VM von { $node } starten
+solution-vm-terminate = VM von { $node } löschen
+solution-cloud-disconnect = Cloud-Provider trennen
+solution-cloud-reconnect = Cloud-Provider wieder verbinden
+solution-wait = Warten
+
+## Why a link can't be opened. Each message follows a colon.
+
+link-error-not-a-link = das ist kein Orrery-Link
+link-error-version = der Link nutzt die Formatversion { $version }, die diese Seite nicht unterstützt; lade die Seite neu, um sie zu aktualisieren
+link-error-truncated = der Link ist abgeschnitten ({ $arrived } von { $expected } Zeichen); kopiere den ganzen Link
+link-error-checksum = der Link ist beschädigt (falsche Prüfsumme); kopiere ihn noch einmal
+link-error-invalid = der Link ist ungültig: { $reason }
+link-error-scenario = das Szenario im Link ist ungültig: { $reason }
+link-error-no-lesson = es gibt keine Lektion „{ $name }“
+link-error-no-lesson-suggestion = es gibt keine Lektion „{ $name }“; meinst du { $suggestion }?
+link-reason-too-long = er ist länger als { $max } Zeichen
+link-reason-step = { $name } hat die Schritte 1 bis { $count }
+link-reason-lesson-name = der Name der Lektion ist fehlerhaft
+link-reason-too-large = die entpackten Daten sind zu groß
+link-reason-compression = die Daten lassen sich nicht entpacken
+link-reason-unknown-field = er enthält ein Feld, das diese Version nicht unterstützt
+link-reason-field-order = seine Felder stehen in falscher Reihenfolge
+link-reason-provider = er nennt einen unbekannten Cloud-Provider
+link-reason-addon = er nennt ein unbekanntes Add-on
+link-reason-no-scenario = er enthält kein Szenario
+link-reason-number-truncated = eine Zahl ist abgeschnitten
+link-reason-number-overflow = eine Zahl ist zu groß
+link-reason-string-truncated = eine Zeichenkette ist abgeschnitten
+link-reason-string-encoding = eine Zeichenkette ist kein gültiges UTF-8
+link-reason-over-limit = { $value } überschreitet das Limit von { $max }
+
+## Why a saved run can't be replayed. Each message follows a colon.
+
+replay-error-log = das Befehlsprotokoll ist beschädigt: { $reason }
+replay-error-crash = der Lauf enthält einen Befehl, der den Simulator absichtlich abstürzen lässt
+replay-error-too-long = der Lauf ist länger als 24 Stunden simulierter Zeit
+replay-error-order = die Befehle stehen nicht in zeitlicher Reihenfolge
+
+## Student submissions
+
+submission-bad-checksum = Der Code wurde verändert oder beschädigt: Die Prüfsumme stimmt nicht.
+submission-too-long = Der Code ist länger als { $max } Zeichen.
+submission-truncated = Der Code ist abgeschnitten: Nur { $arrived } von { $expected } Zeichen sind vorhanden.
+submission-too-expensive = Der Lauf hat zu viele Ereignisse, um ihn abzuspielen.
+
+## Why objects from a real cluster can't be imported. Each message follows a colon.
+
+import-no-objects = der Text enthält keine Kubernetes-Objekte
+import-too-many-objects = der Text enthält { $count } Objekte, das Limit liegt bei { $max }

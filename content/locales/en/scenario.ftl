@@ -1,0 +1,122 @@
+## What a lesson check asks for
+
+check-exists = { $subject } exists
+check-field-is = { $path } is { $value }
+check-count-none = No { $subject }
+check-count-at-most = At most { $max } × { $subject }
+check-count-between = { $min } to { $max } × { $subject }
+check-subject-labeled = { $subject } with { $selector }
+check-created = { $count ->
+    [one] A { $subject } is created
+   *[other] { $count } × { $subject } created
+}
+check-modified = { $count ->
+    [one] A { $subject } is changed
+   *[other] { $count } × { $subject } changed
+}
+check-deleted = { $count ->
+    [one] A { $subject } is deleted
+   *[other] { $count } × { $subject } deleted
+}
+check-request = { $pods ->
+    [one] { $request } returns { $status }
+   *[other] { $request } returns { $status } from { $pods } Pods
+}
+check-ran = Run `{ $command }`
+check-script = `{ $command }` succeeds
+check-component = { $runs ->
+    [true] { $name } is running
+   *[false] { $name } is stopped
+}
+check-component-on-node = { $runs ->
+    [true] { $name } on { $node } is running
+   *[false] { $name } on { $node } is stopped
+}
+
+## Why a check hasn't passed yet
+
+check-holding = True for { $held }; must stay true for { $hold }.
+check-seen = Seen { $count } of { $min }.
+check-not-run = You haven't run this command yet.
+check-component-differs = { $runs ->
+    [true] { $name } isn't running.
+   *[false] { $name } is still running.
+}
+check-too-many = Found { $count }, expected at most { $max }.
+check-too-few = Found { $count } of { $min }.
+check-not-found = { $subject } not found.
+check-requests-failed = { $good } of { $times } requests returned { $status }; one failed with { $result }.
+check-too-few-pods = { $count } of { $min } Pods responded.
+check-no-element = { $path } has no matching element.
+check-mismatch = { $path } is { $found }, not { $expected }.
+check-field-unset = { $path } is not set.
+check-value-unset = not set
+check-value-missing = nothing
+check-script-failed = The script exited with code { $code }.
+check-script-timeout = The script timed out.
+check-bad-url = the URL must have the form http://NAME/PATH
+check-no-client = no client Pod to send the request from
+
+## Actions in a step's solution
+
+solution-apply = Apply the manifests
+solution-node-off = Switch off { $node }
+solution-node-on = Switch on { $node }
+solution-partition = Partition { $node }
+solution-reconnect = Reconnect { $node }
+solution-unplug = Unplug { $name }
+solution-unplug-on-node = Unplug { $name } on { $node }
+solution-plug = Plug in { $name }
+solution-plug-on-node = Plug in { $name } on { $node }
+solution-kill = Kill { $namespace }/{ $name }
+solution-vm-stop = Stop the VM of { $node }
+solution-vm-start = Start the VM of { $node }
+solution-vm-terminate = Terminate the VM of { $node }
+solution-cloud-disconnect = Disconnect the cloud provider
+solution-cloud-reconnect = Reconnect the cloud provider
+solution-wait = Wait
+
+## Why a link can't be opened. Each message follows a colon.
+
+link-error-not-a-link = this isn't an Orrery link
+link-error-version = the link uses format version { $version }, which this page doesn't support; reload the page to update it
+link-error-truncated = the link is truncated ({ $arrived } of { $expected } characters); copy the whole link
+link-error-checksum = the link is corrupted (checksum mismatch); copy it again
+link-error-invalid = the link is invalid: { $reason }
+link-error-scenario = the scenario in the link is invalid: { $reason }
+link-error-no-lesson = there is no lesson "{ $name }"
+link-error-no-lesson-suggestion = there is no lesson "{ $name }"; did you mean { $suggestion }?
+link-reason-too-long = it is longer than { $max } characters
+link-reason-step = { $name } has steps 1 to { $count }
+link-reason-lesson-name = the lesson name is malformed
+link-reason-too-large = the decompressed data is too large
+link-reason-compression = the data can't be decompressed
+link-reason-unknown-field = it has a field that this version doesn't support
+link-reason-field-order = its fields are out of order
+link-reason-provider = it names an unknown cloud provider
+link-reason-addon = it names an unknown add-on
+link-reason-no-scenario = it contains no scenario
+link-reason-number-truncated = a number is truncated
+link-reason-number-overflow = a number is too large
+link-reason-string-truncated = a string is truncated
+link-reason-string-encoding = a string isn't valid UTF-8
+link-reason-over-limit = { $value } exceeds the limit of { $max }
+
+## Why a saved run can't be replayed. Each message follows a colon.
+
+replay-error-log = the command log is corrupted: { $reason }
+replay-error-crash = the run contains a command that deliberately crashes the simulator
+replay-error-too-long = the run is longer than 24 hours of simulated time
+replay-error-order = the commands aren't in chronological order
+
+## Student submissions
+
+submission-bad-checksum = The code was edited or corrupted: its checksum doesn't match.
+submission-too-long = The code is longer than { $max } characters.
+submission-truncated = The code is truncated: only { $arrived } of { $expected } characters are present.
+submission-too-expensive = The run has too many events to replay.
+
+## Why objects from a real cluster can't be imported. Each message follows a colon.
+
+import-no-objects = the text contains no Kubernetes objects
+import-too-many-objects = the text contains { $count } objects, and the limit is { $max }
