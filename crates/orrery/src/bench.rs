@@ -1,4 +1,4 @@
-//! `orrery bench`: pods per second, memory, and virtual seconds per wall second.
+//! `orrery bench`: measures Pod startup rate, memory use and simulation speed.
 
 mod traffic;
 
@@ -9,7 +9,7 @@ use anyhow::Result;
 use base::Duration;
 use cluster::bench::{Scale, fill};
 
-/// `orrery bench`
+/// Arguments of `orrery bench`.
 #[derive(clap::Args)]
 pub struct Args {
     #[command(subcommand)]
@@ -18,24 +18,24 @@ pub struct Args {
 
 #[derive(clap::Subcommand)]
 enum What {
-    /// Asks the API server alone, in process and over HTTP.
+    /// Benchmark the API server alone, in process and over HTTP.
     Api(crate::bench_api::Args),
-    /// Places pods with the scheduler alone, without the rest of the cluster.
+    /// Benchmark the scheduler alone.
     Scheduler(crate::bench_scheduler::Args),
-    /// Lets a pod ask ten others through their Service.
+    /// Benchmark requests from one Pod to a Service with ten endpoints.
     Traffic(traffic::Args),
-    /// Brings pods to Running on a cluster of a given size.
+    /// Measure how long a cluster of a given size takes to get all Pods Running.
     Scale {
-        /// Nodes.
+        /// Number of nodes.
         #[arg(long)]
         nodes: usize,
-        /// Pods.
+        /// Number of Pods.
         #[arg(long)]
         pods: usize,
-        /// Prints one JSON line and nothing else.
+        /// Print only one line of JSON.
         #[arg(long)]
         json: bool,
-        /// Where chance comes from.
+        /// Random seed.
         #[arg(long, default_value_t = 1)]
         seed: u64,
     },
@@ -44,7 +44,8 @@ enum What {
 const TABLE: &[(usize, usize)] =
     &[(10, 100), (50, 1_000), (100, 3_000), (500, 5_000), (1_000, 30_000)];
 
-/// Runs one size, or the table of sizes, each in a process of its own so that peak memory is its own.
+/// Runs one benchmark, or a table of cluster sizes. Each size runs in its own process, to measure
+/// peak memory separately.
 pub fn main(args: Args) -> Result<ExitCode> {
     match args.what {
         Some(What::Api(args)) => crate::bench_api::main(&args)?,
@@ -145,7 +146,7 @@ fn measure(nodes: usize, pods: usize, seed: u64) -> Result<Figures> {
     Ok(Figures { wall_s, virtual_s, peak_bytes, idle_speed })
 }
 
-/// The largest resident size of this process so far, in bytes; 0 where the system does not tell.
+/// Returns this process's peak resident set size in bytes, or 0 if the OS doesn't report it.
 fn peak_bytes() -> u64 {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));

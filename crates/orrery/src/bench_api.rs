@@ -1,4 +1,4 @@
-//! `orrery bench api`: the API server alone, in process and over HTTP on loopback.
+//! `orrery bench api`: benchmarks the API server alone, in process and over loopback HTTP.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
@@ -14,29 +14,29 @@ use api::{PlacedSpec, Quantity};
 use apiserver::ApiServer;
 use base::{Instant, Str, list, lit};
 
-/// `orrery bench api`
+/// Arguments of `orrery bench api`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// Pods to create in process.
+    /// Number of Pods to create in process.
     #[arg(long, default_value_t = 100_000)]
     creates: usize,
-    /// Pods that are listed over HTTP.
+    /// Number of Pods to create and list over HTTP.
     #[arg(long, default_value_t = 10_000)]
     pods: usize,
-    /// GETs of one pod over HTTP.
+    /// Number of GET requests for a single Pod.
     #[arg(long, default_value_t = 40_000)]
     gets: usize,
-    /// Prints one JSON line and nothing else.
+    /// Print only one line of JSON.
     #[arg(long)]
     json: bool,
 }
 
-/// GETs under way at once.
+/// The number of concurrent GET requests.
 const CONNECTIONS: usize = 8;
-/// How often the list is asked for; the median counts.
+/// The number of LIST requests. The median time is reported.
 const LISTS: usize = 5;
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub fn main(args: &Args) -> Result<()> {
     let creates_per_s = typed_creates(args.creates)?;
     let server = Server::start()?;
@@ -67,7 +67,7 @@ pub fn main(args: &Args) -> Result<()> {
     Ok(())
 }
 
-/// A pod as people write them, each with a spec of its own.
+/// Returns a typical Pod. Its spec isn't shared with other Pods.
 fn pod(number: usize) -> Pod {
     let labels = [("app", lit!("web")), ("tier", lit!("front"))].into_iter().collect();
     let requests = [("cpu", Quantity::millis(100)), ("memory", Quantity::bytes(64 << 20))];
@@ -88,7 +88,7 @@ fn pod(number: usize) -> Pod {
     Pod { metadata: Arc::new(metadata), spec: PlacedSpec::new(Arc::new(spec)), ..Pod::default() }
 }
 
-/// Creates a second in process, as the parts of the cluster make them.
+/// Measures creates per second through the typed in-process API that cluster components use.
 fn typed_creates(count: usize) -> Result<f64> {
     let mut server = ApiServer::new(1);
     server.bootstrap(Instant::START);
@@ -108,14 +108,14 @@ fn typed_creates(count: usize) -> Result<f64> {
     Ok(count as f64 / begun.elapsed().as_secs_f64())
 }
 
-/// What GETs cost.
+/// The results of the GET benchmark.
 struct Gets {
     per_s: f64,
-    /// Processor time of the server for each.
+    /// Server CPU time per request, in microseconds.
     cpu_us: f64,
 }
 
-/// An `orrery serve` with the API server alone, in a process of its own.
+/// A child process running `orrery serve --only apiserver`.
 struct Server {
     process: Child,
     address: String,
@@ -154,7 +154,7 @@ impl Server {
         Ok(Connection { reader: BufReader::with_capacity(1 << 16, stream), body: Vec::new() })
     }
 
-    /// Creates pods over HTTP; how many a second.
+    /// Creates Pods over HTTP and returns the rate per second.
     fn fill(&self, count: usize) -> Result<f64> {
         let mut connection = self.connect()?;
         let bodies: Vec<Vec<u8>> = (0..count)
@@ -191,7 +191,7 @@ impl Server {
         Ok(Gets { per_s: done / wall, cpu_us: cpu / done * 1e6 })
     }
 
-    /// Milliseconds and bytes of a list of all pods.
+    /// Lists all Pods, and returns the median time in milliseconds and the response size in bytes.
     fn list(&self, count: usize) -> Result<(f64, usize)> {
         let mut connection = self.connect()?;
         let mut times = Vec::new();
@@ -209,7 +209,7 @@ impl Server {
         Ok((times[times.len() / 2], bytes))
     }
 
-    /// Processor time that the server has taken; 0 where the system does not tell.
+    /// Returns the server's CPU time in seconds, or 0 if the OS doesn't report it.
     fn cpu_s(&self) -> f64 {
         let path = format!("/proc/{}/stat", self.process.id());
         let stat = std::fs::read_to_string(path).unwrap_or_default();
@@ -220,10 +220,10 @@ impl Server {
     }
 }
 
-/// One kept-alive connection.
+/// An HTTP keep-alive connection.
 struct Connection {
     reader: BufReader<TcpStream>,
-    /// The body of the last answer.
+    /// The body of the last response.
     body: Vec<u8>,
 }
 
@@ -244,7 +244,7 @@ impl Connection {
         Ok(self.reader.get_mut().write_all(&text)?)
     }
 
-    /// The code and the length of an answer.
+    /// Reads a response and returns its status code and body length.
     fn receive(&mut self) -> Result<(u16, usize)> {
         let mut line = String::new();
         self.reader.read_line(&mut line)?;

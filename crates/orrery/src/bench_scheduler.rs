@@ -1,29 +1,29 @@
-//! `orrery bench scheduler`: pods per second of the scheduler alone.
+//! `orrery bench scheduler`: measures the scheduler's throughput in isolation.
 
 use std::time::Instant;
 
 use scheduler::bench::{Load, Wish};
 
-/// `orrery bench scheduler`
+/// Arguments of `orrery bench scheduler`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// Nodes; a table of sizes without it.
+    /// Number of nodes [default: a table of several sizes].
     #[arg(long)]
     nodes: Option<usize>,
-    /// Pods.
+    /// Number of Pods, used with --nodes.
     #[arg(long, default_value_t = 10_000)]
     pods: usize,
-    /// Prints one JSON line for each size and wish, and nothing else.
+    /// Print only JSON, one line per cluster size and scheduling constraint.
     #[arg(long)]
     json: bool,
-    /// Where chance comes from.
+    /// Random seed.
     #[arg(long, default_value_t = 1)]
     seed: u64,
 }
 
 const TABLE: [(usize, usize); 3] = [(100, 1_000), (1_000, 10_000), (5_000, 10_000)];
 
-/// Runs one size, or the table of sizes, for each wish that pods may have.
+/// Runs one size or the table of sizes, once for each type of scheduling constraint.
 pub fn main(args: &Args) {
     let one = args.nodes.map(|nodes| vec![(nodes, args.pods)]);
     if !args.json {

@@ -1,6 +1,7 @@
-//! `orrery export`: what a scenario or lesson starts with, for a real cluster.
+//! `orrery export`: writes a scenario or lesson as files for a real cluster.
 //!
-//! Known gaps: faults of a timeline and checks that look into the model are named in the README and left to the reader.
+//! Timeline faults and checks that need the simulator's internals can't be exported. They become
+//! manual steps.
 
 mod checks;
 
@@ -13,16 +14,16 @@ use api::Json;
 use cluster::Cluster;
 use scenario::{Addon, Scenario, TimelineEvent, format_span};
 
-/// `orrery export`
+/// Arguments of `orrery export`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// The scenario or lesson file.
+    /// Scenario or lesson file.
     file: PathBuf,
-    /// The folder to write; it is made, and must be empty.
+    /// Output directory. It's created if needed and must be empty.
     dir: PathBuf,
 }
 
-/// Writes the folder.
+/// Writes the exported files and prints their paths.
 pub fn main(args: &Args) -> Result<ExitCode> {
     let scenario = crate::run::read_scenario(&args.file)?;
     let files = files(&scenario).with_context(|| args.file.display().to_string())?;
@@ -42,7 +43,7 @@ fn write(path: &Path, text: &str) -> Result<()> {
 
 type Files = Vec<(&'static str, String)>;
 
-/// The files of the folder.
+/// Returns the name and contents of each exported file.
 fn files(scenario: &Scenario) -> Result<Files> {
     accepted(scenario)?;
     let mut files = vec![
@@ -63,7 +64,7 @@ fn files(scenario: &Scenario) -> Result<Files> {
     Ok(files)
 }
 
-/// Fails where a cluster would refuse the manifests, or kustomize would.
+/// Fails if the API server or kustomize would reject the manifests.
 fn accepted(scenario: &Scenario) -> Result<()> {
     let documents =
         manifest::parse(&scenario.manifests).map_err(|error| anyhow!("{}", error.reason()))?;
@@ -87,7 +88,7 @@ fn accepted(scenario: &Scenario) -> Result<()> {
         .map_err(|why| anyhow!("the manifests were rejected: {why}"))
 }
 
-/// The nodes for kind, with the names and zones that they have in the model.
+/// Returns a kind configuration with the same node names and zones as the simulated cluster.
 fn nodes(scenario: &Scenario) -> String {
     let named = |config: &str, name: &str| {
         format!(
@@ -112,7 +113,7 @@ fn nodes(scenario: &Scenario) -> String {
     text
 }
 
-/// What happens by itself, as a script.
+/// Converts the timeline into a shell script.
 fn timeline(scenario: &Scenario) -> String {
     let mut text = String::from("#!/bin/sh\n# Replays the scenario's timeline.\n");
     let mut now = 0;
@@ -142,7 +143,7 @@ fn timeline(scenario: &Scenario) -> String {
 
 fn readme(scenario: &Scenario) -> String {
     let mut text = format!("# {}\n\n", scenario.title);
-    // Writing to a string cannot fail; the same below.
+    // Writing to a `String` can't fail.
     let _ = writeln!(
         text,
         "To run this on a real cluster with [kind](https://kind.sigs.k8s.io):\n\n```sh\nkind create cluster --config kind.yaml"
@@ -192,7 +193,7 @@ fn readme(scenario: &Scenario) -> String {
     text
 }
 
-/// The Secrets that have words where a private key would be.
+/// Returns the names of the Secrets whose `tls.key` is a placeholder rather than a private key.
 fn without_key(manifests: &str) -> Vec<String> {
     let documents = manifest::parse(manifests).unwrap_or_default();
     let name = |object: &Json| {
@@ -203,12 +204,12 @@ fn without_key(manifests: &str) -> Vec<String> {
     documents.iter().filter_map(|document| name(&document.value)).collect()
 }
 
-/// Prose without the marks that only the page knows.
+/// Converts lesson text to plain Markdown by removing the `{run}`, `{copy}` and `{do}` suffixes.
 fn plain(text: &str) -> String {
     let text = ["{run}", "{copy}", "{do}"]
         .iter()
         .fold(text.to_owned(), |text, mark| text.replace(&format!("`{mark}"), "`"));
-    // A heading of the text is one below that of its step.
+    // Nest the text's headings below the step's heading.
     text.lines()
         .map(|line| if line.starts_with('#') { format!("##{line}\n") } else { format!("{line}\n") })
         .collect()

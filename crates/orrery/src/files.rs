@@ -1,16 +1,16 @@
-//! Files that people hand to the program.
+//! Reads the files named on the command line.
 
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
 
-/// The text of a file, on whatever system it was saved.
+/// Reads a text file, handling byte order marks, UTF-16 and Windows line endings.
 pub fn read(path: &Path) -> Result<String> {
     let bytes = std::fs::read(path).with_context(|| format!("reading {}", path.display()))?;
     Ok(manifest::decode(&bytes))
 }
 
-/// The text of a scenario or lesson file, with what it takes over from another one.
+/// Reads a scenario or lesson file and merges in its `base` file.
 pub fn text_of(path: &Path) -> Result<String> {
     lessons::join(&read(path)?, |base| read(&path.with_file_name(base)))
 }

@@ -1,4 +1,4 @@
-//! `orrery lesson`: proves lessons, checks what a class handed in, and carries lessons from and to other platforms.
+//! `orrery lesson`: validates, grades, imports and packages lessons.
 
 mod grade;
 mod killercoda;
@@ -17,7 +17,7 @@ use scenario::{Flaw, Kind, Proof, Scenario, prove};
 
 use crate::files::{has_extension, read, text_of};
 
-/// `orrery lesson`
+/// Arguments of `orrery lesson`.
 #[derive(clap::Args)]
 pub struct Args {
     #[command(subcommand)]
@@ -26,40 +26,40 @@ pub struct Args {
 
 #[derive(Subcommand)]
 enum What {
-    /// Prove that lessons can be done as they say; exit code 1 where one cannot.
+    /// Validate lessons by running their solutions. Exits with code 1 if any lesson is invalid.
     Check {
-        /// Lesson files, or folders of them.
+        /// Lesson files, or directories to search for them.
         #[arg(required = true)]
         paths: Vec<PathBuf>,
-        /// Print the outcome as JSON.
+        /// Print the results as JSON.
         #[arg(long)]
         json: bool,
     },
-    /// Make a lesson of a Killercoda scenario, and list what does not fit.
+    /// Convert a Killercoda scenario to a lesson, and list what couldn't be imported.
     Import {
-        /// The folder with its index.json.
+        /// Directory that contains the scenario's index.json.
         dir: PathBuf,
-        /// The lesson file; without it the lesson is printed.
+        /// Lesson file to write [default: stdout].
         #[arg(short, long)]
         output: Option<PathBuf>,
     },
-    /// Repeat what a class handed in, and tell who solved what and where others stopped.
+    /// Grade student submissions by replaying them, and show where students got stuck.
     Grade {
-        /// Files with the codes, whatever else they hold; - for the standard input.
+        /// Files that contain submission codes, or - for stdin. Other text in them is ignored.
         #[arg(required = true)]
         files: Vec<PathBuf>,
-        /// Print a table for a spreadsheet.
+        /// Print the results as CSV.
         #[arg(long)]
         csv: bool,
     },
-    /// Let a class that does not exist hand in, and tell how long it takes to repeat that.
+    /// Benchmark grading with simulated student submissions.
     #[command(alias = "pupils")]
     Students(pupils::Args),
-    /// Pack a lesson with the page for a school's platform, after SCORM 1.2.
+    /// Package a lesson and the web app as SCORM 1.2, for a learning management system (LMS).
     Scorm(scorm::Args),
 }
 
-/// Carries out the subcommand.
+/// Runs the subcommand.
 pub fn main(args: Args) -> Result<ExitCode> {
     match args.what {
         What::Check { paths, json } => check(&paths, json),
@@ -70,13 +70,13 @@ pub fn main(args: Args) -> Result<ExitCode> {
     }
 }
 
-/// A lesson and what came of its proof; the error says why it cannot be read.
+/// A lesson file and its validation result, or the reason it couldn't be loaded.
 struct Checked {
     path: PathBuf,
     proof: Result<Proof, String>,
 }
 
-/// A file and its text; the error says why it cannot be read.
+/// A file's path and its contents or read error.
 type File = (PathBuf, Result<String>);
 
 fn check(paths: &[PathBuf], json: bool) -> Result<ExitCode> {
@@ -98,7 +98,8 @@ fn check(paths: &[PathBuf], json: bool) -> Result<ExitCode> {
     Ok(if flawed == 0 { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }
 
-/// Adds a file, or the lessons of a folder and those below it. What cannot be read there is told among them.
+/// Adds a file, or all lessons below a directory. Unreadable entries in a directory are added with
+/// their error.
 fn collect(path: &Path, files: &mut Vec<File>) -> Result<()> {
     if !path.is_dir() {
         files.push((path.to_owned(), Ok(text_of(path)?)));
@@ -116,7 +117,8 @@ fn collect(path: &Path, files: &mut Vec<File>) -> Result<()> {
             }
         } else if has_extension(&path, &["yaml", "yml"]) {
             let text = text_of(&path);
-            // Of a file without its base the own head is known.
+            // If the `base` file is missing, the file's own `kind` still shows whether it is a
+            // lesson.
             let known = text.as_ref().cloned().or_else(|_| read(&path));
             if known.ok().is_none_or(|text| is_lesson(&text)) {
                 files.push((path, text));
@@ -126,7 +128,7 @@ fn collect(path: &Path, files: &mut Vec<File>) -> Result<()> {
     Ok(())
 }
 
-/// Proves files on all processors, in their order.
+/// Validates files in parallel and returns the results in input order.
 fn check_all(files: Vec<File>) -> Vec<Checked> {
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let left = Mutex::new(files.into_iter().enumerate().collect::<Vec<_>>());
@@ -148,7 +150,7 @@ fn check_all(files: Vec<File>) -> Vec<Checked> {
     done.into_iter().map(|(_, checked)| checked).collect()
 }
 
-/// Proves a lesson, and that the texts beside it fit.
+/// Validates a lesson and its translations.
 fn prove_file(path: &Path, text: &str) -> Result<Proof, String> {
     let lesson = Scenario::parse(text).map_err(|error| error.to_string())?;
     if lesson.kind != Kind::Lesson {
@@ -166,7 +168,7 @@ fn prove_file(path: &Path, text: &str) -> Result<Proof, String> {
     Ok(proof)
 }
 
-/// The files `NAME.LANGUAGE.yaml` beside `NAME.yaml`.
+/// Finds the translation files `NAME.LANGUAGE.yaml` next to `NAME.yaml`.
 fn texts_beside(path: &Path) -> Vec<PathBuf> {
     let stem = path.file_stem().unwrap_or_default().to_string_lossy().into_owned() + ".";
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());

@@ -1,4 +1,4 @@
-//! The native binary: serve, run, link, trace, why, bench.
+//! The `orrery` command-line tool.
 
 #[macro_use]
 mod output;
@@ -21,7 +21,7 @@ use std::process::ExitCode;
 use anyhow::Result;
 use clap::{Parser, Subcommand};
 
-/// A working model of Kubernetes v1.36: serve it to kubectl, run scenarios headless, measure it.
+/// A Kubernetes v1.36 simulator. Serve its API to kubectl, run scenarios and validate lessons.
 #[derive(Parser)]
 #[command(name = "orrery", version)]
 struct Cli {
@@ -31,24 +31,25 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Answer kubectl and other clients over HTTP and HTTPS on the loopback address.
+    /// Serve the Kubernetes API on 127.0.0.1 over HTTP and HTTPS, for kubectl and other clients.
     Serve(Box<serve::Args>),
-    /// Run a scenario as fast as possible and print the end state.
+    /// Run a scenario as fast as possible and print the final state.
     Run(run::Args),
-    /// Print the share link of a scenario or lesson file: what follows the address of the page.
+    /// Print the share link for a scenario or lesson file, as a fragment to append to the page's
+    /// URL.
     Link {
-        /// The file.
+        /// Scenario or lesson file.
         file: PathBuf,
     },
-    /// Prove lessons, check what a class handed in, import a lesson or pack one for a school's platform.
+    /// Validate, grade, import and package lessons.
     Lesson(lesson::Args),
-    /// Write what a scenario or lesson starts with for a real cluster, with its checks as a script.
+    /// Export a scenario or lesson for a real cluster, with its checks as a shell script.
     Export(export::Args),
-    /// Follow one request through the cluster of a scenario.
+    /// Trace a request through a scenario's cluster, hop by hop.
     Trace(trace::Args),
-    /// Tell who wrote a value in the cluster of a scenario, and why.
+    /// Explain which component set a field in a scenario's cluster, and why.
     Why(why::Args),
-    /// Measure the model on this machine.
+    /// Benchmark the simulator on this machine.
     Bench(bench::Args),
 }
 
@@ -77,7 +78,7 @@ fn link(file: &Path) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// The share link of a scenario or lesson file.
+/// Returns the share link fragment for a scenario or lesson file.
 fn fragment(file: &Path) -> Result<String> {
     let name = file.display();
     let text = files::text_of(file)?;

@@ -1,4 +1,4 @@
-//! `orrery run`: a scenario or a script from start to end, as fast as it goes.
+//! `orrery run`: runs a scenario or a script to the end, as fast as possible.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -9,24 +9,26 @@ use base::{Duration, Instant};
 use cluster::Entry;
 use scenario::{Report, Scenario, Script, Seen};
 
-/// How far a run goes of itself.
+/// The default duration of a run.
 const UNTIL: Duration = Duration::secs(300);
-/// How far a replay goes behind the last thing that is known of it.
+/// How long a replay continues after its last command or checkpoint.
 const BEHIND: Duration = Duration::secs(60);
 
-/// `orrery run`
+/// Arguments of `orrery run`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// The scenario or lesson file, or a script (`.md`), which is played. The report of a crash holds its own.
+    /// Scenario file, lesson file or Markdown script (.md). Optional if the --replay file includes
+    /// its scenario.
     #[arg(required_unless_present = "replay")]
     file: Option<PathBuf>,
-    /// How far to run, such as 90s, 5m or 1h30m [default: 5m, or a minute behind the end of the log].
+    /// Simulated time to run for, such as 90s, 5m or 1h30m [default: 5m, or 1m past the end of the
+    /// replayed log if that's later].
     #[arg(long, value_parser = span)]
     until: Option<Duration>,
-    /// The form of the end state.
+    /// Output format of the final state.
     #[arg(short, long, default_value = "yaml")]
     output: Output,
-    /// Repeats the inputs of this log, or of the report of a crash in the page.
+    /// Replay a command log, saved run or crash report.
     #[arg(long)]
     replay: Option<PathBuf>,
 }
@@ -38,13 +40,13 @@ enum Output {
     Table,
 }
 
-/// Reads a scenario file, or says where it is wrong.
+/// Reads and parses a scenario file. Errors include the path and position.
 pub fn read_scenario(path: &Path) -> Result<Scenario> {
     let text = crate::files::text_of(path)?;
     Scenario::parse(&text).map_err(|error| anyhow::anyhow!("{}: {error}", path.display()))
 }
 
-/// Runs and prints; exit code 1 where a check fails.
+/// Runs the scenario and prints the final state. Exits with code 1 if a check fails.
 pub fn main(args: Args) -> Result<ExitCode> {
     let is_script = |path: &&PathBuf| crate::files::has_extension(path, &["md", "markdown"]);
     if let Some(path) = args.file.as_ref().filter(is_script) {
@@ -93,7 +95,7 @@ fn place(args: &Args) -> String {
     args.replay.as_ref().map(|path| path.display().to_string()).unwrap_or_default()
 }
 
-/// Says whether the run is the one that was reported, up to the last moment before its crash.
+/// Replays up to the report's last checkpoint, and prints whether the trace hash matches.
 fn compare(scenario: &Scenario, log: &[Entry], seen: Seen) -> Result<()> {
     let done = &log[..seen.done.min(log.len())];
     let outcome = scenario::run(scenario, done, seen.at).map_err(|e| anyhow!("{e}"))?;
@@ -106,7 +108,7 @@ fn compare(scenario: &Scenario, log: &[Entry], seen: Seen) -> Result<()> {
     Ok(())
 }
 
-/// Plays a script; exit code 1 where it prints something else than is written there.
+/// Runs a script. Exits with code 1 if the output differs from what the script records.
 fn play(path: &Path) -> Result<ExitCode> {
     let written = crate::files::read(path)?;
     let name = path.file_stem().unwrap_or_default().to_string_lossy();

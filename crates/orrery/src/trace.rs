@@ -1,4 +1,4 @@
-//! `orrery trace`: one request through the cluster of a scenario, hop by hop.
+//! `orrery trace`: traces one request through a scenario's cluster, hop by hop.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -8,25 +8,26 @@ use api::Json;
 use base::{Duration, Str};
 use cluster::Cluster;
 
-/// `orrery trace`
+/// Arguments of `orrery trace`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// The scenario file.
+    /// Scenario file.
     file: PathBuf,
-    /// Whom to ask: a URL, or an address with a port.
+    /// Destination: a URL or HOST:PORT.
     to: String,
-    /// Who asks: a pod as NAMESPACE/NAME or NAME, `node/NAME`, or an address outside [default: somebody outside].
+    /// Source: a Pod as NAMESPACE/NAME or NAME, a node as node/NAME, or an external IP address
+    /// [default: an external client].
     #[arg(long)]
     from: Option<String>,
-    /// How long the cluster runs before, such as 90s or 5m.
+    /// Simulated time to run the cluster first, such as 90s or 5m.
     #[arg(long, default_value = "30s", value_parser = crate::run::span)]
     after: Duration,
-    /// Prints what `POST /orrery/trace` of `orrery serve` answers.
+    /// Print JSON, in the format of `POST /orrery/trace` in `orrery serve`.
     #[arg(long)]
     json: bool,
 }
 
-/// Runs the cluster, sends the request and prints its way.
+/// Runs the cluster, sends the request and prints its path.
 pub fn main(args: &Args) -> Result<ExitCode> {
     let scenario = crate::run::read_scenario(&args.file)?;
     let mut cluster = Cluster::new(scenario.config());

@@ -1,4 +1,4 @@
-//! `orrery why`: who wrote a value in the cluster of a scenario, and why.
+//! `orrery why`: prints the chain of causes behind a field's value.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -9,28 +9,28 @@ use base::{Duration, Instant};
 use cluster::Cluster;
 use history::{Act, Link, Past, Place};
 
-/// `orrery why`
+/// Arguments of `orrery why`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// The scenario file.
+    /// Scenario file.
     file: PathBuf,
-    /// The object, such as pod/default/web or deployments.apps/web.
+    /// Object, such as pod/default/web or deployments.apps/web.
     object: String,
-    /// The field, such as status.readyReplicas, or the type of a condition [default: the object as a whole].
+    /// Field path such as status.readyReplicas, or a condition type [default: the whole object].
     #[arg(default_value = "", hide_default_value = true)]
     field: String,
-    /// How long the cluster runs before, such as 90s or 5m.
+    /// Simulated time to run the cluster first, such as 90s or 5m.
     #[arg(long, default_value = "30s", value_parser = crate::run::span)]
     after: Duration,
-    /// Prints what `GET /orrery/why` of `orrery serve` answers.
+    /// Print JSON, in the format of `GET /orrery/why` in `orrery serve`.
     #[arg(long)]
     json: bool,
 }
 
-/// Letters of a value that is printed.
+/// Maximum number of characters printed for a value.
 const VALUE_MAX: usize = 81;
 
-/// Runs the cluster and prints what the value goes back to, a line for each step.
+/// Runs the cluster and prints the chain of causes, one per line.
 pub fn main(args: &Args) -> Result<ExitCode> {
     let scenario = crate::run::read_scenario(&args.file)?;
     let mut cluster = Cluster::new(scenario.config());
@@ -50,7 +50,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Asks about a value as it is now.
+/// Returns the chain of causes of a field's current value.
 pub fn answer(past: &Past, cluster: &Cluster, object: &str, field: &str) -> Result<Vec<Link>> {
     let place = Place::read(cluster, object, field)?;
     let links = past.why(cluster, past.live(), &place);
@@ -58,12 +58,13 @@ pub fn answer(past: &Past, cluster: &Cluster, object: &str, field: &str) -> Resu
     Ok(links)
 }
 
-/// The links as `GET /orrery/why` answers with them.
+/// Serializes a chain of causes as the response of `GET /orrery/why`.
 pub fn json(links: &[Link]) -> Json {
     Json::Array(links.iter().map(Link::to_json).collect())
 }
 
-/// `1m12s  deployment/default/web spec.replicas: 2 → 3  by kubectl: kubectl scale deployment web --replicas=3`
+/// Formats one cause, such as `1m12s  deployment/default/web spec.replicas: 2 → 3  by kubectl:
+/// kubectl scale …`.
 fn line(link: &Link) -> String {
     let since = |at: Instant| {
         let seconds = (at - Instant::START).as_secs();

@@ -1,4 +1,5 @@
-//! A scenario as a cluster's configuration, and a cluster as the world that checks look at.
+//! Connects scenarios to the simulator: builds a cluster [`Config`] from a scenario, and implements
+//! [`World`] for a cluster.
 
 use std::collections::VecDeque;
 
@@ -19,13 +20,13 @@ use crate::{
     World,
 };
 
-/// Changes that are remembered for checks.
+/// Maximum number of changes kept for `history` checks.
 const HISTORY_MAX: usize = 20_000;
-/// A check that is a script has to end within so much time of the cluster.
+/// Timeout of a `script` check, in virtual time.
 const SCRIPT_MAX: Duration = Duration::secs(10);
 
 impl Scenario {
-    /// The cluster that the scenario starts from, before its manifests are applied.
+    /// Returns the configuration of the scenario's cluster. The manifests are applied separately.
     pub fn config(&self) -> Config {
         let usual = Config::default();
         let spec = &self.cluster;
@@ -60,7 +61,7 @@ impl Scenario {
     }
 }
 
-/// The scheduler's configuration; what is wrong with it was told when the file was read.
+/// Parses the scheduler configuration. Errors were already reported when the file was read.
 fn scheduler_of(given: Option<&Json>) -> SchedulerConfig {
     given.and_then(|given| SchedulerConfig::from_json(given).ok()).unwrap_or_default()
 }
@@ -84,7 +85,8 @@ fn entry(event: &Event) -> Option<Entry> {
 }
 
 impl TimelineEvent {
-    /// What is done to the cluster. Nothing for the end of a fault that does not end.
+    /// Returns the cluster command for this action, or `None` when it would fix a fault that can't
+    /// be undone.
     pub fn command(&self) -> Option<Command> {
         Some(match self {
             TimelineEvent::Apply(manifests) => Command::Apply(manifests.clone()),
@@ -94,7 +96,8 @@ impl TimelineEvent {
         })
     }
 
-    /// What a person did with a command; none for what no file can say, such as typing into a container.
+    /// Converts a cluster command into an action. Returns `None` for commands that files can't
+    /// express, such as container stdin.
     pub fn of(command: &Command) -> Option<TimelineEvent> {
         Some(match command {
             Command::Apply(manifests) => TimelineEvent::Apply(manifests.clone()),
@@ -108,7 +111,8 @@ impl TimelineEvent {
     }
 }
 
-/// A fault as files have it, and whether it breaks or mends.
+/// Converts a cluster fault to its file form. The flag is true if the fault begins and false if it
+/// is fixed.
 fn fault_from(fault: &cluster::Fault) -> Option<(Fault, bool)> {
     use cluster::Fault as F;
     Some(match fault {
@@ -160,12 +164,12 @@ fn fault_of(fault: &Fault, fails: bool) -> Option<cluster::Fault> {
     })
 }
 
-/// What happened to objects, oldest first; bounded.
+/// A bounded log of object changes, oldest first.
 #[derive(Clone, Debug, Default)]
 pub struct History(VecDeque<(Instant, Change)>);
 
 impl History {
-    /// Notes a change.
+    /// Records a watch event. Bookmarks are ignored.
     pub fn note(&mut self, at: Instant, event: &WatchEvent) {
         let what = match event.change {
             WatchChange::Added => ChangeKind::Added,
@@ -187,23 +191,23 @@ impl History {
         }
     }
 
-    /// The same up to a moment.
+    /// Returns a copy with only the changes up to and including `now`.
     pub fn until(&self, now: Instant) -> History {
         History(self.0.range(..self.0.partition_point(|(at, _)| *at <= now)).cloned().collect())
     }
 
-    /// What happened to objects of a kind after a moment.
+    /// Returns the changes to objects of `kind` that happened after `after`.
     pub fn of(&self, kind: &str, after: Instant) -> Vec<Change> {
         let from = self.0.partition_point(|(at, _)| *at <= after);
         self.0.range(from..).filter(|(_, c)| c.kind == kind).map(|(_, c)| c.clone()).collect()
     }
 }
 
-/// A cluster and its history, lent to checks.
+/// A borrowed cluster and its change history, which checks read as a [`World`].
 pub struct Looking<'a> {
-    /// The cluster.
+    /// The cluster to check.
     pub cluster: &'a Cluster,
-    /// What happened.
+    /// The changes to the cluster's objects so far.
     pub history: &'a History,
 }
 
@@ -289,7 +293,7 @@ impl World for Looking<'_> {
                 .iter()
                 .any(|member| member.id == id && member.running);
         }
-        // The kube-proxies of all nodes are one process.
+        // One simulated process runs kube-proxy for all nodes.
         if component == ComponentKind::KubeProxy && !node.is_empty() {
             let all = self.cluster.process(component, "").filter(|process| process.running);
             return match all.map(|process| &process.body) {
@@ -308,7 +312,7 @@ impl World for Looking<'_> {
     }
 }
 
-/// Asks for another site than the URL says, as `curl --header Host:…` does.
+/// Sends a request with a custom Host header, like `curl --header Host:…`.
 fn ask_site(cluster: &mut Cluster, sender: &str, ask: Ask<'_>) -> Result<Trace, String> {
     let parts = ask.url.strip_prefix("http://").and_then(|url| url.split_once('/'));
     let (to, path) = parts.ok_or(t!("check-bad-url"))?;
@@ -326,11 +330,11 @@ fn kind_of(query: &Query) -> Option<&'static KindInfo> {
         apiserver::registry::of(info).is_some_and(|row| row.stored.is_none())
     };
     let all = || api::KINDS.iter().filter(named);
-    // Of several versions of a kind that is written without one, the one that the objects are stored in.
+    // If the query has no `apiVersion`, prefer the kind's storage version.
     all().find(stored).or_else(|| all().next()).copied()
 }
 
-/// A running pod of the default namespace with such labels: somebody inside the cluster.
+/// Finds a running Pod in the default namespace that matches `labels`, to use as a client.
 fn somebody(cluster: &Cluster, labels: &Selector) -> Option<Str> {
     let interest = WatchSpec {
         namespace: "default".into(),

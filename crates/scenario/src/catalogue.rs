@@ -1,11 +1,13 @@
-//! The lessons that are built in. To add one: its file in `lessons/`, and its line in [`COURSE`].
+//! The catalog of built-in lessons. To add one, put its file in `content/lessons/` and list it in
+//! [`COURSE`].
 //!
-//! A lesson has an address: its name; `quota~17` for a variant of it; `quota.de` with its texts in another language,
-//! where there is a file of them; `quota~17.de` for both.
+//! A lesson is identified by an address: `quota` is the lesson, `quota~17` a variant, `quota.de` a
+//! translation (if there is a file for it), and `quota~17.de` both.
 //!
-//! A link opens the text that it was made for, and repeats what was done on the cluster of that. So where a published lesson
-//! changes, its text of before goes to `lessons/published/`: `quota@1.yaml` is the first edition, `quota@1.de.yaml` what it
-//! said in German. `quota@0.yaml` is older than the numbers: links of the first release mean it.
+//! A share link must replay against the lesson it was created with. So when a published lesson
+//! changes, the previous edition is archived: `quota@1.yaml` is the first edition and
+//! `quota@1.de.yaml` its German translation. `quota@0.yaml` predates edition numbers, and is what
+//! links from the first release refer to.
 
 use api::json::Json;
 use base::Str;
@@ -13,8 +15,8 @@ use protocol::LessonCard;
 
 use crate::file::{Scenario, is_name};
 
-/// The lessons of the course in their order. Each has a number that no other has had: whoever has done it keeps that in a
-/// code.
+/// The lessons of the course, in order. Each has an ID that is never reused, because progress codes
+/// store it.
 pub const COURSE: &[(&str, u32)] = &[
     ("self-heal", 0),
     ("cluster", 1),
@@ -42,8 +44,8 @@ pub const COURSE: &[(&str, u32)] = &[
     ("namespace", 21),
 ];
 
-/// Broken clusters with a complaint, each a file of `incidents/`, those first that people meet most often. Their places are
-/// their numbers, so a new one goes to the end.
+/// The incidents (troubleshooting exercises) in `content/incidents/`, most common first. An
+/// incident's index is its ID, so add new ones at the end.
 pub const INCIDENTS: &[&str] = &[
     "training-waits",
     "crashes-again",
@@ -73,29 +75,29 @@ pub const INCIDENTS: &[&str] = &[
     "never-the-same",
 ];
 
-/// Every built-in lesson and incident.
+/// Returns the names of all built-in lessons and incidents.
 pub fn names() -> impl Iterator<Item = &'static str> {
     COURSE.iter().map(|(name, _)| *name).chain(INCIDENTS.iter().copied())
 }
 
-/// The number of a lesson or incident in the code of what somebody has done.
+/// Returns the ID of a lesson (even) or incident (odd) in progress codes.
 pub(crate) fn number(name: &str) -> u32 {
     let lesson = COURSE.iter().find(|(own, _)| *own == name).map(|(_, number)| number * 2);
     let incident = || INCIDENTS.iter().position(|own| *own == name).map(|at| at as u32 * 2 + 1);
     lesson.or_else(incident).unwrap_or_default()
 }
 
-/// What an address says.
+/// A parsed lesson address.
 struct Address<'a> {
     name: &'a str,
-    /// A former edition, counted from 1; none for the text of today.
+    /// The number of an archived edition, or `None` for the current one.
     edition: Option<u32>,
     variant: Option<u64>,
     language: Option<&'a str>,
 }
 
 impl<'a> Address<'a> {
-    /// Takes an address apart; none for a text that is no address. The lesson need not exist.
+    /// Parses an address, or returns `None` if it is malformed. The lesson need not exist.
     fn parse(text: &'a str) -> Option<Address<'a>> {
         let (rest, language) = text.split_once('.').map_or((text, None), |(r, l)| (r, Some(l)));
         let (name, variant) = rest.split_once('~').map_or((rest, None), |(n, v)| (n, Some(v)));
@@ -113,30 +115,32 @@ impl<'a> Address<'a> {
     }
 }
 
-/// Whether a text can be the address of a lesson, which need not exist.
+/// Returns whether `text` is a well-formed address. The lesson need not exist.
 pub(crate) fn is_address(text: &str) -> bool {
     Address::parse(text).is_some()
 }
 
-/// The files of former editions, without their ending.
+/// Returns the file names of archived editions, without the extension.
 fn kept() -> impl Iterator<Item = &'static str> {
     lessons::cards().lines().filter_map(|line| line.strip_prefix(lessons::EDITION))
 }
 
-/// How many former editions of a lesson there are; none where its text never was another one.
+/// Returns the number of a lesson's latest archived edition, or `None` if it has never changed.
 fn editions(name: &str) -> Option<u32> {
     let numbers =
         kept().filter_map(|file| file.strip_prefix(name)?.strip_prefix('@')?.parse().ok());
     numbers.max()
 }
 
-/// An address as a link keeps it, which has to mean the same once there is a newer edition.
+/// Pins an address to the current edition, so that a link still opens the same lesson after it
+/// changes.
 pub fn for_link(address: &str) -> String {
     let name = Address::parse(address).map_or("", |address| address.name);
     of_edition(address, name, editions(name))
 }
 
-/// What an address in a link means today. The `first` release knew no editions.
+/// Resolves an address stored in a link. `first` marks links from the first release, which had no
+/// editions.
 pub(crate) fn from_link(address: &str, first: bool) -> String {
     let name = Address::parse(address).map_or("", |address| address.name);
     let oldest = format!("{name}@0");
@@ -148,7 +152,7 @@ pub(crate) fn from_link(address: &str, first: bool) -> String {
     }
 }
 
-/// Names the edition of today, which needs no number where it is the only one.
+/// Adds the current edition's number to an address, unless there is only one edition.
 fn of_edition(address: &str, name: &str, former: Option<u32>) -> String {
     match (address.strip_prefix(name), former) {
         (Some(rest), Some(former)) if !rest.starts_with('@') => {
@@ -158,7 +162,7 @@ fn of_edition(address: &str, name: &str, former: Option<u32>) -> String {
     }
 }
 
-/// The other way round: an address without a number means the first edition.
+/// The inverse of [`of_edition`]. An address without a number refers to the first edition.
 fn today(address: &str, name: &str, former: Option<u32>) -> String {
     let former = former.unwrap_or_default();
     match address.strip_prefix(name) {
@@ -167,7 +171,7 @@ fn today(address: &str, name: &str, former: Option<u32>) -> String {
     }
 }
 
-/// The address of a variant of a lesson; one that names a variant already stays as it is.
+/// Adds a variant number to an address, unless it already has one.
 pub(crate) fn with_variant(text: &str, number: u64) -> Str {
     match Address::parse(text) {
         Some(Address { variant: None, .. }) => {
@@ -178,17 +182,17 @@ pub(crate) fn with_variant(text: &str, number: u64) -> Str {
     }
 }
 
-/// The built-in lesson at an address.
+/// Loads the built-in lesson at `address`, with its translation applied.
 pub fn lesson(address: &str) -> Option<Scenario> {
     let mut lesson = Scenario::parse(&text(address)?).ok()?;
     if let Some(texts) = texts(address) {
-        // A former edition speaks its own language where what is said today does not fit.
+        // An archived edition stays untranslated if the current translation doesn't match it.
         lesson.say(&texts).unwrap_or_default();
     }
     Some(lesson)
 }
 
-/// What it says in the language of its address; none for its own.
+/// Returns the translation file for the language in `address`, or `None` if there is none.
 pub fn texts(address: &str) -> Option<String> {
     let Address { name, edition, language, .. } = Address::parse(address)?;
     let language = language?;
@@ -197,7 +201,7 @@ pub fn texts(address: &str) -> Option<String> {
     lessons::lesson(&then.unwrap_or_else(|| format!("{name}.{language}")))
 }
 
-/// Its file.
+/// Returns the lesson file for `address`, with the variant number prepended if it has one.
 pub fn text(address: &str) -> Option<String> {
     let address = Address::parse(address)?;
     let name = names().find(|name| *name == address.name)?;
@@ -211,14 +215,14 @@ pub fn text(address: &str) -> Option<String> {
     })
 }
 
-/// The cards of all lessons, those of the course first.
+/// Returns the summary cards of all lessons: the course first, then the incidents.
 pub fn cards() -> Vec<LessonCard> {
     let heads = manifest::parse(lessons::cards()).unwrap_or_default();
     let heads: Vec<&Json> = heads.iter().filter_map(|head| head.value.get("metadata")).collect();
     names().filter_map(|name| card(name, &heads)).collect()
 }
 
-/// The card of a lesson, from its own head and those of its texts in other languages.
+/// Builds a lesson's card from the metadata of the lesson and its translations.
 fn card(name: &str, heads: &[&Json]) -> Option<LessonCard> {
     let text = |head: &Json, field: &str| head.get(field).and_then(Json::as_str).map(str::to_owned);
     let own = heads.iter().filter(|head| text(head, "name").as_deref() == Some(name));
@@ -314,7 +318,7 @@ mod tests {
         check("quota", Some(2), "quota@3");
         check("quota~17.de", Some(2), "quota@3~17.de");
         check("quota@1", Some(2), "quota@1");
-        // A link from before there were others means the first one.
+        // A link created before editions existed refers to the first edition.
         assert_eq!(today("quota~17", "quota", Some(1)), "quota@1~17");
         assert_eq!(from_link("self-heal.de", true), "self-heal@0.de");
         assert!(is_address("quota@1~17.de") && !is_address("quota@x"));

@@ -1,4 +1,4 @@
-//! What a step asks for, and whether the cluster is there yet.
+//! Checks: conditions on the cluster that a lesson step or scenario requires.
 
 mod describe;
 mod lack;
@@ -14,105 +14,108 @@ pub use lack::Lack;
 use crate::span::format_span;
 use crate::world::{ChangeKind, World};
 
-/// Something that must come true.
+/// A condition that must become true.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Check {
-    /// What.
+    /// The condition to evaluate.
     pub goal: Goal,
-    /// How long it must stay true.
+    /// How long the condition must stay true.
     pub hold: Duration,
-    /// It is true from the start and has to be so in the end, too.
+    /// Marks an invariant: the condition is true when the step opens and must still be true at the
+    /// end.
     pub keep: bool,
-    /// What to say while it is not, with `{field}` in place of values.
+    /// The message to show while the check fails. `{field}` placeholders are replaced with observed
+    /// values.
     pub why: Option<Str>,
-    /// What is looked for, in words.
+    /// A description that replaces the generated one.
     pub text: Option<Str>,
 }
 
-/// What a check looks at.
+/// The condition of a check.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Goal {
-    /// Objects that have all fields of a pattern.
+    /// Objects that match a pattern exist.
     Expect {
-        /// The pattern, with `apiVersion` and `kind`.
+        /// The fields to match, including `kind` and optionally `apiVersion`.
         object: Json,
-        /// So many of them at least.
+        /// The minimum number of matching objects.
         at_least: u32,
-        /// And so many at most.
+        /// The maximum number of matching objects, if any.
         at_most: Option<u32>,
     },
-    /// Something that happened since the step was opened.
+    /// Objects were created, changed or deleted since the step opened.
     History {
-        /// What happened.
+        /// The type of change.
         event: ChangeKind,
-        /// To which kind of object.
+        /// The kind of the objects.
         kind: Str,
-        /// With which labels; empty for any.
+        /// A label selector. Empty matches every object.
         selector: Str,
-        /// In which namespace.
+        /// The namespace of the objects.
         namespace: Str,
-        /// Under which name.
+        /// The object name, or `None` for any.
         name: Option<Str>,
-        /// How often.
+        /// The minimum number of matching changes.
         at_least: u32,
     },
-    /// Requests that are answered.
+    /// HTTP GET requests return an expected status.
     Request {
-        /// Where to.
+        /// The URL to request.
         url: Str,
-        /// From whom, see [`Ask::from`](crate::Ask::from).
+        /// The client. See [`Ask::from`](crate::Ask::from).
         from: Str,
-        /// For which site, if the URL leads elsewhere; empty for its own.
+        /// The Host header. Empty uses the host in the URL.
         host: Str,
-        /// How many.
+        /// The number of requests to send.
         times: u32,
-        /// Each with this status.
+        /// The status that every response must have.
         status: u16,
-        /// By at least so many pods.
+        /// The minimum number of different Pods that must respond.
         distinct_pods: u32,
     },
-    /// A command line that was run since the step was opened.
+    /// A command was run since the step opened.
     Ran {
-        /// What its words begin with, in this order; others may stand between them.
+        /// Prefixes that words of the command must have, in order. Other words may come in between.
         words: Str,
     },
-    /// A shell script that ends well. It runs on a copy of the cluster.
+    /// A shell script exits with code 0. It runs on a copy of the cluster.
     Script {
-        /// Its lines.
+        /// The script source.
         text: Str,
     },
-    /// A process of the cluster itself.
+    /// A cluster component is running or stopped.
     Component {
-        /// Its name, such as `kube-scheduler`.
+        /// The component name, such as `kube-scheduler`.
         name: Str,
-        /// On which node; empty for any.
+        /// The node it runs on. Empty matches any node.
         node: Str,
-        /// Whether it has to run, or to be off.
+        /// True if the component must be running, false if it must be stopped.
         runs: bool,
     },
 }
 
-/// What a look at the cluster showed.
+/// The result of evaluating a check once.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It is so.
+    /// The condition holds.
     True,
-    /// It is not, and why.
+    /// The condition doesn't hold, with the reason.
     False(String),
 }
 
-/// How far one check is.
+/// The state of one check over time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Progress {
     true_since: Option<Instant>,
-    /// It is true, and has been for as long as it has to.
+    /// Whether the condition has been true for its whole `hold` time.
     pub done: bool,
-    /// Why it is not done.
+    /// Why the check hasn't passed yet.
     pub why: String,
 }
 
 impl Progress {
-    /// Looks at the cluster. To be called on every settled instant, and when a hold ends.
+    /// Evaluates the check and updates the state. Call it whenever the cluster settles, and when
+    /// the hold time ends.
     pub fn look(&mut self, check: &Check, world: &dyn World, opened: Instant) {
         match check.verdict(world, opened) {
             Verdict::False(why) => *self = Progress { true_since: None, done: false, why },
@@ -123,7 +126,7 @@ impl Progress {
                 self.why = match self.done {
                     true => String::new(),
                     false => {
-                        // Whoever waits counts in seconds.
+                        // Round down to 0.1 s for display.
                         let held = Duration::millis(held.as_micros() / 100_000 * 100);
                         let (held, hold) = (format_span(held), format_span(check.hold));
                         t!("check-holding", held, hold)
@@ -133,14 +136,14 @@ impl Progress {
         }
     }
 
-    /// Whether it is true, for however short a time.
+    /// Returns whether the condition is currently true, regardless of the hold time.
     pub fn is_true(&self) -> bool {
         self.true_since.is_some()
     }
 }
 
 impl Check {
-    /// What is looked for, in words.
+    /// Returns a description of the check in the reader's language.
     pub fn describe(&self) -> String {
         match &self.text {
             Some(text) => text.to_string(),
@@ -148,7 +151,7 @@ impl Check {
         }
     }
 
-    /// Looks at the cluster once, whatever was before.
+    /// Evaluates the condition once, ignoring the hold time. `opened` is when the step opened.
     pub fn verdict(&self, world: &dyn World, opened: Instant) -> Verdict {
         let outcome = self.goal.look(world, opened);
         if outcome.holds {

@@ -1,5 +1,5 @@
-//! A class without accounts or a server: each pupil has a variant of the lesson, and hands in a code that holds everything
-//! that was done. Whoever teaches repeats the codes.
+//! Classroom support without accounts or a server. Each student gets a variant of the lesson and
+//! submits a code that contains their whole run. The teacher grades the codes by replaying them.
 
 mod grade;
 mod handin;
@@ -17,7 +17,8 @@ pub use grade::{Grader, Rows};
 pub use handin::HandIn;
 pub use sheet::table;
 
-/// A name as it is shown: one line, without what hides or turns other text, and not too long.
+/// Normalizes a student's name for display: one line of at most 60 characters, without invisible or
+/// bidirectional control characters.
 pub fn plain_name(text: &str) -> String {
     const CHARS_MAX: usize = 60;
     let turns = |c: char| matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}');
@@ -26,7 +27,8 @@ pub fn plain_name(text: &str) -> String {
     words.join(" ").chars().filter(|c| !turns(*c)).take(CHARS_MAX).collect()
 }
 
-/// The lesson of one pupil. Where it has variants, the name draws one, unless the class link names one for all.
+/// Returns the lesson assigned to a student. A hash of the name selects the variant, unless the
+/// class link fixes one for everyone.
 pub fn seat(origin: &Origin, lesson: &Scenario, name: &str) -> Origin {
     let count = lesson.variant.count();
     if count < 2 {

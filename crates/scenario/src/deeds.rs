@@ -1,12 +1,13 @@
-//! What solves a step, as the page does it: command lines run in the terminal, and what is no command has words of its
-//! own, such as `Unplug kube-scheduler`, which prose can use as well.
+//! Turns a step's solution into actions that the page can perform. Commands run in the terminal.
+//! Faults have a text form, such as `Unplug kube-scheduler`, which lesson text also uses with
+//! `{do}`.
 
 use i18n::t;
 use protocol::{Fault as Broken, Key, Remedy, UserAction};
 
 use crate::file::{Fault, TimelineEvent};
 
-/// One thing that somebody does, as the page shows it and does it again.
+/// Converts one solution action into a label and the page action that performs it, if there is one.
 pub fn remedy(what: &TimelineEvent) -> Remedy {
     let text = what.label();
     let deed = match what {
@@ -47,7 +48,8 @@ impl TimelineEvent {
         }
     }
 
-    /// What is done, as a person would say or type it.
+    /// Returns the command line, or the English text form of any other action. Never translated,
+    /// because `{do}` parses it.
     pub fn words(&self) -> String {
         let part = |name: &str, node: &str| match node {
             "" => name.to_owned(),
@@ -77,7 +79,7 @@ impl TimelineEvent {
     }
 }
 
-/// What such words do; none for others.
+/// Parses the text form of a fault action. Returns `None` if it is unknown.
 pub(crate) fn fault(words: &str) -> Option<Broken> {
     let after = |verb: &str| words.strip_prefix(verb).filter(|rest| !rest.is_empty());
     let node = |name: &str| format!("node/{name}");

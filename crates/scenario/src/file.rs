@@ -1,4 +1,4 @@
-//! The file of a scenario or a lesson.
+//! The scenario and lesson file format.
 
 mod checks;
 mod lesson;
@@ -23,68 +23,68 @@ pub(crate) use spec::{PROXY_DELAY_MAX, REPLICAS_MAX, bare_text, groups_of};
 pub use timeline::{Event, Fault, TimelineEvent};
 pub use variants::Variant;
 
-/// Whether a file has steps.
+/// The `kind` field of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// It has steps to follow.
+    /// A scenario with steps for a learner to complete.
     Lesson,
-    /// It is a place to start from.
+    /// A starting state, without steps.
     Scenario,
 }
 
-/// Everything that a run starts from.
+/// A parsed scenario or lesson file: everything needed to start a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
-    /// Lesson or scenario.
+    /// Whether this is a lesson or a plain scenario.
     pub kind: Kind,
-    /// Its name in links: lower-case words with dashes.
+    /// The name used in links: lowercase letters, digits and dashes.
     pub name: Str,
-    /// What people read.
+    /// The display title.
     pub title: Str,
-    /// How long it takes.
+    /// The estimated time to complete the lesson.
     pub minutes: u32,
-    /// What it is about.
+    /// The Kubernetes concepts that the lesson covers.
     pub concepts: Vec<Str>,
-    /// The cluster before anything is applied.
+    /// The cluster configuration.
     pub cluster: ClusterSpec,
-    /// Where chance comes from.
+    /// The random seed.
     pub seed: u64,
-    /// How long the cluster has run when somebody sees it first.
+    /// How long the cluster runs before it is first shown.
     pub opens: Duration,
-    /// What was drawn for the names in braces.
+    /// The values selected for the `{name}` placeholders.
     pub variant: Variant,
-    /// Images that the catalogue does not know.
+    /// Container images in addition to the built-in ones.
     pub images: Vec<Image>,
-    /// What there is outside of the cluster, beside the usual world.
+    /// Hosts outside the cluster, in addition to the default ones.
     pub outside: Vec<Host>,
-    /// What is applied at the start, as written.
+    /// The manifests to apply at the start, verbatim.
     pub manifests: Str,
-    /// What happens by itself.
+    /// Actions that run automatically at fixed times.
     pub timeline: Vec<Event>,
-    /// What is shown first.
+    /// The diagram to show first.
     pub view: Option<ViewSpec>,
-    /// What a lesson asks for; empty for a scenario.
+    /// The lesson steps. Empty for a scenario.
     pub steps: Vec<Step>,
-    /// What to try when the lesson is done, in Markdown; empty for nothing.
+    /// Markdown that suggests what to try after the lesson. May be empty.
     pub next: Str,
-    /// What must be true at the end of a headless run.
+    /// Checks that must pass at the end of a headless run.
     pub checks: Vec<Check>,
 }
 
 const KINDS: &[(&str, Kind)] = &[("Lesson", Kind::Lesson), ("Scenario", Kind::Scenario)];
 
-/// Long enough for the cluster to run and for pods to start.
+/// The default for `opens`: long enough for the cluster to come up and Pods to start.
 const OPENS: Duration = Duration::secs(20);
-/// Nobody waits for longer until a lesson opens.
+/// The upper limit for `opens`.
 const OPENS_MAX: Duration = Duration::secs(3_600);
 
 impl Scenario {
-    /// Reads a file; the error names every line that is wrong.
+    /// Parses a file. The error lists every problem with its position.
     pub fn parse(text: &str) -> Result<Scenario, Invalid> {
         Scenario::read(text, None)
     }
 
-    /// The same with another variant than the file says.
+    /// Parses a file with variant `number` instead of the one that the file selects.
     pub fn parse_variant(text: &str, number: u64) -> Result<Scenario, Invalid> {
         Scenario::read(text, Some(number))
     }
@@ -98,7 +98,7 @@ impl Scenario {
         reader.finish(scenario).map_err(|invalid| paste::explain(text, invalid))
     }
 
-    /// The bare scenario: a cluster and a seed.
+    /// Creates a scenario with only a cluster, a seed and manifests.
     pub fn bare(cluster: ClusterSpec, seed: u64, manifests: Str) -> Scenario {
         Scenario {
             kind: Kind::Scenario,
@@ -122,7 +122,7 @@ impl Scenario {
     }
 }
 
-/// The one document of a file, which is an object.
+/// Parses YAML that must be a single mapping. `what` names the file type in errors.
 fn single(text: &str, what: &str) -> Result<Document, Invalid> {
     let one = |position, message: String| Invalid(vec![Problem { position, message }]);
     let mut documents =
@@ -192,7 +192,7 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
     Some(scenario)
 }
 
-/// Complains about manifests that cannot be read, at the line of the file.
+/// Reports a syntax error in the embedded manifests, with its line number in the outer file.
 fn check_manifests(root: &Fields<'_>, manifests: &Str, document: &Document) {
     let Err(error) = manifest::parse(manifests) else { return };
     let Problem { position, message } = paste::syntax_error(manifests, &error);
@@ -221,7 +221,7 @@ fn head(fields: Fields<'_>) -> Option<Head> {
     Some((name.clone(), title.unwrap_or(name), minutes, concepts))
 }
 
-/// Whether a text can be a name in links.
+/// Returns whether `text` is a valid scenario name.
 pub(crate) fn is_name(text: &str) -> bool {
     let fine = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
     !text.is_empty() && text.len() <= 63 && text.bytes().all(fine)

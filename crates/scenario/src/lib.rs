@@ -1,12 +1,14 @@
-//! Scenario and lesson files, checks, share links.
+//! Scenario and lesson files, checks and share links.
 //!
-//! A [`Scenario`] is everything a run starts from: a cluster, a seed, image behaviours, manifests
-//! byte for byte, and a timeline. A lesson adds steps with prose and [`Check`]s. A [`Share`] is a
-//! scenario's inputs plus what was done since, small enough for a link, and [`copy`] makes a scenario of a real cluster.
+//! A [`Scenario`] defines how a run starts: a cluster, a seed, image behaviors, manifests and a
+//! timeline. A lesson adds steps with text and [`Check`]s. A [`Share`] holds a scenario and the
+//! user's actions, compact enough for a link. [`copy`] creates a scenario from the objects of a
+//! real cluster.
 //!
-//! A [`Script`] is a page of prose, commands and what they print: a story about a cluster, and a test of it.
+//! A [`Script`] is a Markdown file of commands and their expected output, which serves as both
+//! documentation and a test.
 //!
-//! Checks look at a [`World`] and never change it: whoever owns a cluster lends it as one.
+//! Checks read the cluster through the [`World`] trait and never modify it.
 
 mod bind;
 pub mod catalogue;

@@ -1,14 +1,14 @@
-//! Share links: a scenario's inputs and what was done since, in the fragment of an address.
+//! Share links, which store a scenario and the user's actions in a URL fragment.
 //!
-//! `#1<length>.<payload>.<checksum>`: the version, the number of characters of the payload, the
-//! payload (fields, deflated against a preset dictionary, base64url) and a checksum of all before it.
-//! Nothing of it is state: who opens the link replays it.
+//! The format is `#1<length>.<payload>.<checksum>`: the version, the payload's length in
+//! characters, the payload (tagged fields, deflated with a preset dictionary, in base64url) and a
+//! checksum of everything before it. A link holds no cluster state. Opening it replays the actions.
 //!
-//! `#lesson/<name>/<step>` is the short form of a built-in lesson.
+//! `#lesson/<name>/<step>` is the short form for a built-in lesson.
 //!
-//! The same text is the short code of what somebody has done: an answer, or what a class hands in. To make one, fill a
-//! [`Share`] and call [`Share::to_fragment`]; [`parse_fragment`] reads it back, with or without its `#`. Its `by` says who
-//! did it, and [`Share::done_since`] what.
+//! Answers to questions and student submissions use the same encoding. To create one, fill in a
+//! [`Share`] and call [`Share::to_fragment`]. [`parse_fragment`] reads it back, with or without the
+//! `#`. The `by` field names the author, and [`Share::done_since`] returns their actions.
 
 mod fields;
 mod squeeze;
@@ -27,83 +27,85 @@ use crate::session::LessonProgress;
 
 pub use talk::Talk;
 
-/// The longest link that is looked at, in characters. Longer ones travel as files.
+/// Maximum length of a link, in characters. Longer runs must be shared as files.
 pub const LINK_CHARS_MAX: usize = 200_000;
 
-/// The most that a link may unpack to, in bytes.
+/// Maximum size of a decompressed payload, in bytes.
 pub const UNPACKED_BYTES_MAX: usize = 1 << 20;
 
-/// The longest run that is repeated for a link.
+/// Maximum virtual time that a link replays.
 const RUN_MAX: Duration = Duration::secs(24 * 3_600);
 
 const VERSION: char = '1';
 pub(crate) const CHECKSUM_CHARS: usize = 6;
 
-/// What a fragment says.
+/// A parsed URL fragment.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Fragment {
-    /// Nothing: the address has none.
+    /// The fragment is empty.
     Nothing,
-    /// A built-in lesson and its step, counted from 1.
+    /// A step of a built-in lesson.
     Lesson {
-        /// The address of the lesson, which exists; see [`catalogue`].
+        /// The address of an existing lesson. See [`catalogue`].
         address: Str,
-        /// The step, which exists.
+        /// The number of an existing step, starting at 1.
         step: usize,
     },
     /// A share link.
     Share(Box<Share>),
 }
 
-/// What a link carries.
+/// The contents of a share link.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Share {
-    /// Where it starts.
+    /// The scenario that the run starts from.
     pub origin: Origin,
-    /// What was done since, as `cluster::write_log` writes it.
+    /// The user's commands, in the format of `cluster::write_log`.
     pub log: Str,
-    /// The moment it is about, since the start; none for the start itself.
+    /// The virtual time to open the run at, or `None` for the start.
     pub moment: Option<Duration>,
-    /// What is shown.
+    /// The diagram to show.
     pub view: Option<ViewSpec>,
-    /// The open step of a lesson, counted from 1.
+    /// The current lesson step, starting at 1.
     pub step: Option<u32>,
-    /// Since when that step is open; none for the start.
+    /// The virtual time at which that step opened, or `None` for the start.
     pub opened: Option<Duration>,
-    /// The trace hash at that moment: who opens the link can tell whether the run is the same.
+    /// The trace hash at `moment`, used to verify that a replay matches the original run.
     pub trace: Option<u64>,
-    /// The places of the made-up names in the log, see [`places`](crate::places()).
+    /// The creation order of the generated names in the log. See [`places`](crate::places()).
     pub places: Vec<u32>,
-    /// A question about that moment, or the answer to one.
+    /// A question about this moment, and its answer if there is one.
     pub talk: Option<Talk>,
-    /// Who did it; empty where nobody says.
+    /// The author's name. May be empty.
     pub by: Str,
-    /// Where they stand in the open step. A link for others leaves it out, and so gives no answer away.
+    /// Progress in the current step. Links meant for other people omit it, so that they don't
+    /// reveal answers.
     pub standing: Option<LessonProgress>,
-    /// The lesson that they record, see [`Recorder::keep`](crate::Recorder::keep); empty where there is none.
+    /// The state of a lesson being recorded, from [`Recorder::keep`](crate::Recorder::keep). Empty
+    /// if there is none.
     pub recording: Str,
 }
 
-/// Where a shared run starts.
+/// The scenario that a shared run starts from.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Origin {
-    /// From a built-in lesson, by its address.
+    /// A built-in lesson, by address.
     Lesson(Str),
-    /// From a scenario or lesson file, byte for byte.
+    /// The verbatim text of a scenario or lesson file.
     File(Str),
-    /// From a cluster and manifests, byte for byte.
+    /// A cluster configuration and manifests, without a file.
     Bare {
-        /// The cluster.
+        /// The cluster configuration.
         cluster: ClusterSpec,
-        /// Where chance comes from.
+        /// The random seed.
         seed: u64,
-        /// What is applied at the start.
+        /// The manifests to apply at the start, verbatim.
         manifests: Str,
     },
 }
 
 impl Origin {
-    /// The scenario file that starts the same run.
+    /// Returns a scenario file that starts the same run.
     pub fn file(&self) -> String {
         match self {
             Origin::Lesson(address) => catalogue::text(address).unwrap_or_default(),
@@ -118,73 +120,73 @@ impl Origin {
 /// Why a link cannot be opened.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum LinkError {
-    /// The fragment is something else.
+    /// The fragment isn't an Orrery link.
     #[error("{}", t!("link-error-not-a-link"))]
     NotALink,
-    /// It comes from a newer program.
+    /// The link uses an unsupported format version.
     #[error("{}", t!("link-error-version", version = .0))]
     Version(char),
-    /// Its end is missing.
+    /// The link is truncated.
     #[error("{}", t!("link-error-truncated", arrived = .arrived, expected = .expected))]
     Cut {
-        /// Characters that are there.
+        /// The actual length, in characters.
         arrived: usize,
-        /// Characters that it had.
+        /// The length that the link's header implies.
         expected: usize,
     },
-    /// Something in it was changed.
+    /// The framing or the checksum is wrong.
     #[error("{}", t!("link-error-checksum"))]
     Damaged,
-    /// It asks for too much.
+    /// The link exceeds a limit or has invalid contents, for the given reason.
     #[error("{}", t!("link-error-invalid", reason = .0))]
     Refused(String),
-    /// It names a lesson that is not there.
+    /// The link refers to an unknown lesson.
     #[error("{}", unknown_lesson(.name, .hint))]
     NoLesson {
-        /// The name.
+        /// The lesson name in the link.
         name: String,
-        /// A better one.
+        /// The closest known name, or empty if none is close.
         hint: String,
     },
-    /// Its scenario file is wrong.
+    /// The scenario file in the link is invalid.
     #[error("{}", t!("link-error-scenario", reason = .0))]
     Invalid(#[from] Invalid),
 }
 
-/// Why what a link holds is not repeated.
+/// Why the run in a link can't be replayed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unrepeatable {
-    /// Its log cannot be read.
+    /// The command log can't be parsed.
     #[error("{}", t!("replay-error-log", reason = .0))]
     Damaged(String),
-    /// It holds a command that is there for tests of crashes.
+    /// The log contains the `panic` command, which exists only to test crash handling.
     #[error("{}", t!("replay-error-crash"))]
     Stops,
-    /// Nobody waits for its end.
+    /// The run is longer than 24 hours of virtual time.
     #[error("{}", t!("replay-error-too-long"))]
     Long,
-    /// No run writes its log so.
+    /// The log entries aren't sorted by time.
     #[error("{}", t!("replay-error-order"))]
     Disordered,
 }
 
-/// How a link of some length travels.
+/// A rating of how reliably a link of a given length can be shared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Meter {
-    /// Anywhere, also as a QR code.
+    /// Works everywhere, including QR codes.
     Green,
-    /// Through most programs.
+    /// Works in most applications.
     Amber,
-    /// Some programs cut it.
+    /// Some applications truncate it.
     Red,
-    /// Many programs cut it.
+    /// Many applications truncate it.
     Long,
-    /// Only as a file.
+    /// Too long for a link, so it must be shared as a file.
     File,
 }
 
 impl Meter {
-    /// For a link with so many characters.
+    /// Rates a link that is `chars` characters long.
     pub fn of(chars: usize) -> Meter {
         match chars {
             0..=300 => Meter::Green,
@@ -197,7 +199,7 @@ impl Meter {
 }
 
 impl Share {
-    /// A link to a start at which nothing was done.
+    /// Creates a share for the start of a run, with no actions.
     pub fn new(origin: Origin) -> Share {
         Share {
             origin,
@@ -215,7 +217,8 @@ impl Share {
         }
     }
 
-    /// The short form of a link to a built-in lesson; none where there is more to say.
+    /// Returns the short `#lesson/…` form, or `None` if the share holds more than a built-in lesson
+    /// and a step.
     pub fn short(&self) -> Option<String> {
         let Origin::Lesson(address) = &self.origin else { return None };
         let plain = Share { step: self.step, ..Share::new(self.origin.clone()) };
@@ -223,14 +226,14 @@ impl Share {
         (*self == plain).then(|| format!("#lesson/{address}{}", step.unwrap_or_default()))
     }
 
-    /// The fragment, with its `#`.
+    /// Encodes the share as a URL fragment, including the `#`.
     pub fn to_fragment(&self) -> String {
         let payload = URL_SAFE_NO_PAD.encode(squeeze::pack(&fields::write(self)));
         let body = format!("{VERSION}{}.{payload}", payload.len());
         format!("#{body}.{}", checksum(&body))
     }
 
-    /// What was done, to be repeated, and the moment at which that ends.
+    /// Returns the commands to replay and the time at which the replay ends.
     pub fn run(&self) -> Result<(Vec<Entry>, Instant), Unrepeatable> {
         let log = read_log(&self.log).map_err(|why| Unrepeatable::Damaged(why.to_string()))?;
         if log.iter().any(|entry| matches!(entry.command, Command::Panic(_))) {
@@ -247,7 +250,7 @@ impl Share {
         Ok((log, end))
     }
 
-    /// The scenario it starts from.
+    /// Loads the scenario that the run starts from.
     pub fn scenario(&self) -> Result<Scenario, LinkError> {
         match &self.origin {
             Origin::Lesson(address) => catalogue::lesson(address).ok_or_else(|| no_lesson(address)),
@@ -259,8 +262,8 @@ impl Share {
     }
 }
 
-/// Reads a fragment, with or without its `#`. The work is bounded by [`LINK_CHARS_MAX`] and
-/// [`UNPACKED_BYTES_MAX`] whatever the text is.
+/// Parses a fragment, with or without the `#`. For any input, the work is bounded by
+/// [`LINK_CHARS_MAX`] and [`UNPACKED_BYTES_MAX`].
 pub fn parse_fragment(text: &str) -> Result<Fragment, LinkError> {
     let text = text.trim();
     let text = text.strip_prefix('#').unwrap_or(text);
@@ -277,7 +280,8 @@ pub fn parse_fragment(text: &str) -> Result<Fragment, LinkError> {
     }
 }
 
-/// A link without what a sentence or a program put behind it: a full stop, a bracket, a quote as a browser writes it.
+/// Strips trailing punctuation that was copied with a link, such as a period, a bracket or a
+/// percent-encoded quote.
 fn without_marks(mut text: &str) -> &str {
     loop {
         text = text.trim_end_matches(|c: char| !c.is_ascii_alphanumeric() && !"-_/".contains(c));
@@ -356,12 +360,12 @@ fn share(text: &str) -> Result<Share, LinkError> {
     Ok(share)
 }
 
-/// Six characters that change when any other does: CRC-32 in base64url.
+/// Returns the six-character checksum of `text`: its CRC-32 in base64url.
 pub(crate) fn checksum(text: &str) -> String {
     URL_SAFE_NO_PAD.encode(crc32(text.as_bytes()).to_be_bytes())
 }
 
-/// CRC-32, as zip files have it.
+/// Computes the CRC-32 used by zip files.
 fn crc32(bytes: &[u8]) -> u32 {
     !bytes.iter().fold(!0u32, |crc, byte| {
         (0..8).fold(crc ^ u32::from(*byte), |crc, _| {

@@ -1,8 +1,9 @@
-//! Names that a cluster makes up, such as `web-7d876db474-x5tc4`, in what people did to it.
+//! Maps generated object names, such as `web-7d876db474-x5tc4`, from a recorded run to its replay.
 //!
-//! Another version of the model may call the same pod otherwise. So a link keeps the place of each such name, the third pod
-//! of `web`, and who opens it there finds who has this place now. A link from before places were kept names its pods in
-//! some order: they are taken in the order in which they were made.
+//! Another version of the simulator may give the same Pod a different name. So a link stores each
+//! name's position in creation order ("the third Pod of `web`"), and a replay substitutes the
+//! object at that position. For older links without positions, names are assigned to objects in
+//! creation order.
 
 use api::apps::v1::ReplicaSet;
 use api::core::v1::Pod;
@@ -10,20 +11,21 @@ use api::{Key, Kind as _};
 use base::{BTreeMap, Duration, Instant, Str};
 use cluster::{Cluster, Entry, read_log, write_log};
 
-/// The letters of made-up names, as Kubernetes has them.
+/// The alphabet that Kubernetes uses for generated names.
 const LETTERS: &str = "bcdfghjklmnpqrstvwxz2456789";
-/// A pod ends with so many of them.
+/// Length of the random suffix of a Pod name.
 const SUFFIX: usize = 5;
-/// And a ReplicaSet with a number in the same letters, of so many digits.
+/// Possible lengths of the template hash in a ReplicaSet name.
 const HASH: std::ops::RangeInclusive<usize> = 6..=10;
 
-/// A cluster writes its first objects within so much time.
+/// A new cluster writes its first objects within this time.
 const BEGINNING: Duration = Duration::secs(1);
 
-/// What a made-up name says: the kind of the object, and who owns it.
+/// The kind and the owner's name that a generated name implies.
 pub(crate) type Role<'a> = (&'static str, &'a str);
 
-/// `web` owns the pod `web-7d876db474-x5tc4` and the ReplicaSet `web-7d876db474`. None for names that somebody chose.
+/// Derives the kind and owner from a generated name: `web` owns the Pod `web-7d876db474-x5tc4` and
+/// the ReplicaSet `web-7d876db474`. Returns `None` for names that don't look generated.
 pub(crate) fn role(name: &str) -> Option<Role<'_>> {
     let (rest, end) = name.rsplit_once('-')?;
     if end.len() == SUFFIX && is_made_up(end) {
@@ -41,7 +43,7 @@ fn without_hash(name: &str) -> Option<&str> {
     (HASH.contains(&hash.len()) && is_made_up(hash)).then_some(rest)
 }
 
-/// The made-up names in a text, each once, in the order in which it names them.
+/// Returns the distinct generated names in `text`, in order of appearance.
 pub(crate) fn made_up(text: &str) -> Vec<&str> {
     let mut found = Vec::new();
     for word in text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '.') {
@@ -52,7 +54,7 @@ pub(crate) fn made_up(text: &str) -> Vec<&str> {
     found
 }
 
-/// A text with another word in place of one. Longer words that hold it stay.
+/// Replaces `old` with `new` wherever it is a whole word.
 fn with_word(text: &str, old: &str, new: &str) -> String {
     let goes_on = |c: char| c.is_ascii_alphanumeric() || c == '-';
     let (mut out, mut rest) = (String::new(), text);
@@ -65,7 +67,7 @@ fn with_word(text: &str, old: &str, new: &str) -> String {
     out + rest
 }
 
-/// Everybody who ever had a role in a run, in the order in which they were made.
+/// Every object with a generated name in a run, grouped by kind and owner, in creation order.
 struct NameMap<'a>(BTreeMap<(&'static str, Str), Vec<&'a Key>>);
 
 impl<'a> NameMap<'a> {
@@ -83,19 +85,20 @@ impl<'a> NameMap<'a> {
         NameMap(all)
     }
 
-    /// Those with the role that a name tells.
+    /// Returns the objects with the same kind and owner as `name`.
     fn like(&self, name: &str) -> &[&'a Key] {
         let known = role(name).and_then(|(kind, owner)| self.0.get(&(kind, owner.into())));
         known.map(Vec::as_slice).unwrap_or_default()
     }
 }
 
-/// The places of the made-up names in a log, counted from 1, in the order in which it names them; 0 for a name that the
-/// cluster never had. Empty where there is none to keep.
+/// Returns the one-based creation position of each generated name in `log`, in order of appearance,
+/// or 0 for a name that never existed. The result is empty if there are no such names or positions
+/// can't be determined.
 pub fn places(log: &[Entry], cluster: &Cluster) -> Vec<u32> {
     let text = write_log(log);
     let names = made_up(&text);
-    // Of a long run the first writes are forgotten, and nobody can count from them.
+    // A long run drops its oldest writes, and positions can't be counted without them.
     let first = cluster.server().writes().last().map(|write| write.time);
     let is_whole = first.is_some_and(|first| first <= Instant::START + BEGINNING);
     if names.is_empty() || !is_whole {
@@ -106,24 +109,24 @@ pub fn places(log: &[Entry], cluster: &Cluster) -> Vec<u32> {
     names.into_iter().map(|name| place(name).map_or(0, |at| at as u32 + 1)).collect()
 }
 
-/// Finds who is meant by the made-up names of a log that is repeated.
+/// Resolves the generated names in a log during replay.
 #[derive(Clone, Debug, Default)]
 pub struct Names {
-    /// The place of each, where the link keeps it.
+    /// The creation position of each name, if the link stores it.
     places: BTreeMap<Str, u32>,
-    /// Who is meant, for those that were looked for.
+    /// The names resolved so far, from recorded name to current name.
     found: BTreeMap<Str, Str>,
 }
 
 impl Names {
-    /// For a log and the places that were kept with it.
+    /// Creates a resolver from a log and the positions stored with it.
     pub fn new(log: &str, places: &[u32]) -> Names {
         let names = made_up(log).into_iter().map(Str::from);
         Names { places: names.zip(places.iter().copied()).collect(), found: BTreeMap::new() }
     }
 
-    /// Puts the names of today into a command that is about to be repeated. Without a place, a name that this run has had
-    /// means itself.
+    /// Rewrites the generated names in a command before it is replayed. A name without a stored
+    /// position stays unchanged if it also occurs in this run.
     pub fn put(&mut self, entry: &mut Entry, cluster: &Cluster) {
         let text = write_log(std::slice::from_ref(entry));
         let names = made_up(&text);
@@ -144,7 +147,8 @@ impl Names {
         }
     }
 
-    /// What somebody is called now, of all with that role; none where a name means itself, or nobody.
+    /// Returns the current name for `name` among the candidates in `all`, or `None` if it should
+    /// stay unchanged.
     fn now(&mut self, name: &str, all: &[&Key], cluster: &Cluster) -> Option<Str> {
         if let Some(found) = self.found.get(name) {
             return Some(found.clone());
@@ -190,7 +194,7 @@ mod tests {
         assert_eq!(with_word("a pod/web-a,web-a-b web-a", "web-a", "x"), "a pod/x,web-a-b x");
     }
 
-    /// A cluster with three pods of `web`, and what they are called.
+    /// Returns a cluster with three `web` Pods, and their names.
     fn web(seed: u64) -> (Cluster, Vec<Str>) {
         let mut cluster = Cluster::new(Config { seed, ..Config::default() });
         let line = "kubectl create deployment web --image=nginx --replicas=3";

@@ -1,4 +1,4 @@
-//! A headless run of a scenario from start to end.
+//! Runs a scenario headless from start to end.
 
 use api::json::Json;
 use api::wire::WatchSpec;
@@ -8,34 +8,35 @@ use cluster::{Cluster, Entry};
 use crate::check::Progress;
 use crate::{History, Looking, Scenario, format_span};
 
-/// What came of a run.
+/// The result of a headless run.
 #[derive(Clone, Debug)]
 pub struct Outcome {
-    /// All objects but Events and Leases, as the API serves them, ordered by kind, namespace and name.
+    /// All objects except Events and Leases, as the API serves them, ordered by kind, namespace and
+    /// name.
     pub objects: Vec<Json>,
-    /// `kubectl get all` in all namespaces.
+    /// The output of `kubectl get all -A`.
     pub table: String,
-    /// Equal for runs that made the same writes at the same times.
+    /// The trace hash, which is equal for runs that made the same writes at the same times.
     pub trace: u64,
-    /// How far it went, since the start.
+    /// The virtual time at which the run ended, formatted as a duration.
     pub at: String,
-    /// The checks of the scenario that were not true in the end, and why.
+    /// The scenario's checks that failed at the end, each with its reason.
     pub failed: Vec<String>,
 }
 
-/// How often checks are looked at.
+/// The interval between check evaluations.
 const LOOK_EVERY: Duration = Duration::millis(200);
-/// Kinds that come and go by themselves.
+/// Kinds that change constantly, even in an idle cluster.
 const RESTLESS: &[&str] = &["Event", "Lease"];
 
-/// Whether a kind comes and goes by itself.
+/// Returns whether objects of `kind` change constantly, even in an idle cluster.
 pub(crate) fn is_restless(kind: &str) -> bool {
     RESTLESS.contains(&kind)
 }
 
-/// Runs a scenario for a span of virtual time, repeating the inputs of `log`.
+/// Runs a scenario for `until` of virtual time, replaying the commands in `log`.
 ///
-/// The error says why its manifests were refused.
+/// Fails if the manifests are rejected.
 pub fn run(scenario: &Scenario, log: &[Entry], until: Duration) -> Result<Outcome, String> {
     let (mut cluster, mut follower) = Follower::start(scenario)?;
     let end = Instant::START + until;
@@ -65,16 +66,16 @@ pub fn run(scenario: &Scenario, log: &[Entry], until: Duration) -> Result<Outcom
     })
 }
 
-/// Follows all kinds for the history that checks ask for.
+/// Watches every kind except Events and Leases, to build the [`History`] that checks read.
 #[derive(Clone, Debug)]
 pub struct Follower {
     watches: Vec<apiserver::WatchId>,
-    /// What was seen so far.
+    /// The changes recorded so far.
     pub history: History,
 }
 
 impl Follower {
-    /// Starts the cluster of a scenario, and follows it from there. The error says why its manifests were refused.
+    /// Starts a scenario's cluster and begins watching it. Fails if the manifests are rejected.
     pub fn start(scenario: &Scenario) -> Result<(Cluster, Follower), String> {
         let mut cluster = Cluster::new(scenario.config());
         cluster.apply_start(&scenario.manifests)?;
@@ -82,14 +83,14 @@ impl Follower {
         Ok((cluster, follower))
     }
 
-    /// Begins to follow; what is there already counts as added at the start.
+    /// Starts watching. Existing objects are recorded as added.
     pub fn new(cluster: &mut Cluster) -> Follower {
         let kinds = api::KINDS.iter().filter(|kind| !is_restless(kind.kind));
         let watches = kinds.filter_map(|kind| cluster.watch(WatchSpec::all(kind))).collect();
         Follower { watches, history: History::default() }
     }
 
-    /// Takes note of what happened since the last call.
+    /// Records the changes since the last call.
     pub fn follow(&mut self, cluster: &mut Cluster) {
         let now = cluster.now();
         let mut events = Vec::new();
@@ -103,11 +104,11 @@ impl Follower {
     }
 }
 
-/// Everything in a cluster but what comes and goes by itself.
+/// Lists all objects except Events and Leases.
 pub(crate) fn objects(cluster: &Cluster) -> Vec<Json> {
     let mut objects = Vec::new();
     for kind in api::KINDS.iter().filter(|kind| !is_restless(kind.kind)) {
-        // Kinds served in several versions are listed in the one they are stored in.
+        // List a kind that has several versions only in its storage version.
         if apiserver::registry::of(kind).is_none_or(|row| row.stored.is_some()) {
             continue;
         }
@@ -127,7 +128,7 @@ fn table(cluster: &mut Cluster) -> String {
             table.push_str(&output.text);
             ended |= output.session == number && output.done.is_some();
         }
-        // It waits where nobody leads the members of etcd.
+        // The command blocks while etcd has no leader.
         if ended || !cluster.step_before(Instant(i64::MAX)) {
             return table;
         }

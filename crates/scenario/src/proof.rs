@@ -1,5 +1,5 @@
-//! Proves a lesson: that it can be done as it says, at each speed, that nothing is done by itself, and that those who go
-//! astray are told so.
+//! Validates a lesson by playing it: the solutions must work at every clock speed, no step may pass
+//! without action, and each wrong solution must trigger its hint.
 
 mod learner;
 mod way;
@@ -19,38 +19,38 @@ use learner::{Learner, Pace};
 
 pub use way::{Way, way_to};
 
-/// Nobody solves a step by waiting for so long.
+/// How long to wait to confirm that a step doesn't pass without action.
 const WAIT: Duration = Duration::secs(300);
-/// Hints that come later are never read.
+/// The longest allowed hint delay. Learners won't see later hints.
 const HINT_MAX: Duration = Duration::secs(900);
-/// Until what a step left behind has come to rest.
+/// How long to let the cluster settle after a step.
 const SETTLE: Duration = Duration::secs(60);
-/// Within so much time a wrong way has led to its hint.
+/// How long a wrong solution may take to trigger its hint.
 const ASTRAY: Duration = Duration::secs(180);
-/// Of a lesson with more variants so many are tried, or as many as it takes to see each value once.
+/// How many variants to test. More are tested if that's needed to cover every value once.
 const VARIANTS: u64 = 6;
 
-/// What was found out about a lesson.
+/// The result of validating a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Proof {
-    /// How many steps it has.
+    /// The number of steps.
     pub steps: usize,
-    /// How many hints.
+    /// The number of hints.
     pub hints: usize,
-    /// How many wrong ways were tried.
+    /// The number of wrong solutions tested.
     pub wrong: usize,
-    /// How many variants were tried; 0 for a lesson without.
+    /// The number of variants tested, or 0 if the lesson has none.
     pub variants: u64,
-    /// What is wrong with it; nothing where it is proven.
+    /// The problems found. Empty if the lesson is valid.
     pub flaws: Vec<Flaw>,
 }
 
-/// Something wrong with a lesson.
+/// A problem found by validation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flaw {
-    /// The step; empty for the lesson as a whole.
+    /// The step name, or empty for the lesson as a whole.
     pub step: Str,
-    /// What is wrong.
+    /// A description of the problem.
     pub what: String,
 }
 
@@ -63,14 +63,14 @@ impl fmt::Display for Flaw {
     }
 }
 
-/// Proves the lesson of a file. The error says why it cannot be read.
+/// Validates a lesson file. Fails if the file can't be parsed.
 pub fn prove(text: &str) -> Result<Proof, Invalid> {
     let lesson = Rc::new(Scenario::parse(text)?);
     let variants = lesson.variant.sample(VARIANTS);
     let count = |of: fn(&Step) -> usize| lesson.steps.iter().map(of).sum();
     let mut flaws: Vec<Flaw> = lesson.steps.iter().flat_map(unfinished).collect();
     flaws.extend(walk(&lesson, Pace::USUAL, true));
-    // A lesson that cannot be done at one speed is not looked at with others.
+    // Only try other speeds and variants if the lesson works at normal speed.
     if flaws.is_empty() {
         flaws.extend([Pace::SLOW, Pace::FAST].into_iter().flat_map(|p| walk(&lesson, p, false)));
         for number in variants.iter().skip(1) {
@@ -90,7 +90,7 @@ pub fn prove(text: &str) -> Result<Proof, Invalid> {
     })
 }
 
-/// What a step lacks, without a look at the cluster.
+/// Returns the problems in a step that can be found without running it.
 fn unfinished(step: &Step) -> Vec<Flaw> {
     let late = step.hints.iter().any(|hint| hint.after > HINT_MAX);
     let fails = step.wrong.iter().any(|wrong| wrong.leads == Leads::Failed);
@@ -109,7 +109,7 @@ fn unfinished(step: &Step) -> Vec<Flaw> {
     lacks.map(|(_, what)| Flaw { step: step.name.clone(), what }).collect()
 }
 
-/// Goes through a lesson as it says; `closely` also looks at what happens to those who do not.
+/// Plays the lesson's solutions. With `closely`, also tests waiting, wrong solutions and hints.
 fn walk(lesson: &Rc<Scenario>, pace: Pace, closely: bool) -> Vec<Flaw> {
     let mut flaws = Vec::new();
     let mut learner = match Learner::sit_down(lesson, pace) {
@@ -156,7 +156,7 @@ fn walk(lesson: &Rc<Scenario>, pace: Pace, closely: bool) -> Vec<Flaw> {
     flaws
 }
 
-/// The checks that are true when the step opens, though they should not be; and the other way round.
+/// Reports checks that already pass when the step opens, and `keep` checks that don't.
 fn already(learner: &Learner, step: &Step) -> Vec<String> {
     let told = step.checks.iter().filter_map(|check| {
         let is_true = learner.verdict(check) == Verdict::True;
@@ -172,7 +172,7 @@ fn already(learner: &Learner, step: &Step) -> Vec<String> {
     told.collect()
 }
 
-/// What happens to somebody who does nothing but answer the question.
+/// Reports a step that passes or fails when the learner only answers the quiz and waits.
 fn wait(learner: &Learner, step: &Step, seen: &mut BTreeSet<usize>) -> Vec<String> {
     let mut learner = learner.clone();
     learner.answer(step);
@@ -187,7 +187,7 @@ fn wait(learner: &Learner, step: &Step, seen: &mut BTreeSet<usize>) -> Vec<Strin
         .collect()
 }
 
-/// What happens to those who take the wrong ways.
+/// Runs each wrong solution, and reports those that don't trigger their hint or failure.
 fn stray(learner: &Learner, step: &Step, seen: &mut BTreeSet<usize>) -> Vec<String> {
     let mut flaws = Vec::new();
     for wrong in &step.wrong {

@@ -1,4 +1,4 @@
-//! Reads fields of a file with a place for every complaint.
+//! Typed access to the fields of a YAML file, collecting every error with its position.
 
 use std::cell::RefCell;
 use std::fmt;
@@ -9,12 +9,12 @@ use manifest::{Document, Position};
 
 use crate::span::parse_span;
 
-/// One thing wrong with a file.
+/// One error in a file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Problem {
-    /// Where.
+    /// The line and column, if known.
     pub position: Option<Position>,
-    /// What.
+    /// The error message.
     pub message: String,
 }
 
@@ -27,7 +27,7 @@ impl fmt::Display for Problem {
     }
 }
 
-/// A file that cannot be used, with everything that is wrong with it in the order of its lines.
+/// All errors in an invalid file, in line order.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{}", lines(.0))]
 pub struct Invalid(pub Vec<Problem>);
@@ -36,7 +36,7 @@ fn lines(problems: &[Problem]) -> String {
     problems.iter().map(Problem::to_string).collect::<Vec<_>>().join("\n")
 }
 
-/// One file being read.
+/// Collects the errors found while reading one file.
 pub(crate) struct Reader<'d> {
     document: &'d Document,
     problems: RefCell<Vec<Problem>>,
@@ -53,7 +53,7 @@ impl<'d> Reader<'d> {
         reader
     }
 
-    /// The fields of the whole file.
+    /// Returns the top-level fields.
     pub fn root<'r>(&'r self) -> Fields<'r> {
         Fields {
             reader: Diagnostics(self),
@@ -63,7 +63,7 @@ impl<'d> Reader<'d> {
         }
     }
 
-    /// Ends the reading: the value, if nothing was wrong.
+    /// Returns `value` if no errors were reported, and otherwise the errors.
     pub fn finish<T>(self, value: Option<T>) -> Result<T, Invalid> {
         let mut problems = self.problems.into_inner();
         base::sort::by_key(&mut problems, |problem| problem.position);
@@ -74,7 +74,7 @@ impl<'d> Reader<'d> {
     }
 }
 
-/// Takes complaints about paths of a file.
+/// Records errors at the position of a field path.
 #[derive(Clone, Copy)]
 struct Diagnostics<'r>(&'r Reader<'r>);
 
@@ -85,15 +85,16 @@ impl Diagnostics<'_> {
     }
 }
 
-/// An element of a list in which a text is the short form of an object.
+/// A list element that is either a string shorthand or a full object.
 pub(crate) enum Entry<'r> {
-    /// The short form.
+    /// The string shorthand.
     Text(Str),
-    /// The long one.
+    /// The full object.
     Object(Fields<'r>),
 }
 
-/// The fields of one object of a file. Whoever reads one calls [`Fields::finish`] in the end.
+/// The fields of one object in a file. Call [`Fields::finish`] after reading them, to report
+/// unknown fields.
 pub(crate) struct Fields<'r> {
     reader: Diagnostics<'r>,
     path: String,
@@ -102,12 +103,12 @@ pub(crate) struct Fields<'r> {
 }
 
 impl<'r> Fields<'r> {
-    /// Complains about a field, or about the object itself if `key` is empty.
+    /// Reports an error at a field, or at the object itself if `key` is empty.
     pub fn complain(&self, key: &str, message: impl Into<String>) {
         self.reader.complain(&self.below(key), message.into());
     }
 
-    /// The whole file, for what depends on another place of it.
+    /// Returns the whole document, for fields that depend on another section.
     pub fn file(&self) -> &'r Json {
         &self.reader.0.document.value
     }
@@ -120,13 +121,13 @@ impl<'r> Fields<'r> {
         }
     }
 
-    /// The value of a field as it is. `null` counts as absent.
+    /// Returns a field's raw value and marks the field as known. `null` counts as absent.
     pub fn any(&self, key: &'static str) -> Option<&'r Json> {
         self.known.borrow_mut().push(key);
         self.value.get(key).filter(|value| !value.is_null())
     }
 
-    /// Whether the object has a field.
+    /// Returns whether the field is set and not `null`.
     pub fn has(&self, key: &str) -> bool {
         self.value.get(key).is_some_and(|value| !value.is_null())
     }
@@ -199,7 +200,7 @@ impl<'r> Fields<'r> {
         self.required(key, self.span(key))
     }
 
-    /// A quantity such as `500m` or `8Gi`, in thousandths.
+    /// Reads a quantity such as `500m` or `8Gi`, in thousandths.
     pub fn milli(&self, key: &'static str) -> Option<i64> {
         self.typed(key, "a quantity such as 2, 500m or 8Gi", |value| {
             let text = match value {
@@ -213,7 +214,7 @@ impl<'r> Fields<'r> {
         })
     }
 
-    /// One of a few words.
+    /// Reads an enum field, given its allowed spellings.
     pub fn word<T: Copy>(&self, key: &'static str, words: &[(&str, T)]) -> Option<T> {
         let names: Vec<&str> = words.iter().map(|(name, _)| *name).collect();
         let wanted = format!("one of {}", names.join(", "));
@@ -226,7 +227,7 @@ impl<'r> Fields<'r> {
         self.required(key, self.word(key, words))
     }
 
-    /// `true` or `false`; false where it is left out.
+    /// Reads a boolean that defaults to false.
     pub fn flag(&self, key: &'static str) -> bool {
         self.typed(key, "true or false", Json::as_bool).unwrap_or_default()
     }
@@ -273,7 +274,7 @@ impl<'r> Fields<'r> {
         self.required(key, self.object(key))
     }
 
-    /// A list whose elements are texts or objects.
+    /// Reads a list whose elements are strings or objects.
     pub fn entries(&self, key: &'static str) -> Vec<Entry<'r>> {
         self.elements(key, "a string or an object", |path, item| match item {
             Json::Str(text) => Some(Entry::Text(text.clone())),
@@ -309,7 +310,7 @@ impl<'r> Fields<'r> {
         Fields { reader: self.reader, path, value, known: RefCell::default() }
     }
 
-    /// Complains about every field that nobody asked for.
+    /// Reports every field that wasn't read as unknown.
     pub fn finish(self) {
         let known = self.known.borrow();
         for (key, _) in self.value.fields() {
@@ -326,7 +327,7 @@ impl<'r> Fields<'r> {
     }
 }
 
-/// How many letters must be changed, added or taken away to make one word of another.
+/// Returns the Levenshtein distance between the first 64 characters of two strings.
 pub fn distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().take(64).collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();

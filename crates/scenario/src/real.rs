@@ -1,7 +1,8 @@
-//! A copy of a real cluster: what `kubectl get … -o yaml` prints, as a scenario file.
+//! Converts the output of `kubectl get … -o yaml` from a real cluster into a scenario file.
 //!
-//! What only that cluster knows goes: addresses, machines' names, what its controllers made and will make again here. Of
-//! Secrets and of variables with such names only the keys stay, before anything else sees the text.
+//! Cluster-specific data is removed: IP addresses, node names and objects that controllers will
+//! recreate. The values of Secrets, and of environment variables with secret-looking names, are
+//! redacted before the result is used anywhere.
 
 use i18n::t;
 use api::json::Json;
@@ -10,20 +11,21 @@ use cluster::Cluster;
 
 use crate::file::Scenario;
 
-/// So many objects are taken over; a cluster in a browser is smaller.
+/// Maximum number of objects to import.
 const OBJECTS_MAX: usize = 5_000;
-/// What takes the place of what nobody else may know.
+/// The placeholder for redacted values.
 const BLANKED: &str = "blanked";
-/// The same as data of a Secret.
+/// The placeholder in base64, for a Secret's `data`.
 const BLANKED_DATA: &str = "YmxhbmtlZA==";
-/// A Secret for a registry has to be an object: `{"auths":{}}`.
+/// `{"auths":{}}` in base64, because an image pull Secret must hold a JSON object.
 const NO_REGISTRY: &str = "eyJhdXRocyI6e319";
-/// The class of the controller that comes with a cluster.
+/// The IngressClass of the built-in Ingress controller.
 const INGRESS_CLASS: &str = "nginx";
-/// Words in names of variables that hold a secret.
+/// Substrings that mark an environment variable as secret.
 const SECRET_WORDS: [&str; 6] = ["PASSWORD", "PASSWD", "SECRET", "TOKEN", "CREDENTIAL", "_KEY"];
 
-/// Kinds that a cluster makes by itself, or that would ask for programs which are not there.
+/// Kinds that are skipped, because the cluster creates them itself or they depend on software that
+/// isn't simulated.
 const OWN_KINDS: &[&str] = &[
     "APIService",
     "CSIDriver",
@@ -49,7 +51,7 @@ const OWN_KINDS: &[&str] = &[
     "ValidatingWebhookConfiguration",
     "VolumeAttachment",
 ];
-/// Objects that every cluster has from the start.
+/// Objects that every cluster already has, by kind and name.
 const OWN_NAMES: &[(&str, &str)] = &[
     ("ConfigMap", "kube-root-ca.crt"),
     ("Service", "kubernetes"),
@@ -61,7 +63,7 @@ const OWN_NAMES: &[(&str, &str)] = &[
     ("ClusterRole", "view"),
     ("ClusterRoleBinding", "cluster-admin"),
 ];
-/// What goes of every object's metadata.
+/// Metadata fields that are removed from every object.
 const OWN_META: &[&str] = &[
     "creationTimestamp",
     "deletionGracePeriodSeconds",
@@ -74,7 +76,7 @@ const OWN_META: &[&str] = &[
     "selfLink",
     "uid",
 ];
-/// Annotations of the cluster's own begin so.
+/// Prefixes of annotations that Kubernetes sets, which are removed.
 const OWN_ANNOTATIONS: &[&str] = &[
     "kubectl.kubernetes.io/last-applied-configuration",
     "deployment.kubernetes.io/",
@@ -85,18 +87,19 @@ const OWN_ANNOTATIONS: &[&str] = &[
     "autoscaling.alpha.kubernetes.io/",
 ];
 
-/// The copy.
+/// The result of importing a real cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Copied {
-    /// The scenario file.
+    /// The generated scenario file.
     pub file: String,
-    /// How many objects it starts with.
+    /// The number of objects in its manifests.
     pub objects: usize,
-    /// What could not be taken over: kinds that are unknown here, and objects that were refused.
+    /// What was skipped: unsupported kinds, and objects that the API server rejected.
     pub left_out: Vec<String>,
 }
 
-/// Makes a scenario of objects of a real cluster, in YAML or JSON. The error says why there is nothing to copy.
+/// Creates a scenario from a real cluster's objects in YAML or JSON. The error says why nothing
+/// could be imported.
 pub fn copy(text: &str) -> Result<Copied, String> {
     let documents = manifest::parse(text).map_err(|error| error.to_string())?;
     let mut objects = Vec::new();
@@ -114,7 +117,7 @@ pub fn copy(text: &str) -> Result<Copied, String> {
         foreign.iter().map(|object| text_at(object, &["kind"]).to_owned()).collect();
     let mut own: Vec<Json> = wished_for(known).into_iter().map(blank).map(loosen).collect();
     own.splice(0..0, namespaces(&own));
-    // What the model refuses is left out, and the rest opens.
+    // Drop the objects that the simulator rejects, so that the rest can still be opened.
     let file = file_of(&spec, &own);
     let refused = refused_of(&file, &own)?;
     own.retain(|object| !refused.contains(&name_of(object)));
@@ -123,7 +126,7 @@ pub fn copy(text: &str) -> Result<Copied, String> {
     Ok(Copied { file, objects, left_out: left_out.into_iter().collect() })
 }
 
-/// The objects of a list one by one.
+/// Appends `value` to `objects`, expanding arrays and `List` objects.
 fn flatten(value: Json, objects: &mut Vec<Json>) {
     let is_list = text_at(&value, &["kind"]).ends_with("List") && value.get("items").is_some();
     match value {
@@ -141,7 +144,7 @@ fn text_at<'a>(object: &'a Json, path: &[&str]) -> &'a str {
     object.at(path).and_then(Json::as_str).unwrap_or_default()
 }
 
-/// `Deployment shop/web`
+/// Formats an object's identity, such as `Deployment shop/web`.
 fn name_of(object: &Json) -> String {
     let (kind, name) = (text_at(object, &["kind"]), text_at(object, &["metadata", "name"]));
     match text_at(object, &["metadata", "namespace"]) {
@@ -159,7 +162,7 @@ fn is_known(object: &Json) -> bool {
     info_of(object).is_some() || OWN_KINDS.contains(&text_at(object, &["kind"]))
 }
 
-/// What people wished for, of all objects of a cluster: namespaces first, as others live in them.
+/// Keeps only user-created objects. Namespaces come first, because other objects need them.
 pub(crate) fn wished_for(objects: Vec<Json>) -> Vec<Json> {
     let is_space = |object: &Json| text_at(object, &["kind"]) == "Namespace";
     let own = objects.into_iter().filter(is_somebodys);
@@ -167,7 +170,7 @@ pub(crate) fn wished_for(objects: Vec<Json>) -> Vec<Json> {
     [spaces, others].concat()
 }
 
-/// Whether a person wished for it, and no part of the cluster.
+/// Returns whether a user created the object, rather than a controller or the cluster setup.
 fn is_somebodys(object: &Json) -> bool {
     let kind = text_at(object, &["kind"]);
     let name = text_at(object, &["metadata", "name"]);
@@ -189,7 +192,7 @@ fn is_somebodys(object: &Json) -> bool {
         || OWN_NAMES.contains(&(kind, name)))
 }
 
-/// Takes away what nobody else may know.
+/// Redacts Secret data and secret-looking environment variables.
 fn blank(mut object: Json) -> Json {
     if text_at(&object, &["kind"]) == "Secret" {
         for field in ["data", "stringData"] {
@@ -235,7 +238,7 @@ fn blank_variable(variable: &mut Json) {
     }
 }
 
-/// Takes away what ties an object to its cluster.
+/// Removes the status and the fields that tie an object to its original cluster.
 pub(crate) fn loosen(mut object: Json) -> Json {
     object.remove("status");
     if let Some(meta) = object.get_mut("metadata") {
@@ -289,7 +292,7 @@ pub(crate) fn loosen(mut object: Json) -> Json {
     object
 }
 
-/// The labels by which a Job knows its pods are its own number.
+/// Removes the Pod labels that identify the original Job. The API server generates new ones.
 fn without_job_labels(template: Option<&mut Json>) {
     let labels = template.and_then(|t| t.get_mut("metadata")).and_then(|m| m.get_mut("labels"));
     if let Some(labels) = labels.filter(|labels| labels.is_object()) {
@@ -298,7 +301,7 @@ fn without_job_labels(template: Option<&mut Json>) {
     }
 }
 
-/// The volume with the token of a pod is made anew.
+/// Removes the ServiceAccount token volume and its mounts, which admission adds again.
 fn without_token(spec: &mut Json) {
     let is_token = |item: &Json| text_at(item, &["name"]).starts_with("kube-api-access-");
     if let Some(volumes) = spec.get_mut("volumes").and_then(Json::as_array_mut) {
@@ -314,7 +317,7 @@ fn without_token(spec: &mut Json) {
     }
 }
 
-/// The namespaces that objects live in and nobody has copied.
+/// Creates the Namespaces that `objects` use but don't include.
 fn namespaces(objects: &[Json]) -> Vec<Json> {
     let is_one = |object: &&Json| text_at(object, &["kind"]) == "Namespace";
     let there: BTreeSet<&str> =
@@ -332,7 +335,7 @@ fn namespaces(objects: &[Json]) -> Vec<Json> {
     made.collect()
 }
 
-/// The cluster as its Nodes and the rest of the objects tell it.
+/// Infers the `cluster` section from the Nodes and other objects.
 fn spec_of(objects: &[Json]) -> Json {
     let of = |kind: &'static str| objects.iter().filter(move |o| text_at(o, &["kind"]) == kind);
     let is_worker = |node: &&Json| {
@@ -380,7 +383,7 @@ fn file_of(spec: &Json, objects: &[Json]) -> String {
     manifest::to_yaml(&file)
 }
 
-/// The objects that the model refuses, by name; nothing where it takes all.
+/// Applies the manifests to a new cluster, and returns the names of the objects that were rejected.
 fn refused_of(file: &str, own: &[Json]) -> Result<BTreeSet<String>, String> {
     let scenario = Scenario::parse(file).map_err(|error| error.to_string())?;
     let mut cluster = Cluster::new(scenario.config());

@@ -1,4 +1,5 @@
-//! A lesson that somebody writes by doing it once: what was done becomes its solutions, what that changed its checks.
+//! Records a lesson as its author performs it. The author's commands become the solutions, and
+//! their effects become the checks.
 
 mod chance;
 
@@ -16,29 +17,30 @@ use crate::names::{made_up, role};
 use crate::outcome::objects;
 use crate::real::{loosen, wished_for};
 
-/// Checks of a step: more than that nobody reads.
+/// Maximum number of checks generated for a step.
 const CHECKS_MAX: usize = 4;
-/// What is counted has to stay so for a moment.
+/// The `hold` time of generated checks on an object's status.
 const HOLD: &str = "2s";
-/// Labels that the cluster gives.
+/// Labels that controllers add.
 const OWN_LABELS: [&str; 3] =
     ["pod-template-hash", "controller-revision-hash", "pod-template-generation"];
-/// Fields of a file that are about what the lesson starts with.
+/// The file fields that describe a lesson's starting state.
 const START: [&str; 6] = ["cluster", "seed", "images", "outside", "manifests", "timeline"];
 
 /// A lesson that is being recorded.
 #[derive(Clone)]
 pub struct Recorder {
-    /// What it starts with, as fields of a file.
+    /// The starting state, as top-level file fields.
     start: Vec<(Str, Json)>,
     view: Option<ViewSpec>,
     steps: Vec<Json>,
-    /// The cluster as the open step found it.
+    /// A snapshot of the cluster from the start of the current step.
     begun: Cluster,
 }
 
 impl Recorder {
-    /// Begins with a cluster as it is; `file` is the scenario file that it was started with.
+    /// Starts recording from the cluster's current state. `file` is the scenario file that the
+    /// cluster was started from.
     pub fn begin(file: &str, cluster: &Cluster, view: Option<ViewSpec>) -> Recorder {
         let document =
             manifest::parse(file).ok().and_then(|documents| documents.into_iter().next());
@@ -61,7 +63,7 @@ impl Recorder {
         Recorder { start, view, steps: Vec::new(), begun: cluster.clone() }
     }
 
-    /// All of it as a text, to go on after a reload.
+    /// Serializes the recording, so that it survives a page reload.
     pub fn keep(&self) -> String {
         let mut kept = Json::object();
         kept.set("start", Json::Object(self.start.clone()));
@@ -74,7 +76,8 @@ impl Recorder {
         kept.to_string()
     }
 
-    /// Goes on with such a text. `after` gives the cluster as it was when so many commands were done.
+    /// Restores a recording from [`Recorder::keep`]. `after(n)` must return the cluster as it was
+    /// after `n` commands.
     pub fn resume(kept: &str, after: impl FnOnce(usize) -> Option<Cluster>) -> Option<Recorder> {
         let kept = Json::parse(kept.as_bytes()).ok()?;
         let text = |name: &str| kept.get(name).and_then(Json::as_str).map(Str::from);
@@ -86,18 +89,18 @@ impl Recorder {
         })
     }
 
-    /// How many steps are complete.
+    /// Returns the number of finished steps.
     pub fn steps(&self) -> usize {
         self.steps.len()
     }
 
-    /// What was done in the open step.
+    /// Returns the commands run in the current step.
     pub fn done<'a>(&self, cluster: &'a Cluster) -> &'a [Entry] {
         cluster.log().get(self.begun.log().len()..).unwrap_or_default()
     }
 
-    /// Ends the open step here. `text` is what it tells; where it is empty, the commands are told. False where nothing was
-    /// done that a check can see.
+    /// Finishes the current step with `text` as its instructions, or a list of its commands if
+    /// `text` is empty. Returns false if the step did nothing that a check can detect.
     pub fn end_step(&mut self, cluster: &Cluster, text: &str) -> bool {
         let before = self.begun.log().len();
         let wrote = |number: usize| {
@@ -129,7 +132,7 @@ impl Recorder {
         step.set("text", Json::str(told));
         checks.retain(|check| self.tells(&step, check, &solution, cluster));
         checks.truncate(CHECKS_MAX);
-        // It only asks, or all that it changed is another in every run.
+        // The step only read from the cluster, or all of its changes differ between runs.
         if let Some(TimelineEvent::Run(line)) = did.last().filter(|_| checks.is_empty()) {
             checks.push(ran(line));
         }
@@ -143,12 +146,12 @@ impl Recorder {
         true
     }
 
-    /// The lesson file.
+    /// Generates the lesson file.
     pub fn file(&self, title: &str) -> String {
         file(&self.start, self.view.as_ref(), title, &self.steps)
     }
 
-    /// Whether a check tells the cluster as it is now from what the step began with.
+    /// Returns whether a check fails at the start of the step and passes now.
     fn tells(&self, step: &Json, check: &Json, solution: &[Json], cluster: &Cluster) -> bool {
         let mut step = step.clone();
         step.set("checks", Json::Array(vec![check.clone()]));
@@ -165,13 +168,14 @@ impl Recorder {
             check.verdict(&world, Instant::START) == Verdict::True
         };
         match check.goal {
-            // What was typed or deleted is not in the cluster any more.
+            // Commands and deletions leave nothing in the cluster state to compare.
             Goal::History { .. } | Goal::Ran { .. } => true,
             _ => !is_true(&self.begun) && is_true(cluster),
         }
     }
 
-    /// One thing of a solution, as a file has it. Names that the cluster has made up are other ones for everybody else.
+    /// Serializes a solution action. Generated names differ between runs, so they are replaced with
+    /// label lookups.
     fn told(&self, what: &TimelineEvent) -> Json {
         let TimelineEvent::Run(line) = what else { return what.to_json() };
         let mut line = line.to_string();
@@ -183,7 +187,7 @@ impl Recorder {
         Json::str(line)
     }
 
-    /// The words by which a shell finds an object with a made-up name.
+    /// Returns a shell substitution that finds the object called `name` by its labels.
     fn by_labels(&self, name: &str) -> Option<String> {
         let kind =
             api::KINDS.iter().copied().find(|info| Some(info.kind) == role(name).map(|r| r.0))?;
@@ -199,7 +203,8 @@ impl Recorder {
         ))
     }
 
-    /// What changed since the open step began, as checks. `said` is what was typed for it.
+    /// Generates checks for the changes made in the current step. `said` is the text of its
+    /// commands.
     fn checks(&self, cluster: &Cluster, said: &str) -> Vec<Json> {
         let objects = touched(cluster, self.begun.log().len()).into_iter();
         let of_objects = objects.filter_map(|(kind, key)| {
@@ -213,7 +218,7 @@ impl Recorder {
     }
 }
 
-/// The objects that commands have written after so many of them, in the order of their first write.
+/// Returns the objects written by commands after the first `before` ones, in order of first write.
 fn touched(cluster: &Cluster, before: usize) -> Vec<(&'static KindInfo, Key)> {
     let by_hand = |trigger| matches!(trigger, Trigger::Command(n) if n as usize > before);
     let mut all: Vec<(&'static KindInfo, Key)> = Vec::new();
@@ -226,7 +231,7 @@ fn touched(cluster: &Cluster, before: usize) -> Vec<(&'static KindInfo, Key)> {
     all
 }
 
-/// What the file starts with and what commands have written since, as it is now.
+/// Returns manifests for the current state of the file's objects and of those written by commands.
 fn manifests(cluster: &Cluster, file: &Json) -> String {
     let text = |object: &Json, field: &str| {
         let value = object.at(&["metadata", field]).and_then(Json::as_str);
@@ -246,7 +251,7 @@ fn manifests(cluster: &Cluster, file: &Json) -> String {
     all.map(|object| manifest::to_yaml(&object)).collect::<Vec<_>>().join("---\n")
 }
 
-/// What was broken and mended, as entries of a timeline.
+/// Returns the faults and fixes in `log` as timeline entries.
 fn faults(log: &[Entry]) -> Vec<Json> {
     let broken = log.iter().filter(|entry| matches!(entry.command, Command::Fault(_)));
     broken.filter_map(|entry| Some(TimelineEvent::of(&entry.command)?.to_json())).collect()
@@ -270,7 +275,7 @@ fn file(start: &[(Str, Json)], view: Option<&ViewSpec>, title: &str, steps: &[Js
     manifest::to_yaml(&file)
 }
 
-/// A title as a name in links.
+/// Derives a lesson name from a title.
 fn name_of(title: &str) -> String {
     let lower = title.to_ascii_lowercase();
     let words = lower.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
@@ -279,7 +284,7 @@ fn name_of(title: &str) -> String {
     if name.is_empty() { "my-lesson".into() } else { name.into() }
 }
 
-/// The commands of a step as its text, where nobody has written one.
+/// Generates default step text that lists the step's commands.
 fn prose(solution: &[Json], did: &[TimelineEvent]) -> String {
     let mut text = String::from("Follow these steps and watch the diagram:\n\n");
     for (told, what) in solution.iter().zip(did) {
@@ -294,7 +299,7 @@ fn prose(solution: &[Json], did: &[TimelineEvent]) -> String {
     text
 }
 
-/// A check that a line was run: its first words.
+/// Builds a `ran` check from the first words of a command.
 fn ran(line: &str) -> Json {
     let is_plain =
         |word: &&str| !word.starts_with('-') && !word.split('/').any(chance::is_of_one_run);
@@ -304,14 +309,14 @@ fn ran(line: &str) -> Json {
     check
 }
 
-/// The labels of an object, without those of the cluster's own.
+/// Returns an object's labels, without those that controllers add.
 fn labels(object: &Json) -> Option<Json> {
     let all = object.at(&["metadata", "labels"])?.fields().iter();
     let own = all.filter(|(name, _)| !OWN_LABELS.contains(&&**name));
     chance::without(&own.cloned().collect(), "").filter(|own| !own.fields().is_empty())
 }
 
-/// The same as a selector.
+/// Returns the result of [`labels`] as a label selector.
 fn selector(object: &Json) -> Option<String> {
     let labels = labels(object)?;
     let own = labels.fields().iter();
@@ -320,7 +325,7 @@ fn selector(object: &Json) -> Option<String> {
     Some(pairs.join(","))
 }
 
-/// What a step changed of one object, as a check.
+/// Builds a check for what the step changed in one object.
 fn of_object(
     kind: &'static KindInfo,
     key: &Key,
@@ -331,7 +336,7 @@ fn of_object(
     let (mut check, mut pattern) = (Json::object(), Json::object());
     pattern.set("apiVersion", Json::str(kind.api_version()));
     pattern.set("kind", Json::str(kind.kind));
-    // Who has a name that the cluster made up is found by its labels.
+    // Match an object with a generated name by its labels.
     let is_made_up = chance::is_of_one_run(&key.name) && !said.contains(&*key.name);
     match is_made_up {
         true => pattern.entry("metadata").set("labels", labels(after.or(before)?)?),
@@ -384,7 +389,7 @@ fn of_object(
     Some(check)
 }
 
-/// What a status says once everything is as it should be.
+/// Returns the status fields that show that the object has reached its desired state.
 fn counts(object: &Json) -> Option<Json> {
     let number = |path: &[&str]| object.at(path).and_then(Json::as_i64);
     let mut status = Json::object();
@@ -404,7 +409,7 @@ fn counts(object: &Json) -> Option<Json> {
         }
         "Job" => status.set("succeeded", number(&["status", "succeeded"])?),
         "Pod" | "PersistentVolumeClaim" | "Namespace" => {
-            // What still waits when the step ends does not for somebody who is slower.
+            // An object that is still Pending now may not be for a slower learner.
             let phase =
                 object.at(&["status", "phase"]).filter(|phase| phase.as_str() != Some("Pending"));
             status.set("phase", phase?.clone());
@@ -414,7 +419,7 @@ fn counts(object: &Json) -> Option<Json> {
     (!status.fields().is_empty()).then_some(status)
 }
 
-/// What is new in a value, as a pattern. None where both are the same.
+/// Returns a pattern of what changed from `old` to `new`, or `None` if nothing did.
 fn difference(old: &Json, new: &Json) -> Option<Json> {
     if old == new {
         return None;
@@ -453,7 +458,7 @@ fn difference(old: &Json, new: &Json) -> Option<Json> {
     }
 }
 
-/// What one sees of something that broke or was mended, as a check.
+/// Builds a check for the visible effect of a fault or its fix.
 fn of_fault(command: &Command) -> Option<Json> {
     let Command::Fault(fault) = command else { return None };
     let mut check = Json::object();

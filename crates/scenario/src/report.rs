@@ -1,7 +1,7 @@
-//! A run in one text: all that repeats it, and after a crash what the model said.
+//! Run files and crash reports: one text with everything needed to replay a run.
 //!
-//! It is a log that [`cluster::read_log`] reads; what else a replay needs stands in its comments. So the text
-//! that the page shows, copied into a file, is what `orrery run --replay` takes.
+//! The format is a command log for [`cluster::read_log`], with the other data in comments. So the
+//! text that the page shows can be saved and passed to `orrery run --replay`.
 
 use std::fmt::Write as _;
 
@@ -9,57 +9,57 @@ use base::Duration;
 
 use crate::session::LessonProgress;
 
-/// A run, as it is saved, or reported after a crash.
+/// A saved run or a crash report.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
-    /// The build that crashed.
+    /// The Orrery version that produced the run.
     pub build: String,
-    /// Where chance came from.
+    /// The random seed.
     pub seed: String,
-    /// What the model said when it crashed; empty for a run that goes well.
+    /// The panic message, or empty if the run didn't crash.
     pub message: String,
-    /// The last moment that was reached without a crash.
+    /// The last checkpoint reached without a crash.
     pub seen: Option<Seen>,
-    /// The open step of a lesson, counted from 1, and since when.
+    /// The current lesson step, starting at 1, and the time at which it opened.
     pub step: Option<(u32, Duration)>,
-    /// Where somebody stands in it.
+    /// The learner's progress in that step.
     pub standing: Option<LessonProgress>,
     /// The scenario file of the run.
     pub scenario: String,
-    /// What was done, as `cluster::write_log` writes it. The last line may be what crashed.
+    /// The commands, in the format of `cluster::write_log`. The last one may have caused the crash.
     pub log: String,
 }
 
-/// A moment of a run, told from those of other runs.
+/// A checkpoint used to verify that a replay matches the original run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Seen {
-    /// Since the start.
+    /// The virtual time since the start.
     pub at: Duration,
-    /// The trace hash.
+    /// The trace hash at that time.
     pub trace: u64,
-    /// How many lines of the log were done.
+    /// The number of log entries executed by then.
     pub done: usize,
 }
 
 const TITLE: &str =
     "# Orrery stopped. Save this text to a file; it repeats the run: orrery run --replay FILE";
-/// How the text of a run begins that somebody saved.
+/// The first line of a saved run. It identifies the file type, so it must not change.
 const SAVED: &str =
     "# A run of Orrery. Open this file on its page, or repeat it with: orrery run --replay FILE";
 const SCENARIO: &str = "#|";
 const SEEN: &str = "# seen ";
 const STEP: &str = "# step ";
 const STANDING: &str = "# standing ";
-/// The last line of a run that somebody saved: one without it was cut.
+/// The last line of a saved run. A file without it is truncated.
 const END: &str = "# end";
 
 impl Report {
-    /// The text to copy.
+    /// Serializes the report.
     pub fn write(&self) -> String {
         let title = if self.message.is_empty() { SAVED } else { TITLE };
         let mut text = format!("{title}\n# build {}\n# seed {}\n", self.build, self.seed);
         for line in self.message.lines() {
-            // Writing to a string cannot fail; the same below.
+            // Writing to a `String` can't fail.
             let _ = writeln!(text, "# said {line}");
         }
         if let Some(Seen { at, trace, done }) = self.seen {
@@ -81,29 +81,29 @@ impl Report {
         text
     }
 
-    /// Whether a text is a run that somebody saved.
+    /// Returns whether `text` is a saved run.
     pub fn is_saved(text: &str) -> bool {
         text.starts_with(SAVED)
     }
 
-    /// Whether nothing is missing of a run that somebody saved.
+    /// Returns whether a saved run is complete rather than truncated.
     pub fn is_whole(text: &str) -> bool {
         text.trim_end().ends_with(END)
     }
 
-    /// The open step of the lesson in a text, and since when.
+    /// Reads the current lesson step and the time at which it opened.
     pub fn read_step(text: &str) -> Option<(u32, Duration)> {
         let rest = text.lines().find_map(|line| line.strip_prefix(STEP))?;
         let (step, opened) = rest.split_once(' ')?;
         Some((step.parse().ok()?, Duration::micros(opened.parse().ok()?)))
     }
 
-    /// Where somebody stands in that step.
+    /// Reads the learner's progress in the current step.
     pub fn read_standing(text: &str) -> Option<LessonProgress> {
         LessonProgress::parse(text.lines().find_map(|line| line.strip_prefix(STANDING))?)
     }
 
-    /// What a replay needs besides the log: the scenario, where the text holds one, and the last moment.
+    /// Reads the embedded scenario file and the last checkpoint, if present.
     pub fn read(text: &str) -> (Option<String>, Option<Seen>) {
         let mut scenario = String::new();
         let mut seen = None;

@@ -1,26 +1,26 @@
-//! Scripts: the life of a cluster as a page of prose, commands and what they print.
+//! Scripts: Markdown files of commands and their expected output.
 //!
-//! A script is Markdown. Three kinds of fenced blocks mean something:
+//! Three types of fenced block are interpreted:
 //!
-//! - `yaml cluster`: what a scenario file says of its cluster (`cluster`, `seed`, `images`, `manifests`, …).
-//! - `yaml NAME`: a text that commands find as the file NAME.
-//! - `console`: commands after `$ `, each followed by what it prints.
+//! - `yaml cluster`: scenario fields (`cluster`, `seed`, `images`, `manifests`, …).
+//! - `yaml NAME`: a file that commands can read as NAME.
+//! - `console`: commands after `$ `, each followed by its output.
 //!
-//! A command is a line of the terminal, with a here-document below it if it has one, and goes on in the background
-//! if it ends in ` &`. Some words are not the terminal's:
+//! A command runs in the terminal. It may have a heredoc, and runs in the background if it ends in ` &`. These commands
+//! control the simulator instead:
 //!
-//! | command | what happens |
+//! | Command | Effect |
 //! |---|---|
-//! | `run 30s` | time passes |
-//! | `off NODE`, `on NODE` | a machine loses its power, and gets it back |
-//! | `cut NODE`, `mend NODE` | a node's link to the control plane |
-//! | `stop PART [HOST]`, `start PART [HOST]`, `restart PART [HOST]` | a process, which is killed: `scheduler`, `kubelet node-1` |
-//! | `shutdown PART [HOST]` | a process is told to end, and may do something before |
-//! | `machine stop NODE`, `machine start NODE`, `machine terminate NODE` | at the cloud provider's console |
-//! | `cloud cut`, `cloud mend` | the provider's API |
-//! | `crash POD [CONTAINER [CODE]]` | a container's main process dies |
-//! | `request URL [from POD]` | somebody asks over the cluster's network |
-//! | `interrupt` | Ctrl-C for what goes on in the background |
+//! | `run 30s` | Advances virtual time |
+//! | `off NODE`, `on NODE` | Powers a node off or on |
+//! | `partition NODE`, `reconnect NODE` (or `cut`, `mend`) | Breaks or restores a node's link to the control plane |
+//! | `stop`, `start` or `restart COMPONENT [HOST]` | Kills or starts a component: `scheduler`, `kubelet node-1` |
+//! | `shutdown COMPONENT [HOST]` | Shuts a component down gracefully |
+//! | `machine stop`, `start` or `terminate NODE` | Acts on a node's VM at the cloud provider |
+//! | `cloud partition`, `cloud reconnect` (or `cut`, `mend`) | Breaks or restores access to the provider's API |
+//! | `crash POD [CONTAINER [CODE]]` | Makes a container's main process exit |
+//! | `request URL [from POD]` | Sends a request over the cluster network |
+//! | `interrupt` | Sends Ctrl-C to the background commands |
 
 mod play;
 mod word;
@@ -32,43 +32,43 @@ pub(crate) use word::Act;
 
 use crate::Scenario;
 
-/// A script that was read.
+/// A parsed script.
 #[derive(Clone, Debug)]
 pub struct Script {
-    /// The cluster that it begins with.
+    /// The scenario that the script starts from.
     pub scenario: Scenario,
-    /// Texts with the names under which commands find them.
+    /// The names and contents of the files that its commands can read.
     pub files: Vec<(Str, Str)>,
     blocks: Vec<Block>,
 }
 
-/// A script that cannot be read.
+/// A syntax error in a script.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}: {reason}")]
 pub struct ScriptError {
-    /// Counted from 1.
+    /// The line number, starting at 1.
     pub line: usize,
-    /// What is wrong with it.
+    /// The error message.
     pub reason: String,
 }
 
 #[derive(Clone, Debug)]
 enum Block {
-    /// As it is written, with its line ends.
+    /// Verbatim text, including line endings.
     Text(String),
     Console(Vec<Turn>),
 }
 
-/// A command and what it printed when the script was recorded.
+/// One command of a console block.
 #[derive(Clone, Debug)]
 struct Turn {
-    /// As it is written after `$ `, with the lines of its here-document.
+    /// The text after `$ `, including any heredoc.
     command: String,
     act: Act,
 }
 
 impl Script {
-    /// Reads a script called `name`.
+    /// Parses a script. `name` becomes the scenario's name if it is a valid one.
     pub fn parse(name: &str, text: &str) -> Result<Script, ScriptError> {
         let mut reader = Reader::new(name, text);
         while let Some((at, line)) = reader.lines.next() {
@@ -81,7 +81,7 @@ impl Script {
     }
 }
 
-/// The lines of a script, and what they have come to.
+/// The state of the script parser.
 struct Reader<'a> {
     name: &'a str,
     lines: std::iter::Peekable<std::iter::Enumerate<std::str::SplitInclusive<'a, char>>>,
@@ -103,7 +103,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// A fenced block, from its first line on.
+    /// Parses a fenced block whose opening line is `first`.
     fn fence(&mut self, at: usize, first: &str, info: &str) -> Result<(), ScriptError> {
         let mut body = Vec::new();
         let mut last = None;
@@ -157,7 +157,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// The commands of a console block; what they printed when it was recorded is passed over.
+/// Parses the commands of a console block, skipping their recorded output.
 fn turns(first: usize, body: &[&str]) -> Result<Vec<Turn>, ScriptError> {
     let mut turns = Vec::new();
     let mut lines = body.iter().enumerate();
@@ -170,9 +170,9 @@ fn turns(first: usize, body: &[&str]) -> Result<Vec<Turn>, ScriptError> {
             continue;
         };
         let mut command = start.trim_end().to_string();
-        // Three signs are a text in the line itself.
+        // `<<<` starts a here-string, not a heredoc.
         if let Some((_, end)) = command.replace("<<<", "").split_once("<<") {
-            // The line may go on behind the word: `cat <<EOF > FILE`.
+            // The line may continue after the delimiter: `cat <<EOF > FILE`.
             let word = end.trim_start_matches('-').split_whitespace().next().unwrap_or_default();
             let end = word.trim_matches(['\'', '"']).to_string();
             for (_, line) in lines.by_ref() {

@@ -1,4 +1,4 @@
-//! A lesson that somebody follows.
+//! Tracks a learner's progress through a lesson.
 
 mod choices;
 mod opened;
@@ -18,29 +18,30 @@ use opened::Opened;
 
 pub use standing::LessonProgress;
 
-/// How far somebody is in a lesson.
+/// A lesson in progress.
 ///
-/// A step is done once all its checks were true at the same time, for as long as the longest of
-/// them has to hold, and its question is answered right. A done step stays done whatever happens to
+/// A step is complete once all its checks have been true together for the longest of their hold
+/// times, and its quiz is answered correctly. A completed step stays complete, whatever happens to
 /// the cluster.
 #[derive(Clone, Debug)]
 pub struct Session {
     scenario: Rc<Scenario>,
     at: usize,
     steps: Vec<Opened>,
-    /// The step at which somebody began, and when.
+    /// The step at which the learner started, and when.
     begun: (usize, Instant),
 }
 
 impl Session {
-    /// Opens the first step at a moment, which may be to come. `None` for a scenario without steps.
+    /// Opens the first step at time `at`, which may be in the future. Returns `None` for a scenario
+    /// without steps.
     pub fn start(scenario: Rc<Scenario>, at: Instant) -> Option<Session> {
         let first = Opened::new(scenario.steps.first()?, at);
         Some(Session { scenario, at: 0, steps: vec![first], begun: (0, at) })
     }
 
-    /// Opens the step with this number at once, as a link to it does; the steps before it count as
-    /// seen.
+    /// Jumps to the step with index `at`, as a link to that step does. Earlier steps count as
+    /// opened.
     pub fn open(&mut self, at: usize, now: Instant) {
         let at = at.min(self.scenario.steps.len() - 1);
         while self.steps.len() <= at {
@@ -49,30 +50,31 @@ impl Session {
         self.at = at;
     }
 
-    /// Says at which step somebody began, counted from 0, and when: what was done before is not theirs.
+    /// Sets the step index and time at which the learner started. Earlier commands aren't
+    /// attributed to them.
     pub fn set_begun(&mut self, step: usize, at: Instant) {
         self.begun = (step, at);
     }
 
-    /// What the log of the cluster does not tell of it.
+    /// Returns the progress that can't be derived from the command log.
     pub fn standing(&self) -> LessonProgress {
         let (first, begun) = (self.begun.0, self.begun.1 - Instant::START);
         LessonProgress { first, begun, ..self.steps[self.at].standing() }
     }
 
-    /// Takes that over, once the run is where it was then.
+    /// Restores saved progress. Call it once the replay has reached the time at which it was saved.
     pub fn resume(&mut self, kept: &LessonProgress) {
         self.set_begun(kept.first, Instant::START + kept.begun);
         self.steps[self.at].resume(kept);
     }
 
-    /// The lesson.
+    /// Returns the lesson.
     pub fn scenario(&self) -> &Rc<Scenario> {
         &self.scenario
     }
 
-    /// Goes on with another text of the lesson: its steps stay as far as they are, where they check as much as before. False
-    /// where it has none.
+    /// Switches to an edited version of the lesson. A step keeps its progress if it has the same
+    /// number of checks and hints. Returns false if the new version has no steps.
     pub fn revise(&mut self, scenario: Rc<Scenario>) -> bool {
         let last = scenario.steps.len().checked_sub(1);
         let Some(last) = last else { return false };
@@ -89,60 +91,62 @@ impl Session {
         true
     }
 
-    /// The open step, counted from 0.
+    /// Returns the index of the current step.
     pub fn at(&self) -> usize {
         self.at
     }
 
-    /// Since when the open step is open.
+    /// Returns the time at which the current step opened.
     pub fn opened(&self) -> Instant {
         self.steps[self.at].at()
     }
 
-    /// Looks at the cluster: to be called on every settled instant and at [`Session::next_look`].
-    /// Tells whether anything that is shown changed.
+    /// Evaluates the current step, and returns whether its visible state changed. Call it whenever
+    /// the cluster settles and at [`Session::next_look`].
     pub fn look(&mut self, world: &dyn World) -> bool {
         let before = self.steps[self.at].clone();
         self.steps[self.at].look(&self.scenario.steps[self.at], world);
         before != self.steps[self.at]
     }
 
-    /// Takes the checks of the open step to hold for so much longer than was seen, for somebody who looks that late.
+    /// Treats the current step's checks as having been true for `by` longer, to make up for
+    /// infrequent evaluation.
     pub(crate) fn backdate(&mut self, by: Duration) {
         self.steps[self.at].backdate(by);
     }
 
-    /// When to look again although nothing happens: a hold ends, a hint is due, or a check needs no write.
+    /// Returns when to evaluate again even without a write: a hold time ends, a hint is due, or a
+    /// check needs polling.
     pub fn next_look(&self, now: Instant) -> Option<Instant> {
         self.steps[self.at].next_look(&self.scenario.steps[self.at], now)
     }
 
-    /// Whether the open step is done.
+    /// Returns whether the current step is complete.
     pub fn is_step_done(&self) -> bool {
         self.steps[self.at].is_done(&self.scenario.steps[self.at])
     }
 
-    /// Whether the last step is done.
+    /// Returns whether the whole lesson is complete.
     pub fn is_done(&self) -> bool {
         self.at + 1 == self.scenario.steps.len() && self.is_step_done()
     }
 
-    /// Whether the open step cannot be won any more.
+    /// Returns whether the current step can no longer be completed.
     pub fn has_failed(&self) -> bool {
         self.steps[self.at].has_failed()
     }
 
-    /// Whether the cluster has answered the prediction of the open step.
+    /// Returns whether the outcome of the current step's prediction is known.
     pub fn has_come(&self) -> bool {
         self.steps[self.at].has_come()
     }
 
-    /// Which hints of the open step are shown, counted from 0.
+    /// Returns the indexes of the hints to show for the current step.
     pub fn hints(&self, now: Instant) -> Vec<usize> {
         self.steps[self.at].hints(&self.scenario.steps[self.at], now)
     }
 
-    /// Opens the next step if this one is done.
+    /// Opens the next step if the current one is complete. Returns whether it did.
     pub fn next(&mut self, now: Instant) -> bool {
         let may = self.is_step_done() && self.at + 1 < self.scenario.steps.len();
         if may {
@@ -151,40 +155,41 @@ impl Session {
         may
     }
 
-    /// Answers the question of the open step; tells whether that was right.
+    /// Answers the current step's quiz, and returns whether the answer is correct.
     pub fn answer(&mut self, option: usize) -> bool {
         let Some(quiz) = &self.scenario.steps[self.at].quiz else { return false };
         self.steps[self.at].answer(option);
         option == quiz.answer
     }
 
-    /// Foretells what the open step asks for, by the key of an item of the stage; tells whether it still counts.
+    /// Records the learner's prediction, given as the key of a diagram item. Returns whether it was
+    /// accepted.
     pub fn predict(&mut self, key: &str) -> bool {
         let predict = self.scenario.steps[self.at].predict.as_ref();
         predict.is_some_and(|predict| self.steps[self.at].predict(predict, Str::from(key)))
     }
 
-    /// Why the checks of the open step are not done yet.
+    /// Returns a message for each check of the current step that hasn't passed.
     pub fn missing(&self) -> Vec<String> {
         self.steps[self.at].missing(&self.scenario.steps[self.at])
     }
 
-    /// What the cluster still lacks for the open step.
+    /// Returns what the cluster still lacks for the current step.
     pub fn lacks(&self, world: &dyn World) -> Vec<Lack> {
         self.steps[self.at].lacks(&self.scenario.steps[self.at], world)
     }
 
-    /// How many things the solutions do, from the step at which somebody began.
+    /// Returns the number of actions in the solutions, from the step at which the learner started.
     pub fn shortest(&self) -> usize {
         self.scenario.steps.iter().skip(self.begun.0).map(|step| step.solution.len()).sum()
     }
 
-    /// When somebody began.
+    /// Returns the time at which the learner started.
     pub fn begun(&self) -> Instant {
         self.begun.1
     }
 
-    /// What the page shows.
+    /// Returns the lesson state for the page to render.
     pub fn state(&self, now: Instant) -> LessonState {
         let shown = self.scenario.steps.iter().zip(&self.steps).take(self.at + 1);
         LessonState {
@@ -200,7 +205,7 @@ impl Session {
     }
 }
 
-/// The card of a lesson.
+/// Builds a lesson's summary card.
 pub(crate) fn card(scenario: &Scenario) -> LessonCard {
     LessonCard {
         name: scenario.name.to_string(),

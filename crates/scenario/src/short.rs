@@ -1,8 +1,9 @@
-//! A value in a few letters.
+//! Abbreviates JSON values for display.
 
 use api::json::Json;
 
-/// A value as one speaks of it, in so many letters at most.
+/// Formats a value, without quotes if it is a string, and truncates it with an ellipsis to
+/// `letters_max` characters.
 pub fn short(value: &Json, letters_max: usize) -> String {
     let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     if text.chars().count() <= letters_max {

@@ -1,11 +1,12 @@
-//! Spans of time as people write them: `90s`, `1h30m`, `1.5s`, `250ms`.
+//! Parses and formats Go-style durations: `90s`, `1h30m`, `1.5s`, `250ms`.
 
 use base::Duration;
 
 const UNITS: &[(&str, i64)] =
     &[("ms", 1_000), ("us", 1), ("h", 3_600_000_000), ("m", 60_000_000), ("s", 1_000_000)];
 
-/// Reads a span: numbers with units, one after the other, as in Go. A bare `0` needs no unit.
+/// Parses a sequence of numbers with units, like Go's `time.ParseDuration`. A bare `0` needs no
+/// unit.
 pub fn parse_span(text: &str) -> Option<Duration> {
     if text == "0" {
         return Some(Duration::ZERO);
@@ -32,7 +33,7 @@ pub fn parse_span(text: &str) -> Option<Duration> {
     Some(Duration(total))
 }
 
-/// Writes a span the short way: `1h30m`, `1.5s`, `0s`.
+/// Formats a duration compactly: `1h30m`, `1.5s`, `0s`.
 pub fn format_span(span: Duration) -> String {
     let mut micros = span.as_micros().max(0);
     let mut text = String::new();

@@ -1,6 +1,6 @@
-//! Texts with names in braces.
+//! Substitutes `{name}` placeholders in text.
 
-/// Puts values in place of `{name}`. A name without a value stays as it is.
+/// Replaces each `{name}` with its value. Placeholders without a value stay unchanged.
 pub(crate) fn fill(template: &str, value: impl Fn(&str) -> Option<String>) -> String {
     let mut out = String::new();
     let mut rest = template;

@@ -1,22 +1,22 @@
-//! A line that runs in the terminal of a cluster.
+//! Runs a command in the cluster's terminal and collects its output.
 
 use cluster::{Cluster, Command};
 
-/// The line, and all that was printed since it was typed.
+/// A running terminal command, and all terminal output since it started.
 pub(crate) struct Typing {
     number: usize,
     pub text: String,
 }
 
 impl Typing {
-    /// Types a line, or applies manifests as one.
+    /// Starts a terminal command or a manifest apply.
     pub fn start(cluster: &mut Cluster, command: Command) -> Typing {
         let number = cluster.sessions();
         cluster.command(command);
         Typing { number, text: String::new() }
     }
 
-    /// Hears what was printed meanwhile; the exit code once the line has ended.
+    /// Collects new output. Returns the exit code once the command has finished.
     pub fn hear(&mut self, cluster: &mut Cluster) -> Option<i32> {
         let mut code = None;
         for output in cluster.take_printed() {

@@ -1,35 +1,35 @@
-//! What checks may ask of a cluster.
+//! The read-only interface through which checks inspect a cluster.
 
 use api::json::Json;
 use api::selector::Selector;
 use base::{Instant, Str};
 
-/// Which objects are meant.
+/// Selects objects by kind, namespace and name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Query {
-    /// `apps/v1`; empty for any version of the kind.
+    /// The API version, such as `apps/v1`. Empty selects the kind's storage version.
     pub api_version: Str,
-    /// `Deployment`
+    /// The kind, such as `Deployment`.
     pub kind: Str,
-    /// The namespace; objects without one are always meant.
+    /// The namespace. Ignored for cluster-scoped kinds.
     pub namespace: Str,
-    /// The name; empty for any.
+    /// The object name. Empty matches any.
     pub name: Str,
 }
 
-/// What happened to an object.
+/// The type of a change, as in a watch event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChangeKind {
-    /// It was created.
+    /// The object was created.
     Added,
-    /// It was changed.
+    /// The object was updated.
     Modified,
-    /// It is gone.
+    /// The object was deleted.
     Deleted,
 }
 
 impl ChangeKind {
-    /// The word in files.
+    /// Returns the spelling used in files.
     pub fn as_str(self) -> &'static str {
         match self {
             ChangeKind::Added => "Added",
@@ -39,28 +39,28 @@ impl ChangeKind {
     }
 }
 
-/// One entry of the cluster's history.
+/// One change to an object.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Change {
-    /// What happened.
+    /// The type of change.
     pub event: ChangeKind,
-    /// To which kind of object.
+    /// The object's kind.
     pub kind: Str,
-    /// Its namespace; empty if it has none.
+    /// The object's namespace, or empty if it is cluster-scoped.
     pub namespace: Str,
-    /// Its name.
+    /// The object's name.
     pub name: Str,
-    /// Its labels, at that moment.
+    /// The object's labels at the time of the change.
     pub labels: Vec<(Str, Str)>,
 }
 
 impl Change {
-    /// Whether it happened in a namespace; what belongs to none is in all of them.
+    /// Returns whether the object is in `namespace`. Cluster-scoped objects match every namespace.
     pub fn is_in(&self, namespace: &str) -> bool {
         self.namespace.is_empty() || &*self.namespace == namespace
     }
 
-    /// Whether the object had such labels.
+    /// Returns whether the object's labels matched `selector`.
     pub fn is_picked(&self, selector: &Selector) -> bool {
         selector.matches(|key| self.labels.iter().find(|(own, _)| own == key).map(|(_, v)| &**v))
     }
@@ -69,46 +69,49 @@ impl Change {
 /// A GET request that a check sends.
 #[derive(Clone, Copy, Debug)]
 pub struct Ask<'a> {
-    /// A pod, of the default namespace if it says no other, or its labels, such as `app=client`. Empty for somebody inside
-    /// the cluster, `outside` for somebody who is not.
+    /// The client: a Pod name (in the default namespace unless qualified) or a label selector such
+    /// as `app=client`. Empty picks any running Pod in the default namespace, and `outside` is a
+    /// client outside the cluster.
     pub from: &'a str,
-    /// Where to.
+    /// The URL to request.
     pub url: &'a str,
-    /// The site that is asked for, if it is another than the URL says.
+    /// The Host header. Empty uses the host in the URL.
     pub host: &'a str,
 }
 
-/// The end of one request over the cluster's network.
+/// The result of one request over the cluster network.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer {
-    /// The HTTP status, if there was an answer.
+    /// The HTTP status, if there was a response.
     pub status: Option<u16>,
-    /// The pod that answered.
+    /// The Pod that responded.
     pub pod: Option<Str>,
-    /// Why there was none, such as `connection refused`.
+    /// Why there was no response, such as `connection refused`.
     pub problem: Str,
 }
 
-/// A cluster as checks see it. Nothing here changes it: requests run on a copy.
+/// A read-only view of a cluster for checks. Requests and scripts run on a copy.
 pub trait World {
-    /// The time in the cluster.
+    /// Returns the current virtual time.
     fn now(&self) -> Instant;
 
-    /// The objects that a query means, as the API serves them, ordered by namespace and name.
+    /// Returns the objects that match `query`, as the API serves them, ordered by namespace and
+    /// name.
     fn objects(&self, query: &Query) -> Vec<Json>;
 
-    /// What happened to objects of a kind after a moment.
+    /// Returns the changes to objects of `kind` that happened after `after`.
     fn history(&self, kind: &str, after: Instant) -> Vec<Change>;
 
-    /// Sends the same GET request several times, one after the other, and tells how each ended.
+    /// Sends the same GET request `times` times in sequence, and returns each result.
     fn requests(&self, ask: Ask<'_>, times: u32) -> Vec<Answer>;
 
-    /// Runs a shell script. The error is the last line that it printed, or how it ended.
+    /// Runs a shell script. On failure, returns its last line of output, or else its exit code or
+    /// timeout as a message.
     fn script(&self, text: &str) -> Result<(), String>;
 
-    /// The command lines that were typed since a moment.
+    /// Returns the commands entered in the terminal at or after `since`.
     fn typed(&self, since: Instant) -> Vec<Str>;
 
-    /// Whether a process of the cluster itself runs; with an empty node, any of that name.
+    /// Returns whether a cluster component is running on `node`, or anywhere if `node` is empty.
     fn runs(&self, part: &str, node: &str) -> bool;
 }

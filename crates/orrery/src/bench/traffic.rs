@@ -1,24 +1,24 @@
-//! `orrery bench traffic`: requests a second through the address of a Service.
+//! `orrery bench traffic`: measures requests per second through a Service's ClusterIP.
 
 use std::time::Instant;
 
 use anyhow::{Result, anyhow};
 use cluster::bench::Traffic;
 
-/// Pods behind the Service.
+/// The number of endpoints of the Service.
 const PODS: usize = 10;
-/// How long each figure is measured, in seconds.
+/// The duration of each measurement, in seconds.
 const SPAN: f64 = 2.0;
 
-/// `orrery bench traffic`
+/// Arguments of `orrery bench traffic`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// Prints one JSON line and nothing else.
+    /// Print only one line of JSON.
     #[arg(long)]
     json: bool,
 }
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub fn main(args: &Args) -> Result<()> {
     let mut traffic = Traffic::new(PODS, 1).map_err(|why| anyhow!(why))?;
     let begun = Instant::now();

@@ -1,14 +1,14 @@
-//! The checks of a lesson as a shell script for kubectl and jq.
+//! Converts a lesson's checks into a shell script that uses kubectl and jq.
 
 use std::fmt::Write as _;
 
 use api::Json;
 use scenario::{ChangeKind, Check, Goal, Scenario, Step};
 
-/// What every script begins with.
+/// The helper functions at the top of every script.
 const HEAD: &str = include_str!("head.sh");
 
-/// The script: a function for each check, and a line for each step.
+/// Generates the script, with one function per check and one `step` call per step.
 pub fn script(lesson: &Scenario) -> String {
     let mut text = HEAD.to_owned();
     for (at, step) in lesson.steps.iter().enumerate() {
@@ -17,7 +17,7 @@ pub fn script(lesson: &Scenario) -> String {
         for (number, check) in checks {
             let Some(body) = body(&check.goal) else { continue };
             let name = format!("check_{}_{}", at + 1, number + 1);
-            // Writing to a string cannot fail; the same below.
+            // Writing to a `String` can't fail.
             let _ = writeln!(
                 text,
                 "\n# {}\n{name}() (\n{body}\n)",
@@ -31,18 +31,19 @@ pub fn script(lesson: &Scenario) -> String {
     text
 }
 
-/// What the script leaves to the reader.
+/// Returns the descriptions of the checks that must be done manually.
 pub fn by_hand(step: &Step) -> Vec<String> {
     let left = step.checks.iter().filter(|check| body(&check.goal).is_none());
     left.map(Check::describe).collect()
 }
 
-/// A text as one word of a shell.
+/// Quotes `text` as a single shell word.
 pub fn quote(text: &str) -> String {
     format!("'{}'", text.replace('\'', "'\\''"))
 }
 
-/// Ends with 0 if the goal is reached; none if a real cluster cannot tell.
+/// Returns shell code that exits with 0 if the goal is met, or `None` if it can't be checked on a
+/// real cluster.
 fn body(goal: &Goal) -> Option<String> {
     Some(match goal {
         Goal::Expect { object, at_least, at_most } => {
@@ -79,7 +80,7 @@ fn body(goal: &Goal) -> Option<String> {
     })
 }
 
-/// A kind as kubectl takes it: `deployments.v1.apps`.
+/// Returns the qualified resource name for kubectl, such as `deployments.v1.apps`.
 fn resource(api_version: Option<&str>, kind: &str) -> String {
     let fits = |info: &&&api::KindInfo| {
         info.kind == kind && api_version.is_none_or(|version| info.api_version() == version)
@@ -100,7 +101,7 @@ fn fields_but(object: &Json, left_out: &[&str]) -> Json {
     Json::Object(fields.cloned().collect())
 }
 
-/// What jq has to find true of the value at `path`: that it contains a pattern.
+/// Returns a jq condition that is true if the value at `path` matches `pattern`.
 fn condition(pattern: &Json, path: &str) -> String {
     let parts: Vec<String> = match pattern {
         Json::Object(fields) => {

@@ -1,4 +1,4 @@
-//! `orrery lesson grade`: the hand-ins of a class, repeated.
+//! `orrery lesson grade`: grades student submissions by replaying them.
 
 use std::io::Read as _;
 use std::path::PathBuf;
@@ -8,7 +8,7 @@ use anyhow::{Context as _, Result, anyhow, ensure};
 use protocol::ClassReport;
 use scenario::{Grader, Rows, table};
 
-/// Repeats all codes in some files and prints what came of them.
+/// Grades all submission codes in `files` and prints the results.
 pub fn main(files: &[PathBuf], csv: bool) -> Result<ExitCode> {
     let mut text = String::new();
     for file in files {
@@ -27,7 +27,7 @@ pub fn main(files: &[PathBuf], csv: bool) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Repeats all codes in a text on all processors.
+/// Grades all submission codes in `text`, in parallel.
 pub fn repeat(text: &str) -> Result<ClassReport> {
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let part = |first| {

@@ -1,7 +1,8 @@
-//! Killercoda scenarios as lessons: a folder with an `index.json`, Markdown and scripts that verify.
+//! `orrery lesson import`: converts a Killercoda scenario (an `index.json`, Markdown files and
+//! verify scripts) to a lesson.
 //!
-//! The scripts run as they are, in the terminal of the model. What has no counterpart here is listed: assets, scripts
-//! before a later step, other machines than those of a cluster, programs that the terminal does not have.
+//! Scripts run unchanged in the simulated terminal. Unsupported features are reported: assets,
+//! per-step setup scripts, non-Kubernetes backends and commands that the terminal lacks.
 
 mod markdown;
 
@@ -14,19 +15,19 @@ use base::{Duration, Instant};
 use cluster::{Cluster, Command};
 use scenario::Scenario;
 
-/// A setup script runs as soon as there are nodes.
+/// When setup scripts run: as soon as the nodes exist.
 const SETUP: &str = "5s";
-/// And the lesson opens when it has had this time.
+/// When the lesson opens, leaving time for the setup scripts to finish.
 const OPENS: &str = "40s";
-/// Scripts are tried for so long.
+/// How long each verify script runs when looking for unsupported commands.
 const TRY: Duration = Duration::secs(60);
-/// What the terminal says of a program that it does not have.
+/// The terminal's error messages for an unsupported command.
 const UNKNOWN: [&str; 2] = [": command not found", " is not part of this terminal"];
 
-/// Reads a folder, and writes or prints its lesson.
+/// Imports the scenario in `dir`, and writes the lesson to `output` or stdout.
 pub fn main(dir: &Path, output: Option<&Path>) -> Result<ExitCode> {
     let read = |name: &str| {
-        // The index may name files of its own folder only.
+        // The index may only refer to files inside its own directory.
         let inside = Path::new(name)
             .components()
             .all(|part| matches!(part, std::path::Component::Normal(_)));
@@ -46,14 +47,14 @@ pub fn main(dir: &Path, output: Option<&Path>) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// A lesson file, and what was left out of it.
+/// The generated lesson file, and a list of what couldn't be imported.
 #[derive(Debug)]
 struct Imported {
     lesson: String,
     left: Vec<String>,
 }
 
-/// Puts the files of a scenario together; `read` gives them by their names.
+/// Converts a scenario. `read` returns the contents of one of its files by name.
 fn import(read: &dyn Fn(&str) -> Option<String>) -> Result<Imported> {
     let index =
         read("index.json").ok_or_else(|| anyhow!("index.json is missing or unreadable"))?;
@@ -169,7 +170,7 @@ impl Maker<'_> {
     }
 }
 
-/// Runs the scripts of a lesson once, and lists what the terminal does not know.
+/// Runs a lesson's scripts once, and returns the errors about unsupported commands.
 fn unknown_programs(lesson: &str) -> Result<Vec<String>> {
     let lesson = Scenario::parse(lesson).map_err(|error| anyhow!("{error}"))?;
     let mut cluster = Cluster::new(lesson.config());
@@ -200,7 +201,7 @@ fn text_at<'j>(json: &'j Json, path: &[&str]) -> Option<&'j str> {
     json.at(path).and_then(Json::as_str)
 }
 
-/// A title as a name in links.
+/// Derives a lesson name from a title.
 fn name_of(title: &str) -> String {
     let letters = title.to_lowercase();
     let words = letters.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());

@@ -1,4 +1,4 @@
-//! `orrery lesson pupils`: a class that does not exist hands in, and one sees how long a teacher waits for what came of it.
+//! `orrery lesson students`: benchmarks grading with simulated student submissions.
 
 use std::process::ExitCode;
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use scenario::{
     HandIn, Origin, Scenario, Share, Way, catalogue, format_span, places, seat, way_to,
 };
 
-/// What people type while they look for something, and what they try.
+/// Typical commands that students try before they find the solution.
 const TRIES: &[&str] = &[
     "kubectl get pods -o wide",
     "kubectl describe pods",
@@ -27,27 +27,27 @@ const TRIES: &[&str] = &[
     "kubectl get all",
 ];
 
-/// The class.
+/// Arguments of `orrery lesson students`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// The built-in lesson that all of them do.
+    /// Built-in lesson to use.
     #[arg(default_value = "nobody-answers")]
     lesson: String,
-    /// How many there are.
+    /// Number of students.
     #[arg(long, alias = "pupils", default_value_t = 30)]
     students: usize,
-    /// What each of them types before the solution and with it.
+    /// Number of commands per student, including the solution.
     #[arg(long, default_value_t = 20)]
     commands: usize,
-    /// How long each of them takes, in the time of the cluster.
+    /// Simulated time that each student takes.
     #[arg(long, alias = "during", default_value = "6m", value_parser = crate::run::span)]
     duration: Duration,
-    /// Print the codes instead, to be pasted into the page.
+    /// Print the submission codes instead of grading them, for pasting into the page.
     #[arg(long)]
     codes: bool,
 }
 
-/// Makes the hand-ins, repeats them, and tells how long that took.
+/// Generates the submissions, grades them and prints the elapsed time.
 pub fn main(args: &Args) -> Result<ExitCode> {
     let lesson = catalogue::lesson(&args.lesson);
     let lesson = lesson.with_context(|| format!("there is no lesson {:?}", args.lesson))?;
@@ -70,7 +70,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// What somebody hands in who tries this and that before the last step is solved.
+/// Generates the submission of a student who tries other commands before solving the last step.
 fn hand_in(args: &Args, lesson: &Scenario, name: String) -> Result<HandIn> {
     let origin = seat(&Origin::Lesson(args.lesson.as_str().into()), lesson, &name);
     let own = Rc::new(Share::new(origin.clone()).scenario()?);
@@ -125,7 +125,7 @@ mod tests {
         let lesson = catalogue::lesson(&args.lesson).unwrap();
         let name = |number: usize| format!("Student {number}");
         let code = |number: usize| {
-            // Everybody has a pace of their own, and every fifth leaves out the solution.
+            // Each student takes a different time, and every fifth one omits the solution.
             let duration = duration + Duration::secs(number as i64);
             let args = Args { lesson: args.lesson.clone(), duration, ..args };
             let mut hand_in = hand_in(&args, &lesson, name(number)).unwrap();

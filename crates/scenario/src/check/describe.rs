@@ -1,4 +1,4 @@
-//! What a goal asks for, in words.
+//! Generates the description of a check.
 
 use i18n::t;
 use api::json::Json;
@@ -62,7 +62,7 @@ pub(super) fn text_at<'j>(object: &'j Json, path: &[&str]) -> &'j str {
     object.at(path).and_then(Json::as_str).unwrap_or("")
 }
 
-/// `Deployment web`, or `Pod with app=web`.
+/// Names the object that a pattern refers to: `Deployment web`, or just `Pod` if it has no name.
 pub(super) fn subject(object: &Json) -> String {
     let kind = text_at(object, &["kind"]);
     match text_at(object, &["metadata", "name"]) {

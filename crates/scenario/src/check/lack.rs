@@ -1,4 +1,4 @@
-//! What a check still misses, as far as a diagram can show it.
+//! Works out what a failing check is missing, so that a diagram can highlight it.
 
 use api::json::Json;
 use base::Str;
@@ -9,7 +9,7 @@ use super::look::query_of;
 use super::pattern::mismatch;
 use crate::world::{Query, World};
 
-/// Fields of a status that count pods.
+/// Status fields that count Pods.
 const COUNTS: [&str; 7] = [
     "readyReplicas",
     "availableReplicas",
@@ -19,43 +19,43 @@ const COUNTS: [&str; 7] = [
     "numberAvailable",
     "desiredNumberScheduled",
 ];
-/// How many there are, ready or not.
+/// Status fields that count existing Pods, ready or not.
 const THERE: [&str; 2] = ["replicas", "currentNumberScheduled"];
 
-/// Something that is missing, or not as it should be.
+/// Something that is missing or doesn't match a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Lack {
-    /// Objects that are not there.
+    /// Objects that don't exist yet.
     Missing {
-        /// Their kind.
+        /// The kind of the objects.
         kind: Str,
-        /// Their namespace; empty for kinds without.
+        /// The namespace that they are expected in.
         namespace: Str,
-        /// Their name; of pods that of their owner. Empty where any will do.
+        /// The object name or, for Pods, their owner's name. Empty if any name matches.
         name: Str,
-        /// How many.
+        /// The number of missing objects.
         count: u32,
     },
-    /// An object that differs from what is asked for.
+    /// An object that doesn't match the check.
     Wrong {
-        /// Its kind.
+        /// The object's kind.
         kind: Str,
-        /// Its namespace; empty for kinds without.
+        /// The object's namespace, or empty if it is cluster-scoped.
         namespace: Str,
-        /// Its name.
+        /// The object's name.
         name: Str,
     },
-    /// A process that should run, or should not.
+    /// A component that should be running but isn't, or the reverse.
     Component {
-        /// Its name.
+        /// The component name.
         name: Str,
-        /// Its node; empty for the control plane.
+        /// The node it runs on, or empty for the control plane.
         node: Str,
     },
 }
 
 impl Goal {
-    /// What the cluster lacks for this goal, which is not reached.
+    /// Returns what the cluster lacks for this goal. Call it only while the goal is unmet.
     pub(crate) fn lacks(&self, world: &dyn World) -> Vec<Lack> {
         match self {
             Goal::Expect { object, at_least, at_most } => {
@@ -73,7 +73,7 @@ impl Goal {
 fn objects(world: &dyn World, pattern: &Json, at_least: u32, at_most: Option<u32>) -> Vec<Lack> {
     let query = query_of(pattern);
     let mut found = world.objects(&query);
-    // Where more is asked for than labels, they tell who is meant.
+    // If the pattern also has a spec or status, its labels select the candidates.
     let asks_more =
         query.name.is_empty() && pattern.get("spec").or(pattern.get("status")).is_some();
     if let Some(labels) = pattern.at(&["metadata", "labels"]).filter(|_| asks_more) {
@@ -86,7 +86,7 @@ fn objects(world: &dyn World, pattern: &Json, at_least: u32, at_most: Option<u32
         return fitting[most as usize..].iter().map(|object| wrong(&query, object)).collect();
     }
     let missing = at_least.saturating_sub(fitting.len() as u32);
-    // What is there may still become what is asked for.
+    // Existing objects that don't match yet may still come to match.
     let to_come = missing.saturating_sub(other.len() as u32);
     let label = text_at(pattern, &["metadata", "labels", "app"]);
     let name = if query.name.is_empty() { Str::from(label) } else { query.name.clone() };
@@ -101,7 +101,7 @@ fn objects(world: &dyn World, pattern: &Json, at_least: u32, at_most: Option<u32
     differ.chain((to_come > 0).then_some(new)).collect()
 }
 
-/// What one object lacks: pods, or another value in what people write.
+/// Returns what one object lacks: Pods, or a different value in its spec, data or metadata.
 fn differs(query: &Query, pattern: &Json, object: &Json) -> Option<Lack> {
     let number = |from: &Json, field: &&str| from.at(&["status", field]).and_then(Json::as_i64);
     let wanted = COUNTS.iter().filter_map(|field| number(pattern, field)).max();
@@ -127,7 +127,7 @@ fn wrong(query: &Query, object: &Json) -> Lack {
     }
 }
 
-/// The Service that a URL asks, if it names one.
+/// Returns the Service that `url` refers to, if it exists.
 fn service(world: &dyn World, url: &str) -> Option<Lack> {
     let host = url.split("://").last()?.split(['/', ':']).next()?;
     let mut words = host.split('.');

@@ -1,4 +1,4 @@
-//! One look at the cluster: whether a goal is reached, and what to say where it is not.
+//! Evaluates a goal against the cluster, and explains why it isn't met.
 
 use i18n::t;
 use api::json::Json;
@@ -11,23 +11,24 @@ use super::pattern::{self, Mismatch, lookup, mismatch};
 use crate::template;
 use crate::world::{Ask, Change, Query, World};
 
-/// Fields of a status that count the pods of the template as it is.
+/// Status fields that count the Pods created from the current template.
 const UPDATED: [&str; 2] = ["updatedReplicas", "updatedNumberScheduled"];
 
-/// What was seen, with all that a `why` may speak of.
+/// The result of an evaluation, with the values that a `why` message can refer to.
 #[derive(Default)]
 pub(super) struct Outcome {
     pub holds: bool,
     pub words: String,
-    /// The object nearest to the goal.
+    /// The object that `why` placeholders read: the first one that doesn't match, or else the last
+    /// one found.
     nearest: Option<Json>,
     pattern: Option<Json>,
     facts: Vec<(&'static str, String)>,
 }
 
 impl Outcome {
-    /// Puts values in place of `{field}`. A field is looked for in the nearest object's status, spec
-    /// and whole; where it is missing and a number was expected, it is 0.
+    /// Fills in `{field}` placeholders from the nearest object's status, spec, metadata or top
+    /// level. A missing field is 0 if the pattern expects a number.
     pub fn fill(&self, why: &str) -> String {
         template::fill(why, |name| is_field(name).then(|| self.value_of(name)))
     }
@@ -49,7 +50,8 @@ impl Outcome {
         }
     }
 
-    /// Whether the nearest object still makes other pods than those that are asked for: none of them is new then.
+    /// Returns whether the nearest object's Pod template differs from the expected one. If so, none
+    /// of its Pods count as updated.
     fn has_other_template(&self) -> bool {
         let [wanted, is] = [&self.pattern, &self.nearest]
             .map(|object| object.as_ref().and_then(|object| object.at(&["spec", "template"])));
@@ -112,13 +114,13 @@ impl Goal {
     }
 }
 
-/// Whether the words of a line begin with the wanted ones, in their order.
+/// Returns whether each word of `wanted` is a prefix of a word of `line`, in order.
 fn says(line: &str, wanted: &str) -> bool {
     let mut words = line.split_whitespace();
     wanted.split_whitespace().all(|start| words.any(|word| word.starts_with(start)))
 }
 
-/// The objects that a pattern may be about.
+/// Returns the query for the objects that could match a pattern.
 pub(super) fn query_of(pattern: &Json) -> Query {
     let or_default = |text: &str| Str::from(if text.is_empty() { "default" } else { text });
     Query {

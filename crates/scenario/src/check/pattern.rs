@@ -1,11 +1,12 @@
-//! Patterns: objects that a real one must contain.
+//! Matches objects against patterns. A pattern is a partial object whose fields must all be
+//! present.
 
 use std::fmt;
 
 use i18n::t;
 use api::json::Json;
 
-/// The first field of a pattern that an object does not have.
+/// The first field of a pattern that an object doesn't match.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Mismatch {
     path: String,
@@ -26,8 +27,8 @@ impl fmt::Display for Mismatch {
     }
 }
 
-/// Where an object does not contain a pattern. Of a list, every element of the pattern must be
-/// matched by some element; a `null` asks for absence.
+/// Returns the first mismatch between a pattern and an object. Each element of a pattern's list
+/// must match some element of the object's list, and `null` requires a field to be absent.
 pub(super) fn mismatch(pattern: &Json, object: &Json) -> Option<Mismatch> {
     below(pattern, Some(object), String::new())
 }
@@ -59,7 +60,7 @@ fn below(pattern: &Json, object: Option<&Json>, path: String) -> Option<Mismatch
     }
 }
 
-/// The scalars of a pattern with their paths.
+/// Returns the path and formatted value of each leaf of a pattern.
 pub(super) fn leaves(pattern: &Json) -> Vec<(String, String)> {
     let mut out = Vec::new();
     collect(pattern, String::new(), &mut out);
@@ -81,7 +82,7 @@ fn collect(value: &Json, path: String, out: &mut Vec<(String, String)>) {
     }
 }
 
-/// A value as a sentence names it.
+/// Formats a value for use in a sentence.
 pub(super) fn words(value: &Json) -> String {
     match value {
         Json::Str(text) => text.to_string(),
@@ -90,7 +91,7 @@ pub(super) fn words(value: &Json) -> String {
     }
 }
 
-/// A field of an object by a dotted path: in its status, its spec, its metadata, or from the top.
+/// Looks up a dotted path in an object's status, spec, metadata or top level, in that order.
 pub(super) fn lookup<'j>(object: &'j Json, path: &str) -> Option<&'j Json> {
     ["status", "spec", "metadata"]
         .iter()

@@ -1,4 +1,4 @@
-//! What `check` promises, as tests.
+//! Tests of check evaluation and descriptions.
 
 use super::describe::text_at;
 use super::*;
@@ -6,7 +6,7 @@ use crate::world::{Answer, Ask, Change, Query};
 use base::lit;
 use std::cell::RefCell;
 
-/// A cluster made of a few objects.
+/// A fake [`World`] with fixed contents.
 #[derive(Default)]
 pub(crate) struct Fake {
     pub now: Instant,
@@ -15,7 +15,7 @@ pub(crate) struct Fake {
     pub answers: Vec<Answer>,
     pub asked: RefCell<Vec<String>>,
     pub typed: Vec<Str>,
-    /// Parts that do not run.
+    /// The components that are stopped.
     pub off: Vec<Str>,
 }
 
@@ -73,7 +73,7 @@ fn a_check(yaml: &str) -> Check {
     scenario.checks[0].clone()
 }
 
-/// What a check says about a cluster with these objects (YAML documents).
+/// Asserts the result of a check against the given objects.
 fn check(yaml: &str, objects: &str, expected: &str) {
     let objects = manifest::parse(objects).unwrap().into_iter().map(|d| d.value).collect();
     let world = Fake { objects, ..Fake::default() };

@@ -1,8 +1,8 @@
-//! The code that a pupil hands in: the link to the run as it stands, and whose it is.
+//! Submission codes: a student's name and a share link to their run.
 //!
-//! `handin:<length>.<about>.<link>.<checksum>`, where `about` is a text in base64url and `link` a share link without its
-//! `#`. What mail programs do to a long line does no harm: of what stands inside only the characters of a code
-//! count, and the checksum tells whether they are the right ones.
+//! The format is `handin:<length>.<about>.<link>.<checksum>`, where `about` is metadata in
+//! base64url and `link` is a share link without the `#`. Codes survive line wrapping and quoting in
+//! email: characters outside the code's alphabet are skipped, and the checksum verifies the rest.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -12,43 +12,43 @@ use protocol::Locks;
 use super::{mail, plain_name};
 use crate::link::{CHECKSUM_CHARS, LINK_CHARS_MAX, checksum};
 
-/// What a code begins with.
+/// The prefix of every code.
 const MARK: &str = "handin:";
-/// Of the length that stands behind it.
+/// Maximum number of digits in the length field.
 const DIGITS_MAX: usize = 6;
-/// No code is shorter: such a number is a date, or counts something else.
+/// Minimum length of a code. A smaller number after the prefix is a date or other ordinary text.
 const LENGTH_MIN: usize = 32;
-/// A word of so many characters is a line of a code, and none of a greeting.
+/// A word at least this long is taken to be a wrapped line of a code rather than ordinary text.
 const LINE_MIN: usize = 20;
-/// Of more codes in one text the first are read.
+/// Maximum number of codes read from one text.
 const CODES_MAX: usize = 500;
 
-/// What a pupil hands in.
+/// A student's submission.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HandIn {
-    /// Whose it is.
+    /// The student's name.
     pub name: String,
-    /// What the class link had locked.
+    /// The help that the class link disabled.
     pub locks: Locks,
-    /// The build of the page that it was made with.
+    /// The Orrery version that created the submission.
     pub build: String,
-    /// The answer to the question of the open step, counted from 0.
+    /// The index of the quiz option chosen in the current step.
     pub answer: Option<usize>,
-    /// The link to the run as it stands, with its `#`.
+    /// The share link to the run, including the `#`.
     pub link: String,
 }
 
-/// A code that cannot be read.
+/// A submission code that can't be decoded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unread {
-    /// Whose it seems to be; empty where that cannot be told.
+    /// The student's name if it could be recovered, otherwise empty.
     pub name: String,
-    /// What is wrong with it.
+    /// The error message.
     pub why: String,
 }
 
 impl HandIn {
-    /// The code.
+    /// Encodes the submission.
     pub fn to_code(&self) -> String {
         let HandIn { name, locks, build, answer, link } = self;
         let answer = answer.map_or_else(String::new, |answer| answer.to_string());
@@ -57,10 +57,10 @@ impl HandIn {
         format!("{MARK}{}.{body}.{}", body.len(), checksum(&body))
     }
 
-    /// Every code in a text, in their order. One that is quoted again is there once.
+    /// Decodes every code in `text`, in order. Duplicates, such as quoted replies, appear once.
     pub fn read_all(text: &str) -> Vec<Result<HandIn, Unread>> {
         let text = mail::plain(text);
-        // A telephone begins a line with a capital letter.
+        // Mobile keyboards capitalize the first letter of a line.
         let marks: Vec<usize> =
             text.to_ascii_lowercase().match_indices(MARK).map(|(at, _)| at).collect();
         let ends = marks.iter().copied().skip(1).chain([text.len()]);
@@ -75,7 +75,7 @@ impl HandIn {
     }
 }
 
-/// Reads what stands behind a mark; none where that is no code.
+/// Decodes the text after a prefix. Returns `None` if it isn't a code.
 fn read(text: &str) -> Option<Result<HandIn, Unread>> {
     let mut chars = words(text).flat_map(str::chars).peekable();
     let digits = std::iter::from_fn(|| chars.next_if(char::is_ascii_digit));
@@ -114,14 +114,15 @@ fn read(text: &str) -> Option<Result<HandIn, Unread>> {
     }))
 }
 
-/// The pieces of a text that may belong to a code.
+/// Splits `text` into runs of characters from the code alphabet.
 fn words(text: &str) -> impl Iterator<Item = &str> {
     let is_other = |c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c);
     text.split(is_other).filter(|word| !word.is_empty())
 }
 
-/// Whether a word of a text ends as a code does: with the checksum of its link, and its own. `right` is the code
-/// with the checksum that fits: where a word ends within that, the next one is a greeting and not the rest of it.
+/// Returns whether a word of `text` ends like a complete code, with the link's checksum and then
+/// the code's. `right` is the code with a correct checksum. If a word ends inside that checksum,
+/// the code is truncated and the next word is ordinary text.
 fn has_end(text: &str, right: &str) -> bool {
     let mut seen = String::new();
     let mut ends = words(text).map_while(|word| {
@@ -136,7 +137,7 @@ fn has_end(text: &str, right: &str) -> bool {
     ends.any(|is_end| is_end)
 }
 
-/// How much there is of a code that has no end, without the words that follow it.
+/// Returns the length of a truncated code, not counting the ordinary text after it.
 fn arrived(text: &str) -> usize {
     let mut lengths = words(text).map(str::len);
     lengths.next().unwrap_or(0) + lengths.take_while(|length| *length >= LINE_MIN).sum::<usize>()

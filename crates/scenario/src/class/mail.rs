@@ -1,21 +1,23 @@
-//! What mail and chat programs make of a text, taken back as far as a code in it is concerned.
+//! Undoes the encodings that email and chat clients apply to a submission code.
 
-/// What stands in a word without being seen. Zeros are left of UTF-16 that was taken for UTF-8.
+/// Invisible characters that can appear inside a word. NULs come from UTF-16 that was read as
+/// UTF-8.
 const UNSEEN: [char; 7] =
     ['\0', '\u{ad}', '\u{200b}', '\u{200c}', '\u{200d}', '\u{2060}', '\u{feff}'];
-/// A tag of HTML is not longer.
+/// Maximum length of an HTML tag.
 const TAG_MAX: usize = 400;
-/// Nor is the name of a character.
+/// Maximum length of an HTML entity.
 const ENTITY_MAX: usize = 8;
 
-/// A text without quoted-printable, HTML and what is not seen. What is no part of any code may become a space.
+/// Removes quoted-printable encoding, HTML and invisible characters. Characters that can't be part
+/// of a code may become spaces.
 pub(super) fn plain(text: &str) -> String {
     let text = text.replace("=\r\n", "").replace("=\n", "").replace(UNSEEN, "");
     let text = without(&text, printable);
     without(&text, |rest| tag(rest).or_else(|| entity(rest))).replace(['\u{2010}', '\u{2011}'], "-")
 }
 
-/// Puts a character in place of everything that `escape` knows: it tells which one, and what follows.
+/// Replaces escape sequences. `escape` returns the decoded character and the remaining text.
 fn without(mut text: &str, escape: impl Fn(&str) -> Option<(char, &str)>) -> String {
     let mut out = String::new();
     while let Some(first) = text.chars().next() {
@@ -26,7 +28,7 @@ fn without(mut text: &str, escape: impl Fn(&str) -> Option<(char, &str)>) -> Str
     out
 }
 
-/// `=3A`
+/// Decodes a quoted-printable byte such as `=3A`.
 fn printable(text: &str) -> Option<(char, &str)> {
     let (digits, rest) = text.strip_prefix('=')?.split_at_checked(2)?;
     let is_digit = |c: char| matches!(c, '0'..='9' | 'A'..='F');
@@ -34,7 +36,8 @@ fn printable(text: &str) -> Option<(char, &str)> {
     Some((if byte.is_ascii() { char::from(byte) } else { ' ' }, rest))
 }
 
-/// `<br>`, `</div>`, `<p class="x">`; not `<handin:…>`.
+/// Turns an HTML tag such as `<br>`, `</div>` or `<p class="x">` into a space. `<handin:…>` isn't a
+/// tag.
 fn tag(text: &str) -> Option<(char, &str)> {
     let inside = text.strip_prefix('<')?;
     let end = inside.bytes().take(TAG_MAX).position(|byte| byte == b'>')?;
@@ -43,7 +46,7 @@ fn tag(text: &str) -> Option<(char, &str)> {
     is_tag.then(|| (' ', &inside[end + 1..]))
 }
 
-/// `&gt;`, `&#8203;`
+/// Turns an HTML entity such as `&gt;` or `&#8203;` into a space.
 fn entity(text: &str) -> Option<(char, &str)> {
     let inside = text.strip_prefix('&')?;
     let end = inside.bytes().take(ENTITY_MAX).position(|byte| byte == b';')?;

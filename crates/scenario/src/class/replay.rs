@@ -1,4 +1,4 @@
-//! The run of a hand-in, repeated with somebody who looks at the lesson as the page did.
+//! Replays a submission and evaluates the lesson's checks as the page did.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -17,14 +17,14 @@ use crate::outcome::{Follower, is_restless};
 use crate::session::Session;
 use crate::world::{Answer, Ask, Change, Query, World};
 
-/// The lesson is not looked at more often.
+/// The minimum interval between evaluations.
 const LOOK: Duration = Duration::millis(120);
-/// And while nothing happens, ever more rarely.
+/// The maximum interval. It doubles up to this limit while the cluster is idle.
 const GAP_MAX: Duration = Duration::secs(64);
-/// Events of the model that a run may take: a busy day of a small cluster.
+/// Maximum number of simulator events in a replay, about a busy day of a small cluster.
 const EVENTS_MAX: u64 = 20_000_000;
 
-/// A cluster as a lesson opens it.
+/// A lesson's cluster in its starting state, which can be cloned for each submission.
 #[derive(Clone)]
 pub struct Seat {
     pub lesson: Rc<Scenario>,
@@ -33,8 +33,8 @@ pub struct Seat {
 }
 
 impl Seat {
-    /// Starts the cluster of a lesson and lets it run until that opens, or until a moment before. The error says why its
-    /// manifests are refused.
+    /// Starts a lesson's cluster and runs it until the lesson opens, or to `until` if that is
+    /// earlier. Fails if the manifests are rejected.
     pub fn new(lesson: Rc<Scenario>, until: Instant) -> Result<Seat, String> {
         let (mut cluster, mut follower) = Follower::start(&lesson)?;
         cluster.run_until(until.min(Instant::START + lesson.opens));
@@ -43,7 +43,8 @@ impl Seat {
     }
 }
 
-/// A cluster that is looked at in passing: where the first request gets no answer, the others of its check are not sent.
+/// A cheaper [`World`] for intermediate evaluations: if a check's first request gets no response,
+/// the rest are skipped.
 struct Glance<'a>(Looking<'a>);
 
 impl World for Glance<'_> {
@@ -80,11 +81,11 @@ impl World for Glance<'_> {
     }
 }
 
-/// What was done, as far as that can be told before it is repeated.
+/// The commands and expected results decoded from a submission's link.
 pub struct Plan {
     pub log: VecDeque<Entry>,
     names: Names,
-    /// The step that was open in the end, from 0, and since when.
+    /// The index of the step that was open at submission.
     step: usize,
     opened: Instant,
     end: Instant,
@@ -92,7 +93,7 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// Reads a link; the error says why it is not repeated.
+    /// Builds the plan from a share link. The error says why it can't be replayed.
     pub fn new(share: &Share, lesson: &Scenario) -> Result<Plan, String> {
         let (log, end) = share.run().map_err(|why| sentence(&why))?;
         let opens = Instant::START + lesson.opens;
@@ -107,36 +108,36 @@ impl Plan {
         })
     }
 
-    /// When the first thing was done.
+    /// Returns the time of the next command to replay.
     pub fn begins(&self) -> Instant {
         self.log.front().map_or(Instant(i64::MAX), |entry| entry.at)
     }
 }
 
-/// A reason as a sentence of its own.
+/// Formats an error as a sentence.
 fn sentence(why: &Unrepeatable) -> String {
     let mut text = format!("{why}.");
     text.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
     text
 }
 
-/// A run that is being repeated.
+/// A replay in progress.
 pub struct Replay {
     pub hand_in: HandIn,
     pub session: Session,
     cluster: Cluster,
     follower: Follower,
     plan: Plan,
-    /// When to look at the lesson again, and how much later then.
+    /// The time of the next evaluation. `gap` is the interval after that.
     look_at: Instant,
     gap: Duration,
     revision: i64,
-    /// When the lesson was done.
+    /// The time at which the lesson was completed.
     done_at: Option<Instant>,
 }
 
 impl Replay {
-    /// Takes a seat. None if the lesson has no steps.
+    /// Starts a replay from a prepared cluster. Returns `None` if the lesson has no steps.
     pub fn new(hand_in: HandIn, seat: Seat, plan: Plan) -> Option<Replay> {
         let opens = Instant::START + seat.lesson.opens;
         let Seat { lesson, cluster, follower } = seat;
@@ -157,8 +158,8 @@ impl Replay {
         Some(replay)
     }
 
-    /// Goes on to the next moment at which there is something to do or to look at. True while it is not at its end. The
-    /// error says that it was given up.
+    /// Advances to the next command or evaluation. Returns true while there is more to do, and
+    /// fails if the event limit is exceeded.
     pub fn work(&mut self) -> Result<bool, String> {
         let due = [self.look_at, self.plan.begins(), self.plan.end, self.opens_last()];
         let until = due.into_iter().min().unwrap_or(self.plan.end).max(self.cluster.now());
@@ -171,11 +172,11 @@ impl Replay {
         self.cluster.run_until(until.min(self.look_at));
         let now = self.cluster.now();
         while let Some(mut entry) = self.plan.log.pop_front_if(|entry| entry.at <= now) {
-            // What else happens at this instant comes first, as it did on the page.
+            // Other events at this instant run first, as they did on the page.
             self.cluster.run_until(now);
             self.plan.names.put(&mut entry, &self.cluster);
             self.cluster.command(entry.command);
-            // Nobody reads it, and every copy of the cluster would carry it along.
+            // Discard the output, or every copy of the cluster would include it.
             self.cluster.take_printed();
             (self.look_at, self.gap) = (now + LOOK, LOOK);
         }
@@ -185,13 +186,13 @@ impl Replay {
         Ok(now < self.plan.end)
     }
 
-    /// When the step that was open in the end was opened, if that is to come.
+    /// Returns the time at which the final step opens, or the maximum time if that has passed.
     fn opens_last(&self) -> Instant {
         let opened = self.plan.opened;
         if opened > self.cluster.now() { opened } else { Instant(i64::MAX) }
     }
 
-    /// Whether anything was written that a lesson may be about; then it is looked at soon.
+    /// Schedules an evaluation soon if anything other than an Event or Lease was written.
     fn notice(&mut self) {
         let server = self.cluster.server();
         let revision = server.revision();
@@ -209,19 +210,21 @@ impl Replay {
     fn look(&mut self) {
         let now = self.cluster.now();
         self.follower.follow(&mut self.cluster);
-        // The page may have seen sooner that the checks hold, and the pupil went on as soon as it said so.
+        // The page may have seen the checks pass slightly earlier, and the student may have moved
+        // on at once.
         if now == self.plan.opened || now >= self.plan.end {
             self.session.backdate(LOOK);
         }
         if !self.session.is_step_done() {
             let world = Looking { cluster: &self.cluster, history: &self.follower.history };
-            // What is missing is told of the end alone.
+            // Only the final evaluation's messages are reported, so earlier ones can be cheaper.
             match now < self.plan.end {
                 true => self.session.look(&Glance(world)),
                 false => self.session.look(&world),
             };
         }
-        // The page opened each step once the one before was done; of the last one it is known when.
+        // Earlier steps open as soon as the previous one is complete. The link records when the
+        // final step opened.
         while self.session.at() < self.plan.step
             && (self.session.at() + 1 < self.plan.step || now >= self.plan.opened)
             && self.session.next(now)
@@ -236,7 +239,8 @@ impl Replay {
         self.gap = (self.gap + self.gap).min(GAP_MAX);
     }
 
-    /// Answers the question of the open step: rightly where the page went on, else as it was handed in.
+    /// Answers the current step's quiz: correctly for steps that the student moved past, and as
+    /// submitted for the final one.
     fn answer(&mut self) {
         let quiz = self.session.scenario().steps[self.session.at()].quiz.as_ref();
         let right = quiz.map(|quiz| quiz.answer);
@@ -247,18 +251,19 @@ impl Replay {
         }
     }
 
-    /// How long it took until the lesson was done, or handed in.
+    /// Returns the virtual time until the lesson was completed, or else submitted.
     pub fn took(&self) -> Duration {
         let begun = Instant::START + self.session.scenario().opens;
         self.done_at.unwrap_or(self.plan.end).since(begun).max(Duration::ZERO)
     }
 
-    /// Whether the pupil was further than what was handed in shows.
+    /// Returns whether the submission claims a later step than the replay reached.
     pub fn claims_more(&self) -> bool {
         self.session.at() < self.plan.step
     }
 
-    /// Whether the run is the one that was handed in; none where the link does not say.
+    /// Returns whether the replay's trace hash matches the submission's, or `None` if the link has
+    /// no hash.
     pub fn is_same(&self) -> Option<bool> {
         self.plan.trace.map(|trace| trace == self.cluster.trace_hash())
     }

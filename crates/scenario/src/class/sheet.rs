@@ -1,4 +1,4 @@
-//! What came of a class as a table: for a terminal, and for a spreadsheet.
+//! Formats grading results as a text table or as CSV.
 
 use std::fmt::Write as _;
 
@@ -9,7 +9,7 @@ use crate::format_span;
 
 const HEAD: &str = "Name,Lesson,Steps done,Steps,Minutes,Commands,Missing,Notes\r\n";
 
-/// The table for a spreadsheet, as comma-separated values.
+/// Formats the results as CSV.
 pub(super) fn csv(all: &[Graded]) -> String {
     let row = |graded: &Graded| {
         let Graded { name, lesson, steps, done, missing, deeds, took, notes, .. } = graded;
@@ -21,7 +21,8 @@ pub(super) fn csv(all: &[Graded]) -> String {
     std::iter::once(HEAD.to_owned()).chain(all.iter().map(row)).collect()
 }
 
-/// One text of it. Before what a spreadsheet would take for a formula stands an apostrophe, so that it stays text.
+/// Quotes a CSV field. Text that a spreadsheet would treat as a formula gets a leading apostrophe,
+/// to prevent CSV injection.
 fn cell(text: &str) -> String {
     let text = text.replace(char::is_control, " ").replace('"', "\"\"");
     let text = text.trim();
@@ -29,7 +30,7 @@ fn cell(text: &str) -> String {
     format!("\"{}{text}\"", if is_formula { "'" } else { "" })
 }
 
-/// The table for a terminal.
+/// Formats the results as a table for the terminal.
 pub fn table(report: &ClassReport) -> String {
     let width = report.all.iter().map(|graded| graded.name.chars().count()).max().unwrap_or(0);
     let mut text = String::new();
@@ -47,7 +48,7 @@ pub fn table(report: &ClassReport) -> String {
                 graded.missing
             )
         };
-        // Writing to a string cannot fail; the same below.
+        // Writing to a `String` can't fail.
         let _ = writeln!(text, "{name:width$}  {}", said.trim_end());
         for note in &graded.notes {
             let _ = writeln!(text, "{:width$}  {note}", "");

@@ -1,4 +1,4 @@
-//! How checks are written in a file.
+//! Parses the checks in a file.
 
 use api::json::Json;
 use base::{Duration, Str};
@@ -41,7 +41,7 @@ pub(super) fn check(fields: Fields<'_>) -> Option<Check> {
     Some(Check { goal, hold, keep, why, text })
 }
 
-/// The pattern of an `expect`: any fields, but it must say what it is about.
+/// Reads the pattern of an `expect` check. Any fields are allowed, but `kind` is required.
 fn expected(inner: Fields<'_>, check: &Fields<'_>) -> Option<Json> {
     inner.required_text("kind");
     check.any("expect").cloned()
@@ -58,7 +58,7 @@ fn history(fields: Fields<'_>) -> Option<Goal> {
     Some(Goal::History { event: event?, kind: kind?, selector, namespace, name, at_least })
 }
 
-/// Labels that objects have to have; empty for any.
+/// Reads and validates the `selector` field. Empty matches every object.
 pub(super) fn selector(fields: &Fields<'_>) -> Str {
     let selector = fields.text("selector").unwrap_or_default();
     if let Err(error) = api::selector::Selector::parse(&selector) {

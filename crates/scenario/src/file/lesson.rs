@@ -1,4 +1,4 @@
-//! The steps of a lesson.
+//! Parses the steps of a lesson.
 
 use base::{Duration, Str};
 
@@ -12,108 +12,110 @@ use super::timeline::{TimelineEvent, happening};
 /// One step of a lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
-    /// Its name in links.
+    /// The step's identifier, which translations refer to.
     pub name: Str,
-    /// The prose, in Markdown.
+    /// The instructions, in Markdown.
     pub text: Str,
-    /// What must come true.
+    /// The conditions for completing the step.
     pub checks: Vec<Check>,
-    /// Help for those who wait, or who went astray.
+    /// Hints for learners who are stuck or made a mistake.
     pub hints: Vec<Hint>,
-    /// What to foretell, on the stage.
+    /// A prediction that the learner makes by selecting an item in the diagram.
     pub predict: Option<Predict>,
-    /// How one sees that the step cannot be won any more.
+    /// The condition under which the step can no longer be completed.
     pub failed: Option<Failed>,
-    /// What makes the checks true, in order.
+    /// The actions that complete the step, in order.
     pub solution: Vec<TimelineEvent>,
-    /// What people do instead, and what the lesson has to say then.
+    /// Common mistakes, each with the feedback that it must trigger.
     pub wrong: Vec<Wrong>,
-    /// A question.
+    /// A multiple-choice question.
     pub quiz: Option<Quiz>,
 }
 
-/// Help that appears after some time, or while something is the case.
+/// A hint that appears after a delay, or while a condition holds.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Hint {
-    /// Not before the step was open for so long.
+    /// How long the step must be open before the hint appears.
     pub after: Duration,
-    /// Only while this is true.
+    /// A condition that must hold for the hint to be shown.
     pub when: Option<Check>,
-    /// What it says, in Markdown.
+    /// The hint, in Markdown.
     pub text: Str,
 }
 
-/// A question that is answered on the stage before the cluster answers it.
+/// A question that the learner answers in the diagram before seeing what the cluster does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Predict {
-    /// The question.
+    /// The question text.
     pub ask: Str,
-    /// What to tap: `node`, `pod` or another kind in lower case, or `part`.
+    /// What to select: a kind in lowercase, such as `node` or `pod`, or `part` for a cluster
+    /// component.
     pub pick: Str,
-    /// What is right.
+    /// The correct answer.
     pub truth: Truth,
 }
 
-/// Where the answer to a prediction comes from.
+/// The source of a prediction's correct answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Truth {
-    /// It is this one, by name.
+    /// A fixed name.
     Given(Str),
-    /// The first object to which this happens since the step was opened; asked for a node, that on which it runs.
+    /// The first object with a matching change since the step opened. If the question asks for a
+    /// node, the node that this Pod runs on.
     First {
-        /// What happens.
+        /// The type of change.
         event: ChangeKind,
-        /// To which kind of object.
+        /// The kind of the object.
         kind: Str,
-        /// With which labels; empty for any.
+        /// A label selector. Empty matches every object.
         selector: Str,
-        /// In which namespace.
+        /// The namespace of the object.
         namespace: Str,
     },
 }
 
 impl Truth {
-    /// Whether the run has to answer.
+    /// Returns whether the answer depends on what happens in the run.
     pub fn is_of_run(&self) -> bool {
         matches!(self, Truth::First { .. })
     }
 }
 
-/// The end of a step that went wrong for good.
+/// A state from which the step can't be completed.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Failed {
-    /// True once it cannot be won any more.
+    /// The condition that detects the state.
     pub when: Check,
-    /// Why, in Markdown.
+    /// The explanation, in Markdown.
     pub text: Str,
 }
 
-/// A way that people take and that leads nowhere.
+/// A common wrong solution, used to validate the lesson's feedback.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Wrong {
-    /// What they do.
+    /// The mistaken action.
     pub what: TimelineEvent,
-    /// What they are told.
+    /// The feedback that it must trigger.
     pub leads: Leads,
 }
 
-/// Where a wrong way leads.
+/// The feedback that a wrong solution triggers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Leads {
-    /// To this hint of the step, counted from 0.
+    /// The step's hint with this index.
     Hint(usize),
-    /// To the end of the step.
+    /// The step's `failed` condition.
     Failed,
 }
 
-/// A question with one right answer.
+/// A multiple-choice question with one correct answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quiz {
-    /// The question.
+    /// The question text.
     pub ask: Str,
     /// The answers to choose from.
     pub options: Vec<Str>,
-    /// Which is right, counted from 0.
+    /// The index of the correct option.
     pub answer: usize,
 }
 
@@ -132,7 +134,7 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
     Some(Step { name: name?, text: text?, checks, hints, predict, failed, solution, wrong, quiz })
 }
 
-/// A command line, or what else can be done.
+/// Parses a solution entry: a command line, or an object for any other action.
 fn deed(entry: Entry<'_>) -> Option<TimelineEvent> {
     match entry {
         Entry::Text(line) => Some(TimelineEvent::Run(line)),
@@ -159,7 +161,8 @@ fn hint(fields: Fields<'_>) -> Option<Hint> {
     Some(Hint { after: after.unwrap_or_default(), when, text: text? })
 }
 
-/// The pick of what has no kind: the processes of the cluster itself.
+/// The `pick` value for cluster components, as in diagram keys. Files may also spell it
+/// `component`.
 const PART: &str = "part";
 
 fn predict(fields: Fields<'_>) -> Option<Predict> {
@@ -190,7 +193,8 @@ fn kind_of(pick: &str) -> Option<&'static str> {
     known.into_iter().find(|kind| kind.to_ascii_lowercase() == pick)
 }
 
-/// What is meant where a file does not say it: the node of the next new pod, or what is deleted first.
+/// Returns the default answer: the node of the next new Pod, or for other kinds the first object
+/// deleted.
 fn first_of(kind: &str) -> Truth {
     let (event, kind) = match kind {
         "Node" => (ChangeKind::Added, "Pod"),

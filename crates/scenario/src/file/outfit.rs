@@ -1,31 +1,31 @@
-//! What a file brings along: images, hosts outside of the cluster, and what is shown first.
+//! Parses a file's `images`, `outside` and `view` sections.
 
 use base::{Duration, Str};
 use network::outside::Host;
 
 use crate::read::Fields;
 
-/// How an image behaves.
+/// The simulated behavior of a container image.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Image {
-    /// `shop/api:v2`
+    /// The image reference, such as `shop/api:v2`.
     pub name: Str,
-    /// Ports it answers on.
+    /// The ports that it listens on.
     pub listens: Vec<u16>,
-    /// How long it takes to start.
+    /// The startup time.
     pub starts_in: Option<Duration>,
-    /// Memory it takes, in bytes.
+    /// The memory usage, in bytes.
     pub memory: Option<i64>,
-    /// The share of its answers that are errors.
+    /// The fraction of responses that are errors, from 0 to 1.
     pub error_rate: f64,
 }
 
-/// What is shown first.
+/// The diagram to show and the object to focus on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ViewSpec {
-    /// The diagram.
+    /// The diagram name.
     pub diagram: Str,
-    /// The object it is about, such as `deployment/web`.
+    /// The object to focus on, such as `deployment/web`.
     pub focus: Option<Str>,
 }
 

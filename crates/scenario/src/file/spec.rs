@@ -1,4 +1,4 @@
-//! The cluster of a file, read and written.
+//! Parses and writes a file's `cluster` section.
 
 use api::json::Json;
 use base::{Duration, Str};
@@ -6,36 +6,38 @@ use cluster::{MEMBERS_MAX, NodeGroup, Provider};
 
 use crate::read::Fields;
 
-/// A cluster before anything is applied.
+/// The configuration of a scenario's cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClusterSpec {
-    /// How many nodes.
+    /// The number of worker nodes.
     pub nodes: u32,
-    /// Parts beside the control plane.
+    /// The add-ons to install.
     pub addons: Vec<Addon>,
-    /// CPU of a node in thousandths of a core; none for the usual.
+    /// CPU per node in millicores, or `None` for the default.
     pub cpu_milli: Option<i64>,
-    /// Memory of a node in bytes; none for the usual.
+    /// Memory per node in bytes, or `None` for the default.
     pub memory: Option<i64>,
-    /// Pods that a node takes; none for the usual.
+    /// Maximum Pods per node, or `None` for the default.
     pub pods: Option<i64>,
     /// Zones over which the nodes are spread.
     pub zones: Vec<Str>,
-    /// A KubeSchedulerConfiguration; none for the usual.
+    /// A KubeSchedulerConfiguration, or `None` for the default.
     pub scheduler: Option<Json>,
-    /// Whose machines the nodes are.
+    /// The cloud provider that runs the nodes.
     pub provider: Provider,
-    /// The fewest and the most machines that the autoscaler may leave; none for the usual.
+    /// The cluster autoscaler's minimum and maximum node counts, or `None` for the default.
     pub autoscale: Option<(u32, u32)>,
-    /// Groups of other machines beside the nodes.
+    /// Additional node groups.
     pub groups: Vec<NodeGroup>,
-    /// How many controller managers and schedulers there are; of several one leads.
+    /// The number of kube-controller-manager and kube-scheduler replicas. Multiple replicas use
+    /// leader election.
     pub control_plane_replicas: u32,
-    /// How many members etcd has.
+    /// The number of etcd members.
     pub etcd: u8,
-    /// The longest time that a node takes to put new packet rules in place; with none, all have them at once.
+    /// The maximum delay before kube-proxy updates a node's iptables rules. With zero, all nodes
+    /// update at once.
     pub proxy_delay: Duration,
-    /// The parts of the control plane run as static pods of a node of their own.
+    /// Whether the control plane runs as static Pods on a dedicated node.
     pub control_plane_node: bool,
 }
 
@@ -60,23 +62,23 @@ impl Default for ClusterSpec {
     }
 }
 
-/// A part that a cluster may have.
+/// An optional cluster add-on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Addon {
     /// Cluster DNS.
     Dns,
-    /// An ingress controller with its namespace, Service and class.
+    /// An Ingress controller with its Namespace, Service and IngressClass.
     Ingress,
-    /// The Gateway API on an ingress controller.
+    /// Gateway API support in the Ingress controller.
     Gateway,
     /// The metrics server.
     Metrics,
-    /// A default StorageClass, whose volumes are directories of the nodes.
+    /// A default StorageClass that provisions node-local volumes.
     Storage,
 }
 
 impl Addon {
-    /// Every addon with its name in files.
+    /// Every add-on with its name in files.
     pub const ALL: &'static [(&'static str, Addon)] = &[
         ("dns", Addon::Dns),
         ("ingress", Addon::Ingress),
@@ -86,13 +88,13 @@ impl Addon {
     ];
 }
 
-/// A cluster has so many nodes at most.
+/// Maximum number of nodes.
 const NODES_MAX: i64 = 5_000;
 
-/// The most replicas of the control plane.
+/// Maximum number of control plane replicas.
 pub(crate) const REPLICAS_MAX: u32 = 7;
 
-/// The longest time that a node may take to put new packet rules in place.
+/// The upper limit for `proxyDelay`.
 pub(crate) const PROXY_DELAY_MAX: Duration = Duration::secs(60);
 
 pub(super) fn cluster(fields: Fields<'_>) -> ClusterSpec {
@@ -169,7 +171,7 @@ pub(super) fn cluster(fields: Fields<'_>) -> ClusterSpec {
     }
 }
 
-/// The groups of machines in a list of them.
+/// Parses a list of node groups, rejecting duplicate names.
 pub(crate) fn groups_of(given: &Json, provider: Provider) -> Result<Vec<NodeGroup>, String> {
     let items = given.as_array().ok_or("\"groups\" must be a list of node groups")?;
     let mut groups: Vec<NodeGroup> = Vec::new();
@@ -193,12 +195,12 @@ fn autoscale(fields: Fields<'_>, nodes: u32) -> (u32, u32) {
     (min, max)
 }
 
-/// The file of a bare scenario.
+/// Writes a scenario file with only a cluster, a seed and manifests.
 pub(crate) fn bare_text(cluster: &ClusterSpec, seed: u64, manifests: &str) -> String {
     let text = |text: &str| Json::Str(text.into());
     let list = |words: Vec<&str>| Json::Array(words.into_iter().map(text).collect());
     let known = |addon: &Addon| Addon::ALL.iter().find(|(_, a)| a == addon).map(|(name, _)| *name);
-    // Named one by one: a field that is added has to be written here as well.
+    // Destructure without `..`, so that a new field can't be forgotten here.
     let ClusterSpec {
         nodes,
         addons,

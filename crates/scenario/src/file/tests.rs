@@ -1,11 +1,11 @@
-//! What `file` promises, as tests.
+//! Tests of the scenario file parser.
 
 use super::*;
 use base::lit;
 
 const HEAD: &str = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: x}\n";
 
-/// What is wrong with a scenario that has these lines below its head (which is three lines).
+/// Asserts the errors for a scenario made of the three-line `HEAD` and `lines`.
 fn check(lines: &str, expected: &str) {
     let text = format!("{HEAD}{lines}");
     let got = match Scenario::parse(&text) {
@@ -243,7 +243,7 @@ fn steps_belong_to_lessons() {
     assert_eq!(Scenario::parse(lesson).unwrap_err().to_string(), "1:1: a Lesson needs steps");
 }
 
-/// What is wrong with a lesson whose only step has these fields.
+/// Asserts the errors for a lesson whose only step has these fields.
 fn check_step(fields: &str, expected: &str) {
     let head = HEAD.replace("Scenario", "Lesson");
     let text = format!("{head}steps:\n- {{name: a, text: b, {fields}}}\n");

@@ -1,4 +1,5 @@
-//! The texts of a lesson in another language: a file beside it that holds nothing else, by the names of the steps.
+//! Lesson translations: files of `kind: Texts` that replace a lesson's text, matching steps by
+//! name.
 
 use base::Str;
 
@@ -7,7 +8,8 @@ use crate::read::{Fields, Invalid, Reader};
 use super::{Scenario, Step, paste, single};
 
 impl Scenario {
-    /// Puts the texts of such a file in place of the lesson's own. What it leaves out stays. An error changes nothing.
+    /// Applies a translation file. Text that it omits stays unchanged, and on error nothing
+    /// changes.
     pub fn say(&mut self, texts: &str) -> Result<(), Invalid> {
         let mut document = single(texts, "a translation file")?;
         self.variant.fill(&mut document.value);
@@ -79,7 +81,8 @@ fn put(fields: &Fields<'_>, key: &'static str, place: &mut Str) {
     }
 }
 
-/// Whether a list is there and as long as that of the lesson.
+/// Returns whether the list `key` is present and as long as the lesson's. Reports an error if the
+/// lengths differ.
 fn same(fields: &Fields<'_>, key: &str, count: usize, own: usize) -> bool {
     if fields.has(key) && count != own {
         fields.complain(key, format!("expected {own} to match the lesson, found {count}"));

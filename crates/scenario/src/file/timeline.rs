@@ -1,4 +1,4 @@
-//! What happens by itself, or is done: commands, faults and their ends.
+//! Parses the actions in timelines and solutions: commands, faults and fixes.
 
 use api::json::Json;
 use base::{Duration, Str};
@@ -6,57 +6,58 @@ use cluster::{ComponentKind, MEMBERS_MAX};
 
 use crate::read::Fields;
 
-/// Something that happens by itself.
+/// A timeline entry: an action that runs automatically.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Event {
-    /// When, since the start.
+    /// The virtual time since the start.
     pub at: Duration,
-    /// What.
+    /// The action to perform.
     pub what: TimelineEvent,
 }
 
-/// What can happen by itself.
+/// An action in a timeline or a solution.
 #[derive(Clone, Debug, PartialEq)]
 pub enum TimelineEvent {
-    /// Manifests are applied.
+    /// Applies manifests.
     Apply(Str),
-    /// A command line runs.
+    /// Runs a command in the terminal.
     Run(Str),
-    /// Something breaks.
+    /// Injects a fault.
     Fail(Fault),
-    /// It is mended.
+    /// Fixes a fault.
     Mend(Fault),
 }
 
-/// What can break.
+/// A failure that can be injected.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Fault {
-    /// A machine loses its power.
+    /// A node loses power.
     Node(Str),
-    /// A node's link to the control plane is cut.
+    /// A node is partitioned from the control plane.
     Link(Str),
-    /// A process stops; of which node, if it runs on nodes.
+    /// A component stops. Holds its name and, for a per-node component, the node.
     ComponentKind(Str, Str),
-    /// A node's cloud machine is stopped.
+    /// A node's cloud VM is stopped.
     Machine(Str),
-    /// A node's cloud machine is terminated. Cannot be mended.
+    /// A node's cloud VM is terminated. This can't be undone.
     MachineGone(Str),
-    /// The cloud provider's API does not answer.
+    /// The cloud provider's API is unreachable.
     Cloud,
-    /// A container's main process dies. Cannot be mended: the kubelet does that.
+    /// A container's main process exits. There is no fix action, because the kubelet handles the
+    /// restart.
     Pod {
-        /// Its namespace.
+        /// The Pod's namespace.
         namespace: Str,
-        /// Its name.
+        /// The Pod's name.
         name: Str,
-        /// Its container; empty for the first.
+        /// The container name, or empty for the first container.
         container: Str,
         /// The exit code.
         exit_code: i32,
     },
 }
 
-/// Everything later than this is never reached.
+/// The latest allowed time of a timeline entry.
 const AT_MAX: Duration = Duration::secs(7 * 24 * 3600);
 
 pub(super) fn event(fields: Fields<'_>) -> Option<Event> {
@@ -69,7 +70,7 @@ pub(super) fn event(fields: Fields<'_>) -> Option<Event> {
     Some(Event { at: at?, what: what? })
 }
 
-/// The one thing that an entry says.
+/// Parses an entry's action. Exactly one must be set.
 pub(super) fn happening(fields: &Fields<'_>) -> Option<TimelineEvent> {
     let fix = fields.spelling("fix", "mend");
     let actions = ["apply", "run", "fail", fix];
@@ -84,7 +85,7 @@ pub(super) fn happening(fields: &Fields<'_>) -> Option<TimelineEvent> {
 }
 
 impl TimelineEvent {
-    /// The same as a file has it: `run: …` is a bare text, as in a solution.
+    /// Serializes the action as a solution entry, in which a command is a plain string.
     pub(crate) fn to_json(&self) -> Json {
         let mut json = Json::object();
         match self {
@@ -125,7 +126,7 @@ impl Fault {
     }
 }
 
-/// Names of processes that can be stopped.
+/// The names of the components that can be stopped.
 pub(super) const COMPONENTS: &[&str] = &[
     "kube-apiserver",
     "kube-controller-manager",
@@ -136,7 +137,7 @@ pub(super) const COMPONENTS: &[&str] = &[
     "coredns",
 ];
 
-/// The names of etcd's members; a single one has none.
+/// Returns the names of the etcd members, or nothing for a single-member etcd.
 pub(super) fn members(fields: &Fields<'_>) -> Vec<&'static str> {
     let count = fields.file().get("cluster").and_then(|cluster| cluster.get("etcd"));
     let count = count.and_then(Json::as_i64).unwrap_or(1).clamp(1, MEMBERS_MAX.into()) as u8;
@@ -185,7 +186,8 @@ fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
     fault
 }
 
-/// What breaks at the cloud provider: `machine: node-2`, `machine: node-2` with `how: terminate`, `cloud: api`.
+/// Parses a cloud provider fault: `machine: node-2`, optionally with `how: terminate`, or `cloud:
+/// api`.
 fn cloud_fault(fields: &Fields<'_>, mend: bool) -> Option<Fault> {
     let machine = fields.text("machine");
     let cloud = fields.word("cloud", &[("api", ())]);

@@ -1,4 +1,5 @@
-//! Variants: names, numbers and broken spots that are drawn from a number, the same for all who have the same number.
+//! Lesson variants. A variant number deterministically selects a value for each `{name}`
+//! placeholder in a file.
 
 use std::cell::Cell;
 
@@ -8,19 +9,19 @@ use base::{BTreeSet, Str};
 use crate::read::Fields;
 use crate::template;
 
-/// Marks of command lines in prose, which stand in braces, too.
+/// Names that lesson text already uses in braces, as suffixes of inline code.
 const RESERVED: [&str; 2] = ["run", "copy"];
 const VALUES_MAX: usize = 100;
 
-/// What was drawn for a file. Nothing, where it has no variants.
+/// The values selected for a file's variables. Empty if it has no variants.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Variant {
     drawn: Vec<(Str, Json)>,
-    /// How long the list of each is.
+    /// The number of possible values of each variable.
     lengths: Vec<u64>,
 }
 
-/// The place of each drawn value in its list.
+/// Returns the index into each variable's list for variant `number`.
 fn places(lengths: &[u64], number: u64) -> Vec<u64> {
     let (mut rest, mut place) = (number, 0);
     let draw = |length: &u64| {
@@ -32,7 +33,7 @@ fn places(lengths: &[u64], number: u64) -> Vec<u64> {
 }
 
 impl Variant {
-    /// How many different ones the file has; 0 for a file without variants.
+    /// Returns the number of distinct variants, or 0 if the file has none.
     pub fn count(&self) -> u64 {
         match &self.lengths[..] {
             [] => 0,
@@ -40,13 +41,13 @@ impl Variant {
         }
     }
 
-    /// Numbers of variants in which every value of every list comes up, and at least `most` if there are so many. The first
-    /// is 0.
+    /// Returns variant numbers that cover every value of every variable, padded to `most` numbers
+    /// if there are that many. The first is 0.
     pub(crate) fn sample(&self, most: u64) -> Vec<u64> {
         let count = self.count();
         let mut seen = BTreeSet::new();
         let mut sample = BTreeSet::new();
-        // All values have come up once each two neighbouring lists are through.
+        // Every value has appeared by the time any two adjacent lists have been fully enumerated.
         for number in 0..count.min((VALUES_MAX * VALUES_MAX) as u64) {
             let before = seen.len();
             seen.extend(places(&self.lengths, number).into_iter().enumerate());
@@ -62,9 +63,10 @@ impl Variant {
         sample.into_iter().collect()
     }
 
-    /// Draws one value from each list of `variants`, by `number` or the file's own. All combinations come up, and two
-    /// neighbours differ in every list but where a round ends. A value may name those of the lists before it. Lists that
-    /// are wrong are told by [`check`].
+    /// Selects one value from each list in `variants`, using `number` or else the file's `variant`
+    /// field. Every combination occurs, and consecutive numbers differ in every variable except
+    /// where a list wraps around. A value may refer to earlier variables. Invalid lists are
+    /// reported by [`check`].
     pub(crate) fn draw(file: &Json, number: Option<u64>) -> Variant {
         let own = file.get("variant").and_then(Json::as_i64).unwrap_or_default();
         let lists = file.get("variants").map(Json::fields).unwrap_or_default();
@@ -81,9 +83,9 @@ impl Variant {
         variant
     }
 
-    /// Puts what was drawn in place of its names in braces, everywhere but in the lists themselves.
+    /// Substitutes the selected values everywhere in the file except in `variants` itself.
     pub(crate) fn fill(&self, file: &mut Json) {
-        // So much may come in all, whatever a file repeats.
+        // Limit the total size of the substituted text, however often a placeholder repeats.
         let room = Cell::new(manifest::TEXT_BYTES_MAX);
         if !self.drawn.is_empty() {
             let parts = file.fields_mut().iter_mut().filter(|(key, _)| *key != "variants");
@@ -105,7 +107,7 @@ impl Variant {
                 items.iter_mut().for_each(|item| self.fill_value(item, room));
                 None
             }
-            // What YAML makes of `{name}` without quotes.
+            // YAML parses an unquoted `{name}` as a mapping with a null value.
             Json::Object(fields) => match &fields[..] {
                 [(name, Json::Null)] if self.get(name).is_some() => self.get(name).cloned(),
                 _ => {
@@ -120,7 +122,7 @@ impl Variant {
         }
     }
 
-    /// The value of `name`, or of `name.field` where objects are drawn.
+    /// Returns the scalar value of `name`, or of `name.field` if the values are objects.
     fn get(&self, path: &str) -> Option<&Json> {
         let (name, field) = path.split_once('.').map_or((path, None), |(n, f)| (n, Some(f)));
         let value = &self.drawn.iter().find(|(own, _)| *own == name)?.1;
@@ -142,7 +144,7 @@ fn is_plain(value: &Json) -> bool {
     !matches!(value, Json::Object(_) | Json::Array(_) | Json::Null)
 }
 
-/// Complains about lists that nothing can be drawn from.
+/// Validates the `variant` and `variants` fields.
 pub(super) fn check(root: &Fields<'_>) {
     root.whole("variant", 0, i64::MAX);
     let Some(lists) = root.any("variants") else { return };

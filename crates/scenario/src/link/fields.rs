@@ -1,4 +1,5 @@
-//! The payload of a link: fields with a tag, a length and bytes, in the order of their tags.
+//! Encodes and decodes a link's payload: a sequence of tagged varints and length-prefixed strings,
+//! in tag order.
 
 use i18n::t;
 use api::json::Json;
@@ -47,15 +48,15 @@ const SAYS: u8 = 52;
 const STANDING: u8 = 56;
 const RECORDING: u8 = 57;
 
-/// Fields that may be there more than once.
+/// Tags that may repeat.
 const LISTS: [u8; 2] = [ZONE, PLACE];
-/// The most zones, and nodes, that a link may ask for.
+/// Maximum number of zones in a link.
 const ZONES_MAX: usize = 100;
-/// Made-up names in a log whose places are kept.
+/// Maximum number of generated names whose positions are stored.
 const PLACES_MAX: usize = 500;
 const NODES_MAX: u64 = 5_000;
 
-/// Writes the fields of a link. What is as usual is left out.
+/// Encodes a share, omitting fields that have their default value.
 pub(super) fn write(share: &Share) -> Vec<u8> {
     let mut out = Out(Vec::new());
     match &share.origin {
@@ -125,7 +126,7 @@ pub(super) fn write(share: &Share) -> Vec<u8> {
     out.0
 }
 
-/// What somebody needs to go on with a lesson, or with writing one.
+/// Writes the state needed to resume a lesson or a recording.
 fn write_desk(out: &mut Out, share: &Share) {
     if let Some(standing) = &share.standing {
         out.text(STANDING, &standing.to_string());
@@ -135,7 +136,7 @@ fn write_desk(out: &mut Out, share: &Share) {
     }
 }
 
-/// Who did it, what they say to each other, and which objects they meant.
+/// Writes the positions of generated names, the author, and the question and answer.
 fn write_people(out: &mut Out, share: &Share) {
     share.places.iter().take(PLACES_MAX).for_each(|place| out.number(PLACE, (*place).into()));
     if !share.by.is_empty() {
@@ -155,7 +156,7 @@ fn write_people(out: &mut Out, share: &Share) {
     }
 }
 
-/// Reads one of those fields.
+/// Reads a field written by [`write_people`].
 fn read_people(share: &mut Share, tag: u8, input: &mut Input<'_>) -> Result<(), String> {
     match tag {
         PLACE if share.places.len() < PLACES_MAX => {
@@ -207,7 +208,8 @@ fn write_cluster(out: &mut Out, cluster: &ClusterSpec) {
     cluster.zones.iter().for_each(|zone| out.text(ZONE, zone));
 }
 
-/// What newer links may say of a cluster comes last, as fields stand in the order of their tags.
+/// Writes the cloud provider fields. They were added later, so they have higher tags than the other
+/// cluster fields.
 fn write_cloud(out: &mut Out, cluster: &ClusterSpec) {
     if cluster.provider != Provider::None {
         out.text(PROVIDER, cluster.provider.name());
@@ -241,7 +243,7 @@ impl Out {
     }
 }
 
-/// Reads the fields of a link, or says what is wrong with them.
+/// Decodes a payload. The error says why it is invalid.
 pub(super) fn read(bytes: &[u8]) -> Result<Share, String> {
     let mut input = Input(bytes);
     let mut cluster = ClusterSpec::default();
@@ -303,7 +305,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Share, String> {
         }
     }
     share.view = diagram.map(|diagram| ViewSpec { diagram, focus });
-    // The first release did not say since when a step was open.
+    // Links from the first release don't record when the step opened.
     let first = share.step.is_some() && share.opened.is_none();
     share.origin = match (lesson, file, seed, manifests) {
         (Some(address), None, None, None) => {
@@ -322,7 +324,7 @@ fn scheduler(text: &str) -> Result<Json, String> {
     Ok(json)
 }
 
-/// A hundred days: nobody watched for longer.
+/// The latest time that a link may refer to: 100 days, in microseconds.
 const MOMENT_MAX: u64 = 100 * 24 * 3_600 * 1_000_000;
 
 fn addons(text: &str) -> Result<Vec<Addon>, String> {

@@ -1,8 +1,8 @@
-//! Deflate against a preset dictionary, so that a short manifest is a short link.
+//! Deflate compression with a preset dictionary, which keeps links to small manifests short.
 //!
-//! The library has no call for a preset dictionary. Packing feeds it the dictionary first and drops
-//! what comes out up to a flush; unpacking lets it write behind a copy of the dictionary, which it
-//! may then refer to.
+//! `miniz_oxide` has no API for preset dictionaries. To compress, we feed it the dictionary first
+//! and discard the output up to a sync flush. To decompress, we start the output buffer with the
+//! dictionary, so that back-references can point into it.
 
 use i18n::t;
 use miniz_oxide::deflate::core::{
@@ -12,14 +12,14 @@ use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 
-/// What links tend to hold. It belongs to version 1 of the format and never changes.
+/// Text that is common in links. It is part of format version 1 and must never change.
 const DICTIONARY: &[u8] = include_bytes!("dictionary.txt");
 
 const LEVEL: i32 = 10;
 /// Raw deflate, without a header.
 const WINDOW_BITS: i32 = -15;
 
-/// Packs bytes.
+/// Compresses `data`.
 pub(super) fn pack(data: &[u8]) -> Vec<u8> {
     let flags = create_comp_flags_from_zip_params(LEVEL, WINDOW_BITS, 0);
     let mut compressor = CompressorOxide::new(flags);
@@ -34,7 +34,7 @@ pub(super) fn pack(data: &[u8]) -> Vec<u8> {
     out
 }
 
-/// Unpacks what [`pack`] made, up to `max` bytes.
+/// Decompresses the output of [`pack`]. Fails if the result exceeds `max` bytes.
 pub(super) fn unpack(packed: &[u8], max: usize) -> Result<Vec<u8>, &'static str> {
     let start = DICTIONARY.len();
     let mut out = DICTIONARY.to_vec();

@@ -1,25 +1,27 @@
-//! What people say to each other with links: a question about a moment, and what somebody did about it.
+//! Questions and answers exchanged through share links.
 
 use base::{Duration, Instant, Str};
 use cluster::Entry;
 
 use super::Share;
 
-/// A question about a moment, and the answer once there is one.
+/// A question about a moment in a run, and its answer once there is one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Talk {
-    /// The question.
+    /// The question text.
     pub asks: Str,
-    /// The item of the stage that it is about, by its key.
+    /// The key of the diagram item that the question is about.
     pub about: Option<Str>,
-    /// When it was asked, and how many lines the log had then; none where that is the moment of the link.
+    /// The time of the question and the log's length at that time, or `None` if it was asked at the
+    /// link's `moment`.
     pub asked: Option<(Duration, u32)>,
-    /// What is said with an answer, which may be nothing; none while nobody has answered.
+    /// The text of the answer, which may be empty. `None` until the question is answered.
     pub says: Option<Str>,
 }
 
 impl Share {
-    /// What was done since the question, of a log that holds it: all of it, where nobody asked.
+    /// Returns the entries of `log` that came after the question, or all of them if there is no
+    /// question.
     pub fn done_since<'a>(&self, log: &'a [Entry]) -> &'a [Entry] {
         let asked = self.talk.as_ref().and_then(|talk| talk.asked);
         let before = match (&self.talk, asked) {
@@ -30,7 +32,7 @@ impl Share {
         log.get(before..).unwrap_or_default()
     }
 
-    /// The moment of the question; none where nobody asked.
+    /// Returns the time of the question, if there is one.
     pub fn asked_at(&self) -> Option<Instant> {
         let asked = self.talk.as_ref()?.asked.map(|(at, _)| at);
         Some(Instant::START + asked.or(self.moment).unwrap_or_default())

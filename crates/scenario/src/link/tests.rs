@@ -1,4 +1,4 @@
-//! What `link` promises, as tests.
+//! Tests of share link encoding and decoding.
 
 use super::*;
 use crate::file::Addon;
@@ -194,7 +194,7 @@ fn other_texts_are_refused_with_a_reason() {
     assert_eq!(parse_fragment("#"), Ok(Fragment::Nothing));
 }
 
-/// A link whose frame is right, around any payload.
+/// Wraps an arbitrary payload in a valid header and checksum.
 fn framed(payload: &[u8]) -> String {
     let payload = URL_SAFE_NO_PAD.encode(squeeze::pack(payload));
     let body = format!("1{}.{payload}", payload.len());

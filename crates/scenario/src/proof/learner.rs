@@ -1,4 +1,4 @@
-//! Somebody who follows a lesson, at some speed of the clock.
+//! A simulated learner who works through a lesson at a given clock speed.
 
 use std::rc::Rc;
 
@@ -12,20 +12,20 @@ use crate::outcome::Follower;
 use crate::session::Session;
 use crate::typing::Typing;
 
-/// How long the solution of a step may take.
+/// How long a step's checks may take to pass after its solution has run.
 const SOLVE_MAX: Duration = Duration::secs(600);
-/// Whoever types waits for the end of the line before, but not for that of `kubectl get --watch`.
+/// How long to wait for a command to finish. Some never do, such as `kubectl get --watch`.
 const LINE_MAX: Duration = Duration::secs(60);
-/// What is told of an answer.
+/// Maximum number of characters of a command's output to include in a report.
 const PRINTED_MAX: usize = 600;
 
-/// What a speed of the clock means for a lesson.
+/// The timing of a lesson at one clock speed.
 #[derive(Clone, Copy)]
 pub(super) struct Pace {
     pub name: &'static str,
-    /// The page looks at the cluster once in so much virtual time.
+    /// The virtual time between the page's check evaluations.
     look: Duration,
-    /// And a person needs so much for the next command.
+    /// The virtual time that the learner takes between commands.
     think: Duration,
 }
 
@@ -36,18 +36,18 @@ impl Pace {
         Pace { name: "1×", look: Duration::millis(120), think: Duration::secs(2) };
     pub const FAST: Pace =
         Pace { name: "64×", look: Duration::millis(7_680), think: Duration::secs(120) };
-    /// Of whoever does it only to get further.
+    /// The pace for skipping ahead to a later step.
     pub const BRISK: Pace =
         Pace { name: "4×", look: Duration::millis(500), think: Duration::secs(1) };
 }
 
-/// A cluster and how far somebody is in its lesson.
+/// A cluster and a simulated learner's progress in its lesson.
 #[derive(Clone)]
 pub(super) struct Learner {
     cluster: Cluster,
     follower: Follower,
     pub session: Session,
-    /// The hints of the open step that were shown.
+    /// The indexes of the hints shown so far in the current step.
     pub seen: BTreeSet<usize>,
     pace: Pace,
     looked: i64,
@@ -55,7 +55,7 @@ pub(super) struct Learner {
 }
 
 impl Learner {
-    /// Opens a lesson. The error says why the manifests were rejected.
+    /// Starts a lesson. Fails if the manifests are rejected or there are no steps.
     pub fn sit_down(lesson: &Rc<Scenario>, pace: Pace) -> Result<Learner, String> {
         let (mut cluster, mut follower) = Follower::start(lesson)?;
         cluster.run_until(Instant::START + lesson.opens);
@@ -72,12 +72,12 @@ impl Learner {
         })
     }
 
-    /// What a look at the cluster shows now.
+    /// Evaluates a check now.
     pub fn verdict(&self, check: &Check) -> Verdict {
         check.verdict(&self.world(), self.cluster.now())
     }
 
-    /// The cluster.
+    /// Returns the lesson's cluster.
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
@@ -86,7 +86,7 @@ impl Learner {
         Looking { cluster: &self.cluster, history: &self.follower.history }
     }
 
-    /// Lets time pass until a hint is shown; false if it is not in time.
+    /// Runs until hint `number` is shown. Returns false if that takes longer than `most`.
     pub fn until_hint(&mut self, most: Duration, number: usize) -> bool {
         let end = self.cluster.now() + most;
         while !self.seen.contains(&number) && self.cluster.now() < end {
@@ -95,7 +95,7 @@ impl Learner {
         self.seen.contains(&number)
     }
 
-    /// Lets time pass until something holds of the lesson, and tells how long that took.
+    /// Runs until `holds` is true and returns the elapsed time, or `None` after `most`.
     pub fn until(&mut self, most: Duration, holds: impl Fn(&Session) -> bool) -> Option<Duration> {
         let begun = self.cluster.now();
         loop {
@@ -112,7 +112,7 @@ impl Learner {
         }
     }
 
-    /// Looks as the page does: when something was written, or a moment has come for which the lesson waits.
+    /// Evaluates the step when the page would: after a write, or when a timer is due.
     fn look(&mut self) {
         self.follower.follow(&mut self.cluster);
         let (now, revision) = (self.cluster.now(), self.cluster.server().revision());
@@ -123,12 +123,12 @@ impl Learner {
         }
     }
 
-    /// Lets time pass.
+    /// Runs the cluster for `span`.
     pub fn rest(&mut self, span: Duration) {
         self.until(span, |_| false);
     }
 
-    /// Does something and waits for its end; what it printed.
+    /// Performs an action, waits for it to finish, and returns its output.
     pub fn act(&mut self, what: &TimelineEvent) -> String {
         let Some(command) = what.command() else { return String::new() };
         let is_fault = matches!(command, Command::Fault(_));
@@ -141,14 +141,14 @@ impl Learner {
         typing.text.chars().take(PRINTED_MAX).collect()
     }
 
-    /// Answers the question of a step rightly.
+    /// Answers the step's quiz correctly.
     pub fn answer(&mut self, step: &Step) {
         if let Some(quiz) = &step.quiz {
             self.session.answer(quiz.answer);
         }
     }
 
-    /// Does what the solution of the open step says; what was printed.
+    /// Performs the step's solution, waits for the checks to pass, and returns the output.
     pub fn solve(&mut self, step: &Step) -> String {
         self.answer(step);
         let mut printed = String::new();
@@ -164,7 +164,7 @@ impl Learner {
     pub fn next(&mut self) {
         self.session.next(self.cluster.now());
         self.seen.clear();
-        // The step that was opened has not been looked at.
+        // Force an evaluation of the new step.
         self.looked = 0;
     }
 }

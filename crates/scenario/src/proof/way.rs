@@ -1,4 +1,4 @@
-//! The way to a later step of a lesson, for somebody who has not done the steps before it.
+//! Skips ahead to a later lesson step by running the solutions of the earlier ones.
 
 use std::rc::Rc;
 
@@ -8,17 +8,17 @@ use cluster::Entry;
 use super::learner::{Learner, Pace};
 use crate::file::Scenario;
 
-/// What leads to a step.
+/// The commands that lead to a step.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Way {
-    /// What was done in the steps before it, as their solutions say.
+    /// The commands from the solutions of the earlier steps.
     pub log: Vec<Entry>,
-    /// When the step opens.
+    /// The time at which the step opens.
     pub at: Instant,
 }
 
-/// Does what the steps of a lesson before the one with this number ask for, counted from 0. None where there is nothing to
-/// do, or where the lesson cannot be done as it says.
+/// Runs the solutions of all steps before index `step`. Returns `None` if there are none, or if a
+/// solution doesn't work.
 pub fn way_to(lesson: &Rc<Scenario>, step: usize) -> Option<Way> {
     let before = lesson.steps.get(..step).filter(|before| !before.is_empty())?;
     let mut learner = Learner::sit_down(lesson, Pace::BRISK).ok()?;

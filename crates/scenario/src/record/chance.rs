@@ -1,12 +1,12 @@
-//! What belongs to one run: times, and what the cluster draws or makes up. A check that asks for it cannot be passed in
-//! another.
+//! Detects values that are specific to one run: timestamps, UIDs, allocated values and generated
+//! names. A recorded check must not depend on them.
 
 use api::json::Json;
 use api::time::Time;
 
 use crate::names::role;
 
-/// Fields whose values the cluster hands out.
+/// Fields whose values the cluster assigns.
 const GIVEN: [&str; 9] = [
     "clusterIP",
     "clusterIPs",
@@ -18,12 +18,12 @@ const GIVEN: [&str; 9] = [
     "pod-template-hash",
     "controller-revision-hash",
 ];
-/// The lengths of the parts of a UID.
+/// The lengths of a UID's dash-separated groups.
 const UID: [usize; 5] = [8, 4, 4, 4, 12];
-/// The name of a CronJob's Job ends with the minutes since 1970.
+/// The name of a Job created by a CronJob ends with the minutes since the Unix epoch.
 const MINUTES_DIGITS: usize = 8;
 
-/// Whether a text is a time, holds a UID, or is a name that the cluster has made up.
+/// Returns whether `text` is a timestamp, contains a UID, or is a generated name.
 pub(super) fn is_of_one_run(text: &str) -> bool {
     let parts: Vec<&str> = text.split('-').collect();
     let is_hex = |(part, length): (&&str, usize)| {
@@ -37,7 +37,8 @@ pub(super) fn is_of_one_run(text: &str) -> bool {
         || Time::parse(text).is_ok()
 }
 
-/// A pattern without such values, but for those that somebody has `said`. None where nothing is left of it.
+/// Removes run-specific values from a pattern, except those that occur in the commands `said`.
+/// Returns `None` if nothing remains.
 pub(super) fn without(pattern: &Json, said: &str) -> Option<Json> {
     below(pattern, false, said)
 }

@@ -1,4 +1,4 @@
-//! A script from its first command to its last.
+//! Executes a script.
 
 use base::{BTreeSet, Duration, Instant};
 use cluster::{Cluster, Command};
@@ -7,24 +7,24 @@ use super::word::Act;
 use super::{Block, Script};
 use crate::typing::Typing;
 
-/// How long a cluster has been up before the first command.
+/// How long the cluster runs before the first command.
 const AGE: Duration = Duration::secs(60);
-/// A line that has not ended by itself after so long is ended by Ctrl-C.
+/// A command that is still running after this long is interrupted with Ctrl-C.
 const LINE_MAX: Duration = Duration::mins(10);
 
-/// What came of a script.
+/// The result of executing a script.
 #[derive(Clone)]
 pub struct Played {
-    /// The script, with what its commands printed now.
+    /// The script's text, with the actual output of each command.
     pub text: String,
-    /// The cluster at its end. Its log holds the commands.
+    /// The final cluster. Its log contains the commands.
     pub cluster: Cluster,
-    /// When a `run` ended, and how long it was.
+    /// The end time and duration of each `run` command.
     pub runs: Vec<(Instant, Duration)>,
 }
 
 impl Script {
-    /// The cluster as it is before the first command. The error says why its manifests were refused.
+    /// Returns the cluster as it is before the first command. Fails if the manifests are rejected.
     pub fn start(&self) -> Result<Cluster, String> {
         let mut cluster = Cluster::new(self.scenario.config());
         cluster.apply_start(&self.scenario.manifests)?;
@@ -36,7 +36,7 @@ impl Script {
         Ok(cluster)
     }
 
-    /// Plays the script. The error says why its cluster could not be started.
+    /// Executes the script. Fails if its cluster can't be started.
     pub fn play(&self) -> Result<Played, String> {
         let mut player =
             Player { cluster: self.start()?, background: BTreeSet::new(), runs: Vec::new() };
@@ -64,13 +64,13 @@ impl Script {
 
 struct Player {
     cluster: Cluster,
-    /// Lines of the terminal that go on while others run.
+    /// The terminal sessions of the commands running in the background.
     background: BTreeSet<usize>,
     runs: Vec<(Instant, Duration)>,
 }
 
 impl Player {
-    /// Carries out a command and tells what was printed meanwhile.
+    /// Executes a command and returns the output printed meanwhile.
     fn act(&mut self, act: &Act) -> String {
         match act {
             Act::Run(span) => {
@@ -104,7 +104,7 @@ impl Player {
         self.printed()
     }
 
-    /// Waits until a line of the terminal has ended.
+    /// Waits for a terminal command to finish and returns its output.
     fn follow(&mut self, mut typing: Typing, number: usize) -> String {
         let end = self.cluster.now() + LINE_MAX;
         loop {
@@ -128,7 +128,7 @@ impl Player {
     }
 }
 
-/// The outcome of a request in a line.
+/// Formats the result of a request as one line.
 fn told(answered: Result<network::Trace, String>) -> String {
     let trace = match answered {
         Ok(trace) => trace,

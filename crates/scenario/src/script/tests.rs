@@ -1,4 +1,4 @@
-//! Scripts that are read and played.
+//! Tests of script parsing and execution.
 
 use super::*;
 

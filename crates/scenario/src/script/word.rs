@@ -1,27 +1,27 @@
-//! The words of a script's commands.
+//! Parses the commands of a script.
 
 use base::{Duration, Str};
 use cluster::{ComponentKind, Fault};
 
 use crate::parse_span;
 
-/// What a command does.
+/// A parsed script command.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Act {
-    /// Time passes.
+    /// Advances virtual time.
     Run(Duration),
-    /// Something breaks or is mended.
+    /// Injects or fixes faults.
     Faults(Vec<Fault>),
-    /// Somebody asks over the cluster's network: from a pod, or from outside where that is empty.
+    /// Sends a request from a Pod, or from outside the cluster if `from` is empty.
     Request { from: Str, url: Str },
-    /// A line of the terminal.
+    /// Runs a command in the terminal, optionally in the background.
     Type { line: Str, stays: bool },
-    /// What goes on in the background is ended.
+    /// Interrupts the background commands.
     Interrupt,
 }
 
 impl Act {
-    /// What a command means, or what is wrong with it.
+    /// Parses a command. The error is a usage message.
     pub fn of(command: &str) -> Result<Act, String> {
         let words: Vec<&str> = command.split_whitespace().collect();
         let (&word, args) = words.split_first().ok_or("a command is missing after `$ `")?;
@@ -81,7 +81,7 @@ impl Act {
     }
 }
 
-/// `stop`, `shutdown`, `start` or `restart` of a process.
+/// Parses `stop`, `shutdown`, `start` or `restart` of a component.
 fn process(word: &str, args: &[&str]) -> Result<Vec<Fault>, String> {
     let (name, host) = match args {
         [name] => (*name, Str::new()),

@@ -1,4 +1,4 @@
-//! What there is to choose from, for somebody who is to foretell something.
+//! Lists the options for a prediction.
 
 use api::json::Json;
 use api::selector::Selector;
@@ -7,9 +7,9 @@ use base::Str;
 use crate::file::{Predict, Truth};
 use crate::world::{Query, World};
 
-/// Of more the others are selected on the stage.
+/// Maximum number of options listed. Others can still be selected in the diagram.
 const CHOICES_MAX: usize = 12;
-/// The parts that every cluster has.
+/// The components that every cluster has.
 const PARTS: [&str; 6] = [
     "kube-apiserver",
     "etcd",
@@ -18,10 +18,11 @@ const PARTS: [&str; 6] = [
     "kubelet",
     "kube-proxy",
 ];
-/// The one that comes with a provider.
+/// The component that only clusters with a cloud provider have.
 const CLOUD: &str = "cloud-controller-manager";
 
-/// The keys of the items that may be the answer. An answer that the lesson gives is among them, and its place tells nothing.
+/// Returns the diagram keys of the options. A fixed answer is always included, in a position that
+/// doesn't give it away.
 pub(super) fn of(predict: &Predict, world: &dyn World) -> Vec<Str> {
     let pick = &*predict.pick;
     let mut keys = match (&predict.truth, pick) {
@@ -33,7 +34,8 @@ pub(super) fn of(predict: &Predict, world: &dyn World) -> Vec<Str> {
             objects(world, pick, namespace).iter().map(|object| key(pick, object)).collect()
         }
         (Truth::First { kind, selector, namespace, .. }, _) => {
-            // Where a pod is asked for its node, the labels are those of the pod.
+            // If the question asks for a Pod's node, the selector applies to the Pod and not to the
+            // options.
             let selector = if kind.eq_ignore_ascii_case(pick) { &**selector } else { "" };
             let selector = Selector::parse(selector).unwrap_or_default();
             let mut all = objects(world, pick, namespace);
@@ -56,7 +58,8 @@ pub(super) fn of(predict: &Predict, world: &dyn World) -> Vec<Str> {
     keys
 }
 
-/// Whether a key is that of something with this name, or on the node of this name.
+/// Returns whether `key` refers to an item called `name`, or to a component on the node called
+/// `name`.
 pub(super) fn means(key: &str, name: &str) -> bool {
     match key.split_once('/') {
         Some(("part", rest)) => rest.split('/').any(|word| word == name),
@@ -64,7 +67,7 @@ pub(super) fn means(key: &str, name: &str) -> bool {
     }
 }
 
-/// The parts of a cluster; its kubelets, where the answer is a node.
+/// Returns the keys of the cluster's components, or of its kubelets if the answer is a node.
 fn parts(answer: &str, world: &dyn World) -> Vec<Str> {
     let nodes = objects(world, "node", "");
     if nodes.iter().any(|node| text(node, "name") == answer) {
@@ -75,7 +78,7 @@ fn parts(answer: &str, world: &dyn World) -> Vec<Str> {
     plane.iter().chain(&cloud).chain(of_nodes).map(|name| format!("part/{name}").into()).collect()
 }
 
-/// The objects of a kind that is written in lower case, in a namespace or in all.
+/// Lists the objects of a lowercase kind in `namespace`, or in all namespaces if it is empty.
 fn objects(world: &dyn World, pick: &str, namespace: &str) -> Vec<Json> {
     let Some(info) = api::KINDS.iter().find(|info| info.kind.eq_ignore_ascii_case(pick)) else {
         return Vec::new();

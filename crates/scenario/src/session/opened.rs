@@ -1,4 +1,4 @@
-//! One opened step: its checks, hints, question and prediction.
+//! The state of one opened step: its checks, hints, quiz and prediction.
 
 use api::json::Json;
 use api::selector::Selector;
@@ -12,7 +12,7 @@ use crate::file::{Predict, Step, Truth};
 use crate::prose;
 use crate::world::{Change, Query, World};
 
-/// How far one opened step is.
+/// The learner's progress in one step.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Opened {
     at: Instant,
@@ -20,14 +20,14 @@ pub(super) struct Opened {
     all_true_since: Option<Instant>,
     checked: bool,
     answered: Option<usize>,
-    /// For each hint, whether that is the case for which it is meant.
+    /// For each hint, whether its `when` condition holds.
     fitting: Vec<bool>,
     failed: bool,
-    /// What can be foretold: keys of items of the stage.
+    /// The diagram keys of the prediction's options.
     choices: Vec<Str>,
-    /// What was foretold: the key of an item of the stage.
+    /// The diagram key that the learner predicted.
     picked: Option<Str>,
-    /// What came, by its name.
+    /// The name of the prediction's correct answer, once it is known.
     came: Option<Str>,
 }
 
@@ -47,7 +47,7 @@ impl Opened {
         }
     }
 
-    /// Whether a step has as many checks and hints as this one had.
+    /// Returns whether `step` has the same number of checks and hints as this state.
     pub fn fits(&self, step: &Step) -> bool {
         self.progress.len() == step.checks.len() && self.fitting.len() == step.hints.len()
     }
@@ -60,7 +60,7 @@ impl Opened {
         self.failed
     }
 
-    /// Whether the cluster has answered what was to be foretold.
+    /// Returns whether the outcome of the prediction is known.
     pub fn has_come(&self) -> bool {
         self.came.is_some()
     }
@@ -69,7 +69,7 @@ impl Opened {
         self.answered = Some(option);
     }
 
-    /// What is to be kept of it.
+    /// Returns the progress to save.
     pub fn standing(&self) -> LessonProgress {
         let (picked, came) = (self.picked.clone(), self.came.clone());
         LessonProgress {
@@ -81,7 +81,7 @@ impl Opened {
         }
     }
 
-    /// Takes over what was kept. What was answered since counts more.
+    /// Restores saved progress. A quiz answer given since then takes precedence.
     pub fn resume(&mut self, kept: &LessonProgress) {
         self.answered = self.answered.or(kept.answer);
         self.picked = kept.picked.clone().or(self.picked.take());
@@ -92,7 +92,8 @@ impl Opened {
         }
     }
 
-    /// Notes a prediction, unless its answer is known or it is about something else.
+    /// Records a prediction, unless the outcome is already known or `key` is the wrong type of
+    /// item.
     pub fn predict(&mut self, predict: &Predict, key: Str) -> bool {
         let fits = key.split('/').next() == Some(&*predict.pick);
         let counts = fits && self.came.is_none();
@@ -136,7 +137,7 @@ impl Opened {
         self.failed = !self.checked && step.failed.as_ref().is_some_and(|f| is_true(&f.when));
     }
 
-    /// What holds is taken to have begun so much sooner than it was seen.
+    /// Treats the checks as having become true `by` earlier.
     pub fn backdate(&mut self, by: Duration) {
         self.all_true_since = self.all_true_since.map(|since| since - by);
     }
@@ -144,7 +145,8 @@ impl Opened {
     pub fn next_look(&self, step: &Step, now: Instant) -> Option<Instant> {
         let hold = self.all_true_since.filter(|_| !self.checked).map(|since| since + hold(step));
         let hints = step.hints.iter().map(|hint| self.at + hint.after);
-        // These change without a write, and a cluster whose etcd has no majority makes none.
+        // These goals can change without a write, and there are no writes at all while etcd lacks
+        // quorum.
         let unwritten = |goal: &Goal| {
             matches!(goal, Goal::Ran { .. } | Goal::Script { .. } | Goal::Component { .. })
         };
@@ -219,12 +221,12 @@ impl Opened {
     }
 }
 
-/// All checks of a step have to be true for as long as the longest of them.
+/// Returns how long all checks must be true together: the longest of their hold times.
 fn hold(step: &Step) -> Duration {
     step.checks.iter().map(|check| check.hold).max().unwrap_or(Duration::ZERO)
 }
 
-/// What the cluster answers to a prediction, once it has.
+/// Returns the outcome of a prediction once it has happened in the cluster.
 fn came(predict: &Predict, world: &dyn World, opened: Instant) -> Option<Str> {
     let Truth::First { event, kind, selector, namespace } = &predict.truth else { return None };
     let selector = Selector::parse(selector).unwrap_or_default();
@@ -239,7 +241,8 @@ fn came(predict: &Predict, world: &dyn World, opened: Instant) -> Option<Str> {
     fitting.next().map(|change| change.name.clone())
 }
 
-/// The node of a pod that exists; empty for one that waits.
+/// Returns a Pod's node name, which is empty while it is unscheduled, or `None` if the Pod no
+/// longer exists.
 fn node_of(world: &dyn World, pod: &Change) -> Option<Str> {
     let query = Query {
         api_version: Str::from("v1"),

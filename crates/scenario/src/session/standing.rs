@@ -1,44 +1,45 @@
-//! What somebody has reached in a lesson that the log of the cluster does not tell.
+//! Lesson progress that can't be derived from the command log.
 
 use std::fmt;
 
 use base::{Duration, Str};
 
-/// Where somebody stands in the open step, to go on there after a reload.
+/// A learner's progress in the current step, saved so that it survives a page reload.
 ///
-/// Nothing of it is proven: whoever checks a hand-in works it out from the commands.
+/// Grading doesn't trust it, and derives progress from the commands instead.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
-    /// The step at which they began, counted from 0.
+    /// The index of the step at which the learner started.
     pub first: usize,
-    /// When, since the start.
+    /// The virtual time at which the learner started.
     pub begun: Duration,
-    /// The checks of the open step were passed.
+    /// Whether the current step's checks have passed.
     pub checked: bool,
-    /// The answer to its question, counted from 0.
+    /// The index of the chosen quiz option.
     pub answer: Option<usize>,
-    /// What was foretold: the key of an item of the stage.
+    /// The diagram key that the learner predicted.
     pub picked: Option<Str>,
-    /// What came, by its name.
+    /// The name of the prediction's correct answer, once it is known.
     pub came: Option<Str>,
 }
 
-/// Stands for what there is not.
+/// The serialized form of an absent value.
 const NONE: &str = "-";
 
 impl LessonProgress {
-    /// The same when the open step began.
+    /// Returns the progress as it was when the current step opened.
     pub fn at_start(self) -> LessonProgress {
         LessonProgress { first: self.first, begun: self.begun, ..LessonProgress::default() }
     }
 
-    /// Reads what [`fmt::Display`] writes: one line of words, of which later versions may have more.
+    /// Parses the [`fmt::Display`] format: one line of space-separated fields. Extra fields from
+    /// later versions are ignored.
     pub fn parse(text: &str) -> Option<LessonProgress> {
         let mut words = text.split(' ').map(|word| Some(word).filter(|word| *word != NONE));
         let mut next = || words.next();
         Some(LessonProgress {
             first: next()??.parse().ok()?,
-            // More than a lifetime of any run, and less than overflows.
+            // The limit is longer than any run, and small enough to prevent overflow.
             begun: Duration::micros(next()??.parse().ok().filter(|at| (0..1 << 53).contains(at))?),
             checked: next()?.is_some(),
             answer: next()?.and_then(|answer| answer.parse().ok()),

@@ -1,4 +1,4 @@
-//! What `session` promises, as tests.
+//! Tests of lesson progress tracking.
 
 use super::*;
 use crate::check::tests::{Fake, json};
@@ -62,7 +62,7 @@ fn a_step_is_not_done_by_what_was_true_before() {
     }
     assert!(!session.is_step_done());
     assert_eq!(session.missing(), ["A Pod is deleted: Seen 0 of 1."]);
-    // The pod is gone, but the status does not know yet.
+    // The Pod is deleted, but the status doesn't reflect that yet.
     session.look(&world(10, 3, Some(10)));
     assert!(!session.is_step_done());
     session.look(&world(11, 2, Some(10)));

@@ -1,21 +1,22 @@
-//! Killercoda's Markdown as the prose of a lesson, with the hints and solutions that it folds away.
+//! Converts Killercoda's Markdown to lesson text, extracting hints and solutions from `<details>`
+//! sections.
 
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
-/// A text, and what was hidden in it.
+/// A converted Markdown file.
 #[derive(Debug, Default, PartialEq)]
 pub struct Prose {
-    /// The prose.
+    /// The lesson text.
     pub text: String,
-    /// What stood behind summaries such as "Tip".
+    /// The contents of collapsed sections other than solutions, such as "Tip".
     pub hints: Vec<String>,
-    /// The commands behind those that promise a solution.
+    /// The commands from collapsed sections whose summary contains "solution".
     pub solution: Vec<String>,
-    /// What is lost.
+    /// Content that couldn't be converted.
     pub left: Vec<String>,
 }
 
-/// Reads a text.
+/// Converts one Markdown file.
 pub fn read(text: &str) -> Prose {
     let mut prose = Prose::default();
     let mut rest = text;
