@@ -1,1 +1,50 @@
 ### Labels in the cluster diagram, the grid and the Pod timeline.
+
+## Shared by all diagrams: short Pod statuses, legends and lesson goals.
+
+drawing-pod-starting = Startet
+drawing-pod-not-ready = nicht bereit
+drawing-legend-write = API-Schreibzugriff
+drawing-legend-watch = Watch-Event
+drawing-legend-succeeded = erfolgreiche Anfrage
+drawing-legend-failed = fehlgeschlagene Anfrage
+drawing-legend-served = vom endenden Pod beantwortet
+drawing-goal-missing = fehlt
+drawing-goal-missing-description = { $name }, fehlt noch
+
+## The cluster diagram.
+
+plane-memory-short = RAM
+plane-off = aus
+plane-unplugged = ausgesteckt
+plane-controller-manager-role = gleicht Soll und Ist ab
+plane-scheduler-role = wählt den Node
+plane-cloud-controller-manager-role = Load Balancer, Disks
+plane-etcd-role = speichert alles
+plane-provider-role = betreibt die VMs
+plane-controller-manager-short = Controller
+plane-scheduler-short = Scheduler
+plane-cloud-short = Cloud
+plane-you = du
+plane-none-pending = keine
+plane-pending-count = { $count } warten
+plane-pending-pod = wartet auf Node
+plane-api-server-role = bedient alle Komponenten; greift als Einziger auf etcd zu
+
+## The All nodes grid.
+
+grid-all-up = Kein Node ausgefallen
+grid-hint = Wähle eine Zelle aus.
+grid-more = und { $more } weitere
+
+## The Pod timeline.
+
+lane-preview-pod = wird gelöscht und antwortet nicht mehr
+lane-preview-kubelet = sendet SIGTERM
+lane-api-server = API-Server
+lane-preview-api-server = setzt deletionTimestamp
+lane-preview-endpoints = setzt den Endpoint auf nicht bereit
+lane-preview-kube-proxy = leitet zum Pod, bis die Regeln aktualisiert sind
+lane-requests = Anfragen
+lane-to = an { $target }
+lane-controller = Controller

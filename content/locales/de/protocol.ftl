@@ -59,3 +59,16 @@ view-namespace-empty = Es gibt keine Namespaces.
 view-rbac-title = RBAC
 view-rbac-question = Wer hat welche Berechtigungen, und in welchem Namespace?
 view-rbac-empty = Es gibt keine RoleBindings.
+
+## Row labels of the inspector's summary.
+
+summary-owner = Owner
+summary-created = Erstellt
+summary-qos-class = QoS-Klasse
+summary-power = Strom
+summary-network = Netzwerk
+summary-desired = Gewünscht
+summary-current = Vorhanden
+summary-up-to-date = Aktuell
+summary-strategy = Strategie
+summary-type = Typ

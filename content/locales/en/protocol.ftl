@@ -59,3 +59,16 @@ view-namespace-empty = There are no namespaces to show.
 view-rbac-title = RBAC
 view-rbac-question = Who has which permissions, and in which namespace?
 view-rbac-empty = There are no role bindings to show.
+
+## Row labels of the inspector's summary.
+
+summary-owner = Owner
+summary-created = Created
+summary-qos-class = QoS class
+summary-power = Power
+summary-network = Network
+summary-desired = Desired
+summary-current = Current
+summary-up-to-date = Up to date
+summary-strategy = Strategy
+summary-type = Type

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{GoalMarker, Item, Key, Kind, State, StatusIcon};
 
 use crate::board::Board;
@@ -37,7 +38,11 @@ pub fn with_outlines(board: &Board) -> Option<Board> {
 }
 
 fn outline(kind: Kind, name: &str, parent: Option<Key>, number: u32) -> Item {
-    let state = State { mark: StatusIcon::Plain, word: "missing".into(), note: String::new() };
+    let state = State {
+        mark: StatusIcon::Plain,
+        word: t!("drawing-goal-missing").into(),
+        note: String::new(),
+    };
     Item {
         key: format!("{WANTED}{number}"),
         kind,
@@ -45,7 +50,7 @@ fn outline(kind: Kind, name: &str, parent: Option<Key>, number: u32) -> Item {
         namespace: String::new(),
         name: name.to_owned(),
         label: name.to_owned(),
-        spoken: format!("{name}, still missing"),
+        spoken: t!("drawing-goal-missing-description", name),
         state,
         rank: 0,
         seat: None,

@@ -1,5 +1,6 @@
 //! The inspector: one object from all sides.
 
+use i18n::t;
 use serde::{Deserialize, Serialize};
 
 use crate::{Answer, Fault, Key, Kind, Micros, State};
@@ -13,6 +14,29 @@ pub struct Fact {
     pub value: String,
     /// The object the value names.
     pub link: Option<Key>,
+}
+
+impl Fact {
+    /// Returns the label of a row in a [`Section`], in the interface language. The row's `name` is a fixed
+    /// key, which the page sends back as [`Value::Named`](crate::Value::Named).
+    pub fn label(&self) -> &str {
+        match self.name.as_str() {
+            "Owner" => t!("summary-owner"),
+            "Created" => t!("summary-created"),
+            "Deletion" => "deletionTimestamp",
+            "Revision" => "resourceVersion",
+            "Class" => t!("summary-qos-class"),
+            "Power" => t!("summary-power"),
+            "Link" => t!("summary-network"),
+            "Desired" => t!("summary-desired"),
+            "Current" => t!("summary-current"),
+            "Up to date" => t!("summary-up-to-date"),
+            "Strategy" => t!("summary-strategy"),
+            "Type" => t!("summary-type"),
+            "Address" => "Cluster IP",
+            name => name,
+        }
+    }
 }
 
 /// A group of facts.

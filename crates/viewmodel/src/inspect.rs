@@ -13,6 +13,7 @@ use api::object::{Key as ObjectKey, KindInfo};
 use api::selector::Selector;
 use api::wire::Trigger;
 use base::{Instant, Str};
+use i18n::t;
 use protocol::{Answer, EventRow, Inspection, Kind, Log, State, StatusIcon, Verdict};
 
 pub use causes::who;
@@ -105,7 +106,7 @@ pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
         Some((source.defined(key.split('/').next()?)?, subject.key))
     })?;
     let Some(object) = source.object(info, &object_key) else {
-        let text = format!("There is no {} of this name any more.", info.kind);
+        let text = t!("inspect-deleted", kind = info.kind);
         return Some(Inspection {
             gone: true,
             place: place(info.kind, &object_key.namespace, ""),
@@ -143,13 +144,12 @@ pub fn explain(source: &dyn Source, object: &Object) -> Answer {
 
 /// `Pod on node-1`, `Service in shop`.
 pub(crate) fn place(kind: &str, namespace: &str, node: &str) -> String {
-    let within = if matches!(namespace, "" | "default") {
-        String::new()
-    } else {
-        format!(" in {namespace}")
-    };
-    let on = if node.is_empty() { String::new() } else { format!(" on {node}") };
-    format!("{kind}{within}{on}")
+    match (namespace, node) {
+        ("" | "default", "") => kind.into(),
+        ("" | "default", _) => t!("inspect-on-node", kind, node),
+        (_, "") => t!("inspect-in-namespace", kind, namespace),
+        _ => t!("inspect-in-namespace-on-node", kind, namespace, node),
+    }
 }
 
 fn empty(key: &str, kind: Kind, title: String) -> Inspection {
@@ -237,11 +237,7 @@ fn verdicts(pod: &Pod, source: &dyn Source) -> Vec<Verdict> {
         .map(|(_, refusals)| refusals)
         .unwrap_or_default();
     let verdict = |refusal: why::Refusal| Verdict {
-        node: match refusal.nodes {
-            0 => "Every node".into(),
-            1 => "1 node".into(),
-            more => format!("{more} nodes"),
-        },
+        node: t!("inspect-verdict-nodes", count = refusal.nodes),
         plugin: String::new(),
         reason: refusal.reason,
     };

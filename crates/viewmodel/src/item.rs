@@ -4,6 +4,7 @@ use api::core::v1::Pod;
 use api::object::{Key as ObjectKey, KindInfo};
 use api::{Object, Resource};
 use base::Str;
+use i18n::t;
 use protocol::{Fact, Item, Key, Kind, State, StatusIcon};
 
 use crate::diagrams::Subject;
@@ -155,7 +156,7 @@ pub fn of_pod(pod: &Pod) -> Item {
     }
     let restarts: i32 = pod.status.container_statuses.iter().map(|c| c.restart_count).sum();
     if restarts > 0 {
-        facts.push(fact("restarts", restarts.to_string()));
+        facts.push(fact(t!("object-status-restarts-label"), restarts.to_string()));
     }
     Item { label: short_name(pod), state: pod_state(pod), facts, ..of_object(pod, &key) }
 }

@@ -6,6 +6,7 @@ use api::Resource;
 use api::core::v1::{Event, Node, Pod};
 use api::object::Key;
 use base::Instant;
+use i18n::t;
 use protocol::{LogLine, StatusIcon};
 
 use crate::item::{key_of, of_pod};
@@ -20,24 +21,30 @@ pub fn micros(at: Instant) -> u64 {
 /// What to say about a pod that was so and is so now.
 pub fn of_pods(now: Instant, before: Option<&Pod>, after: Option<&Pod>) -> Option<LogLine> {
     let pod = after.or(before)?;
-    let name = format!("Pod {}", Key::of(&pod.metadata));
+    let (kind, name) = ("Pod", Key::of(&pod.metadata));
     let item = of_pod(pod);
     let mut warning = false;
     let text = match (before, after) {
-        (_, None) => format!("{name} is gone."),
-        (None, Some(_)) => format!("{name} was created."),
+        (_, None) => t!("activity-deleted", kind, name),
+        (None, Some(_)) => t!("activity-created", kind, name),
         (Some(old), Some(new)) => {
             let (was, is) = (of_pod(old).state, &item.state);
             if old.spec.node_name.is_empty() && !new.spec.node_name.is_empty() {
-                format!("{name} goes to {}.", new.spec.node_name)
+                t!("activity-pod-scheduled", name, node = new.spec.node_name)
             } else if was.word == is.word && was.mark == is.mark {
                 return None;
             } else {
                 warning = matches!(is.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
                 match is.mark {
-                    StatusIcon::Ready => format!("{name} is ready."),
-                    _ if is.note.is_empty() => format!("{name} is {}.", is.word),
-                    _ => format!("{name} is {}, {}.", is.word, is.note),
+                    StatusIcon::Ready => t!("activity-pod-ready", name),
+                    _ if is.note.is_empty() => t!("activity-status", kind, name, status = is.word),
+                    _ => t!(
+                        "activity-status-with-note",
+                        kind,
+                        name,
+                        status = is.word,
+                        note = is.note
+                    ),
                 }
             }
         }
@@ -65,15 +72,15 @@ pub fn of_nodes(now: Instant, before: Option<&Node>, after: Option<&Node>) -> Op
     let name = &node.metadata.name;
     let mut warning = false;
     let text = match (before, after) {
-        (_, None) => format!("Node {name} left the cluster."),
-        (None, Some(_)) => format!("Node {name} joined."),
+        (_, None) => t!("activity-node-removed", name),
+        (None, Some(_)) => t!("activity-node-joined", name),
         (Some(old), Some(new)) => {
             let (was, is) = (node_state(old, true), node_state(new, true));
             if was == is {
                 return None;
             }
             warning = is.mark == StatusIcon::Failed;
-            format!("Node {name} is {}.", is.word)
+            t!("activity-status", kind = "Node", name, status = is.word)
         }
     };
     let about = Some(key_of(node.info(), &Key::of(&node.metadata)));

@@ -2,6 +2,7 @@
 
 use api::apps::v1::Deployment;
 use api::core::v1::{ContainerStatus, Node, NodeCondition, Pod};
+use i18n::t;
 use protocol::{State, StatusIcon};
 
 use crate::item::state;
@@ -12,12 +13,16 @@ pub fn pod_state(pod: &Pod) -> State {
     let mark = pod_mark(pod, &word);
     let restarts: i32 = pod.status.container_statuses.iter().map(|c| c.restart_count).sum();
     let note = match mark {
-        StatusIcon::NotReady => "not ready".into(),
-        StatusIcon::CrashLoop if restarts == 1 => "1 restart".into(),
-        StatusIcon::CrashLoop if restarts > 1 => format!("{restarts} restarts"),
+        StatusIcon::NotReady => t!("object-status-not-ready").into(),
+        StatusIcon::CrashLoop if restarts > 0 => restarts_text(restarts),
         _ => String::new(),
     };
     State { mark, word, note }
+}
+
+/// Formats a restart count: `1 restart`, `3 restarts`.
+pub fn restarts_text(count: i32) -> String {
+    t!("object-status-restarts", count)
 }
 
 fn pod_mark(pod: &Pod, word: &str) -> StatusIcon {
@@ -143,13 +148,16 @@ pub fn waiting_message(pod: &Pod) -> Option<String> {
     let (container, waiting) = waits.into_iter().find(|(_, w)| !w.message.is_empty())?;
     Some(match waiting.reason.as_str() {
         "ErrImagePull" | "ImagePullBackOff" => {
-            let unknown = waiting.message.contains("not found");
-            let answer = if unknown { "has no" } else { "does not give" };
-            format!("The registry {answer} {}.", container.image)
+            let image = &container.image;
+            if waiting.message.contains("not found") {
+                t!("object-status-image-not-found", image)
+            } else {
+                t!("object-status-image-denied", image)
+            }
         }
         "CrashLoopBackOff" => {
             let code = container.last_state.terminated.as_ref().map_or(0, |ended| ended.exit_code);
-            format!("Its program ends with code {code} each time it starts.")
+            t!("object-status-crash-loop", code)
         }
         _ => format!("{}.", waiting.message.trim_end_matches('.')),
     })
@@ -188,23 +196,27 @@ pub fn deployment_state(deployment: &Deployment) -> State {
         .iter()
         .any(|c| c.type_ == "Progressing" && c.status == "False" && c.reason != "DeploymentPaused");
     if stuck {
-        state(StatusIcon::Failed, "stuck")
+        state(StatusIcon::Failed, t!("object-status-stalled"))
     } else if spec.paused {
-        state(StatusIcon::Pending, "paused")
+        state(StatusIcon::Pending, t!("object-status-paused"))
     } else if deployment.metadata.deletion_timestamp.is_some() {
         state(StatusIcon::Terminating, "Terminating")
     } else if status.updated_replicas < wanted || status.replicas > wanted {
-        state(StatusIcon::Creating, "rolling out")
+        state(StatusIcon::Creating, t!("object-status-rolling-out"))
     } else if status.available_replicas < wanted {
-        state(StatusIcon::NotReady, "not all ready")
+        state(StatusIcon::NotReady, t!("object-status-not-all-ready"))
     } else {
-        state(StatusIcon::Ready, "complete")
+        state(StatusIcon::Ready, t!("object-status-complete"))
     }
 }
 
 /// The status of a part.
 pub fn running(runs: bool) -> State {
-    if runs { state(StatusIcon::Ready, "running") } else { state(StatusIcon::Off, "off") }
+    if runs {
+        state(StatusIcon::Ready, t!("object-status-running"))
+    } else {
+        state(StatusIcon::Off, t!("object-status-off"))
+    }
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use api::object::{Key as ObjectKey, KindInfo};
 use api::wire::Trigger;
 use api::{Kind as _, Object};
 use base::{BTreeMap, BTreeSet, Duration, Instant};
+use i18n::t;
 use network::{Outcome, Response, Trace, Verdict, What};
 use protocol::{Key, StatusIcon, Stop, Tone};
 
@@ -17,14 +18,12 @@ use crate::item::{key_of, key_of_part, short_name, title};
 use crate::news::micros;
 use crate::status::pod_state;
 use crate::tickets::sender;
-use crate::words::{self, count};
+use crate::words;
 
 /// Hops that are told; what comes later is summed up.
 const STOPS_MAX: usize = 24;
 /// What is still done so long after the last hop counts for how it ended.
 const SETTLES: Duration = Duration::secs(15);
-/// As the sentences call it.
-const SCHEDULER: &str = "The scheduler";
 
 /// A pod as it was seen last: once it is gone nobody else knows.
 #[derive(Clone, Default)]
@@ -140,16 +139,13 @@ impl Thread {
 
     /// The first write: asked for, and then kept.
     fn begin(&mut self, write: &Write, object: &Option<Object>) {
-        let (does, api) = (wish(write, object.as_ref()), key_of_part("kube-apiserver", ""));
+        let api = key_of_part("kube-apiserver", "");
         let from = sender(write, None).unwrap_or_else(|| "client/kubectl".into());
-        let text = format!("{} asks the API server to {does}.", who(&write.actor));
+        let text = request_text(write, object.as_ref());
         let word = words::of_write(write, object.as_ref());
         self.stops.push(Stop { path: vec![from, api.clone()], word, ..stop(write, text) });
-        let text = format!(
-            "The API server checks it, and etcd keeps it: this is revision {} of the cluster.",
-            write.revision
-        );
-        let word = format!("revision {}", write.revision);
+        let text = t!("follow-step-stored", revision = write.revision);
+        let word = t!("follow-step-revision", revision = write.revision);
         let path = vec![api, key_of_part("etcd", "")];
         self.stops.push(Stop { path, word, ..stop(write, text) });
         self.root = Some((write.kind, write.key.clone(), write.revision));
@@ -161,14 +157,10 @@ impl Thread {
         if write.trigger != Trigger::Revision(*revision) || self.told.contains_key("news") {
             return;
         }
-        let text = format!(
-            "Whoever watches {} is told. {} has something to do.",
-            plural(kind),
-            who(&write.actor)
-        );
+        let text = t!("follow-step-watch", kinds = plural(kind), actor = who(&write.actor));
         let to = sender(write, None).unwrap_or_else(|| key_of_part("kube-controller-manager", ""));
         let path = vec![key_of_part("kube-apiserver", ""), to];
-        let word = format!("revision {revision}");
+        let word = t!("follow-step-revision", revision);
         self.told.insert("news".into(), self.stops.len());
         self.stops.push(Stop { path, word, tone: Tone::Watch, ..stop(write, text) });
     }
@@ -178,7 +170,7 @@ impl Thread {
         if write.kind.kind == "IPAddress" {
             return None;
         }
-        let text = format!("{} also asks to {}.", who(&write.actor), wish(write, object.as_ref()));
+        let text = request_text(write, object.as_ref());
         let path = vec!["client/kubectl".into(), key_of_part("kube-apiserver", "")];
         let word = words::of_write(write, object.as_ref());
         let sort = format!("asked {} {}", write.verb, write.kind.kind);
@@ -192,55 +184,65 @@ impl Thread {
         object: &Option<Object>,
         source: &dyn Source,
     ) -> Option<(String, Stop)> {
-        let (who, mut name) = (who(&write.actor), words::name(write, object.as_ref()));
+        let (actor, mut name) = (who(&write.actor), words::name(write, object.as_ref()));
         let pod = object.as_ref().and_then(|object| object.get::<Pod>());
         let mut node = pod.map(|pod| pod.spec.node_name.to_string()).unwrap_or_default();
         if let (None, Some(seen)) = (pod, self.pods.get(&write.key)) {
             (name, node) = (seen.name.clone(), seen.node.clone());
         }
         let (mut tone, mut sort) =
-            (Tone::Write, format!("{} {} {}", who, write.verb, write.kind.kind));
+            (Tone::Write, format!("{} {} {}", actor, write.verb, write.kind.kind));
         let text = match (write.kind.kind, write.verb) {
             ("Endpoints" | "IPAddress", _) => return None,
-            ("Pod", "create") => format!("{who} makes pod {name}."),
+            ("Pod", "create") => t!("follow-step-create-pod", actor, name),
             ("Pod", "bind") => {
                 node.clear();
                 let node = pod.map(|pod| pod.spec.node_name.as_str()).unwrap_or_default();
-                format!("{who} hears of a pod without a node, and picks {node} for {name}.")
+                t!("follow-step-bind", actor, name, node)
             }
             ("Pod", "delete") if write.actor == "kubelet" => {
-                format!("Nothing of {name} runs any more: the kubelet takes it off the list.")
+                t!("follow-step-pod-removed", name)
             }
-            ("Pod", "delete") => format!("{who} deletes {name}."),
+            ("Pod", "delete") => t!("follow-step-delete-pod", actor, name),
             ("Pod", "status") => {
                 let (pod, object) = (pod?, object.as_ref()?);
                 let state = pod_state(pod);
                 sort = format!("{name} is {} {}", state.word, state.note);
                 match state.mark {
-                    StatusIcon::Pending if who == SCHEDULER => {
+                    StatusIcon::Pending
+                        if matches!(&*write.actor, "default-scheduler" | "kube-scheduler") =>
+                    {
                         tone = Tone::Failed;
-                        format!("{who} finds no node for {name}. {}", explain(source, object).text)
+                        t!(
+                            "follow-step-unschedulable",
+                            actor,
+                            name,
+                            why = explain(source, object).text
+                        )
                     }
                     StatusIcon::Pending | StatusIcon::Plain => return None,
                     StatusIcon::Creating => {
-                        format!(
-                            "The kubelet of {node} hears that {name} is its own, and starts it."
-                        )
+                        t!("follow-step-starting", node, name)
                     }
                     StatusIcon::NotReady => {
-                        format!("{name} runs. It is not ready for requests yet.")
+                        t!("follow-step-not-ready", name)
                     }
-                    StatusIcon::Ready => format!("{name} is ready."),
+                    StatusIcon::Ready => t!("follow-step-ready", name),
                     StatusIcon::Terminating if state.word != "Terminating" => {
-                        format!("The program of {name} has ended.")
+                        t!("follow-step-exited", name)
                     }
                     StatusIcon::Terminating => {
-                        format!("The kubelet of {node} asks the program of {name} to end.")
+                        t!("follow-step-terminating", node, name)
                     }
-                    StatusIcon::Succeeded => format!("{name} has done its work."),
+                    StatusIcon::Succeeded => t!("follow-step-succeeded", name),
                     _ => {
                         tone = Tone::Failed;
-                        format!("{name} is {}. {}", state.word, explain(source, object).text)
+                        t!(
+                            "follow-step-failing",
+                            name,
+                            status = state.word,
+                            why = explain(source, object).text
+                        )
                     }
                 }
             }
@@ -251,30 +253,30 @@ impl Thread {
                     return None;
                 }
                 sort = format!("{name} has {}", if now > before { "more" } else { "fewer" });
-                let whom = if now == 0 { "nobody".into() } else { count(now) };
-                format!("{who} notes it: Service {name} sends requests to {whom} from now on.")
+
+                t!("follow-step-endpoints", actor, name, ready = now)
             }
             (_, "status") => return None,
             (kind, "create") => match object.as_ref().and_then(words::replicas) {
                 Some(pods) => {
-                    format!("{who} makes {kind} {name}, which is to keep {}.", count(pods))
+                    t!("follow-step-create-workload", actor, kind, name, pods)
                 }
-                None => format!("{who} makes {kind} {name}."),
+                None => t!("follow-step-create", actor, kind, name),
             },
-            (kind, "delete") => format!("{who} deletes {kind} {name}."),
+            (kind, "delete") => t!("follow-step-delete", actor, kind, name),
             (kind, _) => {
                 // A rollout changes two ReplicaSets in turns.
                 sort = format!("{sort} {name}");
                 match object.as_ref().and_then(words::replicas) {
-                    Some(pods) => format!("{who} tells {kind} {name} to keep {}.", count(pods)),
-                    None => format!("{who} changes {kind} {name}."),
+                    Some(pods) => t!("follow-step-scale", actor, kind, name, pods),
+                    None => t!("follow-step-update", actor, kind, name),
                 }
             }
         };
         let from = sender(write, Some(node.as_str()).filter(|node| !node.is_empty()));
         let path = from.into_iter().chain([key_of_part("kube-apiserver", "")]).collect();
         let word = match pod {
-            None if self.pods.contains_key(&write.key) => format!("{name} is gone"),
+            None if self.pods.contains_key(&write.key) => t!("marker-removed", name),
             _ => words::of_write(write, object.as_ref()),
         };
         Some((sort, Stop { path, word, tone, ..stop(write, text) }))
@@ -289,11 +291,10 @@ impl Thread {
     /// Every hop, and a last one that sums up; the source is the cluster once nothing more came of it.
     pub fn close(mut self, now: Instant, source: &dyn Source) -> Vec<Stop> {
         for (at, more) in std::mem::take(&mut self.more) {
-            self.stops[at].text += &match more {
-                0 => String::new(),
-                1 => " One more like it follows.".into(),
-                _ => format!(" {more} more like it follow."),
-            };
+            if more > 0 {
+                let text = &mut self.stops[at].text;
+                *text = format!("{text} {}", t!("follow-step-more", more));
+            }
         }
         let Some((kind, key, _)) = self.root else { return self.stops };
         // Of a pod that was deleted the one in its place is of interest.
@@ -308,8 +309,8 @@ impl Thread {
                     .map_or_else(|| format!("{} {}", object.info().kind, key.name), short_name);
                 (format!("{name}: {}", answer.text), key_of(object.info(), &key))
             }
-            Some(_) => ("That is all that came of it.".into(), key_of(kind, &key)),
-            None => (format!("{} is gone. That is all.", title(kind, &key)), key_of(kind, &key)),
+            Some(_) => (t!("follow-step-end").into(), key_of(kind, &key)),
+            None => (t!("follow-step-end-deleted", object = title(kind, &key)), key_of(kind, &key)),
         };
         let good = matches!(
             answer.mark,
@@ -339,16 +340,13 @@ fn stop(write: &Write, text: String) -> Stop {
 }
 
 /// What somebody asks for: `create Deployment web`, `keep 5 pods of Deployment web`.
-fn wish(write: &Write, object: Option<&Object>) -> String {
-    let name = format!("{} {}", write.kind.kind, words::name(write, object));
-    match write.verb {
-        "create" => format!("create {name}"),
-        "delete" => format!("delete {name}"),
-        "scale" => match object.and_then(words::replicas) {
-            Some(pods) => format!("keep {} of {name}", count(pods)),
-            None => format!("scale {name}"),
-        },
-        _ => format!("change {name}"),
+fn request_text(write: &Write, object: Option<&Object>) -> String {
+    let (actor, kind, name) = (who(&write.actor), write.kind.kind, words::name(write, object));
+    match (write.verb, object.and_then(words::replicas)) {
+        ("create", _) => t!("follow-step-request-create", actor, kind, name),
+        ("delete", _) => t!("follow-step-request-delete", actor, kind, name),
+        ("scale", Some(replicas)) => t!("follow-step-request-scale", actor, kind, name, replicas),
+        _ => t!("follow-step-request-update", actor, kind, name),
     }
 }
 
@@ -371,14 +369,15 @@ pub fn of_request(
     story: &Trace,
 ) -> Vec<Stop> {
     let short = match from.as_str() {
-        "client/kubectl" => "The terminal",
+        "client/kubectl" => t!("follow-step-terminal"),
         from => from.rsplit('/').next().unwrap_or(from),
     };
     let hop = |text: String, path: Vec<Key>, tone: Tone| {
         let about = path.last().cloned().or_else(|| Some(from.clone()));
         Stop { at: micros(at), text, word: String::new(), path, tone, about }
     };
-    let mut stops = vec![hop(format!("{short} asks for {url}."), Vec::new(), Tone::Request)];
+    let mut stops =
+        vec![hop(t!("follow-step-send", client = short, url), Vec::new(), Tone::Request)];
     // The packets that look the name up come before those of the request itself.
     let resolved = |hop: &network::Hop| matches!(hop.what, What::Resolve { .. });
     let first = story.hops.iter().rposition(resolved).unwrap_or(0);
@@ -413,17 +412,16 @@ pub fn of_request(
         let path = to.map(|to| vec![std::mem::replace(&mut here, to.clone()), to]);
         let tone = if good { Tone::Request } else { Tone::Failed };
         let text = match what {
-            What::Tables { node, to, passage } if good => format!(
-                "kube-proxy has left rules for {to} on {node}. This time they pick {}.",
-                passage.destination
-            ),
+            What::Tables { node, to, passage } if good => {
+                t!("follow-step-iptables", to, node, endpoint = passage.destination)
+            }
             _ => sentence(&what.to_string()),
         };
         stops.push(hop(text, path.unwrap_or_default(), tone));
     }
     let answered = matches!(&story.outcome, Outcome::Answered(Response::Http(http)) if http.status < 500)
         || matches!(&story.outcome, Outcome::Answered(answer) if !matches!(answer, Response::Http(_)));
-    let text = format!("{short} gets: {}.", story.outcome);
+    let text = t!("follow-step-response", client = short, outcome = story.outcome);
     let back = if answered && here != *from { vec![here, from.clone()] } else { Vec::new() };
     stops.push(hop(text, back, if answered { Tone::Request } else { Tone::Failed }));
     stops

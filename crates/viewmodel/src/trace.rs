@@ -1,6 +1,7 @@
 //! A request's story as the page tells it.
 
 use base::Instant;
+use i18n::t;
 use network::{Outcome as End, Trace, What};
 use protocol::{Hop, Key, Outcome};
 
@@ -21,7 +22,9 @@ pub fn trace(id: u32, at: Instant, from: Key, url: String, story: &Trace) -> pro
     let ok = is_answered(story);
     let place = story.place.as_ref().and_then(|place| place.pod.as_ref());
     let result = match (&story.outcome, place) {
-        (End::Answered(_), Some((_, pod))) => format!("{} from {pod}", story.outcome),
+        (End::Answered(_), Some((_, pod))) => {
+            t!("trace-hop-response", outcome = story.outcome, pod)
+        }
         _ => story.outcome.to_string(),
     };
     let body: String =
@@ -42,28 +45,29 @@ fn stop(after: u64, what: &What) -> Hop {
                 network::Verdict::Accept => Outcome::Passed,
                 network::Verdict::Reject | network::Verdict::Drop => Outcome::Dropped,
             };
-            (format!("Rules of {node}"), Some(format!("node/{node}")), outcome)
+            (t!("trace-hop-iptables", node), Some(format!("node/{node}")), outcome)
         }
         What::Balance { at, node } => {
             let outcome = if node.is_some() { Outcome::Chosen } else { Outcome::Dropped };
-            (format!("Load balancer {at}"), None, outcome)
+            (t!("trace-hop-load-balancer", at), None, outcome)
         }
-        What::Fenced { at, .. } => (format!("Load balancer {at}"), None, Outcome::Dropped),
+        What::Fenced { at, .. } => (t!("trace-hop-load-balancer", at), None, Outcome::Dropped),
         What::Link { from, to, cut, .. } => {
             let outcome = if *cut { Outcome::Dropped } else { Outcome::Passed };
-            let name =
-                |name: &str| if name.is_empty() { "outside".to_owned() } else { name.to_owned() };
-            (format!("Link {} to {}", name(from), name(to)), None, outcome)
+            let name = |name: &str| {
+                if name.is_empty() { t!("trace-hop-external").to_owned() } else { name.to_owned() }
+            };
+            (t!("trace-hop-link", from = name(from), to = name(to)), None, outcome)
         }
         What::Admitted { place, .. } => {
-            (format!("Policies for {}", place.at), pod_key(place), Outcome::Passed)
+            (t!("trace-hop-policies", address = place.at), pod_key(place), Outcome::Passed)
         }
         What::Denied { place, .. } => {
-            (format!("Policies for {}", place.at), pod_key(place), Outcome::Dropped)
+            (t!("trace-hop-policies", address = place.at), pod_key(place), Outcome::Dropped)
         }
         What::Greeted { distrust, .. } => {
             let outcome = if distrust.is_none() { Outcome::Passed } else { Outcome::Dropped };
-            ("Certificate".to_owned(), None, outcome)
+            (t!("trace-hop-certificate").to_owned(), None, outcome)
         }
         What::LookedUp(_) => ("DNS".to_owned(), None, Outcome::Passed),
         What::Arrive { place, listening, .. } => {
@@ -79,8 +83,8 @@ fn stop(after: u64, what: &What) -> Hop {
             .steps
             .iter()
             .map(|step| {
-                let chance = if step.matched { "" } else { "  (lost by chance)" };
-                format!("-A {} {}{chance}", step.chain, bare(&step.rule.to_string()))
+                let rule = format!("-A {} {}", step.chain, bare(&step.rule.to_string()));
+                if step.matched { rule } else { t!("trace-hop-random-miss", rule) }
             })
             .collect(),
         _ => Vec::new(),

@@ -1,5 +1,6 @@
 //! Requests from outside: where they come into the cluster, and whom they meet there.
 
+use i18n::t;
 use network::{Outcome, Response, Trace, What};
 use protocol::{Item, Key, Kind, Pulse, StatusIcon, Tone};
 
@@ -39,7 +40,7 @@ pub fn pulse(story: &Trace) -> Option<Pulse> {
     (path.len() > 1).then(|| Pulse {
         path,
         tone: if is_answered(story) { Tone::Request } else { Tone::Failed },
-        caption: format!("a visitor: {}", story.outcome),
+        caption: t!("cluster-clients-request", outcome = story.outcome),
         word: String::new(),
         took: story.latency.0.max(0) as u64,
         count: 1,
@@ -49,13 +50,13 @@ pub fn pulse(story: &Trace) -> Option<Pulse> {
 /// All who ask from outside, with how many requests there were in the last second and how many of them were lost.
 pub fn item((all, lost): (usize, usize)) -> Item {
     let (mark, word) = match (all, lost) {
-        (0, _) => (StatusIcon::Plain, "nobody just now".into()),
-        (all, 0) => (StatusIcon::Ready, format!("{all} a second, all answered")),
-        (all, lost) => (StatusIcon::Failed, format!("{lost} of {all} a second lost")),
+        (0, _) => (StatusIcon::Plain, t!("cluster-clients-idle").into()),
+        (all, 0) => (StatusIcon::Ready, t!("cluster-clients-ok", all)),
+        (all, lost) => (StatusIcon::Failed, t!("cluster-clients-failing", lost, all)),
     };
     Item {
         state: state(mark, word),
-        spoken: "visitors from outside".into(),
-        ..plain(VISITORS, Kind::Client, "visitors")
+        spoken: t!("cluster-clients-description").into(),
+        ..plain(VISITORS, Kind::Client, t!("cluster-clients-label"))
     }
 }

@@ -4,6 +4,7 @@ use api::Object;
 use api::apps::v1::{Deployment, ReplicaSet, StatefulSet};
 use api::core::v1::Pod;
 use api::discovery::v1::EndpointSlice;
+use i18n::t;
 
 use crate::inspect::Write;
 use crate::item::short_name;
@@ -21,19 +22,19 @@ pub fn of_write(write: &Write, object: Option<&Object>) -> String {
     let kind = write.kind.kind;
     let words = if let Some(pod) = object.and_then(|object| object.get::<Pod>()) {
         match write.verb {
-            "bind" => format!("{name} to {}", pod.spec.node_name),
-            "create" => format!("new pod {name}"),
-            "delete" => format!("delete {name}"),
+            "bind" => t!("marker-bind", name, node = pod.spec.node_name),
+            "create" => t!("marker-create-pod", name),
+            "delete" => t!("marker-delete-pod", name),
             _ => format!("{name}: {}", pod_state(pod).word),
         }
     } else {
         let pods = object.and_then(answering).or_else(|| object.and_then(replicas));
         match (write.verb, pods) {
             ("status", _) => return String::new(),
-            ("delete", _) => format!("delete {kind} {name}"),
-            (_, Some(pods)) => format!("{name}: {}", count(pods)),
-            ("create", None) => format!("new {kind} {name}"),
-            (_, None) => format!("change {kind} {name}"),
+            ("delete", _) => t!("marker-delete", kind, name),
+            (_, Some(pods)) => t!("marker-pods", name, pods),
+            ("create", None) => t!("marker-create", kind, name),
+            (_, None) => t!("marker-update", kind, name),
         }
     };
     cut(words)
@@ -73,11 +74,6 @@ pub fn replicas(object: &Object) -> Option<usize> {
 pub fn answering(object: &Object) -> Option<usize> {
     let slice = object.get::<EndpointSlice>()?;
     Some(slice.endpoints.iter().filter(|end| end.conditions.ready != Some(false)).count())
-}
-
-/// `1 pod`, `3 pods`.
-pub fn count(pods: usize) -> String {
-    if pods == 1 { "1 pod".into() } else { format!("{pods} pods") }
 }
 
 fn cut(words: String) -> String {

@@ -272,7 +272,7 @@ fn summary(seen: &Inspection, bus: &Bus) -> Html {
         Some(_) => row(fact, bus),
         None => {
             let asked = Value::Named(fact.name.clone());
-            html! { <><dt>{ &fact.name }</dt><dd>{ value(&fact.value, &seen.key, asked, at == 0, bus) }</dd></> }
+            html! { <><dt>{ fact.label() }</dt><dd>{ value(&fact.value, &seen.key, asked, at == 0, bus) }</dd></> }
         }
     };
     html! {

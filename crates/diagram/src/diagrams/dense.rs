@@ -3,10 +3,11 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Count, Grid, GridBlock, Item, Kind, StatusIcon};
 
 use super::tall::EDGE;
-use super::{MARGIN, TOP, WIDE, fact};
+use super::{MARGIN, TOP, WIDE, fact_at};
 use crate::board::{Board, Slot};
 use crate::cells::Cells;
 use crate::scene::{Scene, Size};
@@ -226,12 +227,15 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
     base::sort::by_key(&mut seats, |seat| seat.item.rank);
     let Some((first, others)) = seats.split_first() else {
         scene.pen().rect(x, y, w, 72.0, 14.0, "card");
-        scene.pen().text(x + 16.0, y + 29.0, "No node is down", "t15 b");
-        scene.pen().text(x + 16.0, y + 51.0, "Pick a cell to look into it.", "t13 q");
+        scene.pen().text(x + 16.0, y + 29.0, t!("grid-all-up"), "t15 b");
+        scene.pen().text(x + 16.0, y + 51.0, t!("grid-hint"), "t13 q");
         return y + 88.0;
     };
     let is_well = first.item.state.mark == StatusIcon::Ready;
-    let down = board.grid.shades.iter().find(|shade| shade.word == "down");
+    let mut keys = board.grid.blocks.iter().flat_map(|block| &block.keys);
+    let shows_nodes = keys.next().is_some_and(|key| key.starts_with("node/"));
+    let down =
+        board.grid.shades.iter().find(|shade| shows_nodes && shade.mark == StatusIcon::Failed);
     let all = down.map_or(seats.len(), |down| down.number as usize + usize::from(is_well));
     let own = lens_h(board, &first.item, w);
     let free = foot - y - own - 8.0;
@@ -263,7 +267,7 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
         }
     }
     if more > 0 {
-        scene.pen().text(x + 16.0, y + h - 14.0, format!("and {more} more"), "t12 q");
+        scene.pen().text(x + 16.0, y + h - 14.0, t!("grid-more", more), "t12 q");
     }
     y + h + 16.0
 }
@@ -291,8 +295,8 @@ fn lens(scene: &mut Scene, board: &Board, node: &Rc<Item>, [x, y, w, h]: [f64; 4
         };
         pen.mark(mark, 12.0, 36.0, 14.0);
         pen.fitted(32.0, 47.5, w - 52.0, words, class);
-        pen.fitted(12.0, foot - 4.0, w - 32.0, fact(node, "pods"), "t13");
-        pen.fitted(12.0, foot + 14.0, w - 32.0, fact(node, "pods are"), "t13 b time");
+        pen.fitted(12.0, foot - 4.0, w - 32.0, fact_at(node, 0), "t13");
+        pen.fitted(12.0, foot + 14.0, w - 32.0, fact_at(node, 1), "t13 b time");
     });
     for seat in board.children(Some(&node.key), Kind::Pod) {
         let (col, row) = ((seat.slot % chips(w)) as f64, (seat.slot / chips(w)) as f64);

@@ -28,6 +28,7 @@ mod trays;
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon, View};
 
 use crate::board::Board;
@@ -50,13 +51,18 @@ fn fact<'a>(item: &'a Item, name: &str) -> &'a str {
     item.facts.iter().find(|fact| fact.name == name).map_or("", |fact| fact.value.as_str())
 }
 
+/// Returns the value of an item's fact by position, or `""` if there is none.
+fn fact_at(item: &Item, index: usize) -> &str {
+    item.facts.get(index).map_or("", |fact| fact.value.as_str())
+}
+
 /// The status of a pod in as few words as fit below its name.
 fn word(pod: &Item) -> &str {
     match pod.state.word.as_str() {
-        "ImagePullBackOff" | "ErrImagePull" | "InvalidImageName" => "no image",
-        "ContainerCreating" | "PodInitializing" => "Starting",
-        "CrashLoopBackOff" => "crashes",
-        "Running" if pod.state.mark == StatusIcon::NotReady => "not ready",
+        "ImagePullBackOff" => "ErrImagePull",
+        "ContainerCreating" | "PodInitializing" => t!("drawing-pod-starting"),
+        "CrashLoopBackOff" => "CrashLoop",
+        "Running" if pod.state.mark == StatusIcon::NotReady => t!("drawing-pod-not-ready"),
         other => other,
     }
 }
@@ -153,22 +159,25 @@ pub fn whole(view: View, board: &Board, size: Size) -> (Scene, f64) {
 }
 
 /// What moves in a diagram: the class of a sample and its words.
-pub fn legend(view: View) -> &'static [(&'static str, &'static str)] {
+pub fn legend(view: View) -> Vec<(&'static str, &'static str)> {
     match view {
-        View::Cluster => &[
-            ("tone-write", "a write travels"),
-            ("tone-watch", "news of a change"),
-            ("tone-request", "a request, answered"),
-            ("tone-failed", "lost or refused"),
+        View::Cluster => vec![
+            ("tone-write", t!("drawing-legend-write")),
+            ("tone-watch", t!("drawing-legend-watch")),
+            ("tone-request", t!("drawing-legend-succeeded")),
+            ("tone-failed", t!("drawing-legend-failed")),
         ],
         View::Service => {
-            &[("tone-request", "a request"), ("tone-failed", "a request without an answer")]
+            vec![
+                ("tone-request", t!("drawing-legend-succeeded")),
+                ("tone-failed", t!("drawing-legend-failed")),
+            ]
         }
-        View::Race => &[
-            ("tone-request", "answered by the pod that leaves"),
-            ("tone-failed", "a request without an answer"),
+        View::Race => vec![
+            ("tone-request", t!("drawing-legend-served")),
+            ("tone-failed", t!("drawing-legend-failed")),
         ],
-        _ => &[],
+        _ => vec![],
     }
 }
 

@@ -125,7 +125,8 @@ fn members(count: usize, leads: usize) -> Vec<Op> {
     let mut ops: Vec<Op> = cluster(3, 7).into_iter().filter(alone).collect();
     for n in 1..=count {
         let mut member = item(&format!("part/etcd-{n}"), Kind::Etcd, None);
-        member.state.word = if n == leads { "leads" } else { "follows" }.into();
+        member.state.word = if n == leads { "leader" } else { "follower" }.into();
+        member.rank = i64::from(n == leads);
         ops.push(up(member));
     }
     ops

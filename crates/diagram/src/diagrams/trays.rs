@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{Item, Kind, StatusIcon};
 
-use super::{MARGIN, TOP};
+use super::{MARGIN, TOP, fact_at};
 use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP, CHIP_PITCH, PodLook};
@@ -101,11 +101,8 @@ fn tray(scene: &mut Scene, board: &Board, node: &Rc<Item>, room: &Room, [x, y, w
             pen.rect(0.0, 0.0, w, h, 8.0, "ringbad");
         }
         pen.mark(node.state.mark, 10.0, h - 22.0, 14.0);
-        let fact = |name: &str| {
-            let fact = node.facts.iter().find(|fact| fact.name == name);
-            fact.map_or("", |fact| fact.value.as_str())
-        };
-        let says = if trouble { node.state.note.as_str() } else { fact("pods") };
+
+        let says = if trouble { node.state.note.as_str() } else { fact_at(node, 0) };
         let class = if trouble { "t12 b badt e" } else { "t12 q e" };
         let left = 42.0 + width_of(&node.label, "t13 b");
         let says = if left + width_of(says, class) + 12.0 <= w { says } else { "" };

@@ -6,10 +6,11 @@
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, Duration, HashMap, HashSet, Instant, Str};
+use i18n::t;
 use protocol::{Answer, Count, Edge, Gauge, Item, Kind, StatusIcon};
 
 use super::config::spoken;
-use super::{Diagram, DiagramContext, count, marked, says};
+use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
 use crate::infra::{Component, Infra, Member};
 use crate::item::{fact, key_of_part, of_object, of_pod, plain, state};
@@ -128,7 +129,7 @@ impl Diagram for Cluster {
             self.dirty_pods = world.keys("Pod").cloned().collect();
             self.dirty_nodes = world.keys("Node").map(|key| key.name.clone()).collect();
             canvas.put(Item {
-                state: state(StatusIcon::Plain, "you ask here"),
+                state: state(StatusIcon::Plain, t!("cluster-view-kubectl")),
                 ..plain("client/kubectl", Kind::Client, "kubectl")
             });
         }
@@ -166,8 +167,8 @@ impl Diagram for Cluster {
         let mut counts = self.counts();
         let (all, lost) = look.traffic.per_second(look.now);
         for (mark, word, number) in [
-            (StatusIcon::Ready, "answered a second", all - lost),
-            (StatusIcon::Failed, "lost a second", lost),
+            (StatusIcon::Ready, t!("cluster-view-succeeded-rate"), all - lost),
+            (StatusIcon::Failed, t!("cluster-view-failed-rate"), lost),
         ] {
             if number > 0 {
                 counts.push(Count { mark, word: word.into(), number: number as u32 });
@@ -230,7 +231,7 @@ impl Cluster {
         for (part, kind, runs) in parts {
             canvas.put(Item {
                 parent: Some(key.clone()),
-                spoken: format!("{part} of {name}"),
+                spoken: t!("cluster-view-component-on-node", component = part, name),
                 state: running(runs && machine.powered),
                 ..plain(&key_of_part(part, name), kind, part)
             });
@@ -334,12 +335,15 @@ impl Cluster {
             [] => {}
             [(name, node)] => {
                 let holds = self.rooms.contains_key(name);
-                let pods = given_up(node, now).filter(|_| holds);
-                let pods = pods.map_or_else(String::new, |when| format!(": its pods are {when}"));
-                return marked(StatusIcon::Failed, format!("{name} does not answer{pods}."));
+                let text = match borne(node, now).filter(|_| holds) {
+                    None => t!("cluster-view-node-down", name),
+                    Some(Duration::ZERO) => t!("cluster-view-node-down-evicted", name),
+                    Some(left) => t!("cluster-view-node-down-evicting", name, time = spoken(left)),
+                };
+                return marked(StatusIcon::Failed, text);
             }
             [(name, _), ..] => {
-                return marked(StatusIcon::Failed, format!("{name} and others do not answer."));
+                return marked(StatusIcon::Failed, t!("cluster-view-nodes-down", name));
             }
         }
         let of = |marks: &[StatusIcon]| -> u32 {
@@ -349,16 +353,14 @@ impl Cluster {
         let crashing = of(&[StatusIcon::CrashLoop, StatusIcon::Failed]) as usize;
         let starting = of(&[StatusIcon::Creating]) as usize;
         match (waiting, crashing, starting) {
-            (0, 0, 0) if all == 0 => says("No pod runs yet."),
+            (0, 0, 0) if all == 0 => says(t!("cluster-view-no-pods")),
             (0, 0, 0) => match &self.silent {
-                Some(name) => {
-                    marked(StatusIcon::NotReady, format!("Nobody answers at Service {name}."))
-                }
-                None => says("Everything is as you asked for it."),
+                Some(name) => marked(StatusIcon::NotReady, t!("cluster-view-no-endpoints", name)),
+                None => says(t!("cluster-view-healthy")),
             },
-            (0, 0, _) => marked(StatusIcon::Creating, format!("{} on the way.", is(starting))),
-            (_, 0, _) => marked(StatusIcon::Pending, format!("{} for a node.", waits(waiting))),
-            _ => marked(StatusIcon::CrashLoop, format!("{} not work.", does(crashing))),
+            (0, 0, _) => marked(StatusIcon::Creating, t!("cluster-view-starting", starting)),
+            (_, 0, _) => marked(StatusIcon::Pending, t!("cluster-view-pending", waiting)),
+            _ => marked(StatusIcon::CrashLoop, t!("cluster-view-failing", crashing)),
         }
     }
 
@@ -391,17 +393,21 @@ impl Cluster {
         }
         let more = format!("more/{name}");
         if name.is_empty() {
-            let word =
-                if shown + hidden == 0 { "none".into() } else { (shown + hidden).to_string() };
+            let word = if shown + hidden == 0 {
+                t!("cluster-view-none").into()
+            } else {
+                (shown + hidden).to_string()
+            };
             canvas.put(Item {
                 state: state(StatusIcon::Plain, word),
-                ..plain(WAITING, Kind::Waiting, "Waiting for a node")
+                ..plain(WAITING, Kind::Waiting, t!("cluster-view-unscheduled"))
             });
         } else if hidden > 0 && self.nodes.contains(name) {
             canvas.put(Item {
                 parent: Some(format!("node/{name}")),
-                spoken: format!("{hidden} more pods on {name}"),
-                ..plain(&more, Kind::More, &format!("+{hidden} more"))
+                name: format!("+{hidden}"),
+                spoken: t!("cluster-view-more-pods", hidden, name),
+                ..plain(&more, Kind::More, &t!("cluster-view-more", hidden))
             });
         } else {
             canvas.remove(&more);
@@ -416,14 +422,6 @@ pub fn borne(node: &Node, now: Instant) -> Option<Duration> {
         taint.effect == "NoExecute" && taint.key.starts_with("node.kubernetes.io/")
     })?;
     Some(Duration((BORNE.0 - now.since(taint.time_added?.instant()).0).max(0)))
-}
-
-/// The same in words.
-fn given_up(node: &Node, now: Instant) -> Option<String> {
-    Some(match borne(node, now)? {
-        Duration::ZERO => "given up".into(),
-        left => format!("given up in {}", spoken(left)),
-    })
 }
 
 /// Whether the control plane runs on a node.
@@ -473,13 +471,21 @@ fn gauges(node: &Node, asked: Ask) -> Vec<Gauge> {
             name: "CPU".into(),
             value: asked.cpu,
             max: cpu,
-            text: format!("{} of {}", cores(asked.cpu), cores(cpu)),
+            text: t!(
+                "cluster-view-cpu-requested",
+                requested = cores(asked.cpu),
+                allocatable = cores(cpu)
+            ),
         },
         Gauge {
-            name: "Memory".into(),
+            name: t!("cluster-view-memory").into(),
             value: asked.memory,
             max: memory,
-            text: format!("{} of {} GiB", gib(asked.memory), gib(memory)),
+            text: t!(
+                "cluster-view-memory-requested",
+                requested = gib(asked.memory),
+                allocatable = gib(memory)
+            ),
         },
     ]
 }
@@ -501,16 +507,21 @@ fn services(world: &World, canvas: &mut Canvas) -> Option<Str> {
         .map(|(key, service)| {
             let (ready, all) = endpoints(world, key);
             let status = match (ready, service.spec.selector.is_empty()) {
-                (0, false) => state(StatusIcon::NotReady, "nobody answers"),
+                (0, false) => state(StatusIcon::NotReady, t!("cluster-view-service-no-endpoints")),
                 _ => state(StatusIcon::Plain, ""),
             };
             let address = match (service.spec.cluster_ip.as_str(), service.spec.ports.first()) {
                 ("", _) => service.spec.external_name.to_string(),
-                ("None", _) => "no address of its own".into(),
+                ("None", _) => "headless".into(),
                 (address, Some(port)) => format!("{address}:{}", port.port),
                 (address, None) => address.into(),
             };
-            let facts = vec![fact("address", address), fact("ready", format!("{ready} of {all}"))];
+            let ready = t!("cluster-view-endpoints-ready", ready, all);
+            // The layout reads the first fact.
+            let facts = vec![
+                fact(t!("cluster-view-address"), address),
+                fact(t!("cluster-view-ready"), ready),
+            ];
             Item { state: status, facts, ..of_object(service, key) }
         })
         .collect();
@@ -541,29 +552,24 @@ fn unplugged(infra: &Infra, waiting: usize, pods: usize, served: bool) -> Option
     let others = pods.saturating_sub(waiting);
     let text = match off.kind {
         Kind::ApiServer => {
-            format!("The API server is unplugged: nothing changes, {} on.", go(others))
+            t!("cluster-view-api-server-off", others)
         }
         Kind::Etcd => {
             let members: Vec<&Component> =
                 infra.parts.iter().filter(|p| p.kind == Kind::Etcd).collect();
             let (all, left) = (members.len(), members.iter().filter(|p| !is_lost(p)).count());
             match 2 * left > all {
-                true => format!("{} is lost: {left} of {all} members of etcd go on.", off.name),
-                false => format!(
-                    "etcd has {left} of {all} members, no majority: nothing is written, {} on.",
-                    go(others)
-                ),
+                true => t!("cluster-view-etcd-member-down", name = off.name, left, all),
+                false => t!("cluster-view-etcd-no-quorum", left, all, others),
             }
         }
-        Kind::Scheduler if waiting > 0 => {
-            let rest = if served { "visitors are still served" } else { "the others run" };
-            format!("The scheduler is unplugged: {}, {rest}.", waits(waiting))
+        Kind::Scheduler if waiting > 0 && served => {
+            t!("cluster-view-scheduler-off-serving", waiting)
         }
-        Kind::Scheduler => "The scheduler is unplugged: new pods would wait.".into(),
-        Kind::ControllerManager => {
-            "The controller manager is unplugged: nobody replaces what is lost.".into()
-        }
-        _ => format!("{} is unplugged.", off.name),
+        Kind::Scheduler if waiting > 0 => t!("cluster-view-scheduler-off-pending", waiting),
+        Kind::Scheduler => t!("cluster-view-scheduler-off").into(),
+        Kind::ControllerManager => t!("cluster-view-controller-manager-off").into(),
+        _ => t!("cluster-view-component-off", name = off.name),
     };
     Some(marked(StatusIcon::Off, text))
 }
@@ -571,24 +577,6 @@ fn unplugged(infra: &Infra, waiting: usize, pods: usize, served: bool) -> Option
 /// Whether the rest of the cluster has to do without a part.
 fn is_lost(part: &Component) -> bool {
     !part.running || part.member.is_some_and(|member| !member.joined)
-}
-
-fn go(pods: usize) -> String {
-    if pods == 1 { "1 pod goes".into() } else { format!("{pods} pods go") }
-}
-
-fn waits(pods: usize) -> String {
-    if pods == 1 { "1 pod waits".into() } else { format!("{pods} pods wait") }
-}
-
-fn is(pods: usize) -> String {
-    let verb = if pods == 1 { "is" } else { "are" };
-    format!("{} {verb}", count(pods, "pod"))
-}
-
-fn does(pods: usize) -> String {
-    let verb = if pods == 1 { "does" } else { "do" };
-    format!("{} {verb}", count(pods, "pod"))
 }
 
 fn part_item(part: &Component) -> Item {
@@ -600,12 +588,19 @@ fn part_item(part: &Component) -> Item {
     };
     Item {
         state: match member {
-            Some(Member { joined: false, .. }) => state(StatusIcon::NotReady, "cut off"),
-            Some(Member { leads: true, .. }) => state(StatusIcon::Ready, "leads"),
-            Some(_) => state(StatusIcon::Ready, "follows"),
+            Some(Member { joined: false, .. }) => {
+                state(StatusIcon::NotReady, t!("cluster-view-etcd-partitioned"))
+            }
+            Some(Member { leads: true, .. }) => {
+                state(StatusIcon::Ready, t!("cluster-view-etcd-leader"))
+            }
+            Some(_) => state(StatusIcon::Ready, t!("cluster-view-etcd-follower")),
             _ => running(part.running),
         },
-        facts: vec![fact("part of", "the control plane")],
+
+        // The layout recognizes the etcd leader by its rank.
+        rank: i64::from(member.is_some_and(|member| member.joined && member.leads)),
+        facts: vec![fact(t!("cluster-view-component-of"), t!("cluster-view-control-plane"))],
         ties: member.map(joined).into_iter().collect(),
         ..plain(&key_of_part(&part.name, ""), part.kind, &part.name)
     }

@@ -8,11 +8,12 @@ mod census;
 use api::core::v1::{Node, Pod};
 use api::object::Key;
 use base::{Duration, Instant};
+use i18n::t;
 use protocol::{Answer, GridOptions, Grouping, Item, StatusIcon};
 
 use super::cluster::borne;
 use super::config::spoken;
-use super::{Diagram, DiagramContext, count, marked, says};
+use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
 use crate::item::{fact, of_object, of_pod};
 use crate::order::counted;
@@ -71,8 +72,11 @@ impl Dense {
                 item.state.note = silence(node, look.now);
             }
             let load = self.0.load(&key.name);
-            item.facts.extend(borne(node, look.now).map(|left| fact("pods are", replaced(left))));
-            item.facts.push(fact("pods", count(load.pods.len(), "pod")));
+
+            // The layout reads these facts by position.
+            let pods = t!("grid-pod-count", count = load.pods.len());
+            item.facts.push(fact(t!("grid-hosts"), pods));
+            item.facts.extend(borne(node, look.now).map(|left| fact("Pods", replaced(left))));
             let parent = Some(item.key.clone());
             items.push(item);
             // The pod that was asked for is among them however many there are.
@@ -88,32 +92,32 @@ impl Dense {
 
 /// How many are in trouble, and where if that is one place. On `failing` nodes pods fail.
 fn sentence(tally: &Tally, group: Grouping, failing: usize) -> Answer {
-    let (one, well, ill) = match group {
-        Grouping::Zone => ("node", "ready", "down"),
-        Grouping::Owner | Grouping::Namespace => ("pod", "ready or done", "not ready"),
+    let kind = if group == Grouping::Zone { "node" } else { "pod" };
+    let Tally { all, bad, .. } = *tally;
+    if all == 0 {
+        return says(t!("grid-empty", kind));
+    }
+    let summary = match (group, bad) {
+        (Grouping::Zone, 0) => t!("grid-nodes-ready", all),
+        (Grouping::Zone, _) => t!("grid-nodes-down", bad, all),
+        (_, 0) => t!("grid-pods-ready", all),
+        _ => t!("grid-pods-not-ready", bad, all),
     };
-    let (all, bad) = (count(tally.all, one), tally.bad);
-    let place = match &tally.place {
-        Some(place) if bad == 1 => format!(", in {place}"),
-        Some(place) => format!(", all in {place}"),
-        None => String::new(),
-    };
-    match (tally.all, bad) {
-        (0, _) => says(format!("There is no {one}.")),
-        (_, 0) if failing > 0 => marked(
-            StatusIcon::NotReady,
-            format!("{all} {} {well}, but pods fail on {failing}.", be(tally.all)),
-        ),
-        (_, 0) => marked(StatusIcon::Ready, format!("{all} {} {well}.", be(tally.all))),
-        _ => marked(tally.worst, format!("{bad} of {all} {} {ill}{place}.", be(bad))),
+    match (bad, &tally.place) {
+        (0, _) if failing > 0 => {
+            marked(StatusIcon::NotReady, t!("grid-pods-failing", summary, failing))
+        }
+        (0, _) => marked(StatusIcon::Ready, format!("{summary}.")),
+        (_, Some(group)) => marked(tally.worst, t!("grid-in-one-group", summary, bad, group)),
+        (_, None) => marked(tally.worst, format!("{summary}.")),
     }
 }
 
 /// When others take the place of the pods of a node that says nothing.
 fn replaced(left: Duration) -> String {
     match left {
-        Duration::ZERO => "are replaced".into(),
-        left => format!("are replaced in {}", spoken(left)),
+        Duration::ZERO => t!("grid-evicted").into(),
+        left => t!("grid-evicted-in", time = spoken(left)),
     }
 }
 
@@ -122,12 +126,8 @@ fn silence(node: &Node, now: Instant) -> String {
     let ready = node.status.conditions.iter().find(|c| c.type_ == "Ready" && c.status != "True");
     let since = ready.and_then(|c| c.last_transition_time).map(|at| at.instant());
     match since.map(|at| now.since(at).as_secs_f64() as u64 / 60) {
-        Some(0) => "silent".into(),
-        Some(minutes) => format!("silent for {minutes} min"),
-        None => "without power".into(),
+        Some(0) => "NotReady".into(),
+        Some(minutes) => t!("grid-not-ready-for", minutes),
+        None => t!("grid-powered-off").into(),
     }
-}
-
-fn be(number: usize) -> &'static str {
-    if number == 1 { "is" } else { "are" }
 }

@@ -12,9 +12,11 @@ use std::ops::Range;
 
 use api::core::v1::{Pod, Service};
 use base::{Duration, Instant};
+use i18n::t;
 use protocol::{StatusIcon, TimeRange};
 
 use super::{DiagramContext, Picture};
+use crate::inspect::causes::plain_kind;
 use crate::news::micros;
 use crate::races::picks;
 use end::Round;
@@ -97,10 +99,11 @@ fn seconds(time: Duration) -> String {
 
 /// The name of who wrote something, in the two lines of a lane.
 fn writer(actor: &str) -> (String, &'static str) {
-    let who = crate::who(actor);
-    let who = who.trim_start_matches("The ");
-    match who.strip_suffix(" controller") {
-        Some(kind) => (kind.into(), "controller"),
-        None => (who.into(), ""),
+    match (actor, actor.strip_suffix("-controller")) {
+        (_, Some(name)) => (plain_kind(name), t!("pod-timeline-controller")),
+        ("default-scheduler" | "kube-scheduler", _) => (t!("pod-timeline-scheduler").into(), ""),
+        ("generic-garbage-collector", _) => (t!("pod-timeline-garbage-collector").into(), ""),
+        _ if actor.starts_with("kubectl") => ("kubectl".into(), ""),
+        _ => (actor.into(), ""),
     }
 }

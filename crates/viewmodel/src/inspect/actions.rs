@@ -7,6 +7,7 @@ mod typical;
 use api::apps::v1::Deployment;
 use api::core::v1::{Node, Pod, Service};
 use api::{Kind as _, Object};
+use i18n::t;
 use protocol::{Action, Fault, Key, UserAction};
 
 use super::Source;
@@ -31,14 +32,16 @@ pub fn of(object: &Object, key: &Key, source: &dyn Source) -> Vec<Action> {
     if !gone && !matches!(object.info().kind, "Event" | "Lease" | "Endpoints" | "EndpointSlice") {
         let expect =
             match object.meta().owner_references.iter().find(|o| o.controller == Some(true)) {
-                Some(owner) => format!("{} {} makes another one.", owner.kind, owner.name),
-                None if kind == "persistentvolumeclaim" => {
-                    "It stays while a pod uses it. Then it goes, and its disk too, unless that is to be kept.".into()
+                Some(owner) => {
+                    t!("object-action-delete-owned-effect", kind = owner.kind, name = owner.name)
                 }
-                None => "What it made goes with it, and nobody brings it back.".into(),
+                None if kind == "persistentvolumeclaim" => {
+                    t!("object-action-delete-pvc-effect").into()
+                }
+                None => t!("object-action-delete-effect").into(),
             };
         out.push(harm(
-            "Delete",
+            t!("object-action-delete"),
             UserAction::Run(format!("kubectl delete {kind} {name}{on} --wait=false")),
             &expect,
             None,
@@ -62,13 +65,12 @@ fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
     if statuses.iter().any(|c| c.state.running.is_some() || c.restart_count > 0) {
         let before = statuses.iter().any(|c| c.state.running.is_none() && c.restart_count > 0);
         let before = if before { " --previous" } else { "" };
-        out.push(run("Read its log", format!("kubectl logs {name}{on}{before}")));
+        out.push(run(t!("object-action-logs"), format!("kubectl logs {name}{on}{before}")));
     }
     if statuses.iter().any(|c| c.state.running.is_some()) {
-        let expect =
-            "The kubelet starts it anew: the pod keeps its name, its node and its address.";
+        let expect = t!("object-action-kill-effect");
         out.push(harm(
-            "Kill its process",
+            t!("object-action-kill"),
             UserAction::Fault(Fault::KillPod(key.clone())),
             expect,
             None,
@@ -90,9 +92,8 @@ fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
                 quoted(&format!("{label}={value}"))
             ))
         };
-        let expect =
-            "Its ReplicaSet no longer counts it and makes another one; Services leave it out.";
-        out.push(harm("Relabel", to("other"), expect, Some(to(value))));
+        let expect = t!("object-action-relabel-effect");
+        out.push(harm(t!("object-action-relabel"), to("other"), expect, Some(to(value))));
     }
     out
 }
@@ -103,27 +104,21 @@ fn of_deployment(deployment: &Deployment) -> Vec<Action> {
     let scale = |to: i32| format!("kubectl scale deployment {name}{on} --replicas={to}");
     let undo = || Some(UserAction::Run(format!("kubectl rollout undo deployment {name}{on}")));
     let mut out = vec![
-        run("One more", scale(wanted + 1)),
-        run("One less", scale((wanted - 1).max(0))),
-        run("Restart", format!("kubectl rollout restart deployment {name}{on}")),
+        run(t!("object-action-scale-up"), scale(wanted + 1)),
+        run(t!("object-action-scale-down"), scale((wanted - 1).max(0))),
+        run(t!("object-action-restart"), format!("kubectl rollout restart deployment {name}{on}")),
     ];
     if let Some(container) = deployment.spec.template.spec.containers.first() {
         let image = nonexistent(&container.image);
         let line = format!("kubectl set image deployment {name}{on} {}={image}", container.name);
-        let expect = "The new pods cannot start, and the old ones go on.";
-        out.push(harm(
-            "Give it an image that does not exist",
-            UserAction::Run(line),
-            expect,
-            undo(),
-        ));
+        let expect = t!("object-action-bad-image-effect");
+        out.push(harm(t!("object-action-bad-image"), UserAction::Run(line), expect, undo()));
         let line = format!(
             "kubectl set resources deployment {name}{on} -c {} --limits=memory=4Mi",
             container.name
         );
-        let expect =
-            "The new pods are killed for using more than they may, and the old ones go on.";
-        out.push(harm("Give it too little memory", UserAction::Run(line), expect, undo()));
+        let expect = t!("object-action-low-memory-effect");
+        out.push(harm(t!("object-action-low-memory"), UserAction::Run(line), expect, undo()));
     }
     out
 }
@@ -143,9 +138,9 @@ fn of_service(service: &Service) -> Vec<Action> {
             let body = format!(r#"{{"spec":{{"selector":{{"{key}":"{value}"}}}}}}"#);
             UserAction::Run(patch("service", &meta.name, &meta.namespace, &body))
         };
-        let expect = "It finds no pods, so nobody answers. The pods themselves go on.";
+        let expect = t!("object-action-bad-selector-effect");
         out.push(harm(
-            "Misspell its selector",
+            t!("object-action-bad-selector"),
             select(&format!("{value}x")),
             expect,
             Some(select(value)),
@@ -165,8 +160,8 @@ fn of_service(service: &Service) -> Vec<Action> {
                 within(&meta.namespace)
             ))
         };
-        let expect = "Requests reach its pods at a port where nobody listens, and are refused.";
-        out.push(harm("Lead it to a wrong port", lead("9999"), expect, Some(lead(&target))));
+        let expect = t!("object-action-bad-port-effect");
+        out.push(harm(t!("object-action-bad-port"), lead("9999"), expect, Some(lead(&target))));
     }
     out
 }
@@ -177,18 +172,22 @@ fn of_node(node: &Node) -> Vec<Action> {
     let drain = format!("kubectl drain {name} --ignore-daemonsets --delete-emptydir-data --force");
     let mut out = Vec::new();
     if node.spec.unschedulable {
-        out.push(run("Uncordon", uncordon.clone()));
+        out.push(run(t!("object-action-uncordon"), uncordon.clone()));
     } else {
-        let expect = "Its pods go on, and no new ones come.";
+        let expect = t!("object-action-cordon-effect");
         out.push(harm(
-            "Cordon",
+            t!("object-action-cordon"),
             UserAction::Run(format!("kubectl cordon {name}")),
             expect,
             Some(UserAction::Run(uncordon.clone())),
         ));
     }
-    let expect =
-        "Its pods are moved to other nodes, as far as budgets allow, and no new ones come.";
-    out.push(harm("Drain", UserAction::Run(drain), expect, Some(UserAction::Run(uncordon))));
+    let expect = t!("object-action-drain-effect");
+    out.push(harm(
+        t!("object-action-drain"),
+        UserAction::Run(drain),
+        expect,
+        Some(UserAction::Run(uncordon)),
+    ));
     out
 }

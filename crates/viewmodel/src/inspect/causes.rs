@@ -5,6 +5,7 @@ use api::core::v1::{Event, Pod};
 use api::object::{Key as ObjectKey, KindInfo};
 use api::wire::Trigger;
 use base::{Duration, Instant};
+use i18n::t;
 use protocol::{Cause, Key};
 
 use super::why::seen;
@@ -29,11 +30,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Vec<Cause> {
     late.extend(by_hand(&writes, source));
     if let Some(bound) = writes.iter().find(|write| write.verb.starts_with("bind")) {
         let node = object.get::<Pod>().map(|pod| pod.spec.node_name.clone()).unwrap_or_default();
-        late.push(cause(
-            bound.at,
-            format!("The scheduler picked {node}"),
-            Some(format!("node/{node}")),
-        ));
+        late.push(cause(bound.at, t!("history-scheduled", node), Some(format!("node/{node}"))));
     }
     let mut out = chain(writes.last(), object, source);
     base::sort::by_key(&mut late, |cause| std::cmp::Reverse(cause.at));
@@ -50,7 +47,7 @@ pub fn of_gone(info: &'static KindInfo, key: &ObjectKey, source: &dyn Source) ->
     let next = next.into_iter().find(|write| write.verb == "create" && write.kind == info);
     let mut out = Vec::new();
     if let Some(next) = next {
-        let text = format!("{} made {} in its place", who(&next.actor), next.key.name);
+        let text = t!("history-replaced", actor = who(&next.actor), name = next.key.name);
         out.push(cause(next.at, text, Some(key_of(info, &next.key))));
     }
     let Some(first) = ends.iter().rfind(|write| write.verb.starts_with("delete")) else {
@@ -60,7 +57,7 @@ pub fn of_gone(info: &'static KindInfo, key: &ObjectKey, source: &dyn Source) ->
         Trigger::Command(number) => {
             out.extend(source.command(number).map(|line| ran(first.at, line)))
         }
-        _ => out.push(cause(first.at, format!("{} removed it", who(&first.actor)), None)),
+        _ => out.push(cause(first.at, t!("history-deleted", actor = who(&first.actor)), None)),
     }
     out
 }
@@ -70,7 +67,7 @@ fn cause(at: Instant, text: String, about: Option<Key>) -> Cause {
 }
 
 fn ran(at: Instant, line: String) -> Cause {
-    Cause { said: line, ..cause(at, "You did this:".into(), None) }
+    Cause { said: line, ..cause(at, t!("history-command").into(), None) }
 }
 
 /// Containers that ended, with their last words, and how long the kubelet waits.
@@ -87,14 +84,17 @@ fn ended(pod: &Pod, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
         let span =
             waits.and_then(|waiting| super::why::between(&waiting.message, "back-off ", " "));
         if let Some(span) = span {
-            let text = format!("The kubelet waits {span} before it starts {} again", status.name);
+            let text = t!("history-back-off", span, container = status.name);
             out.push(cause(at + Duration::millis(1), text, None));
         }
         let said = source.last_words(key, &status.name).unwrap_or_default();
         let said = last_message(&said).to_owned();
-        let and = if said.is_empty() { "" } else { " and said" };
-        let text =
-            format!("Container {} ended with exit code {}{and}", status.name, ended.exit_code);
+        let (container, code) = (&status.name, ended.exit_code);
+        let text = if said.is_empty() {
+            t!("history-exited", container, code)
+        } else {
+            t!("history-exited-with-log", container, code)
+        };
         out.push(Cause { said, ..cause(at, text, None) });
     }
     out
@@ -124,7 +124,7 @@ fn warnings(mut events: Vec<Event>, ended: bool) -> Vec<Cause> {
         } else {
             &event.source.component
         };
-        let text = format!("{} says", who(from));
+        let text = t!("history-warning", actor = who(from));
         Cause { said: event.message.to_string(), ..cause(seen(event), text, None) }
     };
     events.iter().take(2).map(told).collect()
@@ -149,7 +149,7 @@ fn chain(first: Option<&Write>, object: &Object, source: &dyn Source) -> Vec<Cau
         });
         out.push(cause(
             first.at,
-            format!("{} {} made it from its template", owner.kind, owner.name),
+            t!("history-created-from-template", kind = owner.kind, name = owner.name),
             about,
         ));
     }
@@ -164,17 +164,17 @@ fn chain(first: Option<&Write>, object: &Object, source: &dyn Source) -> Vec<Cau
                 // What a cluster starts with is applied by no command that anybody typed.
                 out.push(match source.command(number) {
                     Some(line) => ran(at.at, line),
-                    None => cause(at.at, "The cluster was set up so".into(), None),
+                    None => cause(at.at, t!("history-initial-state").into(), None),
                 });
                 return out;
             }
             Trigger::Start => {
-                out.push(cause(at.at, "The cluster was set up so".into(), None));
+                out.push(cause(at.at, t!("history-initial-state").into(), None));
                 return out;
             }
             Trigger::Timer if at.revision != first.revision => {
                 let text =
-                    format!("{} was due to look at {}", who(&at.actor), title(at.kind, &at.key));
+                    t!("history-timer", actor = who(&at.actor), object = title(at.kind, &at.key));
                 out.push(cause(at.at, text, Some(key_of(at.kind, &at.key))));
                 return out;
             }
@@ -182,7 +182,7 @@ fn chain(first: Option<&Write>, object: &Object, source: &dyn Source) -> Vec<Cau
         }
     }
     if out.is_empty() {
-        out.push(cause(first.at, format!("{} made it", who(&first.actor)), None));
+        out.push(cause(first.at, t!("history-created", actor = who(&first.actor)), None));
     }
     out
 }
@@ -190,19 +190,19 @@ fn chain(first: Option<&Write>, object: &Object, source: &dyn Source) -> Vec<Cau
 /// A part of the cluster as one speaks of it.
 pub fn who(actor: &str) -> String {
     match actor {
-        "default-scheduler" | "kube-scheduler" => "The scheduler".into(),
-        "kubelet" => "The kubelet".into(),
-        "generic-garbage-collector" => "The garbage collector".into(),
+        "default-scheduler" | "kube-scheduler" => t!("actor-scheduler").into(),
+        "kubelet" => t!("actor-kubelet").into(),
+        "generic-garbage-collector" => t!("actor-garbage-collector").into(),
         _ if actor.starts_with("kubectl") => "kubectl".into(),
         _ => match actor.strip_suffix("-controller") {
-            Some(name) => format!("The {} controller", plain_kind(name)),
+            Some(name) => t!("actor-controller", kind = plain_kind(name)),
             None => actor.into(),
         },
     }
 }
 
 /// `ReplicaSet` for `replicaset`, else the words.
-fn plain_kind(name: &str) -> String {
+pub(crate) fn plain_kind(name: &str) -> String {
     let kind = api::KINDS.iter().find(|info| info.singular == name);
     kind.map_or_else(|| name.replace('-', " "), |info| info.kind.to_string())
 }

@@ -4,10 +4,12 @@ use api::Object;
 use api::apps::v1::{Deployment, ReplicaSet};
 use api::core::v1::{ContainerState, Node, Pod, Service};
 use api::object::Key;
+use i18n::t;
 use protocol::{Fact, Section};
 
 use super::{Source, related};
 use crate::item::{fact, key_of, labels, linked, pairs};
+use crate::status::restarts_text;
 
 /// The summary of an object.
 pub fn of(object: &Object, source: &dyn Source) -> Vec<Section> {
@@ -24,7 +26,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Vec<Section> {
     } else {
         Vec::new()
     };
-    out.insert(0, section("Belongs together", related::of(object, source)));
+    out.insert(0, section(t!("inspect-related"), related::of(object, source)));
     out.push(of_meta(object));
     out.retain(|section| !section.facts.is_empty());
     out
@@ -57,17 +59,17 @@ fn of_meta(object: &Object) -> Section {
         facts.push(fact("Created", created.to_string()));
     }
     if let Some(deleted) = meta.deletion_timestamp {
-        facts.push(fact("Ends by", deleted.to_string()));
+        facts.push(fact("Deletion", deleted.to_string()));
     }
     facts.push(fact("Revision", meta.resource_version.as_str()));
-    section("Metadata", facts)
+    section(t!("inspect-metadata"), facts)
 }
 
 fn of_pod(pod: &Pod) -> Vec<Section> {
     let (spec, status) = (&pod.spec, &pod.status);
     let mut place = Vec::new();
     if spec.node_name.is_empty() {
-        place.push(fact("Node", "none yet"));
+        place.push(fact("Node", t!("inspect-unscheduled")));
     } else {
         place.push(linked("Node", spec.node_name.as_str(), format!("node/{}", spec.node_name)));
     }
@@ -80,15 +82,12 @@ fn of_pod(pod: &Pod) -> Vec<Section> {
         let statuses = status.init_container_statuses.iter().chain(&status.container_statuses);
         let state = statuses.into_iter().find(|s| s.name == container.name);
         let words = state.map_or_else(
-            || "not started".into(),
+            || t!("inspect-container-not-started").into(),
             |s| {
-                let ready = if s.ready { ", ready" } else { "" };
-                let restarts = match s.restart_count {
-                    0 => String::new(),
-                    1 => ", 1 restart".into(),
-                    n => format!(", {n} restarts"),
-                };
-                format!("{}{ready}{restarts}", container_words(&s.state))
+                let mut details = vec![container_words(&s.state)];
+                details.extend(s.ready.then(|| t!("inspect-container-ready").to_owned()));
+                details.extend((s.restart_count > 0).then(|| restarts_text(s.restart_count)));
+                details.join(", ")
             },
         );
         fact(&container.name, format!("{}: {words}", container.image))
@@ -96,31 +95,26 @@ fn of_pod(pod: &Pod) -> Vec<Section> {
     let conditions =
         status.conditions.iter().map(|c| fact(&c.type_, condition_words(&c.status, &c.reason)));
     vec![
-        section("Place", place),
-        section("Containers", containers.collect()),
+        section(t!("inspect-placement"), place),
+        section(t!("inspect-containers"), containers.collect()),
         section("Conditions", conditions.collect()),
     ]
 }
 
 fn container_words(state: &ContainerState) -> String {
     if let Some(waiting) = &state.waiting {
-        format!("waits, {}", waiting.reason)
+        t!("inspect-container-waiting", reason = waiting.reason)
     } else if let Some(ended) = &state.terminated {
-        format!("ended with {}, {}", ended.exit_code, ended.reason)
+        t!("inspect-container-terminated", code = ended.exit_code, reason = ended.reason)
     } else if state.running.is_some() {
-        "runs".into()
+        t!("inspect-container-running").into()
     } else {
-        "unknown".into()
+        t!("inspect-container-unknown").into()
     }
 }
 
 fn condition_words(status: &str, reason: &str) -> String {
-    let word = match status {
-        "True" => "yes",
-        "False" => "no",
-        _ => "unknown",
-    };
-    if reason.is_empty() { word.into() } else { format!("{word}, {reason}") }
+    if reason.is_empty() { status.into() } else { format!("{status}, {reason}") }
 }
 
 fn of_node(node: &Node, source: &dyn Source) -> Vec<Section> {
@@ -128,20 +122,20 @@ fn of_node(node: &Node, source: &dyn Source) -> Vec<Section> {
     let machine = source.infra().machine(&node.metadata.name);
     let word = |yes: bool, on: &str, off: &str| if yes { on.to_owned() } else { off.to_owned() };
     let mut about = vec![
-        fact("Power", word(machine.powered, "on", "off")),
-        fact("Link", word(machine.joined, "joined", "cut")),
+        fact("Power", word(machine.powered, t!("inspect-power-on"), t!("inspect-power-off"))),
+        fact("Link", word(machine.joined, t!("inspect-connected"), t!("inspect-partitioned"))),
     ];
     about.extend(status.addresses.iter().map(|a| fact(&a.type_, a.address.as_str())));
     if !node.spec.pod_cidr.is_empty() {
-        about.push(fact("Pod range", node.spec.pod_cidr.as_str()));
+        about.push(fact("Pod CIDR", node.spec.pod_cidr.as_str()));
     }
     let room = status.allocatable.iter().map(|(name, quantity)| fact(name, quantity.to_string()));
     let taints = node.spec.taints.iter().map(|taint| fact(&taint.key, taint.effect.as_str()));
     let conditions =
         status.conditions.iter().map(|c| fact(&c.type_, condition_words(&c.status, &c.reason)));
     vec![
-        section("Machine", about),
-        section("Room for pods", room.collect()),
+        section(t!("inspect-node"), about),
+        section(t!("inspect-allocatable"), room.collect()),
         section("Taints", taints.collect()),
         section("Conditions", conditions.collect()),
     ]
@@ -150,7 +144,7 @@ fn of_node(node: &Node, source: &dyn Source) -> Vec<Section> {
 fn of_deployment(deployment: &Deployment) -> Vec<Section> {
     let (spec, status) = (&deployment.spec, &deployment.status);
     let replicas = vec![
-        fact("Wanted", spec.replicas.unwrap_or(1).to_string()),
+        fact("Desired", spec.replicas.unwrap_or(1).to_string()),
         fact("Up to date", status.updated_replicas.to_string()),
         fact("Ready", status.ready_replicas.to_string()),
         fact("Available", status.available_replicas.to_string()),
@@ -165,8 +159,8 @@ fn of_deployment(deployment: &Deployment) -> Vec<Section> {
 fn of_set(set: &ReplicaSet) -> Vec<Section> {
     let (spec, status) = (&set.spec, &set.status);
     let replicas = vec![
-        fact("Wanted", spec.replicas.unwrap_or(1).to_string()),
-        fact("There are", status.replicas.to_string()),
+        fact("Desired", spec.replicas.unwrap_or(1).to_string()),
+        fact("Current", status.replicas.to_string()),
         fact("Ready", status.ready_replicas.to_string()),
         fact("Available", status.available_replicas.to_string()),
         fact("Selector", pairs(spec.selector.match_labels.iter())),
@@ -186,5 +180,5 @@ fn of_service(service: &Service) -> Vec<Section> {
     if !spec.selector.is_empty() {
         facts.push(fact("Selector", pairs(spec.selector.iter())));
     }
-    vec![section("Address", facts)]
+    vec![section(t!("inspect-networking"), facts)]
 }

@@ -19,6 +19,7 @@ use api::core::v1::{Event, Node, Pod, Service};
 use api::object::Key;
 use api::{Object, Resource};
 use base::Str;
+use i18n::t;
 use protocol::{Answer, Help, StatusIcon};
 
 use super::Source;
@@ -104,11 +105,6 @@ pub fn quoted(text: &str) -> String {
     }
 }
 
-/// `1 pod`, `3 pods`.
-fn count(number: usize, one: &str) -> String {
-    if number == 1 { format!("1 {one}") } else { format!("{number} {one}s") }
-}
-
 /// The names in a row: `a, b and c`.
 fn listed(names: &[Str]) -> String {
     match names {
@@ -116,7 +112,7 @@ fn listed(names: &[Str]) -> String {
         [one] => one.to_string(),
         [first @ .., last] => {
             let first: Vec<&str> = first.iter().map(|name| name.as_str()).collect();
-            format!("{} and {last}", first.join(", "))
+            t!("why-list", first = first.join(", "), last)
         }
     }
 }

@@ -7,6 +7,7 @@ use api::batch::v1::{CronJob, Job};
 use api::core::v1::{ConfigMap, PersistentVolumeClaim, PodSpec, Secret, Service};
 use api::object::Key;
 use base::Instant;
+use i18n::t;
 use protocol::LogLine;
 
 use super::micros;
@@ -39,53 +40,58 @@ pub fn of_others(now: Instant, before: Option<&Object>, after: Option<&Object>) 
     if own || !KINDS.contains(&info.kind) {
         return None;
     }
-    let (did, warning) = match (before, after) {
-        (_, None) => ("is gone".into(), false),
-        (None, Some(_)) => ("was created".into(), false),
+    let (kind, key) = (info.kind, Key::of(meta));
+    let (text, warning) = match (before, after) {
+        (_, None) => (t!("activity-deleted", kind, name = key), false),
+        (None, Some(_)) => (t!("activity-created", kind, name = key), false),
         (Some(old), Some(new)) => changed(old, new)?,
     };
-    let key = Key::of(meta);
-    let text = format!("{} {key} {did}.", info.kind);
     Some(LogLine { at: micros(now), text, about: Some(key_of(info, &key)), warning })
 }
 
 /// What became of an object, and whether something is wrong with it since.
 fn changed(old: &Object, new: &Object) -> Option<(String, bool)> {
+    let (kind, name) = (new.info().kind, Key::of(new.meta()));
     let (was, is) = (wanted(old), wanted(new));
     if was != is {
-        return is.map(|count| (format!("is to have {count} pods"), false));
+        return is.map(|count| (t!("activity-scaled", kind, name, count), false));
     }
     if let (Some(old), Some(new)) = (template(old), template(new))
         && let Some(image) = new_image(old, new)
     {
-        return Some((format!("is to run {image}"), false));
+        return Some((t!("activity-image", kind, name, image), false));
     }
     if let (Some(old), Some(new)) = (old.get::<Job>(), new.get::<Job>()) {
         let is = |job: &Job, word: &str| {
             job.status.conditions.iter().any(|one| one.type_ == word && one.status == "True")
         };
-        let ends = [("Complete", "is done", false), ("Failed", "has failed", true)];
-        let end = ends.into_iter().find(|(word, ..)| is(new, word) && !is(old, word));
-        return end.map(|(_, did, warning)| (did.into(), warning));
+        let became = |condition| is(new, condition) && !is(old, condition);
+        if became("Complete") {
+            return Some((t!("activity-job-complete", name), false));
+        }
+        return became("Failed").then(|| (t!("activity-job-failed", name), true));
     }
     if let (Some(old), Some(new)) = (old.get::<CronJob>(), new.get::<CronJob>())
         && old.status.last_schedule_time != new.status.last_schedule_time
     {
-        return Some(("has begun a Job".into(), false));
+        return Some((t!("activity-cronjob-ran", name), false));
     }
     if let (Some(old), Some(new)) =
         (old.get::<HorizontalPodAutoscaler>(), new.get::<HorizontalPodAutoscaler>())
         && old.status.desired_replicas != new.status.desired_replicas
     {
-        return Some((format!("wants {} pods", new.status.desired_replicas), false));
+        return Some((t!("activity-hpa", kind, name, count = new.status.desired_replicas), false));
     }
     if let (Some(old), Some(new)) =
         (old.get::<PersistentVolumeClaim>(), new.get::<PersistentVolumeClaim>())
         && old.status.phase != new.status.phase
     {
-        return Some((format!("is {}", new.status.phase), new.status.phase == "Lost"));
+        return Some((
+            t!("activity-status", kind, name, status = new.status.phase),
+            new.status.phase == "Lost",
+        ));
     }
-    is_other(old, new).then(|| ("was changed".into(), false))
+    is_other(old, new).then(|| (t!("activity-updated", kind, name), false))
 }
 
 /// How many pods a workload is to have.
@@ -151,10 +157,10 @@ mod tests {
     fn a_workload_says_what_is_wanted_of_it() {
         let of = |before: &str, after: &str, want| check("Deployment", before, after, want);
         of("-", &pods(1, "a"), "Deployment shop/a was created.");
-        of(&pods(1, "a"), &pods(5, "a"), "Deployment shop/a is to have 5 pods.");
-        of(&pods(1, "a"), &pods(1, "b:2"), "Deployment shop/a is to run b:2.");
+        of(&pods(1, "a"), &pods(5, "a"), "Deployment shop/a was scaled to 5 replicas.");
+        of(&pods(1, "a"), &pods(1, "b:2"), "Deployment shop/a now specifies image b:2.");
         of(&pods(1, "a"), &pods(1, "a"), "");
-        of(&pods(1, "a"), "-", "Deployment shop/a is gone.");
+        of(&pods(1, "a"), "-", "Deployment shop/a was deleted.");
     }
 
     #[test]
@@ -162,13 +168,13 @@ mod tests {
         let end = |word: &str| {
             format!(r#""status":{{"conditions":[{{"type":"{word}","status":"True"}}]}}"#)
         };
-        check("Job", r#""status":{}"#, &end("Failed"), "Job shop/a has failed.");
-        check("Job", r#""status":{}"#, &end("Complete"), "Job shop/a is done.");
+        check("Job", r#""status":{}"#, &end("Failed"), "Job shop/a failed.");
+        check("Job", r#""status":{}"#, &end("Complete"), "Job shop/a completed.");
         check(
             "ConfigMap",
             r#""data":{"k":"1"}"#,
             r#""data":{"k":"2"}"#,
-            "ConfigMap shop/a was changed.",
+            "ConfigMap shop/a was updated.",
         );
         check("ConfigMap", r#""data":{"k":"1"}"#, r#""data":{"k":"1"}"#, "");
         check("ReplicaSet", "-", r#""spec":{}"#, "");

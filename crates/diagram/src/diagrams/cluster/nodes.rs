@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind};
 
 use super::{Form, TILES_FROM, chip, pod, runs, street};
@@ -217,16 +218,17 @@ fn lip(pen: &mut Painter, item: &Item, more: Option<&Item>, (w, h): (f64, f64), 
         2
     };
     let mut right = w - 12.0;
-    for gauge in item.gauges.iter().take(bars).rev() {
+    for (gauge, name) in item.gauges.iter().zip(["CPU", t!("plane-memory-short")]).take(bars).rev()
+    {
         const BAR: f64 = 56.0;
         right -= BAR;
         let share = if gauge.max == 0 { 0.0 } else { gauge.value as f64 / gauge.max as f64 };
         pen.gauge(right, h - room.lip / 2.0 - 4.0, BAR, 8.0, share);
-        let name = if gauge.name == "Memory" { "mem" } else { gauge.name.as_str() };
+
         pen.text(right - 6.0, base, name, "t12 e");
         right -= 6.0 + width_of(name, "t12") + 12.0;
     }
-    if let Some(number) = more.and_then(|more| more.label.split(' ').next()) {
+    if let Some(number) = more.map(|more| more.name.as_str()) {
         pen.text(right + 6.0, base, number, "t12 e");
         right -= width_of(number, "t12") - 4.0;
     }

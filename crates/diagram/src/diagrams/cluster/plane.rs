@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind};
 
 use super::{Form, chip, pod, runs};
@@ -134,9 +135,9 @@ fn members(
     for (i, item) in members.iter().enumerate() {
         let left = x + i as f64 * pitch;
         cable(scene, api, item, (left + each / 2.0, y + h, api_y));
-        let (on, leads) = (runs(item), item.state.word == "leads");
+        let (on, leads) = (runs(item), is_leader(item));
         let (ink, quiet) = if on { ("inv", "invq") } else { ("", "q") };
-        let says = if on { item.state.word.as_str() } else { "off" };
+        let says = if on { item.state.word.as_str() } else { t!("plane-off") };
         let (size, tone) = if leads { ("t12 b", ink) } else { ("t12", quiet) };
         let lines = match item.label.split_once('-') {
             // Without room for a word its number stands below its name.
@@ -156,7 +157,7 @@ fn members(
         });
     }
     // Writes go to the one that leads.
-    let leads = members.iter().find(|item| item.state.word == "leads").or(members.first());
+    let leads = members.iter().find(|item| is_leader(item)).or(members.first());
     if let Some(leads) = leads {
         scene.stand_in(ETCD, &leads.key);
     }
@@ -182,21 +183,26 @@ fn plug(pen: &mut Painter, x: f64, foot: f64, socket: f64) {
 /// What a part does, in the words of somebody who learns it.
 fn does(item: &Item) -> &str {
     match item.kind {
-        _ if !runs(item) => "unplugged",
-        Kind::ControllerManager => "keeps it as you asked",
-        Kind::Scheduler => "picks a node",
-        Kind::CloudControllerManager => "load balancers, disks",
-        Kind::Etcd => "remembers it all",
-        Kind::Provider => "the machines' owner",
+        _ if !runs(item) => t!("plane-unplugged"),
+        Kind::ControllerManager => t!("plane-controller-manager-role"),
+        Kind::Scheduler => t!("plane-scheduler-role"),
+        Kind::CloudControllerManager => t!("plane-cloud-controller-manager-role"),
+        Kind::Etcd => t!("plane-etcd-role"),
+        Kind::Provider => t!("plane-provider-role"),
         _ => "",
     }
 }
 
+/// Returns whether an etcd member is the Raft leader.
+fn is_leader(member: &Item) -> bool {
+    member.rank > 0
+}
+
 fn short(item: &Item) -> &str {
     match item.kind {
-        Kind::ControllerManager => "controllers",
-        Kind::Scheduler => "scheduler",
-        Kind::CloudControllerManager => "cloud",
+        Kind::ControllerManager => t!("plane-controller-manager-short"),
+        Kind::Scheduler => t!("plane-scheduler-short"),
+        Kind::CloudControllerManager => t!("plane-cloud-short"),
         _ => &item.label,
     }
 }
@@ -209,7 +215,7 @@ fn part(scene: &mut Scene, form: &Form, item: &Rc<Item>, [x, y, w]: [f64; 3], op
             pen.rect(0.0, 0.0, w, h, 4.0, "hit");
             pen.glyph("k-client", 0.0, 6.0, 28.0);
             pen.text(34.0, 20.0, fit(&item.label, w - 34.0, "t13 b"), "t13 b");
-            pen.text(34.0, 38.0, "you", "t12 q");
+            pen.text(34.0, 38.0, t!("plane-you"), "t12 q");
         });
     }
     scene.item(item, [x, y, w, h, 4.0], "part", |pen| {
@@ -251,15 +257,20 @@ fn waiting(
         let mut pods = shown.iter().flatten().chain(&hidden);
         let Some(first) = pods.next() else {
             pen.fitted(12.0, h / 2.0 - 4.0, w - 18.0, &lane.label, "t12 q");
-            return pen.text(12.0, h / 2.0 + 14.0, "none", "t12 q");
+            return pen.text(12.0, h / 2.0 + 14.0, t!("plane-none-pending"), "t12 q");
         };
         if shown[0].is_none() {
             pen.pod_name(8.0, h / 2.0 - 4.0, room, &first.label, false);
         }
         if pods.next().is_some() {
-            pen.text(w - 6.0, h - 7.0, format!("{} wait", lane.state.word), "t12 b e");
+            pen.text(
+                w - 6.0,
+                h - 7.0,
+                t!("plane-pending-count", count = lane.state.word),
+                "t12 b e",
+            );
         } else if shown[0].is_some() {
-            pen.fitted(w / 2.0, h - 9.0, room, "waits for a node", "t12 q m");
+            pen.fitted(w / 2.0, h - 9.0, room, t!("plane-pending-pod"), "t12 q m");
         }
     });
     for (place, item) in shown.into_iter().enumerate() {
@@ -278,8 +289,8 @@ pub(super) fn api_server(scene: &mut Scene, form: &Form, api: &Rc<Item>, w: f64,
         let on = runs(api);
         pen.rect(0.0, 0.0, wide, h, 4.0, if on { "machine" } else { "machine off" });
         let (bold, quiet) = if on { ("inv t15 b", "invq t13") } else { ("t15 b", "q t13") };
-        let all = "all talk to it and only to it; it alone reads and writes etcd";
-        let says = if on { all } else { "unplugged" };
+        let all = t!("plane-api-server-role");
+        let says = if on { all } else { t!("plane-unplugged") };
         if form.narrow {
             let class = if on { "t13 b m inv" } else { "t13 b m" };
             return pen.text(wide / 2.0, h / 2.0 + 4.5, api.label.as_str(), class);

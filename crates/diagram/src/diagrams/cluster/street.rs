@@ -6,7 +6,7 @@ use protocol::{Item, Kind, StatusIcon};
 
 use super::{Form, TILES_FROM};
 use crate::board::Board;
-use crate::diagrams::{fact, places};
+use crate::diagrams::{fact_at, places};
 use crate::pen::Painter;
 use crate::scene::{Figure, Scene};
 use crate::text::width_of;
@@ -155,7 +155,7 @@ fn service(pen: &mut Painter, item: &Item, w: f64) {
     } else {
         pen.fitted(INSET, 16.0, room, &item.label, "t12 b");
     }
-    let address = fact(item, "address");
+    let address = fact_at(item, 0);
     if silent {
         pen.fitted(INSET, 31.0, room, &item.state.word, "t12 badt");
     } else if width_of(address, "t12") <= room {

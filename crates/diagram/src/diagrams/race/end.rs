@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon, TimeRange};
 
 use super::{FIRST, begins, names, scale};
@@ -78,16 +79,16 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
 
 /// What the lanes will tell once a pod leaves.
 fn to_come(pen: &mut Painter, rows: Rows, (left, helped, right): (f64, f64, f64)) {
-    const STORY: [(&str, &str); 5] = [
-        ("a pod", "is told to go, and closes"),
-        ("kubelet", "asks it to stop"),
-        ("API server", "notes that it is to go"),
-        ("endpoints", "takes it off the list"),
-        ("kube-proxy", "sends to it until its node has heard of that"),
+    let steps = [
+        ("Pod", t!("lane-preview-pod")),
+        ("kubelet", t!("lane-preview-kubelet")),
+        (t!("lane-api-server"), t!("lane-preview-api-server")),
+        ("EndpointSlice", t!("lane-preview-endpoints")),
+        ("kube-proxy", t!("lane-preview-kube-proxy")),
     ];
-    for (lane, (who, does)) in STORY.into_iter().enumerate() {
+    for (lane, (who, does)) in steps.into_iter().enumerate() {
         let (y, end) = (rows.y_of(lane), if lane == 1 { helped } else { right });
-        pen.text(MARGIN, y + 4.5, who, "t13 b q");
+        pen.fitted(MARGIN, y + 4.5, left - MARGIN - 4.0, who, "t13 b q");
         pen.across(left, end, y, "edge hair");
         pen.fitted(left + 12.0, y - 6.0, end - left - 12.0, does, "t12 q");
     }
@@ -186,11 +187,14 @@ fn draw_lane(
     let y = rows.y_of(lane) - mid;
     let (name, below) = match item.kind {
         Kind::Service | Kind::Object => {
-            let to = item.facts.iter().find(|fact| fact.name == "to");
-            ("requests", to.map_or_else(String::new, |to| format!("to {}", to.value)))
+            let to = item.facts.first();
+            (
+                t!("lane-requests"),
+                to.map_or_else(String::new, |to| t!("lane-to", target = to.value)),
+            )
         }
         Kind::Pod => (item.label.as_str(), item.state.note.clone()),
-        Kind::ControllerManager => (item.label.as_str(), "controller".into()),
+        Kind::ControllerManager => (item.label.as_str(), t!("lane-controller").into()),
         Kind::KubeProxy if !item.state.note.is_empty() => {
             (item.label.as_str(), format!("{}, {}", item.name, item.state.note))
         }

@@ -7,6 +7,7 @@ use api::Kind;
 use api::core::v1::{Node, Pod};
 use api::object::Key;
 use base::{BTreeMap, Instant};
+use i18n::t;
 use protocol::{Colour, Count, Grid, GridBlock, GridOptions, Grouping, StatusIcon};
 
 use super::census::Census;
@@ -64,9 +65,9 @@ pub fn grid(look: &DiagramContext<'_>, census: &Census) -> (Grid, Tally) {
     };
     let tally = tally(&groups);
     let each = tally.all.div_ceil(CELLS_MAX).max(1);
-    let note = match each {
-        1 => format!("A cell is a {}.", info.singular),
-        _ => format!("A cell is {each} {}.", info.plural),
+    let note = match look.sight.group {
+        Grouping::Zone => t!("grid-cell-nodes", each),
+        _ => t!("grid-cell-pods", each),
     };
     let mut grid = Grid { blocks: Vec::new(), shades: shades(look.sight), note };
     for (group, things) in largest(groups) {
@@ -74,7 +75,7 @@ pub fn grid(look: &DiagramContext<'_>, census: &Census) -> (Grid, Tally) {
         for (number, block) in (1..).zip(things.chunks(BLOCK * each)) {
             let name = match (group.as_str(), things.len() > block.len()) {
                 (_, false) => group.clone(),
-                ("", true) => format!("block {number}"),
+                ("", true) => t!("grid-block", number),
                 (_, true) => format!("{group} · {number}"),
             };
             let cells =
@@ -111,11 +112,11 @@ fn nodes<'a>(look: &DiagramContext<'a>, census: &Census) -> Groups<'a> {
     }
     let named = |(zone, mut nodes): (&str, Vec<Thing<'a>>)| {
         base::sort::by(&mut nodes, |a, b| counted(&a.key.name, &b.key.name));
-        (if zone.is_empty() { String::new() } else { format!("zone {zone}") }, nodes)
+        (if zone.is_empty() { String::new() } else { t!("grid-zone", zone) }, nodes)
     };
     let mut groups: Groups = zones.into_iter().map(named).collect();
     if groups.len() > 1 && groups[0].0.is_empty() {
-        groups[0].0 = "no zone".into();
+        groups[0].0 = t!("grid-no-zone").into();
         groups.rotate_left(1);
     }
     groups
@@ -161,14 +162,42 @@ fn youth(now: Instant, born: Option<Instant>) -> usize {
 /// What the shades mean, with nothing counted yet.
 fn shades(GridOptions { colour, group }: GridOptions) -> Vec<Count> {
     let words = match (colour, group == Grouping::Zone) {
-        (Colour::Status, true) => ["ready", "start or stop pods", "with failing pods", "down"],
-        (Colour::Status, false) => ["ready or done", "start or stop", "not ready", "fail"],
-        (Colour::Age, _) => ["older than 1 h", "under 1 h", "under 10 min", "under 1 min"],
-        (_, true) => ["under 25 % full", "under 50 %", "under 80 %", "80 % or more"],
-        (Colour::Cpu, false) => ["ask for none", "under 250m", "under 1 CPU", "1 CPU or more"],
-        (Colour::Memory, false) => {
-            ["ask for none", "under 256 MiB", "under 1 GiB", "1 GiB or more"]
-        }
+        (Colour::Status, true) => [
+            t!("grid-ready"),
+            t!("grid-with-changing-pods"),
+            t!("grid-with-failing-pods"),
+            t!("grid-down"),
+        ],
+        (Colour::Status, false) => [
+            t!("grid-ready-or-completed"),
+            t!("grid-changing"),
+            t!("grid-not-ready"),
+            t!("grid-failing"),
+        ],
+        (Colour::Age, _) => [
+            t!("grid-older"),
+            t!("grid-under-hour"),
+            t!("grid-under-ten-minutes"),
+            t!("grid-under-minute"),
+        ],
+        (_, true) => [
+            t!("grid-least-requested"),
+            t!("grid-under-half"),
+            t!("grid-under-most"),
+            t!("grid-most-requested"),
+        ],
+        (Colour::Cpu, false) => [
+            t!("grid-no-request"),
+            t!("grid-cpu-small"),
+            t!("grid-cpu-medium"),
+            t!("grid-cpu-large"),
+        ],
+        (Colour::Memory, false) => [
+            t!("grid-no-request"),
+            t!("grid-memory-small"),
+            t!("grid-memory-medium"),
+            t!("grid-memory-large"),
+        ],
     };
     let marks = if colour == Colour::Status { MARKS } else { [StatusIcon::Plain; 4] };
     words
@@ -197,7 +226,7 @@ fn largest(mut groups: Groups) -> Groups {
         base::sort::by_key(&mut groups, |(_, things)| std::cmp::Reverse(things.len()));
         let others = groups.drain(GROUPS_MAX..).flat_map(|(_, things)| things).collect();
         base::sort::by(&mut groups, |a, b| a.0.cmp(&b.0));
-        groups.push(("others".into(), others));
+        groups.push((t!("grid-others").into(), others));
     }
     groups
 }

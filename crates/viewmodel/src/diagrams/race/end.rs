@@ -10,11 +10,12 @@ use api::core::v1::{PodSpec, Service};
 use api::object::Key;
 use api::wire::Trigger;
 use base::{BTreeMap, Duration, Instant, Str};
+use i18n::t;
 use network::IpAddr;
 use protocol::{Answer, Edge, Help, Item, Kind, StatusIcon, TimeRange};
 
 use super::{Among, ROUND, axis, seconds, stretch};
-use crate::diagrams::{DiagramContext, Picture, Subject, count, help, in_namespace, marked, says};
+use crate::diagrams::{DiagramContext, Picture, Subject, help, in_namespace, marked, says};
 use crate::item::{fact, key_of_part, of_object, of_pod, plain, short_name};
 use crate::races::{Asked, Left, picks};
 
@@ -61,27 +62,31 @@ pub(super) fn draw(
     let asked = if is_own { own } else { all.clone() };
     let mut head = match service {
         Some(service) => of_object(service, key),
-        None => plain("lane/requests", Kind::Object, "requests"),
+        None => plain("lane/requests", Kind::Object, t!("pod-timeline-requests")),
     };
     head.spans = axis(&within, look.now);
     head.spans.extend(requests(from, &asked));
     head.facts = vec![
-        fact("to", if is_own { "this pod" } else { key.name.as_str() }),
-        fact("answered", (asked.len() - lost(&asked)).to_string()),
-        fact("lost", lost(&asked).to_string()),
+        // The layout reads the first fact.
+        fact(
+            t!("pod-timeline-fact-to"),
+            if is_own { t!("pod-timeline-this-pod") } else { key.name.as_str() },
+        ),
+        fact(t!("pod-timeline-fact-succeeded"), (asked.len() - lost(&asked)).to_string()),
+        fact(t!("pod-timeline-failed"), lost(&asked).to_string()),
     ];
     let Some(round) = round else {
         let length = seconds(within.end.since(from));
         let text = match (asked.len(), lost(&asked)) {
             (0, _) if look.races.stretch.is_some() => {
-                format!("Nothing changed in these {length} s.")
+                t!("pod-timeline-no-changes", length)
             }
-            (0, _) if service.is_none() => "No pod has started or left here of late.".into(),
-            (0, _) => format!("Nobody asks {}, and none of its pods has left of late.", key.name),
+            (0, _) if service.is_none() => t!("pod-timeline-no-pods").into(),
+            (0, _) => t!("pod-timeline-idle", name = key.name),
             (all, 0) => {
-                format!("{} in {length} s, and every one was answered.", count(all, "request"))
+                t!("pod-timeline-all-succeeded", all, length)
             }
-            (all, lost) => format!("{lost} of {} got no answer.", count(all, "request")),
+            (all, lost) => t!("pod-timeline-some-failed", lost, all),
         };
         let mark = if lost(&asked) > 0 { StatusIcon::Failed } else { StatusIcon::Plain };
         let help = end_one(look).into_iter().collect();
@@ -93,7 +98,7 @@ pub(super) fn draw(
         is_own && all.iter().any(|asked| asked.answered && asked.at > *at && asked.to != ip)
     });
     head.spans
-        .extend(moved.map(|at| stretch(at, None, StatusIcon::Plain, "from here on to other pods")));
+        .extend(moved.map(|at| stretch(at, None, StatusIcon::Plain, t!("pod-timeline-rerouted"))));
     let mut items = lanes(look, &head.key, &round);
     items.extend(proxies(&head.key, from, &round));
     items.push(head);
@@ -107,7 +112,10 @@ pub(super) fn end_one(look: &DiagramContext<'_>) -> Option<Help> {
     let mut ends = look.world.slices_of(key).flat_map(|slice| &slice.endpoints);
     let pod = &ends.find_map(|end| end.target_ref.as_ref()).filter(|to| to.kind == "Pod")?.name;
     let place = in_namespace(&key.namespace);
-    Some(help("Delete one of its pods", format!("kubectl delete pod {pod}{place} --wait=false")))
+    Some(help(
+        t!("pod-timeline-delete-pod"),
+        format!("kubectl delete pod {pod}{place} --wait=false"),
+    ))
 }
 
 /// How many of them got no answer.
@@ -188,10 +196,16 @@ fn requests(from: Instant, asked: &[&Asked]) -> Vec<TimeRange> {
         bins.entry(asked.at.since(from).0 / BIN.0).or_insert((asked.at, 0)).1 += 1;
     }
     let answered = bins.into_values().map(|(at, number)| {
-        stretch(at, Some(at + BIN), StatusIcon::Ready, count(number, "request"))
+        stretch(at, Some(at + BIN), StatusIcon::Ready, t!("pod-timeline-request-count", number))
     });
     let lost = asked.iter().filter(|asked| !asked.answered).take(LOST_MAX);
-    answered.chain(lost.map(|asked| stretch(asked.at, None, StatusIcon::Failed, "lost"))).collect()
+    answered
+        .chain(
+            lost.map(|asked| {
+                stretch(asked.at, None, StatusIcon::Failed, t!("pod-timeline-failed"))
+            }),
+        )
+        .collect()
 }
 
 /// What the pod, its kubelet and the control plane did.
@@ -204,32 +218,41 @@ fn lanes(look: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> 
     };
     let mut pod = Item { parent: Some(head.to_owned()), ..of_pod(&left.pod) };
     pod.state.note = match round.all.len() {
-        1 => "the pod".into(),
-        all => format!("one of {all} that left"),
+        1 => t!("pod-timeline-pod").into(),
+        all => t!("pod-timeline-one-of", all),
     };
     let open = left.closed.or(left.gone);
-    pod.spans.push(stretch(begin, open, StatusIcon::Ready, "answers"));
-    pod.spans.extend(
-        open.map(|at| stretch(at, None, StatusIcon::Failed, "closed: nobody answers here")),
-    );
+    pod.spans.push(stretch(begin, open, StatusIcon::Ready, t!("pod-timeline-serving")));
+    pod.spans
+        .extend(open.map(|at| stretch(at, None, StatusIcon::Failed, t!("pod-timeline-stopped"))));
     let mut kubelet = part(Kind::Kubelet, "kubelet", &left.pod.spec.node_name, "kubelet");
     kubelet.name = left.pod.spec.node_name.to_string();
     let waits = left.asked.filter(|at| at.since(deleted) > Duration::millis(300));
     if waits.is_some() {
-        kubelet.spans.push(stretch(deleted, waits, StatusIcon::Pending, "lets it wait"));
+        kubelet.spans.push(stretch(
+            deleted,
+            waits,
+            StatusIcon::Pending,
+            t!("pod-timeline-pre-stop"),
+        ));
     }
-    kubelet
-        .spans
-        .extend(left.asked.map(|at| stretch(at, None, StatusIcon::Plain, "asks it to stop")));
-    let mut server = part(Kind::ApiServer, "kube-apiserver", "", "API server");
+    kubelet.spans.extend(
+        left.asked.map(|at| stretch(at, None, StatusIcon::Plain, t!("pod-timeline-sigterm"))),
+    );
+    let mut server = part(Kind::ApiServer, "kube-apiserver", "", t!("pod-timeline-api-server"));
     let by = look.facts.write(revision).map(|write| write.actor).unwrap_or_default();
-    let word = if by.is_empty() { "deleted".into() } else { format!("deleted by {by}") };
+    let word = if by.is_empty() {
+        t!("pod-timeline-deleted").into()
+    } else {
+        t!("pod-timeline-deleted-by", by)
+    };
     server.spans.push(stretch(deleted, None, StatusIcon::Plain, word));
-    let mut endpoints = part(Kind::ControllerManager, "kube-controller-manager", "", "endpoints");
+    let mut endpoints =
+        part(Kind::ControllerManager, "kube-controller-manager", "", "EndpointSlice");
     if let Some((at, revision)) = left.off {
         let word = match round.nodes.len() {
-            0 => "takes it off the list",
-            _ => "takes it off the list: nodes hear of it later",
+            0 => t!("pod-timeline-endpoint-removed"),
+            _ => t!("pod-timeline-endpoint-removed-lag"),
         };
         endpoints.spans.push(stretch(at, None, StatusIcon::Plain, word));
         // The ledger says whether that was for this pod.
@@ -255,10 +278,14 @@ fn proxies(head: &str, from: Instant, round: &Round<'_>) -> Vec<Item> {
             ..plain(&key_of_part("kube-proxy", node), Kind::KubeProxy, "kube-proxy")
         };
         if many && known.is_some() {
-            item.state.note = if i == 0 { "the first" } else { "the last" }.into();
+            item.state.note =
+                if i == 0 { t!("pod-timeline-first-node") } else { t!("pod-timeline-last-node") }
+                    .into();
         }
-        item.spans.push(stretch(from, *known, StatusIcon::NotReady, "old rules: still sends here"));
-        item.spans.extend(known.map(|at| stretch(at, None, StatusIcon::Ready, "new rules")));
+        item.spans.push(stretch(from, *known, StatusIcon::NotReady, t!("pod-timeline-old-rules")));
+        item.spans.extend(
+            known.map(|at| stretch(at, None, StatusIcon::Ready, t!("pod-timeline-new-rules"))),
+        );
         item
     });
     items.collect()
@@ -274,26 +301,29 @@ fn answer(
     let left = round.chosen;
     let who = short_name(&left.pod);
     let Some(closed) = left.closed.or(left.gone) else {
-        return says(format!("{who} was told to go, and still answers."));
+        return says(t!("pod-timeline-terminating", pod = who));
     };
     if all.is_empty() {
-        return says(format!("{who} has left; nobody asked meanwhile."));
+        return says(t!("pod-timeline-terminated", pod = who));
     }
     let knows = round.knows();
     let late = knows.map_or(Duration::ZERO, |at| at.since(closed)).max(Duration::ZERO);
     let lost = lost(asked);
     if lost == 0 {
         let ahead = (knows.is_some() || round.nodes.is_empty()) && late == Duration::ZERO;
-        let why = if ahead { ": every node knew before the pod closed" } else { ", by luck" };
-        return marked(StatusIcon::Ready, format!("No request was lost{why}."));
+        let text = if ahead {
+            t!("pod-timeline-none-failed")
+        } else {
+            t!("pod-timeline-none-failed-by-luck")
+        };
+        return marked(StatusIcon::Ready, text);
     }
     let gone = asked.iter().any(|one| !one.answered && one.to.is_some() && one.to == left.ip);
-    let were = |lost: usize| if lost == 1 { "was" } else { "were" };
-    let number = format!("{} {} lost", count(lost, "request"), were(lost));
+
     let text = match (gone, knows) {
-        (false, _) => format!("{number}, none of them to a pod that left."),
-        (_, None) => format!("{number}: the pod has closed, and not every node knows."),
-        _ => format!("{number}: the pod closed {} s before the last node knew.", seconds(late)),
+        (false, _) => t!("pod-timeline-failed-elsewhere", lost),
+        (_, None) => t!("pod-timeline-failed-stale", lost),
+        _ => t!("pod-timeline-failed-late", lost, seconds = seconds(late)),
     };
     let others = all.iter().filter(|one| {
         let to_other = |other: &&Left| other.ip != left.ip && other.ip == one.to;
@@ -301,7 +331,7 @@ fn answer(
     });
     let why = match others.count() {
         0 => String::new(),
-        more => format!("{more} more {} lost with other pods that left.", were(more)),
+        more => t!("pod-timeline-failed-others", more),
     };
     let cure = if gone { wait(look, left) } else { None };
     Answer { why, help: cure.into_iter().collect(), ..marked(StatusIcon::Failed, text) }
@@ -338,5 +368,5 @@ fn wait(look: &DiagramContext<'_>, left: &Left) -> Option<Help> {
     let place = in_namespace(&top.key.namespace);
     let line =
         format!("kubectl patch {} {}{place} -p '{change}'", top.kind.to_lowercase(), top.key.name);
-    Some(help("Let it wait 5 s before closing", line))
+    Some(help(t!("pod-timeline-add-pre-stop"), line))
 }

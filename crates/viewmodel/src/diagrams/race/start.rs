@@ -6,6 +6,7 @@ use api::Kind as _;
 use api::core::v1::Pod;
 use api::object::Key;
 use base::{Duration, Instant};
+use i18n::t;
 use protocol::{Answer, Edge, Item, Kind, StatusIcon, TimeRange};
 
 use super::{Among, ROUND, STEPS_MAX, axis, end, seconds, stretch, writer};
@@ -60,11 +61,11 @@ pub(super) fn draw(look: &DiagramContext<'_>, start: &Start, of: usize) -> Pictu
     let mut items = vec![head(look, start, pod, of)];
     let moment = |at, word| vec![stretch(at, None, StatusIcon::Plain, word)];
     let by = look.facts.write(start.revision).map(|write| writer(&write.actor));
-    let (who, below) = by.unwrap_or(("API server".into(), ""));
-    add(&mut items, (&who, below), moment(start.made, "makes the pod"));
+    let (who, below) = by.unwrap_or((t!("pod-timeline-api-server").into(), ""));
+    add(&mut items, (&who, below), moment(start.made, t!("pod-timeline-creates")));
     for lane in &lanes {
         let (wait, name) = lane.step;
-        let [who, does, _] = words(*wait);
+        let (who, does) = lane_labels(*wait);
         let below = match wait {
             Wait::Kubelet => &pod.spec.node_name,
             Wait::Disk | Wait::Mount => claims(pod).next().unwrap_or(name),
@@ -83,7 +84,7 @@ pub(super) fn draw(look: &DiagramContext<'_>, start: &Start, of: usize) -> Pictu
         item.state.mark = if is_longest { StatusIcon::Pending } else { StatusIcon::Plain };
     }
     if let Some((at, service)) = &start.listed {
-        add(&mut items, ("endpoints", service), moment(*at, "puts it on the list"));
+        add(&mut items, ("EndpointSlice", service), moment(*at, t!("pod-timeline-endpoint-added")));
     }
     Picture { items, answer: answer(look, start, longest), ..Picture::default() }
 }
@@ -97,14 +98,20 @@ fn head(look: &DiagramContext<'_>, start: &Start, pod: &Pod, of: usize) -> Item 
     let length = if start.over.is_some() { length } else { length.next_power_of_two().max(4) };
     let within = start.made..start.made + Duration::secs(length as i64);
     let mut head = Item { spans: axis(&within, look.now.min(within.end)), ..of_pod(pod) };
-    head.state.note = if of == 1 { "the pod".into() } else { format!("slowest of {of}") };
-    head.spans.push(stretch(start.made, Some(end), StatusIcon::Creating, "not ready"));
+    head.state.note =
+        if of == 1 { t!("pod-timeline-pod").into() } else { t!("pod-timeline-slowest", of) };
+    head.spans.push(stretch(
+        start.made,
+        Some(end),
+        StatusIcon::Creating,
+        t!("pod-timeline-not-ready"),
+    ));
     head.spans.extend(start.over.map(|(at, well)| match well {
         true if start.pod.status.phase == "Succeeded" => {
-            stretch(at, None, StatusIcon::Ready, "done")
+            stretch(at, None, StatusIcon::Ready, t!("pod-timeline-completed"))
         }
-        true => stretch(at, None, StatusIcon::Ready, "ready"),
-        false => stretch(at, None, StatusIcon::Failed, "ended"),
+        true => stretch(at, None, StatusIcon::Ready, t!("pod-timeline-ready")),
+        false => stretch(at, None, StatusIcon::Failed, t!("pod-timeline-ended")),
     }));
     head
 }
@@ -120,7 +127,10 @@ fn add<'a>(
     let mut item = Item {
         state: state(StatusIcon::Plain, spans[0].word.clone()),
         rank: -(place as i64),
-        ties: cause.map(|to| Edge { to, word: "after".into(), live: true }).into_iter().collect(),
+        ties: cause
+            .map(|to| Edge { to, word: t!("pod-timeline-after").into(), live: true })
+            .into_iter()
+            .collect(),
         spans,
         ..plain(&format!("{head}#{place:02}"), Kind::Cell, who)
     };
@@ -151,23 +161,47 @@ fn lanes(start: &Start, now: Instant) -> Vec<Lane<'_>> {
 }
 
 /// Of a wait: the name of its lane, what happens there, and what the sentence says that the time was for.
-fn words(wait: Wait) -> [&'static str; 3] {
+fn lane_labels(wait: Wait) -> (&'static str, &'static str) {
+    let (scheduler, container) = (t!("pod-timeline-scheduler"), t!("pod-timeline-lane-container"));
+    let (gate, volume) = (t!("pod-timeline-lane-gate"), t!("pod-timeline-lane-volume"));
+    let (image, probe) = (t!("pod-timeline-lane-image"), t!("pod-timeline-lane-probe"));
     match wait {
-        Wait::Scheduler => ["scheduler", "looks for a node", "the scheduler"],
-        Wait::Gate => ["gate", "holds it back", "its scheduling gate"],
-        Wait::Room => ["scheduler", "finds no node", "a node that takes it"],
-        Wait::Disk => ["volume", "waits for its disk", "its disk"],
-        Wait::Kubelet => ["kubelet", "takes it on", "its kubelet"],
-        Wait::Mount => ["volume", "is mounted", "its volumes"],
-        Wait::Image => ["image", "is pulled", "an image"],
-        Wait::NoImage => ["image", "cannot be pulled", "a missing image"],
-        Wait::Settings => ["container", "lacks a setting", "a missing setting"],
-        Wait::Init => ["init", "runs first", "an init container"],
-        Wait::Container => ["container", "starts", "its container"],
-        Wait::Crash => ["container", "fails", "a container that fails"],
-        Wait::Startup => ["probe", "not started yet", "its startup probe"],
-        Wait::Readiness => ["probe", "not ready yet", "its readiness probe"],
-        Wait::ReadyGate => ["gate", "holds it back", "its readiness gate"],
+        Wait::Scheduler => (scheduler, t!("pod-timeline-scheduling")),
+        Wait::Gate => (gate, "SchedulingGated"),
+        Wait::Room => (scheduler, "Unschedulable"),
+        Wait::Disk => (volume, t!("pod-timeline-binding")),
+        Wait::Kubelet => ("kubelet", t!("pod-timeline-admitting")),
+        Wait::Mount => (volume, t!("pod-timeline-mounting")),
+        Wait::Image => (image, t!("pod-timeline-pulling")),
+        Wait::NoImage => (image, "ErrImagePull"),
+        Wait::Settings => (container, t!("pod-timeline-config-error")),
+        Wait::Init => (t!("pod-timeline-lane-init"), t!("pod-timeline-init-running")),
+        Wait::Container => (container, t!("pod-timeline-starting")),
+        Wait::Crash => (container, t!("pod-timeline-crashing")),
+        Wait::Startup => (probe, t!("pod-timeline-not-started")),
+        Wait::Readiness => (probe, t!("pod-timeline-not-ready-yet")),
+        Wait::ReadyGate => (gate, t!("pod-timeline-gate-unmet")),
+    }
+}
+
+/// Returns what a Pod was waiting for, as the object of "waited for".
+fn wait_cause(wait: Wait) -> &'static str {
+    match wait {
+        Wait::Scheduler => t!("pod-timeline-for-scheduler"),
+        Wait::Gate => t!("pod-timeline-for-gate"),
+        Wait::Room => t!("pod-timeline-for-node"),
+        Wait::Disk => t!("pod-timeline-for-pvc"),
+        Wait::Kubelet => t!("pod-timeline-for-kubelet"),
+        Wait::Mount => t!("pod-timeline-for-mount"),
+        Wait::Image => t!("pod-timeline-for-image"),
+        Wait::NoImage => t!("pod-timeline-for-missing-image"),
+        Wait::Settings => t!("pod-timeline-for-config"),
+        Wait::Init => t!("pod-timeline-for-init"),
+        Wait::Container => t!("pod-timeline-for-container"),
+        Wait::Crash => t!("pod-timeline-for-crash"),
+        Wait::Startup => t!("pod-timeline-for-startup-probe"),
+        Wait::Readiness => t!("pod-timeline-for-readiness-probe"),
+        Wait::ReadyGate => t!("pod-timeline-for-readiness-gate"),
     }
 }
 
@@ -178,20 +212,28 @@ fn is_trouble(wait: Wait) -> bool {
 
 /// How long it took, and what took longest.
 fn answer(look: &DiagramContext<'_>, start: &Start, longest: Option<&Lane<'_>>) -> Answer {
-    let (who, took) = (short_name(&start.pod), seconds(start.took(look.now)));
-    let waited = longest.map_or_else(String::new, |lane| {
-        format!(": it waited {} s for {}", seconds(lane.took), words(lane.step.0)[2])
-    });
+    let (pod, took) = (short_name(&start.pod), seconds(start.took(look.now)));
+    let summary = match start.over {
+        Some((_, true)) => t!("pod-timeline-started", pod, took),
+        Some(_) => t!("pod-timeline-never-ready", pod, took),
+        None => t!("pod-timeline-still-starting", pod, took),
+    };
+    let text = match longest {
+        Some(lane) => t!(
+            "pod-timeline-longest-wait",
+            summary,
+            seconds = seconds(lane.took),
+            cause = wait_cause(lane.step.0)
+        ),
+        None => format!("{summary}."),
+    };
     match start.over {
         Some((_, true)) => Answer {
             help: end::end_one(look).into_iter().collect(),
-            ..marked(StatusIcon::Ready, format!("{who} took {took} s to start{waited}."))
+            ..marked(StatusIcon::Ready, text)
         },
-        Some(_) => {
-            marked(StatusIcon::Failed, format!("{who} ended unready after {took} s{waited}."))
-        }
+        Some(_) => marked(StatusIcon::Failed, text),
         None => {
-            let text = format!("{who} is not ready after {took} s{waited}.");
             let stuck = start.waits(look.now).last().is_some_and(|(step, _)| is_trouble(step.0));
             let key = Key::of(&start.pod.metadata);
             match stuck.then(|| look.facts.why(Pod::INFO, &key)).flatten() {

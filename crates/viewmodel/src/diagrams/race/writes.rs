@@ -4,10 +4,11 @@ use std::ops::Range;
 
 use api::wire::Trigger;
 use base::{BTreeSet, Instant};
+use i18n::t;
 use protocol::{Edge, Item, Kind, StatusIcon};
 
 use super::{STEPS_MAX, axis, seconds, stretch, writer};
-use crate::diagrams::{DiagramContext, Picture, count, says};
+use crate::diagrams::{DiagramContext, Picture, says};
 use crate::inspect::Write;
 use crate::item::{key_of, plain};
 
@@ -32,15 +33,24 @@ pub(super) fn draw(look: &DiagramContext<'_>, within: &Range<Instant>) -> Option
     base::sort::by_key(&mut lanes, |lane| (!lane[0].by_hand, !lane.iter().any(tells)));
     let first = lanes.first()?[0];
     let (who, length) = (crate::who(&first.actor), seconds(within.end.since(within.start)));
-    let mut answer = says(format!("{who} {}; no pod started or left.", did(first)));
+    let mut answer = says(t!(
+        "pod-timeline-only-writes",
+        actor = who,
+        verb = first.verb,
+        kind = first.kind.kind,
+        name = first.key.name
+    ));
     lanes.truncate(STEPS_MAX);
     base::sort::by_key(&mut lanes, |lane| lane[0].revision);
-    let (all, shown) = (count(writes.len(), "write"), lanes.iter().map(Vec::len).sum::<usize>());
-    answer.why = match shown == writes.len() && shown < WRITES_MAX {
-        true => format!("{all} in {length} s."),
-        false => format!("{shown} of the last {all} are shown."),
+    let (all, shown) = (writes.len(), lanes.iter().map(Vec::len).sum::<usize>());
+    answer.why = match shown == all && shown < WRITES_MAX {
+        true => t!("pod-timeline-write-count", all, length),
+        false => t!("pod-timeline-writes-shown", shown, all),
     };
-    let mut head = Item { spans: axis(within, look.now), ..plain(HEAD, Kind::Object, "writes") };
+    let mut head = Item {
+        spans: axis(within, look.now),
+        ..plain(HEAD, Kind::Object, t!("pod-timeline-writes"))
+    };
     let each = writes.iter().rev().map(|write| stretch(write.at, None, StatusIcon::Plain, ""));
     head.spans.extend(each);
     let items = std::iter::once(head).chain(lanes.iter().map(|own| lane(own, &lanes))).collect();
@@ -52,7 +62,11 @@ fn lane(own: &[&Write], all: &[Vec<&Write>]) -> Item {
     let first = own[0];
     let (who, below) = writer(&first.actor);
     let from = all.iter().find(|lane| lane.iter().any(|w| Some(w.revision) == cause(first)));
-    let tie = from.map(|lane| Edge { to: key(lane[0]), word: "after".into(), live: true });
+    let tie = from.map(|lane| Edge {
+        to: key(lane[0]),
+        word: t!("pod-timeline-after").into(),
+        live: true,
+    });
     let mut item = Item {
         parent: Some(HEAD.into()),
         rank: -first.revision,
@@ -74,10 +88,5 @@ fn cause(write: &Write) -> Option<i64> {
 
 /// `made Service web`
 fn did(write: &Write) -> String {
-    let verb = match write.verb {
-        "create" => "made",
-        "delete" => "deleted",
-        _ => "changed",
-    };
-    format!("{verb} {} {}", write.kind.kind, write.key.name)
+    t!("pod-timeline-write", verb = write.verb, kind = write.kind.kind, name = write.key.name)
 }

@@ -5,6 +5,7 @@ use api::core::v1::{Node, PersistentVolume, PersistentVolumeClaim};
 use api::object::Key;
 use api::selector::Selector;
 use api::{Json, Kind as _, Object};
+use i18n::t;
 use protocol::{Action, UserAction};
 
 use super::{harm, nonexistent};
@@ -14,7 +15,6 @@ use crate::inspect::why::{quoted, within};
 /// More nodes than this are not closed for the sake of one disk.
 const NODES_MAX: usize = 20;
 const IMAGE: &str = "/spec/template/spec/containers/0/image";
-const NO_IMAGE: &str = "Give it an image that does not exist";
 
 /// The line that does harm, and the one that takes it back.
 type Lines = Option<(String, String)>;
@@ -42,35 +42,35 @@ fn of_workload(it: &Victim<'_>) -> Vec<Offer> {
     let suspend = || it.set("/spec/suspend", Json::Bool(true));
     match it.0.info().kind {
         "StatefulSet" => vec![(
-            NO_IMAGE,
-            "Its last pod is replaced and cannot start. The others wait for it, and go on as they are.",
+            t!("object-action-bad-image"),
+            t!("object-action-statefulset-bad-image-effect"),
             image().and_then(|lines| unstuck(it.0.get()?, lines)),
         )],
         "DaemonSet" => vec![
             (
-                NO_IMAGE,
-                "The first new pod cannot start, so the other nodes keep their old ones.",
+                t!("object-action-bad-image"),
+                t!("object-action-daemonset-bad-image-effect"),
                 image(),
             ),
             (
-                "Ask for a label that no node has",
-                "All its pods go, and it reports nothing wrong: 0 of 0.",
+                t!("object-action-bad-node-selector"),
+                t!("object-action-bad-node-selector-effect"),
                 it.set("/spec/template/spec/nodeSelector", pair("nowhere", "true".into())),
             ),
         ],
         "Job" => vec![(
-            "Suspend it",
-            "Its running pods are deleted, and no new ones come. What is done stays done.",
+            t!("object-action-suspend"),
+            t!("object-action-suspend-job-effect"),
             it.at("/status/active").and_then(|_| suspend()),
         )],
         "CronJob" => vec![(
-            "Suspend it",
-            "Its times pass without a Job, and nothing warns of that.",
+            t!("object-action-suspend"),
+            t!("object-action-suspend-cronjob-effect"),
             suspend(),
         )],
         "HorizontalPodAutoscaler" => vec![(
-            "Misspell what it scales",
-            "It finds nothing to scale: the number of pods stays, whatever the load.",
+            t!("object-action-bad-scale-target"),
+            t!("object-action-bad-scale-target-effect"),
             it.misspell("/spec/scaleTargetRef/name"),
         )],
         _ => Vec::new(),
@@ -83,28 +83,28 @@ fn of_settings(it: &Victim<'_>, source: &dyn Source) -> Vec<Offer> {
         // Its controller would put it right at once.
         _ if it.0.name() == "kube-root-ca.crt" => Vec::new(),
         ("ConfigMap", _) | ("Secret", Some("Opaque")) => vec![(
-            "Misspell a key",
-            "Pods that run keep their variables. A new one that asks for the key cannot start.",
+            t!("object-action-bad-key"),
+            t!("object-action-bad-key-effect"),
             it.misspell_key(),
         )],
         ("Secret", Some("kubernetes.io/tls")) => {
             let swap = it.rename(&[("tls.crt", "~0"), ("tls.key", "tls.crt"), ("~0", "tls.key")]);
             vec![(
-                "Swap certificate and key",
-                "An Ingress that uses it has no certificate of its own any more.",
+                t!("object-action-swap-tls"),
+                t!("object-action-swap-tls-effect"),
                 Some((swap.clone(), swap)),
             )]
         }
         ("PersistentVolumeClaim", _) => vec![(
-            "Close the nodes that reach its disk",
-            "Its pod goes on. Delete that, and the next one waits: the disk cannot follow it elsewhere.",
+            t!("object-action-cordon-volume-nodes"),
+            t!("object-action-cordon-volume-nodes-effect"),
             it.0.get().and_then(|claim| strand(claim, source)),
         )],
         ("Namespace", _) => {
             let quota = format!("quota no-pods -n {}", it.0.name());
             vec![(
-                "Leave it no room for pods",
-                "Its pods go on. A quota refuses every new one, also in place of one that is lost.",
+                t!("object-action-zero-quota"),
+                t!("object-action-zero-quota-effect"),
                 Some((
                     format!("kubectl create {quota} --hard=pods=0"),
                     format!("kubectl delete {quota}"),
@@ -120,19 +120,19 @@ fn of_access(it: &Victim<'_>) -> Vec<Offer> {
     match it.0.info().kind {
         "Ingress" => vec![
             (
-                "Misspell its Service",
-                "Its first path answers 503, though the pods are well.",
+                t!("object-action-bad-backend"),
+                t!("object-action-bad-backend-effect"),
                 it.misspell("/spec/rules/0/http/paths/0/backend/service/name"),
             ),
             (
-                "Give it a class that does not exist",
-                "No controller follows its rules any more: visitors get 404.",
+                t!("object-action-bad-ingress-class"),
+                t!("object-action-bad-ingress-class-effect"),
                 it.set("/spec/ingressClassName", "nonexistent".into()),
             ),
         ],
         "RoleBinding" | "ClusterRoleBinding" => vec![(
-            "Misspell whom it names",
-            "Nothing complains, but the first one that it names loses the rights that it gave.",
+            t!("object-action-bad-subject"),
+            t!("object-action-bad-subject-effect"),
             // The API server puts its own right when it starts, and the way back may depend on them.
             it.misspell("/subjects/0/name").filter(|_| {
                 it.0.meta().labels.get("kubernetes.io/bootstrapping").is_none()
@@ -141,18 +141,18 @@ fn of_access(it: &Victim<'_>) -> Vec<Offer> {
         )],
         "NetworkPolicy" => vec![
             (
-                "Forget whom it lets in",
-                "Requests that only it let in get no answer.",
+                t!("object-action-no-ingress-rules"),
+                t!("object-action-no-ingress-rules-effect"),
                 shut("/spec/ingress"),
             ),
             (
-                "Forget what it lets out",
-                "Requests that only it let out get no answer.",
+                t!("object-action-no-egress-rules"),
+                t!("object-action-no-egress-rules-effect"),
                 shut("/spec/egress"),
             ),
             (
-                "Let it select no pod",
-                "Its rules count for nobody. Pods that no other policy selects are open to all.",
+                t!("object-action-bad-pod-selector"),
+                t!("object-action-bad-pod-selector-effect"),
                 it.set("/spec/podSelector", pair("matchLabels", pair("nobody", "true".into()))),
             ),
         ],

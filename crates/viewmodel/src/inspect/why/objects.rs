@@ -6,6 +6,7 @@ use api::networking::v1::{Ingress, IngressClass};
 use api::object::Key;
 use api::selector::Selector;
 use api::{Kind as _, Object};
+use i18n::t;
 use protocol::{Answer, StatusIcon};
 
 use super::pod::{Workload, patch};
@@ -19,27 +20,24 @@ pub fn node(node: &Node, source: &dyn Source) -> Answer {
     let ready = node.status.conditions.iter().find(|c| c.type_ == "Ready");
     let lost = |text: String| says(StatusIcon::Failed, text);
     if !machine.powered {
-        return lost("It is switched off. Five minutes after the cluster has noticed, its pods are replaced.".into());
+        return lost(t!("why-node-off").into());
     }
     if !machine.joined {
-        return lost("It is cut off from the control plane. Its pods go on, but nobody can change or see them.".into());
+        return lost(t!("why-node-partitioned").into());
     }
     if !machine.kubelet {
-        return lost(
-            "Its kubelet does not run. Its containers go on, but nobody starts or stops any."
-                .into(),
-        );
+        return lost(t!("why-node-kubelet-off").into());
     }
     match ready {
         Some(ready) if ready.status == "True" => {}
-        Some(ready) => return lost(format!("It is not ready: {}", sentence(&ready.message))),
-        None => return says(StatusIcon::Creating, "It has just joined."),
+        Some(ready) => return lost(t!("why-node-not-ready", message = sentence(&ready.message))),
+        None => return says(StatusIcon::Creating, t!("why-node-joining")),
     }
     if node.spec.unschedulable {
         let line = format!("kubectl uncordon {name}");
-        let text = "It is cordoned: its pods go on, and no new ones come.";
+        let text = t!("why-node-cordoned");
         return Answer {
-            help: vec![help("Let it take pods again", line)],
+            help: vec![help(t!("why-node-uncordon"), line)],
             ..says(StatusIcon::Pending, text)
         };
     }
@@ -47,7 +45,7 @@ pub fn node(node: &Node, source: &dyn Source) -> Answer {
         node.status.conditions.iter().find(|c| c.type_.ends_with("Pressure") && c.status == "True");
     match pressed {
         Some(pressed) => lost(sentence(&pressed.message)),
-        None => says(StatusIcon::Ready, "It is ready and takes pods."),
+        None => says(StatusIcon::Ready, t!("why-node-ready")),
     }
 }
 
@@ -58,9 +56,9 @@ pub fn leaving(object: &Object, source: &dyn Source) -> Answer {
         && let Some(pod) = storage::users(claim, source).first()
     {
         let line = format!("kubectl delete pod {pod}{}", super::within(&meta.namespace));
-        let text = format!("It was deleted, but stays until the pod {pod} no longer uses it.");
+        let text = t!("why-deleting-pvc", pod);
         return Answer {
-            help: vec![help("End the pod", line)],
+            help: vec![help(t!("why-deleting-delete-pod"), line)],
             ..says(StatusIcon::Terminating, text)
         };
     }
@@ -68,11 +66,11 @@ pub fn leaving(object: &Object, source: &dyn Source) -> Answer {
         let blocks =
             |c: &&api::core::v1::NamespaceCondition| c.status == "True" && !c.message.is_empty();
         let why = namespace.status.conditions.iter().rfind(blocks).map(|c| sentence(&c.message));
-        let text = "It was deleted, and goes once everything in it is gone.";
+        let text = t!("why-deleting-namespace");
         return Answer { why: why.unwrap_or_default(), ..says(StatusIcon::Terminating, text) };
     }
     if meta.finalizers.is_empty() {
-        return says(StatusIcon::Terminating, "It was deleted and is about to go.");
+        return says(StatusIcon::Terminating, t!("why-deleting"));
     }
     held(object.info().singular, meta)
 }
@@ -80,20 +78,21 @@ pub fn leaving(object: &Object, source: &dyn Source) -> Answer {
 /// An object that a finalizer holds.
 pub fn held(kind: &str, meta: &ObjectMeta) -> Answer {
     let names = listed(&meta.finalizers);
-    let text = format!(
-        "It was deleted, but stays until {names} is taken off: somebody has to tidy up first."
-    );
+    let text = t!("why-deleting-finalizers", count = meta.finalizers.len(), names);
     let line = patch(kind, &meta.name, &meta.namespace, r#"{"metadata":{"finalizers":null}}"#);
-    Answer { help: vec![help("Let it go without", line)], ..says(StatusIcon::Terminating, text) }
+    Answer {
+        help: vec![help(t!("why-deleting-remove-finalizers"), line)],
+        ..says(StatusIcon::Terminating, text)
+    }
 }
 
 /// Settings that running pods have not seen, and an Ingress that nobody reads.
 pub fn other(object: &Object, source: &dyn Source) -> Option<Answer> {
     if object.get::<Ingress>().is_some() {
         let classes = source.select(IngressClass::INFO, "", &Selector::default());
-        return classes.is_empty().then(|| {
-            says(StatusIcon::NotReady, "No Ingress controller is installed, so nobody acts on it.")
-        });
+        return classes
+            .is_empty()
+            .then(|| says(StatusIcon::NotReady, t!("why-ingress-no-controller")));
     }
     if object.get::<ConfigMap>().is_none() && object.get::<Secret>().is_none() {
         return None;
@@ -109,20 +108,18 @@ pub fn other(object: &Object, source: &dyn Source) -> Option<Answer> {
         .find(|pod| started(pod).zip(changed).is_some_and(|(start, change)| start < change));
     if let Some(old) = old {
         let cure = Workload::of(old, source).filter(Workload::can_change);
-        let cure = cure
-            .map(|workload| help("Start its pods anew", workload.command("rollout restart", "")));
-        let text = format!(
-            "It changed after {} had started, which reads it as variables and so has the old values.",
-            crate::item::short_name(old)
-        );
+        let cure = cure.map(|workload| {
+            help(t!("why-config-restart"), workload.command("rollout restart", ""))
+        });
+        let text = t!("why-config-stale", pod = crate::item::short_name(old));
         return Some(Answer {
             help: cure.into_iter().collect(),
             ..says(StatusIcon::NotReady, text)
         });
     }
     Some(match readers.len() {
-        0 => says(StatusIcon::Plain, "No pod reads it as variables."),
-        _ => says(StatusIcon::Ready, "The pods that read it as variables have its present values."),
+        0 => says(StatusIcon::Plain, t!("why-config-unused")),
+        _ => says(StatusIcon::Ready, t!("why-config-current")),
     })
 }
 

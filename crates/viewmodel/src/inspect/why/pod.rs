@@ -7,10 +7,11 @@ use api::core::v1::{Container, ContainerStateTerminated, ContainerStatus, Event,
 use api::object::Key;
 use api::selector::Selector;
 use api::{Kind as _, KindInfo, Object};
+use i18n::t;
 use protocol::{Answer, Help, StatusIcon};
 
 use super::near::nearest;
-use super::{count, help, owner, quoted, refused, says, scheduling, seen, sentence, within};
+use super::{help, owner, quoted, refused, says, scheduling, seen, sentence, within};
 use crate::inspect::Source;
 use crate::status::pod_state;
 
@@ -42,10 +43,7 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
     }
     match pod.status.phase.as_str() {
         "Succeeded" => {
-            return says(
-                StatusIcon::Succeeded,
-                "Its work is done: every container ended with exit code 0.",
-            );
+            return says(StatusIcon::Succeeded, t!("why-pod-succeeded"));
         }
         "Failed" if pod.status.container_statuses.is_empty() || !pod.status.reason.is_empty() => {
             let words = if pod.status.message.is_empty() {
@@ -53,7 +51,7 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
             } else {
                 &pod.status.message
             };
-            return says(StatusIcon::Failed, format!("It failed for good: {}", sentence(words)));
+            return says(StatusIcon::Failed, t!("why-pod-failed", message = sentence(words)));
         }
         _ if pod.spec.node_name.is_empty() => return scheduling::of(pod, source),
         _ => {}
@@ -85,25 +83,19 @@ fn leaving(pod: &Pod, source: &dyn Source) -> Answer {
     }
     let machine = source.infra().machine(&pod.spec.node_name);
     if !(machine.powered && machine.joined && machine.kubelet) {
-        let text = format!(
-            "It was deleted, but {} does not answer, so nobody knows whether it has ended.",
-            pod.spec.node_name
-        );
+        let text = t!("why-pod-terminating-unreachable", node = pod.spec.node_name);
         let line = format!(
             "kubectl delete pod {}{} --force --grace-period=0",
             meta.name,
             within(&meta.namespace)
         );
         return Answer {
-            help: vec![help("Forget it", line)],
+            help: vec![help(t!("why-pod-force-delete"), line)],
             ..says(StatusIcon::Terminating, text)
         };
     }
     let grace = meta.deletion_grace_period_seconds.unwrap_or(30);
-    says(
-        StatusIcon::Terminating,
-        format!("It was deleted and has up to {grace} s to end its work."),
-    )
+    says(StatusIcon::Terminating, t!("why-pod-terminating", grace))
 }
 
 /// What the API shows of a pod whose node is silent is old.
@@ -111,12 +103,12 @@ fn unreachable(pod: &Pod, source: &dyn Source) -> Option<Answer> {
     let node = &pod.spec.node_name;
     let machine = source.infra().machine(node);
     let why = match () {
-        () if !machine.powered => format!("{node} is switched off"),
-        () if !machine.joined => format!("{node} is cut off from the control plane"),
-        () if !machine.kubelet => format!("The kubelet of {node} does not run"),
+        () if !machine.powered => t!("why-pod-node-off", node),
+        () if !machine.joined => t!("why-pod-node-partitioned", node),
+        () if !machine.kubelet => t!("why-pod-kubelet-off", node),
         () => return None,
     };
-    Some(says(StatusIcon::Unknown, format!("{why}: what you see is how the pod was before.")))
+    Some(says(StatusIcon::Unknown, why))
 }
 
 struct Case<'a> {
@@ -138,7 +130,10 @@ impl Case<'_> {
             "CreateContainerConfigError" | "CreateContainerError" => {
                 let cure = refused::config(self.pod, words, self.source);
                 Some(cure.unwrap_or_else(|| {
-                    says(StatusIcon::CrashLoop, format!("It cannot start: {}", sentence(words)))
+                    says(
+                        StatusIcon::CrashLoop,
+                        t!("why-pod-cannot-start", message = sentence(words)),
+                    )
                 }))
             }
             "CrashLoopBackOff" | "RunContainerError" => Some(self.crash(spec, ended, words)),
@@ -156,17 +151,15 @@ impl Case<'_> {
         let words = words.rsplit_once("ErrImagePull: ").map_or(words, |(_, words)| words);
         let has = |part: &str| words.contains(part);
         let (why, instead) = match () {
-            () if reason == "InvalidImageName" => ("That is no valid name of an image.", None),
-            () if reason == "ErrImageNeverPull" => {
-                ("It may not be pulled, and the node does not have it.", None)
-            }
-            () if has("no such host") => ("There is no registry of that name.", Some(bare)),
+            () if reason == "InvalidImageName" => (t!("why-pod-image-invalid"), None),
+            () if reason == "ErrImageNeverPull" => (t!("why-pod-image-never"), None),
+            () if has("no such host") => (t!("why-pod-image-no-host"), Some(bare)),
             () if has("denied") || has("nauthorized") || has("uthentication") => {
                 let near = nearest(bare, IMAGES.into_iter());
-                ("The registry has no such repository, or wants a login for it.", near)
+                (t!("why-pod-image-denied"), near)
             }
             () if has("not found") || has("manifest unknown") => {
-                ("The registry has no such tag.", name.contains([':', '@']).then_some(bare))
+                (t!("why-pod-image-no-tag"), name.contains([':', '@']).then_some(bare))
             }
             () => ("", None),
         };
@@ -186,9 +179,9 @@ impl Case<'_> {
                 ),
             };
             let line = format!("kubectl set image {to} {}={path}{instead}", spec.name);
-            cures.push(help(format!("Use {path}{instead}"), line));
+            cures.push(help(t!("why-pod-use-image", image = format!("{path}{instead}")), line));
         }
-        let text = format!("Its image {image} cannot be pulled.");
+        let text = t!("why-pod-image-pull", image);
         Answer { why, help: cures, ..says(StatusIcon::CrashLoop, text) }
     }
 
@@ -201,13 +194,7 @@ impl Case<'_> {
         let Some(ended) = ended else { return says(StatusIcon::CrashLoop, sentence(words)) };
         let workload = Workload::of(self.pod, self.source);
         let changeable = workload.as_ref().filter(|workload| workload.can_change());
-        let name = if self.pod.spec.containers.len() + self.pod.spec.init_containers.len() > 1 {
-            format!("The program of {}", spec.name)
-        } else {
-            "Its program".into()
-        };
-        let again =
-            if self.pod.spec.restart_policy == "Never" { "" } else { " each time it starts" };
+        let name = &spec.name;
         let answer = |text: String, help: Option<Help>| Answer {
             help: help.into_iter().collect(),
             ..says(StatusIcon::CrashLoop, text)
@@ -215,10 +202,8 @@ impl Case<'_> {
         if ended.reason == "OOMKilled" {
             let limit = spec.resources.limits.get("memory");
             let text = match limit {
-                Some(limit) => format!(
-                    "{name} needs more memory than its limit of {limit} and is killed for it."
-                ),
-                None => format!("{name} was killed, because its node had no memory left."),
+                Some(limit) => t!("why-pod-oom-limit", name, limit),
+                None => t!("why-pod-oom-node", name),
             };
             let more = limit.zip(changeable).map(|(limit, workload)| {
                 let mut more = limit.clone();
@@ -228,40 +213,39 @@ impl Case<'_> {
                     "kubectl set resources {workload} -c {} --limits=memory={more}",
                     spec.name
                 );
-                help(format!("Allow it {more}"), line)
+                help(t!("why-pod-raise-limit", more), line)
             });
             return answer(text, more);
         }
         if let Some(told) =
             self.newest(|e| e.reason == "Unhealthy" && e.message.starts_with("Liveness"))
         {
-            let text = format!(
-                "The kubelet starts it anew, because its liveness probe fails: {}",
-                probe_words(&told.message)
-            );
+            let text = t!("why-pod-liveness", message = probe_words(&told.message));
             return answer(text, self.probe(spec, "livenessProbe", spec.liveness_probe.as_deref()));
         }
         if matches!(ended.reason.as_str(), "StartError" | "ContainerCannotRun") {
             let program = between(&ended.message, "exec: \"", "\"");
             let text = match program {
-                Some(program) => format!("There is no program {program} in its image."),
-                None => format!("Its program cannot be started: {}", sentence(&ended.message)),
+                Some(program) => t!("why-pod-no-executable", program),
+                None => t!("why-pod-cannot-start", message = sentence(&ended.message)),
             };
             return answer(text, workload.and_then(|workload| workload.undo(self.source)));
         }
         if ended.exit_code == 0 {
-            let text = format!(
-                "{name} ends by itself with exit code 0, but is expected to go on running."
-            );
+            let text = t!("why-pod-exit-zero", name);
             return answer(text, None);
         }
-        let text = format!("{name} ends with exit code {}{again}.", ended.exit_code);
+        let text = if self.pod.spec.restart_policy == "Never" {
+            t!("why-pod-exited", name, code = ended.exit_code)
+        } else {
+            t!("why-pod-crash-loop", name, code = ended.exit_code)
+        };
         let pod = Key::of(&self.pod.metadata);
         let log = self.source.last_words(&pod, &spec.name).unwrap_or_default();
         let setting = changeable.zip(missing_variable(&log)).map(|(workload, variable)| {
             let value = value_for(variable, &pod, self.source);
             help(
-                format!("Give it {variable}"),
+                t!("why-pod-set-variable", variable),
                 format!("kubectl set env {workload} {variable}={value}"),
             )
         });
@@ -282,14 +266,10 @@ impl Case<'_> {
                     .container_statuses
                     .iter()
                     .find_map(|c| c.last_state.terminated.as_deref());
-                let text = format!("It runs on {node} and is ready.");
+                let text = t!("why-pod-ready", node);
                 match last {
                     Some(ended) if restarts > 0 => {
-                        let times = count(restarts as usize, "time");
-                        let why = format!(
-                            "It was started anew {times}, after exit code {}.",
-                            ended.exit_code
-                        );
+                        let why = t!("why-pod-restarted", restarts, code = ended.exit_code);
                         Answer { why, ..says(StatusIcon::Ready, text) }
                     }
                     _ => says(StatusIcon::Ready, text),
@@ -299,13 +279,9 @@ impl Case<'_> {
                 let told =
                     self.newest(|e| e.reason == "Unhealthy" && !e.message.starts_with("Liveness"));
                 let Some(told) = told else {
-                    return says(
-                        StatusIcon::NotReady,
-                        "It runs, but has not yet said that it is ready.",
-                    );
+                    return says(StatusIcon::NotReady, t!("why-pod-not-ready"));
                 };
-                let text =
-                    "It runs, but its readiness probe fails, so no Service sends it requests.";
+                let text = t!("why-pod-readiness");
                 let probed = pod.spec.containers.iter().find(|c| c.readiness_probe.is_some());
                 let cure = probed
                     .and_then(|c| self.probe(c, "readinessProbe", c.readiness_probe.as_deref()));
@@ -318,17 +294,16 @@ impl Case<'_> {
                 {
                     let cure = refused::config(pod, &told.message, self.source);
                     return cure.unwrap_or_else(|| {
-                        says(mark, format!("It cannot start yet: {}", sentence(&told.message)))
+                        says(
+                            mark,
+                            t!("why-pod-cannot-start-yet", message = sentence(&told.message)),
+                        )
                     });
                 }
                 let pulls = self.newest(|_| true).is_some_and(|e| e.reason == "Pulling");
                 says(
                     mark,
-                    if pulls {
-                        format!("{node} pulls its image.")
-                    } else {
-                        format!("{node} prepares it.")
-                    },
+                    if pulls { t!("why-pod-pulling", node) } else { t!("why-pod-creating", node) },
                 )
             }
         }
@@ -360,7 +335,7 @@ impl Case<'_> {
             "kubectl patch {name}{on} --type=json -p '[{{\"op\":\"replace\",\"path\":\
              \"/spec/template/spec/containers/{at}/{field}/{way}/port\",\"value\":{right}}}]'"
         );
-        Some(help(format!("Ask at port {right}, where it listens"), line))
+        Some(help(t!("why-pod-fix-probe-port", port = right), line))
     }
 }
 
@@ -487,7 +462,7 @@ impl Workload {
         let sets = source.select(ReplicaSet::INFO, &self.key.namespace, &Selector::default());
         let ours = |set: &&Object| owner(set.resource(), "Deployment").as_ref() == Some(&self.key);
         (sets.iter().filter(ours).count() > 1)
-            .then(|| help("Go back to the version before", format!("kubectl rollout undo {self}")))
+            .then(|| help(t!("why-pod-roll-back"), format!("kubectl rollout undo {self}")))
     }
 
     /// Runs a command on the workload: `kubectl VERB deployment/web REST`.

@@ -4,6 +4,7 @@ use api::core::v1::{ConfigMap, Pod, Secret};
 use api::object::Key;
 use api::selector::Selector;
 use api::{Kind as _, KindInfo, Object};
+use i18n::t;
 use protocol::{Answer, Help, StatusIcon};
 
 use super::near::nearest;
@@ -37,10 +38,10 @@ pub fn config(pod: &Pod, words: &str, source: &dyn Source) -> Option<Answer> {
         }
     }
     if words.contains("runAsNonRoot") {
-        let text = "It may not run as root, and its image names no other user.";
+        let text = t!("why-config-non-root");
         let cure = Workload::of(pod, source).filter(Workload::can_change).map(|workload| {
             let body = r#"'{"spec":{"template":{"spec":{"securityContext":{"runAsUser":1000}}}}}'"#;
-            help("Run it as user 1000", workload.command("patch", &format!("-p {body}")))
+            help(t!("why-config-run-as-user"), workload.command("patch", &format!("-p {body}")))
         });
         return Some(Answer {
             help: cure.into_iter().collect(),
@@ -58,12 +59,9 @@ fn missing(pod: &Pod, info: &'static KindInfo, name: &str, source: &dyn Source) 
         nearest(name, all.iter().filter(|o| o.namespace() == namespace).map(|o| o.name().as_str()));
     let why = match (elsewhere, near) {
         (Some(other), _) => {
-            format!(
-                "There is one in namespace {}, but a pod sees only those of its own.",
-                other.namespace()
-            )
+            t!("why-config-other-namespace", namespace = other.namespace())
         }
-        (None, Some(near)) => format!("There is one named {near}."),
+        (None, Some(near)) => t!("why-did-you-mean", near),
         (None, None) => String::new(),
     };
     let keys = asked_keys(pod, info.kind, name);
@@ -71,10 +69,10 @@ fn missing(pod: &Pod, info: &'static KindInfo, name: &str, source: &dyn Source) 
     let what = if info.kind == "Secret" { "secret generic" } else { "configmap" };
     let line =
         format!("kubectl create {what} {name}{}{}", within(namespace), pairs.collect::<String>());
-    let text = format!("It cannot start, because there is no {} {name}.", info.kind);
+    let text = t!("why-config-missing", kind = info.kind, name);
     Answer {
         why,
-        help: vec![help(format!("Make the {}", info.kind), line)],
+        help: vec![help(t!("why-config-create", kind = info.kind), line)],
         ..says(StatusIcon::CrashLoop, text)
     }
 }
@@ -95,10 +93,17 @@ fn missing_key(
     let field = if info.kind == "Secret" { "stringData" } else { "data" };
     let line =
         patch(info.singular, name, namespace, &format!(r#"{{"{field}":{{"{key}":"value"}}}}"#));
-    let why =
-        if has.is_empty() { String::new() } else { format!("It has {}.", super::listed(&has)) };
-    let text = format!("It cannot start, because the {} {name} has no key {key}.", info.kind);
-    Answer { why, help: vec![help("Add the key", line)], ..says(StatusIcon::CrashLoop, text) }
+    let why = if has.is_empty() {
+        String::new()
+    } else {
+        t!("why-config-keys", keys = super::listed(&has))
+    };
+    let text = t!("why-config-missing-key", kind = info.kind, name, key);
+    Answer {
+        why,
+        help: vec![help(t!("why-config-add-key"), line)],
+        ..says(StatusIcon::CrashLoop, text)
+    }
 }
 
 /// The keys of a ConfigMap or a Secret that a pod names.
@@ -154,9 +159,7 @@ pub fn pods(
         refused.split_once("exceeded quota: ").map(|(_, rest)| rest)
     {
         let quota = rest.split(',').next().unwrap_or(rest);
-        let text = format!(
-            "{missing} of its {wanted} pods may not be made: the quota {quota} is used up."
-        );
+        let text = t!("why-admission-quota", missing, wanted, quota);
         (text, larger(quota, rest, missing as i64, namespace))
     } else if let Some((quota, asked)) = refused
         .split_once("failed quota: ")
@@ -166,9 +169,7 @@ pub fn pods(
             .split([';', ',', ' '])
             .filter(|word| word.contains('.') || matches!(*word, "cpu" | "memory"))
             .collect();
-        let text = format!(
-            "Its pods may not be made: the quota {quota} wants each to say how much it needs."
-        );
+        let text = t!("why-admission-resources", quota);
         let amounts = |sort: &str| {
             let of = |name: &&str| {
                 if sort == "limits" {
@@ -186,23 +187,21 @@ pub fn pods(
         };
         let line =
             format!("kubectl set resources {workload}{}{}", amounts("requests"), amounts("limits"));
-        (text, Some(help("Say how much it needs", line)))
+        (text, Some(help(t!("why-admission-set-resources"), line)))
     } else if let Some(name) = between(refused, "serviceaccount \"", "\" not found") {
         let line = format!("kubectl create serviceaccount {name}{}", within(namespace));
         (
-            format!("Its pods may not be made: there is no ServiceAccount {name}."),
-            Some(help("Make it", line)),
+            t!("why-admission-service-account", name),
+            Some(help(t!("why-config-create", kind = "ServiceAccount"), line)),
         )
     } else if refused.contains("violates PodSecurity") {
         let line = format!(
             "kubectl label namespace {namespace} pod-security.kubernetes.io/enforce=privileged --overwrite"
         );
-        let text = format!(
-            "Its pods may not be made: the rules of namespace {namespace} forbid what they ask for."
-        );
-        (text, Some(help("Loosen the rules", line)))
+        let text = t!("why-admission-pod-security", namespace);
+        (text, Some(help(t!("why-admission-allow-privileged"), line)))
     } else {
-        (format!("Its pods may not be made: {}", sentence(refused)), None)
+        (t!("why-admission-rejected", message = sentence(refused)), None)
     };
     Answer { help: cure.into_iter().collect(), ..says(StatusIcon::Failed, text) }
 }
@@ -229,5 +228,5 @@ fn larger(quota: &str, words: &str, missing: i64, namespace: &str) -> Option<Hel
         })
         .collect();
     let body = format!(r#"{{"spec":{{"hard":{{{}}}}}}}"#, hard?.join(","));
-    Some(help("Make the quota larger", patch("resourcequota", quota, namespace, &body)))
+    Some(help(t!("why-admission-raise-quota"), patch("resourcequota", quota, namespace, &body)))
 }

@@ -3,6 +3,7 @@
 use api::core::v1::{Node, Pod, Taint};
 use api::{Kind as _, node_fit};
 use base::Str;
+use i18n::{Message, msg, t};
 use protocol::{Answer, Help, Kind, StatusIcon};
 
 use super::room::room_for;
@@ -45,58 +46,30 @@ pub fn refusals(message: &str) -> Option<(usize, Vec<Refusal>)> {
 }
 
 /// The scheduler's reasons for one node and for several, and what they are in plain words.
-const WORDS: [(&str, &str, &str); 14] = [
-    ("Insufficient cpu", "has too little free CPU", "have too little free CPU"),
-    ("Insufficient memory", "has too little free memory", "have too little free memory"),
-    ("Insufficient ephemeral", "has too little free disk", "have too little free disk"),
-    ("Too many pods", "has as many pods as it may", "have as many pods as they may"),
-    (
-        "had untolerated taint",
-        "has a taint that it does not tolerate",
-        "have a taint that it does not tolerate",
-    ),
-    (
-        "didn't match Pod's node aff",
-        "lacks the labels that it asks for",
-        "lack the labels that it asks for",
-    ),
-    (
-        "didn't match node sel",
-        "lacks the labels that it asks for",
-        "lack the labels that it asks for",
-    ),
-    ("were unschedulable", "is cordoned", "are cordoned"),
-    (
-        "didn't match pod anti-aff",
-        "runs a pod that it must not stand beside",
-        "run a pod that it must not stand beside",
-    ),
-    (
-        "didn't match pod aff",
-        "lacks the pod that it must stand beside",
-        "lack the pod that it must stand beside",
-    ),
-    ("didn't have free ports", "has its port in use", "have its port in use"),
-    (
-        "didn't match pod topology",
-        "would have more of these pods than the others",
-        "would have more of these pods than the others",
-    ),
-    ("had volume node affinity", "cannot reach its volume", "cannot reach its volume"),
-    (
-        "didn't find available pers",
-        "has no free volume for its claim",
-        "have no free volume for its claim",
-    ),
+const REASONS: [(&str, Message); 14] = [
+    ("Insufficient cpu", msg!("why-scheduling-cpu")),
+    ("Insufficient memory", msg!("why-scheduling-memory")),
+    ("Insufficient ephemeral", msg!("why-scheduling-disk")),
+    ("Too many pods", msg!("why-scheduling-pod-limit")),
+    ("had untolerated taint", msg!("why-scheduling-taint")),
+    ("didn't match Pod's node aff", msg!("why-scheduling-node-affinity")),
+    ("didn't match node sel", msg!("why-scheduling-node-affinity")),
+    ("were unschedulable", msg!("why-scheduling-cordoned")),
+    ("didn't match pod anti-aff", msg!("why-scheduling-anti-affinity")),
+    ("didn't match pod aff", msg!("why-scheduling-pod-affinity")),
+    ("didn't have free ports", msg!("why-scheduling-host-port")),
+    ("didn't match pod topology", msg!("why-scheduling-topology")),
+    ("had volume node affinity", msg!("why-scheduling-volume-affinity")),
+    ("didn't find available pers", msg!("why-scheduling-no-volume")),
 ];
 
-fn plain(refusal: &Refusal) -> String {
-    let found = WORDS.iter().find(|(start, ..)| refusal.reason.starts_with(start));
+/// Returns a short translation of a scheduler reason, or the reason itself if it is unknown.
+fn reason_text(refusal: &Refusal) -> String {
+    let found = REASONS.iter().find(|(start, _)| refusal.reason.starts_with(start));
     match (found, refusal.reason.strip_prefix("Insufficient ")) {
-        (Some((_, one, more)), _) => (if refusal.nodes == 1 { one } else { more }).to_string(),
-        (None, Some(what)) if refusal.nodes == 1 => format!("has no free {what}"),
-        (None, Some(what)) => format!("have no free {what}"),
-        _ => format!("say: {}", refusal.reason),
+        (Some((_, message)), _) => message.text().into(),
+        (None, Some(resource)) => t!("why-scheduling-resource", resource),
+        (None, None) => refusal.reason.clone(),
     }
 }
 
@@ -105,26 +78,25 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
     let gates = &pod.spec.scheduling_gates;
     if !gates.is_empty() {
         let names: Vec<Str> = gates.iter().map(|gate| gate.name.clone()).collect();
-        let text =
-            format!("It is held back until its gate {} is taken off.", super::listed(&names));
+        let text = t!("why-scheduling-gated", gates = super::listed(&names));
         let line = format!(
             "kubectl patch pod {}{} -p '{{\"spec\":{{\"schedulingGates\":null}}}}'",
             pod.metadata.name,
             within(&pod.metadata.namespace)
         );
-        return Answer { help: vec![help("Take it off", line)], ..says(StatusIcon::Pending, text) };
+        return Answer {
+            help: vec![help(t!("why-scheduling-remove-gates"), line)],
+            ..says(StatusIcon::Pending, text)
+        };
     }
     let infra = source.infra();
     if !infra.parts.is_empty() && !infra.runs(Kind::Scheduler) {
-        return says(
-            StatusIcon::Pending,
-            "The scheduler does not run, so nobody picks a node for it.",
-        );
+        return says(StatusIcon::Pending, t!("why-scheduling-scheduler-off"));
     }
     let found =
         pod.status.conditions.iter().find(|c| c.type_ == "PodScheduled" && c.status == "False");
     let Some(refused) = found.filter(|c| !c.message.is_empty()) else {
-        return says(StatusIcon::Pending, "It waits for the scheduler to pick a node.");
+        return says(StatusIcon::Pending, t!("why-scheduling-waiting"));
     };
     if let Some(claim) = storage::waits_for(pod, source) {
         return claim;
@@ -132,7 +104,7 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
     let Some((all, refusals)) = refusals(&refused.message) else {
         return match refused.message.as_str() {
             "no nodes available to schedule pods" => {
-                says(StatusIcon::Pending, "There is no node that could run it.")
+                says(StatusIcon::Pending, t!("why-scheduling-no-nodes"))
             }
             other => says(StatusIcon::Pending, sentence(other)),
         };
@@ -142,12 +114,14 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
     let text = match parts.as_slice() {
         [only] if only.nodes == 0 => sentence(&only.reason),
         [only] if only.nodes == all && all > 1 => {
-            format!("No node takes it: all {all} {}.", plain(only))
+            t!("why-scheduling-all-nodes", reason = reason_text(only), all)
         }
         parts => {
-            let words: Vec<String> =
-                parts.iter().map(|r| format!("{} {}", r.nodes, plain(r))).collect();
-            format!("No node takes it: {}.", words.join(", "))
+            let words: Vec<String> = parts
+                .iter()
+                .map(|r| t!("why-scheduling-reason", reason = reason_text(r), nodes = r.nodes))
+                .collect();
+            t!("why-scheduling-unschedulable", reasons = words.join(", "))
         }
     };
     let mut cures = Vec::new();
@@ -175,15 +149,12 @@ fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
         let value =
             if taint.value.is_empty() { String::new() } else { format!("={}", taint.value) };
         let line = format!("kubectl taint nodes {node} {}{value}:{}-", taint.key, taint.effect);
-        return Some(help(format!("Take the taint off {node}"), line));
+        return Some(help(t!("why-scheduling-remove-taint", node), line));
     }
     if reason.starts_with("were unschedulable") {
         let node = nodes().find(|node| node.spec.unschedulable)?;
         let node = &node.metadata.name;
-        return Some(help(
-            format!("Let {node} take pods again"),
-            format!("kubectl uncordon {node}"),
-        ));
+        return Some(help(t!("why-scheduling-uncordon", node), format!("kubectl uncordon {node}")));
     }
     if reason.starts_with("didn't match Pod's node aff")
         || reason.starts_with("didn't match node sel")
@@ -193,7 +164,7 @@ fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
         let node = nodes().find(free).or_else(|| nodes().next())?;
         let node = &node.metadata.name;
         let line = format!("kubectl label nodes {node} {wanted} --overwrite");
-        return Some(help(format!("Give {node} the label"), line));
+        return Some(help(t!("why-scheduling-label-node", node), line));
     }
     for (what, resource) in [("Insufficient cpu", "cpu"), ("Insufficient memory", "memory")] {
         if reason.starts_with(what) {
@@ -202,7 +173,7 @@ fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
                 Some(workload) if workload.can_change() => {
                     let line =
                         format!("kubectl set resources {workload} --requests={resource}={fits}");
-                    help(format!("Ask for {fits}, which a node has"), line)
+                    help(t!("why-scheduling-lower-request", fits), line)
                 }
                 _ => {
                     let container = &pod.spec.containers.first()?.name;
@@ -211,7 +182,7 @@ fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
                          \"{container}\",\"resources\":{{\"requests\":{{\"{resource}\":\"{fits}\"}}}}}}]}}}}'",
                         within(namespace)
                     );
-                    help(format!("Ask for {fits}, which a node has"), line)
+                    help(t!("why-scheduling-lower-request", fits), line)
                 }
             });
         }
@@ -223,7 +194,7 @@ fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
         let placed =
             workload.pods(source).iter().filter(|pod| !pod.spec.node_name.is_empty()).count();
         let line = format!("kubectl scale {workload} --replicas={}", placed.max(1));
-        return Some(help("Ask for as many as have room", line));
+        return Some(help(t!("why-scheduling-scale-down"), line));
     }
     None
 }

@@ -6,11 +6,12 @@ use api::discovery::v1::EndpointSlice;
 use api::object::Key;
 use api::selector::Selector;
 use base::Str;
+use i18n::t;
 use protocol::{Answer, Help, Kind, StatusIcon};
 
 use super::near::nearest;
 use super::pod::patch;
-use super::{count, help, listed, pod, says};
+use super::{help, listed, pod, says};
 use crate::inspect::Source;
 use crate::item::short_name;
 use crate::status::pod_state;
@@ -19,7 +20,7 @@ use crate::status::pod_state;
 pub fn of(service: &Service, source: &dyn Source) -> Answer {
     let (meta, spec) = (&service.metadata, &service.spec);
     if spec.type_ == "ExternalName" {
-        return says(StatusIcon::Plain, format!("It is another name for {}.", spec.external_name));
+        return says(StatusIcon::Plain, t!("why-service-external-name", name = spec.external_name));
     }
     let label = Str::from("kubernetes.io/service-name");
     let slices = source.select(
@@ -35,14 +36,8 @@ pub fn of(service: &Service, source: &dyn Source) -> Answer {
         .count();
     if spec.selector.is_empty() {
         return match ready {
-            0 => says(
-                StatusIcon::NotReady,
-                "It selects no pods and has no endpoints, so nobody answers.",
-            ),
-            _ => says(
-                StatusIcon::Ready,
-                format!("It leads to {} that somebody listed.", count(ready, "address")),
-            ),
+            0 => says(StatusIcon::NotReady, t!("why-service-no-selector")),
+            _ => says(StatusIcon::Ready, t!("why-service-manual-endpoints", ready)),
         };
     }
     let pods =
@@ -53,18 +48,11 @@ pub fn of(service: &Service, source: &dyn Source) -> Answer {
     }
     if ready == 0 {
         let Some(worst) = pods.iter().find(|pod| pod_state(pod).mark != StatusIcon::Ready) else {
-            return unnamed_port(service, pods[0]).unwrap_or_else(|| {
-                says(
-                    StatusIcon::Creating,
-                    "Its pods are ready; their addresses are on their way to it.",
-                )
-            });
+            return unnamed_port(service, pods[0])
+                .unwrap_or_else(|| says(StatusIcon::Creating, t!("why-service-syncing")));
         };
         let told = pod::of(worst, source);
-        let text = match pods.len() {
-            1 => "Nobody answers: its pod is not ready.".into(),
-            more => format!("Nobody answers: none of its {more} pods is ready."),
-        };
+        let text = t!("why-service-none-ready", pods = pods.len());
         let why = format!("{}: {}", short_name(worst), told.text);
         return Answer { why, help: told.help, ..says(StatusIcon::NotReady, text) };
     }
@@ -72,14 +60,13 @@ pub fn of(service: &Service, source: &dyn Source) -> Answer {
         return answer;
     }
     let text = match (ready, pods.len()) {
-        (1, 1) => "Its pod answers.".into(),
-        (ready, all) if ready >= all => format!("All {all} of its pods answer."),
-        (ready, all) => format!("{ready} of its {all} pods answer."),
+        (ready, all) if ready >= all => t!("why-service-all-ready", all),
+        (ready, all) => t!("why-service-some-ready", ready, all),
     };
     let mark = if ready < pods.len() { StatusIcon::NotReady } else { StatusIcon::Ready };
     let outside = spec.type_ == "LoadBalancer" && service.status.load_balancer.ingress.is_empty();
     let why = if outside && !source.infra().runs(Kind::Provider) {
-        "From outside nobody reaches it: there is no cloud that gives it an address.".into()
+        t!("why-service-no-load-balancer").into()
     } else {
         String::new()
     };
@@ -91,7 +78,7 @@ fn nobody(service: &Service, source: &dyn Source) -> Answer {
     let (meta, selector) = (&service.metadata, &service.spec.selector);
     let wanted: Vec<Str> =
         selector.iter().map(|(key, value)| format!("{key}={value}").into()).collect();
-    let text = format!("Nobody answers: no pod has {}.", listed(&wanted));
+    let text = t!("why-service-no-match", selector = listed(&wanted));
     let all = source.select(Pod::INFO, &meta.namespace, &Selector::default());
     let pods = all.iter().filter_map(|pod| pod.get::<Pod>());
     let same = |pod: &&Pod| {
@@ -124,16 +111,16 @@ fn nobody(service: &Service, source: &dyn Source) -> Answer {
                 pairs.push(format!(r#""{key}":"{value}""#));
             }
             None => {
-                has.push(Str::from(format!("no label {key}")));
+                has.push(Str::from(t!("why-service-no-label", key)));
                 pairs.push(format!(r#""{key}":null"#));
             }
         }
     }
     let left = selector.iter().filter(|(key, _)| labels.get(key.as_str()).is_some()).count();
-    let why = format!("{} has {}.", short_name(pod), listed(&has));
+    let why = t!("why-service-closest-pod", pod = short_name(pod), labels = listed(&has));
     let cure = (left > 0).then(|| {
         let body = format!(r#"{{"spec":{{"selector":{{{}}}}}}}"#, pairs.join(","));
-        help("Select what the pods have", patch("service", &meta.name, &meta.namespace, &body))
+        help(t!("why-service-fix-selector"), patch("service", &meta.name, &meta.namespace, &body))
     });
     Answer { why, help: cure.into_iter().collect(), ..says(StatusIcon::NotReady, text) }
 }
@@ -145,7 +132,7 @@ fn unnamed_port(service: &Service, pod: &Pod) -> Option<Answer> {
     let mut named =
         targets.filter_map(|(at, port)| Some((at, port.target_port.as_ref()?.as_str()?)));
     let (at, name) = named.find(|(_, name)| !ports().any(|port| port.name == *name))?;
-    let text = format!("Nobody answers: no container of its pods has a port named {name}.");
+    let text = t!("why-service-no-named-port", name);
     Some(Answer {
         help: ports()
             .next()
@@ -174,7 +161,7 @@ fn wrong_port(service: &Service, pod: &Pod) -> Option<Answer> {
         };
         (!ports.contains(&target)).then_some((at, target))
     })?;
-    let text = format!("It sends requests to port {port} of its pods, but they listen at {first}.");
+    let text = t!("why-service-wrong-port", port, actual = first);
     Some(Answer { help: vec![lead(service, at, first)], ..says(StatusIcon::NotReady, text) })
 }
 
@@ -186,5 +173,5 @@ fn lead(service: &Service, at: usize, port: i32) -> Help {
         key.name,
         super::within(&key.namespace)
     );
-    help(format!("Lead to port {port}"), line)
+    help(t!("why-service-fix-port", port), line)
 }

@@ -5,6 +5,7 @@ use api::object::Key;
 use api::selector::Selector;
 use api::storage::v1::StorageClass;
 use api::{Kind as _, Object};
+use i18n::t;
 use protocol::{Answer, StatusIcon};
 
 use super::near::nearest;
@@ -23,21 +24,17 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
     let claim =
         volume.spec.claim_ref.as_ref().map(|claim| format!("{}/{}", claim.namespace, claim.name));
     Some(match (volume.status.phase.as_str(), claim) {
-        ("Bound", Some(claim)) => {
-            says(StatusIcon::Ready, format!("It belongs to the claim {claim}."))
-        }
+        ("Bound", Some(claim)) => says(StatusIcon::Ready, t!("why-storage-pv-bound", claim)),
         ("Released", Some(claim)) => {
             let line = patch("pv", object.name(), "", r#"{"spec":{"claimRef":null}}"#);
-            let text = format!(
-                "Its claim {claim} is gone. It keeps the data, and nobody else gets it until you say so."
-            );
+            let text = t!("why-storage-pv-released", claim);
             Answer {
-                help: vec![help("Give it to the next claim", line)],
+                help: vec![help(t!("why-storage-clear-claim-ref"), line)],
                 ..says(StatusIcon::Pending, text)
             }
         }
         ("Failed", _) => says(StatusIcon::Failed, sentence(&volume.status.message)),
-        _ => says(StatusIcon::Plain, "No claim has asked for it yet."),
+        _ => says(StatusIcon::Plain, t!("why-storage-pv-available")),
     })
 }
 
@@ -45,13 +42,10 @@ fn of_claim(claim: &PersistentVolumeClaim, source: &dyn Source) -> Answer {
     let spec = &claim.spec;
     match claim.status.phase.as_str() {
         "Bound" => {
-            return says(StatusIcon::Ready, format!("It has the volume {}.", spec.volume_name));
+            return says(StatusIcon::Ready, t!("why-storage-pvc-bound", volume = spec.volume_name));
         }
         "Lost" => {
-            return says(
-                StatusIcon::Failed,
-                format!("Its volume {} is gone, and the data with it.", spec.volume_name),
-            );
+            return says(StatusIcon::Failed, t!("why-storage-pvc-lost", volume = spec.volume_name));
         }
         _ => {}
     }
@@ -60,39 +54,36 @@ fn of_claim(claim: &PersistentVolumeClaim, source: &dyn Source) -> Answer {
     let wanted = spec.storage_class_name.as_deref().filter(|name| !name.is_empty());
     let Some(wanted) = wanted else {
         let text = if spec.storage_class_name.is_some() {
-            "It waits for a volume that somebody makes by hand, as it names no storage class."
+            t!("why-storage-static")
         } else {
-            "It names no storage class, and the cluster has no default one."
+            t!("why-storage-no-default-class")
         };
         let cure = names().next().filter(|_| spec.storage_class_name.is_none()).map(|class| {
             let body = format!(r#"{{"metadata":{{"annotations":{{"{DEFAULT_CLASS}":"true"}}}}}}"#);
-            help(format!("Make {class} the default"), patch("storageclass", class, "", &body))
+            help(t!("why-storage-set-default", class), patch("storageclass", class, "", &body))
         });
         return Answer { help: cure.into_iter().collect(), ..says(StatusIcon::Pending, text) };
     };
     let Some(class) = source.object(StorageClass::INFO, &Key::new("", wanted)) else {
         let near = nearest(wanted, names()).or_else(|| names().next());
-        let why = near.map_or(String::new(), |near| format!("There is {near}."));
+        let why = near.map_or(String::new(), |near| t!("why-did-you-mean", near));
         return Answer {
             why,
-            ..says(StatusIcon::Pending, format!("There is no storage class {wanted}."))
+            ..says(StatusIcon::Pending, t!("why-storage-no-class", class = wanted))
         };
     };
     let late = class
         .get::<StorageClass>()
         .is_some_and(|c| c.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer"));
     if late && users(claim, source).is_empty() {
-        let text =
-            "It gets its volume as soon as a pod uses it, on that pod's node. That is no error.";
+        let text = t!("why-storage-first-consumer");
         return says(StatusIcon::Pending, text);
     }
     let events = source.events(&Object::new(claim.clone()));
     let newest = events.iter().filter(|e| e.type_ == "Warning").max_by_key(|e| super::seen(e));
     match newest {
         Some(event) => says(StatusIcon::Pending, sentence(&event.message)),
-        None => {
-            says(StatusIcon::Creating, format!("The storage class {wanted} is making its volume."))
-        }
+        None => says(StatusIcon::Creating, t!("why-storage-provisioning", class = wanted)),
     }
 }
 
@@ -119,17 +110,14 @@ pub fn waits_for(pod: &Pod, source: &dyn Source) -> Option<Answer> {
     claims(pod).find_map(|name| {
         let key = Key::new(pod.metadata.namespace.clone(), name.clone());
         let Some(object) = source.object(PersistentVolumeClaim::INFO, &key) else {
-            return Some(says(
-                StatusIcon::Pending,
-                format!("It waits for the claim {name}, which does not exist."),
-            ));
+            return Some(says(StatusIcon::Pending, t!("why-storage-pod-no-pvc", name)));
         };
         let claim =
             object.get::<PersistentVolumeClaim>().filter(|claim| claim.status.phase != "Bound")?;
         let told = of_claim(claim, source);
         // A claim that waits for this very pod is not what holds it up.
         (told.mark != StatusIcon::Creating).then(|| {
-            let text = format!("It waits for its claim {name}, which has no volume.");
+            let text = t!("why-storage-pod-unbound-pvc", name);
             Answer { why: told.text, help: told.help, ..says(StatusIcon::Pending, text) }
         })
     })

@@ -5,10 +5,11 @@ use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::autoscaling::v2::HorizontalPodAutoscaler;
 use api::batch::v1::{CronJob, Job};
 use api::object::Key;
+use i18n::t;
 use protocol::{Answer, Kind, StatusIcon};
 
 use super::pod::{Workload, patch};
-use super::{count, help, owner, pod, refused, says, sentence};
+use super::{help, owner, pod, refused, says, sentence};
 use crate::inspect::Source;
 use crate::item::short_name;
 use crate::status::pod_state;
@@ -36,9 +37,9 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
         let workload = Workload::named(object);
         if spec.paused && numbers.updated < numbers.wanted {
             let line = workload.command("rollout resume", "");
-            let text = "Its rollout is paused: changes wait until it goes on.";
+            let text = t!("why-workload-paused");
             return Some(Answer {
-                help: vec![help("Go on", line)],
+                help: vec![help(t!("why-workload-resume-rollout"), line)],
                 ..says(StatusIcon::Pending, text)
             });
         }
@@ -50,8 +51,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
     if let Some(set) = object.get::<ReplicaSet>() {
         let wanted = number(set.spec.replicas.unwrap_or(1));
         if wanted == 0 && owner(set, "Deployment").is_some() {
-            let text =
-                "It is an earlier version, kept without pods, so that one can go back to it.";
+            let text = t!("why-workload-old-revision");
             return Some(says(StatusIcon::Plain, text));
         }
         let (there, ready) = (number(set.status.replicas), number(set.status.ready_replicas));
@@ -82,10 +82,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
         let status = &set.status;
         let wanted = number(status.desired_number_scheduled);
         if wanted == 0 {
-            return Some(says(
-                StatusIcon::NotReady,
-                "No node has the labels that it asks for, or all have taints that it does not tolerate.",
-            ));
+            return Some(says(StatusIcon::NotReady, t!("why-workload-no-eligible-nodes")));
         }
         let (there, ready) = (number(status.current_number_scheduled), number(status.number_ready));
         return Some(replicas(
@@ -114,15 +111,15 @@ fn replicas(
     let workload = Workload::named(object);
     if wanted == 0 && there == 0 {
         let line = workload.command("scale", "--replicas=1");
-        let text = "It has no pods, because none are asked for.";
-        return Answer { help: vec![help("Ask for one", line)], ..says(StatusIcon::Plain, text) };
+        let text = t!("why-workload-scaled-to-zero");
+        return Answer {
+            help: vec![help(t!("why-workload-scale-to-one"), line)],
+            ..says(StatusIcon::Plain, text)
+        };
     }
     let infra = source.infra();
     if there != wanted && !infra.parts.is_empty() && !infra.runs(Kind::ControllerManager) {
-        return says(
-            StatusIcon::Pending,
-            "The controller manager does not run, so nobody makes or removes its pods.",
-        );
+        return says(StatusIcon::Pending, t!("why-workload-controller-manager-off"));
     }
     if let Some(words) = refusal.filter(|_| there < wanted) {
         return refused::pods(&workload, wanted, there, words, object.namespace());
@@ -133,11 +130,7 @@ fn replicas(
         return refused::pods(&workload, wanted, there, &words, object.namespace());
     }
     if ready == wanted && there == wanted && updated == wanted {
-        let text = match wanted {
-            1 => "The pod that it asks for is ready.".into(),
-            2 => "Both pods that it asks for are ready.".into(),
-            more => format!("All {more} pods that it asks for are ready."),
-        };
+        let text = t!("why-workload-ready", wanted);
         return says(StatusIcon::Ready, text);
     }
     let mut pods = workload.pods(source);
@@ -157,21 +150,16 @@ fn replicas(
     };
     let Some((worst, told)) = told.or_else(unready) else {
         let text = if updated < wanted && object.get::<Deployment>().is_some() {
-            format!(
-                "{updated} of {wanted} pods are of the new version; the old ones go as these get ready."
-            )
+            t!("why-workload-rolling-out", updated, wanted)
         } else {
-            format!("{ready} of {wanted} pods are ready; the others are on their way.")
+            t!("why-workload-starting", ready, wanted)
         };
         return says(StatusIcon::Creating, text);
     };
     let text = if ready >= wanted {
-        format!("The new version does not start, so the old one goes on: {ready} pods are ready.")
+        t!("why-workload-rollout-stalled", ready)
     } else {
-        format!(
-            "{ready} of {} ready.",
-            if wanted == 1 { "1 pod is".into() } else { format!("{wanted} pods are") }
-        )
+        t!("why-workload-not-ready", ready, wanted)
     };
     let why = format!("{}: {}", short_name(worst), told.text);
     Answer { why, help: told.help, ..says(StatusIcon::NotReady, text) }
@@ -193,19 +181,16 @@ fn of_job(object: &Object, job: &Job, source: &dyn Source) -> Answer {
     if is("Complete").is_some() {
         return says(
             StatusIcon::Succeeded,
-            format!("It is done: {} ended well.", count(status.succeeded.max(0) as usize, "pod")),
+            t!("why-workload-job-complete", count = status.succeeded),
         );
     }
     if let Some(failed) = is("Failed") {
         let text = match failed.reason.as_str() {
             "BackoffLimitExceeded" => {
-                format!("It gave up after {}.", count(status.failed.max(0) as usize, "failed pod"))
+                t!("why-workload-job-backoff-limit", count = status.failed)
             }
             "DeadlineExceeded" => {
-                format!(
-                    "It was ended, because it took longer than {} s.",
-                    spec.active_deadline_seconds.unwrap_or(0)
-                )
+                t!("why-workload-job-deadline", seconds = spec.active_deadline_seconds.unwrap_or(0))
             }
             _ => sentence(&failed.message),
         };
@@ -217,20 +202,20 @@ fn of_job(object: &Object, job: &Job, source: &dyn Source) -> Answer {
     if spec.suspend == Some(true) {
         let line = patch("job", object.name(), object.namespace(), r#"{"spec":{"suspend":false}}"#);
         return Answer {
-            help: vec![help("Let it run", line)],
-            ..says(StatusIcon::Pending, "It is suspended, so no pod runs.")
+            help: vec![help(t!("why-workload-resume"), line)],
+            ..says(StatusIcon::Pending, t!("why-workload-job-suspended"))
         };
     }
-    let failures = if status.failed > 0 {
-        format!(" {} of {} failures are used up.", status.failed, spec.backoff_limit.unwrap_or(6))
-    } else {
-        String::new()
-    };
-    let text = format!(
-        "{} of {wanted} done, {} at work.{failures}",
-        status.succeeded,
-        count(status.active.max(0) as usize, "pod")
+    let mut text = t!(
+        "why-workload-job-progress",
+        succeeded = status.succeeded,
+        wanted,
+        active = status.active
     );
+    if status.failed > 0 {
+        let limit = spec.backoff_limit.unwrap_or(6);
+        text = format!("{text} {}", t!("why-workload-job-failures", failed = status.failed, limit));
+    }
     let bad = Workload::named(object)
         .pods(source)
         .into_iter()
@@ -249,16 +234,16 @@ fn of_cron_job(cron: &CronJob) -> Answer {
     if cron.spec.suspend == Some(true) {
         let line = patch("cronjob", &meta.name, &meta.namespace, r#"{"spec":{"suspend":false}}"#);
         return Answer {
-            help: vec![help("Let it run", line)],
-            ..says(StatusIcon::Pending, "It is suspended, so it starts no Jobs.")
+            help: vec![help(t!("why-workload-resume"), line)],
+            ..says(StatusIcon::Pending, t!("why-workload-cronjob-suspended"))
         };
     }
     let running = cron.status.active.len();
     let text = match (running, cron.status.last_schedule_time) {
-        (0, None) => "It has not been due yet.".into(),
-        (0, Some(_)) => "It waits until it is due again.".into(),
+        (0, None) => t!("why-workload-cronjob-never-ran").into(),
+        (0, Some(_)) => t!("why-workload-cronjob-idle").into(),
         (n, _) => {
-            format!("{} of it {} at work.", count(n, "Job"), if n == 1 { "is" } else { "are" })
+            t!("why-workload-cronjob-active", count = n)
         }
     };
     let line = format!(
@@ -267,7 +252,11 @@ fn of_cron_job(cron: &CronJob) -> Answer {
         meta.name,
         super::within(&meta.namespace)
     );
-    let now = if running == 0 { vec![help("Run it now", line)] } else { Vec::new() };
+    let now = if running == 0 {
+        vec![help(t!("why-workload-cronjob-run-now"), line)]
+    } else {
+        Vec::new()
+    };
     Answer { help: now, ..says(StatusIcon::Plain, text) }
 }
 
@@ -281,18 +270,16 @@ fn of_autoscaler(scaler: &HorizontalPodAutoscaler, source: &dyn Source) -> Answe
         let info = api::KINDS.iter().copied().find(|info| info.kind == target.kind);
         let object = info.and_then(|info| source.object(info, &key));
         let Some(object) = object else {
-            return says(StatusIcon::Failed, format!("There is no {name} to scale."));
+            return says(StatusIcon::Failed, t!("why-workload-hpa-no-target", name));
         };
         let resource = pod::between(&no.message, "missing request for ", " ");
         if let Some(resource) = resource {
             let resource = if resource.starts_with("cpu") { "cpu=100m" } else { "memory=64Mi" };
             let line = Workload::named(&object)
                 .command("set resources", &format!("--requests={resource}"));
-            let text = format!(
-                "It cannot tell how busy {name} is, because its pods do not say how much they ask for."
-            );
+            let text = t!("why-workload-hpa-no-requests", name);
             return Answer {
-                help: vec![help("Say how much a pod asks for", line)],
+                help: vec![help(t!("why-workload-hpa-set-requests"), line)],
                 ..says(StatusIcon::Failed, text)
             };
         }
@@ -302,13 +289,10 @@ fn of_autoscaler(scaler: &HorizontalPodAutoscaler, source: &dyn Source) -> Answe
     let limited =
         status.conditions.iter().find(|c| c.type_ == "ScalingLimited" && c.status == "True");
     let text = match limited.map(|c| c.reason.as_str()) {
-        Some("TooManyReplicas") => format!(
-            "{name} has {now} pods and would get more, but {} is the most.",
-            spec.max_replicas
-        ),
-        Some("TooFewReplicas") => format!("{name} has {now} pods, the fewest that it may have."),
-        _ if now == wanted => format!("{name} has the {now} pods that its load asks for."),
-        _ => format!("{name} goes from {now} to {wanted} pods."),
+        Some("TooManyReplicas") => t!("why-workload-hpa-max", name, now, max = spec.max_replicas),
+        Some("TooFewReplicas") => t!("why-workload-hpa-min", name, now),
+        _ if now == wanted => t!("why-workload-hpa-stable", name, now),
+        _ => t!("why-workload-hpa-scaling", name, now, wanted),
     };
     says(StatusIcon::Ready, text)
 }
