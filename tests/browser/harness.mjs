@@ -29,6 +29,17 @@ const owned = [];
 let browser;
 let address;
 
+// A page that stays open keeps its cluster running and slows every later test, so close what each test opened.
+if (process.env.NODE_TEST_CONTEXT) {
+  const { afterEach, beforeEach } = await import("node:test");
+  const shared = [];
+  beforeEach(() => void shared.push(browser?.contexts() ?? []));
+  afterEach(() => {
+    const keep = shared.pop();
+    return Promise.all((browser?.contexts() ?? []).filter((context) => !keep.includes(context)).map((context) => context.close()));
+  });
+}
+
 /** The browser, started once for each test file. */
 export async function launch() {
   browser ??= await chromium.launch({ executablePath: findChromium(), args: FLAGS });

@@ -109,6 +109,5 @@ test("a model that stops goes back to just before, and its report repeats the ru
 function replay(name, report, ...flags) {
   const path = join(mkdtempSync(join(tmpdir(), "orrery-")), `${name}.log`);
   writeFileSync(path, report);
-  const args = ["run", "--quiet", "--package", "orrery", "--", "run", "--replay", path, ...flags];
-  return spawnSync("cargo", args, { encoding: "utf8" });
+  return spawnSync(process.env.ORRERY ?? "target/debug/orrery", ["run", "--replay", path, ...flags], { encoding: "utf8" });
 }

@@ -83,8 +83,8 @@ test("the first halves are enough for a cluster that lives", { skip: whole }, as
   await context.close();
 });
 
-test("the page and the model fetch the rest of themselves where it did not come", { skip: whole }, async () => {
-  const halves = ["web_rest", "worker_rest"];
+test("the worker fetches its second module again if the background download failed", { skip: whole }, async () => {
+  const halves = ["worker_rest"];
   const { server, asked, url } = await serveForgetful(...halves);
   const { page, context } = await open("", { url });
   await waitForOutline(page, "the cluster lives with the first halves", alive);

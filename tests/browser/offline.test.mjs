@@ -41,7 +41,7 @@ test("a new version is offered, and brings the visitor's cluster along", async (
   await kept(page);
   publish(await buildOf(page));
   await page.evaluate(() => navigator.serviceWorker.getRegistration().then((registration) => registration.update()));
-  await page.getByRole("button", { name: "Load it" }).click();
+  await page.getByRole("button", { name: "Reload now" }).click();
   await page.waitForFunction(() => document.querySelector('meta[name="orrery-build"]')?.content === "00000000000000ff");
   await waitForOutline(page, "five pods of web Running in the new version", five);
   await context.close();
@@ -76,7 +76,7 @@ test("a browser can install the page", async () => {
 test("the page as one file goes live from a disk, and a lesson in it opens", async () => {
   const folder = await mkdtemp(join(tmpdir(), "stick-"));
   const file = join(folder, "orrery.html");
-  await promisify(execFile)("node", ["crates/xtask/src/build/single-file.js", "dist", file]);
+  await promisify(execFile)("node", ["web/tools/single-file.js", "dist", file]);
   const page = await (await launch()).newPage();
   const [errors, asked] = [[], []];
   page.on("pageerror", (error) => errors.push(error.message));

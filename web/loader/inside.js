@@ -6,29 +6,14 @@
   // The page empties its body when it starts.
   const held = new Map(Array.from(document.querySelectorAll("script[data-name]"), (one) => [one.dataset.name, one.textContent]));
   const nameOf = (address) => String(address).split("/").pop();
-  globalThis.orreryInside = true;
 
-  globalThis.fetch = async (address) => {
+  const fetch = async (address) => {
     const packed = held.get(nameOf(address));
     if (packed === undefined) return new Response(undefined, { status: 404 });
     const bytes = Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
     return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
   };
 
-  /** In the worker: lessons and other late texts, which it fetches while the model waits. */
-  const late = `globalThis.XMLHttpRequest = class {
-    open(_, address) {
-      this.responseText = ${held.get("late")}[address.split("/").pop()];
-      this.status = this.responseText === undefined ? 404 : 200;
-    }
-    send() {}
-  };\n`;
-  const source = new Blob([late, JSON.parse(held.get("worker"))], { type: "text/javascript" });
-  const address = URL.createObjectURL(source);
-  const Plain = globalThis.Worker;
-  globalThis.Worker = class extends Plain {
-    constructor() {
-      super(address);
-    }
-  };
+  const address = URL.createObjectURL(new Blob([JSON.parse(held.get("worker"))], { type: "text/javascript" }));
+  globalThis.orreryInside = { fetch, late: JSON.parse(held.get("late")), worker: () => new Worker(address) };
 })();

@@ -6,7 +6,7 @@ const here = (name) => new URL(name, import.meta.url);
 /** In somebody's article the page is a figure, with a script that talks to the article. */
 const isFigure = new URLSearchParams(location.search).has("embed");
 /** A page that is one file has everything with it, and nowhere to fetch from later. */
-const isFile = "orreryInside" in globalThis;
+const inside = globalThis.orreryInside;
 const figure = isFigure ? import(here(FILES.figure)) : Promise.resolve();
 const total = FILES.page.bytes + FILES.worker.bytes;
 let arrived = 0;
@@ -28,7 +28,7 @@ function cleared({ type, data, currentTarget }) {
 
 /** Names hold a hash: what the browser has is right, whatever the server says, and ten figures of an article ask once. */
 async function fetched(name) {
-  const response = await fetch(here(name), isFigure ? { cache: "force-cache" } : undefined);
+  const response = await (inside?.fetch ?? fetch)(here(name), isFigure ? { cache: "force-cache" } : undefined);
   if (!response.ok) throw new Error(`${name} did not arrive: ${response.status}`);
   return response;
 }
@@ -62,12 +62,10 @@ function counted() {
 const model = Promise.all([compiled(FILES.worker.wasm, counted), fetched(FILES.texts).then((response) => response.text())]);
 model.catch(nearly);
 const page = nearlyThere.then(() => compiled(FILES.page.wasm, counted));
-/** The rest of a program comes behind what a visitor waits for. If it does not come, the program fetches it itself. */
-const rest = ({ rest }, after) =>
-  after.then(() => rest && compiled(rest, () => new TransformStream())).catch(() => undefined);
-const restOfPage = rest(FILES.page, isFigure ? page : Promise.all([page, model]));
-const restOfModel = rest(FILES.worker, restOfPage);
-const restAddress = ({ rest }) => rest && here(rest).href;
+/** The worker's second module loads in the background. If that fails, the worker fetches it when it needs it. */
+const restOfModel = Promise.all([page, model])
+  .then(() => FILES.worker.rest && compiled(FILES.worker.rest, () => new TransformStream()))
+  .catch(() => undefined);
 
 /** Whoever was here before, or follows a link, gets another cluster than the first one. */
 function isFirstVisit() {
@@ -80,19 +78,17 @@ function isFirstVisit() {
 
 /** A worker that starts the model. What it says before the page listens is kept. */
 function start(expects = false) {
-  const worker = new Worker(here(FILES.worker.start), { type: "module" });
+  const worker = inside?.worker() ?? new Worker(here(FILES.worker.start), { type: "module" });
   const said = [];
   const keep = (event) => said.push(event);
   const listen = (how) => ["message", "error"].forEach((type) => worker[`${how}EventListener`](type, keep));
   listen("add");
   model.then(
     async ([module, texts]) => {
-      const { port1, port2 } = new MessageChannel();
-      const late = here(FILES.late).href;
-      const early = isFile ? await restOfModel : undefined;
-      const rest = { address: restAddress(FILES.worker), early, port: port2 };
-      worker.postMessage({ module, texts, late, expects, rest }, [port2]);
-      restOfModel.then((module) => port1.postMessage(module));
+      const late = inside?.late ?? here(FILES.late).href;
+      const rest = inside ? { module: await restOfModel } : { url: here(FILES.worker.rest).href };
+      worker.postMessage({ loader: { module, texts, late, expects, rest } });
+      restOfModel.then((rest) => rest && worker.postMessage({ loader: { rest } }));
     },
     ({ message }) => worker.dispatchEvent(new ErrorEvent("error", { message })),
   );
@@ -126,34 +122,19 @@ document.addEventListener("focusin", ({ target }) => {
   import(here(FILES.editor)).then(({ dress }) => dress(target, before, () => running)).catch(() => {});
 });
 
-// The page knows English. Another language comes when somebody has chosen it, which the browser keeps.
-let language = "";
-let inEnglish = () => {};
-
-async function speak() {
-  const chosen = localStorage.getItem("language") ?? "";
-  if (chosen === language) return;
-  language = chosen;
-  inEnglish();
-  inEnglish = () => {};
-  document.documentElement.lang = chosen || "en";
-  const texts = FILES.languages[chosen];
-  if (!texts) return;
-  const [{ catalogue, say }, text] = await Promise.all([import(here(FILES.speak)), fetched(texts).then((got) => got.text())]);
-  if (chosen === language) inEnglish = say(catalogue(text));
-}
-
-const speakSoon = () => setTimeout(() => speak().catch(() => {}));
-addEventListener("click", speakSoon);
+/** Resolves to the Fluent catalog of a language other than English. */
+globalThis.orreryLoadLanguage = async (code) => {
+  if (!Object.hasOwn(FILES.languages, code)) throw new Error(`there is no translation into ${code}`);
+  return (await fetched(FILES.languages[code])).text();
+};
 
 // The page clears its body when it starts, and the picture stays until there is something to see instead.
 const still = document.getElementById("still");
-const [{ default: init }, module, early] = await Promise.all([import(here(FILES.page.script)), page, (isFigure || isFile) && restOfPage, figure]);
+const [{ default: init }, module] = await Promise.all([import(here(FILES.page.script)), page, figure]);
 document.documentElement.append(still);
-restOfPage.then(await begin(init, module, restAddress(FILES.page), early));
-speakSoon();
+await init({ module_or_path: module });
 
 // What was loaded here is kept for days without a network, so that comes last. Who reads an article has not asked for it.
-if (!isFigure && !isFile) {
+if (!isFigure && !inside) {
   restOfModel.then(() => import(here(FILES.update))).then(({ keep }) => keep(here("sw.js"))).catch(() => {});
 }

@@ -31,9 +31,9 @@ function offer(accept) {
   if (document.querySelector(".news")) return;
   const news = document.createElement("aside");
   news.className = "news";
-  news.setAttribute("aria-label", "A new version");
+  news.setAttribute("aria-label", "Update available");
   const words = document.createElement("p");
-  words.textContent = "There is a new version of this page. Your cluster stays as it is.";
+  words.textContent = "A new version of Orrery is available. Reloading keeps your cluster.";
   words.setAttribute("role", "status");
   const button = (text, does) => {
     const own = document.createElement("button");
@@ -46,7 +46,7 @@ function offer(accept) {
     });
     return own;
   };
-  const take = button("Load it", accept);
+  const take = button("Reload now", accept);
   take.classList.add("primary");
   news.append(words, button("Later", () => {}), take);
   document.body.append(news);

@@ -1,15 +1,15 @@
-//! Makes scripts and binaries for the browser out of what cargo compiles for wasm.
+//! Post-processes wasm binaries for the browser.
 //!
-//! - `bind scripts DIR FILE.wasm…` is what wasm-bindgen's command does for `--target web`, without installing it: for
-//!   each binary it leaves `NAME.js` and `NAME_bg.wasm` in the folder. The script has no address of its binary: whoever
-//!   imports it hands it one that is compiled.
-//! - `bind mark FILE.wasm OUT.wasm` makes a binary that notes which of its functions are called.
-//! - `bind split FILE.wasm CALLED FIRST.wasm REST.wasm` cuts it in two: what is needed at once, and the rest. `CALLED`
-//!   is a file with the numbers of the functions that a marked binary has noted.
+//! - `bindgen DIR FILE…` does what `wasm-bindgen --target web` does, without installing its CLI. It
+//!   writes `NAME.js` and `NAME_bg.wasm` for each file. The script has no default URL for its
+//!   binary, so the caller passes a compiled module.
+//! - `instrument FILE OUT` writes a binary that records which of its functions are called.
+//! - `split FILE CALLED FIRST REST` splits a binary into two modules. `CALLED` lists the function
+//!   indexes that an instrumented binary recorded.
 
 mod binary;
-mod halves;
-mod marked;
+mod instrument;
+mod split;
 
 use std::path::{Path, PathBuf};
 
@@ -21,27 +21,29 @@ fn main() -> Result<()> {
     let command = args.next().unwrap_or_default();
     let files: Vec<PathBuf> = args.map(PathBuf::from).collect();
     match (command.to_str(), &files[..]) {
-        (Some("scripts"), [dir, files @ ..]) => std::thread::scope(|scope| {
-            let started: Vec<_> =
-                files.iter().map(|file| scope.spawn(|| bind(file, dir))).collect();
-            started.into_iter().try_for_each(|one| one.join().expect("binding does not panic"))
+        (Some("bindgen"), [dir, files @ ..]) => std::thread::scope(|scope| {
+            let threads: Vec<_> =
+                files.iter().map(|file| scope.spawn(|| bindgen(file, dir))).collect();
+            threads.into_iter().try_for_each(|thread| thread.join().expect("wasm-bindgen panicked"))
         }),
-        (Some("mark"), [file, out]) => write(out, &marked::marked(&read(file)?)?),
+        (Some("instrument"), [file, out]) => write(out, &instrument::instrument(&read(file)?)?),
         (Some("split"), [file, called, first, rest]) => {
             let called = String::from_utf8(read(called)?)?;
             let called = called.split_whitespace().map(str::parse).collect::<Result<_, _>>()?;
-            let halves = halves::split(&read(file)?, &called)?;
-            write(first, &halves[0])?;
-            write(rest, &halves[1])
+            let modules = split::split(&read(file)?, &called)?;
+            write(first, &modules[0])?;
+            write(rest, &modules[1])
         }
-        _ => bail!("bind scripts DIR FILE… | mark FILE OUT | split FILE CALLED FIRST REST"),
+        _ => bail!(
+            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | split FILE CALLED FIRST REST"
+        ),
     }
 }
 
-fn bind(file: &Path, dir: &Path) -> Result<()> {
+fn bindgen(file: &Path, dir: &Path) -> Result<()> {
     let mut bindgen = Bindgen::new();
     bindgen.web(true)?.typescript(false).demangle(false).input_path(file);
-    bindgen.generate(dir).with_context(|| format!("binding {}", file.display()))
+    bindgen.generate(dir).with_context(|| format!("generating bindings for {}", file.display()))
 }
 
 fn read(file: &Path) -> Result<Vec<u8>> {

@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use anyhow::Result;
 use lexopt::prelude::*;
 
-use crate::server::{Server, Site};
+use crate::server::Server;
 use crate::{build, process, tools};
 
 /// The sizes of the tables in docs/figures.md.
@@ -51,27 +51,18 @@ fn as_felt(parts: &[OsString]) -> Result<()> {
     tools::node_packages()?;
     let mut node = process::command("node");
     node.env("CHROME", tools::chromium()?).arg("tests/browser/figures.mjs");
-    node.args([serve_in_background(false)?, serve_in_background(true)?]).args(parts);
+    let (plain, compressed) = (Server::for_tests(false)?, Server::for_tests(true)?);
+    node.args([&plain.url, &compressed.url]).args(parts);
     process::run(&mut node)
 }
 
 fn in_chromium(sizes: &[(u32, u32)]) -> Result<()> {
     tools::node_packages()?;
     let chromium = tools::chromium()?;
-    build::page(false)?;
-    let address = serve_in_background(false)?;
+    build::page(build::Mode::Release)?;
+    let server = Server::for_tests(false)?;
     let mut node = process::command("node");
-    node.args(["tests/browser/bench.mjs", &address]).env("CHROME", chromium);
+    node.args(["tests/browser/bench.mjs", &server.url]).env("CHROME", chromium);
     node.args(sizes.iter().map(|(nodes, pods)| format!("{nodes}/{pods}")));
     process::run(&mut node)
-}
-
-/// Serves `dist/` below a sub-path and with the policy header until the process ends; returns the address.
-pub fn serve_in_background(compress: bool) -> Result<String> {
-    let dir = process::root().join("dist");
-    let site = Site { dir, prefix: "/sub/path".to_owned(), csp: true, compress };
-    let server = Server::bind(site, 0)?;
-    let address = server.address.clone();
-    std::thread::spawn(|| server.run());
-    Ok(address)
 }

@@ -1,292 +1,112 @@
-//! `cargo xtask build`: the page, as plain static files in `dist/`.
+//! `cargo xtask build`: builds the page as static files in `dist/`.
 //!
-//! index.html tells what to build, in the links that Trunk knows ([`head`]). Both wasm binaries are compiled and
-//! bound ([`binaries`]), cut in [`halves`], all laid out for gzip ([`order`]), the editor is bundled ([`editor`]), and all is made fit
-//! for a strict Content-Security-Policy, for caches and for a cut network:
-//! - every script is a file, so that `script-src` needs no exception;
-//! - every name but that of the page holds a hash of the content, so that no page meets an old worker;
-//! - a service worker keeps every file, so that a reload works without a network;
-//! - the page learns its build id, a hash of all files.
-//!
-//! Every address stays relative, so the folder works below any path.
+//! [`binaries`] compiles the page and the worker, [`editor`] and [`figures`] bundle the scripts, and
+//! [`site`] assembles everything. Trunk runs the same code as a hook, after compiling the page itself.
 
 mod binaries;
 mod editor;
 mod figures;
-mod halves;
 mod head;
 mod order;
 pub mod single_file;
+mod site;
+mod split;
 
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, bail};
 use lexopt::prelude::*;
-use serde_json::json;
 
 use crate::{process, tools};
-use binaries::Binary;
-use head::Link;
 
 /// What a page may load: its own files, and nothing that is written inline but style attributes.
 pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
      worker-src 'self'; connect-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; \
      img-src 'self' data: blob:; font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
-const START: &str = concat!(
-    include_str!("../../../web/loader/halves.js"),
-    include_str!("../../../web/loader/start.js")
-);
-const WORKER: &str = concat!(
-    include_str!("../../../web/loader/halves.js"),
-    include_str!("../../../web/loader/worker.js")
-);
-const UPDATE: &str = include_str!("../../../web/loader/update.js");
-const SERVICE_WORKER: &str = include_str!("../../../web/loader/service-worker.js");
-
-/// The icons of the installed page, in `web/icons`: with their sizes, and what they are for.
-const ICONS: [(&str, &str, &str); 3] = [
-    ("icon-192.png", "192x192", "any"),
-    ("icon-512.png", "512x512", "any"),
-    ("icon-mask.png", "512x512", "maskable"),
-];
-/// Where the texts of the page in other languages are, until they get their names.
-const TEXTS: &str = "texts/";
-
-/// File names relative to the folder, and contents.
+/// File contents by relative path.
 type Files = BTreeMap<String, Vec<u8>>;
 
-/// The name of a text that is read late, as lessons are, and the text.
-type Late<'a> = (&'a str, &'a str);
+/// How much time to spend on making the page small.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mode {
+    /// For development: larger and slower, but quick to build.
+    Quick,
+    /// For publishing.
+    Release,
+}
 
-/// Makes a text smaller that a browser reads, by what it is: `js` or `css`.
-type Pack = fn(&str, Vec<u8>) -> Result<Vec<u8>>;
-
-/// The subcommand.
+/// Runs the subcommand.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
-    let mut quick = false;
+    let mut mode = Mode::Release;
     while let Some(arg) = args.next()? {
         match arg {
-            Long("quick") => quick = true,
+            Long("quick") => mode = Mode::Quick,
+            Long("trunk-hook") => return trunk_hook(),
             other => return Err(other.unexpected().into()),
         }
     }
-    page(quick)
+    page(mode)
 }
 
-/// Builds `dist/`, after installing what is missing. A quick build is one to look at: larger and slower than the one
-/// that is published.
-pub fn page(quick: bool) -> Result<()> {
+/// Builds `dist/`, installing any missing tools first.
+pub fn page(mode: Mode) -> Result<()> {
+    let files = assemble(mode, None)?;
+    write_dir(&files, &process::root().join("dist"))
+}
+
+/// Completes the site in Trunk's staging directory, which holds the compiled page.
+fn trunk_hook() -> Result<()> {
+    let staging =
+        std::env::var_os("TRUNK_STAGING_DIR").context("--trunk-hook is for Trunk to call")?;
+    let staging = PathBuf::from(staging);
+    let is_release = std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    let files = assemble(if is_release { Mode::Release } else { Mode::Quick }, Some(&staging))?;
+    write_dir(&files, &staging)
+}
+
+fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     tools::for_page()?;
-    let page = std::fs::read_to_string(process::root().join("index.html"))?;
-    let links = head::links(&page);
-    let binaries: Vec<_> =
-        links.iter().filter(|link| link.get("rel") == "rust").map(binary).collect();
-    let mut files = binaries::build(&binaries, quick)?;
-    let pack: Pack = if quick { |_, text| Ok(text) } else { editor::minify };
-    for (name, script) in files.iter_mut().filter(|(name, _)| name.ends_with(".js")) {
-        *script = pack("js", std::mem::take(script)).with_context(|| format!("in {name}"))?;
-    }
-    for link in links.iter().filter(|link| link.get("rel") != "rust") {
+    let root = process::root();
+    let page = std::fs::read_to_string(root.join("index.html"))?;
+    let mut files = binaries::build(mode, prebuilt)?;
+    for link in head::links(&page).iter().filter(|link| link.get("rel") != "rust") {
         let name = link.get("href");
-        files.insert(name.to_owned(), std::fs::read(process::root().join(name))?);
+        files.insert(name.to_owned(), std::fs::read(root.join(name))?);
     }
     files.insert("editor.js".to_owned(), editor::bundle()?);
     files.insert("figure.js".to_owned(), figures::frame()?);
-    for (name, ..) in ICONS {
-        files.insert(name.to_owned(), std::fs::read(process::root().join("web/icons").join(name))?);
+    for (name, ..) in site::ICONS {
+        files.insert(name.to_owned(), std::fs::read(root.join("web/icons").join(name))?);
     }
-    // What says the page in another language, and a catalogue for each.
-    read_into(&mut files, &process::root().join("web/texts"), TEXTS)?;
+    files.extend(translations()?);
     let late: Vec<_> = lessons::all().iter().copied().chain(assets::later()).collect();
-    let build_id = finish(&mut files, page, &texts(), &late, pack)?;
-    files.extend(figures::for_articles(quick)?);
-    let dist = process::root().join("dist");
-    write_out(&files, &dist)?;
-    println!("dist/ holds build {build_id}, {} files", files.len());
-    Ok(())
+    let pack: site::Pack = if mode == Mode::Quick { |_, text| Ok(text) } else { editor::minify };
+    let build_id = site::finish(&mut files, page, &startup_data(), &late, pack)?;
+    files.extend(figures::for_articles(mode)?);
+    println!("built {build_id}: {} files", files.len());
+    Ok(files)
 }
 
-/// What the model reads at its start.
-pub fn texts() -> String {
+/// Returns the data files and lesson metadata that the worker needs before it starts.
+fn startup_data() -> String {
     let cards = lessons::cards();
     format!("{}{} {}\n{cards}", assets::bundle(), lessons::CARDS, cards.len())
 }
 
-fn binary<'a>(link: &Link<'a>) -> Binary<'a> {
-    let level = format!("-O{}", link.get("data-wasm-opt"));
-    let options = link.get("data-wasm-opt-params").split_whitespace().map(str::to_owned);
-    Binary {
-        name: link.get("data-bin"),
-        profile: link.get("data-cargo-profile"),
-        wasm_opt: [level].into_iter().chain(options).collect(),
-    }
-}
-
-/// Turns what was built into what is published; returns the build id. `texts` is what the model reads at its start,
-/// `late` what it reads when somebody opens a lesson or types.
-fn finish(
-    files: &mut Files,
-    mut page: String,
-    texts: &str,
-    late: &[Late<'_>],
-    pack: Pack,
-) -> Result<String> {
-    let mut style = Vec::new();
-    for link in head::links(&page.clone()) {
-        let tag = match link.get("rel") {
-            "rust" => String::new(),
-            "css" => {
-                style.extend(files.remove(link.get("href")).context("a style is missing")?);
-                String::new()
-            }
-            rel => {
-                let name = rename(files, link.get("href"))?;
-                format!("<link rel=\"{rel}\" href=\"./{name}\">")
-            }
-        };
-        page = replace_once(&page, link.tag, &tag)?;
-    }
-    // One style and one script: a browser asks for few files at a time, and each answer is far away.
-    let style = add(files, "page.css", pack("css", style)?);
-    let start = start_script(files, texts, late, pack)?;
-    let install = install(files)?;
-    let model = files.keys().find(|name| name.starts_with("worker_bg-"));
-    let model = model.context("there is no model")?;
-    // The start script asks for the model; a browser that knows of it before need not wait for the script.
-    page = replace_once(
-        &page,
-        "</head>",
-        &format!(
-            "{install}<link rel=\"stylesheet\" href=\"./{style}\">\n\
-             <script type=\"module\" src=\"./{start}\"></script>\n\
-             <link rel=\"preload\" as=\"fetch\" crossorigin href=\"./{model}\">\n</head>"
-        ),
-    )?;
-    page = replace_once(
-        &page,
-        "<meta charset=\"utf-8\">",
-        &format!(
-            "<meta charset=\"utf-8\">\n\
-             <meta http-equiv=\"Content-Security-Policy\" content=\"{CONTENT_SECURITY_POLICY}\">"
-        ),
-    )?;
-    let build_id = hash_all(files, &page);
-    page = replace_once(
-        &page,
-        "name=\"orrery-build\" content=\"dev\"",
-        &format!("name=\"orrery-build\" content=\"{build_id}\""),
-    )?;
-    check_self_contained(files, &page)?;
-    let names = serde_json::to_string(&files.keys().collect::<Vec<_>>())?;
-    let service_worker = replace_once(SERVICE_WORKER, "\"BUILD_ID\"", &format!("\"{build_id}\""))?;
-    let service_worker = replace_once(&service_worker, "[\"FILES\"]", &names)?;
-    files.insert("sw.js".to_owned(), service_worker.into_bytes());
-    files.insert("index.html".to_owned(), page.into_bytes());
-    Ok(build_id)
-}
-
-/// Adds what a browser needs to install the page as a program; returns the tags that tell it so.
-fn install(files: &mut Files) -> Result<String> {
-    let mut icons = Vec::new();
-    for (name, sizes, purpose) in ICONS {
-        let src = rename(files, name)?;
-        icons.push(json!({"src": src, "sizes": sizes, "type": "image/png", "purpose": purpose}));
-    }
-    let touch = format!(
-        "<link rel=\"apple-touch-icon\" href=\"./{}\">\n",
-        icons[0]["src"].as_str().unwrap_or_default()
-    );
-    let manifest = json!({
-        "name": "Orrery: a Kubernetes you can take apart", "short_name": "Orrery",
-        "id": "./", "start_url": "./", "scope": "./", "display": "standalone", "icons": icons,
-    });
-    let manifest = add(files, "orrery.webmanifest", manifest.to_string().into_bytes());
-    Ok(format!("<link rel=\"manifest\" href=\"./{manifest}\">\n{touch}"))
-}
-
-/// Adds the script that starts the page and its worker, and returns its name.
-fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -> Result<String> {
-    let mut binary = |name: &str| -> Result<serde_json::Value> {
-        let script = rename(files, &format!("{name}.js"))?;
-        let wasm = rename(files, &format!("{name}_bg.wasm"))?;
-        // A quick build has it whole.
-        let rest = format!("{name}_rest.wasm");
-        let rest = files.contains_key(&rest).then(|| rename(files, &rest)).transpose()?;
-        Ok(json!({"script": script, "bytes": files[&wasm].len(), "wasm": wasm, "rest": rest}))
-    };
-    let (page, mut worker) = (binary("web")?, binary("worker")?);
-    let script = worker["script"].as_str().unwrap_or_default();
-    let start = replace_once(WORKER, "./worker.js", &format!("./{script}"))?;
-    worker["start"] = add(files, "worker-start.js", pack("js", start.into_bytes())?).into();
-    let texts = add(files, "texts.txt", texts.as_bytes().to_vec());
-    let editor = rename(files, "editor.js")?;
-    let figure = rename(files, "figure.js")?;
-    let update = add(files, "update.js", UPDATE.into());
-    let speak = rename(files, "texts/speak.js")?;
-    let catalogues: Vec<String> =
-        files.keys().filter(|name| name.starts_with(TEXTS)).cloned().collect();
-    let mut languages = BTreeMap::new();
-    for name in catalogues {
-        let language = name.trim_start_matches(TEXTS).trim_end_matches(".txt").to_owned();
-        languages.insert(language, rename(files, &name)?);
-    }
-    let late = add_late(files, late);
-    let names = json!({
-        "page": page, "worker": worker, "texts": texts, "late": late, "editor": editor, "figure": figure,
-        "update": update, "speak": speak, "languages": languages,
-    });
-    let script = replace_once(START, "\"FILES\"", &names.to_string())?;
-    Ok(add(files, "start.js", pack("js", script.into_bytes())?))
-}
-
-/// Adds texts under their own names, so that no script has to list them, in a folder with a hash; returns that.
-fn add_late(files: &mut Files, late: &[Late<'_>]) -> String {
-    let parts = late.iter().flat_map(|(name, text)| [name.as_bytes(), text.as_bytes()]);
-    let folder = format!("late-{}/", hash_of(parts));
-    let named =
-        late.iter().map(|(name, text)| (format!("{folder}{name}.yaml"), text.as_bytes().to_vec()));
-    files.extend(named);
-    folder
-}
-
-/// Gives a file a name with a hash, and returns that.
-fn rename(files: &mut Files, name: &str) -> Result<String> {
-    let content = files.remove(name).with_context(|| format!("there is no {name}"))?;
-    Ok(add(files, name.rsplit('/').next().unwrap_or(name), content))
-}
-
-/// Adds a file under a name with a hash, and returns that.
-fn add(files: &mut Files, name: &str, content: Vec<u8>) -> String {
-    let (stem, extension) = name.split_once('.').unwrap_or((name, "txt"));
-    let name = format!("{stem}-{}.{extension}", hash_of([&content[..]]));
-    files.insert(name.clone(), content);
-    name
-}
-
-/// Fails where the page has an inline script, or names another host.
-fn check_self_contained(files: &Files, page: &str) -> Result<()> {
-    for tag in page.split("<script").skip(1) {
-        let tag = tag.split('>').next().unwrap_or_default();
-        ensure!(tag.contains(" src=\""), "index.html holds an inline script: <script{tag}>");
-    }
-    for attribute in ["src=\"", "href=\""] {
-        for value in page.split(attribute).skip(1) {
-            let value = value.split('"').next().unwrap_or_default();
-            let foreign = value.starts_with('/') || value.contains("://");
-            ensure!(!foreign, "index.html refers to {value}; every address is relative");
+/// Returns one concatenated catalog per language, except English, which is compiled in.
+fn translations() -> Result<Files> {
+    let mut catalogs = Files::new();
+    for (path, content) in read_dir(&process::root().join("content/locales"))? {
+        if let Some((language, _)) = path.split_once('/').filter(|(language, _)| *language != "en")
+        {
+            let catalog = catalogs.entry(format!("{}{language}.ftl", site::LOCALES)).or_default();
+            catalog.extend(content);
+            catalog.push(b'\n');
         }
     }
-    for (name, content) in files.iter().filter(|(name, _)| name.ends_with(".css")) {
-        let style = String::from_utf8_lossy(content);
-        for value in style.split("url(").skip(1) {
-            let value = value.trim_start_matches(['"', '\'', ' ']);
-            let foreign = value.starts_with("http") || value.starts_with('/');
-            ensure!(!foreign, "{name} loads something from outside the folder");
-        }
-    }
-    Ok(())
+    Ok(catalogs)
 }
 
 fn replace_once(text: &str, from: &str, to: &str) -> Result<String> {
@@ -297,13 +117,8 @@ fn replace_once(text: &str, from: &str, to: &str) -> Result<String> {
     Ok(text.replacen(from, to, 1))
 }
 
-fn hash_all(files: &Files, page: &str) -> String {
-    let parts = files.iter().flat_map(|(name, content)| [name.as_bytes(), content.as_slice()]);
-    hash_of(parts.chain([page.as_bytes()]))
-}
-
-/// FNV-1a, 16 hexadecimal digits: names that differ where contents do, not a defence.
-fn hash_of<'a>(parts: impl IntoIterator<Item = &'a [u8]>) -> String {
+/// Returns a non-cryptographic hash of the concatenated parts, as 16 hexadecimal digits.
+fn content_hash<'a>(parts: impl IntoIterator<Item = &'a [u8]>) -> String {
     let mut hash = 0xcbf2_9ce4_8422_2325_u64;
     for byte in parts.into_iter().flatten() {
         hash = (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
@@ -311,155 +126,31 @@ fn hash_of<'a>(parts: impl IntoIterator<Item = &'a [u8]>) -> String {
     format!("{hash:016x}")
 }
 
-fn read_into(files: &mut Files, dir: &Path, prefix: &str) -> Result<()> {
-    for entry in std::fs::read_dir(dir)? {
+/// Reads every file below `dir`.
+pub fn read_dir(dir: &Path) -> Result<Files> {
+    let mut files = Files::new();
+    for entry in std::fs::read_dir(dir).with_context(|| format!("reading {}", dir.display()))? {
         let entry = entry?;
-        let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
+        let name = entry.file_name().to_string_lossy().into_owned();
         if entry.file_type()?.is_dir() {
-            read_into(files, &entry.path(), &format!("{name}/"))?;
+            let nested = read_dir(&entry.path())?.into_iter();
+            files.extend(nested.map(|(path, content)| (format!("{name}/{path}"), content)));
         } else {
             files.insert(name, std::fs::read(entry.path())?);
         }
     }
-    Ok(())
+    Ok(files)
 }
 
-fn write_out(files: &Files, dist: &Path) -> Result<()> {
-    if dist.exists() {
-        std::fs::remove_dir_all(dist)?;
+/// Replaces the contents of `dir` with `files`.
+fn write_dir(files: &Files, dir: &Path) -> Result<()> {
+    if dir.exists() {
+        std::fs::remove_dir_all(dir)?;
     }
     for (name, content) in files {
-        let path = dist.join(name);
-        std::fs::create_dir_all(path.parent().unwrap_or(dist))?;
+        let path = dir.join(name);
+        std::fs::create_dir_all(path.parent().unwrap_or(dir))?;
         std::fs::write(path, content)?;
     }
     Ok(())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const PAGE: &str = "<head>\n<meta charset=\"utf-8\">\n\
-        <meta name=\"orrery-build\" content=\"dev\">\n\
-        <link data-trunk rel=\"css\" href=\"web/page.css\">\n\
-        <link data-trunk rel=\"rust\" data-bin=\"web\">\n</head>";
-
-    const AS_IT_IS: Pack = |_, text| Ok(text);
-    const LESSONS: &[Late<'_>] = &[("quota", "kind: Lesson\n")];
-
-    fn built() -> Files {
-        let names = [
-            "editor.js",
-            "figure.js",
-            "icon-192.png",
-            "icon-512.png",
-            "icon-mask.png",
-            "texts/de.txt",
-            "texts/speak.js",
-            "web.js",
-            "web/page.css",
-            "web_bg.wasm",
-            "web_rest.wasm",
-            "worker.js",
-            "worker_bg.wasm",
-            "worker_rest.wasm",
-        ];
-        names.map(|name| (name.to_owned(), name.as_bytes().to_vec())).into()
-    }
-
-    fn text_of(files: &Files, start: &str) -> String {
-        let (_, content) = files.iter().find(|(name, _)| name.starts_with(start)).unwrap();
-        String::from_utf8(content.clone()).unwrap()
-    }
-
-    fn finished() -> Files {
-        let mut files = built();
-        finish(&mut files, PAGE.to_owned(), "texts", LESSONS, AS_IT_IS).unwrap();
-        files
-    }
-
-    fn refuses(page: &str, because: &str) {
-        let error =
-            finish(&mut built(), page.to_owned(), "", &[], AS_IT_IS).unwrap_err().to_string();
-        assert!(error.contains(because), "{error}");
-    }
-
-    #[test]
-    fn every_name_that_is_referred_to_exists() {
-        let files = finished();
-        for from in ["index.html", "worker-start-"] {
-            let text = text_of(&files, from);
-            let names: Vec<_> = text.split("\"./").skip(1).collect();
-            assert!(!names.is_empty(), "{text}");
-            for name in names {
-                let name = name.split('"').next().unwrap();
-                assert!(files.contains_key(name), "{name}");
-            }
-        }
-        let told = text_of(&files, "start-")
-            + &text_of(&files, "orrery-")
-            + &text_of(&files, "index.html").replace("\"./", "\"");
-        for name in
-            files.keys().filter(|name| !name.ends_with(".css")).take_while(|n| *n != "sw.js")
-        {
-            let own = ["index.html", "start-"].iter().any(|own| name.starts_with(own));
-            // Of a lesson the folder is known.
-            let known =
-                name.split_once('/').map_or(name.clone(), |(folder, _)| format!("{folder}/"));
-            assert!(own || told.contains(&format!("\"{known}\"")), "{name}");
-        }
-    }
-
-    #[test]
-    fn a_lesson_is_a_file_of_its_own() {
-        let lesson = text_of(&finished(), "late-");
-        assert_eq!(lesson, LESSONS[0].1);
-    }
-
-    #[test]
-    fn no_script_stays_inline() {
-        let page = text_of(&finished(), "index.html");
-        assert!(page.contains("script-src 'self' 'wasm-unsafe-eval';"), "{page}");
-        assert!(!page.contains("data-trunk"), "{page}");
-    }
-
-    #[test]
-    fn another_worker_gets_another_name() {
-        let before = finished();
-        let mut after = built();
-        after.insert("worker_bg.wasm".to_owned(), b"other".to_vec());
-        finish(&mut after, PAGE.to_owned(), "texts", LESSONS, AS_IT_IS).unwrap();
-        let new: Vec<_> = after.keys().filter(|name| !before.contains_key(*name)).collect();
-        let [start, worker] = new[..] else { panic!("{new:?}") };
-        assert!(start.starts_with("start-") && worker.starts_with("worker_bg-"));
-    }
-
-    #[test]
-    fn the_same_files_give_the_same_build() {
-        assert_eq!(finished(), finished());
-    }
-
-    #[test]
-    fn the_service_worker_keeps_every_other_file() {
-        let files = finished();
-        let service_worker = text_of(&files, "sw.js");
-        for name in files.keys().filter(|name| !["index.html", "sw.js"].contains(&name.as_str())) {
-            assert!(service_worker.contains(&format!("\"{name}\"")), "{name}");
-        }
-    }
-
-    #[test]
-    fn a_page_that_needs_another_host_is_refused() {
-        refuses(
-            &PAGE.replace("</head>", "<link href=\"https://a.example/x.css\"></head>"),
-            "a.example",
-        );
-        refuses(&PAGE.replace("</head>", "<link href=\"/x.css\"></head>"), "/x.css");
-    }
-
-    #[test]
-    fn an_inline_script_is_refused() {
-        refuses(&PAGE.replace("</head>", "<script>1</script></head>"), "inline script");
-    }
 }

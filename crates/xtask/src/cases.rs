@@ -36,11 +36,13 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
 
 /// The same, printing at most so many failed ones of each file.
 pub fn check(dir: &Path, show: &str) -> Result<()> {
+    let examples: Vec<_> =
+        PACKAGES.iter().map(|(_, example)| format!("--example={example}")).collect();
+    process::build_native(&examples.iter().map(String::as_str).collect::<Vec<_>>())?;
     let mut failed = Vec::new();
     for (package, example) in PACKAGES {
-        let mut cargo = process::cargo(["run", "--quiet", "--package", package]);
-        cargo.args(["--example", example, "--"]).arg(dir).args(["--show", show]);
-        if process::run(&mut cargo).is_err() {
+        let mut cases = process::command(&process::native_binary(&format!("examples/{example}")));
+        if process::run(cases.arg(dir).args(["--show", show])).is_err() {
             failed.push(*package);
         }
     }

@@ -5,6 +5,7 @@ mod build;
 mod cases;
 mod codegen;
 mod golden;
+mod lint;
 mod pages;
 mod play;
 mod process;
@@ -45,8 +46,8 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "test",
-        options: "[--only STEP,…] [--skip STEP,…] [--fail-fast]",
-        about: "what CI runs: fmt clippy tidy deny native cases clients wasm build size browser",
+        options: "[--quick] [--only STEP,…] [--skip STEP,…] [--fail-fast]",
+        about: "run what CI runs: fmt tidy lint deny clippy native cases clients wasm build size browser trunk",
         run: test::run,
     },
     Command {

@@ -39,6 +39,18 @@ pub fn cargo<S: AsRef<OsStr>>(args: impl IntoIterator<Item = S>) -> Command {
     command
 }
 
+/// Builds native targets such as `--bin=orrery`. Selecting the whole workspace gives dependencies
+/// the same features as the tests have, so nothing is compiled twice.
+pub fn build_native(targets: &[&str]) -> Result<()> {
+    // An example is always selected, because that also turns on the dev-dependencies' features.
+    run(cargo(["build", "--quiet", "--locked", "--workspace", "--example=cases"]).args(targets))
+}
+
+/// Returns the path of a binary that [`build_native`] built.
+pub fn native_binary(name: &str) -> PathBuf {
+    target_dir().join(format!("debug/{name}{}", std::env::consts::EXE_SUFFIX))
+}
+
 /// Runs to the end with our own output, and fails where the program does.
 pub fn run(command: &mut Command) -> Result<()> {
     let status = command.status().with_context(|| format!("starting {}", words(command)))?;
@@ -121,7 +133,8 @@ pub fn is_newer(file: &Path, than: &Path) -> bool {
 }
 
 fn search_path() -> OsString {
-    let own = [root().join("node_modules/.bin"), tools_dir().join("bin")];
+    let own =
+        [tools_dir().join("bin"), tools_dir().join("conda/bin"), root().join("node_modules/.bin")];
     let inherited = std::env::var_os("PATH").unwrap_or_default();
     let all = own.into_iter().chain(std::env::split_paths(&inherited));
     std::env::join_paths(all).unwrap_or(inherited)

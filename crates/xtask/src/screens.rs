@@ -6,7 +6,8 @@ use std::path::Path;
 use anyhow::{Result, bail, ensure};
 use lexopt::prelude::*;
 
-use crate::{bench, process, tools};
+use crate::server::Server;
+use crate::{process, tools};
 
 /// Writes a picture of each diagram in its situation, and of every screen in each palette and size.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
@@ -48,6 +49,7 @@ fn taken(script: &str, dir: &Path) -> Result<()> {
     tools::node_packages()?;
     let chromium = tools::chromium()?;
     let mut node = process::command("node");
+    let server = Server::for_tests(false)?;
     node.arg(script).arg(dir);
-    process::run(node.env("CHROME", chromium).env("ORRERY_URL", bench::serve_in_background(false)?))
+    process::run(node.env("CHROME", chromium).env("ORRERY_URL", &server.url))
 }

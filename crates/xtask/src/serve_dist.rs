@@ -26,8 +26,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     if !site.dir.join("index.html").is_file() {
         bail!("{} holds no index.html; `cargo xtask build` makes dist/", site.dir.display());
     }
-    let server = Server::bind(site, port)?;
-    println!("{}", server.address);
-    server.run();
-    Ok(())
+    let server = Server::start(&site, port)?;
+    println!("{}", server.url);
+    server.wait()
 }

@@ -1,87 +1,130 @@
-//! `cargo xtask test`: all that CI checks, as named steps.
+//! `cargo xtask test`: everything that CI checks, as named and timed steps.
 
-use std::path::PathBuf;
+mod node;
+mod rust;
+mod trunk;
+
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
 use lexopt::prelude::*;
 
-use crate::{bench, build, cases, process, size, tidy, tools};
+use crate::{build, lint, process, size, tidy, tools};
 
 struct Step {
     name: &'static str,
-    /// Returns the lines worth repeating at the end, besides the outcome.
-    run: fn() -> (Vec<String>, Result<()>),
+    /// Whether `--quick` includes it.
+    quick: bool,
+    run: fn(&mut Report) -> Result<()>,
 }
 
-/// Cheap checks first; `size` and `browser` look at what `build` leaves.
+/// Cheap checks come first. `size` and `browser` use the output of `build`.
 const STEPS: &[Step] = &[
-    Step { name: "fmt", run: || quiet(&["fmt", "--all", "--check"]) },
+    Step { name: "fmt", quick: true, run: |_| cargo(&["fmt", "--all", "--check"]) },
+    Step { name: "tidy", quick: true, run: |_| tidy::check() },
+    Step { name: "lint", quick: true, run: |_| lint::check() },
+    Step { name: "deny", quick: false, run: |_| deny() },
     Step {
         name: "clippy",
-        run: || quiet(&["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"]),
+        quick: true,
+        run: |_| cargo(&["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"]),
     },
-    Step { name: "tidy", run: || (Vec::new(), tidy::check()) },
-    Step { name: "deny", run: deny },
-    Step { name: "native", run: native },
-    Step { name: "cases", run: recorded_cases },
-    Step { name: "clients", run: clients },
-    Step { name: "wasm", run: wasm },
-    Step { name: "build", run: || (Vec::new(), build::page(false)) },
-    Step { name: "size", run: || (Vec::new(), size::check()) },
-    Step { name: "browser", run: browser },
+    Step { name: "native", quick: true, run: rust::native },
+    Step { name: "cases", quick: false, run: rust::recorded_cases },
+    Step { name: "clients", quick: false, run: node::clients },
+    Step { name: "wasm", quick: false, run: rust::wasm },
+    Step { name: "build", quick: false, run: |_| build::page(build::Mode::Release) },
+    Step { name: "size", quick: false, run: |_| size::check() },
+    Step { name: "browser", quick: false, run: node::browser },
+    Step { name: "trunk", quick: false, run: trunk::check },
 ];
+
+/// What a step adds to the summary.
+#[derive(Default)]
+struct Report {
+    /// Whether `--quick` was given.
+    quick: bool,
+    /// The test runners' own totals.
+    totals: Vec<String>,
+    /// What could not run, and why.
+    skipped: Vec<String>,
+}
+
+impl Report {
+    /// Runs a test runner and keeps the lines in which it gives totals or names a failure.
+    fn run(&mut self, command: &mut std::process::Command) -> Result<()> {
+        let (totals, result) = process::run_keeping(command, |line| {
+            let line = line.trim_start();
+            let cargo = line.starts_with("test result:") && !line.contains(" 0 passed; 0 failed");
+            let others = ["ℹ tests ", "ℹ pass ", "ℹ fail ", "ℹ skipped ", "Summary [", "FAIL "];
+            cargo || others.iter().any(|start| line.starts_with(start))
+        });
+        self.totals.extend(totals);
+        result
+    }
+}
 
 struct Outcome {
     step: &'static str,
-    took: Duration,
-    lines: Vec<String>,
+    elapsed: Duration,
+    report: Report,
     result: Result<()>,
 }
 
-/// Runs the chosen steps, every one even after a failure, and sums up.
+/// Runs the selected steps, continuing after a failure, and prints a summary.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
-    let (mut only, mut skip, mut fail_fast) = (Vec::new(), Vec::new(), false);
+    let (mut only, mut skip) = (Vec::new(), Vec::new());
+    let (mut fail_fast, mut quick) = (false, false);
     while let Some(arg) = args.next()? {
         match arg {
             Long("only") => only.extend(step_names(&args.value()?.string()?)?),
             Long("skip") => skip.extend(step_names(&args.value()?.string()?)?),
             Long("fail-fast") => fail_fast = true,
+            Long("quick") => quick = true,
             other => return Err(other.unexpected().into()),
         }
     }
+    let is_selected = |step: &&Step| match only.is_empty() {
+        true => step.quick || !quick,
+        false => only.contains(&step.name),
+    };
     let mut outcomes: Vec<Outcome> = Vec::new();
-    for Step { name, run } in STEPS {
-        if (!only.is_empty() && !only.contains(name)) || skip.contains(name) {
-            continue;
-        }
-        let failed = |step: &str| outcomes.iter().any(|o| o.step == step && o.result.is_err());
+    for step in STEPS.iter().filter(is_selected).filter(|step| !skip.contains(&step.name)) {
         if fail_fast && outcomes.iter().any(|outcome| outcome.result.is_err()) {
             break;
         }
-        if ["size", "browser"].contains(name) && failed("build") {
-            continue; // they would look at the page of an earlier build
-        }
-        println!("\n==> {name}");
-        let start = Instant::now();
-        let (lines, result) = run();
+        println!("\n==> {}", step.name);
+        let build_failed = outcomes.iter().any(|o| o.step == "build" && o.result.is_err());
+        let (start, mut report) = (Instant::now(), Report { quick, ..Report::default() });
+        let result = if build_failed {
+            report.skipped.push("the page did not build".to_owned());
+            Ok(())
+        } else {
+            (step.run)(&mut report)
+        };
         if let Err(error) = &result {
-            println!("{name}: {error:#}");
+            println!("{}: {error:#}", step.name);
         }
-        outcomes.push(Outcome { step: name, took: start.elapsed(), lines, result });
+        println!("<== {} took {:.1} s", step.name, start.elapsed().as_secs_f64());
+        outcomes.push(Outcome { step: step.name, elapsed: start.elapsed(), report, result });
     }
-    sum_up(&outcomes)
+    summarize(&outcomes)
 }
 
-fn sum_up(outcomes: &[Outcome]) -> Result<()> {
+fn summarize(outcomes: &[Outcome]) -> Result<()> {
     println!("\n==> summary");
-    for Outcome { step, took, lines, result } in outcomes {
-        for line in lines {
-            println!("{line}");
-        }
-        let word = if result.is_ok() { "ok" } else { "FAILED" };
-        println!("{step:<8} {word:<7} {:>7.1} s", took.as_secs_f64());
+    for Outcome { step, elapsed, report, result } in outcomes {
+        report.totals.iter().for_each(|line| println!("{line}"));
+        report.skipped.iter().for_each(|reason| println!("skipped: {reason}"));
+        let status = match result {
+            Err(_) => "FAILED",
+            Ok(()) if report.totals.is_empty() && !report.skipped.is_empty() => "skipped",
+            Ok(()) => "ok",
+        };
+        println!("{step:<8} {status:<7} {:>7.1} s", elapsed.as_secs_f64());
     }
+    let total: Duration = outcomes.iter().map(|outcome| outcome.elapsed).sum();
+    println!("{:<16} {:>7.1} s", "total", total.as_secs_f64());
     let failed: Vec<_> = outcomes.iter().filter(|o| o.result.is_err()).map(|o| o.step).collect();
     if !failed.is_empty() {
         bail!("failed: {}", failed.join(", "));
@@ -90,131 +133,20 @@ fn sum_up(outcomes: &[Outcome]) -> Result<()> {
 }
 
 fn step_names(list: &str) -> Result<Vec<&'static str>> {
-    let find = |name: &str| match STEPS.iter().find(|step| step.name == name) {
-        Some(step) => Ok(step.name),
-        None => bail!("no step `{name}`; there are {}", names()),
+    let names: Vec<_> = STEPS.iter().map(|step| step.name).collect();
+    let find = |name: &str| match names.iter().find(|known| **known == name) {
+        Some(known) => Ok(*known),
+        None => bail!("unknown step `{name}`; the steps are {}", names.join(", ")),
     };
     list.split(',').map(find).collect()
 }
 
-fn names() -> String {
-    STEPS.iter().map(|step| step.name).collect::<Vec<_>>().join(", ")
+fn cargo(args: &[&str]) -> Result<()> {
+    process::run(&mut process::cargo(args))
 }
 
-fn quiet(args: &[&str]) -> (Vec<String>, Result<()>) {
-    (Vec::new(), process::run(&mut process::cargo(args)))
-}
-
-/// Without advisories, which need a network and change by themselves.
-fn deny() -> (Vec<String>, Result<()>) {
-    let check = ["deny", "check", "--hide-inclusion-graph", "licenses", "bans", "sources"];
-    let run = || {
-        tools::cargo_deny()?;
-        process::run(&mut process::cargo(check))
-    };
-    (Vec::new(), run())
-}
-
-fn native() -> (Vec<String>, Result<()>) {
-    let all = ["--workspace", "--no-fail-fast"];
-    if process::find(&["cargo-nextest"]).is_none() {
-        return tests(process::cargo(["test"]).args(all));
-    }
-    let (mut lines, result) =
-        tests(process::cargo(["nextest", "run", "--no-tests=pass"]).args(all));
-    // nextest leaves out the examples in the documentation.
-    let (more, examples) = tests(process::cargo(["test", "--doc"]).args(all));
-    lines.extend(more);
-    (lines, result.and(examples))
-}
-
-/// Where the recorded answers of a real cluster are at hand; the repository does not hold them.
-fn recorded_cases() -> (Vec<String>, Result<()>) {
-    let dir = process::root().join(cases::DIR);
-    if !dir.is_dir() {
-        return (vec![format!("cases: {} is not there, none were run", cases::DIR)], Ok(()));
-    }
-    (Vec::new(), cases::check(&dir, "0"))
-}
-
-/// The integration test `wasm` of every crate that has one, in Node.
-fn wasm() -> (Vec<String>, Result<()>) {
-    let mut packages = Vec::new();
-    for dir in std::fs::read_dir(process::root().join("crates")).into_iter().flatten().flatten() {
-        if dir.path().join("tests/wasm.rs").is_file() {
-            packages.push(dir.file_name().to_string_lossy().into_owned());
-        }
-    }
-    packages.sort();
-    if let Err(error) = tools::for_wasm_tests() {
-        return (Vec::new(), Err(error));
-    }
-    if packages.is_empty() {
-        return (Vec::new(), Err(anyhow::anyhow!("no crate has a file tests/wasm.rs")));
-    }
-    let mut cargo = process::cargo(["test", "--target", tools::WASM_TARGET, "--test", "wasm"]);
-    cargo.arg("--no-fail-fast");
-    // For tests that ask for a browser with `run_in_browser`.
-    cargo.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", process::root().join("webdriver.json"));
-    if let Some(driver) = process::find(&["chromedriver"]) {
-        cargo.env("CHROMEDRIVER", driver);
-    }
-    for package in &packages {
-        cargo.args(["--package", package]);
-    }
-    tests(&mut cargo)
-}
-
-/// Clients in other languages, against `orrery serve`.
-fn clients() -> (Vec<String>, Result<()>) {
-    let prepare = || {
-        tools::node_packages()?;
-        process::run(&mut process::cargo(["build", "--package", "orrery"]))?;
-        node_tests("tests/clients")
-    };
-    let files = match prepare() {
-        Ok(files) => files,
-        Err(error) => return (Vec::new(), Err(error)),
-    };
-    let program = process::target_dir().join("debug/orrery");
-    let mut node = process::command("node");
-    node.args(["--test", "--test-reporter=spec"]).args(files);
-    tests(node.env("ORRERY", program))
-}
-
-fn browser() -> (Vec<String>, Result<()>) {
-    let prepare = || {
-        tools::node_packages()?;
-        Ok((tools::chromium()?, bench::serve_in_background(false)?, node_tests("tests/browser")?))
-    };
-    let (chromium, address, files) = match prepare() {
-        Ok(ready) => ready,
-        Err(error) => return (Vec::new(), Err(error)),
-    };
-    let mut node = process::command("node");
-    node.args(["--test", "--test-reporter=spec", "--test-concurrency=1"]).args(files);
-    tests(node.env("CHROME", chromium).env("ORRERY_URL", address))
-}
-
-/// Listed by us: Node 20 knows no patterns, and later ones take no folder.
-fn node_tests(folder: &str) -> Result<Vec<PathBuf>> {
-    let mut files = Vec::new();
-    for entry in std::fs::read_dir(process::root().join(folder))? {
-        let path = entry?.path();
-        if path.to_string_lossy().ends_with(".test.mjs") {
-            files.push(path);
-        }
-    }
-    files.sort();
-    Ok(files)
-}
-
-/// Runs a test runner, keeping the lines in which it counts.
-fn tests(command: &mut std::process::Command) -> (Vec<String>, Result<()>) {
-    process::run_keeping(command, |line| {
-        let line = line.trim_start();
-        let counted = line.starts_with("test result:") && !line.contains(" 0 passed; 0 failed");
-        let node = ["ℹ tests ", "ℹ pass ", "ℹ fail "].iter().any(|start| line.starts_with(start));
-        counted || node || line.starts_with("Summary [") || line.starts_with("FAIL ")
-    })
+/// Leaves out advisories, which need the network and change without a commit.
+fn deny() -> Result<()> {
+    tools::cargo_deny()?;
+    cargo(&["deny", "check", "--hide-inclusion-graph", "licenses", "bans", "sources"])
 }

@@ -6,6 +6,8 @@ mod sources;
 
 use anyhow::{Result, bail};
 
+pub use files::tracked as tracked_files;
+
 use crate::process;
 
 /// A broken rule: where, and what to do about it.

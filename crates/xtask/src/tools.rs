@@ -12,22 +12,42 @@ struct Tool {
     package: &'static str,
     binary: &'static str,
     version: &'static str,
+    /// Whether conda-forge has this version, which saves minutes of compiling.
+    on_conda_forge: bool,
     flags: &'static [&'static str],
 }
 
-/// Without `--locked`: the lock file of this release names a crate that was withdrawn. The version is that
-/// of the `wasm-bindgen` crate, exactly.
-const WASM_BINDGEN: Tool =
-    Tool { package: "wasm-bindgen-cli", binary: "wasm-bindgen", version: "0.2.130", flags: &[] };
+/// The version must equal that of the `wasm-bindgen` crate. Not `--locked`, because this release's
+/// lock file names a yanked crate.
+const WASM_BINDGEN: Tool = Tool {
+    package: "wasm-bindgen-cli",
+    binary: "wasm-bindgen",
+    version: "0.2.130",
+    on_conda_forge: false,
+    flags: &[],
+};
 
-const CARGO_DENY: Tool =
-    Tool { package: "cargo-deny", binary: "cargo-deny", version: "0.20.2", flags: &["--locked"] };
+const CARGO_DENY: Tool = Tool {
+    package: "cargo-deny",
+    binary: "cargo-deny",
+    version: "0.19.0",
+    on_conda_forge: true,
+    flags: &["--locked"],
+};
+
+const TRUNK: Tool = Tool {
+    package: "trunk",
+    binary: "trunk",
+    version: "0.21.14",
+    on_conda_forge: true,
+    flags: &["--locked"],
+};
 
 const NODE_MAJOR_MIN: u32 = 20;
 /// The target of the page and the worker.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// What a build of the page needs before it can begin. [`node_packages`] and [`bind`] come while it compiles.
+/// What a build of the page needs before it can begin. [`node_packages`] and [`wasm_split`] come while it compiles.
 pub fn for_page() -> Result<()> {
     wasm_target()?;
     node()
@@ -35,7 +55,7 @@ pub fn for_page() -> Result<()> {
 
 /// The crate `bind`, as a program. It has a folder of its own below `target/`: cargo builds one thing at a time in each,
 /// and this is built beside the page.
-pub fn bind() -> Result<PathBuf> {
+pub fn wasm_split() -> Result<PathBuf> {
     let folder = process::target_dir().join("wasm-split");
     let mut cargo = process::cargo(["build", "--quiet", "--locked", "--package", "wasm-split"]);
     process::run(cargo.arg("--target-dir").arg(&folder))?;
@@ -54,11 +74,39 @@ pub fn cargo_deny() -> Result<()> {
     install(&CARGO_DENY)
 }
 
+/// Installs Trunk and the wasm-bindgen CLI that it calls.
+pub fn for_trunk() -> Result<()> {
+    for_wasm_tests()?;
+    install(&TRUNK)
+}
+
+/// Installs a native `wasm-opt` if micromamba is available. Otherwise the build uses the JavaScript
+/// port from npm, which is several times slower.
+pub fn wasm_opt() -> Result<()> {
+    if !process::tools_dir().join("conda/bin/wasm-opt").is_file() {
+        install_from_conda_forge("binaryen=121");
+    }
+    node_packages()
+}
+
+/// Returns whether the package was installed. Callers have a slower fallback.
+fn install_from_conda_forge(package: &str) -> bool {
+    let Some(micromamba) = process::find(&["micromamba"]) else { return false };
+    let prefix = process::tools_dir().join("conda");
+    let verb = if prefix.join("conda-meta").is_dir() { "install" } else { "create" };
+    let mut install = process::command(&micromamba);
+    install.args([verb, "--yes", "--quiet", "--channel=conda-forge", package, "--prefix"]);
+    process::run(install.arg(prefix)).is_ok()
+}
+
 /// Installs a tool below `target/` unless the machine has just this version, which leaves alone whatever other
 /// version a developer uses elsewhere. Built with light optimization: it runs seconds, and compiles minutes.
 fn install(tool: &Tool) -> Result<()> {
-    let Tool { package, binary, version, flags } = *tool;
+    let Tool { package, binary, version, on_conda_forge, flags } = *tool;
     if version_of(process::command(binary).arg("--version")).as_deref() == Some(version) {
+        return Ok(());
+    }
+    if on_conda_forge && install_from_conda_forge(&format!("{package}={version}")) {
         return Ok(());
     }
     println!("installing {package} {version} (once; a few minutes)");

@@ -1,101 +1,128 @@
-//! The two wasm binaries and the scripts around them: compiled by cargo, bound by the crate `bind`.
+//! Compiles the page and the worker to wasm, generates their JavaScript bindings, and optimizes them.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use super::halves::{self, Whole};
-use super::{Files, order};
+use super::{Files, Mode, order, split};
 use crate::{process, tools};
 
-/// How a quick build differs from a debug build, which it shares its macros and build scripts with. Not optimised
-/// at all, the code would be so large that it takes longer to bind and to load than it saves.
-const QUICK_FLAGS: &str = "-Copt-level=1 -Clto=off -Cdebuginfo=0 -Cdebug-assertions=off";
-/// In a published build a function that needs much of the stack stays one, even if it has a single caller: most are not
-/// needed at once, and would else be a part of one that is.
-const PUBLISHED_FLAGS: &str = "-Cllvm-args=-inline-max-stacksize=128";
-const FLAGS: &str = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS";
+/// A quick build uses the `dev` profile, so that it shares macros and build scripts with native
+/// builds. Unoptimized wasm is so large that binding and loading it costs more than it saves.
+const QUICK_RUSTFLAGS: &str = "-Copt-level=1 -Cdebug-assertions=off";
 
-/// A binary that the page loads.
-pub struct Binary<'a> {
-    /// What cargo calls it.
-    pub name: &'a str,
-    /// The profile of the published build.
-    pub profile: &'a str,
-    /// What wasm-opt is told, for the published build.
-    pub wasm_opt: Vec<String>,
-}
+/// `--low-memory-unused` is safe because the stack ends at address 0 and would trap first. Functions
+/// with one caller aren't inlined, because small functions compress and split better.
+const WASM_OPT_FLAGS: &[&str] = &[
+    "-Oz",
+    "--enable-bulk-memory",
+    "--enable-reference-types",
+    "--enable-sign-ext",
+    "--enable-mutable-globals",
+    "--enable-nontrapping-float-to-int",
+    "--enable-multivalue",
+    "--low-memory-unused",
+    "--one-caller-inline-max-function-size=0",
+    "--reorder-functions",
+];
 
-/// `NAME.js` and `NAME_bg.wasm` for each, `NAME_rest.wasm` where that holds only a half, and the `snippets/` that they import.
-pub fn build(binaries: &[Binary], quick: bool) -> Result<Files> {
-    let profile = if quick { "dev" } else { binaries[0].profile };
-    let mut cargo = process::cargo(["build", "--locked", "--target", tools::WASM_TARGET]);
-    cargo.args(["--profile", profile, "--features", "worker/external-assets"]);
-    cargo.env(FLAGS, if quick { QUICK_FLAGS } else { PUBLISHED_FLAGS });
-    for binary in binaries {
-        cargo.args(["--package", binary.name]);
+/// Returns `web.js`, `web_bg.wasm`, `worker.js`, `worker_bg.wasm` and, for a release,
+/// `worker_rest.wasm`. `prebuilt` is a directory in which Trunk has already put the first two.
+pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
+    let names: &[&str] = if prebuilt.is_some() { &["worker"] } else { &["web", "worker"] };
+    println!("compiling for the browser: {}", names.join(", "));
+    let tool = compile(mode, names)?;
+
+    let profile_dir = if mode == Mode::Quick { "debug" } else { "page" };
+    let compiled = process::target_dir().join(tools::WASM_TARGET).join(profile_dir);
+    let bound = process::target_dir().join("bound").join(profile_dir);
+    let wasm = |name: &&str| compiled.join(format!("{name}.wasm"));
+    let is_stale =
+        |name: &&&str| !process::is_newer(&bound.join(format!("{name}.js")), &wasm(name));
+    let stale: Vec<_> = names.iter().filter(is_stale).map(wasm).collect();
+    if !stale.is_empty() {
+        process::run(process::command(&tool).arg("bindgen").arg(&bound).args(stale))?;
     }
-    println!("compiling the page and the cluster for the browser");
-    let bind = compile(&mut cargo)?;
 
-    let folder = if quick { "debug" } else { profile };
-    let compiled = process::target_dir().join(tools::WASM_TARGET).join(folder);
-    let bound = process::target_dir().join("bound").join(folder);
-    let file = |binary: &Binary| compiled.join(binary.name).with_extension("wasm");
-    let script = |binary: &Binary| bound.join(binary.name).with_extension("js");
-    let changed: Vec<_> =
-        binaries.iter().filter(|one| !process::is_newer(&script(one), &file(one))).collect();
-    if !changed.is_empty() {
-        let mut scripts = process::command(&bind);
-        process::run(scripts.arg("scripts").arg(&bound).args(changed.into_iter().map(file)))?;
-    }
     let mut files = Files::new();
-    super::read_into(&mut files, &bound, "")?;
-    if quick {
-        return Ok(files);
+    for (name, dir) in [("web", prebuilt.unwrap_or(&bound)), ("worker", &bound)] {
+        for file in [format!("{name}.js"), format!("{name}_bg.wasm")] {
+            let content =
+                std::fs::read(dir.join(&file)).with_context(|| format!("reading {file}"))?;
+            files.insert(file, content);
+        }
     }
-    let whole = at_once(binaries, |binary| {
-        let wasm = optimize(&bound.join(format!("{}_bg.wasm", binary.name)), &binary.wasm_opt)?;
-        Ok(Whole { name: binary.name, script: script(binary), wasm })
-    })?;
-    let halves =
-        binaries.iter().zip(halves::split(&whole, &bind)?).flat_map(|(binary, [first, rest])| {
-            [
-                (format!("{}_bg.wasm", binary.name), first),
-                (format!("{}_rest.wasm", binary.name), rest),
-            ]
-        });
-    let halves: Vec<_> = halves.collect();
-    files
-        .extend(at_once(&halves, |(name, half)| Ok((name.clone(), order::for_gzip(name, half)?)))?);
+    if mode == Mode::Release {
+        shrink(&mut files, &tool)?;
+    }
     Ok(files)
 }
 
-/// Compiles, and gets the tools for what comes behind that meanwhile; returns the one that binds.
-fn compile(cargo: &mut Command) -> Result<PathBuf> {
+/// Compiles the binaries while the tools for the later steps install. Returns `wasm-split`.
+fn compile(mode: Mode, names: &[&str]) -> Result<PathBuf> {
+    let mut cargo = process::cargo(["build", "--locked", "--target", tools::WASM_TARGET]);
+    match mode {
+        Mode::Quick => cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", QUICK_RUSTFLAGS),
+        Mode::Release => cargo.args(["--profile", "page"]),
+    };
+    // Both packages are always selected, so that their dependencies get the same features each time.
+    cargo.args(["--package=web", "--package=worker", "--features=worker/external-assets"]);
+    cargo.args(names.iter().map(|name| format!("--bin={name}")));
     std::thread::scope(|scope| {
-        let (bind, packages) = (scope.spawn(tools::bind), scope.spawn(tools::node_packages));
-        process::run(cargo)?;
-        packages.join().expect("installing packages panicked")?;
-        bind.join().expect("building a tool panicked")
+        let (tool, packages) = (scope.spawn(tools::wasm_split), scope.spawn(tools::node_packages));
+        process::run(&mut cargo)?;
+        packages.join().expect("installing npm packages panicked")?;
+        tool.join().expect("building wasm-split panicked")
     })
 }
 
-/// Does the same with each, with all at the same time.
-fn at_once<T: Sync, R: Send>(all: &[T], does: impl Fn(&T) -> Result<R> + Sync) -> Result<Vec<R>> {
-    std::thread::scope(|scope| {
-        let started: Vec<_> = all.iter().map(|one| scope.spawn(|| does(one))).collect();
-        let done = started.into_iter().map(|one| one.join().expect("a step of the build panicked"));
-        done.collect()
-    })
+/// Optimizes both binaries, splits the worker, and orders what loads first for compression.
+fn shrink(files: &mut Files, tool: &Path) -> Result<()> {
+    tools::wasm_opt()?;
+    let (page, worker) = std::thread::scope(|scope| {
+        let page = scope.spawn(|| {
+            cached("web", &[&files["web_bg.wasm"]], || {
+                order::for_gzip("web_bg.wasm", &optimize("web", &files["web_bg.wasm"])?)
+            })
+        });
+        let worker = &files["worker_bg.wasm"];
+        let worker = cached("worker", &[worker], || optimize("worker", worker));
+        (page.join().expect("optimizing the page panicked"), worker)
+    });
+    files.insert("web_bg.wasm".to_owned(), page?);
+    files.insert("worker_bg.wasm".to_owned(), worker?);
+    let split::Modules { first, rest } = split::worker(files, tool)?;
+    let first = cached("worker-first", &[&first], || order::for_gzip("worker_bg.wasm", &first))?;
+    files.insert("worker_bg.wasm".to_owned(), first);
+    files.insert("worker_rest.wasm".to_owned(), rest);
+    Ok(())
 }
 
-fn optimize(file: &Path, options: &[String]) -> Result<Vec<u8>> {
-    println!("optimizing {}", file.display());
-    let out = file.with_extension("optimized");
-    process::run(process::command("wasm-opt").arg(file).arg("-o").arg(&out).args(options))?;
-    let optimized = std::fs::read(&out).with_context(|| format!("reading {}", out.display()))?;
-    std::fs::remove_file(&out)?;
+/// Returns what `compute` returned last time for `name`, if the inputs and this code are unchanged.
+fn cached(
+    name: &str,
+    inputs: &[&[u8]],
+    compute: impl FnOnce() -> Result<Vec<u8>>,
+) -> Result<Vec<u8>> {
+    let code = [include_bytes!("binaries.rs").as_slice(), include_bytes!("order.rs")];
+    let hash = super::content_hash(inputs.iter().copied().chain(code));
+    let dir = process::target_dir().join("optimized").join(name);
+    if let Ok(output) = std::fs::read(dir.join(&hash)) {
+        return Ok(output);
+    }
+    let output = compute()?;
+    super::write_dir(&Files::from([(hash, output.clone())]), &dir)?;
+    Ok(output)
+}
+
+fn optimize(name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
+    println!("optimizing {name}");
+    let file = process::target_dir().join(format!("{name}-optimized.wasm"));
+    std::fs::write(&file, wasm)?;
+    process::run(
+        process::command("wasm-opt").arg(&file).arg("-o").arg(&file).args(WASM_OPT_FLAGS),
+    )?;
+    let optimized = std::fs::read(&file)?;
+    std::fs::remove_file(&file)?;
     Ok(optimized)
 }

@@ -6,7 +6,7 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use serde_json::json;
 
-use super::{Files, replace_once};
+use super::{Files, Mode, replace_once};
 use crate::process;
 
 /// The script of the frame, with its styles.
@@ -16,12 +16,12 @@ pub fn frame() -> Result<Vec<u8>> {
 }
 
 /// The folder. The pictures take a native build of the model: a quick build has those that were drawn last.
-pub fn for_articles(quick: bool) -> Result<Files> {
+pub fn for_articles(mode: Mode) -> Result<Files> {
     let stills = process::target_dir().join("stills");
-    if !quick {
+    if mode == Mode::Release {
         println!("drawing the still pictures of figures");
-        let cargo = ["run", "--quiet", "--locked", "--package", "session", "--example", "stills"];
-        process::run(process::cargo(cargo).arg("--").arg(&stills))?;
+        process::build_native(&["--example=stills"])?;
+        process::run(process::command(&process::native_binary("examples/stills")).arg(&stills))?;
     }
     let mut files = Files::new();
     let list = std::fs::read_to_string(stills.join("list.txt")).unwrap_or_default();

@@ -9,7 +9,7 @@ use anyhow::Result;
 
 use crate::{process, tools};
 
-const PACK: &str = "crates/xtask/src/build/single-file.js";
+const PACK: &str = "web/tools/single-file.js";
 
 /// Writes the page of a folder that [`page`](super::page) has made into one file. It works below any address as well, so
 /// that it can be part of a package; there it still fetches nothing.

@@ -1,14 +1,15 @@
-// node rehearse.js FOLDER PAGE.js WORKER.js
-// Lets the page and its worker live as they do before anybody touches them, and notes which functions are called: those
-// are what a visitor waits for. FOLDER has the marked binaries and the texts, and gets a list for each binary.
+// node rehearse.js FOLDER
+// Runs a first visit and writes the worker functions that it calls to FOLDER/called.txt. FOLDER holds the page, the
+// instrumented worker, their bindings and the data files.
 // The page is the real one, on a document that is never painted; only we move the clock, so the same binaries always
 // give the same lists.
 import { readFileSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Window } from "happy-dom";
 
-const [folder, ...scripts] = process.argv.slice(2);
+const [folder] = process.argv.slice(2);
+const scripts = ["web.js", "worker.js"].map((name) => join(folder, name));
 const [PAGE, WORKER] = [0, 1];
 const VISIT_MS = 30_000;
 const SIZE_MS = 8_000;
@@ -21,27 +22,8 @@ const PACES_MS = [0.01, 1, 8];
 const SIZES = [{ w: 900, h: 480 }, { w: 900, h: 240 }, { w: 390, h: 300 }];
 
 const texts = readFileSync(join(folder, "texts.txt"), "utf8");
-const file = (script, what) => join(folder, basename(script, ".js") + what);
-const modules = scripts.map((script) => new WebAssembly.Module(readFileSync(file(script, "-marked.wasm"))));
+const modules = ["web_bg.wasm", "instrumented.wasm"].map((name) => new WebAssembly.Module(readFileSync(join(folder, name))));
 const turn = globalThis.setImmediate;
-
-/** A frame as it may have been a moment earlier: its pods were not as far, and there was one more thing to count. */
-function earlier(message, before) {
-  const frame = structuredClone(message);
-  const items = frame.Frame.views.flatMap(({ ops }) => ops).map(({ Upsert }) => Upsert);
-  items.filter((item) => item?.kind === "Pod").forEach(before);
-  for (const { answer } of frame.Frame.views) answer?.counts.push({ mark: "Failed", number: 1, word: "lost a second" });
-  return frame;
-}
-
-/** Its pods wait for a node; or every other one is still being made, so that the page speaks of another one first. */
-const EARLIER = [
-  (pod) => (pod.parent = "lane/waiting"),
-  (pod, at) => at % 2 === 0 && (pod.state.mark = "Creating"),
-  (pod, at) => at % 2 === 1 && (pod.state.mark = "Creating"),
-];
-/** In so many frames of a visit. */
-const EARLIER_IN = 12;
 
 /** A visit on a machine of this pace; returns what both binaries export. */
 async function visit(pace) {
@@ -107,8 +89,6 @@ async function visit(pace) {
     },
     MessageChannel,
     postMessage(data) {
-      const before = data.Frame?.seq <= EARLIER_IN ? EARLIER.slice(data.Frame.seq === 1 ? 0 : 1) : [];
-      before.forEach((how) => send(() => model, earlier(data, how)));
       send(() => model, data, expects && data.Loaded ? LOAD_MS : 0);
     },
     texts,
@@ -138,11 +118,10 @@ async function visit(pace) {
   return exports;
 }
 
-const called = scripts.map(() => new Set());
+const called = new Set();
 for (const pace of PACES_MS) {
-  for (const [at, marks] of (await visit(pace)).entries()) {
-    const names = Object.keys(marks).filter((name) => name.startsWith("called ") && marks[name].value === 1);
-    names.forEach((name) => called[at].add(name.slice("called ".length)));
-  }
+  const marks = (await visit(pace))[WORKER];
+  const names = Object.keys(marks).filter((name) => name.startsWith("called ") && marks[name].value === 1);
+  names.forEach((name) => called.add(name.slice("called ".length)));
 }
-scripts.forEach((script, at) => writeFileSync(file(script, "-called.txt"), [...called[at]].join("\n")));
+writeFileSync(join(folder, "called.txt"), [...called].join("\n"));

@@ -33,7 +33,7 @@ function bundle(name, format) {
 /** A text that cannot end the element it stands in. */
 const inline = (value) => JSON.stringify(value).replaceAll("<", "\\u003c");
 const held = (name, content) => `<script type="text/plain" data-name="${name}">${content}</script>\n`;
-const packed = names.filter((name) => name.endsWith(".wasm") || name.startsWith("texts-"));
+const packed = names.filter((name) => name.endsWith(".wasm") || name.endsWith(".ftl") || name.startsWith("texts-"));
 const late = names.find((name) => name.startsWith("late-"));
 const texts = readdirSync(join(dist, late)).map((name) => [name, text(join(late, name))]);
 const scripts = [find("web", ".js"), find("editor", ".js")].map((name) => {
@@ -46,7 +46,7 @@ const inside = [
   ...packed.map((name) => held(name, gzipSync(read(name), { level: 9 }).toString("base64"))),
   held("late", inline(Object.fromEntries(texts))),
   held("worker", inline(bundle(find("worker-start", ".js"), "iife"))),
-  `<script>${readFileSync(fileURLToPath(new URL("inside.js", import.meta.url)))}</script>\n`,
+  `<script>${readFileSync(fileURLToPath(new URL("../loader/inside.js", import.meta.url)))}</script>\n`,
   `<script type="importmap">${inline({ imports: Object.fromEntries(scripts) })}</script>\n`,
   `<script type="module">${start}</script>\n`,
 ];

@@ -479,7 +479,7 @@ mod tests {
 
     #[test]
     fn a_marked_binary_is_valid_and_has_a_mark_for_each_function() {
-        let marked = crate::marked::marked(&program()).unwrap();
+        let marked = crate::instrument::instrument(&program()).unwrap();
         Validator::new().validate_all(&marked).unwrap();
         assert_eq!(Binary::read(&marked).unwrap().globals.len(), 1 + 4);
     }

@@ -11,7 +11,7 @@ use wasmparser::{ExportSectionReader, FunctionBody, GlobalSectionReader};
 use crate::binary::{Binary, Outcome, encoded};
 
 /// The binary with an exported global for each function, `called NUMBER`, which is 1 once it was called.
-pub fn marked(wasm: &[u8]) -> Result<Vec<u8>> {
+pub fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
     let binary = Binary::read(wasm)?;
     encoded(&mut Marked { binary: &binary, done: 0 }, wasm)
 }

@@ -1,0 +1,341 @@
+//! Assembles the built files into a static site.
+//!
+//! - Every script is a file, so the Content-Security-Policy needs no exception for inline scripts.
+//! - Every name except `index.html` and `sw.js` has a content hash, so a page never meets an old worker.
+//! - A service worker caches every file, so a reload works offline.
+//! - Every URL is relative, so the site works under any path.
+
+use std::collections::BTreeMap;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::json;
+
+use super::{CONTENT_SECURITY_POLICY, Files, content_hash, head, replace_once};
+
+const START: &str = include_str!("../../../../web/loader/start.js");
+const WORKER: &str = include_str!("../../../../web/loader/worker.js");
+const UPDATE: &str = include_str!("../../../../web/loader/update.js");
+const SERVICE_WORKER: &str = include_str!("../../../../web/loader/service-worker.js");
+
+/// The icons of the installed page, in `web/icons`: with their sizes, and what they are for.
+pub const ICONS: [(&str, &str, &str); 3] = [
+    ("icon-192.png", "192x192", "any"),
+    ("icon-512.png", "512x512", "any"),
+    ("icon-mask.png", "512x512", "maskable"),
+];
+/// The prefix of each language's Fluent catalog among the input files.
+pub const LOCALES: &str = "locales/";
+
+/// Appended to the worker's bindings. `worker.js` instantiates the module itself, because a split
+/// binary has imports that wasm-bindgen doesn't know.
+const WORKER_EXPORTS: &str =
+    "export { __wbg_get_imports as imports, __wbg_finalize_init as start };\n";
+
+/// The name of a text that is read late, as lessons are, and the text.
+pub type Late<'a> = (&'a str, &'a str);
+
+/// Makes a text smaller that a browser reads, by what it is: `js` or `css`.
+pub type Pack = fn(&str, Vec<u8>) -> Result<Vec<u8>>;
+
+/// Turns what was built into what is published; returns the build id. `texts` is what the model reads at its start,
+/// `late` what it reads when somebody opens a lesson or types.
+pub fn finish(
+    files: &mut Files,
+    mut page: String,
+    texts: &str,
+    late: &[Late<'_>],
+    pack: Pack,
+) -> Result<String> {
+    let mut style = Vec::new();
+    for link in head::links(&page.clone()) {
+        let tag = match link.get("rel") {
+            "rust" => String::new(),
+            "css" => {
+                style.extend(files.remove(link.get("href")).context("a style is missing")?);
+                String::new()
+            }
+            rel => {
+                let name = rename(files, link.get("href"))?;
+                format!("<link rel=\"{rel}\" href=\"./{name}\">")
+            }
+        };
+        page = replace_once(&page, link.tag, &tag)?;
+    }
+    // One style and one script: a browser asks for few files at a time, and each answer is far away.
+    let style = add(files, "page.css", pack("css", style)?);
+    let start = start_script(files, texts, late, pack)?;
+    let install = install(files)?;
+    let model = files.keys().find(|name| name.starts_with("worker_bg-"));
+    let model = model.context("there is no model")?;
+    // The start script asks for the model; a browser that knows of it before need not wait for the script.
+    page = replace_once(
+        &page,
+        "</head>",
+        &format!(
+            "{install}<link rel=\"stylesheet\" href=\"./{style}\">\n\
+             <script type=\"module\" src=\"./{start}\"></script>\n\
+             <link rel=\"preload\" as=\"fetch\" crossorigin href=\"./{model}\">\n</head>"
+        ),
+    )?;
+    page = replace_once(
+        &page,
+        "<meta charset=\"utf-8\">",
+        &format!(
+            "<meta charset=\"utf-8\">\n\
+             <meta http-equiv=\"Content-Security-Policy\" content=\"{CONTENT_SECURITY_POLICY}\">"
+        ),
+    )?;
+    let build_id = hash_all(files, &page);
+    page = replace_once(
+        &page,
+        "name=\"orrery-build\" content=\"dev\"",
+        &format!("name=\"orrery-build\" content=\"{build_id}\""),
+    )?;
+    check_self_contained(files, &page)?;
+    let names = serde_json::to_string(&files.keys().collect::<Vec<_>>())?;
+    let service_worker = replace_once(SERVICE_WORKER, "\"BUILD_ID\"", &format!("\"{build_id}\""))?;
+    let service_worker = replace_once(&service_worker, "[\"FILES\"]", &names)?;
+    files.insert("sw.js".to_owned(), service_worker.into_bytes());
+    files.insert("index.html".to_owned(), page.into_bytes());
+    Ok(build_id)
+}
+
+/// Adds what a browser needs to install the page as a program; returns the tags that tell it so.
+fn install(files: &mut Files) -> Result<String> {
+    let mut icons = Vec::new();
+    for (name, sizes, purpose) in ICONS {
+        let src = rename(files, name)?;
+        icons.push(json!({"src": src, "sizes": sizes, "type": "image/png", "purpose": purpose}));
+    }
+    let touch = format!(
+        "<link rel=\"apple-touch-icon\" href=\"./{}\">\n",
+        icons[0]["src"].as_str().unwrap_or_default()
+    );
+    let manifest = json!({
+        "name": "Orrery: a Kubernetes simulator", "short_name": "Orrery",
+        "id": "./", "start_url": "./", "scope": "./", "display": "standalone", "icons": icons,
+    });
+    let manifest = add(files, "orrery.webmanifest", manifest.to_string().into_bytes());
+    Ok(format!("<link rel=\"manifest\" href=\"./{manifest}\">\n{touch}"))
+}
+
+/// Adds the script that starts the page and its worker, and returns its name.
+fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -> Result<String> {
+    for (name, script) in
+        files.iter_mut().filter(|(name, _)| ["web.js", "worker.js"].contains(&name.as_str()))
+    {
+        if name == "worker.js" {
+            script.extend(WORKER_EXPORTS.bytes());
+        }
+        *script = pack("js", std::mem::take(script)).with_context(|| format!("in {name}"))?;
+    }
+    let mut binary = |name: &str| -> Result<serde_json::Value> {
+        let script = rename(files, &format!("{name}.js"))?;
+        let wasm = rename(files, &format!("{name}_bg.wasm"))?;
+        // A quick build has it whole.
+        let rest = format!("{name}_rest.wasm");
+        let rest = files.contains_key(&rest).then(|| rename(files, &rest)).transpose()?;
+        Ok(json!({"script": script, "bytes": files[&wasm].len(), "wasm": wasm, "rest": rest}))
+    };
+    let (page, mut worker) = (binary("web")?, binary("worker")?);
+    let script = worker["script"].as_str().unwrap_or_default();
+    let start = replace_once(WORKER, "./worker.js", &format!("./{script}"))?;
+    worker["start"] = add(files, "worker-start.js", pack("js", start.into_bytes())?).into();
+    let texts = add(files, "texts.txt", texts.as_bytes().to_vec());
+    let editor = rename(files, "editor.js")?;
+    let figure = rename(files, "figure.js")?;
+    let update = add(files, "update.js", UPDATE.into());
+    let catalogs: Vec<String> =
+        files.keys().filter(|name| name.starts_with(LOCALES)).cloned().collect();
+    let mut languages = BTreeMap::new();
+    for name in catalogs {
+        let language = name.trim_start_matches(LOCALES).trim_end_matches(".ftl").to_owned();
+        languages.insert(language, rename(files, &name)?);
+    }
+    let late = add_late(files, late);
+    let names = json!({
+        "page": page, "worker": worker, "texts": texts, "late": late, "editor": editor, "figure": figure,
+        "update": update, "languages": languages,
+    });
+    let script = replace_once(START, "\"FILES\"", &names.to_string())?;
+    Ok(add(files, "start.js", pack("js", script.into_bytes())?))
+}
+
+/// Adds texts under their own names, so that no script has to list them, in a folder with a hash; returns that.
+fn add_late(files: &mut Files, late: &[Late<'_>]) -> String {
+    let parts = late.iter().flat_map(|(name, text)| [name.as_bytes(), text.as_bytes()]);
+    let folder = format!("late-{}/", content_hash(parts));
+    let named =
+        late.iter().map(|(name, text)| (format!("{folder}{name}.yaml"), text.as_bytes().to_vec()));
+    files.extend(named);
+    folder
+}
+
+/// Gives a file a name with a hash, and returns that.
+fn rename(files: &mut Files, name: &str) -> Result<String> {
+    let content = files.remove(name).with_context(|| format!("there is no {name}"))?;
+    Ok(add(files, name.rsplit('/').next().unwrap_or(name), content))
+}
+
+/// Adds a file under a name with a hash, and returns that.
+fn add(files: &mut Files, name: &str, content: Vec<u8>) -> String {
+    let (stem, extension) = name.split_once('.').unwrap_or((name, "txt"));
+    let name = format!("{stem}-{}.{extension}", content_hash([&content[..]]));
+    files.insert(name.clone(), content);
+    name
+}
+
+/// Fails where the page has an inline script, or names another host.
+fn check_self_contained(files: &Files, page: &str) -> Result<()> {
+    for tag in page.split("<script").skip(1) {
+        let tag = tag.split('>').next().unwrap_or_default();
+        ensure!(tag.contains(" src=\""), "index.html holds an inline script: <script{tag}>");
+    }
+    for attribute in ["src=\"", "href=\""] {
+        for value in page.split(attribute).skip(1) {
+            let value = value.split('"').next().unwrap_or_default();
+            let foreign = value.starts_with('/') || value.contains("://");
+            ensure!(!foreign, "index.html refers to {value}; every address is relative");
+        }
+    }
+    for (name, content) in files.iter().filter(|(name, _)| name.ends_with(".css")) {
+        let style = String::from_utf8_lossy(content);
+        for value in style.split("url(").skip(1) {
+            let value = value.trim_start_matches(['"', '\'', ' ']);
+            let foreign = value.starts_with("http") || value.starts_with('/');
+            ensure!(!foreign, "{name} loads something from outside the folder");
+        }
+    }
+    Ok(())
+}
+
+fn hash_all(files: &Files, page: &str) -> String {
+    let parts = files.iter().flat_map(|(name, content)| [name.as_bytes(), content.as_slice()]);
+    content_hash(parts.chain([page.as_bytes()]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PAGE: &str = "<head>\n<meta charset=\"utf-8\">\n\
+        <meta name=\"orrery-build\" content=\"dev\">\n\
+        <link data-trunk rel=\"css\" href=\"web/page.css\">\n\
+        <link data-trunk rel=\"rust\" data-bin=\"web\">\n</head>";
+
+    const AS_IT_IS: Pack = |_, text| Ok(text);
+    const LESSONS: &[Late<'_>] = &[("quota", "kind: Lesson\n")];
+
+    fn built() -> Files {
+        let names = [
+            "editor.js",
+            "figure.js",
+            "icon-192.png",
+            "icon-512.png",
+            "icon-mask.png",
+            "locales/de.ftl",
+            "web.js",
+            "web/page.css",
+            "web_bg.wasm",
+            "worker.js",
+            "worker_bg.wasm",
+            "worker_rest.wasm",
+        ];
+        names.map(|name| (name.to_owned(), name.as_bytes().to_vec())).into()
+    }
+
+    fn text_of(files: &Files, start: &str) -> String {
+        let (_, content) = files.iter().find(|(name, _)| name.starts_with(start)).unwrap();
+        String::from_utf8(content.clone()).unwrap()
+    }
+
+    fn finished() -> Files {
+        let mut files = built();
+        finish(&mut files, PAGE.to_owned(), "texts", LESSONS, AS_IT_IS).unwrap();
+        files
+    }
+
+    fn refuses(page: &str, because: &str) {
+        let error =
+            finish(&mut built(), page.to_owned(), "", &[], AS_IT_IS).unwrap_err().to_string();
+        assert!(error.contains(because), "{error}");
+    }
+
+    #[test]
+    fn every_name_that_is_referred_to_exists() {
+        let files = finished();
+        for from in ["index.html", "worker-start-"] {
+            let text = text_of(&files, from);
+            let names: Vec<_> = text.split("\"./").skip(1).collect();
+            assert!(!names.is_empty(), "{text}");
+            for name in names {
+                let name = name.split('"').next().unwrap();
+                assert!(files.contains_key(name), "{name}");
+            }
+        }
+        let told = text_of(&files, "start-")
+            + &text_of(&files, "orrery-")
+            + &text_of(&files, "index.html").replace("\"./", "\"");
+        for name in
+            files.keys().filter(|name| !name.ends_with(".css")).take_while(|n| *n != "sw.js")
+        {
+            let own = ["index.html", "start-"].iter().any(|own| name.starts_with(own));
+            // Of a lesson the folder is known.
+            let known =
+                name.split_once('/').map_or(name.clone(), |(folder, _)| format!("{folder}/"));
+            assert!(own || told.contains(&format!("\"{known}\"")), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_lesson_is_a_file_of_its_own() {
+        let lesson = text_of(&finished(), "late-");
+        assert_eq!(lesson, LESSONS[0].1);
+    }
+
+    #[test]
+    fn no_script_stays_inline() {
+        let page = text_of(&finished(), "index.html");
+        assert!(page.contains("script-src 'self' 'wasm-unsafe-eval';"), "{page}");
+        assert!(!page.contains("data-trunk"), "{page}");
+    }
+
+    #[test]
+    fn another_worker_gets_another_name() {
+        let before = finished();
+        let mut after = built();
+        after.insert("worker_bg.wasm".to_owned(), b"other".to_vec());
+        finish(&mut after, PAGE.to_owned(), "texts", LESSONS, AS_IT_IS).unwrap();
+        let new: Vec<_> = after.keys().filter(|name| !before.contains_key(*name)).collect();
+        let [start, worker] = new[..] else { panic!("{new:?}") };
+        assert!(start.starts_with("start-") && worker.starts_with("worker_bg-"));
+    }
+
+    #[test]
+    fn the_same_files_give_the_same_build() {
+        assert_eq!(finished(), finished());
+    }
+
+    #[test]
+    fn the_service_worker_keeps_every_other_file() {
+        let files = finished();
+        let service_worker = text_of(&files, "sw.js");
+        for name in files.keys().filter(|name| !["index.html", "sw.js"].contains(&name.as_str())) {
+            assert!(service_worker.contains(&format!("\"{name}\"")), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_page_that_needs_another_host_is_refused() {
+        refuses(
+            &PAGE.replace("</head>", "<link href=\"https://a.example/x.css\"></head>"),
+            "a.example",
+        );
+        refuses(&PAGE.replace("</head>", "<link href=\"/x.css\"></head>"), "/x.css");
+    }
+
+    #[test]
+    fn an_inline_script_is_refused() {
+        refuses(&PAGE.replace("</head>", "<script>1</script></head>"), "inline script");
+    }
+}

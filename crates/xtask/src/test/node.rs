@@ -1,0 +1,43 @@
+//! The test steps that use Node's test runner.
+
+use std::process::Command;
+
+use anyhow::Result;
+
+use super::Report;
+use crate::server::Server;
+use crate::{process, tools};
+
+/// Tests JavaScript clients against `orrery serve`, and the build's own Node scripts.
+pub fn clients(report: &mut Report) -> Result<()> {
+    process::build_native(&["--bin=orrery"])?;
+    let mut node = test_runner(&["tests/clients", "tests/tools"])?;
+    report.run(node.env("ORRERY", process::native_binary("orrery")))
+}
+
+/// Tests the page in `dist/` in Chromium, one test file per core.
+pub fn browser(report: &mut Report) -> Result<()> {
+    process::build_native(&["--bin=orrery"])?;
+    let server = Server::for_tests(false)?;
+    let mut node = test_runner(&["tests/browser"])?;
+    node.env("ORRERY", process::native_binary("orrery"));
+    report.run(node.env("CHROME", tools::chromium()?).env("ORRERY_URL", &server.url))
+}
+
+/// Lists the files itself, because Node 20 takes no globs and later versions take no directories.
+pub fn test_runner(dirs: &[&str]) -> Result<Command> {
+    tools::node_packages()?;
+    let mut files = Vec::new();
+    for dir in dirs {
+        for entry in std::fs::read_dir(process::root().join(dir))? {
+            files.push(entry?.path());
+        }
+    }
+    files.retain(|path| path.to_string_lossy().ends_with(".test.mjs"));
+    files.sort();
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    let mut node = process::command("node");
+    node.args(["--test", "--test-reporter=spec", &format!("--test-concurrency={cores}")])
+        .args(files);
+    Ok(node)
+}

@@ -1,0 +1,14 @@
+//! The test step that checks `trunk build --release` and `trunk serve`.
+
+use anyhow::Result;
+
+use super::{Report, node};
+use crate::{process, tools};
+
+/// Installs Trunk and runs `tests/trunk`, which builds the page with it and uses it in Chromium.
+pub fn check(report: &mut Report) -> Result<()> {
+    tools::for_trunk()?;
+    let mut node = node::test_runner(&["tests/trunk"])?;
+    node.env("TRUNK_OUTPUT", process::target_dir().join("trunk"));
+    report.run(node.env("CHROME", tools::chromium()?))
+}

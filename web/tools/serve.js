@@ -1,0 +1,60 @@
+// @ts-check
+// The development and test server: serves a built page on loopback with sirv.
+//
+// node serve.js DIR [--port N] [--prefix /PATH] [--csp POLICY] [--compressed DIR]
+//
+// Prints the page's URL, then runs until its standard input closes, so it never outlives its parent.
+import { createServer } from "node:http";
+import { parseArgs } from "node:util";
+import sirv from "sirv";
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    port: { type: "string", default: "0" },
+    prefix: { type: "string", default: "" },
+    csp: { type: "string" },
+    compressed: { type: "string" },
+  },
+});
+const { prefix = "", csp, compressed } = values;
+const CONTENT_HASH = /[-_][0-9a-f]{16}[._][^/]*$/;
+
+/**
+ * @param {import("node:http").ServerResponse} response
+ * @param {string} path The request path, without the prefix.
+ */
+function addHeaders(response, path) {
+  response.setHeader("Cache-Control", CONTENT_HASH.test(path) ? "max-age=31536000, immutable" : "no-cache");
+  response.setHeader("X-Content-Type-Options", "nosniff");
+  response.setHeader("Referrer-Policy", "no-referrer");
+  // Articles on other sites import the embed element from here.
+  if (path.startsWith("/embed/")) response.setHeader("Access-Control-Allow-Origin", "*");
+  if (csp) response.setHeader("Content-Security-Policy", csp);
+}
+
+// `dev` makes sirv look files up on every request, so a rebuild needs no restart.
+const options = { dev: true, setHeaders: addHeaders };
+const plain = sirv(positionals[0], options);
+const precompressed = compressed && sirv(compressed, { ...options, brotli: true, gzip: true });
+
+const server = createServer((request, response) => {
+  const { method, url = "" } = request;
+  const [path] = url.split("?");
+  if (method !== "GET" && method !== "HEAD") return response.writeHead(405).end();
+  if (path === prefix) return response.writeHead(308, { Location: `${prefix}/` }).end();
+  if (!path.startsWith(`${prefix}/`) || /\/(\.|%2e)/i.test(path)) return response.writeHead(404).end();
+  request.url = url.slice(prefix.length);
+  if (precompressed) precompressed(request, response, () => plain(request, response));
+  else plain(request, response);
+});
+
+server.on("error", ({ message }) => {
+  console.error(message);
+  process.exit(1);
+});
+server.listen(Number(values.port), "127.0.0.1", () => {
+  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+  console.log(`http://127.0.0.1:${port}${prefix}/`);
+});
+process.stdin.on("end", () => process.exit()).resume();
