@@ -1,11 +1,11 @@
-//! The benchmarks that the native host and the browser share: fill a cluster, and let its pods be asked.
+//! Benchmarks shared by the native binary and the browser: Pod scale-up and request throughput.
 
 use base::{Duration, Str};
 use network::{Call, HttpRequest, Payload, To};
 
 use crate::{Cluster, Config, Tally};
 
-/// A cluster and the pods to be brought to Running on it.
+/// The scale benchmark: a cluster and the number of Pods to start on it.
 #[derive(Clone)]
 pub struct Scale {
     /// The cluster.
@@ -13,11 +13,11 @@ pub struct Scale {
     pods: usize,
 }
 
-/// Replicas of one Deployment of the benchmark, at most.
+/// The maximum number of replicas per Deployment.
 const REPLICAS_MAX: usize = 500;
 
 impl Scale {
-    /// A cluster of `nodes` Ready nodes with nothing on it, able to hold `pods` pods.
+    /// Creates an empty cluster of `nodes` nodes with capacity for `pods` Pods.
     pub fn new(nodes: usize, pods: usize, seed: u64) -> Scale {
         let per_node = pods.div_ceil(nodes.max(1));
         let config = Config {
@@ -43,18 +43,19 @@ impl Scale {
         }
     }
 
-    /// How many pods are Running.
+    /// Returns the number of Running Pods.
     pub fn running(&self) -> usize {
         self.cluster.pods_running()
     }
 
-    /// How many there should be.
+    /// Returns the target number of Pods.
     pub fn wanted(&self) -> usize {
         self.pods
     }
 }
 
-/// Applies and runs until all pods are Running; the virtual time it took, or what is missing.
+/// Applies the Deployments and runs until all Pods are Running. Returns the virtual time taken, or
+/// an error after one hour.
 pub fn fill(bench: &mut Scale) -> Result<Duration, String> {
     let start = bench.cluster.now();
     bench.apply();
@@ -81,7 +82,8 @@ fn deployment(number: usize, replicas: usize) -> Str {
     .into()
 }
 
-/// A Service with pods behind it, a pod that asks, and a policy that looks at both ends.
+/// The traffic benchmark: a Service with its Pods, a client Pod, and a NetworkPolicy with ingress
+/// and egress rules.
 #[derive(Clone)]
 pub struct Traffic {
     /// The cluster.
@@ -89,12 +91,12 @@ pub struct Traffic {
     call: Call,
 }
 
-/// Requests of one batch.
+/// The number of requests per batch.
 const BATCH: u32 = 20_000;
-/// The virtual time that passes for each request: the servers keep up with that.
+/// The virtual time per request, chosen so that the servers keep up.
 const EACH: Duration = Duration::micros(100);
 
-/// What there is beside the servers.
+/// The manifests of the Service, the client Pod and the NetworkPolicy.
 const AROUND: &str = "---
 apiVersion: v1
 kind: Service
@@ -116,7 +118,7 @@ spec:
 ";
 
 impl Traffic {
-    /// A cluster of three nodes with `pods` web servers that are ready.
+    /// Creates a three-node cluster with `pods` ready web servers.
     pub fn new(pods: usize, seed: u64) -> Result<Traffic, String> {
         let mut cluster = Cluster::new(Config { seed, ..Config::default() });
         cluster.apply_start(&format!("{}{AROUND}", deployment(0, pods)))?;
@@ -131,26 +133,27 @@ impl Traffic {
         Ok(Traffic { cluster, call })
     }
 
-    /// Sends a batch of requests, without lists of what they met.
+    /// Sends a batch of requests without tracing them.
     pub fn batch(&mut self) -> Tally {
         self.cluster.run_for(EACH * i64::from(BATCH));
         self.cluster.request_many(&self.call, BATCH)
     }
 
-    /// Sends one request and follows it on its way, rule by rule. False if nobody answered.
+    /// Sends one request with a full trace. Returns whether it got HTTP 200.
     pub fn traced(&mut self) -> bool {
         self.cluster.run_for(EACH);
         self.cluster.request(&self.call).http().is_some_and(|answer| answer.status == 200)
     }
 
-    /// Requests a second, without lists of what they met and with them. `clock` gives seconds of wall time; each is
-    /// measured for `span` of them.
+    /// Measures requests per second without and with tracing, each for `span` seconds. `clock`
+    /// returns wall time in seconds.
     pub fn rates(&mut self, span: f64, clock: &dyn Fn() -> f64) -> Result<(f64, f64), String> {
         let plain = rate(span, clock, || {
             let tally = self.batch();
             (tally.failed == 0).then_some(tally.answered)
         });
-        // To read a browser's clock after each one would be a part of what is measured.
+        // Read the clock in batches, because reading it in a browser is slow enough to skew the
+        // result.
         const AT_A_TIME: u64 = 100;
         let traced =
             rate(span, clock, || (0..AT_A_TIME).all(|_| self.traced()).then_some(AT_A_TIME));
@@ -158,7 +161,7 @@ impl Traffic {
     }
 }
 
-/// How often something is done in a second; none if it fails.
+/// Measures operations per second. Returns `None` if `act` fails.
 fn rate(span: f64, clock: &dyn Fn() -> f64, mut act: impl FnMut() -> Option<u64>) -> Option<f64> {
     let (begun, mut done) = (clock(), 0);
     loop {

@@ -1,4 +1,4 @@
-//! How a cluster comes to be: the control plane, then the nodes.
+//! Bootstraps a cluster: the control plane first, then the nodes.
 
 use std::sync::Arc;
 
@@ -18,12 +18,12 @@ use crate::process::{Body, Process};
 use crate::quorum::Quorum;
 use crate::{Cloud, Cluster};
 
-/// The add-ons' manifests are among the texts of `data`.
+/// The add-on manifests are files in the `assets` crate.
 const DNS_MANIFEST: &str = "dns.yaml";
 const INGRESS_MANIFEST: &str = "ingress.yaml";
-/// The kinds first: only then can there be a class.
+/// The CRDs must be applied before the GatewayClass.
 const GATEWAY_MANIFESTS: [&str; 2] = ["gateway.yaml", "gateway-class.yaml"];
-/// That of the metrics server is the one that people install.
+/// The standard metrics-server install manifest.
 const METRICS_MANIFEST: &str = "metrics.yaml";
 
 pub(crate) fn cluster(config: Config) -> Cluster {
@@ -120,7 +120,8 @@ impl Cluster {
             self.run(&Command::Apply(manifest.into()));
         }
         if parts.ingress || parts.gateway {
-            // On a cloud the controller is reached through a load balancer, else on its node.
+            // Expose the ingress controller through a load balancer on a cloud, and through a node
+            // port otherwise.
             let (type_, publish) = match provider {
                 Provider::None => ("NodePort", "--report-node-internal-ip-address"),
                 _ => {
@@ -145,7 +146,8 @@ impl Cluster {
         }
     }
 
-    /// The policy agents run from the start, the ingress controller once one of its pods is there.
+    /// Starts NetworkPolicy enforcement. The ingress controller is registered, but starts only with
+    /// its first Pod.
     fn start_network_addons(&mut self) {
         let policies =
             Body::Addon(Shared::new(addons::Addon::Policies(addons::Policies::default())));
@@ -156,7 +158,8 @@ impl Cluster {
         self.processes.push(process);
     }
 
-    /// What kube-proxy is told; its block of pod addresses is the one that nodes get theirs from.
+    /// Returns the kube-proxy configuration, with the same cluster CIDR that node Pod CIDRs are
+    /// allocated from.
     pub(crate) fn proxy_config(&self) -> kube_proxy::Config {
         let block = controller_options(&self.config).cluster_range.parse();
         let default =
@@ -226,7 +229,7 @@ impl Cluster {
         self.nodes.insert(name, pid);
     }
 
-    /// Puts a new kubelet where one of a machine was that is gone.
+    /// Starts a new kubelet in the process slot of a terminated node.
     fn replace(&mut self, pid: usize, node: Str, body: Body) -> usize {
         let epoch = self.processes[pid].epoch;
         let process = Process::new(ComponentKind::Kubelet, node, self.config.seed, body);
@@ -277,7 +280,7 @@ fn cloud_of(config: &Config) -> Option<Cloud> {
     (config.provider != Provider::None).then(|| Cloud::new(setup))
 }
 
-/// The machines of the control plane; a single one has no name.
+/// Returns the control plane hostnames. A single host has an empty name.
 fn hosts(replicas: usize) -> Vec<Str> {
     match replicas {
         0 | 1 => vec![Str::new()],
@@ -285,8 +288,8 @@ fn hosts(replicas: usize) -> Vec<Str> {
     }
 }
 
-/// The part as its process starts for the `life`th time, without memory of an earlier one. `None` for parts of which
-/// something outlives the process: they are told of the start instead.
+/// Creates a component with empty state for its `life`th start. Returns `None` for components whose
+/// state outlives the process; they only receive [`client::Input::Start`].
 pub(crate) fn fresh(
     config: &Config,
     component: ComponentKind,
@@ -326,7 +329,8 @@ pub(crate) fn fresh(
     })
 }
 
-/// How the controllers are started: with room for the nodes, and in the block of pod addresses that was asked for.
+/// Returns the controller manager's options, with the configured cluster CIDR or one large enough
+/// for all nodes.
 fn controller_options(config: &Config) -> controller_manager::Options {
     let nodes = match config.provider {
         Provider::None => config.nodes,
@@ -342,7 +346,7 @@ fn controller_options(config: &Config) -> controller_manager::Options {
     options
 }
 
-/// Node addresses count up from 172.18.0.11.
+/// Returns a node's IP address. Addresses count up from 172.18.0.11.
 fn node_ip(number: usize) -> IpAddr {
     let [a, b, ..] = [172u8, 18];
     let host = number + 10;

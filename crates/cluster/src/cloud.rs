@@ -1,4 +1,5 @@
-//! The cluster and its cloud provider: requests go there, machines and load balancers come from there.
+//! Connects the cluster to the simulated cloud provider: sends API requests, and applies VM and
+//! load balancer changes.
 
 use base::{Duration, Str};
 use client::{CloudError, CloudRequest};
@@ -10,11 +11,11 @@ use crate::engine::Event;
 use crate::process::Pid;
 use crate::{Cluster, Fault};
 
-/// How long a load balancer waits for the answer to a health check.
+/// The timeout of a load balancer health check.
 const CHECK_TIMEOUT: Duration = Duration::secs(5);
 
 impl Cluster {
-    /// A request has arrived at the provider: it is carried out, and answered when it is done.
+    /// Handles a cloud API request and schedules its response.
     pub(crate) fn ask_cloud(&mut self, from: Pid, epoch: u32, id: u64, request: CloudRequest) {
         let (after, reply) = match &mut self.cloud {
             Some(cloud) => cloud.handle(self.now, request),
@@ -33,7 +34,7 @@ impl Cluster {
         self.follow_cloud();
     }
 
-    /// Somebody does something at the provider's console, or cuts the provider off.
+    /// Applies a cloud fault: a VM action, as from the provider's console, or an API outage.
     pub(crate) fn change_cloud(&mut self, fault: &Fault) {
         let now = self.now;
         let Some(cloud) = &mut self.cloud else { return };
@@ -48,7 +49,7 @@ impl Cluster {
         self.follow_cloud();
     }
 
-    /// Does what follows from changes in the cloud.
+    /// Applies pending cloud changes to the cluster.
     pub(crate) fn follow_cloud(&mut self) {
         while let Some(cloud) = &mut self.cloud {
             let changes = cloud.take_changes();
@@ -96,7 +97,7 @@ impl Cluster {
         }
     }
 
-    /// Whether a node passes a load balancer's health check now.
+    /// Runs a load balancer health check against a node.
     fn passes(&mut self, probe: &Probe) -> bool {
         let site = self.fabric.node(&probe.node);
         let Some(ip) = site.and_then(|site| site.ips.first()).copied() else { return false };

@@ -1,4 +1,5 @@
-//! What comes from outside, and the log of it: with scenario and seed it is all that a replay needs.
+//! External commands and the input log. The scenario, the seed and this log fully determine a
+//! replay.
 
 use std::fmt::Write as _;
 
@@ -6,81 +7,81 @@ use base::{Instant, Str};
 
 use crate::faults::{ComponentKind, Fault};
 
-/// One thing done to the cluster from outside.
+/// An external input to the cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
-    /// A YAML text is applied, as `kubectl apply -f -` would.
+    /// Applies YAML, like `kubectl apply -f -`.
     Apply(Str),
-    /// A line is typed into the terminal.
+    /// Runs a command line in the terminal.
     Terminal(Str),
-    /// A text is put where command lines find it as a file.
+    /// Creates a file that terminal commands can read.
     File {
-        /// The name after `-f`.
+        /// The file name.
         name: Str,
-        /// The text.
+        /// The file content.
         text: Str,
     },
-    /// A line of the terminal is ended, as by Ctrl-C. Lines count from 0, the start's own included.
+    /// Interrupts a terminal session, like Ctrl-C. Sessions are numbered from 0, including those of
+    /// cluster startup.
     Interrupt(usize),
-    /// Somebody types into a line of the terminal that runs.
+    /// Sends input to a running terminal session.
     Input {
-        /// Which line.
+        /// The session number.
         session: usize,
-        /// What.
+        /// The input text.
         text: Str,
     },
-    /// Something breaks or is mended.
+    /// Injects or clears a fault.
     Fault(Fault),
-    /// A request over the cluster's network, from a pod's or node's name, or from outside (empty).
+    /// Sends a request over the cluster network from a Pod, a node or outside the cluster.
     Request {
-        /// `namespace/pod`, a node's name, or empty.
+        /// The source: `namespace/pod`, a node name, or empty for outside the cluster.
         from: Str,
-        /// Where to.
+        /// The URL to request.
         url: Str,
     },
-    /// A raw API request that changes something.
+    /// Sends a mutating HTTP request to the API server.
     Http {
-        /// `POST`
+        /// The HTTP method, such as `POST`.
         method: Str,
-        /// With its query.
+        /// The path, including the query.
         path: Str,
-        /// The body's type.
+        /// The `Content-Type` of the body.
         content_type: Str,
         /// The body.
         body: Str,
-        /// Who asks: headers, a line each. Empty for the administrator.
+        /// The caller's identity headers, one per line. Empty for the administrator.
         who: Str,
     },
-    /// A stream into a container is opened. Streams count from 1.
+    /// Opens a stream to a container. Streams are numbered from 1.
     Open {
-        /// The path of the request, with its query.
+        /// The request path, including the query.
         path: Str,
-        /// Who asks, as above.
+        /// The caller's identity headers, as in [`Command::Http`].
         who: Str,
     },
-    /// Bytes go into a stream.
+    /// Writes bytes to a stream.
     Feed {
-        /// Which stream.
+        /// The stream ID.
         stream: u32,
-        /// Its channel.
+        /// The channel number.
         channel: u8,
-        /// The bytes, as [`runtime::bytes`] writes them in a text.
+        /// The bytes, encoded as text by [`runtime::bytes`].
         text: Str,
     },
-    /// The client of a stream goes away.
+    /// Closes a stream from the client side.
     Close(u32),
-    /// The model stops as it does where it breaks a rule of its own: so a crash, its report and the replay of
-    /// its log can be seen and tested.
+    /// Panics the simulator, to test crash reports and their replay.
     Panic(Str),
 }
 
-/// The commands of a timeline are numbered from here on, those of a log from 1.
+/// The first command number of the scenario timeline. Logged commands are numbered from 1.
 pub const TIMELINE: u32 = 1 << 31;
-/// What is shown of a long command, in characters.
+/// The maximum length of a command summary, in characters.
 const WORDS_MAX: usize = 200;
 
 impl Command {
-    /// What was done, in a few words.
+    /// Returns a short summary of the command for display.
     pub fn words(&self) -> String {
         let words = match self {
             Command::Apply(_) => "applied the text of the editor".to_owned(),
@@ -101,26 +102,27 @@ impl Command {
     }
 }
 
-/// A command with the virtual time at which it was given.
+/// A log entry: a command and the virtual time at which it was issued.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
-    /// When.
+    /// The virtual time.
     pub at: Instant,
-    /// What.
+    /// The command.
     pub command: Command,
 }
 
-/// A log that cannot be read.
+/// An error in parsing an input log.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}: {reason}")]
 pub struct LogError {
-    /// Counted from 1.
+    /// The line number, starting at 1.
     pub line: usize,
-    /// What is wrong with it.
+    /// A description of the problem.
     pub reason: String,
 }
 
-/// Writes a log as text: one entry a line, microseconds since the start, a word, and quoted arguments.
+/// Serializes a log. Each line has the microseconds since the start, a command name and quoted
+/// arguments.
 pub fn write_log(entries: &[Entry]) -> String {
     let mut text = String::new();
     for entry in entries {
@@ -135,7 +137,7 @@ pub fn write_log(entries: &[Entry]) -> String {
     text
 }
 
-/// Reads what [`write_log`] wrote. Empty lines and lines that begin with `#` are skipped.
+/// Parses the format of [`write_log`], skipping empty lines and `#` comments.
 pub fn read_log(text: &str) -> Result<Vec<Entry>, LogError> {
     let mut entries = Vec::new();
     for (i, line) in text.lines().enumerate() {
@@ -157,7 +159,7 @@ pub fn read_log(text: &str) -> Result<Vec<Entry>, LogError> {
 
 fn words_of(command: &Command) -> Vec<String> {
     let own = |words: &[&str]| words.iter().map(|w| w.to_string()).collect::<Vec<String>>();
-    // A word that older logs do not have.
+    // An optional trailing argument, which older logs lack.
     let some = |text: &Str| (!text.is_empty()).then(|| text.to_string());
     match command {
         Command::Apply(yaml) => own(&["apply", yaml]),

@@ -1,4 +1,4 @@
-//! What a cluster is made of before anything is applied to it.
+//! Cluster configuration.
 
 use base::{Instant, Str};
 pub use cloud_controller_manager::{NodeGroup, Provider};
@@ -6,83 +6,87 @@ pub use scheduler::Config as SchedulerConfig;
 
 use crate::command::Entry;
 
-/// The shape of a cluster.
+/// The initial configuration of a cluster.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Chance comes from here: equal seeds give equal runs.
+    /// The random seed. Equal seeds give identical runs.
     pub seed: u64,
-    /// What time it is when it starts.
+    /// The virtual time at startup.
     pub start: Instant,
-    /// How many nodes it starts with: `node-1` and so on.
+    /// The initial number of nodes, named `node-1`, `node-2` and so on.
     pub nodes: usize,
-    /// CPU of a node in thousandths of a core.
+    /// The CPU capacity per node in millicores.
     pub node_cpu_milli: i64,
-    /// Memory of a node in bytes.
+    /// The memory capacity per node in bytes.
     pub node_memory: i64,
-    /// How many pods a node takes.
+    /// The maximum number of Pods per node.
     pub node_pods: i64,
-    /// Zones over which the nodes are spread; with none, nodes have no zone label.
+    /// The zones to spread nodes across. If empty, nodes have no zone label.
     pub zones: Vec<Str>,
-    /// How the scheduler decides.
+    /// The scheduler configuration.
     pub scheduler: SchedulerConfig,
-    /// Whose machines the nodes are.
+    /// The cloud provider.
     pub provider: Provider,
-    /// The fewest and the most machines that the provider's group of these nodes may have; none for the usual.
+    /// The minimum and maximum size of the default node group, or `None` for the default limits.
     pub machines: Option<(usize, usize)>,
-    /// Groups of other machines, whose nodes come after those.
+    /// Additional node groups. Their nodes are numbered after the default group's.
     pub groups: Vec<NodeGroup>,
-    /// Which parts run.
+    /// The enabled components.
     pub parts: Parts,
-    /// How many kube-controller-managers and kube-schedulers there are. Of several, one leads and the others stand
-    /// by; a single one does without an election.
+    /// The number of kube-controller-manager and kube-scheduler replicas. Leader election is used
+    /// only with more than one.
     pub control_plane_replicas: usize,
-    /// How many members etcd has. Several agree on every write; a single one has nobody to ask.
+    /// The number of etcd members. With more than one, every write needs a quorum.
     pub etcd_members: u8,
-    /// The parts of the control plane run as static pods of a node of their own.
+    /// Whether control plane components run as static Pods on a dedicated node.
     pub control_plane_node: bool,
-    /// How the API server is started.
+    /// The API server options.
     pub api_server: apiserver::Options,
-    /// The range of pod addresses; one that the nodes fit in, if it is not given.
+    /// The cluster CIDR for Pod IP addresses. Defaults to a range large enough for all nodes.
     pub cluster_range: Option<network::Cidr>,
-    /// What there is outside of the cluster.
+    /// The hosts outside the cluster.
     pub outside: network::Outside,
-    /// Images that the catalogue does not know.
+    /// Images to add to the built-in catalog.
     pub images: Vec<runtime::Image>,
-    /// The longest time that a node takes to put new packet rules in place; with none, all have them at once.
+    /// The maximum delay before kube-proxy applies new iptables rules on a node. Zero updates all
+    /// nodes immediately.
     pub proxy_delay: base::Duration,
-    /// How long every pull takes, whatever the image; `None` for what each takes by its size.
+    /// A fixed duration for all image pulls, or `None` to derive it from the image size.
     pub pull: Option<base::Duration>,
-    /// What happens by itself; [`Instant::START`] stands for the start, whenever that is.
+    /// Commands that the scenario runs on a schedule. [`Instant::START`] means the cluster's start
+    /// time.
     pub timeline: Vec<Entry>,
 }
 
-/// Which parts of the control plane run.
+/// The enabled control plane components and add-ons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Parts {
     /// kube-controller-manager
     pub controller_manager: bool,
-    /// The controllers without which a namespace takes no pods, where the controller manager does not run.
+    /// The controllers that a namespace needs to accept Pods. Used when kube-controller-manager is
+    /// disabled.
     pub namespace_basics: bool,
     /// kube-scheduler
     pub scheduler: bool,
-    /// cloud-controller-manager, where there is a provider
+    /// cloud-controller-manager, if there is a cloud provider
     pub cloud_controller_manager: bool,
     /// kube-proxy on every node
     pub kube_proxy: bool,
     /// Cluster DNS
     pub dns: bool,
-    /// An ingress controller that is there from the start. One that is applied later works, too.
+    /// Whether an ingress controller is preinstalled. One can also be installed later.
     pub ingress: bool,
-    /// The kinds of the Gateway API and a class of theirs, served by the ingress controller.
+    /// Whether the Gateway API CRDs and a GatewayClass, served by the ingress controller, are
+    /// preinstalled.
     pub gateway: bool,
-    /// A metrics server that is there from the start. One that is applied later works, too.
+    /// Whether metrics-server is preinstalled. It can also be installed later.
     pub metrics: bool,
-    /// A default StorageClass, whose volumes are directories of the nodes.
+    /// Whether there is a default StorageClass, backed by node-local directories.
     pub storage: bool,
 }
 
 impl Parts {
-    /// Everything that every cluster has.
+    /// All standard components, without the optional add-ons.
     pub const ALL: Parts = Parts {
         controller_manager: true,
         namespace_basics: false,
@@ -95,7 +99,8 @@ impl Parts {
         metrics: false,
         storage: false,
     };
-    /// Only the API server, and what gives a new namespace its ServiceAccount and root certificate.
+    /// Only the API server and the controllers that create a namespace's ServiceAccount and root CA
+    /// ConfigMap.
     pub const API_SERVER: Parts = Parts {
         controller_manager: false,
         namespace_basics: true,
@@ -110,16 +115,17 @@ impl Parts {
     };
 }
 
-/// A cluster is built for so many nodes.
+/// The maximum supported number of nodes.
 const NODES_MAX: usize = 5_000;
 
 impl Config {
-    /// The words of [`Config::restrict_to`].
+    /// The names that [`Config::restrict_to`] accepts, for error messages.
     pub const PART_NAMES: &str = "apiserver, controller-manager, scheduler, cloud-controller-manager, kube-proxy, dns or kubelet (kube- may come first)";
 
-    /// Leaves only the named parts and the API server. Without `kubelet` there are no nodes.
+    /// Disables all but the named components and the API server. Without `kubelet`, there are no
+    /// nodes.
     ///
-    /// An unknown name is the error; nothing is changed then.
+    /// Returns the first unknown name as the error, leaving the configuration unchanged.
     pub fn restrict_to<'a>(&mut self, names: &'a [String]) -> Result<(), &'a str> {
         let mut parts = Parts::API_SERVER;
         let (mut nodes, mut machines, mut groups) = (0, Some((0, 0)), Vec::new());
@@ -147,7 +153,7 @@ impl Config {
         Ok(())
     }
 
-    /// The fewest and the most machines that the provider's first group may have.
+    /// Returns the minimum and maximum size of the default node group.
     pub fn group_limits(&self) -> (usize, usize) {
         let usual = (self.nodes, (self.nodes * 2).clamp(10, NODES_MAX).max(self.nodes));
         self.machines.unwrap_or(usual)

@@ -1,9 +1,9 @@
-//! A control plane whose parts run as static pods of a node, as kubeadm sets one up.
+//! Runs the control plane as static Pods on a dedicated node, like kubeadm.
 //!
 //! Known deviations:
-//! - The parts work from the first moment; their pods follow once the node is there.
-//! - The API server and its store stop together, whichever of the two pods ends.
-//! - A node has packet rules before its first pod of kube-proxy runs, even if it never gets one.
+//! - The components run from the start. Their Pods appear once the node is up.
+//! - The API server and etcd stop together when either Pod terminates.
+//! - A node has iptables rules before its first kube-proxy Pod runs, even if it never gets one.
 
 use base::{Str, lit};
 use client::Input;
@@ -15,25 +15,25 @@ use crate::{Body, Cluster, Pid};
 pub(crate) const NODE: &str = "control-plane";
 const TEXT: &str = "control-plane.yaml";
 
-/// Which manifests each part runs by, in the order of the text.
+/// The static Pod manifests of each component, in their order in `control-plane.yaml`.
 const PARTS: [(ComponentKind, &[&str]); 3] = [
     (ComponentKind::ApiServer, &["etcd", "kube-apiserver"]),
     (ComponentKind::ControllerManager, &["kube-controller-manager"]),
     (ComponentKind::Scheduler, &["kube-scheduler"]),
 ];
 
-/// What has become of the pod of kube-proxy on a node that had one.
+/// The state of a node's kube-proxy Pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ProxyPod {
     Runs,
-    /// Its end has stopped the proxy.
+    /// The Pod terminated, which stopped the proxy.
     Ended,
-    /// The proxy was stopped before.
+    /// The Pod terminated after a fault had already stopped the proxy.
     EndedUnplugged,
 }
 
 impl Cluster {
-    /// Starts the node of the control plane, with a manifest for each part.
+    /// Starts the control plane node with a static Pod manifest for each component.
     pub(crate) fn start_control_plane_node(&mut self) {
         self.start_node(0, NODE.into(), Str::new());
         let text = assets::text(TEXT).replace("ADDRESS", apiserver::bootstrap::ADDRESS);
@@ -48,7 +48,7 @@ impl Cluster {
         self.run(&crate::Command::Apply(assets::text("kube-proxy.yaml").into()));
     }
 
-    /// Stops and starts parts as their pods end and begin again.
+    /// Stops and starts components when their static Pods stop and start.
     pub(crate) fn follow_static_pods(&mut self, pid: Pid) {
         if !self.config.control_plane_node || self.nodes.get(NODE) != Some(&pid) {
             return;
@@ -65,8 +65,8 @@ impl Cluster {
         }
     }
 
-    /// Stops the proxy of a node when its pod ends, and starts it with the next one. One that was unplugged by hand
-    /// stays so.
+    /// Stops a node's kube-proxy when its Pod terminates, and resumes it with the next Pod, unless
+    /// a fault had stopped it.
     pub(crate) fn follow_proxy_pod(&mut self, pid: Pid) {
         let process = &self.processes[pid];
         let (true, Body::Kubelet(kubelet)) = (self.config.control_plane_node, &process.body) else {
@@ -97,7 +97,8 @@ impl Cluster {
         }
     }
 
-    /// Takes the manifests of a part away that is unplugged by hand, and puts them back when it is plugged in.
+    /// Removes a component's static Pod manifests while a fault stops it (`hold`), and restores
+    /// them afterward.
     pub(crate) fn hold_static_pods(&mut self, component: ComponentKind, hold: bool) {
         let Some(pid) = self.nodes.get(NODE).copied().filter(|_| self.config.control_plane_node)
         else {
@@ -117,7 +118,7 @@ fn file(name: &str) -> String {
     format!("{name}.yaml")
 }
 
-/// The labels and the taint that kubeadm gives the node.
+/// Adds kubeadm's control plane labels and taint to a node.
 pub(crate) fn mark(node: &mut kubelet::NodeConfig) {
     for label in [
         "node-role.kubernetes.io/control-plane",

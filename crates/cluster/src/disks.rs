@@ -1,4 +1,4 @@
-//! Disks belong to the cluster: every node that mounts one sees what lies on it. So do the accounts of pods.
+//! Syncs cluster-wide state with kubelets: disk contents and ServiceAccount UIDs.
 
 use api::Kind as _;
 use api::core::v1::ServiceAccount;
@@ -7,14 +7,14 @@ use crate::process::Pid;
 use crate::{Body, Cluster};
 
 impl Cluster {
-    /// How many bytes the files on a disk have; none where no pod has used it yet.
+    /// Returns the total size of the files on a disk in bytes, or `None` if no Pod has used it.
     pub fn stored_on(&self, disk: &str) -> Option<u64> {
         let content = self.disks.get(disk)?;
         let files = content.values().filter(|node| node.text().is_some());
         Some(files.map(|file| file.size()).sum())
     }
 
-    /// Keeps the disks of a node in step with those of the cluster, and tells it of new accounts.
+    /// Syncs a node's disks with the cluster's, and supplies the ServiceAccount UIDs that it needs.
     pub(crate) fn bring_disks(&mut self, pid: Pid) {
         let Body::Kubelet(kubelet) = &mut self.processes[pid].body else { return };
         for key in kubelet.take_missing_accounts() {

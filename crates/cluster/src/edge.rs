@@ -1,4 +1,4 @@
-//! The cluster's outer edge: HTTP to the API server, commands from a person, faults.
+//! The cluster's external interface: HTTP requests to the API server, user commands and faults.
 
 use api::object::Key;
 use apiserver::WatchId;
@@ -9,34 +9,34 @@ use runtime::LogOptions;
 use crate::engine::Route;
 use crate::{Body, Cluster, Command, ComponentKind, Entry, Fault, Pid};
 
-/// What an HTTP request is answered with.
+/// The result of an HTTP request to the API server.
 #[derive(Debug)]
 pub enum HttpAnswer {
     /// A complete response.
     Response(Response),
-    /// A watch that goes on: see [`Cluster::take_outside`].
+    /// An open watch. Read its events with [`Cluster::take_outside`].
     Watch(HttpWatch),
 }
 
 /// A watch over HTTP.
 #[derive(Debug)]
 pub struct HttpWatch {
-    /// Its number.
+    /// The watch ID.
     pub id: WatchId,
-    /// The type of the stream.
+    /// The `Content-Type` of the stream.
     pub content_type: Str,
-    /// What comes before the first event.
+    /// The initial bytes of the response body.
     pub first: Vec<u8>,
-    /// After so many seconds the stream ends.
+    /// The watch timeout in seconds.
     pub timeout: Option<i64>,
 }
 
-/// How long a start waits for its nodes at most.
+/// The maximum time that startup waits for nodes to become Ready.
 const NODES_WAIT_MAX: base::Duration = base::Duration::secs(30);
 
 impl Cluster {
-    /// Answers a request over HTTP, as somebody outside makes it. Writes are logged. Where it has to wait for etcd,
-    /// time passes; [`Cluster::ask_http`] leaves that to the host.
+    /// Handles an external HTTP request, recording writes in the input log. Advances virtual time
+    /// if the request has to wait for etcd; [`Cluster::ask_http`] leaves that to the caller.
     pub fn http(&mut self, request: HttpRequest) -> HttpAnswer {
         let mut answer = self.ask_http(request);
         loop {
@@ -51,7 +51,7 @@ impl Cluster {
         }
     }
 
-    /// Answers a request that cannot wait for etcd.
+    /// Handles a request without logging it or waiting for etcd.
     pub(crate) fn http_unlogged(&mut self, request: &HttpRequest) -> HttpAnswer {
         match self.refused_by_store(request) {
             Some(response) => HttpAnswer::Response(response),
@@ -59,7 +59,7 @@ impl Cluster {
         }
     }
 
-    /// Has the API server carry out a request.
+    /// Passes a request directly to the API server.
     pub(crate) fn http_now(&mut self, request: &HttpRequest) -> HttpAnswer {
         match self.server.http(self.now, request) {
             apiserver::http::HttpAnswer::Response(response) => {
@@ -88,7 +88,7 @@ impl Cluster {
         HttpWatch { id, content_type: lit!("application/json"), first, timeout }
     }
 
-    /// Takes what the open HTTP watches have to send, as finished bytes.
+    /// Drains the encoded events of all open HTTP watches.
     pub fn take_outside(&mut self) -> Vec<(WatchId, Vec<u8>)> {
         let mut lines = Vec::new();
         for (id, events) in &mut self.outside {
@@ -108,7 +108,7 @@ impl Cluster {
         lines
     }
 
-    /// Ends an outside watch.
+    /// Closes an external watch.
     pub fn close_outside(&mut self, id: WatchId) {
         self.routes.remove(&id);
         self.outside.remove(&id);
@@ -128,7 +128,7 @@ impl Cluster {
                 match kubelet.logs(&forward.pod.namespace, &forward.pod.name, &container, &options)
                 {
                     Ok(text) => plain(200, text),
-                    // The API server makes a Status of the kubelet's words.
+                    // The API server wraps the kubelet's error in a `Status`.
                     Err(error) => {
                         let status = api::wire::failure(400, "BadRequest", error);
                         apiserver::http::refusal(request, &status)
@@ -139,7 +139,8 @@ impl Cluster {
         }
     }
 
-    /// The kubelet that has to answer a request, or why it cannot be asked.
+    /// Returns the kubelet that a request is forwarded to, or the error response if it is
+    /// unreachable.
     pub(crate) fn kubelet_of(&self, forward: &Forward) -> Result<Pid, Response> {
         let Some(pid) = self.nodes.get(&forward.node).copied() else {
             return Err(plain(404, format!("node {:?} not found", forward.node)));
@@ -161,10 +162,10 @@ impl Cluster {
         Ok(pid)
     }
 
-    /// Applies what a scenario starts with; the log does not hold it. What is refused is the error, as kubectl prints it.
+    /// Applies a scenario's initial manifests without logging them. The error is kubectl's output.
     ///
-    /// Waits for the nodes first, as somebody who sets up a cluster does: else every pod would go to the one
-    /// that happened to be ready before the others.
+    /// Waits for the nodes to become Ready first. Otherwise, all Pods would be scheduled onto the
+    /// first Ready node.
     pub fn apply_start(&mut self, yaml: &str) -> Result<(), String> {
         if yaml.trim().is_empty() {
             return Ok(());
@@ -182,7 +183,7 @@ impl Cluster {
                 text.push_str(&output.text);
                 code = code.or(output.done.filter(|_| output.session == number));
             }
-            // With several members of etcd it takes a moment.
+            // With several etcd members, writes take time.
             match code {
                 None if self.quorum.is_some() && self.step_before(Instant(i64::MAX)) => {}
                 None | Some(0) => return Ok(()),
@@ -202,7 +203,8 @@ impl Cluster {
         nodes.iter().filter(|object| object.get::<Node>().is_some_and(ready)).count()
     }
 
-    /// Sends a GET (or opens a connection, for `tcp://`) as a pod (`namespace/name`), as a node, or from outside.
+    /// Sends a GET request, or opens a connection for `tcp://`, from a Pod (`namespace/name`), a
+    /// node or outside the cluster.
     pub fn curl(&mut self, from: &str, url: &str) -> Result<network::Trace, String> {
         let origin =
             self.origin(from).ok_or_else(|| format!("there is nobody called {from} to ask"))?;
@@ -211,13 +213,14 @@ impl Cluster {
         Ok(self.request(&network::Call { from: origin, ..call }))
     }
 
-    /// The same for a person who watches: it is noted in the log, since it draws on the network's chance.
+    /// Like [`Cluster::curl`], but records the request in the input log, because it advances the
+    /// network's random number generator.
     pub fn ask(&mut self, from: &str, url: &str) -> Result<network::Trace, String> {
         self.note(Command::Request { from: from.into(), url: url.into() });
         self.curl(from, url)
     }
 
-    /// Takes a command: notes it in the log and carries it out now.
+    /// Records a command in the input log and runs it.
     pub fn command(&mut self, command: Command) {
         self.note(command.clone());
         self.run(&command);
@@ -229,7 +232,7 @@ impl Cluster {
         self.commands
     }
 
-    /// Repeats a log from the cluster's start on, and leaves the clock at the last entry.
+    /// Replays an input log on a new cluster, leaving the clock at the last entry.
     pub fn replay(&mut self, log: &[Entry]) {
         for Entry { at, command } in log {
             self.run_until(*at);
@@ -238,7 +241,7 @@ impl Cluster {
         }
     }
 
-    /// Carries out a command without noting it: the cluster's start and its timeline do so.
+    /// Runs a command without logging it, as cluster startup and the timeline do.
     pub(crate) fn run(&mut self, command: &Command) {
         match command {
             Command::Apply(yaml) => self.open_session(&format!("kubectl apply -f -\n{yaml}")),
@@ -258,11 +261,12 @@ impl Cluster {
                 }
             }
             Command::Request { from, url } => {
-                // Who asked has been told the outcome; here only its effects on the model count.
+                // Only the request's side effects matter here; the original caller already has the
+                // result.
                 let _ = self.curl(from, url);
             }
             Command::Open { path, who } => {
-                // A request that was refused has left no entry.
+                // Rejected requests were never logged, so there is no error to handle.
                 let _ = self.begin_stream(&HttpRequest::new("POST", path).identified(who));
             }
             Command::Feed { stream, channel, text } => {
@@ -348,7 +352,7 @@ impl Cluster {
         }
     }
 
-    /// A node's machine loses its power.
+    /// Powers off a node.
     pub(crate) fn power_off(&mut self, node: &Str) {
         let Some(pid) = self.pid_of(ComponentKind::Kubelet, node) else { return };
         self.stop(pid);
@@ -357,14 +361,14 @@ impl Cluster {
         self.network_changed(pid);
     }
 
-    /// A node's machine comes back.
+    /// Powers on a node.
     pub(crate) fn power_on(&mut self, node: &Str) {
         let Some(pid) = self.pid_of(ComponentKind::Kubelet, node) else { return };
         self.off.remove(node);
         self.start(pid);
     }
 
-    /// The kubelet's process that runs a pod.
+    /// Returns the process ID of the kubelet that runs a Pod.
     fn node_of(&self, pod: &Key) -> Option<usize> {
         use api::Kind as _;
         let object = self.server.get(api::core::v1::Pod::INFO, &pod.namespace, &pod.name)?;
@@ -386,13 +390,13 @@ impl Cluster {
         }
     }
 
-    /// A moment of the cluster's own time, counted from its start.
+    /// Returns the virtual time elapsed since [`Instant::START`].
     pub fn since_start(&self) -> base::Duration {
         self.now - Instant::START
     }
 }
 
-/// A response of text.
+/// Builds a plain text response.
 pub(crate) fn plain(code: u16, body: String) -> Response {
     Response {
         code,
@@ -401,7 +405,7 @@ pub(crate) fn plain(code: u16, body: String) -> Response {
     }
 }
 
-/// A write over HTTP, as the log keeps it.
+/// Converts a mutating HTTP request into an input log command.
 pub(crate) fn logged(request: &HttpRequest) -> Command {
     let path = match request.query.is_empty() {
         true => request.path.clone(),

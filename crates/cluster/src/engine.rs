@@ -1,4 +1,4 @@
-//! The event loop: what is under way, and who gets it when.
+//! The discrete-event loop, which delivers requests, responses and watch events in virtual time.
 
 use api::wire::{Reply, Request, WatchEvent, WatchSpec, failure};
 use apiserver::{Needs, Probed};
@@ -12,58 +12,58 @@ use crate::process::{Body, Pid};
 use crate::quorum::Waits;
 use crate::{Cluster, ComponentKind, boot};
 
-/// Everything that can happen at a moment of virtual time.
+/// A scheduled simulation event.
 #[derive(Clone, Debug)]
 pub(crate) enum Event {
     /// A request reaches the API server.
     Request { from: Pid, epoch: u32, id: u64, request: Box<Request> },
-    /// The answer reaches the part that asked.
+    /// An API response reaches the component that made the request.
     Reply { to: Pid, epoch: u32, id: u64, reply: Reply },
-    /// What waits in a process's inbox reaches it.
+    /// A process receives its queued watch events.
     Deliver { to: Pid, epoch: u32 },
-    /// A part asked to be woken.
+    /// A component's timer fires.
     Wake { pid: Pid, epoch: u32 },
-    /// A call over the cluster's network leaves, or arrives somewhere.
+    /// A network call starts, or reaches its next server.
     Call { from: Pid, epoch: u32, id: u64, journey: Box<Journey> },
-    /// Its result arrives.
+    /// The result of a network call reaches the caller.
     Called { to: Pid, epoch: u32, id: u64, result: Box<Trace> },
     /// A request reaches the cloud provider.
     Cloud { from: Pid, epoch: u32, id: u64, request: Box<CloudRequest> },
-    /// The provider's answer reaches the part that asked.
+    /// A cloud provider response reaches the component that made the request.
     CloudReply { to: Pid, epoch: u32, id: u64, reply: Box<CloudReply> },
-    /// Something happens in the cloud.
+    /// A cloud provider timer fires.
     CloudTick,
-    /// A process tries once more to reach the API server.
+    /// A process retries connecting to the API server.
     Connect { pid: Pid, epoch: u32 },
-    /// Those who follow every kind learn of the custom kinds.
+    /// Components that watch all kinds discover new custom resources.
     Discover,
-    /// A process that ended by itself is started anew.
+    /// A process that exited is restarted.
     Restart { pid: Pid, epoch: u32 },
-    /// A terminal session goes on.
+    /// Terminal sessions resume.
     Session(usize),
-    /// The metrics server looks at all kubelets.
+    /// metrics-server scrapes all kubelets.
     Measure,
-    /// The API server has something to expire.
+    /// The API server removes expired objects.
     ServerTick,
-    /// Something happens among the members of etcd.
+    /// An etcd timer or message is due.
     Members,
-    /// The command at this place of the scenario's timeline.
+    /// The scenario timeline's command at this index runs.
     Timeline(usize),
 }
 
-/// How long a request waits for an API server that does not answer.
+/// The client timeout for a lost API request or response.
 const REQUEST_TIMEOUT: Duration = Duration::secs(10);
-/// How long it takes until a process that ended by itself is started anew.
+/// The delay before restarting a process that exited.
 const RESTART: Duration = Duration::secs(1);
-/// How long a process waits between attempts to reach the API server, and that one to reach its store.
+/// The retry interval for connecting to the API server, and for the API server to reach etcd.
 const CONNECT_AGAIN: Duration = Duration::secs(1);
-/// How long it takes until those who follow every kind know of a new one.
+/// The delay before components discover a new custom resource.
 const DISCOVER: Duration = Duration::millis(100);
-/// How many events may wait for a process that cannot be reached before it has to list again.
+/// The number of watch events queued for an unreachable process above which it has to relist.
 const BACKLOG_MAX: usize = 20_000;
 
 impl Cluster {
-    /// Carries out everything up to `until`, and leaves the clock there.
+    /// Processes all events up to `until` and advances the clock to it.
     pub fn run_until(&mut self, until: Instant) {
         while self.step_before(until) {}
         self.now = self.now.max(until);
@@ -74,7 +74,7 @@ impl Cluster {
         self.run_until(self.now + span);
     }
 
-    /// Carries out the next event if it is due by `until`; false if there is none.
+    /// Processes the next event if it is due by `until`. Returns `false` if there is none.
     pub fn step_before(&mut self, until: Instant) -> bool {
         let Some((at, event)) = self.queue.pop_until(until) else { return false };
         self.now = self.now.max(at);
@@ -83,7 +83,7 @@ impl Cluster {
         true
     }
 
-    /// When the next thing happens.
+    /// Returns the time of the next event.
     pub fn next_event(&self) -> Option<Instant> {
         self.queue.peek_time()
     }
@@ -123,7 +123,7 @@ impl Cluster {
             Event::Members => self.advance_members(),
             Event::Timeline(at) => {
                 let command = self.config.timeline[at].command.clone();
-                // Its writes go back to it, and not to what somebody did last.
+                // Attribute the writes to the timeline command, not to the last user command.
                 let last = std::mem::replace(&mut self.commands, TIMELINE + at as u32);
                 self.run(&command);
                 self.commands = last;
@@ -131,7 +131,7 @@ impl Cluster {
         }
     }
 
-    /// A request has arrived at the API server: answer it and send the answer back.
+    /// Handles a request that has arrived at the API server.
     fn serve(&mut self, from: Pid, epoch: u32, id: u64, request: Request) {
         if !self.server_running {
             let refused = Err(failure(503, "ServiceUnavailable", "connect: connection refused"));
@@ -146,14 +146,14 @@ impl Cluster {
         self.carry_out(from, epoch, id, request);
     }
 
-    /// Has the API server carry out a request of a part, and sends the answer.
+    /// Executes a component's API request and sends the response.
     pub(crate) fn carry_out(&mut self, from: Pid, epoch: u32, id: u64, request: Request) {
         let reply = self.server.handle(self.now, request);
         self.pump();
         self.reply(from, epoch, id, reply);
     }
 
-    /// Lets the API server remove what has expired; later, if its store does not answer now.
+    /// Lets the API server remove expired objects, or retries later if etcd is unavailable.
     fn tick_server(&mut self) {
         self.server_wake = None;
         if self.store_answers() {
@@ -181,7 +181,8 @@ impl Cluster {
             .schedule(self.now + REQUEST_TIMEOUT, Event::Reply { to, epoch, id, reply: lost });
     }
 
-    /// Hands an input to a process of the given life and takes up what it wants done.
+    /// Delivers an input to a process, unless it has restarted since `epoch`, and schedules its
+    /// output.
     pub(crate) fn input(&mut self, pid: Pid, epoch: u32, input: Input) {
         let now = self.now;
         let process = &mut self.processes[pid];
@@ -231,7 +232,7 @@ impl Cluster {
         self.wake_at(pid, wanted);
     }
 
-    /// Wakes a process at this moment instead of the one that was planned.
+    /// Replaces a process's scheduled wake-up time.
     pub(crate) fn wake_at(&mut self, pid: Pid, wanted: Option<Instant>) {
         let process = &mut self.processes[pid];
         if process.wake.as_ref().map(|(at, _)| *at) == wanted {
@@ -247,7 +248,7 @@ impl Cluster {
         }
     }
 
-    /// Moves what the last write made to the inboxes of those who watch.
+    /// Routes the API server's pending watch events to their watchers.
     pub(crate) fn pump(&mut self) {
         for (watch, event) in self.server.take_events() {
             match self.routes.get(&watch).copied() {
@@ -267,7 +268,7 @@ impl Cluster {
     fn set_server_wake(&mut self) {
         let Some(wanted) = self.server.next_wake().map(|at| at.max(self.now)) else { return };
         match &self.server_wake {
-            // Waking too early costs little; rescheduling at every write would cost more.
+            // Keep an earlier timer: waking early is cheaper than rescheduling on every write.
             Some((at, _)) if *at <= wanted => return,
             Some((_, ticket)) => {
                 self.queue.cancel(*ticket);
@@ -306,7 +307,8 @@ impl Cluster {
         }
     }
 
-    /// The link of a process works again: what has waited is delivered, or listed anew if it was too much.
+    /// Delivers a process's queued events after its link is restored, or relists if there are too
+    /// many.
     pub(crate) fn reconnect(&mut self, pid: Pid) {
         self.discover(pid);
         let waiting: usize = self.processes[pid].inbox.iter().map(|(_, events)| events.len()).sum();
@@ -326,7 +328,7 @@ impl Cluster {
         }
     }
 
-    /// Starts a process with empty memory: it lists and watches what it is interested in.
+    /// Starts a process with empty state, then lists and watches its resources.
     pub(crate) fn start(&mut self, pid: Pid) {
         let process = &mut self.processes[pid];
         if process.running {
@@ -348,7 +350,7 @@ impl Cluster {
         self.connect(pid, epoch);
     }
 
-    /// Tells the API server whether a part of the control plane answers probes.
+    /// Updates a control plane component's health status in the API server.
     fn tell_health(&mut self, component: ComponentKind) {
         let probed = match component {
             ComponentKind::ControllerManager => Probed::ControllerManager,
@@ -359,7 +361,7 @@ impl Cluster {
         self.server.set_answering(probed, own.any(|process| process.running));
     }
 
-    /// Lets a process list and watch; later, if the API server cannot be reached now.
+    /// Starts a process's lists and watches, or retries later if the API server is unreachable.
     fn connect(&mut self, pid: Pid, epoch: u32) {
         let process = &mut self.processes[pid];
         if process.epoch != epoch || !process.running {
@@ -376,7 +378,7 @@ impl Cluster {
         self.discover(pid);
     }
 
-    /// Opens the next watch of a process.
+    /// Opens a watch for a process.
     fn open(&mut self, pid: Pid, interest: WatchSpec) {
         let revision = Some(self.server.revision());
         match self.server.watch(interest, revision) {
@@ -389,7 +391,7 @@ impl Cluster {
         }
     }
 
-    /// Tells a process of the custom kinds that it does not know yet; it may want to follow them.
+    /// Notifies a process of new custom resources, and opens the watches that it requests.
     fn discover(&mut self, pid: Pid) {
         let process = &self.processes[pid];
         if process.watches.is_empty() || !self.server_running || process.link.is_partitioned() {
@@ -406,7 +408,7 @@ impl Cluster {
         }
     }
 
-    /// Stops a process: what it knew and what was under way to it is lost.
+    /// Stops a process, discarding its watches and in-flight messages.
     pub(crate) fn stop(&mut self, pid: Pid) {
         let process = &mut self.processes[pid];
         process.epoch += 1;
@@ -428,7 +430,7 @@ impl Cluster {
         self.tell_health(component);
     }
 
-    /// A process has ended by itself.
+    /// Handles a process exit and schedules its restart.
     fn exit(&mut self, pid: Pid) {
         self.stop(pid);
         let epoch = self.processes[pid].epoch;
@@ -447,11 +449,11 @@ impl Cluster {
     }
 }
 
-/// Where the events of a watch go.
+/// The destination of a watch's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Route {
-    /// To watch number `.1` of a process.
+    /// A process, and the index of the watch in that process.
     Process(Pid, usize),
-    /// To a connection outside the cluster, which fetches them.
+    /// An external client, which polls for the events.
     Outside,
 }

@@ -1,10 +1,10 @@
-//! What can be broken, and mended again.
+//! Fault injection: the faults that can be applied and cleared.
 
 use std::fmt;
 
 use base::Str;
 
-/// A kind of process that can be unplugged.
+/// A cluster component that can be stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ComponentKind {
     /// kube-apiserver
@@ -21,21 +21,21 @@ pub enum ComponentKind {
     KubeProxy,
     /// Cluster DNS.
     Dns,
-    /// The agents that enforce network policies.
+    /// The agents that enforce NetworkPolicies.
     Policies,
     /// The ingress controller.
     Ingress,
-    /// One of several members of etcd, counted from 1.
+    /// An etcd member, numbered from 1.
     Etcd(u8),
 }
 
-/// The names of etcd's members.
+/// The names of the etcd members.
 const MEMBERS: [&str; etcd::members::MEMBERS_MAX as usize] =
     ["etcd-1", "etcd-2", "etcd-3", "etcd-4", "etcd-5", "etcd-6", "etcd-7"];
 
 impl ComponentKind {
-    /// Every component that can be unplugged, with its name, control plane first. The others run as pods: break those.
-    /// Members of etcd are not among them, as most clusters have but one.
+    /// The components that users can stop, with their names, control plane first. Excludes add-ons,
+    /// which are stopped through their Pods, and etcd members, because most clusters have only one.
     pub const ALL: &'static [(ComponentKind, &'static str)] = &[
         (ComponentKind::ApiServer, "kube-apiserver"),
         (ComponentKind::ControllerManager, "kube-controller-manager"),
@@ -46,7 +46,7 @@ impl ComponentKind {
         (ComponentKind::Dns, "coredns"),
     ];
 
-    /// The component's name.
+    /// Returns the component's name.
     pub fn as_str(self) -> &'static str {
         match self {
             ComponentKind::Etcd(number) => MEMBERS[usize::from(number) - 1],
@@ -54,7 +54,7 @@ impl ComponentKind {
         }
     }
 
-    /// The component with this name.
+    /// Looks up a component by name.
     pub fn parse(name: &str) -> Option<ComponentKind> {
         let member = (1..).zip(MEMBERS).find(|(_, known)| *known == name);
         let known = Self::ALL.iter().find(|(_, known)| *known == name).map(|(c, _)| *c);
@@ -62,41 +62,41 @@ impl ComponentKind {
     }
 }
 
-/// A fault, or its repair.
+/// A fault, or the recovery from one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// The machine loses power: kubelet, containers and network are gone at once.
+    /// Powers off a node, which stops its kubelet, containers and network at once.
     NodeOff(Str),
-    /// The machine comes back and its kubelet starts anew.
+    /// Powers on a node and restarts its kubelet.
     NodeOn(Str),
-    /// The node's link to the control plane is cut; its containers run on. Of a member of etcd, the link to all that
-    /// are not cut off.
+    /// Partitions a node from the control plane while its containers keep running. For an etcd
+    /// member, partitions it from all members that are not partitioned.
     CutLink(Str),
-    /// The link is mended.
+    /// Ends a network partition.
     MendLink(Str),
-    /// A process is killed. Without a node, every replica of the control plane.
+    /// Kills a process. With an empty node name, kills all replicas of the component.
     Unplug(ComponentKind, Str),
-    /// A process is told to end, as by SIGTERM, and ends after what it does then.
+    /// Shuts down a process gracefully, as SIGTERM does.
     ShutDown(ComponentKind, Str),
-    /// It is started again with empty memory.
+    /// Restarts a stopped process with empty state.
     Plug(ComponentKind, Str),
-    /// The cloud machine of a node is stopped, as at the provider's console.
+    /// Stops a node's VM, as from the cloud provider's console.
     StopMachine(Str),
-    /// A stopped cloud machine is started.
+    /// Starts a stopped VM.
     StartMachine(Str),
-    /// The cloud machine of a node is terminated: it never comes back.
+    /// Terminates a node's VM permanently.
     TerminateMachine(Str),
-    /// The cloud provider's API does not answer.
+    /// Makes the cloud provider's API unreachable.
     CutCloud,
-    /// It answers again.
+    /// Restores the cloud provider's API.
     MendCloud,
-    /// A container's main process dies with an exit code.
+    /// Makes a container's main process exit with the given code.
     Crash {
-        /// The pod's namespace.
+        /// The Pod's namespace.
         namespace: Str,
-        /// The pod's name.
+        /// The Pod's name.
         pod: Str,
-        /// The container; empty for the first.
+        /// The container name, or empty for the first container.
         container: Str,
         /// The exit code.
         code: i32,
@@ -104,7 +104,7 @@ pub enum Fault {
 }
 
 impl fmt::Display for Fault {
-    /// What was done, as a sentence.
+    /// Describes the fault as a sentence.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Fault::NodeOff(node) => write!(f, "{node} lost its power."),
@@ -132,7 +132,7 @@ impl fmt::Display for Fault {
     }
 }
 
-/// Whether this is the name of one of several members of etcd.
+/// Returns whether `name` is the name of an etcd member, such as `etcd-1`.
 pub fn is_member(name: &str) -> bool {
     matches!(ComponentKind::parse(name), Some(ComponentKind::Etcd(_)))
 }

@@ -1,7 +1,8 @@
-//! Wires every part together: virtual time, faults, the log of inputs, checkpoints by cloning, replay.
+//! Connects all simulated components into a cluster, with virtual time, faults, an input log,
+//! checkpoints and replay.
 //!
-//! [`Cluster`] is the only value that knows every part. It is a pure function of its [`Config`] and the
-//! [`Entry`]s of its log: run twice, it gives the same [`Cluster::trace_hash`].
+//! [`Cluster`] owns every component. Its state is a pure function of its [`Config`] and its log of
+//! [`Entry`] values, so two runs give the same [`Cluster::trace_hash`].
 
 pub mod bench;
 mod boot;
@@ -46,18 +47,19 @@ pub use traffic::{Tally, trace_text};
 
 use engine::{Event, Route};
 
-/// A request that a pod made over the cluster's network.
+/// A recorded request over the cluster network.
 #[derive(Clone, Debug)]
 pub struct RequestRecord {
-    /// When it was sent.
+    /// The time of the request.
     pub at: Instant,
-    /// The pod, as namespace and name; none for somebody outside.
+    /// The namespace and name of the client Pod, or `None` for an external client.
     pub from: Option<(Str, Str)>,
-    /// Everything that happened to it.
+    /// The request's path and outcome.
     pub trace: network::Trace,
 }
 
-/// A whole cluster at a moment of virtual time. A clone is a checkpoint; objects are shared.
+/// A whole cluster at one point in virtual time. A clone serves as a checkpoint and shares
+/// unchanged objects.
 #[derive(Clone)]
 pub struct Cluster {
     config: Config,
@@ -66,20 +68,20 @@ pub struct Cluster {
     server: ApiServer,
     server_running: bool,
     server_wake: Option<(Instant, sim::Ticket)>,
-    /// The members of etcd, where there are several.
+    /// The etcd members, if there is more than one.
     quorum: Option<Box<quorum::Quorum>>,
-    /// How often definitions of custom kinds had changed when those who follow them were told.
+    /// The CRD change count when discovery was last scheduled.
     definitions_known: u64,
     processes: Vec<Process>,
     /// The kubelet of each node.
     nodes: BTreeMap<Str, Pid>,
-    /// Parts whose pods run, where the control plane has a node.
+    /// The components whose static Pods are running, if there is a control plane node.
     parts_as_pods: BTreeSet<ComponentKind>,
-    /// The same for kube-proxy, by node.
+    /// The state of each node's kube-proxy Pod.
     proxy_pods: BTreeMap<Str, control_plane::ProxyPod>,
-    /// Nodes without power.
+    /// The nodes that are powered off.
     off: BTreeMap<Str, ()>,
-    /// Kubelets of machines that are gone; new machines take their places.
+    /// The process slots of terminated nodes, for reuse by new nodes.
     retired: Vec<Pid>,
     catalogue: std::sync::Arc<runtime::Catalogue>,
     cloud: Option<Box<Cloud>>,
@@ -87,29 +89,29 @@ pub struct Cluster {
     routes: HashMap<WatchId, Route>,
     outside: BTreeMap<WatchId, Vec<WatchEvent>>,
     streams: BTreeMap<WatchId, apiserver::http::Stream>,
-    /// Streams into containers.
+    /// The open streams to containers.
     opened: streams::Opened,
-    /// What lies on the disks that pods have used.
+    /// The contents of the disks that Pods have used.
     disks: runtime::Disks,
     fabric: Fabric,
     memories: Memories,
     rng: Rng,
     log: Shared<Vec<Entry>>,
-    /// The number of the command that is carried out, or was last.
+    /// The number of the current or most recent command.
     commands: u32,
     events_done: u64,
     trace: u64,
     traced: i64,
     heard: std::collections::VecDeque<RequestRecord>,
-    /// The same for requests without an answer, which are fewer and matter more.
+    /// Failed requests, buffered separately so that successful ones don't displace them.
     lost: std::collections::VecDeque<RequestRecord>,
-    /// How many requests pods have made, and how many of them nobody answered.
+    /// The total number of requests from Pods, and the number that failed.
     asked: (u64, u64),
-    /// What happened to pods until somebody takes it.
+    /// Buffered Pod lifecycle events.
     moments: std::collections::VecDeque<kubelet::Moment>,
-    /// Pods that are parts of the cluster, by address.
+    /// The Pods that back cluster add-ons, by IP address.
     fronts: BTreeMap<network::IpAddr, traffic::Front>,
-    /// The metrics server's memory, while one runs.
+    /// The state of metrics-server, while it runs.
     meter: Option<metrics::Meter>,
     terminals: terminal::Terminals,
     files: BTreeMap<Str, Str>,
@@ -117,42 +119,43 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// A cluster with its control plane and nodes started, at [`Instant::START`].
+    /// Creates a cluster and starts its control plane and nodes.
     pub fn new(config: Config) -> Cluster {
         boot::cluster(config)
     }
 
-    /// The virtual time.
+    /// Returns the current virtual time.
     pub fn now(&self) -> Instant {
         self.now
     }
 
-    /// What it was made from.
+    /// Returns the cluster's configuration.
     pub fn config(&self) -> &Config {
         &self.config
     }
 
-    /// The API server, to read.
+    /// Returns the API server.
     pub fn server(&self) -> &ApiServer {
         &self.server
     }
 
-    /// Whether the API server answers.
+    /// Returns whether the API server is running.
     pub fn server_running(&self) -> bool {
         self.server_running
     }
 
-    /// The processes.
+    /// Returns all component processes.
     pub fn processes(&self) -> &[Process] {
         &self.processes
     }
 
-    /// The process of a component on a node. Without a node, the first of the control plane.
+    /// Returns a component's process on a node. With an empty node name, returns its first replica.
     pub fn process(&self, component: ComponentKind, node: &str) -> Option<&Process> {
         self.pid_of(component, node).map(|pid| &self.processes[pid])
     }
 
-    /// The last lines of a container's log: those of its last run if it has printed nothing in this one.
+    /// Returns the last lines of a container's log, or of the previous instance's log if the
+    /// current one is empty.
     pub fn last_words(&self, pod: &api::Key, container: &str, lines: usize) -> Option<String> {
         let object = self.server.get(Pod::INFO, &pod.namespace, &pod.name)?;
         let process = self.process(ComponentKind::Kubelet, &object.get::<Pod>()?.spec.node_name)?;
@@ -164,27 +167,28 @@ impl Cluster {
         })
     }
 
-    /// The network.
+    /// Returns the network topology.
     pub fn fabric(&self) -> &Fabric {
         &self.fabric
     }
 
-    /// The cloud provider, if there is one.
+    /// Returns the cloud provider, if there is one.
     pub fn cloud(&self) -> Option<&Cloud> {
         self.cloud.as_deref()
     }
 
-    /// Whether a node has power.
+    /// Returns whether a node is powered on.
     pub fn has_power(&self, node: &str) -> bool {
         !self.off.contains_key(node)
     }
 
-    /// Everything done to the cluster from outside, in order.
+    /// Returns the input log: all external commands, in order.
     pub fn log(&self) -> &[Entry] {
         &self.log
     }
 
-    /// The command that a trigger names. Those of the log count from 1, those of the timeline from [`command::TIMELINE`].
+    /// Looks up a command by number. Logged commands start at 1, and timeline commands at
+    /// [`command::TIMELINE`].
     pub fn command_of(&self, number: u32) -> Option<&Command> {
         let entry = match number.checked_sub(command::TIMELINE) {
             Some(at) => self.config.timeline.get(at as usize),
@@ -193,7 +197,8 @@ impl Cluster {
         entry.map(|entry| &entry.command)
     }
 
-    /// Every command with its number and time, whether it has come already or not: first those of the timeline.
+    /// Returns all past and scheduled commands with their numbers and times, timeline commands
+    /// first.
     pub fn commands(&self) -> impl Iterator<Item = (u32, Instant, &Command)> {
         let start = self.config.start - Instant::START;
         let timeline = (command::TIMELINE..).zip(&self.config.timeline);
@@ -203,22 +208,24 @@ impl Cluster {
             .chain((1..).zip(&*self.log).map(|(number, entry)| (number, entry.at, &entry.command)))
     }
 
-    /// How many events were carried out.
+    /// Returns the number of simulation events processed.
     pub fn events_done(&self) -> u64 {
         self.events_done
     }
 
-    /// A number that two runs share if they made the same writes at the same times.
+    /// Returns a hash that is equal for two runs that made the same writes at the same times.
     pub fn trace_hash(&self) -> u64 {
         self.trace
     }
 
-    /// Tells the API server how Go declares its structs, for a message that shows a whole document.
+    /// Gives the API server the field order of the Go structs, for error messages that print a
+    /// whole object.
     pub fn set_field_order(&mut self, order: apiserver::FieldOrder) {
         self.server.set_field_order(order);
     }
 
-    /// Opens a watch for somebody outside (the page, a test). Fetch its events with [`Cluster::take_watched`].
+    /// Opens a watch for an external client, such as the UI or a test. Read its events with
+    /// [`Cluster::take_watched`].
     pub fn watch(&mut self, interest: WatchSpec) -> Option<WatchId> {
         let id = self.server.watch(interest, None).ok()?;
         self.routes.insert(id, Route::Outside);
@@ -226,30 +233,30 @@ impl Cluster {
         Some(id)
     }
 
-    /// Takes the events that an outside watch has seen.
+    /// Drains the events of an external watch.
     pub fn take_watched(&mut self, id: WatchId) -> Vec<WatchEvent> {
         self.outside.get_mut(&id).map(std::mem::take).unwrap_or_default()
     }
 
-    /// Takes the requests of pods and of people outside since the last call, in order; of many the newest, and all that
-    /// were lost.
+    /// Drains the recorded requests from Pods and external clients, in time order. Only the newest
+    /// are kept, with a larger limit for failed ones.
     pub fn take_heard(&mut self) -> Vec<RequestRecord> {
         let mut all: Vec<RequestRecord> = self.heard.drain(..).chain(self.lost.drain(..)).collect();
         base::sort::by_key(&mut all, |heard| heard.at);
         all
     }
 
-    /// How many requests pods have made over the network since the start, and how many of them nobody answered.
+    /// Returns the total number of requests from Pods, and the number that failed.
     pub fn asked(&self) -> (u64, u64) {
         self.asked
     }
 
-    /// Takes what happened to pods since the last call; of many steps towards their ends the newest.
+    /// Drains the buffered Pod lifecycle events. On overflow, only the newest are kept.
     pub fn take_moments(&mut self) -> Vec<kubelet::Moment> {
         self.moments.drain(..).collect()
     }
 
-    /// How many pods of namespace `default` are Running.
+    /// Returns the number of Running Pods in the `default` namespace.
     pub fn pods_running(&self) -> usize {
         let interest = WatchSpec { namespace: "default".into(), ..WatchSpec::all(Pod::INFO) };
         let pods = self.server.list(&interest).map(|list| list.items).unwrap_or_default();
@@ -258,7 +265,8 @@ impl Cluster {
         pods.iter().filter(|object| phase(object)).count()
     }
 
-    /// Why a revision was written, and why that was, back to a person, a timer or the start.
+    /// Returns the chain of writes that caused a revision, back to a user command, a timer or
+    /// startup.
     pub fn chain_of_causes(&self, revision: i64) -> Vec<&WriteRecord> {
         const CHAIN_MAX: usize = 64;
         let mut chain = Vec::new();
@@ -283,7 +291,7 @@ impl Cluster {
         self.pids_of(component, node).first().copied()
     }
 
-    /// The processes of a component; without a node, all of the control plane.
+    /// Returns a component's processes on a node. With an empty node name, returns all replicas.
     pub(crate) fn pids_of(&self, component: ComponentKind, node: &str) -> Vec<Pid> {
         if component == ComponentKind::Kubelet {
             return self.nodes.get(node).copied().into_iter().collect();
@@ -292,7 +300,7 @@ impl Cluster {
         (0..self.processes.len()).filter(|pid| meant(&self.processes[*pid])).collect()
     }
 
-    /// Folds the writes since the last call into the trace.
+    /// Adds the writes since the last call to the trace hash.
     fn note_writes(&mut self) {
         let fresh: Vec<u64> = self
             .server

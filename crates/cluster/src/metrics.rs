@@ -1,10 +1,9 @@
-//! The metrics server: looks at all kubelets again and again, and tells the metrics API what was used in between.
-//!
-//! Models metrics-server. It works while a pod with its image has an address.
+//! Simulates metrics-server, which periodically scrapes all kubelets and feeds the metrics API. It
+//! runs while a Pod with its image has an IP address.
 //!
 //! Known deviations:
-//! - It always looks every 15 seconds, and all kubelets answer at the same moment, those that cannot be reached not at all.
-//! - A node's use is that of its running containers and a constant for its system.
+//! - The scrape interval is always 15 seconds. All reachable kubelets respond at the same instant.
+//! - A node's usage is the sum of its running containers plus a constant system overhead.
 
 use std::sync::Arc;
 
@@ -17,20 +16,20 @@ use crate::engine::Event;
 use crate::traffic::Front;
 use crate::{Body, Cluster};
 
-/// From the server's address to its first look.
+/// The delay between the Pod getting an IP address and the first scrape.
 const FIRST: Duration = Duration::secs(5);
-/// Between two looks.
+/// The scrape interval.
 const EVERY: Duration = Duration::secs(15);
-/// A container that has run for less is not measured before the next look.
+/// The minimum age of a container to be reported on its first scrape.
 const YOUNG: Duration = Duration::secs(10);
 
-/// What the last look found.
+/// The samples from the last scrape.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Meter {
     points: HashMap<(Key, Str), Point>,
 }
 
-/// The processor time of one container at a moment.
+/// A sample of a container's cumulative CPU time.
 #[derive(Clone, Copy, Debug)]
 struct Point {
     started: Instant,
@@ -39,7 +38,8 @@ struct Point {
 }
 
 impl Meter {
-    /// What a container has used since the last look, or since its start if that was not long ago; and over what time.
+    /// Returns a container's usage and the measurement window: since the last scrape, or since its
+    /// start if it is new.
     fn usage(
         &mut self,
         now: Instant,
@@ -55,14 +55,14 @@ impl Meter {
         let window = now.since(last.at);
         let busy = (new.cpu - last.cpu).0.max(0);
         let cpu = (i128::from(busy) * 1_000_000_000 / i128::from(window.0.max(1))) as i64;
-        // What a program keeps busy by itself gives way to its requests and scripts.
+        // Constant load, requests and scripts together cannot exceed the CPU limit.
         let cpu = cpu.min(stats.limit.saturating_mul(1_000_000));
         Some((Usage { cpu, memory: stats.memory }, window))
     }
 }
 
 impl Cluster {
-    /// A pod of the metrics server has come.
+    /// Starts scraping when a metrics-server Pod appears.
     pub(crate) fn start_metrics(&mut self) {
         if self.meter.is_none() {
             self.meter = Some(Meter::default());
@@ -70,7 +70,7 @@ impl Cluster {
         }
     }
 
-    /// Looks at all kubelets, and again later, until the last pod of the metrics server is gone.
+    /// Scrapes all kubelets and schedules the next scrape, until no metrics-server Pod is left.
     pub(crate) fn measure(&mut self) {
         let runs = self.fronts.values().any(|front| *front == Front::Metrics);
         let Some(mut meter) = self.meter.take().filter(|_| runs) else {
@@ -99,7 +99,7 @@ impl Cluster {
             }
             let mut total = kubelet.system_use();
             let stats = kubelet.stats(now);
-            // The containers of a pod follow each other.
+            // The containers of a Pod are adjacent in the list.
             for containers in stats.chunk_by(|a, b| a.pod == b.pod && a.namespace == b.namespace) {
                 let key = Key::new(containers[0].namespace.clone(), containers[0].pod.clone());
                 let mut one = Measured { at: now, window: Duration::ZERO, parts: Vec::new() };
@@ -112,7 +112,7 @@ impl Cluster {
                     one.window = one.window.max(window);
                     one.parts.push((stats.container.clone(), usage));
                 }
-                // A pod is told of when all its containers are known.
+                // Report a Pod only when all of its containers have samples.
                 if one.parts.len() == containers.len() {
                     all.pods.insert(key, one);
                 }
@@ -124,7 +124,8 @@ impl Cluster {
         all
     }
 
-    /// Autoscalers read what the API says.
+    /// Passes the metrics API's current data to the controller manager, for the
+    /// HorizontalPodAutoscaler.
     fn tell_measured(&mut self) {
         let measured = self.server.measured().cloned();
         for process in &mut self.processes {

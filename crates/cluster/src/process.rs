@@ -1,4 +1,4 @@
-//! A running part: its connection to the API server, what is on its way to it, and whether it runs.
+//! A component as a simulated process, with its run state, API server link and pending messages.
 
 use api::wire::WatchEvent;
 use base::{Duration, Instant, Rng, Shared, Str};
@@ -7,27 +7,27 @@ use sim::{Link, Ticket};
 
 use crate::faults::ComponentKind;
 
-/// The number of a process in the cluster.
+/// The index of a process in the cluster.
 pub type Pid = usize;
 
-/// One part of the cluster as a process.
+/// A cluster component running as a process.
 #[derive(Clone)]
 pub struct Process {
-    /// What it is.
+    /// The component type.
     pub component: ComponentKind,
-    /// The node it runs on; empty for a control plane of one machine.
+    /// The node that the process runs on. Empty for a single-host control plane.
     pub node: Str,
-    /// Whether it runs.
+    /// Whether the process is running.
     pub running: bool,
-    /// Counts its starts and ends: what was under way to an earlier life is dropped.
+    /// Incremented on every start and stop, so that messages for an earlier run are dropped.
     pub epoch: u32,
-    /// Counts its starts.
+    /// The number of starts.
     pub lives: u32,
-    /// Its connection to the API server.
+    /// The network link to the API server.
     pub link: Link,
-    /// Its own stream of chance.
+    /// The process's random number generator.
     pub rng: Rng,
-    /// The part itself.
+    /// The component's state.
     pub body: Body,
     pub(crate) inbox: Vec<(usize, Vec<WatchEvent>)>,
     pub(crate) delivery: Option<Ticket>,
@@ -35,7 +35,7 @@ pub struct Process {
     pub(crate) watches: Vec<apiserver::WatchId>,
 }
 
-/// The part inside a process. Copies of a cluster share it until it does something.
+/// The state of the component in a process. Cluster clones share it copy-on-write.
 #[derive(Clone)]
 pub enum Body {
     /// kube-controller-manager
@@ -46,16 +46,16 @@ pub enum Body {
     CloudControllerManager(Shared<client::Runner>),
     /// One node's kubelet with its container runtime.
     Kubelet(Shared<kubelet::Kubelet>),
-    /// The kube-proxies of all nodes, which share one rule set.
+    /// The kube-proxy instances of all nodes, which share one rule set.
     Proxy(Shared<kube_proxy::Proxy>),
     /// Cluster DNS.
     Dns(Shared<addons::Dns>),
-    /// What else runs as pods: network policies, the ingress controller.
+    /// Another add-on: NetworkPolicy enforcement or the ingress controller.
     Addon(Shared<addons::Addon>),
 }
 
 impl Body {
-    /// The part, whatever it is.
+    /// Returns the component as a trait object.
     pub fn part(&mut self) -> &mut dyn Component {
         match self {
             Body::ControllerManager(part) => &mut **part,
@@ -70,7 +70,7 @@ impl Body {
 }
 
 impl Process {
-    /// A process that has not been started.
+    /// Creates a process that has not started.
     pub fn new(component: ComponentKind, node: Str, seed: u64, body: Body) -> Process {
         let (low, high) = match component {
             ComponentKind::Kubelet | ComponentKind::KubeProxy | ComponentKind::Dns => {
@@ -95,19 +95,19 @@ impl Process {
         }
     }
 
-    /// When a message sent now over its link arrives; `None` if it is lost.
+    /// Returns the arrival time of a message sent over the link now, or `None` if it is lost.
     pub fn arrival(&mut self, now: Instant) -> Option<Instant> {
         self.link.deliver_at(now, &mut self.rng)
     }
 
-    /// Hands the part an input and returns what it wants done.
+    /// Delivers an input to the component and returns its output.
     pub fn handle(&mut self, now: Instant, input: Input) -> Outbox {
         let mut out = Outbox::default();
         self.body.part().handle(now, input, &mut out);
         out
     }
 
-    /// Puts a watch event into its inbox.
+    /// Queues a watch event for delivery.
     pub(crate) fn receive(&mut self, watch: usize, event: WatchEvent) {
         match self.inbox.last_mut() {
             Some((last, events)) if *last == watch => events.push(event),

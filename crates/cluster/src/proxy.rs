@@ -1,8 +1,8 @@
-//! Requests that the API server passes on over the cluster's network: `…/proxy/…` of pods, Services and nodes.
+//! The API server's `proxy` subresource for Pods, Services and nodes.
 //!
 //! Known deviations:
-//! - The API server has no machine of its own: its request begins on the node where the other side is.
-//! - Links in the pages that come back are not rewritten, and connections are not upgraded.
+//! - The API server has no host of its own, so its requests originate on the target's node.
+//! - Links in responses are not rewritten, and connections are not upgraded.
 
 use apiserver::bootstrap::ADDRESS;
 use apiserver::http::{Forward, HttpRequest, Response};
@@ -10,15 +10,15 @@ use network::{Call, HttpResponse, Origin, Payload, To};
 
 use crate::{Body, Cluster};
 
-/// Where kubelets listen.
+/// The kubelet's HTTPS port.
 const KUBELET_PORT: u16 = 10_250;
 
-/// Headers that are between two neighbours, or for the API server alone.
+/// Headers that are not forwarded: hop-by-hop headers and those meant for the API server.
 const OWN: [&str; 7] =
     ["host", "connection", "content-length", "transfer-encoding", "upgrade", "te", "authorization"];
 
 impl Cluster {
-    /// Asks the other side of a `proxy` request that the API server has allowed.
+    /// Forwards an authorized `proxy` request to its target.
     pub fn proxied(&mut self, request: &HttpRequest, forward: &Forward) -> Response {
         let url = forward.query.iter().find(|(key, _)| key == "url").map(|(_, url)| url.as_str());
         let url = url.unwrap_or_default();
@@ -55,7 +55,7 @@ impl Cluster {
         }
     }
 
-    /// What the kubelet of a node answers, if the call is for it and the API server reaches it.
+    /// Returns the kubelet's response if the call targets the node's kubelet and it is reachable.
     fn told_by_kubelet(&self, node: &str, call: &Call) -> Option<HttpResponse> {
         let process = &self.processes[*self.nodes.get(node)?];
         let (Body::Kubelet(kubelet), Payload::Http(request)) = (&process.body, &call.payload)

@@ -1,16 +1,15 @@
-//! Between the API server and several members of etcd: requests wait here until the members have agreed.
+//! Makes API requests wait for a quorum when etcd has several members.
 //!
-//! A request that writes is an entry of their log, and is carried out once a majority has it. One that only reads is
-//! carried out at once while there is a leader, and else waits for one. A cluster whose etcd has a single member has
-//! none of this, and nothing there waits.
+//! A write is a Raft log entry and is executed once a quorum has it. A read is executed immediately
+//! if there is a leader, and otherwise waits for one. With a single member, nothing waits.
 //!
 //! Known deviations:
-//! - All that a command of kubectl writes in one turn is one entry: its turn is taken back where it meets the first
-//!   write, and repeated when the members have agreed.
-//! - Requests that pods make over the cluster's network, and what the API server removes by itself, find either a
-//!   leader, and take no time, or none, and fail at once.
-//! - Watches stay open without a leader and are silent. Upstream ends them, and clients open them again.
-//! - Nobody starts the API server anew because its `/livez` fails.
+//! - All writes of one step of a kubectl command are one log entry. The step is rolled back at its
+//!   first write and repeated once the entry is committed.
+//! - Requests from Pods and the API server's own expirations don't wait: they succeed immediately
+//!   with a leader and fail immediately without one.
+//! - Without a leader, watches stay open but idle. Upstream closes them and clients reconnect.
+//! - The API server is not restarted when its `/livez` check fails.
 
 use api::wire::{Request, failure};
 use apiserver::http::{HttpRequest, Response};
@@ -24,46 +23,46 @@ use crate::engine::Event;
 use crate::process::Pid;
 use crate::{Cluster, ComponentKind, Config, Fault};
 
-/// The members of etcd, and what waits for them.
+/// The etcd members and the requests that wait for them.
 #[derive(Clone, Debug)]
 pub(crate) struct Quorum {
     members: Members,
     wake: Option<(Instant, Ticket)>,
     waiting: BTreeMap<u64, Waits>,
-    /// Answers that nobody has fetched yet.
+    /// Responses that have not been collected yet.
     answers: BTreeMap<u64, Response>,
 }
 
-/// Who waits.
+/// A request that is waiting for etcd.
 #[derive(Clone, Debug)]
 pub(crate) enum Waits {
-    /// A part of the cluster.
+    /// A request from a cluster component.
     Component { from: Pid, epoch: u32, id: u64, request: Box<Request> },
-    /// Somebody outside; in a replay nobody fetches the answer.
+    /// An external HTTP request. During a replay, its response is discarded.
     Http { request: Box<HttpRequest>, is_heard: bool },
-    /// A command of the terminal.
+    /// A terminal command.
     Command(u64),
 }
 
-/// A request from outside that waits for etcd: [`Cluster::answer_later`] has its answer once there is one.
+/// An external request that is waiting for etcd. Poll it with [`Cluster::answer_later`].
 #[derive(Debug)]
 pub struct Later(Pending);
 
 #[derive(Debug)]
 enum Pending {
-    /// A write, by its number.
+    /// A write, identified by its number.
     Write(u64),
-    /// A read leaves no trace in the model, so whoever asked asks again.
+    /// A read. It has no side effects, so it is simply retried.
     Read { request: Box<HttpRequest>, until: Instant },
 }
 
-/// The API server's limit for a request.
+/// The API server's request timeout.
 const REQUEST_MAX: Duration = Duration::secs(60);
-/// So many answers are kept for clients that may have gone away.
+/// The maximum number of uncollected responses kept.
 const ANSWERS_MAX: usize = 1_000;
 
 impl Quorum {
-    /// The members of a configuration; none where there is but one.
+    /// Creates the etcd members for a configuration, or returns `None` for a single member.
     pub fn of(config: &Config) -> Option<Quorum> {
         (config.etcd_members > 1).then(|| Quorum {
             members: Members::new(config.etcd_members, config.seed),
@@ -75,12 +74,13 @@ impl Quorum {
 }
 
 impl Cluster {
-    /// The members of etcd, in order; none where there is but one.
+    /// Returns the state of each etcd member. Empty for a single-member etcd.
     pub fn etcd_members(&self) -> Vec<MemberState> {
         self.quorum.iter().flat_map(|quorum| quorum.members.states()).collect()
     }
 
-    /// Answers a request over HTTP, as somebody outside makes it; the error is for one that has to wait for etcd.
+    /// Handles an external HTTP request. Returns `Err` with a handle if the request has to wait for
+    /// etcd.
     pub fn ask_http(&mut self, mut request: HttpRequest) -> Result<HttpAnswer, Later> {
         if !self.server_running {
             return Ok(HttpAnswer::Response(refused()));
@@ -98,7 +98,7 @@ impl Cluster {
         }
     }
 
-    /// The answer to a request that has waited, or the request again.
+    /// Polls a waiting request. Returns `Err` with the handle if it is still waiting.
     pub fn answer_later(&mut self, later: Later) -> Result<HttpAnswer, Later> {
         match later.0 {
             Pending::Read { .. } if !self.server_running => Ok(HttpAnswer::Response(refused())),
@@ -114,7 +114,7 @@ impl Cluster {
         }
     }
 
-    /// Lets a request from outside wait where it has to; else it comes back.
+    /// Queues an external request if it has to wait for etcd, and otherwise returns it unchanged.
     pub(crate) fn begin_http(
         &mut self,
         request: HttpRequest,
@@ -130,17 +130,17 @@ impl Cluster {
         }))
     }
 
-    /// Whether the API server's store can be read.
+    /// Returns whether etcd can serve reads.
     pub(crate) fn store_answers(&self) -> bool {
         self.quorum.as_ref().is_none_or(|quorum| quorum.members.answers())
     }
 
-    /// Whether a request can have to wait at all.
+    /// Returns whether etcd has several members, so that requests may have to wait.
     pub(crate) fn may_wait(&self) -> bool {
         self.quorum.is_some()
     }
 
-    /// The needs of a request that has to wait for the members.
+    /// Returns the kind of etcd access that a request needs, if it has to wait.
     pub(crate) fn must_wait(&self, needs: impl FnOnce() -> Needs) -> Option<Needs> {
         let quorum = self.quorum.as_ref()?;
         let needs = needs();
@@ -152,13 +152,13 @@ impl Cluster {
         waits.then_some(needs)
     }
 
-    /// The answer to a request that cannot wait, where nobody leads the members.
+    /// Returns the error response for a request that cannot wait, if etcd has no leader.
     pub(crate) fn refused_by_store(&self, request: &HttpRequest) -> Option<Response> {
         let needs = self.must_wait(|| Needs::of_http(request))?;
         (!self.store_answers()).then(|| no_answer(request, needs, NoAnswer::TimedOut))
     }
 
-    /// Lets a request wait until the members have agreed; its number.
+    /// Queues a request until etcd has a result for it, and returns its number.
     pub(crate) fn wait_for_members(&mut self, needs: Needs, waits: Waits) -> u64 {
         let now = self.now;
         let Some(quorum) = &mut self.quorum else { return 0 };
@@ -171,7 +171,7 @@ impl Cluster {
         number
     }
 
-    /// Something is due among the members.
+    /// Advances the etcd members to the current time.
     pub(crate) fn advance_members(&mut self) {
         let now = self.now;
         if let Some(quorum) = &mut self.quorum {
@@ -181,7 +181,7 @@ impl Cluster {
         }
     }
 
-    /// Carries out what the members have agreed on, and refuses what they have not.
+    /// Executes the requests that etcd committed, and fails those that it didn't.
     fn hear_members(&mut self) {
         let Some(quorum) = &mut self.quorum else { return };
         self.server.set_answering(Probed::Etcd, quorum.members.answers());
@@ -244,7 +244,7 @@ impl Cluster {
         quorum.wake = wanted.map(|at| (at, self.queue.schedule(at, Event::Members)));
     }
 
-    /// Breaks or mends a member of etcd. False if the fault is about something else.
+    /// Applies a fault to an etcd member. Returns `false` if the fault targets something else.
     pub(crate) fn break_member(&mut self, fault: &Fault) -> bool {
         let (Some(quorum), now, seed) = (&mut self.quorum, self.now, self.config.seed) else {
             return false;
@@ -270,17 +270,18 @@ impl Cluster {
     }
 }
 
-/// What the API server makes of etcd's silence.
+/// Converts an etcd error into an API `Status`.
 fn status(why: NoAnswer) -> Box<api::meta::v1::Status> {
     failure(500, "", why.to_string())
 }
 
-/// The same over HTTP. A read is tried again until the request itself has taken too long.
+/// Converts an etcd error into an HTTP response. Reads are retried until the request times out, so
+/// they get a 504.
 pub(crate) fn no_answer(request: &HttpRequest, needs: Needs, why: NoAnswer) -> Response {
     if needs == Needs::Write {
         return apiserver::http::refusal(request, &status(why));
     }
-    // Upstream writes this without a type, so clients do not take it for a Status.
+    // Upstream omits `kind` here, so clients don't parse the body as a `Status`.
     let body = r#"{"metadata":{},"status":"Failure","message":"Timeout: request did not complete within the allotted timeout","reason":"Timeout","details":{},"code":504}"#;
     let headers = vec![(lit!("content-type"), lit!("text/plain; charset=utf-8"))];
     Response { code: 504, headers, body: format!("{body}\n").into_bytes() }

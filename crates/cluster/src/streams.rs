@@ -1,7 +1,7 @@
-//! Streams into containers: `exec`, `attach`, the connections of a `port-forward`, and logs that are followed.
+//! Streams to containers: `exec`, `attach`, `port-forward` connections and followed logs.
 //!
-//! The API server checks the request, the kubelet of the pod's node begins what it asks for. What comes from outside
-//! is noted in the log, so a replay repeats it; what goes out changes nothing in the model.
+//! The API server validates the request, and the kubelet on the Pod's node runs it. Client input is
+//! recorded in the input log for replay. Reading output has no effect on the simulation.
 
 use apiserver::http::{HttpAnswer, HttpRequest, Response};
 use base::{BTreeMap, Str};
@@ -12,19 +12,21 @@ use crate::edge::{plain, refused};
 use crate::process::Pid;
 use crate::{Body, Cluster, Command};
 
-/// A running exec or attach, one connection of a port-forward, or a log that is followed.
+/// Identifies an exec or attach session, a port-forward connection, or a followed log.
 pub type StreamId = u32;
 
-/// Every stream that is open.
+/// The open streams.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Opened {
-    /// The kubelet that has it, with the life of its process, and the number that it gave it.
+    /// The kubelet's process ID, its epoch and its session ID, for each stream.
     streams: BTreeMap<StreamId, (Pid, u32, u32)>,
     last: StreamId,
 }
 
-/// What a client hears over a WebSocket of a stream that a kubelet refuses: the API server has agreed to it by then,
-/// and speaks SPDY to the kubelet. `None` for what the API server itself refuses.
+/// Returns the `Status` that a WebSocket client receives when the kubelet rejects a stream. By
+/// then, the API server has already accepted the upgrade and uses SPDY to reach the kubelet.
+///
+/// Returns `None` if the API server itself rejected the request.
 pub fn refused_late(refusal: &Response) -> Option<Vec<u8>> {
     let is_text = |(name, value): &(Str, Str)| name == "content-type" && value == "text/plain";
     refusal.headers.iter().find(|header| is_text(header))?;
@@ -36,14 +38,15 @@ pub fn refused_late(refusal: &Response) -> Option<Vec<u8>> {
     Some(kubelet::failure(&format!("{before}{text}"), "InternalError", 500))
 }
 
-/// So many streams are kept; what the oldest one had to say is lost then.
+/// The maximum number of open streams. The oldest one is dropped beyond that.
 const STREAMS_MAX: usize = 1_000;
 
 impl Cluster {
-    /// Opens what a request to `pods/NAME/exec|attach|portforward` asks for, or `pods/NAME/log?follow=true`.
+    /// Opens a stream for `pods/NAME/exec|attach|portforward` or `pods/NAME/log?follow=true`.
     ///
-    /// The query is kubectl's: `command=…&container=…&stdin=true&tty=true`, or `port=80` (one connection a stream).
-    /// The error is the response to send in the place of an upgrade.
+    /// The query is the one kubectl sends: `command=…&container=…&stdin=true&tty=true`, or
+    /// `port=80` (one connection per stream). The error is the response to send instead of
+    /// upgrading the connection.
     pub fn open_stream(&mut self, request: &HttpRequest) -> Result<StreamId, Response> {
         let id = self.begin_stream(request)?;
         let path = format!("{}?{}", request.path, request.query).into();
@@ -51,15 +54,15 @@ impl Cluster {
         Ok(id)
     }
 
-    /// Bytes from the client. Channel 0 is its input (stdin, or the connection's bytes), 4 a change of the window's
-    /// size, 255 closes the channel named by the byte.
+    /// Writes client data to a stream. Channel 0 is stdin or connection data, 4 is a terminal
+    /// resize, and 255 closes the channel given in `bytes`.
     pub fn feed_stream(&mut self, id: StreamId, channel: u8, bytes: &[u8]) {
         let text = bytes::text(bytes).into();
         self.command(Command::Feed { stream: id, channel, text });
     }
 
-    /// What came since: 1 output, 2 errors, and at the end once 3: a `v1.Status` as JSON, as the protocol
-    /// `v5.channel.k8s.io` has it.
+    /// Drains a stream's output. As in `v5.channel.k8s.io`, channel 1 is stdout, 2 is stderr, and 3
+    /// is the final `v1.Status` as JSON.
     pub fn take_stream(&mut self, id: StreamId) -> Vec<(u8, Vec<u8>)> {
         let Some((pid, epoch, session)) = self.opened.streams.get(&id).copied() else {
             return Vec::new();
@@ -75,18 +78,18 @@ impl Cluster {
         out
     }
 
-    /// The client went away.
+    /// Closes a stream after the client disconnected.
     pub fn close_stream(&mut self, id: StreamId) {
         self.command(Command::Close(id));
     }
 
-    /// What the streams have to say is for nobody: a replay has no clients.
+    /// Discards the output of all streams, because a replay has no clients.
     pub(crate) fn drop_output(&mut self) {
         let open: Vec<StreamId> = self.opened.streams.keys().copied().collect();
         open.into_iter().for_each(|id| drop(self.take_stream(id)));
     }
 
-    /// Opens a stream without noting it.
+    /// Opens a stream without logging it.
     pub(crate) fn begin_stream(&mut self, request: &HttpRequest) -> Result<StreamId, Response> {
         if !self.server_running {
             return Err(refused());
@@ -134,13 +137,13 @@ impl Cluster {
         self.opened.streams.remove(&id);
     }
 
-    /// The kubelet of a stream and its number there, as long as that process lives.
+    /// Returns a stream's kubelet and session ID, unless that kubelet has restarted.
     fn session(&self, id: StreamId) -> Option<(Pid, u32)> {
         let (pid, epoch, session) = self.opened.streams.get(&id).copied()?;
         (self.processes[pid].epoch == epoch).then_some((pid, session))
     }
 
-    /// Has a kubelet do something now, and takes up what it wants done then.
+    /// Calls `act` with an up-to-date kubelet, then schedules its output.
     fn at_node<R>(&mut self, pid: Pid, act: impl FnOnce(&mut kubelet::Kubelet) -> R) -> Option<R> {
         let epoch = self.processes[pid].epoch;
         self.input(pid, epoch, Input::Wake);

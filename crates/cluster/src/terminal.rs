@@ -1,7 +1,8 @@
-//! The terminals of the page: shells inside virtual time, and the commands of kubectl that run in them.
+//! The built-in terminal: shells and kubectl commands that run in virtual time.
 //!
 //! Known deviations:
-//! - Every line has a shell of its own, which begins with what the line before has left: variables, aliases, folder.
+//! - Each command line runs in a new shell, which inherits the previous one's variables, aliases
+//!   and working directory.
 
 use std::sync::Arc;
 
@@ -22,98 +23,101 @@ mod tools;
 
 use desk::{Agreed, Desk};
 
-/// A request that a command sent over the cluster's network.
+/// A request that a terminal command sent over the cluster network.
 #[derive(Clone, Debug)]
 pub struct Asked {
-    /// When.
+    /// The time of the request.
     pub at: Instant,
-    /// The pod, as `namespace/name`; empty for the terminal itself, outside of the cluster.
+    /// The client Pod as `namespace/name`, or empty for the terminal itself, which is outside the
+    /// cluster.
     pub from: Str,
-    /// Where to.
+    /// The requested URL.
     pub url: Str,
-    /// Everything that happened to it.
+    /// The request's path and outcome.
     pub trace: network::Trace,
 }
 
-/// Text that a terminal session printed.
+/// Output from a terminal session.
 #[derive(Clone, Debug, Default)]
 pub struct TerminalOutput {
-    /// The session: the first one of a cluster is 0.
+    /// The session number, starting at 0.
     pub session: usize,
-    /// What it printed.
+    /// The printed text.
     pub text: String,
-    /// What it printed before is to go from the screen.
+    /// Whether to clear the session's earlier output.
     pub fresh: bool,
-    /// It waits for something to be typed.
+    /// Whether the session is waiting for input.
     pub reads: bool,
-    /// Its exit code, if it has ended.
+    /// The exit code, if the session has ended.
     pub done: Option<i32>,
-    /// The last request that it sent meanwhile.
+    /// The last network request that the session sent since its previous output.
     pub asked: Option<Box<Asked>>,
 }
 
-/// All terminals of a cluster: they share a home.
+/// The state of all terminal sessions, which share one home directory.
 #[derive(Clone, Default)]
 pub(crate) struct Terminals {
     lines: Vec<Line>,
     processes: Processes,
     /// Files that commands have written.
     tree: Tree,
-    /// What the last line has left.
+    /// The shell state left by the last command line.
     state: Option<State>,
     home: Home,
     running: BTreeMap<u64, Running>,
     started: u64,
     wake: Option<sim::Ticket>,
-    /// Texts for the editor: name and content.
+    /// The names and contents of files to open in the editor.
     edits: Vec<(String, String)>,
 }
 
-/// A line that runs or has run.
+/// A running or finished command line.
 #[derive(Clone)]
 struct Line {
-    /// The entry of the log that the writes of its commands come from.
+    /// The number of the log entry that its writes are attributed to.
     command: u32,
     pid: Option<u32>,
-    /// One of its commands reads what is typed.
+    /// Whether one of its commands is reading input.
     reads: bool,
 }
 
-/// A command of kubectl.
+/// A running kubectl command.
 #[derive(Clone)]
 struct Running {
     line: usize,
     session: kubectl::Session,
-    /// The number to answer to; a command without a shell is its line.
+    /// The ID of the waiting shell command, or `None` if it runs without a shell.
     asked: Option<u64>,
     folder: Str,
-    /// When it goes on at the latest.
+    /// The latest time at which to resume the command.
     next: Instant,
     watches: desk::Watches,
-    /// What etcd has said to its present turn.
+    /// The etcd result for the command's current step.
     agreed: Agreed,
 }
 
 impl Running {
-    /// When it goes on; not by itself while it waits for etcd.
+    /// Returns when to resume the command, or `None` while it waits for etcd.
     fn due(&self) -> Option<Instant> {
         (self.agreed != Agreed::Asked).then_some(self.next)
     }
 }
 
-/// The folder in which terminals begin, and where the files of a scenario are.
+/// The terminal's home directory, which holds the scenario's files.
 const HOME: &str = "/root";
-/// A manifest below this is applied as by somebody who has changed nothing about kubectl: so the editor and scenarios do.
+/// A command with this prefix applies the manifest that follows, using kubectl's default settings.
+/// The editor and scenarios use it.
 const APPLY: &str = "kubectl apply -f -\n";
-/// Bytes that commands may write in all.
+/// The terminal's disk quota in bytes.
 const DISK: u64 = 1 << 20;
-/// Commands that may begin in one turn; the next ones wait a little, so that a loop without a rest rests.
+/// The maximum number of commands started at one instant. Further ones are delayed, so that a busy
+/// loop lets virtual time advance.
 const BEGIN_MAX: usize = 20;
 const REST: Duration = Duration::millis(100);
 const SOON: Duration = Duration::millis(50);
 
 impl Cluster {
-    /// Runs a line, or a block of them.
+    /// Runs a command line or a multi-line script in a new session.
     pub(crate) fn open_session(&mut self, text: &str) {
         let number = self.add_line();
         if let Some(yaml) = text.strip_prefix(APPLY) {
@@ -158,7 +162,7 @@ impl Cluster {
         self.terminals.lines.len() - 1
     }
 
-    /// Hands what was typed to the program of a session that reads.
+    /// Sends input to a session's running program.
     pub(crate) fn type_into(&mut self, number: usize, text: &str) {
         let mut all = std::mem::take(&mut self.terminals);
         let mut host = Shells::new(self);
@@ -169,12 +173,12 @@ impl Cluster {
         self.advance_session(number);
     }
 
-    /// How many terminal sessions were opened. The next one gets this number.
+    /// Returns the number of sessions opened so far, which is also the next session's number.
     pub fn sessions(&self) -> usize {
         self.terminals.lines.len()
     }
 
-    /// Ends a session, as Ctrl-C does.
+    /// Interrupts a session, like Ctrl-C.
     pub(crate) fn interrupt(&mut self, number: usize) {
         let mut all = std::mem::take(&mut self.terminals);
         let ids: Vec<u64> = all
@@ -205,7 +209,7 @@ impl Cluster {
         self.advance_session(number);
     }
 
-    /// Takes what the sessions have printed.
+    /// Drains the output of all sessions.
     pub fn take_printed(&mut self) -> Vec<TerminalOutput> {
         let mut printed = std::mem::take(&mut self.printed);
         for output in &mut printed {
@@ -214,17 +218,17 @@ impl Cluster {
         printed
     }
 
-    /// Takes the texts that commands have opened in the editor: name and content.
+    /// Drains the names and contents of files that commands opened in the editor.
     pub fn take_edits(&mut self) -> Vec<(String, String)> {
         std::mem::take(&mut self.terminals.edits)
     }
 
-    /// Whether the terminals have a file of this name.
+    /// Returns whether the terminal has a file with this name.
     pub fn has_file(&self, name: &str) -> bool {
         self.files.contains_key(name) || self.terminals.tree.contains_key(&join(HOME, name)[1..])
     }
 
-    /// Gives the terminals a file from outside, in place of one that they have written.
+    /// Adds a file to the terminal, replacing any that a command wrote under that name.
     pub(crate) fn put_file(&mut self, name: &Str, text: &Str) {
         let path = join(HOME, name);
         if name.contains('/') || self.terminals.tree.contains_key(&path[1..]) {
@@ -236,12 +240,12 @@ impl Cluster {
         self.files.insert(name.clone(), text.clone());
     }
 
-    /// The context of the terminals' kubeconfig, and its namespace.
+    /// Returns the current kubeconfig context and its namespace.
     pub fn terminal_place(&self) -> (Str, Str) {
         (self.terminals.home.context().into(), self.terminals.home.namespace())
     }
 
-    /// What could stand at the end of a line.
+    /// Returns the tab completions for a command line.
     pub fn complete(&mut self, line: &str) -> kubectl::Completion {
         let mut all = std::mem::take(&mut self.terminals);
         let home = all.home.clone();
@@ -255,7 +259,7 @@ impl Cluster {
         found
     }
 
-    /// The members of etcd have answered a command's turn, which begins anew.
+    /// Retries a command's current step now that etcd has a result for it.
     pub(crate) fn resume_command(&mut self, id: u64, answer: Result<(), NoAnswer>) {
         let now = self.now;
         if let Some(running) = self.terminals.running.get_mut(&id) {
@@ -281,7 +285,7 @@ impl Cluster {
         });
     }
 
-    /// Notes a request beside what its line prints.
+    /// Attaches a network request to a session's output.
     fn note_asked(&mut self, line: usize, asked: Asked) {
         self.print(line, "", None);
         if let Some(output) = self.printed.last_mut() {
@@ -289,7 +293,7 @@ impl Cluster {
         }
     }
 
-    /// Lets everything in the terminals go on as far as it can.
+    /// Runs all terminal sessions until they block.
     pub(crate) fn advance_session(&mut self, _: usize) {
         let mut all = std::mem::take(&mut self.terminals);
         if let Some(ticket) = all.wake.take() {
@@ -343,7 +347,7 @@ impl Cluster {
 }
 
 impl Terminals {
-    /// Gives commands what was typed for them.
+    /// Delivers input to running commands.
     fn hear(&mut self, typed: Vec<(u64, String)>, now: Instant) {
         for (asked, text) in typed {
             for running in self.running.values_mut().filter(|running| running.asked == Some(asked))
@@ -362,10 +366,10 @@ impl Terminals {
         self.running.insert(self.started, running);
     }
 
-    /// Lets one command go on, and hands on what it prints.
+    /// Runs one step of a command and forwards its output.
     fn advance(&mut self, id: u64, cluster: &mut Cluster) {
         let Some(mut running) = self.running.remove(&id) else { return };
-        // The editor's apply knows nothing of the terminals' settings.
+        // An apply from the editor ignores the terminal's kubeconfig.
         let mut home =
             if running.asked.is_some() { std::mem::take(&mut self.home) } else { Home::default() };
         let now = cluster.now;
@@ -428,12 +432,12 @@ impl Terminals {
         }
     }
 
-    /// Ends a command for which nobody waits any more.
+    /// Interrupts a command that its shell no longer waits for.
     fn end(&mut self, id: u64, cluster: &mut Cluster) {
         let Some(mut running) = self.running.remove(&id) else { return };
         let (now, mut home) = (cluster.now, std::mem::take(&mut self.home));
         let Running { line, folder, watches, session, .. } = &mut running;
-        // What it still has to say cannot wait.
+        // Cleanup requests cannot wait for etcd.
         let agreed = Agreed::at_once(cluster);
         self.at_desk(cluster, *line, folder, watches, agreed, |desk| {
             session.interrupt(now, desk, &mut home)
@@ -442,7 +446,7 @@ impl Terminals {
         running.watches.close(cluster);
     }
 
-    /// Gives the shells a world.
+    /// Calls `act` with the shell processes and their environment.
     fn with<R>(
         &mut self,
         host: &mut Shells<'_>,
@@ -454,7 +458,7 @@ impl Terminals {
         act(&mut self.processes, &mut world)
     }
 
-    /// Gives a command what it sees of the cluster and of the files.
+    /// Calls `act` with a command's context.
     fn at_desk<R>(
         &mut self,
         cluster: &mut Cluster,
@@ -481,7 +485,8 @@ impl Terminals {
     }
 }
 
-/// What a file is called from the home folder; no name stays none.
+/// Returns a file's path relative to the home directory if it is inside it. An empty name stays
+/// empty.
 fn named(folder: &str, name: &str) -> String {
     let path = if name.is_empty() { String::new() } else { join(folder, name) };
     path.strip_prefix(HOME).and_then(|rest| rest.strip_prefix('/')).unwrap_or(&path).into()
@@ -504,7 +509,7 @@ fn files<'a>(tree: &'a mut Tree, given: &'a Given, now: Instant) -> Files<'a> {
     }
 }
 
-/// The files that the host has given, in the home folder.
+/// The files provided by the host application, which appear in the home directory.
 struct Given(BTreeMap<Str, Str>);
 
 impl Below for Given {
@@ -523,10 +528,10 @@ impl Below for Given {
     }
 }
 
-/// What the shells ask for in a turn.
+/// The [`Host`] of the terminal's shells, which collects their requests during one step.
 struct Shells<'a> {
     cluster: &'a mut Cluster,
-    /// Commands to begin: the number to answer to, the line, what to run, and where.
+    /// The commands to start: shell command ID, session number, invocation and working directory.
     started: Vec<(u64, usize, Call, Str)>,
     ended: Vec<u64>,
     typed: Vec<(u64, String)>,
@@ -573,7 +578,7 @@ impl Host for Shells<'_> {
 
     fn print(&mut self, terminal: u32, _: u8, text: &str) {
         let (session, text) = (terminal as usize, text.replace("\r\n", "\n"));
-        // What a terminal takes for an empty screen.
+        // The ANSI sequence that clears the screen.
         let (_, rest) = text.rsplit_once("\x1b[H\x1b[J").unwrap_or(("", &text));
         if rest.len() < text.len() {
             self.cluster.printed.push(TerminalOutput {
@@ -594,7 +599,7 @@ impl Host for Shells<'_> {
     }
 }
 
-/// `watch` as a loop that shows a new screen each time.
+/// Implements `watch` as a loop that clears the screen on each iteration.
 fn watch(words: &[String]) -> Act {
     let (mut pause, mut words) = ("2".to_string(), words);
     while let [flag, rest @ ..] = words

@@ -1,4 +1,5 @@
-//! Requests over the cluster's network: who asks, through whose tables, and who answers.
+//! Sends requests over the cluster network, through each node's iptables rules to the destination
+//! server.
 
 mod batch;
 mod fronts;
@@ -27,20 +28,20 @@ pub use batch::Tally;
 pub(crate) use fronts::Front;
 pub use trace::text as trace_text;
 
-/// Requests that are remembered until somebody takes them.
+/// The maximum number of successful requests buffered.
 const HEARD_MAX: usize = 512;
-/// The same for those that were lost.
+/// The maximum number of failed requests buffered.
 const LOST_MAX: usize = 2_048;
-/// What happened to pods is remembered until somebody takes it: so many steps towards their ends, and answers to
-/// probes while there is less than half of that.
+/// The maximum number of Pod lifecycle events buffered. Probe results are kept only while the
+/// buffer is less than half full.
 const MOMENTS_MAX: usize = 1_024;
-/// Working time of the API server for one request.
+/// The API server's processing time per request.
 const API_WORK: Duration = Duration::millis(2);
-/// Where requests come from if nobody says more.
+/// The default IP address of external clients.
 pub(crate) const STRANGER: IpAddr = IpAddr::V4(network::Ipv4Addr::new(203, 0, 113, 7));
 
 impl Cluster {
-    /// Sends one request now and follows it to its end. The cluster's clock does not move.
+    /// Sends a request and runs it to completion, without advancing the cluster's clock.
     pub fn request(&mut self, call: &Call) -> Trace {
         let mut journey = Journey::new(call.clone(), self.now);
         loop {
@@ -50,7 +51,7 @@ impl Cluster {
         }
     }
 
-    /// Does what is to be done with a request at this moment. The API server's answers are put in on the way.
+    /// Advances a request by one step, handling any call to the API server inline.
     fn step_journey(&mut self, journey: &mut Journey) -> Step {
         loop {
             let step = self.with_world(|world| journey.go(world));
@@ -73,9 +74,9 @@ impl Cluster {
         &mut self,
         act: impl FnOnce(&mut site::Here<'_>, &mut dyn NodeTables, &mut Rng) -> R,
     ) -> R {
-        // Making an empty one takes longer than a request.
+        // Create the placeholder proxy only if needed, because that costs more than a request.
         let nobody = (!self.config.parts.kube_proxy).then(|| Proxy::new(self.proxy_config()));
-        // What changes is taken out, so that the rest can be looked at as a whole.
+        // Move the mutable state out, so that the rest of `self` can be borrowed immutably.
         let mut processes = std::mem::take(&mut self.processes);
         let mut memories = std::mem::take(&mut self.memories);
         let mut rng = std::mem::replace(&mut self.rng, Rng::new(0));
@@ -120,7 +121,7 @@ impl Cluster {
         result
     }
 
-    /// Asks the API server as somebody in the cluster does: without a token one is nobody.
+    /// Handles an API request from the cluster network. Requests without credentials are anonymous.
     fn ask_api(&mut self, request: &HttpRequest) -> HttpResponse {
         if !request.tls {
             return HttpResponse::new(400, "Client sent an HTTP request to an HTTPS server.\n");
@@ -141,7 +142,7 @@ impl Cluster {
                 body: text(&response.body),
                 headers: response.headers,
             },
-            // Whoever follows a watch inside of the cluster sees what there is, and the end of the stream.
+            // In-cluster watches get the initial events, and then the stream ends.
             HttpAnswer::Watch(watch) => {
                 self.close_outside(watch.id);
                 HttpResponse::new(200, text(&watch.first))
@@ -149,7 +150,8 @@ impl Cluster {
         }
     }
 
-    /// Where a request of somebody with this name comes from: `namespace/pod`, a node, an address, or the outside.
+    /// Resolves a request source: `namespace/pod`, a node name, an IP address, or an empty string
+    /// for an external client.
     pub fn origin(&self, from: &str) -> Option<Origin> {
         if from.is_empty() {
             return Some(Origin::Outside(STRANGER));
@@ -170,7 +172,7 @@ impl Cluster {
         pod.status.pod_ip.parse().ok().map(Origin::Pod)
     }
 
-    /// A request of a process leaves, or arrives somewhere.
+    /// Advances a process's network call and schedules its next step.
     pub(crate) fn carry_call(&mut self, from: Pid, epoch: u32, id: u64, mut journey: Box<Journey>) {
         match self.step_journey(&mut journey) {
             Step::Ends(trace) => {
@@ -185,7 +187,7 @@ impl Cluster {
         }
     }
 
-    /// Remembers a request of a pod or of somebody outside for whoever draws the traffic.
+    /// Records a request from a Pod or an external client, for the traffic visualization.
     pub(crate) fn hear(&mut self, trace: &Trace, from: &Origin) {
         let from = match from {
             Origin::Outside(_) => None,
@@ -209,7 +211,7 @@ impl Cluster {
         list.push_back(crate::RequestRecord { at: self.now, from, trace: trace.clone() });
     }
 
-    /// Keeps the network in step with what a process has just done.
+    /// Applies a process's latest changes to the network state.
     pub(crate) fn network_changed(&mut self, pid: Pid) {
         let process = &mut self.processes[pid];
         let changes = match &mut process.body {
@@ -235,13 +237,13 @@ impl Cluster {
     }
 }
 
-/// The control plane's processes come first, then the kubelets: where those begin.
+/// Returns the index of the first kubelet. Control plane processes come before it.
 fn first_kubelet(processes: &[Process]) -> usize {
     let first = processes.iter().position(|p| p.component == ComponentKind::Kubelet);
     first.unwrap_or(processes.len())
 }
 
-/// The tables of nodes that have power: the others pass nothing on. Ports of pods are among them.
+/// The iptables rules of powered-on nodes, including `hostPort` rules. Powered-off nodes have none.
 struct Powered<'a, T> {
     tables: T,
     off: &'a BTreeMap<Str, ()>,
@@ -263,7 +265,7 @@ impl<T: NodeTables> NodeTables for Powered<'_, T> {
             visit(&WithHostPorts { tables, ports }, state);
         });
         if !visited {
-            // The network plugin needs no kube-proxy for this.
+            // `hostPort` is implemented by the CNI plugin, so it works without kube-proxy.
             let mut bare = Ruleset::default();
             bare.local = self.fabric.node(node).map(|site| site.ips.clone()).unwrap_or_default();
             visit(&WithHostPorts { tables: &bare, ports }, &mut NodeState::default());
@@ -271,7 +273,8 @@ impl<T: NodeTables> NodeTables for Powered<'_, T> {
     }
 }
 
-/// A GET of an `http://host:port/path`, or a bare connection to `tcp://host:port`, from nowhere yet.
+/// Builds a GET request for `http://host:port/path` or a plain connection for `tcp://host:port`.
+/// The caller must set the origin.
 pub(crate) fn call_of(url: &str) -> Option<Call> {
     let (scheme, rest) = url.split_once("://").unwrap_or(("http", url));
     let (authority, path) = match rest.find('/') {

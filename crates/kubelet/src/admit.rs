@@ -1,10 +1,9 @@
-//! Whether a pod may run on this node after all.
-//!
-//! Stands for the kubelet's admission handlers.
+//! Simulates the kubelet's admission handlers, which can reject a Pod that is already bound to the
+//! node.
 //!
 //! Known deviations:
 //! - Extended resources, topology and sysctls are not checked.
-//! - Critical pods do not push others out.
+//! - Critical Pods don't preempt other Pods.
 
 use api::core::v1::{Pod, PodSpec};
 use api::node_fit::{fits_affinity, tolerates_all};
@@ -14,7 +13,7 @@ use crate::kubelet::Kubelet;
 use crate::resources;
 use crate::worker::Stage;
 
-/// Processor (thousandths) and memory (bytes) that a pod takes of its node.
+/// Returns a Pod's CPU request in millicores and its memory request in bytes.
 pub(crate) fn takes(spec: &PodSpec) -> (i64, i64) {
     let requests = resources::of_pod(spec).requests;
     let of = |name: &str| requests.get(name);
@@ -22,7 +21,7 @@ pub(crate) fn takes(spec: &PodSpec) -> (i64, i64) {
 }
 
 impl Kubelet {
-    /// Why a pod cannot run here: reason and message.
+    /// Returns the reason and message if the Pod must be rejected.
     pub(crate) fn refusal(&self, pod: &Pod) -> Option<(&'static str, String)> {
         self.under_pressure(pod)
             .or_else(|| self.no_room(pod))
@@ -82,7 +81,7 @@ impl Kubelet {
         let any = |ip: &Str| ip.is_empty() || ip == "0.0.0.0";
         let taken =
             self.agent.workers.values().filter(|w| w.stage == Stage::Syncing && !w.rejected);
-        // The pod itself has a worker by now.
+        // Skip the Pod being admitted, which already has a worker.
         let taken = taken.filter(|w| w.pod.metadata.uid != pod.metadata.uid);
         let clash = taken.flat_map(|worker| ports(&worker.pod)).any(|(port, protocol, ip)| {
             wanted

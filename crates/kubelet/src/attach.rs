@@ -1,9 +1,8 @@
-//! Volumes that must be attached to the node before pods can mount them, and the node's CSINode.
-//!
-//! Stands for what the kubelet's volume manager says of attachable volumes, and for its CSI plugin.
+//! Simulates the kubelet volume manager's handling of attachable volumes, and the creation of the
+//! CSINode.
 //!
 //! Known deviations:
-//! - Drivers enter themselves into the CSINode; the kubelet only makes it.
+//! - The kubelet only creates the CSINode. Drivers register themselves in it.
 
 use base::BTreeSet;
 use std::sync::Arc;
@@ -20,12 +19,13 @@ use crate::refs::{Name, References};
 use crate::volumes::claim;
 use crate::worker::{Job, Stage};
 
-/// Plugins of the kubelet that hand their volumes to CSI drivers.
+/// The in-tree volume plugins that have been migrated to CSI.
 const MIGRATED: &str = "kubernetes.io/aws-ebs,kubernetes.io/azure-disk,kubernetes.io/azure-file,\
                         kubernetes.io/cinder,kubernetes.io/gce-pd,kubernetes.io/portworx-volume,\
                         kubernetes.io/vsphere-volume";
 
-/// What must be read once a pod's claims are known: their volumes, and then the volumes' drivers.
+/// Returns the objects to fetch once a Pod's PVCs are known: their PersistentVolumes, then their
+/// CSIDrivers.
 pub(crate) fn deeper(pod: &Pod, refs: &References) -> BTreeSet<Name> {
     let mut names = BTreeSet::new();
     for (_, volume) in volumes_of(pod, refs) {
@@ -38,7 +38,7 @@ pub(crate) fn deeper(pod: &Pod, refs: &References) -> BTreeSet<Name> {
     names
 }
 
-/// A pod's volumes that stand for claims which have a volume, each with that volume.
+/// Returns the volume name and PersistentVolume of each of the Pod's bound PVCs.
 fn volumes_of<'a>(
     pod: &'a Pod,
     refs: &'a References,
@@ -51,7 +51,8 @@ fn volumes_of<'a>(
     })
 }
 
-/// Those of a pod's volumes that must be attached: their names in the pod and in the node's status.
+/// Returns the Pod's attachable volumes, each with its name in the Pod and its unique name in the
+/// Node status.
 fn attachable<'a>(pod: &'a Pod, refs: &'a References) -> impl Iterator<Item = (&'a Str, Str)> + 'a {
     volumes_of(pod, refs).filter_map(|(name, volume)| {
         let csi = refs.object::<PersistentVolume>(&volume)?.spec.csi.as_ref()?;
@@ -63,7 +64,7 @@ fn attachable<'a>(pod: &'a Pod, refs: &'a References) -> impl Iterator<Item = (&
 }
 
 impl Kubelet {
-    /// Those of a pod's volumes that the node has not been told to be attached.
+    /// Returns the Pod's volumes that the Node status doesn't yet list as both attached and in use.
     pub(crate) fn unattached(&self, uid: &Str) -> Vec<Str> {
         let Some(worker) = self.agent.workers.get(uid) else { return Vec::new() };
         let status = self.agent.node.node.as_ref().map(|node| &node.status);
@@ -79,7 +80,8 @@ impl Kubelet {
             .collect()
     }
 
-    /// What the node's status says to be in use: what pods have mounted or wait to mount.
+    /// Computes the Node's `status.volumesInUse`: the volumes that Pods have mounted or are waiting
+    /// to mount.
     pub(crate) fn volumes_in_use(&self) -> List<Str> {
         let workers = self.agent.workers.values();
         let living = workers.filter(|worker| worker.stage != Stage::Finished);
@@ -90,7 +92,7 @@ impl Kubelet {
         all.into_iter().collect()
     }
 
-    /// Lets the node's status say what is in use, if a pod that comes or goes makes a difference.
+    /// Schedules a Node status update if adding or removing this Pod changes `volumesInUse`.
     pub(crate) fn use_changed(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if attachable(&worker.pod, &self.agent.refs).next().is_some() {
@@ -101,7 +103,7 @@ impl Kubelet {
         }
     }
 
-    /// The node's status changed: pods may have what they wait for.
+    /// Resumes the Pods whose volumes are now attached.
     pub(crate) fn attachments_changed(&mut self) {
         let waiting = self.agent.workers.iter().filter(|(_, worker)| worker.job == Job::Mounting);
         let uids: Vec<Str> = waiting
@@ -114,7 +116,7 @@ impl Kubelet {
         uids.iter().for_each(|uid| self.job_done(uid));
     }
 
-    /// Makes the node's CSINode, unless it is there.
+    /// Creates the node's CSINode if it doesn't exist.
     pub(crate) fn make_csi_node(&mut self) {
         let Some(node) = self.agent.node.node.clone().filter(|_| !self.agent.csi_node) else {
             return;
@@ -141,7 +143,7 @@ impl Kubelet {
     }
 
     pub(crate) fn csi_node_answered(&mut self, reply: &Reply) {
-        // Anything else is tried again with the next renewal of the lease.
+        // Other errors are retried at the next Lease renewal.
         self.agent.csi_node = match reply {
             Ok(_) => true,
             Err(status) => status.reason == "AlreadyExists",

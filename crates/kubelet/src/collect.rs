@@ -1,25 +1,23 @@
-//! Images that nobody uses: they leave the disk when it fills up, before any pod has to.
-//!
-//! Stands for the kubelet's collection of image garbage with its default thresholds.
+//! Simulates the kubelet's image garbage collection with its default thresholds.
 //!
 //! Known deviations:
-//! - Images share no layers: each frees its whole size.
-//! - Of several, the one goes first that has been on the node longest, not the one that was used longest ago.
+//! - Images share no layers, so removing one frees its full size.
+//! - The oldest image is removed first, rather than the least recently used.
 
 use base::{Duration, Instant, Str};
 
 use crate::kubelet::Kubelet;
 
-/// Images go from this part of the disk on, in percent.
+/// The disk usage in percent that triggers collection (`imageGCHighThresholdPercent`).
 const USED_MAX: i64 = 85;
-/// They go until it is no fuller than this.
+/// The disk usage in percent that collection aims for (`imageGCLowThresholdPercent`).
 const USED_WANTED: i64 = 80;
-/// The kubelet looks so often.
+/// The interval between collections.
 const EVERY: Duration = Duration::mins(5);
-/// Somebody may be about to use an image that has just come.
+/// The minimum age of an image to be removed (`imageMinimumGCAge`).
 const AGE_MIN: Duration = Duration::mins(2);
 
-/// How the last look at the images ended.
+/// The time and result of the last image garbage collection.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Collection {
     looked: Option<Instant>,
@@ -27,7 +25,8 @@ pub(crate) struct Collection {
 }
 
 impl Kubelet {
-    /// Removes images if the disk is rather full and a look at them is due. Returns the bytes that this gives.
+    /// Removes unused images if disk usage is above the threshold and a collection is due. Returns
+    /// the bytes freed.
     pub(crate) fn collect_images(&mut self, disk: i64, left: i64) -> i64 {
         let state = self.agent.collection;
         let looked = state.looked.unwrap_or(self.agent.started);
@@ -44,7 +43,7 @@ impl Kubelet {
                  but only found {freed} bytes eligible to free."
             );
             self.node_event_of("Warning", "FreeDiskSpaceFailed", why.clone());
-            // Once may be chance.
+            // Report `ImageGCFailed` only after two consecutive failures.
             if state.failed {
                 self.node_event_of("Warning", "ImageGCFailed", why);
             }
@@ -52,7 +51,8 @@ impl Kubelet {
         freed
     }
 
-    /// Removes images without a container until so many bytes are free, or none is left. Returns the bytes.
+    /// Removes unused images until `wanted` bytes are freed or none remain. Returns the bytes
+    /// freed.
     pub(crate) fn remove_images(&mut self, wanted: i64) -> i64 {
         let used = self.machine.images_in_use();
         let mut unused: Vec<(Instant, Str, i64)> = self

@@ -1,4 +1,4 @@
-//! The conditions of a pod.
+//! Computes Pod conditions.
 
 use api::core::v1::{ContainerStatus, Pod, PodCondition, PodStatus};
 use api::time::Time;
@@ -6,7 +6,7 @@ use base::{Instant, List, Str};
 
 use crate::worker::is_sidecar;
 
-/// What the conditions are made from.
+/// The inputs for computing Pod conditions.
 pub(crate) struct View<'a> {
     pub pod: &'a Pod,
     pub old: &'a PodStatus,
@@ -17,18 +17,18 @@ pub(crate) struct View<'a> {
     pub now: Instant,
 }
 
-/// The conditions that the kubelet decides, in the order in which it writes them.
+/// The condition types that the kubelet owns, in the order it writes them.
 pub(crate) const OWN: [&str; 5] =
     ["PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled"];
 
-/// Whether nobody but the kubelet decides a condition.
+/// Returns whether the kubelet owns a condition type.
 pub(crate) fn is_own(type_: &str) -> bool {
     OWN.contains(&type_) || matches!(type_, "PodResizePending" | "PodResizeInProgress")
 }
 
 type Verdict = (bool, &'static str, String);
 
-/// All conditions: those of others first, as they are, then the kubelet's own.
+/// Returns all conditions: those of other components unchanged, followed by the kubelet's.
 pub(crate) fn all(view: &View<'_>) -> List<PodCondition> {
     let others = view.pod.status.conditions.iter().filter(|c| !is_own(&c.type_));
     let mut out: List<PodCondition> = others.cloned().collect();

@@ -1,69 +1,70 @@
-//! What a node is made of.
+//! Node and kubelet configuration.
 
 use api::core::v1::Taint;
 use api::{Map, Quantity};
 use base::{Duration, Str};
 use network::IpAddr;
 
-/// A node and the settings of its kubelet.
+/// The configuration of a node and its kubelet.
 #[derive(Clone, Debug)]
 pub struct NodeConfig {
-    /// The node's name, which is also its host name.
+    /// The node's name, which is also its hostname.
     pub name: Str,
-    /// Its address.
+    /// The node's internal IP address.
     pub internal_ip: IpAddr,
-    /// Processors.
+    /// The CPU capacity.
     pub cpu: Quantity,
-    /// Memory.
+    /// The memory capacity.
     pub memory: Quantity,
-    /// How many pods it takes.
+    /// The maximum number of Pods.
     pub pods: i64,
-    /// Local disk.
+    /// The ephemeral storage capacity.
     pub ephemeral_storage: Quantity,
-    /// Other resources: `nvidia.com/gpu`, `hugepages-2Mi`.
+    /// Additional resources, such as `nvidia.com/gpu` or `hugepages-2Mi`.
     pub extended: Map<Quantity>,
-    /// Processors and memory kept from pods.
+    /// The resources subtracted from capacity to get allocatable.
     pub reserved: Map<Quantity>,
-    /// Labels beside those that every node has.
+    /// Labels in addition to the standard node labels.
     pub labels: Map<Str>,
-    /// Taints with which it registers.
+    /// The taints to register with.
     pub taints: Vec<Taint>,
-    /// `aws:///…` and the like; empty without a cloud.
+    /// The provider ID, such as `aws:///…`. Empty without a cloud provider.
     pub provider_id: Str,
-    /// A cloud controller has to initialise it first.
+    /// Whether the cloud-controller-manager must initialize the node.
     pub external_cloud: bool,
-    /// `amd64`, `arm64`.
+    /// The CPU architecture, such as `amd64` or `arm64`.
     pub arch: Str,
     /// Operating system as `kubectl get nodes -o wide` shows it.
     pub os_image: Str,
-    /// Kernel.
+    /// The kernel version.
     pub kernel: Str,
-    /// Version of the kubelet.
+    /// The kubelet version.
     pub kubelet_version: Str,
-    /// Container runtime.
+    /// The container runtime version.
     pub runtime_version: Str,
-    /// DNS servers that pods are given.
+    /// The DNS servers for Pods (`clusterDNS`).
     pub cluster_dns: Vec<IpAddr>,
     /// The cluster's DNS domain.
     pub cluster_domain: Str,
-    /// Statuses name the user of each container, as runtimes that support supplemental groups policies do.
+    /// Whether container statuses include `user`, as with runtimes that support
+    /// `supplementalGroupsPolicy`.
     pub container_users: bool,
-    /// How long the runtime takes.
+    /// The durations of runtime operations.
     pub times: Times,
 }
 
-/// How long the runtime's own steps take.
+/// The simulated durations of container runtime operations.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Times {
-    /// Making a sandbox with its network.
+    /// The time to create a sandbox and set up its network.
     pub sandbox: Duration,
-    /// Creating and starting a container.
+    /// The time to create and start a container.
     pub start: Duration,
-    /// Between two looks at the runtime for changes that it made by itself.
+    /// The relist period of the Pod lifecycle event generator (PLEG).
     pub relist: Duration,
-    /// Looking at one pod after a sync that changed something in the runtime.
+    /// The delay of the on-demand relist after a sync that changed the runtime.
     pub inspect: Duration,
-    /// Between a failed sync and the next, stretched by up to a half.
+    /// The delay before retrying a failed sync, plus up to 50% jitter.
     pub retry: Duration,
 }
 
@@ -80,7 +81,7 @@ impl Default for Times {
 }
 
 impl NodeConfig {
-    /// A node of 4 processors, 8 GiB and 110 pods.
+    /// Returns the configuration of a node with 4 CPUs, 8 GiB of memory and up to 110 Pods.
     pub fn new(name: impl Into<Str>, internal_ip: IpAddr) -> NodeConfig {
         NodeConfig {
             name: name.into(),
@@ -90,7 +91,7 @@ impl NodeConfig {
             pods: 110,
             ephemeral_storage: Quantity::bytes(100 << 30),
             extended: Map::new(),
-            // The threshold below which the kubelet would evict pods.
+            // The hard eviction threshold for memory.
             reserved: [(base::lit!("memory"), Quantity::bytes(100 << 20))].into_iter().collect(),
             labels: Map::new(),
             taints: Vec::new(),
@@ -108,7 +109,7 @@ impl NodeConfig {
         }
     }
 
-    /// Everything the node has.
+    /// Returns the node's `status.capacity`.
     pub fn capacity(&self) -> Map<Quantity> {
         let mut all = self.extended.clone();
         all.insert("cpu", self.cpu.clone());
@@ -118,7 +119,7 @@ impl NodeConfig {
         all
     }
 
-    /// What pods may use of it.
+    /// Returns the node's `status.allocatable`.
     pub fn allocatable(&self) -> Map<Quantity> {
         let mut all = self.capacity();
         for (name, amount) in self.reserved.iter() {

@@ -1,10 +1,10 @@
-//! What a kubelet tells of itself: `nodes/NAME/proxy/…`.
-//!
-//! Stands for the kubelet's HTTPS server.
+//! Simulates the kubelet's HTTPS server, reached through `nodes/NAME/proxy/…`.
 //!
 //! Known deviations:
-//! - Only the API server reaches it. It has `/healthz`, `/pods`, `/configz`, `/stats/summary` and `/metrics/resource`.
-//! - The summary has processors, memory and the node's disk; `usageNanoCores` is the mean since a container's start.
+//! - Only the API server can reach it. It serves `/healthz`, `/pods`, `/configz`, `/stats/summary`
+//!   and `/metrics/resource`.
+//! - The summary covers CPU, memory and the node's disk. `usageNanoCores` is the average since the
+//!   container started.
 
 use api::Json;
 use api::codec::record_to_json;
@@ -16,7 +16,7 @@ use network::HttpResponse;
 use crate::kubelet::Kubelet;
 use crate::stats::ContainerStats;
 
-/// What something uses: nanoseconds of a processor so far, billionths of one, and bytes of memory.
+/// Resource usage: cumulative CPU in nanoseconds, CPU rate in nanocores, and memory in bytes.
 #[derive(Clone, Copy, Default)]
 struct Figures {
     nanos: i64,
@@ -25,7 +25,7 @@ struct Figures {
 }
 
 impl Kubelet {
-    /// The answer to a GET of a path without its query.
+    /// Handles a GET request. `path` must not include a query.
     pub fn tells(&self, now: Instant, path: &str) -> HttpResponse {
         let (text, json) = (lit!("text/plain; charset=utf-8"), lit!("application/json"));
         let (status, kind, body) = match path.trim_end_matches('/') {
@@ -74,7 +74,7 @@ impl Kubelet {
         ])
     }
 
-    /// The system with the containers that run.
+    /// Returns the node's usage: system overhead plus all running containers.
     fn node_figures(&self, now: Instant, stats: &[ContainerStats]) -> Figures {
         let system = self.system_use();
         let nanos = now.since(self.agent.started).as_secs() * system.cpu;
@@ -109,7 +109,7 @@ impl Kubelet {
         object([("node", node), ("pods", pods.collect())])
     }
 
-    /// The same figures as Prometheus reads them.
+    /// Renders resource usage in the Prometheus text format.
     fn series(&self, now: Instant) -> String {
         let stats = self.stats(now);
         let containers = stats.chunks(1).map(|one| {

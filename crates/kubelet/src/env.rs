@@ -1,9 +1,9 @@
-//! The environment of a container.
+//! Builds a container's environment variables.
 //!
 //! Known deviations:
-//! - Variables of Services are made only where a command could look at them, and for commands from outside: those of
-//!   the Services that were there when the container started.
-//! - `fileKeyRef` is not read.
+//! - Service variables are generated only if the command might read them, and for `exec` sessions,
+//!   which get the Services that existed when the container started.
+//! - `fileKeyRef` is not supported.
 
 use base::BTreeSet;
 
@@ -18,20 +18,20 @@ use crate::worker::container;
 use runtime::image::Catalogue;
 use shell::Env;
 
-/// What downward references look up.
+/// The data needed to resolve downward API and object references.
 pub(crate) struct Source<'a> {
     pub pod: &'a Pod,
     pub refs: &'a References,
     pub pod_ip: Str,
     pub host_ip: Str,
     pub allocatable: Map<Quantity>,
-    /// What lies on the node, if a pod has looked there.
+    /// The node's host filesystem, if it has been initialized.
     pub host: Option<std::sync::Arc<shell::files::Tree>>,
-    /// What images there are.
+    /// The available images.
     pub images: &'a Catalogue,
 }
 
-/// What the environments of a pod's containers refer to.
+/// Returns the objects that the environment variables of a Pod's containers refer to.
 pub(crate) fn references(pod: &Pod) -> BTreeSet<Name> {
     let mut out = BTreeSet::new();
     let key = |name: &Str| Key::new(pod.metadata.namespace.clone(), name.clone());
@@ -52,7 +52,7 @@ pub(crate) fn references(pod: &Pod) -> BTreeSet<Name> {
     out
 }
 
-/// Whether some command could look at variables of Services.
+/// Returns whether any container might read Service environment variables.
 fn wants_services(pod: &Pod) -> bool {
     let looks = |text: &Str| {
         text.contains("_SERVICE_")
@@ -67,7 +67,7 @@ fn wants_services(pod: &Pod) -> bool {
     })
 }
 
-/// The environment of a container, or why it cannot be made.
+/// Builds a container's environment, or returns the `CreateContainerConfigError` message.
 pub(crate) fn environment(source: &Source<'_>, index: usize) -> Result<Env, String> {
     let spec = container(source.pod, index);
     let services = service_variables(source, None);
@@ -157,12 +157,12 @@ fn reference(source: &Source<'_>, spec: &Container, var: &EnvVar) -> Result<Opti
     Ok(Some(Str::new()))
 }
 
-/// Bytes as text.
+/// Converts bytes to the shell's text representation.
 pub(crate) fn text(bytes: &[u8]) -> Str {
     shell::bytes::text(bytes).into()
 }
 
-/// The value of a downward field.
+/// Resolves a downward API `fieldRef`.
 pub(crate) fn field_value(source: &Source<'_>, path: &str) -> Result<Str, String> {
     let pod = source.pod;
     let keyed = |map: &Map<Str>, inner: &str| {
@@ -195,7 +195,7 @@ fn lines(map: &Map<Str>) -> Str {
     lines.join("\n").into()
 }
 
-/// The value of a downward resource: what a container is limited to, or else what the node has.
+/// Resolves a `resourceFieldRef`. A missing limit defaults to the node's allocatable amount.
 pub(crate) fn resource_value(
     source: &Source<'_>,
     own: &Container,
@@ -225,7 +225,8 @@ pub(crate) fn resource_value(
     Ok((units(&amount) + divisor - 1).div_euclid(divisor).to_string().into())
 }
 
-/// The variables for Services; only of those that were there by a moment, if that is given.
+/// Returns the Service environment variables. If `by` is set, Services created after that time are
+/// skipped.
 pub(crate) fn service_variables(source: &Source<'_>, by: Option<Instant>) -> Env {
     let mut out = Env::new();
     let own = &source.pod.metadata.namespace;

@@ -1,11 +1,10 @@
-//! Memory and disk of the node: how much is left, and which pod has to go when it is too little.
-//!
-//! Stands for the kubelet's eviction manager with its default thresholds, and for the limits of local storage.
+//! Simulates the kubelet's eviction manager with its default thresholds, and ephemeral storage
+//! limits.
 //!
 //! Known deviations:
-//! - The manager looks whenever the node's lease is renewed.
-//! - Inodes and process numbers never run out, and soft thresholds do not exist.
-//! - Ended containers are not removed before a pod is.
+//! - Thresholds are checked whenever the node's Lease is renewed.
+//! - Inodes and PIDs never run out, and there are no soft thresholds.
+//! - Terminated containers are removed only with their Pod.
 
 use api::core::v1::{Pod, PodSpec};
 use api::qos;
@@ -16,20 +15,20 @@ use shell::files::size;
 use crate::kubelet::Kubelet;
 use crate::worker::{Stage, Worker};
 
-/// Less memory than this may not be left.
+/// The hard eviction threshold for `memory.available`, in bytes.
 const MEMORY_MIN: i64 = 100 << 20;
-/// The part of the disk, in percent, of which not less may be left.
+/// The hard eviction threshold for `nodefs.available`, in percent.
 const DISK_MIN: i64 = 10;
-/// So much of the disk, in percent, belongs to the system.
+/// The percentage of the disk used by the system.
 const DISK_SYSTEM: i64 = 20;
-/// A condition stays for so long after its cause.
+/// How long a pressure condition persists after its cause (`evictionPressureTransitionPeriod`).
 const TRANSITION: Duration = Duration::mins(5);
-/// Pods from this priority on are parts of the cluster.
+/// The lowest priority of system-critical Pods, which are not evicted for node pressure.
 const CRITICAL: i32 = 2_000_000_000;
-/// Seconds that an evicted pod has to end.
+/// The grace period of an evicted Pod, in seconds.
 const GRACE: i64 = 1;
 
-/// When the node last had too little.
+/// The last time each eviction threshold was crossed.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Pressure {
     memory: Option<Instant>,
@@ -37,19 +36,19 @@ pub(crate) struct Pressure {
 }
 
 impl Pressure {
-    /// Whether the node's conditions say so: memory, disk.
+    /// Returns the node's current pressure conditions.
     pub fn conditions(&self, now: Instant) -> (bool, bool) {
         let holds = |since: Option<Instant>| since.is_some_and(|at| now.since(at) < TRANSITION);
         (holds(self.memory), holds(self.disk))
     }
 }
 
-/// What one pod uses.
+/// The memory and disk usage of a Pod.
 struct Use {
     uid: Str,
-    /// Of each container: its place, memory and disk.
+    /// The index, memory usage and disk usage of each container.
     containers: Vec<(usize, i64, i64)>,
-    /// Of volumes that go with the pod.
+    /// The disk usage of `emptyDir` volumes.
     volumes: i64,
 }
 
@@ -63,7 +62,7 @@ impl Use {
     }
 }
 
-/// What there is too little of.
+/// A resource that can be under pressure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Scarce {
     Memory,
@@ -80,7 +79,8 @@ impl Scarce {
 }
 
 impl Kubelet {
-    /// Compares what is used with what there is, and evicts at most one pod for the node's sake.
+    /// Enforces storage limits, updates the pressure conditions, and evicts at most one Pod for
+    /// node pressure.
     pub(crate) fn look_at_resources(&mut self) {
         let uses: Vec<Use> =
             self.agent.workers.iter().filter_map(|(uid, w)| self.use_of(uid, w)).collect();
@@ -123,7 +123,7 @@ impl Kubelet {
         Some(Use { uid: uid.clone(), containers, volumes: volumes.sum() })
     }
 
-    /// Ends pods that take more local storage than they may.
+    /// Evicts Pods that exceed their ephemeral storage limits.
     fn keep_limits(&mut self, uses: &[Use]) {
         for one in uses {
             let Some(worker) = self.agent.workers.get(&one.uid) else { continue };
@@ -163,12 +163,13 @@ impl Kubelet {
         })
     }
 
-    /// Evicts the pod that upstream ranks first: beyond its requests, then of low priority, then by how far beyond.
+    /// Evicts one Pod, ranked as upstream: usage above requests first, then lowest priority, then
+    /// largest excess.
     fn evict_for(&mut self, scarce: Scarce, uses: &[Use], threshold: i64, left: i64) {
         let resource = scarce.resource();
         let text = format!("Attempting to reclaim {resource}");
         self.node_event_of("Warning", "EvictionThresholdMet", text);
-        // What nobody uses goes before any pod.
+        // Remove unused images before evicting a Pod.
         if scarce == Scarce::Disk && left + self.remove_images(i64::MAX) >= threshold {
             return;
         }
@@ -216,7 +217,7 @@ impl Kubelet {
         self.terminate(uid);
     }
 
-    /// Why a new pod is not taken while the node has too little.
+    /// Returns the reason and message if node pressure prevents admitting the Pod.
     pub(crate) fn under_pressure(&self, pod: &Pod) -> Option<(&'static str, String)> {
         let (memory, disk) = self.agent.pressure.conditions(self.now);
         let bears = pod.spec.tolerations.iter().any(|toleration| {
@@ -233,9 +234,9 @@ impl Kubelet {
     }
 }
 
-/// The condition of a pod that had to go for others.
+/// The type of the condition set on an evicted Pod.
 pub(crate) const DISRUPTED: Str = base::lit!("DisruptionTarget");
-/// The reason of a pod that had to go.
+/// The status reason of an evicted Pod.
 pub(crate) const EVICTED: Str = base::lit!("Evicted");
 
 fn priority(pod: &Pod) -> i32 {
@@ -246,14 +247,14 @@ fn requested(spec: &PodSpec, resource: &str) -> i64 {
     crate::resources::of_pod(spec).requests.get(resource).map_or(0, Quantity::value)
 }
 
-/// The volumes that lie on the node's disk and go with their pod: name, limit and size.
+/// Returns the name, size limit and usage of each disk-backed `emptyDir` volume.
 fn own_volumes<'a>(
     spec: &'a PodSpec,
     volumes: &'a [std::sync::Arc<shell::files::Tree>],
 ) -> impl Iterator<Item = (&'a Str, Option<&'a Quantity>, i64)> {
     spec.volumes.iter().zip(volumes).filter_map(|(spec, tree)| {
         let own = spec.empty_dir.as_deref()?;
-        // An untouched one has its root only.
+        // An empty volume contains only its root directory.
         let used = if tree.len() > 1 { size(tree) as i64 } else { 0 };
         (own.medium != "Memory").then_some((&spec.name, own.size_limit.as_ref(), used))
     })

@@ -1,4 +1,4 @@
-//! Commands that run beside the process of a container: hooks, probes, and what people start there.
+//! Runs commands in containers, for lifecycle hooks, exec probes and `kubectl exec`.
 
 use base::Str;
 use shell::files::{Files, Node};
@@ -7,27 +7,27 @@ use crate::kubelet::Kubelet;
 use runtime::container::Settings;
 use runtime::{ground, net};
 
-/// What the kubelet itself runs a command for.
+/// The reason the kubelet runs a command.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Purpose {
-    /// The hook after a container's start.
+    /// A `postStart` hook.
     PostStart,
-    /// The hook before its end.
+    /// A `preStop` hook.
     PreStop,
-    /// One of its probes, with the serial number of that look.
+    /// An exec probe, with its index and serial number.
     Probe(usize, u32),
 }
 
-/// How a command of the kubelet went.
+/// The immediate result of running a command.
 pub(crate) enum Ran {
-    /// It has ended: what it printed, and its status.
+    /// The command exited, with its output and exit code.
     Ended(String, i32),
-    /// It goes on; [`Kubelet::exec_ended`] takes up its end.
+    /// The command is still running on this stream. [`Kubelet::execs_ended`] handles its exit.
     Goes(u32),
 }
 
 impl Kubelet {
-    /// Why a command cannot be started in a container, in the words of the runtime.
+    /// Returns the runtime's error message if the executable cannot be started in the container.
     pub(crate) fn cannot_run(&mut self, uid: &Str, index: usize, first: &str) -> Option<String> {
         let set = self.machine.container(uid, index)?.set.clone();
         let now = self.now;
@@ -41,7 +41,7 @@ impl Kubelet {
         ))
     }
 
-    /// Runs a command of the kubelet itself. None where the container does not run.
+    /// Runs a hook or probe command. Returns `None` if the container is not running.
     pub(crate) fn run_command(
         &mut self,
         uid: &Str,
@@ -66,7 +66,7 @@ impl Kubelet {
         (out, closed.and_then(|stream| stream.ended).unwrap_or(137))
     }
 
-    /// Ends a command that takes too long.
+    /// Kills a command that has timed out.
     pub(crate) fn cut_off(&mut self, stream: u32) {
         self.agent.execs.remove(&stream);
         let now = self.now;
@@ -75,7 +75,7 @@ impl Kubelet {
         self.machine.streams.close(stream);
     }
 
-    /// Takes up what commands of the kubelet have ended with.
+    /// Handles the hook and probe commands that have exited.
     pub(crate) fn execs_ended(&mut self) {
         for stream in std::mem::take(&mut self.machine.streams.finished) {
             let Some((uid, index, purpose)) = self.agent.execs.remove(&stream) else { continue };
@@ -90,13 +90,13 @@ impl Kubelet {
         }
     }
 
-    /// The files that the kubelet writes for the containers of a pod.
+    /// Returns the kubelet-managed files of a Pod: `/etc/resolv.conf` and `/etc/hosts`.
     pub(crate) fn kubelet_files(&self, uid: &Str) -> Vec<(Str, Node)> {
         let files = self.etc(uid);
         files.into_iter().map(|(path, text)| (path[1..].into(), Node::file(text))).collect()
     }
 
-    /// Gives them to a container, before anything in it could look at them.
+    /// Writes the kubelet-managed files into a container, before a command can read them.
     pub(crate) fn prepare(&mut self, uid: &Str, index: usize) {
         let files = self.kubelet_files(uid);
         let now = self.now;
@@ -110,7 +110,7 @@ impl Kubelet {
     }
 }
 
-/// Why a program cannot be started: it is not there, or not one.
+/// Returns the error if an executable is missing or lacks execute permission.
 pub(crate) fn missing(first: &str, set: &Settings, files: &Files<'_>) -> Option<&'static str> {
     let name = first.rsplit('/').next().unwrap_or_default();
     if first.contains('/')

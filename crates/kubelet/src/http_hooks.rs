@@ -1,7 +1,8 @@
-//! Hooks that are HTTP requests: they go over the network, and take as long as the answer does. Any status is fine.
+//! HTTP lifecycle hooks. The request goes over the simulated network, and any status code counts as
+//! success.
 //!
 //! Known deviations:
-//! - One after a container's start fails if nothing has come after 30 seconds.
+//! - A `postStart` hook fails if there is no response within 30 seconds.
 
 use api::core::v1::{HTTPGetAction, Probe};
 use base::{Duration, Str};
@@ -12,15 +13,15 @@ use crate::kubelet::Kubelet;
 use crate::start::Hook;
 use crate::worker::Job;
 
-/// So long an answer is waited for; before a container's end, the pod's grace if that is longer.
+/// The hook timeout. A `preStop` hook uses the Pod's grace period if that is longer.
 const PATIENCE_SECONDS: i64 = 30;
 
-/// A hook whose request is on its way.
+/// An in-flight HTTP hook request.
 #[derive(Clone, Debug)]
 pub(crate) struct Sent {
     uid: Str,
     index: usize,
-    /// The id of the instance that it is about.
+    /// The ID of the container instance.
     container: Str,
     purpose: Purpose,
 }
@@ -54,7 +55,7 @@ impl Kubelet {
         Hook::Runs(None)
     }
 
-    /// The request of a hook has ended.
+    /// Handles the result of a hook request.
     pub(crate) fn hook_called(&mut self, sent: Sent, trace: &Trace) {
         let Sent { uid, index, container, purpose } = sent;
         if self.machine.container(&uid, index).is_none_or(|own| own.id != container) {

@@ -1,4 +1,5 @@
-//! The end of containers and pods: hooks, signals, grace, and the last status.
+//! Graceful termination of containers and Pods: `preStop` hooks, signals, grace periods and the
+//! final status.
 
 use base::{Duration, Str};
 
@@ -8,11 +9,11 @@ use crate::start::Hook;
 use crate::timers::Timer;
 use crate::worker::{Job, Stage};
 
-/// A container has at least so long after the signal.
+/// The minimum time between SIGTERM and SIGKILL.
 const GRACE_MIN: Duration = Duration::secs(2);
 
 impl Kubelet {
-    /// Begins to stop a pod.
+    /// Starts terminating a Pod.
     pub(crate) fn terminate(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if worker.stage != Stage::Syncing {
@@ -44,7 +45,8 @@ impl Kubelet {
         }
     }
 
-    /// Stops a container: hook, signal, and after the grace the kill.
+    /// Stops a container: runs the `preStop` hook, sends SIGTERM, and sends SIGKILL after the grace
+    /// period.
     pub(crate) fn stop_unit(&mut self, uid: &Str, index: usize, grace: i64, text: Str) {
         let now = self.now;
         self.pod_event(uid, Some(index), "Normal", "Killing", text);
@@ -74,7 +76,8 @@ impl Kubelet {
         }
     }
 
-    /// Sets the moment of the kill: what is left of the grace after the hook, and a little in any case.
+    /// Schedules SIGKILL for the end of the grace period, but at least [`GRACE_MIN`] after the
+    /// hook.
     fn set_end(&mut self, uid: &Str, index: usize, hook: Duration, grace: Duration) {
         let left = Duration((grace - hook).0.max(GRACE_MIN.0));
         let end = self.now + hook + left;
@@ -83,7 +86,7 @@ impl Kubelet {
         self.agent.timers.set(end, Timer::Kill(uid.clone(), index));
     }
 
-    /// A hook before the end has ended: the signal follows.
+    /// Handles the completion of a `preStop` hook and sends SIGTERM.
     pub(crate) fn pre_stop_ended(&mut self, uid: &Str, index: usize, status: i32) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let Some((_, until)) = worker.units[index].hook.take().map(|hook| *hook) else { return };
@@ -99,7 +102,7 @@ impl Kubelet {
         self.machine.terminate(uid, index, self.now);
     }
 
-    /// Sends the termination signal.
+    /// Sends SIGTERM, aborting any `preStop` command that is still running.
     pub(crate) fn signal(&mut self, uid: &Str, index: usize) {
         let unit = self.agent.workers.get_mut(uid).and_then(|worker| worker.units.get_mut(index));
         if let Some((Some(stream), _)) = unit.and_then(|unit| unit.hook.take()).map(|hook| *hook) {
@@ -112,7 +115,7 @@ impl Kubelet {
         }
     }
 
-    /// The grace is over.
+    /// Sends SIGKILL if the grace period has expired.
     pub(crate) fn kill_due(&mut self, uid: &Str, index: usize) {
         let now = self.now;
         let due = |w: &crate::worker::Worker| {
@@ -123,7 +126,7 @@ impl Kubelet {
         }
     }
 
-    /// A shorter grace was asked for.
+    /// Reschedules SIGKILL after the grace period was shortened.
     pub(crate) fn hurry(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let end = self.now + Duration(Duration::secs(worker.grace).0.max(GRACE_MIN.0));
@@ -135,7 +138,8 @@ impl Kubelet {
         }
     }
 
-    /// Goes on with the end of a pod once containers have stopped: sidecars, then the sandbox.
+    /// Continues terminating a Pod once its app containers have stopped: sidecars next, then the
+    /// sandbox.
     pub(crate) fn check_stopped(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if worker.stage != Stage::Terminating {
@@ -146,7 +150,7 @@ impl Kubelet {
         if (0..count).any(|index| runs(&index) && !worker.is_sidecar(index)) {
             return;
         }
-        // Sidecars go one after the other, the last one first.
+        // Sidecars stop one at a time, in reverse order.
         if let Some(index) = (0..worker.inits()).rev().find(runs) {
             let grace = worker.grace;
             return self.stop_for_good(uid, index, grace);
@@ -159,7 +163,7 @@ impl Kubelet {
         self.agent.timers.set(tick, Timer::Final(uid.clone()));
     }
 
-    /// Decides the last status of a pod whose containers have all stopped.
+    /// Computes the final status of a Pod whose containers have all stopped.
     pub(crate) fn finish(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if worker.stage != Stage::Stopped {

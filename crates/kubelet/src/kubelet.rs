@@ -1,4 +1,4 @@
-//! The machine without I/O: inputs in, requests and network calls out.
+//! The kubelet's sans-IO state machine, which turns inputs into API requests and network calls.
 
 use std::sync::Arc;
 
@@ -20,25 +20,26 @@ use crate::timers::{Timer, Timers};
 use crate::worker::Worker;
 use runtime::{Catalogue, Machine};
 
-/// The agent of one node, with the machine it runs on.
+/// The kubelet of one node, together with its container runtime.
 #[derive(Clone, Debug)]
 pub struct Kubelet {
     pub(crate) config: Arc<NodeConfig>,
     pub(crate) machine: Machine,
     pub(crate) agent: Agent,
     pub(crate) now: Instant,
-    /// Requests are numbered through all lives of the process, so that late answers are not mistaken.
+    /// The next request ID. It keeps counting across restarts, so that late responses are not
+    /// mismatched.
     next_ask: u64,
     pub(crate) boot_id: Str,
-    /// The machine has no power.
+    /// Whether the node is powered off.
     is_off: bool,
     pub(crate) rng: Rng,
-    /// What people outside do in containers.
+    /// The open exec, attach, port-forward and log sessions.
     pub(crate) sessions: BTreeMap<u32, crate::sessions::Session>,
     pub(crate) sessions_opened: u32,
 }
 
-/// The process's memory: gone when it stops.
+/// The in-memory state of the kubelet process, which is lost when it stops.
 #[derive(Clone, Debug)]
 pub(crate) struct Agent {
     pub running: bool,
@@ -48,62 +49,62 @@ pub(crate) struct Agent {
     pub timers: Timers,
     pub asks: HashMap<u64, Ask>,
     pub probe_calls: HashMap<u64, (Str, usize, usize, u32)>,
-    /// Requests of hooks, with the numbers of their calls.
+    /// In-flight HTTP hook requests, by call ID.
     pub hook_calls: Vec<(u64, crate::http_hooks::Sent)>,
-    /// Commands that it runs itself in containers: where, and for what.
+    /// Running hook and probe commands by stream ID: Pod UID, container index and purpose.
     pub execs: HashMap<u32, (Str, usize, Purpose)>,
-    /// Calls for connections from outside.
+    /// The port-forward session of each in-flight call.
     pub port_calls: HashMap<u64, u32>,
     pub recorder: Recorder,
     pub refs: References,
     pub trigger: Trigger,
     pub requests: Vec<(u64, Request)>,
-    /// Looks at the runtime fall on this part of each interval.
+    /// The offset of PLEG relists within each period.
     pub offset: Duration,
-    /// Until when the one pull at a time keeps others waiting.
+    /// The time at which the serialized image pull queue becomes idle.
     pub pulling_until: Instant,
     /// Images that are being pulled.
     pub pulls: BTreeSet<Str>,
-    /// Of each pull that is going on: its own time, and that with waiting.
+    /// The duration of each running pull, without and with time in the queue.
     pub pull_times: HashMap<(Str, usize), (Duration, Duration)>,
     /// The manifests of static pods by file name.
     pub manifests: BTreeMap<Str, Manifest>,
-    /// What the API shows of each static pod.
+    /// The mirror Pod of each static Pod, by UID.
     pub mirrors: BTreeMap<Str, Mirror>,
-    /// The node has its CSINode.
+    /// Whether the node's CSINode exists.
     pub csi_node: bool,
     /// When the process started.
     pub started: Instant,
-    /// Sum of what admitted pods take: processor, memory, count.
+    /// The totals of all admitted Pods: CPU requests, memory requests and Pod count.
     pub taken: (i64, i64, i64),
-    /// Whether memory or disk ran short.
+    /// The memory and disk pressure state.
     pub pressure: crate::eviction::Pressure,
     pub collection: crate::collect::Collection,
 }
 
-/// So many different events are remembered, to be counted when they happen again.
+/// The number of distinct Events cached for deduplication.
 const EVENTS_MAX: usize = 128;
 
-/// What an answer is for.
+/// The purpose of an in-flight API request.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Ask {
-    /// The node's creation, reading or status.
+    /// Creating, reading or updating the Node.
     Node(crate::node::Step),
-    /// The node's lease.
+    /// Creating or renewing the node's Lease.
     Lease,
-    /// An event, by the recorder's token.
+    /// Writing an Event, identified by the recorder's token.
     Event(u64),
-    /// A pod's status.
+    /// Updating a Pod's status.
     Status(Str),
-    /// A pod, after a conflict.
+    /// Reading a Pod again after a conflict.
     Pod(Str),
-    /// A pod's deletion.
+    /// Deleting a Pod.
     Delete(Str),
-    /// What the API shows of a static pod, by its uid; none where it is to go.
+    /// Writing the mirror Pod of the static Pod with this UID. The UID is empty for deletions.
     Mirror(Str),
-    /// The node's CSINode.
+    /// Creating the CSINode.
     CsiNode,
-    /// An object that pods refer to.
+    /// Reading an object that Pods refer to.
     Reference(crate::refs::Name),
 }
 
@@ -141,7 +142,7 @@ impl Agent {
 }
 
 impl Kubelet {
-    /// A node that is switched on but whose kubelet has not started yet.
+    /// Creates a node that is powered on but whose kubelet has not started yet.
     pub fn new(config: NodeConfig, images: Arc<Catalogue>, seed: u64) -> Kubelet {
         let mut rng = Rng::stream(seed, &format!("kubelet/{}", config.name));
         let machine_rng = Rng::stream(seed, &format!("runtime/{}", config.name));
@@ -163,12 +164,12 @@ impl Kubelet {
         }
     }
 
-    /// The node's settings.
+    /// Returns the node's configuration.
     pub fn config(&self) -> &NodeConfig {
         &self.config
     }
 
-    /// Whether containers of a pod run and none of them has a server for a port of TCP.
+    /// Returns whether a Pod has running containers and none of them serves the TCP port.
     pub fn is_closed(&self, uid: &str, port: u16) -> bool {
         let pod = self.machine.pod(uid).filter(|pod| !pod.host_network);
         let slots = pod.iter().flat_map(|pod| &pod.slots);
@@ -176,17 +177,18 @@ impl Kubelet {
         running.map(|own| !own.serves(port)).reduce(|one, other| one && other).unwrap_or(false)
     }
 
-    /// Whether the process runs.
+    /// Returns whether the kubelet process is running.
     pub fn is_running(&self) -> bool {
         self.agent.running
     }
 
-    /// The process stops; containers run on. [`Input::Start`] starts it again.
+    /// Stops the kubelet process. Containers keep running, and [`Input::Start`] restarts it.
     pub fn stop(&mut self) {
         self.agent = Agent::new(&self.config, self.now, &mut self.rng);
     }
 
-    /// The machine loses its power: containers die, the process's memory is lost, images stay on its disk.
+    /// Powers off the node. Containers and the kubelet's in-memory state are lost, but images stay
+    /// on disk.
     pub fn power_off(&mut self) {
         self.machine.power_off(self.now);
         self.is_off = true;
@@ -211,14 +213,14 @@ impl Kubelet {
         self.agent.timers.set(self.now + wait, timer);
     }
 
-    /// The first look at the runtime after a moment.
+    /// Returns the time of the first PLEG relist after `at`.
     pub(crate) fn tick_after(&self, at: Instant) -> Instant {
         let every = self.config.times.relist.0;
         let since = at.0 - self.agent.offset.0;
         Instant((since.div_euclid(every) + 1) * every + self.agent.offset.0)
     }
 
-    /// Records an event about a pod or one of its containers.
+    /// Records an Event for a Pod or one of its containers.
     pub(crate) fn pod_event(
         &mut self,
         uid: &str,
@@ -269,7 +271,7 @@ impl Kubelet {
                 }
             }
             self.drop_orphans(&listed);
-            // Pods that already run are counted before new ones are admitted.
+            // Account for already started Pods before admitting new ones.
             let (old, new): (Vec<_>, Vec<_>) =
                 listed.into_iter().partition(|pod| pod.status.start_time.is_some());
             old.into_iter().chain(new).for_each(|pod| self.pod_seen(pod));
@@ -346,7 +348,7 @@ impl Kubelet {
             Timer::Lease => self.renew_lease(),
             Timer::NodeStatus => self.node_status_due(),
             Timer::Relist(uid) => {
-                // An earlier look on demand may have shown it already.
+                // An on-demand relist may already have handled the change.
                 let due = |w: &mut Worker| std::mem::take(&mut w.relist);
                 if self.agent.workers.get_mut(&uid).is_some_and(due) {
                     self.relisted(&uid);
@@ -374,7 +376,7 @@ impl Kubelet {
         }
     }
 
-    /// Lets runtime and timers catch up with the clock, and notices containers that have ended.
+    /// Runs the runtime and timers up to the current time, and handles container exits.
     fn catch_up(&mut self) {
         let until = self.now;
         loop {
@@ -477,7 +479,7 @@ impl Component for Kubelet {
     }
 }
 
-/// A request to read one object.
+/// Builds a GET request for one object.
 pub(crate) fn get(kind: &'static api::KindInfo, key: &Key) -> Request {
     Request::new(kind, key, Verb::Get)
 }

@@ -1,11 +1,11 @@
-//! Pod workers, probes, volumes, eviction; container runtime and image behaviours.
+//! Simulates the kubelet: Pod workers, probes, volumes and eviction.
 //!
-//! [`Kubelet`] stands for the kubelet of one node together with the machine it runs on: the container
-//! runtime, the images on its disk and what the containers do ([`runtime`]).
+//! [`Kubelet`] is the kubelet of one node together with that node's container runtime and images
+//! ([`runtime`]).
 //!
 //! Known deviations:
-//! - No graceful shutdown of the node.
-//! - No checkpoints, device plugins, or CPU, memory and topology managers.
+//! - There is no graceful node shutdown.
+//! - There are no checkpoints, device plugins, or CPU, memory and topology managers.
 
 mod admit;
 mod attach;

@@ -1,4 +1,4 @@
-//! The logs of containers, with the kubelet's words where there are none.
+//! Serves container logs, with the kubelet's error messages when there are none.
 
 use api::object::Key;
 
@@ -6,7 +6,7 @@ use crate::kubelet::Kubelet;
 use runtime::LogOptions;
 
 impl Kubelet {
-    /// The log of a container, as `kubectl logs` prints it; or why there is none.
+    /// Returns a container's log as `kubectl logs` prints it, or an error message.
     pub fn logs(
         &self,
         namespace: &str,

@@ -1,11 +1,10 @@
-//! The node's own object and lease: registration, conditions, heartbeats.
-//!
-//! Stands for the kubelet's node status and node lease controllers.
+//! Simulates the kubelet's node status and node lease controllers: registration, conditions and
+//! heartbeats.
 //!
 //! Known deviations:
-//! - Process numbers never run out.
+//! - PIDs never run out.
 //! - Runtime handlers are not reported.
-//! - No event tells of a cordon; the kubelet of the recorded runs gave none.
+//! - A cordon that is undone before the next status check produces no Event.
 
 use std::sync::Arc;
 
@@ -25,38 +24,38 @@ use client::EventSpec;
 use crate::kubelet::{Ask, Kubelet, get};
 use crate::timers::Timer;
 
-/// Which step of keeping the node's object an answer is for.
+/// The Node request that a response belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
-    /// It was to be created.
+    /// Creating the Node.
     Create,
-    /// It was to be read.
+    /// Reading the Node.
     Read,
-    /// Its status was to be written.
+    /// Updating the Node's status.
     Write,
 }
 
-/// What the kubelet knows of its node's object.
+/// The kubelet's view of its Node object.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NodeState {
-    /// The newest state known.
+    /// The latest known Node.
     pub node: Option<Arc<Node>>,
     pub registered: bool,
     registering: bool,
     writing: bool,
-    /// Something has changed that the object does not say yet.
+    /// Whether there are changes that have not been written to the status yet.
     dirty: bool,
     written: Option<Instant>,
-    /// When images that came or went are listed.
+    /// The time of the pending refresh of `status.images`.
     images_listed: Option<Instant>,
     retries: u32,
     lease: Option<Arc<Lease>>,
     lease_asked: bool,
-    /// When the status is looked at next.
+    /// The time of the next status check.
     look: Option<Instant>,
     announced: bool,
     ready: bool,
-    /// The last look found it cordoned.
+    /// Whether the node was cordoned at the last status check.
     cordoned: bool,
 }
 
@@ -68,7 +67,7 @@ const REGISTER_RETRY_MAX: i64 = 7;
 const IMAGES_MAX: usize = 50;
 const LEASES: Str = base::lit!("kube-node-lease");
 
-/// The number of a node's machine.
+/// Derives a node's machine ID from its name.
 pub(crate) fn machine_id(node: &str) -> Str {
     Rng::stream(0, node).uuid().replace('-', "").into()
 }
@@ -80,7 +79,7 @@ impl Kubelet {
         self.plan_look(STATUS_EVERY);
     }
 
-    /// Plans a look at the status, unless one is planned for earlier.
+    /// Schedules a status check, unless an earlier one is already scheduled.
     fn plan_look(&mut self, wait: Duration) {
         let at = self.now + wait;
         if self.agent.node.look.is_none_or(|known| known > at) {
@@ -143,7 +142,7 @@ impl Kubelet {
         ]
     }
 
-    /// The status as the node sees itself; what others wrote is kept.
+    /// Computes the Node status, preserving fields that other components wrote.
     fn node_status(&self, old: Option<&NodeStatus>) -> NodeStatus {
         let config = &self.config;
         let mut status = old.cloned().unwrap_or_default();
@@ -155,7 +154,8 @@ impl Kubelet {
                 address("Hostname", config.name.clone()),
             ];
         }
-        // What somebody has told the node to have stays, and may be given away.
+        // Preserve extended resources that were patched into the capacity, and make them
+        // allocatable.
         let told: Vec<(Str, api::Quantity)> = status
             .capacity
             .iter()
@@ -355,7 +355,7 @@ impl Kubelet {
         }
     }
 
-    /// Memory or disk have run short, or have recovered.
+    /// Records Events and updates the Node status after a pressure condition changed.
     pub(crate) fn pressure_changed(&mut self, before: (bool, bool), after: (bool, bool)) {
         let reasons = [
             (before.0, after.0, "NodeHasInsufficientMemory", "NodeHasSufficientMemory"),
@@ -369,7 +369,7 @@ impl Kubelet {
         self.write_node_status();
     }
 
-    /// A newer state of the node's object.
+    /// Handles an update of the Node object.
     pub(crate) fn node_seen(&mut self, node: Arc<Node>) {
         let newer = self.agent.node.node.as_ref().is_none_or(|known| {
             version(&known.metadata.resource_version) <= version(&node.metadata.resource_version)
@@ -404,12 +404,13 @@ impl Kubelet {
         }
     }
 
-    /// Whether the object says something else of the node than the node itself: it was thought lost.
+    /// Returns whether the stored status contradicts the kubelet's view, for example after the node
+    /// was marked unreachable.
     fn disputed(&self, node: &Node) -> bool {
         let ready = if self.machine.has_network() { "True" } else { "False" };
         let (memory, disk) = self.agent.pressure.conditions(self.now);
         let said = |is: bool| if is { "True" } else { "False" };
-        // Somebody has told the node to have more, or less.
+        // An extended resource was added to or removed from the capacity.
         let (capacity, allocatable) = (&node.status.capacity, &node.status.allocatable);
         if capacity.iter().any(|(name, _)| !allocatable.contains_key(name))
             || allocatable.iter().any(|(name, _)| !capacity.contains_key(name))
@@ -425,27 +426,28 @@ impl Kubelet {
         })
     }
 
-    /// Somebody deleted the node's object; it is created again with the next look at the status.
+    /// Handles the deletion of the Node object by registering again.
     pub(crate) fn node_gone(&mut self) {
         self.agent.node.node = None;
         self.agent.node.registered = false;
         self.later(Duration::secs(1), Timer::Register);
     }
 
-    /// Lets the next look at the status write it.
+    /// Marks the status as changed, so that the next check writes it.
     pub(crate) fn node_changed(&mut self) {
         self.agent.node.dirty = true;
         self.plan_look(self.until_next(STATUS_EVERY));
     }
 
-    /// An image has come or gone: a later look finds it, because the list of images is made less often.
+    /// Schedules a refresh of `status.images`, which is updated less often than the rest of the
+    /// status.
     pub(crate) fn images_changed(&mut self) {
         let wait = self.until_next(IMAGES_EVERY);
         self.agent.node.images_listed.get_or_insert(self.now + wait);
         self.plan_look(wait);
     }
 
-    /// Looks are so far apart, from the start on.
+    /// Returns the time until the next multiple of `every` since the kubelet started.
     fn until_next(&self, every: Duration) -> Duration {
         Duration(every.0 - self.now.since(self.agent.started).0.rem_euclid(every.0))
     }
@@ -463,13 +465,13 @@ impl Kubelet {
             self.write_node_status();
             self.plan_look(STATUS_EVERY);
         } else {
-            // A node where nothing changes need not look before its next report is due.
+            // Nothing changed, so skip checks until the next periodic report.
             let listed = self.agent.node.images_listed.map(|at| at.since(self.now));
             self.plan_look(listed.unwrap_or(REPORT_EVERY).min(REPORT_EVERY - age));
         }
     }
 
-    /// Says in an event that the node was cordoned or uncordoned since the last look.
+    /// Records an Event if the node was cordoned or uncordoned since the last check.
     fn tell_cordoned(&mut self) {
         let state = &mut self.agent.node;
         let Some(cordoned) = state.node.as_ref().map(|node| node.spec.unschedulable) else {
@@ -491,8 +493,8 @@ impl Kubelet {
         }
         state.writing = true;
         state.dirty = false;
-        // That a new node becomes Ready is no news: whether its range of addresses came before or after
-        // its registration is a race.
+        // Record `NodeReady` only on recovery. For a new node, it would depend on a race between
+        // registration and Pod CIDR assignment.
         let is_lost = |c: &NodeCondition| c.type_ == "Ready" && c.status == "Unknown";
         if known.status.conditions.iter().any(is_lost) && self.machine.has_network() {
             let text = format!("Node {} status is now: NodeReady", self.config.name);
@@ -509,7 +511,7 @@ impl Kubelet {
         self.make_csi_node();
         self.look_at_resources();
         if std::mem::replace(&mut self.agent.node.lease_asked, true) {
-            // The answer to the last renewal never came; do not wait for it for ever.
+            // The last renewal got no response. Stop waiting for it.
             self.agent.node.lease_asked = false;
             return;
         }
@@ -588,7 +590,7 @@ impl Kubelet {
     }
 }
 
-/// A resource version as a number, for comparison.
+/// Parses a `resourceVersion` as a number, for comparison.
 pub(crate) fn version(text: &str) -> i64 {
     text.parse().unwrap_or(0)
 }

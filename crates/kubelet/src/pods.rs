@@ -1,6 +1,5 @@
-//! Pods come, change and go.
-//!
-//! Stands for the kubelet's sync loop and the front of its pod workers.
+//! Handles Pod additions, updates and deletions. Simulates the kubelet's sync loop and its dispatch
+//! to Pod workers.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -16,7 +15,7 @@ use crate::timers::Timer;
 use crate::worker::{Job, Stage, Unit, Worker, container};
 
 impl Kubelet {
-    /// A pod of this node is new or has changed.
+    /// Handles a new or updated Pod on this node.
     pub(crate) fn pod_seen(&mut self, pod: Arc<Pod>) {
         if self.mirror_seen(&pod) {
             return;
@@ -33,7 +32,7 @@ impl Kubelet {
         let old = std::mem::replace(&mut worker.pod, pod.clone());
         let added = extras.len() > worker.extras.len();
         if added {
-            // Containers that were added to look into the pod: they have no resources.
+            // Ephemeral containers were added. They have no resources to allocate.
             worker.extras = extras;
             worker.allocated = pod.spec.shared().clone();
             worker.actuated = pod.spec.shared().clone();
@@ -67,7 +66,7 @@ impl Kubelet {
         }
     }
 
-    /// A container whose image was changed is started anew.
+    /// Marks containers whose image changed for restart.
     fn definition_seen(&mut self, uid: &Str, old: &Pod) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let before = old.spec.init_containers.len() + old.spec.containers.len();
@@ -141,7 +140,7 @@ impl Kubelet {
         }
     }
 
-    /// A pod that had ended before this process started.
+    /// Handles a Pod that terminated before this kubelet process started.
     fn finished_pod_seen(&mut self, uid: &Str) {
         self.machine.stop_sandbox(uid, self.now);
         if self.agent.workers[uid].pod.metadata.deletion_timestamp.is_some() {
@@ -159,7 +158,7 @@ impl Kubelet {
         self.publish_rejection(uid);
     }
 
-    /// Counts what the pod takes of the node.
+    /// Adds a Pod's requests to the node's totals.
     fn count_in(&mut self, uid: &Str) {
         if let Some(worker) = self.agent.workers.get(uid) {
             self.agent.taken.0 += worker.takes.0;
@@ -168,7 +167,7 @@ impl Kubelet {
         }
     }
 
-    /// Gives back what the pod took of the node.
+    /// Subtracts a Pod's requests from the node's totals and retries deferred resizes.
     pub(crate) fn give_back(&mut self, uid: &Str) {
         if let Some(worker) = self.agent.workers.get(uid).filter(|worker| !worker.rejected) {
             self.agent.taken.0 -= worker.takes.0;
@@ -189,7 +188,7 @@ impl Kubelet {
         }
     }
 
-    /// The API has the pod no more.
+    /// Handles a Pod's removal from the API server.
     pub(crate) fn pod_gone(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         worker.gone = true;
@@ -210,7 +209,7 @@ impl Kubelet {
         }
     }
 
-    /// Nothing is left to do for a pod.
+    /// Removes a Pod's worker and sandbox.
     pub(crate) fn forget(&mut self, uid: &Str) {
         self.machine.remove_pod(uid, self.now);
         if let Some(worker) = self.agent.workers.remove(uid) {
@@ -221,7 +220,7 @@ impl Kubelet {
         }
     }
 
-    /// Stops what runs for pods that the API does not know: they went while the kubelet was away.
+    /// Kills the containers of Pods that were deleted while the kubelet was down.
     pub(crate) fn drop_orphans(&mut self, listed: &[Arc<Pod>]) {
         let orphans: Vec<Str> = self
             .machine
@@ -236,7 +235,7 @@ impl Kubelet {
         }
     }
 
-    /// A container of a pod has ended at a moment.
+    /// Handles a container exit at time `at`.
     pub(crate) fn container_ended(&mut self, uid: &Str, at: Instant) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if worker.stage == Stage::Terminating {
@@ -246,7 +245,7 @@ impl Kubelet {
         }
     }
 
-    /// Lets the change at a moment be seen with the next look at the runtime.
+    /// Schedules the Pod for the first PLEG relist after `at`.
     pub(crate) fn look_after(&mut self, uid: &Str, at: Instant) {
         let tick = self.tick_after(at).max(self.now);
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
@@ -255,7 +254,7 @@ impl Kubelet {
         }
     }
 
-    /// Looks at one pod alone, after the kubelet itself changed something in the runtime.
+    /// Schedules an on-demand relist of a Pod after the kubelet changed its containers.
     pub(crate) fn look_on_demand(&mut self, uid: &Str) {
         let at = self.now + self.config.times.inspect;
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
@@ -263,7 +262,7 @@ impl Kubelet {
         self.agent.timers.set(at, Timer::Relist(uid.clone()));
     }
 
-    /// A look at the runtime showed a change.
+    /// Handles a change found by a PLEG relist.
     pub(crate) fn relisted(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if worker.job == Job::Idle {
@@ -274,7 +273,7 @@ impl Kubelet {
         }
     }
 
-    /// Syncs a pod as soon as its worker has seen the outcome of the last sync.
+    /// Requests a Pod sync, which runs once the worker has observed the result of the previous one.
     pub(crate) fn want_sync(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if worker.job != Job::Idle {
@@ -290,7 +289,7 @@ impl Kubelet {
         }
     }
 
-    /// Plans a sync, unless one is planned for earlier.
+    /// Schedules a sync, unless an earlier one is already scheduled.
     pub(crate) fn plan_sync(&mut self, uid: &Str, at: Instant) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if worker.planned.is_none_or(|planned| planned > at) {
@@ -299,7 +298,7 @@ impl Kubelet {
         }
     }
 
-    /// Pods that waited for the node's network go on.
+    /// Resumes the Pods that were waiting for the node's network.
     pub(crate) fn network_came(&mut self) {
         let waiting: Vec<Str> = self.agent.workers.keys().cloned().collect();
         for uid in waiting {
@@ -336,7 +335,8 @@ impl Kubelet {
     }
 }
 
-/// A pod with its ephemeral containers behind the others, and the container that each of them looks into.
+/// Appends a Pod's ephemeral containers to `containers`. Also returns the `targetContainerName` of
+/// each.
 fn with_extras(pod: Arc<Pod>) -> (Arc<Pod>, Vec<Str>) {
     if pod.spec.ephemeral_containers.is_empty() {
         return (pod, Vec::new());
@@ -350,7 +350,7 @@ fn with_extras(pod: Arc<Pod>) -> (Arc<Pod>, Vec<Str>) {
     (Arc::new(pod), extras)
 }
 
-/// An ephemeral container as one that is never started again.
+/// Converts an ephemeral container into a regular one with `restartPolicy: Never`.
 fn plain(own: &EphemeralContainer) -> Container {
     Container {
         name: own.name.clone(),
@@ -373,7 +373,7 @@ fn plain(own: &EphemeralContainer) -> Container {
     }
 }
 
-/// The seconds that a pod has to end.
+/// Returns a Pod's termination grace period in seconds.
 pub(crate) fn grace_of(pod: &Pod) -> i64 {
     pod.metadata
         .deletion_grace_period_seconds

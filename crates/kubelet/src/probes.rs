@@ -1,10 +1,8 @@
-//! Startup, readiness and liveness probes.
-//!
-//! Stands for the kubelet's prober.
+//! Simulates the kubelet's prober: startup, readiness and liveness probes.
 //!
 //! Known deviations:
-//! - A probe that can only see the same again is not run again until something changes; the access log of
-//!   the probed server lacks those lines.
+//! - A probe whose result cannot change is suspended until something changes, so those requests are
+//!   missing from the server's access log.
 
 use api::core::v1::{Container, HTTPGetAction, Probe};
 use api::int_or_string::IntOrString;
@@ -22,28 +20,28 @@ use runtime::LifecycleEvent;
 use runtime::container::Process;
 use runtime::probe::{Kind, Probed};
 
-/// One probe of one container.
+/// The state of one probe of a container.
 #[derive(Clone, Debug)]
 pub(crate) struct Prober {
     pub kind: Kind,
-    /// The result that counts.
+    /// The effective result, after applying the success and failure thresholds.
     pub result: Option<bool>,
-    /// The last single result, and how often it came in a row.
+    /// The result of the last attempt. `streak` counts its consecutive occurrences.
     last: Option<bool>,
     row: i32,
-    /// It ticks for the running instance.
+    /// Whether the probe is scheduled for the running instance.
     armed: bool,
-    /// It has done its part for this instance.
+    /// Whether the probe is on hold until the container restarts.
     held: bool,
-    /// Tells its timer from an older one's.
+    /// A serial number used to ignore stale timers.
     serial: u32,
-    /// A result that is known but not due yet.
+    /// A failure to report when the timeout expires.
     pending: Option<Box<Result<(), Str>>>,
-    /// The command that looks.
+    /// The stream ID of the running exec command.
     runs: Option<u32>,
 }
 
-/// The sight of a probe: success, or how long it took to fail and why.
+/// The result of one probe attempt: its duration, plus a message on failure.
 pub(crate) type Sight = Result<Duration, (Duration, String)>;
 
 fn probe(spec: &Container, kind: Kind) -> Option<&Probe> {
@@ -55,7 +53,7 @@ fn probe(spec: &Container, kind: Kind) -> Option<&Probe> {
 }
 
 impl Kubelet {
-    /// Sets up the probes of a new pod.
+    /// Sets up the probes of a new Pod.
     pub(crate) fn begin_probes(&mut self, uid: &Str) {
         let now = self.now;
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
@@ -81,7 +79,7 @@ impl Kubelet {
         }
     }
 
-    /// A new instance of a container: its probes begin anew.
+    /// Resets a container's probes after a restart.
     pub(crate) fn reset_probes(&mut self, uid: &Str, index: usize) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         for prober in &mut worker.units[index].probes {
@@ -102,7 +100,8 @@ impl Kubelet {
         }
     }
 
-    /// Lets the probes of a running container tick; a readiness probe looks at once.
+    /// Starts the probes of a running container. A readiness probe runs immediately if its initial
+    /// delay has passed.
     pub(crate) fn arm_probes(&mut self, uid: &Str, index: usize) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if worker.stage != Stage::Syncing || worker.units[index].probes.is_empty() {
@@ -137,7 +136,7 @@ impl Kubelet {
         at.since(began).as_secs() >= i64::from(probe.initial_delay_seconds)
     }
 
-    /// Sets the timer for the next tick at which the probe may look.
+    /// Schedules the next attempt at a period boundary after the initial delay.
     fn next_tick(&mut self, uid: &Str, index: usize, place: usize) {
         let worker = &self.agent.workers[uid];
         let Some(probe) = probe(worker.spec(index), worker.units[index].probes[place].kind) else {
@@ -155,7 +154,7 @@ impl Kubelet {
         self.agent.timers.set(at, Timer::Probe(uid.clone(), index, place, serial));
     }
 
-    /// A probe's moment has come.
+    /// Runs a probe when its timer fires.
     pub(crate) fn probe_due(&mut self, uid: &Str, index: usize, place: usize, serial: u32) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let stage = worker.stage;
@@ -206,7 +205,7 @@ impl Kubelet {
         }
     }
 
-    /// Takes a single result into account, and goes on ticking.
+    /// Records the result of one attempt and schedules the next.
     fn probed(&mut self, uid: &Str, index: usize, place: usize, result: Result<(), Str>) {
         let kind = self.agent.workers[uid].units[index].probes[place].kind;
         if let Err(why) = &result {
@@ -248,7 +247,7 @@ impl Kubelet {
         if !held && !idle {
             self.next_tick(uid, index, place);
         } else if !held {
-            // Nothing can change what it sees until somebody wakes it.
+            // The result cannot change, so suspend the probe until `wake_probes` is called.
             self.agent.workers.get_mut(uid).expect("it is there").units[index].probes[place]
                 .armed = false;
         }
@@ -257,7 +256,7 @@ impl Kubelet {
         }
     }
 
-    /// A probe's result that counts has changed.
+    /// Acts on a change in a probe's effective result.
     fn verdict(&mut self, uid: &Str, index: usize, kind: Kind, good: bool) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let name = worker.spec(index).name.clone();
@@ -286,7 +285,7 @@ impl Kubelet {
         }
     }
 
-    /// Whether a successful probe would see success again as long as nobody interferes.
+    /// Returns whether a successful probe will keep succeeding unless something external changes.
     fn sees_the_same(&self, uid: &Str, index: usize, kind: Kind) -> bool {
         let worker = &self.agent.workers[uid];
         let Some(wanted) = probe(worker.spec(index), kind) else { return true };
@@ -299,7 +298,7 @@ impl Kubelet {
         self.asleep(uid)
     }
 
-    /// Whether no process of the pod is going to do anything by itself.
+    /// Returns whether all of the Pod's processes are idle, with nothing scheduled.
     fn asleep(&self, uid: &Str) -> bool {
         let slots = self.machine.pod(uid).map(|pod| pod.slots.as_slice()).unwrap_or_default();
         slots.iter().filter_map(|slot| slot.current.as_deref()).all(|container| {
@@ -307,7 +306,7 @@ impl Kubelet {
         })
     }
 
-    /// Lets all probes of a pod look again: somebody has interfered.
+    /// Resumes a Pod's suspended probes after an external change.
     pub(crate) fn wake_probes(&mut self, uid: &Str) {
         let count = self.agent.workers.get(uid).map_or(0, |worker| worker.units.len());
         for index in 0..count {
@@ -322,7 +321,7 @@ impl Kubelet {
         }
     }
 
-    /// Sends a probe through the network where it is not for the pod itself.
+    /// Sends a probe over the network if it sets `host`. Returns whether it did.
     fn remote_probe(
         &mut self,
         uid: &Str,
@@ -339,7 +338,7 @@ impl Kubelet {
         true
     }
 
-    /// The request of a probe or a hook that names another host.
+    /// Builds the network call for a probe or hook that sets `host`.
     pub(crate) fn remote_call(&self, spec: &Container, wanted: &Probe) -> Option<Call> {
         let http = wanted.http_get.as_deref();
         let host = http.map(|http| &http.host).or(wanted.tcp_socket.as_ref().map(|tcp| &tcp.host));
@@ -355,7 +354,7 @@ impl Kubelet {
         Some(call)
     }
 
-    /// The outcome of a probe that went through the network.
+    /// Handles the result of a probe sent over the network.
     pub(crate) fn probe_called(
         &mut self,
         uid: &Str,
@@ -378,7 +377,7 @@ impl Kubelet {
         self.probed(uid, index, place, result.map_err(Str::from));
     }
 
-    /// What a probe of a container sees.
+    /// Runs an HTTP, TCP or gRPC probe against the Pod's own IP address.
     pub(crate) fn look(&mut self, uid: &Str, spec: &Container, wanted: &Probe) -> Sight {
         let timeout = Duration::secs(i64::from(wanted.timeout_seconds.max(1)));
         let Some(ip) = self.machine.pod(uid).and_then(|pod| pod.ip) else {
@@ -439,7 +438,7 @@ impl Kubelet {
         Ok(Duration::ZERO)
     }
 
-    /// Runs the command of a probe; what takes too long has failed.
+    /// Runs an exec probe, which fails if it exceeds `timeout`.
     fn look_inside(
         &mut self,
         uid: &Str,
@@ -474,7 +473,7 @@ impl Kubelet {
         }
     }
 
-    /// The command of a probe has ended in time.
+    /// Handles an exec probe command that exited before its timeout.
     pub(crate) fn probe_ran(
         &mut self,
         uid: &Str,
@@ -487,7 +486,7 @@ impl Kubelet {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let prober = worker.units.get_mut(index).and_then(|unit| unit.probes.get_mut(place));
         let Some(prober) = prober.filter(|prober| prober.serial == serial) else { return };
-        // The timer of its time limit is an old one now.
+        // Invalidate the timeout timer.
         prober.serial += 1;
         (prober.pending, prober.runs) = (None, None);
         if self.machine.container(uid, index).is_some_and(|container| container.running()) {
@@ -496,7 +495,7 @@ impl Kubelet {
         }
     }
 
-    /// A probe that could not look: its result does not count.
+    /// Reports a probe that could not run. The attempt doesn't count toward any threshold.
     fn errored(&mut self, uid: &Str, index: usize, place: usize, why: &str) {
         let kind = self.agent.workers[uid].units[index].probes[place].kind;
         let text = format!("{} probe errored and resulted in unknown state: {why}", kind.name());
@@ -549,7 +548,7 @@ fn request(http: &HTTPGetAction, host: &str) -> HttpRequest {
     request
 }
 
-/// The number of a port that may be given by name.
+/// Resolves a named or numeric port.
 fn number(port: &IntOrString, spec: &Container) -> Option<u16> {
     match port {
         IntOrString::Int(number) => u16::try_from(*number).ok(),
@@ -560,7 +559,7 @@ fn number(port: &IntOrString, spec: &Container) -> Option<u16> {
     }
 }
 
-/// Why a probe does not know where to look: its port has a name that the container does not give to any.
+/// Returns the error if the probe uses a port name that the container doesn't define.
 fn nowhere(spec: &Container, wanted: &Probe) -> Option<String> {
     let http = wanted.http_get.as_ref().map(|http| &http.port);
     let port = http.or(wanted.tcp_socket.as_ref().map(|tcp| &tcp.port))?;

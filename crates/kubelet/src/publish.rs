@@ -1,10 +1,9 @@
-//! Writing statuses: one write when something has really changed, one at a time for each pod.
-//!
-//! Stands for the kubelet's status manager.
+//! Simulates the kubelet's status manager. It writes a Pod's status only when it changed, with one
+//! write in flight per Pod.
 //!
 //! Known deviations:
-//! - Upstream sends a strategic merge patch; here the whole status is replaced at the revision that was
-//!   last seen, and merged anew after a conflict.
+//! - Upstream sends a strategic merge patch. Here the whole status is replaced at the last seen
+//!   `resourceVersion`, and merged again after a conflict.
 
 use std::sync::Arc;
 
@@ -23,13 +22,13 @@ use crate::status::shared;
 use crate::timers::Timer;
 use crate::worker::{Stage, Worker};
 
-/// How often all statuses are compared with what the API shows.
+/// The delay before correcting a status that differs from the API server's copy.
 const RECONCILE: Duration = Duration::secs(10);
-/// After a failed write.
+/// The delay before retrying a failed write.
 const RETRY: Duration = Duration::secs(10);
 
 impl Kubelet {
-    /// Takes a status for the newest; it is written if it differs from the last.
+    /// Caches a Pod's status and writes it if it changed.
     pub(crate) fn set_status(&mut self, uid: &Str, status: PodStatus) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if *worker.status == status {
@@ -40,7 +39,7 @@ impl Kubelet {
         self.publish(uid);
     }
 
-    /// Says that the sandbox is there, before its containers are.
+    /// Sets `PodReadyToStartContainers` once the sandbox is ready.
     pub(crate) fn publish_sandbox(&mut self, uid: &Str) {
         let now = self.now;
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
@@ -54,7 +53,7 @@ impl Kubelet {
         self.set_status(uid, status);
     }
 
-    /// The status of a pod that was never admitted.
+    /// Writes the `Failed` status of a Pod that was rejected at admission.
     pub(crate) fn publish_rejection(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         let (reason, message) = worker.failed.clone().unwrap_or_default();
@@ -69,7 +68,7 @@ impl Kubelet {
         self.set_status(uid, status);
     }
 
-    /// Sends the newest status, unless a write is on its way.
+    /// Writes the cached status, unless a write is already in flight.
     pub(crate) fn publish(&mut self, uid: &Str) {
         if self.is_static(uid) {
             return self.publish_mirror(uid);
@@ -88,8 +87,8 @@ impl Kubelet {
         self.ask(Ask::Status(uid.clone()), Request::update_status(Object::new(pod)));
     }
 
-    /// Somebody else wrote the status, such as the node lifecycle controller while the node was lost. What it says of
-    /// our conditions is put right at the next look at all pods.
+    /// Schedules a correction if another writer, such as the node lifecycle controller, changed
+    /// conditions that the kubelet owns.
     pub(crate) fn reconcile_status(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if worker.writing || worker.dirty || worker.gone {
@@ -130,7 +129,7 @@ impl Kubelet {
         }
     }
 
-    /// The newest state of a pod whose status met a conflict.
+    /// Handles the Pod that was read again after a status conflict.
     pub(crate) fn pod_answered(&mut self, uid: &Str, reply: Reply) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         worker.writing = false;
@@ -139,7 +138,7 @@ impl Kubelet {
             Err(status) if status.reason == "NotFound" => None,
             _ => return self.later(RETRY, Timer::Publish(uid.clone())),
         };
-        // Another pod of the same name is not ours to write to.
+        // Don't write to a different Pod with the same name.
         if let Some(pod) = pod.filter(|pod| pod.metadata.uid == *uid) {
             if version(&pod.metadata.resource_version)
                 >= version(&worker.pod.metadata.resource_version)
@@ -150,7 +149,7 @@ impl Kubelet {
         }
     }
 
-    /// Nothing is on its way: a finished pod that is to go can go.
+    /// Deletes a terminated Pod that is marked for deletion, if no status write is pending.
     fn written(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if worker.stage == Stage::Finished
@@ -162,7 +161,7 @@ impl Kubelet {
         }
     }
 
-    /// Deletes a finished pod from the API once its status is written.
+    /// Deletes a terminated Pod from the API server once its status is written.
     pub(crate) fn delete_when_written(&mut self, uid: &Str) {
         self.written(uid);
     }
@@ -190,7 +189,7 @@ impl Kubelet {
     }
 }
 
-/// Takes this very pod out of the API at once; not another one of its name.
+/// Builds a request that deletes the Pod immediately, with a UID precondition.
 pub(crate) fn deletion(pod: &Pod) -> Request {
     let uid = Some(pod.metadata.uid.clone());
     let options = DeleteOptions {
@@ -201,12 +200,12 @@ pub(crate) fn deletion(pod: &Pod) -> Request {
     Request::delete(Pod::INFO, &Key::of(&pod.metadata), options)
 }
 
-/// The status to write: conditions of others as the API has them now.
+/// Merges the cached status with the latest conditions that other components own.
 fn merged(worker: &Worker) -> PodStatus {
     let mut status = (*worker.status).clone();
     let shown = &worker.pod.status.conditions;
     let others = shown.iter().filter(|c| !is_own(&c.type_));
-    // That a pod had to go may have been said by others.
+    // Another component may already have set `DisruptionTarget`.
     let evicted = shown.iter().all(|c| c.type_ != DISRUPTED);
     let is_ours = |type_: &str| is_own(type_) || evicted && type_ == DISRUPTED;
     let own = status.conditions.iter().filter(|c| is_ours(&c.type_));

@@ -1,9 +1,7 @@
-//! Images: whether one is on the node, its pull, and the wait after a failed pull.
-//!
-//! Stands for the kubelet's image manager.
+//! Simulates the kubelet's image manager: pull policies, pulls and pull backoff.
 //!
 //! Known deviations:
-//! - Which images are private is guessed: those that say so in their name, and those of nobody known whose pod names a
+//! - An unknown image is assumed to be private if its name contains "private" or its Pod lists a
 //!   pull secret.
 
 use api::Bytes;
@@ -21,13 +19,13 @@ use runtime::image::{Reference, hex};
 use runtime::images::fill::{self, fill};
 use runtime::machine::Stored;
 
-/// The pull secrets that a pod names.
+/// Returns a Pod's `imagePullSecrets`.
 pub(crate) fn secrets(pod: &Pod) -> impl Iterator<Item = Name> {
     let named = pod.spec.image_pull_secrets.iter().filter(|secret| !secret.name.is_empty());
     named.map(|secret| Name::Secret(Key::new(pod.metadata.namespace.clone(), secret.name.clone())))
 }
 
-/// Whether a Secret has credentials for a registry.
+/// Returns whether a Secret has credentials for a registry.
 fn opens(secret: &Secret, registry: &str) -> bool {
     let texts =
         [".dockerconfigjson", ".dockercfg"].into_iter().filter_map(|key| secret.data.get(key));
@@ -35,7 +33,8 @@ fn opens(secret: &Secret, registry: &str) -> bool {
 }
 
 impl Kubelet {
-    /// Whether a pod brings credentials for a registry; `None` if it names no pull secret. One that is missing is told.
+    /// Returns whether a Pod has credentials for a registry, or `None` if it has no pull secrets.
+    /// If `report` is set, missing Secrets produce an Event.
     fn credentials(&mut self, uid: &Str, registry: &str, tell: bool) -> Option<bool> {
         let pod = self.agent.workers[uid].pod.clone();
         let (mut missing, mut found) = (Vec::new(), None);
@@ -64,7 +63,8 @@ impl Kubelet {
         found
     }
 
-    /// The image is on the node. What it brings beside its programs begins with the container.
+    /// Creates the container once its image is present, after creating any objects that the image
+    /// would install.
     fn prepared(&mut self, uid: &Str, index: usize, reference: &Reference) -> bool {
         let image = self.machine.catalogue.find(reference).clone();
         let worker = &self.agent.workers[uid];
@@ -90,7 +90,8 @@ impl Kubelet {
         self.create(uid, index)
     }
 
-    /// Makes a Secret as an installer does, or a ConfigMap: `configmap/NAME`. One that is there stays.
+    /// Creates a Secret, or a ConfigMap for `configmap/NAME`, as an installer Job would. An
+    /// existing object is left unchanged.
     fn leave(&mut self, mut key: Key, keys: &[Str]) {
         let config = key.name.strip_prefix("configmap/").map(Str::from);
         if let Some(name) = &config {
@@ -113,13 +114,14 @@ impl Kubelet {
             Object::from(Secret { data, metadata, type_, ..Secret::default() })
         };
         self.ask(Ask::Lease, Request::create(object));
-        // Nobody waits for the answer.
+        // Ignore the response.
         if let Some((id, _)) = self.agent.requests.last() {
             self.agent.asks.remove(id);
         }
     }
 
-    /// Makes sure that the image is on the node. False if the container has run into an error.
+    /// Ensures that the image is on the node, pulling it if needed. Returns `false` if the
+    /// container failed to start.
     pub(crate) fn ensure_image(&mut self, uid: &Str, index: usize) -> bool {
         let spec = self.agent.workers[uid].spec(index);
         let (image, policy) = (spec.image.clone(), spec.image_pull_policy.clone());
@@ -187,16 +189,16 @@ impl Kubelet {
         let refused = self.machine.catalogue.refusal(&image, reference, secrets).is_some();
         let time = match (refused, present) {
             (true, _) => Duration::millis(self.rng.between(700, 1_400)).min(time * 4),
-            // Only the manifest is looked at.
+            // The image is cached, so only its manifest is fetched.
             (false, true) => Duration(time.0 / 4).min(Duration::millis(420)),
-            // Its layers have just come for somebody else.
+            // Another container is already pulling these layers.
             (false, false) if self.agent.pulls.contains(&reference.full()) => Duration(time.0 / 40),
             (false, false) => time,
         };
         if !refused {
             self.agent.pulls.insert(reference.full());
         }
-        // One pull at a time, as upstream does it by default.
+        // Pulls are serialized, as with the default `serializeImagePulls: true`.
         let from = self.agent.pulling_until.max(now);
         let end = from + time;
         self.agent.pulling_until = end;
@@ -205,7 +207,7 @@ impl Kubelet {
         true
     }
 
-    /// A pull has ended, well or not.
+    /// Handles a completed or failed pull.
     pub(crate) fn pulled(&mut self, uid: &Str, index: usize) {
         let now = self.now;
         let image = self.agent.workers[uid].spec(index).image.clone();

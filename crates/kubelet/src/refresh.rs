@@ -1,4 +1,4 @@
-//! Volumes of running pods follow their ConfigMaps, Secrets and labels.
+//! Updates the volumes of running Pods when their ConfigMaps, Secrets or labels change.
 
 use base::{Duration, Str};
 
@@ -7,11 +7,11 @@ use crate::timers::Timer;
 use crate::volumes;
 use crate::worker::Stage;
 
-/// Between two looks, stretched by up to a half.
+/// The refresh interval, plus up to 50% jitter.
 const EVERY: Duration = Duration::secs(60);
 
 impl Kubelet {
-    /// Plans the next look, if the pod has volumes that could change.
+    /// Schedules the next refresh if the Pod has volumes that can change.
     pub(crate) fn plan_refresh(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if worker.pod.spec.volumes.iter().any(volumes::follows) {
@@ -32,7 +32,7 @@ impl Kubelet {
         }
     }
 
-    /// Everything that the volumes show has been read again.
+    /// Updates the Pod's volumes once their source objects have been fetched again.
     pub(crate) fn refresh(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if !std::mem::replace(&mut worker.refreshing, false) || worker.stage != Stage::Syncing {

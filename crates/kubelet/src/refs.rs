@@ -1,8 +1,8 @@
-//! ConfigMaps, Secrets and claims that pods refer to: read when needed, kept for a while.
+//! Fetches and caches the ConfigMaps, Secrets, PVCs and other objects that Pods refer to.
 //!
 //! Known deviations:
-//! - Upstream watches every object that its pods refer to; here it is read again for each new pod, and once
-//!   it is a minute old and a pod asks for it.
+//! - Upstream watches each referenced object. Here it is fetched again for each new Pod, and on use
+//!   once the cached copy is a minute old.
 
 use api::core::v1::{ConfigMap, PersistentVolume, PersistentVolumeClaim, Secret, Service};
 use api::object::{Key, Kind, Object};
@@ -12,7 +12,7 @@ use base::{BTreeSet, Duration, HashMap, Instant, Str};
 
 use crate::kubelet::{Ask, Kubelet, get};
 
-/// What a pod refers to.
+/// Identifies an object that a Pod refers to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Name {
     ConfigMap(Key),
@@ -25,7 +25,7 @@ pub(crate) enum Name {
 }
 
 impl Name {
-    /// `configmap "web" not found`, as the client says it.
+    /// Returns the error message for a missing object, such as `configmap "web" not found`.
     pub fn not_found(&self) -> String {
         match self {
             Name::ConfigMap(key) => format!("configmap \"{}\" not found", key.name),
@@ -38,34 +38,34 @@ impl Name {
     }
 }
 
-/// What is known of it.
+/// The cached result of a fetch.
 #[derive(Clone, Debug)]
 pub(crate) enum Known {
-    /// The objects: one, or all Services of a namespace.
+    /// The object, or all Services in a namespace.
     Found(Vec<Object>),
-    /// There is none.
+    /// The object doesn't exist.
     Missing,
-    /// The API server would not say: its message.
+    /// The request failed with this message.
     Failed(Str),
 }
 
-/// Everything that pods of this node refer to.
+/// The cache of objects that the node's Pods refer to.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct References {
     known: HashMap<Name, (Known, Instant)>,
     waiting: HashMap<Name, BTreeSet<Str>>,
 }
 
-/// How long an answer holds.
+/// The time to live of a cache entry.
 const FRESH: Duration = Duration::secs(60);
 
 impl References {
-    /// What was last known.
+    /// Returns the cached result, even if it is stale.
     pub fn get(&self, name: &Name) -> Option<&Known> {
         self.known.get(name).map(|(known, _)| known)
     }
 
-    /// The object of a type, if it was found.
+    /// Returns the cached object as kind `K`, if it was found.
     pub fn object<K: Kind>(&self, name: &Name) -> Option<&K> {
         match self.get(name)? {
             Known::Found(objects) => objects.first()?.get(),
@@ -73,10 +73,11 @@ impl References {
         }
     }
 
-    /// Whether an answer still holds for a pod that has been here since then.
+    /// Returns whether the cache entry is fresh for a Pod that started at `since`.
     fn fresh(&self, name: &Name, since: Instant, now: Instant) -> bool {
         self.known.get(name).is_some_and(|(known, at)| {
-            // The certificate that every pod gets is read once for all of them.
+            // ConfigMaps and Secrets are fetched again for each new Pod, except for the root CA
+            // that all Pods mount.
             let own = match name {
                 Name::ConfigMap(key) => key.name != "kube-root-ca.crt",
                 Name::Secret(_) => true,
@@ -95,7 +96,7 @@ impl References {
 }
 
 impl Kubelet {
-    /// Reads what is not known, or not any more. True once everything is there.
+    /// Fetches the missing or stale objects. Returns `true` if all of them were already cached.
     pub(crate) fn fetch(&mut self, uid: &Str, names: BTreeSet<Name>) -> bool {
         let mut complete = true;
         let since = self.agent.workers.get(uid).map_or(Instant::START, |worker| worker.start_time);

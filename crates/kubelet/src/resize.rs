@@ -1,10 +1,8 @@
-//! In-place resize: a running pod is given other resources.
-//!
-//! Stands for the kubelet's allocation manager.
+//! Simulates the kubelet's allocation manager, which resizes running Pods in place.
 //!
 //! Known deviations:
-//! - Limits change at once; a memory limit below what a container uses is not refused.
-//! - Waiting resizes are tried in the order of their pods' uids.
+//! - Limits change immediately, and a memory limit below current usage is not rejected.
+//! - Deferred resizes are retried in Pod UID order.
 
 use api::core::v1::{PodCondition, ResourceRequirements};
 use api::json::Json;
@@ -16,7 +14,7 @@ use crate::kubelet::Kubelet;
 use crate::worker::{Stage, Worker, container_of};
 
 impl Kubelet {
-    /// The spec of a pod has changed, perhaps its resources.
+    /// Starts a resize if the Pod's resources changed.
     pub(crate) fn resize_seen(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if worker.stage == Stage::Syncing
@@ -27,7 +25,8 @@ impl Kubelet {
         }
     }
 
-    /// Gives a pod the resources of its newest spec, if there is room.
+    /// Allocates the resources in the Pod's latest spec, or marks the resize as deferred or
+    /// infeasible.
     fn allocate(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         let (spec, old) = (worker.pod.spec.shared().clone(), worker.takes);
@@ -80,7 +79,7 @@ impl Kubelet {
         None
     }
 
-    /// Room has come: resizes that waited for it are tried again.
+    /// Retries deferred resizes after capacity was freed.
     pub(crate) fn retry_resizes(&mut self) {
         let waits = |worker: &Worker| {
             worker.stage == Stage::Syncing
@@ -99,7 +98,7 @@ impl Kubelet {
         }
     }
 
-    /// The containers have what the pod was given, once none of them waits for its restart.
+    /// Applies the allocated resources to the containers, once none is waiting for a restart.
     pub(crate) fn actuate(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let restarting = worker.units.iter().any(|u| u.unhealthy.is_some() || u.stopping.is_some());
@@ -115,7 +114,7 @@ impl Kubelet {
         }
     }
 
-    /// Containers that run on feel their new limits.
+    /// Applies the new limits to running containers.
     fn set_limits(&mut self, uid: &Str) {
         let pod = self.agent.workers[uid].actuated.clone();
         for (index, spec) in pod.init_containers.iter().chain(&pod.containers).enumerate() {
@@ -160,7 +159,7 @@ fn differs_between(a: &api::core::v1::PodSpec, b: &api::core::v1::PodSpec) -> bo
         || a.resources != b.resources
 }
 
-/// Whether a container must start anew to get other resources.
+/// Returns whether a container's `resizePolicy` requires a restart for this change.
 fn needs_restart(old: &api::core::v1::PodSpec, new: &api::core::v1::PodSpec, index: usize) -> bool {
     let (old, new) = (container_of(old, index), container_of(new, index));
     let changed = |name: &str| {
@@ -174,7 +173,7 @@ fn needs_restart(old: &api::core::v1::PodSpec, new: &api::core::v1::PodSpec, ind
         .any(|policy| policy.restart_policy == "RestartContainer" && changed(&policy.resource_name))
 }
 
-/// The conditions of a resize that waits or is going on.
+/// Returns the `PodResizePending` and `PodResizeInProgress` conditions that apply.
 pub(crate) fn conditions(worker: &Worker, now: Instant) -> List<PodCondition> {
     let mut out = List::new();
     let mut add = |type_: &'static str, reason: Str, message: Str| {

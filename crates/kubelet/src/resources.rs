@@ -1,11 +1,11 @@
-//! What a pod asks for as a whole.
+//! Computes a Pod's total resource requests and limits.
 
 use api::core::v1::{Container, PodSpec, ResourceRequirements};
 use api::{Map, Quantity};
 
 use crate::worker::is_sidecar;
 
-/// Requests and limits of the whole pod, as the pod's status shows them.
+/// Returns the requests and limits of the whole Pod, as reported in its status.
 pub(crate) fn of_pod(spec: &PodSpec) -> ResourceRequirements {
     let own = spec.resources.as_deref();
     let mut requests = total(spec, |c| &c.resources.requests);
@@ -23,7 +23,8 @@ pub(crate) fn of_pod(spec: &PodSpec) -> ResourceRequirements {
     ResourceRequirements { requests, limits, ..ResourceRequirements::default() }
 }
 
-/// The sum over the containers that run together, or the largest init container where that is more.
+/// Returns the sum over app and sidecar containers, or the peak during initialization if that is
+/// higher.
 fn total(spec: &PodSpec, of: impl Fn(&Container) -> &Map<Quantity>) -> Map<Quantity> {
     let mut sum = Map::new();
     for container in &spec.containers {

@@ -1,8 +1,8 @@
-//! What the kernel lets the processes of a container do: capabilities, one bit each.
+//! Computes a container's Linux capabilities as a bit mask.
 
 use api::core::v1::SecurityContext;
 
-/// By number.
+/// Capability names, indexed by bit number.
 const NAMES: [&str; 41] = [
     "CHOWN",
     "DAC_OVERRIDE",
@@ -47,10 +47,10 @@ const NAMES: [&str; 41] = [
     "CHECKPOINT_RESTORE",
 ];
 const ALL: u64 = (1 << NAMES.len()) - 1;
-/// What the runtime gives a container that says nothing.
+/// The container runtime's default capabilities.
 const USUAL: u64 = 0xa804_25fb;
 
-/// The capabilities of root in a container.
+/// Returns the capabilities of root in a container with this security context.
 pub(crate) fn of(context: Option<&SecurityContext>) -> u64 {
     let Some(context) = context else { return USUAL };
     if context.privileged == Some(true) {

@@ -1,8 +1,8 @@
-//! What people outside do in containers: `exec`, `attach`, connections of a `port-forward`, logs that are followed.
+//! Streaming sessions: `exec`, `attach`, `port-forward` connections and followed logs.
 //!
 //! Known deviations:
-//! - `attach` shows output and errors as one stream.
-//! - Through a forwarded port go HTTP requests and texts, each answered as a whole; there is no TLS.
+//! - `attach` merges stdout and stderr.
+//! - A forwarded port carries whole HTTP requests or text messages, and doesn't support TLS.
 
 use api::json::Json;
 use api::object::Key;
@@ -16,39 +16,39 @@ use crate::refs::Name;
 use runtime::log::{Log, Mark};
 use runtime::{LogOptions, net};
 
-/// What a stream has to say: channel and bytes.
+/// A session's output, as pairs of channel number and bytes.
 type Output = Vec<(u8, Vec<u8>)>;
-/// The status code and the words of a refusal.
+/// The HTTP status code and message of a rejected request.
 type Refusal = (u16, String);
 
-/// One of them.
+/// A streaming session.
 #[derive(Clone, Debug)]
 pub(crate) enum Session {
-    /// A command, by its stream in the runtime.
+    /// A running command, identified by its stream ID in the runtime.
     Exec(u32),
-    /// A command that begins as soon as the kubelet knows the Services, and what was typed so far.
+    /// A command that is waiting for the kubelet to fetch Services.
     Waits(Box<Waiting>),
-    /// It could not begin: the status.
+    /// A command that failed to start, with its `Status` as JSON.
     Failed(Vec<u8>),
-    /// What a container prints.
+    /// A followed container log, or an `attach` session.
     Log {
-        /// The container: pod, place, and which instance.
+        /// The Pod's UID. `index` and `id` identify the container instance.
         uid: Str,
         index: usize,
         id: Str,
-        /// How much was said.
+        /// The read position in the log.
         mark: Mark,
         timestamps: bool,
-        /// Lines end as on a terminal.
+        /// Whether to convert newlines to CRLF.
         tty: bool,
-        /// Bytes that may still be said.
+        /// The number of bytes that may still be sent.
         left: usize,
     },
-    /// A connection into a pod.
+    /// A port-forward connection.
     Port(Box<Port>),
 }
 
-/// A command before it begins.
+/// An `exec` command that has not started yet, with its buffered input.
 #[derive(Clone, Debug)]
 pub(crate) struct Waiting {
     uid: Str,
@@ -58,30 +58,30 @@ pub(crate) struct Waiting {
     input: Vec<Option<String>>,
 }
 
-/// A connection into a pod.
+/// A port-forward connection to a Pod.
 #[derive(Clone, Debug)]
 pub(crate) struct Port {
     ip: IpAddr,
     port: u16,
-    /// What came from outside and was not answered.
+    /// Client data that has not been forwarded yet.
     input: String,
-    /// A call is on its way; with the second, for the head of an answer only.
+    /// `Some` while a call is in flight. The value is `true` for a HEAD request.
     waits: Option<bool>,
     out: String,
     ended: Option<Vec<u8>>,
-    /// The client closes the connection after this answer.
+    /// Whether the client sent `Connection: close`.
     last: bool,
 }
 
-/// At most so many are open on a node.
+/// The maximum number of open sessions per node.
 const SESSIONS_MAX: usize = 1_000;
-/// So many messages may come before a command has begun.
+/// The maximum number of input messages buffered before a command starts.
 const WAITING_MAX: usize = 1_000;
-/// So much may come over a connection before it makes sense.
+/// The maximum number of bytes buffered for an incomplete request.
 const INPUT_MAX: usize = 16 << 20;
 
 impl Kubelet {
-    /// Begins what is asked for.
+    /// Opens an `exec`, `attach`, `portforward` or `log` session and returns its ID.
     pub fn open(
         &mut self,
         now: Instant,
@@ -170,7 +170,7 @@ impl Kubelet {
         Ok(Session::Waits(Box::new(Waiting { uid, index, command, typed, input: Vec::new() })))
     }
 
-    /// Begins commands that have waited for the variables of Services.
+    /// Starts the commands whose Service environment variables are now available.
     pub(crate) fn begin_waiting(&mut self) {
         let waits = |session: &Session| matches!(session, Session::Waits(_));
         let numbers: Vec<u32> =
@@ -231,7 +231,7 @@ impl Kubelet {
             .container(uid, index)
             .map(|container| (container.id.clone(), &container.log));
         let Some((id, log)) = log else { return Err((400, "there is no log".into())) };
-        // What is there already is said first, cut as the options say; it follows what comes then.
+        // Send the existing lines that match the options first, then follow new output.
         let lines = text.matches('\n').count() as u64;
         let mark = if options.tail.is_some() || options.since.is_some() {
             log.before(lines, self.now)
@@ -242,7 +242,8 @@ impl Kubelet {
         Ok(Session::Log { uid, index, id, mark, timestamps: options.timestamps, tty: false, left })
     }
 
-    /// Bytes from outside for a channel: 0 input, 4 the window's size, 255 closes the channel that it names.
+    /// Handles client data. Channel 0 is stdin, 4 is a terminal resize (ignored), and 255 closes
+    /// the channel given in `data`.
     pub fn feed(&mut self, now: Instant, session: u32, channel: u8, data: &[u8]) {
         self.now = now;
         let closes = channel == 255 && data.first() == Some(&0);
@@ -282,7 +283,7 @@ impl Kubelet {
         }
     }
 
-    /// What came since this was last asked.
+    /// Drains a session's pending output.
     pub fn take(&mut self, number: u32) -> Output {
         let now = self.now;
         let Some(session) = self.sessions.get_mut(&number) else { return Output::new() };
@@ -334,12 +335,12 @@ impl Kubelet {
         out
     }
 
-    /// Nobody is at the other end any more.
+    /// Closes a session after the client disconnected.
     pub fn close(&mut self, now: Instant, number: u32) {
         self.now = now;
         match self.sessions.remove(&number) {
             Some(Session::Exec(stream)) => {
-                // A command without a terminal goes on; one that reads finds the end.
+                // The command keeps running, but reads EOF from stdin.
                 self.machine.with_stream(stream, now, |container, host| {
                     container.close_input(stream, host);
                 });
@@ -356,7 +357,7 @@ impl Kubelet {
         }
     }
 
-    /// Sends what came over a connection, as soon as it is whole.
+    /// Forwards buffered client data once it forms a complete message.
     fn forward(&mut self, number: u32) {
         let Some(Session::Port(port)) = self.sessions.get_mut(&number) else { return };
         if port.waits.is_some() || port.input.is_empty() || port.ended.is_some() {
@@ -381,7 +382,7 @@ impl Kubelet {
         self.machine.outgoing.push((id, call));
     }
 
-    /// The answer to what came over a connection.
+    /// Handles the Pod's response on a port-forward connection.
     pub(crate) fn port_answered(&mut self, number: u32, trace: &Trace) {
         let Some(Session::Port(port)) = self.sessions.get_mut(&number) else { return };
         let head = port.waits.take().unwrap_or(false);
@@ -409,7 +410,8 @@ impl Kubelet {
     }
 }
 
-/// How much of a text is a whole message: an HTTP request with its body, or else all of it.
+/// Returns the length of the first message, or `None` for an incomplete HTTP request. Other text
+/// counts as one message.
 fn whole(text: &str) -> Option<usize> {
     let first = text.split(' ').next().unwrap_or_default();
     if !matches!(first, "GET" | "HEAD" | "POST" | "PUT" | "PATCH" | "DELETE" | "OPTIONS") {
@@ -424,7 +426,7 @@ fn whole(text: &str) -> Option<usize> {
     (text.len() >= end).then(|| text.ceil_char_boundary(end))
 }
 
-/// The `v1.Status` of a failure, as JSON.
+/// Returns a failure `v1.Status` as JSON.
 pub fn failure(message: &str, reason: &str, code: i64) -> Vec<u8> {
     let mut status = Json::object();
     status.set("metadata", Json::object());
@@ -435,7 +437,7 @@ pub fn failure(message: &str, reason: &str, code: i64) -> Vec<u8> {
     written(&status)
 }
 
-/// The `v1.Status` that tells how a command has ended.
+/// Returns the `v1.Status` for a command's exit code, as JSON.
 fn ended(code: i32) -> Vec<u8> {
     let mut status = Json::object();
     status.set("metadata", Json::object());

@@ -1,4 +1,5 @@
-//! The node seen from the network: who has which address and what it answers; and faults.
+//! The node's interface to the simulated network (Pod addresses and request delivery), and
+//! container fault injection.
 
 mod resolver;
 
@@ -10,16 +11,17 @@ use crate::kubelet::Kubelet;
 use runtime::machine::Moment;
 use runtime::{Requests, Server, SiteChange};
 
-/// An answer that takes so long could be too late for a probe.
+/// A response this slow could make a probe time out.
 const SLOW: Duration = Duration::secs(1);
 
 impl Kubelet {
-    /// The resolver settings of the node itself.
+    /// Returns the node's own DNS resolver configuration.
     pub fn node_resolver() -> ResolvConf {
         resolver::node_resolver()
     }
 
-    /// What the process at a place of this node does with a request from `client` that arrives now.
+    /// Delivers a request from `client` to the process that listens at `place`, and returns its
+    /// reply.
     pub fn answer(
         &mut self,
         now: Instant,
@@ -39,7 +41,7 @@ impl Kubelet {
         reply
     }
 
-    /// The same for equal requests that arrive together: `take` gets a reply for each.
+    /// Delivers a batch of identical requests, passing each reply to `take`.
     pub fn answer_each(
         &mut self,
         now: Instant,
@@ -50,30 +52,31 @@ impl Kubelet {
         self.machine.answer_each(requests, now, take);
     }
 
-    /// Pods with an address of their own or the node's: namespace, name and address.
+    /// Returns the namespace, name and IP address of each Pod with a running sandbox.
     pub fn pods(&self) -> impl Iterator<Item = (&Str, &Str, IpAddr)> {
         let placed = self.machine.pods().filter(|(_, pod)| pod.ready);
         placed.filter_map(|(_, pod)| Some((&pod.namespace, &pod.name, pod.ip?)))
     }
 
-    /// Whether a container runs in the node's own network whose image has this as the last part of its name.
+    /// Returns whether a host-network container is running whose image name has `image` as its last
+    /// segment.
     pub fn runs_on_host(&self, image: &str) -> bool {
         let slots = self.machine.host_pods().flat_map(|pod| &pod.slots);
         let mut containers = slots.filter_map(|slot| slot.current.as_deref());
         containers.any(|container| container.running() && container.set.inside.name == image)
     }
 
-    /// Pod addresses that were taken or given back since this was last asked.
+    /// Drains the recorded Pod IP address changes.
     pub fn take_site_changes(&mut self) -> Vec<SiteChange> {
         self.machine.take_changes()
     }
 
-    /// What happened to pods since this was last asked.
+    /// Drains the recorded Pod lifecycle events.
     pub fn take_moments(&mut self) -> Vec<Moment> {
         self.machine.take_moments()
     }
 
-    /// Ends a container with a code: a fault. False if it does not run.
+    /// Injects a crash with the given exit code. Returns `false` if the container is not running.
     pub fn crash(
         &mut self,
         now: Instant,
@@ -85,12 +88,13 @@ impl Kubelet {
         self.end(now, namespace, pod, container, code, "")
     }
 
-    /// Ends a container for want of memory: a fault. False if it does not run.
+    /// Injects an OOM kill. Returns `false` if the container is not running.
     pub fn oom(&mut self, now: Instant, namespace: &str, pod: &str, container: &str) -> bool {
         self.end(now, namespace, pod, container, 137, "OOMKilled")
     }
 
-    /// Changes the server that a container runs: it hangs, fails or is slow. False if it runs none.
+    /// Modifies a container's server to make it hang, fail or slow down. Returns `false` if there
+    /// is no server.
     pub fn alter(
         &mut self,
         now: Instant,

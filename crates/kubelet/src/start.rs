@@ -1,4 +1,5 @@
-//! Starting a container: back-off, image, configuration, start, hook.
+//! Starts containers: restart backoff, image pull, configuration, process start and `postStart`
+//! hook.
 
 use std::sync::Arc;
 
@@ -21,13 +22,14 @@ use runtime::inner::Seen;
 use runtime::program::Program;
 
 impl Kubelet {
-    /// The sandbox of a pod stands.
+    /// Handles a Pod's sandbox becoming ready.
     pub(crate) fn sandbox_ready(&mut self, uid: &Str) {
         self.publish_sandbox(uid);
         self.acted(uid);
     }
 
-    /// Starts a container. False if nothing is left to wait for: it runs into an error at once.
+    /// Begins starting a container. Returns `false` if it failed immediately, so there is nothing
+    /// to wait for.
     pub(crate) fn start_unit(&mut self, uid: &Str, index: usize) -> bool {
         if self.holds_back(uid, index) {
             return false;
@@ -35,7 +37,7 @@ impl Kubelet {
         self.ensure_image(uid, index)
     }
 
-    /// Whether the container has to wait after it has ended.
+    /// Returns whether the container is in CrashLoopBackOff, and updates its backoff.
     fn holds_back(&mut self, uid: &Str, index: usize) -> bool {
         let now = self.now;
         let exit = self.machine.container(uid, index).and_then(|c| c.exit.as_ref());
@@ -60,7 +62,7 @@ impl Kubelet {
         true
     }
 
-    /// Notes why a container does not run; the sync will be tried again.
+    /// Records a container's waiting reason and marks the sync for retry.
     pub(crate) fn fails(&mut self, uid: &Str, index: usize, reason: Str, message: Str) {
         if let Some(worker) = self.agent.workers.get_mut(uid) {
             worker.units[index].waiting = Some(Box::new((reason, message)));
@@ -68,7 +70,7 @@ impl Kubelet {
         }
     }
 
-    /// The image is there: the container is created.
+    /// Creates a container whose image is present. Returns `false` on a configuration error.
     pub(crate) fn create(&mut self, uid: &Str, index: usize) -> bool {
         let source = self.source(uid);
         let made = env::environment(&source, index)
@@ -90,7 +92,7 @@ impl Kubelet {
         }
     }
 
-    /// A container that may not run as root must not.
+    /// Enforces `runAsNonRoot`.
     fn check_user(&self, uid: &Str, index: usize) -> Result<(), String> {
         let worker = &self.agent.workers[uid];
         let spec = worker.spec(index);
@@ -116,14 +118,15 @@ impl Kubelet {
         }
     }
 
-    /// Thousandths of a processor that a container may use: its own limit, that of its pod, or all of the node.
+    /// Returns the effective CPU limit in millicores: the container's limit, else the Pod's, else
+    /// the node's capacity.
     pub(crate) fn cpu_limit(&self, pod: &PodSpec, spec: &api::core::v1::Container) -> i64 {
         let own = spec.resources.limits.get("cpu");
         let limit = own.or_else(|| pod.resources.as_ref()?.limits.get("cpu"));
         limit.filter(|limit| limit.milli_value() > 0).unwrap_or(&self.config.cpu).milli_value()
     }
 
-    /// What a container is made with.
+    /// Builds the runtime configuration of a container.
     fn settings(&self, uid: &Str, index: usize, mut env: Env) -> Settings {
         let worker = &self.agent.workers[uid];
         let (pod, spec) = (&worker.pod, worker.spec(index));
@@ -171,7 +174,7 @@ impl Kubelet {
         }
     }
 
-    /// The container is created: its process begins.
+    /// Starts the process of a created container.
     pub(crate) fn started(&mut self, uid: &Str, index: usize) {
         let Ok(env) = env::environment(&self.source(uid), index) else {
             return self.start_next(uid);
@@ -247,7 +250,7 @@ impl Kubelet {
         self.reset_probes(uid, index);
     }
 
-    /// Runs the hook after the start, if there is one.
+    /// Runs the `postStart` hook, if there is one.
     fn after_start(&mut self, uid: &Str, index: usize) {
         let spec = self.agent.workers[uid].spec(index);
         let hook = spec.lifecycle.as_ref().and_then(|lifecycle| lifecycle.post_start.clone());
@@ -269,7 +272,7 @@ impl Kubelet {
         self.start_next(uid);
     }
 
-    /// The command of a hook after the start has ended.
+    /// Handles the completion of a `postStart` hook.
     pub(crate) fn post_start_ended(&mut self, uid: &Str, index: usize, status: i32) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if worker.job != Job::PostStart(index) {
@@ -299,7 +302,7 @@ impl Kubelet {
         self.pod_event(uid, Some(index), "Warning", reason, words.to_string());
     }
 
-    /// Runs a hook.
+    /// Runs a lifecycle hook.
     pub(crate) fn run_hook(
         &mut self,
         uid: &Str,
@@ -328,7 +331,7 @@ impl Kubelet {
         Hook::Takes(Duration::ZERO)
     }
 
-    /// Kills a container that failed a probe; its next sync starts it again.
+    /// Kills a container that failed a probe. The next sync restarts it.
     pub(crate) fn restart_unhealthy(&mut self, uid: &Str, index: usize) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if worker.stage != Stage::Syncing {
@@ -344,19 +347,19 @@ impl Kubelet {
         self.stop_unit(uid, index, grace, text);
     }
 
-    /// When the newest instance of a container began.
+    /// Returns the start time of a container's current instance.
     pub(crate) fn began(&self, uid: &Str, index: usize) -> Option<Instant> {
         self.machine.container(uid, index).map(|container| container.started)
     }
 }
 
-/// How a hook goes.
+/// The immediate result of running a lifecycle hook.
 pub(crate) enum Hook {
-    /// It takes so long.
+    /// The hook completes after this duration.
     Takes(Duration),
-    /// Its command runs, with this stream; or its request is on its way.
+    /// The hook is still running, as a command with this stream ID or as an HTTP request (`None`).
     Runs(Option<u32>),
-    /// It has failed.
+    /// The hook failed with this message.
     Failed(String),
 }
 
@@ -372,7 +375,7 @@ fn not_allowed(first: &str) -> String {
     )
 }
 
-/// As whom the processes of a container run.
+/// Resolves the user and groups that a container's processes run as.
 fn user(pod: &Pod, spec: &api::core::v1::Container, image: u32) -> User {
     let own = spec.security_context.as_deref();
     let all = pod.spec.security_context.as_deref();

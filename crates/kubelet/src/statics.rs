@@ -1,10 +1,9 @@
-//! Static pods: what the manifests in a folder of the node ask for, with an API server or without.
-//!
-//! Stands for the kubelet's file source and its client for mirror pods.
+//! Simulates the kubelet's file source and mirror Pod client. Static Pods run even without an API
+//! server.
 //!
 //! Known deviations:
-//! - A file that cannot be read as a pod is passed over; the kubelet's own log, which would tell, is not modelled.
-//! - Of the API's defaults only the name's namespace is filled in; the others are as good as there.
+//! - Invalid manifests are skipped silently, because the kubelet's own log is not simulated.
+//! - The only API default applied is the namespace. Other unset fields behave like their defaults.
 
 use std::sync::Arc;
 
@@ -25,21 +24,21 @@ use crate::timers::Timer;
 use crate::volumes::HOST;
 use runtime::ground;
 
-/// Where the manifests lie on the node.
+/// The static Pod directory on the node.
 const FOLDER: &str = "etc/kubernetes/manifests/";
-/// Where those lie that are kept from running for a while.
+/// The directory for temporarily disabled manifests.
 const HELD: &str = "etc/kubernetes/held/";
-/// The annotation that makes a pod of the API the mirror of a static one: the value is that one's uid.
+/// The annotation that marks a mirror Pod. Its value is the static Pod's UID.
 const MIRROR: &str = "kubernetes.io/config.mirror";
-/// After a write that failed, and while the node is not in the API.
+/// The retry delay after a failed write, or while the Node is not registered.
 const RETRY: Duration = Duration::secs(10);
 
-/// What the API shows of a static pod.
+/// The state of a static Pod's mirror Pod.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Mirror {
-    /// The pod in the API, if it is there.
+    /// The mirror Pod, if it exists.
     pod: Option<Arc<Pod>>,
-    /// A write is on its way.
+    /// Whether a write is in flight.
     asking: bool,
 }
 
@@ -47,37 +46,37 @@ pub(crate) struct Mirror {
 #[derive(Clone, Debug)]
 pub(crate) struct Manifest {
     text: Str,
-    /// The uid of its pod, unless it makes none.
+    /// The UID of the static Pod, or `None` if the manifest is invalid.
     uid: Option<Str>,
 }
 
-/// The manifests of a node: file names without a dot in front, directly in the folder.
+/// Returns the files in the static Pod directory, skipping hidden files and subdirectories.
 fn manifests(tree: &Tree) -> impl Iterator<Item = (&str, &Str)> {
     let files =
         below(tree, FOLDER).filter(|(name, _)| !name.contains('/') && !name.starts_with('.'));
     files.filter_map(|(name, node)| Some((name, node.text()?)))
 }
 
-/// The pod that a mirror stands for.
+/// Returns the static Pod's UID if `pod` is a mirror Pod.
 fn mirrored(pod: &Pod) -> Option<&Str> {
     pod.metadata.annotations.get(MIRROR)
 }
 
 impl Kubelet {
-    /// Whether the first container of a pod runs.
+    /// Returns whether a Pod's first container is running.
     pub fn runs(&self, namespace: &str, name: &str) -> bool {
         let uid = self.agent.uids.get(&Key::new(namespace, name));
         uid.and_then(|uid| self.machine.container(uid, 0)).is_some_and(|first| first.running())
     }
 
-    /// Puts a manifest into the folder for static pods.
+    /// Writes a manifest to the static Pod directory.
     pub fn put_manifest(&mut self, name: &str, text: &str) {
         self.edit_host(|tree| {
             tree.insert(format!("{FOLDER}{name}").into(), files::Node::file(text));
         });
     }
 
-    /// Takes a manifest out of the folder for a while, or puts it back.
+    /// Moves a manifest out of the static Pod directory (`hold`), or back into it.
     pub fn hold_manifest(&mut self, name: &str, hold: bool) {
         let (from, to) = if hold { (FOLDER, HELD) } else { (HELD, FOLDER) };
         self.edit_host(|tree| {
@@ -95,7 +94,7 @@ impl Kubelet {
         self.machine.bring_disk(HOST.into(), tree);
     }
 
-    /// Starts and stops pods as the manifests say, if one of them has changed.
+    /// Starts and stops static Pods if any manifest changed.
     pub(crate) fn look_at_manifests(&mut self) {
         let Some(tree) = self.machine.disk(HOST) else { return };
         let known = self.agent.manifests.iter().map(|(name, own)| (&**name, &own.text));
@@ -116,7 +115,7 @@ impl Kubelet {
                 continue;
             }
             let pod = self.static_pod(text);
-            // One that is on its way out is waited for: the file counts as unread until then.
+            // The same Pod is still terminating. Read the file again later.
             if pod.as_ref().is_some_and(|pod| self.agent.workers.contains_key(&pod.metadata.uid)) {
                 continue;
             }
@@ -130,7 +129,7 @@ impl Kubelet {
         self.agent.manifests = kept;
     }
 
-    /// The pod of a manifest, as this node runs it.
+    /// Builds the static Pod for a manifest, or returns `None` if it is invalid.
     fn static_pod(&self, text: &str) -> Option<Pod> {
         let value = manifest::parse(text).ok()?.into_iter().next()?.value;
         if value.get("kind")?.as_str()? != Pod::INFO.kind {
@@ -138,7 +137,8 @@ impl Kubelet {
         }
         let mut pod = Object::decode(Pod::INFO, value, &mut Decode::new()).get::<Pod>()?.clone();
         let node = &self.config.name;
-        // The same text on the same node is the same pod, also for the next life of this process.
+        // The UID depends only on the node and the manifest, so it is stable across kubelet
+        // restarts.
         let uid: Str = Rng::stream(0, &format!("{node}\n{text}")).uuid().replace('-', "").into();
         let meta = Arc::make_mut(&mut pod.metadata);
         if meta.name.is_empty() {
@@ -177,7 +177,7 @@ impl Kubelet {
         self.pod_gone(uid);
     }
 
-    /// Whether a pod of the API is a mirror; then it is no pod to run.
+    /// Handles an update of a mirror Pod. Returns `false` if `pod` is not one.
     pub(crate) fn mirror_seen(&mut self, pod: &Arc<Pod>) -> bool {
         let Some(uid) = mirrored(pod) else { return false };
         let ending = pod.metadata.deletion_timestamp.is_some();
@@ -192,25 +192,26 @@ impl Kubelet {
                 }
                 self.publish_mirror(&uid.clone());
             }
-            // Its pod is no more, or has another manifest, or somebody wants it gone: then it comes back.
+            // The mirror Pod is stale or terminating. Delete it; it is recreated if its static Pod
+            // still exists.
             None => self.ask(Ask::Mirror(Str::new()), deletion(pod)),
         }
         true
     }
 
-    /// Whether a pod that left the API was a mirror. Its pod runs on, and gets another one.
+    /// Handles the deletion of a mirror Pod by recreating it. Returns `false` if `pod` is not one.
     pub(crate) fn mirror_gone(&mut self, pod: &Pod) -> bool {
         let Some(uid) = mirrored(pod) else { return false };
         if let Some(mirror) = self.agent.mirrors.get_mut(uid) {
             mirror.pod = None;
         }
-        // One under the same name may have kept another from being made.
+        // The deleted Pod may have blocked the creation of a mirror Pod with the same name.
         let waiting: Vec<Str> = self.agent.mirrors.keys().cloned().collect();
         waiting.iter().for_each(|uid| self.publish_mirror(uid));
         true
     }
 
-    /// Forgets mirrors that a list of all pods of the node does not have.
+    /// Forgets the mirror Pods that are missing from a full list of the node's Pods.
     pub(crate) fn mirrors_listed(&mut self, listed: &[Arc<Pod>]) {
         for (uid, mirror) in &mut self.agent.mirrors {
             if !listed.iter().any(|pod| mirrored(pod) == Some(uid)) {
@@ -219,7 +220,7 @@ impl Kubelet {
         }
     }
 
-    /// Lets the API show a static pod as it is.
+    /// Creates a static Pod's mirror Pod or updates its status.
     pub(crate) fn publish_mirror(&mut self, uid: &Str) {
         let Some(mirror) = self.agent.mirrors.get(uid).filter(|mirror| !mirror.asking) else {
             return;
@@ -252,7 +253,7 @@ impl Kubelet {
         self.ask(Ask::Mirror(uid.clone()), request);
     }
 
-    /// A mirror was written, or could not be.
+    /// Handles the response to a mirror Pod write.
     pub(crate) fn mirror_answered(&mut self, uid: &Str, reply: Reply) {
         let Some(mirror) = self.agent.mirrors.get_mut(uid) else { return };
         mirror.asking = false;
@@ -266,7 +267,7 @@ impl Kubelet {
         }
     }
 
-    /// Whether a pod is a static one: the API does not decide about it.
+    /// Returns whether a Pod is a static Pod.
     pub(crate) fn is_static(&self, uid: &str) -> bool {
         self.agent.mirrors.contains_key(uid)
     }

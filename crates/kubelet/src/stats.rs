@@ -1,58 +1,58 @@
-//! What containers use, for those who measure: the summary that a metrics server reads.
+//! Container resource usage, as read by metrics-server.
 //!
 //! Known deviations:
-//! - A process uses a thousandth of a processor to be there, and what its requests and loops cost; memory is a
-//!   constant of its image.
+//! - A process uses 1 millicore when idle, plus the cost of its requests and loops. Memory usage is
+//!   a constant of its image.
 
 use api::usage::Usage;
 use base::{Duration, Instant, Str};
 
 use crate::kubelet::Kubelet;
 
-/// What one running container has used.
+/// The resource usage of a running container.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ContainerStats {
-    /// The pod's namespace.
+    /// The Pod's namespace.
     pub namespace: Str,
-    /// The pod's name.
+    /// The Pod's name.
     pub pod: Str,
     /// The container's name.
     pub container: Str,
-    /// When it started.
+    /// The container's start time.
     pub started: Instant,
-    /// Processor time since then.
+    /// The CPU time used since the start.
     pub cpu: Duration,
-    /// Thousandths of a core that it takes just now.
+    /// The current constant CPU load in millicores.
     pub rate: i64,
-    /// Thousandths that it may take.
+    /// The CPU limit in millicores.
     pub limit: i64,
     /// Resident memory in bytes.
     pub memory: i64,
 }
 
-/// A process that only waits uses this part of a processor.
+/// The CPU usage of an idle process, in millicores.
 const IDLE_PER_MILLE: i64 = 1;
 
-/// What the system, the runtime and the kubelet use by themselves, in billionths of a processor.
+/// The base CPU usage of the OS, runtime and kubelet, in nanocores.
 const SYSTEM: i64 = 35_000_000;
-/// What each pod costs them.
+/// The additional system CPU usage per Pod, in nanocores.
 const EACH_POD: i64 = 400_000;
-/// They take this part of the node's memory.
+/// The system uses the node's memory divided by this number.
 const SYSTEM_MEMORY: i64 = 24;
 
 impl Kubelet {
-    /// What the node uses beside the containers of its pods.
+    /// Returns the node's system overhead, excluding containers.
     pub fn system_use(&self) -> Usage {
         let pods = self.agent.workers.len() as i64;
         Usage { cpu: SYSTEM + EACH_POD * pods, memory: self.system_memory() }
     }
 
-    /// Memory that the system takes, in bytes.
+    /// Returns the system's memory usage in bytes.
     pub(crate) fn system_memory(&self) -> i64 {
         self.config.memory.value() / SYSTEM_MEMORY
     }
 
-    /// What each running container has used until `now`, ordered by pod uid.
+    /// Returns the usage of each running container up to `now`, ordered by Pod UID.
     pub fn stats(&self, now: Instant) -> Vec<ContainerStats> {
         let mut out = Vec::new();
         for (uid, worker) in &self.agent.workers {

@@ -1,6 +1,5 @@
-//! The status of a pod, from its spec and from what the runtime shows.
-//!
-//! Stands for `generateAPIPodStatus` of the kubelet.
+//! Computes a Pod's status from its spec and runtime state. Follows the kubelet's
+//! `generateAPIPodStatus`.
 
 use std::sync::Arc;
 
@@ -22,7 +21,7 @@ use crate::worker::{Stage, Unit, Worker, container, container_of, is_sidecar, re
 use runtime::container::{Container, Past};
 
 impl Kubelet {
-    /// Brings what is kept of the containers in step with the runtime.
+    /// Updates each container's started and ready flags from the runtime, and starts its probes.
     pub(crate) fn observe_units(&mut self, uid: &Str) {
         let count = self.agent.workers.get(uid).map_or(0, |worker| worker.units.len());
         for index in 0..count {
@@ -46,12 +45,12 @@ impl Kubelet {
         }
     }
 
-    /// Decides the pod's status, lets it be written where it is new, and returns the phase.
+    /// Computes the Pod's status, writes it if it changed, and returns the phase.
     pub(crate) fn decide_status(&mut self, uid: &Str) -> &'static str {
         let Some(worker) = self.agent.workers.get(uid) else { return "Pending" };
         let (mut status, phase) = self.status_of(uid, worker);
         if matches!(phase, "Succeeded" | "Failed") && worker.stage != Stage::Finished {
-            // Nobody may count on a pod's end while its containers could still run.
+            // Don't report a terminal phase while containers could still be running.
             status.phase = worker.status.phase.clone();
             status.reason = worker.status.reason.clone();
             status.message = worker.status.message.clone();
@@ -283,7 +282,7 @@ fn past_state(past: &Past) -> ContainerStateTerminated {
     }
 }
 
-/// What could not start has never started.
+/// Returns `startedAt`, which is the zero time for a container that failed to start.
 fn begin(started: Instant, reason: &str) -> Time {
     Time::from(if reason == "StartError" { Instant(0) } else { started })
 }
@@ -306,7 +305,7 @@ fn terminated(worker: &Worker, index: usize, container: &Container) -> Container
     }
 }
 
-/// Requests as a status tells them: where there are any, memory is among them.
+/// Adds `memory: 0` to non-empty requests that lack it, as the real kubelet's status does.
 fn with_memory(requests: &Map<Quantity>) -> Map<Quantity> {
     let mut told = requests.clone();
     if !told.is_empty() && !told.contains_key("memory") {
@@ -327,7 +326,8 @@ fn user(worker: &Worker, index: usize) -> Option<Box<ContainerUser>> {
     Some(Box::new(ContainerUser { linux: Some(Box::new(linux)) }))
 }
 
-/// At the end of a pod every container that could have run is reported as ended.
+/// Marks a terminated Pod's containers that could have run but never terminated as
+/// `ContainerStatusUnknown`.
 fn conceal_unknown(
     init: &mut List<ContainerStatus>,
     main: &mut List<ContainerStatus>,
@@ -352,7 +352,7 @@ fn conceal_unknown(
             status.state = unknown();
         }
     }
-    // Up to the last init container that has begun.
+    // Only init containers up to the last one that started are marked.
     let begun = init.iter().rposition(|status| !status.container_id.is_empty());
     for status in init.iter_mut().take(begun.map_or(0, |at| at + 1)) {
         if status.state.terminated.is_none() {
@@ -361,7 +361,8 @@ fn conceal_unknown(
     }
 }
 
-/// Shares equal statuses instead of keeping two of them.
+/// Returns `other` if the statuses are equal, so that they share one allocation, and `known`
+/// otherwise.
 pub(crate) fn shared(known: &Arc<PodStatus>, other: &Arc<PodStatus>) -> Arc<PodStatus> {
     if known == other { other.clone() } else { known.clone() }
 }

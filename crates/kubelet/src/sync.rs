@@ -1,11 +1,12 @@
-//! One sync of a pod: decide its status, then bring the runtime a step closer to the spec.
+//! Syncs a Pod: computes its status, then reconciles the runtime with the spec. Follows `SyncPod`
+//! in the kubelet and its generic runtime manager.
 //!
-//! Stands for `SyncPod` of the kubelet and of its generic runtime manager. What a sync changed in the runtime is
-//! looked at on demand, as is the default since v1.36 (`PLEGOnDemandRelist`); what containers do by themselves is
-//! seen with the next look at all of them, once a second.
+//! Changes that a sync makes are relisted on demand, the default since v1.36
+//! (`PLEGOnDemandRelist`). Other container changes are found by the periodic relist, once per
+//! second.
 //!
 //! Known deviations:
-//! - There is no periodic sync of a pod in which nothing has changed.
+//! - Unchanged Pods are not synced periodically.
 
 use api::object::Key;
 use base::{Duration, Str};
@@ -18,19 +19,19 @@ use crate::volumes;
 use crate::worker::{Job, Stage, restarts, restarts_all};
 use runtime::container::Sandbox;
 
-/// What a pod needs next.
+/// The changes that a sync has to make, like the kubelet's `podActions`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Actions {
-    /// A new sandbox.
+    /// Whether to create a sandbox.
     pub sandbox: bool,
-    /// These containers killed and started again.
+    /// The containers to kill and restart.
     pub kill: Vec<usize>,
-    /// These containers started, in order.
+    /// The containers to start, in order.
     pub start: Vec<usize>,
 }
 
 impl Kubelet {
-    /// Brings a pod a step further. Its worker must not be busy.
+    /// Syncs a Pod. If its worker is busy, the sync runs afterward.
     pub(crate) fn sync(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if worker.stage != Stage::Syncing || worker.job != Job::Idle {
@@ -71,7 +72,7 @@ impl Kubelet {
         }
     }
 
-    /// Lets the whole pod begin again, if one of its containers has ended in a way that asks for it.
+    /// Restarts all containers if an exit code matches a `RestartAllContainers` rule.
     fn begin_again(&mut self, uid: &Str) {
         let worker = &self.agent.workers[uid];
         let begun = self.machine.pod(uid).map(|pod| pod.created);
@@ -102,7 +103,7 @@ impl Kubelet {
         actions.sandbox || !actions.start.is_empty()
     }
 
-    /// Everything the pod refers to has been read.
+    /// Continues a sync once all referenced objects have been fetched.
     pub(crate) fn fetched(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         if worker.stage != Stage::Syncing || !matches!(worker.job, Job::Fetching) {
@@ -133,7 +134,7 @@ impl Kubelet {
                 worker.mounting = None;
                 self.plan_refresh(uid);
                 if let Some(pod) = self.machine.pod_mut(uid) {
-                    // Taken over from an earlier life of this process.
+                    // The sandbox survived a kubelet restart.
                     if pod.volumes.is_empty() {
                         (pod.volumes, pod.disks) = (volumes, disks);
                     }
@@ -160,14 +161,15 @@ impl Kubelet {
                      failed to process volumes=[{names}]: {whys}"
                 );
                 self.pod_event(uid, None, "Warning", "FailedMount", text);
-                // The worker of the pod begins again after its backoff.
+                // Retry after the Pod worker's backoff.
                 let wait = Duration::millis(self.rng.between(10_000, 15_000));
                 self.set_job(uid, Job::Mounting, Some(wait));
             }
         }
     }
 
-    /// Tries again later; a pod that has waited for too long says so.
+    /// Retries mounting with exponential backoff, and records a `FailedMount` Event about every two
+    /// minutes.
     fn mount_failed(&mut self, uid: &Str, unmounted: &[Str], unattached: &[Str]) {
         let list = |names: &[Str]| names.iter().map(Str::as_str).collect::<Vec<_>>().join(" ");
         let (names, unattached) = (list(unmounted), list(unattached));
@@ -186,7 +188,7 @@ impl Kubelet {
         self.set_job(uid, Job::Mounting, Some(wait));
     }
 
-    /// What downward references of a pod look up.
+    /// Returns the data for resolving a Pod's downward API and object references.
     pub(crate) fn source(&self, uid: &Str) -> Source<'_> {
         let worker = &self.agent.workers[uid];
         let sandbox = self.machine.pod(uid);
@@ -202,7 +204,7 @@ impl Kubelet {
         }
     }
 
-    /// The host name that a pod's processes see.
+    /// Returns a Pod's hostname.
     fn hostname<'a>(&'a self, pod: &'a api::core::v1::Pod) -> &'a str {
         if let Some(name) = &pod.spec.hostname_override {
             return name;
@@ -218,7 +220,7 @@ impl Kubelet {
         self.act_with(uid, None);
     }
 
-    /// Carries out what the pod needs next.
+    /// Computes and applies the Pod's next actions.
     fn act_with(&mut self, uid: &Str, new: Option<volumes::Contents>) {
         let actions = self.actions(uid);
         for index in &actions.kill {
@@ -230,7 +232,7 @@ impl Kubelet {
             return self.start_next(uid);
         }
         let pod = worker.pod.clone();
-        // A new sandbox takes over the volumes of the old one.
+        // A replacement sandbox inherits the volumes of the old one.
         let (volumes, disks) = new.unwrap_or_default();
         let sandbox = Sandbox {
             namespace: pod.metadata.namespace.clone(),
@@ -270,7 +272,7 @@ impl Kubelet {
         self.set_job(uid, Job::Sandbox, Some(time));
     }
 
-    /// Makes a worker busy, for a while if that is known.
+    /// Sets a worker's current operation, and schedules its completion if the duration is known.
     pub(crate) fn set_job(&mut self, uid: &Str, job: Job, time: Option<Duration>) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         worker.job = job;
@@ -281,7 +283,7 @@ impl Kubelet {
         }
     }
 
-    /// The step that a worker was busy with has ended.
+    /// Handles the completion of a worker's current operation.
     pub(crate) fn job_done(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         match worker.job {
@@ -300,7 +302,7 @@ impl Kubelet {
         }
     }
 
-    /// Starts the next container of this sync, or ends it.
+    /// Starts the next queued container, or finishes the sync.
     pub(crate) fn start_next(&mut self, uid: &Str) {
         loop {
             let Some(worker) = self.agent.workers.get_mut(uid) else { return };
@@ -316,7 +318,7 @@ impl Kubelet {
         }
     }
 
-    /// Notes that the runtime was changed in this sync.
+    /// Records that this sync changed the runtime.
     pub(crate) fn acted(&mut self, uid: &Str) {
         if let Some(worker) = self.agent.workers.get_mut(uid) {
             worker.acted = true;
@@ -330,7 +332,7 @@ impl Kubelet {
         let (again, errors, acted) = (worker.again, worker.errors, worker.acted);
         worker.idle_since = (!acted).then_some(now);
         if acted {
-            // The pod is looked at on demand: what was changed in the runtime is seen at once.
+            // Relist on demand, so that the changes are seen right away.
             self.look_on_demand(uid);
         } else if again {
             let tick = self.tick_after(now);
@@ -343,7 +345,8 @@ impl Kubelet {
         }
     }
 
-    /// What a pod needs next, from its spec and from what runs.
+    /// Computes the next actions from the spec and runtime state, like the kubelet's
+    /// `computePodActions`.
     pub(crate) fn actions(&self, uid: &Str) -> Actions {
         let worker = &self.agent.workers[uid];
         let pod = &worker.pod;
@@ -386,7 +389,7 @@ impl Kubelet {
         out
     }
 
-    /// The next init container; true once all have done their part.
+    /// Adds the actions for init containers. Returns `true` once initialization is complete.
     fn init_actions(&self, uid: &Str, out: &mut Actions) -> bool {
         let worker = &self.agent.workers[uid];
         let begun = self.machine.pod(uid).map(|pod| pod.created);
@@ -394,7 +397,7 @@ impl Kubelet {
             self.machine.container(uid, index).is_some_and(|c| Some(c.started) >= begun)
         });
         for index in 0..worker.inits() {
-            // What an earlier sandbox ran has to be run again in this one.
+            // Init containers that ran in an earlier sandbox must run again.
             let container = self
                 .machine
                 .container(uid, index)

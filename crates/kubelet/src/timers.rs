@@ -1,39 +1,39 @@
-//! What the kubelet wants to do later.
+//! The kubelet's timer queue.
 
 use base::{BTreeMap, Instant, Str};
 
-/// Something to do later.
+/// A scheduled kubelet action.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Timer {
-    /// Registers the node again.
+    /// Retries node registration.
     Register,
-    /// Renews the node's lease.
+    /// Renews the node's Lease.
     Lease,
-    /// Looks whether the node's status must be written.
+    /// Checks whether the Node status must be written.
     NodeStatus,
-    /// Looks at the runtime for changes in a pod.
+    /// Relists a Pod's containers (PLEG).
     Relist(Str),
-    /// Syncs a pod.
+    /// Syncs a Pod.
     Sync(Str),
-    /// The step that a worker is busy with has ended.
+    /// Completes a worker's current operation.
     Job(Str, u32),
-    /// Sends the termination signal to a container.
+    /// Sends SIGTERM to a container.
     Signal(Str, usize),
-    /// Kills a container.
+    /// Sends SIGKILL to a container.
     Kill(Str, usize),
-    /// Decides the last status of a pod.
+    /// Computes a Pod's final status.
     Final(Str),
-    /// A probe is due.
+    /// Runs a probe.
     Probe(Str, usize, usize, u32),
-    /// The pod's time is over.
+    /// Enforces a Pod's `activeDeadlineSeconds`.
     Deadline(Str),
-    /// Looks whether what a pod's volumes show has changed.
+    /// Refreshes a Pod's ConfigMap, Secret, downward API and projected volumes.
     Refresh(Str),
-    /// Writes a pod's status again.
+    /// Retries writing a Pod's status.
     Publish(Str),
 }
 
-/// Timers ordered by time and by the order in which they were set.
+/// Timers ordered by due time, then by insertion order.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Timers {
     queue: BTreeMap<(Instant, u64), Timer>,

@@ -1,11 +1,10 @@
-//! What a pod's volumes hold.
-//!
-//! Stands for the kubelet's volume manager.
+//! Simulates the kubelet's volume manager: builds the contents and mounts of a Pod's volumes.
 //!
 //! Known deviations:
-//! - Volumes are mounted in no time once they are attached; node plugins of CSI drivers are not asked.
-//! - Files of ConfigMaps and the like are no links to a directory of their version.
-//! - No NFS server is asked: each PersistentVolume, and each server and path that pods name themselves, is a disk.
+//! - Attached volumes mount instantly, and CSI node plugins are not called.
+//! - ConfigMap and similar files are regular files, not symlinks into a versioned directory.
+//! - No NFS server is contacted. Each PersistentVolume, and each inline NFS server and path, is a
+//!   simulated disk.
 
 use std::sync::Arc;
 
@@ -25,16 +24,17 @@ use runtime::image::Reference;
 use runtime::tokens::marker;
 use runtime::{Disks, ground};
 
-/// The contents of a pod's volumes, and the disk under each; no name where it goes with the pod.
+/// The contents of a Pod's volumes and the name of the disk behind each. The name is empty for
+/// ephemeral volumes.
 pub(crate) type Contents = (Vec<Arc<Tree>>, Vec<Str>);
 
-/// The directories of the node itself: every volume that shows one is a part of this disk.
+/// The disk name of the node's host filesystem, which backs all `hostPath` volumes.
 pub(crate) const HOST: &str = "host:";
 
-/// A volume while it is filled.
+/// A builder for a volume's contents.
 struct Filled {
     tree: Tree,
-    /// The mode of files that have none of their own.
+    /// The default file mode.
     mode: u16,
     group: Option<u32>,
 }
@@ -50,7 +50,8 @@ impl Filled {
     }
 }
 
-/// Whether a volume shows something that can change. The token and certificate that every pod gets do not.
+/// Returns whether a volume must be refreshed periodically. The `kube-api-access-*` volume is
+/// excluded.
 pub(crate) fn follows(volume: &Spec) -> bool {
     let projected = volume.projected.is_some() && !volume.name.starts_with("kube-api-access-");
     volume.config_map.is_some()
@@ -59,7 +60,7 @@ pub(crate) fn follows(volume: &Spec) -> bool {
         || projected
 }
 
-/// What a pod's volumes refer to.
+/// Returns the objects that a Pod's volumes refer to.
 pub(crate) fn references(pod: &Pod) -> BTreeSet<Name> {
     let mut out = BTreeSet::new();
     let key = |name: &Str| Key::new(pod.metadata.namespace.clone(), name.clone());
@@ -75,7 +76,7 @@ pub(crate) fn references(pod: &Pod) -> BTreeSet<Name> {
     out
 }
 
-/// The claim behind a volume.
+/// Returns the name of a volume's PVC, if it has one.
 pub(crate) fn claim(pod: &Pod, volume: &Spec) -> Option<Str> {
     if let Some(claim) = &volume.persistent_volume_claim {
         return Some(claim.claim_name.clone());
@@ -83,7 +84,7 @@ pub(crate) fn claim(pod: &Pod, volume: &Spec) -> Option<Str> {
     volume.ephemeral.as_ref().map(|_| format!("{}-{}", pod.metadata.name, volume.name).into())
 }
 
-/// The contents of all volumes and the disks they lie on; or the volumes that cannot be made, and why.
+/// Builds the contents of all volumes, or returns the name and error of each volume that failed.
 pub(crate) fn contents(source: &Source<'_>) -> Result<Contents, Vec<(Str, String)>> {
     let (mut volumes, mut disks, mut failed) = (Vec::new(), Vec::new(), Vec::new());
     let context = source.pod.spec.security_context.as_deref();
@@ -107,12 +108,13 @@ pub(crate) fn contents(source: &Source<'_>) -> Result<Contents, Vec<(Str, String
     if failed.is_empty() { Ok((volumes, disks)) } else { Err(failed) }
 }
 
-/// The files of the node that a pod is on.
+/// Returns the initial host filesystem of the Pod's node.
 fn node_files(pod: &Pod) -> Tree {
     ground::node_files(&crate::node::machine_id(&pod.spec.node_name))
 }
 
-/// The directory of the node that a volume shows: its own, or that of the volume which somebody has made for its claim.
+/// Returns the host directory of a `hostPath` volume, or of a PVC bound to a statically provisioned
+/// `hostPath` PersistentVolume.
 fn host_folder<'a>(pod: &'a Pod, spec: &'a Spec, refs: &'a References) -> Option<&'a Str> {
     if let Some(host) = &spec.host_path {
         return Some(&host.path);
@@ -139,7 +141,7 @@ fn disk(source: &Source<'_>, spec: &Spec) -> Str {
     if volume.is_empty() { format!("claim:{key}").into() } else { volume }
 }
 
-/// The files that an image brings.
+/// Fills an image volume with the image's files.
 fn image(source: &Source<'_>, reference: &str, out: &mut Filled) {
     let Ok(reference) = Reference::parse(reference) else { return };
     for (path, text) in source.images.find(&reference).files.iter() {
@@ -196,10 +198,10 @@ fn fill(source: &Source<'_>, spec: &Spec, out: &mut Filled) -> Result<(), String
     Ok(())
 }
 
-/// How the reason begins when a claim has no volume that could be mounted.
+/// The prefix of errors for PVCs that are missing or unbound.
 pub(crate) const PROCESSING: &str = "error processing PVC";
 
-/// Whether a directory or file of the node is what the volume says.
+/// Validates a `hostPath` volume's `type` against the host filesystem.
 fn host_path(source: &Source<'_>, path: &str, type_: &str) -> Result<(), String> {
     let wanted = match type_ {
         "Directory" => "directory",
@@ -218,7 +220,7 @@ fn host_path(source: &Source<'_>, path: &str, type_: &str) -> Result<(), String>
     let fits = match type_ {
         "Directory" => key.is_empty() || implied || node.is_some_and(Node::is_dir),
         "File" => node.is_some_and(|node| !node.is_dir()),
-        // Sockets and devices of a node are there where they usually are.
+        // Sockets and devices are assumed to exist at their conventional paths.
         _ => path.starts_with("/dev/") || path.ends_with(".sock"),
     };
     if fits { Ok(()) } else { Err(format!("hostPath type check failed: {path} is not a {wanted}")) }
@@ -326,7 +328,8 @@ fn downward(
     Ok(())
 }
 
-/// Why a container's mounts cannot be made: paths below volumes that lead out of them, or name missing variables.
+/// Validates a container's `subPath` and `subPathExpr`: they must stay inside the volume and use
+/// only defined variables.
 pub(crate) fn check_mounts(pod: &Pod, index: usize, env: &shell::Env) -> Result<(), String> {
     for mount in container(pod, index).volume_mounts.iter() {
         let missing = std::cell::RefCell::new(Vec::new());
@@ -354,7 +357,7 @@ pub(crate) fn check_mounts(pod: &Pod, index: usize, env: &shell::Env) -> Result<
     Ok(())
 }
 
-/// The mounts of a container.
+/// Resolves a container's volume mounts.
 pub(crate) fn mounts(pod: &Pod, index: usize, env: &shell::Env, refs: &References) -> Vec<Mount> {
     let place = |name: &Str| pod.spec.volumes.iter().position(|volume| volume.name == *name);
     let mount = |m: &api::core::v1::VolumeMount| {
@@ -381,13 +384,13 @@ pub(crate) fn mounts(pod: &Pod, index: usize, env: &shell::Env, refs: &Reference
     container(pod, index).volume_mounts.iter().filter_map(mount).collect()
 }
 
-/// Whether a volume is kept off the disk: secrets and what may hold some, and whoever asks for it.
+/// Returns whether a volume is backed by tmpfs.
 fn in_memory(spec: &Spec) -> bool {
     let asked = spec.empty_dir.as_ref().is_some_and(|own| own.medium == "Memory");
     asked || spec.secret.is_some() || spec.projected.is_some() || spec.downward_api.is_some()
 }
 
-/// Whether only the kubelet writes into a volume.
+/// Returns whether a volume is always read-only for containers.
 fn is_fixed(spec: &Spec) -> bool {
     spec.config_map.is_some()
         || spec.secret.is_some()
@@ -397,7 +400,8 @@ fn is_fixed(spec: &Spec) -> bool {
 }
 
 impl Kubelet {
-    /// Keeps the disks of its pods in step with the cluster's: to be done before and after anything runs here.
+    /// Syncs the node's disks with the cluster's. Call this before and after running anything on
+    /// the node.
     pub fn share_disks(&mut self, all: &mut Disks) {
         if self.machine.borrows_disks() {
             for uid in self.machine.share_disks(all) {
@@ -406,18 +410,18 @@ impl Kubelet {
         }
     }
 
-    /// Accounts that pods of this node have been given since this was last asked.
+    /// Drains the ServiceAccounts of newly started Pods, whose UIDs the caller must supply.
     pub fn take_missing_accounts(&mut self) -> Vec<Key> {
         std::mem::take(&mut self.machine.missing_accounts)
     }
 
-    /// Tells the uid of an account, for the tokens of its pods.
+    /// Sets a ServiceAccount's UID, for use in tokens.
     pub fn know_account(&mut self, account: Key, uid: Str) {
         self.machine.issuer.accounts.insert(account, uid);
     }
 
-    /// Makes the directories of volumes that a new container mounts; a part of a ConfigMap and the like stays for it as it is
-    /// now.
+    /// Creates the `subPath` directories of a new container. A `subPath` mount of a ConfigMap or
+    /// similar volume gets a snapshot that never updates.
     pub(crate) fn pin_mounts(&mut self, uid: &Str, mounts: &mut [Mount]) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         let pod = worker.pod.clone();

@@ -1,4 +1,4 @@
-//! What the kubelet keeps in mind of one pod.
+//! The kubelet's per-Pod and per-container state.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -9,144 +9,146 @@ use base::{Duration, Instant, Str};
 use crate::probes::Prober;
 pub(crate) use runtime::spec::{container_of, is_sidecar};
 
-/// A pod on this node, from its arrival until nothing is left of it.
+/// A Pod worker: the kubelet's state for one Pod, from admission until cleanup.
 #[derive(Clone, Debug)]
 pub(crate) struct Worker {
-    /// The newest state known of the API.
+    /// The latest Pod from the API server.
     pub pod: Arc<Pod>,
-    /// Where it is in its life.
+    /// The lifecycle stage.
     pub stage: Stage,
-    /// When the kubelet first saw it.
+    /// When the kubelet first saw the Pod.
     pub start_time: Instant,
-    /// The whole pod has failed: reason and message.
+    /// The reason and message, if the whole Pod has failed.
     pub failed: Option<(Str, Str)>,
-    /// It was never admitted.
+    /// Whether the Pod was rejected at admission.
     pub rejected: bool,
-    /// What the worker is busy with.
+    /// The operation in progress.
     pub job: Job,
-    /// Tells a job's timer from an older one's.
+    /// A serial number used to ignore stale operation timers.
     pub serial: u32,
     /// Containers still to start in this sync.
     pub queue: VecDeque<usize>,
-    /// Something went wrong in this sync.
+    /// Whether this sync had errors.
     pub errors: bool,
-    /// Another sync was asked for while it was busy.
+    /// Whether another sync was requested while the worker was busy.
     pub again: bool,
-    /// A sync is planned for this moment.
+    /// The time of the next scheduled sync.
     pub planned: Option<Instant>,
-    /// This sync has changed something in the runtime.
+    /// Whether this sync changed the runtime.
     pub acted: bool,
-    /// The end of the last sync, unless the runtime was looked at since.
+    /// The end of the last sync, or `None` if it triggered an on-demand relist.
     pub idle_since: Option<Instant>,
-    /// A look at the runtime is planned.
+    /// Whether a PLEG relist is scheduled.
     pub relist: bool,
-    /// Its volumes hold what they should.
+    /// When the volumes were mounted.
     pub mounted: Option<Instant>,
-    /// What its volumes show is being read again.
+    /// Whether a volume refresh is in progress.
     pub refreshing: bool,
-    /// Since when it waits for volumes, and how long until the next try.
+    /// When the Pod started waiting for volumes, and the current retry delay.
     pub mounting: Option<(Instant, Duration)>,
-    /// The end it has been given: seconds of grace.
+    /// The termination grace period in seconds.
     pub grace: i64,
-    /// Its containers: first the init containers, then the others.
+    /// The state of each container, init containers first.
     pub units: Vec<Unit>,
-    /// Those at their end that were added to look into the pod: the container that each one looks into.
+    /// The `targetContainerName` of each ephemeral container. These containers come last.
     pub extras: Vec<Str>,
-    /// When probes began to tick.
+    /// The time that probe periods are counted from.
     pub probes_from: Instant,
-    /// The status as last decided.
+    /// The most recently computed status.
     pub status: Arc<PodStatus>,
-    /// It still has to be written.
+    /// Whether the status has unwritten changes.
     pub dirty: bool,
-    /// A write is on its way.
+    /// Whether a status write is in flight.
     pub writing: bool,
-    /// The deletion is on its way.
+    /// Whether a delete request has been sent.
     pub deleting: bool,
-    /// The API has it no more.
+    /// Whether the Pod has been removed from the API server.
     pub gone: bool,
-    /// The spec whose resources the pod has been given …
+    /// The spec whose resources the node has allocated.
     pub allocated: Arc<PodSpec>,
-    /// … and the one whose resources its containers have.
+    /// The spec whose resources are applied to the containers.
     pub actuated: Arc<PodSpec>,
-    /// Why it cannot be given those of its newest spec: reason and message.
+    /// The reason and message, if a resize is deferred or infeasible.
     pub unfit: Option<Box<(Str, Str)>>,
-    /// Processor (thousandths) and memory (bytes) that it takes of the node.
+    /// The Pod's CPU request in millicores and memory request in bytes.
     pub takes: (i64, i64),
 }
 
-/// Where a pod is in its life.
+/// The lifecycle stage of a Pod worker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Stage {
-    /// It is kept as its spec says.
+    /// The Pod is being reconciled with its spec.
     Syncing,
-    /// Its containers are being stopped.
+    /// The containers are being stopped.
     Terminating,
-    /// They are stopped.
+    /// All containers have stopped.
     Stopped,
-    /// The last status is decided.
+    /// The final status has been computed.
     Finished,
 }
 
-/// What a worker is busy with.
+/// The operation that a Pod worker is waiting on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Job {
-    /// Nothing.
+    /// No operation.
     Idle,
-    /// It waits for ConfigMaps and the like.
+    /// Fetching ConfigMaps, Secrets and other referenced objects.
     Fetching,
-    /// It waits for volumes.
+    /// Waiting for volumes.
     Mounting,
-    /// A sandbox is being made.
+    /// Creating the sandbox.
     Sandbox,
-    /// The image of a container is being pulled.
+    /// Pulling a container's image.
     Pulling(usize),
-    /// A container is being created and started.
+    /// Creating and starting a container.
     Starting(usize),
-    /// The hook after a container's start runs.
+    /// Running a container's `postStart` hook.
     PostStart(usize),
 }
 
-/// What the kubelet keeps in mind of one container.
+/// The kubelet's state for one container.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Unit {
-    /// Why it does not run: the reason and a message.
+    /// The reason and message, if the container is waiting.
     pub waiting: Option<Box<(Str, Str)>>,
-    /// Waiting time before its next start.
+    /// The restart backoff.
     pub restart: Option<Backoff>,
-    /// Waiting time before its next pull, with what the last one said.
+    /// The image pull backoff and the last pull error.
     pub pull: Option<Box<(Backoff, Str)>>,
-    /// Its probes.
+    /// The container's probes.
     pub probes: Vec<Prober>,
-    /// Passed its startup probe, or has none and runs.
+    /// Whether the container is running and has passed its startup probe, if any.
     pub started: bool,
-    /// Passed its readiness probe, or has none.
+    /// Whether the container has passed its readiness probe, if any.
     pub ready: bool,
-    /// It is being stopped; at this moment it is killed.
+    /// The SIGKILL deadline, while the container is being stopped.
     pub stopping: Option<Instant>,
-    /// The hook before its end goes on: its command if it has one, and when the grace is over.
+    /// A running `preStop` hook: its stream ID if it is a command, and the end of the grace period.
     pub hook: Option<Box<(Option<u32>, Instant)>>,
-    /// It is started anew whatever its policy says: its definition has changed, or all of the pod begins again.
+    /// Whether to restart regardless of `restartPolicy`, after a spec change or a restart of all
+    /// containers.
     pub anew: bool,
-    /// It must be restarted: the text for the event.
+    /// The Event message, if the container must be killed and restarted.
     pub unhealthy: Option<Str>,
 }
 
-/// A growing wait.
+/// Exponential backoff state.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Backoff {
-    /// How long.
+    /// The current delay.
     pub wait: Duration,
-    /// When it last grew.
+    /// When the delay was last updated.
     pub since: Instant,
 }
 
-/// The first wait.
+/// The initial backoff delay.
 const BACKOFF_FIRST: Duration = Duration::secs(10);
-/// The longest wait.
+/// The maximum backoff delay.
 const BACKOFF_MAX: Duration = Duration::secs(300);
 
 impl Backoff {
-    /// The wait after one more failure at `event`; it starts again after twice the longest wait.
+    /// Returns the backoff after a failure at `event`. It resets after twice the maximum delay
+    /// without a failure.
     pub fn next(old: Option<Backoff>, event: Instant, now: Instant) -> Backoff {
         let wait = match old {
             Some(old) if !old.expired(event) => Duration((old.wait.0 * 2).min(BACKOFF_MAX.0)),
@@ -155,7 +157,7 @@ impl Backoff {
         Backoff { wait, since: now }
     }
 
-    /// Whether to wait on, after a failure at `event`.
+    /// Returns whether the backoff for a failure at `event` is still in effect.
     pub fn holds(&self, event: Instant, now: Instant) -> bool {
         !self.expired(event) && now.since(event) < self.wait
     }
@@ -166,38 +168,38 @@ impl Backoff {
 }
 
 impl Worker {
-    /// How many init containers the pod has.
+    /// Returns the number of init containers.
     pub fn inits(&self) -> usize {
         self.pod.spec.init_containers.len()
     }
 
-    /// The spec of a container by its place.
+    /// Returns a container's spec by index.
     pub fn spec(&self, index: usize) -> &Container {
         container(&self.pod, index)
     }
 
-    /// Whether a container is an init container that stays.
+    /// Returns whether a container is a sidecar.
     pub fn is_sidecar(&self, index: usize) -> bool {
         index < self.inits() && is_sidecar(self.spec(index))
     }
 
-    /// The place of a container by its name.
+    /// Returns a container's index by name.
     pub fn index_of(&self, name: &str) -> Option<usize> {
         (0..self.units.len()).find(|index| self.spec(*index).name == name)
     }
 
-    /// Where the containers begin that were added to look into the pod.
+    /// Returns the index of the first ephemeral container.
     pub fn added(&self) -> usize {
         self.units.len() - self.extras.len()
     }
 
-    /// The container into which one of those looks.
+    /// Returns an ephemeral container's `targetContainerName`, if set.
     pub fn target(&self, index: usize) -> Option<&str> {
         let target = self.extras.get(index.checked_sub(self.added())?)?;
         Some(target.as_str()).filter(|target| !target.is_empty())
     }
 
-    /// `spec.containers{web}`: the part of the pod that an event is about.
+    /// Returns a container's `fieldPath` for Events, such as `spec.containers{web}`.
     pub fn field_path(&self, index: usize) -> Str {
         let list = match index {
             _ if index < self.inits() => "initContainers",
@@ -208,12 +210,12 @@ impl Worker {
     }
 }
 
-/// A container of a pod: init containers come first.
+/// Returns a container by index, counting init containers first.
 pub(crate) fn container(pod: &Pod, index: usize) -> &Container {
     container_of(&pod.spec, index)
 }
 
-/// Whether a container is started again after it ended with this code.
+/// Returns whether a container restarts after exiting with `code`.
 pub(crate) fn restarts(pod: &Pod, index: usize, code: i32) -> bool {
     let spec = container(pod, index);
     let init = index < pod.spec.init_containers.len();
@@ -232,7 +234,7 @@ pub(crate) fn restarts(pod: &Pod, index: usize, code: i32) -> bool {
     }
 }
 
-/// Whether the end of a container with this code starts the whole pod anew.
+/// Returns whether exiting with `code` restarts all of the Pod's containers.
 pub(crate) fn restarts_all(spec: &Container, code: i32) -> bool {
     spec.restart_policy_rules.iter().any(|rule| {
         let hit = |codes: &api::core::v1::ContainerRestartRuleOnExitCodes| {
@@ -246,7 +248,7 @@ pub(crate) fn restarts_all(spec: &Container, code: i32) -> bool {
 mod tests {
     use super::*;
 
-    /// Fails at these seconds and returns the waits.
+    /// Checks the backoff delays for failures at the given seconds.
     fn check(failures: &[i64], want: &[i64]) {
         let mut backoff = None;
         let waits: Vec<i64> = failures

@@ -1,35 +1,35 @@
-//! Cuts a text into documents at its separator lines, before any YAML is read.
+//! Splits text into documents at `---` separators, before any YAML is parsed.
 //!
-//! Models the line reader of `k8s.io/apimachinery/pkg/util/yaml`. JSON objects may stand one after the other, without
-//! anything between them.
+//! Follows the line reader of `k8s.io/apimachinery/pkg/util/yaml`. JSON objects can be concatenated
+//! without a separator.
 
-/// One document's text.
+/// The byte range of one document.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Chunk {
-    /// The first byte.
+    /// The start offset.
     pub start: usize,
-    /// The byte after the last.
+    /// The end offset (exclusive).
     pub end: usize,
-    /// Lines of the text before the first one of this document.
+    /// The number of lines before the document.
     pub lines_before: usize,
 }
 
-/// What comes next in a text.
+/// The next item found in the text.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Cut {
-    /// A document, perhaps of comments only.
+    /// A document, which may contain only comments.
     Document(Chunk),
-    /// A separator line that carries something other than a comment, and its 0-based line.
+    /// A separator followed by something other than a comment, with its 0-based line.
     BadSeparator { line: usize, rest: String },
 }
 
-/// Finds the next document from byte `at`, which is the start of line `lines` (0-based). Also
-/// returns where to go on.
+/// Finds the next document from byte `at`, the start of 0-based line `lines`. Also returns the byte
+/// and line to continue from.
 pub(crate) fn next(text: &str, at: usize, lines: usize) -> Option<(Cut, usize, usize)> {
     if at >= text.len() {
         return None;
     }
-    // A text that was put together from files may have their marks in its middle.
+    // Concatenated files may have byte order marks in the middle.
     let at = at + if text[at..].starts_with(MARK) { MARK.len_utf8() } else { 0 };
     let mut chunk = Chunk { start: at, end: at, lines_before: lines };
     let mut line = lines;
@@ -51,10 +51,10 @@ pub(crate) fn next(text: &str, at: usize, lines: usize) -> Option<(Cut, usize, u
     Some(one(text, chunk, text.len(), line))
 }
 
-/// The mark that some editors put in front of a text.
+/// The byte order mark.
 pub(crate) const MARK: char = '\u{feff}';
 
-/// A document; of several JSON objects the first, and the rest is left for later.
+/// Returns one document. If the chunk holds several JSON objects, returns only the first.
 fn one(text: &str, chunk: Chunk, after: usize, lines: usize) -> (Cut, usize, usize) {
     let whole = &text[chunk.start..chunk.end];
     match object_end(whole).filter(|end| whole[*end..].trim_start().starts_with('{')) {
@@ -67,7 +67,7 @@ fn one(text: &str, chunk: Chunk, after: usize, lines: usize) -> (Cut, usize, usi
     }
 }
 
-/// Where the JSON object ends that a text begins with.
+/// Returns the end offset of the JSON object at the start of `text`.
 fn object_end(text: &str) -> Option<usize> {
     if !text.trim_start().starts_with('{') {
         return None;
@@ -91,7 +91,7 @@ fn object_end(text: &str) -> Option<usize> {
     None
 }
 
-/// Whether a document holds nothing but white space, comments and separators.
+/// Returns whether a document has only whitespace, comments and separators.
 pub(crate) fn is_blank(chunk: &str) -> bool {
     chunk.trim_start_matches('\u{feff}').lines().all(|line| {
         let line = line.strip_prefix("---").unwrap_or(line).trim();

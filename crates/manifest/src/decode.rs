@@ -1,12 +1,12 @@
-//! The text of a file, in whatever encoding an editor on whatever system wrote it.
+//! Detects and decodes the text encoding of a file.
 
-/// What Windows-1252 has from 0x80 on, where it differs from the first characters of Unicode.
+/// The Windows-1252 characters from 0x80 on, where it differs from Latin-1.
 const WINDOWS: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ";
 
-/// The text of a file, without a byte-order mark and with lines that end in `\n`.
+/// Decodes a file, removing any byte order mark and normalizing line endings to `\n`.
 ///
-/// It is UTF-8, unless its first bytes or the zeros between its letters say UTF-16, or a wrong sequence Windows-1252: the
-/// rule by which the page reads files.
+/// The encoding is UTF-16 if the byte order mark or zero bytes indicate it, Windows-1252 if the
+/// file is not valid UTF-8, and UTF-8 otherwise. The web UI uses the same rule.
 pub fn decode(bytes: &[u8]) -> String {
     let wide = |unit: fn([u8; 2]) -> u16| {
         let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();

@@ -1,10 +1,10 @@
-//! The documents of one text, in order.
+//! Parses multi-document YAML or JSON.
 //!
-//! Models the YAML or JSON decoder of `k8s.io/apimachinery/pkg/util/yaml`.
+//! Follows the decoder of `k8s.io/apimachinery/pkg/util/yaml`.
 //!
 //! Known deviations:
-//! - JSON that cannot be read as JSON is read as YAML, and its error is that of YAML.
-//! - The line named for a repeated key is that of the key; upstream names that of its value.
+//! - Invalid JSON is parsed as YAML, and reports the YAML error.
+//! - A duplicate key is reported at the key's line, whereas upstream reports the value's line.
 
 use crate::chunk::{self, Chunk, Cut};
 use crate::error::{self, Error};
@@ -16,31 +16,31 @@ use base::Str;
 use serde::de::DeserializeSeed;
 use std::borrow::Cow;
 
-/// One document of a text.
+/// A parsed YAML or JSON document.
 #[derive(Clone, Debug)]
 pub struct Document {
-    /// Its value; never `null`.
+    /// The parsed value, which is never `null`.
     pub value: Json,
-    /// Keys that a mapping has twice. Empty for documents in JSON, whose value keeps both.
+    /// Duplicate mapping keys. Empty for JSON documents, whose value keeps both entries.
     pub duplicates: Vec<Duplicate>,
     source: Str,
     chunk: Chunk,
 }
 
 impl Document {
-    /// The text of this document as it was written.
+    /// Returns the document's source text.
     pub fn text(&self) -> &str {
         &self.source[self.chunk.start..self.chunk.end]
     }
 
-    /// The line of the whole text on which the document starts (from 1): that of its first content.
+    /// Returns the 1-based line of the document's first content in the whole input.
     pub fn line(&self) -> usize {
         self.locate_value().map_or(self.chunk.lines_before + 1, |p| p.line)
     }
 
-    /// Where the field with an API field path stands, such as
-    /// `spec.containers[0].ports[0].containerPort` or `metadata.labels[app.kubernetes.io/name]`;
-    /// the nearest field around it if it is not there.
+    /// Returns the position of an API field path, such as
+    /// `spec.containers[0].ports[0].containerPort` or `metadata.labels[app.kubernetes.io/name]`. If
+    /// the field is missing, returns its nearest ancestor.
     pub fn locate(&self, path: &str) -> Option<Located> {
         let (mut steps, mut exact) = locate::steps(&self.value, path);
         loop {
@@ -71,13 +71,14 @@ fn absolute(chunk: Chunk, (line, column): (usize, usize)) -> Position {
     Position { line: chunk.lines_before + line, column }
 }
 
-/// The documents of `text` in order. Documents of comments only are skipped, those that cannot be
-/// read are errors, and reading goes on after them.
+/// Iterates over the documents in `text`. Comment-only documents are skipped. An invalid document
+/// yields an error, and iteration continues after it.
 pub fn documents(text: &str) -> Documents {
     Documents { source: Str::from(&*readable(text)), at: 0, lines: 0, strict: false }
 }
 
-/// A text in UTF-16 that was taken for UTF-8, as PowerShell writes it, without the zeros between its letters.
+/// Removes the zero bytes from UTF-16 text that was misread as UTF-8, as happens with PowerShell
+/// output.
 fn readable(text: &str) -> Cow<'_, str> {
     const HEAD: usize = 64;
     let zeros = text.bytes().take(HEAD).filter(|byte| *byte == 0).count();
@@ -87,18 +88,18 @@ fn readable(text: &str) -> Cow<'_, str> {
     Cow::Owned(text.trim_start_matches('\u{fffd}').replace('\0', ""))
 }
 
-/// All documents of `text`, or the first error. A repeated key counts with its last value, as for
+/// Parses all documents, or returns the first error. For duplicate keys, the last value wins, as in
 /// `kubectl`.
 pub fn parse(text: &str) -> Result<Vec<Document>, Error> {
     documents(text).collect()
 }
 
-/// Like [`parse`], with repeated keys as errors, as the API server reads YAML.
+/// Like [`parse`], but rejects duplicate keys, as the API server does.
 pub fn parse_strict(text: &str) -> Result<Vec<Document>, Error> {
     Documents { strict: true, ..documents(text) }.collect()
 }
 
-/// See [`documents`].
+/// The iterator returned by [`documents`].
 #[derive(Clone, Debug)]
 pub struct Documents {
     source: Str,
@@ -233,7 +234,7 @@ fn fault(text: &str, cx: &Cx<'_>, error: &serde_yaml::Error) -> Fault {
     Fault { words, place }
 }
 
-/// The name of the alias at a place of the text.
+/// Returns the name of the alias at a position.
 fn anchor_at(text: &str, (line, column): (usize, usize)) -> String {
     let line = text.lines().nth(line - 1).unwrap_or("");
     let name = line.chars().skip(column);

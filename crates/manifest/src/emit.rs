@@ -1,12 +1,11 @@
 //! Writes YAML the way `kubectl get -o yaml` prints it.
 //!
-//! Models `sigs.k8s.io/yaml` over go-yaml v2: sorted keys, lists at the indent of their key, quotes
-//! only where a reader would take the text for something else, and long lines folded after column
-//! 80.
+//! Follows `sigs.k8s.io/yaml` with go-yaml v2: keys are sorted, lists are not indented under their
+//! key, strings are quoted only when ambiguous, and long lines are folded after 80 columns.
 //!
 //! Known deviations:
-//! - Texts with U+2028 or U+2029 are always quoted and escaped.
-//! - The text `<<` is quoted, or it would come back as a merge key.
+//! - Strings with U+2028 or U+2029 are always quoted and escaped.
+//! - The string `<<` is quoted, so that it isn't read back as a merge key.
 
 use crate::scalar::{self, Scalar};
 use api::json::{Json, write_float};
@@ -19,7 +18,7 @@ const WIDTH: usize = 80;
 /// Keys longer than this are written as `? key`.
 const SIMPLE_KEY_BYTES_MAX: usize = 128;
 
-/// The YAML of a value, with a newline at the end.
+/// Serializes a value as YAML, with a trailing newline.
 pub fn to_yaml(value: &Json) -> String {
     let mut emitter = Emitter { out: String::new(), column: 0 };
     match value {
@@ -33,7 +32,7 @@ pub fn to_yaml(value: &Json) -> String {
 
 struct Emitter {
     out: String,
-    /// Characters on the current line.
+    /// The number of characters on the current line.
     column: usize,
 }
 
@@ -59,7 +58,8 @@ impl Emitter {
         (0..indent).for_each(|_| self.put(' '));
     }
 
-    /// Writes the fields at `indent`; the first goes on with the current line if `inline`.
+    /// Writes a mapping at `indent`. If `inline` is set, the first field continues the current
+    /// line.
     fn mapping(&mut self, fields: &[(Str, Json)], indent: usize, inline: bool) {
         for (i, (key, value)) in in_key_order(fields).into_iter().enumerate() {
             if i > 0 || !inline {
@@ -79,7 +79,7 @@ impl Emitter {
         }
     }
 
-    /// Writes what stands behind the colon of a key at `indent`.
+    /// Writes the value of a key at `indent`.
     fn value(&mut self, value: &Json, indent: usize) {
         match value {
             Json::Object(fields) if !fields.is_empty() => self.mapping(fields, indent + 2, false),
@@ -101,7 +101,7 @@ impl Emitter {
         }
     }
 
-    /// Writes what stands behind a dash at `indent`: collections start on the same line.
+    /// Writes a sequence item at `indent`. Collections start on the same line as the dash.
     fn item(&mut self, item: &Json, indent: usize) {
         self.put(' ');
         match item {
@@ -145,7 +145,7 @@ impl Emitter {
         }
     }
 
-    /// Writes one line of text, broken at single spaces where it grows too long.
+    /// Writes a single-line string, folding it at single spaces when it gets too long.
     fn folded(&mut self, text: &str, indent: usize, is_key: bool, put: fn(&mut Emitter, char)) {
         let mut after_space = false;
         let mut chars = text.char_indices().peekable();
@@ -216,7 +216,7 @@ impl Emitter {
         self.put(letter);
     }
 
-    /// Writes text in lines of its own, indented by `indent`.
+    /// Writes a literal block scalar, indented by `indent`.
     fn literal(&mut self, text: &str, indent: usize) {
         self.put('|');
         if text.starts_with([' ', '\n']) {
@@ -261,14 +261,14 @@ fn style(text: &str, is_key: bool) -> Style {
     }
 }
 
-/// What in a text stands in the way of writing it bare.
+/// The properties of a string that determine its quoting style.
 #[derive(Default)]
 struct Shape {
-    /// Characters that only an escape can write.
+    /// Whether it has characters that must be escaped.
     special: bool,
-    /// A space right before a line break.
+    /// Whether it has a space directly before a line break.
     space_break: bool,
-    /// Characters that mean something to YAML where they stand.
+    /// Whether it has YAML indicator characters in significant positions.
     indicators: bool,
 }
 
@@ -313,7 +313,8 @@ impl Shape {
     }
 }
 
-/// Whether go-yaml writes a character as it is. Characters beyond 16 bits and tabs are escaped.
+/// Returns whether go-yaml writes a character unescaped. Tabs and characters above U+FFFF are
+/// escaped.
 fn is_printable(c: char) -> bool {
     matches!(c, '\n' | ' '..='~' | '\u{a0}'..='\u{2027}' | '\u{202a}'..='\u{d7ff}')
         || matches!(c, '\u{e000}'..='\u{fefe}' | '\u{ff00}'..='\u{fffd}')
@@ -328,7 +329,7 @@ fn float(n: f64) -> String {
     }
 }
 
-/// The fields in the order go-yaml prints them; of repeated keys the last.
+/// Returns the fields in go-yaml's output order, keeping the last of any duplicate keys.
 fn in_key_order(fields: &[(Str, Json)]) -> Vec<(&Str, &Json)> {
     let mut sorted: Vec<(&Str, &Json)> = fields.iter().map(|(key, value)| (key, value)).collect();
     base::sort::by(&mut sorted, |a, b| a.0.cmp(b.0));
@@ -342,8 +343,8 @@ fn in_key_order(fields: &[(Str, Json)]) -> Vec<(&Str, &Json)> {
     merge_sort(&sorted)
 }
 
-/// Sorts by [`key_order`], which is no total order (`2x` < `12x` < `1x` < `2x`), so the standard
-/// sort may not be used.
+/// Sorts by [`key_order`]. That is not a total order (`2x` < `12x` < `1x` < `2x`), so the standard
+/// sort cannot be used.
 fn merge_sort<'a>(items: &[(&'a Str, &'a Json)]) -> Vec<(&'a Str, &'a Json)> {
     if items.len() < 2 {
         return items.to_vec();
@@ -360,7 +361,7 @@ fn merge_sort<'a>(items: &[(&'a Str, &'a Json)]) -> Vec<(&'a Str, &'a Json)> {
     out
 }
 
-/// How two keys compare: numbers inside by value, everything else before letters.
+/// Compares keys like go-yaml: embedded numbers by value, and non-letters before letters.
 fn key_order(a: &str, b: &str) -> Ordering {
     let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
     let Some(at) = a.iter().zip(&b).position(|(x, y)| x != y) else { return a.len().cmp(&b.len()) };
@@ -371,7 +372,7 @@ fn key_order(a: &str, b: &str) -> Ordering {
         (false, true) => return Ordering::Less,
         (false, false) => {}
     }
-    // A zero after other digits belongs to their number and is no leading zero.
+    // A zero that follows other digits is part of their number, not a leading zero.
     let digits_before = a[..at].iter().rev().take_while(|c| c.is_ascii_digit());
     let inside_number = (x == '0' || y == '0') && digits_before.clone().any(|c| *c != '0');
     let run = |chars: &[char]| {

@@ -1,13 +1,13 @@
-//! Why a text cannot be read, with the words and line numbers that `kubectl` prints.
+//! Parse errors, with the wording and line numbers that `kubectl` prints.
 
 use crate::locate::Position;
 use std::fmt;
 
-/// A text that cannot be read. Documents before it are not affected.
+/// A parse error. Earlier documents in the input are not affected.
 ///
-/// Displays as upstream words it: lines in the words count from the start of the document, and
-/// errors of the grammar name the line before, as go-yaml does. [`Error::position`] is the exact
-/// place in the whole text.
+/// The message matches upstream: line numbers count from the start of the document, and parser
+/// errors name the preceding line, as in go-yaml. [`Error::position`] gives the exact position in
+/// the whole input.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub struct Error {
     message: String,
@@ -23,22 +23,22 @@ impl fmt::Display for Error {
 }
 
 impl Error {
-    /// An error of reading YAML; `message` goes on from "error converting YAML to JSON: ".
+    /// Creates a YAML error. `message` follows the prefix "error converting YAML to JSON: ".
     pub(crate) fn converting(message: impl Into<String>, position: Option<Position>) -> Error {
         Error { message: message.into(), position, converting: true }
     }
 
-    /// An error outside the YAML itself.
+    /// Creates an error without the YAML conversion prefix.
     pub(crate) fn plain(message: impl Into<String>, position: Option<Position>) -> Error {
         Error { message: message.into(), position, converting: false }
     }
 
-    /// The place in the whole text, where there is one.
+    /// Returns the position in the whole input, if known.
     pub fn position(&self) -> Option<Position> {
         self.position
     }
 
-    /// The bare reason, for showing beside the place: no prefixes and no line number.
+    /// Returns the reason without prefixes or line number, for display next to the position.
     pub fn reason(&self) -> &str {
         let text = self.message.strip_prefix("yaml: ").unwrap_or(&self.message);
         let after_line = text.strip_prefix("line ").and_then(|rest| {
@@ -48,27 +48,27 @@ impl Error {
         after_line.unwrap_or(text)
     }
 
-    /// The line `kubectl` prints (after `error: `) when this happens in a file.
+    /// Returns the message that `kubectl` prints after `error: ` for the named file.
     pub fn in_file(&self, name: &str) -> String {
         format!("error parsing {name}: {self}")
     }
 }
 
-/// What the YAML library says, taken apart.
+/// The parsed details of a YAML library error.
 #[derive(Debug, PartialEq)]
 pub(crate) struct Problem {
-    /// The library's own words.
+    /// The library's message.
     pub text: String,
-    /// The place, counted from 1 within the document.
+    /// The 1-based line and column within the document.
     pub place: Option<(usize, usize)>,
-    /// The byte of a character that may not stand in a text.
+    /// The byte offset of an invalid character.
     pub offset: Option<usize>,
-    /// Whether tokens, not their order, were wrong.
+    /// Whether the error came from the scanner rather than the parser.
     pub in_scanner: bool,
 }
 
-/// Takes an error of the YAML library apart. Its debug form is the only one that tells scanner and
-/// parser apart.
+/// Extracts the details of a YAML library error from its debug output, the only form that
+/// distinguishes scanner and parser errors.
 pub(crate) fn take_apart(error: &serde_yaml::Error) -> Problem {
     let place = error.location().map(|l| (l.line(), l.column()));
     let debug = format!("{error:?}");
@@ -98,8 +98,8 @@ pub(crate) fn take_apart(error: &serde_yaml::Error) -> Problem {
     }
 }
 
-/// The words of go-yaml for a problem: scanner errors name their line, grammar errors the one
-/// before, and nothing is said of a first line.
+/// Formats an error like go-yaml. Scanner errors name their line, parser errors name the preceding
+/// line, and the first line is never named.
 pub(crate) fn go_words(problem: &Problem) -> String {
     let line = problem.place.map_or(0, |(line, _)| line - 1);
     match line {

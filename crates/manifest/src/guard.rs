@@ -1,17 +1,16 @@
-//! Refuses texts that would make the YAML scanner slow before it sees them.
+//! Rejects input that would make the YAML scanner slow.
 //!
-//! The scanner looks at every open flow collection on every token, and at every earlier `%TAG` line
-//! on each such line, so both must be few. This walk knows quotes, comments, plain and block
-//! scalars well enough to see where a bracket opens a collection; it never judges the text
-//! otherwise.
+//! The scanner checks every open flow collection for each token, and every earlier `%TAG` directive
+//! for each new one, so both must be limited. This pre-scan understands just enough about quotes,
+//! comments and scalars to find brackets that open collections. It does no other validation.
 
-/// The deepest nesting that is read.
+/// The maximum nesting depth.
 pub(crate) const DEPTH_MAX: usize = 128;
 
-/// The most `%` lines of one document.
+/// The maximum number of `%` directives per document.
 const DIRECTIVES_MAX: usize = 16;
 
-/// Why a text is refused, and at which byte.
+/// Checks the limits. The error has the byte offset and a message.
 pub(crate) fn check(text: &str) -> Result<(), (usize, String)> {
     let mut directives = 0;
     let mut start = 0;
@@ -31,7 +30,7 @@ pub(crate) fn check(text: &str) -> Result<(), (usize, String)> {
 struct Walk<'a> {
     text: &'a [u8],
     at: usize,
-    /// Leading spaces of the line that the current token stands on.
+    /// The indentation of the current token's line.
     line_indent: usize,
     depth: usize,
 }
@@ -119,7 +118,8 @@ impl Walk<'_> {
         }
     }
 
-    /// Skips the header and every line that is blank or further in than the header's line.
+    /// Skips a block scalar: its header and all lines that are blank or indented further than the
+    /// header's line.
     fn block_scalar(&mut self) {
         let indent = self.line_indent;
         self.skip_line();

@@ -1,13 +1,12 @@
-//! Multi-document YAML with positions, read and written as `kubectl` does; the only user of
-//! serde_yaml.
+//! Reads and writes multi-document YAML like `kubectl`, with source positions. This is the only
+//! crate that uses serde_yaml.
 //!
-//! [`documents`] walks the documents of one text in order, as `kubectl apply -f` does: a document
-//! that cannot be read leaves those before it untouched. Every [`Document`] keeps its text, so that
-//! a field path of a later API error can still be shown at its place. [`to_yaml`] writes an object
-//! back.
+//! [`documents`] parses documents in order, like `kubectl apply -f`, so an invalid document doesn't
+//! affect earlier ones. Each [`Document`] keeps its source text, so that the field path in a later
+//! API error can be mapped to a position. [`to_yaml`] serializes an object.
 //!
-//! Invariants: no input makes this crate panic, and the work for a text of `n` bytes is bounded by
-//! a small multiple of `n` whatever its aliases expand to.
+//! Invariants: no input makes this crate panic, and the work for `n` bytes of input is bounded by a
+//! small multiple of `n`, regardless of alias expansion.
 
 mod chunk;
 mod decode;
@@ -26,5 +25,5 @@ pub use error::Error;
 pub use locate::{Located, Position};
 pub use tree::Duplicate;
 
-/// The longest text that is read, in bytes: the limit of an API request body.
+/// The maximum input size in bytes, equal to the API server's request body limit.
 pub const TEXT_BYTES_MAX: usize = 3 * 1024 * 1024;

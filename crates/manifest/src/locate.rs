@@ -1,7 +1,7 @@
-//! Where a field of a document stands in its text.
+//! Finds the source position of a field in a document.
 //!
-//! The document is read again up to the field, and the reader stopped there: its own mark is the
-//! answer, so the place is right whatever the style of the YAML.
+//! The document is parsed again and stopped at the field. The parser's own position is the result,
+//! so it is correct for any YAML style.
 
 use crate::tree::{Cx, Key, KeySeed};
 use api::json::Json;
@@ -12,12 +12,12 @@ use serde::de::{
 };
 use std::fmt;
 
-/// A place in a text, both counted from 1; columns count characters.
+/// A 1-based line and column. Columns count characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
-    /// The line.
+    /// The line number.
     pub line: usize,
-    /// The character of the line.
+    /// The column number.
     pub column: usize,
 }
 
@@ -28,7 +28,7 @@ impl fmt::Display for Position {
 }
 
 impl Position {
-    /// The place of a byte of `text`.
+    /// Converts a byte offset in `text` to a position.
     pub fn of_byte(text: &str, byte: usize) -> Position {
         let mut byte = byte.min(text.len());
         while !text.is_char_boundary(byte) {
@@ -43,34 +43,34 @@ impl Position {
     }
 }
 
-/// Where a field stands.
+/// The source position of a field.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Located {
-    /// Its key; `None` for elements of a list and for the whole document.
+    /// The position of the key. `None` for list elements and the whole document.
     pub key: Option<Position>,
-    /// Its value.
+    /// The position of the value.
     pub value: Position,
-    /// Whether it is the field itself, not only the nearest one around it.
+    /// Whether this is the field itself, rather than its nearest ancestor.
     pub exact: bool,
 }
 
 impl Located {
-    /// The key if there is one, else the value: where an editor puts its mark.
+    /// Returns the position for an editor to highlight: the key if there is one, else the value.
     pub fn mark(&self) -> Position {
         self.key.unwrap_or(self.value)
     }
 }
 
-/// One step into a document.
+/// One segment of a field path.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Step {
     Key(Str),
     Index(usize),
 }
 
-/// Takes an API field path (`spec.containers[0].ports`, `metadata.labels[app.kubernetes.io/name]`)
-/// apart along the fields that `value` has. Keys with dots are found with and without brackets.
-/// Also tells whether every part of the path was there.
+/// Splits an API field path, such as `spec.containers[0].ports` or
+/// `metadata.labels[app.kubernetes.io/name]`, along the fields of `value`. Keys that contain dots
+/// match with or without brackets. Also returns whether the whole path exists.
 pub(crate) fn steps(value: &Json, path: &str) -> (Vec<Step>, bool) {
     let (mut steps, mut value, mut rest) = (Vec::new(), value, path);
     loop {
@@ -114,7 +114,7 @@ fn longest_key(value: &Json, fits: impl Fn(&str) -> bool) -> Option<&Str> {
     keys.filter(|key| !key.is_empty() && fits(key)).max_by_key(|key| key.len())
 }
 
-/// Finds a node of the document `text`, counted from 1 within it.
+/// Returns the 1-based line and column of a node in the document `text`.
 pub(crate) fn find(text: &str, steps: &[Step], stop_at_key: bool) -> Option<(usize, usize)> {
     let cx = Cx::new(text);
     let document = serde_yaml::Deserializer::from_str(text).next()?;
@@ -124,7 +124,7 @@ pub(crate) fn find(text: &str, steps: &[Step], stop_at_key: bool) -> Option<(usi
     cx.found.get().then_some((place.line(), place.column()))
 }
 
-/// Reads on to the end of `steps` and fails there.
+/// A deserializer seed that follows `steps` and then fails, which reveals the position.
 #[derive(Clone, Copy)]
 struct Seek<'c, 'de> {
     cx: &'c Cx<'de>,

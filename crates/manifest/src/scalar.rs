@@ -1,23 +1,23 @@
-//! What a plain scalar means: YAML 1.1 as go-yaml v2 reads it.
+//! Resolves plain scalars according to YAML 1.1, as go-yaml v2 does.
 //!
 //! Known deviations:
-//! - Whole numbers beyond 64 bits become floats; upstream keeps their digits until the API decodes
-//!   them.
+//! - Integers larger than 64 bits become floats, whereas upstream keeps their digits until the API
+//!   decodes them.
 
 /// The value of a plain scalar.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Scalar {
-    /// `null`, `~` or nothing.
+    /// `null`, `~` or an empty scalar.
     Null,
-    /// Any of the many spellings of true and false.
+    /// A YAML 1.1 boolean, such as `true`, `yes` or `off`.
     Bool(bool),
-    /// A whole number.
+    /// An integer.
     Int(i64),
-    /// Any other number; may be infinite or NaN when spelled so.
+    /// A floating-point number, which may be infinite or NaN.
     Float(f64),
-    /// A date or moment, which JSON keeps as text.
+    /// A date or timestamp, which stays a string in JSON.
     Timestamp,
-    /// Anything else.
+    /// A string.
     Text,
 }
 
@@ -52,7 +52,7 @@ pub(crate) fn resolve(text: &str) -> Scalar {
     }
 }
 
-/// A whole number with Go's prefixes: `0x`, `0o`, `0b`, and a bare `0` for octal.
+/// Parses an integer with Go's prefixes: `0x`, `0o`, `0b`, and a leading `0` for octal.
 fn int(text: &str) -> Option<Scalar> {
     let (negative, body) = match text.as_bytes().first()? {
         b'-' => (true, &text[1..]),
@@ -80,7 +80,7 @@ fn int(text: &str) -> Option<Scalar> {
     }
 }
 
-/// A decimal number with optional fraction and exponent that fits a float.
+/// Parses a decimal number with an optional fraction and exponent, if it fits in a float.
 fn float(text: &str) -> Option<Scalar> {
     let body = text.strip_prefix(['+', '-']).unwrap_or(text);
     let (mantissa, exponent) = match body.find(['e', 'E']) {
@@ -101,7 +101,7 @@ fn float(text: &str) -> Option<Scalar> {
     text.parse().ok().filter(|n: &f64| n.is_finite()).map(Scalar::Float)
 }
 
-/// Whether go-yaml takes a text for a date (`2006-1-2`) or a moment.
+/// Returns whether go-yaml parses a string as a date (`2006-1-2`) or timestamp.
 pub(crate) fn is_timestamp(text: &str) -> bool {
     let bytes = text.as_bytes();
     if bytes.len() < 8 || !bytes[..4].iter().all(u8::is_ascii_digit) || bytes[4] != b'-' {
@@ -153,7 +153,7 @@ fn zone(rest: &str) -> bool {
             && [b[1], b[2], b[4], b[5]].iter().all(u8::is_ascii_digit)
 }
 
-/// Takes one or two digits off the front if they make at most `max`.
+/// Consumes one or two digits if their value is at most `max`.
 fn number(rest: &mut &str, max: u32) -> Option<u32> {
     let len = rest.bytes().take(2).take_while(u8::is_ascii_digit).count();
     let value = rest[..len].parse().ok().filter(|n| *n <= max)?;
@@ -182,7 +182,7 @@ fn days_in(year: u32, month: u32) -> u32 {
     }
 }
 
-/// Whether other YAML 1.1 readers would take a text for a number in base 60, such as `12:30`.
+/// Returns whether other YAML 1.1 parsers would read a string as a base-60 number, such as `12:30`.
 pub(crate) fn is_base60(text: &str) -> bool {
     let body = text.strip_prefix(['+', '-']).unwrap_or(text);
     let (whole, fraction) = body.split_once('.').unwrap_or((body, ""));
@@ -196,12 +196,13 @@ pub(crate) fn is_base60(text: &str) -> bool {
         && fraction.bytes().all(|b| b.is_ascii_digit() || b == b'_')
 }
 
-/// A number as Go's `strconv` writes it with verb `g` and the shortest exact digits.
+/// Formats a number like Go's `strconv.FormatFloat` with format `g` and the shortest exact
+/// precision.
 pub(crate) fn go_g(n: f64) -> String {
     with_go_exponent(n, format!("{n:e}"), format!("{n}"))
 }
 
-/// Like [`go_g`] for a number that was cut to 32 bits, as keys of a mapping are.
+/// Like [`go_g`] with 32-bit precision, as used for mapping keys.
 pub(crate) fn go_g32(n: f64) -> String {
     let short = n as f32;
     with_go_exponent(n, format!("{short:e}"), format!("{short}"))

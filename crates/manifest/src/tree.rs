@@ -1,12 +1,11 @@
-//! Builds the JSON value of a document from the YAML library's events.
+//! Builds a document's JSON value from the YAML library's events.
 //!
-//! Models `sigs.k8s.io/yaml` over go-yaml v2: YAML 1.1 scalars, merge keys, keys that are no
-//! strings.
+//! Follows `sigs.k8s.io/yaml` with go-yaml v2: YAML 1.1 scalars, merge keys and non-string keys.
 //!
 //! Known deviations:
-//! - Local tags (`!name`) are ignored and `!!binary` is not decoded.
-//! - Nesting stops at 128 levels; upstream at 10,000.
-//! - What aliases may add is counted in nodes and bytes, not as a share of the decoding steps.
+//! - Local tags (`!name`) are ignored, and `!!binary` is not decoded.
+//! - Nesting is limited to 128 levels, compared with 10,000 upstream.
+//! - Alias expansion is limited by nodes and bytes, not as a share of decoding steps.
 
 use crate::locate::Position;
 use crate::scalar::{self, Scalar};
@@ -19,36 +18,36 @@ use serde::de::{
 use std::cell::{Cell, RefCell};
 use std::fmt;
 
-/// A key that a mapping has twice. The later value counts.
+/// A duplicate mapping key. The later value wins.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Duplicate {
-    /// The key as JSON has it.
+    /// The key, as a JSON string.
     pub key: Str,
-    /// Where the later one stands.
+    /// The position of the later occurrence.
     pub position: Position,
 }
 
-/// Nodes that aliases may add to any document.
+/// The maximum number of nodes that aliases may add to a document.
 const ALIASED_NODES_MAX: usize = 400_000;
 
-/// Bytes of text that aliases may add to any document.
+/// The maximum number of bytes that aliases may add to a document.
 const ALIASED_BYTES_MAX: usize = 16 * 1024 * 1024;
 
-/// Repeated keys that are noted of one document.
+/// The maximum number of duplicate keys recorded per document.
 const DUPLICATES_MAX: usize = 64;
 
-/// What one reading of a document shares.
+/// The shared state for parsing one document.
 pub(crate) struct Cx<'de> {
     text: &'de str,
     nodes_left: Cell<usize>,
     bytes_left: Cell<usize>,
-    /// The last scalar seen verbatim in the text, as a byte.
+    /// The byte offset of the last scalar that was borrowed from the source text.
     last: Cell<usize>,
-    /// Duplicates so far: the key and its byte.
+    /// The duplicate keys found so far, with their byte offsets.
     pub duplicates: RefCell<Vec<(Str, usize)>>,
-    /// Our own words for the error that stopped the reading.
+    /// This crate's message for the error that stopped parsing.
     pub failure: RefCell<Option<String>>,
-    /// Whether a search reached its goal.
+    /// Whether a field search found its target.
     pub found: Cell<bool>,
 }
 
@@ -70,7 +69,7 @@ impl<'de> Cx<'de> {
         Err(E::custom("stopped"))
     }
 
-    /// Counts one node with `bytes` of text.
+    /// Counts one node with `bytes` of text against the expansion limits.
     fn count<E: serde::de::Error>(&self, bytes: usize) -> Result<(), E> {
         let nodes = self.nodes_left.get().checked_sub(1);
         let bytes = self.bytes_left.get().checked_sub(bytes);
@@ -82,7 +81,7 @@ impl<'de> Cx<'de> {
         Ok(())
     }
 
-    /// Notes a repeated key.
+    /// Records a duplicate key.
     fn repeated(&self, key: Str, at: usize) {
         let mut duplicates = self.duplicates.borrow_mut();
         if duplicates.len() < DUPLICATES_MAX {
@@ -90,7 +89,7 @@ impl<'de> Cx<'de> {
         }
     }
 
-    /// What a scalar that stands verbatim in the text means: its own text unless it is plain and
+    /// Resolves a scalar borrowed from the source text. It is a string unless it is plain and
     /// untagged.
     fn verbatim(&self, scalar: &'de str) -> Scalar {
         let start = (scalar.as_ptr() as usize).wrapping_sub(self.text.as_ptr() as usize);
@@ -101,7 +100,7 @@ impl<'de> Cx<'de> {
         if quoted || self.is_tagged(start) { Scalar::Text } else { scalar::resolve(scalar) }
     }
 
-    /// Whether the node whose content starts at a byte carries a tag.
+    /// Returns whether the node whose content starts at byte `start` has a tag.
     fn is_tagged(&self, start: usize) -> bool {
         let mut before = self.text[..start].trim_end();
         loop {
@@ -114,7 +113,7 @@ impl<'de> Cx<'de> {
     }
 }
 
-/// Reads one value.
+/// A deserializer seed for one value.
 #[derive(Clone, Copy)]
 pub(crate) struct Node<'c, 'de> {
     pub cx: &'c Cx<'de>,
@@ -142,7 +141,8 @@ impl Node<'_, '_> {
     }
 }
 
-/// A float on its way through JSON text: without fraction and exponent it comes back whole.
+/// Converts a float as a round trip through JSON text would: without a fraction or exponent, it
+/// becomes an integer.
 fn json_number(n: f64) -> Json {
     let mut text = Vec::new();
     write_float(n, &mut text);
@@ -258,20 +258,20 @@ impl<'de> Visitor<'de> for Node<'_, 'de> {
     }
 }
 
-/// The fields of a mapping as they come in.
+/// A builder for the fields of a mapping.
 #[derive(Default)]
 struct Fields {
     list: Vec<(Str, Json)>,
-    /// Whether each stands in the mapping itself, not in a merged one.
+    /// Whether each field was written in the mapping itself, rather than merged in.
     own: Vec<bool>,
-    /// Places in `list`, kept once there are many.
+    /// An index into `list`, built once the mapping is large.
     index: HashMap<Str, usize>,
 }
 
 const INDEXED_FROM: usize = 16;
 
 impl Fields {
-    /// Sets a field; tells whether the mapping itself had it already.
+    /// Sets a field. Returns whether the mapping itself already defined it.
     fn insert(&mut self, key: Str, value: Json, own: bool) -> bool {
         let old = if self.list.len() < INDEXED_FROM {
             self.list.iter().position(|(k, _)| *k == key)
@@ -293,8 +293,8 @@ impl Fields {
         false
     }
 
-    /// Merges a mapping or a list of mappings, of which earlier ones win. Like upstream, what was
-    /// written before the merge key is overwritten.
+    /// Merges a mapping, or a list of mappings in which earlier ones win. As upstream, this
+    /// overwrites fields that precede the merge key.
     fn merge(&mut self, value: Json) -> bool {
         match value {
             Json::Object(fields) => {
@@ -311,15 +311,15 @@ impl Fields {
     }
 }
 
-/// A key of a mapping.
+/// A mapping key.
 pub(crate) enum Key {
-    /// An ordinary key, as JSON writes it.
+    /// An ordinary key, as a JSON string.
     Text(Str),
-    /// `<<`.
+    /// The merge key `<<`.
     Merge,
 }
 
-/// Reads one key; stops with an error at the key `stop_at`.
+/// A deserializer seed for one key, which fails at the key `stop_at`.
 #[derive(Clone, Copy)]
 pub(crate) struct KeySeed<'c, 'de> {
     pub cx: &'c Cx<'de>,
@@ -421,7 +421,7 @@ impl<'de> Visitor<'de> for KeySeed<'_, 'de> {
 }
 
 impl<'de> Cx<'de> {
-    /// Whether a scalar that stands verbatim in the text has no quotes.
+    /// Returns whether a scalar borrowed from the source text is unquoted.
     fn is_plain(&self, scalar: &'de str) -> bool {
         let start = (scalar.as_ptr() as usize).wrapping_sub(self.text.as_ptr() as usize);
         let after = self.text.as_bytes().get(start.wrapping_add(scalar.len()));
@@ -429,7 +429,7 @@ impl<'de> Cx<'de> {
     }
 }
 
-/// A value the way Go prints one in its own syntax.
+/// Displays a value in Go syntax, like the `%#v` format.
 struct GoSyntax<'a>(&'a Json);
 
 impl fmt::Display for GoSyntax<'_> {

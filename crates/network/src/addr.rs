@@ -1,10 +1,10 @@
-//! Address blocks and how addresses are written.
+//! CIDR blocks and address formatting.
 
 use core::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::fmt;
 use std::str::FromStr;
 
-/// A block of addresses: `10.244.1.0/24`. Host bits are cleared.
+/// A CIDR block, such as `10.244.1.0/24`. Host bits are always zero.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Cidr {
     base: IpAddr,
@@ -21,12 +21,12 @@ pub enum Family {
 }
 
 impl Family {
-    /// The family of an address.
+    /// Returns the family of an address.
     pub fn of(ip: IpAddr) -> Family {
         if ip.is_ipv4() { Family::V4 } else { Family::V6 }
     }
 
-    /// Bits of an address.
+    /// Returns the address length in bits.
     pub const fn bits(self) -> u8 {
         match self {
             Family::V4 => 32,
@@ -36,7 +36,8 @@ impl Family {
 }
 
 impl Cidr {
-    /// The block of `bits` leading bits around `ip`; `bits` beyond the address length is cut to it.
+    /// Creates the block with prefix length `bits` that contains `ip`. `bits` is clamped to the
+    /// address length.
     pub fn new(ip: IpAddr, bits: u8) -> Cidr {
         let family = Family::of(ip);
         let bits = bits.min(family.bits());
@@ -45,44 +46,44 @@ impl Cidr {
         Cidr { base: from_number(family, number(ip) & mask), bits }
     }
 
-    /// The block that holds just `ip`.
+    /// Creates the block that contains only `ip`.
     pub fn host(ip: IpAddr) -> Cidr {
         Cidr::new(ip, 128)
     }
 
-    /// The first address.
+    /// Returns the first address.
     pub fn base(self) -> IpAddr {
         self.base
     }
 
-    /// Length of the prefix.
+    /// Returns the prefix length.
     pub fn bits(self) -> u8 {
         self.bits
     }
 
-    /// The family.
+    /// Returns the IP family.
     pub fn family(self) -> Family {
         Family::of(self.base)
     }
 
-    /// Whether `ip` is of this block.
+    /// Returns whether the block contains `ip`.
     pub fn contains(self, ip: IpAddr) -> bool {
         Family::of(ip) == self.family() && Cidr::new(ip, self.bits) == self
     }
 
-    /// How many addresses there are, at most 2^64.
+    /// Returns the number of addresses, capped at 2^64.
     pub fn size(self) -> u64 {
         let host = u32::from(self.family().bits() - self.bits);
         if host >= 64 { u64::MAX } else { 1 << host }
     }
 
-    /// The `n`-th address, counted from the base; `None` outside the block.
+    /// Returns the address at offset `n`, or `None` if it is outside the block.
     pub fn nth(self, n: u64) -> Option<IpAddr> {
         let inside = n < self.size();
         inside.then(|| from_number(self.family(), number(self.base) + u128::from(n)))
     }
 
-    /// Which address of the block `ip` is.
+    /// Returns the offset of `ip` in the block.
     pub fn index_of(self, ip: IpAddr) -> Option<u64> {
         let inside = self.contains(ip);
         inside.then(|| u64::try_from(number(ip) - number(self.base)).ok()).flatten()
@@ -101,7 +102,7 @@ impl FromStr for Cidr {
     }
 }
 
-/// The text is no address block.
+/// The error for an invalid CIDR string.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("invalid CIDR address: {0}")]
 pub struct BadCidr(pub String);
@@ -118,7 +119,7 @@ impl fmt::Debug for Cidr {
     }
 }
 
-/// `10.0.0.1:80` or `[fd00::1]:80`: address and port as Go joins them.
+/// Joins an address and port like Go's `net.JoinHostPort`: `10.0.0.1:80` or `[fd00::1]:80`.
 pub fn authority(ip: IpAddr, port: u16) -> String {
     SocketAddr::new(ip, port).to_string()
 }

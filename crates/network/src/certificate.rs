@@ -1,45 +1,46 @@
-//! What a client learns of the server's certificate, and what it holds against it.
+//! TLS server certificates and their verification by clients.
 
 use std::fmt;
 
 use base::{Instant, Str};
 
-/// A server's certificate, as its client sees it.
+/// A TLS server certificate, as the client sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Certificate {
     /// The subject: `O = Acme Co, CN = shop.example`.
     pub subject: Str,
-    /// Who signed it; the subject itself where nobody else did.
+    /// The issuer. Equal to the subject for a self-signed certificate.
     pub issuer: Str,
-    /// The names and addresses that it is for; `*.example.com` stands for one label.
+    /// The subject alternative names. A wildcard such as `*.example.com` matches one label.
     pub names: Vec<Str>,
-    /// From when it holds.
+    /// The start of the validity period.
     pub not_before: Instant,
-    /// Until when it holds.
+    /// The end of the validity period.
     pub not_after: Instant,
-    /// The certificates that the server sends after its own, in their order.
+    /// The rest of the chain that the server sends, in order.
     pub chain: Vec<Certificate>,
-    /// Everybody outside trusts the issuer.
+    /// Whether the issuer is a publicly trusted CA.
     pub trusted: bool,
 }
 
-/// Why a client does not accept a certificate.
+/// The reason a client rejects a certificate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CertificateError {
-    /// Nobody else signed it.
+    /// The certificate is self-signed.
     SelfSigned,
-    /// Who signed it is unknown to the client.
+    /// The client doesn't trust the issuer.
     UnknownIssuer,
-    /// It does not hold yet.
+    /// The certificate is not yet valid.
     NotYet,
-    /// It holds no longer.
+    /// The certificate has expired.
     Expired,
-    /// It is for other names.
+    /// The certificate doesn't match the hostname.
     WrongName(Str),
 }
 
 impl Certificate {
-    /// What a client that asks for `host` at `now` holds against it; `trusts` says that it knows the issuer.
+    /// Verifies the certificate for `host` at time `now`, returning the error if any. `trusts`
+    /// means that the client trusts the issuer.
     pub fn fault(&self, host: &str, now: Instant, trusts: bool) -> Option<CertificateError> {
         if !trusts && !self.trusted {
             let alone = self.subject == self.issuer;
@@ -58,7 +59,7 @@ impl Certificate {
         (!self.is_for(host)).then(|| CertificateError::WrongName(host.into()))
     }
 
-    /// Whether it is for this host.
+    /// Returns whether the certificate matches a hostname.
     pub fn is_for(&self, host: &str) -> bool {
         let parent = host.split_once('.').map(|(_, parent)| parent);
         self.names.iter().any(|name| match name.strip_prefix("*.") {
@@ -68,21 +69,21 @@ impl Certificate {
     }
 }
 
-/// What curl prints below the reason.
+/// The advice that curl prints after a verification error.
 const ADVICE: &str = "More details here: https://curl.se/docs/sslcerts.html\n\n\
     curl failed to verify the legitimacy of the server and therefore could not\n\
     establish a secure connection to it. To learn more about this situation and\n\
     how to fix it, please visit the webpage mentioned above.";
 
 impl CertificateError {
-    /// The code with which curl ends, and all that it says.
+    /// Returns curl's exit code and full error message.
     pub fn of_curl(&self) -> (i32, String) {
         (60, format!("{self}\n{ADVICE}"))
     }
 }
 
 impl fmt::Display for CertificateError {
-    /// The reason as OpenSSL and curl word it.
+    /// Formats the error in the wording of OpenSSL and curl.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             CertificateError::SelfSigned => {

@@ -1,10 +1,11 @@
-//! Connections that stay open for further requests.
+//! Keep-alive connections.
 //!
-//! Names, packet rules, load balancers and policies have their say when a connection is opened. What is sent over it
-//! later goes the same way, whatever they would say by then.
+//! DNS, iptables rules, load balancers and NetworkPolicies are evaluated only when a connection is
+//! opened. Later requests on it take the same path, even if those have changed.
 //!
 //! Known deviations:
-//! - A server closes none for being idle, and one outlives a restart of the container between two requests.
+//! - Servers never close idle connections, and a connection survives a container restart between
+//!   two requests.
 
 use core::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -14,28 +15,30 @@ use base::Duration;
 use crate::evaluate::Evaluation;
 use crate::trace::{Place, Trace, What};
 
-/// The way of an open connection: see [`crate::Call::over`]. Who drops it has closed it.
+/// The path of an open connection, for use in [`crate::Call::over`]. Dropping it closes the
+/// connection.
 #[derive(Clone, Debug)]
 pub struct Connection {
-    /// The address that was called.
+    /// The address that the client connected to.
     pub(crate) to: SocketAddr,
-    /// Load balancers, tables and links, in order.
+    /// The load balancer, iptables and link hops, in order.
     pub(crate) way: Vec<What>,
     pub(crate) place: Place,
-    /// The sender as seen there.
+    /// The client's IP address, as the server sees it.
     pub(crate) client: IpAddr,
-    /// One way.
+    /// The one-way network delay.
     pub(crate) delay: Duration,
 }
 
 impl Trace {
-    /// The caller's connection, if an HTTP answer came over it. Behind a proxy it ends at the proxy.
+    /// Returns the client's connection if it received an HTTP response. For a proxied request, the
+    /// connection ends at the proxy.
     pub fn connection(&self) -> Option<Arc<Connection>> {
         self.http()?;
         let (mut called, mut way) = (None, Vec::new());
         for hop in &self.hops {
             match &hop.what {
-                // So far it was the way to a DNS server.
+                // Discard the earlier hops, which belong to the DNS lookup.
                 What::Resolve { .. } => (called, way) = (None, Vec::new()),
                 What::Tables { node, to, passage } => {
                     called.get_or_insert(*to);

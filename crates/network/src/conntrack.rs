@@ -1,9 +1,10 @@
-//! What a node remembers of connections: translations, and which endpoint a client last used.
+//! Simulates the parts of Linux connection tracking that Services need: NAT entries and session
+//! affinity.
 //!
-//! Models the kernel's connection tracking as far as Services need it.
 //! Known deviations:
-//! - Only translated connections are tracked; others are not needed for an answer.
-//! - A TCP connection that stays open between requests is remembered by its caller: see [`crate::connection`].
+//! - Only connections with NAT are tracked.
+//! - A TCP connection that stays open between requests is tracked by its client: see
+//!   [`crate::connection`].
 
 use core::net::{IpAddr, SocketAddr};
 
@@ -11,34 +12,34 @@ use base::{Duration, HashMap, Instant, Str};
 
 use crate::packet::{Packet, Protocol};
 
-/// The moving part of a node's packet tables.
+/// A node's mutable netfilter state.
 #[derive(Clone, Debug, Default)]
 pub struct NodeState {
     flows: HashMap<Packet, Flow>,
-    /// Client and last use, by list name: what `-m recent` keeps.
+    /// The last-seen time of each client, by list name, as kept by `-m recent`.
     recent: HashMap<Str, HashMap<IpAddr, Instant>>,
     next_port: u16,
     swept: Instant,
 }
 
-/// What happens to the packets of a known connection.
+/// The NAT applied to a tracked connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flow {
-    /// Where they are sent instead.
+    /// The destination after DNAT.
     pub destination: SocketAddr,
-    /// The node puts its own address in place of the sender's.
+    /// Whether the source address is replaced with the node's (SNAT).
     pub masquerade: bool,
     expires: Instant,
 }
 
-/// Where ephemeral ports start.
+/// The lowest ephemeral port.
 const PORT_MIN: u16 = 32768;
-/// Where ephemeral ports end.
+/// The highest ephemeral port.
 const PORT_MAX: u16 = 60999;
-/// Expired entries are swept this often.
+/// The interval for removing expired entries.
 const SWEEP_EVERY: Duration = Duration::secs(60);
 
-/// How long an idle connection is remembered.
+/// Returns the conntrack timeout of an idle connection.
 pub const fn idle_timeout(protocol: Protocol) -> Duration {
     match protocol {
         Protocol::Tcp => Duration::secs(24 * 3600),
@@ -48,7 +49,7 @@ pub const fn idle_timeout(protocol: Protocol) -> Duration {
 }
 
 impl NodeState {
-    /// The translation of a connection that is still remembered; its timeout starts anew.
+    /// Looks up a tracked connection and resets its timeout.
     pub fn known(&mut self, packet: &Packet, now: Instant) -> Option<Flow> {
         let flow = self.flows.get_mut(packet)?;
         if flow.expires <= now {
@@ -59,7 +60,7 @@ impl NodeState {
         Some(*flow)
     }
 
-    /// Remembers a translation.
+    /// Adds a conntrack entry.
     pub fn remember(
         &mut self,
         packet: Packet,
@@ -72,33 +73,33 @@ impl NodeState {
         self.flows.insert(packet, Flow { destination, masquerade, expires });
     }
 
-    /// Forgets a connection that was closed.
+    /// Removes the entry of a closed connection.
     pub fn forget(&mut self, packet: &Packet) {
         self.flows.remove(packet);
     }
 
-    /// Forgets datagram flows to an endpoint that is gone, as kube-proxy does when it removes one.
+    /// Removes the flows to a deleted endpoint, as kube-proxy does for UDP.
     pub fn forget_endpoint(&mut self, endpoint: SocketAddr, protocol: Protocol) {
         self.flows.retain(|p, flow| p.protocol != protocol || flow.destination != endpoint);
     }
 
-    /// How many connections are remembered.
+    /// Returns the number of tracked connections.
     pub fn tracked(&self) -> usize {
         self.flows.len()
     }
 
-    /// Whether `client` is in the list `name` since at most `window`.
+    /// Returns whether `client` was added to the `recent` list `name` within `window`.
     pub fn seen_within(&self, name: &str, client: IpAddr, window: Duration, now: Instant) -> bool {
         let last = self.recent.get(name).and_then(|clients| clients.get(&client));
         last.is_some_and(|last| now.since(*last) < window)
     }
 
-    /// Puts `client` in the list `name`.
+    /// Adds `client` to the `recent` list `name`.
     pub fn see(&mut self, name: &Str, client: IpAddr, now: Instant) {
         self.recent.entry(name.clone()).or_default().insert(client, now);
     }
 
-    /// The next source port of a connection that leaves this node.
+    /// Allocates a source port for an outgoing connection.
     pub fn next_port(&mut self) -> u16 {
         let span = PORT_MAX - PORT_MIN + 1;
         self.next_port = (self.next_port + 1) % span;

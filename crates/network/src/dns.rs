@@ -1,4 +1,4 @@
-//! DNS: questions, records and answers, and how they are written.
+//! DNS questions, records and responses, and their text formats.
 
 use core::net::IpAddr;
 use std::fmt;
@@ -8,29 +8,30 @@ use base::{Duration, Str};
 use crate::packet::{Payload, Protocol};
 use crate::request::{Call, Origin, To};
 
-/// How long a caller waits for a DNS server.
+/// The DNS query timeout.
 pub const PATIENCE: Duration = Duration::secs(5);
 
-/// What somebody asks a DNS server.
+/// A DNS question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// The full name; the dot at its end may be missing. An address is asked for by its [`reverse`] name.
+    /// The fully qualified name, with an optional trailing dot. For a reverse lookup, use
+    /// [`reverse`].
     pub name: Str,
-    /// The type of the records.
+    /// The record type.
     pub kind: Type,
 }
 
-/// Asks a DNS server, or without one the first of the caller's `/etc/resolv.conf`.
+/// Builds a call that queries `server`, or the first nameserver in the caller's `/etc/resolv.conf`.
 ///
-/// The names are taken as they are, without a search list. [`crate::Trace::answers`] has one for each question; a server
-/// that does not answer is an outcome like that of any other call.
+/// No search list is applied. [`crate::Trace::answers`] has one response per question. An
+/// unresponsive server gives the same outcomes as for any other call.
 pub fn call(from: Origin, server: Option<IpAddr>, questions: Vec<Question>) -> Call {
     let to = server.map_or(To::Resolver, To::Ip);
     let call = Call::new(from, to, 53, Payload::Connect);
     Call { questions, protocol: Protocol::Udp, timeout: PATIENCE, ..call }
 }
 
-/// The name under which an address is looked up: `1.0.96.10.in-addr.arpa.`
+/// Returns the reverse lookup name of an address, such as `1.0.96.10.in-addr.arpa.`
 pub fn reverse(ip: IpAddr) -> String {
     match ip {
         IpAddr::V4(ip) => {
@@ -53,11 +54,11 @@ pub enum Type {
     A,
     /// IPv6 address.
     Aaaa,
-    /// Another name.
+    /// Canonical name (alias).
     Cname,
     /// Port and host of a service.
     Srv,
-    /// The name of an address.
+    /// Reverse lookup pointer.
     Ptr,
     /// Text.
     Txt,
@@ -68,7 +69,7 @@ pub enum Type {
 }
 
 impl Type {
-    /// The type that is written `name`.
+    /// Parses a record type name.
     pub fn parse(name: &str) -> Option<Type> {
         let all = [
             Type::A,
@@ -83,7 +84,7 @@ impl Type {
         all.into_iter().find(|kind| kind.name().eq_ignore_ascii_case(name))
     }
 
-    /// The type as it is written.
+    /// Returns the record type's name.
     pub const fn name(self) -> &'static str {
         match self {
             Type::A => "A",
@@ -97,7 +98,7 @@ impl Type {
         }
     }
 
-    /// Whether an address belongs in records of this type.
+    /// Returns whether the address's family matches this record type.
     pub fn fits(self, ip: IpAddr) -> bool {
         match self {
             Type::A => ip.is_ipv4(),
@@ -107,18 +108,18 @@ impl Type {
     }
 }
 
-/// One record.
+/// A DNS resource record.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Record {
-    /// Its name, with the final dot.
+    /// The owner name, with a trailing dot.
     pub name: Str,
-    /// Seconds for which it may be kept.
+    /// The time to live in seconds.
     pub ttl: u32,
-    /// What it says.
+    /// The record data.
     pub data: Data,
 }
 
-/// What a record says.
+/// The data of a DNS record.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Data {
     /// A or AAAA.
@@ -127,11 +128,11 @@ pub enum Data {
     Alias(Str),
     /// SRV.
     Service {
-        /// Share of the traffic, as a weight.
+        /// The relative weight.
         weight: u16,
         /// The port.
         port: u16,
-        /// The host.
+        /// The target host.
         target: Str,
     },
     /// PTR.
@@ -144,49 +145,49 @@ pub enum Data {
     Authority {
         /// The zone.
         zone: Str,
-        /// Serial number: when the zone last changed, in seconds.
+        /// The serial number: the time of the zone's last change, in seconds.
         serial: i64,
     },
 }
 
-/// How a question was answered.
+/// A DNS response code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Code {
-    /// The name exists (perhaps without such a record).
+    /// NOERROR: the name exists, though it may have no records of this type.
     Success,
-    /// There is no such name.
+    /// NXDOMAIN: the name doesn't exist.
     NameError,
-    /// The server cannot tell.
+    /// SERVFAIL: the server could not resolve the name.
     ServerFailure,
 }
 
-/// The answer to a question.
+/// A DNS response.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Answer {
-    /// The code.
+    /// The response code.
     pub code: Code,
-    /// What was asked for.
+    /// The answer section.
     pub answers: Vec<Record>,
-    /// Who is responsible.
+    /// The authority section.
     pub authority: Vec<Record>,
-    /// What goes with it.
+    /// The additional section.
     pub extra: Vec<Record>,
 }
 
 impl Answer {
-    /// An answer without records.
+    /// Creates a response without records.
     pub fn of(code: Code) -> Answer {
         Answer { code, answers: Vec::new(), authority: Vec::new(), extra: Vec::new() }
     }
 }
 
 impl Record {
-    /// A or AAAA.
+    /// Creates an A or AAAA record.
     pub fn address(name: &str, ttl: u32, ip: IpAddr) -> Record {
         Record { name: name.into(), ttl, data: Data::Address(ip) }
     }
 
-    /// The address, if it is one.
+    /// Returns the address of an A or AAAA record.
     pub fn ip(&self) -> Option<IpAddr> {
         match self.data {
             Data::Address(ip) => Some(ip),
@@ -194,7 +195,7 @@ impl Record {
         }
     }
 
-    /// The type.
+    /// Returns the record type.
     pub fn kind(&self) -> Type {
         match self.data {
             Data::Address(IpAddr::V4(_)) => Type::A,
@@ -210,7 +211,7 @@ impl Record {
 }
 
 impl Code {
-    /// The code as `dig` prints it.
+    /// Returns the code as `dig` prints it.
     pub const fn name(self) -> &'static str {
         match self {
             Code::Success => "NOERROR",

@@ -1,8 +1,9 @@
-//! A packet's way through a node's tables.
+//! Evaluates a node's iptables rules for a packet. Simulates the netfilter hooks that kube-proxy
+//! uses.
 //!
-//! Models the netfilter hooks that kube-proxy uses.
 //! Known deviations:
-//! - Only the nat and filter tables exist, and only the first packet of a connection is asked about.
+//! - Only the `nat` and `filter` tables exist, and only the first packet of a connection is
+//!   evaluated.
 
 use core::net::SocketAddr;
 use std::sync::Arc;
@@ -13,30 +14,30 @@ use crate::conntrack::NodeState;
 use crate::packet::Packet;
 use crate::tables::{ConnectionState, Jump, Match, Rule, Sense, Table, Tables, Target};
 
-/// Chains that call each other deeper than this are a loop.
+/// The maximum depth of chain jumps. Anything deeper is treated as a loop.
 const DEPTH_MAX: usize = 16;
 
 /// Where a packet enters the node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Entry {
-    /// It came in from a pod or from another machine.
+    /// The packet came from a Pod or another host.
     Arrived,
-    /// A process in the node's own network sent it.
+    /// The packet was sent by a process in the host network.
     Local,
 }
 
-/// What became of a packet.
+/// The verdict for a packet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It goes on.
+    /// The packet is accepted.
     Accept,
-    /// It is refused, and the sender is told.
+    /// The packet is rejected with an error to the sender.
     Reject,
-    /// It is lost.
+    /// The packet is dropped silently.
     Drop,
 }
 
-/// A rule that a packet met on its way.
+/// A rule that was evaluated for a packet.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
     /// The table.
@@ -45,39 +46,41 @@ pub struct Step {
     pub chain: Str,
     /// The rule.
     pub rule: Arc<Rule>,
-    /// Whether it matched. Only rules that lost by chance are listed without.
+    /// Whether the rule matched. The only non-matching rules listed are those that failed a random
+    /// match.
     pub matched: bool,
 }
 
-/// What a node's tables did with a packet.
+/// The result of evaluating a node's rules for a packet.
 #[derive(Clone, Debug)]
 pub struct Evaluation {
-    /// The end of it.
+    /// The final verdict.
     pub verdict: Verdict,
-    /// Where it is going now.
+    /// The destination after any DNAT.
     pub destination: SocketAddr,
-    /// The destination was translated.
+    /// Whether DNAT was applied.
     pub translated: bool,
-    /// The receiver sees the node as the sender.
+    /// Whether the source address is replaced with the node's (SNAT).
     pub masquerade: bool,
-    /// The translation was remembered from an earlier packet of the connection.
+    /// Whether the NAT came from an existing conntrack entry.
     pub tracked: bool,
-    /// The rules on the way; empty unless they were asked for.
+    /// The evaluated rules. Empty unless details were requested.
     pub steps: Vec<Step>,
 }
 
-/// Everything that could become of a packet.
+/// All possible outcomes for a packet.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reach {
-    /// Endpoints it may be sent to, in rule order.
+    /// The endpoints that it can be sent to, in rule order.
     pub endpoints: Vec<SocketAddr>,
-    /// A rule of the filter table decided: `ACCEPT`, `REJECT` or `DROP`.
+    /// The verdict of a `filter` rule, if one matched: `ACCEPT`, `REJECT` or `DROP`.
     pub word: Option<&'static str>,
-    /// The receiver sees the node as the sender.
+    /// Whether the source address is replaced with the node's (SNAT).
     pub masquerade: bool,
 }
 
-/// Sends a packet through a node's tables; chance comes from `rng`, memory from `state`.
+/// Evaluates a node's rules for a packet, using `rng` for random matches and `state` for conntrack
+/// and affinity.
 pub fn evaluate(
     tables: &dyn Tables,
     packet: &Packet,
@@ -117,7 +120,8 @@ pub fn evaluate(
     }
 }
 
-/// Follows every chance at once: what a packet may reach, without drawing and without memory.
+/// Returns everything a packet can reach by following all random branches. Ignores conntrack and
+/// affinity state.
 pub fn reachable(tables: &dyn Tables, packet: &Packet, entry: Entry) -> Reach {
     let mut walk = Walk::new(tables, packet, Chance::Every, false);
     walk.translate(entry);
@@ -133,14 +137,14 @@ enum Chance<'a> {
     Every,
 }
 
-/// How a chain ended.
+/// The result of evaluating a chain.
 #[derive(Clone, Copy, PartialEq)]
 enum End {
-    /// No rule decided.
+    /// No terminating rule matched.
     Fell,
-    /// A rule of the nat table decided.
+    /// A terminating `nat` rule matched.
     Done,
-    /// A rule of the filter table decided.
+    /// A terminating `filter` rule matched.
     Verdict(Verdict),
 }
 
@@ -179,7 +183,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// The nat table on the way in.
+    /// Runs the `nat` table's PREROUTING or OUTPUT chain.
     fn translate(&mut self, entry: Entry) {
         let hook = match entry {
             Entry::Arrived => lit!("PREROUTING"),
@@ -188,7 +192,7 @@ impl<'a> Walk<'a> {
         self.named(Table::Nat, &hook, 0);
     }
 
-    /// The filter table: for this node, through this node, or out of it.
+    /// Runs the `filter` table's INPUT, FORWARD or OUTPUT chain.
     fn filter(&mut self, entry: Entry) -> Verdict {
         let local = self.tables.is_local(self.packet.dst.ip());
         let hooks: &[Str] = match (entry, local) {
@@ -206,7 +210,7 @@ impl<'a> Walk<'a> {
         Verdict::Accept
     }
 
-    /// The nat table on the way out, where marked packets get the node's address.
+    /// Runs the `nat` table's POSTROUTING chain, which masquerades marked packets.
     fn postrouting(&mut self) {
         self.named(Table::Nat, &lit!("POSTROUTING"), 0);
     }
@@ -324,7 +328,8 @@ mod tests {
         Chain::new(name, vec![Rule::new(matches, Target::Dnat(to.parse().unwrap()))])
     }
 
-    /// A service at 10.96.0.1:80 with three endpoints, the first one sticky if asked.
+    /// Builds rules for a Service at 10.96.0.1:80 with three endpoints. With `sticky`, the first
+    /// has session affinity.
     fn tables(sticky: bool) -> Ruleset {
         let ends = [("A", "10.0.0.1:80"), ("B", "10.0.0.2:80"), ("C", "10.0.0.3:80")];
         let ends: Vec<_> = ends.iter().map(|(name, to)| endpoint(name, to)).collect();

@@ -1,4 +1,4 @@
-//! Where everything is: nodes, pods and load balancers by address, and the links between nodes.
+//! The network topology: nodes, Pods and load balancers by IP address, and the links between nodes.
 
 use core::net::IpAddr;
 use std::sync::Arc;
@@ -9,54 +9,54 @@ use crate::addr::Cidr;
 use crate::ports::HostPort;
 use crate::shards::Shards;
 
-/// The network of a cluster. A copy is cheap.
+/// The network topology of a cluster. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct Fabric {
     nodes: Arc<BTreeMap<Str, NodeSite>>,
     node_of: Shards<IpAddr, Str>,
     pods: Shards<IpAddr, PodSite>,
-    /// By node.
+    /// The host ports, by node name.
     host_ports: Arc<BTreeMap<Str, Vec<HostPort>>>,
     balancers: Arc<BTreeMap<IpAddr, Balancer>>,
     /// The links between nodes.
     pub links: Links,
 }
 
-/// A node in the network.
+/// A node's addresses and zone.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct NodeSite {
-    /// Its addresses, the first one of each family being the one it sends from.
+    /// The node's IP addresses. The first of each family is its source address.
     pub ips: Vec<IpAddr>,
-    /// Its zone; empty if it has none.
+    /// The zone, or an empty string.
     pub zone: Str,
 }
 
-/// A pod in the network.
+/// A Pod's identity and location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PodSite {
-    /// Its node.
+    /// The Pod's node.
     pub node: Str,
-    /// Its namespace.
+    /// The Pod's namespace.
     pub namespace: Str,
-    /// Its name.
+    /// The Pod's name.
     pub name: Str,
 }
 
 /// A cloud load balancer.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Balancer {
-    /// Nodes that pass its health check.
+    /// The nodes that pass the health check.
     pub nodes: Arc<[Str]>,
-    /// Node port behind each of its ports, where it rewrites the destination (`ipMode: Proxy`).
+    /// The node port for each load balancer port, if it rewrites the destination (`ipMode: Proxy`).
     pub node_ports: Option<Arc<BTreeMap<u16, u16>>>,
-    /// The address that nodes see as the sender's; `None` where they see the client's own.
+    /// The source address that nodes see, or `None` if the client's address is preserved.
     pub sends_from: Option<IpAddr>,
-    /// Who may use it; all if empty.
+    /// The allowed source ranges. Empty allows all.
     pub ranges: Vec<Cidr>,
 }
 
 impl Fabric {
-    /// Adds a node, or changes it.
+    /// Adds or updates a node.
     pub fn set_node(&mut self, name: Str, site: NodeSite) {
         self.remove_node(&name);
         for ip in &site.ips {
@@ -75,27 +75,27 @@ impl Fabric {
         }
     }
 
-    /// A node.
+    /// Returns a node by name.
     pub fn node(&self, name: &str) -> Option<&NodeSite> {
         self.nodes.get(name)
     }
 
-    /// The node with an address.
+    /// Returns the name of the node with the given IP address.
     pub fn node_at(&self, ip: IpAddr) -> Option<&Str> {
         self.node_of.get(&ip)
     }
 
-    /// The address from which a node sends to `to`.
+    /// Returns the source address that a node uses to reach `to`.
     pub fn node_ip(&self, name: &str, to: IpAddr) -> Option<IpAddr> {
         self.nodes.get(name)?.ips.iter().find(|ip| ip.is_ipv4() == to.is_ipv4()).copied()
     }
 
-    /// Adds a pod at an address of its own. Pods in their node's network are not added.
+    /// Registers a Pod's IP address. Host-network Pods are not registered.
     pub fn set_pod(&mut self, ip: IpAddr, site: PodSite) {
         self.pods.insert(ip, site);
     }
 
-    /// Removes the pod at an address, with the ports of its node that lead there.
+    /// Removes the Pod with the given IP address, and its host ports.
     pub fn remove_pod(&mut self, ip: IpAddr) {
         let Some(site) = self.pods.remove(&ip) else { return };
         if self.host_ports(&site.node).iter().any(|port| port.to.ip() == ip) {
@@ -108,22 +108,22 @@ impl Fabric {
         }
     }
 
-    /// Opens a port of a node that leads to one of its pods.
+    /// Adds a host port to a node.
     pub fn add_host_port(&mut self, node: &Str, port: HostPort) {
         Arc::make_mut(&mut self.host_ports).entry(node.clone()).or_default().push(port);
     }
 
-    /// The ports of a node that lead to its pods.
+    /// Returns a node's host ports.
     pub fn host_ports(&self, node: &str) -> &[HostPort] {
         self.host_ports.get(node).map_or(&[], Vec::as_slice)
     }
 
-    /// The pod at an address.
+    /// Returns the Pod with the given IP address.
     pub fn pod_at(&self, ip: IpAddr) -> Option<&PodSite> {
         self.pods.get(&ip)
     }
 
-    /// Sets what is behind a load balancer's address.
+    /// Adds or updates the load balancer at an IP address.
     pub fn set_balancer(&mut self, ip: IpAddr, balancer: Balancer) {
         Arc::make_mut(&mut self.balancers).insert(ip, balancer);
     }
@@ -133,12 +133,12 @@ impl Fabric {
         Arc::make_mut(&mut self.balancers).remove(&ip);
     }
 
-    /// The load balancer at an address.
+    /// Returns the load balancer at an IP address.
     pub fn balancer_at(&self, ip: IpAddr) -> Option<&Balancer> {
         self.balancers.get(&ip)
     }
 
-    /// The time a packet takes between two nodes, or between a node and the outside (an empty name).
+    /// Returns the one-way delay between two nodes. An empty name means outside the cluster.
     pub fn delay(&self, a: &str, b: &str) -> Duration {
         let links = &self.links;
         if a == b {
@@ -153,18 +153,18 @@ impl Fabric {
     }
 }
 
-/// Delays, losses and cuts between nodes.
+/// The latency, packet loss and partitions between nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Links {
-    /// Between pods of one node.
+    /// The delay between Pods on the same node.
     pub same_node: Duration,
-    /// Between nodes of one zone.
+    /// The delay between nodes in the same zone.
     pub same_zone: Duration,
-    /// Between zones.
+    /// The delay between zones.
     pub other_zone: Duration,
-    /// Between a node and the outside.
+    /// The delay between a node and the external network.
     pub outside: Duration,
-    /// Packets lost, in a thousand, on every link between nodes.
+    /// The packet loss on every link between nodes, per thousand packets.
     pub loss_per_mille: u32,
     slow: BTreeMap<(Str, Str), Duration>,
     cut: BTreeSet<(Str, Str)>,
@@ -187,7 +187,7 @@ impl Default for Links {
 }
 
 impl Links {
-    /// Whether packets pass between two nodes, or between a node and the outside (an empty name).
+    /// Returns whether two nodes can reach each other. An empty name means outside the cluster.
     pub fn open(&self, a: &str, b: &str) -> bool {
         if a == b || self.cut.is_empty() && self.isolated.is_empty() {
             return true;
@@ -196,7 +196,7 @@ impl Links {
         !isolated && !self.cut.contains(&pair(a, b))
     }
 
-    /// Cuts the link between two nodes, or mends it.
+    /// Partitions two nodes from each other, or reconnects them.
     pub fn set_cut(&mut self, a: &str, b: &str, cut: bool) {
         if cut {
             self.cut.insert(pair(a, b));
@@ -205,7 +205,7 @@ impl Links {
         }
     }
 
-    /// Cuts a node off from everything, or joins it again.
+    /// Isolates a node from the whole network, or reconnects it.
     pub fn set_isolated(&mut self, node: &str, isolated: bool) {
         if isolated {
             self.isolated.insert(node.into());
@@ -214,7 +214,7 @@ impl Links {
         }
     }
 
-    /// Slows the link between two nodes by `extra`; zero undoes it.
+    /// Adds `extra` latency to the link between two nodes. Zero removes it.
     pub fn set_extra(&mut self, a: &str, b: &str, extra: Duration) {
         if extra == Duration::ZERO {
             self.slow.remove(&pair(a, b));

@@ -1,6 +1,8 @@
-//! A request on its way: name lookup, tables, links, policies, arrival, answer, and all of it again behind a proxy.
+//! The state machine of a network request: DNS lookup, iptables, links, NetworkPolicies, delivery
+//! and response, repeated for each proxy.
 //!
-//! The cluster carries one through virtual time: it asks a server at the moment at which the request arrives there.
+//! The cluster advances a request in virtual time, so that the server handles it at its arrival
+//! time.
 
 use base::{Duration, Instant, Str};
 use core::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -13,73 +15,73 @@ use crate::request::{Call, Origin, Reply, To, Trust, World};
 use crate::resolver::{DnsReply, ResolvConf};
 use crate::trace::{Hop, NoAddress, Outcome, Place, Response, Trace, What};
 
-/// A packet crosses at most so many tables.
+/// The maximum number of times that a packet passes through a node's iptables rules.
 const PASSAGES_MAX: usize = 4;
-/// A request is passed on by at most so many proxies.
+/// The maximum number of proxies that forward a request.
 const FORWARDS_MAX: usize = 8;
-/// Working time of a DNS server.
+/// The processing time of a DNS server.
 const DNS_WORK: Duration = Duration::micros(150);
-/// First wait before a lost packet is sent again; doubles each time.
+/// The initial retransmission timeout, which doubles on each retry.
 const RESEND_AFTER: Duration = Duration::secs(1);
-/// How long a proxy waits for a connection to a server …
+/// A proxy's upstream connect timeout.
 const PROXY_CONNECTS: Duration = Duration::secs(5);
-/// … and for its answer.
+/// A proxy's upstream read timeout.
 const PROXY_READS: Duration = Duration::secs(60);
 
-/// A request that has been sent and not come back yet.
+/// An in-flight request.
 #[derive(Clone, Debug)]
 pub struct Journey {
     caller: Origin,
-    /// The call of this leg: the first one, or that of the proxy that passes it on.
+    /// The current call: the client's, or that of a proxy forwarding it.
     call: Call,
     began: Instant,
     spent: Duration,
     hops: Vec<Hop>,
     place: Option<Place>,
-    /// Where it is about to arrive, or has arrived while it waits for an answer.
+    /// The destination, while the request is about to arrive or is waiting for a response.
     arrival: Option<Arrival>,
-    /// Where the caller's own connection leads.
+    /// The address that the client's own connection goes to.
     first: Option<SocketAddr>,
     proxies: usize,
-    /// A proxy that was asked over HTTP answers for what goes wrong behind it.
+    /// Whether an HTTP proxy is involved, which turns upstream failures into error responses.
     answers_for: bool,
-    /// The caller's own connection was open already.
+    /// Whether the client reused an open connection.
     reused: bool,
 }
 
-/// What comes next.
+/// The next step of a request.
 #[derive(Clone, Debug)]
 pub enum Step {
-    /// The request arrives at a server at this moment: go on then.
+    /// The request reaches a server at this time. Call [`Journey::go`] again then.
     Arrives(Instant),
-    /// The API server is asked: hand its answer to [`Journey::answered`] and go on.
+    /// The request is for the API server. Pass its response to [`Journey::answered`] and continue.
     Asks(HttpRequest),
-    /// The caller knows the outcome, at the end of the trace's latency.
+    /// The request is complete. The client sees the outcome after the trace's latency.
     Ends(Box<Trace>),
 }
 
-/// Where a packet arrives.
+/// A packet's arrival at its destination.
 #[derive(Clone, Debug)]
 struct Arrival {
-    /// The address that was called.
+    /// The address that the client connected to.
     to: SocketAddr,
     place: Place,
-    /// The sender as seen there.
+    /// The client's IP address, as the server sees it.
     client: IpAddr,
-    /// One way.
+    /// The one-way network delay.
     delay: Duration,
-    /// What was answered, once it is.
+    /// The server's reply, once there is one.
     answered: Option<Reply>,
 }
 
-/// Why it does not.
+/// The reason a packet was not delivered.
 enum Failure {
     Refused,
     Lost,
 }
 
 impl Journey {
-    /// A request about to leave.
+    /// Creates a request that is about to be sent.
     pub fn new(call: Call, now: Instant) -> Journey {
         Journey {
             caller: call.from.clone(),
@@ -96,17 +98,17 @@ impl Journey {
         }
     }
 
-    /// Who sent it.
+    /// Returns the request's origin.
     pub fn caller(&self) -> &Origin {
         &self.caller
     }
 
-    /// When it was sent.
+    /// Returns the time the request was sent.
     pub fn began(&self) -> Instant {
         self.began
     }
 
-    /// Does what is to be done at this moment.
+    /// Advances the request by one step.
     pub fn go(&mut self, world: &mut World<'_>) -> Step {
         match self.arrival.take() {
             Some(arrival) => self.arrive(world, arrival),
@@ -124,7 +126,7 @@ impl Journey {
         }
     }
 
-    /// The API server's answer, after its working time.
+    /// Supplies the API server's response and its processing time.
     pub fn answered(&mut self, after: Duration, response: HttpResponse) {
         if let Some(arrival) = &mut self.arrival {
             let response = Response::Http(response);
@@ -132,14 +134,14 @@ impl Journey {
         }
     }
 
-    /// There is no API server that would answer.
+    /// Reports that the API server is not running.
     pub fn unanswered(&mut self) {
         if let Some(arrival) = &mut self.arrival {
             arrival.answered = Some(Reply::NotListening);
         }
     }
 
-    /// Finds the address and the way there.
+    /// Resolves the destination and routes the first packet to it.
     fn leave(&mut self, world: &mut World<'_>) -> Result<Arrival, Outcome> {
         if let Some(open) = self.call.over.clone() {
             return self.follow(world, &open);
@@ -170,7 +172,7 @@ impl Journey {
         }
     }
 
-    /// Takes the way of an open connection, of which only the links can fail.
+    /// Follows the path of an open connection, where only links can fail.
     fn follow(&mut self, world: &mut World<'_>, open: &Connection) -> Result<Arrival, Outcome> {
         let Connection { to, client, delay, .. } = *open;
         let place = open.place.clone();
@@ -193,13 +195,13 @@ impl Journey {
         Ok(Arrival { to, place, client, delay, answered: None })
     }
 
-    /// Time that passes until somebody gives up: the caller, or the proxy that asks for it.
+    /// Advances time to the timeout of the client, or of the proxy that made the current call.
     fn wait_in_vain(&mut self, proxy: Duration) {
         let own = self.call.timeout;
         self.spent = if self.proxies > 0 { self.spent + proxy } else { own };
     }
 
-    /// Asks the process at the place of arrival.
+    /// Delivers the request to the process at the destination.
     fn arrive(&mut self, world: &mut World<'_>, mut arrival: Arrival) -> Step {
         let (to, round_trip) = (arrival.to, arrival.delay * 2);
         let reply = match arrival.answered.take() {
@@ -223,7 +225,7 @@ impl Journey {
             }
         };
         if matches!(reply, Reply::NotListening) && self.call.over.take().is_some() {
-            // The server closed the connection when it ended: the caller opens another.
+            // The server closed the connection when it exited, so the client reconnects.
             (self.reused, self.first, self.hops) = (false, None, Vec::new());
             return self.go(world);
         }
@@ -266,7 +268,8 @@ impl Journey {
         self.end(outcome)
     }
 
-    /// Looks at the server's certificate; what is wrong with it ends a careful client's request.
+    /// Performs the TLS handshake. Returns an outcome if it ends the request, such as when
+    /// verification fails.
     fn greet(&mut self, world: &mut World<'_>, arrival: &Arrival) -> Option<Outcome> {
         let Payload::Http(request) = &self.call.payload else { return None };
         if !request.tls || self.proxies > 0 || self.reused {
@@ -289,7 +292,7 @@ impl Journey {
         outcome
     }
 
-    /// Asks a DNS server; whatever else has the address does not understand.
+    /// Sends the call's questions to a DNS server. Other servers don't respond to them.
     fn look_up(&mut self, world: &mut World<'_>, place: &Place) -> Reply {
         let questions = self.call.questions.iter();
         let answers: Option<Vec<_>> = questions.map(|q| world.site.look_up(place, q)).collect();
@@ -298,7 +301,7 @@ impl Journey {
         Reply::Respond { after: DNS_WORK, response: Response::Connected }
     }
 
-    /// A proxy's own request.
+    /// Starts a proxy's upstream request.
     fn forward(&mut self, from: Origin, to: To, port: u16, payload: Payload) -> Step {
         self.answers_for |= matches!(self.call.payload, Payload::Http(_));
         self.proxies += 1;
@@ -342,7 +345,7 @@ impl Journey {
         }
     }
 
-    /// Finds an address for a name, asking DNS through the network.
+    /// Resolves a name, querying DNS over the network.
     fn resolve(
         &mut self,
         world: &mut World<'_>,
@@ -396,7 +399,7 @@ impl Journey {
         none(self, failed.0, Vec::new(), failed.1)
     }
 
-    /// Tries the full names a short one may stand for.
+    /// Queries each candidate name from the search list.
     fn ask(
         &mut self,
         world: &mut World<'_>,
@@ -422,7 +425,7 @@ impl Journey {
         (None, NoAddress::NoSuchHost)
     }
 
-    /// Carries the first packet to where it ends up.
+    /// Routes the first packet to its final destination.
     fn deliver(
         &mut self,
         world: &mut World<'_>,
@@ -465,7 +468,7 @@ impl Journey {
             let packet = Packet { src: SocketAddr::new(client, port), dst: to, protocol };
             let (next, masquerade) = self.pass(world, &node, &packet, entry)?;
             to = next;
-            // A node asks its policies before it hides the sender.
+            // NetworkPolicies on this node see the source address before SNAT.
             let sender = client;
             if masquerade {
                 client = fabric.node_ip(&node, to.ip()).unwrap_or(client);
@@ -498,7 +501,7 @@ impl Journey {
                 delay = delay + step;
                 node = next;
             }
-            // From here on it comes from elsewhere, whoever sent it.
+            // From here on, treat the packet as coming from an external source.
             from = Origin::Outside(client);
             entry = Entry::Arrived;
         }
@@ -506,7 +509,7 @@ impl Journey {
         Err(Failure::Lost)
     }
 
-    /// The node at which traffic from outside enters, and the way there.
+    /// Returns the node where external traffic enters the cluster, and records the hops to it.
     fn enter(
         &mut self,
         world: &mut World<'_>,
@@ -541,7 +544,7 @@ impl Journey {
         Ok((node, delay))
     }
 
-    /// Passes a node's tables: the new destination, and whether the node hides the sender.
+    /// Evaluates a node's iptables rules. Returns the new destination and whether SNAT applies.
     fn pass(
         &mut self,
         world: &mut World<'_>,
@@ -568,7 +571,7 @@ impl Journey {
         }
     }
 
-    /// Crosses the link between two nodes; its one-way delay.
+    /// Crosses the link between two nodes and returns its one-way delay.
     fn cross(&mut self, world: &mut World<'_>, from: &str, to: &str) -> Result<Duration, Failure> {
         let fabric = world.fabric;
         let cut = !fabric.links.open(from, to);
@@ -587,7 +590,7 @@ impl Journey {
         if cut { Err(Failure::Lost) } else { Ok(delay) }
     }
 
-    /// Asks the network policies.
+    /// Checks the connection against NetworkPolicies.
     fn admitted(
         &mut self,
         world: &mut World<'_>,
@@ -611,7 +614,7 @@ impl Journey {
     }
 }
 
-/// The address of the caller's own family, or else the first.
+/// Picks an address in the client's IP family, or else the first one.
 fn preferred(from: &Origin, found: &[IpAddr]) -> IpAddr {
     let v4 = match from {
         Origin::Pod(ip) | Origin::Outside(ip) => ip.is_ipv4(),

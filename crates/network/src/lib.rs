@@ -1,6 +1,7 @@
-//! Packets, addresses, iptables-shaped tables with their evaluation, conntrack, and the fabric between nodes.
+//! The simulated network: packets, addresses, iptables rules and their evaluation, conntrack, and
+//! the links between nodes.
 //!
-//! Addresses are the pure value types of `core::net`; nothing here opens a socket.
+//! Addresses are the value types of `core::net`. This crate never opens a socket.
 
 pub mod addr;
 pub mod certificate;

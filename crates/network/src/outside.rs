@@ -1,11 +1,12 @@
-//! The world outside the cluster: names with their addresses, and what answers there.
+//! Simulates the internet outside the cluster: public DNS and external servers.
 //!
-//! A scenario names hosts of its own. Beside them every name below a public domain exists, as it mostly does, and a web
-//! server answers there.
+//! A scenario can define its own hosts. In addition, every name under a public suffix resolves and
+//! has a web server.
+//!
 //! Known deviations:
-//! - Nobody knows which names exist: `nosuch.wikipedia.org` has an address too. Only below `example.com` and its kin
-//!   there is just what is there in the real world.
-//! - Addresses are made up from the names, in the block that is kept for tests of networks, 198.18.0.0/15.
+//! - Nonexistent names such as `nosuch.wikipedia.org` resolve too. Only the reserved `example.*`
+//!   domains match the real world.
+//! - Addresses are derived from names, in the benchmarking range 198.18.0.0/15.
 
 use core::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
@@ -18,45 +19,45 @@ use crate::packet::{HttpResponse, Payload, Protocol};
 use crate::request::Reply;
 use crate::trace::Response;
 
-/// Domains under which everybody can register a name.
+/// Public top-level domains.
 const PUBLIC: &str = " com org net edu gov int mil info biz io dev app ai co me tv cc sh gg xyz site cloud tech \
     at au be br ca ch cl cn cz de dk es eu fi fr gr hu id ie il in ir is it jp kr lt lu lv mx my nl no nz pl pt ro \
     rs ru se sg si sk th tr tw ua uk us vn za ";
-/// Second parts of public domains such as `co.uk`.
+/// Second-level labels of public suffixes, such as `co` in `co.uk`.
 const SECOND: &str = " co com org net ac gov edu ";
-/// Below these there is only `www`.
+/// Reserved domains, whose only subdomain is `www`.
 const RESERVED: [&str; 3] = ["example.com", "example.org", "example.net"];
-/// DNS servers that everybody may ask.
+/// Public DNS resolvers.
 const SERVERS: [[u8; 4]; 5] =
     [[1, 1, 1, 1], [1, 0, 0, 1], [8, 8, 8, 8], [8, 8, 4, 4], [9, 9, 9, 9]];
-/// Through it nodes reach the outside, and it resolves names for them.
+/// The nodes' default gateway, which is also their DNS resolver.
 pub const GATEWAY: IpAddr = IpAddr::V4(Ipv4Addr::new(172, 18, 0, 1));
-/// Working time of a server far away.
+/// The response time of an external server.
 const WORK: Duration = Duration::millis(20);
 
-/// What there is outside of the cluster. A copy is cheap.
+/// The network outside the cluster. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Outside {
     hosts: Arc<[Host]>,
 }
 
-/// A host outside of which a scenario says more.
+/// An external host defined by a scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Host {
-    /// Its name, such as `api.partner.com`.
+    /// The hostname, such as `api.partner.com`.
     pub name: Str,
-    /// Its address; one is made up if none is given.
+    /// The IP address. Derived from the name if unset.
     pub address: Option<IpAddr>,
-    /// The TCP ports on which it answers.
+    /// The open TCP ports.
     pub ports: Vec<u16>,
-    /// The status of its HTTP answers.
+    /// The status code of HTTP responses.
     pub status: u16,
-    /// The body of its HTTP answers.
+    /// The body of HTTP responses.
     pub says: Str,
 }
 
 impl Host {
-    /// A web server with the usual ports and an empty page.
+    /// Creates a web server with the default ports and an empty page.
     pub fn new(name: impl Into<Str>) -> Host {
         let (name, ports) = (name.into(), vec![80, 443]);
         Host { name, address: None, ports, status: 200, says: Str::new() }
@@ -68,25 +69,25 @@ impl Host {
 }
 
 impl Outside {
-    /// The usual world with these hosts in it.
+    /// Creates the default external network plus the given hosts.
     pub fn new(hosts: Vec<Host>) -> Outside {
         Outside { hosts: hosts.into() }
     }
 
-    /// The address of a full name, if it exists.
+    /// Resolves a fully qualified name.
     pub fn resolve(&self, name: &str) -> Option<IpAddr> {
         let name = name.trim_end_matches('.').to_ascii_lowercase();
         let host = self.hosts.iter().find(|host| host.name.eq_ignore_ascii_case(&name));
         host.map(Host::ip).or_else(|| is_public(&name).then(|| made_up(&name)))
     }
 
-    /// Whether a DNS server is at an address that everybody may ask, or every node.
+    /// Returns whether the address is a public DNS resolver or the nodes' resolver.
     pub fn is_resolver(&self, at: SocketAddr) -> bool {
         let known = SERVERS.iter().any(|ip| at.ip() == IpAddr::from(*ip));
         at.port() == 53 && (known || at.ip() == GATEWAY)
     }
 
-    /// What DNS servers outside say.
+    /// Returns public DNS's response to a question.
     pub fn answer(&self, question: &Question, ttl: u32) -> Answer {
         let Some(ip) = self.resolve(&question.name) else { return Answer::of(Code::NameError) };
         let mut answer = Answer::of(Code::Success);
@@ -96,7 +97,7 @@ impl Outside {
         answer
     }
 
-    /// What happens to a request that arrives at an address outside.
+    /// Handles a request to an external address.
     pub fn serve(&self, at: SocketAddr, protocol: Protocol, payload: &Payload) -> Reply {
         let name = match payload {
             Payload::Http(request) => request.hostname(),
@@ -138,7 +139,7 @@ fn invented() -> Cidr {
     Cidr::new(IpAddr::V4(Ipv4Addr::new(198, 18, 0, 0)), 15)
 }
 
-/// An address that depends on the name only.
+/// Derives a stable IP address from a name.
 fn made_up(name: &str) -> IpAddr {
     let hash = name
         .bytes()
@@ -146,7 +147,8 @@ fn made_up(name: &str) -> IpAddr {
     invented().nth(u64::from(hash % 131_070 + 1)).unwrap_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED))
 }
 
-/// Whether a name, in lower case and without its last dot, lies below a public domain.
+/// Returns whether a name is under a public suffix. The name must be lowercase, without a trailing
+/// dot.
 fn is_public(name: &str) -> bool {
     let listed = |list: &str, label: &str| {
         !label.is_empty() && list.split_ascii_whitespace().any(|known| known == label)

@@ -1,4 +1,4 @@
-//! What travels: packets, and the requests and responses inside.
+//! Packets, and the requests and responses that they carry.
 
 use core::net::{IpAddr, SocketAddr};
 use std::fmt;
@@ -18,7 +18,7 @@ pub enum Protocol {
 }
 
 impl Protocol {
-    /// The protocol that the API calls `name`; empty means TCP.
+    /// Parses a protocol name from the Kubernetes API. An empty name means TCP.
     pub fn of(name: &str) -> Option<Protocol> {
         Some(match name {
             "" | "TCP" => Protocol::Tcp,
@@ -28,7 +28,7 @@ impl Protocol {
         })
     }
 
-    /// Name in lower case, as iptables and DNS write it.
+    /// Returns the lowercase name, as used by iptables and DNS.
     pub const fn lower(self) -> &'static str {
         match self {
             Protocol::Tcp => "tcp",
@@ -37,7 +37,7 @@ impl Protocol {
         }
     }
 
-    /// Name as the API writes it.
+    /// Returns the uppercase name, as used by the Kubernetes API.
     pub const fn name(self) -> &'static str {
         match self {
             Protocol::Tcp => "TCP",
@@ -50,16 +50,16 @@ impl Protocol {
 /// The first packet of a connection, or a datagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Packet {
-    /// Sender.
+    /// The source address and port.
     pub src: SocketAddr,
-    /// Receiver.
+    /// The destination address and port.
     pub dst: SocketAddr,
-    /// Protocol.
+    /// The transport protocol.
     pub protocol: Protocol,
 }
 
 impl Packet {
-    /// A packet between the two addresses.
+    /// Creates a packet.
     pub fn new(
         protocol: Protocol,
         src: IpAddr,
@@ -81,15 +81,15 @@ impl fmt::Display for Packet {
     }
 }
 
-/// What a caller says once connected.
+/// The data that a client sends once connected.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub enum Payload {
-    /// Nothing: it only opens a connection.
+    /// No data. The client only opens a connection.
     #[default]
     Connect,
     /// An HTTP request.
     Http(HttpRequest),
-    /// A gRPC health check of a service; empty for the server as a whole.
+    /// A gRPC health check for the named service, or for the whole server if empty.
     GrpcHealth(Str),
     /// Any other text.
     Text(Str),
@@ -100,7 +100,7 @@ pub enum Payload {
 pub struct HttpRequest {
     /// `GET`, `POST`, …
     pub method: Str,
-    /// Sent over TLS; the server name indication is `host` without its port.
+    /// Whether the request uses TLS. The server name (SNI) is `host` without its port.
     pub tls: bool,
     /// The Host header.
     pub host: Str,
@@ -113,7 +113,7 @@ pub struct HttpRequest {
 }
 
 impl HttpRequest {
-    /// `GET path` of `host`.
+    /// Creates a GET request.
     pub fn get(host: impl Into<Str>, path: impl Into<Str>) -> HttpRequest {
         HttpRequest {
             method: base::lit!("GET"),
@@ -123,7 +123,7 @@ impl HttpRequest {
         }
     }
 
-    /// The Host header without its port.
+    /// Returns the `Host` header without its port.
     pub fn hostname(&self) -> &str {
         if self.host.starts_with('[') {
             return self.host.find(']').map_or(&self.host, |end| &self.host[1..end]);
@@ -131,13 +131,13 @@ impl HttpRequest {
         self.host.rsplit_once(':').map_or(&self.host, |(host, _)| host)
     }
 
-    /// The path without its query.
+    /// Returns the path without its query.
     pub fn bare_path(&self) -> &str {
         let end = self.path.bytes().position(|byte| matches!(byte, b'?' | b'#'));
         &self.path[..end.unwrap_or(self.path.len())]
     }
 
-    /// The first header called `name`, whatever its case.
+    /// Returns the first header with this name, ignoring case.
     pub fn header(&self, name: &str) -> Option<&Str> {
         find_header(&self.headers, name)
     }
@@ -155,17 +155,17 @@ pub struct HttpResponse {
 }
 
 impl HttpResponse {
-    /// A response with a status and a body.
+    /// Creates a response with a status code and body.
     pub fn new(status: u16, body: impl Into<Str>) -> HttpResponse {
         HttpResponse { status, headers: Vec::new(), body: body.into() }
     }
 
-    /// The first header called `name`, whatever its case.
+    /// Returns the first header with this name, ignoring case.
     pub fn header(&self, name: &str) -> Option<&Str> {
         find_header(&self.headers, name)
     }
 
-    /// The words that go with a status code.
+    /// Returns the reason phrase of the status code.
     pub fn reason(&self) -> &'static str {
         match self.status {
             200 => "OK",

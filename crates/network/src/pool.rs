@@ -1,4 +1,5 @@
-//! Who has which address: pods in a node's block, nodes' blocks in the cluster's.
+//! IP address management: allocates Pod addresses from a node's CIDR, and node CIDRs from the
+//! cluster's.
 
 use core::net::IpAddr;
 
@@ -6,39 +7,41 @@ use base::{BTreeMap, BTreeSet, Duration, Instant};
 
 use crate::addr::{Cidr, Family};
 
-/// How long a released pod address rests before it is handed out again.
+/// The delay before a released Pod IP address is reused.
 pub const REUSE_DELAY: Duration = Duration::secs(10);
 
-/// The pod addresses of one node: each pod gets the one after the last that was given, and freed ones come back when the
-/// block has been gone through.
+/// A round-robin allocator for a node's Pod IP addresses. Released addresses are reused after it
+/// wraps around.
 ///
-/// Address 0 names the network, 1 is the node's bridge, and the last of an IPv4 block is broadcast.
+/// Offset 0 is the network address, 1 is the node's bridge, and the last IPv4 address is the
+/// broadcast address.
 #[derive(Clone, Debug)]
 pub struct PodPool {
     block: Cidr,
-    /// Addresses in use, and those that rest until a moment.
+    /// The addresses in use (`None`), and released ones with the end of their reuse delay.
     taken: BTreeMap<u64, Option<Instant>>,
     used: usize,
     last: u64,
 }
 
 impl PodPool {
-    /// The pool of a node's pod block.
+    /// Creates an allocator for a node's Pod CIDR.
     pub fn new(block: Cidr) -> PodPool {
         PodPool { block, taken: BTreeMap::new(), used: 0, last: 1 }
     }
 
-    /// The block.
+    /// Returns the Pod CIDR.
     pub fn block(&self) -> Cidr {
         self.block
     }
 
-    /// How many addresses are in use.
+    /// Returns the number of addresses in use.
     pub fn used(&self) -> usize {
         self.used
     }
 
-    /// Takes the next address that is free and has rested. Where only resting ones are left, the next of them.
+    /// Allocates the next free address. Recently released addresses are used only if no others are
+    /// left.
     pub fn allocate(&mut self, now: Instant) -> Option<IpAddr> {
         let end = self.block.size() - u64::from(self.block.family() == Family::V4);
         let around = |pool: &PodPool, now| {
@@ -52,7 +55,7 @@ impl PodPool {
         self.block.nth(index)
     }
 
-    /// The first index from `from` on, below `end`, that is free at `now`.
+    /// Returns the first offset in `from..end` that is free at `now`.
     fn free(&self, from: u64, end: u64, now: Instant) -> Option<u64> {
         let mut next = from;
         for (index, rests) in self.taken.range(from..end.max(from)) {
@@ -64,7 +67,8 @@ impl PodPool {
         (next < end).then_some(next)
     }
 
-    /// Marks an address as used, for a pod that already has it. False if it was taken or is not of the block.
+    /// Marks an address as used by an existing Pod. Returns `false` if it is taken or outside the
+    /// CIDR.
     pub fn claim(&mut self, ip: IpAddr) -> bool {
         let Some(index) = self.block.index_of(ip) else { return false };
         let free = self.taken.get(&index).is_none_or(Option::is_some);
@@ -75,7 +79,7 @@ impl PodPool {
         free
     }
 
-    /// Gives an address back; it rests for [`REUSE_DELAY`]. Unknown and free addresses are ignored.
+    /// Releases an address for reuse after [`REUSE_DELAY`]. Unknown and free addresses are ignored.
     pub fn release(&mut self, ip: IpAddr, now: Instant) {
         let held = self.block.index_of(ip).and_then(|index| self.taken.get_mut(&index));
         if let Some(rests @ None) = held {
@@ -85,7 +89,7 @@ impl PodPool {
     }
 }
 
-/// Equal blocks cut from a bigger one: a node's pod block from the cluster's.
+/// An allocator of equally sized subnets, used to assign node Pod CIDRs from the cluster CIDR.
 #[derive(Clone, Debug)]
 pub struct CidrPool {
     whole: Cidr,
@@ -95,13 +99,13 @@ pub struct CidrPool {
 }
 
 impl CidrPool {
-    /// Cuts `whole` into blocks with prefixes of `bits`.
+    /// Creates an allocator that splits `whole` into subnets with prefix length `bits`.
     pub fn new(whole: Cidr, bits: u8) -> CidrPool {
         assert!(bits >= whole.bits(), "a part of {whole} has at least its prefix, not /{bits}");
         CidrPool { whole, bits, used: BTreeSet::new(), lowest_free: 0 }
     }
 
-    /// Takes the lowest block that is free.
+    /// Allocates the lowest free subnet.
     pub fn allocate(&mut self) -> Option<Cidr> {
         while self.used.contains(&self.lowest_free) {
             self.lowest_free += 1;
@@ -111,12 +115,12 @@ impl CidrPool {
         Some(block)
     }
 
-    /// Marks a block as used. False if it was taken or is none of ours.
+    /// Marks a subnet as used. Returns `false` if it is taken or doesn't belong to the pool.
     pub fn claim(&mut self, block: Cidr) -> bool {
         self.index_of(block).is_some_and(|n| self.used.insert(n))
     }
 
-    /// Gives a block back.
+    /// Releases a subnet.
     pub fn release(&mut self, block: Cidr) {
         if let Some(n) = self.index_of(block)
             && self.used.remove(&n)

@@ -1,8 +1,7 @@
-//! Ports of nodes that lead to pods (`hostPort`), as rules of the node's tables.
+//! Simulates the CNI portmap plugin, which implements `hostPort` with iptables rules.
 //!
-//! Models the portmap plugin of a node's network.
 //! Known deviations:
-//! - Senders keep their address, also where they reach themselves this way.
+//! - The source address is always preserved, even for hairpin traffic.
 
 use core::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -13,24 +12,24 @@ use crate::addr::Cidr;
 use crate::packet::{Packet, Protocol};
 use crate::tables::{Chain, Match, Rule, Sense, Table, Tables, Target};
 
-/// A port of a node that leads to a pod.
+/// A `hostPort` mapping from a node's port to a Pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HostPort {
-    /// The node's address on which it is open; all if `None`.
+    /// The node address to match, or `None` for all.
     pub ip: Option<IpAddr>,
-    /// The port.
+    /// The port on the node.
     pub port: u16,
     /// The protocol.
     pub protocol: Protocol,
-    /// The pod's address and port.
+    /// The Pod's address and port.
     pub to: SocketAddr,
 }
 
-/// The tables of a node together with the ports that lead to its pods.
+/// A node's iptables rules combined with its `hostPort` rules.
 pub struct WithHostPorts<'a> {
-    /// The tables without them.
+    /// The rules without host ports.
     pub tables: &'a dyn Tables,
-    /// The ports.
+    /// The host ports.
     pub ports: &'a [HostPort],
 }
 

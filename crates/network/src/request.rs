@@ -1,4 +1,4 @@
-//! A request through the cluster's network: probes, clients and traces all come this way.
+//! Requests over the cluster network, as used by probes, clients and traces.
 
 use core::net::IpAddr;
 use std::sync::Arc;
@@ -16,71 +16,71 @@ use crate::resolver::{DnsReply, ResolvConf};
 use crate::tables::Tables;
 use crate::trace::{Place, Response, Trace};
 
-/// Who asks.
+/// The source of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// A pod, by its address; one in its node's network by the node's.
+    /// A Pod, by IP address. A host-network Pod has its node's address.
     Pod(IpAddr),
-    /// A process in a node's own network.
+    /// A process in a node's host network.
     Node(Str),
-    /// Something outside the cluster, by its address.
+    /// A client outside the cluster, by IP address.
     Outside(IpAddr),
 }
 
-/// Whom.
+/// The destination of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum To {
-    /// A name, or an address in text.
+    /// A hostname, or an IP address as text.
     Name(Str),
-    /// An address.
+    /// An IP address.
     Ip(IpAddr),
-    /// The first DNS server of the caller's own settings.
+    /// The first nameserver in the client's resolver configuration.
     Resolver,
 }
 
-/// Whose certificates a client takes.
+/// The certificates that a client accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Trust {
-    /// Anybody's, as `curl -k` and the kubelet's probes do.
+    /// Any certificate, like `curl -k` and kubelet probes.
     #[default]
     Anybody,
-    /// Those that the whole world trusts.
+    /// Certificates from publicly trusted CAs.
     Public,
-    /// Those of an authority that it was given, as by `curl --cacert`.
+    /// Certificates from a CA that the client was given, as with `curl --cacert`.
     Given,
 }
 
-/// A request to make.
+/// A network request.
 #[derive(Clone, Debug)]
 pub struct Call {
-    /// Who asks.
+    /// The source.
     pub from: Origin,
-    /// Whom.
+    /// The destination host.
     pub to: To,
-    /// On which port.
+    /// The destination port.
     pub port: u16,
-    /// Over which protocol.
+    /// The transport protocol.
     pub protocol: Protocol,
-    /// To say what.
+    /// The data to send.
     pub payload: Payload,
-    /// What a DNS server is asked, in the place of the payload: see [`crate::dns::call`].
+    /// DNS questions to send instead of the payload. See [`crate::dns::call`].
     pub questions: Vec<Question>,
-    /// How long the caller waits.
+    /// The client's timeout.
     pub timeout: Duration,
-    /// The connection that an earlier call left open. Without one, or if its server is gone, a new one is opened.
+    /// An open connection to reuse. A new one is opened if this is `None` or its server is gone.
     pub over: Option<Arc<Connection>>,
-    /// Lists the rules on the way.
+    /// Whether to record the evaluated iptables rules in the trace.
     pub detail: bool,
-    /// The caller's own resolver settings, where its `/etc/resolv.conf` is not what its pod was given.
+    /// A resolver configuration that overrides the Pod's, after `/etc/resolv.conf` was edited.
     pub resolver: Option<Arc<ResolvConf>>,
-    /// The name in the TLS greeting, where it is not the one that is called.
+    /// The TLS server name (SNI), if it differs from the destination host.
     pub server_name: Option<Str>,
-    /// Whose certificates the caller takes, if the request goes over TLS.
+    /// The certificates that the client accepts for TLS.
     pub trust: Trust,
 }
 
 impl Call {
-    /// A TCP call that waits up to 30 seconds and lists the rules on the way.
+    /// Creates a TCP call with a 30-second timeout that records the evaluated rules.
     pub fn new(from: Origin, to: To, port: u16, payload: Payload) -> Call {
         Call {
             from,
@@ -99,95 +99,100 @@ impl Call {
     }
 }
 
-/// Knows each node's tables and memory.
+/// Provides each node's iptables rules and conntrack state.
 pub trait NodeTables {
-    /// Calls `visit` with the tables and the memory of a node; not at all if it has none.
+    /// Calls `visit` with a node's rules and state. Does nothing if the node has none.
     fn with(&mut self, node: &str, visit: &mut dyn FnMut(&dyn Tables, &mut NodeState));
 }
 
-/// Who is there, in the cluster and outside: what they listen on, what they know of names, and whom they let in.
+/// The hosts inside and outside the cluster: their servers, name resolution and NetworkPolicies.
 pub trait Site {
-    /// Addresses from the caller's hosts file.
+    /// Looks up a name in the client's hosts file.
     fn hosts(&self, from: &Origin, name: &str) -> Option<Vec<IpAddr>>;
 
-    /// The caller's resolver settings.
+    /// Returns the client's resolver configuration.
     fn config(&self, from: &Origin) -> Option<ResolvConf>;
 
-    /// What the DNS server at `place` says of a full name; `None` if no DNS server listens there.
+    /// Resolves a fully qualified name at the DNS server at `place`. Returns `None` if no DNS
+    /// server listens there.
     fn query(&mut self, place: &Place, name: &str) -> Option<DnsReply>;
 
-    /// What it answers to a question.
+    /// Returns the full response of the DNS server at `place` to a question.
     fn look_up(&mut self, place: &Place, question: &Question) -> Option<dns::Answer>;
 
-    /// What the process at `place` does with a request from `client`.
+    /// Delivers a request from `client` to the process at `place`, and returns its reply.
     fn answer(&mut self, place: &Place, client: IpAddr, payload: &Payload, now: Instant) -> Reply;
 
-    /// Whether the API server listens there: whoever carries the request asks it, see [`Step::Asks`].
+    /// Returns whether the API server listens at `place`. The caller handles such requests: see
+    /// [`Step::Asks`].
     fn is_api_server(&self, place: &Place) -> bool {
         let _ = place;
         false
     }
 
-    /// Which network policy lets `from` reach `place`, if it needs one; or else which one forbids it.
-    /// `client` is the sender as seen there.
+    /// Evaluates NetworkPolicies for a connection from `from` to `place`. Returns the allowing
+    /// policy if one is needed, or the denying policies as the error. `client` is the source
+    /// address that the destination sees.
     fn admits(&mut self, from: &Origin, client: IpAddr, place: &Place) -> Result<Option<Str>, Str> {
         let _ = (from, client, place);
         Ok(None)
     }
 
-    /// The certificate that the process at `place` shows to who greets it with this name (empty without one).
+    /// Returns the certificate that the server at `place` presents for `server_name`, which is
+    /// empty without SNI.
     fn certificate(&mut self, place: &Place, server_name: &str) -> Option<Arc<Certificate>> {
         let _ = (place, server_name);
         None
     }
 }
 
-/// What a process does with a request.
+/// A process's reaction to a request.
 #[derive(Clone, Debug)]
 pub enum Reply {
-    /// It answers after some time.
+    /// The process responds after a delay.
     Respond {
-        /// Working time.
+        /// The processing time.
         after: Duration,
-        /// What it says.
+        /// The response.
         response: Response,
     },
     /// Nothing listens on the port.
     NotListening,
-    /// It accepts and never answers.
+    /// The process accepts the connection but never responds.
     Hang,
-    /// It accepts and closes the connection.
+    /// The process accepts the connection and then closes it.
     Reset,
-    /// Nobody has the address.
+    /// No host has the address.
     Lost,
-    /// It asks somebody else and passes on the answer, as a reverse proxy does.
+    /// The process forwards the request and relays the response, as a reverse proxy.
     Forward {
-        /// Working time before it asks.
+        /// The processing time before forwarding.
         after: Duration,
-        /// Whom it asks; `timeout` and `detail` are taken over from the first call.
+        /// The upstream host. `timeout` and `detail` are inherited from the original call.
         to: To,
-        /// On which port.
+        /// The upstream port.
         port: u16,
-        /// What it says.
+        /// The data to send upstream.
         payload: Payload,
     },
 }
 
-/// All that a request needs to know of the world.
+/// The environment that a request runs in.
 pub struct World<'a> {
-    /// Where everything is.
+    /// The network topology.
     pub fabric: &'a Fabric,
-    /// Who is there.
+    /// The hosts and their servers.
     pub site: &'a mut dyn Site,
-    /// Tables.
+    /// The nodes' iptables rules.
     pub tables: &'a mut dyn NodeTables,
-    /// The moment.
+    /// The current virtual time.
     pub now: Instant,
-    /// Chance.
+    /// The random number generator.
     pub rng: &'a mut Rng,
 }
 
-/// Makes a request in a world that stands still, without an API server, and tells its story.
+/// Runs a request to completion and returns its trace. Time doesn't advance, and there is no API
+/// server.
 pub fn request(world: &mut World<'_>, call: &Call) -> Trace {
     let mut journey = Journey::new(call.clone(), world.now);
     loop {

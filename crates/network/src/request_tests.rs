@@ -1,4 +1,4 @@
-//! Tests of requests: a small cluster of two nodes, told as stories.
+//! Tests request traces in a small two-node cluster.
 
 use super::*;
 use crate::dns::PATIENCE;
@@ -8,7 +8,8 @@ use crate::tables::{Chain, Match, Rule, Ruleset, Sense, Table, Target};
 use crate::trace::What;
 use base::lit;
 
-/// Two nodes; web pods on both; a client on node-1; DNS at 10.96.0.10; the service `web` at 10.96.0.1:80.
+/// The test cluster: web Pods on both nodes, a client on node-1, DNS at 10.96.0.10, and the `web`
+/// Service at 10.96.0.1:80.
 struct Lab {
     fabric: Fabric,
     tables: Ruleset,

@@ -1,23 +1,23 @@
-//! How a caller turns names into addresses: its `/etc/resolv.conf` and what a DNS server tells it.
+//! Client-side name resolution: `/etc/resolv.conf`, `/etc/hosts` and DNS results.
 
 use core::net::IpAddr;
 use std::sync::Arc;
 
 use base::Str;
 
-/// Resolver settings of a caller: its `/etc/resolv.conf`.
+/// A client's resolver configuration, as in `/etc/resolv.conf`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResolvConf {
     /// DNS servers, in order.
     pub servers: Vec<IpAddr>,
-    /// Domains to append.
+    /// The search domains.
     pub search: Arc<[Str]>,
-    /// A name with at least so many dots is first tried as it is.
+    /// A name with at least this many dots is tried as an absolute name first.
     pub ndots: u8,
 }
 
 impl std::fmt::Display for ResolvConf {
-    /// The text of `/etc/resolv.conf`.
+    /// Formats the configuration as `/etc/resolv.conf`.
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         if !self.search.is_empty() {
             writeln!(f, "search {}", self.search.join(" "))?;
@@ -33,7 +33,7 @@ impl std::fmt::Display for ResolvConf {
 }
 
 impl ResolvConf {
-    /// Reads the text of `/etc/resolv.conf`; lines that mean nothing are skipped, as the C library does it.
+    /// Parses `/etc/resolv.conf`, ignoring unknown lines as libc does.
     pub fn parse(text: &str) -> ResolvConf {
         let mut conf = ResolvConf { servers: Vec::new(), search: [].into(), ndots: 1 };
         for line in text.lines() {
@@ -54,7 +54,8 @@ impl ResolvConf {
         conf
     }
 
-    /// The full names to try for `name`, in a resolver's order, each ending with a dot.
+    /// Returns the fully qualified names to try for `name`, in resolver order, each with a trailing
+    /// dot.
     pub fn candidates(&self, name: &str) -> Vec<String> {
         if name.ends_with('.') {
             return vec![name.to_string()];
@@ -75,7 +76,7 @@ impl ResolvConf {
     }
 }
 
-/// The addresses that an `/etc/hosts` has for a name; none if it does not know it.
+/// Returns the addresses listed for a name in the text of a hosts file.
 pub fn in_hosts_file(text: &str, name: &str) -> Vec<IpAddr> {
     let line = |line: &str| {
         let mut words = line.split('#').next()?.split_whitespace();
@@ -85,14 +86,14 @@ pub fn in_hosts_file(text: &str, name: &str) -> Vec<IpAddr> {
     text.lines().filter_map(line).collect()
 }
 
-/// What a DNS server says of a name's addresses.
+/// The result of a DNS address lookup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DnsReply {
-    /// These; none if the name exists without an address.
+    /// The addresses. Empty if the name exists but has none.
     Addresses(Vec<IpAddr>),
-    /// There is no such name.
+    /// The name doesn't exist (NXDOMAIN).
     NoSuchName,
-    /// It cannot tell.
+    /// The server failed (SERVFAIL).
     ServerFailure,
 }
 

@@ -1,4 +1,4 @@
-//! Tables as text, in the form of `iptables-save`.
+//! Renders rules in `iptables-save` format.
 
 use base::BTreeSet;
 use std::fmt::Write;
@@ -8,9 +8,9 @@ use base::Str;
 
 use crate::tables::{Chain, Jump, Table, Target};
 
-/// Writes fixed chains of a table, and every chain they lead to, as `iptables-save` does.
+/// Writes a table's fixed chains and all chains reachable from them, like `iptables-save`.
 ///
-/// Fixed chains keep their order; the others follow by name.
+/// Fixed chains keep their order. The others follow, sorted by name.
 pub fn save(table: Table, fixed: &[Arc<Chain>], out: &mut String) {
     let mut reached: base::BTreeMap<Str, Arc<Chain>> = Default::default();
     for chain in fixed {

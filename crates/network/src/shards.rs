@@ -1,4 +1,4 @@
-//! A hash map that is cheap to copy and to change after copying.
+//! A sharded copy-on-write hash map.
 
 use std::hash::{BuildHasher, Hash};
 use std::sync::Arc;
@@ -7,9 +7,10 @@ use base::HashMap;
 
 const SHARDS: usize = 256;
 
-/// A map in 256 shared parts: a copy shares all of them, and a change copies just the part it touches.
+/// A hash map with 256 copy-on-write shards. A clone shares all shards, and a write copies only the
+/// affected one.
 ///
-/// Iteration order is by hash; sort what reaches output.
+/// Iteration is in hash order, so sort anything that reaches output.
 #[derive(Clone, Debug)]
 pub struct Shards<K, V> {
     parts: Arc<Vec<Arc<HashMap<K, V>>>>,
@@ -17,7 +18,7 @@ pub struct Shards<K, V> {
 }
 
 impl<K: Hash + Eq + Clone, V: Clone> Shards<K, V> {
-    /// The value of `key`.
+    /// Returns the value for `key`.
     pub fn get<Q>(&self, key: &Q) -> Option<&V>
     where
         K: std::borrow::Borrow<Q>,
@@ -26,20 +27,20 @@ impl<K: Hash + Eq + Clone, V: Clone> Shards<K, V> {
         self.parts[part_of(key)].get(key)
     }
 
-    /// The value of `key`, to change it.
+    /// Returns the value for `key` mutably.
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
         self.parts[part_of(key)].contains_key(key).then_some(())?;
         self.part_mut(key).get_mut(key)
     }
 
-    /// Sets the value of `key`; the old one is returned.
+    /// Inserts a value and returns the previous one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         let old = self.part_mut(&key).insert(key, value);
         self.len += usize::from(old.is_none());
         old
     }
 
-    /// Forgets `key`; its value is returned.
+    /// Removes `key` and returns its value.
     pub fn remove<Q>(&mut self, key: &Q) -> Option<V>
     where
         K: std::borrow::Borrow<Q>,
@@ -51,17 +52,17 @@ impl<K: Hash + Eq + Clone, V: Clone> Shards<K, V> {
         old
     }
 
-    /// All pairs, in no useful order.
+    /// Iterates over all entries in unspecified order.
     pub fn iter(&self) -> impl Iterator<Item = (&K, &V)> {
         self.parts.iter().flat_map(|part| part.iter())
     }
 
-    /// How many pairs there are.
+    /// Returns the number of entries.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// Whether there are none.
+    /// Returns whether the map is empty.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
@@ -79,7 +80,7 @@ impl<K, V> Default for Shards<K, V> {
     }
 }
 
-/// The part that holds `key`: other bits of the hash than the ones the map inside uses.
+/// Returns the shard index of `key`, using different hash bits than the inner maps do.
 fn part_of<Q: Hash + ?Sized>(key: &Q) -> usize {
     let hash = rustc_hash_of(key);
     (hash.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40) as usize % SHARDS

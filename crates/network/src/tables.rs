@@ -1,4 +1,4 @@
-//! Packet tables: chains of rules, each with matches and a target, as iptables has them.
+//! The iptables data model: tables, chains, rules, matches and targets.
 
 use core::net::{IpAddr, SocketAddr};
 use std::fmt;
@@ -9,17 +9,17 @@ use base::{HashMap, Str};
 use crate::addr::{Cidr, Family};
 use crate::packet::{Packet, Protocol};
 
-/// Which table a chain is in.
+/// An iptables table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Table {
-    /// Accepts, rejects and drops.
+    /// The `filter` table, which accepts, rejects or drops packets.
     Filter,
-    /// Translates addresses.
+    /// The `nat` table, which translates addresses.
     Nat,
 }
 
 impl Table {
-    /// Name as `iptables -t` takes it.
+    /// Returns the name, as in `iptables -t`.
     pub const fn name(self) -> &'static str {
         match self {
             Table::Filter => "filter",
@@ -33,122 +33,123 @@ impl Table {
 pub struct Chain {
     /// The name.
     pub name: Str,
-    /// The rules, first match first.
+    /// The rules, in evaluation order.
     pub rules: Vec<Arc<Rule>>,
 }
 
-/// One rule: where all matches hold, the target decides.
+/// An iptables rule. Its target applies if all matches succeed.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rule {
-    /// What must hold, in the order in which it is tried.
+    /// The matches, in evaluation order.
     pub matches: Vec<Match>,
-    /// What then happens.
+    /// The action for matching packets.
     pub target: Target,
 }
 
-/// One condition of a rule.
+/// A match condition of a rule.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Match {
-    /// Always holds; says what the rule is for.
+    /// A comment (`-m comment`). Always matches.
     Comment(Str),
-    /// Sender in the block, or outside of it.
+    /// Matches the source address against a CIDR (`-s`).
     Source(Cidr, Sense),
-    /// Receiver in the block, or outside of it.
+    /// Matches the destination address against a CIDR (`-d`).
     Destination(Cidr, Sense),
-    /// Protocol.
+    /// Matches the protocol (`-p`).
     Protocol(Protocol),
-    /// Receiver's port.
+    /// Matches the destination port (`--dport`).
     DestinationPort(u16),
-    /// The sender is an address of this node.
+    /// Matches if the source is an address of this node.
     SourceLocal,
-    /// The receiver is an address of this node.
+    /// Matches if the destination is an address of this node.
     DestinationLocal,
-    /// The packet's mark has this bit, or lacks it.
+    /// Matches a bit of the packet mark (`-m mark`).
     Mark(u32, Sense),
-    /// State of the connection.
+    /// Matches the conntrack state.
     Connection(ConnectionState),
-    /// Holds once in `n` times, by chance.
+    /// Matches randomly with probability `1/n` (`-m statistic`).
     OneIn(u32),
-    /// The sender was put in the list within so many seconds.
+    /// Matches if the source was added to the `recent` list within this many seconds.
     SeenWithin(Str, u32),
-    /// Always holds; puts the sender in the list.
+    /// Adds the source to the `recent` list. Always matches.
     See(Str),
 }
 
-/// Whether a condition is taken as it is or the other way round.
+/// Whether a match is negated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sense {
-    /// As it is.
+    /// Not negated.
     Is,
     /// Negated.
     Not,
 }
 
-/// States of a connection that rules ask for.
+/// The conntrack states that rules can match.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConnectionState {
-    /// Its first packet.
+    /// The first packet of a connection.
     New,
-    /// A packet that belongs to none.
+    /// A packet that belongs to no connection.
     Invalid,
     /// A packet of a known connection.
     Established,
-    /// Neither known nor translated: a packet that should not be here.
+    /// A packet that is neither part of a known connection nor subject to DNAT.
     NeitherKnownNorTranslated,
 }
 
-/// What a rule does.
+/// The target of a rule.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Target {
-    /// Goes on in another chain, and comes back if that one does not decide.
+    /// Jumps to another chain, and returns if no terminating rule matches there.
     Jump(Jump),
-    /// Sends the packet elsewhere; ends the nat table.
+    /// Rewrites the destination and ends evaluation of the `nat` table.
     Dnat(SocketAddr),
-    /// Sets a bit of the mark.
+    /// Sets a bit of the packet mark.
     SetMark(u32),
-    /// Clears a bit of the mark.
+    /// Clears a bit of the packet mark.
     ClearMark(u32),
-    /// Replaces the sender's address by the node's.
+    /// Replaces the source address with the node's.
     Masquerade,
-    /// Refuses the packet and tells the sender.
+    /// Rejects the packet with an error to the sender.
     Reject,
-    /// Loses the packet.
+    /// Drops the packet silently.
     Drop,
-    /// Goes back to the chain before.
+    /// Returns to the calling chain.
     Return,
-    /// Lets the packet through.
+    /// Accepts the packet.
     Accept,
     /// Does nothing.
     Nothing,
 }
 
-/// The chain a rule goes on in.
+/// The chain that a rule jumps to.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Jump {
-    /// One of the fixed chains, found by its name.
+    /// A fixed chain, looked up by name.
     Named(Str),
-    /// This very chain.
+    /// A direct reference to a chain.
     To(Arc<Chain>),
 }
 
-/// The tables of one node at one moment.
+/// A snapshot of a node's iptables rules.
 ///
-/// Fixed chains are asked for by name and may answer with only those rules that can match the packet, which makes
-/// evaluation independent of how many Services there are. All other chains hang on the rules that jump to them.
+/// Fixed chains are looked up by name and may return only the rules that can match the packet,
+/// which makes evaluation independent of the number of Services. All other chains are referenced
+/// directly by the rules that jump to them.
 pub trait Tables {
-    /// Rules of a fixed chain that can match the packet, in order, appended to `out`.
+    /// Appends to `out` the rules of a fixed chain that can match the packet, in order.
     fn rules(&self, table: Table, chain: &str, packet: &Packet, out: &mut Vec<Arc<Rule>>);
-    /// Whether the address is one of this node's own, loopback included.
+    /// Returns whether the address belongs to this node, including loopback.
     fn is_local(&self, ip: IpAddr) -> bool;
 }
 
 impl Rule {
-    /// A rule.
+    /// Creates a rule.
     pub fn new(matches: Vec<Match>, target: Target) -> Arc<Rule> {
         Arc::new(Rule { matches, target })
     }
 
-    /// What the rule is for.
+    /// Returns the rule's comment, if any.
     pub fn comment(&self) -> Option<&Str> {
         self.matches.iter().find_map(|m| match m {
             Match::Comment(text) => Some(text),
@@ -158,26 +159,26 @@ impl Rule {
 }
 
 impl Chain {
-    /// A chain.
+    /// Creates a chain.
     pub fn new(name: impl Into<Str>, rules: Vec<Arc<Rule>>) -> Arc<Chain> {
         Arc::new(Chain { name: name.into(), rules })
     }
 }
 
 impl Target {
-    /// Goes on in the fixed chain `name`.
+    /// Creates a jump to the fixed chain `name`.
     pub fn jump(name: impl Into<Str>) -> Target {
         Target::Jump(Jump::Named(name.into()))
     }
 
-    /// Goes on in this chain.
+    /// Creates a jump to the given chain.
     pub fn to(chain: &Arc<Chain>) -> Target {
         Target::Jump(Jump::To(chain.clone()))
     }
 }
 
 impl Jump {
-    /// The chain's name.
+    /// Returns the chain's name.
     pub fn name(&self) -> &Str {
         match self {
             Jump::Named(name) => name,
@@ -186,11 +187,11 @@ impl Jump {
     }
 }
 
-/// Plain tables without an index: every chain with all its rules.
+/// A simple, unindexed [`Tables`] implementation that stores every chain in full.
 #[derive(Clone, Debug, Default)]
 pub struct Ruleset {
     chains: HashMap<(Table, Str), Arc<Chain>>,
-    /// Addresses of the node.
+    /// The node's IP addresses.
     pub local: Vec<IpAddr>,
 }
 
@@ -214,7 +215,7 @@ impl Tables for Ruleset {
 }
 
 impl fmt::Display for Rule {
-    /// The rule as `iptables-save` prints it, without the chain.
+    /// Formats the rule as `iptables-save` does, without the chain name.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut protocol = None;
         let mut words = Vec::new();

@@ -1,4 +1,4 @@
-//! What a request met on its way, hop by hop, and how it ended.
+//! Request traces: the hops that a request took, and its outcome.
 
 use core::net::{IpAddr, SocketAddr};
 use std::fmt;
@@ -11,176 +11,177 @@ use crate::dns;
 use crate::evaluate::{Evaluation, Verdict};
 use crate::packet::{HttpResponse, Protocol};
 
-/// A request's whole story.
+/// The trace of one request.
 #[derive(Clone, Debug)]
 pub struct Trace {
-    /// The way, in order.
+    /// The hops, in order.
     pub hops: Vec<Hop>,
-    /// The end.
+    /// The outcome.
     pub outcome: Outcome,
-    /// Time until the caller knew.
+    /// The time until the client saw the outcome.
     pub latency: Duration,
-    /// Where the last attempt arrived, if it arrived.
+    /// The destination that the last attempt reached, if any.
     pub place: Option<Place>,
-    /// It went over a connection that was open already.
+    /// Whether the request reused an open connection.
     pub reused: bool,
 }
 
-/// The policies that a hop names, as in `egress policies default/a, default/b`: each as `namespace/name`.
+/// Extracts the `namespace/name` of each NetworkPolicy from a hop's text, such as `egress policies
+/// default/a, default/b`.
 pub fn policies(by: &str) -> impl Iterator<Item = &str> {
     by.splitn(3, ' ').nth(2).unwrap_or_default().split(", ")
 }
 
-/// One leg of the way.
+/// One step of a request's path.
 #[derive(Clone, Debug)]
 pub struct Hop {
-    /// Time spent.
+    /// The duration of the hop.
     pub took: Duration,
-    /// What happened.
+    /// The details of the hop.
     pub what: What,
 }
 
-/// What happened on one leg.
+/// The kind and details of a hop.
 #[derive(Clone, Debug)]
 pub enum What {
-    /// A name was looked up.
+    /// A name lookup.
     Resolve {
-        /// As the caller wrote it.
+        /// The name as the client gave it.
         name: Str,
-        /// The DNS server asked; `None` where the hosts file knew.
+        /// The DNS server queried, or `None` if the hosts file had the name.
         server: Option<SocketAddr>,
-        /// Full names tried, and whether each one exists.
+        /// The fully qualified names tried, and whether each exists.
         tried: Vec<(Str, bool)>,
-        /// Addresses found.
+        /// The resolved addresses.
         found: Vec<IpAddr>,
     },
-    /// A node's tables were passed.
+    /// An evaluation of a node's iptables rules.
     Tables {
         /// The node.
         node: Str,
-        /// Where the packet was going.
+        /// The original destination.
         to: SocketAddr,
-        /// What the tables did.
+        /// The result of the evaluation.
         passage: Evaluation,
     },
     /// A cloud load balancer chose a node.
     Balance {
-        /// Its address.
+        /// The load balancer's address.
         at: SocketAddr,
-        /// The node; `None` where no node passes the health check.
+        /// The chosen node, or `None` if no node passes the health check.
         node: Option<Str>,
     },
-    /// A cloud load balancer does not let the sender in.
+    /// A cloud load balancer blocked the client because of its source ranges.
     Fenced {
-        /// Its address.
+        /// The load balancer's address.
         at: SocketAddr,
-        /// The sender.
+        /// The client's IP address.
         client: IpAddr,
     },
-    /// A link between nodes; an empty name is the outside.
+    /// A link between nodes. An empty name means outside the cluster.
     Link {
-        /// From this node.
+        /// The source node.
         from: Str,
-        /// To that node.
+        /// The destination node.
         to: Str,
-        /// Packets lost before one came through.
+        /// The number of packets lost before one got through.
         lost: u32,
-        /// No packet came through.
+        /// Whether no packet got through.
         cut: bool,
     },
-    /// Network policies apply, and one lets it through.
+    /// A NetworkPolicy allowed the connection.
     Admitted {
-        /// Who is to receive it.
+        /// The destination.
         place: Place,
-        /// Which policy.
+        /// The allowing policy.
         by: Str,
     },
-    /// A network policy refused it.
+    /// NetworkPolicies denied the connection.
     Denied {
-        /// Who was to receive it.
+        /// The destination.
         place: Place,
-        /// Which policies apply, none of which lets it through.
+        /// The policies that apply, none of which allows the connection.
         by: Str,
     },
-    /// It arrived.
+    /// The packet reached its destination.
     Arrive {
-        /// Where.
+        /// The destination.
         place: Place,
-        /// The sender as seen there.
+        /// The client's IP address, as the server sees it.
         client: IpAddr,
-        /// Something listens on the port.
+        /// Whether a process listens on the port.
         listening: bool,
     },
-    /// The server showed its certificate.
+    /// The server presented its TLS certificate.
     Greeted {
         /// The certificate.
         certificate: Arc<Certificate>,
-        /// Why the caller did not take it; the outcome is then [`Outcome::Reset`].
+        /// The verification error, if any. The outcome is then [`Outcome::Reset`].
         distrust: Option<CertificateError>,
     },
-    /// A DNS server answered the questions of the call, in their order.
+    /// A DNS server's responses to the call's questions, in order.
     LookedUp(Vec<dns::Answer>),
-    /// Nobody has the address.
+    /// No host has the destination address.
     Nowhere {
-        /// The address.
+        /// The destination address.
         to: SocketAddr,
     },
 }
 
-/// Where a packet ends up.
+/// The final destination of a packet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
-    /// The node; empty for the outside.
+    /// The node, or empty for outside the cluster.
     pub node: Str,
-    /// The pod's namespace and name; `None` for the node's own network and the outside.
+    /// The Pod's namespace and name, or `None` for the host network and external hosts.
     pub pod: Option<(Str, Str)>,
-    /// Address and port.
+    /// The address and port.
     pub at: SocketAddr,
-    /// Protocol.
+    /// The transport protocol.
     pub protocol: Protocol,
 }
 
-/// How a request ended.
+/// The outcome of a request.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Outcome {
-    /// With an answer.
+    /// The server responded.
     Answered(Response),
-    /// Nothing listens there, or a rule refuses.
+    /// The connection was refused: nothing is listening, or a rule rejected it.
     Refused(SocketAddr),
-    /// The peer closed the connection half-way.
+    /// The peer reset the connection.
     Reset(SocketAddr),
-    /// The caller gave up waiting for a connection.
+    /// The connection attempt timed out.
     ConnectTimeout(SocketAddr),
-    /// The caller gave up waiting for an answer.
+    /// The client timed out waiting for a response.
     AnswerTimeout(SocketAddr),
-    /// The name has no address, for this reason.
+    /// Name resolution failed.
     Unresolved {
-        /// The name as the caller wrote it.
+        /// The name as the client gave it.
         name: Str,
-        /// The DNS server asked; `None` if there is none.
+        /// The DNS server queried, or `None` if none is configured.
         server: Option<SocketAddr>,
-        /// Why.
+        /// The reason for the failure.
         why: NoAddress,
     },
 }
 
-/// Why a name has no address.
+/// The reason that name resolution failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoAddress {
-    /// The server says there is none.
+    /// The name has no address.
     NoSuchHost,
-    /// The server did not answer.
+    /// The DNS server did not respond.
     Timeout,
-    /// Nothing listens at the server.
+    /// The DNS server's port refused the connection.
     Refused,
-    /// The server failed.
+    /// The DNS server failed (SERVFAIL).
     ServerFailure,
 }
 
-/// What the peer said.
+/// A server's response.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Response {
-    /// The connection stands.
+    /// The connection was established, with no data.
     Connected,
     /// An HTTP response.
     Http(HttpResponse),
@@ -191,7 +192,7 @@ pub enum Response {
 }
 
 impl Trace {
-    /// The HTTP response, if there is one.
+    /// Returns the HTTP response, if there is one.
     pub fn http(&self) -> Option<&HttpResponse> {
         match &self.outcome {
             Outcome::Answered(Response::Http(response)) => Some(response),
@@ -199,7 +200,7 @@ impl Trace {
         }
     }
 
-    /// What a DNS server answered to each question of the call.
+    /// Returns the DNS response to each of the call's questions.
     pub fn answers(&self) -> &[dns::Answer] {
         let found = self.hops.iter().find_map(|hop| match &hop.what {
             What::LookedUp(answers) => Some(&answers[..]),
@@ -208,7 +209,7 @@ impl Trace {
         found.unwrap_or_default()
     }
 
-    /// The certificate that the server showed, and what the caller held against it.
+    /// Returns the server's certificate and its verification error, if any.
     pub fn certificate(&self) -> Option<(&Arc<Certificate>, Option<&CertificateError>)> {
         self.hops.iter().find_map(|hop| match &hop.what {
             What::Greeted { certificate, distrust } => Some((certificate, distrust.as_ref())),
@@ -216,14 +217,14 @@ impl Trace {
         })
     }
 
-    /// Whether the peer accepted the connection.
+    /// Returns whether the peer accepted the connection.
     pub fn connected(&self) -> bool {
         matches!(self.outcome, Outcome::Answered(_) | Outcome::Reset(_) | Outcome::AnswerTimeout(_))
     }
 }
 
 impl Outcome {
-    /// The error as a Go program prints it; `None` after an answer.
+    /// Returns the error as a Go program would print it, or `None` if the server responded.
     pub fn error(&self) -> Option<String> {
         Some(match self {
             Outcome::Answered(_) => return None,

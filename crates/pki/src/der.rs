@@ -1,4 +1,4 @@
-//! DER, as much of it as certificates take.
+//! The subset of ASN.1 DER needed for certificates.
 
 pub const INTEGER: u8 = 0x02;
 pub const BITS: u8 = 0x03;
@@ -12,7 +12,7 @@ pub const TIME: u8 = 0x18;
 pub const SEQUENCE: u8 = 0x30;
 pub const SET: u8 = 0x31;
 
-/// One value after the other: tag and content. Ends where the bytes make no sense.
+/// An iterator over DER values, yielding tag and content. Stops at malformed input.
 #[derive(Clone)]
 pub struct Values<'a>(pub &'a [u8]);
 
@@ -40,18 +40,18 @@ impl<'a> Iterator for Values<'a> {
 }
 
 impl<'a> Values<'a> {
-    /// The next value if it has this tag.
+    /// Returns the content of the next value if it has this tag.
     pub fn content(&mut self, tag: u8) -> Option<&'a [u8]> {
         self.next().filter(|value| value.0 == tag).map(|value| value.1)
     }
 }
 
-/// The content of the first value, which must have this tag.
+/// Returns the content of the first value if it has this tag.
 pub fn only(bytes: &[u8], tag: u8) -> Option<&[u8]> {
     Values(bytes).content(tag)
 }
 
-/// A value with everything that is in it.
+/// Encodes a value whose content is the concatenation of `parts`.
 pub fn value(tag: u8, parts: &[&[u8]]) -> Vec<u8> {
     let length: usize = parts.iter().map(|part| part.len()).sum();
     let mut bytes = vec![tag];

@@ -1,4 +1,4 @@
-//! Issuing certificates for the model.
+//! Issues simulated X.509 certificates.
 
 use api::time::Time;
 use base::Instant;
@@ -12,10 +12,10 @@ use crate::{
 
 const KEY_USAGE: &[u8] = &[0x55, 29, 15];
 const EXTENDED_KEY_USAGE: &[u8] = &[0x55, 29, 37];
-/// sha256WithRSAEncryption
+/// The OID of sha256WithRSAEncryption.
 const ALGORITHM: &[u8] = &[0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 1, 1, 11];
 
-/// Bits of the key usage, by their names in a CertificateSigningRequest.
+/// The key usage bits, by their names in a CertificateSigningRequest.
 const USAGES: [(&str, u8); 8] = [
     ("signing", 0x80),
     ("digital signature", 0x80),
@@ -26,7 +26,7 @@ const USAGES: [(&str, u8); 8] = [
     ("cert sign", 0x04),
     ("crl sign", 0x02),
 ];
-/// Numbers below id-kp, likewise.
+/// The extended key usage OIDs under `id-kp`, by their names in a CertificateSigningRequest.
 const EXTENDED_USAGES: [(&str, u8); 6] = [
     ("server auth", 1),
     ("client auth", 2),
@@ -37,39 +37,40 @@ const EXTENDED_USAGES: [(&str, u8); 6] = [
 ];
 const ID_KP: [u8; 7] = [0x2b, 6, 1, 5, 5, 7, 3];
 
-/// What a certificate says besides its owner's name and key.
+/// The fields of a certificate other than its subject and key.
 #[derive(Clone, Copy, Debug)]
 pub struct Terms<'a> {
-    /// Tells it from others of the issuer.
+    /// The serial number.
     pub serial: &'a [u8],
-    /// From when it holds.
+    /// The start of the validity period.
     pub not_before: Instant,
-    /// Until when it holds.
+    /// The end of the validity period.
     pub not_after: Instant,
-    /// What it is good for, in the words of a CertificateSigningRequest.
+    /// The key usages, named as in a CertificateSigningRequest.
     pub usages: &'a [&'a str],
 }
 
-/// Who signs a certificate.
+/// The issuer of a certificate.
 pub(crate) struct Signer {
     pub name: Name,
-    /// Its public key in DER; none for the cluster's own authority.
+    /// The issuer's public key in DER, or `None` for the cluster CA.
     pub key: Option<Vec<u8>>,
 }
 
-/// Gives a request its certificate, in DER, as the cluster's own authority.
+/// Issues a DER certificate for a request, signed by the cluster CA.
 pub fn issue(request: &Request, terms: &Terms<'_>) -> Vec<u8> {
     signed(request, terms, false, &cluster())
 }
 
-/// The certificate of the cluster's authority, in DER. There is no key to it.
+/// Returns the cluster CA's certificate in DER. It has no private key.
 pub fn authority(not_before: Instant, not_after: Instant) -> Vec<u8> {
     let own = Request::new(cluster().name, &Key::drawn(b"the cluster's authority"), Vec::new());
     let usages = &["digital signature", "key encipherment", "cert sign"];
     signed(&own, &Terms { serial: &[0], not_before, not_after, usages }, true, &cluster())
 }
 
-/// A certificate in DER that says this much, for one of which the model keeps no more.
+/// Builds a DER certificate from names and dates, for certificates that the simulator stores only
+/// as metadata.
 pub fn like(
     subject: Name,
     issuer: Name,
@@ -98,7 +99,7 @@ impl Request {
         Request { names, names_der, ..self }
     }
 
-    /// In DER.
+    /// Encodes the request as DER.
     pub(crate) fn write(&self) -> Vec<u8> {
         let wanted = self.names_der.as_ref().map(|_| {
             let all = value(SET, &[&value(SEQUENCE, &[&self.extension()])]);
@@ -110,7 +111,7 @@ impl Request {
         sealed(&told, &self.key_der)
     }
 
-    /// The extension with its alternative names, if it has any.
+    /// Encodes the subjectAltName extension, if there are any names.
     fn extension(&self) -> Vec<u8> {
         let names = self.names_der.as_deref();
         names.map(|names| extension(ALTERNATIVE_NAMES, false, names)).unwrap_or_default()
@@ -126,7 +127,7 @@ fn extension(oid: &[u8], is_critical: bool, content: &[u8]) -> Vec<u8> {
     value(SEQUENCE, &[&value(OID, &[oid]), &critical, &value(OCTETS, &[content])])
 }
 
-/// A certificate in DER.
+/// Builds and signs a DER certificate.
 pub(crate) fn signed(
     request: &Request,
     terms: &Terms<'_>,
@@ -165,13 +166,13 @@ pub(crate) fn signed(
     sealed(&told, signer.key.as_deref().unwrap_or_default())
 }
 
-/// What is told, with what stands for its signature by a key.
+/// Appends a simulated signature by `key` to the data to be signed.
 fn sealed(told: &[u8], key: &[u8]) -> Vec<u8> {
     let signature = value(BITS, &[&[0], &seal(&[told, key].concat())]);
     value(SEQUENCE, &[told, &algorithm(ALGORITHM), &signature])
 }
 
-/// The shortest form of a number that is not negative.
+/// Returns the minimal DER encoding of a non-negative integer.
 pub(crate) fn positive(number: &[u8]) -> Vec<u8> {
     let zeros = number.iter().take_while(|byte| **byte == 0).count();
     let digits = &number[zeros..];
@@ -194,7 +195,7 @@ mod tests {
     use crate::{Certificate, to_pem};
     use base::Duration;
 
-    /// O=dev, CN=ana, made with openssl.
+    /// A request for `O=dev, CN=ana`, generated with OpenSSL.
     const PERSON: &str = "\
 -----BEGIN CERTIFICATE REQUEST-----
 MIHVMH4CAQAwHDEMMAoGA1UECgwDZGV2MQwwCgYDVQQDDANhbmEwWTATBgcqhkjO

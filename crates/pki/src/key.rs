@@ -1,36 +1,38 @@
-//! Keys in the form of RSA. Their numbers are drawn, not primes: nothing is ever encrypted with them.
+//! Fake RSA keys. Their numbers are pseudorandom rather than prime, and they are never used for
+//! encryption.
 
 use crate::der::{BITS, INTEGER, OCTETS, SEQUENCE, Values, only, value};
 use crate::issue::{algorithm, positive};
 use crate::{pem, seal, to_pem};
 
-/// rsaEncryption
+/// The OID of rsaEncryption.
 const RSA: &[u8] = &[0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 1, 1, 1];
 const EXPONENT: &[u8] = &[1, 0, 1];
 const LABEL: &str = "PRIVATE KEY";
 
-/// A key, known by its public number.
+/// A key, identified by its modulus.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Key {
     modulus: Vec<u8>,
 }
 
 impl Key {
-    /// The key that these bytes stand for.
+    /// Derives a key deterministically from `seed`.
     pub fn drawn(seed: &[u8]) -> Key {
         let mut number = seal(seed);
         number[0] |= 0x80;
         Key { modulus: positive(&number) }
     }
 
-    /// The first private key in a text. One that is not of RSA stands as one that is drawn from it.
+    /// Parses the first private key in PEM text. A non-RSA key is replaced with an RSA key derived
+    /// from its bytes.
     pub fn of_pem(text: &str) -> Option<Key> {
         let labels = [LABEL, "RSA PRIVATE KEY", "EC PRIVATE KEY"];
         let bytes = labels.iter().find_map(|label| pem(text.as_bytes(), label).pop())?;
         Some(modulus(&bytes).map_or_else(|| Key::drawn(&bytes), |own| Key { modulus: own.into() }))
     }
 
-    /// The private key in PEM (PKCS #8).
+    /// Encodes the private key as PEM (PKCS #8).
     pub fn to_pem(&self) -> String {
         let secret = |part: u8, length: usize| {
             value(INTEGER, &[&positive(&seal(&[&self.modulus[..], &[part]].concat())[..length])])
@@ -41,7 +43,7 @@ impl Key {
         to_pem(&value(SEQUENCE, &[&version, &algorithm(RSA), &value(OCTETS, &[&inner])]), LABEL)
     }
 
-    /// The public key in DER, as certificates and requests have it.
+    /// Encodes the public key as a DER SubjectPublicKeyInfo.
     pub fn public(&self) -> Vec<u8> {
         let key = value(BITS, &[&[0], &value(SEQUENCE, &[&self.numbers()])]);
         value(SEQUENCE, &[&algorithm(RSA), &key])
@@ -52,7 +54,7 @@ impl Key {
     }
 }
 
-/// The public number in a private key of RSA, be that bare or wrapped.
+/// Extracts the modulus from an RSA private key in PKCS #1 or PKCS #8 form.
 fn modulus(bytes: &[u8]) -> Option<&[u8]> {
     let second = |bytes| Values(only(bytes, SEQUENCE)?).nth(1);
     let wrapped = Values(only(bytes, SEQUENCE)?).nth(2).filter(|part| part.0 == OCTETS);

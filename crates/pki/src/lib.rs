@@ -1,10 +1,12 @@
-//! By what somebody is known: certificates (X.509), the requests for them, and tokens of service accounts.
+//! Simulated credentials: X.509 certificates, certificate signing requests and ServiceAccount
+//! tokens.
 //!
 //! Known deviations:
-//! - The model signs without a key. What stands where a signature would is a digest, which [`Certificate::is_sealed`]
-//!   and [`token::claims`] know again. Whoever reads this can make one; other programs can read such certificates and
-//!   tokens, and find their signatures wrong.
-//! - Of the extensions of a certificate only the alternative names, the usages and the mark of a CA are looked at.
+//! - Signatures are keyless digests, which [`Certificate::is_sealed`] and [`token::claims`] verify.
+//!   Anyone can forge them. Real tools can parse these certificates and tokens, but reject their
+//!   signatures.
+//! - The only certificate extensions read are subject alternative names, key usages and the CA
+//!   flag.
 
 mod der;
 mod issue;
@@ -24,43 +26,43 @@ use der::{BOOLEAN, INTEGER, OCTETS, OID, SEQUENCE, TIME, UTC_TIME, Values, only}
 pub use issue::{Terms, authority, issue, like};
 pub use name::{AlternativeName, Name};
 
-/// The label of a certificate in PEM.
+/// The PEM label of a certificate.
 pub const CERTIFICATE: &str = "CERTIFICATE";
-/// The label of a request in PEM.
+/// The PEM label of a certificate signing request.
 pub const REQUEST: &str = "CERTIFICATE REQUEST";
 
 const BASIC_CONSTRAINTS: &[u8] = &[0x55, 29, 19];
 const ALTERNATIVE_NAMES: &[u8] = &[0x55, 29, 17];
 const EXTENSION_REQUEST: &[u8] = &[0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 1, 9, 14];
-/// Attributes of a request, extensions of a certificate.
+/// The context-specific DER tags of a request's attributes and a certificate's extensions.
 const ATTRIBUTES: u8 = 0xa0;
 const EXTENSIONS: u8 = 0xa3;
 
-/// A certificate as far as somebody looks at it who meets its owner.
+/// The parts of an X.509 certificate that are needed to authenticate a peer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Certificate {
-    /// Whose it is.
+    /// The subject.
     pub subject: Name,
-    /// Who signed it.
+    /// The issuer.
     pub issuer: Name,
-    /// What else the owner is called.
+    /// The subject alternative names.
     pub names: Vec<AlternativeName>,
-    /// From when it holds.
+    /// The start of the validity period.
     pub not_before: Instant,
-    /// Until when it holds.
+    /// The end of the validity period.
     pub not_after: Instant,
-    /// It may sign others.
+    /// Whether this is a CA certificate.
     pub is_authority: bool,
-    /// The model issued it.
+    /// Whether the certificate has a valid simulated signature from the cluster CA.
     pub is_sealed: bool,
-    /// Its public key, what is signed, and the signature, as they were written.
+    /// The raw DER of the public key. The next fields hold the signed data and the signature.
     key_der: Vec<u8>,
     signed_der: Vec<u8>,
     signature: Vec<u8>,
 }
 
 impl Certificate {
-    /// Reads a certificate in DER; `None` if it is not one.
+    /// Parses a DER certificate, or returns `None` if it is malformed.
     pub fn read(bytes: &[u8]) -> Option<Certificate> {
         let mut outer = Values(only(bytes, SEQUENCE)?);
         let before = outer.0;
@@ -70,7 +72,7 @@ impl Certificate {
         let signature = outer.content(der::BITS)?.get(1..)?.to_vec();
         let mut next = parts.next()?;
         if next.0 == ATTRIBUTES {
-            // The version.
+            // Skip the version.
             next = parts.next()?;
         }
         if next.0 != INTEGER {
@@ -104,34 +106,34 @@ impl Certificate {
         })
     }
 
-    /// Whether the owner of another certificate has signed it within the model.
+    /// Returns whether the certificate has a simulated signature by the key of `other`.
     fn is_by(&self, other: &Certificate) -> bool {
         let sealed = seal(&[&self.signed_der[..], &other.key_der].concat());
         self.issuer == other.subject
             && (self.is_sealed && other.is_sealed || self.signature == sealed)
     }
 
-    /// Reads the first certificate of a text in PEM.
+    /// Parses the first certificate in PEM text.
     pub fn of_pem(text: &[u8]) -> Option<Certificate> {
         Certificate::read(pem(text, CERTIFICATE).first()?)
     }
 }
 
-/// A request for a certificate (PKCS #10).
+/// A certificate signing request (PKCS #10).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
-    /// For whom.
+    /// The subject.
     pub subject: Name,
-    /// What else the owner is called.
+    /// The requested subject alternative names.
     pub names: Vec<AlternativeName>,
-    /// Subject and public key as they were written.
+    /// The raw DER of the subject. The next field holds that of the public key.
     subject_der: Vec<u8>,
     key_der: Vec<u8>,
     names_der: Option<Vec<u8>>,
 }
 
 impl Request {
-    /// Reads the first request of a text in PEM; `None` if there is none.
+    /// Parses the first request in PEM text, or returns `None` if there is none.
     pub fn of_pem(text: &[u8]) -> Option<Request> {
         let bytes = pem(text, REQUEST).into_iter().next()?;
         let mut parts = Values(only(only(&bytes, SEQUENCE)?, SEQUENCE)?);
@@ -156,7 +158,7 @@ impl Request {
     }
 }
 
-/// The blocks of a text in PEM that have this label, decoded.
+/// Decodes all PEM blocks with the given label.
 pub fn pem(text: &[u8], label: &str) -> Vec<Vec<u8>> {
     let text = String::from_utf8_lossy(text);
     let (begin, end) = (format!("-----BEGIN {label}-----"), format!("-----END {label}-----"));
@@ -168,29 +170,29 @@ pub fn pem(text: &[u8], label: &str) -> Vec<Vec<u8>> {
     decoded.collect()
 }
 
-/// One block in PEM.
+/// Encodes bytes as a PEM block.
 pub fn to_pem(bytes: &[u8], label: &str) -> String {
     format!("-----BEGIN {label}-----\n{}-----END {label}-----\n", wrapped(bytes))
 }
 
-/// Base 64 in lines of 64.
+/// Encodes bytes as Base64 in lines of 64 characters.
 fn wrapped(bytes: &[u8]) -> String {
     bytes.chunks(48).map(|line| STANDARD.encode(line) + "\n").collect()
 }
 
-/// What stands where a signature would, as long as one by a key of 2,048 bits.
+/// Computes a simulated signature: a digest with the length of a 2048-bit RSA signature.
 fn seal(signed: &[u8]) -> Vec<u8> {
     (0..8u8)
         .flat_map(|part| Sha256::new().chain_update(signed).chain_update([part]).finalize())
         .collect()
 }
 
-/// The content of an extension.
+/// Returns the value of the extension with the given OID.
 fn extension<'a>(extensions: &'a [u8], wanted: &[u8]) -> Option<&'a [u8]> {
     Values(extensions).find_map(|(_, extension)| {
         let mut parts = Values(extension);
         let is_it = parts.content(OID)? == wanted;
-        // Whether the extension is critical may stand in between.
+        // An optional `critical` flag may precede the value.
         parts.find(|part| is_it && part.0 == OCTETS).map(|part| part.1)
     })
 }
@@ -200,7 +202,7 @@ fn alternative_names(extensions: &[u8]) -> Vec<AlternativeName> {
     Values(list.unwrap_or_default()).filter_map(AlternativeName::read).collect()
 }
 
-/// `260101000000Z`, or with four digits for the year.
+/// Parses a UTCTime such as `260101000000Z`, or a GeneralizedTime with a four-digit year.
 fn time((tag, text): (u8, &[u8])) -> Option<Instant> {
     let text = std::str::from_utf8(text).ok().filter(|text| text.is_ascii())?;
     let (year, rest) = match tag {

@@ -1,4 +1,4 @@
-//! What somebody is called in a certificate.
+//! X.509 distinguished names and subject alternative names.
 
 use core::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::fmt;
@@ -7,7 +7,7 @@ use crate::der::{OID, SEQUENCE, SET, UTF8, Values, value};
 
 const COMMON_NAME: &[u8] = &[0x55, 4, 3];
 const ORGANIZATION: &[u8] = &[0x55, 4, 10];
-/// What openssl calls the parts of a name.
+/// The OIDs of name attributes and their OpenSSL short names.
 const PARTS: [(&[u8], &str); 7] = [
     (COMMON_NAME, "CN"),
     (&[0x55, 4, 6], "C"),
@@ -18,12 +18,13 @@ const PARTS: [(&[u8], &str); 7] = [
     (&[0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 1, 9, 1], "emailAddress"),
 ];
 
-/// A distinguished name: its parts in order, such as `("O", "dev")`. Others than the usual ones are left out.
+/// A distinguished name: ordered attributes such as `("O", "dev")`. Uncommon attributes are
+/// omitted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Name(pub Vec<(&'static str, String)>);
 
 impl Name {
-    /// Reads what stands in the sequence of a name.
+    /// Parses the content of a DER name sequence.
     pub(crate) fn read(bytes: &[u8]) -> Name {
         let pairs = Values(bytes).flat_map(|(_, set)| Values(set));
         let parts = pairs.filter_map(|(_, pair)| {
@@ -36,7 +37,7 @@ impl Name {
         Name(parts.collect())
     }
 
-    /// The name with these parts, each written as `CN=ana`.
+    /// Builds a name from attributes such as `CN=ana`.
     pub fn parse<'a>(parts: impl Iterator<Item = &'a str>) -> Name {
         let known = parts.filter_map(|part| {
             let (key, text) = part.split_once('=')?;
@@ -46,7 +47,7 @@ impl Name {
         Name(known.collect())
     }
 
-    /// The whole name in DER.
+    /// Encodes the name as DER.
     pub(crate) fn write(&self) -> Vec<u8> {
         let sets = self.0.iter().flat_map(|(key, text)| {
             let oid = PARTS.iter().find(|(_, name)| name == key).map_or(COMMON_NAME, |part| part.0);
@@ -56,12 +57,12 @@ impl Name {
         value(SEQUENCE, &[&sets.collect::<Vec<u8>>()])
     }
 
-    /// The last common name, which is the user to Kubernetes; empty if there is none.
+    /// Returns the last common name, which Kubernetes uses as the username, or an empty string.
     pub fn common_name(&self) -> &str {
         self.all("CN").last().unwrap_or_default()
     }
 
-    /// The organizations, which are groups to Kubernetes.
+    /// Returns the organizations, which Kubernetes uses as groups.
     pub fn organizations(&self) -> impl Iterator<Item = &str> {
         self.all("O")
     }
@@ -80,21 +81,21 @@ impl fmt::Display for Name {
     }
 }
 
-/// One of the other names of an owner.
+/// A subject alternative name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AlternativeName {
-    /// A host; `*.example.com` stands for one label.
+    /// A DNS name. A wildcard such as `*.example.com` matches one label.
     Dns(String),
-    /// An address of a host.
+    /// An IP address.
     Ip(IpAddr),
-    /// An address for mail.
+    /// An email address.
     Email(String),
     /// A URI.
     Uri(String),
 }
 
 impl AlternativeName {
-    /// The name of a kind that a configuration of openssl writes as `DNS`, `IP`, `email` or `URI`.
+    /// Parses a name whose `kind` is `DNS`, `IP`, `email` or `URI`, as in an OpenSSL configuration.
     pub fn parse(kind: &str, text: &str) -> Option<AlternativeName> {
         Some(match kind {
             "DNS" => AlternativeName::Dns(text.into()),
@@ -105,7 +106,7 @@ impl AlternativeName {
         })
     }
 
-    /// What openssl prints in front of it.
+    /// Returns the prefix that OpenSSL prints for this kind of name.
     pub(crate) fn kind(&self) -> &'static str {
         match self {
             AlternativeName::Dns(_) => "DNS",

@@ -1,12 +1,13 @@
-//! The commands of `openssl` with which people make and read keys, requests and certificates.
+//! Simulates the `openssl` subcommands that create and inspect keys, requests and certificates.
 //!
-//! What they write is DER in PEM, so real programs read it; they find its signatures wrong.
+//! The output is valid PEM, so real tools can parse it, but they reject its signatures.
 //!
 //! Known deviations:
-//! - Every key has the form of RSA with 2,048 bits, and no pass phrase.
-//! - Nothing is asked for: a subject comes from `-subj` or from a configuration.
-//! - Of a configuration only the subject, the alternative names and `CA:TRUE` count, in whichever section.
-//! - `-text` leaves out the numbers of keys and signatures, and the extensions that the model does not read.
+//! - Every key looks like a 2048-bit RSA key and has no passphrase.
+//! - There are no prompts. The subject comes from `-subj` or a configuration file.
+//! - Only the subject, alternative names and `CA:TRUE` are read from a configuration file, in any
+//!   section.
+//! - `-text` omits key and signature values, and unsupported extensions.
 
 mod make;
 mod show;
@@ -19,33 +20,33 @@ use base64::engine::general_purpose::STANDARD;
 
 pub use show::date;
 
-/// What a command has at hand.
+/// The environment of an `openssl` command.
 pub struct OpensslEnv<'a> {
-    /// The moment.
+    /// The current virtual time.
     pub now: Instant,
-    /// Chance for new keys and numbers.
+    /// The random number generator for keys and serial numbers.
     pub rng: Rng,
     /// Reads a file; `-` is the standard input.
     pub read: &'a dyn Fn(&str) -> Option<String>,
 }
 
-/// What a command has made.
+/// The output of an `openssl` command.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Made {
-    /// What it prints.
+    /// The text for stdout.
     pub out: String,
-    /// Files with their whole content.
+    /// The paths and contents of the files to write.
     pub files: Vec<(String, String)>,
 }
 
-/// Flags that stand alone; every other takes a value.
+/// The flags that take no value. All others take one.
 const SWITCHES: &str = "new x509 nodes noenc noout text subject issuer dates startdate enddate serial \
     req CAcreateserial sha256 sha384 sha512 genkey batch base64 hex d A verify traditional pubout \
     pubkey check quiet utf8";
-/// The most bytes that `rand` gives.
+/// The maximum number of bytes that `openssl rand` generates.
 const RANDOM_MAX: usize = 4_096;
 
-/// Runs a command. The error is what it says as it ends with 1.
+/// Runs an `openssl` command. The error is the message to print before exiting with code 1.
 pub fn run(args: &[&str], around: OpensslEnv<'_>) -> Result<Made, String> {
     let (command, rest) = args.split_first().unwrap_or((&"", &[]));
     let mut call = Call { flags: flags(rest), around, made: Made::default() };
@@ -67,7 +68,7 @@ pub fn run(args: &[&str], around: OpensslEnv<'_>) -> Result<Made, String> {
     Ok(call.made)
 }
 
-/// Each flag with its value; a plain word is the value of a flag without a name.
+/// Parses arguments into flag and value pairs. Positional arguments get an empty name.
 fn flags<'a>(args: &[&'a str]) -> Vec<(&'a str, &'a str)> {
     let (mut args, mut all) = (args.iter().copied(), Vec::new());
     while let Some(arg) = args.next() {
@@ -82,7 +83,7 @@ fn flags<'a>(args: &[&'a str]) -> Vec<(&'a str, &'a str)> {
     all
 }
 
-/// A command while it runs.
+/// The state of a running command.
 struct Call<'a> {
     flags: Vec<(&'a str, &'a str)>,
     around: OpensslEnv<'a>,
@@ -104,14 +105,14 @@ impl<'a> Call<'a> {
         })
     }
 
-    /// What is in the file that a flag names, else in the input, where that is a `what`.
+    /// Parses the file named by `flag`, or stdin. `what` names the expected content in errors.
     fn load<T>(&self, flag: &str, what: &str, read: fn(&str) -> Option<T>) -> Result<T, String> {
         let path = self.value(flag);
         read(&self.read(path.unwrap_or("-"))?)
             .ok_or_else(|| format!("Could not find {what} from {}\n", path.unwrap_or("<stdin>")))
     }
 
-    /// Writes to the file that a flag names, else prints.
+    /// Writes to the file named by `flag`, or to stdout.
     fn put(&mut self, flag: &str, text: String) -> Result<(), String> {
         match self.value(flag).filter(|path| !matches!(*path, "-" | "/dev/stdout")) {
             None => self.made.out += &text,

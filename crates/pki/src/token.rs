@@ -1,4 +1,4 @@
-//! Tokens of service accounts: JSON Web Tokens.
+//! ServiceAccount tokens (JSON Web Tokens).
 
 use api::Json;
 use base::{Duration, Instant, Str};
@@ -7,34 +7,36 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 use crate::seal;
 
-/// Who issues them, and for whom they are good where nobody else is named.
+/// The token issuer, which is also the default audience.
 pub const ISSUER: &str = "https://kubernetes.default.svc.cluster.local";
-/// The time of the tokens that every pod gets. They are good for much longer: programs may forget to read them again.
+/// The requested lifetime of default Pod tokens. They stay valid much longer, because some clients
+/// never reload them.
 const POD_SECONDS: i64 = 3_607;
 const POD_SECONDS_MORE: i64 = 365 * 86_400;
 
-/// What a token of a service account says.
+/// The claims of a ServiceAccount token.
 #[derive(Clone, Debug)]
 pub struct Claims<'a> {
-    /// The account's namespace.
+    /// The ServiceAccount's namespace.
     pub namespace: &'a str,
-    /// Its name.
+    /// The ServiceAccount's name.
     pub account: &'a str,
-    /// Its uid, if that is known.
+    /// The ServiceAccount's UID, if known.
     pub account_uid: Option<&'a str>,
-    /// For whom it is good.
+    /// The audiences.
     pub audiences: &'a [Str],
-    /// From when it holds.
+    /// The issue time.
     pub from: Instant,
-    /// For how long.
+    /// The lifetime in seconds.
     pub seconds: i64,
-    /// What it lives and dies with, and where that is: `pod` and [`about`] it.
+    /// The objects that the token is bound to: a claim name such as `pod`, and a reference built
+    /// with [`about`].
     pub bound: Vec<(&'static str, Json)>,
-    /// Tells it from others.
+    /// The unique token ID (`jti`).
     pub id: String,
 }
 
-/// An object as claims name it.
+/// Builds an object reference for a claim.
 pub fn about(name: &Str, uid: Option<&Str>) -> Json {
     let mut json = Json::object();
     json.set("name", name.clone());
@@ -45,7 +47,7 @@ pub fn about(name: &Str, uid: Option<&Str>) -> Json {
 }
 
 impl Claims<'_> {
-    /// The token that says so.
+    /// Encodes the claims as a token.
     pub fn token(&self) -> String {
         let is_pods = self.bound.iter().any(|(what, _)| *what == "pod");
         let own = self.audiences.iter().all(|audience| *audience == ISSUER);
@@ -76,7 +78,7 @@ impl Claims<'_> {
     }
 }
 
-/// The token that makes these claims, a JSON object.
+/// Issues a token for claims given as a JSON object.
 pub fn issue(claims: &str) -> String {
     let head = URL_SAFE_NO_PAD.encode(r#"{"alg":"RS256","kid":"orrery"}"#);
     let signed = format!("{head}.{}", URL_SAFE_NO_PAD.encode(claims));
@@ -84,7 +86,7 @@ pub fn issue(claims: &str) -> String {
     format!("{signed}.{seal}")
 }
 
-/// What a token claims, as JSON; `None` if [`issue`] did not make it.
+/// Returns a token's claims as JSON, or `None` if it was not created by [`issue`].
 pub fn claims(token: &str) -> Option<Vec<u8>> {
     let (signed, given) = token.rsplit_once('.')?;
     let (_, claims) = signed.split_once('.')?;

@@ -1,4 +1,4 @@
-//! Sandboxes, containers and their processes.
+//! Pod sandboxes, containers and their processes.
 
 mod serve;
 
@@ -21,188 +21,188 @@ use super::tokens::ProjectedTokens;
 
 pub use serve::Requests;
 
-/// A pod on the node: its network, its volumes and its containers.
+/// A Pod sandbox: the Pod's network, volumes and containers on the node.
 #[derive(Clone, Debug)]
 pub struct Sandbox {
-    /// The pod's namespace.
+    /// The Pod's namespace.
     pub namespace: Str,
-    /// The pod's name.
+    /// The Pod's name.
     pub name: Str,
-    /// The host name its processes see.
+    /// The Pod's hostname.
     pub hostname: Str,
-    /// Its address.
+    /// The Pod's IP address.
     pub ip: Option<IpAddr>,
-    /// It lives in the node's own network.
+    /// Whether the Pod uses the host network.
     pub host_network: bool,
-    /// It runs; a stopped sandbox only keeps what is left of its containers.
+    /// Whether the sandbox is running. A stopped sandbox only retains its terminated containers.
     pub ready: bool,
-    /// When it was made.
+    /// The creation time.
     pub created: Instant,
-    /// How many sandboxes the pod had before.
+    /// The number of earlier sandboxes of this Pod.
     pub attempt: u32,
-    /// The contents of the pod's volumes, in the order of its spec.
+    /// The contents of the Pod's volumes, in spec order.
     pub volumes: Vec<Arc<Tree>>,
-    /// For each volume the disk of the node on which it lies; empty where it goes with the pod.
+    /// The name of the disk that backs each volume. Empty for ephemeral volumes.
     pub disks: Vec<Str>,
-    /// The tokens that it was given, once somebody could read them.
+    /// The ServiceAccount tokens, issued once a process in the Pod could read them.
     pub tokens: Option<Box<ProjectedTokens>>,
-    /// Its containers by the position that the kubelet gives them.
+    /// The containers, by the kubelet's container index (init containers first).
     pub slots: Vec<Slot>,
 }
 
-/// A container's newest instance and the one before.
+/// The current and previous instances of a container.
 #[derive(Clone, Debug, Default)]
 pub struct Slot {
-    /// The newest instance.
+    /// The current instance.
     pub current: Option<Box<Container>>,
-    /// What is left of the instance before.
+    /// The previous, terminated instance.
     pub previous: Option<Box<Past>>,
 }
 
-/// What is left of an ended instance.
+/// The record of a terminated container instance.
 #[derive(Clone, Debug)]
 pub struct Past {
-    /// Its id.
+    /// The container ID.
     pub id: Str,
-    /// When it started.
+    /// The start time.
     pub started: Instant,
-    /// How it ended.
+    /// The termination status.
     pub exit: Exit,
-    /// What it printed.
+    /// The container log.
     pub log: Log,
 }
 
-/// How a container ended.
+/// The termination status of a container.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Exit {
-    /// When.
+    /// The termination time.
     pub at: Instant,
-    /// Its code.
+    /// The exit code.
     pub code: i32,
-    /// `Completed`, `Error`, `OOMKilled`, `StartError`.
+    /// The reason, such as `Completed`, `Error`, `OOMKilled` or `StartError`.
     pub reason: Str,
-    /// A message, if there is one.
+    /// The termination message, or an empty string.
     pub message: Str,
 }
 
-/// What a container is made with. Replicas have equal ones and share them.
+/// The configuration of a container. Identical replicas on a node share one value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
-    /// Its image, and its part in the pod.
+    /// The image and the container's role in the Pod.
     pub inside: ImageContext,
-    /// The system of that image: see [`super::ground`].
+    /// The index of the image's base OS in [`super::rootfs`].
     pub system: usize,
-    /// Its environment.
+    /// The environment variables.
     pub env: Arc<Env>,
-    /// Its mounts.
+    /// The volume mounts.
     pub mounts: Vec<Mount>,
-    /// As whom its processes run.
+    /// The user and groups that processes run as.
     pub user: User,
-    /// What the kernel lets them do: a bit for each capability.
+    /// The Linux capabilities, as a bit mask.
     pub rights: u64,
-    /// Its own files cannot be written.
+    /// Whether the root filesystem is read-only.
     pub read_only: bool,
-    /// The directory in which its processes start.
+    /// The working directory.
     pub folder: Str,
-    /// Its command line.
+    /// The command line.
     pub title: Str,
-    /// Where it writes its termination message.
+    /// The container's `terminationMessagePath`.
     pub message_path: Str,
-    /// Somebody may type what it reads; with the second, only once.
+    /// Whether the container keeps stdin open (`stdin` in the spec).
     pub stdin: (bool, bool),
-    /// That is a terminal.
+    /// Whether the container has a TTY.
     pub tty: bool,
-    /// Bytes of memory that it may take.
+    /// The memory limit in bytes.
     pub memory: i64,
-    /// Processors, in thousandths.
+    /// The CPU limit in millicores.
     pub cpu: i64,
-    /// Processors and memory of its node, in the same units.
+    /// The node's CPU capacity in millicores and memory capacity in bytes.
     pub node: (i64, i64),
-    /// Processes of other containers that its own see.
+    /// The command lines of other containers' processes that are visible in a shared PID namespace.
     pub others: Vec<Str>,
-    /// What those containers were made with, by the number of their process.
+    /// The settings of those other containers, by PID.
     pub near: Vec<(u32, Arc<Settings>)>,
 }
 
 /// One instance of a container.
 #[derive(Clone, Debug)]
 pub struct Container {
-    /// `containerd://…`.
+    /// The container ID, as `containerd://…`.
     pub id: Str,
-    /// How many instances there were before.
+    /// The restart count.
     pub attempt: i32,
-    /// The image's full name.
+    /// The fully qualified image name.
     pub image: Str,
-    /// The image with its digest.
+    /// The image reference with its digest.
     pub image_id: Str,
-    /// When it started.
+    /// The start time.
     pub started: Instant,
-    /// How it ended, if it has.
+    /// The termination status, or `None` while running.
     pub exit: Option<Exit>,
-    /// What it printed.
+    /// The container log.
     pub log: Log,
-    /// What it was made with.
+    /// The container's configuration.
     pub set: Arc<Settings>,
-    /// Its own files, as far as they are not those of the image.
+    /// The writable layer: files that differ from the image.
     pub files: Tree,
     /// Resident memory in bytes.
     pub memory: i64,
-    /// Processor time used for work that somebody asked for, beside what it takes to be there.
+    /// The CPU time spent on requests and scripts, excluding idle usage.
     processor: Option<Box<Processor>>,
     /// The main process.
     pub process: Process,
-    /// When that one does something by itself.
+    /// The time of the main process's next scheduled action.
     due: Option<Instant>,
-    /// Processes of scripts, and of commands from outside.
+    /// The processes started by scripts and by `exec`.
     inner: Option<Box<Inner>>,
-    /// When it wants to be run next.
+    /// The next time the container needs to run.
     pub wake: Option<Instant>,
 }
 
 /// The main process of a container.
 #[derive(Clone, Debug)]
 pub enum Process {
-    /// A server.
+    /// A long-running server.
     Server(Arc<Server>),
-    /// A script.
+    /// A shell script.
     Script,
-    /// A task; what it prints and its code.
+    /// A fixed-duration task, with its output and exit code.
     Task(Str, i32),
-    /// On its way out after a signal: the code.
+    /// Shutting down after a signal, with the exit code to report.
     Ending(i32),
-    /// Ended.
+    /// Terminated.
     Gone,
 }
 
-/// What the parts of a sandbox share while a process runs.
+/// The sandbox and node state that a container can access while it runs.
 pub struct Host<'a> {
-    /// The moment.
+    /// The current virtual time.
     pub now: Instant,
-    /// Chance.
+    /// The random number generator.
     pub rng: &'a mut Rng,
-    /// Volumes of the pod.
+    /// The Pod's volumes.
     pub volumes: &'a mut [Arc<Tree>],
-    /// The pod's host name.
+    /// The Pod's hostname.
     pub hostname: &'a str,
-    /// The pod's address.
+    /// The Pod's IP address.
     pub ip: Option<IpAddr>,
-    /// Calls to make.
+    /// The queue of outgoing network calls.
     pub calls: &'a mut Vec<(u64, Call)>,
-    /// The number of the next call.
+    /// The ID of the next network call.
     pub next_call: &'a mut u64,
-    /// What is said to those outside.
+    /// The output streams of `exec` sessions.
     pub streams: &'a mut Streams,
-    /// Bytes left on the node's disk.
+    /// Free bytes on the node's disk.
     pub free: u64,
-    /// Ports that other containers of the pod listen on.
+    /// Ports that other containers in the Pod listen on.
     pub taken: &'a [(u16, Protocol)],
 }
 
-/// What is done with a container's processes.
+/// A callback that operates on a container's processes.
 type Act<'a> = &'a mut dyn FnMut(&mut Processes, &mut World<'_>);
 
 impl Container {
-    /// One that is about to start.
+    /// Creates a container that has not started yet.
     pub fn new(set: Settings, image: Str, image_id: Str, attempt: i32, now: Instant) -> Container {
         Container {
             id: Str::new(),
@@ -223,12 +223,12 @@ impl Container {
         }
     }
 
-    /// Whether its process runs.
+    /// Returns whether the container is running.
     pub fn running(&self) -> bool {
         self.exit.is_none()
     }
 
-    /// Begins the process.
+    /// Starts the main process.
     pub fn begin(&mut self, program: &Program, host: &mut Host<'_>) {
         match program {
             Program::Server(server) => {
@@ -262,7 +262,7 @@ impl Container {
         self.turn(host, &mut |_, _| {});
     }
 
-    /// Runs the processes at a moment for which they have asked.
+    /// Runs the processes when their wake-up time is reached.
     pub fn run(&mut self, host: &mut Host<'_>) {
         if self.due.take_if(|due| *due <= host.now).is_some() {
             match &self.process {
@@ -286,7 +286,8 @@ impl Container {
         self.turn(host, &mut |_, _| {});
     }
 
-    /// Does something with the processes, lets them run until they wait, and takes up what came of it.
+    /// Applies `act` to the processes, runs them until they block, then handles signals, exits and
+    /// OOM kills.
     fn turn(&mut self, host: &mut Host<'_>, act: Act<'_>) {
         let Some(mut inner) = self.inner.take().filter(|_| self.running()) else {
             self.wake = self.due;
@@ -366,7 +367,7 @@ impl Container {
         if full {
             return self.end(now, 137, "OOMKilled");
         }
-        // Beside a server nothing is kept once it has ended.
+        // If only the main server process is left, drop the process table.
         let script = matches!(self.process, Process::Script);
         if !script && inner.processes.all().count() <= 1 && !inner.follows() {
             self.wake = self.due;
@@ -376,7 +377,7 @@ impl Container {
         self.inner = Some(inner);
     }
 
-    /// Ports with their protocols, one a line, as `/proc` has them for `netstat`.
+    /// Returns the listening ports and protocols, one per line, for `netstat` to read from `/proc`.
     fn listening(&self, inner: &Inner) -> String {
         let own = match &self.process {
             Process::Server(server) => Some(&**server),
@@ -387,7 +388,7 @@ impl Container {
         ports.map(|(port, protocol)| format!("{} 0.0.0.0:{port}\n", protocol.lower())).collect()
     }
 
-    /// A process inside has sent a signal to a server.
+    /// Handles a signal that a process in the container sent to a server.
     fn signalled(&mut self, pid: u32, signal: &str, inner: &mut Inner, now: Instant) {
         if let Some(serving) = inner.servers.iter_mut().find(|serving| serving.pid == pid) {
             if let Some((code, after)) = ending(&serving.server, signal) {
@@ -402,7 +403,7 @@ impl Container {
         }
     }
 
-    /// The result of a network call of one of its processes.
+    /// Delivers the result of a network call to the process that made it.
     pub fn called(&mut self, id: u64, trace: &Trace, host: &mut Host<'_>) {
         let Some((ask, mut tool)) = self.inner.as_mut().and_then(|inner| inner.called(id)) else {
             return;
@@ -426,7 +427,7 @@ impl Container {
         self.inner().planned.push(next);
     }
 
-    /// Its processes; beside a server there are none until somebody needs them.
+    /// Returns the process table, creating it on first use.
     fn inner(&mut self) -> &mut Inner {
         self.inner.get_or_insert_with(|| {
             let mut inner = Inner::default();
@@ -435,7 +436,7 @@ impl Container {
         })
     }
 
-    /// Starts a command beside the main process; what it says goes to a stream.
+    /// Runs a command in the container, sending its output to `stream`.
     pub fn exec(
         &mut self,
         words: &[Str],
@@ -468,17 +469,17 @@ impl Container {
         self.turn(host, &mut |_, _| {});
     }
 
-    /// Takes what was typed for a stream; 0 is that of the main process.
+    /// Writes to the stdin of a stream. Stream 0 is the main process.
     pub fn input(&mut self, stream: u32, text: &str, host: &mut Host<'_>) {
         self.turn(host, &mut |processes, world| processes.input(stream, text, world));
     }
 
-    /// Nothing more will be typed.
+    /// Closes the stdin of a stream.
     pub fn close_input(&mut self, stream: u32, host: &mut Host<'_>) {
         self.turn(host, &mut |processes, _| processes.close_input(stream));
     }
 
-    /// Ends the command of a stream.
+    /// Kills the command attached to a stream.
     pub fn hang_up(&mut self, stream: u32, host: &mut Host<'_>) {
         let found =
             self.inner.as_ref().and_then(|inner| inner.streams.iter().find(|s| s.1 == stream));
@@ -488,7 +489,7 @@ impl Container {
         });
     }
 
-    /// The termination signal: what is left to do is asked for through `wake`.
+    /// Sends SIGTERM. Any delayed shutdown is scheduled through `wake`.
     pub fn terminate(&mut self, host: &mut Host<'_>) {
         let ends = |term: Term| {
             if let Term::Ends(code, after) = term { Some((code, after)) } else { None }
@@ -520,7 +521,7 @@ impl Container {
         }
     }
 
-    /// Ends the process with a code; a reason is made from it where none is given.
+    /// Terminates the container. An empty `reason` is derived from the exit code.
     pub fn end(&mut self, now: Instant, code: i32, reason: &'static str) {
         if self.exit.is_some() {
             return;
@@ -539,7 +540,7 @@ impl Container {
         self.files = Tree::new();
     }
 
-    /// The server it runs, if it is one and listens by now.
+    /// Returns the container's server if it has started listening.
     pub fn server(&self, now: Instant) -> Option<&Server> {
         let since = match &self.process {
             Process::Server(_) => self.started,
@@ -548,7 +549,7 @@ impl Container {
         self.any_server().filter(|server| now >= since + server.starts_in)
     }
 
-    /// The server it runs, also before it listens.
+    /// Returns the container's server, even if it is still starting.
     pub fn any_server(&self) -> Option<&Server> {
         match &self.process {
             Process::Server(server) => Some(server),
@@ -556,7 +557,7 @@ impl Container {
         }
     }
 
-    /// Changes the server it runs: a fault.
+    /// Returns the container's server mutably, for fault injection.
     pub fn server_mut(&mut self) -> Option<&mut Server> {
         match &mut self.process {
             Process::Server(server) => Some(Arc::make_mut(server)),
@@ -564,24 +565,24 @@ impl Container {
         }
     }
 
-    /// Processor time used beside what it takes to be there.
+    /// Returns the CPU time used so far, excluding idle usage.
     pub fn used(&self, now: Instant) -> Duration {
         self.processor.as_ref().map_or(Duration::ZERO, |processor| processor.used(now))
     }
 
-    /// Whether requests wait for processor time.
+    /// Returns whether requests are delayed by CPU throttling.
     pub fn is_throttled(&self, now: Instant) -> bool {
         self.processor.as_ref().is_some_and(|processor| processor.wait(now) > Duration::ZERO)
     }
 
-    /// Memory that it has now, in bytes: that of its program, and what its scripts hold.
+    /// Returns the current memory usage in bytes, including script variables and pipes.
     pub fn memory_used(&self) -> i64 {
         let held = self.inner.as_ref().map_or(0, |inner| inner.processes.memory());
         self.memory + held as i64
     }
 }
 
-/// How a process of a container starts.
+/// Returns the default start parameters for a process in the container.
 fn start(set: &Settings, name: Str, hostname: &str) -> Start {
     let system = at(set.system);
     let bash = name.split(' ').next().is_some_and(|shell| shell.ends_with("bash"));

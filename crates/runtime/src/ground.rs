@@ -1,7 +1,14 @@
-//! What every container has under its own files: the system of its image's family, the image's files, `/proc`.
+//! The read-only root filesystem of a container: the base OS, the image's files and `/proc`.
 //!
-//! The systems are rows of `files.txt`: `i` images and `t` tags that have one, `d` directories, `f` files with their
-//! lines, `m` an image and directories that it has more, `h` an image and tools that it has all the same, `l` tools that it lacks and `o` the only images of it where that is known, `p` and `b` the prompts of its shells.
+//! Base operating systems are defined in `files.txt`. Each line starts with a key:
+//! - `i`, `t`: the image names and the tag substring that select this OS
+//! - `d`: directories
+//! - `f`: a file, followed by its content on lines that start with `|`
+//! - `m`: an image and its additional directories
+//! - `l`: tools that this OS lacks
+//! - `o`: the images that `l` applies to (default: all)
+//! - `h`: an image and the tools that it has despite `l`
+//! - `p`, `b`: the prompts of `sh` and bash
 
 use std::sync::OnceLock;
 
@@ -13,7 +20,7 @@ use super::images::ImageContext;
 use super::program::Program;
 use super::server::{DefaultResponse, Server};
 
-/// The system of an image.
+/// The base OS of an image.
 #[derive(Debug, Default, PartialEq)]
 pub struct System {
     images: Vec<&'static str>,
@@ -25,11 +32,11 @@ pub struct System {
     known: Vec<&'static str>,
     /// The prompt of `sh`.
     pub prompt: &'static str,
-    /// That of bash, if it is another.
+    /// The prompt of bash. Defaults to the prompt of `sh`.
     pub bash: &'static str,
 }
 
-/// All of them, the one for every other image at the end.
+/// Returns all base operating systems. The last one is the fallback.
 fn systems() -> &'static [System] {
     static SYSTEMS: OnceLock<Vec<System>> = OnceLock::new();
     SYSTEMS.get_or_init(|| read(assets::text("files.txt")))
@@ -88,7 +95,7 @@ fn read(text: &'static str) -> Vec<System> {
     all
 }
 
-/// Which system a container's image has; [`at`] gives it.
+/// Returns the index of an image's base OS, for use with [`at`].
 pub fn system_of(inside: &ImageContext) -> usize {
     let all = systems();
     let named = |system: &System| system.images.iter().any(|name| *name == inside.name);
@@ -96,12 +103,12 @@ pub fn system_of(inside: &ImageContext) -> usize {
     all.iter().position(named).or_else(|| all.iter().position(tagged)).unwrap_or(all.len() - 1)
 }
 
-/// The system with this number.
+/// Returns the base OS with the given index.
 pub fn at(number: usize) -> &'static System {
     &systems()[number]
 }
 
-/// The files of a node itself, whose machine has this number.
+/// Returns the host filesystem of a node with the given machine ID.
 pub fn node_files(machine: &str) -> Tree {
     let mut tree = at(systems().len() - 1).files.clone();
     tree.insert("etc/machine-id".into(), Node::file(format!("{machine}\n")));
@@ -113,7 +120,8 @@ pub fn node_files(machine: &str) -> Tree {
     tree
 }
 
-/// A program that ends at once because it cannot write where it has to: nginx, as another user or on files that are fixed.
+/// Returns a failing program if nginx cannot create its cache directory, because it runs as a
+/// non-root user or on a read-only filesystem.
 pub fn cannot_write(set: &Settings, files: &Files<'_>) -> Option<Program> {
     if set.inside.name != "nginx" || !set.title.starts_with("nginx") {
         return None;
@@ -128,7 +136,7 @@ pub fn cannot_write(set: &Settings, files: &Files<'_>) -> Option<Program> {
 }
 
 impl System {
-    /// Whether a tool is missing in an image of it.
+    /// Returns whether `image`, which is based on this OS, lacks the named tool.
     pub fn lacks(&self, image: &str, name: &str) -> bool {
         let mut own = self.has.iter().filter(|(owner, _)| *owner == image);
         (self.known.is_empty() || self.known.contains(&image))
@@ -137,39 +145,40 @@ impl System {
     }
 }
 
-/// What lies under the files of a container.
+/// The read-only layers below a container's writable layer.
 pub struct RootFs<'a> {
     set: &'a Settings,
     system: &'static System,
     hostname: &'a str,
     now: Instant,
     listening: &'a str,
-    /// Bytes of memory that it takes.
+    /// The container's memory usage in bytes.
     used: i64,
-    /// A server asks, which makes its directories as it needs them.
+    /// Whether a server is accessing the files. Servers create missing directories on demand.
     serves: bool,
-    /// The page that the container's own server shows where nobody has written another.
+    /// The path and content of the server's default `index.html`.
     page: Option<(String, Str)>,
 }
 
 impl<'a> RootFs<'a> {
-    /// Of a container with these settings; `listening` has the ports that `netstat` shows.
+    /// Creates the root filesystem of a container. `listening` lists the ports that `netstat`
+    /// shows.
     pub fn new(set: &'a Settings, hostname: &'a str, now: Instant, listening: &'a str) -> Self {
         let (system, used) = (at(set.system), set.inside.image.memory);
         RootFs { set, system, hostname, now, listening, used, serves: false, page: None }
     }
 
-    /// The same while the container takes so many bytes.
+    /// Sets the reported memory usage in bytes.
     pub fn using(self, used: i64) -> Self {
         RootFs { used, ..self }
     }
 
-    /// The same as a server sees it.
+    /// Marks the filesystem as accessed by a server.
     pub fn for_server(self) -> Self {
         RootFs { serves: true, ..self }
     }
 
-    /// The same with the welcome page of a server.
+    /// Adds the server's default welcome page.
     pub fn with_page(mut self, server: Option<&Server>) -> Self {
         if let Some(DefaultResponse::Files(root, welcome, _)) = server.map(|server| &server.says) {
             self.page = Some((format!("{root}/index.html"), welcome.clone()));
@@ -177,15 +186,15 @@ impl<'a> RootFs<'a> {
         self
     }
 
-    /// Directories that this image has more than others of its system.
+    /// Returns the directories that the image adds to its base OS.
     fn dirs(&self) -> impl Iterator<Item = &'static str> {
         let more = self.system.more.iter().filter(|(image, _)| *image == self.set.inside.name);
         more.flat_map(|(_, dirs)| dirs.iter().copied())
     }
 
-    /// A file of the system itself.
+    /// Generates the content of a virtual file, such as those under `/proc` and `/sys`.
     fn proc(&self, path: &str) -> Option<String> {
-        // What is not of its own cgroup tells of the node, which misleads many a program.
+        // As on Linux, files outside the cgroup directory describe the node, not the container.
         let (cpu, memory) = self.set.node;
         let kib = memory / 1_024;
         let limit = |own: i64, all: i64, scale: i64| match own == all {
@@ -234,7 +243,7 @@ impl<'a> RootFs<'a> {
             "/sys/fs/cgroup/cpu.max" => format!("{} 100000\n", limit(self.set.cpu, cpu, 100)),
             _ => {
                 let (pid, file) = path.strip_prefix("/proc/")?.split_once('/')?;
-                // Of other containers one sees what their images brought.
+                // `/proc/PID/root` of another container exposes only its image's files.
                 if let Some(own) = file.strip_prefix("root") {
                     let pid = pid.parse::<u32>().ok()?;
                     let (_, set) = self.set.near.iter().find(|(other, _)| *other == pid)?;
@@ -245,7 +254,7 @@ impl<'a> RootFs<'a> {
                 let pid = if pid == "self" { 1 } else { pid.parse::<u32>().ok()? };
                 match file {
                     "status" => {
-                        // Somebody who is not root has none of them.
+                        // Non-root processes have no capabilities.
                         let rights = if self.set.user.uid == 0 { self.set.rights } else { 0 };
                         let sets: String = ["CapPrm", "CapEff", "CapBnd"]
                             .map(|name| format!("{name}:\t{rights:016x}\n"))
@@ -279,7 +288,8 @@ const PROC: &str = "/etc/hostname /proc/1/cmdline /proc/1/status /proc/cpuinfo /
                     /proc/uptime /proc/version /sys/fs/cgroup/cpu.max /sys/fs/cgroup/memory.current \
                     /sys/fs/cgroup/memory.max";
 
-/// Whether a file of a system has what an image says in its place: the same system, by its line `ID=`.
+/// Returns whether a base OS file describes the same OS as the image's version of it, comparing
+/// `ID=` lines.
 fn is_told_by(node: &Node, brought: &str) -> bool {
     let id = brought.lines().find(|line| line.starts_with("ID="));
     id.is_none_or(|id| node.text().is_some_and(|text| text.lines().any(|line| line == id)))
@@ -293,19 +303,19 @@ impl Below for RootFs<'_> {
         if let Some((_, text)) = self.page.as_ref().filter(|(own, _)| own == path) {
             return Some(Node::file(text.clone()));
         }
-        // The kubelet mounts a file there into which everybody may write.
+        // The kubelet mounts a world-writable file at the termination message path.
         if path == self.set.message_path {
             return Some(Node::new(Kind::File(Str::new(), 0), 0o666));
         }
         let brought = self.set.inside.files().iter().find(|(own, _)| own == path);
-        // An image may tell of its system more exactly than the family does.
+        // The image's file wins if it names a different OS than the base file does.
         if self.set.inside.image.shell
             && let Some(node) = self.system.files.get(&path[1..])
             && brought.is_none_or(|(_, text)| is_told_by(node, text))
         {
             return Some(node.clone());
         }
-        // Their images let the server's own user write there.
+        // Real images make these directories writable for the server's user.
         if self.dirs().any(|dir| dir == &path[1..]) {
             return Some(Node::new(Kind::Dir, 0o777));
         }

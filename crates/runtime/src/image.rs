@@ -1,4 +1,4 @@
-//! Container images: their names, what is known of each, and which of them can be pulled.
+//! Container images: references, metadata and pull errors.
 
 use std::sync::Arc;
 
@@ -10,42 +10,45 @@ use super::images::{base_name, is_command, wrappers};
 use super::program::Program;
 use super::server::Server;
 
-/// What is known of an image.
+/// The metadata and simulated behavior of an image.
 #[derive(Clone, Debug)]
 pub struct Image {
-    /// The repository without registry and tag: `nginx`, `hashicorp/http-echo`. Empty if nobody knows it.
+    /// The repository without registry or tag, such as `nginx` or `hashicorp/http-echo`. Empty for
+    /// unknown images.
     pub name: Str,
-    /// Bytes to pull.
+    /// The download size in bytes.
     pub size: i64,
-    /// How long an undisturbed pull takes.
+    /// The duration of a pull, excluding time in the queue.
     pub pull: Duration,
-    /// What always runs first.
+    /// The image's `ENTRYPOINT`.
     pub entrypoint: Vec<Str>,
-    /// Its arguments where the container names none.
+    /// The image's `CMD`.
     pub cmd: Vec<Str>,
-    /// Whether there is a shell with its userland.
+    /// Whether the image has a shell and standard Unix tools.
     pub shell: bool,
-    /// The user as whom its programs run: 0 for root.
+    /// The default user ID (0 is root).
     pub user: u32,
-    /// Variables that it sets.
+    /// The environment variables that the image sets.
     pub env: Vec<(Str, Str)>,
-    /// A variable without which it ends at once, with what it prints then.
+    /// Environment variables of which one must be set, and the error to exit with otherwise.
     pub needs: Option<(Vec<Str>, Str)>,
     /// The tags that exist.
     pub tags: Tags,
-    /// What it does, whatever command it is given: images of scenario files.
+    /// The program to run unless the container sets `command`. Used by images defined in scenario
+    /// files.
     pub program: Option<Program>,
-    /// Its own programs.
+    /// The programs that the image provides.
     pub programs: Arc<[Behaviour]>,
-    /// Client programs that it has.
+    /// The names of the client programs that the image provides.
     pub clients: Vec<Str>,
-    /// Any program may be in it: only its author knows.
+    /// Whether the contents are unknown, so that any program is assumed to exist.
     pub open: bool,
-    /// It runs programs of a language.
+    /// Whether this is a language runtime image, such as `python` or `node`.
     pub language: bool,
-    /// Files that it brings beside those of every system, by full path.
+    /// The files that the image adds to its base OS, by absolute path.
     pub files: Arc<[(Str, Str)]>,
-    /// Secrets that it leaves in its namespace, with their keys.
+    /// The Secrets (or `configmap/NAME` ConfigMaps) that the image creates in its namespace, with
+    /// their keys.
     pub leaves: Vec<(Str, Vec<Str>)>,
     /// Resident memory in bytes while it runs.
     pub memory: i64,
@@ -54,16 +57,17 @@ pub struct Image {
 /// Which tags of an image exist.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Tags {
-    /// Nobody knows.
+    /// Any tag is accepted.
     Any,
-    /// Versions up to this major and minor number, and the usual words.
+    /// Versions up to this major and minor number, plus common named tags such as `latest`.
     UpTo(u32, u32),
-    /// These.
+    /// Only the listed tags.
     Only(Vec<Str>),
 }
 
 impl Image {
-    /// An image that is known by its command line only.
+    /// Creates an image with the given size, entrypoint and command, and defaults for everything
+    /// else.
     pub fn new(name: &str, megabytes: i64, entrypoint: &[&str], cmd: &[&str]) -> Image {
         let strings = |words: &[&str]| words.iter().map(|word| Str::from(*word)).collect();
         let image = Image {
@@ -89,21 +93,21 @@ impl Image {
         image.sized(megabytes)
     }
 
-    /// The same with another size.
+    /// Sets the size and the corresponding pull duration.
     pub fn sized(mut self, megabytes: i64) -> Image {
         self.size = megabytes * 1_000_000 + 3_517;
         self.pull = Duration::millis(300 + megabytes * 16);
         self
     }
 
-    /// The same as one whose command line nobody knows. It does not run as root: most are made so, and manifests ask
-    /// for it.
+    /// Marks the image's contents as unknown. It then runs as non-root, as most application images
+    /// do and many manifests require.
     pub fn opened(self) -> Image {
         let user = if self.user == 0 { 65_532 } else { self.user };
         Image { open: true, user, entrypoint: vec![base::lit!("/app")], ..self }
     }
 
-    /// An image of a scenario file: a server on these ports.
+    /// Creates an image that runs the given server, for scenario files.
     pub fn server(name: &str, server: Server) -> Image {
         Image {
             program: Some(Program::Server(Arc::new(server))),
@@ -111,9 +115,9 @@ impl Image {
         }
     }
 
-    /// The command line of a container, without the wrapper scripts that images begin with.
+    /// Returns a container's effective command line, without entrypoint wrapper scripts.
     pub fn command_line(&self, command: &[Str], args: &[Str]) -> Vec<String> {
-        // Of an image that nobody knows the arguments may be a whole command.
+        // For an unknown image, `args` may be a complete command.
         let whole = self.open && args.first().is_some_and(|word| is_command(base_name(word)));
         let entry = match command {
             [] if whole => &[],
@@ -127,7 +131,8 @@ impl Image {
         };
         let mut words: Vec<String> = entry.iter().chain(args).map(Str::to_string).collect();
         words.drain(..wrappers(&words));
-        // Options and addresses alone go to the image's own program, as its entrypoint script does it.
+        // Like common entrypoint scripts, pass leading flags and URLs to the image's default
+        // program.
         let is_command = |word: &String| !word.starts_with('-') && !word.contains("://");
         if words.first().is_some_and(|word| !is_command(word))
             && let Some(own) = self.cmd.first()
@@ -137,7 +142,7 @@ impl Image {
         words
     }
 
-    /// Whether there is such a tag.
+    /// Returns whether the tag exists.
     fn has_tag(&self, tag: &str) -> bool {
         match &self.tags {
             Tags::Any => true,
@@ -159,21 +164,21 @@ impl Image {
     }
 }
 
-/// The name of an image taken apart.
+/// A parsed image reference.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reference {
     /// `docker.io`, `registry.k8s.io`, …
     pub registry: Str,
     /// `library/nginx`, `pause`, …
     pub repository: Str,
-    /// `latest` where none is given; empty with a digest.
+    /// The tag. Defaults to `latest`, or to an empty string if a digest is given.
     pub tag: Str,
     /// `sha256:…`; empty if none is given.
     pub digest: Str,
 }
 
 impl Reference {
-    /// Reads an image name; the error is what the reference parser says.
+    /// Parses an image reference. Error messages match containerd's reference parser.
     pub fn parse(text: &str) -> Result<Reference, String> {
         let bad = || "invalid reference format".to_string();
         let (rest, digest) = text.split_once('@').unwrap_or((text, ""));
@@ -217,7 +222,7 @@ impl Reference {
         })
     }
 
-    /// The full name with tag or digest.
+    /// Returns the fully qualified name with its tag or digest.
     pub fn full(&self) -> Str {
         let mut name = format!("{}/{}", self.registry, self.repository);
         if !self.tag.is_empty() {
@@ -228,7 +233,7 @@ impl Reference {
         name.into()
     }
 
-    /// The full name with the digest of its content.
+    /// Returns the fully qualified name with its digest.
     pub fn id(&self) -> Str {
         let digest = match self.digest.as_str() {
             "" => format!("sha256:{}", hex(&self.full())),
@@ -237,28 +242,28 @@ impl Reference {
         format!("{}/{}@{digest}", self.registry, self.repository).into()
     }
 
-    /// The repository as the catalogue names it.
+    /// Returns the repository without the `library/` prefix.
     pub fn short(&self) -> &str {
         self.repository.strip_prefix("library/").unwrap_or(&self.repository)
     }
 }
 
-/// 64 hexadecimal digits that depend on the text only.
+/// Returns a deterministic, non-cryptographic hash of `text` as 64 hexadecimal digits.
 pub fn hex(text: &str) -> String {
     let mut rng = Rng::stream(0, text);
     (0..4).map(|_| format!("{:016x}", rng.next_u64())).collect()
 }
 
-/// All images that can be pulled, with their behaviours.
+/// The simulated image registry: all images that can be pulled, and their behavior.
 #[derive(Clone, Debug)]
 pub struct Catalogue {
-    /// Those that a scenario adds to the known ones.
+    /// Images added by the scenario.
     images: BTreeMap<Str, Arc<Image>>,
-    /// An image of which nothing is known.
+    /// The fallback for unknown images.
     other: Arc<Image>,
-    /// Names that cannot be pulled if they contain one of these.
+    /// Pulls fail for references that contain one of these substrings.
     missing: Vec<Str>,
-    /// Every pull takes so long and has so many bytes, for runs compared with recordings.
+    /// A fixed duration and size for every pull, used when comparing with recorded runs.
     uniform: Option<(Duration, i64)>,
 }
 
@@ -284,28 +289,29 @@ impl Default for Catalogue {
 }
 
 impl Catalogue {
-    /// Adds an image, or replaces the one of its name. A name with a tag stands for that tag only.
+    /// Adds or replaces an image. A name that includes a tag matches only that tag.
     pub fn add(&mut self, image: Image) {
         self.images.insert(image.name.clone(), Arc::new(image));
     }
 
-    /// Makes an image that cannot be pulled of every name that contains `text`.
+    /// Makes pulls fail for every reference that contains `text`.
     pub fn forbid(&mut self, text: impl Into<Str>) {
         self.missing.push(text.into());
     }
 
-    /// Lets every pull take this time and have this size.
+    /// Sets a fixed duration and size for every pull.
     pub fn uniform(mut self, pull: Duration, size: i64) -> Catalogue {
         self.uniform = Some((pull, size));
         self
     }
 
-    /// What is known of an image. Mirrors count: the same name under another registry or organisation.
+    /// Looks up an image, falling back to the unknown image. Mirrors under another registry or
+    /// organization match too.
     pub fn find(&self, reference: &Reference) -> &Arc<Image> {
         self.added(reference).or_else(|| book().find(&reference.repository)).unwrap_or(&self.other)
     }
 
-    /// An image of which nothing is known.
+    /// Returns the fallback for unknown images.
     pub fn unknown(&self) -> Arc<Image> {
         self.other.clone()
     }
@@ -318,13 +324,15 @@ impl Catalogue {
         names.into_iter().find_map(|name| self.images.get(name))
     }
 
-    /// Bytes and time of a pull.
+    /// Returns the size in bytes and the duration of a pull.
     pub fn pull(&self, image: &Image) -> (i64, Duration) {
         self.uniform.map_or((image.size, image.pull), |(pull, size)| (size, pull))
     }
 
-    /// Why an image cannot be pulled, in the words of the runtime. `secrets` tells whether the pod brings credentials for
-    /// its registry; `None` if it names none.
+    /// Returns containerd's error message if the image cannot be pulled.
+    ///
+    /// `secrets` says whether the Pod has credentials for the registry, and is `None` if it has no
+    /// `imagePullSecrets`.
     pub fn refusal(
         &self,
         text: &str,
@@ -341,7 +349,8 @@ impl Catalogue {
         let (short, hub) = (reference.short(), reference.registry == "docker.io");
         let official = hub && !short.contains('/');
         let absent = self.missing.iter().any(|part| text.contains(part.as_str()));
-        // Who names a secret for an image that nobody knows has a private one.
+        // An unknown image is assumed to be private if the Pod lists a pull secret or its name
+        // contains "private".
         let private = short.split('/').any(|part| part.contains("private"));
         let locked = known.name.is_empty()
             && !official
@@ -363,7 +372,7 @@ impl Catalogue {
                  https://{registry}/v2/{repository}/manifests/{tag}: 401 Unauthorized"
             ));
         }
-        // A mirror may have tags of its own.
+        // Don't validate tags of mirrored images, which may have additional tags.
         let own = hub && short == known.name || known.name.contains('/');
         if absent || own && !known.has_tag(&reference.tag) {
             return Some(format!("rpc error: code = NotFound desc = {resolve}: {full}: not found"));

@@ -1,4 +1,5 @@
-//! The processes of a container, and what they reach: programs of the image, servers, the network.
+//! A container's process table, and the shell's interface to image programs, servers and the
+//! network.
 
 use base::{Duration, Instant, Str};
 use network::{Call, IpAddr, Origin, Protocol};
@@ -11,106 +12,107 @@ use super::net::{self, Tool};
 use super::server::{Server, Term};
 use super::streams::Streams;
 
-/// The number of no command: the call is that of a server.
+/// The command ID of network calls that a server makes, which no shell command waits for.
 pub const NOBODY: u64 = u64::MAX;
 
-/// Processes that scripts and commands from outside have started.
+/// The processes started by scripts and by `exec`, and their pending work.
 #[derive(Clone, Debug, Default)]
 pub struct Inner {
-    /// The processes.
+    /// The shell's process table.
     pub processes: Processes,
-    /// Servers among them.
+    /// The processes that run servers.
     pub servers: Vec<Serving>,
-    /// Calls on their way: their numbers, and who waits for what.
+    /// In-flight network calls: call ID, ID of the waiting command, and the tool that made the
+    /// call.
     pub calls: Vec<(u64, u64, Tool)>,
-    /// Calls that programs will make after a pause.
+    /// Network calls scheduled for later.
     pub planned: Vec<Planned>,
-    /// Streams of commands by process.
+    /// The PID and stream ID of each `exec` command.
     pub streams: Vec<(u32, u32)>,
-    /// The process with which the container ends; 0 if that is a server.
+    /// The PID of the main process, or 0 if the main process is a server.
     pub main: u32,
 }
 
-/// The next call of a program that makes several.
+/// The next network call of a program that makes several.
 #[derive(Clone, Debug)]
 pub struct Planned {
-    /// When it leaves.
+    /// The time to send the call.
     pub at: Instant,
-    /// The command that waits for it.
+    /// The ID of the waiting command.
     pub ask: u64,
-    /// The call.
+    /// The call to send.
     pub call: Call,
-    /// The program.
+    /// The tool that makes the call.
     pub tool: Tool,
 }
 
-/// A server that a process runs.
+/// A server run by a shell process.
 #[derive(Clone, Debug)]
 pub struct Serving {
-    /// The process.
+    /// The process ID.
     pub pid: u32,
-    /// When it began.
+    /// The start time.
     pub since: Instant,
     /// The server.
     pub server: Box<Server>,
-    /// When it ends, and with which code.
+    /// The scheduled exit time and exit code.
     pub ends: Option<(Instant, i32)>,
 }
 
-/// What the processes of a container reach beside their files.
+/// The [`shell::Host`] of a container: everything its processes can access other than files.
 pub struct Reach<'a> {
-    /// The moment.
+    /// The current virtual time.
     pub now: Instant,
-    /// The image.
+    /// The container's image.
     pub inside: &'a ImageContext,
-    /// Its system.
+    /// The image's base OS.
     pub system: &'static System,
-    /// The pod's host name.
+    /// The Pod's hostname.
     pub hostname: &'a str,
-    /// The pod's address.
+    /// The Pod's IP address.
     pub ip: Option<IpAddr>,
-    /// What the container prints.
+    /// The container log.
     pub log: &'a mut Log,
-    /// What is said to those outside.
+    /// The output streams of `exec` sessions.
     pub streams: &'a mut Streams,
-    /// Calls to make.
+    /// The queue of outgoing network calls.
     pub outgoing: &'a mut Vec<(u64, Call)>,
-    /// The number of the next one.
+    /// The ID of the next network call.
     pub next_call: &'a mut u64,
-    /// See [`Inner`].
+    /// In-flight network calls. See [`Inner::calls`].
     pub calls: &'a mut Vec<(u64, u64, Tool)>,
-    /// See [`Inner`].
+    /// The processes that run servers.
     pub servers: &'a mut Vec<Serving>,
-    /// See [`Inner`].
+    /// Network calls scheduled for later.
     pub planned: &'a mut Vec<Planned>,
-    /// Signals for servers.
+    /// Signals to deliver to servers, by PID.
     pub signals: &'a mut Vec<(u32, Str)>,
-    /// Ports that other containers of the pod listen on.
+    /// Ports that other containers in the Pod listen on.
     pub taken: &'a [(u16, Protocol)],
 }
 
 impl Inner {
-    /// The call on its way with this number.
+    /// Removes an in-flight call and returns its command ID and tool.
     pub fn called(&mut self, id: u64) -> Option<(u64, Tool)> {
         let at = self.calls.iter().position(|(own, ..)| *own == id)?;
         let (_, ask, tool) = self.calls.remove(at);
         Some((ask, tool))
     }
 
-    /// Whether its server follows another one.
+    /// Returns whether the container's server is replicating from another server.
     pub fn follows(&self) -> bool {
         self.calls.iter().any(|(_, ask, _)| *ask == NOBODY)
             || self.planned.iter().any(|next| next.ask == NOBODY)
     }
 
-    /// When it wants to be run again.
+    /// Returns the next time the processes need to run.
     pub fn next(&self) -> Option<Instant> {
         let ends = self.servers.iter().filter_map(|serving| serving.ends.map(|(at, _)| at));
         ends.chain(self.planned.iter().map(|next| next.at)).chain(self.processes.next()).min()
     }
 }
 
-/// The files of a container as programs of the image ask for them.
+/// Exposes a container's files to image programs as an [`images::Tree`].
 pub struct Seen<'a, 'f>(pub &'a Files<'f>);
 
 impl images::Tree for Seen<'_, '_> {
@@ -124,7 +126,7 @@ impl images::Tree for Seen<'_, '_> {
 }
 
 impl Reach<'_> {
-    /// Lets a program of the image listen.
+    /// Starts a server for process `pid`, or fails if one of its ports is in use.
     fn serve(&mut self, pid: u32, server: Server) -> Act {
         let used = |port: &&(u16, Protocol)| {
             let own = self.servers.iter().any(|serving| serving.server.ports.contains(port));
@@ -141,7 +143,7 @@ impl Reach<'_> {
         Act::Stays
     }
 
-    /// Makes the calls whose pause is over.
+    /// Sends the scheduled calls that are due.
     pub fn call_planned(&mut self) {
         while let Some(due) = self.planned.iter().position(|next| next.at <= self.now) {
             let Planned { ask, call, tool, .. } = self.planned.remove(due);
@@ -202,7 +204,8 @@ impl shell::Host for Reach<'_> {
             None => Some(""),
         };
         let around = ProcessEnv { env: &env, hostname: self.hostname, files: &Seen(files) };
-        // What somebody else starts in the container is no server of its own.
+        // Only the main script's last command can start the container's server; `exec` commands
+        // cannot.
         let last = ask.last && ask.process.terminal == Some(0);
         let folder = ask.process.cwd.trim_end_matches('/').into();
         let here = ImageContext { folder, ..self.inside.clone() };
@@ -247,7 +250,8 @@ impl shell::Host for Reach<'_> {
     }
 }
 
-/// How a server ends at a signal: its code and after which time; none if it goes on.
+/// Returns a server's exit code and shutdown delay for a signal, or `None` if it ignores the
+/// signal.
 pub fn ending(server: &Server, signal: &str) -> Option<(i32, Duration)> {
     match (signal, server.term) {
         ("KILL", _) => Some((137, Duration::ZERO)),

@@ -1,10 +1,12 @@
-//! The container runtime of a node: sandboxes and containers as state machines in virtual time.
+//! Simulates containerd and its CRI plugin: Pod sandboxes and containers as state machines in
+//! virtual time.
 //!
-//! It stands for containerd with its CRI plugin. What a container does is its image's behaviour
-//! ([`image::Catalogue`], [`program`]); it survives the kubelet's process and dies with the machine.
+//! A container's behavior is defined by its image ([`image::Catalogue`], [`program`]). Containers
+//! survive a kubelet restart, but not a node power loss.
 //!
 //! Known deviations:
-//! - A server's memory is a constant of its image; scripts take what their variables and pipes hold.
+//! - A server's memory usage is a constant of its image. Scripts use the memory held by their
+//!   variables and pipes.
 
 pub mod container;
 pub mod ground;

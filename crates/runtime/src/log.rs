@@ -1,4 +1,4 @@
-//! What a container has printed, bounded.
+//! Size-limited container logs.
 
 use std::collections::VecDeque;
 use std::fmt::Write as _;
@@ -6,44 +6,44 @@ use std::fmt::Write as _;
 use api::time::{Civil, Time};
 use base::{Duration, Instant, Str};
 
-/// A container's log keeps at most so many lines …
+/// The maximum number of lines kept per container.
 const LINES_MAX: usize = 2_000;
-/// … and at most so many bytes of one line.
+/// The maximum length of a line in bytes.
 const LINE_BYTES_MAX: usize = 4_096;
-/// Five files of 10 MiB are kept on the disk.
+/// The maximum disk usage of a log: five rotated files of 10 MiB.
 const ON_DISK_MAX: u64 = 50 << 20;
 
-/// The last lines a container has printed.
+/// The most recent lines of a container's output.
 #[derive(Clone, Debug, Default)]
 pub struct Log {
     lines: VecDeque<(Instant, Str)>,
-    /// Bytes that were ever printed.
+    /// The total number of bytes written.
     bytes: u64,
-    /// How many lines were dropped.
+    /// The number of lines dropped.
     gone: u64,
-    /// A line that is not ended yet.
+    /// The last line, if it has no newline yet.
     open: Option<Box<(Instant, String)>>,
 }
 
-/// Which part of a log is wanted, and how.
+/// Options for reading a log, like `PodLogOptions`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LogOptions {
-    /// Only so many lines from the end.
+    /// Return only this many lines from the end.
     pub tail: Option<usize>,
-    /// Only what was printed at or after this moment.
+    /// Return only lines written at or after this time.
     pub since: Option<Instant>,
-    /// Of the instance before this one.
+    /// Read the log of the previous container instance.
     pub previous: bool,
-    /// Each line begins with its moment.
+    /// Prefix each line with its timestamp.
     pub timestamps: bool,
-    /// At most so many bytes.
+    /// The maximum number of bytes to return.
     pub limit: Option<usize>,
-    /// Only what was printed by this moment.
+    /// Return only lines written at or before this time.
     pub until: Option<Instant>,
 }
 
 impl LogOptions {
-    /// The container and the options that a request names.
+    /// Parses the container name and log options from a request's query parameters.
     pub fn read(query: &[(Str, Str)], now: Instant) -> (Str, LogOptions) {
         let value = |key: &str| query.iter().find(|(name, _)| name == key).map(|(_, value)| value);
         let number = |key: &str| value(key).and_then(|text| text.parse::<i64>().ok());
@@ -63,12 +63,12 @@ impl LogOptions {
     }
 }
 
-/// How much of a log somebody has read: lines, and bytes of the next one.
+/// A read position in a log: the line number and the byte offset in that line.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Mark(u64, usize);
 
 impl Log {
-    /// Adds text; lines end at line feeds.
+    /// Appends text, splitting it into lines.
     pub fn print(&mut self, now: Instant, text: &str) {
         let mut rest = text;
         while !rest.is_empty() {
@@ -90,7 +90,7 @@ impl Log {
         }
     }
 
-    /// Adds a line.
+    /// Appends a complete line.
     pub fn line(&mut self, now: Instant, line: impl Into<Str>) {
         if let Some(open) = self.open.take() {
             self.push(open.0, open.1.into());
@@ -98,12 +98,12 @@ impl Log {
         self.push(now, line.into());
     }
 
-    /// Whether nothing was printed.
+    /// Returns whether the log is empty.
     pub fn is_empty(&self) -> bool {
         self.lines.is_empty() && self.open.is_none()
     }
 
-    /// The text as `kubectl logs` shows it.
+    /// Returns the log as `kubectl logs` prints it.
     pub fn text(&self, options: &LogOptions) -> String {
         let open = self.open.iter().map(|open| (open.0, open.1.as_str(), false));
         let all = self.lines.iter().map(|(at, line)| (*at, line.as_str(), true)).chain(open);
@@ -131,20 +131,20 @@ impl Log {
         out
     }
 
-    /// The place behind everything that was printed.
+    /// Returns the position at the end of the log.
     pub fn end(&self) -> Mark {
         let open = self.open.as_ref().map_or(0, |open| open.1.len());
         Mark(self.gone + self.lines.len() as u64, open)
     }
 
-    /// The place before the last lines that were printed by a moment.
+    /// Returns the position before the last `lines` lines written up to `now`.
     pub fn before(&self, lines: u64, now: Instant) -> Mark {
         let later = self.lines.iter().rev().take_while(|(at, _)| *at > now).count();
         let count = (self.lines.len() - later) as u64;
         Mark(self.gone + count.saturating_sub(lines), 0)
     }
 
-    /// What was printed behind a mark and by a moment; the mark moves on.
+    /// Returns the output from `mark` up to `now`, and advances `mark`.
     pub fn read(&self, mark: &mut Mark, timestamps: bool, now: Instant) -> String {
         let mut out = String::new();
         let first = mark.0.saturating_sub(self.gone) as usize;
@@ -166,7 +166,7 @@ impl Log {
         out
     }
 
-    /// The end of the log, as a termination message falls back to it.
+    /// Returns the tail of the log, for the `FallbackToLogsOnError` termination message policy.
     pub fn last(&self, lines: usize, bytes: usize) -> String {
         let text = self.text(&LogOptions { tail: Some(lines), ..LogOptions::default() });
         let from = text.len().saturating_sub(bytes);
@@ -174,7 +174,7 @@ impl Log {
         text[from..].to_string()
     }
 
-    /// Bytes that it takes of the disk: old files of it are removed.
+    /// Returns the disk usage in bytes, after log rotation.
     pub fn size(&self) -> u64 {
         self.bytes.min(ON_DISK_MAX)
     }
@@ -191,7 +191,7 @@ impl Log {
 
 fn stamp(at: Instant, out: &mut String) {
     let civil = Civil::from(at);
-    // Writing into a text does not fail.
+    // Writing to a `String` cannot fail.
     let _ = write!(out, "{civil}.{:06}000Z ", civil.micros);
 }
 

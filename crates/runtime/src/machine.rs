@@ -1,4 +1,4 @@
-//! The machine of a node: everything that is there while its kubelet is not.
+//! The state of a node that outlives its kubelet process: sandboxes, containers, images and disks.
 
 mod disks;
 mod ports;
@@ -25,81 +25,82 @@ use disks::exchange;
 
 pub use disks::Disks;
 
-/// A pod took or gave back an address of its own.
+/// The allocation or release of a Pod IP address.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SiteChange {
-    /// The address.
+    /// The IP address.
     pub ip: IpAddr,
-    /// The pod that has it now, by namespace and name; `None` if it is free.
+    /// The namespace and name of the Pod that now has the address, or `None` if it was released.
     pub pod: Option<(Str, Str)>,
 }
 
-/// Something that happened to a pod and that no object tells, for whoever tells the story.
+/// A timestamped Pod lifecycle event that no API object records. Used by the UI's timelines.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// When.
+    /// The time of the event.
     pub at: Instant,
-    /// The pod, by namespace and name.
+    /// The Pod's namespace and name.
     pub pod: (Str, Str),
-    /// What.
+    /// The event.
     pub what: LifecycleEvent,
 }
 
-/// What happened to a pod: a step on the way to its end, or an answer to a probe.
+/// A step in a Pod's termination, or a probe result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LifecycleEvent {
-    /// A container is asked to end.
+    /// A container was sent SIGTERM.
     Asked,
-    /// A container that listened does so no longer.
+    /// A container stopped listening.
     Closed,
-    /// The pod has given its address back.
+    /// The sandbox stopped and released its IP address.
     Gone,
-    /// A container has answered a probe.
+    /// A probe completed.
     Probed(Probed),
 }
 
 /// An image on the node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stored {
-    /// With its digest.
+    /// The image reference with its digest.
     pub id: Str,
-    /// Bytes.
+    /// The size in bytes.
     pub size: i64,
-    /// When it came.
+    /// The time the image was pulled.
     pub since: Instant,
 }
 
-/// Sandboxes, containers, images and addresses of a node.
+/// The container runtime of one node, with its sandboxes, containers, images and Pod IP addresses.
 #[derive(Clone, Debug)]
 pub struct Machine {
-    /// What images do.
+    /// The images that can be pulled.
     pub catalogue: Arc<Catalogue>,
     /// Images on the node by full name.
     pub images: BTreeMap<Str, Stored>,
     pods: BTreeMap<Str, Sandbox>,
     by_ip: HashMap<IpAddr, Str>,
     host_pods: BTreeSet<Str>,
-    /// What lies on the node itself: directories of the host and disks that are attached.
+    /// The node's host filesystem and attached disks.
     disks: Disks,
-    /// The disks of the cluster among those, each as the cluster had it last; none before it was asked.
+    /// The attached cluster disks, each with its contents at the last sync (`None` before the first
+    /// sync).
     borrowed: Vec<(Str, Option<Arc<Tree>>)>,
-    /// A pod with such a disk has gone since.
+    /// Whether a Pod that used a disk was removed since the last sync.
     unmounted: bool,
-    /// Accounts that new pods have.
+    /// The ServiceAccounts of new Pods, whose UIDs have yet to be looked up.
     pub missing_accounts: Vec<Key>,
-    /// Commands that run beside the processes of containers.
+    /// The streams of `exec` commands.
     pub streams: Streams,
-    /// Bytes of the disk for containers.
+    /// Free disk space for containers, in bytes.
     pub free: u64,
-    /// Signs the tokens of its pods.
+    /// The issuer of ServiceAccount tokens for the node's Pods.
     pub issuer: Issuer,
     timers: BTreeSet<(Instant, Str, usize)>,
     pool: Option<PodPool>,
     calls: HashMap<u64, (Str, usize, Str)>,
     next_call: u64,
-    /// Calls to be made.
+    /// The queue of outgoing network calls.
     pub outgoing: Vec<(u64, Call)>,
-    /// Pods in which a container has ended since this was last emptied.
+    /// The Pod UID and time of each container exit. Drained by the kubelet.
     pub ended: Vec<(Str, Instant)>,
     changes: Vec<SiteChange>,
     moments: Vec<Moment>,
@@ -108,7 +109,7 @@ pub struct Machine {
     shared: Shared,
 }
 
-/// What equal containers of the node hold in common.
+/// Interned values that identical containers share, to save memory.
 #[derive(Clone, Debug, Default)]
 struct Shared {
     servers: Vec<Arc<Server>>,
@@ -116,10 +117,10 @@ struct Shared {
     volumes: Vec<Arc<Tree>>,
 }
 
-/// So many different values of each sort are kept to be shared.
+/// The maximum number of interned values of each type.
 const SHARED_MAX: usize = 16;
 
-/// The value, or one like it that is there already.
+/// Interns `value`, returning an existing equal value if there is one.
 fn share<T: PartialEq>(known: &mut Vec<Arc<T>>, value: Arc<T>) -> Arc<T> {
     if let Some(known) = known.iter().find(|known| **known == value) {
         return known.clone();
@@ -132,7 +133,7 @@ fn share<T: PartialEq>(known: &mut Vec<Arc<T>>, value: Arc<T>) -> Arc<T> {
 }
 
 impl Machine {
-    /// A machine that has just been switched on.
+    /// Creates the runtime of a freshly booted node.
     pub fn new(catalogue: Arc<Catalogue>, node_ip: IpAddr, rng: Rng) -> Machine {
         Machine {
             catalogue,
@@ -161,59 +162,60 @@ impl Machine {
         }
     }
 
-    /// Whether pods can get addresses.
+    /// Returns whether the node has a Pod CIDR.
     pub fn has_network(&self) -> bool {
         self.pool.is_some()
     }
 
-    /// Gives the node its block of pod addresses. Ignored if it has one.
+    /// Sets the node's Pod CIDR, unless it already has one.
     pub fn set_block(&mut self, block: Cidr) {
         if self.pool.is_none() {
             self.pool = Some(PodPool::new(block));
         }
     }
 
-    /// A pod's sandbox.
+    /// Returns a Pod's sandbox.
     pub fn pod(&self, uid: &str) -> Option<&Sandbox> {
         self.pods.get(uid)
     }
 
-    /// A pod's sandbox, to change it.
+    /// Returns a Pod's sandbox mutably.
     pub fn pod_mut(&mut self, uid: &str) -> Option<&mut Sandbox> {
         self.pods.get_mut(uid)
     }
 
-    /// All sandboxes by pod uid.
+    /// Returns all sandboxes, ordered by Pod UID.
     pub fn pods(&self) -> impl Iterator<Item = (&Str, &Sandbox)> {
         self.pods.iter()
     }
 
-    /// The sandboxes in the node's own network.
+    /// Returns the sandboxes that use the host network.
     pub fn host_pods(&self) -> impl Iterator<Item = &Sandbox> {
         self.host_pods.iter().filter_map(|uid| self.pods.get(uid))
     }
 
-    /// The pod at an address.
+    /// Returns the UID of the Pod with the given IP address.
     pub fn uid_at(&self, ip: IpAddr) -> Option<&Str> {
         self.by_ip.get(&ip)
     }
 
-    /// A container that exists, running or not.
+    /// Returns the current instance of a container, running or not.
     pub fn container(&self, uid: &str, index: usize) -> Option<&Container> {
         self.pods.get(uid)?.slots.get(index)?.current.as_deref()
     }
 
-    /// Address changes since this was last asked.
+    /// Drains the recorded Pod IP address changes.
     pub fn take_changes(&mut self) -> Vec<SiteChange> {
         std::mem::take(&mut self.changes)
     }
 
-    /// What happened to pods since this was last asked.
+    /// Drains the recorded Pod lifecycle events.
     pub fn take_moments(&mut self) -> Vec<Moment> {
         std::mem::take(&mut self.moments)
     }
 
-    /// Makes a sandbox, or a new one for a pod whose first was stopped. False without an address.
+    /// Creates a sandbox, or replaces the Pod's stopped one. Returns `false` if no IP address is
+    /// available.
     pub fn create_sandbox(&mut self, uid: &Str, mut sandbox: Sandbox, now: Instant) -> bool {
         if sandbox.host_network {
             sandbox.ip = Some(self.node_ip);
@@ -228,7 +230,8 @@ impl Machine {
             self.changes.push(SiteChange { ip, pod });
         }
         for (disk, volume) in sandbox.disks.iter().zip(&mut sandbox.volumes) {
-            // What lies on a disk is there for every pod that uses it, and comes with it from elsewhere.
+            // Disk contents are shared by all Pods that mount the disk, and move with it between
+            // nodes.
             let new = std::mem::take(volume);
             if disk.is_empty() {
                 *volume = share(&mut self.shared.volumes, new);
@@ -251,7 +254,7 @@ impl Machine {
         true
     }
 
-    /// Stops a sandbox: its address is free again; what is left of its containers stays.
+    /// Stops a sandbox and releases its IP address. Its terminated containers are kept.
     pub fn stop_sandbox(&mut self, uid: &str, now: Instant) {
         let Some(sandbox) = self.pods.get_mut(uid) else { return };
         if !sandbox.ready {
@@ -272,7 +275,7 @@ impl Machine {
         }
     }
 
-    /// Removes a pod with all that is left of it.
+    /// Removes a Pod's sandbox and containers.
     pub fn remove_pod(&mut self, uid: &str, now: Instant) {
         self.stop_sandbox(uid, now);
         let Some(sandbox) = self.pods.remove(uid) else { return };
@@ -284,7 +287,7 @@ impl Machine {
         }
     }
 
-    /// Starts a container; the instance before becomes the previous one.
+    /// Starts a container. The existing instance, if any, becomes the previous one.
     pub fn start(
         &mut self,
         uid: &Str,
@@ -352,7 +355,7 @@ impl Machine {
         }
     }
 
-    /// Sends the termination signal.
+    /// Sends SIGTERM to a container.
     pub fn terminate(&mut self, uid: &Str, index: usize, now: Instant) {
         if self.container(uid, index).is_some_and(Container::running) {
             self.passes(uid, now, LifecycleEvent::Asked);
@@ -360,7 +363,7 @@ impl Machine {
         self.with(uid, index, now, None, Container::terminate);
     }
 
-    /// Notes what happened to a pod.
+    /// Records a Pod lifecycle event.
     pub fn passes(&mut self, uid: &str, at: Instant, what: LifecycleEvent) {
         if let Some(sandbox) = self.pods.get(uid) {
             let pod = (sandbox.namespace.clone(), sandbox.name.clone());
@@ -368,13 +371,13 @@ impl Machine {
         }
     }
 
-    /// Ends a container at once: 137 for a kill.
+    /// Terminates a container immediately with the given exit code (137 for SIGKILL).
     pub fn kill(&mut self, uid: &Str, index: usize, now: Instant, code: i32, reason: &'static str) {
         self.with(uid, index, now, None, |container, _| container.end(now, code, reason));
     }
 
-    /// Starts a command beside the process of a container, which can be typed to and has a terminal or not. The answer
-    /// is the number of its stream; there is none where the container does not run.
+    /// Runs a command in a container. Returns its stream ID, or `None` if the container is not
+    /// running.
     pub fn exec(
         &mut self,
         uid: &Str,
@@ -386,7 +389,7 @@ impl Machine {
         self.exec_with(uid, index, words, typed, Env::new(), now)
     }
 
-    /// The same with more variables.
+    /// Like [`Machine::exec`], with additional environment variables.
     pub fn exec_with(
         &mut self,
         uid: &Str,
@@ -405,14 +408,14 @@ impl Machine {
         Some(stream)
     }
 
-    /// Somebody could read the tokens of a pod from now on.
+    /// Issues a Pod's ServiceAccount tokens if that has not happened yet.
     fn show_tokens(&mut self, uid: &str, now: Instant) {
         if let Some(sandbox) = self.pods.get_mut(uid).filter(|sandbox| sandbox.tokens.is_none()) {
             self.issuer.show(uid, sandbox, now);
         }
     }
 
-    /// Does something with the container of a stream, if that still runs.
+    /// Calls `act` with the container of a stream, if the stream is still open.
     pub fn with_stream(
         &mut self,
         stream: u32,
@@ -428,7 +431,7 @@ impl Machine {
         }
     }
 
-    /// Does something with a container that runs.
+    /// Calls `act` with a container, if it is running.
     pub fn with_container(
         &mut self,
         uid: &Str,
@@ -441,7 +444,7 @@ impl Machine {
         }
     }
 
-    /// Shows the files that a container with these settings would see.
+    /// Calls `see` with the filesystem that a container with these settings would have.
     pub fn look<R>(
         &mut self,
         uid: &str,
@@ -472,25 +475,25 @@ impl Machine {
         Some(result)
     }
 
-    /// Changes the server that a container runs: a fault.
+    /// Modifies a container's server, for fault injection. Returns `false` if there is no server.
     pub fn alter(&mut self, uid: &str, index: usize, change: impl FnOnce(&mut Server)) -> bool {
         let slot = self.pods.get_mut(uid).and_then(|pod| pod.slots.get_mut(index));
         let server = slot.and_then(|slot| slot.current.as_mut()?.server_mut());
         server.map(change).is_some()
     }
 
-    /// The images of all containers that there are, running or not.
+    /// Returns the images used by any container, running or not.
     pub fn images_in_use(&self) -> BTreeSet<Str> {
         let slots = self.pods.values().flat_map(|pod| &pod.slots);
         slots.filter_map(|slot| Some(slot.current.as_ref()?.image.clone())).collect()
     }
 
-    /// When a process wants to be run next.
+    /// Returns the next time a container needs to run.
     pub fn next_wake(&self) -> Option<Instant> {
         self.timers.first().map(|(at, ..)| *at)
     }
 
-    /// Runs every process that asked to be run by now, each at its own moment.
+    /// Runs every container that is due by `now`, each at its scheduled time.
     pub fn advance(&mut self, now: Instant) {
         while let Some((at, ..)) = self.timers.first()
             && *at <= now
@@ -500,7 +503,8 @@ impl Machine {
         }
     }
 
-    /// The result of a call of some process. False if it is not one of ours.
+    /// Delivers the result of a container's network call. Returns `false` if the call ID is
+    /// unknown.
     pub fn called(&mut self, id: u64, trace: &Trace, now: Instant) -> bool {
         let Some((uid, index, container)) = self.calls.remove(&id) else { return false };
         if self.container(&uid, index).is_some_and(|c| c.id == container) {
@@ -509,13 +513,14 @@ impl Machine {
         true
     }
 
-    /// Takes a number for a call that the kubelet itself makes.
+    /// Allocates an ID for a network call made by the kubelet.
     pub fn call_number(&mut self) -> u64 {
         self.next_call += 1;
         self.next_call - 1
     }
 
-    /// The power is back. What ran when it went is found ended now, as nobody knows when it did.
+    /// Handles power-on. Containers killed by the power loss get `now` as their exit time, because
+    /// the real time is unknown.
     pub fn power_on(&mut self, now: Instant) {
         let slots = self.pods.values_mut().flat_map(|pod| &mut pod.slots);
         for container in slots.filter_map(|slot| slot.current.as_mut()) {
@@ -527,7 +532,7 @@ impl Machine {
         }
     }
 
-    /// The power goes: all that runs is gone, the images stay.
+    /// Handles power loss: kills all containers and stops all sandboxes. Images are kept.
     pub fn power_off(&mut self, now: Instant) {
         let uids: Vec<Str> = self.pods.keys().cloned().collect();
         for uid in uids {
@@ -543,7 +548,8 @@ impl Machine {
         self.ended.clear();
     }
 
-    /// Gives a container what it needs to run, and keeps timers, calls and endings in step.
+    /// Calls `act` with a container and its [`Host`], then updates the timers, pending calls and
+    /// exit records.
     fn with<R>(
         &mut self,
         uid: &Str,
@@ -608,7 +614,7 @@ impl Machine {
     }
 }
 
-/// A server that finds its port taken tries for a while and ends.
+/// Returns a program that fails with "address already in use" after a few retries.
 fn in_use(name: &str, port: Option<(u16, Protocol)>) -> Program {
     let port = port.map_or(0, |(port, _)| port);
     let prints = if name == "nginx" {
@@ -622,7 +628,7 @@ fn in_use(name: &str, port: Option<(u16, Protocol)>) -> Program {
     Program::Task { takes: Duration::millis(2_500), prints: prints.into(), code: 1 }
 }
 
-/// Ports on which the other containers of a pod listen, where scripts could start a server on one of them.
+/// Returns the ports that the Pod's other containers listen on.
 fn taken(sandbox: &Sandbox, index: usize) -> Vec<(u16, Protocol)> {
     let others = sandbox.slots.iter().enumerate().filter(|(at, _)| *at != index);
     let servers = others.filter_map(|(_, slot)| slot.current.as_ref()?.any_server());

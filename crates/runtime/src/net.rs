@@ -1,4 +1,4 @@
-//! Tools that talk over the network: curl, wget, nc, ping, telnet, those that ask DNS, and openssl.
+//! Network tools in containers: curl, wget, nc, ping, telnet, DNS clients and openssl.
 
 mod curl;
 mod nc;
@@ -26,44 +26,44 @@ use super::server::Server;
 pub use curl::greeting;
 pub(super) use nc::{answer, heard};
 
-/// A program that waits for the outcome of a call.
+/// A network tool that is waiting for the result of a call.
 #[derive(Clone, Debug)]
 pub enum Tool {
     /// wget.
     Wget(Box<wget::Wget>),
     /// curl.
     Curl(Box<curl::Curl>),
-    /// nc and telnet: host, port, and whether it says more.
+    /// nc or telnet, with the host, port and verbose flag.
     Nc(String, u16, bool),
-    /// bash, which opens this path below `/dev/tcp`.
+    /// A bash redirection to this path under `/dev/tcp`.
     Socket(String),
-    /// nslookup, dig, host, getent: the program, the name, and whether only the values are shown.
+    /// nslookup, dig, host or getent, with the program name, the query and the output format.
     Lookup(Str, String, Form),
     /// ping.
     Ping(String, u32),
     /// openssl s_client.
     Tls(openssl::Client),
-    /// The client of a database.
+    /// A database client.
     Asks(Box<images::Ask>),
-    /// A replica of a database at this address, which no command waits for.
+    /// A database replica at this IP address, polling its source in the background.
     Follows(Arc<Store>, IpAddr),
 }
 
-/// How one of them begins.
+/// The result of starting a network tool.
 pub enum Begun {
-    /// It is done: output, errors, status.
+    /// The tool finished, with its stdout, stderr and exit code.
     Said(String, String, i32),
-    /// It calls somebody.
+    /// The tool makes a network call.
     Calls(Box<Call>, Tool),
-    /// It listens.
+    /// The tool starts a server.
     Listens(Box<Server>),
-    /// It is a script.
+    /// The tool runs as a shell script.
     Runs(Arc<Script>),
-    /// It wants its input first.
+    /// The tool must read stdin first.
     Reads,
 }
 
-/// Between an answer and the next request passes at least so much.
+/// The minimum delay between a response and the next request.
 const PAUSE_MIN: Duration = Duration::millis(1);
 
 const NAMES: &[&str] = &[
@@ -71,7 +71,7 @@ const NAMES: &[&str] = &[
     "telnet", "wget", CONNECT,
 ];
 
-/// Whether a command is one of them.
+/// Returns whether `name` is a network tool.
 pub fn knows(name: &str) -> bool {
     NAMES.contains(&name)
 }
@@ -80,7 +80,7 @@ fn fails(why: impl Into<String>, status: i32) -> Begun {
     Begun::Said(String::new(), why.into(), status)
 }
 
-/// Begins one of them for a process of the pod at an address.
+/// Starts a network tool in the Pod with the given IP address.
 pub fn begin(name: &str, ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> Begun {
     let args: Vec<&str> = ask.words[1..].iter().map(String::as_str).collect();
     let mut begun = match name {
@@ -98,7 +98,7 @@ pub fn begin(name: &str, ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> Be
     begun
 }
 
-/// Lets a call see what somebody wrote into the files of the resolver.
+/// Applies manual edits of `/etc/hosts` and `/etc/resolv.conf` to a call.
 fn as_set_by_hand(call: &mut Call, files: &Files<'_>) {
     let changed = |path: &str| {
         let node = files.node(path).filter(|node| node.time.0 != 0)?;
@@ -147,7 +147,7 @@ fn url(text: &str) -> Url {
 }
 
 impl Url {
-    /// Where an answer to a request for it sends its reader, if it does.
+    /// Returns the redirect target of a response to this URL, if any.
     fn next(&self, trace: &Trace) -> Option<Url> {
         let answer = trace.http()?;
         Some(url(&shell::urls::redirected(&self.to_string(), answer.status, &answer.headers)?))
@@ -184,7 +184,8 @@ fn header(text: &str) -> Option<(Str, Str)> {
     text.split_once(':').map(|(name, value)| (name.trim().into(), value.trim().into()))
 }
 
-/// The flags of a command line, each with its value if it takes one; a flag without a name is a plain word.
+/// Parses arguments into flag and value pairs. `takes` lists the flags that have a value.
+/// Positional arguments get an empty name.
 fn flags<'a>(args: &[&'a str], takes: &str) -> Vec<(String, &'a str)> {
     let mut out = Vec::new();
     let mut args = args.iter().copied();
@@ -212,7 +213,7 @@ fn flags<'a>(args: &[&'a str], takes: &str) -> Vec<(String, &'a str)> {
     out
 }
 
-/// Text in base 64, as `base64 -w0` writes it.
+/// Encodes text as Base64, like `base64 -w0`.
 fn encoded(text: &str) -> String {
     let read = |_: &str| Some(text.to_string());
     tools::run("base64", &["-w", "0"], &read)
@@ -220,13 +221,13 @@ fn encoded(text: &str) -> String {
         .unwrap_or_default()
 }
 
-/// The head and the body of a message of HTTP.
+/// Splits an HTTP message into its head and body.
 fn parted(text: &str) -> (&str, &str) {
     let ends = ["\r\n\r\n", "\n\r\n", "\n\n"];
     ends.iter().find_map(|end| text.split_once(end)).unwrap_or((text, ""))
 }
 
-/// An HTTP request that somebody wrote by hand, or that came over a forwarded port.
+/// Parses a raw HTTP request, such as one piped to `nc` or received through a port-forward.
 pub fn http(text: &str) -> Option<Payload> {
     let (head, body) = parted(text);
     let mut lines = head.lines();
@@ -269,14 +270,14 @@ fn ping(args: &[&str], ip: IpAddr) -> Begun {
     }
 }
 
-/// How much dig prints.
+/// The output format of dig.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// Everything.
+    /// The full output.
     Whole,
-    /// The records that answer the question.
+    /// Only the answer section (`+noall`).
     Answer,
-    /// Their values.
+    /// Only the record values (`+short`).
     Short,
 }
 
@@ -324,7 +325,7 @@ fn lookup(name: &str, args: &[&str], ip: IpAddr, files: &Files<'_>) -> Begun {
             kind = kind.or(Some(Type::Ptr));
             vec![dns::reverse(ip)]
         }
-        // dig takes names as they are.
+        // dig doesn't use the search list by default.
         None if !searches && !reverses => vec![format!("{}.", asked.trim_end_matches('.'))],
         None => ResolvConf::parse(&conf).candidates(asked),
     };
@@ -338,7 +339,7 @@ fn lookup(name: &str, args: &[&str], ip: IpAddr, files: &Files<'_>) -> Begun {
     )
 }
 
-/// An HTTP answer as it goes over the wire.
+/// Serializes an HTTP response in wire format.
 pub fn raw(response: &network::HttpResponse, head_only: bool) -> String {
     let mut out = format!("HTTP/1.1 {} {}\r\n", response.status, response.reason());
     response.headers.iter().for_each(|(name, value)| out += &format!("{name}: {value}\r\n"));

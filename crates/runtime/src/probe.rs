@@ -2,14 +2,14 @@
 
 use base::{Duration, Str};
 
-/// What a probe decides.
+/// The type of a container probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Whether the container has started: until then nobody else asks it.
+    /// Checks that the container has started. The other probes wait for it.
     Startup,
-    /// Whether it is to be started again.
+    /// Checks whether the container must be restarted.
     Liveness,
-    /// Whether it gets requests.
+    /// Checks whether the container is ready for traffic.
     Readiness,
 }
 
@@ -24,17 +24,17 @@ impl Kind {
     }
 }
 
-/// A single answer to a probe, for whoever tells the story.
+/// The result of one probe attempt, recorded for the UI's timelines.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Probed {
-    /// The container.
+    /// The container name.
     pub container: Str,
-    /// What was asked.
+    /// The probe type.
     pub probe: Kind,
-    /// The container passed.
+    /// Whether the probe succeeded.
     pub good: bool,
-    /// It was one failure too many: the container is ended.
+    /// Whether this failure reached `failureThreshold`, so that the container is killed.
     pub fatal: bool,
-    /// Until something changes the same would come back at this distance, so it is not looked at again.
+    /// The probe period, if further attempts are skipped because they would give the same result.
     pub every: Option<Duration>,
 }

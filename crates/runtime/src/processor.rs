@@ -1,29 +1,27 @@
-//! The processor time of a container: what it has used, and how long work waits for it at the limit.
-//!
-//! Stands for the bandwidth control of the kernel's scheduler.
+//! CPU accounting and throttling for a container. Simulates the Linux CFS bandwidth controller.
 //!
 //! Known deviations:
-//! - Containers do not take time from each other; one without a limit may use all processors of its node.
-//! - Requests and scripts slow down; the start of a server and programs of a fixed duration do not.
+//! - Containers don't compete for CPU. One without a limit can use all of the node's CPUs.
+//! - Throttling slows requests and scripts, but not server startup or fixed-duration programs.
 //! - No request waits longer than [`WAIT_MAX`].
 
 use base::{Duration, Instant};
 
-/// The time of one such period may be used at once.
+/// The CFS period. One period's quota can be used in a burst.
 const PERIOD: Duration = Duration::millis(100);
-/// The longest wait of a request.
+/// The maximum throttling delay of a request.
 pub const WAIT_MAX: Duration = Duration::secs(10);
 
-/// What a container has asked of the processors. Limits are in thousandths of one.
+/// A container's CPU usage and backlog. Limits are in millicores.
 #[derive(Clone, Debug, Default)]
 pub struct Processor {
-    /// All time, also what it has not got yet.
+    /// The total CPU time demanded, including work that is still queued.
     asked: Duration,
     requests: Backlog,
     scripts: Backlog,
 }
 
-/// Work that is done at a steady rate.
+/// Queued work that is processed at a constant rate.
 #[derive(Clone, Copy, Debug, Default)]
 struct Backlog {
     until: Instant,
@@ -31,7 +29,7 @@ struct Backlog {
 }
 
 impl Backlog {
-    /// With more work. It has half of the limit while the other sort of work goes on.
+    /// Adds work to the backlog. It gets half of the limit while the `other` backlog is busy.
     fn with(self, now: Instant, cost: Duration, limit: i64, other: Backlog) -> Backlog {
         let milli = if other.until > now + PERIOD { limit / 2 } else { limit }.clamp(1, 1 << 20);
         Backlog { until: self.until.max(now) + Duration(cost.0 * 1_000 / milli), milli }
@@ -43,7 +41,7 @@ impl Backlog {
 }
 
 impl Processor {
-    /// Takes the work of a request; how much later than usual it is answered.
+    /// Charges the CPU cost of a request and returns its throttling delay.
     pub fn serve(&mut self, now: Instant, cost: Duration, limit: i64) -> Duration {
         if self.wait(now) < WAIT_MAX {
             self.requests = self.requests.with(now, cost, limit, self.scripts);
@@ -52,23 +50,23 @@ impl Processor {
         self.wait(now).min(WAIT_MAX)
     }
 
-    /// How long requests wait just now.
+    /// Returns the current throttling delay for requests.
     pub fn wait(&self, now: Instant) -> Duration {
         self.requests.until.max(now + PERIOD) - (now + PERIOD)
     }
 
-    /// When scripts would have got so much more time.
+    /// Returns when scripts would finish `cost` more CPU time.
     pub fn computed(&self, now: Instant, cost: Duration, limit: i64) -> Instant {
         self.scripts.with(now, cost, limit, self.requests).until
     }
 
-    /// Takes the work of scripts.
+    /// Charges CPU time used by scripts.
     pub fn compute(&mut self, now: Instant, cost: Duration, limit: i64) {
         self.scripts = self.scripts.with(now, cost, limit, self.requests);
         self.asked = self.asked + cost;
     }
 
-    /// The time that it has got by a moment.
+    /// Returns the CPU time consumed up to `now`.
     pub fn used(&self, now: Instant) -> Duration {
         (self.asked - self.requests.left(now) - self.scripts.left(now)).max(Duration::ZERO)
     }
@@ -78,7 +76,8 @@ impl Processor {
 mod tests {
     use super::*;
 
-    /// So many requests of 40 ms at once: the wait of the last and the time used a second later, in milliseconds.
+    /// Sends `count` simultaneous 40 ms requests, then checks the longest delay and the CPU time
+    /// used after one second, in milliseconds.
     fn check(count: usize, limit: i64, want: (i64, i64)) {
         let (mut processor, now) = (Processor::default(), Instant::START);
         let wait = (0..count).map(|_| processor.serve(now, Duration::millis(40), limit)).max();

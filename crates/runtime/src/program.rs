@@ -1,4 +1,4 @@
-//! From an image and a command line to what runs.
+//! Resolves an image and a command line to the program that a container runs.
 
 use std::sync::Arc;
 
@@ -10,41 +10,41 @@ use super::server::Server;
 use super::shell::vm::Env;
 use super::shell::{Script, compile};
 
-/// What a container runs.
+/// The program that a container runs.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Program {
-    /// A server.
+    /// A long-running server.
     Server(Arc<Server>),
     /// A script with its positional parameters.
     Script(Arc<Script>, Vec<Str>),
-    /// Something that works for a while, prints, and ends.
+    /// A task that runs for a fixed time, prints its output and exits.
     Task {
-        /// How long it takes.
+        /// The run time.
         takes: Duration,
-        /// What it prints at its end.
+        /// The output, printed on exit.
         prints: Str,
-        /// Its exit code.
+        /// The exit code.
         code: i32,
     },
 }
 
-/// What a container is started with.
+/// The parameters for starting a container.
 pub struct Start<'a> {
-    /// The image as written, for messages.
+    /// The container's image.
     pub image: &'a Image,
-    /// The container's command, after expansion.
+    /// The container's `command`, after variable expansion.
     pub command: &'a [Str],
-    /// Its arguments, after expansion.
+    /// The container's `args`, after variable expansion.
     pub args: &'a [Str],
-    /// Its environment.
+    /// The environment variables.
     pub env: &'a Env,
-    /// Ports that its spec names.
+    /// The ports declared in the container spec.
     pub ports: &'a [(u16, network::Protocol)],
-    /// The host name.
+    /// The Pod's hostname.
     pub hostname: &'a str,
 }
 
-/// The program of a container, or why the runtime cannot start it.
+/// Resolves a container's program, or returns the runtime's start error.
 pub fn program(start: &Start<'_>) -> Result<Program, String> {
     let inside = ImageContext {
         image: Arc::new(start.image.clone()),
@@ -60,12 +60,12 @@ pub fn program(start: &Start<'_>) -> Result<Program, String> {
     inside.program(start.command, start.args, &around)
 }
 
-/// A word that a shell takes as it is.
+/// Quotes a word for the shell.
 pub fn quote(word: &str) -> String {
     format!("'{}'", word.replace('\'', "'\\''"))
 }
 
-/// A script of one command whose words are taken as they are.
+/// Compiles a script that runs one command with the given literal arguments.
 pub fn quoted(words: &[String]) -> Arc<Script> {
     let words: Vec<String> = words.iter().map(|word| quote(word)).collect();
     compile(&words.join(" ")).expect("quoted words are a command")

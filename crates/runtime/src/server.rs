@@ -1,4 +1,4 @@
-//! Programs that listen: what they answer, how long they take, and how they end.
+//! Simulated servers: their responses, latency and shutdown behavior.
 
 use std::sync::Arc;
 
@@ -11,96 +11,98 @@ use super::images::fill::{Known, fill};
 use super::images::store::{DbProtocol, Store};
 use super::log::Log;
 
-/// A program that listens and runs until it is ended.
+/// A program that listens on ports and runs until it is terminated.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Server {
-    /// The ports on which it listens.
+    /// The listening ports.
     pub ports: Vec<(u16, Protocol)>,
-    /// It listens on every port that nothing else of the pod has: nobody knows which is its own.
+    /// Whether to accept any TCP port that the Pod doesn't otherwise use, because the real port is
+    /// unknown.
     pub any_port: bool,
-    /// What it answers at a path: the first that fits.
+    /// The HTTP routes. The first match wins.
     pub rows: Arc<[Row]>,
-    /// What it answers where no row fits.
+    /// The response when no route matches.
     pub says: DefaultResponse,
-    /// What it prints for a request, with places to fill in; nothing if it is empty.
+    /// The template of the access log line. Empty to disable access logging.
     pub each: Str,
-    /// What it keeps for its clients: a database.
+    /// The database, if the server is one.
     pub store: Option<Arc<Store>>,
-    /// Time from its start until it listens.
+    /// The delay between starting and listening.
     pub starts_in: Duration,
-    /// What it prints once it listens.
+    /// The lines logged once the server is listening.
     pub greeting: Vec<Str>,
-    /// What it does on the termination signal.
+    /// The reaction to SIGTERM.
     pub term: Term,
-    /// It ends by itself so long after its start, with this code.
+    /// The run time and exit code, if the server exits on its own.
     pub ends: Option<(Duration, i32)>,
-    /// Requests, in a thousand, that it answers with an error.
+    /// The number of requests per thousand that fail with HTTP 500.
     pub errors_per_mille: u32,
-    /// Shortest and longest working time of a request.
+    /// The minimum and maximum processing time of a request.
     pub work: (Duration, Duration),
-    /// Processor time of a request.
+    /// The CPU time per request.
     pub cost: Duration,
-    /// Memory that it takes, if not that of its image.
+    /// The memory usage in bytes, overriding the image's default.
     pub memory: Option<i64>,
-    /// Processors, in thousandths, that it keeps busy.
+    /// The constant CPU load in millicores.
     pub load: i64,
-    /// It takes connections and never answers: a fault.
+    /// An injected fault: the server accepts connections but never responds.
     pub hangs: bool,
 }
 
-/// What a program does on the termination signal.
+/// A program's reaction to SIGTERM.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Term {
-    /// It ends with this code after this time.
+    /// Exits with this code after this delay.
     Ends(i32, Duration),
-    /// Nothing: it has to be killed.
+    /// Ignores the signal and has to be killed.
     Ignores,
 }
 
-/// What a server answers at a path.
+/// An HTTP route of a server.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// The path without its query; `*` at its end stands for any rest. `:80/path` is about that port only.
+    /// The path, without a query. A trailing `*` matches any suffix, and `:80/path` matches only on
+    /// that port.
     pub path: Str,
-    /// It holds so long after the start only.
+    /// The route is active only once the server has run for this long.
     pub after: Duration,
-    /// The answer.
+    /// The action for matching requests.
     pub answer: Answer,
 }
 
-/// An answer to an HTTP request.
+/// The action of an HTTP route.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Answer {
-    /// A status and a text with places to fill in.
+    /// Responds with a status code and a body template.
     Text(u16, Str),
-    /// What a server answers at a host, a port and a path; the request's own path if that is empty.
+    /// Proxies to a host, port and path. An empty path keeps the request's path.
     Pass(Str, u16, Str),
 }
 
-/// What a server answers where no row fits.
+/// A server's response when no route matches.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DefaultResponse {
-    /// The same text to every HTTP request.
+    /// Responds to every HTTP request with the same text.
     Text(Str),
-    /// Files below a directory, or else a welcome page; the second text is the server's name.
+    /// Serves static files. Holds the document root, the default welcome page and the server name.
     Files(Str, Str, Str),
-    /// HTTP 200 to everything.
+    /// Responds to everything with HTTP 200.
     Fine,
-    /// Nothing: it only takes connections.
+    /// Accepts connections but serves nothing.
     Connects,
-    /// This text, whatever it is sent, which its process prints: `nc -l`.
+    /// Sends fixed text and prints whatever it receives, like `nc -l`.
     Raw {
-        /// What it sends.
+        /// The text to send.
         text: Str,
-        /// It goes on listening after a connection.
+        /// Whether to keep listening after the first connection.
         stays: bool,
     },
-    /// gRPC health: serving.
+    /// Responds to gRPC health checks with `SERVING`.
     Grpc,
 }
 
 impl Server {
-    /// A server on TCP ports.
+    /// Creates a server that listens on the given TCP ports.
     pub fn new(ports: &[u16], says: DefaultResponse) -> Server {
         Server {
             ports: ports.iter().map(|port| (*port, Protocol::Tcp)).collect(),
@@ -122,35 +124,35 @@ impl Server {
         }
     }
 
-    /// The same with another start time.
+    /// Sets the startup delay.
     pub fn starts(mut self, millis: i64) -> Server {
         self.starts_in = Duration::millis(millis);
         self
     }
 
-    /// The same with lines printed at the start.
+    /// Sets the lines logged at startup.
     pub fn greets(mut self, lines: &[&str]) -> Server {
         self.greeting = lines.iter().map(|line| Str::from(*line)).collect();
         self
     }
 
-    /// The same with another reaction to the termination signal.
+    /// Sets the reaction to SIGTERM.
     pub fn on_term(mut self, term: Term) -> Server {
         self.term = term;
         self
     }
 
-    /// Whether it listens on a port.
+    /// Returns whether the server listens on a port.
     pub fn listens(&self, port: u16, protocol: Protocol) -> bool {
         self.any_port && protocol == Protocol::Tcp || self.ports.contains(&(port, protocol))
     }
 
-    /// What it keeps, if it speaks this language.
+    /// Returns the server's database if it uses the given protocol.
     pub fn store_of(&self, speaks: DbProtocol) -> Option<&Arc<Store>> {
         self.store.as_ref().filter(|store| store.speaks == speaks)
     }
 
-    /// Whether a probe would always see the same.
+    /// Returns whether a probe would always get the same result.
     pub fn steady(&self) -> bool {
         let changes = |row: &Row| row.after > Duration::ZERO;
         !matches!(self.says, DefaultResponse::Raw { .. })
@@ -159,7 +161,7 @@ impl Server {
             && !self.rows.iter().any(changes)
     }
 
-    /// What it does with a request. Prints to the log as the real program does.
+    /// Handles a request and writes the access log line.
     pub fn answer(&self, payload: &Payload, at: &mut Desk<'_>) -> Reply {
         if self.hangs {
             return Reply::Hang;
@@ -207,7 +209,7 @@ impl Server {
                         return Reply::Forward { after, to, port, payload };
                     }
                 },
-                // The words of the test server that answers to UDP.
+                // Follows the UDP commands of agnhost's `netexec`.
                 None if text.trim().eq_ignore_ascii_case("hostname") => {
                     Response::Text(at.hostname.into())
                 }
@@ -217,7 +219,8 @@ impl Server {
         Reply::Respond { after, response }
     }
 
-    /// The answer, or whom it asks for one.
+    /// Handles an HTTP request. Returns a response, an upstream request to proxy (`Err`), or `None`
+    /// to reset the connection.
     fn http(&self, request: &HttpRequest, at: &mut Desk<'_>) -> Option<Result<HttpResponse, Next>> {
         let path = request.bare_path();
         let age = at.now.since(at.started);
@@ -306,17 +309,17 @@ impl Server {
     }
 }
 
-/// Whom a server asks for an answer, and what.
+/// A request to proxy: the upstream host, port and request.
 pub type Next = (To, u16, HttpRequest);
 
-/// The value of a field in the query of a request; empty if there is none.
+/// Returns the value of a query parameter, or an empty string.
 pub(super) fn field<'a>(request: &'a HttpRequest, name: &str) -> &'a str {
     let fields = request.path.split_once('?').map_or("", |(_, fields)| fields);
     let mut pairs = fields.split('&').filter_map(|field| field.split_once('='));
     pairs.find(|(key, _)| *key == name).map_or("", |(_, value)| value)
 }
 
-/// A response whose type is what its text looks like.
+/// Builds a response, inferring its `Content-Type` from the body.
 fn typed(status: u16, body: Str) -> HttpResponse {
     let kind = match body.as_bytes().first() {
         Some(b'{' | b'[') => base::lit!("application/json"),
@@ -328,40 +331,40 @@ fn typed(status: u16, body: Str) -> HttpResponse {
     response
 }
 
-/// What a server has at hand when it answers a request, or equal ones of one moment.
+/// The context in which a server handles a request, or a batch of identical requests.
 pub struct Desk<'a> {
-    /// The moment.
+    /// The current virtual time.
     pub now: Instant,
-    /// When its container started.
+    /// The container's start time.
     pub started: Instant,
-    /// Who asks.
+    /// The client's IP address.
     pub client: IpAddr,
-    /// At which port.
+    /// The destination port.
     pub port: u16,
-    /// Chance.
+    /// The random number generator.
     pub rng: &'a mut Rng,
-    /// Its files.
+    /// The container's filesystem.
     pub files: Files<'a>,
-    /// Its log.
+    /// The container log.
     pub log: &'a mut Log,
-    /// The pod's host name.
+    /// The Pod's hostname.
     pub hostname: &'a str,
-    /// The pod's address.
+    /// The Pod's IP address.
     pub ip: Option<IpAddr>,
-    /// What the request before has left.
+    /// Values cached from the previous request in the batch.
     pub kept: Kept,
 }
 
-/// What a server need not work out again for an equal request of the same moment.
+/// Values cached across a batch of identical requests.
 #[derive(Default)]
 pub struct Kept {
-    /// The file that is asked for, once it was looked for.
+    /// The result of looking up the requested file.
     file: Option<Option<Str>>,
-    /// The line of the log for an answer of this status and length.
+    /// The access log line, keyed by response status and length.
     line: Option<((u16, usize), Str)>,
 }
 
-/// What the web server of busybox says of files that are not there.
+/// The 404 page of BusyBox httpd.
 const BARE_404: &str = "<HTML><HEAD><TITLE>404 Not Found</TITLE></HEAD>\n<BODY><H1>404 Not Found</H1>\n\
     The requested URL was not found\n</BODY></HTML>\n";
 
@@ -374,7 +377,7 @@ fn error_page(status: u16, reason: &str, name: &str) -> Str {
 }
 
 impl Desk<'_> {
-    /// What a place in a server's text stands for.
+    /// Returns the value of a template placeholder.
     fn know(&self, name: &str, request: &HttpRequest, status: u16, bytes: usize) -> String {
         let text = |text: Option<&Str>| text.map(Str::to_string).unwrap_or_default();
         match name {
@@ -401,7 +404,7 @@ impl Desk<'_> {
     }
 }
 
-/// `02/Jan/2026:15:04:05 +0000`, as access logs have it.
+/// Formats a time for an access log, as in `02/Jan/2026:15:04:05 +0000`.
 fn clock(now: Instant) -> String {
     const MONTHS: [&str; 12] =
         ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
@@ -417,7 +420,7 @@ pub(crate) mod testing {
 
     use super::*;
 
-    /// Lets something happen at a desk whose files are these.
+    /// Calls `act` with a request context that has the given files.
     pub fn at_desk<R>(own: &mut Tree, act: impl FnOnce(&mut Desk<'_>) -> R) -> R {
         act(&mut Desk {
             now: Instant::START + Duration::secs(5),

@@ -1,8 +1,8 @@
-//! The shell that containers run in.
+//! Re-exports of the shell that container scripts run in.
 
 pub use ::shell::{Script, compile, text};
 
-/// What processes see.
+/// Types for the process environment.
 pub mod vm {
     pub use ::shell::Env;
 }

@@ -2,7 +2,7 @@
 
 use api::core::v1::{Container, PodSpec};
 
-/// A container of a spec: init containers come first.
+/// Returns a container by index, counting init containers first.
 pub fn container_of(spec: &PodSpec, index: usize) -> &Container {
     match index.checked_sub(spec.init_containers.len()) {
         None => &spec.init_containers[index],
@@ -10,7 +10,7 @@ pub fn container_of(spec: &PodSpec, index: usize) -> &Container {
     }
 }
 
-/// Whether an init container stays while the pod runs.
+/// Returns whether an init container is a sidecar (`restartPolicy: Always`).
 pub fn is_sidecar(spec: &Container) -> bool {
     spec.restart_policy.as_deref() == Some("Always")
 }

@@ -1,41 +1,41 @@
-//! What somebody outside a container has to do with it: the streams of commands that run beside its process.
+//! Output streams of commands that run in containers through `exec`.
 
 use base::{BTreeMap, Str};
 
-/// A command in a container, with what it has to say.
+/// An `exec` command's buffered output and exit status.
 #[derive(Clone, Debug, Default)]
 pub struct Stream {
-    /// The pod, the container's place in it, and which instance of it.
+    /// The Pod's UID.
     pub uid: Str,
-    /// See there.
+    /// The container's index in the Pod.
     pub index: usize,
-    /// See there.
+    /// The ID of the container instance.
     pub container: Str,
-    /// Output (1) and errors (2) that nobody has taken.
+    /// Unread output, tagged as stdout (1) or stderr (2).
     pub out: Vec<(u8, String)>,
-    /// Its status, once it has ended.
+    /// The exit code, once the command has exited.
     pub ended: Option<i32>,
-    /// Output was lost because nobody took it.
+    /// Whether output was dropped because the buffer was full.
     pub lost: bool,
     bytes: usize,
 }
 
-/// Streams by number. The first one is 1: 0 is that of a container itself.
+/// A node's streams by ID. IDs start at 1, because 0 is a container's main process.
 #[derive(Clone, Debug, Default)]
 pub struct Streams {
     all: BTreeMap<u32, Stream>,
     last: u32,
-    /// Those that have ended since this was last emptied.
+    /// The IDs of streams that have ended. Drained by the kubelet.
     pub finished: Vec<u32>,
 }
 
-/// So much waits for whoever reads a stream.
+/// The maximum number of unread bytes per stream.
 const BYTES_MAX: usize = 4 << 20;
-/// So many streams are kept, those that have ended included.
+/// The maximum number of streams kept, including ended ones.
 const STREAMS_MAX: usize = 1_000;
 
 impl Streams {
-    /// Opens one.
+    /// Opens a stream and returns its ID.
     pub fn open(&mut self, uid: &Str, index: usize, container: Str) -> u32 {
         if self.all.len() >= STREAMS_MAX {
             let old = self.all.iter().find(|(_, stream)| stream.ended.is_some());
@@ -48,12 +48,12 @@ impl Streams {
         self.last
     }
 
-    /// One of them.
+    /// Returns the stream with the given ID.
     pub fn get(&self, id: u32) -> Option<&Stream> {
         self.all.get(&id)
     }
 
-    /// Adds output of a command. What is too much is lost.
+    /// Appends output to a stream, dropping it if the buffer is full.
     pub fn print(&mut self, id: u32, channel: u8, text: &str) {
         let Some(stream) = self.all.get_mut(&id) else { return };
         if stream.bytes + text.len() > BYTES_MAX {
@@ -67,7 +67,7 @@ impl Streams {
         }
     }
 
-    /// A command has ended.
+    /// Records a command's exit code.
     pub fn end(&mut self, id: u32, status: i32) {
         if let Some(stream) = self.all.get_mut(&id)
             && stream.ended.is_none()
@@ -77,21 +77,21 @@ impl Streams {
         }
     }
 
-    /// A container has ended, and all its commands with it.
+    /// Ends all streams of a terminated container with exit code 137.
     pub fn end_all(&mut self, container: &str) {
         let own = self.all.iter().filter(|(_, stream)| stream.container == container);
         let own: Vec<u32> = own.map(|(id, _)| *id).collect();
         own.into_iter().for_each(|id| self.end(id, 137));
     }
 
-    /// Takes what was printed since.
+    /// Drains a stream's unread output.
     pub fn take(&mut self, id: u32) -> Vec<(u8, String)> {
         let Some(stream) = self.all.get_mut(&id) else { return Vec::new() };
         stream.bytes = 0;
         std::mem::take(&mut stream.out)
     }
 
-    /// Forgets one.
+    /// Removes a stream.
     pub fn close(&mut self, id: u32) -> Option<Stream> {
         self.all.remove(&id)
     }

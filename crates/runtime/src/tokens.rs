@@ -1,10 +1,11 @@
-//! Tokens of service accounts in the volumes of pods.
+//! Projected ServiceAccount tokens in Pod volumes.
 //!
-//! Equal pods share what their volumes hold, and few processes ever read their token. So its file holds a marker until
-//! the first command runs in the pod; from then on it holds the pod's own token, renewed in time.
+//! Identical Pods share their volume contents, and few processes read their token. The token file
+//! therefore holds a placeholder until the first command runs in the Pod. It is then replaced with
+//! a real token, which is rotated before it expires.
 //!
 //! Known deviations:
-//! - The kubelet signs the tokens itself, instead of asking for them.
+//! - The kubelet signs tokens itself instead of using the TokenRequest API.
 
 use std::sync::Arc;
 
@@ -15,34 +16,34 @@ use shell::files::Kind;
 
 use super::container::Sandbox;
 
-/// What tokens say of the node, and of the accounts that its pods have.
+/// Issues ServiceAccount tokens for the Pods on a node.
 #[derive(Clone, Debug, Default)]
 pub struct Issuer {
-    /// The node's name and uid.
+    /// The node's name and UID.
     pub node: (Str, Str),
-    /// The uid of each account.
+    /// The UID of each ServiceAccount.
     pub accounts: BTreeMap<Key, Str>,
 }
 
-/// The tokens that a pod has been given.
+/// The tokens issued to a Pod.
 #[derive(Clone, Debug)]
 pub struct ProjectedTokens {
-    /// When they are renewed.
+    /// The time of the next rotation.
     pub renewed: Instant,
-    /// Where each lies: its volume, its path and its marker.
+    /// The volume index, path and placeholder of each token.
     files: Vec<(usize, Str, Str)>,
 }
 
 const MARK: &str = "\u{0}token ";
 
-/// What stands for a token of an account until somebody could read it.
+/// Returns the placeholder that a token file holds until the token is issued.
 pub fn marker(account: &Key, audience: &str, seconds: i64) -> Str {
     let audience = if audience.is_empty() { ISSUER } else { audience };
     format!("{MARK}{} {} {seconds} {audience}", account.namespace, account.name).into()
 }
 
 impl ProjectedTokens {
-    /// Puts the tokens that a volume held into its new contents.
+    /// Copies already issued tokens from a volume's old contents into its refreshed contents.
     pub fn keep(&self, volume: usize, old: &shell::files::Tree, new: &mut Arc<shell::files::Tree>) {
         for (_, path, marker) in self.files.iter().filter(|(at, ..)| *at == volume) {
             let is_same = new.get(path).and_then(|node| node.text()) == Some(marker);
@@ -54,7 +55,7 @@ impl ProjectedTokens {
 }
 
 impl Issuer {
-    /// Gives a pod its tokens, or new ones.
+    /// Issues or rotates a Pod's tokens.
     pub fn show(&self, uid: &str, sandbox: &mut Sandbox, now: Instant) {
         let mut files = sandbox.tokens.take().map(|shown| shown.files).unwrap_or_default();
         for (at, volume) in sandbox.volumes.iter().enumerate() {
@@ -67,7 +68,8 @@ impl Issuer {
         let mut renewed = Instant(i64::MAX);
         for (at, path, marker) in &files {
             let Some((token, seconds)) = self.issue(uid, sandbox, marker, now) else { continue };
-            // As upstream: when four fifths of its time are over, and once a day in any case.
+            // Like the kubelet, rotate at 80% of the lifetime or after 24 hours, whichever is
+            // first.
             let hold = Duration::secs((seconds * 4 / 5).min(24 * 3_600));
             renewed = renewed.min(now + hold);
             let Some(volume) = sandbox.volumes.get_mut(*at) else { continue };

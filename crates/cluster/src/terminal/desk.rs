@@ -1,4 +1,4 @@
-//! What a command of kubectl sees of the cluster.
+//! Connects kubectl commands in the terminal to the cluster.
 
 use std::sync::Arc;
 
@@ -19,68 +19,69 @@ pub(super) struct Watches {
 }
 
 impl Watches {
-    /// How many were opened so far.
+    /// Returns the number of watches opened so far.
     pub fn opened(&self) -> u64 {
         self.opened
     }
 
-    /// Ends those that were opened since there were so many.
+    /// Closes the watches opened after the first `opened`.
     pub fn close_from(&mut self, opened: u64, cluster: &mut Cluster) {
         let late: Vec<u64> = self.open.keys().copied().filter(|id| *id > opened).collect();
         let late = late.iter().filter_map(|id| self.open.remove(id));
         late.for_each(|watch| cluster.close_outside(watch));
     }
 
-    /// Ends all that are still open.
+    /// Closes all open watches.
     pub fn close(&mut self, cluster: &mut Cluster) {
         std::mem::take(&mut self.open).into_values().for_each(|watch| cluster.close_outside(watch));
     }
 }
 
-/// A command's view of the cluster, of the files and of its own watches.
+/// A command's access to the cluster, the terminal's files and its watches.
 pub(super) struct Desk<'a, 'b> {
     pub cluster: &'a mut Cluster,
     pub files: Files<'b>,
     pub folder: &'a Str,
-    /// The line that it runs for.
+    /// The session that the command belongs to.
     pub line: usize,
-    /// The entry of the log that its writes come from.
+    /// The number of the log entry that its writes are attributed to.
     pub command: u32,
     pub watches: &'a mut Watches,
-    /// What etcd has said to this turn.
+    /// The etcd result for the current step.
     pub agreed: Agreed,
-    /// Something in this turn has to wait for etcd, so nothing of it counts.
+    /// Set if the current step has to wait for etcd, in which case it is rolled back.
     pub waits: Option<Needs>,
-    /// The connections that its requests have left open.
+    /// Keep-alive connections from earlier requests.
     pub open: Vec<(Ends, Arc<Connection>)>,
 }
 
-/// Who has called whom, on which port and by which name.
+/// Identifies a connection by origin, destination, port and TLS server name.
 type Ends = (Origin, To, u16, Option<Str>);
 
-/// What the members of etcd have said to a turn of a command.
+/// The etcd result for one step of a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Agreed {
-    /// They were not asked.
+    /// Nothing has been submitted to etcd.
     #[default]
     Not,
-    /// They have not answered.
+    /// The result is pending.
     Asked,
-    /// It may write.
+    /// The step may proceed.
     Yes,
-    /// They do not answer.
+    /// etcd is unavailable.
     No(NoAnswer),
 }
 
 impl Agreed {
-    /// For a turn that cannot wait: it may write if somebody leads.
+    /// Returns the result for a step that cannot wait: success if etcd has a leader.
     pub fn at_once(cluster: &Cluster) -> Agreed {
         if cluster.store_answers() { Agreed::Yes } else { Agreed::No(NoAnswer::TimedOut) }
     }
 }
 
 impl Desk<'_, '_> {
-    /// The answer to a request that is not carried out, as etcd does not answer or has yet to.
+    /// Returns a substitute response if the request cannot run because etcd is unavailable or has
+    /// not responded yet.
     fn withheld(&mut self, request: &HttpRequest) -> Option<Response> {
         if self.waits.is_some() {
             return Some(Response::default());
@@ -96,7 +97,7 @@ impl Desk<'_, '_> {
         }
     }
 
-    /// Makes a call over the connection that the last one to its server has left open.
+    /// Sends a call, reusing a keep-alive connection to the same server.
     fn send(&mut self, call: &mut network::Call) -> network::Trace {
         let ends = (call.from.clone(), call.to.clone(), call.port, call.server_name.clone());
         let open = self.open.iter().position(|(own, _)| *own == ends);
@@ -218,7 +219,7 @@ impl kubectl::Server for Desk<'_, '_> {
         let path = join(self.folder, path);
         let ends = path.match_indices('/').skip(1).map(|(end, _)| end).chain([path.len()]);
         for end in ends.filter(|_| self.waits.is_none()) {
-            // What cannot be made is told where the file is written.
+            // Ignore errors here. They are reported when the file is written.
             let _ = self.files.make(&path[..end], shell::files::Kind::Dir, 0o755);
         }
     }
@@ -299,7 +300,7 @@ impl kubectl::Server for Desk<'_, '_> {
 }
 
 impl Cluster {
-    /// The events of an outside watch as finished lines.
+    /// Drains an external watch's events as encoded lines.
     fn take_lines(&mut self, watch: WatchId) -> Vec<Vec<u8>> {
         let Some(stream) = self.streams.get(&watch) else { return Vec::new() };
         let events = self.outside.get_mut(&watch).map(std::mem::take).unwrap_or_default();

@@ -1,9 +1,9 @@
-//! `etcdctl get`, and where etcd has several members `endpoint status` and `endpoint health`.
+//! Simulates `etcdctl get`, and `endpoint status` and `endpoint health` for a multi-member etcd.
 //!
 //! Known deviations:
-//! - A value is printed as JSON; a real API server keeps most kinds in protobuf, whose texts are as readable.
-//! - All members are asked, as with `--cluster`, and the answer is always a table.
-//! - The columns for identities, versions and sizes are left out: the model has none.
+//! - Values are printed as JSON, whereas a real API server stores most kinds as protobuf.
+//! - All members are queried, as with `--cluster`, and status output is always a table.
+//! - The ID, version and size columns are omitted, because they are not simulated.
 
 use base::Duration;
 use etcd::Range;
@@ -11,14 +11,14 @@ use shell::Act;
 
 use crate::{Cluster, ComponentKind, MemberState};
 
-/// So long it takes until one is given up that does not answer.
+/// The timeout for an unresponsive member.
 const TIMEOUT: Duration = Duration::secs(5);
-/// So many keys are printed.
+/// The maximum number of keys printed.
 const KEYS_MAX: usize = 1_000;
-/// Flags whose value may stand apart.
+/// The flags that take a separate value argument.
 const TAKES: [&str; 6] = ["-w", "--write-out", "--endpoints", "--cacert", "--cert", "--key"];
 
-/// What `etcdctl` says to these arguments.
+/// Runs `etcdctl` with the given arguments.
 pub(super) fn answer(cluster: &Cluster, words: &[String]) -> Act {
     let members = cluster.etcd_members();
     let answers = cluster.store_answers();
@@ -57,7 +57,7 @@ pub(super) fn answer(cluster: &Cluster, words: &[String]) -> Act {
     Act::Ends(took, out, errors, code)
 }
 
-/// Keys with their values, and a word on those that are left out.
+/// Returns the matching keys and values, and a notice if some were omitted.
 fn get(cluster: &Cluster, key: &str, has: impl Fn(&str) -> bool) -> (String, String) {
     let store = cluster.server.etcd().store();
     let range = if has("--prefix") { Range::prefix(key) } else { Range::key(key) };
@@ -76,7 +76,7 @@ fn get(cluster: &Cluster, key: &str, has: impl Fn(&str) -> bool) -> (String, Str
     (out, note.unwrap_or_default())
 }
 
-/// Whether somebody beside the API server gets an answer from it.
+/// Returns whether a client can reach the member.
 fn is_reached(member: &MemberState) -> bool {
     member.running && !member.cut
 }
@@ -126,7 +126,7 @@ fn health(members: &[MemberState], has_leader: bool) -> (String, String) {
     (out, errors)
 }
 
-/// Rows in a frame; the first one is the head.
+/// Formats rows as a table with borders. The first row is the header.
 fn table<const N: usize>(rows: &[[String; N]]) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
     let widths: [usize; N] = std::array::from_fn(width);

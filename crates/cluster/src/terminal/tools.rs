@@ -1,4 +1,4 @@
-//! Programs that the terminal shares with containers; here they call from outside the cluster.
+//! Runs container network tools in the terminal, as a client outside the cluster.
 
 use base::Duration;
 use network::Origin;
@@ -11,7 +11,7 @@ use crate::traffic::STRANGER;
 const NAMES: [&str; 4] = ["openssl", "nc", "netcat", "telnet"];
 
 impl Cluster {
-    /// Runs one of them; none for another command.
+    /// Runs `openssl`, `nc` or `telnet`. Returns `None` for other commands.
     pub(super) fn as_in_a_pod(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<Act> {
         let name = ask.words.first().filter(|name| NAMES.contains(&name.as_str()))?;
         Some(match net::begin(name, ask, STRANGER, files) {

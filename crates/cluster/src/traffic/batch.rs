@@ -1,9 +1,9 @@
-//! Many equal requests of one moment from a pod to a Service, without lists of what they met.
+//! A fast path for many identical, simultaneous requests from a Pod to a Service, without tracing.
 //!
-//! The node's rules are read once, for the endpoints that they choose from. Then every request by itself picks one, is
-//! tracked by the node while it lasts, is judged by the policies of both ends, and is answered, logged and paid for
-//! by the pod's server. Where a way has more to it (affinity, a hidden sender, TLS, a link that loses packets), each
-//! request makes a whole [`network::Journey`].
+//! The node's iptables rules are evaluated once to find the endpoints. Each request then picks an
+//! endpoint, gets a conntrack entry, is checked against egress and ingress NetworkPolicies, and is
+//! served, logged and charged CPU by the Pod's server. With session affinity, SNAT, TLS or packet
+//! loss, each request is a full [`network::Journey`] instead.
 
 use addons::policy::{Connection, End};
 use api::Object;
@@ -17,17 +17,17 @@ use runtime::Requests;
 use super::site::Here;
 use crate::Cluster;
 
-/// So many connections are open at once.
+/// The maximum number of concurrent connections.
 const OPEN_MAX: u32 = 4_096;
 
-/// What became of the requests of a batch.
+/// The results of a batch of requests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
-    /// So many were answered.
+    /// The number of requests that got a response.
     pub answered: u64,
-    /// So many were not.
+    /// The number of requests that failed.
     pub failed: u64,
-    /// How long the callers waited, all together.
+    /// The total latency of all requests.
     pub waited: Duration,
 }
 
@@ -39,34 +39,34 @@ impl Tally {
     }
 }
 
-/// Requests on their way.
+/// A batch of requests in progress.
 struct Batch<'a> {
     call: &'a Call,
     now: Instant,
-    /// The first packet of each, but for its source port.
+    /// The first packet of each request, except for the source port.
     packet: Packet,
-    /// The node and the pod that send them.
+    /// The client's node. `sender` is the client Pod.
     node: Str,
     sender: Object,
     endpoints: Vec<Endpoint>,
     tally: Tally,
-    /// What servers have passed on to others.
+    /// The requests that servers proxied to upstreams.
     passed_on: Vec<Call>,
 }
 
-/// One pod that requests may pick.
+/// A Service endpoint that requests can be routed to.
 struct Endpoint {
     at: SocketAddr,
     node: Str,
     pod: Object,
-    /// One way.
+    /// The one-way network delay.
     delay: Duration,
-    /// Requests that wait for its server.
+    /// The number of requests queued for this endpoint.
     waiting: u32,
 }
 
 impl Cluster {
-    /// Sends `count` requests of a pod to an address of the cluster, all at this moment.
+    /// Sends `count` simultaneous copies of a request from a Pod to a cluster address.
     pub fn request_many(&mut self, call: &Call, count: u32) -> Tally {
         let now = self.now;
         let sent = self.with_site(|here, tables, rng| {
@@ -91,7 +91,7 @@ impl Cluster {
 }
 
 impl<'a> Batch<'a> {
-    /// None where the way is not a plain one.
+    /// Prepares a batch, or returns `None` if the fast path doesn't apply.
     fn new(
         here: &Here<'_>,
         tables: &mut dyn NodeTables,
@@ -130,7 +130,7 @@ impl<'a> Batch<'a> {
         Some(Batch { call, now, packet, node, sender, endpoints, tally, passed_on: Vec::new() })
     }
 
-    /// Opens so many connections; the first packets of those that the policies let through.
+    /// Opens `count` connections. Returns the first packet of each one that NetworkPolicies allow.
     fn connect(
         &mut self,
         here: &mut Here<'_>,
@@ -158,7 +158,7 @@ impl<'a> Batch<'a> {
         open
     }
 
-    /// Every server answers what waits for it.
+    /// Makes each endpoint serve its queued requests.
     fn serve(&mut self, here: &mut Here<'_>) {
         let Call { payload, protocol, timeout, .. } = self.call;
         for endpoint in &mut self.endpoints {

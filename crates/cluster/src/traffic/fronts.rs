@@ -1,8 +1,12 @@
-//! Pods that are parts of the cluster themselves: its DNS servers, ingress controllers and metrics servers.
+//! Tracks the Pods that back cluster add-ons: cluster DNS, the ingress controller and
+//! metrics-server.
 //!
-//! Their containers run like any other; what they answer is said by the part that all replicas share.
+//! Their containers run like any other, but their responses come from one component that all
+//! replicas share.
+//!
 //! Known deviations:
-//! - There is one ingress controller: pods of a second one that is started otherwise serve what the first one does.
+//! - There is only one ingress controller. Pods of a second one with different flags serve the
+//!   first one's configuration.
 
 use addons::{Addon, IngressController};
 use api::Kind as _;
@@ -14,14 +18,14 @@ use crate::Cluster;
 use crate::faults::ComponentKind;
 use crate::process::Body;
 
-/// The label of the pods that serve the cluster's names.
+/// The label key that identifies cluster DNS Pods.
 const DNS_LABEL: &str = "k8s-app";
-/// What the images of the modelled ingress controller are called.
+/// The substring that identifies ingress controller images.
 const INGRESS_IMAGE: &str = "ingress-nginx/controller";
-/// What the images of the metrics server are called.
+/// The substring that identifies metrics-server images.
 const METRICS_IMAGE: &str = "metrics-server";
 
-/// Which part a pod is.
+/// The add-on that a Pod belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Front {
     /// Cluster DNS.
@@ -33,7 +37,7 @@ pub(crate) enum Front {
 }
 
 impl Cluster {
-    /// A pod has an address.
+    /// Registers a Pod that was assigned an IP address, with its host ports and add-on role.
     pub(super) fn pod_came(&mut self, node: &Str, ip: IpAddr, namespace: Str, name: Str) {
         let object = self.server.get(Pod::INFO, &namespace, &name);
         self.fabric.set_pod(ip, PodSite { node: node.clone(), namespace, name });
@@ -66,7 +70,7 @@ impl Cluster {
         }
     }
 
-    /// A pod has given its address back.
+    /// Unregisters a Pod that released its IP address.
     pub(super) fn pod_went(&mut self, ip: IpAddr) {
         self.fabric.remove_pod(ip);
         let was = self.fronts.remove(&ip);
@@ -76,7 +80,8 @@ impl Cluster {
         }
     }
 
-    /// The first pod of an ingress controller brings it to life, with what the container is told.
+    /// Starts the ingress controller when its first Pod appears, configured from the container's
+    /// arguments.
     fn start_ingress(&mut self, pod: &Pod, container: &Container, node: &Str) {
         let Some(pid) = self.pids_of(ComponentKind::Ingress, "").first().copied() else { return };
         let address = self.fabric.node(node).and_then(|site| site.ips.first());

@@ -1,4 +1,5 @@
-//! Who answers in the cluster and outside, and what each knows of names.
+//! Implements [`Site`] for the cluster: the servers, DNS, NetworkPolicies and certificates that
+//! requests encounter.
 
 use std::sync::Arc;
 
@@ -20,12 +21,12 @@ use network::{
 use crate::process::{Body, Pid, Process};
 
 const DNS_PORT: u16 = 53;
-/// The port of the API server on its own machine.
+/// The API server's port on the control plane host.
 const API_PORT: u16 = 6443;
-/// How long certificates hold that the cluster's own authority signed when it was made.
+/// The validity period of the certificates issued by the cluster CA at startup.
 const CERTIFICATES_HOLD: Duration = Duration::secs(365 * 24 * 3600);
 
-/// What those who answer look at and do not change.
+/// The read-only cluster state needed to handle requests.
 pub(super) struct Scene<'a> {
     pub now: Instant,
     pub fabric: &'a Fabric,
@@ -35,14 +36,14 @@ pub(super) struct Scene<'a> {
     pub off: &'a BTreeMap<Str, ()>,
     /// The kubelet of each node.
     pub nodes: &'a BTreeMap<Str, Pid>,
-    /// The process number of the first of `kubelets`.
+    /// The process ID of the first kubelet.
     pub first: Pid,
-    /// Pods that are parts of the cluster, by address.
+    /// The Pods that back cluster add-ons, by IP address.
     pub fronts: &'a BTreeMap<IpAddr, super::Front>,
 }
 
 impl crate::Cluster {
-    /// `first` is the process number of the first kubelet.
+    /// Borrows the read-only state. `first` is the process ID of the first kubelet.
     pub(super) fn scene(&self, first: Pid) -> Scene<'_> {
         Scene {
             now: self.now,
@@ -58,7 +59,7 @@ impl crate::Cluster {
     }
 }
 
-/// All who are there at one moment.
+/// All components that can handle a request at the current time.
 pub(super) struct Here<'a> {
     pub scene: Scene<'a>,
     pub kubelets: Kubelets<'a>,
@@ -67,15 +68,15 @@ pub(super) struct Here<'a> {
     pub policies: Option<&'a mut Policies>,
     pub ingress: Option<&'a mut IngressController>,
     pub disks: runtime::Disks,
-    /// Kubelets that want to be woken at another moment since they were asked.
+    /// The kubelets whose wake-up time changed while they handled requests.
     pub stirred: Vec<Pid>,
 }
 
 /// The kubelets of all nodes.
 pub(super) enum Kubelets<'a> {
-    /// They themselves: their servers note what they are asked.
+    /// The real kubelets, whose servers log the requests.
     Real(&'a mut [Process]),
-    /// Copies of those that are asked, by position.
+    /// Clones of the kubelets that a dry run touches, by index.
     Copies(&'a [Process], BTreeMap<usize, kubelet::Kubelet>),
 }
 
@@ -116,7 +117,7 @@ impl<'a> std::ops::Deref for Here<'a> {
 }
 
 impl Here<'_> {
-    /// The pod that has an address.
+    /// Returns the Pod with the given IP address.
     pub fn pod(&self, ip: IpAddr) -> Option<Object> {
         let site = self.fabric.pod_at(ip)?;
         self.server.get(Pod::INFO, &site.namespace, &site.name)
@@ -126,7 +127,7 @@ impl Here<'_> {
         self.kubelets.get(self.nodes.get(node)? - self.first)
     }
 
-    /// Lets the servers of a node answer something.
+    /// Calls `act` with a node's kubelet, syncing disks before and after.
     pub fn at_node<R>(
         &mut self,
         node: &str,
@@ -144,12 +145,12 @@ impl Here<'_> {
         Some(result)
     }
 
-    /// The kubelet that runs the pod at an address.
+    /// Returns the kubelet that runs the Pod with the given IP address.
     fn kubelet_at(&self, ip: IpAddr) -> Option<&kubelet::Kubelet> {
         self.kubelet(&self.fabric.pod_at(ip)?.node)
     }
 
-    /// The cluster's DNS, if one of its pods is there.
+    /// Returns cluster DNS if one of its Pods listens at `place`.
     fn dns_at(&mut self, place: &Place) -> Option<&mut Dns> {
         let serves = self.fronts.get(&place.at.ip()) == Some(&super::Front::Dns);
         let there = serves && place.at.port() == DNS_PORT && !self.off.contains_key(&place.node);
@@ -170,7 +171,7 @@ impl Site for Here<'_> {
         match from {
             Origin::Pod(ip) => self.kubelet_at(*ip)?.known_hosts(*ip, name),
             Origin::Node(_) => None,
-            // The outside has resolvers of its own, which know what the provider publishes.
+            // External clients use public DNS, which has the cloud provider's records.
             Origin::Outside(_) => {
                 let published = self.cloud.and_then(|cloud| cloud.resolve(name));
                 published.or_else(|| self.outside.resolve(name).map(|ip| vec![ip]))
@@ -254,7 +255,7 @@ impl Site for Here<'_> {
             Payload::Http(request) if self.ingress.is_some() && self.is_front(place) => request,
             _ => return ask(self, place, payload),
         };
-        // The container is there if it listens; what it answers is the controller's.
+        // Check that the container is listening, then let the ingress controller respond.
         let mut door = place.clone();
         door.at.set_port(80);
         match (ask(self, &door, &Payload::Connect), &mut self.ingress) {
@@ -277,7 +278,7 @@ impl Site for Here<'_> {
             Origin::Pod(ip) => self.fabric.pod_at(*ip).map(|site| (*ip, site)),
             _ => None,
         };
-        // A pod and its own node always reach each other, and a pod reaches itself.
+        // Traffic between a Pod and its own node, or from a Pod to itself, is always allowed.
         let near = match (&sender, &place.pod) {
             (None, None) => true,
             (None, Some(_)) => *from == Origin::Node(place.node.clone()),
@@ -314,7 +315,7 @@ impl Site for Here<'_> {
         if let Some(controller) = self.ingress.as_deref().filter(|_| self.is_front(place)) {
             return Some(controller.certificate(server_name).clone());
         }
-        // Of a server in a pod nobody knows whether it speaks TLS; its port has to tell.
+        // The simulator doesn't know whether a Pod's server uses TLS, so guess from the port.
         let speaks = matches!(place.at.port(), 443 | 6443 | 8443 | 9443 | 10250);
         let name =
             if server_name.is_empty() { place.at.ip().to_string() } else { server_name.into() };
@@ -322,7 +323,7 @@ impl Site for Here<'_> {
     }
 }
 
-/// The certificate of the API server.
+/// Returns the API server's serving certificate.
 fn own_certificate(service: core::net::Ipv4Addr) -> Certificate {
     let names = ["kubernetes", "kubernetes.default", "kubernetes.default.svc"].map(Str::from);
     let full =
@@ -338,7 +339,7 @@ fn own_certificate(service: core::net::Ipv4Addr) -> Certificate {
     }
 }
 
-/// A certificate as servers in pods have one: nobody else has signed it.
+/// Returns a self-signed certificate, as used by servers in Pods.
 fn made_by_hand(name: Str, now: Instant) -> Certificate {
     let subject = Str::from(format!("CN = {name}"));
     Certificate {
@@ -350,7 +351,7 @@ fn made_by_hand(name: Str, now: Instant) -> Certificate {
     }
 }
 
-/// A certificate as everybody outside has one: renewed in time.
+/// Returns a currently valid, publicly trusted certificate for an external host.
 fn public_certificate(name: Str, now: Instant) -> Certificate {
     let month = Duration::secs(30 * 24 * 3600);
     let not_before = Instant(now.0 - now.0.rem_euclid(month.0));

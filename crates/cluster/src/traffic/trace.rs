@@ -1,4 +1,4 @@
-//! One request followed on its way, as an answer to `POST /orrery/trace` and `orrery trace`.
+//! Traces one request through the network, for `POST /orrery/trace` and `orrery trace`.
 
 use std::fmt::Write as _;
 
@@ -8,15 +8,17 @@ use network::{Entry, IpAddr, Outcome, Packet, SocketAddr, Trace, What, reachable
 
 use crate::Cluster;
 
-/// How much of an answer's body is shown, in characters.
+/// The maximum number of response body characters included.
 const BODY_MAX: usize = 4_000;
 
 impl Cluster {
-    /// Sends the request of `{"from": {"pod": "ns/name"}, "to": "10.96.0.10:80"}` and tells what became of it.
+    /// Sends a request described as `{"from": {"pod": "ns/name"}, "to": "10.96.0.10:80"}` and
+    /// returns its trace.
     ///
-    /// `from` may also be `{"node": …}` or `{"ip": …}`, and may be missing for somebody outside; `to` is a URL or an address
-    /// with a port. The answer has the verdict, the endpoints that it may reach with their probability, the hops and
-    /// the response. It is a request like any other: servers see it, and the log of inputs notes it.
+    /// `from` can also be `{"node": …}` or `{"ip": …}`, or be omitted for an external client. `to`
+    /// is a URL or an address with a port. The result has the verdict, the possible endpoints with
+    /// their probabilities, the hops and the response. This is a real request: servers see it and
+    /// the input log records it.
     pub fn trace(&mut self, question: &Json) -> Result<Json, String> {
         let to = question.get("to").and_then(Json::as_str).filter(|to| !to.is_empty());
         let to = to.ok_or("\"to\" is a URL, or an address with a port")?;
@@ -49,7 +51,7 @@ impl Cluster {
         Ok(answer)
     }
 
-    /// Where the request could have gone, with the probability of each.
+    /// Returns the endpoints that the request could have reached, with their probabilities.
     fn endpoints_of(&mut self, trace: &Trace) -> Vec<Json> {
         let resolved = trace.hops.iter().rposition(|hop| matches!(hop.what, What::Resolve { .. }));
         let rest = &trace.hops[resolved.map_or(0, |at| at + 1)..];
@@ -100,7 +102,7 @@ impl Cluster {
     }
 }
 
-/// The word of a packet filter for what became of the connection.
+/// Returns the iptables verdict that corresponds to the outcome.
 fn verdict(trace: &Trace) -> &'static str {
     match trace.outcome {
         _ if trace.connected() => "ACCEPT",
@@ -122,7 +124,7 @@ fn hop(hop: &network::Hop) -> Json {
     json
 }
 
-/// An answer of [`Cluster::trace`] for people to read.
+/// Formats a result of [`Cluster::trace`] as readable text.
 pub fn text(answer: &Json) -> String {
     let word = |json: &Json, key: &str| {
         json.get(key).and_then(Json::as_str).unwrap_or_default().to_string()

@@ -1,6 +1,7 @@
-//! Requests that are only thought of: what would become of them, by the same way that real ones go.
+//! Dry-run requests, which take the same path as real ones but have no side effects.
 //!
-//! Servers, tables and the API server are asked as copies, so nothing of it happens: no log, no count, no chance.
+//! They run against copies of the servers, iptables state and API server, so logs, counters and the
+//! random number generator are unaffected.
 
 use addons::Addon;
 use api::core::v1::Secret;
@@ -15,13 +16,14 @@ use super::{API_WORK, Powered, first_kubelet};
 use crate::Cluster;
 use crate::process::Body;
 
-/// Chance in requests that are only thought of.
+/// The random seed for dry runs.
 const SEED: u64 = 1;
 
 impl Cluster {
-    /// What would become of requests that were sent now, each by itself.
+    /// Returns the trace that each request would have if it were sent now.
     ///
-    /// Without `egress` no policy looks at what leaves pods: so one learns what the other side says.
+    /// If `egress` is `false`, egress NetworkPolicies are ignored, so that the result shows only
+    /// the destination's behavior.
     pub fn try_requests(&self, calls: &[Call], egress: bool) -> Vec<Trace> {
         let (control, kubelets) = self.processes.split_at(first_kubelet(&self.processes));
         let (mut proxy, mut dns, mut policies, mut ingress) = (None, None, None, None);
@@ -62,7 +64,7 @@ impl Cluster {
         calls.iter().map(|call| self.try_request(&mut world, call)).collect()
     }
 
-    /// The certificate in a Secret, as the ingress controller reads it.
+    /// Returns the certificate in a Secret, as the ingress controller parses it.
     pub fn certificate_in(&self, secret: &Key) -> Option<Certificate> {
         let object = self.server.get(Secret::INFO, &secret.namespace, &secret.name)?;
         addons::ingress::certificate::of_secret(object.get()?)

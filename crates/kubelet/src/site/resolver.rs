@@ -1,4 +1,4 @@
-//! How a pod's processes look up names: `/etc/resolv.conf` and `/etc/hosts` as the kubelet writes them.
+//! Generates a Pod's `/etc/resolv.conf` and `/etc/hosts`.
 
 use std::fmt::Write as _;
 
@@ -10,16 +10,17 @@ use network::{IpAddr, ResolvConf};
 
 use crate::kubelet::Kubelet;
 
-/// Longest search list that the resolver takes.
+/// The maximum number of search domains.
 const SEARCH_MAX: usize = 32;
-/// Most name servers that the resolver takes.
+/// The maximum number of nameservers.
 const SERVERS_MAX: usize = 3;
-/// What every hosts file begins with.
+/// The standard localhost entries of a hosts file.
 const LOCAL: &str = "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\n\
                      fe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n";
 
 impl Kubelet {
-    /// The files by which a pod's processes look up names, with their paths. The pod has its address.
+    /// Returns the paths and contents of a Pod's `/etc/resolv.conf` and `/etc/hosts`. Both are
+    /// empty until it has a sandbox.
     pub fn etc(&self, uid: &str) -> [(&'static str, Str); 2] {
         let (Some(worker), Some(sandbox)) = (self.agent.workers.get(uid), self.machine.pod(uid))
         else {
@@ -36,13 +37,13 @@ impl Kubelet {
         [("/etc/resolv.conf", text_of(&conf, &pod.spec).into()), ("/etc/hosts", hosts.into())]
     }
 
-    /// The resolver settings of the pod at an address.
+    /// Returns the resolver configuration of the Pod with the given IP address.
     pub fn resolver(&self, ip: IpAddr) -> Option<ResolvConf> {
         let pod = &self.agent.workers.get(self.machine.uid_at(ip)?)?.pod;
         Some(self.resolver_of(&pod.spec, &pod.metadata.namespace))
     }
 
-    /// The addresses that the hosts file of the pod at an address has for a name.
+    /// Looks up `name` in the hosts file of the Pod with the given IP address.
     pub fn known_hosts(&self, ip: IpAddr, name: &str) -> Option<Vec<IpAddr>> {
         let [_, (_, hosts)] = self.etc(self.machine.uid_at(ip)?);
         let found = in_hosts_file(&hosts, name);
@@ -55,14 +56,13 @@ impl Kubelet {
     }
 }
 
-/// The resolver settings of a node itself: it knows nothing of the cluster's names.
+/// Returns the node's own resolver configuration, which doesn't use cluster DNS.
 pub fn node_resolver() -> ResolvConf {
     ResolvConf { servers: vec![GATEWAY], search: [].into(), ndots: 1 }
 }
 
-/// The settings that a pod's DNS policy asks for.
-///
-/// `cluster` is the cluster's DNS servers and domain, `node` the settings of the pod's node.
+/// Builds the resolver configuration for a Pod's `dnsPolicy` and `dnsConfig`, from the cluster's
+/// DNS servers and domain and the node's configuration.
 fn resolv_conf(
     spec: &PodSpec,
     namespace: &str,
@@ -106,7 +106,7 @@ fn unique<T: PartialEq>(all: Vec<T>, most: usize) -> Vec<T> {
     kept
 }
 
-/// The text of `/etc/resolv.conf`, with the options that mean something to real resolvers only.
+/// Renders `/etc/resolv.conf`, including options that the simulated resolver ignores.
 fn text_of(conf: &ResolvConf, spec: &PodSpec) -> String {
     let mut text = conf.to_string();
     let wished = spec.dns_config.iter().flat_map(|wish| &wish.options);
@@ -122,7 +122,7 @@ fn text_of(conf: &ResolvConf, spec: &PodSpec) -> String {
     text
 }
 
-/// The text of `/etc/hosts`; `domain` is that of the pod's namespace.
+/// Renders `/etc/hosts`. `domain` is the DNS suffix of the Pod's namespace.
 fn hosts_file(spec: &PodSpec, hostname: &str, ip: IpAddr, domain: &str) -> String {
     let mut text = match spec.host_network {
         true => format!("# Kubernetes-managed hosts file (host network).\n{LOCAL}"),

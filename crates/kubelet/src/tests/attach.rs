@@ -1,4 +1,4 @@
-//! Volumes that must be attached before a pod can have them.
+//! Tests volumes that must be attached before mounting.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use super::bench::{Bench, pod};
 
 const UNIQUE: &str = "kubernetes.io/csi/disk.example.com^h";
 
-/// A pod whose claim has a CSI volume.
+/// Sets up a Pod whose PVC is bound to a CSI volume.
 fn bench(driver: &str) -> Bench {
     let mut bench = Bench::new();
     bench.put(
@@ -28,7 +28,7 @@ fn bench(driver: &str) -> Bench {
     bench
 }
 
-/// Plays the attach/detach controller.
+/// Marks the volume as attached, as the attach/detach controller would.
 fn attach(bench: &mut Bench) {
     bench.edit::<Node>("node-1", |node| {
         let volume = AttachedVolume { name: UNIQUE.into(), ..AttachedVolume::default() };
@@ -36,7 +36,7 @@ fn attach(bench: &mut Bench) {
     });
 }
 
-/// Runs on; compares the pod's phase and what the node says to be in use.
+/// Advances time, then checks the Pod's phase and the Node's `volumesInUse`.
 fn check(bench: &mut Bench, seconds: f64, phase: &str, in_use: &[&str]) {
     bench.run(seconds);
     let node = bench.get::<Node>("node-1").expect("it is registered");

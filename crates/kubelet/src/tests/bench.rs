@@ -1,4 +1,4 @@
-//! An API server of a few lines, a clock, and one kubelet.
+//! The test harness: one kubelet, a minimal fake API server and a virtual clock.
 
 use std::sync::Arc;
 
@@ -26,17 +26,17 @@ pub(crate) struct Bench {
     revision: i64,
     inbox: BTreeMap<(Instant, u64), Input>,
     sequence: u64,
-    /// Every write: `METHOD plural/name`, with a word on what it said.
+    /// Every write request, as `METHOD plural/name` with an optional `/status`.
     pub writes: Vec<String>,
-    /// Every state of every pod: seconds since the start and the pod.
+    /// Every stored version of every Pod, with its time in seconds.
     pub states: Vec<(f64, Arc<Pod>)>,
-    /// Requests to be refused: plural and reason.
+    /// Rejects requests for this resource with this status.
     pub refuse: Option<(&'static str, Box<api::meta::v1::Status>)>,
-    /// What network calls meet.
+    /// The stub that handles network calls.
     pub network: fn(&network::Call) -> Outcome,
-    /// How often the kubelet was called.
+    /// The number of inputs that the kubelet has handled.
     pub wakes: usize,
-    /// The API server does not answer.
+    /// Whether the API server is unreachable.
     pub cut: bool,
 }
 
@@ -49,7 +49,7 @@ pub(crate) fn uniform() -> Catalogue {
 }
 
 impl Bench {
-    /// A node that is ready.
+    /// Creates a harness with a Ready node.
     pub fn new() -> Bench {
         let mut bench = Bench::with(config(), uniform());
         bench.run(3.0);
@@ -90,7 +90,7 @@ impl Bench {
         }
     }
 
-    /// Lets the kubelet send what it was just asked for from outside.
+    /// Wakes the kubelet so that it sends pending requests.
     pub fn poke(&mut self) {
         self.send(Duration::ZERO, Input::Wake);
     }
@@ -106,7 +106,7 @@ impl Bench {
         self.inbox.insert((self.now + after, self.sequence), input);
     }
 
-    /// Stores an object from JSON; a pod is bound to the node.
+    /// Stores an object given as JSON. Pods are bound to the node.
     pub fn put(&mut self, json: &str) -> Key {
         let json = Json::parse(json.as_bytes()).expect("JSON");
         let kind = json.get("kind").and_then(Json::as_str).expect("a kind").to_string();
@@ -179,7 +179,7 @@ impl Bench {
         self.store(object);
     }
 
-    /// Deletes a pod as a user would.
+    /// Deletes a Pod as a user would.
     pub fn delete(&mut self, name: &str, grace: i64) {
         let now = self.now;
         if grace == 0 {
@@ -341,7 +341,7 @@ impl Bench {
         Ok(Answer::Object(self.objects[&(kind, key)].clone(), false))
     }
 
-    /// The distinct states of a pod, one line each.
+    /// Returns a Pod's distinct states, one line each.
     pub fn story(&self, name: &str) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
         for (_, pod) in self.states.iter().filter(|(_, pod)| pod.metadata.name == name) {
@@ -353,7 +353,7 @@ impl Bench {
         lines
     }
 
-    /// Events about an object, as `Reason message` with a count above one, in the order of their first time.
+    /// Returns an object's Events as `Reason message [xCOUNT]`, ordered by first occurrence.
     pub fn events(&self, name: &str) -> Vec<String> {
         let mut events: Vec<&Event> = self
             .objects
@@ -376,7 +376,7 @@ impl Bench {
     }
 }
 
-/// `Running c=running ready=[c] S I R C`: phase, containers, and the conditions that are true.
+/// Summarizes a Pod as in `Running c+=running SICR`: phase, containers and true conditions.
 fn line(pod: &Pod) -> String {
     let status = &pod.status;
     let mut words = vec![status.phase.to_string()];
@@ -424,7 +424,7 @@ fn one(status: &ContainerStatus) -> String {
     format!("{}{ready}{restarts}={}{last}", status.name, state(&status.state))
 }
 
-/// What the API server's defaults would add.
+/// Applies the API server's defaults to a Pod.
 fn default(pod: &mut Pod) {
     let qos = if pod.spec.containers.iter().all(|c| c.resources.requests.is_empty()) {
         "BestEffort"
@@ -467,7 +467,7 @@ fn default(pod: &mut Pod) {
     pod.status = Arc::new(status);
 }
 
-/// A pod from the JSON of its containers and more of its spec.
+/// Builds a Pod's JSON from its containers and additional spec fields.
 pub(crate) fn pod(name: &str, containers: &str, more: &str) -> String {
     let name: Str = name.into();
     format!(
@@ -475,7 +475,7 @@ pub(crate) fn pod(name: &str, containers: &str, more: &str) -> String {
     )
 }
 
-/// A busybox container that runs a script.
+/// Builds the JSON of a BusyBox container that runs a script.
 pub(crate) fn sh(name: &str, script: &str) -> String {
     format!(r#"{{"name":"{name}","image":"busybox:1.36","command":["sh","-c","{script}"]}}"#)
 }

@@ -1,4 +1,4 @@
-//! The lives of pods, from binding to deletion.
+//! Tests the Pod lifecycle, from binding to deletion.
 
 use std::sync::Arc;
 
@@ -6,7 +6,7 @@ use api::core::v1::Pod;
 
 use super::bench::{Bench, pod, sh};
 
-/// Runs a pod and compares the distinct states the API saw of it.
+/// Runs a Pod and checks the sequence of statuses written for it.
 fn check(json: &str, seconds: f64, want: &[&str]) -> Bench {
     let mut bench = Bench::new();
     let key = bench.put(json);
@@ -390,7 +390,7 @@ fn a_readiness_gate_keeps_a_pod_unready() {
     assert_eq!(bench.story("web").last().unwrap(), "Running c+=running SICR");
 }
 
-/// Gives the only container of a pod other requests and limits, as the API server's resize does.
+/// Sets the requests and limits of the Pod's only container, like the `resize` subresource.
 fn resize(bench: &mut Bench, cpu: i64, memory: i64) {
     bench.edit::<api::core::v1::Pod>("web", |pod| {
         std::sync::Arc::make_mut(&mut pod.metadata).generation += 1;

@@ -1,4 +1,4 @@
-//! A kubelet against a small API server, in virtual time.
+//! Tests the kubelet against a fake API server in virtual time.
 
 mod attach;
 mod bench;

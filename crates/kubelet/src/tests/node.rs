@@ -1,4 +1,4 @@
-//! The node itself: registration, lease, status, and what survives of it.
+//! Tests node registration, Lease renewal, status updates and kubelet restarts.
 
 use api::coordination::v1::Lease;
 use api::core::v1::{Node, Pod};
@@ -21,7 +21,7 @@ fn a_node_registers_and_becomes_ready_with_its_pod_block() {
     assert_eq!(bench.count("PUT nodes/node-1/status"), 1);
     let events = bench.events("node-1");
     assert_eq!(events[0], "Starting Starting kubelet.");
-    // It was never anything but about to be Ready.
+    // A newly registered node has no `NodeReady` Event.
     assert!(!events.iter().any(|line| line.starts_with("NodeReady")), "{events:?}");
 }
 

@@ -1,4 +1,4 @@
-//! What happens when memory or disk run short.
+//! Tests memory and disk pressure.
 
 use api::core::v1::Node;
 use base::Str;
@@ -13,7 +13,7 @@ fn condition(bench: &Bench, wanted: &str) -> Str {
     found.expect("it is told").status.clone()
 }
 
-/// The reason of a pod's end, and the first sentence about it.
+/// Returns a Pod's phase, reason and the first sentence of its message.
 fn end(bench: &Bench, name: &str) -> String {
     let pod = bench.pod(name);
     let message = pod.status.message.split(". ").next().unwrap_or_default();
@@ -50,7 +50,7 @@ fn who_takes_more_than_it_asked_for_goes_first() {
     assert_eq!(condition(&bench, "MemoryPressure"), "False");
 }
 
-/// Runs a script in a pod with more of a spec: how the pod ends.
+/// Runs a script in a Pod with additional spec fields, and checks the Pod's final status.
 fn check_disk(script: &str, resources: &str, more: &str, expect: &str) -> Bench {
     let mut bench = Bench::new();
     let container = sh("c", script).replace(r#""command""#, &format!(r#"{resources}"command""#));
@@ -74,7 +74,7 @@ fn a_pod_keeps_to_its_local_storage() {
     check_disk("dd if=/dev/zero of=/x bs=1M count=30; sleep 999", limit, "", why);
 }
 
-/// Puts an image of so many GiB onto the node, as if a pod had used it once.
+/// Adds an unused image of `size` GiB to the node.
 fn left_over(bench: &mut Bench, name: &str, size: i64) {
     let since = bench.kubelet.now;
     let stored = Stored { id: "sha256:1".into(), size: size << 30, since };
@@ -98,7 +98,7 @@ fn unused_images_go_before_a_pod_has_to() {
     assert!(!bench.kubelet.machine.images.contains_key("old"));
     let why = "Failed Evicted The node was low on resource: ephemeral-storage";
     check(1.0, fills, why, "True");
-    // Well before that, a look every five minutes does with what is too much.
+    // Periodic image garbage collection frees space before the eviction threshold is reached.
     let half = "dd if=/dev/zero of=/x bs=1G count=59; sleep 999";
     let mut bench = check(1.0, half, "Running  ", "False");
     left_over(&mut bench, "new", 0);

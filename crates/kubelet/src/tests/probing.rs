@@ -1,4 +1,4 @@
-//! Probes: when they look, what they decide, and what they say.
+//! Tests the timing, results and Events of probes.
 
 use super::bench::{Bench, pod, sh};
 
@@ -6,7 +6,7 @@ fn web(probes: &str) -> String {
     pod("web", &format!(r#"{{"name":"c","image":"nginx",{probes}}}"#), "")
 }
 
-/// Runs a pod and compares its last state and one of its events.
+/// Runs a Pod and checks its last state and one of its Events.
 fn check(json: &str, seconds: f64, state: &str, event: &str) -> Bench {
     let mut bench = Bench::new();
     bench.put(json);

@@ -1,14 +1,15 @@
-//! The states that a real v1.36.2 kubelet wrote, compared field for field.
+//! Compares Pod statuses field by field with those written by a real v1.36.2 kubelet.
 //!
-//! `recorded.txt` holds pods as they were bound and every status that followed; identities, addresses and
-//! times are replaced by constants.
+//! `recorded.txt` has each Pod as it was bound, and every status that followed. IDs, addresses and
+//! times are replaced with constants.
 
 use api::core::v1::Pod;
 use api::json::Json;
 
 use super::bench::Bench;
 
-/// The recorded pod called `name` with its states; the flag tells those after its deletion.
+/// Returns a recorded Pod and its statuses. The flag marks statuses written after the deletion
+/// request.
 fn recorded(name: &str) -> (String, Vec<(bool, Json)>) {
     let mut out: Option<(String, Vec<(bool, Json)>)> = None;
     for line in include_str!("recorded.txt").lines() {
@@ -27,7 +28,7 @@ fn recorded(name: &str) -> (String, Vec<(bool, Json)>) {
     out.unwrap()
 }
 
-/// Identities and times made constant, keys in order.
+/// Normalizes a status: replaces IDs and times with constants and sorts keys.
 fn plain(mut json: Json) -> Json {
     fn walk(json: &mut Json) {
         match json {
@@ -50,7 +51,7 @@ fn plain(mut json: Json) -> Json {
     json.sorted()
 }
 
-/// Replays a recorded pod; deletes it after `delete` seconds.
+/// Replays a recorded Pod, deleting it after `delete` seconds.
 fn check(name: &str, seconds: f64, delete: Option<f64>) {
     let (pod, mut want) = recorded(name);
     let mut bench = Bench::new();
@@ -70,7 +71,8 @@ fn check(name: &str, seconds: f64, delete: Option<f64>) {
         }
     }
     got.dedup_by(|a, b| a.1 == b.1);
-    // The last recorded state drops the allocation from a pod that is deleted the moment after.
+    // Skip the last recorded status, which only clears the allocated resources just before
+    // deletion.
     if delete.is_some() {
         want.pop();
     }

@@ -1,4 +1,4 @@
-//! Tokens of service accounts in pods.
+//! Tests projected ServiceAccount tokens.
 
 use api::json::Json;
 use api::object::Key;

@@ -1,4 +1,4 @@
-//! What containers do: scripts, environment, files, logs, and answers over the network.
+//! Tests container behavior: scripts, environment variables, files, logs and network responses.
 
 use api::json::Json;
 use api::object::Key;
@@ -8,7 +8,7 @@ use network::{HttpRequest, HttpResponse, Outcome, Payload, Place, Protocol, Repl
 use super::bench::{Bench, pod, sh};
 use crate::LogOptions;
 
-/// Runs a script in busybox with more of a spec, and compares what it printed.
+/// Runs a container in a Pod with additional spec fields, and checks its log.
 fn check_spec(container: &str, more: &str, want: &str) {
     let mut bench = Bench::new();
     bench.put(r#"{"kind":"ConfigMap","metadata":{"name":"cfg"},"data":{"color":"blue","page.html":"<b>hi</b>\n"}}"#);
@@ -234,7 +234,7 @@ fn a_termination_message_is_read_from_its_file_or_the_log() {
     assert_eq!(message("b"), "last words\n");
 }
 
-/// Opens a command in the container `c` of a pod.
+/// Opens an `exec` session in container `c` of a Pod.
 fn open(bench: &mut Bench, pod: &str, command: &[&str], more: &str) -> u32 {
     let mut query: Vec<(Str, Str)> =
         command.iter().map(|word| (base::lit!("command"), Str::from(*word))).collect();
@@ -250,7 +250,7 @@ fn feed(bench: &mut Bench, stream: u32, channel: u8, bytes: &[u8]) {
     bench.poke();
 }
 
-/// What a stream has said, with its end: `(exit 3)` or the message.
+/// Returns a stream's output, followed by `(exit N)` or the error message.
 fn said(bench: &mut Bench, stream: u32) -> String {
     let mut text = String::new();
     for (channel, bytes) in bench.kubelet.take(stream) {
@@ -267,7 +267,7 @@ fn said(bench: &mut Bench, stream: u32) -> String {
     text
 }
 
-/// Runs a command in a pod and compares what it says.
+/// Runs a command in a Pod and checks its output.
 fn check_exec(bench: &mut Bench, command: &[&str], want: &str) {
     let stream = open(bench, "web", command, "");
     bench.run(3.0);

@@ -1,10 +1,11 @@
-//! What `document` promises, as tests.
+//! Tests document parsing and field positions.
 
 use super::*;
 use crate::to_yaml;
 use proptest::prelude::*;
 
-/// Reads a text; documents as compact JSON, errors as `line:column words`.
+/// Parses `text` and checks the result: documents as compact JSON, and errors as `line:column
+/// message`.
 fn check(text: &str, expected: &str) {
     assert_eq!(outcome(documents(text)), expected, "reading {text:?}");
 }
@@ -88,7 +89,7 @@ fn an_error_leaves_the_documents_around_it() {
 
 #[test]
 fn errors_read_like_kubectl() {
-    // The first is a recorded answer of kubectl.
+    // The first case is recorded from kubectl.
     check(
         "apiVersion: v1\nkind: [unclosed\n",
         "3:1 error converting YAML to JSON: yaml: line 2: did not find expected ',' or ']'",
@@ -209,7 +210,7 @@ spec:
   ports: [{port: 1}]
 ";
 
-/// Where a path of the documents of [`POD`] is: key, value.
+/// Checks the key and value positions of a field path in a document of [`POD`].
 fn check_place(document: usize, path: &str, expected: &str) {
     let documents = parse(POD).unwrap();
     let located = documents[document].locate(path).unwrap();

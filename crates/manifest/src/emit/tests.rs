@@ -1,4 +1,4 @@
-//! What `emit` promises, as tests.
+//! Tests YAML serialization.
 
 use super::*;
 use crate::parse_strict;
@@ -9,7 +9,7 @@ fn check(json: &str, expected: &str) {
     assert_eq!(to_yaml(&value), expected);
 }
 
-/// How one string value is written behind its key.
+/// Checks how a string is serialized as a mapping value.
 fn check_text(text: &str, expected: &str) {
     let value: Json = [(Str::from("k"), Json::str(text))].into_iter().collect();
     let yaml = to_yaml(&value);
@@ -169,7 +169,7 @@ fn of_repeated_keys_the_last_is_written() {
     check(r#"{"a":1,"b":2,"a":3}"#, "a: 3\nb: 2\n");
 }
 
-/// Answers of `kubectl get -o yaml` recorded from a v1.36.2 cluster.
+/// Compares with `kubectl get -o yaml` output recorded from a v1.36.2 cluster.
 #[test]
 fn recorded_objects_are_written_byte_for_byte() {
     let recorded = include_str!("recorded.yaml");

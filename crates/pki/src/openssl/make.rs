@@ -1,4 +1,4 @@
-//! Making keys, requests and certificates.
+//! The `openssl` subcommands that create keys, requests and certificates.
 
 use base::Duration;
 
@@ -8,11 +8,11 @@ use crate::key::Key;
 use crate::{AlternativeName, CERTIFICATE, Certificate, Name, REQUEST, Request, to_pem};
 
 const DAYS: i64 = 30;
-/// A certificate ends before its year has five digits.
+/// The maximum validity in days, which keeps the expiration year at four digits.
 const DAYS_MAX: i64 = 365_000;
 const DAY: i64 = 86_400;
 
-/// A new key, written where the command is to write it.
+/// Generates a key and writes it to the command's output.
 pub(super) fn key(call: &mut Call<'_>) -> Result<Key, String> {
     let key = Key::drawn(&call.drawn(32));
     let is_beside = ["newkey", "new", "x509"].iter().any(|flag| call.has(flag));
@@ -20,7 +20,7 @@ pub(super) fn key(call: &mut Call<'_>) -> Result<Key, String> {
     Ok(key)
 }
 
-/// `req`: a request, a certificate that its owner signs, or a look at a request.
+/// Runs `req`, which creates a request or a self-signed certificate, or prints a request.
 pub(super) fn req(call: &mut Call<'_>) -> Result<(), String> {
     if !["newkey", "new", "x509", "key"].iter().any(|flag| call.has(flag)) {
         return show::req(call);
@@ -42,7 +42,7 @@ pub(super) fn req(call: &mut Call<'_>) -> Result<(), String> {
     };
     let request = Request::new(subject, &key, names);
     if call.has("x509") {
-        // What openssl's usual configuration makes is an authority.
+        // OpenSSL's default configuration creates a CA certificate.
         return certify(call, &request, !config.contains("CA:FALSE"));
     }
     call.put("out", to_pem(&request.write(), REQUEST))
@@ -51,12 +51,13 @@ pub(super) fn req(call: &mut Call<'_>) -> Result<(), String> {
 const SUBJECT: &str = "req: subject name is expected to be in the format \
     /type0=value0/type1=value1/type2=... where characters may be escaped by \\.\n";
 
-/// `x509 -req`
+/// Runs `x509 -req`, which signs a request.
 pub(super) fn sign(call: &mut Call<'_>) -> Result<(), String> {
     let read = |text: &str| Request::of_pem(text.as_bytes());
     let mut request = call.load("in", "certificate request", read)?;
     let config = settings(call, "extfile")?;
-    // What a request asks for counts only where the signer says so: a well-known way to lose the names.
+    // As in OpenSSL, requested extensions such as alternative names are dropped without
+    // `-copy_extensions`.
     if !matches!(call.value("copy_extensions"), Some("copy" | "copyall")) {
         request = request.with_names(names(&config)?);
     }
@@ -69,7 +70,7 @@ pub(super) fn sign(call: &mut Call<'_>) -> Result<(), String> {
     certify(call, &request, config.contains("CA:TRUE"))
 }
 
-/// Gives a request its certificate: by the authority that is named, else by itself.
+/// Issues a certificate for a request, signed by the given CA or else self-signed.
 fn certify(call: &mut Call<'_>, request: &Request, is_authority: bool) -> Result<(), String> {
     let days = call.value("days").map_or(Ok(DAYS), str::parse::<i64>).ok();
     let days =
@@ -93,7 +94,7 @@ fn authority(call: &Call<'_>) -> Result<Signer, String> {
     Ok(Signer { name: own.subject, key: Some(own.key_der) })
 }
 
-/// The lines of the configuration that a flag names, and those of `-addext`.
+/// Returns the configuration file named by `flag`, plus any `-addext` lines.
 fn settings(call: &Call<'_>, flag: &str) -> Result<String, String> {
     let mut text = call.value(flag).map_or(Ok(String::new()), |path| call.read(path))?;
     let added = call.flags.iter().filter(|(name, _)| *name == "addext");
@@ -101,7 +102,8 @@ fn settings(call: &Call<'_>, flag: &str) -> Result<String, String> {
     Ok(text)
 }
 
-/// The alternative names in a configuration: `subjectAltName = DNS:a,IP:10.0.0.1`, `DNS.1 = a`.
+/// Parses the alternative names in a configuration: `subjectAltName = DNS:a,IP:10.0.0.1` or `DNS.1
+/// = a`.
 fn names(config: &str) -> Result<Vec<AlternativeName>, String> {
     let mut pairs = Vec::new();
     for (key, value) in config.lines().filter_map(|line| line.split_once('=')) {

@@ -1,4 +1,4 @@
-//! Reading requests and certificates.
+//! The `openssl` subcommands that print requests and certificates.
 
 use api::time::Civil;
 use base::{Duration, Instant};
@@ -6,7 +6,7 @@ use base::{Duration, Instant};
 use super::Call;
 use crate::{AlternativeName, CERTIFICATE, Certificate, REQUEST, Request, pem, to_pem};
 
-/// A moment as openssl and curl print it: `Jan  1 00:00:00 2026 GMT`.
+/// Formats a time like OpenSSL and curl: `Jan  1 00:00:00 2026 GMT`.
 pub fn date(at: Instant) -> String {
     const MONTHS: &str = "JanFebMarAprMayJunJulAugSepOctNovDec";
     let Civil { year, month, day, hour, minute, second, .. } = Civil::from(at);
@@ -14,7 +14,7 @@ pub fn date(at: Instant) -> String {
     format!("{month} {day:2} {hour:02}:{minute:02}:{second:02} {year} GMT")
 }
 
-/// The first block of a label in a text.
+/// Decodes the first PEM block with the given label.
 fn block(text: &str, label: &str) -> Option<Vec<u8>> {
     pem(text.as_bytes(), label).into_iter().next()
 }
@@ -80,7 +80,7 @@ pub(super) fn req(call: &mut Call<'_>) -> Result<(), String> {
     call.put("out", out)
 }
 
-/// The extension with the alternative names; nothing where there are none.
+/// Formats the subjectAltName extension, or returns an empty string if there are no names.
 fn names(names: &[AlternativeName], indent: &str) -> String {
     if names.is_empty() {
         return String::new();

@@ -1,11 +1,11 @@
-//! What a row of commands prints, with the files that they leave each other.
+//! Tests sequences of `openssl` commands that share files.
 
 use base::{BTreeMap, Duration};
 
 use super::*;
 use crate::Certificate;
 
-/// Runs commands one after the other, each a day later. What they say, and the files.
+/// Runs commands in order, one simulated day apart. Returns their output and files.
 fn played(lines: &[&str]) -> (String, BTreeMap<String, String>) {
     let mut files = BTreeMap::new();
     files.insert(

@@ -1,4 +1,4 @@
-//! Requests that reach a container: which of its servers takes them, and what they cost.
+//! Dispatches requests to a container's servers and charges their CPU cost.
 
 use std::sync::Arc;
 
@@ -13,23 +13,24 @@ use crate::inner::{NOBODY, Planned};
 use crate::net::{Tool, heard};
 use crate::server::{DefaultResponse, Desk, Kept, Server};
 
-/// Equal requests that arrive at one moment; mostly a single one.
+/// A batch of identical requests that arrive at the same time. Usually there is just one.
 #[derive(Clone, Copy, Debug)]
 pub struct Requests<'a> {
-    /// Where.
+    /// The destination address and port.
     pub at: SocketAddr,
-    /// Over which protocol.
+    /// The transport protocol.
     pub protocol: Protocol,
-    /// Who asks, as seen here.
+    /// The client's IP address, as the server sees it.
     pub client: IpAddr,
-    /// What each says.
+    /// The payload of each request.
     pub payload: &'a Payload,
-    /// How many there are.
+    /// The number of requests.
     pub count: u32,
 }
 
 impl Container {
-    /// Answers each of the requests to `take`. False if it does not listen on their port.
+    /// Handles the requests, passing each reply to `take`. Returns `false` if the container isn't
+    /// listening on the port.
     pub fn answer(
         &mut self,
         requests: &Requests<'_>,
@@ -84,12 +85,12 @@ impl Container {
         true
     }
 
-    /// Lets `nc -l` print what it was sent, and end unless it stays.
+    /// Makes `nc -l` print what it received, then exit unless `stays` is set.
     fn hear(&mut self, requests: &Requests<'_>, stays: bool, host: &mut Host<'_>) {
         let mut servers = self.inner.iter().flat_map(|inner| &inner.servers);
         let own = servers.find(|own| own.server.listens(requests.at.port(), requests.protocol));
         let Some(pid) = own.map(|own| own.pid) else { return };
-        // A loop may listen there again within this turn.
+        // Release the port first, because a shell loop may listen on it again right away.
         self.inner().servers.retain(|own| stays || own.pid != pid);
         self.turn(host, &mut |processes, world| {
             processes.say(pid, &heard(requests.payload), world);
@@ -99,7 +100,7 @@ impl Container {
         });
     }
 
-    /// Whether it has a server for a port of TCP, even one that is still starting.
+    /// Returns whether the container has a server for a TCP port, even one that is still starting.
     pub fn serves(&self, port: u16) -> bool {
         let others = self.inner.iter().flat_map(|inner| &inner.servers).map(|own| &*own.server);
         self.any_server().into_iter().chain(others).any(|own| own.listens(port, Protocol::Tcp))

@@ -1,7 +1,7 @@
-//! Client programs of databases: which server a command line asks, for what, and what it prints then.
+//! Database client programs: parses their command lines into queries and formats the results.
 //!
 //! Known deviations:
-//! - A question goes to the server with its format; the server writes the answer as the client shows it.
+//! - The client sends its output format with the query, and the server formats the result.
 
 use std::sync::Arc;
 
@@ -13,44 +13,46 @@ use super::inside::{Act, ProcessEnv};
 use super::store::{Question, WORD};
 use crate::shell::compile;
 
-/// A client program, as `images.txt` describes it.
+/// A client program, as defined in `images.txt`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Client {
-    /// Its names.
+    /// The command names.
     pub names: Vec<Str>,
-    /// The usual port.
+    /// The default port.
     pub port: u16,
-    /// What options and variables mean: `host`, `port`, `user`, `password`, `database`, `text`, `takes`.
+    /// The flags and environment variables for each parameter: `host`, `port`, `user`, `password`,
+    /// `database`, `text` and `takes`.
     pub options: Vec<(Str, Vec<Str>)>,
-    /// What the first plain word means; else all plain words are the text.
+    /// The parameter that the first positional argument sets. If empty, all positional arguments
+    /// form the query.
     pub first: Str,
-    /// It only looks whether somebody answers.
+    /// Whether the client only checks that it can connect.
     pub pings: bool,
-    /// It asks for a web page.
+    /// Whether the client sends an HTTP GET request.
     pub reads: bool,
-    /// What it prints where somebody answers it.
+    /// The output on success.
     pub up: Str,
-    /// What it prints where nobody does.
+    /// The output when the connection fails.
     pub down: Str,
-    /// Its code then.
+    /// The exit code when the connection fails.
     pub code: i32,
-    /// What it does with an open input: a script.
+    /// The script that implements interactive mode.
     pub open: Str,
 }
 
-/// A question on its way.
+/// A client request that is ready to send.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ask {
-    /// Whom: `localhost` is the pod itself.
+    /// The server's host. `localhost` is the Pod itself.
     pub host: Str,
-    /// On which port.
+    /// The server's port.
     pub port: u16,
-    /// What.
+    /// The request payload.
     pub payload: Payload,
     client: Arc<Client>,
 }
 
-/// What a command line says.
+/// A parsed client command line.
 #[derive(Default)]
 struct Said {
     question: Question,
@@ -90,7 +92,7 @@ impl Said {
         }
     }
 
-    /// `user:password@host:port/database?…`
+    /// Parses a connection URL of the form `user:password@host:port/database?…`.
     fn url(&mut self, url: &str) {
         let (who, rest) = url.rsplit_once('@').unwrap_or(("", url));
         let (user, password) = who.split_once(':').unwrap_or((who, ""));
@@ -103,7 +105,7 @@ impl Said {
 }
 
 impl Client {
-    /// What a command line of it does; `input` is what it can read, `None` an open end.
+    /// Runs the client with a command line. `input` is its stdin, or `None` if stdin is still open.
     pub fn act(
         self: &Arc<Client>,
         words: &[String],
@@ -156,10 +158,11 @@ impl Client {
                     && (plain.is_empty() || !self.first.is_empty()) =>
                 {
                     let found = self.option(word);
-                    // `-N`, `-t` and `-A`, alone or before an option that takes the next word.
+                    // Detect `-N`, `-t` and `-A`, alone or combined with a flag that takes the next
+                    // argument.
                     let letters =
                         !word.starts_with("--") && matches!(found, None | Some((_, None)));
-                    // To mysql, -t asks for a frame.
+                    // For mysql, `-t` selects table output.
                     let frame = letters && self.names[0] == "mysql" && word.contains('t');
                     said.question.pretty |= frame;
                     said.question.bare |= letters && !frame && word.contains(['N', 't', 'A']);
@@ -190,11 +193,11 @@ impl Client {
         said
     }
 
-    /// What an option means, and its value if that is part of the word.
+    /// Returns the parameter that a flag sets, and its value if it is in the same argument.
     fn option<'w>(&self, word: &'w str) -> Option<(&Str, Option<&'w str>)> {
         let all =
             self.options.iter().flat_map(|(what, names)| names.iter().map(move |n| (what, n)));
-        // `-p=`: the value of a short option stands in the same word or not at all.
+        // A flag defined as `-p=` takes its value only from the same argument.
         let mut joined = None;
         for (what, name) in all {
             let own = name.strip_suffix('=').unwrap_or(name);
@@ -209,7 +212,7 @@ impl Client {
                 Some(rest) => joined = Some((what, Some(rest))),
                 None => {}
             }
-            // `-tAc TEXT`: the last of several letters takes a value.
+            // In combined flags such as `-tAc TEXT`, the last one takes the value.
             let letters = !word.starts_with("--") && own.len() == 2;
             if joined.is_none()
                 && letters
@@ -225,7 +228,7 @@ impl Client {
 }
 
 impl Ask {
-    /// The call to make from a pod.
+    /// Returns the network call for this request.
     pub fn call(&self, from: Origin) -> Call {
         let to = self.host.parse().map_or_else(|_| To::Name(self.host.clone()), To::Ip);
         let mut call = Call::new(from, to, self.port, self.payload.clone());
@@ -233,7 +236,7 @@ impl Ask {
         call
     }
 
-    /// What the program prints, its errors and its code, once its call has ended.
+    /// Returns the client's stdout, stderr and exit code for a completed call.
     pub fn answered(&self, trace: &Trace) -> (String, String, i32) {
         let client = &self.client;
         let words = |text: &str| {
@@ -279,7 +282,7 @@ mod tests {
     use super::*;
     use crate::shell::vm::Env;
 
-    /// Whom a command line asks, and the parts of its question.
+    /// Checks the server address and query that a command line produces.
     fn check(line: &str, want: &str) {
         let words: Vec<String> = line.split(' ').map(str::to_string).collect();
         let env: Env = [("PGPASSWORD".into(), "word".into())].into_iter().collect();

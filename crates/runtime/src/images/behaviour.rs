@@ -1,4 +1,4 @@
-//! What a program of an image does: rows of `images.txt`, and how they become a server, a script or a task.
+//! Program definitions from `images.txt`, and their conversion to a server, script or task.
 
 use std::sync::Arc;
 
@@ -12,62 +12,62 @@ use super::store::Store;
 use crate::server::{Answer, DefaultResponse, Row, Server};
 use crate::shell::compile;
 
-/// A program.
+/// The definition of a program in an image.
 #[derive(Clone, Debug, Default)]
 pub struct Behaviour {
-    /// The commands that start it.
+    /// The command names that start the program.
     pub names: Vec<Str>,
-    /// It is about these first arguments only; about every other if there are none.
+    /// The subcommands (first arguments) that this definition applies to. Empty matches any.
     pub first: Vec<Str>,
-    /// What it does.
+    /// The kind of program.
     pub does: Does,
-    /// The ports on which it listens.
+    /// The listening ports.
     pub ports: Vec<Port>,
-    /// The server without what depends on its command line.
+    /// The server template, before the command line is applied.
     pub server: Option<Box<Server>>,
-    /// Settings of what it keeps.
+    /// The database settings, each as `name value`.
     pub set: Vec<Str>,
-    /// The format of the settings that it reads from files: `nginx`, `redis`.
+    /// The format of the configuration files to read, such as `nginx` or `redis`.
     pub settings: Str,
-    /// Options that name what it takes: `memory`, `cpu`, `time`.
+    /// The flags that set the program's `memory`, `cpu` or `time` usage.
     pub takes: Vec<(Str, Vec<Str>)>,
 }
 
-/// What a program does.
+/// The kind of a program.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Does {
-    /// It listens, or only runs.
+    /// A long-running process, which may listen on ports.
     #[default]
     Serves,
-    /// It is a script.
+    /// A shell script.
     Script(Str),
-    /// It prints and ends: code, time, text.
+    /// A task, with its exit code, run time and output.
     Ends(i32, Duration, Str),
 }
 
-/// A port, and where else its number may come from.
+/// A listening port, and the ways to override its number.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Port {
-    /// The usual number.
+    /// The default port number.
     pub number: u16,
-    /// Its protocol.
+    /// The transport protocol.
     pub protocol: Protocol,
-    /// Options, and variables with a `$`.
+    /// The flags and `$VARIABLES` that override the number.
     pub from: Vec<Str>,
 }
 
-/// With what a program is started.
+/// The invocation of a program.
 pub struct Line<'a> {
     /// The command line.
     pub words: &'a [String],
-    /// The tag of its image.
+    /// The image tag.
     pub tag: &'a str,
-    /// Variables, files, the host name.
+    /// The environment variables, files and hostname.
     pub around: &'a ProcessEnv<'a>,
 }
 
 impl Line<'_> {
-    /// The value of an option: `--port=80` or `--port 80`.
+    /// Returns the value of a flag given as `--port=80` or `--port 80`.
     pub fn option(&self, name: &str) -> Option<&str> {
         self.words.iter().enumerate().skip(1).find_map(|(at, word)| {
             match word.strip_prefix(name)? {
@@ -77,7 +77,7 @@ impl Line<'_> {
         })
     }
 
-    /// The value of an option or, with a `$`, of a variable.
+    /// Returns the value of a flag, or of an environment variable if `name` starts with `$`.
     pub fn value(&self, name: &str) -> Option<&str> {
         match name.strip_prefix('$') {
             Some(name) => self.around.env.get(name).map(Str::as_str).filter(|v| !v.is_empty()),
@@ -85,7 +85,7 @@ impl Line<'_> {
         }
     }
 
-    /// A text with all that is known when a program starts.
+    /// Expands the template placeholders that are known at startup.
     pub fn fill(&self, text: &str, port: u16) -> Str {
         if !text.contains("{{") {
             return text.into();
@@ -105,7 +105,7 @@ impl Line<'_> {
     }
 }
 
-/// The numbers of a tag: `1.27` of `v1.27-alpine`; empty if it has none.
+/// Returns the version in a tag (`1.27` for `v1.27-alpine`), or an empty string.
 pub fn version(tag: &str) -> &str {
     let tag = tag.strip_prefix('v').unwrap_or(tag);
     let end = tag.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(tag.len());
@@ -121,14 +121,14 @@ impl Port {
 }
 
 impl Behaviour {
-    /// Whether a command line starts it.
+    /// Returns whether this definition matches a command name and first argument.
     pub fn fits(&self, name: &str, first: Option<&String>) -> bool {
         self.names.iter().any(|own| *own == name)
             && (self.first.is_empty()
                 || first.is_some_and(|first| self.first.iter().any(|own| own == first)))
     }
 
-    /// What it does with this command line.
+    /// Instantiates the program for a command line.
     pub fn act(&self, line: &Line<'_>) -> Act {
         match &self.does {
             Does::Serves => Act::Serves(Box::new(self.server(line))),
@@ -182,7 +182,7 @@ impl Behaviour {
 }
 
 impl Row {
-    /// Whether it depends on how the program is started.
+    /// Returns whether the response contains template placeholders.
     fn depends(&self) -> bool {
         matches!(&self.answer, Answer::Text(_, text) if text.contains("{{"))
     }
@@ -196,7 +196,7 @@ impl Row {
     }
 }
 
-/// Memory, processors or time that the command line tells.
+/// Applies a `memory`, `cpu` or `time` flag to a server.
 fn take(server: &mut Server, what: &str, value: &str) {
     let digits = value.find(|c: char| !c.is_ascii_digit()).unwrap_or(value.len());
     let Ok(number) = value[..digits].parse::<i64>() else { return };

@@ -1,4 +1,4 @@
-//! `images.txt`, read once.
+//! Parses and caches the catalog of well-known images in `images.txt`.
 
 use std::sync::{Arc, OnceLock};
 
@@ -12,22 +12,22 @@ use super::store::{DbProtocol, Store};
 use crate::image::{Image, Tags};
 use crate::server::{Answer, DefaultResponse, Row, Server, Term};
 
-/// What `images.txt` tells.
+/// The parsed contents of `images.txt`.
 #[derive(Debug, Default)]
 pub struct ImageCatalog {
     images: Vec<Arc<Image>>,
     names: BTreeMap<Str, usize>,
     clients: Vec<Arc<Client>>,
-    /// Names of the official library.
+    /// The names of Docker Official Images.
     library: BTreeSet<Str>,
-    /// First words of tags that are no numbers.
+    /// Valid prefixes of non-numeric tags, such as `latest` or `alpine`.
     tag_words: BTreeSet<Str>,
 }
 
-/// What is known of images.
+/// Returns the catalog of well-known images.
 ///
 /// # Panics
-/// If the text has an error; a test finds those.
+/// Panics if `images.txt` is invalid, which a unit test rules out.
 pub fn book() -> &'static ImageCatalog {
     static BOOK: OnceLock<ImageCatalog> = OnceLock::new();
     BOOK.get_or_init(|| {
@@ -36,7 +36,7 @@ pub fn book() -> &'static ImageCatalog {
 }
 
 impl ImageCatalog {
-    /// The image of a repository: by its whole name, or by the longest end of it.
+    /// Looks up an image by its repository name, or by the longest matching path suffix.
     pub fn find(&self, repository: &str) -> Option<&Arc<Image>> {
         let mut rest = repository;
         loop {
@@ -47,28 +47,28 @@ impl ImageCatalog {
         }
     }
 
-    /// Images of the official library.
+    /// Returns the Docker Official Images in the catalog.
     pub fn official(&self) -> impl Iterator<Item = &Arc<Image>> {
         self.images.iter().filter(|image| matches!(image.tags, Tags::UpTo(..)))
     }
 
-    /// Whether the official library has a name.
+    /// Returns whether `name` is a Docker Official Image.
     pub fn in_library(&self, name: &str) -> bool {
         self.library.contains(name)
     }
 
-    /// Whether tags begin with such a word.
+    /// Returns whether `word` is a valid prefix of a non-numeric tag.
     pub fn is_tag(&self, word: &str) -> bool {
         self.tag_words.contains(word)
     }
 
-    /// The client program of a name.
+    /// Looks up a client program by name.
     pub fn client(&self, name: &str) -> Option<&Arc<Client>> {
         self.clients.iter().find(|client| client.names.iter().any(|own| own == name))
     }
 }
 
-/// A line with the text of those that go on with it.
+/// A line of `images.txt`, joined with its continuation lines.
 struct Field<'t> {
     number: usize,
     deep: bool,
@@ -96,7 +96,7 @@ fn fields(text: &str) -> Result<Vec<Field<'_>>, String> {
     Ok(all)
 }
 
-/// Reads the text; the error begins with its line.
+/// Parses the catalog. Errors start with the line number.
 fn read(text: &str) -> Result<ImageCatalog, String> {
     let mut book = ImageCatalog::default();
     let fields = fields(text)?;
@@ -126,7 +126,7 @@ fn read(text: &str) -> Result<ImageCatalog, String> {
     Ok(book)
 }
 
-/// Words, some of them in quotes.
+/// Splits text into words, honoring double quotes.
 fn words(text: &str) -> Vec<Str> {
     let parts = text.trim().split('"').enumerate();
     parts
@@ -141,7 +141,7 @@ fn image(book: &ImageCatalog, names: &[Str], fields: &[Field<'_>]) -> Result<Ima
     let mut image = Image::new(names.first().map_or("", Str::as_str), 50, &[], &[]);
     let mut files = Vec::new();
     let mut programs: Vec<Behaviour> = Vec::new();
-    // Which program the lines are about, and whether its ports are those of another image.
+    // The index of the current program, and whether its ports were inherited through `like`.
     let (mut at, mut taken) = (0, false);
     for field in fields {
         let wrong = || format!("{}: {} {}", field.number, field.word, field.text);
@@ -225,7 +225,7 @@ fn os_release(name: &str) -> Str {
     format!("PRETTY_NAME=\"{name}\"\nNAME=\"{id}\"\nID={}\n", id.to_lowercase()).into()
 }
 
-/// Takes in a line about a program; `None` if it cannot be read.
+/// Applies one line to a program definition. Returns `None` if the line is invalid.
 fn line(program: &mut Behaviour, field: &Field<'_>) -> Option<()> {
     let text = field.text.as_str();
     let all = words(text);
@@ -284,7 +284,7 @@ fn line(program: &mut Behaviour, field: &Field<'_>) -> Option<()> {
     Some(())
 }
 
-/// `on PATH [CODE] TEXT`, `late SECONDS PATH [CODE] TEXT`, `pass PATH URL`.
+/// Parses a route: `on PATH [CODE] TEXT`, `late SECONDS PATH [CODE] TEXT` or `pass PATH URL`.
 fn row(word: &str, text: &str) -> Option<Row> {
     let (after, text) = match word {
         "late" => text.split_once(' ').map(|(n, rest)| (n.parse().ok(), rest))?,
@@ -334,7 +334,7 @@ fn client(names: Vec<Str>, fields: &[Field<'_>]) -> Result<Client, String> {
 }
 
 impl Image {
-    /// The program that its command line starts.
+    /// Returns the name of the image's default program.
     pub fn main(&self) -> &str {
         let words = self.entrypoint.iter().chain(&self.cmd);
         let own = { words }.find(|word| {

@@ -1,14 +1,14 @@
-//! Texts with places to fill in: `{{name}}`, or `{{name|what stands there else}}`.
+//! Expands templates with `{{name}}` and `{{name|default}}` placeholders.
 
-/// What is known of a name.
+/// The result of looking up a placeholder.
 pub enum Known {
-    /// Its value; an empty one counts as unknown.
+    /// The value. If it is empty, the placeholder's default is used.
     Value(String),
-    /// Somebody else fills it in later: it stays as it is.
+    /// The placeholder is left unchanged for a later expansion pass.
     Later,
 }
 
-/// Fills a text in. What stands behind a bar may have places of its own.
+/// Expands the placeholders in `text`. Defaults may contain nested placeholders.
 pub fn fill(text: &str, know: &dyn Fn(&str) -> Known) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -28,7 +28,7 @@ pub fn fill(text: &str, know: &dyn Fn(&str) -> Known) -> String {
     out
 }
 
-/// Where the place ends that has just begun.
+/// Returns the offset of the `}}` that closes the current placeholder.
 fn end(text: &str) -> Option<usize> {
     let mut depth = 0;
     let mut at = 0;

@@ -1,4 +1,4 @@
-//! Servers of a folder that people start by hand: that of busybox, and that of python.
+//! Ad hoc static file servers: BusyBox `httpd` and Python's `http.server`.
 
 use base::Str;
 
@@ -7,12 +7,12 @@ use crate::program::quote;
 use crate::server::{DefaultResponse, Server, Term};
 use crate::shell::compile;
 
-/// Whether a command is the web server of busybox; alpine has it in a package of its own.
+/// Returns whether a command is BusyBox `httpd`. Alpine ships it in a separate package.
 pub fn is_httpd(image: &str, name: &str) -> bool {
     name == "httpd" && image.starts_with("busybox")
 }
 
-/// `httpd [-f] [-p [ADDRESS:]PORT] [-h FOLDER]`: without `-f` it goes on behind the command.
+/// Runs `httpd [-f] [-p [ADDRESS:]PORT] [-h DIR]`. Without `-f`, it runs in the background.
 pub fn httpd(words: &[String], folder: &str) -> Act {
     let (mut port, mut home, mut stays) = (80, folder.to_string(), false);
     let mut rest = words.iter().skip(1);
@@ -43,7 +43,7 @@ pub fn httpd(words: &[String], folder: &str) -> Act {
     }
 }
 
-/// `python -m http.server PORT`
+/// Returns the server for `python -m http.server PORT`.
 pub fn python(port: u16, folder: &str) -> Server {
     let welcome = base::lit!("<title>Directory listing for /</title>\n");
     let greeting = format!("Serving HTTP on 0.0.0.0 port {port} (http://0.0.0.0:{port}/) ...");

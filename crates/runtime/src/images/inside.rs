@@ -1,4 +1,4 @@
-//! What a container's image and its place in the pod say of the programs and files in it.
+//! Resolves commands and files in a container, based on its image and its role in the Pod.
 
 use std::sync::Arc;
 
@@ -21,62 +21,63 @@ use crate::shell::vm::Env;
 use crate::shell::{Script, compile};
 use crate::spec::{container_of, is_sidecar};
 
-/// What programs see of files.
+/// Read-only filesystem access for image programs.
 pub trait Tree {
-    /// The content of a file.
+    /// Returns the content of a file.
     fn read(&self, path: &str) -> Option<Str>;
-    /// The names in a folder.
+    /// Lists the entries of a directory.
     fn list(&self, folder: &str) -> Vec<String>;
 }
 
-/// What surrounds a program that starts.
+/// The environment that a program starts in.
 pub struct ProcessEnv<'a> {
-    /// Its variables.
+    /// The environment variables.
     pub env: &'a Env,
-    /// The pod's host name.
+    /// The Pod's hostname.
     pub hostname: &'a str,
-    /// The files of its container.
+    /// The container's filesystem.
     pub files: &'a dyn Tree,
 }
 
-/// What a command does.
+/// The simulated behavior of a command.
 #[derive(Debug)]
 pub enum Act {
-    /// It listens, or only runs, until it is ended.
+    /// Runs until terminated, possibly listening on ports.
     Serves(Box<Server>),
-    /// It is a script, with its parameters.
+    /// Runs a script with positional parameters.
     Runs(Arc<Script>, Vec<Str>),
-    /// It works for a while, prints and ends.
+    /// Runs for a fixed time, prints its output and exits.
     Ends {
-        /// How long it takes.
+        /// The run time.
         takes: Duration,
-        /// What it prints at its end.
+        /// The output, printed on exit.
         prints: Str,
-        /// Its code.
+        /// The exit code.
         code: i32,
     },
-    /// It asks a server and prints the answer.
+    /// Sends a request to a server and prints the response.
     Asks(Box<Ask>),
 }
 
-/// The image of a container, and what the pod's spec says of its part in the pod. Replicas have equal ones.
+/// A container's image and its role in the Pod. Replicas have equal values.
 #[derive(Clone, Debug)]
 pub struct ImageContext {
     /// The image.
     pub image: Arc<Image>,
-    /// The last part of its name.
+    /// The last path segment of the image name.
     pub name: Str,
-    /// Its tag.
+    /// The image tag.
     pub tag: Str,
-    /// The folder in which its programs start.
+    /// The working directory.
     pub folder: Str,
-    /// Ports that the container declares, or that its own probes and hooks name.
+    /// The ports that the container declares or that its probes and hooks use.
     pub ports: Vec<(u16, Protocol)>,
-    /// It is there for a piece of work and ends: an init container, or one of a Job.
+    /// Whether the container runs to completion, like an init container or a Job's container.
     pub works: bool,
-    /// It is the only one that stays in its pod.
+    /// Whether this is the Pod's only app container.
     pub alone: bool,
-    /// It is an operator, which acts on objects of custom kinds on a real cluster.
+    /// Whether the container looks like an operator, which would reconcile custom resources on a
+    /// real cluster.
     pub operates: bool,
 }
 
@@ -89,7 +90,7 @@ impl PartialEq for ImageContext {
 }
 
 impl ImageContext {
-    /// The variables that its image sets.
+    /// Returns the environment variables that the image sets.
     pub fn env(&self) -> impl Iterator<Item = (Str, Str)> {
         let known = move |name: &str| match name {
             "version" => Known::Value(version(&self.tag).into()),
@@ -102,7 +103,7 @@ impl ImageContext {
         self.image.env.iter().map(move |(name, value)| (name.clone(), filled(value)))
     }
 
-    /// Of a container of a pod; init containers come first.
+    /// Creates the context for the container at `index`, counting init containers first.
     pub fn new(catalogue: &Catalogue, pod: &PodSpec, index: usize) -> ImageContext {
         let spec = container_of(pod, index);
         let (image, short, tag) = match Reference::parse(&spec.image) {
@@ -128,7 +129,7 @@ impl ImageContext {
         }
     }
 
-    /// What the container runs first; the error is the runtime's.
+    /// Resolves the container's main program, or returns the runtime's start error.
     pub fn program(
         &self,
         command: &[Str],
@@ -172,9 +173,12 @@ impl ImageContext {
         }
     }
 
-    /// What a command does that is neither a function nor a builtin of the shell. `input` is what it can read, `None`
-    /// an open end. `last` tells that nothing follows it in the script of a container: then a program of one's own
-    /// serves, if the container is there to serve. `None` leaves it to the tools of the userland.
+    /// Resolves a command that is not a shell function or builtin. Returns `None` to fall back to
+    /// the standard Unix tools.
+    ///
+    /// `input` is the command's stdin, or `None` if stdin is still open. `last` marks the final
+    /// command of the container's script, where an unknown program becomes the server of a
+    /// long-running container.
     pub fn command(
         &self,
         words: &[String],
@@ -223,7 +227,7 @@ impl ImageContext {
         own.then(|| own::act(self, words, last, around))
     }
 
-    /// Whether the image has such a program beside its userland.
+    /// Returns whether the image provides `program` in addition to the standard Unix tools.
     pub fn has(&self, program: &str) -> bool {
         let name = base_name(program);
         self.own(name)
@@ -232,19 +236,19 @@ impl ImageContext {
             || self.image.programs.iter().any(|own| own.names.iter().any(|own| own == name))
     }
 
-    /// Whether the image has a program of its own for a name and first argument.
+    /// Returns whether the image defines a program for this name and first argument.
     pub fn brings(&self, name: &str, first: Option<&str>) -> bool {
         let first = first.map(str::to_string);
         self.image.programs.iter().any(|own| own.fits(name, first.as_ref()))
     }
 
-    /// Whether a tool of the userland is in the image.
+    /// Returns whether the image has the named standard Unix tool.
     fn has_tool(&self, name: &str) -> bool {
         let known = is_userland(name) || shell::commands::knows(name);
         known && !ground::at(ground::system_of(self)).lacks(&self.name, name)
     }
 
-    /// A file that the image brings. Of an image that nobody knows every file is there that is asked for by name.
+    /// Returns a file from the image. In an unknown image, any requested file is assumed to exist.
     pub fn file(&self, path: &str) -> Option<Str> {
         let known = self.files().iter().find(|(own, _)| own == path);
         let own = || {
@@ -256,12 +260,12 @@ impl ImageContext {
         known.map(|(_, text)| text.clone()).or_else(own)
     }
 
-    /// All files that the image brings beside those of every system, by full path.
+    /// Returns the files that the image adds to its base OS, by absolute path.
     pub fn files(&self) -> &[(Str, Str)] {
         &self.image.files
     }
 
-    /// Whether a program is one that only its author knows.
+    /// Returns whether `name` is treated as an unknown application program.
     fn own(&self, name: &str) -> bool {
         (self.image.open || self.image.language) && !is_userland(name)
     }
@@ -269,7 +273,7 @@ impl ImageContext {
     fn behaviour(&self, name: &str, first: Option<&String>) -> Option<&Behaviour> {
         let fits = |behaviour: &&Behaviour| behaviour.fits(name, first);
         let of = |image: &'_ Image| -> Option<usize> {
-            // One that is about this first argument goes before one that is about any.
+            // Prefer a definition for this subcommand over a general one.
             let special =
                 image.programs.iter().position(|b| !b.first.is_empty() && b.fits(name, first));
             special.or_else(|| image.programs.iter().position(|b| fits(&b)))
@@ -285,27 +289,27 @@ impl ImageContext {
 
     fn client(&self, name: &str) -> Option<&'static Arc<Client>> {
         let client = book().client(name)?;
-        // The scripts of `images.txt` look at others with these.
+        // These helper clients are always available, for the scripts in `images.txt`.
         let plain = matches!(name, "reach" | "fetch" | "keys");
         let has = plain || self.image.open || self.image.clients.iter().any(|own| own == name);
         has.then_some(client)
     }
 }
 
-/// With this a program begins that is no script.
+/// The ELF magic number, which marks a file as a binary.
 const BINARY: &str = "\u{7f}ELF";
 
-/// The end of a task.
+/// Creates a task with the given run time, output and exit code.
 pub fn ends(millis: i64, prints: impl Into<Str>, code: i32) -> Act {
     Act::Ends { takes: Duration::millis(millis), prints: prints.into(), code }
 }
 
-/// The last part of a path.
+/// Returns the last component of a path.
 pub fn base_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or_default()
 }
 
-/// How many words at the start only hand on to the next ones, as the wrapper scripts of images do.
+/// Counts the leading words that are entrypoint wrappers, such as `tini` or `docker-entrypoint.sh`.
 pub fn wrappers(words: &[String]) -> usize {
     let wraps = |word: &String| {
         matches!(
@@ -316,7 +320,7 @@ pub fn wrappers(words: &[String]) -> usize {
     words.iter().take(words.len().saturating_sub(1)).take_while(|word| wraps(word)).count()
 }
 
-/// A shell with its script.
+/// Compiles the script of a `sh -c` command line. Returns `None` for other commands.
 fn script(name: &str, words: &[String]) -> Option<Program> {
     if !matches!(name, "sh" | "bash" | "ash" | "dash" | "zsh") {
         return None;
@@ -346,7 +350,7 @@ fn not_found(first: &str) -> String {
     )
 }
 
-/// The ports that a container declares, and those that its probes and hooks name by number.
+/// Returns a container's declared ports, plus the numeric ports of its probes and hooks.
 fn ports(spec: &Container) -> Vec<(u16, Protocol)> {
     let declared = spec.ports.iter();
     let mut all: Vec<(u16, Protocol)> = declared

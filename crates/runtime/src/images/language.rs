@@ -1,14 +1,14 @@
-//! Programs in a language: one line on the command line, or a source that somebody has mounted.
+//! Approximates interpreted programs, given as one-liners or as mounted source files.
 //!
 //! Known deviations:
-//! - Sources are not run. Their port, what they answer and what they print is taken from the texts in them.
+//! - Source code is not executed. Its port, response and output are guessed from its literals.
 
 use base::Str;
 
 use super::folder;
 use super::inside::{Act, ImageContext, ProcessEnv, base_name, ends};
 
-/// An interpreter with a program on its command line, or without any.
+/// Simulates an interpreter that is started with a one-liner or without a program.
 pub fn act(inside: &ImageContext, name: &str, words: &[String]) -> Option<Act> {
     const NAMES: &[&str] = &[
         "python", "python3", "perl", "node", "ruby", "php", "java", "go", "jshell", "irb", "deno",
@@ -38,13 +38,13 @@ pub fn act(inside: &ImageContext, name: &str, words: &[String]) -> Option<Act> {
     short.then(|| ends(200, printed(&text), code(&text)))
 }
 
-/// The code that a program leaves with: `sys.exit(3)`, `process.exit(1)`.
+/// Extracts the exit code from a call such as `sys.exit(3)` or `process.exit(1)`.
 fn code(text: &str) -> i32 {
     let rest = text.split("exit(").nth(1).and_then(|rest| rest.split(')').next());
     rest.and_then(|code| code.trim().parse().ok()).unwrap_or(0)
 }
 
-/// The text in quotes that follows one of some words.
+/// Returns the string literal that follows one of `words`.
 fn quoted_after<'t>(text: &'t str, words: &[&str]) -> Option<&'t str> {
     let after = |word: &&str| text.find(word).map(|at| &text[at + word.len()..]);
     let rest = words.iter().find_map(after)?.trim_start_matches(['(', ' ', 'b', 'f']);
@@ -52,7 +52,7 @@ fn quoted_after<'t>(text: &'t str, words: &[&str]) -> Option<&'t str> {
     rest[1..].split(quote).next()
 }
 
-/// What a source prints: the plain texts in its calls.
+/// Guesses a program's output from the string literals in its print calls.
 fn printed(text: &str) -> String {
     const WORDS: &[&str] =
         &["print(", "console.log(", "Println(", "println(", "puts ", "echo ", "print ", "say "];
@@ -60,7 +60,7 @@ fn printed(text: &str) -> String {
     lines.map(|text| format!("{text}\n")).collect()
 }
 
-/// The source that a command line starts, if somebody has mounted one.
+/// Returns the mounted source file that a command line runs, if any.
 pub fn source(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) -> Option<Str> {
     const ENDS: &[&str] = &[".js", ".mjs", ".ts", ".py", ".rb", ".php", ".go", ".java", ".pl"];
     let read = |name: &str| {
@@ -81,12 +81,12 @@ pub fn source(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) 
     })
 }
 
-/// What a source prints that a command line starts.
+/// Guesses the output of the source file that a command line runs.
 pub fn prints(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) -> Option<String> {
     source(inside, words, around).map(|text| printed(&text))
 }
 
-/// The port on which a source listens.
+/// Guesses the listening port from source code.
 pub fn port(source: &str) -> Option<u16> {
     const WORDS: &[&str] = &["listen(", "PORT ||", "port=", "port = ", "port: ", "\":", "', "];
     let number = |rest: &str| {
@@ -97,7 +97,7 @@ pub fn port(source: &str) -> Option<u16> {
     WORDS.iter().find_map(|word| source.split(word).skip(1).find_map(number))
 }
 
-/// What a source answers: the first text that it sends.
+/// Guesses the HTTP response body from source code: the first string literal that it sends.
 pub fn answer(source: &str) -> Option<String> {
     const WORDS: &[&str] = &[
         ".end(",
@@ -111,7 +111,7 @@ pub fn answer(source: &str) -> Option<String> {
     quoted_after(source, WORDS).map(|text| text.replace("\\n", "\n"))
 }
 
-/// The first digits of pi, by the spigot of Rabinowitz and Wagon.
+/// Computes the first digits of pi with the Rabinowitz-Wagon spigot algorithm.
 fn pi(digits: usize) -> String {
     let digits = digits.clamp(2, 4_000);
     let len = digits * 10 / 3 + 2;

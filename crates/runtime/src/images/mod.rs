@@ -1,7 +1,7 @@
-//! What images do: their programs, files and clients.
+//! The simulated behavior of container images: their programs, files and clients.
 //!
-//! [`book`] reads the known ones from `images.txt`; [`own`] has the rules for all others; [`ImageContext`] is what a
-//! container asks.
+//! [`catalog`] loads well-known images from `images.txt`, and `unknown` has heuristics for all
+//! others. Containers use both through [`ImageContext`].
 
 pub mod ask;
 pub mod behaviour;
@@ -25,7 +25,7 @@ use base::Str;
 use super::server::Server;
 use super::shell::vm::Env;
 
-/// A container without files.
+/// An empty filesystem.
 pub(super) struct Nothing;
 
 impl Tree for Nothing {
@@ -38,7 +38,7 @@ impl Tree for Nothing {
     }
 }
 
-/// The server that a command line starts, if it is one.
+/// Returns the well-known server that a command line starts, if any.
 pub fn server(words: &[String], env: &Env, hostname: &str) -> Option<Server> {
     let name = words.first()?.rsplit('/').next()?;
     let around = ProcessEnv { env, hostname, files: &Nothing };
@@ -50,7 +50,7 @@ pub fn server(words: &[String], env: &Env, hostname: &str) -> Option<Server> {
     }
 }
 
-/// Whether a command belongs to the small userland that images with a shell have.
+/// Returns whether a command is one of the standard Unix tools in images that have a shell.
 pub fn is_userland(name: &str) -> bool {
     const NAMES: &[&str] = &[
         "sh", "bash", "ash", "dash", "zsh", "true", "false", "sleep", "echo", "printf", "date",
@@ -64,7 +64,8 @@ pub fn is_userland(name: &str) -> bool {
     NAMES.contains(&name)
 }
 
-/// Whether an argument is a command of the userland, and no word that programs take for themselves.
+/// Returns whether an argument names a Unix tool and is not also a common subcommand, such as
+/// `test` or `sync`.
 pub fn is_command(name: &str) -> bool {
     const WORDS: &[&str] = &[
         "date", "env", "expr", "head", "host", "id", "kill", "sort", "stress", "sync", "tail",

@@ -1,7 +1,7 @@
-//! Programs that only their authors know: what a manifest says of them is true.
+//! Heuristics for unknown application programs, which assume that the manifest is correct.
 //!
-//! An init container or a Job does its work and ends well. A server listens on the ports that are declared or
-//! probed, prints a line, and calls the Services that its variables name now and then.
+//! An init container or Job succeeds after a short time. A server listens on the declared or probed
+//! ports, logs one line, and periodically calls the Services named in its environment variables.
 
 use std::sync::Arc;
 
@@ -15,10 +15,11 @@ use crate::server::{Answer, DefaultResponse, Row, Server, Term};
 use crate::shell::compile;
 use crate::shell::vm::Env;
 
-/// By this name a script starts the container's own server, whose command line follows.
+/// The internal command with which a script starts the container's server. The real command line
+/// follows it.
 pub const SERVER: &str = "own-server";
 
-/// What such a program does.
+/// Simulates an unknown program.
 pub fn act(inside: &ImageContext, words: &[String], last: bool, around: &ProcessEnv<'_>) -> Act {
     let asks = |word: &String| matches!(word.as_str(), "--version" | "-v" | "--help" | "version");
     if !last || words.len() == 2 && asks(&words[1]) {
@@ -32,7 +33,7 @@ pub fn act(inside: &ImageContext, words: &[String], last: bool, around: &Process
     Act::Serves(Box::new(server(inside, words, around)))
 }
 
-/// The server of a container that is there to serve.
+/// Builds the server for a long-running container.
 pub fn server(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) -> Server {
     let mut server = Server::new(&[], DefaultResponse::Fine);
     server.ports.clone_from(&inside.ports);
@@ -59,7 +60,7 @@ pub fn server(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) 
     server
 }
 
-/// What a server prints of which nobody knows the words.
+/// Returns the generic startup log line of an unknown server.
 pub fn greeting(inside: &ImageContext, ports: &[(u16, Protocol)]) -> Str {
     match ports.first() {
         Some((port, _)) => format!("{} is ready on port {port}", inside.name).into(),
@@ -67,7 +68,8 @@ pub fn greeting(inside: &ImageContext, ports: &[(u16, Protocol)]) -> Str {
     }
 }
 
-/// A server that calls others from time to time, if its variables name any.
+/// Wraps a server in a script that periodically calls the Services named in its environment, if
+/// there are any.
 pub fn with_calls(server: Server, words: &[String], env: &Env) -> Program {
     let calls = calls(env);
     if calls.is_empty() {
@@ -85,7 +87,7 @@ pub fn with_calls(server: Server, words: &[String], env: &Env) -> Program {
     }
 }
 
-/// Usual ports by words that stand in an address or in the name of a variable.
+/// Default ports, by keyword in the URL or variable name.
 const PORTS: &[(&str, u16)] = &[
     ("https", 443),
     ("http", 80),
@@ -101,10 +103,10 @@ const PORTS: &[(&str, u16)] = &[
     ("kafka", 9092),
     ("memcache", 11211),
 ];
-/// A program calls at most so many others.
+/// The maximum number of Services that a program calls.
 const CALLS_MAX: usize = 8;
 
-/// Commands that call the Services whose addresses stand in variables.
+/// Returns shell commands that call the Services named in environment variables.
 fn calls(env: &Env) -> Vec<String> {
     let mut all = Vec::new();
     for (name, value) in env {
@@ -135,7 +137,7 @@ fn calls(env: &Env) -> Vec<String> {
     all
 }
 
-/// Whether a host can be a Service: one word, or a name of the cluster.
+/// Returns whether a host could be a Service: a single label or a `.svc` name.
 fn service(host: &str) -> bool {
     let sound =
         host.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c));

@@ -1,9 +1,10 @@
-//! Settings that servers read when they start: `nginx.conf`, `redis.conf` and `my.cnf`, as far as tutorials go, and the
-//! variables of the porter, a test server.
+//! Parses server configuration: the parts of `nginx.conf`, `redis.conf` and `my.cnf` that tutorials
+//! use, and the variables of agnhost's `porter`.
 //!
 //! Known deviations:
-//! - Of nginx's blocks, `server` with `listen` and `root`, and `location` with `return`, `proxy_pass` and `root` count.
-//!   Places are tried as written, exact ones first; the name of a server is not looked at.
+//! - For nginx, only `server` (`listen`, `root`) and `location` (`return`, `proxy_pass`, `root`)
+//!   blocks are read. Locations are matched literally, exact matches first, and `server_name` is
+//!   ignored.
 
 use std::sync::Arc;
 
@@ -13,7 +14,7 @@ use network::Protocol;
 use super::behaviour::Line;
 use crate::server::{Answer, DefaultResponse, Row, Server};
 
-/// Lets a server follow its files and its command line.
+/// Applies configuration files and flags in the given format to a server.
 pub fn read(server: &mut Server, format: &str, line: &Line<'_>) {
     match format {
         "nginx" => nginx(server, line),
@@ -24,7 +25,7 @@ pub fn read(server: &mut Server, format: &str, line: &Line<'_>) {
     }
 }
 
-/// `SERVE_PORT_80=text`: a port, and what it says to every request.
+/// Applies `SERVE_PORT_80=text` variables, each of which defines a port and its response.
 fn porter(server: &mut Server, line: &Line<'_>) {
     let json = line.words.iter().any(|word| word == "--json-response");
     let (mut ports, mut rows) = (Vec::new(), Vec::new());
@@ -42,7 +43,7 @@ fn porter(server: &mut Server, line: &Line<'_>) {
     (server.ports, server.rows) = (ports, rows.into());
 }
 
-/// What makes a replica, from `conf.d` and the command line.
+/// Applies MySQL replication settings from `conf.d` and the command line.
 fn mysql(server: &mut Server, line: &Line<'_>) {
     let Some(store) = &mut server.store else { return };
     let (files, folder) = (line.around.files, "/etc/mysql/conf.d");
@@ -59,7 +60,7 @@ fn mysql(server: &mut Server, line: &Line<'_>) {
     }
 }
 
-/// A file on the command line, and `--name value`.
+/// Applies the Redis configuration file and `--name value` flags.
 fn redis(server: &mut Server, line: &Line<'_>) {
     let Some(store) = &mut server.store else { return };
     let store = Arc::make_mut(store);
@@ -82,7 +83,7 @@ fn redis(server: &mut Server, line: &Line<'_>) {
     }
 }
 
-/// The directives of a mounted configuration.
+/// Applies the directives of a mounted nginx configuration.
 fn nginx(server: &mut Server, line: &Line<'_>) {
     let files = line.around.files;
     let folder = "/etc/nginx/conf.d";
@@ -143,8 +144,8 @@ fn nginx(server: &mut Server, line: &Line<'_>) {
     }
 }
 
-/// Rows in the order in which they are tried: an exact path first, then the longest beginning. Where a server has
-/// several ports, each `listen` is about the places of its own block.
+/// Sorts routes into match order: exact paths first, then the longest prefix. With several ports, a
+/// route matches only the ports of its own `server` block.
 fn ordered(places: Vec<(Vec<u16>, Option<String>, Answer)>, several: bool) -> Arc<[Row]> {
     let mut rows = Vec::new();
     for (ports, path, answer) in places {
@@ -161,7 +162,8 @@ fn ordered(places: Vec<(Vec<u16>, Option<String>, Answer)>, several: bool) -> Ar
     rows.into_iter().map(row).collect()
 }
 
-/// The words of each directive; a block's first line ends with `{`, its end is `}`.
+/// Splits an nginx configuration into directives. A block header ends with `{`, and `}` is a
+/// directive of its own.
 fn directives(text: &str) -> Vec<Vec<String>> {
     let (mut all, mut words, mut word, mut quote) = (Vec::new(), Vec::new(), String::new(), None);
     let mut comment = false;

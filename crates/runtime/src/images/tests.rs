@@ -1,4 +1,4 @@
-//! What containers of known and unknown images run, and what their servers answer.
+//! Tests the programs and server responses of known and unknown images.
 
 use std::sync::Arc;
 
@@ -37,7 +37,7 @@ fn pod(spec: &str) -> Arc<Pod> {
     object.arc::<Pod>().expect("a pod")
 }
 
-/// The program of a pod's first container, whose spec is given as JSON; `files` are mounted.
+/// Resolves the program of the first container in a JSON Pod spec, with `files` mounted.
 fn start(spec: &str, files: &[(&str, &str)]) -> Result<Program, String> {
     let pod = pod(spec);
     let inside = ImageContext::new(&Catalogue::default(), &pod.spec, 0);
@@ -75,7 +75,7 @@ fn ask(server: &Server, port: u16, path: &str) -> String {
     }
 }
 
-/// What the server of an image, with some arguments, answers.
+/// Checks the HTTP response of an image's server, started with `args`.
 fn check(image: &str, args: &str, port: u16, path: &str, want: &str) {
     let spec = format!(r#"{{"containers":[{{"name":"c","image":"{image}","args":{args}}}]}}"#);
     let got = ask(&server(start(&spec, &[])), port, path);
@@ -137,7 +137,7 @@ fn the_web_server_of_busybox_serves_a_folder() {
     check("busybox", r#"["httpd","-f"]"#, 80, "/", "404 <HTML>");
     check("busybox:1.36", r#"["httpd","-fvp","8080","-h","/www"]"#, 8080, "/", "404 ");
     check("busybox", r#"["httpd","-f","-p","127.0.0.1:81"]"#, 81, "/", "404 ");
-    // Without -f it goes on behind the command, which is the end of a container that runs nothing else.
+    // Without `-f`, httpd runs in the background, so the container exits.
     let behind = r#"{"containers":[{"name":"c","image":"busybox","args":["httpd"]}]}"#;
     assert!(matches!(start(behind, &[]), Ok(Program::Script(..))));
     let alpine = r#"{"containers":[{"name":"c","image":"alpine","args":["httpd","-f"]}]}"#;
@@ -164,7 +164,7 @@ fn a_server_follows_the_settings_that_are_mounted() {
     assert!(redis.store.as_ref().unwrap().set.iter().any(|line| line == "maxmemory 2mb"));
 }
 
-/// `kubectl run --image=curlimages/curl -it -- sh` is how many look around in a cluster.
+/// `kubectl run --image=curlimages/curl -it -- sh` is a common way to debug a cluster.
 #[test]
 fn the_curl_image_runs_other_commands_too() {
     let run = |args: &str| {
@@ -205,7 +205,7 @@ fn an_unknown_server_answers_on_declared_and_probed_ports() {
     assert_eq!(declared.greeting, ["api is ready on port 8080"]);
     let probed = one(r#","livenessProbe":{"httpGet":{"path":"/healthz","port":9001}}"#);
     assert_eq!(ask(&probed, 9001, "/healthz"), "200 OK\n");
-    // Where nothing tells its port, whoever asks knows it.
+    // A server without a known port accepts any port.
     assert_eq!(ask(&one(""), 3000, "/"), "200 OK\n");
     let beside = format!(r#"{{"containers":[{{{container}}},{{"name":"b","image":"nginx"}}]}}"#);
     assert_eq!(ask(&server(start(&beside, &[])), 3000, "/"), "refused");

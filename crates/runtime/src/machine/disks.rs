@@ -1,4 +1,5 @@
-//! The disks under the volumes of a node's pods. Those of claims are the cluster's, and other nodes may write to them.
+//! The disks that back Pod volumes. PersistentVolume disks belong to the cluster, so other nodes
+//! can write to them.
 
 use std::sync::Arc;
 
@@ -8,16 +9,17 @@ use shell::files::Tree;
 use super::Machine;
 use crate::container::Sandbox;
 
-/// What lies on disks, by their names.
+/// Disk contents by disk name.
 pub type Disks = BTreeMap<Str, Arc<Tree>>;
 
 impl Machine {
-    /// Whether it has disks of the cluster.
+    /// Returns whether any cluster disks are attached to the node.
     pub fn borrows_disks(&self) -> bool {
         !self.borrowed.is_empty()
     }
 
-    /// Gives the cluster what was written here, and takes what was written elsewhere: the pods that see such a change.
+    /// Publishes local writes to `all` and fetches other nodes' writes. Returns the UIDs of the
+    /// Pods whose volumes changed.
     pub fn share_disks(&mut self, all: &mut Disks) -> Vec<Str> {
         let mut changed = Vec::new();
         for (name, last) in &mut self.borrowed {
@@ -43,17 +45,17 @@ impl Machine {
         changed
     }
 
-    /// Brings a disk.
+    /// Adds or replaces a disk.
     pub fn bring_disk(&mut self, name: Str, tree: Arc<Tree>) {
         self.disks.insert(name, tree);
     }
 
-    /// What lies on a disk.
+    /// Returns the contents of a disk.
     pub fn disk(&self, name: &str) -> Option<&Arc<Tree>> {
         self.disks.get(name)
     }
 
-    /// What a volume of a pod holds.
+    /// Returns the contents of a Pod's volume mutably.
     pub fn volume(&mut self, uid: &str, volume: usize) -> Option<&mut Arc<Tree>> {
         let sandbox = self.pods.get_mut(uid)?;
         match sandbox.disks.get(volume).and_then(|disk| self.disks.get_mut(disk)) {
@@ -63,7 +65,7 @@ impl Machine {
     }
 }
 
-/// Puts what lies on disks into the volumes of a pod that shows them, or back.
+/// Swaps disk contents into a sandbox's volumes. A second call swaps them back.
 pub(super) fn exchange(disks: &mut Disks, sandbox: &mut Sandbox) {
     for (disk, volume) in sandbox.disks.iter().zip(&mut sandbox.volumes) {
         if !disk.is_empty()

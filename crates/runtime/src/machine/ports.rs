@@ -6,7 +6,8 @@ use super::Machine;
 use crate::Server;
 
 impl Machine {
-    /// A port on which a program cannot listen because another one does, in the pod's network or the node's.
+    /// Returns a port of `server` that is already in use in the Pod's network namespace, which may
+    /// be the host's.
     pub fn taken(&self, uid: &str, index: usize, server: &Server) -> Option<(u16, Protocol)> {
         let own = self.pod(uid)?;
         let shared = self.pods().filter(|(other, pod)| {

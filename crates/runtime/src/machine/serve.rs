@@ -1,4 +1,4 @@
-//! Requests that reach a node: which container has their address and port.
+//! Routes incoming requests to the container that listens on their address and port.
 
 use base::{Instant, Str};
 use network::{IpAddr, Payload, Protocol, Reply, SocketAddr};
@@ -7,7 +7,8 @@ use super::Machine;
 use crate::container::Requests;
 
 impl Machine {
-    /// What the process that listens at an address and port does with a request.
+    /// Delivers a request to the process that listens on an address and port, and returns its
+    /// reply.
     pub fn answer(
         &mut self,
         ip: IpAddr,
@@ -23,7 +24,7 @@ impl Machine {
         answer
     }
 
-    /// The same for several: `take` gets a reply for each.
+    /// Delivers a batch of identical requests, passing each reply to `take`.
     pub fn answer_each(
         &mut self,
         requests: &Requests<'_>,

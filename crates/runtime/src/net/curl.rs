@@ -1,7 +1,7 @@
-//! curl in a container: its URLs one after the other, over one connection for each server.
+//! Simulates curl. URLs are fetched in order, reusing one connection per server.
 //!
 //! Known deviations:
-//! - Progress is not shown, nothing is tried again, and nothing is asked in parallel.
+//! - There is no progress meter, and there are no retries or parallel transfers.
 
 use network::Connection;
 use pki::openssl::date;
@@ -14,51 +14,51 @@ const TAKES: &str = "o output w write-out H header X request d data data-raw dat
                      max-time connect-timeout A user-agent u user b cookie c cookie-jar e referer retry retry-delay \
                      retry-max-time resolve cacert capath cert key E T upload-file F form x proxy noproxy connect-to \
                      url rate D dump-header max-redirs limit-rate r range C interface keepalive-time proto stderr";
-/// So many connections are kept open.
+/// The maximum number of idle connections to keep.
 const OPEN_MAX: usize = 5;
 
-/// What curl was told, and how far it is.
+/// The options and progress of a curl invocation.
 #[derive(Clone, Debug, Default)]
 pub struct Curl {
     from: Option<IpAddr>,
     folder: Str,
-    /// The words that name URLs, and the file for each of the first ones; an empty name is that of the URL.
+    /// The URL arguments. `outputs` has their output files, where an empty name means `-O`.
     targets: Vec<String>,
     outputs: Vec<String>,
-    /// Brackets in those words mean nothing.
+    /// Whether URL globbing is disabled (`-g`).
     literal: bool,
     method: Option<String>,
     headers: Vec<(Str, Str)>,
     body: Option<String>,
     trust: Trust,
-    /// Each as `name:port:address`.
+    /// The `--resolve` entries, each as `name:port:address`.
     resolve: Vec<String>,
     wait_seconds: f64,
-    /// From the start of a request to that of the next.
+    /// The minimum interval between request starts (`--rate`).
     every: Duration,
     silent: bool,
     fail: bool,
-    /// It shows the head of the answer; with the second only that.
+    /// Whether to print the response headers (`-i`).
     head: (bool, bool),
     verbose: bool,
-    /// Where the head of each answer goes.
+    /// The file to write response headers to (`-D`).
     dump: Option<String>,
-    /// It follows redirects; how many it has followed for this URL.
+    /// Whether to follow redirects (`-L`). `redirects` counts them for the current URL.
     follows: bool,
     redirects: u8,
     format: String,
-    /// What comes next: which word, and which of its URLs.
+    /// The index of the next URL argument, and the index within its glob expansion.
     place: (usize, u64),
-    /// Connections that wait for a request, with host and port.
+    /// Idle keep-alive connections, by host and port.
     open: Vec<(String, u16, Arc<Connection>)>,
-    /// Of the request that is on its way.
+    /// The output file of the current request.
     file: Option<String>,
     url: Url,
-    /// Its method.
+    /// The method of the current request.
     asked: String,
 }
 
-/// Reads the command line and makes the first call.
+/// Parses the command line and starts the first request.
 pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &Files<'_>) -> Begun {
     let (from, folder) = (Some(ip), ask.process.cwd.clone());
     let mut curl =
@@ -104,7 +104,7 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &Files<'_>)
     }
 }
 
-/// What `-d` sends: a text, or with an `@` a file or the input.
+/// Resolves a `-d` argument: literal text, `@FILE`, or `@-` for stdin.
 fn data(value: &str, ask: &Ask<'_>, files: &Files<'_>) -> Result<String, Begun> {
     match value.strip_prefix('@') {
         Some("-") => ask.stdin.map(str::to_string).ok_or(Begun::Reads),
@@ -116,7 +116,7 @@ fn data(value: &str, ask: &Ask<'_>, files: &Files<'_>) -> Result<String, Begun> 
     }
 }
 
-/// The time between two requests at a rate such as `10/s` or `1/5m`; a bare number is of an hour.
+/// Parses a rate such as `10/s` or `1/5m` into an interval. A bare number is per hour.
 fn distance(rate: &str) -> Option<Duration> {
     let (count, span) = rate.split_once('/').unwrap_or((rate, "h"));
     let mut units = [('s', 1), ('m', 60), ('h', 3_600), ('d', 86_400)].into_iter();
@@ -164,7 +164,8 @@ impl Curl {
         self.headers.iter().find(|(own, _)| own.eq_ignore_ascii_case(name)).map(|(_, value)| value)
     }
 
-    /// Keeps the connection of an answer; the pause before the next call, and that call.
+    /// Keeps the response's connection for reuse, and returns the next call with the delay before
+    /// it.
     pub(super) fn next(&mut self, trace: &Trace) -> Option<(Duration, Call)> {
         let closes = self.header("Connection").is_some_and(|is| is.eq_ignore_ascii_case("close"));
         if let Some(connection) = trace.connection().filter(|_| !closes) {
@@ -179,7 +180,7 @@ impl Curl {
         Some(((self.every - trace.latency).max(PAUSE_MIN), *self.call()?))
     }
 
-    /// Where an answer sends it, if it is to follow.
+    /// Returns the redirect target if redirects are followed.
     fn leads_to(&self, trace: &Trace) -> Option<Url> {
         self.url.next(trace).filter(|_| self.follows)
     }
@@ -199,7 +200,7 @@ impl Curl {
         }
     }
 
-    /// The call for the next URL, if there is one.
+    /// Builds the call for the next URL, if there is one.
     fn call(&mut self) -> Option<Box<Call>> {
         let url = self.next_url()?;
         self.redirects = 0;
@@ -211,7 +212,7 @@ impl Curl {
         self.call_to(url, true)
     }
 
-    /// The call for a URL, with the body or without.
+    /// Builds the call for a URL, including the body if `sends` is set.
     fn call_to(&mut self, mut url: Url, sends: bool) -> Option<Box<Call>> {
         let mut body = self.body.as_deref().filter(|_| sends);
         let method = self.method.as_deref().unwrap_or(if body.is_none() { "GET" } else { "POST" });
@@ -219,7 +220,7 @@ impl Curl {
             let glue = if url.path.contains('?') { '&' } else { '?' };
             url.path = format!("{}{glue}{text}", url.path);
         }
-        // A name that was given for one host is not that of another.
+        // Drop a custom `Host` header when redirected to another host.
         let moved = self.redirects > 0 && url.host != self.url.host;
         let headers =
             self.headers.iter().filter(|(name, _)| !moved || !name.eq_ignore_ascii_case("host"));
@@ -244,7 +245,7 @@ impl Curl {
         Some(made)
     }
 
-    /// What it prints of one answer, its errors and its status.
+    /// Returns the stdout, stderr and exit code for one response.
     pub(super) fn finish(&self, trace: &Trace, files: &mut Files<'_>) -> (String, String, i32) {
         let (host, port, millis) = (&self.url.host, self.url.port, trace.latency.as_millis());
         let (mut out, mut err, mut code) = (String::new(), String::new(), 0);
@@ -311,7 +312,7 @@ impl Curl {
         }
         match (self.dump.as_deref(), trace.http()) {
             (Some("-"), Some(response)) => out.insert_str(0, &raw(response, true)),
-            // One that cannot be written is not there.
+            // Ignore errors in writing the header file.
             (Some(file), Some(response)) => {
                 let _ = files.write(
                     &join(&self.folder, file),
@@ -333,7 +334,7 @@ impl Curl {
         (out, err, code)
     }
 
-    /// What `-w` asks for.
+    /// Expands the `--write-out` format.
     fn written(&self, trace: &Trace, code: i32) -> String {
         let answer = trace.http();
         let header = |name| answer.and_then(|answer| answer.header(name)).map(Str::to_string);
@@ -356,7 +357,7 @@ impl Curl {
         })
     }
 
-    /// What `-v` adds.
+    /// Returns the `--verbose` output.
     fn told(&self, trace: &Trace) -> String {
         let Url { host, port, path, authority, .. } = &self.url;
         let Some(at) =
@@ -382,7 +383,7 @@ impl Curl {
     }
 }
 
-/// What `curl -v` tells of the certificate that it was shown; nothing without one.
+/// Returns the `curl -v` lines about the server certificate, or an empty string without TLS.
 pub fn greeting(trace: &Trace) -> String {
     let Some((own, _)) = trace.certificate() else { return String::new() };
     let (from, to) = (date(own.not_before), date(own.not_after));

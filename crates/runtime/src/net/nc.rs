@@ -1,8 +1,8 @@
-//! nc and telnet, and the sockets of bash.
+//! Simulates nc, telnet and bash's `/dev/tcp` redirections.
 //!
 //! Known deviations:
-//! - A listener has all of its answer before it listens: its input has to end, and the program of `-e` runs ahead of
-//!   the connection and reads nothing of it.
+//! - A listener needs its whole response before it listens. Its stdin must be closed, and a program
+//!   given with `-e` runs before the connection and cannot read from it.
 
 use shell::compile;
 
@@ -11,7 +11,7 @@ use crate::program::quote;
 use crate::server::{DefaultResponse, Term};
 
 pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> Begun {
-    // All that follows `-e` is a program.
+    // The arguments after `-e` are the program to run.
     let runs = args.iter().position(|arg| matches!(*arg, "-e" | "--exec" | "-c" | "--sh-exec"));
     let (args, program) = args.split_at(runs.unwrap_or(args.len()));
     let (mut listens, mut stays, mut verbose, mut looks) = (0, false, false, false);
@@ -59,7 +59,7 @@ fn listen(port: (u16, Protocol), text: &str, stays: bool) -> Begun {
     ))
 }
 
-/// A listener that answers what a program prints.
+/// Starts a listener that responds with a program's output.
 fn with_program(port: u16, flag: &str, words: &[&str], stays: bool) -> Begun {
     let program = match (flag, words) {
         ("-c" | "--sh-exec" | "--exec", [line, ..]) | (_, [line]) => {
@@ -85,7 +85,7 @@ pub(super) fn socket(path: &str, ip: IpAddr) -> Begun {
     }
 }
 
-/// What a listener prints of what it is sent.
+/// Returns what a listener prints for a received payload.
 pub fn heard(payload: &Payload) -> String {
     match payload {
         Payload::Text(text) => text.to_string(),
@@ -99,7 +99,7 @@ pub fn heard(payload: &Payload) -> String {
     }
 }
 
-/// What a client makes of a text that a listener sends, whatever it is asked.
+/// Converts a listener's fixed text into a response, parsing it as HTTP for HTTP clients.
 pub fn answer(text: &Str, payload: &Payload) -> Response {
     let as_http = matches!(payload, Payload::Http(_)).then(|| {
         let (head, body) = parted(text);

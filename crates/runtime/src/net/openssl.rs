@@ -1,8 +1,9 @@
-//! openssl: `s_client` as far as it shows the certificates of a server; [`pki::openssl`] does the rest.
+//! Simulates the certificate output of `openssl s_client`. Other subcommands are in
+//! [`pki::openssl`].
 //!
 //! Known deviations:
-//! - A certificate that it shows is written anew from the names and dates that the model keeps of it.
-//! - With `-CAfile` every issuer is trusted: the file is not read.
+//! - Printed certificates are regenerated from the names and dates that the simulator stores.
+//! - With `-CAfile`, every issuer is trusted and the file is not read.
 
 use std::cell::Cell;
 
@@ -14,17 +15,17 @@ use pki::{AlternativeName, CERTIFICATE, Name, Terms};
 use super::told::reason;
 use super::*;
 
-/// What `s_client` was told.
+/// The options of `s_client`.
 #[derive(Clone, Debug)]
 pub struct Client {
     target: String,
-    /// It prints every certificate of the chain.
+    /// Whether to print every certificate in the chain (`-showcerts`).
     shows_all: bool,
-    /// It was given an authority.
+    /// Whether `-CAfile` was given.
     trusts: bool,
 }
 
-/// Begins one of its commands.
+/// Starts an openssl subcommand.
 pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> Begun {
     if args.first() != Some(&"s_client") {
         return on_files(args, ask, files);
@@ -44,7 +45,7 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &mut Files<
     Begun::Calls(call, Tool::Tls(Client { target: target.into(), shows_all, trusts }))
 }
 
-/// A command that calls nobody.
+/// Runs a subcommand that doesn't use the network.
 fn on_files(args: &[&str], ask: &Ask<'_>, files: &mut Files<'_>) -> Begun {
     let place = |path: &str| join(&ask.process.cwd, path);
     let lacks_input = Cell::new(false);
@@ -71,7 +72,7 @@ fn on_files(args: &[&str], ask: &Ask<'_>, files: &mut Files<'_>) -> Begun {
 }
 
 impl Client {
-    /// What it prints of the server's greeting, its errors and its status.
+    /// Returns the stdout, stderr and exit code for a TLS handshake.
     pub(super) fn finish(&self, trace: &Trace, now: Instant) -> (String, String, i32) {
         let Some((own, _)) = trace.certificate() else {
             let why =
@@ -100,7 +101,7 @@ impl Client {
         (out, String::new(), 0)
     }
 
-    /// The last thing that it holds against a chain. Names are not looked at.
+    /// Returns the verify return code for a certificate chain. Hostnames are not checked.
     fn verdict(&self, own: &Certificate, now: Instant) -> &'static str {
         let all = || std::iter::once(own).chain(&own.chain);
         match own.chain.last() {

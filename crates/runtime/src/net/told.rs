@@ -1,9 +1,9 @@
-//! What the tools print of the answers that they get.
+//! Formats the output of network tools from the results of their calls.
 
 use super::*;
 
 impl Tool {
-    /// The call with which the program goes on after this one, and how long it waits before.
+    /// Returns the tool's next call and the delay before it, if there is one.
     pub fn next(&mut self, trace: &Trace, files: &Files<'_>) -> Option<(Duration, Call)> {
         let (pause, mut call) = match self {
             Tool::Curl(curl) => curl.next(trace)?,
@@ -15,7 +15,7 @@ impl Tool {
         Some((pause, call))
     }
 
-    /// What the program prints, its errors and its status, once its call has ended.
+    /// Returns the tool's stdout, stderr and exit code for a completed call.
     pub fn finish(&self, trace: &Trace, files: &mut Files<'_>) -> (String, String, i32) {
         let says = |out: String, status: i32| (out, String::new(), status);
         let fails = |err: String, status: i32| (String::new(), err, status);
@@ -60,9 +60,9 @@ impl Tool {
     }
 }
 
-/// Whom a program has called, before any Service led its packets on.
+/// Returns the address that the client connected to, before any Service DNAT.
 pub(super) fn called(trace: &Trace) -> Option<SocketAddr> {
-    // The first packets may be those that look up the name.
+    // Skip the hops of the DNS lookup.
     let names = trace.hops.iter().position(|hop| matches!(hop.what, What::Resolve { .. }));
     let first = trace.hops.iter().skip(names.unwrap_or(0)).find_map(|hop| match &hop.what {
         What::Tables { to, .. } => Some(*to),
@@ -123,7 +123,7 @@ fn looked_up(trace: &Trace, program: &str, asked: &str, form: Form) -> (String, 
         .unwrap_or(&answers[answers.len() - 1]);
     let records = &answer.answers;
     let bare = |name: &str| name.trim_end_matches('.').to_string();
-    // The value alone: what stands behind the type.
+    // Returns the record data, which follows the type.
     let value = |record: &dns::Record| {
         record.to_string().splitn(5, ' ').nth(4).unwrap_or_default().to_string()
     };

@@ -1,28 +1,28 @@
-//! wget, in the words of busybox.
+//! Simulates BusyBox wget.
 
 use super::told::{called, reason};
 use super::*;
 
 const TAKES: &str = "O output-document T timeout header post-data U user-agent P t tries o Y";
-/// So many redirects are followed.
+/// The maximum number of redirects to follow.
 const REDIRECTS_MAX: u8 = 16;
 
-/// What wget was told, and where it is.
+/// The options and progress of a wget invocation.
 #[derive(Clone, Debug)]
 pub struct Wget {
     from: IpAddr,
     url: Url,
     headers: Vec<(Str, Str)>,
     wait_seconds: f64,
-    /// Where it writes; `-` is its output.
+    /// The output file, or `-` for stdout.
     file: String,
     quiet: bool,
-    /// It shows the head of each answer.
+    /// Whether to print the response headers (`-S`).
     shows: bool,
     redirects: u8,
 }
 
-/// Reads the command line and makes the first call.
+/// Parses the command line and starts the first request.
 pub(super) fn begin(args: &[&str], ask: &Ask<'_>, from: IpAddr) -> Begun {
     let (mut file, mut quiet, mut wait, mut target, mut shows) = (None, false, 900.0, None, false);
     let (mut body, mut headers, mut spider, mut agent) = (None, Vec::new(), false, "Wget");
@@ -57,18 +57,18 @@ impl Wget {
         call(self.from, &self.url.host, self.url.port, payload, self.wait_seconds)
     }
 
-    /// The call to where an answer sends it.
+    /// Returns the call that follows a redirect, if any.
     pub(super) fn next(&mut self, trace: &Trace) -> Option<Call> {
         self.url = self.url.next(trace).filter(|_| self.redirects < REDIRECTS_MAX)?;
         self.redirects += 1;
         Some(*self.call(None))
     }
 
-    /// What it prints of one answer, its errors and its status.
+    /// Returns the stdout, stderr and exit code for one response.
     pub(super) fn finish(&self, trace: &Trace, files: &mut Files<'_>) -> (String, String, i32) {
         let Wget { url, file, .. } = self;
         let at = called(trace).map(|at| format!(" ({at})")).unwrap_or_default();
-        // The name is looked up before anything is said.
+        // wget resolves the name before it prints "Connecting to".
         let silent = self.quiet || matches!(trace.outcome, Outcome::Unresolved { .. });
         let mut err =
             if silent { String::new() } else { format!("Connecting to {}{at}\n", url.authority) };
@@ -106,7 +106,7 @@ impl Wget {
     }
 }
 
-/// Why there is no answer.
+/// Returns wget's error message for a failed request.
 fn failure(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Answered(_) => "error getting response".into(),

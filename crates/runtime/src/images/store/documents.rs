@@ -1,7 +1,7 @@
-//! The collections of MongoDB: documents are kept as they were written.
+//! Simulates MongoDB collections. Documents are stored as text.
 //!
 //! Known deviations:
-//! - A filter picks the documents that hold each of its fields with the very same value; there are no operators.
+//! - Filters support only exact field equality, with no query operators.
 
 use super::{BYTES_MAX, Question, Store, WORD};
 use crate::server::Desk;
@@ -47,7 +47,7 @@ pub fn answer(store: &Store, question: &Question, at: &mut Desk<'_>) -> String {
     out
 }
 
-/// Cuts at a sign that stands outside of brackets and quotes.
+/// Splits text at a separator, ignoring separators inside brackets and quotes.
 fn cut(text: &str, at: char) -> Vec<&str> {
     let (mut parts, mut from, mut depth, mut quote) = (Vec::new(), 0, 0, None);
     for (place, c) in text.char_indices() {
@@ -67,7 +67,7 @@ fn cut(text: &str, at: char) -> Vec<&str> {
     parts
 }
 
-/// `{ name: 'a', n: 1 }` as fields with their values.
+/// Parses a document such as `{ name: 'a', n: 1 }` into fields and values.
 fn fields(document: &str) -> Vec<(String, String)> {
     let inner = document.trim().trim_start_matches('{').trim_end_matches('}');
     let field = |part: &&str| {
@@ -84,7 +84,7 @@ fn show(document: &[(String, String)]) -> String {
     if all.is_empty() { "{}".into() } else { format!("{{ {} }}", all.join(", ")) }
 }
 
-/// `db.things.insertOne({…})`.
+/// Runs a method call such as `db.things.insertOne({…})`.
 fn call(store: &Store, database: &str, line: &str, at: &mut Desk<'_>) -> Result<String, String> {
     let unknown = || {
         format!("ReferenceError: {} is not defined", line.split(['.', '(']).next().unwrap_or(line))
@@ -157,7 +157,7 @@ fn call(store: &Store, database: &str, line: &str, at: &mut Desk<'_>) -> Result<
             format!("{{ acknowledged: true, deletedCount: {} }}", before - all.len())
         }
         "drop" => {
-            // What is not there need not go.
+            // Dropping a missing collection is not an error.
             let _ = at.files.remove(&path);
             return Ok("true".into());
         }

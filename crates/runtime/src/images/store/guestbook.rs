@@ -1,7 +1,7 @@
-//! The guestbook of the test image agnhost: a front that passes entries on, a primary that keeps them, and replicas.
+//! Simulates agnhost's `guestbook`: a frontend, a primary that stores entries, and replicas.
 //!
 //! Known deviations:
-//! - A replica hands every question on to its primary. Values are kept as they stand in the URL.
+//! - Replicas forward every request to the primary. Values are stored without URL decoding.
 
 use api::Json;
 use network::{HttpRequest, HttpResponse, To};
@@ -11,7 +11,7 @@ use crate::image::hex;
 use crate::server::{Desk, Next, field};
 
 impl Store {
-    /// The answer to a request, or whom it asks for one.
+    /// Handles a guestbook request. Returns a response, or an upstream request to proxy (`Err`).
     pub fn guestbook(
         &self,
         request: &HttpRequest,

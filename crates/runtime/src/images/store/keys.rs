@@ -1,7 +1,8 @@
-//! The keys of redis: texts, lists, sets and maps, with their time to live.
+//! Simulates Redis: strings, lists, sets and hashes, with expiration.
 //!
 //! Known deviations:
-//! - No scripts, streams, transactions or subscriptions; commands that would wait for an item do not wait.
+//! - There are no scripts, streams, transactions or subscriptions. Blocking commands return
+//!   immediately.
 
 use base::{BTreeMap, Str};
 
@@ -9,11 +10,12 @@ use super::{BYTES_MAX, Question, Store, WORD, escape, unescape};
 use crate::server::Desk;
 use crate::shell::text::fits;
 
-/// A value: `s` text, `l` list, `t` set, `h` map, `z` sorted set; items of maps and sorted sets come in pairs.
+/// A Redis value. `kind` is `s` (string), `l` (list), `t` (set), `h` (hash) or `z` (sorted set).
+/// Hashes and sorted sets store their items in pairs.
 #[derive(Clone, Debug, Default)]
 struct Value {
     kind: char,
-    /// Seconds since the epoch at which it goes; 0 for never.
+    /// The expiration time in Unix seconds, or 0 for none.
     until: i64,
     items: Vec<String>,
 }
@@ -109,7 +111,7 @@ fn write(keys: &Keys) -> String {
     out
 }
 
-/// The words of a line; quotes keep them together.
+/// Splits a command line into words, honoring quotes.
 fn split(line: &str) -> Vec<String> {
     let (mut words, mut word, mut quote, mut some) = (Vec::new(), String::new(), None, false);
     for c in line.trim().chars() {
@@ -271,7 +273,7 @@ fn arg_or(args: &[String], other: &'static str) -> Reply {
     args.first().map_or(Reply::Status(other), |text| Reply::Text(Some(text.clone())))
 }
 
-/// The kind of value that a command is about, and how many words it takes at least.
+/// Returns the value type that a command operates on and its minimum number of arguments.
 fn shape(name: &str) -> Option<(char, usize)> {
     Some(match name {
         "get" | "getdel" | "strlen" | "incr" | "decr" => ('s', 1),
@@ -343,7 +345,7 @@ fn text(name: &str, args: &[String], value: &mut Value, now: i64) -> Done {
     })
 }
 
-/// A place in a list that may be counted from its end.
+/// Resolves a list index. Negative indexes count from the end.
 fn place(text: &str, length: usize) -> i64 {
     let at = text.parse::<i64>().unwrap_or(0);
     if at < 0 { at + length as i64 } else { at }
@@ -400,7 +402,7 @@ fn set(name: &str, args: &[String], items: &mut Vec<String>) -> Done {
     })
 }
 
-/// Maps, and sorted sets, whose pairs are member and score.
+/// Runs a hash or sorted set command. Sorted sets store pairs of member and score.
 fn pairs(name: &str, args: &[String], items: &mut Vec<String>) -> Done {
     let find = |items: &[String], key: &str| items.iter().step_by(2).position(|k| k == key);
     let value = |items: &[String], key: &str| find(items, key).map(|at| items[at * 2 + 1].clone());
@@ -456,7 +458,7 @@ fn pairs(name: &str, args: &[String], items: &mut Vec<String>) -> Done {
     })
 }
 
-/// Settings that are asked for although nobody has made them.
+/// The default settings that `CONFIG GET` reports.
 const USUAL: &[&str] = &[
     "appendonly no",
     "databases 16",
@@ -482,7 +484,7 @@ fn config(store: &Store, pattern: &str) -> Reply {
     Reply::List(found.flat_map(|(name, value)| [name.to_string(), value]).collect())
 }
 
-/// `2mb` as redis tells it: in bytes.
+/// Converts a size such as `2mb` to bytes, as Redis reports it.
 fn size(text: &str) -> String {
     let at = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let unit = match text[at..].to_lowercase().as_str() {
@@ -498,7 +500,7 @@ fn size(text: &str) -> String {
 }
 
 impl Reply {
-    /// As redis-cli prints it, for a terminal or for a script.
+    /// Formats the reply like redis-cli, for a terminal (`pretty`) or a script.
     fn show(&self, pretty: bool) -> String {
         match self {
             Reply::Status(text) => format!("{text}\n"),
@@ -522,7 +524,7 @@ impl Reply {
         }
     }
 
-    /// As it travels.
+    /// Encodes the reply in the RESP wire format.
     fn wire(&self) -> String {
         let bulk = |text: &str| format!("${}\r\n{text}\r\n", text.len());
         match self {

@@ -1,9 +1,10 @@
-//! What databases keep: keys, tables or documents, in files below their data folder. So what lies on a claim
-//! is there again for the next server that mounts it.
+//! Simulated databases. Data is stored in files under the data directory, so it persists on a
+//! PersistentVolume.
 //!
 //! Known deviations:
-//! - Every change is on the disk at once. A server takes at most [`BYTES_MAX`] bytes a table or store.
-//! - Replicas of PostgreSQL do not follow their primary; those of redis hand every question on to it.
+//! - Every change is written to disk immediately. A table or key store is limited to [`BYTES_MAX`]
+//!   bytes.
+//! - PostgreSQL replicas don't replicate. Redis replicas forward every command to their primary.
 
 mod documents;
 mod guestbook;
@@ -18,21 +19,21 @@ use base::Str;
 
 use crate::server::Desk;
 
-/// What a server keeps, and how it is spoken to.
+/// The configuration of a database server.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Store {
-    /// Its language.
+    /// The protocol.
     pub speaks: DbProtocol,
-    /// The folder of its files.
+    /// The data directory.
     pub folder: Str,
-    /// Settings, each a name and its value.
+    /// The settings, each as `name value`.
     pub set: Vec<Str>,
 }
 
-/// The language of a database.
+/// The protocol of a database server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DbProtocol {
-    /// redis
+    /// Redis.
     Keys,
     /// MySQL and MariaDB
     Mysql,
@@ -40,14 +41,14 @@ pub enum DbProtocol {
     Postgres,
     /// MongoDB
     Documents,
-    /// Whoever connects gets a backup of the databases of MySQL.
+    /// Streams a backup of the MySQL databases to any client that connects.
     Backup,
-    /// The guestbook of the test image agnhost, over HTTP.
+    /// The HTTP guestbook of the agnhost test image.
     Guestbook,
 }
 
 impl DbProtocol {
-    /// The language that `images.txt` calls so.
+    /// Parses a protocol name from `images.txt`.
     pub fn of(name: &str) -> Option<DbProtocol> {
         Some(match name {
             "keys" => DbProtocol::Keys,
@@ -61,37 +62,38 @@ impl DbProtocol {
     }
 }
 
-/// So many bytes a table or a store may have.
+/// The maximum size of a table or key store in bytes.
 const BYTES_MAX: usize = 48 * 1024;
 
-/// A question of a client program: who asks, and for what.
+/// A query from a database client, with its credentials and output format.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Question {
-    /// The answer is for a terminal.
+    /// Whether to format the result for a terminal.
     pub pretty: bool,
-    /// Somebody talks with the client, and gets a word on everything.
+    /// Whether the session is interactive, so that every statement prints a status line.
     pub talks: bool,
-    /// The text is one command whose words stand apart.
+    /// Whether `text` is a single command that is already split into arguments.
     pub apart: bool,
-    /// Only the values are wanted, without heads and lines.
+    /// Whether to print only values, without headers or borders.
     pub bare: bool,
     /// The user.
     pub user: String,
     /// The password.
     pub password: String,
-    /// The database that is used.
+    /// The selected database.
     pub database: String,
-    /// What is asked.
+    /// The query text.
     pub text: String,
 }
 
-/// Between the parts of a question on its way; a text that does not begin with it came from no client program.
+/// Separates the fields of an encoded query. Input that doesn't start with it is raw text from
+/// another tool.
 const FIELD: char = '\u{1f}';
-/// Between words that stand apart, and between output and errors.
+/// Separates the arguments in a query, and stdout from stderr in a result.
 pub const WORD: char = '\u{1e}';
 
 impl Question {
-    /// As it travels.
+    /// Encodes the query for sending.
     pub fn write(&self) -> String {
         let flag = |yes: bool| if yes { "1" } else { "" };
         let parts = [
@@ -125,7 +127,7 @@ impl Question {
 }
 
 impl Store {
-    /// Answers a text; or says whose business it is, by host and port.
+    /// Runs a query. Returns the result, or the host and port to forward it to (`Err`).
     pub fn answer(&self, text: &str, at: &mut Desk<'_>) -> Result<String, (Str, u16)> {
         let question = Question::read(text);
         match self.speaks {
@@ -143,14 +145,14 @@ impl Store {
         }
     }
 
-    /// The values of a setting, last first.
+    /// Returns the values of a setting, last one first.
     fn setting<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
         let pairs = self.set.iter().rev().filter_map(|line| line.split_once(' '));
         pairs.filter(move |(own, _)| *own == name).map(|(_, value)| value.trim())
     }
 }
 
-/// A value in one line of a file, without tabs and line feeds.
+/// Escapes backslashes, tabs and newlines, so that a value fits in one field of a data file.
 fn escape(text: &str) -> String {
     text.replace('\\', "\\\\").replace('\t', "\\t").replace('\n', "\\n")
 }

@@ -1,9 +1,9 @@
-//! Copies of MySQL's databases: a backup for a new member, and a replica that follows its source.
+//! Simulates MySQL backups and replication.
 //!
 //! Known deviations:
-//! - There is no binary log. A replica asks its source every second and takes all of its databases if anything
-//!   differs, so positions do not count and what was written to the replica itself is lost.
-//! - After a restart it follows again from the first connection that it takes.
+//! - There is no binary log. A replica polls its source every second and copies all databases if
+//!   anything differs, so log positions are ignored and writes to the replica are lost.
+//! - After a restart, replication resumes when the replica accepts its first connection.
 //! - A backup is a tar archive.
 
 use base::{Duration, Str};
@@ -15,29 +15,29 @@ use shell::files::{Files, Kind, Node};
 use super::{DbProtocol, Question, Store, WORD, escape, unescape};
 use crate::image::hex;
 
-/// How a replica's question begins; a digest of what it has follows.
+/// The prefix of a replica's poll request. A digest of the replica's data follows it.
 pub(super) const DUMP: &str = "\u{12}dump ";
-/// The file that makes a folder a database.
+/// The file that marks a directory as a database.
 const MARK: &str = "db.opt";
 
-/// Whom a replica follows. It is kept beside the data.
+/// A replica's replication source, stored in the data directory.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Source {
     pub host: String,
     pub port: u16,
     pub user: String,
     pub password: String,
-    /// It was told to follow.
+    /// Whether replication has been started.
     pub started: bool,
-    /// Its last question was answered.
+    /// Whether the last poll succeeded.
     pub reached: bool,
 }
 
 impl Store {
-    /// Between two questions of a replica.
+    /// The interval at which a replica polls its source.
     pub const FOLLOWS_EVERY: Duration = Duration::secs(1);
 
-    /// The question for its source, if this is a replica that follows one.
+    /// Returns the call that polls the source, or `None` if replication isn't running.
     pub fn ask_source(&self, from: IpAddr, files: &Files<'_>) -> Option<Call> {
         let Source { host, port, user, password, .. } = self.source(files).filter(|s| s.started)?;
         let text = format!("{DUMP}{}", digest(&self.content(files)));
@@ -47,7 +47,7 @@ impl Store {
         Some(Call { timeout: Duration::secs(10), detail: false, ..call })
     }
 
-    /// Takes over what the source has answered.
+    /// Applies the source's response to a poll.
     pub fn follow(&self, trace: &Trace, files: &mut Files<'_>) {
         let Some(source) = self.source(files).filter(|source| source.started) else { return };
         let answer = match &trace.outcome {
@@ -58,7 +58,7 @@ impl Store {
             self.set_source(&Source { reached: answer.is_some(), ..source }, files);
         }
         let Some(text) = answer.filter(|text| !text.is_empty()) else { return };
-        // What cannot be written still differs at the next question.
+        // Ignore write errors: the data will still differ, so the next poll retries.
         for Member { name, .. } in self.content(files) {
             let _ = files.remove(&format!("{}/{name}", self.folder));
         }
@@ -67,13 +67,14 @@ impl Store {
         }
     }
 
-    /// The answer to a replica that has this digest: nothing if it is up to date.
+    /// Returns a dump for a replica with the given digest, or an empty string if it is up to date.
     pub(super) fn dump(&self, has: &str, files: &Files<'_>) -> String {
         let content = self.content(files);
         if digest(&content) == has { String::new() } else { bytes::text(&archive::pack(&content)) }
     }
 
-    /// The databases, with the folder and the note by which scripts know a backup.
+    /// Returns a backup archive, including the `mysql` directory and the XtraBackup metadata file
+    /// that init scripts check for.
     pub fn backup(&self, files: &Files<'_>) -> String {
         let mut content = self.content(files);
         content.push(Member { name: "mysql".into(), node: Node::new(Kind::Dir, 0o750) });
@@ -82,7 +83,7 @@ impl Store {
         bytes::text(&archive::pack(&content))
     }
 
-    /// The files of all databases that somebody has made, in order.
+    /// Returns the files of all user databases, sorted.
     fn content(&self, files: &Files<'_>) -> Vec<Member> {
         let mut databases = files.list(&self.folder);
         databases.retain(|name| files.node(&format!("{}/{name}/{MARK}", self.folder)).is_some());
@@ -116,7 +117,8 @@ impl Store {
         })
     }
 
-    /// Where that cannot be written there is no source, as `START REPLICA` then says.
+    /// Saves the replication source. If the write fails, `START REPLICA` later reports that none is
+    /// configured.
     pub(super) fn set_source(&self, source: &Source, files: &mut Files<'_>) {
         let Source { port, started, reached, .. } = source;
         let [host, user, password] =
@@ -127,7 +129,7 @@ impl Store {
     }
 }
 
-/// A node as the server makes it now.
+/// Sets a file's owner to the server's user and its modification time to now.
 fn node_of(files: &Files<'_>, node: Node) -> Node {
     Node { uid: files.user.uid, gid: files.user.gid, time: files.now, ..node }
 }

@@ -1,24 +1,24 @@
-//! The words of SQL and its expressions.
+//! SQL tokenizer and expression evaluator.
 
 use crate::shell::text::fits;
 
-/// A word of a statement.
+/// A SQL token.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Token {
-    /// A name, a keyword or a sign.
+    /// An identifier, keyword or operator.
     Word(String),
-    /// A name in quotes.
+    /// A quoted identifier.
     Name(String),
-    /// A text in quotes.
+    /// A string literal.
     Text(String),
-    /// A number.
+    /// A numeric literal.
     Number(String),
 }
 
 /// A value; `None` is NULL.
 pub type Cell = Option<String>;
 
-/// Cuts a text into statements, each with its own text.
+/// Splits SQL into statements, returning the tokens and source text of each.
 pub fn statements(text: &str, mysql: bool) -> Result<Vec<(Vec<Token>, String)>, String> {
     let chars: Vec<char> = text.chars().collect();
     let (mut all, mut tokens, mut at, mut from) = (Vec::new(), Vec::new(), 0, 0);
@@ -71,16 +71,17 @@ pub fn statements(text: &str, mysql: bool) -> Result<Vec<(Vec<Token>, String)>, 
     Ok(all)
 }
 
-/// Reads a statement word by word.
+/// A cursor over the tokens of a statement.
 pub struct Reader<'a> {
-    /// Its words.
+    /// The tokens.
     pub tokens: &'a [Token],
-    /// The next one.
+    /// The index of the next token.
     pub at: usize,
 }
 
 impl Reader<'_> {
-    /// The next word in lower case; empty for texts, numbers and the end.
+    /// Returns the next unquoted word in lowercase, or an empty string for any other token or at
+    /// the end.
     pub fn peek(&self) -> String {
         match self.tokens.get(self.at) {
             Some(Token::Word(word)) => word.to_lowercase(),
@@ -88,7 +89,7 @@ impl Reader<'_> {
         }
     }
 
-    /// Takes these words if they come next.
+    /// Consumes the given space-separated words if they come next.
     pub fn take(&mut self, words: &str) -> bool {
         let before = self.at;
         for word in words.split(' ') {
@@ -101,7 +102,7 @@ impl Reader<'_> {
         true
     }
 
-    /// A name.
+    /// Consumes an identifier. The error is the token index.
     pub fn name(&mut self) -> Result<String, usize> {
         let name = match self.tokens.get(self.at) {
             Some(Token::Name(name)) => name.clone(),
@@ -116,33 +117,33 @@ impl Reader<'_> {
         Ok(name)
     }
 
-    /// A sign that has to come next.
+    /// Consumes a required word or operator. The error is the token index.
     pub fn expect(&mut self, word: &str) -> Result<(), usize> {
         if self.take(word) { Ok(()) } else { Err(self.at) }
     }
 
-    /// Whether nothing is left.
+    /// Returns whether all tokens are consumed.
     pub fn done(&self) -> bool {
         self.at >= self.tokens.len()
     }
 }
 
-/// What an expression can see.
+/// The scope in which an expression is evaluated.
 pub trait Row {
-    /// The value of a column.
+    /// Returns the value of a column.
     fn column(&self, name: &str) -> Option<Cell>;
-    /// The value of a function without arguments, or of `@@name`.
+    /// Returns the value of a function without arguments, or of a `@@name` variable.
     fn fact(&self, name: &str) -> Option<String>;
 }
 
-/// Why an expression has no value.
+/// An error in evaluating an expression.
 #[derive(Debug, PartialEq)]
 pub enum Wrong {
-    /// A word that does not belong there.
+    /// An unexpected token at this index.
     Syntax(usize),
-    /// There is no such column.
+    /// An unknown column.
     Column(String),
-    /// There is no such function.
+    /// An unknown function.
     Function(String),
 }
 
@@ -158,12 +159,12 @@ fn truth(yes: bool) -> Cell {
     Some(i32::from(yes).to_string())
 }
 
-/// Whether a value counts as true.
+/// Returns whether a value is truthy.
 pub fn holds(cell: &Cell) -> bool {
     cell.as_deref().is_some_and(|text| !matches!(text, "" | "0" | "f" | "false" | "FALSE"))
 }
 
-/// The order of two values: that of numbers where both are.
+/// Compares two values, numerically if both are numbers.
 pub fn order(a: &str, b: &str) -> std::cmp::Ordering {
     match (a.parse::<f64>(), b.parse::<f64>()) {
         (Ok(a), Ok(b)) => a.total_cmp(&b),
@@ -171,7 +172,7 @@ pub fn order(a: &str, b: &str) -> std::cmp::Ordering {
     }
 }
 
-/// The value of the expression that comes next: `or` binds least.
+/// Parses and evaluates the next expression. `OR` has the lowest precedence.
 pub fn value(r: &mut Reader<'_>, row: &dyn Row) -> Value {
     let mut left = all(r, row)?;
     while r.take("or") {
@@ -300,7 +301,7 @@ fn single(r: &mut Reader<'_>, row: &dyn Row) -> Value {
     }
 }
 
-/// `'7'::int` is the value as it is.
+/// Skips casts such as `'7'::int`, leaving the value unchanged.
 fn cast(r: &mut Reader<'_>, cell: Cell) -> Value {
     while r.take("::") {
         r.name()?;

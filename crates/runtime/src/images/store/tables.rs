@@ -1,8 +1,9 @@
-//! Databases and tables of MySQL and PostgreSQL: what tutorials do with them.
+//! Simulates the subset of MySQL and PostgreSQL that tutorials use.
 //!
 //! Known deviations:
-//! - One table a query: no joins, groups or subqueries. Types, keys and constraints are read and not held.
-//! - Rights within a database are not held; a wrong password is refused.
+//! - A query reads one table, with no joins, grouping or subqueries. Types, keys and constraints
+//!   are parsed but not enforced.
+//! - Privileges are not enforced, but a wrong password is rejected.
 
 mod replication;
 mod select;
@@ -12,21 +13,21 @@ use super::sql::{Cell, Reader, Row, Token, Wrong, holds, statements, value};
 use super::{BYTES_MAX, DbProtocol, Question, Store, WORD, escape, unescape};
 use crate::server::Desk;
 
-/// What a statement gives.
+/// The result of a statement.
 enum Outcome {
-    /// Heads and rows.
+    /// Column headers and rows.
     Rows(Vec<String>, Vec<Vec<Cell>>),
-    /// It is done: PostgreSQL's word for it, and how many rows it changed.
+    /// Success, with PostgreSQL's command tag and the number of affected rows.
     Done(&'static str, usize),
 }
 
-/// MySQL's number and state, and the words; PostgreSQL has the second words.
+/// A SQL error: MySQL's error number, SQLSTATE and message, then PostgreSQL's message.
 type Failure = (u32, &'static str, String, String);
 type Answer = Result<Outcome, Failure>;
 
 #[derive(Clone, Debug, Default)]
 struct Table {
-    /// Names with their types.
+    /// The name and type of each column.
     columns: Vec<(String, String)>,
     rows: Vec<Vec<Cell>>,
 }
@@ -101,7 +102,7 @@ fn failure(number: u32, state: &'static str, mysql: String, postgres: String) ->
     (number, state, mysql, postgres)
 }
 
-/// What an expression sees: a row of a table, or nothing.
+/// The scope of an expression: built-in values and an optional table row.
 struct Seen<'a> {
     facts: &'a dyn Fn(&str) -> Option<String>,
     table: Option<(&'a Table, &'a [Cell])>,
@@ -120,7 +121,8 @@ impl Row for Seen<'_> {
 }
 
 impl Session<'_, '_> {
-    /// Why somebody may not come in.
+    /// Returns the error message if the connection is rejected, for a wrong password or an unknown
+    /// database.
     fn refusal(&self, question: &Question) -> Option<String> {
         let client = self.desk.client;
         let local = client.is_loopback() || self.desk.ip == Some(client);
@@ -157,7 +159,7 @@ impl Session<'_, '_> {
         (!known).then(|| format!("{failed} FATAL:  database \"{}\" does not exist", self.database))
     }
 
-    /// The value of the expression that comes next.
+    /// Parses and evaluates the next expression.
     fn value(&self, r: &mut Reader<'_>, table: Option<(&Table, &[Cell])>) -> Result<Cell, Failure> {
         let seen = Seen { facts: &|name| self.fact(name), table };
         value(r, &seen).map_err(|why| wrong(why, r.tokens))
@@ -215,7 +217,7 @@ impl Session<'_, '_> {
         all
     }
 
-    /// The file of a table, whose name may begin with that of its database.
+    /// Parses an optionally qualified table name. Returns its file path and its qualified name.
     fn path(&self, r: &mut Reader<'_>) -> Result<(String, String), Failure> {
         let fault = |at| near(r.tokens, at);
         let mut name = match r.name() {
@@ -409,7 +411,7 @@ impl Session<'_, '_> {
                 "primary" | "unique" | "foreign" | "key" | "constraint" | "index" | "check"
                     if name.is_none() =>
                 {
-                    // No column: what is said of several, up to the next comma.
+                    // This is a table constraint, not a column. Skip to the next comma.
                     let mut inner = 0;
                     while inner > 0 || !matches!(r.peek().as_str(), "," | ")") {
                         inner += i32::from(r.peek() == "(") - i32::from(r.peek() == ")");
@@ -499,7 +501,7 @@ impl Session<'_, '_> {
         Ok(Outcome::Done("INSERT 0", count))
     }
 
-    /// Which rows a `where` picks: all without one.
+    /// Evaluates the `WHERE` clause for each row. Without one, all rows match.
     fn hits(&self, r: &mut Reader<'_>, table: &Table) -> Result<Vec<bool>, Failure> {
         if !r.take("where") {
             return Ok(vec![true; table.rows.len()]);
@@ -512,7 +514,7 @@ impl Session<'_, '_> {
             r.at = from;
             hits.push(holds(&self.value(r, Some((table, row)))?));
         }
-        // The last one was there to find the end of the condition in an empty table too.
+        // Drop the dummy row, which ensures that the condition is parsed even for an empty table.
         hits.pop();
         Ok(hits)
     }
@@ -546,7 +548,7 @@ impl Session<'_, '_> {
         Ok(Outcome::Done("UPDATE", hits.iter().filter(|hit| **hit).count()))
     }
 
-    /// `show databases`, `\l`, `\dt` and their kin.
+    /// Runs `SHOW` statements and psql commands such as `\l` and `\dt`.
     fn look(&self, r: &mut Reader<'_>) -> Answer {
         let one = |head: &str, names: Vec<String>| {
             let rows = names.into_iter().map(|name| vec![Some(name)]).collect();

@@ -1,4 +1,4 @@
-//! What clients see of the databases.
+//! Tests the simulated databases through their client output.
 
 use base::Str;
 use shell::files::Tree;
@@ -18,7 +18,7 @@ fn ask(disk: &mut Tree, speaks: DbProtocol, set: &[&str], question: &Question) -
     }
 }
 
-/// Runs statements one after the other, and compares what the last one prints.
+/// Runs statements in order and checks the output of the last one.
 fn check(speaks: DbProtocol, database: &str, pretty: bool, lines: &[&str], want: &str) {
     let mut disk = Tree::new();
     let mut last = String::new();

@@ -1,11 +1,12 @@
-//! The statements of MySQL that set up a replica, in their older and newer words.
+//! MySQL replication statements, in both the `MASTER`/`SLAVE` and `SOURCE`/`REPLICA` spellings.
 
 use super::super::replica::Source;
 use super::super::sql::Reader;
 use super::{Answer, Failure, Outcome, Session, failure, near};
 
 impl Session<'_, '_> {
-    /// Carries out a statement whose first word is read, if it is about replication or a replica refuses it.
+    /// Runs a replication statement or rejects a write on a read-only replica. `first` is the
+    /// already consumed first word. Returns `None` for other statements.
     pub(super) fn replication(&mut self, first: &str, r: &mut Reader<'_>) -> Option<Answer> {
         let old = self.store.source(&self.desk.files);
         let new = match first {
@@ -39,14 +40,14 @@ impl Session<'_, '_> {
         }))
     }
 
-    /// The option that keeps this user from writing.
+    /// Returns the read-only option that blocks this user's writes, if any.
     fn read_only(&self) -> Option<&'static str> {
         let options = ["super-read-only", "read-only"].into_iter();
         let mut options = options.take(if self.user == "root" { 1 } else { 2 });
         options.find(|name| matches!(self.store.setting(name).next(), Some("on" | "1" | "true")))
     }
 
-    /// `MASTER_HOST='db', SOURCE_PORT=3306, …`
+    /// Parses source options such as `MASTER_HOST='db', SOURCE_PORT=3306`.
     fn change(&self, r: &mut Reader<'_>, mut source: Source) -> Result<Source, Failure> {
         while !r.done() {
             let name = r.name().map_err(|at| near(r.tokens, at))?.to_lowercase();

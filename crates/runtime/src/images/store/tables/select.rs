@@ -1,4 +1,4 @@
-//! `select`: which rows, which columns, and their sums.
+//! Runs `SELECT` statements: filtering, projection and aggregates.
 
 use super::super::sql::{Cell, Reader, Token, order};
 use super::{Answer, Failure, Outcome, Session, Table, column, near};
@@ -58,7 +58,7 @@ impl Session<'_, '_> {
         self.pick(&picks, &table, &rows)
     }
 
-    /// The columns that a `select` names, of the rows that are left.
+    /// Evaluates the select list for the matching rows.
     fn pick(&self, picks: &[&[Token]], table: &Table, rows: &[&Vec<Cell>]) -> Answer {
         let (mut heads, mut out) = (Vec::new(), vec![Vec::new(); rows.len()]);
         let mut single = None;
@@ -85,7 +85,7 @@ impl Session<'_, '_> {
         Ok(Outcome::Rows(heads, single.map_or(out, |row| vec![row])))
     }
 
-    /// What is picked, and what stands above it.
+    /// Splits a select item into its expression and its column header.
     fn head<'t>(&self, tokens: &'t [Token]) -> (&'t [Token], String) {
         if let [rest @ .., Token::Word(word), Token::Word(name) | Token::Name(name)] = tokens
             && word.eq_ignore_ascii_case("as")
@@ -108,7 +108,7 @@ impl Session<'_, '_> {
         (tokens, head)
     }
 
-    /// `count(*)` and its kin.
+    /// Evaluates an aggregate such as `count(*)`. Returns `None` for other expressions.
     fn total(
         &self,
         tokens: &[Token],

@@ -1,11 +1,11 @@
-//! What the clients print: answers as lines or in a frame, and errors.
+//! Formats query results and errors like the mysql and psql clients.
 
 use super::super::Question;
 use super::super::sql::Cell;
 use super::{Failure, Outcome, Session};
 
 impl Session<'_, '_> {
-    /// An error in the words of the client.
+    /// Formats an error like the client does.
     pub fn words(&self, why: &Failure, text: &str) -> String {
         let (number, state, mysql, postgres) = why;
         if self.mysql {
@@ -46,7 +46,7 @@ impl Session<'_, '_> {
         }
     }
 
-    /// A table with lines around it, as each client draws it.
+    /// Formats rows as a table with borders, in the client's style.
     fn frame(&self, heads: &[String], rows: &[Vec<Cell>], talks: bool) -> String {
         let null = if self.mysql { "NULL" } else { "" };
         let text = |cell: &Cell| cell.clone().unwrap_or(null.into());
