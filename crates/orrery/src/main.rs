@@ -23,7 +23,7 @@ use clap::{Parser, Subcommand};
 
 /// A Kubernetes v1.36 simulator. Serve its API to kubectl, run scenarios and validate lessons.
 #[derive(Parser)]
-#[command(name = "orrery", version)]
+#[command(name = "orrery", version = version::VERSION)]
 struct Cli {
     #[command(subcommand)]
     command: Command,

@@ -54,12 +54,4 @@ pub use view::{Answer, Count, Help, ROWS, Row, View};
 /// A point or a length of virtual time, in microseconds since the cluster started.
 pub type Micros = u64;
 
-/// Which build this is. A page and a worker of different builds do not understand each other, so
-/// the
-/// worker says it first and the page compares.
-pub const BUILD: &str = match option_env!("ORRERY_BUILD") {
-    Some(build) => build,
-    None => "dev",
-};
-
 i18n::catalog!("../..", "protocol");

@@ -1,6 +1,6 @@
 //! A class: a pupil's lesson and hand-in on one side, a teacher who has the hand-ins repeated on the other.
 
-use protocol::{BUILD, Locks, Message};
+use protocol::{Locks, Message};
 use scenario::{
     Fragment, Grader, HandIn, LinkError, Origin, Share, catalogue, parse_fragment, seat,
 };
@@ -38,12 +38,12 @@ impl Run {
     }
 
     /// The code of a hand-in, as the run stands.
-    pub(crate) fn hand_in(&self, name: &str, locks: Locks) -> String {
+    pub(crate) fn hand_in(&self, name: &str, locks: Locks, version: &str) -> String {
         let share = Share { talk: None, ..self.kept() };
         let hand_in = HandIn {
             name: name.to_owned(),
             locks,
-            build: BUILD.to_owned(),
+            build: version.to_owned(),
             answer: self.standing().and_then(|standing| standing.answer),
             link: share.to_fragment(),
         };
@@ -54,7 +54,7 @@ impl Run {
 impl Host {
     /// Begins to repeat the hand-ins in a text.
     pub(crate) fn grade(&mut self, text: &str) {
-        let grader = Grader::new(text);
+        let grader = Grader::new(text, self.version);
         self.out.push(progress(&grader));
         self.grader = Some(grader);
     }

@@ -3,7 +3,7 @@
 use protocol::{ClassReport, Command, LessonCommand, Locks, Message, Start, TimeCommand};
 use scenario::{Fragment, HandIn, parse_fragment};
 
-use crate::host_tests::Page;
+use crate::host_tests::{Page, VERSION};
 use crate::{Host, Next};
 
 const LOCKS: Locks = Locks { hints: true, solution: false };
@@ -47,7 +47,11 @@ fn hand_in(page: &mut Page, name: &str) -> String {
 
 /// What a worker without a cluster says of the hand-ins in a text.
 fn grade(text: &str) -> ClassReport {
-    let mut host = Host::default();
+    grade_with(VERSION, text)
+}
+
+fn grade_with(version: &'static str, text: &str) -> ClassReport {
+    let mut host = Host::new(version);
     host.handle(Command::Grade(text.into()), &|| 0.0, &|| 0.0);
     while host.slice(&|| 0.0) == Next::Now {}
     let mut told = host.take().into_iter().filter_map(|message| match message {
@@ -128,7 +132,7 @@ fn a_reload_takes_nothing_away() {
     assert_eq!(grade(&hand_in(&mut early, "Anna")).all[0].done, 3, "before it is repeated");
     page.send(Command::Link(protocol::LinkCommand::Save));
     assert_eq!(outcome(&arrived(Start::File(page.saved.clone()))), (true, (4, 3)));
-    let crashed = page.record.report("boom").write();
+    let crashed = page.record.report(VERSION, "boom").write();
     assert_eq!(outcome(&arrived(Start::Report(crashed))), (true, (4, 3)));
     // A link for others gives no answer away.
     page.send(Command::Share { from_start: false });
@@ -234,7 +238,7 @@ fn an_edited_hand_in_is_shown_as_such_and_a_copied_one_too() {
             "The same commands at the same moments as Anna."
         ]
     );
-    assert!(notes[2].starts_with("It was edited"), "{notes:?}");
+    assert!(notes[2].starts_with("The submission was edited"), "{notes:?}");
     assert_eq!(report.all[2].done, 1, "only what its commands do counts");
 }
 
@@ -266,4 +270,28 @@ fn each_of_a_class_has_a_variant() {
         format!("{:?}", page.lesson.expect("it is a lesson").steps[0].text)
     });
     assert!(titles.iter().any(|title| *title != titles[0]));
+}
+
+#[test]
+fn a_submission_from_another_version_is_never_reported_as_edited() {
+    let code = hand_in(&mut heals("Anna", 1), "Anna");
+    let notes = |made_with: &str, graded_with, edit: fn(&mut scenario::Share)| {
+        let mut submission = HandIn::read_all(&code).remove(0).expect("the code is valid");
+        assert_eq!(submission.build, VERSION);
+        let Ok(Fragment::Share(mut share)) = parse_fragment(&submission.link) else { panic!() };
+        edit(&mut share);
+        (submission.build, submission.link) = (made_with.into(), share.to_fragment());
+        grade_with(graded_with, &submission.to_code()).all[0].notes.join(" ")
+    };
+    let mismatches: [fn(&mut scenario::Share); 2] =
+        [|share| share.trace = Some(1), |share| share.step = Some(3)];
+    for mismatch in mismatches {
+        assert!(notes(VERSION, VERSION, mismatch).contains("edited"));
+        for (made_with, graded_with) in [("0.9.0+old", VERSION), ("dev", VERSION), ("dev", "dev")] {
+            let note = notes(made_with, graded_with, mismatch);
+            assert!(note.contains("another version") && note.contains("couldn't be verified"));
+            assert!(note.contains(made_with) && !note.contains("edited"), "{note}");
+        }
+    }
+    assert_eq!(notes("0.9.0+old", VERSION, |_| {}), "", "a replay that matches is verified");
 }

@@ -37,6 +37,8 @@ const STEP_MAX: Duration = Duration::secs(60);
 
 /// The owner of a cluster.
 pub struct Host {
+    /// The version of the running binary, written into submissions and saved runs.
+    pub(crate) version: &'static str,
     pub(crate) run: Option<Run>,
     /// The cluster that the page is likely to ask for, on its way to where it opens.
     expected: Option<Run>,
@@ -94,6 +96,7 @@ pub enum Next {
 impl Default for Host {
     fn default() -> Host {
         Host {
+            version: "dev",
             run: None,
             expected: None,
             pace: Pace::new(0.0, Instant::START),
@@ -125,6 +128,11 @@ impl Default for Host {
 }
 
 impl Host {
+    /// Creates a host without a cluster. `version` is the version of the running binary.
+    pub fn new(version: &'static str) -> Host {
+        Host { version, ..Host::default() }
+    }
+
     /// The messages to send, in order.
     pub fn take(&mut self) -> Vec<Message> {
         std::mem::take(&mut self.out)
@@ -238,6 +246,7 @@ impl Host {
     pub(crate) fn desk(&mut self) -> Option<Desk<'_>> {
         let run = self.run.as_mut()?;
         Some(Desk {
+            version: self.version,
             run,
             out: &mut self.out,
             announced: &mut self.announced,
@@ -553,6 +562,7 @@ pub(crate) fn sender(from: &str) -> &str {
 
 /// A running cluster and the messages about it.
 pub(crate) struct Desk<'a> {
+    version: &'static str,
     pub(crate) run: &'a mut Run,
     pub(crate) out: &'a mut Vec<Message>,
     announced: &'a mut Vec<LogLine>,
@@ -635,7 +645,7 @@ impl Desk<'_> {
                 }
             }
             LessonCommand::HandIn { name, locks } => {
-                let code = self.run.hand_in(name, *locks);
+                let code = self.run.hand_in(name, *locks, self.version);
                 self.out.push(Message::HandIn { code });
             }
             LessonCommand::Leave => self.run.own.session = None,

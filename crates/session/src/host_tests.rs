@@ -14,6 +14,9 @@ use scenario::{Fragment, Report, Scenario, Share, parse_fragment};
 
 use crate::{Host, Next, Record};
 
+/// The version that hosts report in tests.
+pub(crate) const VERSION: &str = "1.0.0+test";
+
 /// A page without a screen: it keeps what it is told and acknowledges every frame.
 pub(crate) struct Page {
     pub(crate) host: Host,
@@ -57,7 +60,7 @@ pub(crate) struct Page {
 impl Page {
     pub(crate) fn open(start: Start) -> Page {
         let mut page = Page {
-            host: Host::default(),
+            host: Host::new(VERSION),
             wall: Cell::new(0.0),
             items: BTreeMap::new(),
             terminal: String::new(),
@@ -512,7 +515,7 @@ pub(crate) fn crash(page: &mut Page) -> String {
     let host = &mut page.host;
     let crashed = catch_unwind(AssertUnwindSafe(|| host.handle(command, &|| 0.0, &|| 0.0)));
     let said = crashed.expect_err("the model stops").downcast::<String>().expect("a sentence");
-    page.record.report(&said).write()
+    page.record.report(VERSION, &said).write()
 }
 
 fn check_report(mut page: Page) {

@@ -2,7 +2,7 @@
 
 use base::{Duration, Instant};
 use cluster::{Entry, write_log};
-use protocol::{BUILD, Command, Start};
+use protocol::{Command, Start};
 use scenario::{LessonProgress, Report, Seen};
 
 use crate::Host;
@@ -86,9 +86,9 @@ impl Record {
     }
 
     /// The report of a crash.
-    pub fn report(&self, message: &str) -> Report {
+    pub fn report(&self, version: &str, message: &str) -> Report {
         Report {
-            build: BUILD.into(),
+            build: version.into(),
             seed: self.seed.clone(),
             message: message.into(),
             seen: self.seen.filter(|seen| seen.at > Duration::ZERO),

@@ -121,11 +121,11 @@ impl Run {
     }
 
     /// The run as a text to save.
-    fn saved(&self) -> String {
+    fn saved(&self, version: &str) -> String {
         let cluster = &self.cluster;
         let session = self.own.lesson(cluster.now());
         let report = Report {
-            build: protocol::BUILD.into(),
+            build: version.into(),
             seed: self.seed.to_string(),
             seen: Some(Seen {
                 at: cluster.now() - Instant::START,
@@ -150,7 +150,7 @@ impl Host {
         let here = Share { view, ..run.share_at(&run.cluster) };
         let share = match command {
             LinkCommand::Save => {
-                return self.out.push(Message::Saved { text: run.saved() });
+                return self.out.push(Message::Saved { text: run.saved(self.version) });
             }
             LinkCommand::Close => {
                 run.talk = None;

@@ -6,13 +6,14 @@ use protocol::{Command, Message};
 use scenario::Report;
 use serde::{Deserialize, Serialize};
 use session::{Host, Next, Record};
+use version::VERSION;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessagePort};
 
 thread_local! {
-    static HOST: RefCell<Host> = RefCell::default();
+    static HOST: RefCell<Host> = RefCell::new(Host::new(VERSION));
     static RECORD: RefCell<Record> = RefCell::default();
     static LOOP: RefCell<Option<Loop>> = const { RefCell::new(None) };
     static CRASHED: Cell<bool> = const { Cell::new(false) };
@@ -56,7 +57,7 @@ fn main() {
         _onwake: onwake,
         _oncommand: oncommand,
     }));
-    send(&Message::Loaded { build: protocol::BUILD.into() });
+    send(&Message::Loaded { build: VERSION.into() });
     // Set by the script that starts us, for somebody who comes for the first time.
     let expects = js_sys::Reflect::get(&js_sys::global(), &"expects".into());
     if expects.is_ok_and(|expects| expects.is_truthy()) {
@@ -151,7 +152,7 @@ fn report(message: &str) {
         return;
     }
     // Borrowed only if the record itself broke.
-    let report = RECORD.with(|record| record.try_borrow().map(|r| r.report(message)));
+    let report = RECORD.with(|record| record.try_borrow().map(|r| r.report(VERSION, message)));
     let report = report.unwrap_or_else(|_| Report { message: message.into(), ..Report::default() });
     let (seed, log) = (report.seed.clone(), report.write());
     send(&Message::Crashed { message: report.message, seed, log });

@@ -25,7 +25,7 @@ impl Page {
     fn worker(&mut self, message: Message) {
         match message {
             Message::Loaded { build } => {
-                if build != protocol::BUILD {
+                if build != version::VERSION {
                     self.phase = Phase::Lost(
                         "The page and its model are of different builds. Reload the page.".into(),
                     );

@@ -31,7 +31,7 @@ pub fn main(files: &[PathBuf], csv: bool) -> Result<ExitCode> {
 pub fn repeat(text: &str) -> Result<ClassReport> {
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let part = |first| {
-        let mut grader = Grader::part(text, first, threads);
+        let mut grader = Grader::part(text, version::VERSION, first, threads);
         while grader.work() {}
         grader.into_rows()
     };

@@ -7,7 +7,7 @@ use std::time::Instant as WallInstant;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use base::{Duration, Instant};
 use cluster::{Cluster, Command, write_log};
-use protocol::{BUILD, Locks};
+use protocol::Locks;
 use scenario::{
     HandIn, Origin, Scenario, Share, Way, catalogue, format_span, places, seat, way_to,
 };
@@ -108,7 +108,7 @@ fn hand_in(args: &Args, lesson: &Scenario, name: String) -> Result<HandIn> {
     Ok(HandIn {
         name,
         locks: Locks::default(),
-        build: BUILD.to_owned(),
+        build: version::VERSION.to_owned(),
         answer: last.quiz.as_ref().map(|quiz| quiz.answer),
         link: share.to_fragment(),
     })

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use base::{BTreeMap, Instant};
-use protocol::{BUILD, ClassReport, Graded, Locks, Stopped};
+use protocol::{ClassReport, Graded, Locks, Stopped};
 
 use super::handin::{HandIn, Unread};
 use super::replay::{Plan, Replay, Seat};
@@ -13,9 +13,15 @@ use crate::link::{Fragment, Origin, Share, parse_fragment};
 
 /// So many clusters of lessons wait to be copied for the next pupil.
 const SEATS_MAX: usize = 16;
+/// The version that all early releases reported. It doesn't identify a build.
+const UNVERSIONED: &str = "dev";
+/// Maximum length of a submission's version when a note quotes it.
+const VERSION_CHARS_MAX: usize = 40;
 
 /// Somebody who repeats hand-ins.
 pub struct Grader {
+    /// The version of the running binary.
+    version: &'static str,
     left: VecDeque<Result<HandIn, Unread>>,
     count: usize,
     seats: VecDeque<(Origin, Seat)>,
@@ -37,16 +43,16 @@ struct Row {
 
 impl Grader {
     /// Takes the codes out of a text, whatever stands between them.
-    pub fn new(text: &str) -> Grader {
-        Grader::part(text, 0, 1)
+    pub fn new(text: &str, version: &'static str) -> Grader {
+        Grader::part(text, version, 0, 1)
     }
 
     /// Takes every so many-th code of a text, so that several can share the work; see [`Rows::join`].
-    pub fn part(text: &str, first: usize, of: usize) -> Grader {
+    pub fn part(text: &str, version: &'static str, first: usize, of: usize) -> Grader {
         let all = HandIn::read_all(text).into_iter();
         let left: VecDeque<_> = all.skip(first).step_by(of).collect();
         let (count, seats) = (left.len(), VecDeque::new());
-        Grader { left, count, seats, replay: None, done: Rows::default() }
+        Grader { version, left, count, seats, replay: None, done: Rows::default() }
     }
 
     /// How many are done, and how many there are.
@@ -62,7 +68,7 @@ impl Grader {
                 && let Some((replay, share)) = self.replay.take()
             {
                 self.done.0.push(match went {
-                    Ok(_) => row(&replay, share),
+                    Ok(_) => row(&replay, share, self.version),
                     Err(why) => refused(replay.hand_in.name, why),
                 });
             }
@@ -225,7 +231,31 @@ fn refused(name: String, why: String) -> Row {
     Row { graded, locks: Locks::default(), run: None }
 }
 
-fn row(replay: &Replay, share: Share) -> Row {
+/// Explains why a replay doesn't match its submission, or returns `None` if it does.
+///
+/// The same commands can lead to a different state in another version, so a mismatch is evidence of
+/// editing only when both versions are known to be equal.
+fn mismatch(replay: &Replay, version: &str) -> Option<String> {
+    let edited = match replay.is_same() {
+        Some(false) => "The submission was edited: its commands don't produce the state it claims.",
+        _ if replay.claims_more() => {
+            "The submission was edited: its commands don't reach the step it claims."
+        }
+        _ => return None,
+    };
+    let made_with = &replay.hand_in.build;
+    if made_with == version && made_with != UNVERSIONED {
+        return Some(edited.into());
+    }
+    let printable = made_with.chars().filter(char::is_ascii_graphic);
+    let made_with: String = printable.take(VERSION_CHARS_MAX).collect();
+    Some(format!(
+        "The submission was made with another version of Orrery ({made_with}) and couldn't be \
+         verified. The student may have completed more steps than shown."
+    ))
+}
+
+fn row(replay: &Replay, share: Share, version: &str) -> Row {
     let (session, hand_in) = (&replay.session, &replay.hand_in);
     let steps = session.scenario().steps.len() as u32;
     let missing = match session.missing().into_iter().next() {
@@ -233,18 +263,6 @@ fn row(replay: &Replay, share: Share) -> Row {
         _ if session.has_failed() => "The step could not be won any more.".into(),
         Some(missing) => missing,
         None => "The question is not answered rightly.".into(),
-    };
-    let differs = match replay.is_same() {
-        Some(false) if hand_in.build == BUILD => {
-            Some("It was edited: its commands do not lead to the state that it names.")
-        }
-        Some(false) => {
-            Some("It was edited, or made with another version: its commands lead to another state.")
-        }
-        _ if replay.claims_more() => {
-            Some("It was edited: it names a step that its commands do not lead to.")
-        }
-        _ => None,
     };
     let graded = Graded {
         name: hand_in.name.clone(),
@@ -254,7 +272,7 @@ fn row(replay: &Replay, share: Share) -> Row {
         missing,
         deeds: share.log.lines().count() as u32,
         took: replay.took().as_micros().max(0) as u64,
-        notes: differs.into_iter().map(str::to_owned).collect(),
+        notes: mismatch(replay, version).into_iter().collect(),
         link: hand_in.link.clone(),
     };
     Row { graded, locks: hand_in.locks, run: Some(share) }

@@ -17,6 +17,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("base", 0),
     ("assets", 0),
     ("i18n", 0),
+    ("version", 0),
     ("sim", 0),
     ("lessons", 1),
     ("api", 1),
@@ -51,7 +52,10 @@ const LAYERS: &[(&str, u8)] = &[
 ];
 
 /// What the page may import: no Kubernetes logic.
-const SEEN_BY_WEB: &[&str] = &["base", "i18n", "protocol", "diagram"];
+const SEEN_BY_WEB: &[&str] = &["base", "i18n", "protocol", "diagram", "version"];
+
+/// The only crates that may import `version`, which every source edit recompiles.
+const BINARIES: &[&str] = &["orrery", "web", "worker"];
 
 /// What parts of the cluster never import: they send requests, through `client`.
 const HIDDEN_FROM_PARTS: &[&str] = &["apiserver", "etcd"];
@@ -118,6 +122,9 @@ fn fault(name: &str, on: &str, for_tests: bool) -> Option<String> {
     if name == "web" && !SEEN_BY_WEB.contains(&on) {
         return Some(format!("imports {on}; the page sees only {}", SEEN_BY_WEB.join(" and ")));
     }
+    if on == "version" && !BINARIES.contains(&name) {
+        return Some("imports version; take the version as an argument instead".to_owned());
+    }
     if !lower {
         return Some(format!("of layer {layer} imports {on} of layer {other}"));
     }
@@ -150,6 +157,12 @@ mod tests {
         check("kubectl", "manifest", true);
         check("cluster", "apiserver", true);
         check("orrery", "tokio", true);
+    }
+
+    #[test]
+    fn only_binaries_import_the_version() {
+        check("web", "version", true);
+        check("session", "version", false);
     }
 
     #[test]

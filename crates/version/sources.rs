@@ -1,0 +1,61 @@
+//! Hashes the shipped sources. The result doesn't depend on the checkout's location, line endings,
+//! Git or the target.
+
+use std::hash::Hasher;
+use std::path::Path;
+use std::{fs, io};
+
+/// Directories that tools create inside the source tree.
+const GENERATED: [&str; 3] = ["dist", "node_modules", "target"];
+
+/// Returns the files and directories that determine the version, relative to the repository `root`.
+pub fn shipped(root: &Path) -> io::Result<Vec<String>> {
+    let mut paths = Vec::from(["Cargo.lock", "Cargo.toml", "content", "web"].map(String::from));
+    for name in entries(&root.join("crates"))? {
+        paths.extend(["Cargo.toml", "build.rs", "src"].map(|part| format!("crates/{name}/{part}")));
+    }
+    paths.retain(|path| root.join(path).exists());
+    Ok(paths)
+}
+
+/// Hashes the names and contents of all [`shipped`] files.
+pub fn hash(root: &Path) -> io::Result<u64> {
+    // Unlike `DefaultHasher`, this is a fixed algorithm (SipHash-2-4) in every Rust release.
+    #[allow(deprecated)]
+    let mut hasher = std::hash::SipHasher::new();
+    for path in shipped(root)? {
+        hash_tree(root, &path, &mut hasher)?;
+    }
+    Ok(hasher.finish())
+}
+
+fn hash_tree(root: &Path, path: &str, hasher: &mut impl Hasher) -> io::Result<()> {
+    let full_path = root.join(path);
+    if full_path.is_dir() {
+        for name in entries(&full_path)? {
+            hash_tree(root, &format!("{path}/{name}"), hasher)?;
+        }
+        return Ok(());
+    }
+    let mut contents = fs::read(full_path)?;
+    contents.retain(|byte| *byte != b'\r');
+    for bytes in [path.as_bytes(), &contents] {
+        hasher.write(&(bytes.len() as u64).to_le_bytes());
+        hasher.write(bytes);
+    }
+    Ok(())
+}
+
+/// Returns a directory's entries in sorted order, without hidden files, editor backups and generated
+/// directories.
+fn entries(directory: &Path) -> io::Result<Vec<String>> {
+    let mut names = Vec::new();
+    for entry in fs::read_dir(directory)? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
+        if !name.starts_with('.') && !name.ends_with('~') && !GENERATED.contains(&name.as_str()) {
+            names.push(name);
+        }
+    }
+    names.sort();
+    Ok(names)
+}
