@@ -27,6 +27,8 @@ pub use why::{Act, End, Link};
 use base::{BTreeMap, Instant, Str};
 use cluster::{Cluster, Entry};
 
+i18n::catalog!("../..", "history");
+
 /// So many branches are kept; one more takes the place of the oldest.
 const BRANCHES_MAX: usize = 16;
 

@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use api::Json;
 use base::Str;
+use i18n::t;
 
 /// The way to a value in an object's document. An empty one leads to the whole object.
 ///
@@ -87,7 +88,7 @@ impl Path {
 
 /// A path that cannot be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a field is written as spec.containers[web].image")]
+#[error("{}", t!("field-ref-bad-path"))]
 pub struct PathError;
 
 impl FromStr for Path {

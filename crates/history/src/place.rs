@@ -5,6 +5,7 @@ use std::fmt;
 use api::object::{Key, KindInfo};
 use base::Str;
 use cluster::Cluster;
+use i18n::t;
 
 use crate::path::{Path, PathError};
 
@@ -23,10 +24,10 @@ pub struct Place {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PlaceError {
     /// The object's name has another form.
-    #[error("{0:?} names no object: write pod/default/web or deployments.apps/default/web")]
+    #[error("{}", t!("field-ref-bad-object", object = format!("{:?}", .0)))]
     Object(String),
     /// There is no such kind.
-    #[error("there is no kind {0:?}")]
+    #[error("{}", t!("field-ref-unknown-kind", kind = format!("{:?}", .0)))]
     Kind(String),
     /// The field cannot be read.
     #[error("{0:?}: {1}")]
@@ -114,9 +115,13 @@ mod tests {
         check(
             "web",
             "",
-            "\"web\" names no object: write pod/default/web or deployments.apps/default/web",
+            "\"web\" isn't an object reference: use the form pod/default/web or deployments.apps/default/web",
         );
         check("cat/web", "", "there is no kind \"cat\"");
-        check("pod/web", "spec..", "\"spec..\": a field is written as spec.containers[web].image");
+        check(
+            "pod/web",
+            "spec..",
+            "\"spec..\": invalid field path: use the form spec.containers[web].image",
+        );
     }
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{AppliedLine, Message, RecordCommand, Recording, Start, TerminalMessage};
 use scenario::{Origin, Recorder, Scenario, TimelineEvent, remedy};
 
@@ -10,10 +11,6 @@ use crate::{Host, apply};
 
 /// What the file is called in the editor.
 const FILE: &str = "lesson.yaml";
-/// What a lesson is called that nobody has named.
-const TITLE: &str = "My lesson";
-/// What is said of a text that the lesson cannot go on with.
-const OTHER: &str = "This is another lesson or cluster than the one that runs. Apply starts it.";
 /// Things that were done in a step, of which the page is told.
 const DONE_MAX: usize = 60;
 
@@ -39,7 +36,7 @@ impl Host {
                 let ended =
                     run.recorder.as_mut().is_some_and(|open| open.end_step(&cluster, &text));
                 if !ended {
-                    self.notice("Do something first that changes the cluster. A step asks for what it changed.");
+                    self.notice(t!("recorder-empty-step"));
                 }
             }
             RecordCommand::Write { title, text } => return self.write(&title, &text, wall),
@@ -57,7 +54,7 @@ impl Host {
             self.lesson = None;
             self.show_anew();
         } else if problems.is_empty() {
-            lines.push(AppliedLine { text: OTHER.into(), key: None });
+            lines.push(AppliedLine { text: t!("recorder-different-lesson").into(), key: None });
         }
         self.out.push(Message::Applied { lines, problems });
     }
@@ -71,11 +68,10 @@ impl Host {
             open.end_step(&cluster, text);
         }
         if open.steps() == 0 {
-            return self.notice(
-                "Do something first that changes the cluster. A step asks for what it changed.",
-            );
+            return self.notice(t!("recorder-empty-step"));
         }
-        let title = if title.trim().is_empty() { TITLE } else { title.trim() };
+        let title =
+            if title.trim().is_empty() { t!("recorder-default-title") } else { title.trim() };
         let text = open.file(title);
         run.recorder = None;
         self.tell_recording();

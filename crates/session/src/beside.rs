@@ -7,6 +7,7 @@ use apiserver::ledger::WriteRecord;
 use base::{Duration, Instant};
 use cluster::{Cluster, Command, Entry};
 use history::{BranchId, Comparison};
+use i18n::t;
 use protocol::{Compared, Differs, Key, Message, Requests, Subscription, TimeMessage, ViewFrame};
 use scenario::History;
 use viewmodel::{Remembered, Views, key_of, who};
@@ -88,8 +89,9 @@ impl Beside {
             sides,
         };
         let sides = |one: &str, other: &str| [one.to_owned(), other.to_owned()];
-        let ones = only_one.first.iter().map(|one| row(one, String::new(), sides("there", "")));
-        let others = only_other.first.iter().map(|one| row(one, String::new(), sides("", "there")));
+        let exists = t!("branch-object-exists");
+        let ones = only_one.first.iter().map(|one| row(one, String::new(), sides(exists, "")));
+        let others = only_other.first.iter().map(|one| row(one, String::new(), sides("", exists)));
         let fields = differ.first.iter().flat_map(|object| {
             let name = (object.kind, object.key.clone());
             // Which images lie on a node follows from its pods, and takes many rows.
@@ -136,7 +138,7 @@ fn broken(both: [&Cluster; 2]) -> Option<(u64, Key, [String; 2])> {
     });
     let (at, side, fault) = faults.min_by_key(|(at, ..)| *at)?;
     let mut words = <[String; 2]>::default();
-    words[side] = fault.to_string().trim_end_matches('.').into();
+    words[side] = faults::describe(fault).trim_end_matches('.').into();
     Some((micros(at), faults::hit(fault), words))
 }
 

@@ -230,7 +230,7 @@ impl Run {
     /// can be followed.
     pub fn note_deed(&mut self, revision: i64) -> Option<u32> {
         let deed = deeds::last(&self.cluster, revision)?;
-        let number = (!deed.fault).then_some(deed.number);
+        let number = (!deed.is_fault()).then_some(deed.number);
         self.own.deeds.push(deed);
         self.undone.clear();
         number

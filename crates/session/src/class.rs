@@ -1,5 +1,6 @@
 //! A class: a pupil's lesson and hand-in on one side, a teacher who has the hand-ins repeated on the other.
 
+use i18n::t;
 use protocol::{Locks, Message};
 use scenario::{
     Fragment, Grader, HandIn, LinkError, Origin, Share, catalogue, parse_fragment, seat,
@@ -16,11 +17,12 @@ const PIECES_BETWEEN: u32 = 16;
 impl Run {
     /// The lesson of a link, in the variant that a pupil's name draws.
     pub(crate) fn pupil(link: &str, name: &str) -> Result<Run, Refused> {
-        let refused = |error: LinkError| format!("This link cannot be opened: {error}.");
+        let refused = |error: LinkError| t!("open-link-error", error);
         match parse_fragment(link).map_err(refused)? {
-            Fragment::Nothing => Err("The link names no lesson.".into()),
+            Fragment::Nothing => Err(t!("open-link-without-lesson").into()),
             Fragment::Lesson { address, .. } => {
-                let lesson = catalogue::lesson(&address).ok_or("There is no such lesson.")?;
+                let lesson = catalogue::lesson(&address)
+                    .ok_or_else(|| t!("open-unknown-lesson", name = address))?;
                 match seat(&Origin::Lesson(address.clone()), &lesson, name) {
                     Origin::Lesson(own) => Run::lesson(&own, 1),
                     _ => Run::lesson(&address, 1),

@@ -3,12 +3,16 @@
 use api::wire::Trigger;
 use base::{BTreeSet, Instant};
 use cluster::{Cluster, Command, Entry};
+use i18n::t;
 use viewmodel::reference;
 
+use crate::faults;
 use crate::source::LOOK_BACK;
 
 /// Writes to an object that are looked through for the deed behind it.
 const WRITES_MAX: usize = 12;
+/// Maximum length of a description, which may contain a URL or a file name.
+const DESCRIPTION_CHARS_MAX: usize = 200;
 
 /// Something that was done.
 #[derive(Clone, Debug)]
@@ -17,19 +21,43 @@ pub struct UserAction {
     pub number: u32,
     /// When.
     pub at: Instant,
-    /// In the words of who did it.
-    pub text: String,
-    /// Something broke, or was put right; else something was written.
-    pub fault: bool,
+    /// The command.
+    command: Command,
 }
 
 impl UserAction {
     /// An entry of the log, if it changed something; `wrote` knows the commands that wrote.
     fn of(entry: &Entry, number: u32, mut wrote: impl FnMut(u32) -> bool) -> Option<UserAction> {
         let fault = matches!(entry.command, Command::Fault(_));
-        let deed = || UserAction { number, at: entry.at, text: entry.command.words(), fault };
+        let deed = || UserAction { number, at: entry.at, command: entry.command.clone() };
         (fault || wrote(number)).then(deed)
     }
+
+    /// Describes the action in the interface language.
+    pub fn text(&self) -> String {
+        describe(&self.command)
+    }
+
+    /// Returns whether the action injected or repaired a fault, as opposed to writing to the API.
+    pub fn is_fault(&self) -> bool {
+        matches!(self.command, Command::Fault(_))
+    }
+}
+
+/// Describes a command in the interface language. Terminal commands and HTTP requests are quoted.
+pub fn describe(command: &Command) -> String {
+    let text = match command {
+        Command::Apply(_) => t!("user-action-apply").into(),
+        Command::File { name, .. } => t!("user-action-write-file", name),
+        Command::Interrupt(_) => t!("user-action-interrupt").into(),
+        Command::Fault(fault) => faults::describe(fault),
+        Command::Request { url, .. } => t!("user-action-request", url),
+        Command::Input { .. } | Command::Feed { .. } => t!("user-action-input").into(),
+        Command::Open { path, .. } => t!("user-action-open-stream", path),
+        Command::Close(_) => t!("user-action-close-stream").into(),
+        Command::Terminal(_) | Command::Http { .. } | Command::Panic(_) => return command.words(),
+    };
+    text.chars().take(DESCRIPTION_CHARS_MAX).collect()
 }
 
 /// Everything that was done to a cluster, as far as its ledger goes back.

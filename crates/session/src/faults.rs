@@ -3,6 +3,7 @@
 use base::Str;
 use cluster::faults::is_member;
 use cluster::{ComponentKind, Fault};
+use i18n::t;
 
 /// The exit code of a process that was killed.
 const KILLED: i32 = 137;
@@ -75,31 +76,62 @@ pub fn hit(fault: &Fault) -> protocol::Key {
     }
 }
 
+/// Describes a fault as a sentence in the interface language.
+pub fn describe(fault: &Fault) -> String {
+    let name = |component: &ComponentKind, node: &str| match node {
+        "" => component.as_str().to_owned(),
+        _ => t!("injected-component-on-node", component = component.as_str(), node),
+    };
+    match fault {
+        Fault::NodeOff(node) => t!("injected-node-off", node),
+        Fault::NodeOn(node) => t!("injected-node-on", node),
+        Fault::CutLink(member) if is_member(member) => t!("injected-member-partitioned", member),
+        Fault::MendLink(member) if is_member(member) => t!("injected-member-reconnected", member),
+        Fault::CutLink(node) => t!("injected-node-partitioned", node),
+        Fault::MendLink(node) => t!("injected-node-reconnected", node),
+        Fault::Unplug(kind, node) => {
+            t!("injected-component-unplugged", component = name(kind, node))
+        }
+        Fault::ShutDown(kind, node) => {
+            t!("injected-component-shut-down", component = name(kind, node))
+        }
+        Fault::Plug(kind, node) => {
+            t!("injected-component-plugged-in", component = name(kind, node))
+        }
+        Fault::StopMachine(node) => t!("injected-vm-stopped", node),
+        Fault::StartMachine(node) => t!("injected-vm-started", node),
+        Fault::TerminateMachine(node) => t!("injected-vm-terminated", node),
+        Fault::CutCloud => t!("injected-cloud-unreachable").into(),
+        Fault::MendCloud => t!("injected-cloud-reachable").into(),
+        Fault::Crash { namespace, pod, .. } => t!("injected-process-killed", namespace, pod),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use protocol::Fault as Page;
 
     fn check(fault: Page, want: &str) {
-        assert_eq!(of_page(&fault).map(|fault| fault.to_string()).unwrap_or_default(), want);
+        assert_eq!(of_page(&fault).map(|fault| describe(&fault)).unwrap_or_default(), want);
     }
 
     #[test]
     fn faults_name_what_they_break() {
-        check(Page::NodeOff("node/node-1".into()), "node-1 lost its power.");
-        check(Page::Unplug("part/kube-scheduler".into()), "kube-scheduler is unplugged.");
-        check(Page::Plug("part/kubelet/node-2".into()), "kubelet of node-2 is plugged in.");
-        check(Page::Unplug("part/aws".into()), "The cloud provider does not answer.");
-        check(Page::KillPod("pod/shop/web-1".into()), "The process of shop/web-1 was killed.");
+        check(Page::NodeOff("node/node-1".into()), "node-1 lost power.");
+        check(Page::Unplug("part/kube-scheduler".into()), "kube-scheduler was unplugged.");
+        check(Page::Plug("part/kubelet/node-2".into()), "kubelet on node-2 was plugged in.");
+        check(Page::Unplug("part/aws".into()), "The cloud provider API is unreachable.");
+        check(Page::KillPod("pod/shop/web-1".into()), "The process in shop/web-1 was killed.");
         let link = Page::CutLink("part/kube-apiserver".into(), "node/node-3".into());
-        check(link, "node-3 is cut off from the control plane.");
+        check(link, "node-3 was partitioned from the control plane.");
     }
     #[test]
     fn what_cannot_break_is_refused() {
         check(Page::Unplug("part/etcd".into()), "");
-        check(Page::Unplug("part/etcd-2".into()), "etcd-2 is unplugged.");
+        check(Page::Unplug("part/etcd-2".into()), "etcd-2 was unplugged.");
         let link = Page::CutLink("part/kube-apiserver".into(), "part/etcd-2".into());
-        check(link, "etcd-2 is cut off from the other members.");
+        check(link, "etcd-2 was partitioned from the other etcd members.");
         check(Page::NodeOff("pod/default/web".into()), "");
     }
 }

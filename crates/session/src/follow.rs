@@ -9,6 +9,7 @@ use std::collections::VecDeque;
 use base::Duration;
 use cluster::{Cluster, Entry};
 use history::step;
+use i18n::t;
 use protocol::{FollowCommand, Message, Stop, Story};
 use viewmodel::{Thread, Write};
 
@@ -93,7 +94,7 @@ impl Host {
             .own
             .deeds
             .iter()
-            .rfind(|deed| !deed.fault && number.is_none_or(|n| n == deed.number));
+            .rfind(|deed| !deed.is_fault() && number.is_none_or(|n| n == deed.number));
         let before = deed.and_then(|deed| {
             let then = run.way_before(deed.number)?.arrived();
             let mut before = run.just_before(deed.number, then);
@@ -102,10 +103,9 @@ impl Host {
             Some((deed, before))
         });
         let Some((deed, before)) = before else {
-            return self
-                .notice("There is no change to follow yet: delete a pod, or scale a Deployment.");
+            return self.notice(t!("notice-nothing-to-follow"));
         };
-        let (title, number) = (deed.text.clone(), deed.number);
+        let (title, number) = (deed.text(), deed.number);
         let log: VecDeque<Entry> =
             run.cluster.log()[number as usize - 1..].iter().cloned().collect();
         let stops = hops(number, &before, &log);

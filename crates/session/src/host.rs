@@ -2,6 +2,7 @@
 
 use base::{Duration, Instant};
 use cluster::{Command as Input, Fault};
+use i18n::t;
 use protocol::{
     Clock, ClockState, Command, FollowCommand, Frame, Inspection, LessonCommand, LessonState,
     LogLine, Message, Recording, Start, Subscription, Talk,
@@ -589,7 +590,8 @@ impl Desk<'_> {
         self.run.cluster.command(input);
         let number = self.run.note_deed(revision);
         if let Some(deed) = self.run.own.deeds.last().filter(|_| number.is_some()) {
-            let (at, text) = (feed::micros(deed.at), format!("You did: {}", deed.text));
+            let (at, text) =
+                (feed::micros(deed.at), t!("user-action-log-line", action = deed.text()));
             self.announced.push(LogLine { at, text, about: None, warning: false });
         }
         self.out.extend(number.map(|number| Message::Changed { line, number }));
@@ -620,7 +622,7 @@ impl Desk<'_> {
     }
 
     fn fault(&mut self, fault: Fault) {
-        let text = fault.to_string();
+        let text = faults::describe(&fault);
         let at = feed::micros(self.run.cluster.now());
         self.announced.push(LogLine { at, text, about: None, warning: true });
         self.change(Input::Fault(fault), None);

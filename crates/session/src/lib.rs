@@ -60,3 +60,12 @@ mod written;
 
 pub use host::{Host, Next};
 pub use record::Record;
+
+i18n::catalog!(
+    "../..",
+    "session-actions",
+    "session-editor",
+    "session-notices",
+    "session-timeline",
+    "session-why"
+);

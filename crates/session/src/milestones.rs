@@ -5,10 +5,12 @@ use apiserver::ledger::WriteRecord;
 use base::{Duration, Instant};
 use cluster::{Cluster, Command as Input};
 use history::BranchId;
+use i18n::t;
 use protocol::{Branch, Message, Milestone, Sort, TimeMessage};
 
 use crate::Host;
 use crate::branch::Own;
+use crate::deeds::describe;
 use crate::feed::micros;
 use crate::host::SLICE_MS;
 use crate::run::Run;
@@ -65,7 +67,7 @@ impl Host {
                 None => continue,
                 Some(Some(_)) => run.ahead_until = scout.copy.now(),
                 Some(None) => {
-                    let text = "No timer fires within a day.".into();
+                    let text = t!("notice-no-timer").into();
                     self.out.push(Message::Notice { text });
                 }
             }
@@ -81,14 +83,17 @@ impl Host {
         let all = run.past.branches().filter_map(|(id, branch)| {
             Some(Branch {
                 id: id.0,
-                name: branch.name().to_string(),
+                name: match branch.name().as_str() {
+                    "" => t!("branch-name-original").into(),
+                    name => name.into(),
+                },
                 from: branch.from().map(|(of, at)| (of.0, micros(at))),
                 end: micros(run.newest(id)?.now()),
                 milestones: milestones(run, id)?,
             })
         });
         let (runs, all) = (run.past.live().0, all.collect());
-        let last = |own: &Own| own.deeds.last().map(|deed| short(&deed.text));
+        let last = |own: &Own| own.deeds.last().map(|deed| short(&deed.text()));
         let undone = run.undone.last().and_then(|left| run.own(*left));
         let undo = [last(&run.own), undone.and_then(last)];
         self.out.push(Message::Time(TimeMessage::Branches { runs, all, undo }));
@@ -99,13 +104,16 @@ impl Host {
 fn milestones(run: &Run, of: BranchId) -> Option<Vec<Milestone>> {
     let (own, newest) = (run.own(of)?, run.newest(of)?);
     let deeds = own.deeds.iter().map(|deed| {
-        let sort = if deed.fault { Sort::Fault } else { Sort::UserAction };
-        Milestone { at: micros(deed.at), text: short(&deed.text), sort }
+        let sort = if deed.is_fault() { Sort::Fault } else { Sort::UserAction };
+        Milestone { at: micros(deed.at), text: short(&deed.text()), sort }
     });
     let planned = newest.config().timeline.iter();
-    let faults = planned.filter(|entry| matches!(entry.command, Input::Fault(_))).map(|entry| {
-        Milestone { at: micros(entry.at), text: short(&entry.command.words()), sort: Sort::Fault }
-    });
+    let faults =
+        planned.filter(|entry| matches!(entry.command, Input::Fault(_))).map(|entry| Milestone {
+            at: micros(entry.at),
+            text: short(&describe(&entry.command)),
+            sort: Sort::Fault,
+        });
     let mut all: Vec<Milestone> = deeds.chain(faults).chain(steps(own)).collect();
     base::sort::by_key(&mut all, |milestone| milestone.at);
     all.drain(..all.len().saturating_sub(TOLD_MAX));
@@ -117,7 +125,7 @@ fn steps(own: &Own) -> impl Iterator<Item = Milestone> {
     let mut last = None;
     own.lessons.iter().filter_map(move |(at, session)| {
         let new = last.replace(session.at()) != Some(session.at());
-        let text = format!("Step {}", session.at() + 1);
+        let text = t!("milestone-lesson-step", number = session.at() + 1);
         new.then(|| Milestone { at: micros(*at), text, sort: Sort::Step })
     })
 }

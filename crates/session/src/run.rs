@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 
 use base::BTreeMap;
+use i18n::t;
 use std::rc::Rc;
 
 use base::{Duration, Instant, Str};
@@ -23,8 +24,8 @@ use crate::{apply, deeds};
 
 /// The cluster the page opens on.
 const DEFAULT: &str = include_str!("default.yaml");
-/// What the branch is called that nobody forked.
-const FIRST: &str = "What happened";
+/// The first branch has no name until the user gives it one, so that its label follows the language.
+const FIRST: &str = "";
 
 /// One cluster.
 pub struct Run {
@@ -87,9 +88,8 @@ pub enum Typed {
 
 /// What a scenario wants to be seen first. The error says that the page has no such diagram.
 pub(crate) fn show(spec: &ViewSpec) -> Result<Subscription, String> {
-    let view = View::named(&spec.diagram).ok_or_else(|| {
-        format!("There is no diagram {:?}: the cluster is shown.", &*spec.diagram)
-    })?;
+    let view = View::named(&spec.diagram)
+        .ok_or_else(|| t!("open-unknown-diagram", name = spec.diagram))?;
     let focus = spec.focus.as_ref().and_then(|focus| {
         let key = match focus.split('/').count() {
             // Without a namespace the default one is meant.
@@ -121,7 +121,7 @@ impl Run {
                 Ok(Fragment::Nothing) => Ok(Run::default_one()),
                 Ok(Fragment::Lesson { address, step }) => Run::lesson(&address, step),
                 Ok(Fragment::Share(share)) => Run::share(&share),
-                Err(error) => Err(format!("This link cannot be opened: {error}.")),
+                Err(error) => Err(t!("open-link-error", error)),
             },
         }
     }
@@ -139,8 +139,7 @@ impl Run {
 
     /// `name` is the address of a built-in lesson.
     pub(crate) fn lesson(name: &str, step: usize) -> Result<Run, Refused> {
-        let lesson =
-            catalogue::lesson(name).ok_or_else(|| format!("There is no lesson {name:?}."))?;
+        let lesson = catalogue::lesson(name).ok_or_else(|| t!("open-unknown-lesson", name))?;
         let mut run = Run::of(&lesson, Origin::Lesson(name.into()))?;
         run.open_step(lesson, step.saturating_sub(1));
         Ok(run)
@@ -151,10 +150,7 @@ impl Run {
         if let Some(Way { log, at }) = way_to(&Rc::new(lesson.clone()), step) {
             self.replay = log.into();
             self.ahead_until = at;
-            self.notice = Some(match step {
-                1 => "What the first step asks for is done already.".into(),
-                _ => format!("What the {step} steps before this one ask for is done already."),
-            });
+            self.notice = Some(t!("open-steps-completed", count = step));
         }
         self.begin(lesson, step, self.ahead_until);
     }
@@ -166,8 +162,7 @@ impl Run {
         if !apply::is_scenario(text) {
             return Run::copy_of(text);
         }
-        let scenario = Scenario::parse(text)
-            .map_err(|error| format!("This file cannot be opened: {error}."))?;
+        let scenario = Scenario::parse(text).map_err(|error| t!("open-file-error", error))?;
         let mut run = Run::of(&scenario, Origin::File(text.into()))?;
         run.begin(scenario, 0, run.ahead_until);
         Ok(run)
@@ -178,7 +173,7 @@ impl Run {
         let (scenario, seen) = Report::read(text);
         let seen = seen.filter(|_| Report::is_whole(text));
         let (Some(scenario), Some(seen)) = (scenario, seen) else {
-            return Err("This file cannot be opened: a part of it is missing.".into());
+            return Err(t!("open-file-incomplete").into());
         };
         let step = Report::read_step(text);
         Run::share(&Share {
@@ -194,43 +189,35 @@ impl Run {
 
     /// A copy of a real cluster.
     fn copy_of(text: &str) -> Result<Run, Refused> {
-        let copied = copy(text).map_err(|error| format!("This cannot be opened: {error}."))?;
-        let scenario = Scenario::parse(&copied.file)
-            .map_err(|error| format!("This cannot be opened: {error}."))?;
+        let copied = copy(text).map_err(|error| t!("open-import-error", error))?;
+        let scenario =
+            Scenario::parse(&copied.file).map_err(|error| t!("open-import-error", error))?;
         let mut run = Run::of(&scenario, Origin::File(copied.file.into()))?;
-        let left_out = match &copied.left_out[..] {
-            [] => String::new(),
-            all => format!(" Left out: {}.", all.join(", ")),
-        };
-        run.notice = Some(format!(
-            "A copy of your cluster, with {} object{}. Secrets are blank.{left_out}",
-            copied.objects,
-            if copied.objects == 1 { "" } else { "s" },
-        ));
+        let count = copied.objects;
+        run.notice = Some(match &copied.left_out[..] {
+            [] => t!("open-imported", count),
+            skipped => t!("open-imported-with-skips", count, skipped = skipped.join(", ")),
+        });
         Ok(run)
     }
 
     /// Repeats the run of a crash report without what crashed it.
     fn again(text: &str) -> Result<Run, Refused> {
         let (scenario, seen) = Report::read(text);
-        let damaged = || "The run cannot be repeated: its report is damaged.".to_owned();
+        let damaged = || t!("recovery-report-damaged").to_owned();
         let own = scenario.ok_or_else(damaged)?;
         let scenario = Scenario::parse(&own).map_err(|_| damaged())?;
         let mut log = read_log(text).map_err(|_| damaged())?;
-        let seen = seen.ok_or("The model stopped before anything had happened.")?;
-        let broke = log.get(seen.done).map(|entry| entry.command.words());
+        let seen = seen.ok_or(t!("recovery-nothing-to-restore"))?;
+        let broke = log.get(seen.done).map(|entry| deeds::describe(&entry.command));
         log.truncate(seen.done);
         let mut run = Run::of(&scenario, Origin::File(own.into()))?;
         run.ahead_until = Instant::START + seen.at;
         run.replay = log.into();
         run.held = true;
         run.notice = Some(match broke {
-            Some(what) => {
-                format!("The model stopped at {what:?}. Everything before that is back; time is paused.")
-            }
-            None => "The model stopped in the middle of its own work. The cluster is back as it was just \
-                     before; time is paused."
-                .into(),
+            Some(command) => t!("recovery-after-command", command),
+            None => t!("recovery-after-internal-error").into(),
         });
         let (step, opened) = Report::read_step(text).unwrap_or((1, scenario.opens));
         run.begin(scenario, step.saturating_sub(1) as usize, Instant::START + opened);
@@ -239,10 +226,8 @@ impl Run {
     }
 
     pub(crate) fn share(share: &Share) -> Result<Run, Refused> {
-        let scenario =
-            share.scenario().map_err(|error| format!("This link cannot be opened: {error}."))?;
-        let (log, end) =
-            share.run().map_err(|error| format!("This link cannot be opened: {error}."))?;
+        let scenario = share.scenario().map_err(|error| t!("open-link-error", error))?;
+        let (log, end) = share.run().map_err(|error| t!("open-link-error", error))?;
         let mut run = Run::of(&scenario, share.origin.clone())?;
         run.arriving = Some(Box::new(share.clone()));
         // A lesson that is shared from its start opens as it does for everybody.
@@ -283,7 +268,7 @@ impl Run {
         let mut cluster = Cluster::new(scenario.config());
         cluster
             .apply_start(&scenario.manifests)
-            .map_err(|error| format!("Its manifests cannot be applied: {error}"))?;
+            .map_err(|error| t!("open-manifests-error", error))?;
         let feed = Feed::open(&mut cluster);
         let (past, begun) = (Past::new(&cluster, FIRST), cluster.now());
         let (show, notice) = match scenario.view.as_ref().map(show) {

@@ -7,10 +7,11 @@ use api::object::{Key, KindInfo};
 use api::selector::Selector;
 use api::wire::{Trigger, WatchSpec};
 use apiserver::ledger::WriteRecord;
-use cluster::{Body, Cluster, Command, ComponentKind};
+use cluster::{Body, Cluster, ComponentKind};
 use protocol::Verdict;
 use viewmodel::{Infra, Source, Write};
 
+use crate::deeds::describe;
 use crate::feed::{infra, write};
 
 /// Records of the ledger that are looked through for one object.
@@ -64,7 +65,7 @@ impl Source for Reading<'_> {
     }
 
     fn command(&self, number: u32) -> Option<String> {
-        self.0.command_of(number).map(Command::words)
+        self.0.command_of(number).map(describe)
     }
 
     fn infra(&self) -> Infra {

@@ -8,6 +8,7 @@ use std::collections::VecDeque;
 use base::{Instant, Str};
 use cluster::{Cluster, Entry};
 use history::BranchId;
+use i18n::t;
 use protocol::{LinkCommand, Message, Remedy, Reply};
 use scenario::{Recorder, Report, Seen, Session, Share, Talk, TimelineEvent, remedy};
 
@@ -19,9 +20,6 @@ use crate::run::Run;
 const SAID_MAX: usize = 400;
 /// Things that were done of which the page is told.
 const DONE_MAX: usize = 60;
-/// What the two branches of an answer are called.
-const WITH: &str = "With the answer";
-const WITHOUT: &str = "As it was asked";
 
 /// What a link has brought.
 #[derive(Clone, Debug)]
@@ -198,10 +196,10 @@ impl Host {
         let Some(seek) = run.way_before(number) else { return };
         let then = run.just_before(number, seek.arrived());
         let now = then.now();
-        run.past.rename(with, WITH);
+        run.past.rename(with, t!("branch-name-with-answer"));
         run.show(then, VecDeque::new(), now);
         run.talk.iter_mut().for_each(|talk| talk.with = Some(with));
-        self.fork(with, WITHOUT, wall);
+        self.fork(with, t!("branch-name-without-answer"), wall);
         self.run.iter_mut().for_each(|run| run.ahead_until = end);
     }
 }

@@ -10,12 +10,13 @@ use apiserver::ledger::WriteRecord;
 use base::{Duration, Instant};
 use cluster::{Cluster, Command as Input};
 use history::BranchId;
+use i18n::t;
 use protocol::{Clock, Command, Message, TimeCommand, TimeMessage};
 use scenario::Share;
 use viewmodel::reference;
 
 use crate::Host;
-use crate::deeds::UserAction;
+use crate::deeds::{UserAction, describe};
 use crate::feed::instant;
 use crate::host::input;
 use crate::milestones;
@@ -56,7 +57,7 @@ impl Host {
             TimeCommand::Undo => self.undo(wall),
             TimeCommand::Redo => match self.run.as_mut().and_then(|run| run.undone.pop()) {
                 Some(to) => self.switch(to, wall),
-                None => self.notice("There is nothing to do again."),
+                None => self.notice(t!("notice-nothing-to-redo")),
             },
             TimeCommand::Keep => {
                 let view = self.shown();
@@ -116,7 +117,7 @@ impl Host {
         };
         match to.filter(|at| *at >= run.begun) {
             Some(at) => self.go(Some(of), at, wall),
-            None => self.notice("Nothing was written before."),
+            None => self.notice(t!("notice-no-earlier-change")),
         }
     }
 
@@ -143,7 +144,7 @@ impl Host {
             }
             self.out.truncate(said);
         }
-        self.fork(of, &milestones::short(&input.words()), wall);
+        self.fork(of, &milestones::short(&describe(&input)), wall);
         false
     }
 
@@ -205,7 +206,7 @@ impl Host {
             let seek = run.way_before(deed.number)?;
             Some((deed, seek))
         }) else {
-            return self.notice("There is nothing to take back.");
+            return self.notice(t!("notice-nothing-to-undo"));
         };
         let (of, to, played) = (run.past.live(), deed.at, self.pace.playing());
         self.pace.play(false, wall, run.cluster.now());
@@ -228,9 +229,9 @@ impl Host {
         let end = then.now();
         run.show(then, VecDeque::new(), end);
         run.undone.push(left);
-        let text = milestones::short(&deed.text);
-        self.fork(left, &format!("without {text}"), wall);
-        self.notice(&format!("Taken back: {text}. Ctrl-Shift-Z does it again."));
+        let action = milestones::short(&deed.text());
+        self.fork(left, &t!("branch-name-undone", action), wall);
+        self.notice(&t!("notice-undone", action));
     }
 
     pub(crate) fn notice(&mut self, text: &str) {

@@ -1,12 +1,15 @@
 //! Who wrote a value, in plain words: every link of the chain that [`history::Past::why`] finds is a line.
 
 use api::json::Json;
+use cluster::Cluster;
 use history::{Act, Link, Place, Step};
+use i18n::t;
 use protocol::{Cause, Key, Message, TimeMessage, Value, Written};
 use scenario::short;
 use viewmodel::{key_of, who};
 
 use crate::Host;
+use crate::deeds::describe;
 use crate::feed::micros;
 use crate::values;
 
@@ -34,7 +37,7 @@ impl Host {
             Value::Named(name) => {
                 let found = object.and_then(|object| values::named(&run.cluster, &object, name));
                 let Some((holder, field)) = found else {
-                    return self.notice("Nobody wrote this: it is worked out from what is there.");
+                    return self.notice(t!("provenance-computed"));
                 };
                 of = key_of(holder.info(), &api::Key::of(holder.meta()));
                 field
@@ -44,63 +47,73 @@ impl Host {
             .map(|place| run.past.why(&run.cluster, self.shown_branch(), &place));
         let links = match links {
             Ok(links) => links,
-            Err(why) => return self.notice(&format!("{why}.")),
+            Err(error) => return self.notice(&t!("provenance-bad-reference", error)),
         };
         let Some(first) = links.first() else {
-            return self.notice("Nobody remembers who wrote this.");
+            return self.notice(t!("provenance-unknown"));
         };
         let value = match &first.after {
-            None if field.is_empty() => format!("{} is gone", first.place.key.name),
-            Some(after) if is_whole(after) => format!("{} as a whole", field_of(first)),
-            after => format!("{} is {}", field_of(first), shown(after.as_ref())),
+            None if field.is_empty() => t!("provenance-title-deleted", name = first.place.key.name),
+            Some(after) if is_whole(after) => t!("provenance-title-whole", field = field_of(first)),
+            after => {
+                t!("provenance-title-value", field = field_of(first), value = shown(after.as_ref()))
+            }
         };
-        let causes = links.iter().map(line).collect();
+        let causes = links.iter().map(|link| line(&run.cluster, link)).collect();
         let written = Written { key, value, causes };
         self.out.push(Message::Time(TimeMessage::Written(written)));
     }
 }
 
 /// A link as a line: what was written, and at the end of the chain what that goes back to.
-fn line(link: &Link) -> Cause {
+fn line(cluster: &Cluster, link: &Link) -> Cause {
+    let change = describe_write(link);
+    let action = |number| cluster.command_of(number).map(describe).unwrap_or_default();
+    let (text, said) = match link.end.as_ref().map(|end| end.act) {
+        None => (change, String::new()),
+        Some(Act::Command(number)) => (t!("provenance-cause-command", change), action(number)),
+        Some(Act::Fault(number)) => (t!("provenance-cause-fault", change), action(number)),
+        Some(Act::Timer) => (t!("provenance-cause-timer", change), String::new()),
+        Some(Act::Start) => (t!("provenance-cause-start", change), String::new()),
+    };
+    let at = link.end.as_ref().map_or(link.at, |end| end.at);
+    Cause { at: micros(at), text, said, about: Some(key_of(link.place.kind, &link.place.key)) }
+}
+
+/// Describes the write of a link as a sentence without the final period.
+fn describe_write(link: &Link) -> String {
     let place = &link.place;
     let object = format!("{} {}", place.kind.kind, place.key.name);
     // "kubectl set" would read as a command.
-    let by = if link.who.starts_with("kubectl") { "A command".into() } else { who(&link.who) };
-    let field = field_of(link);
-    let did = match (&link.before, &link.after) {
-        // Nobody knows an event by its name, and what matters in it stands at the end.
-        (_, Some(Json::Str(text))) if place.kind.kind == "Event" && field == "message" => {
-            format!("{by} warned: {}", short(&Json::Str(text.clone()), WARNING_MAX))
-        }
-        _ if field.is_empty() => format!("{by} {} {object}", past_of(link.verb)),
-        (None, Some(after)) if link.verb == "create" && is_whole(after) => {
-            format!("{by} made {object} with its {field}")
-        }
-        (None, Some(after)) if link.verb == "create" => {
-            format!("{by} made {object} with {field} {}", shown(Some(after)))
-        }
-        (Some(_), None) => format!("{by} removed {field} of {object}"),
-        (_, Some(after)) if is_whole(after) => format!("{by} wrote {field} of {object}"),
-        (None, None) => format!("{by} wrote {object}, and {field} has no value"),
-        (before, after) => {
-            let was = before.as_ref().map(|before| format!(", which was {}", shown(Some(before))));
-            format!(
-                "{by} set {field} of {object} to {}{}",
-                shown(after.as_ref()),
-                was.unwrap_or_default()
-            )
-        }
+    let actor = match link.who.starts_with("kubectl") {
+        true => t!("provenance-actor-command").into(),
+        false => who(&link.who),
     };
-    let (at, text, said) = match &link.end {
-        None => (link.at, did, String::new()),
-        Some(end) => match end.act {
-            Act::Command(_) => (end.at, format!("{did}. You did this:"), end.said.clone()),
-            Act::Fault(_) => (end.at, format!("{did}. This came before:"), end.said.clone()),
-            Act::Timer => (end.at, format!("{did}, when its time had come"), String::new()),
-            Act::Start => (end.at, format!("{did}: the cluster was set up so"), String::new()),
+    let (field, value) = (field_of(link), shown(link.after.as_ref()));
+    match (&link.before, &link.after) {
+        // An Event's name is meaningless to the reader, so quote its message instead.
+        (_, Some(text @ Json::Str(_))) if place.kind.kind == "Event" && field == "message" => {
+            t!("provenance-warned", actor, message = short(text, WARNING_MAX))
+        }
+        _ if field.is_empty() => match link.verb {
+            "create" => t!("provenance-created", actor, object),
+            "delete" => t!("provenance-deleted", actor, object),
+            _ => t!("provenance-updated", actor, object),
         },
-    };
-    Cause { at: micros(at), text, said, about: Some(key_of(place.kind, &place.key)) }
+        (None, Some(after)) if link.verb == "create" && is_whole(after) => {
+            t!("provenance-created-with-field", actor, object, field)
+        }
+        (None, Some(_)) if link.verb == "create" => {
+            t!("provenance-created-with-value", actor, object, field, value)
+        }
+        (Some(_), None) => t!("provenance-removed-field", actor, object, field),
+        (_, Some(after)) if is_whole(after) => t!("provenance-updated-field", actor, object, field),
+        (None, None) => t!("provenance-left-unset", actor, object, field),
+        (None, Some(_)) => t!("provenance-set", actor, object, field, value),
+        (Some(before), Some(_)) => {
+            t!("provenance-changed", actor, object, field, value, previous = shown(Some(before)))
+        }
+    }
 }
 
 /// Whether a value holds others: nobody reads those in one line.
@@ -124,16 +137,7 @@ fn field_of(link: &Link) -> String {
     }
 }
 
-/// `created`, `deleted`, else `changed`.
-fn past_of(verb: &str) -> &'static str {
-    match verb {
-        "create" => "made",
-        "delete" => "deleted",
-        _ => "changed",
-    }
-}
-
 /// A value in a few letters.
 pub fn shown(value: Option<&Json>) -> String {
-    value.map_or_else(|| "nothing".into(), |value| short(value, VALUE_MAX))
+    value.map_or_else(|| t!("provenance-unset").into(), |value| short(value, VALUE_MAX))
 }

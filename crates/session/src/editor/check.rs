@@ -8,6 +8,7 @@ use api::schema::Ty;
 use api::wire::Subresource;
 use apiserver::{defaults, registry, validation};
 use base::Instant;
+use i18n::t;
 use manifest::Document;
 use protocol::Problem;
 
@@ -123,8 +124,11 @@ impl Reader<'_> {
 /// A kind that is not served under the version; says where it is, if it is anywhere.
 fn no_kind(version: &str, kind: &str) -> String {
     let served = api::KINDS.iter().find(|info| info.kind == kind);
-    let hint = served.map(|info| format!("; it is in {}", info.api_version())).unwrap_or_default();
-    format!("no matches for kind \"{kind}\" in version \"{version}\"{hint}")
+    let error = format!("no matches for kind \"{kind}\" in version \"{version}\"");
+    match served {
+        Some(info) => t!("diagnostic-use-api-version", error, version = info.api_version()),
+        None => error,
+    }
 }
 
 /// An unknown field, with the one that was probably meant.
@@ -135,8 +139,11 @@ fn unknown(info: &KindInfo, path: &str) -> String {
     let names = schema.into_iter().flat_map(|schema| schema.fields).map(|field| field.name);
     let near = names.map(|own| (scenario::distance(own, name), own)).min();
     let near = near.filter(|(distance, _)| *distance <= NEAR);
-    let hint = near.map(|(_, own)| format!("; did you mean {own}?")).unwrap_or_default();
-    format!("unknown field \"{path}\"{hint}")
+    let error = format!("unknown field \"{path}\"");
+    match near {
+        Some((_, field)) => t!("diagnostic-did-you-mean", error, field),
+        None => error,
+    }
 }
 
 /// The path of the value that a type error is about. The server names the fields above it and not which item of a
@@ -225,7 +232,7 @@ mod tests {
     fn a_kind_in_a_wrong_group_is_told_its_own() {
         check(
             "apiVersion: v1\nkind: Deployment\n",
-            &["2:1 no matches for kind \"Deployment\" in version \"v1\"; it is in apps/v1"],
+            &["2:1 no matches for kind \"Deployment\" in version \"v1\"; use apiVersion apps/v1"],
         );
     }
     #[test]

@@ -6,6 +6,7 @@ use api::Json;
 use api::codec::Decode;
 use api::object::{KindInfo, Object};
 use cluster::Cluster;
+use i18n::t;
 use manifest::Document;
 use protocol::Problem;
 
@@ -34,7 +35,7 @@ fn compare(document: &Document, cluster: &Cluster, remarks: &mut Vec<Problem>) {
         false => "",
     };
     let Some(live) = cluster.server().get(info, namespace, name) else {
-        remarks.push(remark(document, "metadata.name", "not in the cluster yet".into()));
+        remarks.push(remark(document, "metadata.name", t!("live-diff-new-object").into()));
         return;
     };
     // Read and written, both say the same in the same way: 0.5 and 500m.
@@ -60,7 +61,7 @@ fn differ(own: &Json, live: &Json, at: String, found: &mut Vec<(String, String)>
                 };
                 match live.get(key) {
                     Some(other) => differ(value, other, path, found),
-                    None => found.push((path, "not in the cluster".into())),
+                    None => found.push((path, t!("live-diff-missing").into())),
                 }
             }
         }
@@ -73,12 +74,12 @@ fn differ(own: &Json, live: &Json, at: String, found: &mut Vec<(String, String)>
                 };
                 match other {
                     Some(other) => differ(item, other, format!("{at}[{i}]"), found),
-                    None => found.push((format!("{at}[{i}]"), "not in the cluster".into())),
+                    None => found.push((format!("{at}[{i}]"), t!("live-diff-missing").into())),
                 }
             }
             if live.len() > own.len() {
                 let more = live.len() - own.len();
-                found.push((at, format!("in the cluster {more} more")));
+                found.push((at, t!("live-diff-more-items", count = more)));
             }
         }
         _ => {
@@ -87,7 +88,7 @@ fn differ(own: &Json, live: &Json, at: String, found: &mut Vec<(String, String)>
                 text.truncate(cut);
                 text.push('…');
             }
-            found.push((at, format!("in the cluster {text}")));
+            found.push((at, t!("live-diff-value", value = text)));
         }
     }
 }
@@ -112,7 +113,7 @@ mod tests {
     }
     #[test]
     fn a_changed_value_is_told_with_that_of_the_cluster() {
-        check(&WEB.replace("80", "81"), &["9 in the cluster 80"]);
+        check(&WEB.replace("80", "81"), &["9 in the cluster: 80"]);
         check(&WEB.replace("app: web", "tier: web"), &["7 not in the cluster"]);
     }
     #[test]

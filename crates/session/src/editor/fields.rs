@@ -44,17 +44,17 @@ pub fn schema(ty: &Ty) -> Option<&'static Schema> {
 pub fn word_of(field: &Field) -> String {
     fn word(ty: &Ty) -> String {
         match ty {
-            Ty::Bool => "true or false".into(),
-            Ty::Int32 | Ty::Int64 => "whole number".into(),
+            Ty::Bool => "boolean".into(),
+            Ty::Int32 | Ty::Int64 => "integer".into(),
             Ty::Float => "number".into(),
-            Ty::Quantity => "amount".into(),
-            Ty::IntOrString => "number or text".into(),
+            Ty::Quantity => "Quantity".into(),
+            Ty::IntOrString => "IntOrString".into(),
             Ty::Struct(schema) => schema.name().into(),
-            Ty::List(item) => format!("list of {}", word(item)),
-            Ty::Map(item) => format!("keys with {}", word(item)),
-            Ty::Any | Ty::Open | Ty::Fields => "anything".into(),
-            Ty::Time | Ty::MicroTime => "time".into(),
-            Ty::Str | Ty::Bytes => "text".into(),
+            Ty::List(item) => format!("[]{}", word(item)),
+            Ty::Map(item) => format!("map[string]{}", word(item)),
+            Ty::Any | Ty::Open | Ty::Fields => "Object".into(),
+            Ty::Time | Ty::MicroTime => "Time".into(),
+            Ty::Str | Ty::Bytes => "string".into(),
         }
     }
     word(&field.ty)

@@ -4,6 +4,7 @@ use api::object::KindInfo;
 use api::schema::{Schema, Ty};
 use api::wire::WatchSpec;
 use cluster::Cluster;
+use i18n::t;
 use protocol::{EditorReply, Hint};
 
 use super::{fields, place, templates};
@@ -54,7 +55,7 @@ impl Desk<'_> {
             let offer = |one: protocol::Template| Hint {
                 label: one.kind,
                 text: one.text,
-                detail: "template".into(),
+                detail: t!("completion-template").into(),
                 about: one.about,
             };
             return offered.map(offer).collect();
@@ -70,11 +71,14 @@ impl Desk<'_> {
                 Ty::List(_) => format!("\n{}- ", " ".repeat(indent)),
                 _ => " ".into(),
             };
-            let required = if field.required { ", required" } else { "" };
+            let type_name = fields::word_of(field);
             hints.push(Hint {
                 label: field.name.into(),
                 text: format!("{}:{inner}", field.name),
-                detail: format!("{}{required}", fields::word_of(field)),
+                detail: match field.required {
+                    true => t!("completion-required", schema = type_name),
+                    false => type_name,
+                },
                 about: fields::meaning(schema, field.name).into(),
             });
         }
@@ -173,7 +177,7 @@ mod tests {
             format!("{HEAD}  template:\n    spec:\n      containers:\n      - imagePullPolicy: I|");
         let (from, hints, about) = at(&text);
         assert_eq!((from, hints.len()), (26, 3));
-        assert!(about.starts_with("imagePullPolicy: text\n"), "{about}");
+        assert!(about.starts_with("imagePullPolicy: string\n"), "{about}");
         assert_eq!(at("kind: Deployment\napiVersion: |").1, ["apps/v1"]);
     }
     #[test]

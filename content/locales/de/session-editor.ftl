@@ -1,0 +1,14 @@
+### Editor diagnostics and completion hints. The `$error` of a diagnostic is the API server's own message.
+
+diagnostic-use-api-version = { $error }; verwende apiVersion { $version }
+diagnostic-did-you-mean = { $error }; meintest du { $field }?
+completion-template = Vorlage
+completion-required = { $schema }, erforderlich
+live-diff-new-object = noch nicht im Cluster
+live-diff-missing = nicht im Cluster
+live-diff-value = im Cluster: { $value }
+live-diff-more-items =
+    { $count ->
+        [one] 1 weiterer Eintrag im Cluster
+       *[other] { $count } weitere Einträge im Cluster
+    }

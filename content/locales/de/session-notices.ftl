@@ -1,0 +1,28 @@
+### Notices and errors about opening links, files and lessons, and about recording lessons.
+
+open-unknown-diagram = Es gibt kein Diagramm namens „{ $name }“. Stattdessen wird der Cluster angezeigt.
+open-link-error = Dieser Link lässt sich nicht öffnen: { $error }.
+open-file-error = Diese Datei lässt sich nicht öffnen: { $error }.
+open-file-incomplete = Diese Datei ist unvollständig und lässt sich nicht öffnen. Speichere den Lauf erneut.
+open-import-error = Diese Objekte lassen sich nicht importieren: { $error }.
+open-manifests-error = Die Manifeste des Szenarios lassen sich nicht anwenden: { $error }
+open-unknown-lesson = Es gibt keine Lektion namens „{ $name }“.
+open-link-without-lesson = Dieser Link führt zu keiner Lektion. Frag deine Lehrkraft nach dem vollständigen Link.
+open-steps-completed =
+    { $count ->
+        [one] Der erste Schritt wurde schon für dich erledigt.
+       *[other] Die ersten { $count } Schritte wurden schon für dich erledigt.
+    }
+open-imported =
+    { $count ->
+        [one] 1 Objekt aus deinem Cluster importiert. Die Werte von Secrets sind leer.
+       *[other] { $count } Objekte aus deinem Cluster importiert. Die Werte von Secrets sind leer.
+    }
+open-imported-with-skips = { open-imported } Übersprungen: { $skipped }.
+recovery-report-damaged = Der Lauf lässt sich nicht wiederherstellen, weil der Absturzbericht beschädigt ist.
+recovery-nothing-to-restore = Der Simulator ist beim Start abgestürzt, daher gibt es nichts wiederherzustellen.
+recovery-after-command = Der Simulator ist bei „{ $command }“ abgestürzt. Alles davor wurde wiederhergestellt, und die Uhr ist angehalten.
+recovery-after-internal-error = Der Simulator ist mit einem internen Fehler abgestürzt. Der Cluster wurde auf den Stand kurz davor zurückgesetzt, und die Uhr ist angehalten.
+recorder-default-title = Meine Lektion
+recorder-empty-step = Ändere zuerst etwas im Cluster. Die Prüfungen eines Schritts entstehen aus deinen Änderungen.
+recorder-different-lesson = Diese Datei beschreibt eine andere Lektion oder einen anderen Cluster als gerade läuft. Wende sie an, um sie zu starten.

@@ -1,0 +1,14 @@
+### Timeline labels, branch names and notices about moving through time.
+
+branch-name-original = Ursprünglicher Lauf
+branch-name-with-answer = Mit der Antwort
+branch-name-without-answer = Ohne die Antwort
+branch-name-undone = ohne { $action }
+branch-object-exists = vorhanden
+milestone-lesson-step = Schritt { $number }
+notice-undone = Rückgängig gemacht: { $action }. Mit Strg+Umschalt+Z wiederholst du es.
+notice-nothing-to-undo = Es gibt nichts rückgängig zu machen.
+notice-nothing-to-redo = Es gibt nichts zu wiederholen.
+notice-no-earlier-change = Es gibt keine früheren Änderungen.
+notice-no-timer = In den nächsten 24 Stunden läuft kein Timer ab.
+notice-nothing-to-follow = Es gibt noch keine Änderung zum Verfolgen. Lösche zuerst einen Pod oder skaliere ein Deployment.

@@ -1,0 +1,26 @@
+### Descriptions of user actions and injected faults, shown on the timeline and in the event log.
+
+user-action-log-line = Your action: { $action }
+user-action-apply = apply from the editor
+user-action-write-file = write { $name }
+user-action-interrupt = interrupt a command
+user-action-request = request { $url }
+user-action-input = send terminal input
+user-action-open-stream = open { $path }
+user-action-close-stream = close a stream
+injected-node-off = { $node } lost power.
+injected-node-on = { $node } was powered on.
+injected-member-partitioned = { $member } was partitioned from the other etcd members.
+injected-member-reconnected = { $member } was reconnected to the other etcd members.
+injected-node-partitioned = { $node } was partitioned from the control plane.
+injected-node-reconnected = { $node } was reconnected to the control plane.
+injected-component-on-node = { $component } on { $node }
+injected-component-unplugged = { $component } was unplugged.
+injected-component-shut-down = { $component } was shut down.
+injected-component-plugged-in = { $component } was plugged in.
+injected-vm-stopped = The VM of { $node } was stopped.
+injected-vm-started = The VM of { $node } was started.
+injected-vm-terminated = The VM of { $node } was terminated.
+injected-cloud-unreachable = The cloud provider API is unreachable.
+injected-cloud-reachable = The cloud provider API is reachable again.
+injected-process-killed = The process in { $namespace }/{ $pod } was killed.

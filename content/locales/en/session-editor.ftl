@@ -1,0 +1,14 @@
+### Editor diagnostics and completion hints. The `$error` of a diagnostic is the API server's own message.
+
+diagnostic-use-api-version = { $error }; use apiVersion { $version }
+diagnostic-did-you-mean = { $error }; did you mean { $field }?
+completion-template = template
+completion-required = { $schema }, required
+live-diff-new-object = not in the cluster yet
+live-diff-missing = not in the cluster
+live-diff-value = in the cluster: { $value }
+live-diff-more-items =
+    { $count ->
+        [one] 1 more item in the cluster
+       *[other] { $count } more items in the cluster
+    }

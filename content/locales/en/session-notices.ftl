@@ -1,0 +1,28 @@
+### Notices and errors about opening links, files and lessons, and about recording lessons.
+
+open-unknown-diagram = There is no diagram named "{ $name }". Showing the cluster instead.
+open-link-error = Can't open this link: { $error }.
+open-file-error = Can't open this file: { $error }.
+open-file-incomplete = Can't open this file because it's incomplete. Save the run again.
+open-import-error = Can't import these objects: { $error }.
+open-manifests-error = Can't apply the scenario's manifests: { $error }
+open-unknown-lesson = There is no lesson named "{ $name }".
+open-link-without-lesson = This link doesn't point to a lesson. Ask your teacher for the full link.
+open-steps-completed =
+    { $count ->
+        [one] The first step has been completed for you.
+       *[other] The first { $count } steps have been completed for you.
+    }
+open-imported =
+    { $count ->
+        [one] Imported 1 object from your cluster. Secret values are blank.
+       *[other] Imported { $count } objects from your cluster. Secret values are blank.
+    }
+open-imported-with-skips = { open-imported } Skipped: { $skipped }.
+recovery-report-damaged = Can't restore the run because the crash report is damaged.
+recovery-nothing-to-restore = The simulator crashed during startup, so there is nothing to restore.
+recovery-after-command = The simulator crashed at "{ $command }". Everything before that was restored, and the clock is paused.
+recovery-after-internal-error = The simulator crashed with an internal error. The cluster was restored to just before the crash, and the clock is paused.
+recorder-default-title = My lesson
+recorder-empty-step = Change something in the cluster first. A step's checks are generated from your changes.
+recorder-different-lesson = This file describes a different lesson or cluster than the running one. Apply it to start it.

@@ -1,0 +1,14 @@
+### Timeline labels, branch names and notices about moving through time.
+
+branch-name-original = Original run
+branch-name-with-answer = With the answer
+branch-name-without-answer = Without the answer
+branch-name-undone = without { $action }
+branch-object-exists = exists
+milestone-lesson-step = Step { $number }
+notice-undone = Undone: { $action }. Press Ctrl+Shift+Z to redo.
+notice-nothing-to-undo = There is nothing to undo.
+notice-nothing-to-redo = There is nothing to redo.
+notice-no-earlier-change = There are no earlier changes.
+notice-no-timer = No timer fires in the next 24 hours.
+notice-nothing-to-follow = There is no change to follow yet. Delete a Pod or scale a Deployment first.
