@@ -1,6 +1,7 @@
-//! What the past costs: `cargo run --profile fast -p past --example measure -- [NODES PODS]`.
+//! Measures the time and memory cost of history: `cargo run --profile fast -p history --example
+//! measure -- [NODES PODS]`.
 //!
-//! In the ten minutes that are kept every Deployment is rolled out once, one after the other.
+//! The run lasts ten minutes, during which each Deployment is rolled out once, in sequence.
 
 use std::time::{Duration as Wall, Instant as Clock};
 

@@ -1,33 +1,33 @@
-//! One way that a run took.
+//! A branch of a run's history, with its checkpoints.
 
 use base::{Instant, Str};
 use cluster::{Cluster, Entry};
 
 use crate::thin;
 
-/// So many events lie between two checkpoints: repeating them takes no longer than a person notices.
+/// Simulator events between checkpoints. Replaying this many takes no noticeable time.
 const EVENTS_BETWEEN: u64 = 2_000;
 
-/// Names a branch. Never used again.
+/// Identifies a branch. IDs are never reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub u32);
 
-/// One way that a run took, from its fork on.
+/// One line of a run's history, starting at its fork.
 #[derive(Clone)]
 pub struct Branch {
     name: Str,
     from: Option<(BranchId, Instant)>,
-    /// By time; there is one at least.
+    /// Sorted by time, and never empty.
     checkpoints: Vec<Checkpoint>,
-    /// Where it was left, while another one runs.
+    /// The cluster's latest state, while another branch is live.
     left: Option<Cluster>,
 }
 
-/// A moment that is kept.
+/// A snapshot of the cluster.
 #[derive(Clone)]
 struct Checkpoint {
     cluster: Cluster,
-    /// What it takes in memory, about.
+    /// The estimated memory use.
     bytes: usize,
 }
 
@@ -42,28 +42,30 @@ impl Branch {
         Branch { name, from, checkpoints: vec![Checkpoint::new(cluster)], left: None }
     }
 
-    /// What people call it.
+    /// Returns the display name.
     pub fn name(&self) -> &Str {
         &self.name
     }
 
-    /// The branch that it left, and when.
+    /// Returns the parent branch and the time of the fork.
     pub fn from(&self) -> Option<(BranchId, Instant)> {
         self.from
     }
 
-    /// How far it has come, as far as is known here.
+    /// Returns the time at which the branch was suspended or, if it is live, of its last
+    /// checkpoint.
     pub fn end(&self) -> Instant {
         let last = self.left.as_ref().or(self.checkpoints().next_back());
         last.map_or(Instant::START, Cluster::now)
     }
 
-    /// Where it was left; none for the one that runs.
+    /// Returns the suspended cluster, or `None` for the live branch.
     pub fn left(&self) -> Option<&Cluster> {
         self.left.as_ref()
     }
 
-    /// Everything that was done to it, since the start of the run.
+    /// Returns a suspended branch's command log since the start of the run. Empty for the live
+    /// branch.
     pub(crate) fn log(&self) -> &[Entry] {
         self.left.as_ref().map(Cluster::log).unwrap_or_default()
     }
@@ -72,7 +74,7 @@ impl Branch {
         self.name = name;
     }
 
-    /// Keeps the moment if enough has happened since the last one; true if it did.
+    /// Takes a checkpoint if enough events have run since the last one. Returns whether it did.
     pub(crate) fn keep(&mut self, cluster: &Cluster) -> bool {
         let last = self.checkpoints().next_back().map_or(0, Cluster::events_done);
         let is_due = cluster.events_done() >= last + EVENTS_BETWEEN;
@@ -82,7 +84,7 @@ impl Branch {
         is_due
     }
 
-    /// Moments of it that are kept, oldest first.
+    /// Returns the checkpoints, oldest first.
     pub(crate) fn checkpoints(&self) -> impl DoubleEndedIterator<Item = &Cluster> {
         self.checkpoints.iter().map(|kept| &kept.cluster)
     }
@@ -91,13 +93,13 @@ impl Branch {
         self.checkpoints().rev().find(|kept| kept.now() <= at)
     }
 
-    /// What its moments take in memory, about.
+    /// Returns the estimated memory use of the checkpoints and the suspended cluster.
     pub(crate) fn bytes(&self) -> usize {
         let left = self.left.as_ref().map_or(0, thin::bytes);
         self.checkpoints.iter().map(|kept| kept.bytes).sum::<usize>() + left
     }
 
-    /// The moment that would be missed least, and how much; see [`thin::least`].
+    /// Returns the index and value of the least valuable checkpoint. See [`thin::least`].
     pub(crate) fn least(&self, now: Instant) -> Option<(usize, f64)> {
         thin::least(&self.checkpoints().map(Cluster::now).collect::<Vec<_>>(), now)
     }
@@ -106,7 +108,7 @@ impl Branch {
         self.checkpoints.remove(at);
     }
 
-    /// Takes over what it needs of the branch that it came from, which is given up.
+    /// Takes over the checkpoints before the fork from a parent branch that is being removed.
     pub(crate) fn inherit(&mut self, from: &Branch) {
         let Some((_, forked)) = self.from else { return };
         let older = from.checkpoints().filter(|kept| kept.now() <= forked).map(Checkpoint::new);

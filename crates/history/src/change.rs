@@ -1,41 +1,41 @@
-//! What differs between two states of a document.
+//! Field-level diff of two JSON documents.
 
 use api::Json;
 
 use crate::path::{Path, Step};
 
-/// One field that differs. A field that only one side has stands for all below it.
+/// A field that differs. A subtree that only one side has counts as one change.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Change {
-    /// Which.
+    /// The path of the field.
     pub path: Path,
-    /// What it was; none if it was not there.
+    /// The old value, or `None` if the field was added.
     pub before: Option<Json>,
-    /// What it is; none if it is gone.
+    /// The new value, or `None` if the field was removed.
     pub after: Option<Json>,
 }
 
-/// Fields that differ whenever anything does, or repeat what others say.
+/// Fields that change with every write or duplicate other fields.
 const RESTLESS: [&str; 8] = [
     "resourceVersion",
     "uid",
     "managedFields",
     "generation",
     "observedGeneration",
-    // Another name of `serviceAccountName`.
+    // Deprecated alias of `serviceAccountName`.
     "serviceAccount",
     "kubectl.kubernetes.io/last-applied-configuration",
     "deployment.kubernetes.io/revision",
 ];
 
-/// The fields that differ, in the order of the newer document; of many the first.
+/// Returns at most `most` changed fields, in the order of the newer document.
 pub(crate) fn changes(before: &Json, after: &Json, most: usize) -> Vec<Change> {
     let mut found = Vec::new();
     compare(Path::default(), Some(before), Some(after), most, &mut found);
     found
 }
 
-/// Whether a difference there says nothing by itself: versions, identities and times.
+/// Returns whether a change at `path` is only bookkeeping: a version, UID or timestamp.
 pub(crate) fn is_noise(path: &Path) -> bool {
     path.steps().iter().map(Step::name).any(|name| {
         RESTLESS.contains(&name.as_str()) || name.ends_with("Time") || name.ends_with("Timestamp")

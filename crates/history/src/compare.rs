@@ -1,4 +1,4 @@
-//! Two clusters side by side: where their runs parted, and what is different since.
+//! Compares two clusters: where their runs diverged, and which objects differ.
 
 use api::Object;
 use api::object::{Key, KindInfo};
@@ -8,43 +8,45 @@ use etcd::{KeyValue, Range};
 
 use crate::change::{Change, changes, is_noise};
 
-/// So many objects are listed of each sort.
+/// Maximum number of objects in each list of a comparison.
 const OBJECTS_MAX: usize = 200;
-/// So many fields of an object are looked at.
+/// Maximum number of changed fields per object.
 const FIELDS_MAX: usize = 64;
-/// They come and go by themselves.
+/// Kinds that change constantly, and so are ignored.
 const RESTLESS: [&str; 2] = ["Event", "Lease"];
 
-/// What differs between two clusters. Events and leases are left out.
+/// The differences between two clusters, ignoring Events and Leases.
 #[derive(Clone, Debug, Default)]
 pub struct Comparison {
-    /// The first write that only one has made, or that both have made otherwise; on each side, if it has one there.
+    /// Each cluster's write at the first revision where they differ. A side is `None` if it has no
+    /// relevant write there.
     pub parted: Option<(Option<WriteRecord>, Option<WriteRecord>)>,
-    /// Objects that only the first has.
+    /// Objects that exist only in the first cluster.
     pub only_one: Listed<(&'static KindInfo, Key)>,
-    /// Objects that only the other has.
+    /// Objects that exist only in the second cluster.
     pub only_other: Listed<(&'static KindInfo, Key)>,
-    /// Objects that both have, and not alike.
+    /// Objects that exist in both clusters but differ.
     pub differ: Listed<Difference>,
 }
 
-/// An object that differs, and its fields. Where nothing else differs at all, these are versions, identities and times.
+/// An object that differs. Versions, UIDs and timestamps are listed only if the clusters differ in
+/// nothing else.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Difference {
     /// The object's kind.
     pub kind: &'static KindInfo,
-    /// The object.
+    /// The object's namespace and name.
     pub key: Key,
-    /// Its fields: `before` is the value in the first cluster, `after` that in the other.
+    /// The changed fields. `before` is the value in the first cluster, and `after` in the second.
     pub fields: Vec<Change>,
 }
 
-/// A list that ends somewhere.
+/// A truncated list with its full length.
 #[derive(Clone, Debug)]
 pub struct Listed<T> {
-    /// The first of them.
+    /// The first items.
     pub first: Vec<T>,
-    /// How many there are in all.
+    /// The total number of items.
     pub count: usize,
 }
 
@@ -64,14 +66,14 @@ impl<T> Listed<T> {
 }
 
 impl Comparison {
-    /// Whether both are alike.
+    /// Returns whether the clusters have no differences.
     pub fn is_empty(&self) -> bool {
         self.parted.is_none()
             && self.only_one.count + self.only_other.count + self.differ.count == 0
     }
 }
 
-/// Compares two clusters, as two branches of a run at one moment.
+/// Compares two clusters, typically two branches of a run at the same time.
 pub fn compare(one: &Cluster, other: &Cluster) -> Comparison {
     let mut found = Comparison { parted: parting(one, other), ..Comparison::default() };
     let mut restless = Listed::default();
@@ -113,18 +115,18 @@ fn name(object: &Object) -> (&'static KindInfo, Key) {
     (object.info(), Key::of(object.meta()))
 }
 
-/// Everything that is stored, in the order of the store's keys.
+/// Returns the stored objects in etcd key order, except Events and Leases.
 fn objects<'a>(cluster: &'a Cluster, all: &'a Range) -> impl Iterator<Item = &'a KeyValue<Object>> {
     let all = cluster.server().etcd().store().iter(all).map(|kv| &**kv);
     all.filter(|kv| !RESTLESS.contains(&kv.value.info().kind))
 }
 
-/// The oldest write of either ledger that the other does not have, but for those that come and go by themselves.
+/// Finds the oldest revision at which the two write ledgers differ, ignoring Events and Leases.
 fn parting(one: &Cluster, other: &Cluster) -> Option<(Option<WriteRecord>, Option<WriteRecord>)> {
     let (mut left, mut right) =
         (one.server().writes().peekable(), other.server().writes().peekable());
     let mut parted = None;
-    // What only one of them remembers is older than what both do, and was there before they parted.
+    // Stop at the end of the shorter ledger. Older records are assumed to predate the fork.
     while let (Some(a), Some(b)) = (left.peek(), right.peek()) {
         let newest = a.revision.max(b.revision);
         let a = left.next_if(|write| write.revision == newest);

@@ -1,10 +1,10 @@
-//! Every moment of a run again: checkpoints, the log of what was done, and branches.
+//! Time travel for a run: checkpoints, replay and branches.
 //!
-//! A run is a pure function of its configuration and its log. So a moment of it is the checkpoint before it and what
-//! was done from there on, repeated by a [`Seek`]. Whoever does something in the past begins a [`Branch`]: the one
-//! that was left is kept, and can be gone on with.
+//! A run is a pure function of its configuration and its command log, so a [`Seek`] can restore any
+//! point in time by replaying from the previous checkpoint. Changing something in the past forks a
+//! [`Branch`]. The previous branch is kept and can be resumed.
 //!
-//! [`Past::why`] tells who wrote a value and why, [`compare()`] what differs between two clusters.
+//! [`Past::why`] traces a value to its cause, and [`compare()`] diffs two clusters.
 
 mod branch;
 mod change;
@@ -29,10 +29,11 @@ use cluster::{Cluster, Entry};
 
 i18n::catalog!("../..", "history");
 
-/// So many branches are kept; one more takes the place of the oldest.
+/// Maximum number of branches. Forking beyond this drops the oldest.
 const BRANCHES_MAX: usize = 16;
 
-/// All branches of a run. The cluster that runs is somebody else's: it is handed in wherever it matters.
+/// The branches and checkpoints of a run. The caller owns the live cluster and passes it in where
+/// needed.
 pub struct Past {
     branches: BTreeMap<BranchId, Branch>,
     live: BranchId,
@@ -40,29 +41,29 @@ pub struct Past {
 }
 
 impl Past {
-    /// The past of a cluster from this moment on.
+    /// Starts recording history from `cluster`'s current state, in a branch called `name`.
     pub fn new(cluster: &Cluster, name: &str) -> Past {
         let mut branches = BTreeMap::new();
         branches.insert(BranchId(0), Branch::new(name.into(), None, cluster));
         Past { branches, live: BranchId(0), begun: 1 }
     }
 
-    /// The branch that runs.
+    /// Returns the live branch, whose cluster the caller is running.
     pub fn live(&self) -> BranchId {
         self.live
     }
 
-    /// All branches, oldest first.
+    /// Returns all branches, oldest first.
     pub fn branches(&self) -> impl Iterator<Item = (BranchId, &Branch)> {
         self.branches.iter().map(|(id, branch)| (*id, branch))
     }
 
-    /// The branch with this number.
+    /// Returns branch `id`, if it still exists.
     pub fn branch(&self, id: BranchId) -> Option<&Branch> {
         self.branches.get(&id)
     }
 
-    /// The cluster that runs has come further. Call it after each slice of work.
+    /// Takes a checkpoint of the live cluster if one is due. Call this after each time slice.
     pub fn keep(&mut self, cluster: &Cluster) {
         let live = self.branches.get_mut(&self.live);
         if live.is_some_and(|live| live.keep(cluster)) {
@@ -70,13 +71,14 @@ impl Past {
         }
     }
 
-    /// What all kept moments take in memory, about: at most 200 MB, unless the first and the last of each branch take
-    /// more.
+    /// Returns the estimated memory use of all checkpoints. This is at most 200 MB, unless the
+    /// first and last checkpoints of each branch alone exceed that.
     pub fn bytes(&self) -> usize {
         self.branches.values().map(Branch::bytes).sum()
     }
 
-    /// Gives up the moments that would be missed least while there are too many, or they lie close for their age.
+    /// Drops the least valuable checkpoints while they exceed the memory budget or are too dense
+    /// for their age.
     fn thin(&mut self, now: Instant) {
         loop {
             let least = |(id, branch): (&BranchId, &Branch)| {
@@ -93,7 +95,8 @@ impl Past {
         }
     }
 
-    /// Gives up a branch and its memory; false for the one that runs. Those that came from it keep what they need.
+    /// Removes a branch, moving the checkpoints that its children need to them. Returns false for
+    /// the live branch or an unknown ID.
     pub fn forget(&mut self, id: BranchId) -> bool {
         if id == self.live {
             return false;
@@ -104,8 +107,8 @@ impl Past {
         true
     }
 
-    /// Begins to repeat the run of a branch up to a moment. `cluster` is the one that runs, whose log is the newest.
-    /// None if the moment is before the first checkpoint or after the branch's end.
+    /// Starts replaying branch `id` to time `at`. `cluster` is the live cluster. Returns `None` if
+    /// `at` is before the first checkpoint or after the branch's end.
     pub fn seek(&self, cluster: &Cluster, id: BranchId, at: Instant) -> Option<Seek> {
         let branch = self.branches.get(&id)?;
         let (log, end) = match id == self.live {
@@ -115,13 +118,13 @@ impl Past {
         (at <= end).then(|| Seek::new(self.before(id, at)?, log, at))?
     }
 
-    /// A branch as it was kept at precisely this moment, before anything was done there. The moment at which it left
-    /// another one is such.
+    /// Returns the checkpoint at exactly `at`, if there is one. A branch starts with a checkpoint
+    /// at its fork, taken before its first command.
     pub fn kept_at(&self, id: BranchId, at: Instant) -> Option<&Cluster> {
         self.before(id, at).filter(|kept| kept.now() == at)
     }
 
-    /// The last checkpoint of a branch, or of those it came from, that is no later than `at`.
+    /// Returns the latest checkpoint at or before `at`, in the branch or its ancestors.
     fn before(&self, id: BranchId, at: Instant) -> Option<&Cluster> {
         let branch = self.branches.get(&id)?;
         branch.before(at).or_else(|| {
@@ -130,15 +133,16 @@ impl Past {
         })
     }
 
-    /// Who wrote a value, and why: from what one sees back to the act that caused it, in at most five links. `then` is the
-    /// cluster at the moment that is asked about: the one that runs, or what [`Seek::arrived`] gave for branch `id`.
+    /// Traces a field's value back to its root cause, in at most five links. `then` is the cluster
+    /// at the time in question: the live one, or the result of [`Seek::arrived`] for branch `id`.
     ///
-    /// Ask on with the place of a link. Empty where nothing is known of the object.
+    /// Call it again with a link's field to dig deeper. The result is empty if the object has no
+    /// recorded writes.
     pub fn why(&self, then: &Cluster, id: BranchId, place: &Place) -> Vec<Link> {
         why::why(&mut records::Records::new(then, self.kept(id)), place)
     }
 
-    /// The checkpoints of a branch and of those that it came from, newest first.
+    /// Returns the checkpoints of a branch and its ancestors, newest first.
     fn kept(&self, id: BranchId) -> impl Iterator<Item = &Cluster> {
         let mut next = Some((id, None));
         std::iter::from_fn(move || {
@@ -155,8 +159,8 @@ impl Past {
         .flatten()
     }
 
-    /// Goes on from a moment of the past in a branch of its own: `then` is what [`Seek::arrived`] gave for branch
-    /// `of`, and runs from now on. `cluster` is the one that ran.
+    /// Forks a new live branch from branch `of`. `then` is the result of [`Seek::arrived`], which
+    /// the caller runs from now on. `cluster` is the previously live cluster.
     pub fn fork(
         &mut self,
         cluster: &Cluster,
@@ -177,7 +181,8 @@ impl Past {
         id
     }
 
-    /// Goes on with another branch where it was left: returns its cluster, which runs from now on.
+    /// Suspends `cluster`, makes branch `to` live and returns its cluster. Returns `None` if `to`
+    /// is unknown or already live.
     pub fn switch(&mut self, cluster: &Cluster, to: BranchId) -> Option<Cluster> {
         if to == self.live || !self.branches.contains_key(&to) {
             return None;
@@ -187,14 +192,14 @@ impl Past {
         self.branches.get_mut(&to)?.wake()
     }
 
-    /// Calls a branch by another name.
+    /// Renames a branch.
     pub fn rename(&mut self, id: BranchId, name: &str) {
         if let Some(branch) = self.branches.get_mut(&id) {
             branch.set_name(Str::from(name));
         }
     }
 
-    /// The branch that runs is left as it is.
+    /// Stores the live cluster in its branch, so that it can be resumed.
     fn rest(&mut self, cluster: &Cluster) {
         if let Some(live) = self.branches.get_mut(&self.live) {
             live.rest(cluster);
@@ -202,7 +207,7 @@ impl Past {
     }
 }
 
-/// What was done to a run after one of its moments.
+/// Returns the entries of `log` that came after `checkpoint`.
 fn since<'a>(checkpoint: &Cluster, log: &'a [Entry]) -> &'a [Entry] {
     log.get(checkpoint.log().len()..).unwrap_or_default()
 }

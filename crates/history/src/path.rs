@@ -1,4 +1,4 @@
-//! The way to a value in a document, as people write it: `spec.containers[web].image`.
+//! Field paths such as `spec.containers[web].image`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,23 +7,23 @@ use api::Json;
 use base::Str;
 use i18n::t;
 
-/// The way to a value in an object's document. An empty one leads to the whole object.
+/// The path to a value in an object. The empty path refers to the whole object.
 ///
-/// Brackets hold the name of a list's item (or its number, from 0), or a key with dots in it.
+/// Brackets hold a list item's name or 0-based index, or a key that contains dots.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Path(Vec<Step>);
 
-/// One step of a path.
+/// One segment of a path.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Step {
-    /// To a field of an object.
+    /// A field of an object.
     Field(Str),
-    /// To an item of a list, by its name or number.
+    /// A list item, by name or index.
     Item(Str),
 }
 
 impl Step {
-    /// The field's name, or the item's.
+    /// Returns the name of the field or item.
     pub fn name(&self) -> &Str {
         match self {
             Step::Field(name) | Step::Item(name) => name,
@@ -31,41 +31,41 @@ impl Step {
     }
 }
 
-/// What tells the items of a list from each other: the first of these fields that all of them have.
+/// Fields that can name list items. The first that is present and unique in all items is used.
 const NAMES: [&str; 4] = ["name", "type", "key", "ip"];
-/// Longer paths lead nowhere.
+/// Maximum number of segments in a parsed path.
 const STEPS_MAX: usize = 64;
 
 impl Path {
-    /// The steps, from the outermost field on.
+    /// Returns the segments, outermost first.
     pub fn steps(&self) -> &[Step] {
         &self.0
     }
 
-    /// Whether it leads to something that the parts of the cluster have observed, and nobody has wished for.
+    /// Returns whether the path is under `status`, the observed state.
     pub fn is_status(&self) -> bool {
         self.0.first().is_some_and(|step| step.name() == "status")
     }
 
-    /// The way to a part of this value.
+    /// Returns this path with `step` appended.
     pub fn join(&self, step: Step) -> Path {
         let mut steps = self.0.clone();
         steps.push(step);
         Path(steps)
     }
 
-    /// The way to a field of this value.
+    /// Returns this path with field `name` appended.
     pub fn field(&self, name: impl Into<Str>) -> Path {
         self.join(Step::Field(name.into()))
     }
 
-    /// The way to what holds this value; none for the whole object.
+    /// Returns the parent path, or `None` for the empty path.
     pub fn parent(&self) -> Option<Path> {
         let (_, above) = self.0.split_last()?;
         Some(Path(above.to_vec()))
     }
 
-    /// The ways to the parts of a value that lies there: fields, or items.
+    /// Returns the fields or items of `value`, which is at this path, with their paths.
     pub(crate) fn parts<'a>(&self, value: &'a Json) -> Vec<(Path, &'a Json)> {
         let fields = value.fields().iter().map(|(name, part)| (Step::Field(name.clone()), part));
         let items = value.items();
@@ -73,7 +73,7 @@ impl Path {
         fields.chain(items).map(|(step, part)| (self.join(step), part)).collect()
     }
 
-    /// The value that it leads to.
+    /// Returns the value at this path in `document`.
     pub fn of<'a>(&self, document: &'a Json) -> Option<&'a Json> {
         self.0.iter().try_fold(document, |value, step| match value {
             Json::Array(items) => {
@@ -86,7 +86,7 @@ impl Path {
     }
 }
 
-/// A path that cannot be read.
+/// The error for a malformed path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", t!("field-ref-bad-path"))]
 pub struct PathError;
@@ -139,7 +139,7 @@ impl fmt::Display for Path {
     }
 }
 
-/// A name for each item of a list: what tells them from each other, else their numbers.
+/// Returns a name for each list item: the value of a unique identifying field, or else its index.
 pub(crate) fn names(items: &[Json]) -> Vec<Str> {
     let by = |field: &str| {
         let mut names = Vec::with_capacity(items.len());

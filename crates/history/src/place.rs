@@ -1,4 +1,4 @@
-//! A field of an object, as people name it.
+//! References to a field of an API object, and their text form.
 
 use std::fmt;
 
@@ -9,34 +9,35 @@ use i18n::t;
 
 use crate::path::{Path, PathError};
 
-/// A field of an object.
+/// A reference to a field of an API object.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
     /// The object's kind.
     pub kind: &'static KindInfo,
-    /// The object.
+    /// The object's namespace and name.
     pub key: Key,
-    /// The field; an empty path for the object as a whole.
+    /// The field's path. Empty for the whole object.
     pub path: Path,
 }
 
-/// A place that nobody can find.
+/// The error for an invalid field reference.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PlaceError {
-    /// The object's name has another form.
+    /// The object isn't in the form `kind/namespace/name` or `kind/name`.
     #[error("{}", t!("field-ref-bad-object", object = format!("{:?}", .0)))]
     Object(String),
-    /// There is no such kind.
+    /// The kind is unknown.
     #[error("{}", t!("field-ref-unknown-kind", kind = format!("{:?}", .0)))]
     Kind(String),
-    /// The field cannot be read.
+    /// The field path is malformed.
     #[error("{0:?}: {1}")]
     Field(String, PathError),
 }
 
 impl Place {
-    /// Reads `pod/default/web` (or `deployments.apps/web`, `deploy/web`: the namespace `default` may be left out), and a
-    /// field: a path such as `status.readyReplicas`, or the type of a condition.
+    /// Parses an object such as `pod/default/web`, `deployments.apps/web` or `deploy/web`, where
+    /// the namespace defaults to `default`. `field` is a path such as `status.readyReplicas`, or a
+    /// condition type.
     pub fn read(cluster: &Cluster, object: &str, field: &str) -> Result<Place, PlaceError> {
         let wrong = || PlaceError::Object(object.to_owned());
         let (kind, rest) = object.split_once('/').ok_or_else(wrong)?;
@@ -55,17 +56,17 @@ impl Place {
         Ok(Place { kind, key: Key::new(namespace, name), path: condition(path) })
     }
 
-    /// The object's name, as [`Place::read`] takes it.
+    /// Formats the object in the form that [`Place::read`] accepts.
     pub fn object(&self) -> String {
         format!("{}/{}", self.kind.singular, self.key)
     }
 
-    /// Whether it is about an object of this kind and name, whatever the kind's version.
+    /// Returns whether this refers to the given object, in any API version.
     pub(crate) fn is_of(&self, kind: &KindInfo, key: &Key) -> bool {
         (self.kind.group, self.kind.kind) == (kind.group, kind.kind) && self.key == *key
     }
 
-    /// Another field of the object.
+    /// Returns a reference to another field of the same object.
     pub(crate) fn at(&self, path: Path) -> Place {
         Place { path, ..self.clone() }
     }
@@ -78,7 +79,7 @@ impl fmt::Display for Place {
     }
 }
 
-/// The names of fields begin small, those of conditions do not.
+/// Expands a single capitalized name, such as `Ready`, to the path of that condition's status.
 fn condition(path: Path) -> Path {
     let is_field = |name: &Str| name.starts_with(|first: char| !first.is_ascii_uppercase());
     match path.steps() {

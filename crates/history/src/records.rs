@@ -1,4 +1,5 @@
-//! What was written when and why: from the store and the ledger, and where they have forgotten, from earlier moments.
+//! Looks up past writes and object versions in etcd and the write ledger, falling back to
+//! checkpoints and replay for compacted revisions.
 
 use std::collections::VecDeque;
 
@@ -10,42 +11,42 @@ use cluster::Cluster;
 use crate::place::Place;
 use crate::seek::step;
 
-/// A run up to a moment, with what is left of the moments before it.
+/// A cluster at one point in time, with its earlier checkpoints.
 pub(crate) struct Records<'a> {
-    /// The cluster at that moment, then the checkpoints before it, newest first.
+    /// The cluster itself, then its checkpoints, newest first.
     kept: Vec<&'a Cluster>,
-    /// Moments that no checkpoint remembered, found by repeating the run.
+    /// Clusters replayed to revisions that no checkpoint still had.
     repeated: Vec<Cluster>,
 }
 
-/// So many stretches are repeated for one question.
+/// Maximum number of replays per query.
 const REPEATED_MAX: usize = 8;
 
 impl<'a> Records<'a> {
-    /// The records of a cluster and of its checkpoints, newest first.
+    /// Creates the lookup for cluster `then`. `checkpoints` must be newest first.
     pub fn new(then: &'a Cluster, checkpoints: impl Iterator<Item = &'a Cluster>) -> Records<'a> {
         let before = checkpoints.filter(|kept| kept.now() <= then.now());
         Records { kept: std::iter::once(then).chain(before).collect(), repeated: Vec::new() }
     }
 
-    /// The moment that is asked about.
+    /// Returns the cluster at the time in question.
     pub fn then(&self) -> &'a Cluster {
         self.kept[0]
     }
 
-    /// An object as it was at a revision.
+    /// Returns an object as it was at `revision`.
     pub fn object(&mut self, kind: &'static KindInfo, key: &Key, revision: i64) -> Option<Object> {
         self.ask(revision, |cluster| {
             cluster.server().get_at(kind, &key.namespace, &key.name, revision).ok()
         })?
     }
 
-    /// The write that made a revision.
+    /// Returns the write that created `revision`.
     pub fn write(&mut self, revision: i64) -> Option<WriteRecord> {
         self.ask(revision, |cluster| cluster.server().cause_of(revision).cloned())
     }
 
-    /// The last write to an object at or before a revision, be it its deletion.
+    /// Returns the last write to an object at or before `revision`, which may be its deletion.
     pub fn last_write(&mut self, place: &Place, revision: i64) -> Option<WriteRecord> {
         if let Some(object) = self.object(place.kind, &place.key, revision) {
             return self.write(object.meta().resource_version.parse().ok()?);
@@ -56,7 +57,8 @@ impl<'a> Records<'a> {
         self.kept.iter().find_map(|cluster| cluster.server().writes().find(is_it)).cloned()
     }
 
-    /// Asks the clusters that have seen a revision, and if all have forgotten it, repeats the run up to there.
+    /// Calls `look` on each cluster that has reached `revision`. If none has the answer, replays to
+    /// that revision and tries there.
     fn ask<T>(&mut self, revision: i64, look: impl Fn(&Cluster) -> Option<T>) -> Option<T> {
         let has_seen = |cluster: &&Cluster| cluster.server().revision() >= revision;
         let all = self.kept.iter().copied().chain(&self.repeated);

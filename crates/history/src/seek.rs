@@ -1,11 +1,11 @@
-//! On the way to another moment of a run.
+//! Replays a run from a checkpoint to a target time.
 
 use std::collections::VecDeque;
 
 use base::Instant;
 use cluster::{Cluster, Entry};
 
-/// A copy of a cluster on its way to a moment, in pieces, so that whoever waits can be told how far it is.
+/// An incremental replay to a target time, so that the caller can report progress.
 pub struct Seek {
     cluster: Cluster,
     log: VecDeque<Entry>,
@@ -24,7 +24,7 @@ impl Seek {
         })
     }
 
-    /// Goes on for so many events; true once it has arrived.
+    /// Replays up to `events` events. Returns true once the target is reached.
     pub fn work(&mut self, events: u32) -> bool {
         for _ in 0..events {
             if !step(&mut self.cluster, &mut self.log, self.to) {
@@ -35,29 +35,30 @@ impl Seek {
         false
     }
 
-    /// How far it has come.
+    /// Returns the virtual time reached so far.
     pub fn now(&self) -> Instant {
         self.cluster.now()
     }
 
-    /// How much of the way is done, from 0 to 1.
+    /// Returns the progress, from 0 to 1.
     pub fn progress(&self) -> f64 {
         share(self.from, self.now(), self.to)
     }
 
-    /// The cluster at that moment, all of the way.
+    /// Finishes the replay and returns the cluster at the target time.
     pub fn arrived(mut self) -> Cluster {
         while !self.work(u32::MAX) {}
         self.cluster
     }
 }
 
-/// How much of a way lies behind one, from 0 to 1.
+/// Returns the position of `now` between `from` and `to`, clamped to the range 0 to 1.
 pub fn share(from: Instant, now: Instant, to: Instant) -> f64 {
     ((now - from).0 as f64 / (to - from).0.max(1) as f64).clamp(0.0, 1.0)
 }
 
-/// Carries out the next thing that is due by `until`: an event of a cluster, or a command of a log to repeat.
+/// Runs the next simulator event or logged command that is due by `until`. Returns false if there
+/// is none.
 pub fn step(cluster: &mut Cluster, log: &mut VecDeque<Entry>, until: Instant) -> bool {
     let Some(at) = log.front().map(|entry| entry.at).filter(|at| *at <= until) else {
         return cluster.step_before(until);

@@ -1,11 +1,11 @@
-//! Moments that are found again, and branches.
+//! Tests of seeking and branching.
 
 use base::{Duration, Instant};
 use cluster::{Cluster, Command, Config};
 
 use super::*;
 
-/// A run in which something is done every ten seconds.
+/// Runs a cluster for `until` seconds, with a command every ten seconds.
 fn run(until: i64) -> (Cluster, Past) {
     let mut cluster = Cluster::new(Config::default());
     let mut past = Past::new(&cluster, "main");
@@ -44,7 +44,7 @@ fn what_is_done_in_the_past_begins_a_branch_and_the_old_one_goes_on() {
     then.run_for(Duration::secs(5));
     let back = past.switch(&then, main).unwrap();
     assert_eq!(back.trace_hash(), cluster.trace_hash());
-    // A moment of the other branch, of the part that both share, and one where it was left.
+    // Seek in the other branch: before the fork, and at its end.
     for (second, hash) in [(20, run(20).0.trace_hash()), (35, then.trace_hash())] {
         let found = past.seek(&back, other, at(second)).map(Seek::arrived).unwrap();
         assert_eq!(found.trace_hash(), hash, "at {second}");

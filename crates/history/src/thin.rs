@@ -1,29 +1,30 @@
-//! Which moments are kept: close together of late, further apart the older they are, and never more than fit.
+//! Checkpoint retention: dense for recent history, sparser with age, and within a memory budget.
 
 use base::{Duration, Instant};
 use cluster::Cluster;
 
-/// What all checkpoints together may take.
+/// The memory budget for all checkpoints.
 pub(crate) const BYTES_MAX: usize = 200 << 20;
-/// What is worth less is given up although there is room: gaps may be an eighth of their age.
+/// Checkpoints valued below this are dropped even within budget, so gaps can grow to an eighth of
+/// their age.
 pub(crate) const GAP: f64 = 0.125;
-/// The moments of so much time are kept while there is room.
+/// Checkpoints younger than this are dropped only to stay within the budget.
 const LATELY: Duration = Duration::mins(10);
 
-/// What a checkpoint takes once the cluster has gone on: as much for every cluster, for each of its processes and for each
-/// object. What has not changed since is shared.
+/// Estimated bytes per checkpoint, per process and per object, once the live cluster has moved on.
+/// Unchanged data is shared.
 const CLUSTER_BYTES: usize = 160_000;
 const PROCESS_BYTES: usize = 7_500;
 const OBJECT_BYTES: usize = 320;
 
-/// What a copy of a cluster takes in memory once the original has gone on, about.
+/// Estimates the memory that a checkpoint of `cluster` retains.
 pub(crate) fn bytes(cluster: &Cluster) -> usize {
     let (processes, objects) = (cluster.processes().len(), cluster.server().etcd().store().len());
     CLUSTER_BYTES + processes * PROCESS_BYTES + objects * OBJECT_BYTES
 }
 
-/// Of moments in order the one that would be missed least, and how much: by the gap that it would leave between its
-/// neighbours, for its age. The first and the last are never given up.
+/// Returns the index and value of the least valuable checkpoint in sorted `moments`. The value is
+/// the gap that dropping it would leave, divided by its age. Never picks the first or last.
 pub(crate) fn least(moments: &[Instant], now: Instant) -> Option<(usize, f64)> {
     let worth = |around: &[Instant]| {
         let age = now - around[2];

@@ -1,9 +1,9 @@
-//! Who wrote a value, and why: from what one sees back to the act that caused it.
+//! Traces a field's value back through the writes that caused it.
 //!
-//! Each link is a field and the write that gave it its value. The next one is found by what the API and the ledger say,
-//! whatever the kinds involved: a copy leads to its original, an observation to the complaint about it and that to the
-//! field whose value it names, everything else to what its writer reacted to. See [`leads`], and [`grounds`] for what
-//! no write tells.
+//! Each link in the chain is a field and the write that set it. General rules find the next link: a
+//! copied value leads to its source, a status to a Warning event about it, an event to the field
+//! that its message mentions, and anything else to the write that triggered it. See [`leads`], and
+//! [`grounds`] for causes that no write records.
 
 mod grounds;
 mod leads;
@@ -20,60 +20,60 @@ use cluster::{Cluster, Command};
 use crate::place::Place;
 use crate::records::Records;
 
-/// So many links are told.
+/// Maximum number of links returned.
 const LINKS_MAX: usize = 5;
-/// So many are followed.
+/// Maximum number of links followed before the chain is shortened.
 const STEPS_MAX: usize = 16;
-/// So many writes to one object are looked through for the one that changed a field.
+/// Maximum number of an object's writes to search for the one that changed a field.
 const WRITES_MAX: usize = 4_096;
 
-/// One value, and the write that made it so.
+/// A link in a causal chain: a field and the write that set it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
     /// The field.
     pub place: Place,
-    /// When it was written.
+    /// When the write happened.
     pub at: Instant,
-    /// The revision that this made.
+    /// The etcd revision of the write.
     pub revision: i64,
-    /// The value before; none if there was none.
+    /// The previous value, or `None` if the field was unset.
     pub before: Option<Json>,
-    /// The value since; none if it is gone, or was never there.
+    /// The new value, or `None` if the field is unset.
     pub after: Option<Json>,
-    /// Who wrote it.
+    /// The component or client that made the write.
     pub who: Str,
-    /// `create`, `update`, `status`, `patch`, `delete` …
+    /// The kind of write, such as `create`, `update`, `status`, `patch` or `delete`.
     pub verb: &'static str,
-    /// What it goes back to, where the chain ends.
+    /// The root cause. Set on the last link of a chain.
     pub end: Option<End>,
 }
 
-/// Where a chain of causes ends.
+/// The root cause of a chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct End {
-    /// What it was.
+    /// The kind of cause.
     pub act: Act,
-    /// When.
+    /// When it happened.
     pub at: Instant,
-    /// The command's words, or what broke.
+    /// A description of the command or fault, in English. Empty for other causes.
     pub said: String,
 }
 
-/// What causes go back to.
+/// The kinds of root cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Act {
-    /// A command, by its number; see [`cluster::Cluster::command_of`].
+    /// A command, by its log position. See [`cluster::Cluster::command_of`].
     Command(u32),
-    /// A fault, by the number of its command.
+    /// A fault, by the log position of the command that injected it.
     Fault(u32),
-    /// A part of the cluster acted by itself, when its time had come.
+    /// A component's own timer.
     Timer,
-    /// The cluster started so.
+    /// The cluster's initial setup.
     Start,
 }
 
 impl Link {
-    /// As `GET /orrery/why` answers with it. Times are those of the cluster's clock.
+    /// Serializes the link as `GET /orrery/why` returns it. Timestamps are in simulated time.
     pub fn to_json(&self) -> Json {
         let time = |at: Instant| Json::str(MicroTime::from(at).to_string());
         let mut json = Json::object();
@@ -106,7 +106,8 @@ impl Link {
     }
 }
 
-/// From what is seen back to its cause, at most five links. None where nothing is known of the object.
+/// Returns the chain from a field to its root cause, in at most five links. Empty if the object has
+/// no recorded writes.
 pub(crate) fn why(records: &mut Records<'_>, place: &Place) -> Vec<Link> {
     let newest = records.then().server().revision();
     let Some(first) = link(records, place, newest) else { return Vec::new() };
@@ -139,7 +140,8 @@ fn by_itself(at: Instant) -> End {
     End { act: Act::Timer, at, said: String::new() }
 }
 
-/// Leaves out what is on the way from a copy to its original, and of what is still too much the middle.
+/// Shortens a chain: drops intermediate copies of a value, then links from the middle until it
+/// fits.
 fn fold(links: Vec<Link>, copies: &[bool]) -> Vec<Link> {
     let last = links.len() - 1;
     let on_the_way = |at: usize| at > 0 && at < last && copies[at] && copies[at - 1];
@@ -151,9 +153,9 @@ fn fold(links: Vec<Link>, copies: &[bool]) -> Vec<Link> {
     told
 }
 
-/// The write that gave a field the value that it has at a revision.
+/// Finds the write that set the value that a field has at `revision`.
 ///
-/// Of a value that parts of the cluster would write and have not, it is the last write to what would hold it.
+/// For an unset status field, uses the last write to its nearest existing parent.
 fn link(records: &mut Records<'_>, place: &Place, revision: i64) -> Option<Link> {
     let (kind, key) = (place.kind, &place.key);
     let mut write = records.last_write(place, revision)?;
@@ -187,7 +189,7 @@ fn link(records: &mut Records<'_>, place: &Place, revision: i64) -> Option<Link>
     })
 }
 
-/// The end of a chain at a write by a person or from the start.
+/// Returns the root cause if a command or the initial setup triggered `write`.
 fn end_of(then: &Cluster, write: &WriteRecord) -> Option<End> {
     let at = write.time;
     match write.cause.trigger {

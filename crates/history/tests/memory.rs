@@ -1,4 +1,5 @@
-//! What a kept moment takes in memory is about what `Past::bytes` says: its budget goes by that.
+//! Checks that the estimate from `Past::bytes`, which the memory budget relies on, is close to the
+//! real size of a checkpoint.
 
 use std::alloc::System;
 
@@ -16,8 +17,8 @@ fn used() -> usize {
     stats.bytes_allocated - stats.bytes_deallocated
 }
 
-/// Bytes that a moment takes once the cluster has gone on for a minute, and those that are said. So many clients send one
-/// request after the other.
+/// Returns the measured and estimated bytes of a checkpoint after the cluster has run for another
+/// minute. Each of the `clients` sends requests continuously.
 fn kept(nodes: usize, pods: usize, clients: usize) -> (usize, usize) {
     let mut bench = Scale::new(nodes, pods, 1);
     fill(&mut bench).expect("all pods run");

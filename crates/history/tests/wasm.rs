@@ -1,5 +1,5 @@
-//! Forks in wasm (`cargo xtask test --only wasm`): one that changes nothing differs in nothing there either. `FORKS=200`
-//! takes so many seeds; it is read when the test is compiled, since wasm has no environment.
+//! Runs the fork tests in wasm (`cargo xtask test --only wasm`). `FORKS=200` sets the number of
+//! seeds, and is read at compile time because wasm has no environment variables.
 
 #[path = "it/forks_of.rs"]
 mod forks_of;

@@ -1,8 +1,8 @@
-//! The still pictures of figures: what an article shows of a cluster before somebody touches it.
+//! Renders the static previews that an embedded figure shows until the reader activates it.
 //!
-//! `cargo run --package worker --example stills -- DIR` writes one for each built-in lesson, `lesson-NAME.svg`, and one for
-//! each diagram that has something to show of the cluster that the page opens on. `list.txt` has a line for each: its name,
-//! its diagram and what it says, parted by tabs.
+//! `cargo run --package session --example stills -- DIR` writes `lesson-NAME.svg` for each built-in
+//! lesson, and one SVG for each diagram that has content in the default cluster. `list.txt` has one
+//! tab-separated line per image: name, diagram and summary.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -13,9 +13,10 @@ use protocol::{Command, Message, ROWS, Start, Subscription, View};
 use scenario::catalogue;
 use session::{Host, Next};
 
-/// What an article has room for, without the plinth and the line above the drawing.
+/// The size of an embedded diagram, without the timeline bar and the summary line.
 const SIZE: Size = Size { w: 720.0, h: 324.0 };
-/// The first cluster is drawn when all of it runs, a lesson soon after it opens.
+/// Seconds to run before rendering: until the default cluster is fully up, and briefly for a
+/// lesson.
 const FIRST_S: u32 = 40;
 const LESSON_S: u32 = 3;
 const LOOKS_A_SECOND: u32 = 4;
@@ -28,7 +29,7 @@ const STYLE: &str = concat!(
 fn main() -> Result<(), Box<dyn Error>> {
     let dir = PathBuf::from(std::env::args().nth(1).ok_or("name the folder for the pictures")?);
     std::fs::create_dir_all(&dir)?;
-    // The address of a picture chooses its palette: `cluster.svg#dark`.
+    // The URL fragment selects the color theme: `cluster.svg#dark`.
     let style = STYLE.replace(":root[data-theme=\"dark\"]", ":root:target");
     let mut list = String::new();
     let mut write = |name: &str, start: Start, view: Option<View>, seconds: u32| {
@@ -51,7 +52,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(std::fs::write(dir.join("list.txt"), list)?)
 }
 
-/// What a page has of a diagram so many seconds after a cluster opened; of the one that is wanted, or that the cluster names.
+/// Returns a diagram's contents `seconds` after the cluster opens. Uses `view`, or else the
+/// scenario's own diagram.
 fn played(start: Start, view: Option<View>, seconds: u32) -> Result<(View, Board), String> {
     let (mut host, mut board, mut wall) = (Host::default(), Board::default(), 0.0);
     host.handle(Command::Boot { start }, &|| wall, &|| 0.0);
@@ -69,7 +71,7 @@ fn played(start: Start, view: Option<View>, seconds: u32) -> Result<(View, Board
     host.handle(Command::Subscribe(vec![shown.clone()]), &|| wall, &|| 0.0);
     let mut left = seconds * LOOKS_A_SECOND;
     while left > 0 {
-        // Until it has come to where it opens, it does not rest.
+        // The host returns `Next::Now` until it has fast-forwarded to the opening time.
         if host.slice(&|| wall) != Next::Now {
             wall += 1e3 / f64::from(LOOKS_A_SECOND);
             left -= 1;

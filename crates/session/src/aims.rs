@@ -1,14 +1,14 @@
-//! What a lesson still misses, in the keys and kinds of the stage.
+//! Converts a lesson's unmet checks into goal markers on the diagram.
 
 use api::Key;
 use protocol::GoalMarker;
 use scenario::Lack;
 use viewmodel::{key_of, key_of_part, kind_of};
 
-/// Aims that are shown.
+/// Maximum number of goal markers shown.
 const AIMS_MAX: usize = 12;
 
-/// The same for the stage. What no diagram knows is left out.
+/// Returns the markers for `lacks`, skipping unknown kinds.
 pub fn of(lacks: &[Lack]) -> Vec<GoalMarker> {
     let info = |kind: &str| api::KINDS.iter().copied().find(|info| info.kind == kind);
     let aim = |lack: &Lack| {
@@ -26,7 +26,7 @@ pub fn of(lacks: &[Lack]) -> Vec<GoalMarker> {
     };
     let mut aims: Vec<GoalMarker> = Vec::new();
     for found in lacks.iter().filter_map(aim).take(AIMS_MAX) {
-        // Two checks may miss the same thing.
+        // Two checks can fail on the same object.
         if !aims.contains(&found) {
             aims.push(found);
         }

@@ -1,14 +1,14 @@
-//! The text of the editor: what is wrong with it and where, and what applying it did.
+//! Validates editor text before it is applied, and maps kubectl's output back to positions in it.
 
 use manifest::{Document, Duplicate};
 use protocol::{AppliedLine, Problem};
 use scenario::Scenario;
 
-/// A longer message is shown from its end, where the reason stands.
+/// Maximum length of an error message. Longer ones keep their end, which holds the cause.
 const MESSAGE_MAX: usize = 400;
 
-/// What is wrong with a text before it is sent anywhere: what is no YAML, and keys that are there twice, which
-/// kubectl would drop on the way to the server that refuses them.
+/// Returns YAML syntax errors and duplicate keys. Duplicates are checked here because kubectl drops
+/// them before the API server could reject them.
 pub fn problems(text: &str) -> Vec<Problem> {
     let error = match manifest::parse(text) {
         Ok(documents) => return documents.iter().flat_map(|d| &d.duplicates).map(twice).collect(),
@@ -22,12 +22,13 @@ pub fn problems(text: &str) -> Vec<Problem> {
     }]
 }
 
-/// Whether a text is a scenario or lesson file.
+/// Returns whether `text` is a scenario or lesson file.
 pub fn is_scenario(text: &str) -> bool {
     text.lines().any(|line| line.starts_with("apiVersion: orrery.dev/"))
 }
 
-/// What is wrong with a scenario or lesson file, which the editor opens instead of applying it. None for manifests.
+/// Validates a scenario or lesson file, which the editor opens instead of applying. Returns `None`
+/// for Kubernetes manifests.
 pub fn of_scenario(text: &str) -> Option<Vec<Problem>> {
     is_scenario(text).then(|| {
         let wrong = Scenario::parse(text).err().map(|invalid| invalid.0).unwrap_or_default();
@@ -40,7 +41,7 @@ pub fn of_scenario(text: &str) -> Option<Vec<Problem>> {
     })
 }
 
-/// A key that is there twice, in the words of the API server.
+/// Reports a duplicate key in the API server's wording.
 fn twice(duplicate: &Duplicate) -> Problem {
     let Duplicate { key, position } = duplicate;
     let (line, column) = (position.line as u32, position.column as u32);
@@ -49,7 +50,8 @@ fn twice(duplicate: &Duplicate) -> Problem {
     Problem { line, column, message }
 }
 
-/// What kubectl printed about a text: lines of what was done, and problems at their place.
+/// Splits the output of `kubectl apply` into result lines and errors with their positions in
+/// `text`.
 pub fn outcome(text: &str, printed: &str) -> (Vec<AppliedLine>, Vec<Problem>) {
     let documents = manifest::parse(text).unwrap_or_default();
     let (mut lines, mut wrong) = (Vec::new(), Vec::<String>::new());
@@ -60,7 +62,7 @@ pub fn outcome(text: &str, printed: &str) -> (Vec<AppliedLine>, Vec<Problem>) {
                 lines.push(AppliedLine { text: line.into(), key: None });
             }
             None => match wrong.last_mut() {
-                // A message may go on over several lines.
+                // An error message can span several lines.
                 Some(before) if !begins(line) => {
                     before.push(' ');
                     before.push_str(line.trim());
@@ -72,19 +74,19 @@ pub fn outcome(text: &str, printed: &str) -> (Vec<AppliedLine>, Vec<Problem>) {
     (lines, wrong.iter().map(|line| problem(line, &documents)).collect())
 }
 
-/// Whether a message begins with this line.
+/// Returns whether `line` starts a new error message.
 fn begins(line: &str) -> bool {
     ["error", "Error", "The ", "unable"].iter().any(|word| line.starts_with(word))
 }
 
-/// `deployment.apps/web created`: the resource and the name.
+/// Extracts the resource and name from a line such as `deployment.apps/web created`.
 fn done(line: &str) -> Option<(&str, &str)> {
     let (object, verb) = line.split_once(' ')?;
     let known = ["created", "configured", "unchanged", "serverside-applied", "deleted"];
     known.iter().any(|word| verb.starts_with(word)).then(|| object.split_once('/')).flatten()
 }
 
-/// The key of the object that a line is about.
+/// Returns the diagram key of the object that a result line names.
 fn key(line: &str, documents: &[Document]) -> Option<String> {
     let (resource, name) = done(line)?;
     let singular = resource.split('.').next()?;
@@ -105,7 +107,7 @@ fn key(line: &str, documents: &[Document]) -> Option<String> {
     Some(viewmodel::key_of(info, &api::Key::new(namespace, name)))
 }
 
-/// A line that says what is wrong, at the field that it names.
+/// Converts an error line into a problem positioned at the field that it mentions.
 fn problem(line: &str, documents: &[Document]) -> Problem {
     let message = shortened(line.trim().trim_start_matches("error: "));
     let place = paths(line).find_map(|path| {
@@ -123,7 +125,7 @@ fn problem(line: &str, documents: &[Document]) -> Problem {
     }
 }
 
-/// What matters of a long message: the words of strict decoding, or its end.
+/// Trims a message to its strict decoding error, or else to its last `MESSAGE_MAX` characters.
 fn shortened(message: &str) -> String {
     if let Some(at) = message.rfind("strict decoding error") {
         return message[at..].to_owned();
@@ -136,8 +138,8 @@ fn shortened(message: &str) -> String {
     format!("… {end}")
 }
 
-/// The words of a message that are a field path: what is said to be unknown, and what looks like
-/// one.
+/// Returns the field paths in an error message: reported unknown fields first, then words that look
+/// like paths.
 fn paths(line: &str) -> impl Iterator<Item = &str> {
     let unknown = line.split("unknown field \"").skip(1).filter_map(|rest| rest.split('"').next());
     let inside = |c: char| !(c.is_ascii_alphanumeric() || matches!(c, '.' | '[' | ']' | '-' | '_'));

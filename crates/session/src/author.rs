@@ -1,4 +1,5 @@
-//! Lessons that are written here: recorded by doing them once, and in step with the text of the editor.
+//! Lesson authoring: records a lesson from the user's actions, and reloads it as its file is
+//! edited.
 
 use std::rc::Rc;
 
@@ -9,13 +10,13 @@ use scenario::{Origin, Recorder, Scenario, TimelineEvent, remedy};
 use crate::run::Run;
 use crate::{Host, apply};
 
-/// What the file is called in the editor.
+/// The name of the recorded lesson's file in the editor.
 const FILE: &str = "lesson.yaml";
-/// Things that were done in a step, of which the page is told.
+/// Maximum number of actions listed for the step being recorded.
 const DONE_MAX: usize = 60;
 
 impl Host {
-    /// Carries out a command of somebody who writes a lesson.
+    /// Handles a lesson authoring command.
     pub(crate) fn record(&mut self, command: RecordCommand, wall: f64) {
         if let RecordCommand::Revise(text) = &command {
             return self.revise(text);
@@ -46,7 +47,7 @@ impl Host {
         self.tell_recording();
     }
 
-    /// Lets the lesson follow the text of the editor, or says there why it does not.
+    /// Reloads the running lesson from the editor's text, or reports in the editor why it can't.
     fn revise(&mut self, text: &str) {
         let Some(problems) = apply::of_scenario(text) else { return };
         let mut lines = Vec::new();
@@ -59,7 +60,7 @@ impl Host {
         self.out.push(Message::Applied { lines, problems });
     }
 
-    /// Writes the lesson, opens its file in the editor and lets it run.
+    /// Generates the lesson file, opens it in the editor and starts the lesson.
     fn write(&mut self, title: &str, text: &str, wall: f64) {
         let Some(run) = &mut self.run else { return };
         let cluster = run.live().clone();
@@ -80,7 +81,7 @@ impl Host {
         self.boot(&Start::File(text), wall);
     }
 
-    /// Tells how far the recording is, if that changed.
+    /// Sends the recording's progress to the page if it changed.
     pub(crate) fn tell_recording(&mut self) {
         let run = self.run.as_ref();
         let state = run.and_then(|run| {
@@ -98,7 +99,8 @@ impl Host {
 }
 
 impl Run {
-    /// The running lesson goes on with another text, where that starts the same cluster. None where it does not, or is wrong.
+    /// Replaces the running lesson with `text`, keeping the cluster. Returns `None` if `text` is
+    /// invalid or starts a different cluster.
     fn revise(&mut self, text: &str) -> Option<()> {
         let new = Scenario::parse(text).ok()?;
         let session = self.own.session.as_mut()?;

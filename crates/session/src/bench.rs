@@ -1,17 +1,18 @@
-//! The benchmark in the browser: the same as `orrery bench`, on the worker's thread.
+//! The in-browser benchmark: the equivalent of `orrery bench`, run in the worker.
 
 use base::{Duration, Instant};
 use cluster::bench::{Scale, Traffic, fill};
 
-/// How long the filled cluster is left to itself, in milliseconds of wall time.
+/// How long the idle speed is measured, in wall-clock milliseconds.
 const IDLE_MS: f64 = 500.0;
-/// Copies whose time is taken together.
+/// Number of cluster clones to average over.
 const COPIES: usize = 10;
-/// Pods that are asked for the figures of requests, and for how many seconds each is taken.
+/// Number of Pods in the request benchmark, and the seconds that each measurement takes.
 const ASKED: usize = 10;
 const SPAN: f64 = 1.0;
 
-/// Fills a cluster and returns the figures as JSON. `clock` gives the wall time in milliseconds.
+/// Fills a cluster with Pods and returns the measurements as JSON. `clock` returns wall-clock
+/// milliseconds.
 pub fn run(nodes: u32, pods: u32, clock: &dyn Fn() -> f64, memory: &dyn Fn() -> f64) -> String {
     let begun = clock();
     let mut scale = Scale::new(nodes as usize, pods as usize, 1);
@@ -40,7 +41,7 @@ pub fn run(nodes: u32, pods: u32, clock: &dyn Fn() -> f64, memory: &dyn Fn() -> 
     )
 }
 
-/// Virtual seconds in one of wall time while nothing is asked of the cluster.
+/// Measures virtual seconds per wall-clock second for an idle cluster.
 fn idle_speed(scale: &mut Scale, clock: &dyn Fn() -> f64) -> f64 {
     let (begun, mut span) = (clock(), Duration::ZERO);
     loop {
@@ -53,14 +54,15 @@ fn idle_speed(scale: &mut Scale, clock: &dyn Fn() -> f64) -> f64 {
     }
 }
 
-/// How long a copy of the cluster takes, as every moment is that the page keeps to walk back to.
+/// Measures the milliseconds to clone the cluster, which is the cost of one history checkpoint.
 fn copy_ms(scale: &Scale, clock: &dyn Fn() -> f64) -> f64 {
     let begun = clock();
     let copies: Vec<_> = (0..COPIES).map(|_| scale.cluster.clone()).collect();
     (clock() - begun) / copies.len() as f64
 }
 
-/// Requests a second through the address of a Service, as further fields.
+/// Measures requests per second through a ClusterIP, and returns the result as additional JSON
+/// fields.
 fn requests(clock: &dyn Fn() -> f64) -> String {
     let rates = Traffic::new(ASKED, 1).and_then(|mut all| all.rates(SPAN, &|| clock() / 1e3));
     rates.map_or_else(

@@ -1,4 +1,4 @@
-//! Another branch beside the one that is shown, in step with it: a second stage, and what differs.
+//! Side-by-side comparison: keeps a second branch at the displayed time and lists the differences.
 
 use std::collections::VecDeque;
 
@@ -18,31 +18,32 @@ use crate::way::Way;
 use crate::written::shown;
 use crate::{Host, faults};
 
-/// A moment that is later than this is sought, not waited for.
+/// Jumps longer than this seek from a checkpoint instead of simulating forward.
 const NEAR: Duration = Duration::secs(10);
-/// Differences that are told.
+/// Maximum number of differences sent to the page.
 const TOLD_MAX: usize = 100;
 
-/// The other branch.
+/// The branch that is compared with the displayed one.
 pub struct Beside {
     of: BranchId,
     cluster: Cluster,
-    /// What was done to it later.
+    /// Log entries of this branch that haven't been replayed yet.
     left: VecDeque<Entry>,
     feed: Feed,
     views: Views,
-    /// The way to the moment that is shown, while it takes.
+    /// The seek to the displayed time, while one is in progress.
     pub(crate) way: Option<Way>,
-    /// When the two parted, and the requests until then.
+    /// When the branches diverged, and the request counts at that time.
     parted: (Instant, Requests),
     told: Option<Compared>,
 }
 
 impl Beside {
-    /// The other branch where it parted from the one that is shown. None if there is no such branch.
+    /// Opens branch `of` at the time it diverged from `with`. Returns `None` if the branch doesn't
+    /// exist.
     fn open(run: &Run, with: BranchId, of: BranchId, views: &[Subscription]) -> Option<Beside> {
         let parted = run.parted(with, of);
-        // One of the two began there, unless that is long forgotten.
+        // One of the two has a checkpoint at the fork, unless it was pruned.
         let begun = [with, of].into_iter().find_map(|id| run.past.kept_at(id, parted)).cloned();
         let seek = || run.past.seek(run.live(), of, parted);
         let mut cluster = begun.or_else(|| Some(seek()?.arrived()))?;
@@ -54,7 +55,8 @@ impl Beside {
         Some(Beside { of, cluster, left, feed, views: views_beside, way: None, parted, told: None })
     }
 
-    /// Comes to the moment that is shown, or to its own end if that is earlier; sets out if it is far.
+    /// Advances to the displayed time, or to the end of this branch if that is earlier. Starts a
+    /// seek if that time is in the past or far ahead.
     fn come(&mut self, run: &Run) {
         let Some(end) = run.newest(self.of).map(Cluster::now) else { return };
         let at = run.cluster.now().min(end);
@@ -70,7 +72,7 @@ impl Beside {
         self.feed.drain(&mut self.cluster, &mut self.views, &mut History::default());
     }
 
-    /// The way has led to where it should.
+    /// Completes the seek and shows its cluster.
     fn arrive(&mut self, run: &Run) {
         let (Some(way), Some(newest)) = (self.way.take(), run.newest(self.of)) else { return };
         self.cluster = way.arrived();
@@ -78,7 +80,7 @@ impl Beside {
         self.feed.turn(&mut self.cluster, &mut self.views, Remembered::default());
     }
 
-    /// What differs at this moment.
+    /// Lists the differences between the two branches at the current time.
     fn compare(&self, run: &Run) -> Compared {
         let Comparison { parted, only_one, only_other, differ } =
             history::compare(&run.cluster, &self.cluster);
@@ -94,7 +96,7 @@ impl Beside {
         let others = only_other.first.iter().map(|one| row(one, String::new(), sides("", exists)));
         let fields = differ.first.iter().flat_map(|object| {
             let name = (object.kind, object.key.clone());
-            // Which images lie on a node follows from its pods, and takes many rows.
+            // A node's image list follows from its Pods, and would add many rows.
             let told = object
                 .fields
                 .iter()
@@ -127,7 +129,8 @@ impl Beside {
     }
 }
 
-/// The first fault that only one has had, which may be long before any write tells of it: when, what it hit, and its words.
+/// Finds the first fault after the logs diverge, which can long precede any write that it causes.
+/// Returns its time, its target and a description for each side.
 fn broken(both: [&Cluster; 2]) -> Option<(u64, Key, [String; 2])> {
     let shared = both[0].log().iter().zip(both[1].log()).take_while(|(a, b)| a == b).count();
     let faults = both.iter().enumerate().filter_map(|(side, cluster)| {
@@ -142,7 +145,7 @@ fn broken(both: [&Cluster; 2]) -> Option<(u64, Key, [String; 2])> {
     Some((micros(at), faults::hit(fault), words))
 }
 
-/// What a write did, in words.
+/// Summarizes a write as actor, verb and object. Empty for `None`.
 fn did(write: &Option<WriteRecord>) -> String {
     write.as_ref().map_or_else(String::new, |write| {
         let by = who(&write.cause.actor);
@@ -150,14 +153,15 @@ fn did(write: &Option<WriteRecord>) -> String {
     })
 }
 
-/// What pods asked of others since the start.
+/// Returns the total and failed counts of requests that Pods have sent.
 pub fn requests(cluster: &Cluster) -> Requests {
     let (all, lost) = cluster.asked();
     Requests { all, lost }
 }
 
 impl Host {
-    /// Puts a branch beside the one that is shown, at a moment that both have; none takes it away.
+    /// Starts comparing with branch `with`, at a time that both branches have reached. `None` ends
+    /// the comparison.
     pub(crate) fn compare(&mut self, with: Option<BranchId>, wall: f64) {
         self.beside = None;
         let Some(run) = &self.run else { return };
@@ -167,7 +171,7 @@ impl Host {
         let Some((with, newest)) = other else {
             return self.out.push(Message::Time(TimeMessage::Compared(None)));
         };
-        // Where nothing is past yet, time holds at the last moment that both have.
+        // Pause at the latest time that both branches have, just before the present.
         let at = run.cluster.now().min(newest.now() - Duration::micros(1));
         let at = at.min(run.live().now() - Duration::micros(1));
         let beside = Beside::open(run, shown, with, &self.on_stage());
@@ -175,14 +179,14 @@ impl Host {
         self.beside = beside.filter(|_| self.looking.is_some());
     }
 
-    /// The other branch comes to the moment that is shown.
+    /// Advances the compared branch to the displayed time.
     pub(crate) fn come_beside(&mut self) {
         if let (Some(run), Some(beside)) = (&self.run, &mut self.beside) {
             beside.come(run);
         }
     }
 
-    /// The other branch has come to the moment that is shown.
+    /// Completes the compared branch's seek and updates the page.
     pub(crate) fn arrive_beside(&mut self, wall: f64) {
         let (Some(run), Some(beside)) = (&self.run, &mut self.beside) else { return };
         beside.arrive(run);
@@ -191,7 +195,7 @@ impl Host {
         self.show_anew();
     }
 
-    /// Tells what differs, if that changed.
+    /// Sends the list of differences to the page if it changed.
     pub(crate) fn tell_difference(&mut self) {
         if self.is_on_way() {
             return;
@@ -204,7 +208,7 @@ impl Host {
         }
     }
 
-    /// What is new on the second stage.
+    /// Returns the pending updates of the comparison diagram.
     pub(crate) fn frame_beside(&mut self) -> Vec<ViewFrame> {
         let Some(beside) = &mut self.beside else { return Vec::new() };
         beside.views.frame(&Known(&beside.feed, &beside.cluster)).0
@@ -218,7 +222,7 @@ impl Host {
         self.subscribe_beside();
     }
 
-    /// Shows another diagram on the second stage too.
+    /// Switches the comparison diagram to the displayed view.
     pub(crate) fn subscribe_beside(&mut self) {
         let views = self.on_stage();
         if let Some(beside) = &mut self.beside {

@@ -1,7 +1,7 @@
-//! Which cluster stands on the stage, and which one runs.
+//! Switches a [`Run`] between its live cluster, historical copies and other branches.
 //!
-//! While another moment is looked at, a copy has the place of the cluster that runs: whoever reads the cluster reads
-//! the copy without knowing.
+//! While the user views the past, a copy replaces the live cluster in [`Run::cluster`], so code
+//! that reads the cluster needs no special case.
 
 use std::collections::VecDeque;
 
@@ -17,49 +17,49 @@ use crate::deeds::{self, UserAction};
 use crate::feed::{Feed, instant, micros};
 use crate::run::{Run, Typed};
 
-/// The diagrams look so often at what happens on the way to a moment.
+/// How often the diagrams sample the cluster while it replays toward a target time.
 const LOOK: Duration = Duration::millis(250);
-/// States of a lesson that are remembered.
+/// Maximum number of lesson snapshots kept per branch.
 const LESSONS_MAX: usize = 1_000;
 
-/// The cluster that runs, while a copy has its place.
+/// The live cluster and its state, set aside while a historical copy is displayed.
 pub struct Waiting {
     cluster: Cluster,
-    /// What the diagrams remember of it.
+    /// The diagrams' accumulated state.
     memory: Remembered,
-    /// Its lines of the terminal.
+    /// The terminal commands that are still running.
     typed: BTreeMap<usize, Typed>,
-    /// The eyes on it.
+    /// The watches on the cluster.
     feed: Feed,
-    /// How far that is known which the copy repeats.
+    /// The time up to which the displayed copy can replay.
     end: Instant,
 }
 
-/// What belongs to a branch besides its cluster.
+/// The state of a branch other than its cluster.
 #[derive(Clone, Default)]
 pub struct Own {
-    /// What happened to objects.
+    /// The object changes that lesson checks query.
     pub history: History,
-    /// The lesson that is followed.
+    /// The active lesson.
     pub session: Option<Session>,
-    /// The same as it was, oldest first.
+    /// Snapshots of the lesson, oldest first.
     pub lessons: VecDeque<(Instant, Session)>,
-    /// What was done.
+    /// The user's actions, oldest first.
     pub deeds: Vec<UserAction>,
-    /// What the diagrams remember of it, while another one runs.
+    /// The diagrams' accumulated state, saved while another branch is live.
     memory: Remembered,
-    /// The eyes on it, then.
+    /// The watches on the cluster, saved while another branch is live.
     feed: Feed,
 }
 
 impl Own {
-    /// The lesson as it stood at a moment.
+    /// Returns the lesson's state at time `at`.
     pub fn lesson(&self, at: Instant) -> Option<&Session> {
         let then = self.lessons.iter().rev().find(|(seen, _)| *seen <= at);
         then.map(|(_, session)| session).or(self.session.as_ref())
     }
 
-    /// Remembers the lesson as it stands.
+    /// Takes a snapshot of the lesson.
     pub fn note_lesson(&mut self, now: Instant) {
         self.lessons.extend(self.session.clone().map(|session| (now, session)));
         if self.lessons.len() > LESSONS_MAX {
@@ -67,7 +67,7 @@ impl Own {
         }
     }
 
-    /// What belongs to a branch that begins here, at the moment of a cluster.
+    /// Returns the state for a new branch that forks at `cluster`'s time.
     fn until(&self, cluster: &Cluster) -> Own {
         let now = cluster.now();
         let deeds = self.deeds.iter().filter(|deed| deed.number as usize <= cluster.log().len());
@@ -82,40 +82,42 @@ impl Own {
 }
 
 impl Run {
-    /// The cluster that runs, whatever is on the stage.
+    /// Returns the live cluster, even while a historical copy is displayed.
     pub fn live(&self) -> &Cluster {
         self.waiting.as_ref().map_or(&self.cluster, |waiting| &waiting.cluster)
     }
 
-    /// Where the copy on the stage ends; none while the cluster itself is there.
+    /// Returns how far the displayed historical copy can replay, or `None` if the live cluster is
+    /// displayed.
     pub fn copy_ends(&self) -> Option<Instant> {
         self.waiting.as_ref().map(|waiting| waiting.end)
     }
 
-    /// A branch as far as it has come.
+    /// Returns the latest state of a branch's cluster.
     pub fn newest(&self, of: BranchId) -> Option<&Cluster> {
         if of == self.past.live() { Some(self.live()) } else { self.past.branch(of)?.left() }
     }
 
-    /// When two branches parted.
+    /// Returns the time at which two branches diverged.
     pub fn parted(&self, one: BranchId, other: BranchId) -> Instant {
         let from = |id| self.past.branch(BranchId(id))?.from().map(|(of, at)| (of.0, micros(at)));
         instant(protocol::parted(from, one.0, other.0))
     }
 
-    /// What belongs to a branch.
+    /// Returns the state of a branch.
     pub fn own(&self, of: BranchId) -> Option<&Own> {
         if of == self.past.live() { Some(&self.own) } else { self.others.get(&of) }
     }
 
-    /// The cluster that runs has come further.
+    /// Takes a checkpoint of the live cluster if one is due.
     pub fn keep(&mut self) {
         if self.waiting.is_none() {
             self.past.keep(&self.cluster);
         }
     }
 
-    /// The lesson as it stands, and when to look at it again; where a moment of a branch is shown, as it stood then.
+    /// Evaluates the lesson, and returns its state and when to evaluate it next. With `of`, returns
+    /// that branch's snapshot at the displayed time instead.
     pub fn lesson_state(&mut self, of: Option<BranchId>) -> Option<(LessonState, Option<Instant>)> {
         let now = self.cluster.now();
         if let Some(of) = of {
@@ -130,7 +132,8 @@ impl Run {
         Some((LessonState { aims, effort, ..session.state(now) }, session.next_look(now)))
     }
 
-    /// Puts a copy at another moment on the stage. `left` was done later, up to `end`, and is repeated as time passes.
+    /// Displays the historical copy `then`. As time advances, it replays the log entries in `left`
+    /// up to `end`.
     pub fn show(&mut self, then: Cluster, left: VecDeque<Entry>, end: Instant) {
         let cluster = std::mem::replace(&mut self.cluster, then);
         let eyes = self.feed.of_copy();
@@ -151,7 +154,8 @@ impl Run {
         self.views.hush();
     }
 
-    /// The copy comes nearer to a later moment, and the diagrams see what happens on the way; true once it is there.
+    /// Advances the displayed copy one sample toward `until` and updates the diagrams. Returns true
+    /// once it gets there.
     pub fn come(&mut self, until: Instant) -> bool {
         let next = until.min(self.cluster.now() + LOOK);
         while self.step_before(next) {}
@@ -164,7 +168,7 @@ impl Run {
         there
     }
 
-    /// The cluster that runs is on the stage again.
+    /// Displays the live cluster again.
     pub fn back(&mut self) {
         let Some(waiting) = self.waiting.take() else { return };
         let Waiting { cluster, memory, typed, feed, .. } = *waiting;
@@ -173,8 +177,8 @@ impl Run {
         self.turn(memory);
     }
 
-    /// What is on the stage, a moment of branch `of`, runs from now on as a branch of its own. Returns the lines of the
-    /// terminal that belong to what was left.
+    /// Makes the displayed copy of branch `of` a new live branch. Returns the IDs of the terminal
+    /// commands that stay behind on the previous branch.
     pub fn fork(&mut self, of: BranchId, name: &str) -> Vec<u32> {
         let own = self.own(of).map(|own| own.until(&self.cluster)).unwrap_or_default();
         let Some(waiting) = self.waiting.take() else { return Vec::new() };
@@ -182,10 +186,10 @@ impl Run {
         self.past.fork(&waiting.cluster, of, &self.cluster, name);
         let before = std::mem::replace(&mut self.own, own);
         self.others.insert(left, Own { memory: waiting.memory, feed: waiting.feed, ..before });
-        // Of many branches the oldest are given up.
+        // Forking may have dropped the oldest branches.
         self.others.retain(|id, _| self.past.branch(*id).is_some());
         self.replay.clear();
-        // Lines that ran already at this moment go on.
+        // Commands that were already running at the fork keep running.
         let goes_on = |session: &usize| of == left && *session < self.cluster.sessions();
         let (kept, ended): (BTreeMap<_, _>, BTreeMap<_, _>) =
             waiting.typed.into_iter().partition(|(session, _)| goes_on(session));
@@ -193,8 +197,8 @@ impl Run {
         lines(ended)
     }
 
-    /// Another branch runs from now on, from where it was left. Returns the lines of the terminal that belong to the one
-    /// before; none if there is no such branch.
+    /// Makes branch `to` live, resuming where it was suspended. Returns the IDs of the previous
+    /// branch's terminal commands, or `None` if `to` doesn't exist or is already live.
     pub fn switch(&mut self, to: BranchId) -> Option<Vec<u32>> {
         self.back();
         let left = self.past.live();
@@ -209,25 +213,27 @@ impl Run {
         Some(lines(std::mem::take(&mut self.typed)))
     }
 
-    /// The way to the moment of a command of the branch that runs, by its place in the log.
+    /// Starts a seek to just before command `number` (1-based) of the live branch.
     pub fn way_before(&self, number: u32) -> Option<Seek> {
         let at = self.live().log().get(number.checked_sub(1)? as usize)?.at;
         self.past.seek(self.live(), self.past.live(), at - Duration::micros(1))
     }
 
-    /// The cluster just before that command; `then` is where the way to its moment has led.
+    /// Returns the cluster immediately before command `number`. `then` is the result of
+    /// [`Run::way_before`].
     pub fn just_before(&self, number: u32, mut then: Cluster) -> Cluster {
         let done = &self.live().log()[..number as usize];
         let [before @ .., _] = done else { return then };
         let mut left: VecDeque<Entry> = before[then.log().len()..].iter().cloned().collect();
-        // Only what was done at the same instant is left: else time stays before it, and nothing of the command is known.
+        // Only commands with the same timestamp can remain. If there are none, the clock stays
+        // before the command.
         let until = left.back().map_or(then.now(), |entry| entry.at);
         while history::step(&mut then, &mut left, until) {}
         then
     }
 
-    /// Notes what the last command did, if it changed anything since a revision. Returns its place in the log, where it
-    /// can be followed.
+    /// Records the last command as a user action if it is a fault or wrote anything after
+    /// `revision`. Returns its log position if Follow can trace it.
     pub fn note_deed(&mut self, revision: i64) -> Option<u32> {
         let deed = deeds::last(&self.cluster, revision)?;
         let number = (!deed.is_fault()).then_some(deed.number);
@@ -237,7 +243,7 @@ impl Run {
     }
 }
 
-/// The numbers by which the page knows lines of the terminal.
+/// Returns the page's IDs of the terminal commands.
 fn lines(typed: BTreeMap<usize, Typed>) -> Vec<u32> {
     let line = |typed| if let Typed::Line(id) = typed { Some(id) } else { None };
     typed.into_values().filter_map(line).collect()

@@ -1,4 +1,4 @@
-//! A class: a pupil's lesson and hand-in on one side, a teacher who has the hand-ins repeated on the other.
+//! Classroom features: a student's lesson variant and submission, and grading for the teacher.
 
 use i18n::t;
 use protocol::{Locks, Message};
@@ -9,13 +9,14 @@ use scenario::{
 use crate::Host;
 use crate::run::{Refused, Run};
 
-/// Hand-ins are repeated for so long before messages are looked at: who does it has no cluster to keep alive.
+/// Milliseconds of grading between message checks. This can be long because a grading worker runs
+/// no live cluster.
 const SLICE_MS: f64 = 100.0;
-/// Pieces of them between two looks at the wall.
+/// Grading steps between reads of the wall clock.
 const PIECES_BETWEEN: u32 = 16;
 
 impl Run {
-    /// The lesson of a link, in the variant that a pupil's name draws.
+    /// Opens a linked lesson in the variant that the student's name selects.
     pub(crate) fn pupil(link: &str, name: &str) -> Result<Run, Refused> {
         let refused = |error: LinkError| t!("open-link-error", error);
         match parse_fragment(link).map_err(refused)? {
@@ -29,7 +30,7 @@ impl Run {
                 }
             }
             Fragment::Share(mut share) => {
-                // What was done in it belongs to the variant that it was done in.
+                // A link with recorded actions keeps the variant that they were recorded in.
                 if share.log.is_empty() {
                     let lesson = share.scenario().map_err(refused)?;
                     share.origin = seat(&share.origin, &lesson, name);
@@ -39,7 +40,7 @@ impl Run {
         }
     }
 
-    /// The code of a hand-in, as the run stands.
+    /// Returns the submission code for the run's current state.
     pub(crate) fn hand_in(&self, name: &str, locks: Locks, version: &str) -> String {
         let share = Share { talk: None, ..self.kept() };
         let hand_in = HandIn {
@@ -54,21 +55,21 @@ impl Run {
 }
 
 impl Host {
-    /// Begins to repeat the hand-ins in a text.
+    /// Starts grading the submission codes in `text`.
     pub(crate) fn grade(&mut self, text: &str) {
         let grader = Grader::new(text, self.version);
         self.out.push(progress(&grader));
         self.grader = Some(grader);
     }
 
-    /// Goes on with them for as long as a slice lasts; true while there are any.
+    /// Grades for one time slice. Returns true while work remains.
     pub(crate) fn grades(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let Some(grader) = &mut self.grader else { return false };
         let (begun, before) = (clock(), grader.progress());
         let mut pieces = 0;
         while grader.work() {
             pieces += 1;
-            // Each is told, so that the page knows which one it was that stopped the model.
+            // Report each submission, so that the page knows which one caused a crash.
             if grader.progress() != before {
                 self.out.push(progress(grader));
                 return true;

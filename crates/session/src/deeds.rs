@@ -1,4 +1,4 @@
-//! What was done to a cluster from outside, as far as it changed something.
+//! User actions: the logged commands that changed the cluster.
 
 use api::wire::Trigger;
 use base::{BTreeSet, Instant};
@@ -9,24 +9,25 @@ use viewmodel::reference;
 use crate::faults;
 use crate::source::LOOK_BACK;
 
-/// Writes to an object that are looked through for the deed behind it.
+/// Maximum number of an object's writes to search for the command that caused them.
 const WRITES_MAX: usize = 12;
 /// Maximum length of a description, which may contain a URL or a file name.
 const DESCRIPTION_CHARS_MAX: usize = 200;
 
-/// Something that was done.
+/// A command that wrote to the API, or injected or repaired a fault.
 #[derive(Clone, Debug)]
 pub struct UserAction {
-    /// Its place in the log, from 1.
+    /// The 1-based position in the command log.
     pub number: u32,
-    /// When.
+    /// When the command was issued.
     pub at: Instant,
     /// The command.
     command: Command,
 }
 
 impl UserAction {
-    /// An entry of the log, if it changed something; `wrote` knows the commands that wrote.
+    /// Returns the action for a log entry, or `None` if it changed nothing. `wrote` reports whether
+    /// a command number caused a write.
     fn of(entry: &Entry, number: u32, mut wrote: impl FnMut(u32) -> bool) -> Option<UserAction> {
         let fault = matches!(entry.command, Command::Fault(_));
         let deed = || UserAction { number, at: entry.at, command: entry.command.clone() };
@@ -44,7 +45,8 @@ impl UserAction {
     }
 }
 
-/// Describes a command in the interface language. Terminal commands and HTTP requests are quoted.
+/// Describes a command in the interface language. Terminal commands and HTTP requests aren't
+/// translated.
 pub fn describe(command: &Command) -> String {
     let text = match command {
         Command::Apply(_) => t!("user-action-apply").into(),
@@ -60,7 +62,7 @@ pub fn describe(command: &Command) -> String {
     text.chars().take(DESCRIPTION_CHARS_MAX).collect()
 }
 
-/// Everything that was done to a cluster, as far as its ledger goes back.
+/// Returns all user actions, as far back as the API server's write ledger reaches.
 pub fn all(cluster: &Cluster) -> Vec<UserAction> {
     let command =
         |trigger| if let Trigger::Command(number) = trigger { Some(number) } else { None };
@@ -71,14 +73,14 @@ pub fn all(cluster: &Cluster) -> Vec<UserAction> {
         .collect()
 }
 
-/// What the last command did, if it changed anything since a revision.
+/// Returns the last command as an action if it is a fault or wrote anything after `revision`.
 pub fn last(cluster: &Cluster, revision: i64) -> Option<UserAction> {
     let (entry, number) = (cluster.log().last()?, cluster.log().len() as u32);
     let mut fresh = cluster.server().writes().take_while(|write| write.revision > revision);
     UserAction::of(entry, number, |n| fresh.any(|write| write.cause.trigger == Trigger::Command(n)))
 }
 
-/// The command that the state of an object goes back to, by its place in the log.
+/// Returns the log position of the command that caused an object's current state.
 pub fn behind(cluster: &Cluster, key: &str) -> Option<u32> {
     let (kind, key) = reference(key).filter(|_| !cluster.log().is_empty())?;
     let records = cluster.server().writes().take(LOOK_BACK);

@@ -1,7 +1,8 @@
-//! Answers to the editor: what is wrong with a text, what could stand at a place, and where the cluster differs.
+//! The editor's language service: diagnostics, completions and differences from the live cluster.
 //!
-//! Everything is worked out from the API's own tables and rules without a request, so that typing neither changes a
-//! run nor waits for one. What only a request could tell (quotas, a name that is taken) is told when it is applied.
+//! It uses the API schemas and validation directly instead of sending requests, so typing neither
+//! changes the run nor waits for it. Errors that need a request, such as an exceeded quota or a
+//! name conflict, appear on apply.
 
 mod check;
 mod clean;
@@ -18,13 +19,13 @@ use crate::Host;
 pub(crate) use drafts::Drafts;
 pub use place::levels;
 
-/// So many remarks are told of one text.
+/// Maximum number of diagnostics per file.
 const REMARKS_MAX: usize = 100;
-/// A longer text is looked at when it is applied, not while it is typed.
+/// Files with more bytes than this are validated only on apply, not while typing.
 const TEXT_MAX: usize = 512 * 1024;
 
 impl Host {
-    /// Answers the editor.
+    /// Handles a request from the editor and returns the reply.
     pub fn answer(&mut self, command: EditorCommand) -> Message {
         let cluster = self.run.as_ref().map(|run| &run.cluster);
         let answer = match command.ask {
@@ -47,14 +48,14 @@ impl Host {
     }
 }
 
-/// A remark at a place of a document.
+/// Creates a diagnostic at field `path` of a document.
 fn remark(document: &manifest::Document, path: &str, message: String) -> Problem {
     let at = document.locate(path).map(|found| found.mark());
     let (line, column) = at.map_or((document.line(), 1), |at| (at.line, at.column));
     Problem { line: line as u32, column: column as u32, message }
 }
 
-/// The manifests of `templates.yaml`: each begins with a comment that says what the kind is for.
+/// Returns the manifests in `templates.yaml`. Each starts with a comment that describes its kind.
 fn templates() -> Vec<Template> {
     let texts = assets::text("templates.yaml").split("\n---\n");
     let read = |text: &str| {
@@ -69,7 +70,8 @@ fn templates() -> Vec<Template> {
 mod tests {
     use super::*;
 
-    /// Nobody writes these by hand: the cluster does, or they are questions and not objects.
+    /// Kinds that need no template: the cluster creates them, or they are requests rather than
+    /// stored objects.
     const NOT_WRITTEN: &[&str] = &[
         "Binding",
         "CertificateSigningRequest",

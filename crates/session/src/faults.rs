@@ -1,14 +1,14 @@
-//! Faults in the words of the page and of the cluster.
+//! Converts faults between the page's representation and the cluster's, and describes them.
 
 use base::Str;
 use cluster::faults::is_member;
 use cluster::{ComponentKind, Fault};
 use i18n::t;
 
-/// The exit code of a process that was killed.
+/// The exit code after SIGKILL.
 const KILLED: i32 = 137;
 
-/// A fault of the page for the cluster; none if it names nothing that can break.
+/// Converts a fault from the page. Returns `None` if its target can't have that fault.
 pub fn of_page(fault: &protocol::Fault) -> Option<Fault> {
     use protocol::Fault as Page;
     Some(match fault {
@@ -36,7 +36,7 @@ fn node(key: &str) -> Option<Str> {
     key.strip_prefix("node/").map(Str::from)
 }
 
-/// What is cut off when the link between two things is: a node, or a member of etcd.
+/// Returns the node or etcd member that is partitioned when the link between `a` and `b` is cut.
 fn far_end(a: &str, b: &str) -> Option<Str> {
     let member =
         |key| viewmodel::part_of_key(key).map(|(name, _)| name).filter(|name| is_member(name));
@@ -48,12 +48,12 @@ fn part(key: &str) -> Option<(ComponentKind, Str)> {
     Some((ComponentKind::parse(name)?, node.into()))
 }
 
-/// Whether the key is that of the cloud provider.
+/// Returns whether `key` identifies the cloud provider.
 fn is_provider(key: &str) -> bool {
     viewmodel::part_of_key(key).is_some_and(|(name, _)| cluster::Provider::parse(name).is_some())
 }
 
-/// The item of the stage that a fault is about.
+/// Returns the diagram key of a fault's target.
 pub fn hit(fault: &Fault) -> protocol::Key {
     match fault {
         Fault::CutLink(name) | Fault::MendLink(name) if is_member(name) => {

@@ -1,4 +1,4 @@
-//! What the views hear of a cluster: changes of objects, writes, requests, and what runs.
+//! Feeds the view model from a cluster: object changes, writes, requests and component status.
 
 use std::ops::Range;
 
@@ -19,8 +19,8 @@ use scenario::History;
 
 use crate::source::{LOOK_BACK, Reading};
 
-/// The kinds that are followed: those that are drawn, and those that lessons ask about. Objects are shared with
-/// the API server, so one more costs a pointer.
+/// The kinds that diagrams draw or lessons check. Objects are shared with the API server, so
+/// watching one costs only a pointer.
 const KINDS: [&str; 26] = [
     "Node",
     "Pod",
@@ -50,33 +50,34 @@ const KINDS: [&str; 26] = [
     "NetworkPolicy",
 ];
 
-/// More writes than this between two looks are not drawn one by one.
+/// Maximum number of writes animated per update.
 const WRITES_MAX: usize = 64;
 
-/// Rules are printed while there are so many Services; the page shows so many rules.
+/// iptables rules are rendered only up to `SERVICES_MAX` Services, and at most `RULES_MAX` are
+/// shown.
 const SERVICES_MAX: usize = 300;
 const RULES_MAX: usize = 12;
 
-/// The API group of the custom kinds that are followed, too, from when they are served.
+/// The Gateway API group. Its custom resources are watched once their CRDs are installed.
 const GATEWAYS: &str = "gateway.networking.k8s.io";
 
-/// The open watches on one cluster, and on every copy of it.
+/// The watches on a cluster. They are also valid for its clones.
 #[derive(Clone, Default)]
 pub struct Feed {
-    /// What is followed, and by which watch.
+    /// Each watched kind and its watch.
     watches: Vec<(&'static KindInfo, WatchId)>,
-    /// The watch on events.
+    /// The watch on Events.
     events: Option<WatchId>,
-    /// How often definitions of custom kinds had changed when they were looked at.
+    /// The API server's CRD change counter at the last discovery.
     definitions: u64,
     revision: i64,
-    /// For which Service the rules were printed last, and how often rules had been published.
+    /// The cache key of `rules`: the Service and kube-proxy's sync count.
     printed: Option<(Key, u64)>,
     rules: Vec<String>,
 }
 
 impl Feed {
-    /// Opens the watches; what exists already comes as added.
+    /// Opens the watches. Existing objects arrive as `Added` events.
     pub fn open(cluster: &mut Cluster) -> Feed {
         let mut feed = Feed { revision: cluster.server().revision(), ..Feed::default() };
         let kinds = KINDS.iter().filter_map(|kind| kind_named(kind));
@@ -90,7 +91,7 @@ impl Feed {
         self.watches.extend(cluster.watch(WatchSpec::all(kind)).map(|watch| (kind, watch)));
     }
 
-    /// Follows the custom kinds that diagrams know.
+    /// Starts watching any newly installed custom kinds that diagrams draw.
     fn discover(&mut self, cluster: &mut Cluster) {
         let changes = cluster.server().definition_changes();
         if std::mem::replace(&mut self.definitions, changes) == changes {
@@ -105,13 +106,13 @@ impl Feed {
         }
     }
 
-    /// The same for a copy at another moment, where nobody may follow the custom kinds yet.
+    /// Returns a feed for a historical copy, which may not have the watches on custom kinds yet.
     pub fn of_copy(&self) -> Feed {
         let watches = self.watches.iter().take(KINDS.len()).copied().collect();
         Feed { watches, definitions: 0, ..self.clone() }
     }
 
-    /// Shows a cluster at another moment in place of what was shown.
+    /// Resets the views to `cluster`'s current state, discarding pending watch events.
     pub fn turn(&mut self, cluster: &mut Cluster, views: &mut Views, memory: Remembered) {
         self.discover(cluster);
         for watch in self.watches.iter().map(|(_, watch)| *watch).chain(self.events) {
@@ -128,7 +129,7 @@ impl Feed {
         self.revision = cluster.server().revision();
     }
 
-    /// Hands on everything that is new.
+    /// Forwards all pending changes to the views and the object history.
     pub fn drain(&mut self, cluster: &mut Cluster, views: &mut Views, history: &mut History) {
         let now = cluster.now();
         self.discover(cluster);
@@ -190,7 +191,7 @@ impl Feed {
     }
 }
 
-/// An answer to a probe as the views take it.
+/// Converts the kubelet's probe result to the view model's type.
 fn probed(told: kubelet::Probed) -> viewmodel::Probed {
     let kubelet::Probed { container, probe, good, fatal, every } = told;
     let probe = match probe {
@@ -201,7 +202,7 @@ fn probed(told: kubelet::Probed) -> viewmodel::Probed {
     viewmodel::Probed { container, probe, good, fatal, every }
 }
 
-/// What the parts of the cluster know and no object says.
+/// Gives the view model access to component state that isn't stored in API objects.
 pub struct Known<'a>(pub &'a Feed, pub &'a Cluster);
 
 impl Facts for Known<'_> {
@@ -273,7 +274,8 @@ impl Facts for Known<'_> {
 }
 
 impl Feed {
-    /// The packet rules about the Service on the stage, printed anew when rules were published.
+    /// Renders the displayed Service's iptables rules again if kube-proxy has synced since the last
+    /// call.
     fn rules(&mut self, cluster: &Cluster, views: &mut Views) {
         let proxy = cluster.process(ComponentKind::KubeProxy, "").map(|process| &process.body);
         let (Some(Body::Proxy(proxy)), Some(service)) = (proxy, views.service_shown()) else {
@@ -294,7 +296,7 @@ impl Feed {
     }
 }
 
-/// The lines of a node's tables that are about a Service, without their comments.
+/// Returns a Service's rules from `iptables-save` output, without their comments.
 fn rules_about(service: &Key, saved: &str) -> Vec<String> {
     let name = format!("\"{}/{}", service.namespace, service.name);
     let about = |line: &&str| {
@@ -305,12 +307,12 @@ fn rules_about(service: &Key, saved: &str) -> Vec<String> {
     lines.take(RULES_MAX).map(viewmodel::bare).collect()
 }
 
-/// The kind of this name, in its newest version.
+/// Returns the newest API version of a kind.
 pub fn kind_named(kind: &str) -> Option<&'static KindInfo> {
     api::KINDS.iter().copied().rfind(|info| info.kind == kind)
 }
 
-/// A record of the ledger as the views take it.
+/// Converts a write ledger record to the view model's type.
 pub fn write(record: &WriteRecord) -> Write {
     Write {
         revision: record.revision,
@@ -324,7 +326,7 @@ pub fn write(record: &WriteRecord) -> Write {
     }
 }
 
-/// What runs and what is joined.
+/// Returns which components and nodes are running and connected.
 pub fn infra(cluster: &Cluster) -> Infra {
     let runs = |component: ComponentKind| {
         let replicas = cluster.processes().iter().filter(|process| process.component == component);
@@ -352,7 +354,7 @@ pub fn infra(cluster: &Cluster) -> Infra {
     };
     let mut machines = BTreeMap::new();
     for process in cluster.processes() {
-        // Kubelets without a node are those of machines that are gone.
+        // A kubelet without a node name belongs to a terminated VM.
         if !matches!(process.body, Body::Kubelet(_)) || process.node.is_empty() {
             continue;
         }
@@ -378,12 +380,12 @@ fn member(state: &MemberState) -> Component {
     Component { member: Some(viewmodel::Member { leads: state.leads, joined: !state.cut }), ..part }
 }
 
-/// Microseconds since the start.
+/// Converts an instant to microseconds since the cluster started.
 pub fn micros(at: Instant) -> u64 {
     (at - Instant::START).0.max(0) as u64
 }
 
-/// So many microseconds after the start.
+/// Converts microseconds since the cluster started to an instant.
 pub fn instant(at: u64) -> Instant {
     Instant(Instant::START.0.saturating_add_unsigned(at))
 }

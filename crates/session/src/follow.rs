@@ -1,8 +1,8 @@
-//! Follow this change: the clock holds at each hop of what a command or a request did.
+//! The Follow feature: pauses the clock at each hop that a command or request caused.
 //!
-//! To follow a command, the cluster is brought back as it was just before. One copy of that goes ahead to find the hops,
-//! and another one stands on the stage and goes from hop to hop. The cluster itself waits, and goes on where the copy has
-//! come to: runs repeat, so nothing of them differs.
+//! Following a command restores the cluster from just before it. One copy runs ahead to find the
+//! hops, and another is displayed and steps through them. The live cluster waits, then catches up
+//! with the displayed copy. Runs are deterministic, so all three agree.
 
 use std::collections::VecDeque;
 
@@ -17,28 +17,29 @@ use crate::Host;
 use crate::feed::{instant, write};
 use crate::source::Reading;
 
-/// After so long without a hop the story has ended, and it is never longer than the second.
+/// Following ends after `QUIET` without a hop, or after `LENGTH_MAX` in total.
 const QUIET: Duration = Duration::secs(60);
 const LENGTH_MAX: Duration = Duration::secs(600);
-/// Events that are looked through for it.
+/// Maximum number of simulator events to search for hops.
 const EVENTS_MAX: u32 = 200_000;
 
-/// What is followed just now.
+/// The command or request being followed.
 pub struct Following {
     story: Story,
-    /// The cluster just before the command, with the command and all that was done after it; none for a request, which
-    /// changes nothing.
+    /// The cluster just before the command, and the log from that command on. `None` for a request,
+    /// which changes nothing.
     before: Option<(Cluster, VecDeque<Entry>)>,
 }
 
 impl Following {
-    /// The hop at which the clock holds.
+    /// Returns the index of the current hop.
     pub fn at(&self) -> u32 {
         self.story.at
     }
 }
 
-/// The hops of a command: a copy goes ahead until nothing more comes of it.
+/// Finds a command's hops by running a copy of the cluster until the command has no further
+/// effects.
 fn hops(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
     let mut thread = Thread::new(number, &Reading(before));
     let (mut cluster, mut left) = (before.clone(), log.clone());
@@ -57,7 +58,7 @@ fn hops(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
         }
         seen = cluster.server().revision();
     }
-    // What came of it is said of the moment at which the last of it was done.
+    // Describe the outcome using the cluster's state at the last hop.
     let (mut cluster, mut left) = (before.clone(), log.clone());
     while step(&mut cluster, &mut left, thread.ended()) {}
     cluster.run_until(thread.ended());
@@ -65,7 +66,7 @@ fn hops(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
 }
 
 impl Host {
-    /// Begins to follow something, goes to another hop, or lets the clock go on.
+    /// Handles a Follow command: start, go to a hop, or stop.
     pub(crate) fn follow(&mut self, command: FollowCommand, wall: f64) {
         match command {
             FollowCommand::Change(number) => {
@@ -98,7 +99,7 @@ impl Host {
         let before = deed.and_then(|deed| {
             let then = run.way_before(deed.number)?.arrived();
             let mut before = run.just_before(deed.number, then);
-            // What else happens at that instant comes before the command.
+            // Simulator events with the same timestamp run before the command.
             before.run_until(deed.at);
             Some((deed, before))
         });
@@ -116,7 +117,7 @@ impl Host {
         }
     }
 
-    /// Holds the clock at a hop. The first one is before the command.
+    /// Pauses at hop `at`. Hop 0 is just before the command.
     fn hold(&mut self, at: usize) {
         let (Some(run), Some(following)) = (&mut self.run, &mut self.following) else { return };
         if let Some((before, log)) = &following.before {
@@ -133,7 +134,8 @@ impl Host {
         self.show_anew();
     }
 
-    /// The clock goes on from where the copy has come to, or from where it was if that is later.
+    /// Stops following. The live cluster resumes from the displayed time, or from its own if that
+    /// is later.
     pub(crate) fn end_follow(&mut self, wall: f64) {
         let (Some(run), Some(following)) = (&mut self.run, self.following.take()) else { return };
         if following.before.is_some() {

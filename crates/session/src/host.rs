@@ -1,4 +1,5 @@
-//! Commands in, messages out, and virtual time in between.
+//! The session's main loop: handles commands, advances virtual time and queues messages for the
+//! page.
 
 use base::{Duration, Instant};
 use cluster::{Command as Input, Fault};
@@ -21,76 +22,76 @@ use crate::source::Reading;
 use crate::trip::HistoryView;
 use crate::{apply, bench, deeds, faults, feed, terminal};
 
-/// The model works for so long before messages are looked at.
+/// Milliseconds of simulation between checks for new commands.
 pub(crate) const SLICE_MS: f64 = 8.0;
-/// Checks and the inspector are not looked at more often.
+/// Minimum milliseconds between refreshes of the lesson checks and the inspector.
 const LOOK_MS: f64 = 120.0;
-/// A frame that only moves the clock is sent so often.
+/// Minimum milliseconds between frames that only advance the clock.
 const CLOCK_MS: f64 = 80.0;
-/// Between two slices while time passes.
+/// Minimum milliseconds between time slices while the clock is running.
 const PAUSE_MS: f64 = 12.0;
-/// So long at most the model is left alone while nothing happens in it. Whoever asks for a frame wakes it.
+/// Maximum milliseconds to sleep while the cluster is idle. Any command wakes the host earlier.
 const REST_MS: f64 = 200.0;
-/// The wall is read once in so many events.
+/// Simulator events between reads of the wall clock.
 const EVENTS_BETWEEN: u32 = 16;
-/// A step goes on until something is written, over at most so much virtual time.
+/// The Step button runs until the next write, but for at most this much virtual time.
 const STEP_MAX: Duration = Duration::secs(60);
 
-/// The owner of a cluster.
+/// Owns a simulated cluster and serves the page's commands.
 pub struct Host {
     /// The version of the running binary, written into submissions and saved runs.
     pub(crate) version: &'static str,
     pub(crate) run: Option<Run>,
-    /// The cluster that the page is likely to ask for, on its way to where it opens.
+    /// The default cluster, started early because the page will probably ask for it.
     expected: Option<Run>,
     pub(crate) pace: Pace,
     pub(crate) out: Vec<Message>,
     views: Vec<Subscription>,
     seq: u32,
     in_flight: bool,
-    /// Something that a frame shows changed besides the views.
+    /// Whether a frame is needed even if no diagram changed.
     restless: bool,
-    /// When the last frame was sent.
+    /// When the last frame was sent, in wall-clock milliseconds.
     sent: f64,
     announced: Vec<LogLine>,
     looked: f64,
     looked_revision: i64,
     pub(crate) inspection: Option<Inspection>,
-    /// The lesson as it was sent, and when to look at it again.
+    /// The lesson state last sent to the page, and when to evaluate it next.
     pub(crate) lesson: Option<LessonState>,
     pub(crate) lesson_due: Option<Instant>,
-    /// How many clusters were built or went on from another moment.
+    /// Incremented whenever a cluster boots or another branch becomes live.
     pub(crate) boots: u32,
-    /// What is followed; the cluster waits meanwhile.
+    /// The change being followed. The live cluster is paused meanwhile.
     pub(crate) following: Option<Following>,
-    /// What is looked at in place of the present; the cluster waits here too.
+    /// The historical view, if one is open. The live cluster is paused meanwhile.
     pub(crate) looking: Option<HistoryView>,
-    /// Looks for the next timer.
+    /// The search for the next timer, while one is in progress.
     pub(crate) scout: Option<TimerLookahead>,
-    /// The branch that is compared.
+    /// The branch being compared with the displayed one.
     pub(crate) beside: Option<Beside>,
-    /// The ways of the last requests.
+    /// Traces of recent requests.
     pub(crate) requests: Ways,
-    /// When the page was told last how far a way is.
+    /// When seek progress was last sent, in wall-clock milliseconds.
     pub(crate) told_way: f64,
-    /// The question or answer as it was told.
+    /// The question or answer last sent to the page.
     pub(crate) told: Option<Talk>,
-    /// The recording as it was told.
+    /// The recording state last sent to the page.
     pub(crate) recorded: Option<Recording>,
-    /// The hand-ins that are being repeated.
+    /// The grading job, while one is in progress.
     pub(crate) grader: Option<Grader>,
-    /// The files of the editor.
+    /// The editor's files.
     pub(crate) drafts: Drafts,
 }
 
-/// When the host wants to be called again.
+/// When to call [`Host::slice`] next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {
-    /// At once: there is work left.
+    /// Immediately, because work remains.
     Now,
-    /// After so many milliseconds: time passes.
+    /// After this many milliseconds.
     In(i32),
-    /// When a command arrives.
+    /// Only after the next command.
     Never,
 }
 
@@ -134,34 +135,34 @@ impl Host {
         Host { version, ..Host::default() }
     }
 
-    /// The messages to send, in order.
+    /// Takes the queued messages for the page, in order.
     pub fn take(&mut self) -> Vec<Message> {
         std::mem::take(&mut self.out)
     }
 
-    /// The cluster, once there is one.
+    /// Returns the current run, or `None` before the first boot.
     pub(crate) fn run(&self) -> Option<&Run> {
         self.run.as_ref()
     }
 
-    /// Another number means that the log began anew.
+    /// Returns a counter that changes whenever the command log is replaced.
     pub(crate) fn boots(&self) -> u32 {
         self.boots
     }
 
-    /// Builds the first cluster before the page asks for it, while that still loads.
+    /// Starts building the default cluster while the page is still loading.
     pub fn expect(&mut self) {
         self.expected = Some(Run::default_one());
     }
 
-    /// Brings the cluster that is expected nearly to where it opens.
+    /// Advances the preloaded cluster to just before its opening time.
     fn prepare(&mut self, clock: &dyn Fn() -> f64) -> Next {
         let Some(run) = &mut self.expected else { return Next::Never };
         let nearly = run.ahead_until - Duration::micros(1);
         if work(run, nearly, clock(), clock) { Next::Now } else { Next::Never }
     }
 
-    /// Takes a command. `clock` gives the wall time in milliseconds, `memory` the bytes in use.
+    /// Handles a command. `clock` returns wall-clock milliseconds, and `memory` the bytes in use.
     pub fn handle(&mut self, command: Command, clock: &dyn Fn() -> f64, memory: &dyn Fn() -> f64) {
         let wall = clock();
         match command {
@@ -207,12 +208,12 @@ impl Host {
         }
     }
 
-    /// Carries out a command that is about the cluster that runs.
+    /// Executes a command against the displayed cluster.
     pub(crate) fn act(&mut self, command: Command) {
         let view = self.shown();
         let Some(run) = &mut self.run else { return };
         let deeds = run.own.deeds.len();
-        // What else happens at this instant comes first, as it will when the log is replayed.
+        // Run simulator events with the same timestamp first, as a replay of the log will.
         run.cluster.run_until(run.cluster.now());
         let input = input(&command);
         if input.is_some() {
@@ -243,7 +244,7 @@ impl Host {
         self.show_anew();
     }
 
-    /// The cluster on the stage, and the messages about it.
+    /// Returns the context for executing a command, or `None` before the first boot.
     pub(crate) fn desk(&mut self) -> Option<Desk<'_>> {
         let run = self.run.as_mut()?;
         Some(Desk {
@@ -256,7 +257,7 @@ impl Host {
         })
     }
 
-    /// What was just done is shown at once.
+    /// Forces the next time slice to refresh the inspector and the lesson, and to send a frame.
     pub(crate) fn show_anew(&mut self) {
         self.looked = f64::NEG_INFINITY;
         self.looked_revision = -1;
@@ -285,7 +286,7 @@ impl Host {
             Ok(run) => run,
             Err(reason) => {
                 self.out.push(Message::Refused { reason });
-                // What runs already goes on.
+                // Keep the current cluster if there is one.
                 if self.run.is_some() {
                     return;
                 }
@@ -321,13 +322,13 @@ impl Host {
         self.restless = true;
     }
 
-    /// Goes back to where the open step of the lesson began.
+    /// Restarts the current lesson step from the time it was opened.
     fn again(&mut self, wall: f64) {
         if let Some(link) = self.run.as_ref().and_then(Run::start_of_step) {
             let talk = self.run.as_mut().and_then(|run| run.talk.take());
             self.boot(&Start::Share(link), wall);
             let Some(run) = &mut self.run else { return };
-            // Nobody has to be told where a link leads that nobody has seen.
+            // The link is internal, so don't report whether its replay matched.
             run.leave_link();
             run.talk = talk;
             self.tell_talk();
@@ -361,7 +362,7 @@ impl Host {
         self.restless = true;
     }
 
-    /// Lets the model work for a slice, and puts together what is to be sent.
+    /// Runs the simulation for one time slice and queues the resulting messages.
     pub fn slice(&mut self, clock: &dyn Fn() -> f64) -> Next {
         if self.grades(clock) {
             return Next::Now;
@@ -398,7 +399,7 @@ impl Host {
                 if std::mem::take(&mut run.held) {
                     self.pace.play(false, wall, run.cluster.now());
                 }
-                // What lines on the way here have opened in the editor was closed long ago.
+                // Don't reopen files that replayed commands opened in the editor.
                 run.cluster.take_edits();
                 self.desk().iter_mut().for_each(Desk::place);
                 self.tell_branches();
@@ -412,7 +413,7 @@ impl Host {
         if let Some(mut desk) = self.desk().filter(|_| !holds) {
             desk.run.drain();
             if ahead {
-                // What was written on the way to where it opens is long past.
+                // Don't animate writes from the fast-forward to the opening time.
                 desk.run.views.still();
             }
             desk.printed();
@@ -432,14 +433,14 @@ impl Host {
         }
     }
 
-    /// How long the model may be left alone: until something happens in it.
+    /// Returns the milliseconds to sleep until the next simulator event.
     fn rest_ms(&self, wall: f64) -> i32 {
         let next = self.run.as_ref().and_then(|run| run.cluster.next_event());
         let ms = next.map_or(REST_MS, |next| self.pace.until(next, wall));
         ms.ceil().clamp(PAUSE_MS, REST_MS) as i32
     }
 
-    /// The inspector and the lesson, when something may have changed.
+    /// Refreshes the lesson and the inspector if they may have changed.
     fn look(&mut self) {
         let Some(run) = &mut self.run else { return };
         let (now, revision) = (run.cluster.now(), run.cluster.server().revision());
@@ -465,12 +466,12 @@ impl Host {
         }
     }
 
-    /// The diagram that somebody sees.
+    /// Returns the subscription of the visible diagram, if any.
     pub(crate) fn on_stage(&self) -> Vec<Subscription> {
         self.views.last().cloned().into_iter().collect()
     }
 
-    /// The same, as a link keeps it.
+    /// Returns the visible diagram in the form that share links store.
     pub(crate) fn shown(&self) -> Option<ViewSpec> {
         let shown = self.views.last()?;
         let focus = shown.focus.as_deref().map(Into::into);
@@ -496,7 +497,7 @@ impl Host {
         self.lesson = Some(state);
     }
 
-    /// One frame, unless one is on its way or there is nothing to show.
+    /// Queues a frame, unless the previous one is unacknowledged or nothing changed.
     fn frame(&mut self, wall: f64) {
         let Some(run) = &mut self.run else { return };
         if self.in_flight || self.views.is_empty() {
@@ -504,7 +505,7 @@ impl Host {
         }
         let (views, mut log) = run.frame();
         if run.copy_ends().is_some() {
-            // What is repeated is not told again.
+            // The page already has the log lines of replayed history.
             log.clear();
         }
         let at = feed::micros(run.cluster.now());
@@ -514,7 +515,7 @@ impl Host {
         let requests = beside::requests(&run.cluster);
         let beside = self.frame_beside();
         let quiet = views.is_empty() && beside.is_empty() && log.is_empty() && !self.restless;
-        // The clock alone is worth some frames a second.
+        // Throttle frames that only advance the clock.
         if quiet && (!clock.playing || wall - self.sent < CLOCK_MS) {
             return;
         }
@@ -527,7 +528,7 @@ impl Host {
     }
 }
 
-/// Carries out events up to `due` for as long as a slice lasts; true if some are left.
+/// Runs events up to `due` for one time slice. Returns true if the slice ended first.
 fn work(run: &mut Run, due: Instant, begun: f64, clock: &dyn Fn() -> f64) -> bool {
     let mut count = 0;
     while run.step_before(due) {
@@ -539,7 +540,7 @@ fn work(run: &mut Run, due: Instant, begun: f64, clock: &dyn Fn() -> f64) -> boo
     false
 }
 
-/// What a command does to the cluster; none if it only asks, or is about the page.
+/// Converts a page command to a cluster input. Returns `None` for commands that aren't one.
 pub(crate) fn input(command: &Command) -> Option<Input> {
     Some(match command {
         Command::Apply { yaml } => Input::Apply(yaml.as_str().into()),
@@ -552,7 +553,8 @@ pub(crate) fn input(command: &Command) -> Option<Input> {
     })
 }
 
-/// The name by which the network knows a sender: a pod, a node, or nobody for the outside.
+/// Converts a diagram key to the network's sender name: `namespace/pod`, a node, or empty for an
+/// external client.
 pub(crate) fn sender(from: &str) -> &str {
     match from.split_once('/') {
         Some(("pod" | "client", pod)) if pod.contains('/') => pod,
@@ -561,7 +563,7 @@ pub(crate) fn sender(from: &str) -> &str {
     }
 }
 
-/// A running cluster and the messages about it.
+/// The parts of a [`Host`] that executing a command needs: the run and the outgoing messages.
 pub(crate) struct Desk<'a> {
     version: &'static str,
     pub(crate) run: &'a mut Run,
@@ -584,7 +586,7 @@ impl Desk<'_> {
         self.printed();
     }
 
-    /// Carries out a command of the terminal, or of the editor, and says if it can be followed.
+    /// Executes a cluster input, and notifies the page if it made a change that Follow can trace.
     pub(crate) fn change(&mut self, input: Input, line: Option<u32>) {
         let revision = self.run.cluster.server().revision();
         self.run.cluster.command(input);
@@ -597,7 +599,7 @@ impl Desk<'_> {
         self.out.extend(number.map(|number| Message::Changed { line, number }));
     }
 
-    /// Hands what sessions printed to those who wait for it.
+    /// Routes the output of shell sessions to the terminal or the editor.
     pub(crate) fn printed(&mut self) {
         for output in self.run.cluster.take_printed() {
             match self.run.typed.get_mut(&output.session) {

@@ -1,8 +1,7 @@
-//! The host of a cluster in a web worker: commands in, messages out, time in slices.
+//! The application layer: runs a simulated cluster and serves the page's commands.
 //!
-//! [`Host`] knows neither the browser nor a clock: whoever owns it hands it commands and the wall
-//! time, and
-//! carries its messages away. So it is tested natively; `main.rs` is all that touches the browser.
+//! [`Host`] is sans-IO. Its owner passes in commands and the wall-clock time, and delivers its
+//! messages, so it can be tested natively. The `worker` crate connects it to the browser.
 
 mod aims;
 mod apply;

@@ -1,4 +1,5 @@
-//! What the timeline shows of each branch: what was done, what broke, the steps of a lesson, and the next timer.
+//! Timeline markers for each branch (user actions, faults and lesson steps), and skipping to the
+//! next timer.
 
 use api::wire::Trigger;
 use apiserver::ledger::WriteRecord;
@@ -15,16 +16,16 @@ use crate::feed::micros;
 use crate::host::SLICE_MS;
 use crate::run::Run;
 
-/// Letters of a text.
+/// Maximum characters in a timeline label.
 const SHORT_MAX: usize = 32;
-/// Milestones of a branch that are told: the last ones.
+/// Maximum number of markers per branch. The most recent are kept.
 const TOLD_MAX: usize = 200;
-/// A timer that fires later is not looked for.
+/// How far ahead to search for a timer.
 const TIMER_MAX: Duration = Duration::secs(24 * 3600);
-/// Events that are looked through before the wall is read.
+/// Simulator events between reads of the wall clock.
 const EVENTS_BETWEEN: u32 = 64;
 
-/// A copy that goes ahead to find out when the next timer fires.
+/// A copy of the cluster that runs ahead to find when the next timer fires.
 pub struct TimerLookahead {
     copy: Cluster,
     until: Instant,
@@ -32,7 +33,8 @@ pub struct TimerLookahead {
 }
 
 impl TimerLookahead {
-    /// One event further: true if a timer fired, none if nothing is due any more.
+    /// Runs one event. Returns whether a timer caused a non-routine write, or `None` at the search
+    /// limit.
     fn step(&mut self) -> Option<bool> {
         self.copy.step_before(self.until).then(|| {
             let server = self.copy.server();
@@ -45,7 +47,7 @@ impl TimerLookahead {
 }
 
 impl Host {
-    /// Begins to look for the next timer.
+    /// Starts searching for the next timer.
     pub(crate) fn scout(&mut self, wall: f64) {
         self.end_follow(wall);
         self.present(wall);
@@ -55,7 +57,8 @@ impl Host {
         self.scout = Some(TimerLookahead { copy, until, seen });
     }
 
-    /// Goes on looking for as long as a slice lasts; true while it takes. What runs goes to that moment at once.
+    /// Continues the search for one time slice, and returns true while it is unfinished. On
+    /// success, the live cluster fast-forwards to the timer.
     pub(crate) fn scouts(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let (Some(run), Some(scout)) = (&mut self.run, &mut self.scout) else { return false };
         let begun = clock();
@@ -77,7 +80,7 @@ impl Host {
         }
     }
 
-    /// Tells all branches with what stands out on them.
+    /// Sends all branches and their timeline markers to the page.
     pub(crate) fn tell_branches(&mut self) {
         let Some(run) = &self.run else { return };
         let all = run.past.branches().filter_map(|(id, branch)| {
@@ -100,7 +103,7 @@ impl Host {
     }
 }
 
-/// What stands out on a branch, oldest first.
+/// Returns a branch's timeline markers, oldest first.
 fn milestones(run: &Run, of: BranchId) -> Option<Vec<Milestone>> {
     let (own, newest) = (run.own(of)?, run.newest(of)?);
     let deeds = own.deeds.iter().map(|deed| {
@@ -120,7 +123,7 @@ fn milestones(run: &Run, of: BranchId) -> Option<Vec<Milestone>> {
     Some(all)
 }
 
-/// When each step of the lesson was opened.
+/// Returns a marker for the start of each lesson step.
 fn steps(own: &Own) -> impl Iterator<Item = Milestone> {
     let mut last = None;
     own.lessons.iter().filter_map(move |(at, session)| {
@@ -130,7 +133,7 @@ fn steps(own: &Own) -> impl Iterator<Item = Milestone> {
     })
 }
 
-/// A text in a few words, as it fits on the timeline.
+/// Shortens `text` to a timeline label, cutting at a word boundary.
 pub fn short(text: &str) -> String {
     let text = text.trim().trim_start_matches("kubectl ").trim_end_matches('.');
     if text.chars().count() <= SHORT_MAX {
@@ -140,7 +143,7 @@ pub fn short(text: &str) -> String {
     cut.rsplit_once(' ').map_or(cut.as_str(), |(whole, _)| whole).to_owned()
 }
 
-/// A write that happens again and again while nothing happens: signs of life, and events that tell of others.
+/// Returns whether a write is background activity: a Lease, Node or Event update.
 pub fn is_routine(write: &WriteRecord) -> bool {
     matches!(write.kind.kind, "Lease" | "Node" | "Event")
 }

@@ -1,9 +1,9 @@
-//! How virtual time follows the wall.
+//! Maps wall-clock time to virtual time.
 
 use base::{Duration, Instant};
 use protocol::{ClockState, Speed};
 
-/// The hand on the clock.
+/// The playback state: paused or playing, the requested speed and the measured speed.
 #[derive(Clone, Debug)]
 pub struct Pace {
     playing: bool,
@@ -15,22 +15,22 @@ pub struct Pace {
     rate_at: Instant,
 }
 
-/// The rate is measured over so many milliseconds.
+/// The window for measuring the actual speed, in milliseconds.
 const RATE_MS: f64 = 1_000.0;
 
 impl Pace {
-    /// Plays at 1×. `wall` is the time of the wall in milliseconds.
+    /// Starts playing at 1×. `wall` is the wall-clock time in milliseconds.
     pub fn new(wall: f64, at: Instant) -> Pace {
         let speed = Speed::Times(1.0);
         Pace { playing: true, speed, wall, at, rate: 0.0, rate_wall: wall, rate_at: at }
     }
 
-    /// Whether time passes.
+    /// Returns whether the clock is running.
     pub fn playing(&self) -> bool {
         self.playing
     }
 
-    /// Where virtual time should be; none for as far as it comes.
+    /// Returns the virtual time that is due at `wall`, or `None` at maximum speed.
     pub fn due(&self, wall: f64) -> Option<Instant> {
         match self.speed {
             Speed::Max => None,
@@ -41,7 +41,7 @@ impl Pace {
         }
     }
 
-    /// In how many milliseconds of the wall virtual time should be there; none are left of a moment that has passed.
+    /// Returns the wall-clock milliseconds until virtual time `at` is due, or 0 if it already is.
     pub fn until(&self, at: Instant, wall: f64) -> f64 {
         match self.speed {
             Speed::Max => 0.0,
@@ -52,19 +52,20 @@ impl Pace {
         }
     }
 
-    /// Counts from here: after a stop, a change of speed, or when the model fell behind.
+    /// Resets the reference point after a pause, a speed change, or when the simulation fell
+    /// behind.
     pub fn anchor(&mut self, wall: f64, at: Instant) {
         (self.wall, self.at) = (wall, at);
     }
 
-    /// Lets time pass, or holds it.
+    /// Starts or pauses the clock.
     pub fn play(&mut self, playing: bool, wall: f64, at: Instant) {
         self.playing = playing;
         self.anchor(wall, at);
         (self.rate_wall, self.rate_at) = (wall, at);
     }
 
-    /// Sets the speed. Nonsense is held within what the timeline offers.
+    /// Sets the speed, clamped to the supported range. A non-finite value means 1×.
     pub fn set_speed(&mut self, speed: Speed, wall: f64, at: Instant) {
         self.speed = match speed {
             Speed::Times(times) if times.is_finite() => Speed::Times(times.clamp(0.01, 10_000.0)),
@@ -74,7 +75,7 @@ impl Pace {
         self.anchor(wall, at);
     }
 
-    /// Notes how far time came, for the rate.
+    /// Updates the measured speed.
     pub fn measure(&mut self, wall: f64, at: Instant) {
         let passed = wall - self.rate_wall;
         if passed >= RATE_MS {
@@ -83,7 +84,7 @@ impl Pace {
         }
     }
 
-    /// What the timeline shows.
+    /// Returns the state that the playback controls show.
     pub fn state(&self) -> ClockState {
         ClockState { playing: self.playing, speed: self.speed, rate: self.rate }
     }

@@ -1,4 +1,5 @@
-//! What repeats the run, kept outside the host: a crash leaves the host as it was in the middle of its work.
+//! The data for a crash report. It is kept outside the [`Host`], which a panic leaves borrowed and
+//! inconsistent.
 
 use base::{Duration, Instant};
 use cluster::{Entry, write_log};
@@ -10,44 +11,46 @@ use crate::apply;
 use crate::host::input;
 use crate::run::Run;
 
-/// The log of one cluster as text, and the last moment at which all was well.
+/// A serialized copy of the command log, and the last known good state.
 #[derive(Default)]
 pub struct Record {
     boot: u32,
     scenario: String,
     seed: String,
     log: String,
-    /// Entries that the text holds; more than are done while a link is repeated.
+    /// Number of entries in `log`. While a link replays, this includes entries that haven't run
+    /// yet.
     written: usize,
     seen: Option<Seen>,
-    /// The open step of the lesson, and where somebody stands in it.
+    /// The current lesson step (1-based) and when it was opened.
     step: Option<(u32, Duration)>,
     standing: Option<LessonProgress>,
     under_way: String,
 }
 
-/// Whether a command opens what belongs to a real cluster.
+/// Returns whether a command imports objects from a real cluster.
 fn is_copy(command: &Command) -> bool {
     matches!(command, Command::Boot { start: Start::File(text) } if !apply::is_scenario(text))
 }
 
 impl Record {
-    /// A command is about to be carried out.
+    /// Records the command that is about to run.
     pub fn before(&mut self, host: &Host, command: &Command) {
         self.under_way = match (host.run(), input(command)) {
-            // Where one looks at another moment the log does not go on: it begins anew.
+            // A command in a historical view doesn't extend this log, so record it only as a
+            // comment.
             (Some(run), Some(_)) if run.copy_ends().is_some() => format!("# {command:?}\n"),
             (Some(run), Some(input)) => {
                 write_log(&[Entry { at: run.cluster.now(), command: input }])
             }
-            // What somebody has copied from a real cluster is nobody else's business.
+            // Objects from a real cluster are private, so leave them out of the report.
             (_, None) if is_copy(command) => "# a copied cluster\n".into(),
             (_, None) if matches!(command, Command::Boot { .. }) => format!("# {command:?}\n"),
             _ => String::new(),
         };
     }
 
-    /// What was to be done is done.
+    /// Records the state after a command or time slice has completed.
     pub fn after(&mut self, host: &Host) {
         self.under_way.clear();
         let Some(run) = host.run() else { return };
@@ -85,7 +88,7 @@ impl Record {
         }
     }
 
-    /// The report of a crash.
+    /// Creates the crash report.
     pub fn report(&self, version: &str, message: &str) -> Report {
         Report {
             build: version.into(),

@@ -1,4 +1,5 @@
-//! Requests over the cluster's network, from the page or from a line of the terminal, and the ways that they took.
+//! Traces HTTP requests through the cluster network, whether sent from the page or from the
+//! terminal.
 
 use std::collections::VecDeque;
 
@@ -10,12 +11,12 @@ use protocol::{Key, Message, Story};
 use crate::feed;
 use crate::host::{Desk, sender};
 
-/// Requests that can be followed: the last ones.
+/// Number of recent requests that Follow can trace.
 const KEPT_MAX: usize = 30;
-/// Who asks where the terminal does.
+/// The diagram key of the sender for requests from the terminal itself.
 const TERMINAL: &str = "client/kubectl";
 
-/// The ways of the last requests, by the numbers of their traces.
+/// The hops of recent requests, by trace ID.
 #[derive(Default)]
 pub struct Ways {
     kept: VecDeque<(u32, Story)>,
@@ -23,12 +24,12 @@ pub struct Ways {
 }
 
 impl Ways {
-    /// The way of a request, to be followed.
+    /// Returns the hops of request `id`, if it is still stored.
     pub fn find(&self, id: u32) -> Option<&Story> {
         self.kept.iter().find(|(kept, _)| *kept == id).map(|(_, story)| story)
     }
 
-    /// Forgets them all. Their numbers are not given again.
+    /// Removes all traces. IDs aren't reused.
     pub fn clear(&mut self) {
         self.kept.clear();
     }
@@ -40,7 +41,7 @@ impl Ways {
 }
 
 impl Desk<'_> {
-    /// Sends a request and tells its way.
+    /// Sends a request and reports its trace to the page.
     pub(crate) fn request(&mut self, from: Key, url: String) {
         let at = self.run.cluster.now();
         match self.run.cluster.ask(sender(&from), &url) {
@@ -68,7 +69,7 @@ impl Desk<'_> {
         }
     }
 
-    /// Tells the way of a request that a line of the terminal has sent, and that it can be followed there.
+    /// Reports the trace of a request that a terminal command sent, and links it to that command.
     pub(crate) fn asked(&mut self, line: u32, asked: Asked) {
         let from =
             if asked.from.is_empty() { TERMINAL.into() } else { format!("pod/{}", asked.from) };
@@ -76,7 +77,7 @@ impl Desk<'_> {
         self.out.push(Message::Asked { line, number });
     }
 
-    /// Tells a way and keeps it. Returns its number.
+    /// Stores a trace and sends it to the page. Returns its ID.
     fn tell_way(&mut self, at: Instant, from: Key, url: String, way: &Trace) -> u32 {
         let service = self.run.views.service_asked(way).map(|key| format!("service/{key}"));
         let stops = viewmodel::of_request(at, &from, &url, service.as_ref(), way);
@@ -99,7 +100,8 @@ mod tests {
 
     const SITUATION: &str = include_str!("../../../content/examples/service.yaml");
 
-    /// Whether the diagram of a Service speaks of one connection when its clients ask with this command.
+    /// Checks whether the Service diagram reports a single reused connection when clients run
+    /// `command`.
     fn check(command: &str, want: bool) {
         let text = SITUATION.replace("busybox:1.36", "curlimages/curl");
         let mut page =

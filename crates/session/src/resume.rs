@@ -1,4 +1,4 @@
-//! What somebody had besides the cluster comes back with a run: where they stood in a lesson, and what they recorded.
+//! Restores lesson progress and an unfinished lesson recording after a run has been replayed.
 
 use base::{Instant, Str};
 use protocol::{Message, Start};
@@ -7,32 +7,33 @@ use scenario::{LessonProgress, Recorder, Session, Share};
 use crate::Host;
 use crate::run::Run;
 
-/// What waits until a run is repeated.
+/// State to restore once the replay finishes.
 #[derive(Default)]
 pub struct Waits {
-    /// Where somebody stood in the lesson.
+    /// The user's progress in the lesson.
     pub standing: Option<LessonProgress>,
-    /// What they recorded; empty for nothing.
+    /// The serialized lesson recording. Empty if there is none.
     pub recording: Str,
 }
 
 impl Run {
-    /// The lesson that is followed, or the one that was left.
+    /// Returns the active lesson, or else the one that the user last left.
     pub(crate) fn last_lesson(&self) -> Option<&Session> {
         self.own.session.as_ref().or_else(|| self.own.lesson(self.live().now()))
     }
 
-    /// Where somebody stands in it, or will once the run is repeated.
+    /// Returns the lesson progress, including progress that is waiting to be restored.
     pub(crate) fn standing(&self) -> Option<LessonProgress> {
         self.waits.standing.clone().or_else(|| self.last_lesson().map(Session::standing))
     }
 
-    /// Goes on with the lesson that was left.
+    /// Resumes the lesson that the user left.
     pub(crate) fn return_to_lesson(&mut self) {
         self.own.session = self.last_lesson().cloned();
     }
 
-    /// Says that all that was done since the lesson opens is of one person, unless more is known once the run is repeated.
+    /// Stores the state to restore after the replay. Until then, all actions since the lesson
+    /// opened count as this user's.
     pub(crate) fn expect(&mut self, waits: Waits) {
         self.waits = waits;
         if let Some(session) = &mut self.own.session {
@@ -53,7 +54,7 @@ impl Run {
 }
 
 impl Host {
-    /// A run is repeated to where it opens.
+    /// Restores the pending state. Called when the replay reaches the opening time.
     pub(crate) fn resume(&mut self) {
         let Some(run) = &mut self.run else { return };
         let Waits { standing, recording } = std::mem::take(&mut run.waits);
@@ -68,7 +69,7 @@ impl Host {
         self.show_anew();
     }
 
-    /// Begins the lesson anew, in the same variant and with the same text.
+    /// Restarts the lesson with the same variant and text.
     pub(crate) fn anew(&mut self, wall: f64) {
         let Some(run) = &self.run else { return };
         let start = Share::new(run.kept().origin).to_fragment();

@@ -1,4 +1,4 @@
-//! One cluster that runs, with everything that belongs to it alone.
+//! A run: one simulated cluster with its history, branches, views and lesson.
 
 use std::collections::VecDeque;
 
@@ -22,77 +22,79 @@ use crate::resume::Waits;
 use crate::talk::Talking;
 use crate::{apply, deeds};
 
-/// The cluster the page opens on.
+/// The scenario that the page opens by default.
 const DEFAULT: &str = include_str!("default.yaml");
 /// The first branch has no name until the user gives it one, so that its label follows the language.
 const FIRST: &str = "";
 
-/// One cluster.
+/// A simulated cluster and all state that is discarded when another one boots.
 pub struct Run {
-    /// The model: the cluster that runs, or a copy of it at another moment.
+    /// The displayed cluster: the live one, or a historical copy.
     pub cluster: Cluster,
-    /// The cluster that runs, while a copy has its place.
+    /// The live cluster, while a historical copy is displayed.
     pub(crate) waiting: Option<Box<Waiting>>,
-    /// Every moment again.
+    /// The checkpoints of all branches.
     pub past: Past,
-    /// When it began.
+    /// The earliest time that history can show.
     pub begun: Instant,
-    /// What belongs to the branch that runs besides its cluster.
+    /// The state of the live branch.
     pub own: Own,
-    /// The same of the others.
+    /// The state of the other branches.
     pub(crate) others: BTreeMap<BranchId, Own>,
-    /// The branches that were left by taking something back, oldest first.
+    /// The redo stack: branches that Undo left, oldest first.
     pub undone: Vec<BranchId>,
-    /// What the page sees of it.
+    /// The view model of the diagrams.
     pub views: Views,
-    /// Lines of the terminal that run, by the cluster's number of their session.
+    /// Running commands, by the cluster's shell session number.
     pub typed: BTreeMap<usize, Typed>,
-    /// Commands to repeat, oldest first.
+    /// Commands still to replay, oldest first.
     pub replay: VecDeque<Entry>,
-    /// Finds who is meant by the names in them, while those of a link are repeated.
+    /// Remaps generated object names in a link's commands while they replay.
     names: Option<Names>,
-    /// The question or answer that a link has brought.
+    /// The question or answer that came with the link.
     pub talk: Option<Talking>,
-    /// A lesson that somebody writes by doing it.
+    /// The lesson recording in progress.
     pub recorder: Option<Recorder>,
-    /// Runs as fast as it can up to here, before time follows the wall.
+    /// The run fast-forwards to this time before it follows the wall clock.
     pub ahead_until: Instant,
-    /// A link is repeated up to `ahead_until`; what it says of its trace there.
+    /// Set while a link replays to `ahead_until`. Holds the expected trace hash, if the link has
+    /// one.
     promised: Option<Option<u64>>,
-    /// The link that it opened with, until all of it is repeated.
+    /// The link that opened this run, until its replay finishes.
     pub(crate) arriving: Option<Box<Share>>,
-    /// What comes back once it is.
+    /// State to restore when the replay finishes.
     pub(crate) waits: Waits,
-    /// What the inspector shows.
+    /// The object that the inspector shows.
     pub inspected: Option<Key>,
-    /// The seed.
+    /// The seed of the random number generator.
     pub seed: u64,
-    /// What to show first.
+    /// The diagram to show first.
     pub show: Option<Subscription>,
-    /// Time is paused once it stands where it opens.
+    /// Whether to pause on reaching the opening time.
     pub held: bool,
-    /// What to say about how it opened.
+    /// A notice to show when the run opens.
     pub notice: Option<String>,
     pub(crate) feed: Feed,
     origin: Origin,
 }
 
-/// Who waits for a session.
+/// Where a shell session's output goes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Typed {
-    /// A line of the terminal.
+    /// The terminal command with this ID.
     Line(u32),
-    /// The editor: the text, and what was printed so far.
+    /// An apply from the editor: the manifest, and the output so far.
     Editor(Str, String),
 }
 
-/// What a scenario wants to be seen first. The error says that the page has no such diagram.
+/// Converts a scenario's initial view to a subscription. Fails with a notice if the diagram doesn't
+/// exist.
 pub(crate) fn show(spec: &ViewSpec) -> Result<Subscription, String> {
     let view = View::named(&spec.diagram)
         .ok_or_else(|| t!("open-unknown-diagram", name = spec.diagram))?;
     let focus = spec.focus.as_ref().and_then(|focus| {
         let key = match focus.split('/').count() {
-            // Without a namespace the default one is meant.
+            // A key without a namespace refers to `default`.
             2 => focus.replacen('/', "/default/", 1),
             _ => focus.to_string(),
         };
@@ -101,11 +103,11 @@ pub(crate) fn show(spec: &ViewSpec) -> Result<Subscription, String> {
     Ok(Subscription::new(view, focus))
 }
 
-/// Why a start cannot be had.
+/// A message that explains why a run can't start.
 pub type Refused = String;
 
 impl Run {
-    /// Builds the cluster that is asked for.
+    /// Creates the run that `start` describes.
     pub fn new(start: &Start) -> Result<Run, Refused> {
         match start {
             Start::Default | Start::Bench { .. } => Ok(Run::default_one()),
@@ -126,7 +128,7 @@ impl Run {
         }
     }
 
-    /// The cluster the page opens on.
+    /// Creates the default run.
     pub fn default_one() -> Run {
         let scenario = Scenario::parse(DEFAULT).expect("the built-in scenario is read by a test");
         let origin = Origin::Bare {
@@ -137,7 +139,7 @@ impl Run {
         Run::of(&scenario, origin).expect("the built-in manifests are applied by a test")
     }
 
-    /// `name` is the address of a built-in lesson.
+    /// Opens the built-in lesson at address `name`, at `step` (1-based).
     pub(crate) fn lesson(name: &str, step: usize) -> Result<Run, Refused> {
         let lesson = catalogue::lesson(name).ok_or_else(|| t!("open-unknown-lesson", name))?;
         let mut run = Run::of(&lesson, Origin::Lesson(name.into()))?;
@@ -145,7 +147,7 @@ impl Run {
         Ok(run)
     }
 
-    /// Opens a step as everybody finds it: what the steps before it ask for is done.
+    /// Opens `step` (0-based), replaying the solutions of the earlier steps first.
     fn open_step(&mut self, lesson: Scenario, step: usize) {
         if let Some(Way { log, at }) = way_to(&Rc::new(lesson.clone()), step) {
             self.replay = log.into();
@@ -168,7 +170,7 @@ impl Run {
         Ok(run)
     }
 
-    /// A run that somebody saved.
+    /// Opens a saved run file.
     fn saved_one(text: &str) -> Result<Run, Refused> {
         let (scenario, seen) = Report::read(text);
         let seen = seen.filter(|_| Report::is_whole(text));
@@ -187,7 +189,7 @@ impl Run {
         })
     }
 
-    /// A copy of a real cluster.
+    /// Imports objects exported from a real cluster.
     fn copy_of(text: &str) -> Result<Run, Refused> {
         let copied = copy(text).map_err(|error| t!("open-import-error", error))?;
         let scenario =
@@ -201,7 +203,7 @@ impl Run {
         Ok(run)
     }
 
-    /// Repeats the run of a crash report without what crashed it.
+    /// Replays a crash report up to, but not including, whatever crashed.
     fn again(text: &str) -> Result<Run, Refused> {
         let (scenario, seen) = Report::read(text);
         let damaged = || t!("recovery-report-damaged").to_owned();
@@ -230,13 +232,13 @@ impl Run {
         let (log, end) = share.run().map_err(|error| t!("open-link-error", error))?;
         let mut run = Run::of(&scenario, share.origin.clone())?;
         run.arriving = Some(Box::new(share.clone()));
-        // A lesson that is shared from its start opens as it does for everybody.
+        // A link to a lesson with no recorded actions opens it from scratch.
         let fresh = share.moment.is_none() && log.is_empty() && !scenario.steps.is_empty();
         let step = share.step.unwrap_or(1).saturating_sub(1) as usize;
         if fresh {
             match &share.origin {
                 Origin::Lesson(_) => run.open_step(scenario, step),
-                // Nobody has proven that the steps of a foreign file come to an end.
+                // An external lesson's solutions may never finish, so don't replay them.
                 _ => run.begin(scenario, step, run.ahead_until),
             }
             return Ok(run);
@@ -254,12 +256,12 @@ impl Run {
         Ok(run)
     }
 
-    /// The same start as a file says it now.
+    /// Replaces the run's source with one that starts the same cluster.
     pub fn set_origin(&mut self, origin: Origin) {
         self.origin = origin;
     }
 
-    /// The scenario file that starts this run.
+    /// Returns the scenario file that starts this run.
     pub fn scenario_text(&self) -> String {
         self.origin.file()
     }
@@ -304,7 +306,8 @@ impl Run {
         })
     }
 
-    /// Opens a step of a lesson at a moment, which may be to come. A scenario has none.
+    /// Starts a lesson at `step`, as of time `opened`, which may be in the future. A scenario
+    /// without steps starts no lesson.
     fn begin(&mut self, lesson: Scenario, step: usize, opened: Instant) {
         self.own.session = Session::start(Rc::new(lesson), opened);
         if let Some(session) = &mut self.own.session
@@ -315,30 +318,31 @@ impl Run {
         }
     }
 
-    /// Hands everything new to the views and the history; a copy only repeats what the history has.
+    /// Forwards pending changes to the views and the object history. A historical copy's changes
+    /// are already in the history.
     pub fn drain(&mut self) {
         let mut known = History::default();
         let history = if self.waiting.is_some() { &mut known } else { &mut self.own.history };
         self.feed.drain(&mut self.cluster, &mut self.views, history);
     }
 
-    /// Whether it is still on the way to where it opens.
+    /// Returns whether the run is still fast-forwarding or replaying to its opening time.
     pub fn is_ahead(&self) -> bool {
         let left = self.cluster.now() < self.ahead_until || !self.replay.is_empty();
         self.waiting.is_none() && left
     }
 
-    /// The cluster is on the stage again, after another moment of it.
+    /// Resets the views after the displayed cluster was replaced.
     pub fn turn(&mut self, memory: Remembered) {
         self.feed.turn(&mut self.cluster, &mut self.views, memory);
     }
 
-    /// Everything that is new on the stage, and what to say about it.
+    /// Returns the pending diagram updates and event log lines.
     pub fn frame(&mut self) -> (Vec<ViewFrame>, Vec<LogLine>) {
         self.views.frame(&Known(&self.feed, &self.cluster))
     }
 
-    /// This run at the moment of a cluster of it, as a link carries it. What somebody hands in has their name in `by`.
+    /// Returns the share link data for this run at `cluster`'s time.
     pub fn share_at(&self, cluster: &Cluster) -> Share {
         let moment = cluster.now() - Instant::START;
         let session = self.own.lesson(cluster.now());
@@ -349,13 +353,13 @@ impl Run {
         }
     }
 
-    /// The fragment of a link to the start of this run.
+    /// Returns the URL fragment of a link to the start of this run.
     pub fn link_to_start(&self) -> String {
         let share = self.link(self.own.lesson(self.cluster.now()), String::new(), None);
         share.short().unwrap_or_else(|| share.to_fragment())
     }
 
-    /// The same for the moment at which the open step of the lesson began.
+    /// Returns the URL fragment of a link to the start of the current lesson step.
     pub fn start_of_step(&self) -> Option<String> {
         let session = self.own.session.as_ref()?;
         let opened = session.opened();
@@ -377,16 +381,17 @@ impl Run {
         }
     }
 
-    /// This moment of the run.
+    /// Returns the current time and trace hash.
     pub fn moment(&self) -> Moment {
         let at = crate::feed::micros(self.cluster.now());
         Moment { at, trace: format!("{:016x}", self.cluster.trace_hash()) }
     }
 
-    /// What to say once the moment of a link is reached.
+    /// Finishes the initial replay. For a link, returns the message that says whether the replay
+    /// matched.
     pub fn arrived(&mut self) -> Option<Message> {
         self.names = None;
-        // An answer is repeated twice, the second time without what was done for it.
+        // An answer replays twice, the second time without its actions.
         if !self.talk.as_ref().is_some_and(Talking::compares_next) {
             self.arriving = None;
         }
@@ -397,13 +402,13 @@ impl Run {
         Some(Message::Repeated { moment: self.moment(), same })
     }
 
-    /// Something is done that the link does not know: its promise is void.
+    /// Skips the link's trace check, because the user has changed the run.
     pub fn leave_link(&mut self) {
         self.promised = None;
     }
 
-    /// Carries out the next thing that is due by `until`: an event of the model or a command to
-    /// repeat.
+    /// Runs the next simulator event or replayed command that is due by `until`. Returns false if
+    /// there is none.
     pub fn step_before(&mut self, until: Instant) -> bool {
         let next = self.replay.front().map(|entry| entry.at).filter(|at| *at <= until);
         if let (Some(names), Some(at)) = (&mut self.names, next) {

@@ -1,4 +1,4 @@
-//! Where the inspector reads: the cluster itself.
+//! The inspector's read-only access to the cluster.
 
 use api::Kind as _;
 use api::Object;
@@ -14,14 +14,14 @@ use viewmodel::{Infra, Source, Write};
 use crate::deeds::describe;
 use crate::feed::{infra, write};
 
-/// Records of the ledger that are looked through for one object.
+/// Maximum number of write ledger records to search.
 pub const LOOK_BACK: usize = 50_000;
-/// Lines of a container's log that are shown.
+/// Maximum number of container log lines shown.
 const LINES_MAX: usize = 20;
-/// Nodes whose verdict on a pod is told.
+/// Maximum number of nodes whose scheduling rejection is shown for a Pod.
 const VERDICTS_MAX: usize = 100;
 
-/// A cluster, lent to the inspector.
+/// Implements [`Source`] for a borrowed cluster.
 pub struct Reading<'a>(pub &'a Cluster);
 
 impl Source for Reading<'_> {
@@ -57,7 +57,7 @@ impl Source for Reading<'_> {
         let records = self.0.server().writes().take(LOOK_BACK);
         let mut found: Vec<Write> =
             records.filter(|record| record.kind == kind && record.key == *key).map(write).collect();
-        // An older object of the same name has a history of its own.
+        // Ignore writes to an earlier object with the same name.
         if let Some(first) = found.iter().position(|write| write.verb == "create") {
             found.truncate(first + 1);
         }

@@ -1,7 +1,7 @@
-//! Questions and answers that come with links.
+//! Questions and answers in share links.
 //!
-//! Whoever opens a question is at its moment, and what is done from there on is the answer. Whoever opens an answer sees
-//! two branches of the same time beside each other: with what was done, and without.
+//! A question link opens at the time it was asked, and the actions from then on form the answer. An
+//! answer link compares two branches side by side: with and without those actions.
 
 use std::collections::VecDeque;
 
@@ -16,30 +16,30 @@ use crate::Host;
 use crate::feed::micros;
 use crate::run::Run;
 
-/// Letters of a question, of an answer, and of a name.
+/// Maximum characters in a question, an answer or a name.
 const SAID_MAX: usize = 400;
-/// Things that were done of which the page is told.
+/// Maximum number of actions listed for an answer.
 const DONE_MAX: usize = 60;
 
-/// What a link has brought.
+/// The question, and possibly the answer, that came with a link.
 #[derive(Clone, Debug)]
 pub struct Talking {
     said: Talk,
     by: Str,
-    /// When it was asked.
+    /// When the question was asked.
     at: Instant,
-    /// What had been done until then.
+    /// The commands before the question.
     before: Vec<Entry>,
-    /// What was done for the answer; nothing while there is none.
+    /// The answer's commands. Empty if there is no answer yet.
     done: Vec<Entry>,
-    /// Where that is.
+    /// The branch that contains the answer's commands.
     with: Option<BranchId>,
-    /// Both ways were shown beside each other.
+    /// Whether the side-by-side comparison has been opened.
     compared: bool,
 }
 
 impl Talking {
-    /// The question or answer of a link, whose log is handed in as it was read.
+    /// Extracts a link's question or answer. `log` is the link's parsed command log.
     pub fn of(share: &Share, log: &[Entry]) -> Option<Talking> {
         let (at, said) = (share.asked_at()?, share.talk.clone()?);
         let done = share.done_since(log);
@@ -49,24 +49,26 @@ impl Talking {
         Some(Talking { said, by: cut(&share.by), at, before, done, with: None, compared: false })
     }
 
-    /// What was done since the question: for the answer that has come, or for the one that is on its way.
+    /// Returns the commands since the question: those of the received answer, or else the user's
+    /// own.
     fn since<'a>(&'a self, log: &'a [Entry]) -> &'a [Entry] {
         if self.said.says.is_some() { &self.done } else { &log[self.shared(log)..] }
     }
 
-    /// How much of a log was done before the question. Who went back behind it has left a part of that.
+    /// Returns how many leading entries of `log` precede the question. This is fewer than `before`
+    /// if the user forked earlier.
     fn shared(&self, log: &[Entry]) -> usize {
         self.before.iter().zip(log).take_while(|(one, other)| one == other).count()
     }
 
-    /// The question with its place in a log, for a link that goes on from it.
+    /// Returns the question with its position in `log`, for a new link.
     fn placed(&self, log: &[Entry], says: Option<Str>) -> Talk {
         let done = self.shared(log);
         let at = log.get(done).map_or(self.at, |next| next.at.min(self.at));
         Talk { asked: Some((at - Instant::START, done as u32)), says, ..self.said.clone() }
     }
 
-    /// Whether the same time is still to run again without what was done for the answer.
+    /// Returns whether the replay without the answer's commands is still to come.
     pub fn compares_next(&self) -> bool {
         !self.done.is_empty() && self.with.is_none()
     }
@@ -87,19 +89,19 @@ impl Talking {
     }
 }
 
-/// One thing that was done, as the page does it again.
+/// Converts a log entry to an action that the page can offer to repeat.
 fn done(entry: &Entry) -> Option<Remedy> {
     TimelineEvent::of(&entry.command).map(|what| remedy(&what))
 }
 
-/// A text that people wrote, in a length that people read.
+/// Trims user text, removes control characters and limits its length.
 fn cut(text: &str) -> Str {
     text.trim().chars().filter(|c| !c.is_control()).take(SAID_MAX).collect::<String>().into()
 }
 
 impl Run {
-    /// This run as the browser keeps it for a reload: with the question that is open, and with how far a lesson or a
-    /// recording is.
+    /// Returns the run as it is autosaved for a reload, including an open question, lesson progress
+    /// and any recording.
     pub fn kept(&self) -> Share {
         if let Some(share) = self.arriving.as_ref().filter(|_| self.is_ahead()) {
             return (**share).clone();
@@ -118,7 +120,7 @@ impl Run {
         }
     }
 
-    /// The run as a text to save.
+    /// Serializes the run as a file to download.
     fn saved(&self, version: &str) -> String {
         let cluster = &self.cluster;
         let session = self.own.lesson(cluster.now());
@@ -141,7 +143,7 @@ impl Run {
 }
 
 impl Host {
-    /// Carries out a command about links.
+    /// Handles a command for questions, answers or saving the run.
     pub(crate) fn link(&mut self, command: LinkCommand) {
         let view = self.shown();
         let Some(run) = &mut self.run else { return };
@@ -169,7 +171,7 @@ impl Host {
         self.out.push(Message::Share { fragment: share.to_fragment(), moment });
     }
 
-    /// Tells the question or answer, if that changed.
+    /// Sends the question or answer to the page if it changed.
     pub(crate) fn tell_talk(&mut self) {
         let run = self.run.as_ref();
         let state = run.and_then(|run| Some(run.talk.as_ref()?.state(run.live())));
@@ -179,8 +181,8 @@ impl Host {
         }
     }
 
-    /// A run was repeated to where it opens. For an answer the same time runs again without it, and then both stand beside
-    /// each other.
+    /// Called when a replay finishes. For an answer link, replays the same period without the
+    /// answer, then opens the comparison.
     pub(crate) fn hear_answer(&mut self, wall: f64) {
         self.tell_talk();
         let Some(run) = &mut self.run else { return };

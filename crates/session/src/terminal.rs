@@ -1,4 +1,5 @@
-//! The terminal of the page: its lines as sessions of the cluster.
+//! Runs the page's terminal commands as shell sessions in the cluster, and links object names in
+//! their output.
 
 use std::collections::BTreeMap;
 
@@ -11,12 +12,12 @@ use crate::host::Desk;
 use crate::run::Typed;
 use crate::values;
 
-/// The line that ends the model on purpose, to see how that is reported.
+/// The command that crashes the simulator on purpose, to test crash reporting.
 const CRASH: &str = "orrery crash";
-/// The exit code of a line that was ended.
+/// The exit code after SIGINT.
 const INTERRUPTED: i32 = 130;
 
-/// What a command of the terminal does to the cluster; none if it only concerns the page.
+/// Converts a terminal command to a cluster input. Returns `None` unless it runs a command line.
 pub(crate) fn input(command: &TerminalCommand) -> Option<Input> {
     match command {
         TerminalCommand::Run { line, .. } if line.trim() == CRASH => {
@@ -27,7 +28,7 @@ pub(crate) fn input(command: &TerminalCommand) -> Option<Input> {
     }
 }
 
-/// What a session printed, as a message to the page.
+/// Converts a shell session's output to a message for the page.
 pub(crate) fn printed(cluster: &Cluster, id: u32, output: &TerminalOutput) -> Message {
     Message::Terminal(TerminalMessage::Printed {
         id,
@@ -39,7 +40,7 @@ pub(crate) fn printed(cluster: &Cluster, id: u32, output: &TerminalOutput) -> Me
     })
 }
 
-/// Nobody hears any more of a line: its branch was left.
+/// Returns the message that ends a terminal command whose branch is no longer live.
 pub(crate) fn ended(id: u32) -> Message {
     let (text, mentions) = (String::new(), Vec::new());
     let code = Some(INTERRUPTED);
@@ -85,7 +86,7 @@ impl Desk<'_> {
         }
     }
 
-    /// Does something to the session of a line.
+    /// Sends an input to the shell session of terminal command `id`.
     fn tell(&mut self, id: u32, command: impl FnOnce(usize) -> Input) {
         let session = self.run.typed.iter().find(|(_, typed)| **typed == Typed::Line(id));
         if let Some((&session, _)) = session {
@@ -94,7 +95,7 @@ impl Desk<'_> {
         }
     }
 
-    /// Says where the next line works, and hands over texts for the editor.
+    /// Sends the prompt's context and namespace, and any files that commands opened in the editor.
     pub(crate) fn place(&mut self) {
         let (context, namespace) = self.run.cluster.terminal_place();
         let (context, namespace) = (context.to_string(), namespace.to_string());
@@ -108,10 +109,10 @@ impl Desk<'_> {
     }
 }
 
-/// Words of one message that are looked up: what is beyond stays text.
+/// Maximum number of words per message to look up as object names.
 const WORDS_MAX: usize = 4_000;
 
-/// The kinds that a bare name may belong to, in the order in which they are tried.
+/// The kinds to try for a name without a kind, in order.
 const TRIED: &str = "pod node deployment service statefulset daemonset replicaset job cronjob ingress configmap secret \
     persistentvolumeclaim persistentvolume namespace serviceaccount";
 
@@ -120,7 +121,7 @@ fn kind_of(word: &str) -> Option<&'static KindInfo> {
     KINDS.iter().copied().find(|kind| kind.singular == word || kind.plural == word)
 }
 
-/// The names of objects in a text.
+/// Finds the object names and table cells in `text` that can become links.
 fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
     let own = cluster.terminal_place().1;
     let tried: Vec<&KindInfo> = TRIED.split_whitespace().filter_map(kind_of).collect();
@@ -177,7 +178,7 @@ fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
     mentions
 }
 
-/// Where the columns of a table begin, and what they are called.
+/// Returns the offset and heading of each column in a table's header line.
 fn columns_of(head: &str) -> Vec<(usize, &str)> {
     let names = head.split("  ").map(str::trim).filter(|name| !name.is_empty());
     let mut end = 0;
@@ -189,7 +190,7 @@ fn columns_of(head: &str) -> Vec<(usize, &str)> {
     names.filter_map(place).collect()
 }
 
-/// Values in a row of a table whose fields are known. The row is about the object under NAME.
+/// Adds a link for each cell of a row whose field is known. The NAME column identifies the object.
 fn cells(line: &str, start: usize, columns: &[(usize, &str)], mentions: &mut Vec<Mention>) {
     let Some((named, _)) = columns.iter().find(|(_, name)| *name == "NAME") else { return };
     let own = mentions.partition_point(|mention| (mention.start as usize) < start + named);
@@ -209,7 +210,7 @@ fn cells(line: &str, start: usize, columns: &[(usize, &str)], mentions: &mut Vec
     base::sort::by_key(&mut mentions[own..], |mention| mention.start);
 }
 
-/// Words that could be names, and where they stand.
+/// Returns the words that could be object names, with their offsets.
 fn words(line: &str) -> impl Iterator<Item = (usize, &str)> {
     let in_name = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '.';
     let mut rest = 0;
@@ -218,7 +219,7 @@ fn words(line: &str) -> impl Iterator<Item = (usize, &str)> {
             let start = rest + line[rest..].find(in_name)?;
             let end = line[start..].find(|c| !in_name(c)).map_or(line.len(), |at| start + at);
             rest = end;
-            // `Running` is no name of `unning`, and a number is none either.
+            // Skip parts of longer words, such as `unning` in `Running`, and numbers.
             let whole = !line[..start].ends_with(|c: char| c.is_alphanumeric() || c == '_')
                 && !line[end..].starts_with(|c: char| c.is_alphanumeric() || c == '_' || c == ':');
             let word = line[start..end].trim_end_matches(['.', '-']);

@@ -1,7 +1,7 @@
-//! On the way to another moment, which is on the stage in the end.
+//! Seeks to a point in history and displays it.
 //!
-//! What was wished last decides where that is. A wish belongs to the way that it waits for, so whatever gives up a way
-//! gives up what was wished meanwhile, and no older wish comes true after a newer one.
+//! The most recent target wins. A queued target belongs to the seek that it waits for, so canceling
+//! a seek also drops its queued target, and an older target never overrides a newer one.
 
 use std::ops::Range;
 
@@ -17,86 +17,89 @@ use crate::host::SLICE_MS;
 use crate::run::Run;
 use crate::way::Way;
 
-/// A way that takes longer is given up for a newer wish, in milliseconds: who drags sees what is near at once.
+/// A seek that has run for this many milliseconds is canceled by a new target. Shorter seeks finish
+/// first, so dragging shows intermediate states.
 const PATIENCE_MS: f64 = 200.0;
-/// The page is told so often how far a way is.
+/// Milliseconds between progress updates.
 const TELL_MS: f64 = 100.0;
-/// The diagrams see what happened in so much time before a moment.
+/// How much time before the target is replayed through the diagrams.
 const BEFORE: Duration = Duration::secs(4);
-/// The same before a stretch: who left shortly before may still cost requests in it.
+/// The same lead-in for a time range: a Pod that terminated just before it can still cause failed
+/// requests in it.
 const AROUND: Duration = Duration::secs(1);
-/// The shortest time there is.
+/// The resolution of virtual time.
 const TICK: Duration = Duration::micros(1);
 
-/// A moment of a branch.
+/// A branch and a time in it.
 type Goal = (BranchId, Instant);
 
-/// What one looks at in place of the present.
+/// The state of viewing history instead of the present.
 pub struct HistoryView {
-    /// The branch.
+    /// The displayed branch.
     pub(crate) of: BranchId,
-    /// Time passed when it began.
+    /// Whether the clock was running when the view was opened.
     pub(crate) played: bool,
-    /// The way to another moment, while it takes.
+    /// The seek in progress.
     pub(crate) trip: Option<SeekTask>,
 }
 
-/// A way: first a copy goes to where the diagrams begin to look, then it comes to the goal on the stage.
+/// A seek in two phases: replay a hidden copy to the start of the lead-in, then display it and
+/// replay to the target.
 pub(crate) struct SeekTask {
     goal: Goal,
     what: Purpose,
-    /// Where it began.
+    /// The virtual time at which the replay started.
     from: Instant,
-    /// The first part, until it is done.
+    /// The first phase, until it finishes.
     way: Option<Way>,
-    /// When it began, by the wall.
+    /// When the seek started, in wall-clock milliseconds.
     begun: f64,
-    /// The newest moment that was asked for meanwhile.
+    /// The latest target requested during this seek.
     wish: Option<Goal>,
 }
 
-/// What a way is for.
+/// What to do at a seek's target.
 pub(crate) enum Purpose {
-    /// The moment is looked at.
+    /// Display it.
     Look,
-    /// Everything that happened in a stretch is shown in the lanes of the race.
+    /// Show this time range in the Pod timeline.
     TimeRange(Range<Instant>),
-    /// What was done is taken back there.
+    /// Fork there to undo this action.
     Undo(UserAction),
 }
 
 impl HistoryView {
-    /// The branch.
+    /// Returns the displayed branch.
     pub fn of(&self) -> BranchId {
         self.of
     }
 }
 
 impl SeekTask {
-    /// Sets out to look at a moment; the diagrams will see what happened since `from`.
+    /// Starts a seek to `goal` whose lead-in starts at `from`.
     fn begin(run: &Run, goal: Goal, from: Instant, what: Purpose, wall: f64) -> Option<SeekTask> {
         let seek = run.past.seek(run.live(), goal.0, from.max(run.begun))?;
         Some(SeekTask::new(goal, what, Way::new(seek), wall))
     }
 
-    /// Sets out on a way.
+    /// Creates a task from a seek that has already been started.
     pub(crate) fn new(goal: Goal, what: Purpose, way: Way, wall: f64) -> SeekTask {
         SeekTask { goal, what, from: way.now(), way: Some(way), begun: wall, wish: None }
     }
 
-    /// What it takes back.
+    /// Returns whether this seek is part of an undo.
     pub(crate) fn undoes(&self) -> bool {
         matches!(self.what, Purpose::Undo(_))
     }
 
-    /// Where it will end, as far as is known.
+    /// Returns the most recently requested target.
     fn end(&self) -> Goal {
         self.wish.unwrap_or(self.goal)
     }
 }
 
 impl Host {
-    /// The moment that is shown, or will be.
+    /// Returns the displayed branch and time, or the target of the seek in progress.
     pub(crate) fn bound_for(&self) -> Option<Goal> {
         let run = self.run.as_ref()?;
         Some(match &self.looking {
@@ -106,7 +109,8 @@ impl Host {
         })
     }
 
-    /// Sets out to a moment; that at the end of what runs is the present.
+    /// Starts a seek to time `at` of branch `of`. Seeking to the end of the live branch returns to
+    /// the present.
     pub(crate) fn go(&mut self, of: Option<BranchId>, at: Instant, wall: f64) {
         let Some((bound, _)) = self.bound_for() else { return };
         let Some(run) = self.run.as_ref().filter(|run| !run.is_ahead()) else { return };
@@ -129,14 +133,14 @@ impl Host {
         self.tell_look();
     }
 
-    /// Shows everything that happened in a stretch of the run in the lanes of the race.
+    /// Shows a time range in the Pod timeline. `None` clears the range.
     pub(crate) fn show_stretch(&mut self, stretch: Option<Range<Instant>>, wall: f64) {
         let Some(stretch) = stretch else {
             self.run.iter_mut().for_each(|run| run.views.set_stretch(None));
             return self.show_anew();
         };
         let Some(run) = &self.run else { return };
-        // Where nothing is past yet, time holds just before the present.
+        // A range that reaches the present ends just before it, so that the view stays historical.
         let to = stretch.end.min(run.live().now() - TICK);
         self.go(None, to, wall);
         let Some(goal) = self.bound_for() else { return };
@@ -146,7 +150,7 @@ impl Host {
         self.tell_look();
     }
 
-    /// Brings the way to another moment further, for as long as a slice lasts; true while it takes.
+    /// Advances the seek in progress for one time slice. Returns true while it is unfinished.
     pub(crate) fn walk(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let Some(run) = &mut self.run else { return false };
         let trip = self.looking.as_mut().and_then(|looking| looking.trip.as_mut());
@@ -175,19 +179,19 @@ impl Host {
         if self.is_coming() { self.walk(clock) } else { self.is_on_way() }
     }
 
-    /// Whether the moment that was asked for is not yet on the stage, or not yet beside it.
+    /// Returns whether the displayed or the compared branch is still seeking.
     pub(crate) fn is_on_way(&self) -> bool {
         self.looking.as_ref().is_some_and(|looking| looking.trip.is_some())
             || self.beside.as_ref().is_some_and(|beside| beside.way.is_some())
     }
 
-    /// Whether the copy on the stage is on its way to the moment that was asked for.
+    /// Returns whether a seek is in its second phase, replaying the lead-in through the diagrams.
     pub(crate) fn is_coming(&self) -> bool {
         let trip = self.looking.as_ref().and_then(|looking| looking.trip.as_ref());
         trip.is_some_and(|trip| trip.way.is_none())
     }
 
-    /// Puts the moment on the stage at once that was asked for last, however far it still is.
+    /// Finishes the seek to the latest target synchronously, however long that takes.
     pub(crate) fn arrive(&mut self, wall: f64) {
         loop {
             let (Some(run), Some(looking)) = (&mut self.run, &mut self.looking) else { return };
@@ -201,7 +205,8 @@ impl Host {
         }
     }
 
-    /// A part of the way is done: the copy is put on the stage, or has come to the goal there.
+    /// Completes the current phase: displays the copy after the first, or ends the seek after the
+    /// second.
     fn go_on(&mut self, wall: f64) {
         let (Some(run), Some(looking)) = (&mut self.run, &mut self.looking) else { return };
         let Some(trip) = &mut looking.trip else { return };
@@ -232,7 +237,7 @@ impl Host {
         self.show_anew();
     }
 
-    /// Tells what one looks at.
+    /// Sends the displayed branch, time and seek progress to the page.
     pub(crate) fn tell_look(&mut self) {
         let beside = self.beside.as_ref().and_then(|beside| beside.way.as_ref());
         let beside = beside.map(Way::progress);
@@ -251,7 +256,7 @@ impl Host {
     }
 }
 
-/// Lets the copy on the stage come to a moment, for as long as a slice lasts; true once it is there.
+/// Advances the displayed copy toward `to` for one time slice. Returns true once it gets there.
 fn come(run: &mut Run, to: Instant, clock: &dyn Fn() -> f64) -> bool {
     let begun = clock();
     while !run.come(to) {

@@ -1,4 +1,5 @@
-//! Which field of an object a value on the page is: a line of its YAML, a column of a table, a number of a diagram.
+//! Maps a value on the page (a YAML line, a table cell or a count in a diagram) to the object field
+//! that holds it.
 
 mod counts;
 mod state;
@@ -8,11 +9,11 @@ use cluster::Cluster;
 
 use crate::editor::levels;
 
-/// Columns of kubectl's tables and the fields that they show; its head tells how it is read.
+/// The field behind each column of kubectl's tables. The file's header describes its format.
 const COLUMNS: &str = include_str!("values/columns.txt");
-/// The row of facts that objects of several kinds have.
+/// The key of the row that applies to all kinds.
 const ANY: &str = "*";
-/// The lists whose items a summary calls by their names.
+/// The lists whose items the inspector's summary shows by name.
 const LISTS: [&str; 5] = [
     "status.initContainerStatuses",
     "status.containerStatuses",
@@ -21,19 +22,19 @@ const LISTS: [&str; 5] = [
     "spec.taints",
 ];
 
-/// Each kind with its columns.
+/// Returns each kind with its row of `columns.txt`.
 pub fn rows() -> impl Iterator<Item = (&'static str, &'static str)> {
     let lines = COLUMNS.lines().filter(|line| !line.starts_with('#'));
     let lines = lines.map(|line| line.split_once(' ').unwrap_or((line, "")));
     lines.flat_map(|(kinds, row)| kinds.split(',').map(move |kind| (kind, row)))
 }
 
-/// The headings of a row with their fields.
+/// Returns the heading and field of each column in a row.
 pub fn columns(row: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
     row.split(' ').filter_map(|column| column.split_once('='))
 }
 
-/// The kinds whose table may have these headings, the likeliest first.
+/// Returns the kinds whose table could have these headings, most likely first.
 pub fn kinds_with<'a>(headings: impl Iterator<Item = &'a str>) -> Vec<&'static str> {
     let own = headings.filter(|name| !matches!(*name, "NAMESPACE" | "NAME" | "AGE"));
     let own: Vec<String> = own.map(|name| name.replace(' ', "-")).collect();
@@ -48,27 +49,30 @@ pub fn kinds_with<'a>(headings: impl Iterator<Item = &'a str>) -> Vec<&'static s
     found.into_iter().map(|(kind, _)| kind).collect()
 }
 
-/// The field that a column shows. Where that depends on the state of the object it is the heading, for [`settled`].
+/// Returns the field that a column shows. If that depends on the object's state, returns the
+/// heading, which [`settled`] resolves.
 pub fn of_column(kind: &str, column: &str) -> Option<&'static str> {
     let (column, (_, row)) = (column.replace(' ', "-"), rows().find(|(its, _)| *its == kind)?);
     let (name, field) = columns(row).find(|(name, _)| *name == column)?;
     Some(if field == "?" { name } else { field })
 }
 
-/// A field itself, or that which a heading from [`of_column`] shows of an object now.
+/// Resolves a heading from [`of_column`] to the field that it currently shows. Other fields are
+/// returned unchanged.
 pub fn settled(object: Option<&Object>, field: &str) -> String {
     match (field, object) {
         ("STATUS", Some(object)) => state::status(object),
         ("RESTARTS", Some(object)) => state::restarts(object),
         ("EXTERNAL-IP", Some(object)) => state::external(object),
-        // Of what is gone there is its end to tell.
+        // For a deleted object, the empty path explains the deletion.
         ("STATUS" | "RESTARTS" | "EXTERNAL-IP", None) => String::new(),
         _ => field.into(),
     }
 }
 
-/// The field that the page calls so, and the object that has it: a fact of the summary, a condition, a container, or a
-/// count on the stage. A count is called by its text, as `2 of 3`, or `Ready`. None where no field holds what is shown.
+/// Returns the object and field behind a name on the page: a summary row, a condition, a container
+/// or a count. A count is named by its text, such as `2 of 3`, or by `Ready`. Returns `None` if no
+/// field holds the value.
 pub fn named(cluster: &Cluster, object: &Object, name: &str) -> Option<(Object, String)> {
     let kind = object.info().singular;
     if name.contains(" of ") || (name == "Ready" && !matches!(kind, "pod" | "node")) {
@@ -86,7 +90,7 @@ pub fn named(cluster: &Cluster, object: &Object, name: &str) -> Option<(Object, 
     (field != "-").then(|| (object.clone(), field))
 }
 
-/// The item of this name in the first of some lists that has one.
+/// Returns the path of item `name` in the first of `lists` that has one.
 fn item(object: &Object, lists: &[&str], name: &str) -> Option<String> {
     let document = object.to_json();
     let mut fields = lists.iter().map(|list| format!("{list}[{name}]"));
@@ -94,13 +98,13 @@ fn item(object: &Object, lists: &[&str], name: &str) -> Option<String> {
         .find(|field| field.parse::<history::Path>().is_ok_and(|path| path.of(&document).is_some()))
 }
 
-/// The field that stands in a line of an object's YAML, from 0: `spec.containers[0].image`.
+/// Returns the path of the field on a 0-based line of YAML, such as `spec.containers[0].image`.
 pub fn of_line(yaml: &str, line: usize) -> String {
     let mut way: Vec<(usize, Step<'_>)> = Vec::new();
     for text in yaml.lines().take(line + 1) {
         for level in levels(text) {
             let is_inner = |(indent, step): &(usize, Step<'_>)| match (level.key, step) {
-                // The items of a list may begin in the column of its key.
+                // List items can have the same indentation as their key.
                 (None, Step::Key(_)) => *indent > level.indent,
                 (None, Step::Item(_)) => *indent > level.indent,
                 (Some(_), _) => *indent >= level.indent,

@@ -1,7 +1,7 @@
-//! Walking through time: other moments on the stage, and going on from them.
+//! Time travel commands: viewing history, forking, switching branches, undo and redo.
 //!
-//! What one asks at another moment is answered by a copy of it. Whatever changes something there goes on from that
-//! moment in a branch of its own, and the branch that ran is kept as it was left.
+//! In a historical view, a read-only command runs on a throwaway copy. A command that changes
+//! something forks a new branch there, and the previous branch is kept.
 
 use std::collections::VecDeque;
 
@@ -23,11 +23,11 @@ use crate::milestones;
 use crate::trip::{HistoryView, Purpose, SeekTask};
 use crate::way::Way;
 
-/// What is asked of another moment may take so long there.
+/// How much virtual time a read-only command may take in a historical view.
 const ASK_MAX: Duration = Duration::secs(5);
 
 impl Host {
-    /// Carries out a command about time.
+    /// Handles a time travel command.
     pub(crate) fn time(&mut self, command: TimeCommand, wall: f64) {
         if command != TimeCommand::Keep {
             self.end_undo(wall);
@@ -69,13 +69,13 @@ impl Host {
         }
     }
 
-    /// The branch that is shown.
+    /// Returns the displayed branch.
     pub(crate) fn shown_branch(&self) -> BranchId {
         let live = self.run.as_ref().map_or(BranchId(0), |run| run.past.live());
         self.looking.as_ref().map_or(live, |looking| looking.of)
     }
 
-    /// The present is on the stage again, and the clock goes on as it did.
+    /// Returns to the present, and restarts the clock if it was running.
     pub(crate) fn present(&mut self, wall: f64) {
         let (Some(run), Some(looking)) = (&mut self.run, self.looking.take()) else { return };
         run.back();
@@ -85,7 +85,7 @@ impl Host {
         self.show_anew();
     }
 
-    /// The moment on the stage has come to where its branch ends.
+    /// Handles playback reaching the end of the displayed branch.
     pub(crate) fn caught_up(&mut self, wall: f64) {
         let (Some(run), Some(looking)) = (&self.run, &self.looking) else { return };
         if looking.of == run.past.live() {
@@ -95,7 +95,8 @@ impl Host {
         self.show_anew();
     }
 
-    /// To the next moment at which something was written, or the one before.
+    /// Seeks to the next write, or the previous one if `back`. With `about`, only writes to that
+    /// object count.
     pub(crate) fn go_to_event(&mut self, back: bool, about: Option<&str>, wall: f64) {
         let Some(run) = &self.run else { return };
         if !back && self.looking.is_none() {
@@ -121,8 +122,9 @@ impl Host {
         }
     }
 
-    /// Whether a command was answered by the moment on the stage, since it only asks. Another one goes on from that
-    /// moment in a branch of its own.
+    /// Tries a command in the historical view, and returns true if it was read-only and has been
+    /// answered. Otherwise makes a cluster live for the caller to run it on, forking if the command
+    /// changes something.
     pub(crate) fn is_answered(&mut self, command: &Command, wall: f64) -> bool {
         self.arrive(wall);
         let Some(input) = input(command) else {
@@ -148,14 +150,15 @@ impl Host {
         false
     }
 
-    /// Lets what was asked come to its end on the copy that answers, and tells what it says. True if it wrote anything.
+    /// Runs the pending commands on the throwaway copy until they exit, and sends their output.
+    /// Returns true if they wrote anything.
     fn let_end(&mut self, before: &Cluster) -> bool {
         let Some(mut desk) = self.desk() else { return false };
         let until = before.now() + ASK_MAX;
         while !desk.run.typed.is_empty() && desk.run.cluster.step_before(until) {
             desk.printed();
         }
-        // Who waits for what comes would wait for ever where time stands.
+        // Interrupt commands such as watches, which would never exit while the clock is paused.
         let waiting: Vec<usize> = desk.run.typed.keys().copied().collect();
         waiting.into_iter().for_each(|id| desk.run.cluster.command(Input::Interrupt(id)));
         desk.printed();
@@ -164,14 +167,14 @@ impl Host {
         fresh.any(|write| write.cause.trigger == Trigger::Command(number))
     }
 
-    /// What is on the stage, a moment of branch `of`, runs from now on as a branch of its own.
+    /// Makes the displayed copy of branch `of` a new live branch.
     pub(crate) fn fork(&mut self, of: BranchId, name: &str, wall: f64) {
         let Some(run) = &mut self.run else { return };
         let ended = run.fork(of, name);
         self.run_anew(ended, wall);
     }
 
-    /// Another branch runs from now on, from where it was left.
+    /// Makes branch `to` live, resuming where it was suspended.
     fn switch(&mut self, to: BranchId, wall: f64) {
         self.end_follow(wall);
         self.present(wall);
@@ -179,7 +182,8 @@ impl Host {
         ended.into_iter().for_each(|ended| self.run_anew(ended, wall));
     }
 
-    /// Another branch runs: tells everything that is different now. Nobody hears any more of the lines that `ended`.
+    /// Updates the page after another branch became live, and ends the terminal commands in
+    /// `ended`.
     fn run_anew(&mut self, ended: Vec<u32>, wall: f64) {
         let played = self.looking.take().is_some_and(|looking| looking.played);
         let Some(run) = &self.run else { return };
@@ -196,7 +200,7 @@ impl Host {
         self.show_anew();
     }
 
-    /// Sets out to just before the last thing that was done, to go on from there.
+    /// Starts a seek to just before the last user action, to fork there.
     fn undo(&mut self, wall: f64) {
         self.end_follow(wall);
         self.present(wall);
@@ -214,7 +218,7 @@ impl Host {
         self.looking = Some(HistoryView { of, played, trip });
     }
 
-    /// What is being taken back is taken back before anything else is done.
+    /// Finishes an undo in progress before another command runs.
     fn end_undo(&mut self, wall: f64) {
         let trip = self.looking.as_ref().and_then(|looking| looking.trip.as_ref());
         if trip.is_some_and(SeekTask::undoes) {
@@ -222,7 +226,8 @@ impl Host {
         }
     }
 
-    /// Goes on without the last thing that was done; `then` is where the way before it has led.
+    /// Forks a branch without the undone action. `then` is the result of the seek to just before
+    /// it.
     pub(crate) fn take_back(&mut self, deed: &UserAction, then: Cluster, wall: f64) {
         let Some(run) = &mut self.run else { return };
         let (left, then) = (run.past.live(), run.just_before(deed.number, then));

@@ -1,4 +1,4 @@
-//! A way to another moment, in pieces as long as a slice.
+//! Runs a [`Seek`] in time slices.
 
 use base::Instant;
 use cluster::Cluster;
@@ -6,19 +6,19 @@ use history::Seek;
 
 use crate::host::SLICE_MS;
 
-/// Events that are repeated before the wall is read.
+/// Events to replay between reads of the wall clock.
 const EVENTS_BETWEEN: u32 = 64;
 
-/// Under way to another moment.
+/// A seek that yields after each time slice.
 pub(crate) struct Way(Seek);
 
 impl Way {
-    /// Sets out.
+    /// Wraps `seek`.
     pub(crate) fn new(seek: Seek) -> Way {
         Way(seek)
     }
 
-    /// Goes on for as long as a slice lasts; true once it has arrived.
+    /// Replays for one time slice. Returns true once the target is reached.
     pub(crate) fn walk(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let begun = clock();
         while !self.0.work(EVENTS_BETWEEN) {
@@ -29,17 +29,17 @@ impl Way {
         true
     }
 
-    /// How far it has come.
+    /// Returns the virtual time reached so far.
     pub(crate) fn now(&self) -> Instant {
         self.0.now()
     }
 
-    /// How much of it is done, from 0 to 1.
+    /// Returns the progress, from 0 to 1.
     pub(crate) fn progress(&self) -> f64 {
         self.0.progress()
     }
 
-    /// The cluster at the moment to which it leads, however far that still is.
+    /// Finishes the seek synchronously and returns the cluster at the target time.
     pub(crate) fn arrived(self) -> Cluster {
         self.0.arrived()
     }

@@ -1,4 +1,5 @@
-//! Who wrote a value, in plain words: every link of the chain that [`history::Past::why`] finds is a line.
+//! The Why? explanation: formats each link of the causal chain from [`history::Past::why`] as a
+//! sentence.
 
 use api::json::Json;
 use cluster::Cluster;
@@ -13,16 +14,17 @@ use crate::deeds::describe;
 use crate::feed::micros;
 use crate::values;
 
-/// Letters of a value.
+/// Maximum characters of a quoted value.
 const VALUE_MAX: usize = 48;
-/// Those of what an event says.
+/// Maximum characters of a quoted Event message.
 const WARNING_MAX: usize = 160;
 
 impl Host {
-    /// Tells who wrote a value of an object at the moment that is shown.
+    /// Explains which writes led to a value at the displayed time, and sends the result to the
+    /// page.
     pub(crate) fn who_wrote(&mut self, key: Key, value: &Value) {
         let Some(run) = &self.run else { return };
-        // What follows a `#` tells rows of one object apart.
+        // A `#` suffix distinguishes several rows of the same object.
         let mut of = key.split('#').next().unwrap_or_default().to_owned();
         let object =
             Place::read(&run.cluster, &of, "").ok().and_then(|Place { kind, key, .. }| {
@@ -65,7 +67,7 @@ impl Host {
     }
 }
 
-/// A link as a line: what was written, and at the end of the chain what that goes back to.
+/// Formats a link of the chain. The last link also names the root cause.
 fn line(cluster: &Cluster, link: &Link) -> Cause {
     let change = describe_write(link);
     let action = |number| cluster.command_of(number).map(describe).unwrap_or_default();
@@ -116,12 +118,13 @@ fn describe_write(link: &Link) -> String {
     }
 }
 
-/// Whether a value holds others: nobody reads those in one line.
+/// Returns whether a value is an array or object, which is too long to quote.
 fn is_whole(value: &Json) -> bool {
     matches!(value, Json::Array(_) | Json::Object(_))
 }
 
-/// The field as one speaks of it: `Ready` for a condition, `replicas`, `containers[web].image`.
+/// Returns a field's short name, such as `Ready` for a condition, `replicas` or
+/// `containers[web].image`.
 fn field_of(link: &Link) -> String {
     let steps = link.place.path.steps();
     if let [_, conditions, condition, ..] = steps
@@ -137,7 +140,7 @@ fn field_of(link: &Link) -> String {
     }
 }
 
-/// A value in a few letters.
+/// Formats a value for display, truncated to `VALUE_MAX` characters.
 pub fn shown(value: Option<&Json>) -> String {
     value.map_or_else(|| t!("provenance-unset").into(), |value| short(value, VALUE_MAX))
 }

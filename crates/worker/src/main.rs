@@ -1,4 +1,4 @@
-//! The web worker: the browser's messages, timers and clock around a [`session::Host`].
+//! The web worker: connects a [`session::Host`] to the browser's messages, timers and clock.
 
 use std::cell::{Cell, RefCell};
 
@@ -19,12 +19,12 @@ thread_local! {
     static CRASHED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// The ways to be called again.
+/// The handles and callbacks that schedule the next tick.
 struct Loop {
     scope: DedicatedWorkerGlobalScope,
-    /// A message to ourselves comes back sooner than any timer.
+    /// Posting a message to this port schedules a tick sooner than any timer can.
     wake: MessagePort,
-    /// Calls of an earlier turn are ignored.
+    /// Identifies the latest scheduled tick. Earlier ones are ignored.
     turn: u32,
     _echo: MessagePort,
     _onwake: Closure<dyn FnMut(MessageEvent)>,
@@ -58,7 +58,7 @@ fn main() {
         _oncommand: oncommand,
     }));
     send(&Message::Loaded { build: VERSION.into() });
-    // Set by the script that starts us, for somebody who comes for the first time.
+    // The loader script sets this on a first visit, when the page will open the default cluster.
     let expects = js_sys::Reflect::get(&js_sys::global(), &"expects".into());
     if expects.is_ok_and(|expects| expects.is_truthy()) {
         HOST.with_borrow_mut(Host::expect);
@@ -66,12 +66,14 @@ fn main() {
     }
 }
 
-/// What the page fetched for [`data`], where the binary does not hold it: the script that starts us leaves it there.
+/// Returns the data files for [`assets`] that the loader script downloaded, if they aren't compiled
+/// in.
 fn texts(scope: &DedicatedWorkerGlobalScope) -> Option<String> {
     js_sys::Reflect::get(scope, &"texts".into()).ok()?.as_string()
 }
 
-/// A lesson or another text that is read late, which that script fetches while the model waits.
+/// Fetches a lesson or another lazily loaded file through the loader script, blocking until it
+/// arrives.
 fn fetched(name: &str) -> Option<String> {
     let fetch = js_sys::Reflect::get(&js_sys::global(), &"late".into()).ok()?;
     let fetched = fetch.dyn_ref::<js_sys::Function>()?.call1(&JsValue::NULL, &name.into());
@@ -115,13 +117,13 @@ fn tick(turn: u32) {
     call_again(next);
 }
 
-/// Arranges the next turn; what was arranged before is void.
+/// Schedules the next tick, canceling any earlier one.
 fn call_again(next: Next) {
     LOOP.with_borrow_mut(|own| {
         let Some(own) = own else { return };
         own.turn = own.turn.wrapping_add(1);
         let turn = own.turn;
-        // Neither fails in a worker that lives.
+        // Neither call can fail in a running worker.
         match next {
             Next::Now => {
                 let _ = own.wake.post_message(&JsValue::from_f64(f64::from(turn)));
@@ -142,29 +144,29 @@ fn send(message: &Message) {
         return report("a message is too large for the page");
     };
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
-    // Plain data can always be cloned.
+    // Structured cloning of plain data can't fail.
     let _ = scope.post_message(&value);
 }
 
-/// Tells the page that the model stopped, with what repeats the run; nothing runs after it.
+/// Sends the page a crash report that can replay the run. The worker does nothing afterward.
 fn report(message: &str) {
     if CRASHED.replace(true) {
         return;
     }
-    // Borrowed only if the record itself broke.
+    // The borrow fails only if the panic happened while updating the record.
     let report = RECORD.with(|record| record.try_borrow().map(|r| r.report(VERSION, message)));
     let report = report.unwrap_or_else(|_| Report { message: message.into(), ..Report::default() });
     let (seed, log) = (report.seed.clone(), report.write());
     send(&Message::Crashed { message: report.message, seed, log });
 }
 
-/// The wall time in milliseconds.
+/// Returns the wall-clock time in milliseconds.
 fn now() -> f64 {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     scope.performance().map_or(0.0, |performance| performance.now())
 }
 
-/// The memory of the model in bytes; it never shrinks.
+/// Returns the size of the wasm memory in bytes, which never shrinks.
 fn memory() -> f64 {
     #[cfg(target_arch = "wasm32")]
     return core::arch::wasm32::memory_size(0) as f64 * 65_536.0;

@@ -1,5 +1,5 @@
-//! What a value rests on by the rules of Kubernetes, where no write says so: the ledger knows what a part reacted to,
-//! but neither what else it read nor why it did nothing.
+//! Causes that follow from Kubernetes semantics but that no write records. The write ledger has
+//! each write's trigger, but not what else the component read or why it did nothing.
 
 use api::apps::v1::DaemonSet;
 use api::batch::v1::CronJob;
@@ -15,10 +15,10 @@ use super::{Act, End, Link, shut};
 use crate::place::Place;
 use crate::records::Records;
 
-/// The reason of the event that tells of a run that was not started.
+/// The reason of the Event that a CronJob emits when it skips a run.
 const SKIPPED: &str = "JobAlreadyActive";
 
-/// The ground of a value that still holds at the moment that is asked about.
+/// Returns the implicit cause of a link's value, provided that the field still has that value.
 pub(super) fn of(records: &Records<'_>, link: &Link) -> Option<To> {
     let (place, server) = (&link.place, records.then().server());
     let object = server.get(place.kind, &place.key.namespace, &place.key.name)?;
@@ -98,7 +98,7 @@ fn list(records: &Records<'_>, kind: &'static KindInfo, namespace: &str) -> Vec<
     records.then().server().list(&interest).map(|list| list.items).unwrap_or_default()
 }
 
-/// The part of a pod's spec that a part of its status tells of.
+/// Returns the field of a Pod's spec that explains the status field at `steps`.
 fn of_pod(pod: &Pod, steps: &[&str], link: &Link) -> Option<String> {
     let word = link.after.as_ref().and_then(Json::as_str).unwrap_or_default();
     if let ["conditions", "Initialized", ..] = steps {
@@ -116,7 +116,7 @@ fn of_pod(pod: &Pod, steps: &[&str], link: &Link) -> Option<String> {
     Some(format!("spec.{}s[{name}]{part}", list.strip_suffix("Statuses")?))
 }
 
-/// The state of a pod's first container that is so.
+/// Returns the path of the state of the Pod's first container that matches `is`.
 fn container(pod: Object, is: fn(&ContainerStatus) -> bool) -> Option<(Object, String)> {
     let found = pod.get::<Pod>()?.status.container_statuses.iter().find(|one| is(one))?;
     let state = if found.state.running.is_some() { "running" } else { "terminated" };
@@ -124,7 +124,8 @@ fn container(pod: Object, is: fn(&ContainerStatus) -> bool) -> Option<(Object, S
     Some((pod, field))
 }
 
-/// Why a CronJob has not started a run since: it is suspended, or has said that the one before still runs.
+/// Explains why a CronJob hasn't started another Job: it is suspended, or reported that the
+/// previous Job is still active.
 fn held_back(records: &Records<'_>, cron: Object, link: &Link) -> Option<(Object, String)> {
     if cron.get::<CronJob>()?.spec.suspend == Some(true) {
         return Some((cron, "spec.suspend".into()));
@@ -138,13 +139,13 @@ fn held_back(records: &Records<'_>, cron: Object, link: &Link) -> Option<(Object
     Some((events.find(|event| event.get().is_some_and(skips))?, "message".into()))
 }
 
-/// What a warning is about without naming its value.
+/// Returns the field behind a Warning event whose message doesn't quote the field's value.
 fn of_event(records: &Records<'_>, event: &Event) -> Option<(Object, String)> {
     let about = &event.involved_object;
     let pod = |name: &str| records.then().server().get(Pod::INFO, &about.namespace, name);
     if event.reason == "FailedScheduling" {
         let nodes = nodes_for(records, &pod(&about.name)?.get::<Pod>()?.spec).into_iter();
-        // Taints are the ground only where every node that it could have is closed by one.
+        // Blame a taint only if every candidate node has an untolerated one.
         let closed: Option<Vec<_>> = nodes.map(|(node, taint)| Some((node, taint?))).collect();
         return closed?.pop();
     }
@@ -157,7 +158,8 @@ fn of_event(records: &Records<'_>, event: &Event) -> Option<(Object, String)> {
     Some((pod(name)?, format!("spec.containers[{container}].resources")))
 }
 
-/// The nodes whose labels a pod asks for, each with the field of a taint that it does not tolerate.
+/// Returns the nodes that match the `nodeSelector`, each with the path of an untolerated taint if
+/// it has one.
 fn nodes_for(records: &Records<'_>, spec: &PodSpec) -> Vec<(Object, Option<String>)> {
     let closes = |taint: &&Taint| {
         taint.effect != "PreferNoSchedule"
@@ -173,13 +175,13 @@ fn nodes_for(records: &Records<'_>, spec: &PodSpec) -> Vec<(Object, Option<Strin
     list(records, Node::INFO, "").into_iter().filter_map(with_taint).collect()
 }
 
-/// Whether no scheduler has looked at a pod.
+/// Returns whether no scheduler has processed the Pod yet.
 fn is_unseen(pod: &Object) -> bool {
     pod.get::<Pod>()
         .is_some_and(|pod| pod.spec.node_name.is_empty() && pod.status.conditions.is_empty())
 }
 
-/// The fault that stopped the last scheduler, while none runs.
+/// If no scheduler is running, returns the fault that stopped the last one.
 fn no_scheduler(records: &Records<'_>) -> Option<End> {
     let then = records.then();
     if then.processes().iter().any(|one| one.component == ComponentKind::Scheduler && one.running) {

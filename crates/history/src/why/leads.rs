@@ -1,4 +1,4 @@
-//! Where to go on from a link.
+//! Heuristics that find the next link of a causal chain.
 
 use api::core::v1::Event;
 use api::object::{Key, Kind as _, KindInfo};
@@ -15,37 +15,37 @@ use crate::path::Path;
 use crate::place::Place;
 use crate::records::Records;
 
-/// The next link, or the end.
+/// The next link to follow, or the root cause.
 pub(super) struct Lead {
     pub to: To,
-    /// It is the same value elsewhere.
+    /// Whether the target is the source that the value was copied from.
     pub is_copy: bool,
 }
 
 pub(super) enum To {
-    /// A field as it was at a revision.
+    /// A field at a revision.
     Place(Place, i64),
     End(End),
 }
 
-/// Owners above each other.
+/// Maximum depth of owner references to follow.
 const OWNERS_MAX: usize = 4;
-/// Warnings whose texts are looked at, of many the newest.
+/// Maximum number of Warning events to consider, newest first.
 const WARNINGS_MAX: usize = 100;
-/// Less than this is said of a field by chance.
+/// Minimum score for a status message to count as mentioning a field.
 const REMARK_MIN: f64 = 4.0;
-/// Changes of one write that are looked at.
+/// Maximum number of changed fields to consider per write.
 const CHANGES_MAX: usize = 64;
-/// Writes between a look at an object and the next that are looked through.
+/// Maximum number of writes to search between two reconciles of an object.
 const ECHO_MAX: usize = 1_000;
-/// Writes that are looked through for what a person did meanwhile.
+/// Maximum number of writes to search for an intervening user action.
 const LOOK_BACK: usize = 50_000;
 
 fn to(place: Place, until: i64) -> Option<Lead> {
     Some(Lead { to: To::Place(place, until), is_copy: false })
 }
 
-/// Where the cause of a value lies that no person wrote.
+/// Returns the next step from `link` toward the root cause, or `None` if no heuristic applies.
 pub(super) fn next(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     if let Some(to) = super::grounds::of(records, link) {
         return Some(Lead { to, is_copy: false });
@@ -56,7 +56,8 @@ pub(super) fn next(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let seen = link.place.path.is_status();
     let complaint = if seen { complaint(records, link) } else { None };
     let complaint = complaint.or_else(|| remark(records, link));
-    // Who makes an object has not wished for the status that it begins with.
+    // Check Warning events even if a command made the write: creating an object doesn't choose its
+    // status.
     if complaint.is_some() || link.end.is_some() {
         return complaint;
     }
@@ -66,13 +67,14 @@ pub(super) fn next(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
         .or_else(|| if seen { wish(records, link) } else { replaced(link) })
 }
 
-/// The warning that tells most about an object, or what it has made, since the value was written.
+/// Finds the most specific Warning event about the object or its dependents since the value was
+/// written.
 fn complaint(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let server = records.then().server();
     let interest =
         WatchSpec { namespace: link.place.key.namespace.clone(), ..WatchSpec::all(Event::INFO) };
     let events = server.list(&interest).ok()?.items;
-    // Events tell their time in whole seconds.
+    // Event timestamps have a resolution of one second.
     let since = link.at - Duration::secs(1);
     let events = events.iter().filter_map(|object| object.get::<Event>());
     let warnings = events.filter(|event| event.type_ == "Warning" && seen(event) >= since);
@@ -94,7 +96,7 @@ fn complaint(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     to(place, records.then().server().revision())
 }
 
-/// What is said beside a value, where that names another field of the object.
+/// Finds the field that the `message` next to a status value mentions.
 fn remark(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let place = &link.place;
     let beside = place.path.parent().filter(|_| place.path.is_status())?.field("message");
@@ -103,7 +105,7 @@ fn remark(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     to(place.at(found.path), link.revision).filter(|_| found.weight >= REMARK_MIN)
 }
 
-/// When an event happened last.
+/// Returns when an Event last occurred.
 pub(super) fn seen(event: &Event) -> Instant {
     let series = event.series.as_ref().and_then(|series| series.last_observed_time);
     let micro = series.or(event.event_time).map(|time| time.instant());
@@ -111,14 +113,14 @@ pub(super) fn seen(event: &Event) -> Instant {
     micro.max(whole).unwrap_or(Instant::START)
 }
 
-/// The object that an event is about, as it is.
+/// Returns the current state of an Event's involved object.
 fn subject(records: &Records<'_>, event: &Event) -> Option<Object> {
     let about = &event.involved_object;
     let kind = KindInfo::find(&about.api_version, &about.kind)?;
     records.then().server().get(kind, &about.namespace, &about.name)
 }
 
-/// Whether an object is the one of a place, or was made for it.
+/// Returns whether `object` is the referenced object or one of its dependents.
 pub(super) fn belongs(records: &Records<'_>, object: &Object, place: &Place) -> bool {
     let mut object = object.clone();
     for _ in 0..OWNERS_MAX {
@@ -134,7 +136,7 @@ pub(super) fn belongs(records: &Records<'_>, object: &Object, place: &Place) -> 
     false
 }
 
-/// The object that controls another.
+/// Returns the object's controller, from its owner references.
 fn owner(object: &Object) -> Option<(&'static KindInfo, Key)> {
     let meta = object.meta();
     let owner = meta.owner_references.iter().find(|owner| owner.controller == Some(true))?;
@@ -143,7 +145,8 @@ fn owner(object: &Object) -> Option<(&'static KindInfo, Key)> {
     Some((kind, Key::new(namespace, owner.name.clone())))
 }
 
-/// The field that a complaint is about: one of its subject, else one of an object that it names.
+/// Finds the field that an Event's message refers to, in the involved object or else in an object
+/// that it names.
 fn about(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let key = &link.place.key;
     let event = records.then().server().get(Event::INFO, &key.namespace, &key.name)?;
@@ -169,7 +172,8 @@ fn about(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     )
 }
 
-/// The other objects beside a subject whose names a text has.
+/// Returns the objects that `text` names, other than `subject`. Namespaced ones must be in its
+/// namespace.
 fn mentioned(records: &Records<'_>, text: &str, subject: &Object) -> Vec<Object> {
     let server = records.then().server();
     let is_part = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '.');
@@ -185,7 +189,8 @@ fn mentioned(records: &Records<'_>, text: &str, subject: &Object) -> Vec<Object>
     found
 }
 
-/// The same value in what the object was made from, or in what its writer reacted to.
+/// Finds the source of a copied value, in the object's controller or in the object that triggered
+/// the write.
 fn copy(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let value = link.after.as_ref()?;
     let place = &link.place;
@@ -198,7 +203,7 @@ fn copy(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     for (kind, key, revision) in made_from.into_iter().chain(reacted_to) {
         let Some(object) = records.object(kind, &key, revision) else { continue };
         let (document, mut best) = (object.to_json(), (0, Path::default()));
-        // A container is a copy of that in the template, although admission has added to it.
+        // A container counts as a copy of the template's even if admission added fields.
         if let ("Pod", [_, list, _]) = (place.kind.kind, place.path.steps())
             && matches!(list.name().as_str(), "containers" | "initContainers")
             && let Ok(path) = format!("spec.template.{}", place.path).parse::<Path>()
@@ -216,7 +221,8 @@ fn copy(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     None
 }
 
-/// Finds the place of an equal value whose path ends as `like` does for the most steps.
+/// Searches `document` for `value`, keeping in `best` the path that shares the longest suffix with
+/// `like`.
 fn same(document: &Json, path: Path, value: &Json, like: &Path, best: &mut (usize, Path)) {
     let alike = path.steps().iter().rev().zip(like.steps().iter().rev());
     let shared = alike.take_while(|(a, b)| a.name() == b.name()).count();
@@ -228,9 +234,10 @@ fn same(document: &Json, path: Path, value: &Json, like: &Path, best: &mut (usiz
     }
 }
 
-/// The write that the writer of a value reacted to.
+/// Returns the write that triggered the link's write.
 ///
-/// Who looks at an object again because of its own last write sees what has happened meanwhile to those that belong to it.
+/// If a controller was triggered by its own previous write, returns the latest write to a dependent
+/// in between instead.
 fn trigger(records: &mut Records<'_>, link: &Link) -> Option<WriteRecord> {
     let write = records.write(link.revision)?;
     let Trigger::Revision(revision) = write.cause.trigger else { return None };
@@ -250,7 +257,7 @@ fn trigger(records: &mut Records<'_>, link: &Link) -> Option<WriteRecord> {
     ours.cloned()
 }
 
-/// What changed in the object that the writer reacted to.
+/// Finds the field that changed in the triggering write.
 fn reaction(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let write = trigger(records, link)?;
     if matches!(write.kind.kind, "Event" | "Lease") {
@@ -260,7 +267,8 @@ fn reaction(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     to(Place { kind: write.kind, key: write.key.clone(), path }, write.revision)
 }
 
-/// The field that says most of a write: one of the same name, else one that somebody wished for.
+/// Returns a write's most relevant changed field: one with the same name as `like`, or else one
+/// outside `status`.
 fn telling(records: &mut Records<'_>, write: &WriteRecord, like: Option<&Path>) -> Path {
     let mut state = |revision| {
         let object = records.object(write.kind, &write.key, revision);
@@ -280,7 +288,8 @@ fn telling(records: &mut Records<'_>, write: &WriteRecord, like: Option<&Path>) 
     best.map(|change| change.path.clone()).unwrap_or_default()
 }
 
-/// What a person did to something that the object names, between the value before and this one; or what broke there.
+/// Finds the latest user action or fault since the previous value that affected the object or
+/// something that it names.
 fn meanwhile(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     if trigger(records, link).is_some() {
         return None;
@@ -318,7 +327,7 @@ fn act_of(records: &mut Records<'_>, act: &WriteRecord) -> Option<Lead> {
     to(Place { kind: act.kind, key: act.key.clone(), path }, act.revision)
 }
 
-/// Whether a document has a text anywhere.
+/// Returns whether any string in `document` equals `text`.
 fn mentions(document: &Json, text: &str) -> bool {
     match document {
         Json::Str(own) => own == text,
@@ -328,7 +337,7 @@ fn mentions(document: &Json, text: &str) -> bool {
     }
 }
 
-/// The node or pod that a fault is about.
+/// Returns the name of the node or Pod that a fault targets.
 fn of_fault(fault: &Fault) -> Option<&str> {
     match fault {
         Fault::NodeOff(name)
@@ -342,13 +351,14 @@ fn of_fault(fault: &Fault) -> Option<&str> {
     }
 }
 
-/// The value before this one: a part of the cluster has only changed what somebody else wrote.
+/// Falls back to the field's previous value, since a component only modified what another writer
+/// set.
 fn replaced(link: &Link) -> Option<Lead> {
     link.before.as_ref()?;
     to(link.place.clone(), link.revision - 1)
 }
 
-/// What was last wished for of the object itself.
+/// Falls back to the last change to the object's own spec.
 fn wish(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let place = &link.place;
     let object = records.object(place.kind, &place.key, link.revision)?;

@@ -1,4 +1,5 @@
-//! A packet that is dropped writes nothing. Whether a policy is why a container ends is found by trying.
+//! Checks whether a NetworkPolicy caused a container's DNS failure. Dropped packets leave no
+//! record, so this sends a test query.
 
 use api::Object;
 use api::core::v1::Pod;
@@ -8,10 +9,11 @@ use cluster::Cluster;
 use network::dns::{self, Question, Type};
 use network::{Origin, What};
 
-/// How programs say that they could not look a name up.
+/// Messages that programs print when a DNS lookup fails.
 const UNRESOLVED: [&str; 3] = ["bad address", "Could not resolve", "Name or service not known"];
 
-/// The field of the policy that keeps a pod from DNS, if a container has last complained of a name.
+/// If the container's last log lines show a DNS failure, returns the NetworkPolicy and field that
+/// block the Pod's DNS queries.
 pub(super) fn from_dns(cluster: &Cluster, pod: &Pod, container: &str) -> Option<(Object, String)> {
     let words = cluster.last_words(&Key::of(&pod.metadata), container, 3)?;
     UNRESOLVED.iter().find(|complaint| words.contains(*complaint))?;

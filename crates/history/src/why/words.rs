@@ -1,25 +1,26 @@
-//! Which field a text is about: texts of Kubernetes name the values that they complain of.
+//! Guesses which field a message refers to. Kubernetes error messages usually quote the offending
+//! value.
 
 use api::Json;
 
 use crate::change::is_noise;
 use crate::path::{Path, Step};
 
-/// Shorter values are found in any text.
+/// Minimum length of a value to match. Shorter ones match by accident.
 const LEN_MIN: usize = 2;
-/// Shorter parts of names say nothing.
+/// Minimum length of a word within a field name to match.
 const PART_MIN: usize = 3;
 
-/// A field that a text may be about.
+/// A field that a message may refer to.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Named {
-    /// Which.
+    /// The path of the field.
     pub path: Path,
-    /// How much of the text it explains.
+    /// The match score. Higher is better.
     pub weight: f64,
 }
 
-/// The field of a document that a text is most about, among those that somebody has wished for.
+/// Returns the user-specified field of `document` that best matches `text`.
 pub(super) fn named(text: &str, document: &Json) -> Option<Named> {
     let text = Text::new(text);
     let mut leaves = Vec::new();
@@ -32,7 +33,8 @@ pub(super) fn named(text: &str, document: &Json) -> Option<Named> {
     let weigh = |at: usize| {
         let (path, value) = &leaves[at];
         let own = match text.has(&words[at]) {
-            // What stands everywhere tells little, and a number is seldom there by chance.
+            // Values that occur in many fields score lower. Numbers score higher, as they rarely
+            // match by accident.
             true => {
                 let same = words.iter().filter(|other| **other == words[at]).count();
                 let rare = if value.as_i64().is_some() { 2.0 } else { 1.0 };
@@ -52,7 +54,7 @@ pub(super) fn named(text: &str, document: &Json) -> Option<Named> {
     best
 }
 
-/// The item of a list instead of its name.
+/// Maps the path of a list item's `name` to the item itself.
 fn item_of(path: &Path) -> Path {
     let above = path.parent().filter(|above| matches!(above.steps().last(), Some(Step::Item(_))));
     let is_name = path.steps().last().is_some_and(|step| step.name() == "name");
@@ -66,7 +68,7 @@ impl Text {
         Text(text.to_lowercase())
     }
 
-    /// Whether a value stands in the text as a word of its own.
+    /// Returns whether the text contains `word` as a whole word.
     fn has(&self, word: &str) -> bool {
         let is_part = |c: char| c.is_alphanumeric() || c == '-' || c == '_';
         word.len() >= LEN_MIN
@@ -76,8 +78,8 @@ impl Text {
             })
     }
 
-    /// How much of the text the names of fields explain: `cpu` says "Insufficient cpu", and `readinessProbe` has parts
-    /// of "Readiness probe failed".
+    /// Scores the field names in `path` against the text: `cpu` matches "Insufficient cpu", and
+    /// `readinessProbe` partly matches "Readiness probe failed".
     fn explained_by(&self, path: &Path) -> f64 {
         let fields = path.steps().iter().filter(|step| matches!(step, Step::Field(_)));
         let weigh = |step: &Step| match self.has(&step.name().to_lowercase()) {
@@ -92,7 +94,7 @@ impl Text {
     }
 }
 
-/// `readiness` and `probe` of `readinessProbe`.
+/// Splits a camelCase name into lowercase words.
 fn split(name: &str) -> Vec<String> {
     let mut parts = vec![String::new()];
     for c in name.chars() {
@@ -113,7 +115,7 @@ fn word(value: &Json) -> String {
     }
 }
 
-/// The values that have no parts.
+/// Collects the scalar values under `path`, skipping bookkeeping fields.
 fn gather<'a>(path: Path, value: &'a Json, leaves: &mut Vec<(Path, &'a Json)>) {
     match value {
         _ if is_noise(&path) => {}

@@ -1,10 +1,11 @@
-//! A fork that changes nothing differs in nothing. `FORKS=200` takes so many seeds.
+//! Checks that a fork with no changes is identical to its parent. `FORKS=200` sets the number of
+//! seeds.
 
 use crate::forks_of;
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Seeds that each scenario is played with, if nobody says more.
+/// The default number of seeds per scenario.
 const SEEDS: u64 = 3;
 
 #[test]

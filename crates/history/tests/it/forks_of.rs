@@ -1,10 +1,10 @@
-//! Runs that are left in the middle, and gone on with from there.
+//! Scenarios and the shared check for the native and wasm fork tests.
 
 use base::Duration;
 use cluster::{Cluster, Command, Config, Fault};
 use history::{Past, Seek, compare};
 
-/// What is done in each scenario, two seconds apart.
+/// The commands of each scenario, run two seconds apart.
 pub const SCENARIOS: [&[&str]; 10] = [
     &["kubectl create deployment web --image=nginx:1.27 --replicas=3"],
     &[
@@ -29,7 +29,7 @@ pub const SCENARIOS: [&[&str]; 10] = [
 
 const STEP: Duration = Duration::secs(2);
 
-/// Plays a scenario, goes back to its middle, and from there on once more: nothing may differ.
+/// Runs a scenario, forks at its midpoint, replays the rest and asserts that nothing differs.
 pub fn check(scenario: &[&str], seed: u64) {
     let mut cluster = Cluster::new(Config { seed, nodes: 2, ..Config::default() });
     let mut past = Past::new(&cluster, "main");

@@ -1,4 +1,4 @@
-//! Repeats the hand-ins of a class, one after the other and piece by piece, and tells what came of them.
+//! Grades a class's submissions by replaying them incrementally, one at a time.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -11,14 +11,14 @@ use super::replay::{Plan, Replay, Seat};
 use super::sheet;
 use crate::link::{Fragment, Origin, Share, parse_fragment};
 
-/// So many clusters of lessons wait to be copied for the next pupil.
+/// Maximum number of prepared lesson clusters cached for reuse between students.
 const SEATS_MAX: usize = 16;
 /// The version that all early releases reported. It doesn't identify a build.
 const UNVERSIONED: &str = "dev";
 /// Maximum length of a submission's version when a note quotes it.
 const VERSION_CHARS_MAX: usize = 40;
 
-/// Somebody who repeats hand-ins.
+/// Replays submissions and collects the results.
 pub struct Grader {
     /// The version of the running binary.
     version: &'static str,
@@ -29,25 +29,27 @@ pub struct Grader {
     done: Rows,
 }
 
-/// What came of hand-ins, in their order.
+/// The results of grading, in submission order.
 #[derive(Default)]
 pub struct Rows(Vec<Row>);
 
-/// What came of one, with what is compared among all.
+/// One submission's result, with the data needed to compare it with the others.
 struct Row {
     graded: Graded,
     locks: Locks,
-    /// Where it began, and what was done.
+    /// The submitted run, or `None` if the submission was rejected.
     run: Option<Share>,
 }
 
 impl Grader {
-    /// Takes the codes out of a text, whatever stands between them.
+    /// Creates a grader for all submission codes in `text`, ignoring anything between them.
+    /// `version` is the version of the running binary.
     pub fn new(text: &str, version: &'static str) -> Grader {
         Grader::part(text, version, 0, 1)
     }
 
-    /// Takes every so many-th code of a text, so that several can share the work; see [`Rows::join`].
+    /// Creates a grader for every `of`-th code starting at index `first`, to grade in parallel. See
+    /// [`Rows::join`].
     pub fn part(text: &str, version: &'static str, first: usize, of: usize) -> Grader {
         let all = HandIn::read_all(text).into_iter();
         let left: VecDeque<_> = all.skip(first).step_by(of).collect();
@@ -55,12 +57,12 @@ impl Grader {
         Grader { version, left, count, seats, replay: None, done: Rows::default() }
     }
 
-    /// How many are done, and how many there are.
+    /// Returns the number of graded submissions and the total.
     pub fn progress(&self) -> (usize, usize) {
         (self.done.0.len(), self.count)
     }
 
-    /// Goes on with the next piece; false once all are done.
+    /// Does one unit of work. Returns false once all submissions are graded.
     pub fn work(&mut self) -> bool {
         if let Some((replay, _)) = &mut self.replay {
             let went = replay.work();
@@ -86,7 +88,7 @@ impl Grader {
         true
     }
 
-    /// Begins to repeat one; the error says why that is refused.
+    /// Starts replaying a submission, or returns the reason for rejecting it.
     fn begin(&mut self, hand_in: HandIn) -> Result<(), String> {
         let sentence = |why: String| format!("It cannot be opened: {why}.");
         let share = match parse_fragment(&hand_in.link).map_err(|why| sentence(why.to_string()))? {
@@ -117,19 +119,19 @@ impl Grader {
         Ok(())
     }
 
-    /// What came of those that are done.
+    /// Returns the report for the submissions graded so far.
     pub fn report(&self) -> ClassReport {
         self.done.report()
     }
 
-    /// The same, to be joined with what others have done.
+    /// Returns the results, for merging with [`Rows::join`].
     pub fn into_rows(self) -> Rows {
         self.done
     }
 }
 
 impl Rows {
-    /// Puts together what came of all [parts](Grader::part) of a text.
+    /// Merges the results of all [parts](Grader::part) back into submission order.
     pub fn join(parts: Vec<Rows>) -> Rows {
         let mut parts: Vec<_> = parts.into_iter().map(|part| part.0.into_iter()).collect();
         let mut all = Vec::new();
@@ -142,11 +144,11 @@ impl Rows {
         }
     }
 
-    /// The report: a row for each pupil.
+    /// Returns the report, with one row per student and lesson.
     pub fn report(&self) -> ClassReport {
         let mut all: Vec<Graded> = Vec::new();
         for own in self.pupils() {
-            // Of those that are as far, the one with which more was done, or that came later.
+            // Break ties by the number of commands, then prefer the later submission.
             let far = |row: &&&Row| (row.run.is_some(), row.graded.done, row.graded.deeds);
             let Some(row) = own.iter().max_by_key(far) else { continue };
             let mut graded = row.graded.clone();
@@ -157,11 +159,11 @@ impl Rows {
         ClassReport { stopped: stopped(&all), csv: sheet::csv(&all), all }
     }
 
-    /// What each pupil has handed in of one lesson, in the order of their first codes.
+    /// Groups the submissions by student and lesson, in order of first appearance.
     fn pupils(&self) -> Vec<Vec<&Row>> {
         let mut pupils: Vec<Vec<&Row>> = Vec::new();
         for row in &self.0 {
-            // The lesson of a code that is refused is not known.
+            // A rejected submission's lesson is unknown, so it matches any.
             let fits = |other: &&Row| {
                 let either = row.run.is_none() || other.run.is_none();
                 row.has_name_of(other) && (either || row.graded.lesson == other.graded.lesson)
@@ -174,7 +176,7 @@ impl Rows {
         pupils
     }
 
-    /// What is to be said of a hand-in beside those of the others.
+    /// Returns notes from comparing a submission with the others: different locks, or a copied run.
     fn beside_others(&self, of: &Row) -> Vec<String> {
         let Some(run) = &of.run else { return Vec::new() };
         let same = || self.0.iter().filter(|row| row.graded.lesson == of.graded.lesson);
@@ -185,7 +187,7 @@ impl Rows {
         if !of.locks.solution && same().any(|row| row.locks.solution) {
             notes.push("Solutions were not locked, as they were for others.".into());
         }
-        // That somebody else did the same at the same moments does not happen by chance.
+        // Identical commands at identical times don't happen by chance.
         let is_copy = |other: &Share| other.log == run.log && other.origin == run.origin;
         let others = self.0.iter().filter(|row| !run.log.is_empty() && !row.has_name_of(of));
         let mut twins: Vec<&str> = Vec::new();
@@ -202,14 +204,14 @@ impl Rows {
 }
 
 impl Row {
-    /// Whether both are of one pupil, as far as a name tells.
+    /// Returns whether both submissions have the same nonempty name, ignoring case.
     fn has_name_of(&self, other: &Row) -> bool {
         let (own, other) = (&self.graded.name, &other.graded.name);
         !own.is_empty() && own.to_lowercase() == other.to_lowercase()
     }
 }
 
-/// What is to be said of the codes with the same name that the table leaves out.
+/// Returns notes about the student's other submissions, which the report omits.
 fn beside_own(shown: &Row, own: &[&Row]) -> Vec<String> {
     let Some(run) = &shown.run else { return Vec::new() };
     let mut notes = Vec::new();
@@ -218,7 +220,7 @@ fn beside_own(shown: &Row, own: &[&Row]) -> Vec<String> {
     if runs.any(|other| !goes_on(run, other) && !goes_on(other, run)) {
         notes.push("Another run was handed in under this name. This is the furthest.".into());
     }
-    // It may be the one that was further.
+    // A rejected submission may have had more progress than the one shown.
     let refused =
         own.iter().rfind(|row| row.run.is_none() && shown.graded.done < shown.graded.steps);
     let why = refused.map(|row| row.graded.notes.join(" "));
@@ -278,7 +280,7 @@ fn row(replay: &Replay, share: Share, version: &str) -> Row {
     Row { graded, locks: hand_in.locks, run: Some(share) }
 }
 
-/// The steps that some did not get done, first where most stopped.
+/// Returns the steps at which students stopped, most common first.
 fn stopped(all: &[Graded]) -> Vec<Stopped> {
     let mut places: BTreeMap<(&str, u32), Vec<&Graded>> = BTreeMap::new();
     for graded in all.iter().filter(|graded| graded.done < graded.steps) {
@@ -288,7 +290,7 @@ fn stopped(all: &[Graded]) -> Vec<Stopped> {
         .into_iter()
         .map(|((lesson, step), there)| {
             let often = |what: &str| there.iter().filter(|other| other.missing == what).count();
-            // Of those that are missed as often, the first one.
+            // Pick the most common unmet check, and the first one on a tie.
             let most = there.iter().rev().max_by_key(|graded| often(&graded.missing));
             Stopped {
                 lesson: lesson.to_owned(),

@@ -1,4 +1,5 @@
-//! What is wrong with a text, in the words of the API server, each at its place.
+//! Validates manifests in the editor, and reports the API server's errors at their source
+//! positions.
 
 use api::Json;
 use api::authentication::v1::UserInfo;
@@ -15,10 +16,10 @@ use protocol::Problem;
 use super::{REMARKS_MAX, fields, remark};
 use crate::apply;
 
-/// A name that differs in more letters is not what was meant.
+/// Maximum edit distance for a "did you mean" suggestion.
 const NEAR: usize = 2;
 
-/// What is wrong with a text.
+/// Returns the errors in a manifest, scenario or lesson file.
 pub fn problems(text: &str) -> Vec<Problem> {
     if let Some(problems) = apply::of_scenario(text) {
         return problems;
@@ -44,7 +45,7 @@ pub fn problems(text: &str) -> Vec<Problem> {
     problems
 }
 
-/// `kubectl get` answers with one object of kind List.
+/// Returns whether `value` is a list of objects, as `kubectl get -o yaml` prints.
 fn is_list(value: &Json) -> bool {
     text(value, "kind").ends_with("List")
 }
@@ -55,7 +56,7 @@ fn text<'a>(value: &'a Json, key: &str) -> &'a str {
 
 struct Reader<'a> {
     document: &'a Document,
-    /// The path of the object within its document.
+    /// The object's path within its document, such as `items[0]`.
     above: String,
 }
 
@@ -76,7 +77,7 @@ impl Reader<'_> {
             return;
         }
         let Some(info) = KindInfo::find(version, kind) else {
-            // A kind of somebody's own: the cluster knows its rules once it is defined.
+            // Custom resources are validated on apply, against their CRD.
             let own = version
                 .split('/')
                 .next()
@@ -97,7 +98,7 @@ impl Reader<'_> {
         }
     }
 
-    /// What the rules of the kind say, as for a new object.
+    /// Runs the kind's defaulting and validation, as for a create request.
     fn rules(&self, mut object: Object, problems: &mut Vec<Problem>) {
         let Some(row) = registry::of(object.info()) else { return };
         defaults::apply(&mut object);
@@ -121,7 +122,8 @@ impl Reader<'_> {
     }
 }
 
-/// A kind that is not served under the version; says where it is, if it is anywhere.
+/// Formats the error for a kind that `version` doesn't serve, suggesting the right apiVersion if
+/// there is one.
 fn no_kind(version: &str, kind: &str) -> String {
     let served = api::KINDS.iter().find(|info| info.kind == kind);
     let error = format!("no matches for kind \"{kind}\" in version \"{version}\"");
@@ -131,7 +133,7 @@ fn no_kind(version: &str, kind: &str) -> String {
     }
 }
 
-/// An unknown field, with the one that was probably meant.
+/// Formats the error for an unknown field, suggesting a similar field name.
 fn unknown(info: &KindInfo, path: &str) -> String {
     let (above, name) = path.rsplit_once('.').unwrap_or(("", path));
     let steps = above.split(['.', '[']).filter(|step| !step.is_empty() && !step.ends_with(']'));
@@ -146,8 +148,8 @@ fn unknown(info: &KindInfo, path: &str) -> String {
     }
 }
 
-/// The path of the value that a type error is about. The server names the fields above it and not which item of a
-/// list it is in, so it is the first of the kind that it complains about.
+/// Returns the path of the value that caused a type error. Go's message omits list indexes, so this
+/// picks the first value of the offending type.
 fn place_of(value: &Json, error: &str) -> String {
     let found = error.split_once("Go struct field ").and_then(|(before, rest)| {
         let path = rest.split(" of type").next()?.split_once('.')?.1;
@@ -177,7 +179,7 @@ fn first(value: &Json, path: &str, what: &str, at: String) -> Option<String> {
     let dot = if at.is_empty() { "" } else { "." };
     match value.get(name) {
         Some(inner) => first(inner, rest, what, format!("{at}{dot}{name}")),
-        // The name of a struct that Go embeds stands in the path and not in the text.
+        // Go's path includes the names of embedded structs, which the manifest doesn't have.
         None if !rest.is_empty() => first(value, rest, what, at),
         None => None,
     }

@@ -1,13 +1,13 @@
-//! Texts as people paste them, made what the cluster reads.
+//! Cleans up pasted text into a manifest that can be applied.
 //!
-//! Web pages and word processors leave curly quotes and odd spaces, terminals their prompts and the command, Windows
-//! its line ends, and the cluster what only it may write. All of that goes; what people wrote stays, with its comments.
+//! Removes curly quotes and unusual spaces, shell prompts and commands, Windows line endings and
+//! server-managed fields. Everything else is kept, including comments.
 
 use api::Json;
 
 use super::place::{self, Level};
 
-/// What the cluster writes into `metadata`.
+/// The server-managed fields of `metadata`.
 const WRITTEN_BY_CLUSTER: &[&str] = &[
     "creationTimestamp",
     "deletionGracePeriodSeconds",
@@ -18,10 +18,10 @@ const WRITTEN_BY_CLUSTER: &[&str] = &[
     "selfLink",
     "uid",
 ];
-/// The annotation in which kubectl keeps what was applied last.
+/// The annotation in which `kubectl apply` stores the last applied manifest.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-/// The text without what does not belong to it.
+/// Returns the cleaned-up text. JSON is converted to YAML.
 pub fn clean(text: &str) -> String {
     let text = characters(text);
     let ends_a_line = text.ends_with('\n');
@@ -31,14 +31,14 @@ pub fn clean(text: &str) -> String {
         return yaml.collect::<Vec<_>>().join("---\n");
     }
     let mut out = without_cluster(&indented(&text));
-    // Whoever goes on typing stands at the end of the last line, as after any other paste.
+    // Don't add a final newline, so the cursor ends up where a normal paste would leave it.
     if !ends_a_line && out.ends_with('\n') {
         out.pop();
     }
     out
 }
 
-/// Quotes, spaces and line ends as YAML knows them.
+/// Normalizes quotes, spaces and line endings.
 fn characters(text: &str) -> String {
     let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
     let mut out = String::with_capacity(text.len());
@@ -46,7 +46,7 @@ fn characters(text: &str) -> String {
     let mut before = '\n';
     while let Some(c) = chars.next() {
         let is_edge = |c: char| c.is_whitespace() || "[]{},:='\"".contains(c);
-        // Within a word it is an apostrophe, which may stay.
+        // Inside a word, a curly quote is an apostrophe and is kept.
         let at_edge = is_edge(before) || chars.peek().is_none_or(|next| is_edge(*next));
         let plain = match c {
             '“' | '”' | '„' | '″' if at_edge => '"',
@@ -61,7 +61,7 @@ fn characters(text: &str) -> String {
     out
 }
 
-/// Takes the manifest out of a heredoc, or drops the lines that a terminal or a fence of Markdown put around it.
+/// Extracts the manifest from a heredoc, and drops shell command lines and Markdown code fences.
 fn without_shell(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
     let end_of = |line: &str| {
@@ -72,7 +72,7 @@ fn without_shell(text: &str) -> String {
     let mut out: Vec<&str> = Vec::new();
     let mut end: Option<String> = None;
     for line in lines {
-        // A terminal shows `> ` before the lines that go on.
+        // A shell prefixes continuation lines with `> `.
         let bare = if end.is_some() { line.strip_prefix("> ").unwrap_or(line) } else { line };
         if end.as_deref() == Some(bare.trim()) {
             end = None;
@@ -90,7 +90,7 @@ fn without_shell(text: &str) -> String {
     text
 }
 
-/// A command with or without its prompt, or the fence around a block in Markdown.
+/// Returns whether `line` is a shell command, with or without a prompt, or a Markdown code fence.
 fn is_shell(line: &str) -> bool {
     let line = line.trim();
     let prompt = ["$ ", "% ", "❯ ", "PS> "].iter().any(|prompt| line.starts_with(prompt))
@@ -100,7 +100,7 @@ fn is_shell(line: &str) -> bool {
     prompt || command || line.starts_with("```")
 }
 
-/// The objects of a text in JSON, one after another or in a list; none if it is something else.
+/// Parses concatenated JSON objects, arrays or Lists. Returns `None` if `text` isn't JSON.
 fn json(text: &str) -> Option<Vec<Json>> {
     let mut rest = text.trim();
     if !rest.starts_with(['{', '[']) {
@@ -121,7 +121,7 @@ fn json(text: &str) -> Option<Vec<Json>> {
     Some(objects)
 }
 
-/// Where the first value of a text in JSON ends.
+/// Returns the byte offset after the first JSON object or array in `text`.
 fn end_of_json(text: &str) -> Option<usize> {
     let (mut depth, mut in_text, mut escaped) = (0_usize, false, false);
     for (at, byte) in text.bytes().enumerate() {
@@ -140,7 +140,7 @@ fn end_of_json(text: &str) -> Option<usize> {
     None
 }
 
-/// An object without what only the cluster writes.
+/// Removes the server-managed fields from an object.
 fn own_part(mut object: Json) -> Json {
     if is_live(
         object.get("metadata").into_iter().flat_map(|meta| meta.fields()).map(|(key, _)| &**key),
@@ -161,12 +161,12 @@ fn own_part(mut object: Json) -> Json {
     object
 }
 
-/// Whether the keys of a `metadata` say that the object is from a cluster.
+/// Returns whether these `metadata` keys show that the object was exported from a cluster.
 fn is_live<'a>(mut keys: impl Iterator<Item = &'a str>) -> bool {
     keys.any(|key| ["uid", "resourceVersion", "creationTimestamp"].contains(&key))
 }
 
-/// Spaces in front of the lines as YAML wants them: no tabs, and none that all lines have.
+/// Replaces leading tabs with spaces, and removes the indentation common to all lines.
 fn indented(text: &str) -> String {
     let spaced = text.lines().map(|line| {
         let inner = line.trim_start_matches([' ', '\t']);
@@ -181,7 +181,7 @@ fn indented(text: &str) -> String {
     out.trim_start_matches('\n').to_owned()
 }
 
-/// What `kubectl get -o yaml` prints, without what only the cluster writes. Other texts are left alone.
+/// Removes server-managed fields from `kubectl get -o yaml` output. Other text is unchanged.
 fn without_cluster(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
     fn first<'a>(line: &&'a str) -> Option<Level<'a>> {
@@ -207,7 +207,8 @@ fn without_cluster(text: &str) -> String {
     out
 }
 
-/// Whether a key is one that only the cluster writes: in an object of its own, or in the `items` of a list.
+/// Returns whether the key on line `at` is server-managed, in a top-level object or in a List's
+/// `items`.
 fn goes(lines: &[&str], at: usize, level: Level) -> bool {
     let Some(key) = level.key else { return false };
     let path = place::above(lines, at, level.indent);
@@ -227,7 +228,7 @@ fn goes(lines: &[&str], at: usize, level: Level) -> bool {
     }
 }
 
-/// The line after the value of a key that stands in a column of a line.
+/// Returns the index of the first line after the value of the key at line `at` and column `indent`.
 fn end_of_value(lines: &[&str], at: usize, indent: usize) -> usize {
     let inner = |line: &&&str| {
         let own = line.len() - line.trim_start().len();

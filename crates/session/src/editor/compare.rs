@@ -1,6 +1,6 @@
-//! Where the cluster differs from a text: what applying it would change.
+//! Compares manifests with the live objects, to show what applying them would change.
 //!
-//! Only what the text names is looked at. What the cluster has filled in by itself is no difference.
+//! Only fields in the manifest are compared, so server-side defaults don't count as differences.
 
 use api::Json;
 use api::codec::Decode;
@@ -12,10 +12,10 @@ use protocol::Problem;
 
 use super::{REMARKS_MAX, remark};
 
-/// A longer value is cut.
+/// Maximum characters of a quoted value.
 const VALUE_MAX: usize = 60;
 
-/// A remark for each difference, and one for each object that is not there.
+/// Returns a note for each field that differs and each object that doesn't exist yet.
 pub fn remarks(text: &str, cluster: &Cluster) -> Vec<Problem> {
     let mut remarks = Vec::new();
     for document in manifest::parse(text).unwrap_or_default() {
@@ -38,7 +38,7 @@ fn compare(document: &Document, cluster: &Cluster, remarks: &mut Vec<Problem>) {
         remarks.push(remark(document, "metadata.name", t!("live-diff-new-object").into()));
         return;
     };
-    // Read and written, both say the same in the same way: 0.5 and 500m.
+    // Round-trip the manifest so that equal values compare equal, such as 0.5 and 500m.
     let own = Object::decode(info, value.clone(), &mut Decode::new()).to_json();
     let mut found = Vec::new();
     differ(&own, &live.to_json(), String::new(), &mut found);

@@ -1,43 +1,44 @@
-//! The files of the editor as the terminal sees them.
+//! Makes the editor's files available to terminal commands.
 //!
-//! Typing is no part of a run. A file becomes one just before a line of the terminal that may read it: then its text is an
-//! entry of the log.
+//! Typing isn't logged. A file is written to the cluster's terminal, and so to the log, just before
+//! a command that may read it.
 
 use std::collections::BTreeMap;
 
 use cluster::{Cluster, Command as Input};
 
-/// A longer text stays in the editor: no link could hold it.
+/// Files with more bytes than this stay in the editor, because they wouldn't fit in a share link.
 const TEXT_MAX: usize = 256 * 1024;
 
-/// What the editor holds.
+/// The editor's files, by name.
 #[derive(Default)]
 pub(crate) struct Drafts {
     texts: BTreeMap<String, String>,
-    /// Files that the terminal has opened, as with `vi`: their text then, and how long the log was.
+    /// Files opened from the terminal, such as with `vi`: their text and the log length at that
+    /// time.
     opened: BTreeMap<String, (String, usize)>,
 }
 
 impl Drafts {
-    /// The editor has these files, and no others.
+    /// Replaces the set of editor files.
     pub fn set(&mut self, files: Vec<(String, String)>) {
         self.texts = files.into_iter().filter(|(_, text)| text.len() <= TEXT_MAX).collect();
         self.opened.retain(|name, _| self.texts.contains_key(name));
     }
 
-    /// The terminal hands a file to the editor.
+    /// Records that the terminal opened a file in the editor.
     pub fn open(&mut self, name: &str, text: &str, cluster: &Cluster) {
         self.texts.remove(name);
         self.opened.insert(name.into(), (text.into(), cluster.log().len()));
     }
 
-    /// Another cluster has other files.
+    /// Forgets which files the terminal opened, when another cluster boots.
     pub fn forget_opened(&mut self) {
         self.opened.clear();
     }
 
-    /// What is to be written before a line runs: changes to what the terminal has opened, and files that the line names.
-    /// A file of the terminal that only has the name of one of the editor stays.
+    /// Returns the files to write before `line` runs: changed files that the terminal opened, and
+    /// files that `line` names. Never overwrites an unrelated terminal file with the same name.
     pub fn before(&self, line: &str, cluster: &Cluster) -> Vec<Input> {
         let is_part = |c: char| c.is_alphanumeric() || "-_.".contains(c);
         let is_due = |&(name, text): &(&String, &String)| {

@@ -1,21 +1,22 @@
-//! What is known of fields beyond their types.
+//! Field metadata for the editor: descriptions, allowed values and type names.
 //!
-//! `values.txt` has what can stand there, `Struct.field: values`: a list with commas, `@` and a resource whose objects
-//! can be named, or `-` for what only the cluster writes. `fields.txt` says what a field means.
+//! `values.txt` has lines of the form `Struct.field: values`, where `values` is a comma-separated
+//! list, `@resource` for names of live objects, or `-` for a server-managed field. `fields.txt` has
+//! the descriptions.
 
 use api::schema::{Field, Schema, Ty};
 
-/// What can stand in a field of a struct; empty if that is not known.
+/// Returns a field's entry in `values.txt`, or an empty string.
 pub fn values(schema: &Schema, field: &str) -> &'static str {
     row("values.txt", schema, field).unwrap_or_default()
 }
 
-/// What a field of a struct means.
+/// Returns a field's description, or an empty string.
 pub fn meaning(schema: &Schema, field: &str) -> &'static str {
     row("fields.txt", schema, field).unwrap_or_default()
 }
 
-/// The row about a field of just this struct, else the one about such a field of any.
+/// Looks up `Struct.field` in `file`, falling back to the bare field name.
 fn row(file: &str, schema: &Schema, field: &str) -> Option<&'static str> {
     let rows = || assets::text(file).lines().filter_map(|line| line.split_once(": "));
     let own = |(name, _): &(&str, &str)| name.split_once('.') == Some((schema.name(), field));
@@ -23,7 +24,7 @@ fn row(file: &str, schema: &Schema, field: &str) -> Option<&'static str> {
     found.map(|(_, text)| text)
 }
 
-/// The type at the end of a path of field names; items of lists and maps are gone into.
+/// Returns the type at a path of field names, descending through lists and maps.
 pub fn find<'a>(ty: Ty, steps: impl IntoIterator<Item = &'a str>) -> Option<Ty> {
     steps.into_iter().try_fold(ty, |ty, step| match ty {
         Ty::Map(inner) => Some(*inner),
@@ -31,7 +32,7 @@ pub fn find<'a>(ty: Ty, steps: impl IntoIterator<Item = &'a str>) -> Option<Ty> 
     })
 }
 
-/// The struct that a value of a type is, or that the items of its list are.
+/// Returns the schema of a struct type, or of the items of a list of structs.
 pub fn schema(ty: &Ty) -> Option<&'static Schema> {
     match ty {
         Ty::Struct(schema) => Some(schema),
@@ -40,7 +41,7 @@ pub fn schema(ty: &Ty) -> Option<&'static Schema> {
     }
 }
 
-/// The type as people read it.
+/// Returns a field's type name, in the style of `kubectl explain`.
 pub fn word_of(field: &Field) -> String {
     fn word(ty: &Ty) -> String {
         match ty {

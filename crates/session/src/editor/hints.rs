@@ -1,4 +1,4 @@
-//! What could stand at a place, and what the key there means.
+//! Completions and field documentation at the editor's cursor.
 
 use api::object::KindInfo;
 use api::schema::{Schema, Ty};
@@ -9,12 +9,12 @@ use protocol::{EditorReply, Hint};
 
 use super::{fields, place, templates};
 
-/// So many names of live objects are offered.
+/// Maximum number of live object names offered as completions.
 const NAMES_MAX: usize = 50;
-/// The value in `values.txt` of what the cluster writes and people do not.
+/// Marks a server-managed field in `values.txt`.
 const NOT_WRITTEN: &str = "-";
 
-/// Looks at a place, both numbers from 1.
+/// Returns the completions and documentation at a 1-based line and column.
 pub fn look(text: &str, line: usize, column: usize, cluster: Option<&Cluster>) -> EditorReply {
     let (lines, at) = place::document(text, line.saturating_sub(1));
     let own = lines[at];
@@ -31,15 +31,15 @@ pub fn look(text: &str, line: usize, column: usize, cluster: Option<&Cluster>) -
 }
 
 struct Desk<'a> {
-    /// The lines of the document.
+    /// The lines of the YAML document that contains the cursor.
     lines: &'a [&'a str],
-    /// The line of the place.
+    /// The index of the cursor's line in `lines`.
     at: usize,
     cluster: Option<&'a Cluster>,
 }
 
 impl Desk<'_> {
-    /// The struct whose keys stand in a column of the line.
+    /// Returns the schema of the mapping whose keys start at column `indent` of the cursor's line.
     fn schema(&self, indent: usize) -> Option<&'static Schema> {
         let root = |key| place::root(self.lines, key);
         let info = KindInfo::find(root("apiVersion"), root("kind"))?;
@@ -49,7 +49,7 @@ impl Desk<'_> {
 
     fn keys(&self, indent: usize) -> Vec<Hint> {
         let Some(schema) = self.schema(indent) else {
-            // A document that is no object yet can become any.
+            // In a document without a kind, offer the manifest templates.
             let is_new = indent == 0 && place::root(self.lines, "kind").is_empty();
             let offered = templates().into_iter().filter(|_| is_new);
             let offer = |one: protocol::Template| Hint {
@@ -124,7 +124,7 @@ impl Desk<'_> {
         items.iter().take(NAMES_MAX).map(|object| object.name().to_string()).collect()
     }
 
-    /// What the key of the line means.
+    /// Returns the type and description of the key on the cursor's line.
     fn about(&self) -> Option<String> {
         let level = place::levels(self.lines[self.at]).pop()?;
         let schema = self.schema(level.indent)?;
@@ -138,7 +138,7 @@ impl Desk<'_> {
 mod tests {
     use super::*;
 
-    /// `|` in the text is the place.
+    /// `|` in the text marks the cursor.
     fn at(text: &str) -> (u32, Vec<String>, String) {
         let line = text.split('\n').position(|line| line.contains('|')).unwrap();
         let column = text.split('\n').nth(line).unwrap().chars().position(|c| c == '|').unwrap();

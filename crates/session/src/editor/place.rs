@@ -1,17 +1,17 @@
-//! Where in a document a place is, read from the indentation: a text that is being typed is seldom YAML yet.
+//! Derives YAML structure from indentation alone, because text that is being typed rarely parses.
 
-/// One level of a line, and the column where it begins: `  - name: x` is an item and a key.
+/// One nesting level on a line. `  - name: x` has two: a list item and a key.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Level<'a> {
-    /// How many characters stand before it.
+    /// The 0-based column at which the level starts.
     pub indent: usize,
-    /// The key; none for an item of a list.
+    /// The key, or `None` for a list item.
     pub key: Option<&'a str>,
-    /// What stands behind the key.
+    /// The text after the key's colon.
     pub value: &'a str,
 }
 
-/// The levels of a line; none for a blank one and a comment.
+/// Returns the levels on a line. Blank lines and comments have none.
 pub fn levels(line: &str) -> Vec<Level<'_>> {
     let (mut levels, mut rest, mut indent) = (Vec::new(), line, 0);
     loop {
@@ -32,13 +32,13 @@ pub fn levels(line: &str) -> Vec<Level<'_>> {
     }
 }
 
-/// `name: web` taken apart.
+/// Splits `name: web` into key and value.
 fn key_of(text: &str) -> Option<(&str, &str)> {
     let (key, value) = text.split_once(": ").or_else(|| Some((text.strip_suffix(':')?, "")))?;
     Some((key.trim_matches(['"', '\'']), value.trim()))
 }
 
-/// Where the first word of a line begins, behind its indentation and the dashes of lists.
+/// Returns the offset of a line's content, after indentation and list dashes.
 pub fn start(line: &str) -> usize {
     let mut start = 0;
     loop {
@@ -50,10 +50,10 @@ pub fn start(line: &str) -> usize {
     }
 }
 
-/// The other keys of the mapping whose keys stand in a column of a line.
+/// Returns the other keys of the mapping whose keys start at column `indent` of `line`.
 pub fn brothers<'a>(lines: &[&'a str], line: usize, indent: usize) -> Vec<&'a str> {
     let mut keys = Vec::new();
-    // Whether the mapping goes on past this line, upwards and downwards.
+    // Collects a line's key, and returns whether the mapping continues past that line.
     let mut take = |text: &'a str, up: bool| {
         let levels = levels(text);
         let own = levels.iter().position(|level| level.indent == indent && level.key.is_some());
@@ -63,7 +63,7 @@ pub fn brothers<'a>(lines: &[&'a str], line: usize, indent: usize) -> Vec<&'a st
         }
         !begins
     };
-    // An item of a list begins on the line of its first key.
+    // A list item starts on the line of its first key.
     let is_first = levels(lines[line]).first().is_some_and(|level| level.indent < indent);
     if !is_first {
         lines[..line].iter().rev().take_while(|text| take(text, true)).count();
@@ -72,18 +72,18 @@ pub fn brothers<'a>(lines: &[&'a str], line: usize, indent: usize) -> Vec<&'a st
     keys
 }
 
-/// The keys above a place that begins `indent` characters into `line` (from 0), outermost first. Items of lists are
-/// passed through. `lines` are those of one document.
+/// Returns the keys that enclose column `indent` of `line` (both 0-based), outermost first,
+/// skipping list items. `lines` holds one document.
 pub fn above<'a>(lines: &[&'a str], line: usize, indent: usize) -> Vec<&'a str> {
     let (mut path, mut indent, mut in_item) = (Vec::new(), indent, false);
     for text in lines[..=line.min(lines.len().saturating_sub(1))].iter().enumerate().rev() {
         let (at, text) = text;
         for level in levels(text).into_iter().rev() {
-            // On the line itself only what stands before the place counts.
+            // On the cursor's line, only levels before the cursor count.
             if at == line && level.indent >= indent {
                 continue;
             }
-            // A list may begin in the column of its key.
+            // List items can have the same indentation as their key.
             let holds =
                 level.indent < indent || (in_item && level.key.is_some() && level.indent == indent);
             if holds {
@@ -96,7 +96,8 @@ pub fn above<'a>(lines: &[&'a str], line: usize, indent: usize) -> Vec<&'a str> 
     path
 }
 
-/// The lines of the document around a line (from 0), and which of them it is.
+/// Returns the lines of the YAML document that contains `line` (0-based), and that line's index
+/// among them.
 pub fn document(text: &str, line: usize) -> (Vec<&str>, usize) {
     let lines: Vec<&str> = text.split('\n').collect();
     let line = line.min(lines.len() - 1);
@@ -106,7 +107,7 @@ pub fn document(text: &str, line: usize) -> (Vec<&str>, usize) {
     (lines[start..end.max(line + 1)].to_vec(), line - start)
 }
 
-/// The value of a key of the document itself.
+/// Returns the value of a top-level key, or an empty string.
 pub fn root<'a>(lines: &[&'a str], key: &str) -> &'a str {
     let own = lines.iter().filter_map(|line| levels(line).first().copied());
     let found = own.into_iter().find(|level| level.indent == 0 && level.key == Some(key));
@@ -117,7 +118,7 @@ pub fn root<'a>(lines: &[&'a str], key: &str) -> &'a str {
 mod tests {
     use super::*;
 
-    /// `|` in the text is the place.
+    /// `|` in the text marks the cursor.
     fn check(text: &str, want: &str) {
         let line = text.split('\n').position(|line| line.contains('|')).unwrap();
         let indent = text.split('\n').nth(line).unwrap().find('|').unwrap();

@@ -1,4 +1,5 @@
-//! Where a count of the stage stands, such as `2 of 3`: in the object that shows it, or in one that adds to it.
+//! Maps a count in a diagram, such as `2 of 3`, to a field of the object or of one that contributes
+//! to it.
 
 use api::core::v1::{Pod, ResourceQuota};
 use api::discovery::v1::EndpointSlice;
@@ -7,7 +8,7 @@ use api::wire::WatchSpec;
 use api::{Kind as _, Object};
 use cluster::Cluster;
 
-/// The object and the field behind a count; `text` tells apart several counts of one object.
+/// Returns the object and field behind a count. `text` distinguishes several counts of one object.
 pub fn of(cluster: &Cluster, object: &Object, text: &str) -> Option<(Object, String)> {
     let list = |interest| cluster.server().list(&interest).map(|all| all.items).unwrap_or_default();
     let field = match object.info().kind {
@@ -27,7 +28,7 @@ pub fn of(cluster: &Cluster, object: &Object, text: &str) -> Option<(Object, Str
             let written = |slice: &Object| slice.meta().resource_version.parse::<i64>().ok();
             return Some((slices.into_iter().max_by_key(written)?, "endpoints".into()));
         }
-        // What is asked of a node is a sum: the newest pod that adds to it stands for it.
+        // A node's requested resources are a sum, so use the newest Pod that contributes to it.
         "Node" => {
             let adds = list(WatchSpec::all(Pod::INFO)).into_iter().filter_map(|one| {
                 let pod = one.get::<Pod>().filter(|pod| pod.spec.node_name == *object.name())?;
@@ -41,7 +42,7 @@ pub fn of(cluster: &Cluster, object: &Object, text: &str) -> Option<(Object, Str
     Some((object.clone(), field))
 }
 
-/// Whether a text counts bytes.
+/// Returns whether `text` contains a memory unit.
 fn is_memory(text: &str) -> bool {
     text.contains(['B', 'G', 'M'])
 }
@@ -52,7 +53,7 @@ fn request(pod: &Pod, text: &str) -> Option<String> {
     Some(format!("spec.containers[{}].resources.requests.{what}", asks.name))
 }
 
-/// The limit of a quota that a text tells of, else the fullest.
+/// Returns the path of the quota usage that `text` shows, or else of the one closest to its limit.
 fn used(quota: &ResourceQuota, text: &str) -> Option<String> {
     let status = &quota.status;
     let (what, _) = status.hard.iter().max_by_key(|(what, hard)| {

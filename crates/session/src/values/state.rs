@@ -1,4 +1,4 @@
-//! Columns that show one field or another, as the state of the object is.
+//! Resolves kubectl columns whose field depends on the object's state.
 
 use api::Object;
 use api::batch::v1::Job;
@@ -6,7 +6,7 @@ use api::core::v1::{ContainerStatus, Node, Pod, Service};
 
 const DELETED: &str = "metadata.deletionTimestamp";
 
-/// The field behind the word under STATUS.
+/// Returns the field behind the STATUS column.
 pub fn status(object: &Object) -> String {
     if let Some(pod) = object.get::<Pod>() {
         return of_pod(pod);
@@ -49,14 +49,14 @@ fn of_pod(pod: &Pod) -> String {
     field.into()
 }
 
-/// The count of the container that was restarted most.
+/// Returns the `restartCount` field of the container with the most restarts.
 pub fn restarts(object: &Object) -> String {
     let all = object.get::<Pod>().into_iter().flat_map(containers);
     let most = all.max_by_key(|(_, container)| container.restart_count);
     most.map_or("status.containerStatuses".into(), |(place, _)| format!("{place}.restartCount"))
 }
 
-/// Where the outer address of a Service stands.
+/// Returns the field behind a Service's EXTERNAL-IP column.
 pub fn external(object: &Object) -> String {
     let field = match object.get::<Service>().map(|service| service.spec.type_.as_str()) {
         Some("LoadBalancer") => "status.loadBalancer",
@@ -66,7 +66,7 @@ pub fn external(object: &Object) -> String {
     field.into()
 }
 
-/// The statuses of a pod's containers with their fields, those of init containers first.
+/// Returns a Pod's container statuses with their field paths, init containers first.
 fn containers(pod: &Pod) -> impl Iterator<Item = (String, &ContainerStatus)> {
     let inits = pod.status.init_container_statuses.iter().map(|one| ("initContainer", one));
     let all = inits.chain(pod.status.container_statuses.iter().map(|one| ("container", one)));
