@@ -75,7 +75,9 @@ pub fn settled(object: Option<&Object>, field: &str) -> String {
 /// field holds the value.
 pub fn named(cluster: &Cluster, object: &Object, name: &str) -> Option<(Object, String)> {
     let kind = object.info().singular;
-    if name.contains(" of ") || (name == "Ready" && !matches!(kind, "pod" | "node")) {
+    if counts::numbers(name).nth(1).is_some()
+        || (name == "Ready" && !matches!(kind, "pod" | "node"))
+    {
         return counts::of(cluster, object, name);
     }
     let field = if name.starts_with(char::is_uppercase) {

@@ -42,6 +42,13 @@ pub fn of(cluster: &Cluster, object: &Object, text: &str) -> Option<(Object, Str
     Some((object.clone(), field))
 }
 
+/// Returns the numbers in a count's text, such as `2` and `500m`. The words between them depend on
+/// the language.
+pub fn numbers(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|c: char| c.is_whitespace() || c == '/');
+    words.filter(|word| word.starts_with(|c: char| c.is_ascii_digit()))
+}
+
 /// Returns whether `text` contains a memory unit.
 fn is_memory(text: &str) -> bool {
     text.contains(['B', 'G', 'M'])
@@ -59,7 +66,9 @@ fn used(quota: &ResourceQuota, text: &str) -> Option<String> {
     let (what, _) = status.hard.iter().max_by_key(|(what, hard)| {
         let used = status.used.get(what).cloned().unwrap_or_default();
         let [is, most] = [&used, *hard].map(|amount| amount.milli_value() as f64 / 1e3);
-        let said = text == format!("{used} of {hard}") || text == format!("{is} of {most}");
+        let shows = |pair: [String; 2]| numbers(text).eq(pair.iter().map(String::as_str));
+        let said = shows([used.to_string(), hard.to_string()])
+            || shows([is.to_string(), most.to_string()]);
         (said, is_memory(text) && what.ends_with("memory"), (is / most * 1e3) as i64)
     })?;
     Some(format!("status.used[{what}]"))
