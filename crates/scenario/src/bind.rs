@@ -3,7 +3,6 @@
 
 use std::collections::VecDeque;
 
-use i18n::t;
 use api::core::v1::Pod;
 use api::json::Json;
 use api::selector::Selector;
@@ -11,6 +10,7 @@ use api::wire::{Change as WatchChange, WatchEvent, WatchSpec};
 use api::{Kind as _, KindInfo};
 use base::{Duration, Instant, Str};
 use cluster::{Body, Cluster, Command, ComponentKind, Config, Entry, Process, SchedulerConfig};
+use i18n::t;
 use kubelet::{DefaultResponse, Image as KubeletImage, Server};
 use network::{Call, HttpRequest, Outcome, Outside, Payload, To, Trace};
 
@@ -262,9 +262,7 @@ impl World for Looking<'_> {
                 Some(0) => return Ok(()),
                 Some(code) => {
                     let last = typing.text.lines().rfind(|line| !line.trim().is_empty());
-                    return Err(
-                        last.map_or_else(|| t!("check-script-failed", code), str::to_owned)
-                    );
+                    return Err(last.map_or_else(|| t!("check-script-failed", code), str::to_owned));
                 }
                 None if copy.step_before(end) => {}
                 None => return Err(t!("check-script-timeout").into()),

@@ -5,9 +5,9 @@ mod lack;
 mod look;
 mod pattern;
 
-use i18n::t;
 use api::json::Json;
 use base::{Duration, Instant, Str};
+use i18n::t;
 
 pub use lack::Lack;
 

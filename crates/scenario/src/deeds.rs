@@ -15,7 +15,9 @@ pub fn remedy(what: &TimelineEvent) -> Remedy {
         TimelineEvent::Apply(yaml) => {
             Some(UserAction::Run(format!("kubectl apply -f - <<'EOF'\n{}\nEOF", yaml.trim_end())))
         }
-        TimelineEvent::Fail(_) | TimelineEvent::Mend(_) => fault(&what.words()).map(UserAction::Fault),
+        TimelineEvent::Fail(_) | TimelineEvent::Mend(_) => {
+            fault(&what.words()).map(UserAction::Fault)
+        }
     };
     Remedy { text, deed }
 }
@@ -84,7 +86,8 @@ pub(crate) fn fault(words: &str) -> Option<Broken> {
     let after = |verb: &str| words.strip_prefix(verb).filter(|rest| !rest.is_empty());
     let node = |name: &str| format!("node/{name}");
     let part = |name: &str| -> Key {
-        let (name, node) = name.split_once(" on ").or(name.split_once(" of ")).unwrap_or((name, ""));
+        let (name, node) =
+            name.split_once(" on ").or(name.split_once(" of ")).unwrap_or((name, ""));
         if node.is_empty() { format!("part/{name}") } else { format!("part/{name}/{node}") }
     };
     let server = || "part/kube-apiserver".to_owned();
@@ -94,7 +97,10 @@ pub(crate) fn fault(words: &str) -> Option<Broken> {
         after("Switch off ").or(after("Power off ")).map(|name| Broken::NodeOff(node(name))),
         after("Switch on ").or(after("Power on ")).map(|name| Broken::NodeOn(node(name))),
         after("Partition ").or(after("Cut off ")).map(|name| Broken::CutLink(server(), node(name))),
-        after("Reconnect ").filter(|name| !name.contains(' ')).or(after("Join ")).map(|name| Broken::HealLink(server(), node(name))),
+        after("Reconnect ")
+            .filter(|name| !name.contains(' '))
+            .or(after("Join "))
+            .map(|name| Broken::HealLink(server(), node(name))),
         after("Kill ").map(|name| Broken::KillPod(format!("pod/{name}"))),
     ];
     done.into_iter().flatten().next()

@@ -211,7 +211,10 @@ fn head(fields: Fields<'_>) -> Option<Head> {
     if let Some(name) = &name
         && !is_name(name)
     {
-        fields.complain("name", format!("{:?} is not a valid name: use a-z, 0-9 and dashes", &**name));
+        fields.complain(
+            "name",
+            format!("{:?} is not a valid name: use a-z, 0-9 and dashes", &**name),
+        );
     }
     let title = fields.text("title");
     let minutes = fields.whole("minutes", 1, 600).unwrap_or(5) as u32;

@@ -14,11 +14,11 @@ mod fields;
 mod squeeze;
 mod talk;
 
-use i18n::t;
 use base::{Duration, Instant, Str};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use cluster::{Command, Entry, read_log};
+use i18n::t;
 
 use crate::catalogue;
 use crate::file::{ClusterSpec, Scenario, ViewSpec};

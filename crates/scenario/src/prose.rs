@@ -181,7 +181,9 @@ impl<'a> Builder<'a> {
 fn inner_text(events: &mut Events<'_>) -> String {
     let (mut text, mut depth) = (String::new(), 0);
     for (event, _) in events {
-        if depth > 0 && event == Event::End(TagEnd::Emphasis) || event == Event::Start(Tag::Emphasis) {
+        if depth > 0 && event == Event::End(TagEnd::Emphasis)
+            || event == Event::Start(Tag::Emphasis)
+        {
             text.push('*');
         }
         match event {

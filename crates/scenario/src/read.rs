@@ -300,7 +300,9 @@ impl<'r> Fields<'r> {
             let path = format!("{}[{i}]", self.below(key));
             match read(path.clone(), item) {
                 Some(element) => out.push(element),
-                None => self.reader.complain(&path, format!("{path:?} must be {wanted}, not {item}")),
+                None => {
+                    self.reader.complain(&path, format!("{path:?} must be {wanted}, not {item}"))
+                }
             }
         }
         out

@@ -4,10 +4,10 @@
 //! recreate. The values of Secrets, and of environment variables with secret-looking names, are
 //! redacted before the result is used anywhere.
 
-use i18n::t;
 use api::json::Json;
 use base::BTreeSet;
 use cluster::Cluster;
+use i18n::t;
 
 use crate::file::Scenario;
 

@@ -45,7 +45,7 @@ fn a_step_needs_something_to_ask_for() {
     let mut page = running();
     record(&mut page, RecordCommand::Begin);
     record(&mut page, RecordCommand::EndStep { text: "x".into() });
-    assert!(page.notice.contains("Do something first"), "{}", page.notice);
+    assert!(page.notice.contains("Change something in the cluster first"), "{}", page.notice);
     record(&mut page, RecordCommand::Discard);
     assert_eq!(page.recording, None);
 }

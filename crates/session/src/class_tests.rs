@@ -198,7 +198,7 @@ fn a_pupil_has_one_row_however_many_codes_arrive() {
     let told = rows(&[&hand_in(&mut page, "Anna"), &first]);
     assert!(matches!(&told[..], [(1, note)] if note.starts_with("Another run")), "{told:?}");
     let told = rows(&[&second[..second.len() - 40], &first]);
-    assert!(matches!(&told[..], [(1, note)] if note.contains("refused. It was cut")), "{told:?}");
+    assert!(matches!(&told[..], [(1, note)] if note.contains("rejected. It was cut")), "{told:?}");
 }
 
 #[test]
@@ -208,7 +208,7 @@ fn a_right_solution_needs_the_right_answer() {
     let report = grade(&hand_in(&mut page, "Anna"));
     assert_eq!(
         (report.all[0].done, &*report.all[0].missing),
-        (0, "The question is not answered rightly.")
+        (0, "The question wasn't answered correctly.")
     );
 }
 
@@ -233,10 +233,7 @@ fn an_edited_hand_in_is_shown_as_such_and_a_copied_one_too() {
     let notes: Vec<&str> = report.all.iter().map(|graded| &*graded.notes[0]).collect();
     assert_eq!(
         notes[..2],
-        [
-            "The same commands at the same moments as Ben.",
-            "The same commands at the same moments as Anna."
-        ]
+        ["Same commands at the same times as Ben.", "Same commands at the same times as Anna."]
     );
     assert!(notes[2].starts_with("The submission was edited"), "{notes:?}");
     assert_eq!(report.all[2].done, 1, "only what its commands do counts");

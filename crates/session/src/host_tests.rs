@@ -550,7 +550,7 @@ fn after_a_crash_the_run_is_back_as_it_was_just_before() {
     page.pass(3_000.0);
     let (report, at) = (crash(&mut page), page.at);
     let mut again = Page::open(Start::Report(report));
-    assert!(again.notice.contains("stopped at \"asked for with"), "{}", again.notice);
+    assert!(again.notice.contains("crashed at \"asked for with"), "{}", again.notice);
     again.until("the moment of the crash", |again| again.at >= at);
     again.run("kubectl get deployment more");
     assert!(again.terminal.contains("2/2"), "{}", again.terminal);
@@ -639,4 +639,34 @@ fn a_step_that_is_started_over_begins_as_it_began() {
     page.send(Command::Lesson(protocol::LessonCommand::Again));
     page.until("a running cluster", Page::alive);
     assert!(page.repeated.is_none() && page.lesson.as_ref().is_some_and(|lesson| lesson.at == 0));
+}
+
+#[test]
+fn switching_the_language_resends_text_and_is_not_logged() {
+    let german = include_str!("../../../content/locales/de/session-timeline.ftl").to_owned()
+        + include_str!("../../../content/locales/de/session-actions.ftl");
+    let mut page = Page::open(Start::Lesson("self-heal".into()));
+    page.until("a running cluster", Page::alive);
+    page.send(Command::Fault(Fault::NodeOff("node/node-2".into())));
+    page.send(Command::Inspect(Some("node/node-1".into())));
+    page.send(Command::Clock(Clock::Pause));
+    page.pass(500.0);
+    let recorded = |page: &mut Page| {
+        page.send(Command::Share { from_start: false });
+        (page.fragment.clone(), page.record.report(VERSION, "").write())
+    };
+    let (before, pods) = (recorded(&mut page), page.pods());
+    for (catalogs, branch, action) in [
+        (german, "Ursprünglicher Lauf", "node-2 hat keinen Strom mehr"),
+        (String::new(), "Original run", "node-2 lost power"),
+    ] {
+        page.items.clear();
+        (page.inspection, page.lesson) = (None, None);
+        page.send(Command::Translation(catalogs));
+        page.pass(50.0);
+        assert_eq!((&*page.branches.1[0].name, page.undo[0].as_deref()), (branch, Some(action)));
+        assert_eq!(page.pods(), pods);
+        assert!(page.inspection.is_some() && page.lesson.is_some());
+        assert_eq!(recorded(&mut page), before);
+    }
 }

@@ -58,7 +58,7 @@ fn a_question_is_answered_and_the_asker_sees_the_cluster_with_and_without() {
     assert_eq!((done(&talk), answer.says, answer.by), (vec![&*way], says, by));
     let (runs, all) = &asker.branches;
     let names: Vec<&str> = all.iter().map(|branch| &*branch.name).collect();
-    assert_eq!((names, *runs), (vec!["With the answer", "As it was asked"], 1));
+    assert_eq!((names, *runs), (vec!["With the answer", "Without the answer"], 1));
     let differs = &asker.compared.as_ref().unwrap().differs;
     assert!(differs.iter().any(|one| one.title == "Service web"), "{differs:?}");
 
@@ -139,7 +139,7 @@ fn a_saved_run_opens_again() {
     assert_eq!(again.lesson.map(|lesson| lesson.at), Some(0));
     let cut = &page.saved[..page.saved.len() / 3];
     let refused = Page::open(Start::File(cut.into())).refused;
-    assert!(refused.contains("cannot be opened"), "{refused}");
+    assert!(refused.contains("Can't open this"), "{refused}");
 }
 
 const REAL: &str = include_str!("../../scenario/tests/real/cluster.yaml");

@@ -39,7 +39,7 @@ fn the_status_of_a_pod_is_the_word_that_is_shown() {
     check(&mut page, web, status(), want);
     check(&mut page, web, cell("pod", "RESTARTS"), "containerStatuses[api].restartCount is ");
     page.finish("kubectl delete pod web --force");
-    check(&mut page, web, status(), "web is gone");
+    check(&mut page, web, status(), "web was deleted");
     check(&mut situation("terminating", 20), web, status(), "phase is Running");
     let mut page = situation("init", 20);
     check(&mut page, web, status(), "Initialized is False");
@@ -58,7 +58,7 @@ fn the_values_of_a_node_have_their_fields() {
     check(&mut page, node, named("InternalIP"), "addresses[InternalIP] as a whole");
     check(&mut page, node, named("pods"), "allocatable[pods] is 110");
     check(&mut page, node, named("1.4 of 2"), "containers[");
-    check(&mut page, node, named("Power"), "Nobody wrote this");
+    check(&mut page, node, named("Power"), "This value isn't stored in a field");
 }
 
 #[test]

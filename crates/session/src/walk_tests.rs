@@ -76,13 +76,13 @@ fn what_is_done_in_the_past_forks_a_branch_named_by_it_and_the_old_one_is_kept()
     page.run("kubectl scale deployment web --replicas=1");
     assert_eq!(
         page.named(),
-        (vec!["What happened", "scale deployment web"], "scale deployment web")
+        (vec!["Original run", "scale deployment web"], "scale deployment web")
     );
     assert!(page.look.is_none(), "the branch runs");
     page.until("one pod", |page| page.words(Kind::Pod, "web-").len() == 1);
     let left = page.at;
     page.time(TimeCommand::Switch(0));
-    assert_eq!((page.replicas(), page.named().1), (5, "What happened"));
+    assert_eq!((page.replicas(), page.named().1), (5, "Original run"));
     page.time(TimeCommand::Rename { branch: 1, name: " one is enough ".into() });
     page.time(TimeCommand::Go { branch: Some(1), at: left });
     assert_eq!((page.replicas(), page.named().0[1]), (1, "one is enough"));
@@ -107,10 +107,10 @@ fn undo_and_redo_walk_over_what_was_done() {
         assert_eq!(page.replicas(), replicas, "{command:?}: {}", page.notice);
     }
     page.time(TimeCommand::Redo);
-    assert!(page.notice.contains("nothing to do again"), "{}", page.notice);
+    assert!(page.notice.contains("nothing to redo"), "{}", page.notice);
     page.send(Command::Fault(Fault::NodeOff("node/node-2".into())));
     page.time(TimeCommand::Undo);
-    assert!(page.notice.starts_with("Taken back: node-2 lost its power"), "{}", page.notice);
+    assert!(page.notice.starts_with("Undone: node-2 lost power"), "{}", page.notice);
 }
 
 #[test]
@@ -245,7 +245,7 @@ fn a_value_says_who_wrote_it_in_plain_words() {
     let written = page.written.clone().unwrap_or_else(|| panic!("{}", page.notice));
     assert_eq!(written.value, "readyReplicas is 5");
     let (first, last) = (&written.causes[0], written.causes.last().unwrap());
-    assert!(first.text.contains("set readyReplicas of Deployment web to 5"), "{written:?}");
+    assert!(first.text.contains("readyReplicas of Deployment web from 4 to 5"), "{written:?}");
     assert_eq!(
         (last.at, last.said.as_str()),
         (times[0], "kubectl scale deployment web --replicas=5")
@@ -289,7 +289,7 @@ fn two_branches_differ_first_by_a_fault_of_which_no_object_tells_yet() {
     page.time(TimeCommand::Compare(Some(0)));
     let (at, about, words) = page.compared.and_then(|compared| compared.first).unwrap();
     assert_eq!((at, about.as_str()), (then, "node/node-2"));
-    assert_eq!(words, ["node-2 lost its power", ""]);
+    assert_eq!(words, ["node-2 lost power", ""]);
 }
 
 #[test]
@@ -350,7 +350,7 @@ fn the_log_holds_what_a_person_looks_for() {
     ]);
     page.pass(2_000.0);
     for (text, about) in [
-        ("You did: kubectl scale deployment web --replicas=4", None),
+        ("Your action: kubectl scale deployment web --replicas=4", None),
         ("ConfigMap default/a was created.", Some("configmap/default/a")),
         ("Deployment default/web is to have 4 pods.", Some("deployment/default/web")),
     ] {

@@ -1,7 +1,7 @@
 //! Generates the description of a check.
 
-use i18n::t;
 use api::json::Json;
+use i18n::t;
 
 use super::{Goal, pattern};
 use crate::world::ChangeKind;
@@ -11,7 +11,8 @@ impl Goal {
         match self {
             Goal::Expect { object, at_least, at_most } => expect(object, *at_least, *at_most),
             Goal::History { event, kind, selector, name, at_least: count, .. } => {
-                let mut subject = name.as_ref().map_or(kind.to_string(), |name| format!("{kind} {name}"));
+                let mut subject =
+                    name.as_ref().map_or(kind.to_string(), |name| format!("{kind} {name}"));
                 if !selector.is_empty() {
                     subject = t!("check-subject-labeled", subject, selector);
                 }
@@ -22,8 +23,13 @@ impl Goal {
                 }
             }
             Goal::Request { url, host, times, status, distinct_pods, .. } => {
-                let url = if host.is_empty() { url.to_string() } else { format!("{url} (Host: {host})") };
-                let request = if *times == 1 { format!("GET {url}") } else { format!("{times} × GET {url}") };
+                let url =
+                    if host.is_empty() { url.to_string() } else { format!("{url} (Host: {host})") };
+                let request = if *times == 1 {
+                    format!("GET {url}")
+                } else {
+                    format!("{times} × GET {url}")
+                };
                 t!("check-request", request, status, pods = distinct_pods.max(&1))
             }
             Goal::Ran { words } => t!("check-ran", command = words),
@@ -32,7 +38,9 @@ impl Goal {
                 let line = lines.find(|line| !line.is_empty() && !line.starts_with('#'));
                 t!("check-script", command = line.unwrap_or_default())
             }
-            Goal::Component { name, node, runs } if node.is_empty() => t!("check-component", name, runs),
+            Goal::Component { name, node, runs } if node.is_empty() => {
+                t!("check-component", name, runs)
+            }
             Goal::Component { name, node, runs } => t!("check-component-on-node", name, node, runs),
         }
     }

@@ -1,9 +1,9 @@
 //! Evaluates a goal against the cluster, and explains why it isn't met.
 
-use i18n::t;
 use api::json::Json;
 use api::selector::Selector;
 use base::{BTreeSet, Instant, Str};
+use i18n::t;
 
 use super::Goal;
 use super::describe::{subject, text_at};

@@ -3,8 +3,8 @@
 
 use std::fmt;
 
-use i18n::t;
 use api::json::Json;
+use i18n::t;
 
 /// The first field of a pattern that an object doesn't match.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,7 +21,9 @@ impl fmt::Display for Mismatch {
         f.write_str(&match (wanted, found) {
             (Json::Array(_), _) => t!("check-no-element", path),
             (_, Some(found)) => t!("check-mismatch", path, found = words(found), expected),
-            (Json::Int(_) | Json::Float(_), None) => t!("check-mismatch", path, found = 0, expected),
+            (Json::Int(_) | Json::Float(_), None) => {
+                t!("check-mismatch", path, found = 0, expected)
+            }
             (_, None) => t!("check-field-unset", path),
         })
     }

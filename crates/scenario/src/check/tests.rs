@@ -237,7 +237,10 @@ fn every_request_must_be_answered_and_by_enough_pods() {
         "2 of 3 requests returned 200; one failed with connection refused."
     );
     let error = Answer { status: Some(503), ..Answer::default() };
-    assert_eq!(see(vec![error, good("b"), good("a")]), "2 of 3 requests returned 200; one failed with 503.");
+    assert_eq!(
+        see(vec![error, good("b"), good("a")]),
+        "2 of 3 requests returned 200; one failed with 503."
+    );
     assert_eq!(see(vec![good("a"), good("b")]), "2 of 2 Pods responded.");
 }
 

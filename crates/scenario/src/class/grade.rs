@@ -90,10 +90,10 @@ impl Grader {
 
     /// Starts replaying a submission, or returns the reason for rejecting it.
     fn begin(&mut self, hand_in: HandIn) -> Result<(), String> {
-        let sentence = |why: String| format!("It cannot be opened: {why}.");
+        let sentence = |why: String| format!("The submission can't be opened: {why}.");
         let share = match parse_fragment(&hand_in.link).map_err(|why| sentence(why.to_string()))? {
             Fragment::Share(share) => *share,
-            _ => return Err("It holds no run.".into()),
+            _ => return Err("The submission doesn't contain a run.".into()),
         };
         let known = self.seats.iter().find(|(origin, _)| *origin == share.origin);
         let lesson = match known {
@@ -101,7 +101,7 @@ impl Grader {
             None => Rc::new(share.scenario().map_err(|why| sentence(why.to_string()))?),
         };
         let plan = Plan::new(&share, &lesson)?;
-        let refuse = |why| format!("The manifests of its lesson are refused: {why}");
+        let refuse = |why| format!("The lesson's manifests were rejected: {why}");
         let seat = if plan.begins() < Instant::START + lesson.opens {
             Seat::new(lesson, plan.begins()).map_err(refuse)?
         } else if let Some((_, seat)) = known {
@@ -114,7 +114,8 @@ impl Grader {
             }
             seat
         };
-        let replay = Replay::new(hand_in, seat, plan).ok_or("It is not about a lesson.")?;
+        let replay =
+            Replay::new(hand_in, seat, plan).ok_or("The submission isn't for a lesson.")?;
         self.replay = Some((replay, share));
         Ok(())
     }
@@ -182,10 +183,10 @@ impl Rows {
         let same = || self.0.iter().filter(|row| row.graded.lesson == of.graded.lesson);
         let mut notes = Vec::new();
         if !of.locks.hints && same().any(|row| row.locks.hints) {
-            notes.push("Hints were not locked, as they were for others.".into());
+            notes.push("Hints were available, but were locked for other students.".into());
         }
         if !of.locks.solution && same().any(|row| row.locks.solution) {
-            notes.push("Solutions were not locked, as they were for others.".into());
+            notes.push("Solutions were available, but were locked for other students.".into());
         }
         // Identical commands at identical times don't happen by chance.
         let is_copy = |other: &Share| other.log == run.log && other.origin == run.origin;
@@ -197,7 +198,7 @@ impl Rows {
             }
         }
         if !twins.is_empty() {
-            notes.push(format!("The same commands at the same moments as {}.", twins.join(", ")));
+            notes.push(format!("Same commands at the same times as {}.", twins.join(", ")));
         }
         notes
     }
@@ -218,13 +219,13 @@ fn beside_own(shown: &Row, own: &[&Row]) -> Vec<String> {
     let goes_on = |one: &Share, other: &Share| one.log.starts_with(&*other.log);
     let mut runs = own.iter().filter_map(|row| row.run.as_ref());
     if runs.any(|other| !goes_on(run, other) && !goes_on(other, run)) {
-        notes.push("Another run was handed in under this name. This is the furthest.".into());
+        notes.push("Another run was submitted under this name. This row shows the one with the most progress.".into());
     }
     // A rejected submission may have had more progress than the one shown.
     let refused =
         own.iter().rfind(|row| row.run.is_none() && shown.graded.done < shown.graded.steps);
     let why = refused.map(|row| row.graded.notes.join(" "));
-    notes.extend(why.map(|why| format!("Another code with this name is refused. {why}")));
+    notes.extend(why.map(|why| format!("Another submission under this name was rejected. {why}")));
     notes
 }
 
@@ -262,9 +263,9 @@ fn row(replay: &Replay, share: Share, version: &str) -> Row {
     let steps = session.scenario().steps.len() as u32;
     let missing = match session.missing().into_iter().next() {
         _ if session.is_step_done() => String::new(),
-        _ if session.has_failed() => "The step could not be won any more.".into(),
+        _ if session.has_failed() => "The step could no longer be completed.".into(),
         Some(missing) => missing,
-        None => "The question is not answered rightly.".into(),
+        None => "The question wasn't answered correctly.".into(),
     };
     let graded = Graded {
         name: hand_in.name.clone(),

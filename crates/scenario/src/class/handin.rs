@@ -83,7 +83,8 @@ fn read(text: &str) -> Option<Result<HandIn, Unread>> {
     let length = digits.parse::<usize>().ok().filter(|length| *length >= LENGTH_MIN)?;
     let unread = |name: String, why: String| Some(Err(Unread { name, why }));
     if chars.next() != Some('.') {
-        return unread(String::new(), t!("submission-bad-checksum").into()).filter(|_| text.starts_with(&digits));
+        return unread(String::new(), t!("submission-bad-checksum").into())
+            .filter(|_| text.starts_with(&digits));
     }
     if length > LINK_CHARS_MAX {
         return unread(String::new(), t!("submission-too-long", max = LINK_CHARS_MAX));
@@ -236,7 +237,11 @@ mod tests {
             assert_eq!(why(&format!("{cut}{regards}")), why(cut), "{cut}");
         }
         for edit in ["eNqW", "eNq", "eNqVV"] {
-            assert_eq!(why(&(code.replace("eNqV", edit) + regards)).1, t!("submission-bad-checksum"), "{edit}");
+            assert_eq!(
+                why(&(code.replace("eNqV", edit) + regards)).1,
+                t!("submission-bad-checksum"),
+                "{edit}"
+            );
         }
     }
 

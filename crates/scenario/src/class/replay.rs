@@ -3,10 +3,10 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use i18n::t;
 use api::Json;
 use base::{Duration, Instant, Str};
 use cluster::{Cluster, Entry};
+use i18n::t;
 
 use super::handin::HandIn;
 use crate::Looking;

@@ -171,7 +171,10 @@ fn predict(fields: Fields<'_>) -> Option<Predict> {
     let pick = pick.map(|pick| if pick == "component" { Str::from(PART) } else { pick });
     let kind = pick.as_ref().and_then(|pick| kind_of(pick));
     if let Some(pick) = pick.as_ref().filter(|pick| **pick != PART && kind.is_none()) {
-        let why = format!("{:?} is not a valid \"pick\": use component, or a kind in lowercase such as node or pod", &**pick);
+        let why = format!(
+            "{:?} is not a valid \"pick\": use component, or a kind in lowercase such as node or pod",
+            &**pick
+        );
         fields.complain("pick", why);
     }
     let answer = fields.text("answer").map(Truth::Given);
@@ -215,7 +218,10 @@ fn happens_first(fields: Fields<'_>, pick: Option<&str>) -> Option<Truth> {
         && **kind != *pick
         && !(**kind == *"Pod" && pick == "Node")
     {
-        fields.complain("kind", format!("\"pick\" asks for a {pick}, so the answer can't be a {kind}"));
+        fields.complain(
+            "kind",
+            format!("\"pick\" asks for a {pick}, so the answer can't be a {kind}"),
+        );
     }
     let selector = checks::selector(&fields);
     let namespace = fields.text("namespace").unwrap_or_else(|| Str::from("default"));
@@ -267,7 +273,10 @@ fn quiz(fields: Fields<'_>) -> Option<Quiz> {
         fields.complain("options", "a quiz needs at least two options");
     }
     if !fields.has("answer") {
-        fields.complain("", "\"answer\" is missing: set it to the zero-based index of the correct option");
+        fields.complain(
+            "",
+            "\"answer\" is missing: set it to the zero-based index of the correct option",
+        );
     }
     let answer = fields.whole("answer", 0, last);
     fields.finish();

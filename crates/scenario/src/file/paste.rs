@@ -15,8 +15,10 @@ pub(super) fn syntax_error(text: &str, error: &manifest::Error) -> Problem {
     });
     // The parser fails either on the faulty line or on the next one that has content.
     let error_line = error.position().map_or(1, |at| at.line);
-    let has_content = |line: &str| !line.trim_matches(' ').is_empty() && !line.trim().starts_with('#');
-    let previous = lines().take(error_line.saturating_sub(1)).filter(|(l, _)| has_content(l)).last();
+    let has_content =
+        |line: &str| !line.trim_matches(' ').is_empty() && !line.trim().starts_with('#');
+    let previous =
+        lines().take(error_line.saturating_sub(1)).filter(|(l, _)| has_content(l)).last();
     let current = lines().nth(error_line.saturating_sub(1));
     let whitespace = || current.into_iter().chain(previous).find_map(|(l, n)| bad_whitespace(l, n));
     fence
@@ -46,7 +48,10 @@ fn bad_whitespace(line: &str, number: usize) -> Option<Problem> {
             '\t' => return None,
             _ if !["", "-"].contains(&before) && !before.ends_with([':', ',', '{']) => return None,
             '\u{a0}' => "found a no-break space (U+00A0); replace it with a plain space".to_owned(),
-            c => format!("found a Unicode space (U+{:04X}); replace it with a plain space", u32::from(c)),
+            c => format!(
+                "found a Unicode space (U+{:04X}); replace it with a plain space",
+                u32::from(c)
+            ),
         };
         Some(Problem { position: Some(Position { line: number, column }), message })
     })
@@ -72,7 +77,10 @@ mod tests {
     #[test]
     fn names_a_tab() {
         check(&FILE.replace("  ", "\t"), "4:1: found a tab");
-        check(&format!("{FILE}manifests: |\n  a:\n  \tb: 1\n"), "5:1: invalid YAML in \"manifests\": line 7: found a tab");
+        check(
+            &format!("{FILE}manifests: |\n  a:\n  \tb: 1\n"),
+            "5:1: invalid YAML in \"manifests\": line 7: found a tab",
+        );
     }
 
     #[test]

@@ -117,7 +117,8 @@ pub(super) fn cluster(fields: Fields<'_>) -> ClusterSpec {
             let addon = Addon::ALL.iter().find(|(known, _)| known == name);
             if addon.is_none() {
                 let known: Vec<&str> = Addon::ALL.iter().map(|(name, _)| *name).collect();
-                let message = format!("{:?} is not an add-on; expected one of {}", &**name, known.join(", "));
+                let message =
+                    format!("{:?} is not an add-on; expected one of {}", &**name, known.join(", "));
                 fields.complain("addons", message);
             }
             addon.map(|(_, addon)| *addon)

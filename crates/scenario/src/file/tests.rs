@@ -271,7 +271,10 @@ fn what_helps_in_a_step_is_checked_as_well() {
         "hints: [{after: 1s, text: cd}], wrong: [{run: x, hint: d}]",
         "5:71: 0 hints of this step begin with \"d\"",
     );
-    check_step("wrong: [{run: x, failed: true}]", "5:39: \"failed: true\" needs a \"failed\" condition on the step");
+    check_step(
+        "wrong: [{run: x, failed: true}]",
+        "5:39: \"failed: true\" needs a \"failed\" condition on the step",
+    );
 }
 
 #[test]
@@ -349,7 +352,8 @@ fn standard_spellings_equal_the_older_ones() {
              predict: {{ask: c, pick: {component}, answer: kubelet}}}}"
         );
         let head = HEAD.replace("Scenario", "Lesson");
-        Scenario::parse(&format!("{head}outside: [{{name: a.io, {body}: x}}]\nsteps: [{step}]\n")).unwrap()
+        Scenario::parse(&format!("{head}outside: [{{name: a.io, {body}: x}}]\nsteps: [{step}]\n"))
+            .unwrap()
     };
     assert_eq!(lesson("fix", "component", "body"), lesson("mend", "part", "says"));
 }

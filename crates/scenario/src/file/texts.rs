@@ -27,7 +27,10 @@ fn lesson(root: Fields<'_>, lesson: &mut Scenario) {
     if let Some(metadata) = root.required_object("metadata") {
         let name = metadata.required_text("name");
         if name.is_some_and(|name| name != lesson.name) {
-            metadata.complain("name", format!("the name must match the lesson's name, {}", lesson.name));
+            metadata.complain(
+                "name",
+                format!("the name must match the lesson's name, {}", lesson.name),
+            );
         }
         metadata.required_text("language");
         put(&metadata, "title", &mut lesson.title);

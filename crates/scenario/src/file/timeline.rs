@@ -160,7 +160,10 @@ fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
             let known = [COMPONENTS, &members(&fields)].concat();
             if !known.contains(&&*name) {
                 let known = known.join(", ");
-                fields.complain("component", format!("{:?} is not a component; expected one of {known}", &*name));
+                fields.complain(
+                    "component",
+                    format!("{:?} is not a component; expected one of {known}", &*name),
+                );
             }
             Some(Fault::ComponentKind(name, node.unwrap_or_default()))
         }
@@ -177,7 +180,8 @@ fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
         (None, None, None, Some(node)) => Some(Fault::Node(node)),
         _ => {
             let pod = if mend { "" } else { " or pod" };
-            let text = format!("expected exactly one of node, link, component, machine, cloud{pod}");
+            let text =
+                format!("expected exactly one of node, link, component, machine, cloud{pod}");
             fields.complain("", text);
             None
         }

@@ -165,7 +165,8 @@ pub(super) fn check(root: &Fields<'_>) {
             item => is_plain(item),
         };
         if !(1..=VALUES_MAX).contains(&list.items().len()) || !list.items().iter().all(fine) {
-            let why = "expected a list of 1 to 100 values: strings, numbers, or objects with such fields";
+            let why =
+                "expected a list of 1 to 100 values: strings, numbers, or objects with such fields";
             root.complain(&place, why);
         }
     }

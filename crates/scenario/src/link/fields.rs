@@ -1,9 +1,9 @@
 //! Encodes and decodes a link's payload: a sequence of tagged varints and length-prefixed strings,
 //! in tag order.
 
-use i18n::t;
 use api::json::Json;
 use base::{Duration, Str};
+use i18n::t;
 
 use super::{Origin, Share, Talk};
 use cluster::{MEMBERS_MAX, NodeGroup, Provider};
@@ -369,6 +369,8 @@ impl<'a> Input<'a> {
             return Err(t!("link-reason-string-truncated").into());
         };
         self.0 = rest;
-        std::str::from_utf8(text).map(Str::from).map_err(|_| t!("link-reason-string-encoding").into())
+        std::str::from_utf8(text)
+            .map(Str::from)
+            .map_err(|_| t!("link-reason-string-encoding").into())
     }
 }

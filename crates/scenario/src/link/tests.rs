@@ -148,7 +148,10 @@ fn a_cut_link_says_how_much_arrived() {
         let LinkError::Cut { arrived: told, expected } = error else { panic!("{text}: {error}") };
         assert!(told <= arrived && expected == body.len(), "{text}: {told} of {expected}");
     }
-    check_error(&link[..20], &format!("the link is truncated (19 of {} characters); copy the whole link", body.len()));
+    check_error(
+        &link[..20],
+        &format!("the link is truncated (19 of {} characters); copy the whole link", body.len()),
+    );
 }
 
 #[test]
@@ -212,7 +215,10 @@ fn hostile_payloads_are_refused() {
         "the link is invalid: 65535 exceeds the limit of 5000",
     );
     check_error(&framed(&[3, 1, 3, 1]), "the link is invalid: its fields are out of order");
-    check_error(&framed(&[77]), "the link is invalid: it has a field that this version doesn't support");
+    check_error(
+        &framed(&[77]),
+        "the link is invalid: it has a field that this version doesn't support",
+    );
     check_error(&framed(&[1, 2, b'.', b'.']), "the link is invalid: the lesson name is malformed");
     let mut big = vec![3, 1, 4];
     big.extend_from_slice(&[0x80, 0x80, 0x80, 0x01]);

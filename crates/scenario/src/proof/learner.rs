@@ -60,7 +60,8 @@ impl Learner {
         let (mut cluster, mut follower) = Follower::start(lesson)?;
         cluster.run_until(Instant::START + lesson.opens);
         follower.follow(&mut cluster);
-        let session = Session::start(lesson.clone(), cluster.now()).ok_or("the lesson has no steps")?;
+        let session =
+            Session::start(lesson.clone(), cluster.now()).ok_or("the lesson has no steps")?;
         Ok(Learner {
             cluster,
             follower,

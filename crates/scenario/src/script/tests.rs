@@ -104,7 +104,10 @@ web    1/1     Running   0          20s
 #[test]
 fn a_mistake_names_its_line() {
     check_wrong("a\n```console\n$ run fast\n```\n", "line 3: usage: `run 30s`");
-    check_wrong("```console\nhello\n```\n", "line 2: a console block must start with a `$ ` command");
+    check_wrong(
+        "```console\nhello\n```\n",
+        "line 2: a console block must start with a `$ ` command",
+    );
     check_wrong("\n```console\n$ run 1s\n", "line 2: the code block is never closed");
     check_wrong(
         "```yaml cluster\ncluster: {nodes: 1}\nseeds: 3\n```\n",
