@@ -1,15 +1,15 @@
 # after: 25s
-# says: web was accepted, but its pods are refused.
+# says: web was created, but the API server rejects its Pods.
 # symptom: deployment/web status.readyReplicas
 # cause: the Deployment names a ServiceAccount that does not exist
 # act: deployment/default/web spec.template.spec.serviceAccountName
 # repair: kubectl create serviceaccount robot
-# then: All 2 pods run nginx:1.27.
+# then: All 2 Pods are running nginx:1.27.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: accepted
-  title: My YAML was accepted, so it runs?
+  title: Does an accepted manifest always run?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: deployment, focus: deployment/web}

@@ -1,15 +1,15 @@
 # after: 10m55s
-# says: 3 pods would do, but 6 stay for …
+# says: 3 Pods are enough, but the HPA keeps 6 for another …
 # symptom: hpa/web status.desiredReplicas
-# cause: there is less to do than some minutes ago
+# cause: the load dropped a few minutes ago, within the stabilization window
 # act: load.orrery.dev/cpu=144m
 # repair: kubectl annotate deployment web load.orrery.dev/cpu=360m --overwrite
-# then: 6 pods are right for 60 % of use, 60 % is the goal.
+# then: 6 Pods run at 60% CPU utilization. The target is 60%.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: autoscaler
-  title: The autoscaler is broken, for it does not scale down?
+  title: Why doesn't the HPA scale down?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: autoscaler, focus: horizontalpodautoscaler/web}

@@ -1,14 +1,14 @@
 # after: 2m
-# says: The file has the new greeting. The variable keeps the old one until a restart.
+# says: The mounted file has the new greeting. The env variable needs a Pod restart.
 # symptom: configmap/web data.greeting
 # cause: kubectl patch configmap web
 # repair: kubectl rollout restart deployment/web
-# then: 3 pods see what web says.
+# then: 3 Pods use the current values of web.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: configmap
-  title: A changed ConfigMap reaches the pods that run?
+  title: Do running Pods see a changed ConfigMap?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: configmap, focus: configmap/web}

@@ -1,7 +1,7 @@
 # after: 27m50s
-# says: Next run in 2 min. The run at 00:20 was skipped: the one before still ran.
+# says: Next run in 2 min. The 00:20 run was skipped: concurrencyPolicy is Forbid.
 # symptom: cronjob/report status.lastScheduleTime at 21m
-# cause: the run of 00:15 took longer than five minutes, and two at once are forbidden
+# cause: the 00:15 run took longer than five minutes, and concurrencyPolicy is Forbid
 # act: cronjob/default/report spec.concurrencyPolicy
 # repair: kubectl patch cronjob report -p '{"spec":{"concurrencyPolicy":"Allow"}}'
 # then: Next run in …
@@ -9,7 +9,7 @@ apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: cronjob
-  title: A CronJob catches up on what it missed?
+  title: Does a CronJob make up for missed runs?
 cluster: {nodes: 1, provider: none, addons: []}
 seed: 1
 view: {diagram: cronjob, focus: cronjob/report}

@@ -1,14 +1,14 @@
 # after: 30s
-# says: Each node has its fluent-bit, except node-4: it is locked by a taint.
+# says: fluent-bit has no Pod on node-4 because it doesn't tolerate a taint there.
 # symptom: daemonset/fluent-bit status.currentNumberScheduled
 # cause: kubectl taint node node-4 gpu=true:NoSchedule
 # repair: kubectl taint node node-4 gpu-
-# then: Each of 5 nodes has its fluent-bit.
+# then: fluent-bit is ready on all 5 nodes.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: daemonset
-  title: A DaemonSet runs on every node, whatever happens?
+  title: Does a DaemonSet run on every node?
 cluster: {nodes: 5, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: daemonset, focus: daemonset/fluent-bit}

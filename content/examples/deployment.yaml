@@ -1,14 +1,14 @@
 # after: 60s
-# says: The new version cannot start. 3 old pods keep answering.
+# says: The new revision can't start. 3 old Pods are still serving.
 # symptom: deployment/web status.unavailableReplicas
 # cause: kubectl set image deployment/web nginx=nginx:1.82
 # repair: kubectl rollout undo deployment/web
-# then: All 4 pods run nginx:1.27.
+# then: All 4 Pods are running nginx:1.27.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: deployment
-  title: A bad rollout takes everything down?
+  title: Does a bad rollout take the app down?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 2
 view: {diagram: deployment, focus: deployment/web}

@@ -1,15 +1,15 @@
 # after: 40s
-# says: /api answers 500: there is no Service apis.
+# says: /api returns 500: Service apis doesn't exist.
 # symptom: httproute/shop status.parents[0].conditions[ResolvedRefs].status
-# cause: the route names a Service that does not exist
+# cause: the HTTPRoute names a Service that doesn't exist
 # act: httproute/default/shop spec.rules…backendRefs
 # repair: kubectl patch httproute shop --type=json -p '[{"op":"replace","path":"/spec/rules/1/backendRefs/0/name","value":"api"}]'
-# then: All 2 paths of front lead to ready pods.
+# then: All 2 paths of front route to ready Pods.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: gateway
-  title: A Gateway is another sort of Ingress?
+  title: Is a Gateway just another Ingress?
 cluster: {nodes: 3, provider: none, addons: [dns, gateway]}
 seed: 1
 view: {diagram: ingress, focus: gateway/front}

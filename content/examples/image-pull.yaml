@@ -1,15 +1,15 @@
 # after: 40s
 # says: Its image ngnix:1.27 cannot be pulled.
 # symptom: pod/web status.containerStatuses[0].state.waiting.reason
-# cause: the image is misspelt
+# cause: the image name is misspelled
 # act: pod/default/web spec.containers[…].image
 # repair: kubectl set image pod/web web=nginx:1.27
-# then: Its container runs and is ready.
+# then: The container is running and ready.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: image-pull
-  title: ImagePullBackOff passes by itself?
+  title: Does ImagePullBackOff resolve itself?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: pod, focus: pod/web}

@@ -1,15 +1,15 @@
 # after: 40s
-# says: The certificate of shop.example expired 12 days ago.
+# says: The TLS certificate for shop.example expired 12 days ago.
 # symptom: ingress/shop spec.tls
 # cause: the Ingress names the Secret with last year's certificate
 # act: ingress/default/shop spec.tls
 # repair: kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/tls/0/secretName","value":"shop-2026"}]'
-# then: shop.example leads to 2 pods of web.
+# then: shop.example routes to 2 Pods of the Service web.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: ingress-certificate
-  title: A certificate is renewed by itself?
+  title: Does a TLS certificate renew itself?
 cluster: {nodes: 3, provider: none, addons: [dns, ingress]}
 seed: 1
 view: {diagram: ingress, focus: ingress/shop}

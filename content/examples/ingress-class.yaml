@@ -1,15 +1,15 @@
 # after: 40s
-# says: Nobody listens to web: there is no class traefik.
+# says: No controller serves web: IngressClass traefik doesn't exist.
 # symptom: ingress/web status.loadBalancer
 # cause: the Ingress was written for another controller
 # act: ingress/default/web spec.ingressClassName
 # repair: kubectl patch ingress web -p '{"spec":{"ingressClassName":"nginx"}}'
-# then: shop.example leads to 2 pods of web.
+# then: shop.example routes to 2 Pods of the Service web.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: ingress-class
-  title: An Ingress works by itself?
+  title: Does an Ingress work without a controller?
 cluster: {nodes: 3, provider: none, addons: [dns, ingress]}
 seed: 1
 view: {diagram: ingress, focus: ingress/web}

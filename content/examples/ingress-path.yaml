@@ -1,15 +1,15 @@
 # after: 40s
-# says: /api answers 404: the pods of api have no such page.
+# says: /api returns 404: the api Pods don't serve this path.
 # symptom: ingress/shop spec.rules
-# cause: the pods of api are asked for /api, and have only /
+# cause: the api Pods receive requests for /api, but only serve /
 # act: ingress/default/shop spec.rules
 # repair: kubectl annotate ingress shop nginx.ingress.kubernetes.io/rewrite-target=/
-# then: All 2 paths of shop lead to ready pods.
+# then: All 2 paths of shop route to ready Pods.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: ingress-path
-  title: The path ends at the Ingress?
+  title: Does an Ingress strip the path prefix?
 cluster: {nodes: 3, provider: none, addons: [dns, ingress]}
 seed: 1
 view: {diagram: ingress, focus: ingress/shop}

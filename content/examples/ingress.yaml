@@ -1,15 +1,15 @@
 # after: 60s
-# says: shop.example/api answers 503: its Service api has no ready pod.
+# says: shop.example/api returns 503: Service api has no ready endpoints.
 # symptom: endpointslice/api-* endpoints
-# cause: the probe of api asks a port where nobody listens
+# cause: the readiness probe of api checks a port that nothing listens on
 # act: deployment/default/api spec…readinessProbe
 # repair: kubectl patch deployment api --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/port","value":80}]'
-# then: The certificate of shop.example holds 12 more days.
+# then: The TLS certificate for shop.example expires in 12 days.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: ingress
-  title: An Ingress waits for its pods?
+  title: Does an Ingress wait for its Pods?
 cluster: {nodes: 3, provider: none, addons: [dns, ingress]}
 seed: 1
 view: {diagram: ingress, focus: ingress/shop}

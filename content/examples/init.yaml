@@ -1,15 +1,15 @@
 # after: 30s
-# says: wait-for-db runs first: the others start when it is done.
+# says: The init container wait-for-db must finish before the app starts.
 # symptom: pod/web Initialized
-# cause: it waits for a Service that does not exist
+# cause: the init container waits for a Service that doesn't exist
 # act: pod/default/web spec.initContainers[wait-for-db]
 # repair: kubectl create service clusterip db --tcp=5432
-# then: Its container runs and is ready.
+# then: The container is running and ready.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: init
-  title: Init containers run beside the others?
+  title: Do init containers run alongside the app?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: pod, focus: pod/web}

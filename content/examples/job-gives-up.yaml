@@ -1,15 +1,15 @@
 # after: 60s
-# says: backup failed 3 times and tries no more.
+# says: backup failed 3 times and exceeded its backoffLimit.
 # symptom: job/backup status.failed
-# cause: the disk that it writes to is not there
+# cause: the volume that the Job writes to isn't there
 # act: job/default/backup spec.template.spec.containers
 # repair: kubectl delete job backup && kubectl create job backup --image=busybox:1.36 -- true
-# then: backup is done.
+# then: backup is complete.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: job-gives-up
-  title: A failed Job tries for ever?
+  title: Does a failing Job retry forever?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: job, focus: job/backup}

@@ -1,15 +1,15 @@
 # after: 40s
-# says: report has done its work, but proxy still runs.
+# says: report has finished, but proxy is still running.
 # symptom: job/report status.active
-# cause: the proxy is an ordinary container
+# cause: the proxy is a regular container, not a sidecar
 # act: job/default/report spec.template.spec.containers[proxy]
 # repair: kubectl delete job report && kubectl create job report --image=busybox:1.36 -- true
-# then: report is done.
+# then: report is complete.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: job-sidecar
-  title: A Job ends when its work is done?
+  title: Does a Job complete when its main container exits?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: job, focus: job/report}

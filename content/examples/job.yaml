@@ -1,15 +1,15 @@
 # after: 52s
-# says: 5 of 8 parts are done. 2 tries failed; the fifth failure ends the job.
+# says: 5 of 8 completions are done. 2 Pods failed, and backoffLimit is 4.
 # symptom: job/import status.failed
-# cause: part 7 asks for a Service mail that does not exist
+# cause: completion 7 needs the Service mail, which doesn't exist
 # act: job/default/import spec.template.spec.containers
 # repair: kubectl create service clusterip mail --tcp=80
-# then: All 8 parts are done.
+# then: All 8 completions have succeeded.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: job
-  title: A failed pod ends the Job?
+  title: Does one failed Pod fail the Job?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: job, focus: job/import}

@@ -1,14 +1,14 @@
 # after: 40s
-# says: app=web picks 4 of 8 pods. One was relabelled, so a new one was made.
+# says: app=web matches 4 of 8 Pods. One was relabeled, so the ReplicaSet replaced it.
 # symptom: pod/app=debug metadata.ownerReferences
 # cause: kubectl label POD app=debug --overwrite
 # repair: kubectl label pod -l app=debug app=web --overwrite
-# then: app=web picks 4 of 7 pods.
+# then: The selector app=web matches 4 of 7 Pods.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: labels
-  title: A Deployment owns its pods by name?
+  title: Does a Deployment find its Pods by name?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: labels, focus: deployment/web}

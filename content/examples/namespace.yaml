@@ -1,15 +1,15 @@
 # after: 40s
-# says: shop-dev is full: web may not start its fourth pod.
+# says: shop-dev is at its ResourceQuota: web can't create replica 4.
 # symptom: deployment/shop-dev/web status.unavailableReplicas
-# cause: kubectl scale deployment web --replicas=4, with a quota of four pods
+# cause: kubectl scale deployment web --replicas=4, with a quota of four Pods
 # act: resourcequota/shop-dev/room spec.hard.pods
 # repair: kubectl patch resourcequota room -n shop-dev -p '{"spec":{"hard":{"pods":"10"}}}'
-# then: 5 pods live in shop-dev.
+# then: The namespace shop-dev has 5 Pods.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: namespace
-  title: The quota's error is at the Deployment?
+  title: Where does a ResourceQuota error show up?
 cluster: {nodes: 3, provider: none, addons: [dns, storage]}
 seed: 1
 view: {diagram: namespace, focus: namespace/shop-dev}

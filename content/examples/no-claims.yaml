@@ -1,16 +1,16 @@
 # after: 20s
-# says: Nothing is claimed.
+# says: There are no PersistentVolumeClaims.
 # symptom: storageclass/standard volumeBindingMode
-# cause: there is a StorageClass, and nobody has claimed a disk of it
+# cause: there is a StorageClass, but no PVC uses it
 # act: storageclass/standard
 # gap: the cause is that nobody did anything, so there is no write to leave out
 # repair: echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"data"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1G"}}}}' | kubectl apply -f -
-# then: The claim data has no disk yet: it waits for its pod.
+# then: The PVC data stays Pending until a Pod uses it.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: no-claims
-  title: A StorageClass has disks?
+  title: Does a StorageClass contain volumes?
 cluster: {nodes: 1, provider: none, addons: []}
 seed: 1
 view: {diagram: storage}

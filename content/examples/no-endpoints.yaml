@@ -1,15 +1,15 @@
 # after: 30s
-# says: Nobody answers: the pods say app=web, not app=frontend.
+# says: No endpoints: the selector is app=frontend, but the Pods have app=web.
 # symptom: endpointslice/web-* endpoints
-# cause: the selector of the Service names another label than the pods have
+# cause: the Service's selector doesn't match the Pods' labels
 # act: service/default/web spec.selector
 # repair: kubectl patch service web -p '{"spec":{"selector":{"app":"web"}}}'
-# then: All 3 pods answer at web.
+# then: web routes to all 3 Pods.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: no-endpoints
-  title: A Service exists, so it answers?
+  title: Does every Service have endpoints?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: service, focus: service/web}

@@ -1,15 +1,15 @@
 # after: 25s
-# says: Everybody reaches everybody: there is no policy.
+# says: All traffic is allowed: there is no NetworkPolicy.
 # symptom: deployment/web spec.template.metadata.labels
-# cause: the pods run, and nobody has written a NetworkPolicy
+# cause: the Pods are running, and there is no NetworkPolicy
 # act: deployment/default/web
 # repair: echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"deny-all","namespace":"default"},"spec":{"podSelector":{},"policyTypes":["Ingress","Egress"]}}' | kubectl apply -f -
-# then: web reaches nobody: deny-all lets nothing out.
+# then: web can't connect to anything: deny-all denies all egress.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: no-policy
-  title: Pods are shut off until somebody opens them?
+  title: Are Pods isolated by default?
 cluster: {nodes: 1, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: reach, focus: namespace/default}

@@ -1,15 +1,15 @@
 # after: 60s
-# says: It does not scale: the pods of web ask for no CPU.
+# says: The HPA can't scale web: its Pods have no CPU request.
 # symptom: hpa/web ScalingActive
 # cause: the containers have no requests
 # act: deployment/default/web spec.template.spec.containers
 # repair: kubectl set resources deployment/web --requests=cpu=100m
-# then: … for … % of use, 60 % is the goal.
+# then: … at …% CPU utilization. The target is 60%.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: no-requests
-  title: The autoscaler needs no requests?
+  title: Does the HPA work without resource requests?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: autoscaler, focus: horizontalpodautoscaler/web}

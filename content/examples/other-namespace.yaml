@@ -1,15 +1,15 @@
 # after: 25s
-# says: No pod lives in default, but 2 live in shop.
+# says: The namespace default has no Pods, but shop has 2.
 # symptom: pod/shop/app=web metadata.namespace
 # cause: kubectl create deployment web -n shop
 # act: deployment/shop/web
 # repair: kubectl create deployment web --image=nginx:1.27
-# then: 1 pod lives in default.
+# then: The namespace default has 1 Pod.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: other-namespace
-  title: The object has vanished?
+  title: Where did my Deployment go?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: namespace, focus: namespace/default}

@@ -1,15 +1,15 @@
 # after: 40s
-# says: train wanted more than its 128Mi … times. It starts again in …
+# says: train was OOMKilled … times at its 128Mi limit. Next restart in …
 # symptom: pod/train status.containerStatuses[train].lastState.terminated.reason
-# cause: the program takes 250 MB
+# cause: the process allocates 250 MB
 # act: pod/default/train spec.containers[train].resources.limits.memory
 # repair: kubectl delete pod train
-# then: Its container runs and is ready.
+# then: The container is running and ready.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: out-of-memory
-  title: OOMKilled means that the node is full?
+  title: Does OOMKilled mean that the node is full?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: pod, focus: pod/train}

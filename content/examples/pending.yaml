@@ -3,12 +3,12 @@
 # symptom: pod/train PodScheduled
 # cause: kubectl taint node node-3 gpu=true:NoSchedule
 # repair: kubectl taint node node-3 gpu-
-# then: Its container runs and is ready.
+# then: The container is running and ready.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: pending
-  title: A taint attracts pods?
+  title: Does a taint attract Pods?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: pod, focus: pod/train}

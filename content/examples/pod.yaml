@@ -1,15 +1,15 @@
 # after: 71s
-# says: api crashed … times. It starts again in …
+# says: api crashed … times. Next restart in …
 # symptom: pod/web Ready
-# cause: the pod asks for a Service db that does not exist
+# cause: the Pod needs the Service db, which doesn't exist
 # act: pod/default/web spec.containers[api]
 # repair: kubectl create service clusterip db --tcp=5432
-# then: Its 2 containers run and are ready.
+# then: All 2 containers are running and ready.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: pod
-  title: CrashLoopBackOff is the cause?
+  title: Is CrashLoopBackOff the root cause?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: pod, focus: pod/web}

@@ -1,15 +1,15 @@
 # after: 60s
-# says: client crashed … times. It starts again in …
+# says: client crashed … times. Next restart in …
 # symptom: pod/client status.containerStatuses[client].restartCount
-# cause: a policy lets client out to web, and forgets DNS
+# cause: a NetworkPolicy allows egress from client to web, but not to DNS
 # act: networkpolicy/
 # repair: kubectl delete networkpolicy client-out
-# then: Its container runs and is ready.
+# then: The container is running and ready.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: policies
-  title: Who may reach web may ask for its name?
+  title: Does allowing egress to a Service also allow DNS?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: pod, focus: pod/client}

@@ -1,15 +1,15 @@
 # after: 30s
 # says: It sends requests to port 8080 of its pods, but they listen at 80.
 # symptom: endpointslice/web-* ports
-# cause: the Service says targetPort 8080
+# cause: the Service has targetPort 8080
 # act: service/default/web spec.ports[0].targetPort
 # repair: kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
-# then: All 3 pods answer at web.
+# then: web routes to all 3 Pods.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: ports
-  title: The port of a Service is that of the container?
+  title: Is a Service's port the container's port?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: service, focus: service/web}

@@ -1,15 +1,15 @@
 # after: 30s
 # says: It runs, but…
 # symptom: pod/web Ready
-# cause: the ConfigMap whose file the readiness probe looks for is not there
+# cause: the readiness probe checks a file from a ConfigMap that doesn't exist
 # act: pod/default/web spec…readinessProbe
 # repair: kubectl create configmap switches --from-literal=open=yes
-# then: Its container runs and is ready.
+# then: The container is running and ready.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: probes
-  title: Liveness is readiness?
+  title: Is liveness the same as readiness?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: pod, focus: pod/web}

@@ -1,15 +1,15 @@
 # after: 60s
-# says: jobs does not reach db: db-in lets in only app=api.
+# says: jobs can't reach db: db-in allows ingress only from app=api.
 # symptom: networkpolicy/db-in spec.ingress
-# cause: db takes connections of api alone, and jobs asks it, too
+# cause: db allows ingress only from api, but jobs connects to it too
 # act: networkpolicy/default/db-in spec.ingress
 # repair: kubectl patch networkpolicy db-in --type=json -p '[{"op":"add","path":"/spec/ingress/-","value":{"from":[{"podSelector":{"matchLabels":{"app":"jobs"}}}],"ports":[{"port":80}]}}]'
-# then: … ways are shut, by db-in.
+# then: … connections are denied by db-in.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: reach-in
-  title: Everybody reaches the database?
+  title: Can every Pod reach the database?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: reach, focus: namespace/default}

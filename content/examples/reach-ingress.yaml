@@ -1,15 +1,15 @@
 # after: 50s
-# says: outside does not reach web: web-in lets in only app=client.
+# says: external can't reach web: web-in allows ingress only from app=client.
 # symptom: networkpolicy/web-in spec.ingress
-# cause: the policy forgets the ingress controller, through whose pods all visitors come
+# cause: the NetworkPolicy doesn't allow the Ingress controller, which proxies all external requests
 # act: networkpolicy/default/web-in spec.ingress
 # repair: kubectl patch networkpolicy web-in --type=json -p '[{"op":"add","path":"/spec/ingress/-","value":{"from":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"ingress-nginx"}}}],"ports":[{"port":80}]}}]'
-# then: 1 of 8 ways is shut, by web-in.
+# then: 1 of 8 connections is denied by web-in.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: reach-ingress
-  title: An Ingress passes every policy?
+  title: Does an Ingress bypass NetworkPolicies?
 cluster: {nodes: 3, provider: none, addons: [dns, ingress]}
 seed: 1
 view: {diagram: reach, focus: namespace/default}

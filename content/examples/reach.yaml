@@ -1,15 +1,15 @@
 # after: 40s
-# says: web reaches nobody by name: its policy forgot the way to DNS.
+# says: web can't resolve names: its NetworkPolicy blocks egress to DNS.
 # symptom: networkpolicy/web-out spec.egress
-# cause: a policy lets web out to api, and not to the cluster's DNS
+# cause: a NetworkPolicy allows egress from web to api, but not to the cluster DNS
 # act: networkpolicy/default/web-out spec.egress
 # repair: kubectl patch networkpolicy web-out --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"ports":[{"port":53,"protocol":"UDP"},{"port":53,"protocol":"TCP"}]}}]'
-# then: … ways are shut, by db-in and web-out.
+# then: … connections are denied by db-in and web-out.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: reach
-  title: Who may reach api may ask for its name?
+  title: Why does an egress policy break DNS?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: reach, focus: namespace/default}

@@ -1,16 +1,16 @@
 # after: 25s
-# says: ann may not delete pods in prod: the binding to "edit" counts only in dev.
+# says: ann can't delete pods in prod: the binding to "edit" applies only in dev.
 # symptom: rolebinding/dev/ann-edits roleRef
 # cause: a RoleBinding in dev names a ClusterRole
 # act: rolebinding/dev/ann-edits
 # gap: a binding in prod is missing, and ann may no more there without the one in dev
 # repair: kubectl create rolebinding ann-edits -n prod --clusterrole=edit --user=ann
-# then: ann may not delete pods in test, only in dev and prod.
+# then: ann can't delete pods in test, only in dev and prod.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: rights
-  title: A RoleBinding to a ClusterRole counts everywhere?
+  title: Does a RoleBinding to a ClusterRole apply everywhere?
 cluster: {nodes: 1, provider: none, addons: []}
 seed: 1
 view: {diagram: rights}

@@ -1,15 +1,15 @@
 # after: 30s
-# says: cart cannot start: it asks for the key "pasword", the Secret has "password".
+# says: cart can't start: it needs the key "pasword", but the Secret has "password".
 # symptom: deployment/cart status.readyReplicas
-# cause: the key is misspelt in the Deployment
+# cause: the key is misspelled in the Deployment
 # act: deployment/default/cart spec…secretKeyRef.key
 # repair: kubectl patch secret db-login -p '{"stringData":{"pasword":"s3cret"}}'
-# then: 1 pod sees what db-login says.
+# then: 1 Pod uses the current values of db-login.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: secret
-  title: A Secret exists, so the pod gets its password?
+  title: Why doesn't the Pod get its password from the Secret?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: secret, focus: secret/db-login}

@@ -1,14 +1,14 @@
 # after: 40s
-# says: 3 of 4 pods answer: the fourth says app=wep, not app=web.
+# says: 3 of 4 Pods get traffic: one has the label app=wep, not app=web.
 # symptom: pod/app=wep metadata.labels.app
 # cause: kubectl label POD app=wep --overwrite
 # repair: kubectl label pod -l app=wep app=web --overwrite
-# then: All 4 pods answer at web.
+# then: web routes to all 4 Pods.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: service
-  title: Every pod of a workload gets requests?
+  title: Does every Pod of a workload get traffic?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: service, focus: service/web}

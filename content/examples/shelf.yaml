@@ -1,15 +1,15 @@
 # after: 30s
-# says: api does not fit on node-1: it asks for 1 CPU, only 0.6 are free.
+# says: api doesn't fit on node-1: it requests 1 CPU, with only 0.6 left.
 # symptom: pod/api PodScheduled
-# cause: the pods ask for more than they use
+# cause: the Pods request more than they use
 # act: pod/default/api spec…requests.cpu
 # repair: kubectl delete pod train
-# then: node-1 has 0.3 CPU free, and …
+# then: node-1 has 0.3 CPU and …
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: shelf
-  title: An idle node has room?
+  title: Does an idle node always have capacity?
 cluster: {nodes: 1, provider: none, addons: [], cpu: "4", memory: 8Gi}
 seed: 1
 view: {diagram: shelf, focus: node/node-1}

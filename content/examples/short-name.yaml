@@ -1,15 +1,15 @@
 # after: 70s
-# says: client crashed … times. It starts again in …
+# says: client crashed … times. Next restart in …
 # symptom: pod/shop/client status.containerStatuses[client].restartCount
 # cause: the Service web is in another namespace
 # act: pod/shop/client spec.containers[client]
 # repair: kubectl create service externalname web -n shop --external-name=web.default.svc.cluster.local
-# then: Its container runs and is ready.
+# then: The container is running and ready.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: short-name
-  title: The name web leads everywhere to the same Service?
+  title: Does a short Service name work in every namespace?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: pod, focus: pod/shop/client}

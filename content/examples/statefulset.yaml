@@ -1,15 +1,15 @@
 # after: 65s
-# says: db-1 comes back with its name and its disk. db-3 is gone, its disk stays.
+# says: db-1 is recreated with the same name and PVC. db-3 is gone, but its PVC remains.
 # symptom: statefulset/db status.readyReplicas
 # cause: kubectl scale statefulset db --replicas=3, then kubectl delete pod db-1
 # act: kubectl delete pod db-1
 # repair: kubectl scale statefulset/db --replicas=4
-# then: Each of 4 pods has its own name and its own disk.
+# then: Each of the 4 Pods has a stable name and its own PersistentVolumeClaim.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: statefulset
-  title: Scaling down deletes data?
+  title: Does scaling down a StatefulSet delete data?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: statefulset, focus: statefulset/db}

@@ -1,15 +1,15 @@
 # after: 60s
-# says: 2 of 4 claims have a disk: no pod yet for cache, no class for uploads.
+# says: 2 of 4 PVCs are Bound: cache needs a Pod, and uploads needs its StorageClass.
 # symptom: pvc/uploads status.phase
-# cause: uploads names a class that does not exist
+# cause: uploads names a StorageClass that doesn't exist
 # act: persistentvolumeclaim/default/uploads spec.storageClassName
 # repair: echo '{"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"shared"},"provisioner":"rancher.io/local-path"}' | kubectl apply -f -
-# then: 3 of 4 claims have a disk: cache waits for its pod.
+# then: 3 of 4 PVCs are Bound: cache stays Pending until a Pod uses it.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: storage
-  title: A Pending claim is an error?
+  title: Is a Pending PersistentVolumeClaim an error?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: storage}

@@ -3,12 +3,12 @@
 # symptom: pod/web metadata.deletionTimestamp
 # cause: kubectl delete pod web
 # repair: kubectl patch pod web --type=json -p '[{"op":"remove","path":"/metadata/finalizers"}]'
-# then: Its container runs and is ready.
+# then: The container is running and ready.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:
   name: terminating
-  title: A pod that is Terminating ends by itself?
+  title: Does a Terminating Pod always go away?
 cluster: {nodes: 3, provider: none, addons: [dns]}
 seed: 1
 view: {diagram: pod, focus: pod/web}

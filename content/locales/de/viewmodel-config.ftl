@@ -1,1 +1,167 @@
-### Configuration, storage and RBAC diagrams: texts that the worker sends.
+### German translation of en/viewmodel-config.ftl.
+
+## config
+
+config-view-binary = Binärdaten
+config-view-changed = geändert
+config-view-ago = vor { $time }
+config-view-no-key = Key fehlt
+config-view-stale = alt bis zum Neustart
+config-view-updated = aktualisiert
+config-view-updating = aktuell in max. 90 s
+config-view-found = Key gefunden
+config-view-current = aktuell
+config-view-all-keys = alle Keys
+config-view-fix-key = Key korrigieren
+config-view-misspelled-key = { $workload } startet nicht: Verlangt ist der Key „{ $key }“, in { $kind } steht „{ $near }“.
+config-view-missing-key = { $workload } startet nicht: In { $kind } fehlt der Key „{ $key }“.
+config-view-list-keys = Keys anzeigen
+config-view-file-updated = Die Datei hat den neuen Wert von { $key }. Die Umgebungsvariable braucht einen Neustart.
+config-view-stale-pods = { $name } wurde geändert: { $count ->
+    [one] 1 Pod behält
+   *[other] { $count } Pods behalten
+} bis zum Neustart die alten Werte.
+config-view-restart = Pods neu starten
+config-view-unused = Kein Pod nutzt { $kind } { $name }.
+config-view-in-use = { $users ->
+    [one] 1 Pod nutzt
+   *[other] { $users } Pods nutzen
+} die aktuellen Werte von { $name }.
+
+## namespace
+
+namespace-view-nodes = { $count ->
+    [one] 1 Node
+   *[other] { $count } Nodes
+}
+namespace-view-volumes = { $count ->
+    [one] 1 PV
+   *[other] { $count } PVs
+}
+namespace-view-classes = { $count ->
+    [one] 1 StorageClass
+   *[other] { $count } StorageClasses
+}
+namespace-view-roles = { $count ->
+    [one] 1 ClusterRole
+   *[other] { $count } ClusterRoles
+}
+namespace-view-objects = { $count ->
+    [one] 1 { $kind }
+   *[other] { $count } { $kind }{"s"}
+}
+namespace-view-quota-exceeded = { $name } hat seine ResourceQuota erreicht: { $workload } kann Replica { $number } nicht erstellen.
+namespace-view-rejected = Der API-Server lehnt Replica { $number } von { $workload } in { $name } ab.
+namespace-view-rejected-why = Der Fehler steht in den Events des ReplicaSets von { $workload }.
+namespace-view-describe-quota = Quota anzeigen
+namespace-view-quota-full = { $name } hat seine ResourceQuota für { $resource } ausgeschöpft.
+namespace-view-elsewhere = Der Namespace { $name } hat keine Pods, aber { $other } hat { $pods }.
+namespace-view-list = Ressourcen auflisten
+namespace-view-empty = Der Namespace { $name } hat keine Pods.
+namespace-view-pods = Der Namespace { $name } hat { $pods ->
+    [one] 1 Pod
+   *[other] { $pods } Pods
+}.
+
+## node-resources
+
+node-resources-view-cpu = { $total } zuteilbar, { $used } genutzt
+node-resources-view-memory = { $total } zuteilbar, { $used } genutzt
+node-resources-view-over = { $amount } fehlen
+node-resources-view-no-requests = { $count ->
+    [one] 1 Pod hat
+   *[other] { $count } Pods haben
+} keine Requests. Der Scheduler rechnet dafür mit null.
+node-resources-view-free = { $name } hat noch { $cpu } und { $memory } Speicher für Requests frei.
+node-resources-view-insufficient = { $name } passt nicht auf { $node }: Der Request ist { $request }, frei sind nur { $left }.
+node-resources-view-too-large = Der Request übersteigt die zuteilbaren Ressourcen dieses Nodes.
+node-resources-view-requests-count = Der Scheduler zählt Requests, nicht die Nutzung.
+
+## rbac
+
+rbac-view-none = Der Cluster hat nur seine eingebauten Role Bindings ({ $count }).
+rbac-view-grant = ann in default edit geben
+rbac-view-denied-one = { $who } darf { $what } in { $space } nicht { $verb ->
+    [delete] löschen
+    [write] ändern
+    [read] lesen
+   *[other] nutzen
+}: Das RoleBinding an „{ $role }“ gilt nur in { $one }.
+rbac-view-denied-two = { $who } darf { $what } in { $space } nicht { $verb ->
+    [delete] löschen
+    [write] ändern
+    [read] lesen
+   *[other] nutzen
+}, nur in { $one } und { $other }.
+rbac-view-denied-many = { $who } darf { $what } in { $space } nicht { $verb ->
+    [delete] löschen
+    [write] ändern
+    [read] lesen
+   *[other] nutzen
+}, nur in { $count } anderen Namespaces.
+rbac-view-missing-role = { $who } ist an die Rolle „{ $role }“ gebunden, die es nicht gibt.
+rbac-view-allowed-everywhere = { $who } darf in allen Namespaces Ressourcen { $verb ->
+    [delete] löschen
+    [write] ändern
+    [read] lesen
+   *[other] nutzen
+}.
+rbac-view-allowed = { $who } darf in { $space } Ressourcen { $verb ->
+    [delete] löschen
+    [write] ändern
+    [read] lesen
+   *[other] nutzen
+}.
+rbac-view-no-role = Rolle nicht gefunden
+rbac-view-all-namespaces = alle Namespaces
+rbac-view-in-namespace = in { $space }
+rbac-view-everything = alles
+rbac-view-read = lesen
+rbac-view-write = ändern
+rbac-view-delete = löschen
+rbac-view-other-verbs = andere Verben
+
+## storage
+
+storage-view-claim-deleted = PVC gelöscht
+storage-view-create-claim = PVC mit 1 GB erstellen
+storage-view-waits-for-pod = braucht Pod
+storage-view-waits-for-pod-why = WaitForFirstConsumer: Das PV entsteht, sobald ein Pod einen Node hat
+storage-view-no-volume = kein PV passt
+storage-view-no-volume-why = keine StorageClass gesetzt, und kein freies PV passt
+storage-view-no-class = Klasse fehlt
+storage-view-no-class-why = StorageClass { $name } existiert nicht
+storage-view-no-provisioner = { $name } hat keinen Provisioner, erstelle zuerst ein PV
+storage-view-provisioning = wird erstellt
+storage-view-available = ein PVC kann es binden
+storage-view-released = die Daten bleiben
+storage-view-reclaim-failed = Reclaim fehlgeschlagen
+storage-view-default-class = Standard für PVCs ohne Klasse
+storage-view-class = erstellt PersistentVolumes
+storage-view-no-claims = Es gibt keine PersistentVolumeClaims.
+storage-view-only-volumes = Es gibt keine PersistentVolumeClaims. { $kept ->
+    [one] 1 PV ist
+   *[other] { $kept } PVs sind
+} nicht gebunden.
+storage-view-stuck-and-waiting = { $bound } von { $all } PVCs sind gebunden: { $other } braucht einen Pod, { $name } { $missing ->
+    [class] seine StorageClass
+   *[other] ein passendes PV
+}.
+storage-view-stuck = { $bound } von { $all } PVCs sind gebunden: { $name } braucht { $missing ->
+    [class] seine StorageClass
+   *[other] ein passendes PV
+}.
+storage-view-create-class = Klasse erstellen
+storage-view-describe = PVC untersuchen
+storage-view-only-waiting = Der PVC { $name } bleibt Pending, bis ein Pod ihn nutzt.
+storage-view-waiting = { $bound } von { $all } PVCs sind gebunden: { $name } bleibt Pending, bis ein Pod ihn nutzt.
+storage-view-create-pod = Pod erstellen
+storage-view-some-provisioning = { $bound } von { $all } PVCs sind gebunden. Die übrigen werden bereitgestellt.
+storage-view-all-bound = { $all ->
+    [one] Der PersistentVolumeClaim ist
+   *[other] Alle { $all } PersistentVolumeClaims sind
+} gebunden.
+storage-view-bound-and-unbound = { $bound } von { $all } PVCs sind gebunden. { $kept ->
+    [one] 1 PV hat
+   *[other] { $kept } PVs haben
+} keinen PVC.

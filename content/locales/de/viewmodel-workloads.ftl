@@ -1,1 +1,214 @@
-### Workload diagrams: texts that the worker sends.
+### German translation of en/viewmodel-workloads.ftl.
+
+## cronjob
+
+cronjob-view-history = Limits der Job-Historie: { $succeeded } erfolgreich, { $failed } fehlgeschlagen.
+cronjob-view-invalid = Der Zeitplan ist kein gültiger Cron-Ausdruck.
+cronjob-view-never = Der Zeitplan trifft auf kein Datum zu.
+cronjob-view-too-long = { $time }, zu lang
+cronjob-view-next = nächster
+cronjob-view-previous-running = voriger Job läuft noch
+cronjob-view-skipped = übersprungen
+cronjob-view-previous-was-running = voriger Job lief noch
+cronjob-view-was-suspended = CronJob war pausiert
+cronjob-view-no-job = kein Job
+cronjob-view-no-job-why = gelöscht oder Frist verpasst
+cronjob-view-hourly = stündlich
+cronjob-view-every-minute = jede Minute
+cronjob-view-every-minutes = alle { $step } Minuten
+cronjob-view-daily = täglich um { $time }
+cronjob-view-suspended = { $name } ist pausiert und erstellt keine Jobs.
+cronjob-view-resume = CronJob fortsetzen
+cronjob-view-next-run = Nächster Lauf in { $time }.
+cronjob-view-run-skipped = { $next } Der Lauf um { $time } fiel aus: concurrencyPolicy ist Forbid.
+cronjob-view-allow = Parallele Jobs erlauben
+cronjob-view-run-waits = Der Lauf von { $time } wartet, bis der vorige Job fertig ist.
+cronjob-view-last-failed = { $next } Der letzte Job ist fehlgeschlagen.
+
+## daemonset
+
+daemonset-view-summary = ein Pod auf jedem passenden Node
+daemonset-view-not-tolerated = nicht toleriert
+daemonset-view-not-selected = nicht ausgewählt
+daemonset-view-no-pod = noch kein Pod
+daemonset-view-tainted = { $name } hat keinen Pod auf { $node }, weil es dort einen Taint nicht toleriert.
+daemonset-view-untaint = Taint entfernen
+daemonset-view-selected = { $name } läuft auf { $have } von { $total ->
+    [one] 1 Node
+   *[other] { $total } Nodes
+}. Die übrigen wählt es nicht aus.
+daemonset-view-starting = { $name } ist auf { $ready } von { $total ->
+    [one] 1 Node
+   *[other] { $total } Nodes
+} bereit.
+daemonset-view-ready = { $name } ist auf { $total ->
+    [one] dem einzigen Node
+   *[other] allen { $total } Nodes
+} bereit.
+
+## deployment
+
+deployment-view-undo = Zurück zu Revision { $revision }
+deployment-view-rejected = { $name } wurde erstellt, aber der API-Server lehnt die Pods ab.
+deployment-view-no-replicaset = { $name } hat noch kein ReplicaSet.
+deployment-view-partly-rejected = Der API-Server lehnt einige Pods von { $name } ab.
+deployment-view-cannot-start = Die Pods von { $name } können nicht starten.
+deployment-view-broken-no-old = Die neue Revision startet nicht, und kein alter Pod ist bereit.
+deployment-view-broken = Die neue Revision startet nicht. { $old ->
+    [one] 1 alter Pod läuft
+   *[other] { $old } alte Pods laufen
+} weiter.
+deployment-view-scale-up = Auf 1 Replica skalieren
+deployment-view-paused = Das Rollout von { $name } ist pausiert.
+deployment-view-resume = Rollout fortsetzen
+deployment-view-rolling = Rollout läuft: { $new } von { $wanted } Pods sind aktualisiert und bereit.
+deployment-view-ready = { $wanted ->
+    [one] 1 Pod läuft
+   *[other] Alle { $wanted } Pods laufen
+} mit { $image }.
+deployment-view-starting = { $new } von { $wanted } Pods sind bereit.
+deployment-view-empty = auf 0 skaliert
+deployment-view-scaling-down = skaliert herunter
+
+## hpa
+
+hpa-view-no-metrics = keine Metriken
+hpa-view-line-current = aktuelle Replicas
+hpa-view-line-recommended = empfohlene Replicas
+hpa-view-recommendation = Empfohlen: { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}
+hpa-view-no-requests = Der HPA kann { $name } nicht skalieren: Den Pods fehlt ein CPU-Request.
+hpa-view-failed-metrics = Der HPA kann nicht skalieren: Für die Pods gibt es keine Metriken.
+hpa-view-disabled = Das Autoscaling ist deaktiviert, weil replicas auf 0 steht.
+hpa-view-inactive = Der HPA skaliert nicht.
+hpa-view-set-request = CPU-Request setzen
+hpa-view-waiting = Der HPA wartet auf die ersten Metriken.
+hpa-view-at-max = Die Last braucht { $needed } Pods, aber maxReplicas ist { $max }.
+hpa-view-scaling-up = Die CPU-Auslastung liegt bei { $used } %, das Ziel bei { $target } %. Der HPA skaliert hoch.
+hpa-view-stabilizing = { $needed ->
+    [one] 1 Pod reicht
+   *[other] { $needed } Pods reichen
+}, aber der HPA behält { $pods } noch für { $time }.
+hpa-view-stabilizing-why = Die höchste Empfehlung im Stabilisierungsfenster ({ $time }) liegt bei { $peak } Pods.
+hpa-view-steady = { $pods ->
+    [one] 1 Pod läuft
+   *[other] { $pods } Pods laufen
+} mit { $used } % CPU-Auslastung. Das Ziel ist { $target } %.
+
+## job
+
+job-view-container-running = { $finished } ist fertig, aber { $running } läuft noch.
+job-view-container-running-why = Der Pod eines Jobs ist fertig, wenn alle Container beendet sind. Sidecar-Container zählen nicht.
+job-view-retry-in = in { $time }
+job-view-starting = startet
+job-view-backoff-limit = { $name } ist { $failed ->
+    [one] einmal
+   *[other] { $failed }-mal
+} fehlgeschlagen und hat sein backoffLimit überschritten.
+job-view-deadline = { $name } hat activeDeadlineSeconds überschritten und wurde beendet.
+job-view-failed = { $name } ist fehlgeschlagen.
+job-view-complete = { $name } ist abgeschlossen.
+job-view-all-complete = Alle { $completions } Completions waren erfolgreich.
+job-view-suspended = { $name } ist pausiert.
+job-view-resume = Job fortsetzen
+job-view-running = { $name } läuft.
+job-view-progress = { $done } von { $completions } Completions sind fertig.
+job-view-failures = { $progress } Fehlversuche: { $failed }, backoffLimit: { $limit }.
+
+## labels
+
+labels-view-deployment = Deployment { $name } hält { $pods ->
+    [one] 1 Pod
+   *[other] { $pods } Pods
+} mit { $labels ->
+    [one] diesem Label
+   *[other] diesen Labels
+}
+labels-view-service = Service { $name } leitet an Pods mit { $labels ->
+    [one] diesem Label
+   *[other] diesen Labels
+}
+labels-view-orphaned = verwaist
+labels-view-matches = Der Selector { $selector } passt auf { $count } von { $total ->
+    [one] 1 Pod
+   *[other] { $total } Pods
+}.
+labels-view-no-selector = { $name } hat keinen Selector.
+labels-view-relabeled = { $selector } passt auf { $count } von { $total } Pods. Einer bekam ein anderes Label und wurde ersetzt.
+labels-view-replacement = Ersatz-Pod
+labels-view-restore = Label zurücksetzen
+
+## pod
+
+pod-view-unscheduled = noch ohne Node
+pod-view-on-node = auf { $node }
+pod-view-sidecar-running = läuft neben der App
+pod-view-sidecar = Sidecar-Container
+pod-view-init = Init-Container
+pod-view-app = App-Container
+pod-view-probe-passed = bestanden
+pod-view-probe-pending = steht noch aus
+pod-view-probe-threshold = Neustart bei { $count ->
+    [one] 1 Fehler
+   *[other] { $count } Fehlern
+}
+pod-view-probe-ready = erhält Traffic
+pod-view-probe-not-ready = kein Traffic
+pod-view-backoff = Backoff { $time }
+pod-view-not-ready = läuft, nicht bereit
+pod-view-oom-limit = { $name } wurde { $count }-mal am Limit von { $limit } beendet (OOMKilled).
+pod-view-oom = { $name } wurde { $count }-mal wegen Speichermangels beendet (OOMKilled).
+pod-view-crashed = { $name } ist { $count }-mal abgestürzt.
+pod-view-next-restart = { $problem } Nächster Neustart in { $time }.
+pod-view-previous-logs = Vorige Logs anzeigen
+pod-view-init-running = Der Init-Container { $name } muss fertig sein, bevor die App startet.
+pod-view-pending = Der Pod wartet auf einen Node.
+pod-view-cannot-start = Der Pod kann nicht starten: { $status }.
+pod-view-unready = Der Pod läuft, aber { $count ->
+    [one] 1 Container hat seine Probe
+   *[other] { $count } Container haben ihre Probes
+} nicht bestanden.
+pod-view-ready = { $count ->
+    [one] Der Container läuft und ist
+   *[other] Alle { $count } Container laufen und sind
+} bereit.
+pod-view-succeeded = Der Pod ist abgeschlossen.
+pod-view-terminating = Der Pod wird innerhalb seiner Grace Period beendet.
+pod-view-creating = Der Pod startet: { $status }.
+
+## shared
+
+shared-view-share = { $used } von { $all } { $unit }
+shared-view-now = jetzt
+shared-view-pods = { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}
+shared-view-running = läuft
+shared-view-waiting = wartet
+shared-view-failed = Fehler
+shared-view-show-logs = Logs anzeigen
+shared-view-ratio = { $count } von { $total }
+shared-view-scaled-to-zero = { $name } ist auf 0 Replicas skaliert.
+shared-view-more = +{ $count } weitere
+shared-view-completed = fertig
+shared-view-describe-pod = Pod untersuchen
+
+## statefulset
+
+statefulset-view-parallel = Parallel: alle starten zugleich
+statefulset-view-ordered = startet der Reihe nach, stoppt umgekehrt
+statefulset-view-recreating = wird neu erstellt
+statefulset-view-blocked = { $name }-{ $n } startet nicht, deshalb müssen die folgenden Pods warten.
+statefulset-view-recreated-and-retained = { $name }-{ $n } wird mit demselben Namen und PVC neu erstellt. Der PVC von { $name }-{ $removed } bleibt.
+statefulset-view-recreated = { $name }-{ $n } wird mit demselben Namen und PVC neu erstellt.
+statefulset-view-starting-with-pvc = { $name }-{ $n } startet mit festem Namen und eigenem PVC.
+statefulset-view-starting = { $name }-{ $n } startet. Die folgenden Pods warten, bis er bereit ist.
+statefulset-view-retained = { $name }-{ $n } ist entfernt, aber sein PersistentVolumeClaim bleibt.
+statefulset-view-scale-up = Bis { $name }-{ $n } hochskalieren
+statefulset-view-single-with-pvc = { $name }-{ $first } behält Namen und PVC, wenn er neu erstellt wird.
+statefulset-view-single = { $name }-{ $first } behält seinen Namen, wenn er neu erstellt wird.
+statefulset-view-ready-with-pvc = Jeder der { $wanted } Pods hat einen festen Namen und einen eigenen PersistentVolumeClaim.
+statefulset-view-ready = Jeder der { $wanted } Pods hat einen festen Namen.

@@ -1,1 +1,145 @@
-### Configuration, storage and RBAC diagrams: texts that the worker sends.
+### Summaries, buttons and statuses of the ConfigMap, Secret, storage, RBAC, namespace and node resources diagrams.
+
+## config
+
+config-view-binary = binary data
+config-view-changed = changed
+config-view-ago = { $time } ago
+config-view-no-key = key not found
+config-view-stale = stale until restart
+config-view-updated = updated
+config-view-updating = updates within 90 s
+config-view-found = key found
+config-view-current = up to date
+config-view-all-keys = all keys
+config-view-fix-key = Fix the key
+config-view-misspelled-key = { $workload } can't start: it needs the key "{ $key }", but the { $kind } has "{ $near }".
+config-view-missing-key = { $workload } can't start: the { $kind } has no key "{ $key }".
+config-view-list-keys = List the keys
+config-view-file-updated = The mounted file has the new { $key }. The env variable needs a Pod restart.
+config-view-stale-pods = { $name } changed: { $count ->
+    [one] 1 Pod keeps
+   *[other] { $count } Pods keep
+} the old values until restarted.
+config-view-restart = Restart the Pods
+config-view-unused = No Pod uses the { $kind } { $name }.
+config-view-in-use = { $users ->
+    [one] 1 Pod uses
+   *[other] { $users } Pods use
+} the current values of { $name }.
+
+## namespace
+
+namespace-view-nodes = { $count ->
+    [one] 1 node
+   *[other] { $count } nodes
+}
+namespace-view-volumes = { $count ->
+    [one] 1 PV
+   *[other] { $count } PVs
+}
+namespace-view-classes = { $count ->
+    [one] 1 StorageClass
+   *[other] { $count } StorageClasses
+}
+namespace-view-roles = { $count ->
+    [one] 1 ClusterRole
+   *[other] { $count } ClusterRoles
+}
+namespace-view-objects = { $count ->
+    [one] 1 { $kind }
+   *[other] { $count } { $kind }{"s"}
+}
+namespace-view-quota-exceeded = { $name } is at its ResourceQuota: { $workload } can't create replica { $number }.
+namespace-view-rejected = The API server rejects replica { $number } of { $workload } in { $name }.
+namespace-view-rejected-why = See the events of the { $workload } ReplicaSet for the error.
+namespace-view-describe-quota = Describe the quota
+namespace-view-quota-full = { $name } has used up its ResourceQuota for { $resource }.
+namespace-view-elsewhere = The namespace { $name } has no Pods, but { $other } has { $pods }.
+namespace-view-list = List its resources
+namespace-view-empty = The namespace { $name } has no Pods.
+namespace-view-pods = The namespace { $name } has { $pods ->
+    [one] 1 Pod
+   *[other] { $pods } Pods
+}.
+
+## node-resources
+
+node-resources-view-cpu = { $total } allocatable, { $used } in use
+node-resources-view-memory = { $total } allocatable, { $used } in use
+node-resources-view-over = { $amount } short
+node-resources-view-no-requests = { $count ->
+    [one] 1 Pod has
+   *[other] { $count } Pods have
+} no requests, so the scheduler counts { $count ->
+    [one] it
+   *[other] them
+} as zero.
+node-resources-view-free = { $name } has { $cpu } and { $memory } of memory left for requests.
+node-resources-view-insufficient = { $name } doesn't fit on { $node }: it requests { $request }, with only { $left } left.
+node-resources-view-too-large = The request exceeds this node's allocatable resources.
+node-resources-view-requests-count = The scheduler counts requests, not actual usage.
+
+## rbac
+
+rbac-view-none = The cluster has only its built-in role bindings ({ $count }).
+rbac-view-grant = Grant ann edit in default
+rbac-view-denied-one = { $who } can't { $verb } { $what } in { $space }: the binding to "{ $role }" applies only in { $one }.
+rbac-view-denied-two = { $who } can't { $verb } { $what } in { $space }, only in { $one } and { $other }.
+rbac-view-denied-many = { $who } can't { $verb } { $what } in { $space }, only in { $count } other namespaces.
+rbac-view-missing-role = { $who } is bound to the role "{ $role }", which doesn't exist.
+rbac-view-allowed-everywhere = { $who } has { $verb } access in all namespaces.
+rbac-view-allowed = { $who } has { $verb } access in { $space }.
+rbac-view-no-role = role not found
+rbac-view-all-namespaces = all namespaces
+rbac-view-in-namespace = in { $space }
+rbac-view-everything = everything
+rbac-view-read = read
+rbac-view-write = write
+rbac-view-delete = delete
+rbac-view-other-verbs = other verbs
+
+## storage
+
+storage-view-claim-deleted = PVC deleted
+storage-view-create-claim = Create a 1 GB PVC
+storage-view-waits-for-pod = needs a Pod
+storage-view-waits-for-pod-why = WaitForFirstConsumer: the PV is created once a Pod is scheduled
+storage-view-no-volume = no matching PV
+storage-view-no-volume-why = no StorageClass is set, and no available PV matches
+storage-view-no-class = class not found
+storage-view-no-class-why = StorageClass { $name } doesn't exist
+storage-view-no-provisioner = { $name } has no provisioner, so create a PV first
+storage-view-provisioning = provisioning
+storage-view-available = a PVC can bind to it
+storage-view-released = its data is retained
+storage-view-reclaim-failed = reclaiming failed
+storage-view-default-class = default for PVCs that name no class
+storage-view-class = provisions PersistentVolumes
+storage-view-no-claims = There are no PersistentVolumeClaims.
+storage-view-only-volumes = There are no PersistentVolumeClaims. { $kept ->
+    [one] 1 PV is
+   *[other] { $kept } PVs are
+} unbound.
+storage-view-stuck-and-waiting = { $bound } of { $all } PVCs are Bound: { $other } needs a Pod, and { $name } needs { $missing ->
+    [class] its StorageClass
+   *[other] a matching PV
+}.
+storage-view-stuck = { $bound } of { $all } PVCs are Bound: { $name } needs { $missing ->
+    [class] its StorageClass
+   *[other] a matching PV
+}.
+storage-view-create-class = Create the class
+storage-view-describe = Describe the PVC
+storage-view-only-waiting = The PVC { $name } stays Pending until a Pod uses it.
+storage-view-waiting = { $bound } of { $all } PVCs are Bound: { $name } stays Pending until a Pod uses it.
+storage-view-create-pod = Create a Pod
+storage-view-some-provisioning = { $bound } of { $all } PVCs are Bound. The others are being provisioned.
+storage-view-all-bound = { $all ->
+    [one] The PersistentVolumeClaim is
+   *[other] All { $all } PersistentVolumeClaims are
+} Bound.
+storage-view-bound-and-unbound = { $bound } of { $all } PVCs are Bound. { $kept ->
+    [one] 1 PV has
+   *[other] { $kept } PVs have
+} no claim.

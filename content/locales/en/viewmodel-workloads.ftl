@@ -1,1 +1,217 @@
-### Workload diagrams: texts that the worker sends.
+### Summaries, buttons and statuses of the workload diagrams. A summary should fit in 80 characters.
+
+## cronjob
+
+cronjob-view-history = Job history limits: { $succeeded } successful, { $failed } failed.
+cronjob-view-invalid = The schedule isn't a valid cron expression.
+cronjob-view-never = The schedule never matches a date.
+cronjob-view-too-long = { $time }, too long
+cronjob-view-next = next
+cronjob-view-previous-running = previous Job is still running
+cronjob-view-skipped = skipped
+cronjob-view-previous-was-running = previous Job was still running
+cronjob-view-was-suspended = CronJob was suspended
+cronjob-view-no-job = no Job
+cronjob-view-no-job-why = deleted, or missed its deadline
+cronjob-view-hourly = every hour
+cronjob-view-every-minute = every minute
+cronjob-view-every-minutes = every { $step } minutes
+cronjob-view-daily = every day at { $time }
+cronjob-view-suspended = { $name } is suspended, so it creates no Jobs.
+cronjob-view-resume = Resume the CronJob
+cronjob-view-next-run = Next run in { $time }.
+cronjob-view-run-skipped = { $next } The { $time } run was skipped: concurrencyPolicy is Forbid.
+cronjob-view-allow = Allow concurrent Jobs
+cronjob-view-run-waits = The { $time } run is waiting for the previous Job to finish.
+cronjob-view-last-failed = { $next } The last Job failed.
+
+## daemonset
+
+daemonset-view-summary = runs one Pod on every eligible node
+daemonset-view-not-tolerated = not tolerated
+daemonset-view-not-selected = node not selected
+daemonset-view-no-pod = no Pod yet
+daemonset-view-tainted = { $name } has no Pod on { $node } because it doesn't tolerate a taint there.
+daemonset-view-untaint = Remove the taint
+daemonset-view-selected = { $name } runs on { $have } of { $total ->
+    [one] 1 node
+   *[other] { $total } nodes
+}. It doesn't select the others.
+daemonset-view-starting = { $name } is ready on { $ready } of { $total ->
+    [one] 1 node
+   *[other] { $total } nodes
+}.
+daemonset-view-ready = { $name } is ready on { $total ->
+    [one] the only node
+   *[other] all { $total } nodes
+}.
+
+## deployment
+
+deployment-view-undo = Roll back to revision { $revision }
+deployment-view-rejected = { $name } was created, but the API server rejects its Pods.
+deployment-view-no-replicaset = { $name } has no ReplicaSet yet.
+deployment-view-partly-rejected = The API server rejects some of the { $name } Pods.
+deployment-view-cannot-start = The { $name } Pods can't start.
+deployment-view-broken-no-old = The new revision can't start, and no old Pod is ready.
+deployment-view-broken = The new revision can't start. { $old ->
+    [one] 1 old Pod is
+   *[other] { $old } old Pods are
+} still serving.
+deployment-view-scale-up = Scale to 1 replica
+deployment-view-paused = The rollout of { $name } is paused.
+deployment-view-resume = Resume the rollout
+deployment-view-rolling = Rollout in progress: { $new } of { $wanted } Pods are updated and ready.
+deployment-view-ready = { $wanted ->
+    [one] 1 Pod is
+   *[other] All { $wanted } Pods are
+} running { $image }.
+deployment-view-starting = { $new } of { $wanted } Pods are ready.
+deployment-view-empty = scaled to 0
+deployment-view-scaling-down = scaling down
+
+## hpa
+
+hpa-view-no-metrics = no metrics
+hpa-view-line-current = current replicas
+hpa-view-line-recommended = recommended replicas
+hpa-view-recommendation = Recommended: { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}
+hpa-view-no-requests = The HPA can't scale { $name }: its Pods have no CPU request.
+hpa-view-failed-metrics = The HPA can't scale: no metrics are available for the Pods.
+hpa-view-disabled = Autoscaling is disabled because replicas is set to 0.
+hpa-view-inactive = The HPA isn't scaling.
+hpa-view-set-request = Set a CPU request
+hpa-view-waiting = The HPA is waiting for the first metrics.
+hpa-view-at-max = The load needs { $needed } Pods, but maxReplicas is { $max }.
+hpa-view-scaling-up = CPU utilization is { $used }% and the target is { $target }%, so the HPA scales up.
+hpa-view-stabilizing = { $needed ->
+    [one] 1 Pod is
+   *[other] { $needed } Pods are
+} enough, but the HPA keeps { $pods } for another { $time }.
+hpa-view-stabilizing-why = The highest recommendation in the stabilization window ({ $time }) is { $peak } Pods.
+hpa-view-steady = { $pods ->
+    [one] 1 Pod runs
+   *[other] { $pods } Pods run
+} at { $used }% CPU utilization. The target is { $target }%.
+
+## job
+
+job-view-container-running = { $finished } has finished, but { $running } is still running.
+job-view-container-running-why = A Job's Pod completes when all its containers exit. Sidecar containers don't count.
+job-view-retry-in = in { $time }
+job-view-starting = starting
+job-view-backoff-limit = { $name } failed { $failed ->
+    [one] once
+   *[other] { $failed } times
+} and exceeded its backoffLimit.
+job-view-deadline = { $name } exceeded activeDeadlineSeconds and was terminated.
+job-view-failed = { $name } has failed.
+job-view-complete = { $name } is complete.
+job-view-all-complete = All { $completions } completions have succeeded.
+job-view-suspended = { $name } is suspended.
+job-view-resume = Resume the Job
+job-view-running = { $name } is running.
+job-view-progress = { $done } of { $completions } completions are done.
+job-view-failures = { $progress } { $failed ->
+    [one] 1 Pod
+   *[other] { $failed } Pods
+} failed, and backoffLimit is { $limit }.
+
+## labels
+
+labels-view-deployment = Deployment { $name } keeps { $pods ->
+    [one] 1 Pod
+   *[other] { $pods } Pods
+} with { $labels ->
+    [one] this label
+   *[other] these labels
+}
+labels-view-service = Service { $name } routes to Pods with { $labels ->
+    [one] this label
+   *[other] these labels
+}
+labels-view-orphaned = orphaned
+labels-view-matches = The selector { $selector } matches { $count } of { $total ->
+    [one] 1 Pod
+   *[other] { $total } Pods
+}.
+labels-view-no-selector = { $name } has no selector.
+labels-view-relabeled = { $selector } matches { $count } of { $total } Pods. One was relabeled, so the ReplicaSet replaced it.
+labels-view-replacement = replacement Pod
+labels-view-restore = Restore the label
+
+## pod
+
+pod-view-unscheduled = not scheduled yet
+pod-view-on-node = on { $node }
+pod-view-sidecar-running = runs alongside the app
+pod-view-sidecar = sidecar container
+pod-view-init = init container
+pod-view-app = app container
+pod-view-probe-passed = passed
+pod-view-probe-pending = not passed yet
+pod-view-probe-threshold = restart on { $count ->
+    [one] 1 failure
+   *[other] { $count } failures
+}
+pod-view-probe-ready = ready for traffic
+pod-view-probe-not-ready = gets no traffic
+pod-view-backoff = backoff { $time }
+pod-view-not-ready = running, not ready
+pod-view-oom-limit = { $name } was OOMKilled { $count } times at its { $limit } limit.
+pod-view-oom = { $name } was OOMKilled { $count } times.
+pod-view-crashed = { $name } crashed { $count } times.
+pod-view-next-restart = { $problem } Next restart in { $time }.
+pod-view-previous-logs = Show previous logs
+pod-view-init-running = The init container { $name } must finish before the app starts.
+pod-view-pending = The Pod is waiting to be scheduled.
+pod-view-cannot-start = The Pod can't start: { $status }.
+pod-view-unready = The Pod is running, but { $count ->
+    [one] 1 container hasn't passed its probe
+   *[other] { $count } containers haven't passed their probes
+}.
+pod-view-ready = { $count ->
+    [one] The container is
+   *[other] All { $count } containers are
+} running and ready.
+pod-view-succeeded = The Pod has completed.
+pod-view-terminating = The Pod is terminating within its grace period.
+pod-view-creating = The Pod is starting: { $status }.
+
+## shared
+
+shared-view-share = { $used } of { $all } { $unit }
+shared-view-now = now
+shared-view-pods = { $count ->
+    [one] 1 Pod
+   *[other] { $count } Pods
+}
+shared-view-running = running
+shared-view-waiting = waiting
+shared-view-failed = failed
+shared-view-show-logs = Show logs
+shared-view-ratio = { $count } of { $total }
+shared-view-scaled-to-zero = { $name } is scaled to 0 replicas.
+shared-view-more = +{ $count } more
+shared-view-completed = completed
+shared-view-describe-pod = Describe the Pod
+
+## statefulset
+
+statefulset-view-parallel = Parallel: all start at once
+statefulset-view-ordered = starts in this order, stops in reverse
+statefulset-view-recreating = being recreated
+statefulset-view-blocked = { $name }-{ $n } can't start, so the Pods after it have to wait.
+statefulset-view-recreated-and-retained = { $name }-{ $n } is recreated with the same name and PVC. { $name }-{ $removed } is gone, but its PVC remains.
+statefulset-view-recreated = { $name }-{ $n } is recreated with the same name and PVC.
+statefulset-view-starting-with-pvc = { $name }-{ $n } is starting with a stable name and its own PVC.
+statefulset-view-starting = { $name }-{ $n } is starting. The Pods after it wait until it's ready.
+statefulset-view-retained = { $name }-{ $n } is gone, but its PersistentVolumeClaim remains.
+statefulset-view-scale-up = Scale up to { $name }-{ $n }
+statefulset-view-single-with-pvc = { $name }-{ $first } keeps its name and its PVC when it's recreated.
+statefulset-view-single = { $name }-{ $first } keeps its name when it's recreated.
+statefulset-view-ready-with-pvc = Each of the { $wanted } Pods has a stable name and its own PersistentVolumeClaim.
+statefulset-view-ready = Each of the { $wanted } Pods has a stable name.

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind};
 
 use super::axis::Axis;
@@ -77,9 +78,9 @@ impl Chart {
         for item in lines.iter().rev() {
             chart.line(scene, item);
         }
-        axis.now(scene.pen(), chart.ceiling, chart.floor, "now");
+        axis.now(scene.pen(), chart.ceiling, chart.floor, t!("shared-label-now"));
         let peak = chart.peak(scene.pen(), scaler, &lines);
-        let window = axis.x(axis.now - number(scaler, "window") * 1e6);
+        let window = axis.x(axis.now - number(scaler, "stabilizationWindowSeconds") * 1e6);
         chart.words(scene.pen(), &lines, (peak, window));
         chart.floor + 36.0
     }
@@ -88,7 +89,7 @@ impl Chart {
         let (left, right) = (axis.from.1, axis.to.1);
         let seen = lines.iter().flat_map(|line| &line.spans);
         let seen = seen.filter_map(|span| count(&span.word));
-        let highest = seen.fold(number(scaler, "pods"), f64::max);
+        let highest = seen.fold(number(scaler, "currentReplicas"), f64::max);
         let mut top = 4.0;
         while top < highest {
             top *= 2.0;
@@ -102,10 +103,10 @@ impl Chart {
 
     fn ground(&self, pen: &mut Painter, scaler: &Item, lines: &[Rc<Item>]) {
         let Chart { axis, left, right, ceiling, floor, .. } = *self;
-        let (window, now) = (number(scaler, "window"), axis.x(axis.now));
+        let (window, now) = (number(scaler, "stabilizationWindowSeconds"), axis.x(axis.now));
         let from = axis.x(axis.now - window * 1e6);
         pen.rect(from, ceiling, now - from, floor - ceiling, 0.0, "times");
-        pen.text(left, ceiling - 14.0, "pods", "t13 b");
+        pen.text(left, ceiling - 14.0, "Pods", "t13 b");
         self.counts(pen, window, lines);
         let mut named: Vec<f64> = Vec::new();
         let mut name = |pods: f64, text: String| {
@@ -119,7 +120,7 @@ impl Chart {
                 named.push(y);
             }
         };
-        for (limit, word) in [("to", "at most"), ("from", "at least")] {
+        for (limit, word) in [("maxReplicas", "max"), ("minReplicas", "min")] {
             let pods = number(scaler, limit);
             if pods > 0.0 && pods <= self.top {
                 name(pods, format!("{word} {pods}"));
@@ -133,8 +134,8 @@ impl Chart {
         for (at, ago) in axis.ago(80.0) {
             let (x, seconds) = (axis.x(at), (ago / 1e6) as u64);
             let text = match seconds % 60 {
-                0 => format!("{} min ago", seconds / 60),
-                _ => format!("{seconds} s ago"),
+                0 => t!("hpa-label-minutes-ago", count = seconds / 60),
+                _ => t!("hpa-label-seconds-ago", count = seconds),
             };
             pen.down(x, floor, floor + 5.0, "timel hair");
             if now - x > 52.0 {
@@ -151,9 +152,7 @@ impl Chart {
         }
         let now = self.axis.x(self.axis.now);
         let from = self.axis.x(self.axis.now - window * 1e6);
-        let minutes =
-            if window == 60.0 { "minute".into() } else { format!("{} minutes", window / 60.0) };
-        let two = ["counts: the highest need".to_owned(), format!("of the last {minutes}")];
+        let two = [t!("hpa-label-window").to_owned(), format!("({})", duration(window))];
         let seen = lines.iter().flat_map(|line| &line.spans);
         let seen = seen.filter(|span| self.axis.ends(span).1 > from);
         let heights = seen.filter_map(|span| count(&span.word)).map(|pods| self.y(pods));
@@ -180,7 +179,7 @@ impl Chart {
     }
 
     fn line(&self, scene: &mut Scene, item: &Rc<Item>) {
-        let (left, need) = (self.left, item.label == "need");
+        let (left, need) = (self.left, is_line(item, "recommended"));
         let at = [left, self.ceiling, self.right - left, self.floor - self.ceiling, 0.0];
         scene.item(item, at, "line", |pen| {
             let mut d = String::new();
@@ -204,7 +203,7 @@ impl Chart {
         let pods = count(&span.word).filter(|pods| *pods <= self.top)?;
         let (x, y) = (self.axis.x(span.from as f64), self.y(pods));
         pen.circle(x, y, 6.0, "timef");
-        let text = format!("{pods} needed until here");
+        let text = t!("hpa-label-peak", pods);
         let w = width_of(&text, "t12 b");
         if x + 10.0 + w < self.axis.x(self.axis.now) - 4.0 {
             pen.text(x + 10.0, y + 18.0, text, "t12 b time");
@@ -224,14 +223,14 @@ impl Chart {
     /// `window` where the minutes that count begin.
     fn words(&self, pen: &mut Painter, lines: &[Rc<Item>], (peak, window): (Option<f64>, f64)) {
         let last = |name: &str| {
-            let span = lines.iter().find(|line| line.label == name)?.spans.last()?;
+            let span = lines.iter().find(|line| is_line(line, name))?.spans.last()?;
             Some((count(&span.word)?, self.axis.ends(span).0))
         };
-        let Some((pods, ran)) = last("pods") else { return };
-        let (x, need) = (self.axis.x(self.axis.now) - 8.0, last("need"));
+        let Some((pods, ran)) = last("current") else { return };
+        let (x, need) = (self.axis.x(self.axis.now) - 8.0, last("recommended"));
         let above = need.is_none_or(|(need, _)| need <= pods);
         let at = |pods: f64, above: bool| self.y(pods) + if above { -9.0 } else { 20.0 };
-        let runs = if pods == 1.0 { "1 pod runs".into() } else { format!("{pods} pods run") };
+        let runs = t!("hpa-label-running", pods);
         let wide = width_of(&runs, "t15 b") + 4.0;
         // Before the tinted minutes, if there were as many then.
         let end = if ran + wide + 8.0 < window { window - 8.0 } else { x };
@@ -240,7 +239,8 @@ impl Chart {
         }
         let Some((need, since)) = need.filter(|(need, _)| *need != pods) else { return };
         let then = peak.is_some_and(|peak| (peak - since).abs() < 1.0);
-        let text = format!("{need} needed{}", if then { " since then" } else { "" });
+        let text =
+            if then { t!("hpa-label-needed-since", need) } else { t!("hpa-label-needed", need) };
         // Below the lowest line stand the times, and near the other line its own number.
         let apart = (self.y(need) - self.y(pods)).abs() >= 24.0;
         let y = at(need, !above);
@@ -250,18 +250,28 @@ impl Chart {
     }
 }
 
+/// Returns whether `item` is the chart line with this ID, `current` or `recommended`.
+fn is_line(item: &Item, id: &str) -> bool {
+    item.key.split('/').nth(1) == Some(id)
+}
+
+/// Formats seconds as `5 min`, or as `90 s` if they aren't whole minutes.
+fn duration(seconds: f64) -> String {
+    if seconds % 60.0 == 0.0 { format!("{} min", seconds / 60.0) } else { format!("{seconds} s") }
+}
+
 /// The dial: what is used, with the goal as a mark, and how the number of pods follows.
 fn dial(pen: &mut Painter, scaler: &Item) {
     let (cx, cy) = (RADIUS + 10.0, 184.0);
     let fact = |name: &str| fact(scaler, name);
     pen.glyph("k-hpa", 0.0, 4.0, 24.0);
     pen.fitted(34.0, 21.0, DIAL_W - 34.0, &scaler.label, "t15 b");
-    pen.text(0.0, 44.0, "CPU in use, of what the pods asked for", "t12 q");
+    pen.text(0.0, 44.0, t!("hpa-label-utilization"), "t12 q");
     arcs(pen, scaler, (cx, cy, RADIUS));
-    pen.text(0.0, cy + 56.0, fit(fact("sum"), DIAL_W, "t15 mono"), "t15 mono");
-    pen.text(0.0, cy + 80.0, fit(fact("so"), DIAL_W, "t15 b"), "t15 b");
-    let (from, to) = (fact("from"), fact("to"));
-    let scales = format!("{}: {from} to {to} pods.", fact("scales"));
+    pen.text(0.0, cy + 56.0, fit(fact("formula"), DIAL_W, "t15 mono"), "t15 mono");
+    pen.text(0.0, cy + 80.0, fit(fact("recommendation"), DIAL_W, "t15 b"), "t15 b");
+    let (min, max) = (fact("minReplicas"), fact("maxReplicas"));
+    let scales = t!("hpa-label-range", target = fact("scaleTargetRef"), min, max);
     pen.fitted(0.0, cy + 120.0, DIAL_W, &scales, "t13");
     for (i, line) in patience(scaler).iter().enumerate() {
         pen.fitted(0.0, cy + 142.0 + i as f64 * 20.0, DIAL_W, line, "t13 q");
@@ -270,15 +280,11 @@ fn dial(pen: &mut Painter, scaler: &Item) {
 
 /// How soon the number of pods follows.
 pub fn patience(scaler: &Item) -> [String; 2] {
-    let fewer = match number(scaler, "window") {
-        0.0 => "Fewer pods: at once.".into(),
-        60.0 => "Fewer: after a quiet minute.".into(),
-        seconds if seconds % 60.0 == 0.0 => {
-            format!("Fewer: after {} quiet minutes.", seconds / 60.0)
-        }
-        seconds => format!("Fewer: after {seconds} quiet seconds."),
+    let down = match number(scaler, "stabilizationWindowSeconds") {
+        0.0 => t!("hpa-label-down-now").into(),
+        seconds => t!("hpa-label-down-after", time = duration(seconds)),
     };
-    ["More pods: at once.".into(), fewer]
+    [t!("hpa-label-up-now").into(), down]
 }
 
 /// The dial itself, around a point: what is used, and the goal as a mark.
@@ -296,7 +302,7 @@ pub fn arcs(pen: &mut Painter, scaler: &Item, (cx, cy, radius): (f64, f64, f64))
     };
     pen.path(arc(end), "dial");
     pen.text(cx - radius, cy + 17.0, "0", "t12 q m");
-    pen.text(cx + radius, cy + 17.0, format!("{end} %"), "t12 q m");
+    pen.text(cx + radius, cy + 17.0, format!("{end}%"), "t12 q m");
     let Some(gauge) = scaler.gauges.first() else { return };
     let goal = gauge.max as f64;
     if gauge.value > 0 {
@@ -307,7 +313,7 @@ pub fn arcs(pen: &mut Painter, scaler: &Item, (cx, cy, radius): (f64, f64, f64))
         pen.path(format!("M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}"), "curve");
         let (x, y) = at(goal, radius + 30.0);
         if x >= 16.0 {
-            pen.text(x, y + 4.5, format!("{goal} %"), "t12 b m");
+            pen.text(x, y + 4.5, format!("{goal}%"), "t12 b m");
         }
     }
     let class = match gauge.text.ends_with('%') {
@@ -317,6 +323,6 @@ pub fn arcs(pen: &mut Painter, scaler: &Item, (cx, cy, radius): (f64, f64, f64))
     };
     pen.text(cx, cy - 14.0, fit(&gauge.text, 1.5 * radius, class), class);
     if goal > 0.0 {
-        pen.text(cx, cy + 8.0, format!("wanted: {goal} %"), "t13 q m");
+        pen.text(cx, cy + 8.0, t!("hpa-label-target", percent = goal), "t13 q m");
     }
 }

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Help, Item, Kind, StatusIcon};
 
 use super::{MARGIN, NAME_GAP, TOP, fact};
@@ -113,10 +114,16 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     if sheet.kind == Kind::Secret {
         rule(scene.pen(), &sheet, MARGIN + 16.0, foot);
     } else {
-        scene.act(MARGIN + 16.0, foot - 14.0, 112.0, "Edit a key", fact(&sheet, "edit with"));
+        scene.act(
+            MARGIN + 16.0,
+            foot - 14.0,
+            112.0,
+            t!("config-label-edit"),
+            fact(&sheet, "edit with"),
+        );
     }
     if all > drawn {
-        let text = format!("and {} more keys", all - drawn);
+        let text = t!("config-label-more-keys", count = all - drawn);
         scene.pen().text(MARGIN + left_w - 16.0, foot + 4.5, text, "t12 b e");
     }
     match &shown {
@@ -148,8 +155,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 fn effect(help: &Help, uses: &[&Slot]) -> &'static str {
     let missing = uses.iter().filter(|seat| seat.item.state.mark == StatusIcon::Failed).count();
     match help.line.split(' ').nth(1) {
-        Some("rollout") => "renews variables",
-        Some("patch") if missing == 1 => "then it starts",
+        Some("rollout") => t!("config-label-restart-effect"),
+        Some("patch") if missing == 1 => t!("config-label-fix-effect"),
         _ => "",
     }
 }
@@ -173,8 +180,8 @@ fn rule(pen: &mut Painter, sheet: &Item, x: f64, y: f64) {
 /// What one has to know of it, in two lines.
 pub fn words(sheet: &Item) -> [&'static str; 2] {
     match sheet.kind {
-        Kind::Secret => ["Written in base64, not encrypted:", "who may read it can read it."],
-        _ => ["A file follows within 90 s,", "a variable at the next start."],
+        Kind::Secret => [t!("config-label-secret-note"), t!("config-label-secret-note-2")],
+        _ => [t!("config-label-configmap-note"), t!("config-label-configmap-note-2")],
     }
 }
 
@@ -204,7 +211,7 @@ fn key(scene: &mut Scene, item: &Rc<Item>, (y, w): (f64, f64), idle: bool) {
         let changed = !item.state.note.is_empty();
         pen.rect(0.0, 0.0, w, BOX_H, 8.0, if changed { "chg" } else { "trayf" });
         let value = item.facts.first().map_or("", |fact| fact.value.as_str());
-        let says = if idle { "not used here" } else { item.state.word.as_str() };
+        let says = if idle { t!("config-label-unused") } else { item.state.word.as_str() };
         let room = w - 36.0 - crate::text::width_of(says, "t12 b");
         pen.text(16.0, 26.0, fit(&item.label, room, "t15 b mono"), "t15 b mono");
         let ago = item.state.note.as_str();
@@ -214,7 +221,7 @@ fn key(scene: &mut Scene, item: &Rc<Item>, (y, w): (f64, f64), idle: bool) {
         pen.text(w - 12.0, 52.0, ago, "t12 time e");
     });
     if let Some(line) = item.facts.iter().find(|fact| fact.name == "read with") {
-        scene.link(MARGIN + 4.0 + w, y + 52.0, "show", &line.value);
+        scene.link(MARGIN + 4.0 + w, y + 52.0, t!("config-label-show"), &line.value);
     }
 }
 
@@ -226,7 +233,7 @@ fn capsule(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]
         let right = if bad {
             pod.state.word.clone()
         } else if all > 1 {
-            format!("and {} more", all - 1)
+            t!("shared-label-more", count = all - 1)
         } else {
             String::new()
         };
@@ -240,12 +247,12 @@ fn capsule(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]
 fn to_come(scene: &mut Scene, sheet: &Item, [x, y, w, h]: [f64; 4], pitch: f64) {
     let pen = scene.pen();
     pen.rect(x, y, w, h, 40.0, "next");
-    pen.text(x + 28.0, y + 31.0, "No pod uses it yet", "t15 b q");
+    pen.text(x + 28.0, y + 31.0, t!("config-label-no-pod"), "t15 b q");
     let source = if sheet.kind == Kind::Secret { "secretKeyRef" } else { "configMapKeyRef" };
     let volume = if sheet.kind == Kind::Secret { "secret" } else { "configMap" };
     let ways = [
-        ("variable", "keeps its value until the pod starts again", format!("env: {source}")),
-        ("file", "follows a change within 90 s", format!("volumes: {volume}")),
+        (t!("config-label-env"), t!("config-label-env-detail"), format!("env: {source}")),
+        (t!("config-label-file"), t!("config-label-file-detail"), format!("volumes: {volume}")),
     ];
     for (row, (how, then, field)) in ways.iter().enumerate() {
         let top = FIRST + row as f64 * pitch;
@@ -338,7 +345,7 @@ fn others(
     let room = if few { 0.0 } else { (w - BEGIN - 28.0 - help) / CHIP_PITCH.0 };
     let room = room.floor().max(0.0) as usize;
     if room > 0 {
-        scene.pen().text(x + 32.0, y + 4.5, "others", "t12 q");
+        scene.pen().text(x + 32.0, y + 4.5, t!("config-label-others"), "t12 q");
     }
     let rest = pods.iter().filter(|seat| Some(&seat.item) != shown);
     for (i, seat) in rest.enumerate() {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::axis::Axis;
@@ -41,7 +42,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         pen.glyph("k-cronjob", 0.0, 4.0, 26.0);
         let name = format!("CronJob {}", fit(&cron.label, w * 0.3, "t15 b"));
         let words =
-            [(name.as_str(), "t15 b"), (fact("schedule"), "t15 mono"), (fact("says"), "t13 q")];
+            [(name.as_str(), "t15 b"), (fact("schedule"), "t15 mono"), (fact("summary"), "t13 q")];
         pen.words(36.0, 23.0, 12.0, &words);
     });
     let Some(axis) = Axis::of(&cron, MARGIN + 24.0, size.w - MARGIN - 24.0) else { return scene };
@@ -68,9 +69,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     for item in in_order {
         ends = job(&mut scene, &axis, item, (rows, many, ends));
     }
-    let words = cron.spans.get(1).map_or("now", |span| span.word.as_str());
+    let words = cron.spans.get(1).map_or(t!("shared-label-now"), |span| span.word.as_str());
     axis.now(scene.pen(), rows.ruler - rows.job - 40.0, rows.ruler + 68.0, words);
-    scene.pen().text(MARGIN, rows.foot, fact("kept"), "t13 q");
+    scene.pen().text(MARGIN, rows.foot, fact("history"), "t13 q");
     scene.help(&board.answer, size.w - MARGIN, rows.foot + 10.0);
     scene.h = rows.foot + 28.0;
     scene
@@ -120,12 +121,12 @@ fn job(
 fn firing(scene: &mut Scene, axis: &Axis, item: &Rc<Item>, rows: Rows) {
     let Some(span) = item.spans.first() else { return };
     let (x, ruler, h) = (axis.x(span.from as f64), rows.ruler, rows.job);
-    if item.state.word == "next" {
+    if item.state.mark == StatusIcon::Plain {
         let y = ruler - 28.0 - h;
         scene.pen().down(x, y + h, ruler, "timel dash");
         return scene.item(item, [x, y, 64.0, h, 4.0], "workload", |pen| {
             pen.path(format!("M0 0H50L64 {:.1}L50 {h:.1}H0Z", h / 2.0), "next");
-            pen.text(9.0, h - 16.0, "next", "t13 b q");
+            pen.text(9.0, h - 16.0, item.state.word.as_str(), "t13 b q");
         });
     }
     let w: f64 = 170.0;

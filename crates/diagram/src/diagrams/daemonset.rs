@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind};
 
 use super::{MARGIN, NAME_GAP, TOP, word};
@@ -54,8 +55,8 @@ pub fn own<'a>(board: &'a Board, set: &Item, node: &str) -> Option<&'a Rc<Item>>
 /// What keeps the set's pod away from a node, if it is a taint.
 pub fn taint(node: &Item) -> String {
     node.tags.first().map_or_else(String::new, |tag| match tag.value.as_str() {
-        "" => format!("taint {}", tag.key),
-        value => format!("taint {}={value}", tag.key),
+        "" => format!("Taint {}", tag.key),
+        value => format!("Taint {}={value}", tag.key),
     })
 }
 
@@ -66,7 +67,7 @@ fn node(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, [x, y, w,
         pen.mark(item.state.mark, 10.0, h - 22.0, 14.0);
         pen.fitted(30.0, h - 10.5, w - 40.0, &item.label, "t13 b");
         if ours.is_none() {
-            pen.slot(12.0, 20.0, w - 24.0, 44.0, "no pod");
+            pen.slot(12.0, 20.0, w - 24.0, 44.0, t!("shared-label-no-pod"));
             pen.text(w / 2.0, 86.0, fit(&taint(item), w - 16.0, "t12 mono"), "t12 mono m");
             pen.text(w / 2.0, 103.0, fit(&item.state.note, w - 16.0, "t12"), "t12 q m");
         }

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, NAME_GAP, TOP, word};
@@ -56,8 +57,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
             NAME_GAP,
             &[("Deployment", "t13 b"), (&fit(&head.label, 62.0, "t13 b"), "t13 b")],
         );
-        let wants = head.facts.first().map_or("", |fact| fact.value.as_str());
-        pen.text(200.0, 19.0, format!("wants {wants}"), "t13 q");
+        pen.text(200.0, 19.0, format!("replicas: {}", super::fact(&head, "replicas")), "t13 q");
     });
     let first_row = top + 72.0;
     let (x, inner) = (MARGIN + 16.0, w - 32.0);
@@ -66,7 +66,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         folder(&mut scene, row, (x, y, inner));
         y += row.h;
     }
-    bounds(&mut scene, &rows, (least, most), first_row, right);
+    bounds(&mut scene, &rows, (least, most), super::fact(&head, "strategy"), first_row, right);
     let mut y = first_row;
     for row in &rows {
         pods(&mut scene, row, (x, y, inner));
@@ -79,12 +79,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         }
     }
     if sets.len() > rows.len() {
-        let text = format!("and {} older revisions", sets.len() - rows.len());
+        let text = t!("deployment-label-older", count = sets.len() - rows.len());
         scene.pen().text(MARGIN + 16.0, y + 10.0, text, "t12 q");
     }
     let answer = &board.answer;
     let foot = (top + h - 14.0).max(y + 40.0);
-    let room: f64 = w - 40.0 - answer.help.len() as f64 * 170.0;
+    let room: f64 = w - 40.0 - Scene::help_w(answer);
     scene.pen().text(MARGIN + 16.0, foot - 9.0, fit(&answer.why, room, "t15 b"), "t15 b badt");
     scene.help(answer, right - 16.0, foot);
     scene.h = (top + h).max(foot) + 20.0;
@@ -141,8 +141,8 @@ fn rows(board: &Board, sets: &[&Slot], least: usize, most: usize, right: f64) ->
         let (own, mut hollows) = places(board, &seat.item.key, from, kept);
         hollows.retain(|place| *place < most);
         let age = match (several, i, pods) {
-            (true, 0, _) => "new: ",
-            (true, _, 1..) => "old: ",
+            (true, 0, _) => "new",
+            (true, _, 1..) => "old",
             _ => "",
         };
         Row { set: seat.item.clone(), h, air: 0.0, pods: own, hollows, age, chips, zoom }
@@ -172,7 +172,14 @@ fn places(
 }
 
 /// The brass lines: how many must be ready, and how many there may be.
-fn bounds(scene: &mut Scene, rows: &[Row], (least, most): (usize, usize), y: f64, right: f64) {
+fn bounds(
+    scene: &mut Scene,
+    rows: &[Row],
+    (least, most): (usize, usize),
+    strategy: &str,
+    y: f64,
+    right: f64,
+) {
     if rows.iter().any(|row| row.chips) || rows.is_empty() || most == 0 {
         return;
     }
@@ -186,8 +193,10 @@ fn bounds(scene: &mut Scene, rows: &[Row], (least, most): (usize, usize), y: f64
     }
     let low: f64 = rows.iter().filter(|row| row.h - row.air >= ROW).map(|row| row.h).sum();
     let x = |slot: usize| FIRST + slot as f64 * PITCH - 6.0;
-    let words =
-        [(least, format!("at least {least} ready")), (most, format!("at most {most} pods"))];
+    let words = [
+        (least, t!("deployment-label-min-ready", count = least)),
+        (most, t!("deployment-label-max-pods", count = most, strategy)),
+    ];
     let mut end = 0.0;
     for (slot, text) in words {
         let x = x(slot);
@@ -211,22 +220,28 @@ fn folder(scene: &mut Scene, row: &Row, (x, y, w): (f64, f64, f64)) {
     let (h, air) = (row.h - 12.0, row.air / 2.0);
     let fact = |name: &str| super::fact(item, name);
     scene.item(item, [x, y, w, h, 6.0], "workload", |pen| {
-        pen.folder(0.0, 0.0, w, h, 132.0, "folder");
+        pen.folder(0.0, 0.0, w, h, 192.0, "folder");
         pen.glyph("k-replicaset", 9.0, 4.0, 20.0);
-        pen.text(35.0, 19.0, format!("revision {}", fact("revision")), "t13 b");
+        pen.text(
+            35.0,
+            19.0,
+            t!("deployment-label-replicaset", revision = fact("revision")),
+            "t13 b",
+        );
         pen.text(16.0, 51.0 + air, fit(fact("image"), 168.0, "t15 mono b"), "t15 mono b");
         if !row.pods.is_empty() || h - row.air > 70.0 {
             let ready = item.gauges.first().map_or("", |gauge| gauge.text.as_str());
-            pen.text(16.0, 72.0 + air, format!("{}{ready} ready", row.age), "t12 q");
+            let text = t!("deployment-label-ready", age = row.age, ready);
+            pen.text(16.0, 72.0 + air, text, "t12 q");
         }
         if row.pods.is_empty() {
-            return pen.text(FIRST - x, 51.0 + air, "empty, kept so that you can go back", "t13 q");
+            return pen.text(FIRST - x, 51.0 + air, t!("deployment-label-empty"), "t13 q");
         }
         // Before the new ones there is room for words: the old ones stand below it.
         let first = row.pods.iter().map(|(_, place)| *place).min().unwrap_or(0);
         let room = first as f64 * PITCH - 24.0;
-        let says = "The old ones stay until these are ready.";
-        if row.age == "new: " && !row.chips && width_of(says, "t13 q") <= room {
+        let says = t!("deployment-label-old-pods-stay");
+        if row.age == "new" && !row.chips && width_of(says, "t13 q") <= room {
             pen.text(FIRST - x, 61.5 + air, says, "t13 q");
         }
         for place in row.hollows.iter().filter(|_| !row.chips) {
@@ -272,7 +287,7 @@ mod tests {
         let fact =
             |name: &str, value: &str| Fact { name: name.into(), value: value.into(), link: None };
         let head = Item {
-            facts: vec![fact("wants", "3 pods"), fact("at least", "3"), fact("at most", "4")],
+            facts: vec![fact("replicas", "3"), fact("at least", "3"), fact("at most", "4")],
             gauges: vec![Gauge { name: "ready".into(), value: 3, max: 3, text: String::new() }],
             ..item("web", Kind::Deployment, None)
         };
@@ -292,7 +307,7 @@ mod tests {
         let pods = board.items().filter(|item| item.kind == Kind::Pod);
         let place = |pod: &Rc<Item>| (scene.figure(&pod.key).unwrap().x - FIRST) / PITCH;
         let mut told: Vec<String> = pods.map(|pod| format!("{}:{}", pod.key, place(pod))).collect();
-        let is_line = |ink: &Shape| format!("{ink:?}").contains("at most 4");
+        let is_line = |ink: &Shape| format!("{ink:?}").contains("≤ 4 Pods");
         let has_line = |part: &Part| matches!(part, Part::Loose(ink) if ink.iter().any(is_line));
         told.extend(scene.parts.iter().any(has_line).then(|| "line".into()));
         assert_eq!(told.join(" "), want, "{script}");

@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP, fact};
@@ -46,7 +47,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let mut certificates = board.children(Some(&ingress.key), Kind::Secret);
     let certified = certificates.all(|seat| seat.item.state.mark != StatusIcon::Failed);
     let alone = board.capacity(Some(&ingress.key), Kind::Secret) == 1;
-    let heard = !fact(&ingress, "run by").is_empty();
+    let heard = !fact(&ingress, "controller").is_empty();
     let told = rows.iter().find(|seat| is_bad(&seat.item)).filter(|_| certified && heard);
     for seat in &rows {
         let is_told = told.is_some_and(|told| told.slot == seat.slot);
@@ -147,13 +148,13 @@ pub fn is_bad(item: &Item) -> bool {
 /// Who comes from outside, and what they ask for.
 fn visitor(scene: &mut Scene, board: &Board, ingress: &Item, y: f64) {
     let Some(item) = board.root(Kind::Client).map(|seat| seat.item.clone()) else { return };
-    let class = if fact(ingress, "run by").is_empty() { "edge gone" } else { "edge" };
+    let class = if fact(ingress, "controller").is_empty() { "edge gone" } else { "edge" };
     scene.way(&item.key, &ingress.key, &[(MARGIN + 44.0, y), (ARCH_X, y)], class);
     let w = ARCH_X - MARGIN - 8.0;
     scene.item(&item, [MARGIN, y - 22.0, w, 122.0, 8.0], "client", |pen| {
         pen.glyph("k-client", 0.0, 2.0, 36.0);
         pen.text(0.0, 60.0, fit(&item.label, w, "t13 b"), "t13 b");
-        pen.text(0.0, 78.0, "asks for", "t12 q");
+        pen.text(0.0, 78.0, t!("ingress-label-requests"), "t12 q");
         pen.fitted(0.0, 98.0, w, fact(&item, "host"), "t12 mono");
         pen.fitted(0.0, 117.0, w, fact(&item, "path"), "t13 mono b");
     });
@@ -161,7 +162,7 @@ fn visitor(scene: &mut Scene, board: &Board, ingress: &Item, y: f64) {
 
 /// The arch: who runs it, and its doors with their certificates. Returns where the doors end.
 fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, h: f64) -> f64 {
-    let (runs, class) = (fact(ingress, "run by"), fact(ingress, "class"));
+    let (runs, class) = (fact(ingress, "controller"), fact(ingress, "class"));
     scene.cover([ARCH_X, ARCH_Y, ARCH_W, h]);
     scene.item(ingress, [ARCH_X, ARCH_Y, ARCH_W, h, 8.0], "ingress", |pen| {
         pen.path(outline(h), "arch");
@@ -171,9 +172,9 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, h: f64) -> f64 {
         let name = if width_of(&both, "t15 b") <= 130.0 { &both } else { &ingress.label };
         pen.text(mid, 44.0, fit(name, 130.0, "t15 b"), "t15 b m");
         let by = match (runs, class) {
-            ("", "") => "Ingress without a class".into(),
-            ("", class) => format!("class {class}, nobody runs it"),
-            (runs, _) => format!("run by {}", runs.trim_start_matches("ingress-")),
+            ("", "") => t!("ingress-label-no-class").into(),
+            ("", class) => t!("ingress-label-class-unserved", class),
+            (runs, _) => t!("ingress-label-served-by", name = runs.trim_start_matches("ingress-")),
         };
         pen.text(mid, 64.0, fit(&by, 176.0, "t12"), "t12 q m");
     });
@@ -193,8 +194,8 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, h: f64) -> f64 {
     }
     if certificates.is_empty() {
         let says = match ingress.key.starts_with("gateway/") {
-            true => ["No listener is for HTTPS:", "nobody opens this door."],
-            false => ["No host has a certificate:", "browsers warn of this door."],
+            true => [t!("ingress-label-no-listener"), t!("ingress-label-no-listener-2")],
+            false => [t!("ingress-label-no-tls"), t!("ingress-label-no-tls-2")],
         };
         pen.text(x + 12.0, DOOR_Y + 50.0, says[0], "t12 q");
         pen.text(x + 12.0, DOOR_Y + 68.0, says[1], "t12 q");
@@ -207,7 +208,7 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, h: f64) -> f64 {
     pen.rect(x, y, w, PLAIN_H, 6.0, "card");
     pen.words(x + 12.0, y + 24.0, 8.0, &[("80", "t20 b"), ("HTTP", "t13 b")]);
     let says = match fact(ingress, "HTTP") {
-        "" => "nobody answers",
+        "" => t!("ingress-label-no-response"),
         says => says,
     };
     pen.fitted(x + 12.0, y + 44.0, w - 20.0, says, "t12 q");
@@ -237,12 +238,12 @@ fn certificate(scene: &mut Scene, ingress: &Item, seat: &Slot, (x, w): (f64, f64
     scene.item(item, [x, y, w, CERTIFICATE_H, 4.0], "certificate", |pen| {
         pen.rect(0.0, 0.0, w, CERTIFICATE_H, 4.0, "hit");
         pen.fitted(12.0, 15.0, w - 20.0, &item.label, "t12 mono b");
-        let (says, class) = match item.state.mark {
-            StatusIcon::Failed => ("certificate", "t12 b badt"),
-            StatusIcon::NotReady => ("certificate valid for", "t12 b warnt"),
-            _ => ("certificate valid for", "t12 b"),
+        let class = match item.state.mark {
+            StatusIcon::Failed => "t12 b badt",
+            StatusIcon::NotReady => "t12 b warnt",
+            _ => "t12 b",
         };
-        pen.text(12.0, 32.0, says, "t12 q");
+        pen.text(12.0, 32.0, t!("ingress-label-certificate"), "t12 q");
         pen.fitted(12.0, 48.0, w - 20.0, &item.state.word, class);
     });
 }
@@ -255,10 +256,14 @@ fn other(scene: &mut Scene, ingress: &Item, item: &Rc<Item>, y: f64, at: &Plan) 
     scene.item(item, [x, y, w, ROW_H, 8.0], "rule", |pen| {
         pen.rect(0.0, 0.0, w, ROW_H, 8.0, "card");
         pen.fitted(14.0, 24.0, w - 28.0, &item.label, "t12 q");
-        let rule = if state.note.is_empty() { "no rule" } else { "the default" };
+        let rule = if state.note.is_empty() {
+            t!("ingress-label-no-rule")
+        } else {
+            t!("ingress-label-default")
+        };
         pen.text(14.0, 53.0, rule, "t20 b");
     });
-    let word = if state.word.is_empty() { "no answer" } else { &state.word };
+    let word = if state.word.is_empty() { t!("ingress-label-no-response") } else { &state.word };
     let word = fit(word, at.gate_w, "t20 b");
     let note = fit(&state.note, at.right - at.gate_x - width_of(&word, "t20 b") - 16.0, "t12");
     let pen = scene.pen();
@@ -281,9 +286,9 @@ fn row(
     scene.way(&ingress.key, &rule.key, &at.way_to(mid), "edge");
     scene.item(rule, [x, y, rule_w, ROW_H, 8.0], "rule", |pen| {
         pen.rect(0.0, 0.0, rule_w, ROW_H, 8.0, if bad { "card bad" } else { "card" });
-        let host = if rule.name.is_empty() { "any host" } else { &rule.name };
+        let host = if rule.name.is_empty() { t!("ingress-label-any-host") } else { &rule.name };
         // What else a request must have.
-        let more = rule.facts.iter().filter(|fact| fact.name != "compared");
+        let more = rule.facts.iter().filter(|fact| fact.name != "pathType");
         let more: Vec<String> = more.map(|f| format!("{}: {}", f.name, f.value)).collect();
         let more = fit(&more.join(", "), rule_w * 0.4, "t12");
         let room = rule_w - 34.0 - width_of(&more, "t12");
@@ -293,7 +298,9 @@ fn row(
     });
     let service = board.children(Some(&rule.key), Kind::Service).next().map(|seat| &seat.item);
     let note = match service.and_then(|service| service.gauges.first()) {
-        Some(ready) if ready.value == 0 && ready.max > 0 => format!("{} ready", ready.text),
+        Some(ready) if ready.value == 0 && ready.max > 0 => {
+            t!("ingress-label-ready-count", pods = ready.text)
+        }
         _ if is_told => String::new(),
         _ => rule.state.note.clone(),
     };
@@ -308,7 +315,7 @@ fn row(
     scene.item(service, [gate_x, mid - 26.0, gate_w, 52.0, 4.0], "service", |pen| {
         if missing {
             pen.rect(0.0, 0.0, gate_w, 52.0, 4.0, "nope");
-            pen.text(gate_w / 2.0, 40.0, "does not exist", "t12 badt m");
+            pen.text(gate_w / 2.0, 40.0, t!("ingress-label-not-found"), "t12 badt m");
         } else {
             pen.gate(0.0, 0.0, gate_w, 42.0, 10.0, 10.0);
         }
@@ -329,9 +336,9 @@ fn row(
     let pen = scene.pen();
     pen.rect(pods_x, mid - 22.0, Plan::PODS_W, 44.0, 22.0, "pod p-ready");
     pen.mark(StatusIcon::Ready, pods_x + 13.0, mid - 8.0, 16.0);
-    let pods = if ready == 1 { "1 pod".into() } else { format!("{ready} pods") };
+    let pods = t!("ingress-label-pods", count = ready);
     pen.text(pods_x + 36.0, mid - 2.0, pods, "t13 b");
-    pen.text(pods_x + 36.0, mid + 14.0, "ready", "t12 q");
+    pen.text(pods_x + 36.0, mid + 14.0, t!("ingress-label-ready"), "t12 q");
 }
 
 /// What a visitor gets in the place of a page.

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP, fact};
@@ -53,7 +54,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         pen.path(format!("M0 0H{tip:.1}L{w:.1} {mid:.1}L{tip:.1} {h:.1}H0Z"), "folder");
         pen.glyph("k-job", 14.0, 8.0, 24.0);
         let name = format!("Job {}", fit(&job.label, w * 0.4, "t15 b"));
-        pen.words(46.0, 25.0, 10.0, &[(&name, "t15 b"), (fact("parts"), "t13 q")]);
+        pen.words(46.0, 25.0, 10.0, &[(&name, "t15 b"), (fact("summary"), "t13 q")]);
     });
     for seat in &parts {
         if many {
@@ -69,10 +70,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
             part(&mut scene, board, &seat.item, (x, cell_w, heights));
         }
     }
-    let (failed, limit) = (fact("failed").parse().unwrap_or(0), fact("limit").parse().unwrap_or(0));
+    let (failed, limit) =
+        (fact("failed").parse().unwrap_or(0), fact("backoffLimit").parse().unwrap_or(0));
     let y = if many { TOP + 40.0 + h } else { heights.failures };
     failures(&mut scene, (failed, limit), &codes(board, &parts), y, w);
-    waits(&mut scene, fact("next wait"), failed, (y + 46.0, w));
+    waits(&mut scene, fact("backoff"), failed, (y + 46.0, w));
     scene.help(&board.answer, size.w - MARGIN, y + 68.0);
     scene.h = y + 90.0;
     scene
@@ -92,7 +94,7 @@ fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w, rows): (f64, f
     });
     let pods: Vec<&Rc<Item>> =
         board.children(Some(&item.key), Kind::Pod).map(|seat| &seat.item).collect();
-    let again = fact(item, "tries again");
+    let again = fact(item, "retry");
     let skipped = pods.len().saturating_sub(TRIES_MAX - usize::from(!again.is_empty()));
     for pod in &pods[..skipped] {
         scene.stand_in(&pod.key, &item.key);
@@ -117,7 +119,7 @@ fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w, rows): (f64, f
         let pen = scene.pen();
         pen.down(cx, top - rows.pitch + 48.0, top, "timel dash");
         pen.rect(x - 2.0, top, w + 4.0, 48.0, 24.0, "next");
-        pen.text(cx, top + 21.0, fit("tries again", w - 12.0, "t12"), "t12 q m");
+        pen.text(cx, top + 21.0, fit(t!("job-label-retry"), w - 12.0, "t12"), "t12 q m");
         pen.text(cx, top + 37.0, fit(again, w - 12.0, "t12 b"), "t12 b time m");
     }
 }
@@ -151,11 +153,11 @@ fn waits(scene: &mut Scene, waits: &str, failed: usize, (y, w): (f64, f64)) {
         return;
     }
     let pen = scene.pen();
-    pen.text(MARGIN + 16.0, y, "Next waits", "t13 q");
-    if failed + waits.split(", then ").count() > BOXES_MAX {
+    pen.text(MARGIN + 16.0, y, t!("job-label-backoff"), "t13 q");
+    if failed + waits.split(", ").count() > BOXES_MAX {
         return pen.fitted(BOXES, y, MARGIN + w - BOXES, waits, "t13 b time");
     }
-    for (i, wait) in waits.split(", then ").enumerate() {
+    for (i, wait) in waits.split(", ").enumerate() {
         let x = BOXES + (failed + i) as f64 * BOX + 27.0;
         pen.text(x, y, fit(wait, BOX - 6.0, "t12 b"), "t12 b time m");
     }
@@ -169,7 +171,7 @@ const BOX: f64 = 62.0;
 /// One box for each failure that the Job may have, and one for the last.
 fn failures(scene: &mut Scene, (failed, limit): (usize, usize), codes: &[String], y: f64, w: f64) {
     let pen = scene.pen();
-    pen.text(MARGIN + 16.0, y + 18.0, "Failed tries", "t15 b");
+    pen.text(MARGIN + 16.0, y + 18.0, t!("job-label-failures"), "t15 b");
     let boxes = (limit + 1).min(BOXES_MAX);
     for i in 0..boxes {
         let x = BOXES + i as f64 * BOX;
@@ -181,9 +183,6 @@ fn failures(scene: &mut Scene, (failed, limit): (usize, usize), codes: &[String]
     }
     let x = BOXES + boxes as f64 * BOX + 6.0;
     pen.glyph("m-failed", x, y + 4.0, 16.0);
-    let says = match limit + 1 > BOXES_MAX {
-        true => format!("after {} the job has failed", limit + 1),
-        false => "then the job has failed and tries no more".into(),
-    };
+    let says = t!("job-label-limit", limit);
     pen.text(x + 24.0, y + 17.0, fit(&says, MARGIN + w - x - 24.0, "t13"), "t13 q");
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Fit, Item, Kind, Tag};
 
 use super::tall::{EDGE, acts};
@@ -109,19 +110,18 @@ fn selector(scene: &mut Scene, head: &Rc<Item>, plan: Plan, acts: f64) {
         pen.rect(0.0, 0.0, w, h, 8.0, "card");
         pen.glyph(glyph_of(head.kind), 12.0, 10.0, 24.0);
         let text = match fact(head, "selector") {
-            "" => "no selector",
+            "" => t!("shared-label-no-selector"),
             text => text,
         };
         let text = fit(text, if plan.tall { w - 76.0 } else { w * 0.4 }, "t15 mono b");
         let plate = width_of(&text, "t15 mono b") + 20.0;
         pen.rect(46.0, 8.0, plate, 28.0, 4.0, "tag on");
         pen.text(46.0 + plate / 2.0, 27.0, text, "t15 mono b m ont");
-        let kind = if head.kind == Kind::Service { "Service" } else { "Deployment" };
-        let says = format!("{kind} {} {}", head.label, fact(head, "says"));
+        let says = fact(head, "summary");
         if plan.tall {
-            return pen.fitted(14.0, 57.0, w - 24.0, &says, "t13");
+            return pen.fitted(14.0, 57.0, w - 24.0, says, "t13");
         }
-        pen.text(46.0 + plate + 14.0, 27.0, fit(&says, w - plate - acts - 80.0, "t15"), "t15");
+        pen.text(46.0 + plate + 14.0, 27.0, fit(says, w - plate - acts - 80.0, "t15"), "t15");
     });
 }
 
@@ -156,20 +156,13 @@ fn card(scene: &mut Scene, head: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4])
             label(pen, tag, 20.0, 68.0 + i as f64 * 32.0, w - 40.0);
         }
         if first.is_none() {
-            pen.text(20.0, 68.0, "no labels", "t13 q");
+            pen.text(20.0, 68.0, t!("labels-label-no-labels"), "t13 q");
         }
-        let (note, class) = match item.state.note.as_str() {
-            "not ready" => ("", "t12 q"),
-            note => (note, if left { "t12 badt" } else { "t12 q" }),
-        };
+        let (note, class) = (item.state.note.as_str(), if left { "t12 badt" } else { "t12 q" });
         let more = item.tags.len().saturating_sub(2);
-        let more = if more > 0 { format!("and {more} more") } else { String::new() };
+        let more = if more > 0 { t!("shared-label-more", count = more) } else { String::new() };
         let text = if note.is_empty() { more } else { note.to_owned() };
-        // Without room for all of a note its first part says it.
-        let room = w - 32.0;
-        let first = text.split(',').next().unwrap_or_default();
-        let text = if width_of(&text, class) <= room { text.as_str() } else { first };
-        pen.text(20.0, h - 18.0, fit(text, room, "t12"), class);
+        pen.text(20.0, h - 18.0, fit(&text, w - 32.0, "t12"), class);
     });
 }
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind};
 
 use super::{MARGIN, TOP, fact, places};
@@ -56,7 +57,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         folder(&mut scene, board, item, [x, y, half, FOLDER.0 + more]);
     }
     if workloads.iter().all(Option::is_none) {
-        scene.pen().text(MARGIN + w / 2.0, top + 60.0, "nothing lives here", "t15 q m");
+        scene.pen().text(MARGIN + w / 2.0, top + 60.0, t!("namespace-label-empty"), "t15 q m");
     }
     let foot = TOP + 12.0 + h;
     limits(&mut scene, &of(Kind::Quota), (MARGIN + 16.0, foot - 84.0, w - 32.0));
@@ -151,7 +152,7 @@ fn named(kind: &str, name: &str, room: f64) -> String {
 
 /// Pods that a workload wants and may not have.
 pub fn refused(workload: &Item) -> usize {
-    fact(workload, "refused").parse().unwrap_or(0)
+    fact(workload, "rejected").parse().unwrap_or(0)
 }
 
 fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
@@ -211,7 +212,12 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, [x, y, w, h]: [f64;
             (x + 12.0 + (slots % 2) as f64 * (cell + 8.0), y + 34.0 + (slots / 2) as f64 * pitch);
         scene.pen().rect(px, py, cell, pod_h, pod_h / 2.0, "bads");
         scene.pen().rect(px, py, cell, pod_h, pod_h / 2.0, "nope");
-        scene.pen().text(px + cell / 2.0, py + pod_h / 2.0 + 4.5, "refused", "t13 badt b m");
+        scene.pen().text(
+            px + cell / 2.0,
+            py + pod_h / 2.0 + 4.5,
+            t!("namespace-label-rejected"),
+            "t13 badt b m",
+        );
     }
 }
 
@@ -231,12 +237,7 @@ fn disk(scene: &mut Scene, claim: &Rc<Item>, (x, y): (f64, f64)) {
 pub fn limits(scene: &mut Scene, quotas: &[&Slot], (x, y, w): (f64, f64, f64)) {
     const SHOWN: usize = 3;
     let Some((first, others)) = quotas.split_first() else {
-        return scene.pen().text(
-            x,
-            y + 16.0,
-            "No limit: its pods may take what the nodes have.",
-            "t13 q",
-        );
+        return scene.pen().text(x, y + 16.0, t!("namespace-label-no-quota"), "t13 q");
     };
     for other in others {
         scene.stand_in(&other.item.key, &first.item.key);
@@ -281,7 +282,7 @@ pub fn neighbours(
     const H: f64 = 92.0;
     /// A Service of the same name needs so much more.
     const TWIN_H: f64 = 40.0;
-    const NOWHERE_H: f64 = 84.0;
+    const NOWHERE_H: f64 = 126.0;
     let (mut y, mut hidden) = (top, 0);
     // Those in which nobody lives are told.
     let empty = |seat: &&&Slot| board.children(Some(&seat.item.key), Kind::Pod).next().is_none();
@@ -294,7 +295,7 @@ pub fn neighbours(
     for seat in full {
         let item = &seat.item;
         let pods = board.children(Some(&item.key), Kind::Pod);
-        let twin = fact(item, "twins");
+        let twin = fact(item, "same-name Service");
         let aside = if twin.is_empty() { 0.0 } else { TWIN_H };
         let h = H + aside;
         no_room |= y + h > foot - NOWHERE_H - 20.0;
@@ -311,7 +312,13 @@ pub fn neighbours(
             if !twin.is_empty() {
                 pen.gate(20.0, 40.0, 84.0, 28.0, 10.0, 7.0);
                 pen.text(62.0, 61.5, fit(twin, 62.0, "t13 b"), "t13 b m");
-                pen.fitted(118.0, 61.5, w - 132.0, &format!("another {twin}"), "t12 q");
+                pen.fitted(
+                    118.0,
+                    61.5,
+                    w - 132.0,
+                    &t!("namespace-label-same-name").to_owned(),
+                    "t12 q",
+                );
             }
         });
         for pod in pods {
@@ -327,20 +334,19 @@ pub fn neighbours(
     }
     let pen = scene.pen();
     if hidden > 0 {
-        let more = if hidden == 1 { "namespace" } else { "namespaces" };
-        pen.text(x, y + 6.0, format!("and {hidden} more {more}"), "t12 q");
+        pen.text(x, y + 6.0, t!("namespace-label-more", count = hidden), "t12 q");
         y += 22.0;
     }
     let top = y + 16.0;
-    pen.text(x, top, "In no namespace", "t12 b q");
+    pen.text(x, top, t!("namespace-label-cluster-scoped"), "t12 b q");
     let kinds =
         [("k-node", "nodes"), ("k-volume", "volumes"), ("k-class", "classes"), ("k-role", "roles")];
     for (i, (glyph, word)) in kinds.into_iter().enumerate() {
-        let (gx, gy) = (x + (i % 2) as f64 * 110.0, top + 10.0 + (i / 2) as f64 * 26.0);
+        let (gx, gy) = (x, top + 10.0 + i as f64 * 24.0);
         pen.glyph(glyph, gx, gy, 20.0);
         let all = own.facts.iter().find(|fact| fact.name == word);
         let text = all.map_or(word, |fact| fact.value.as_str());
-        pen.fitted(gx + 28.0, gy + 14.5, 78.0, text, "t13");
+        pen.fitted(gx + 28.0, gy + 14.5, w - 28.0, text, "t13");
     }
-    top + 62.0
+    top + 106.0
 }

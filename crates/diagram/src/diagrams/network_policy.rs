@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::tall::{EDGE, acts};
@@ -101,8 +102,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         }
     }
     let key = match tall {
-        true => "Bar: a policy stops it. Dot: no port is open.",
-        false => "A bar: a policy stops it. A dot: no port there is open to who asks.",
+        true => t!("network-policy-label-legend-short"),
+        false => t!("network-policy-label-legend"),
     };
     let [x, y, w, h] = panel;
     let room = if tall { w } else { x - MARGIN - 16.0 };
@@ -145,8 +146,13 @@ fn heads(scene: &mut Scene, grid: &Grid, columns: &[(usize, &Rc<Item>)], matters
     let pitch = grid.pitch.0;
     let tight = columns.iter().any(|(_, item)| width_of(&item.label, "t13 b") > pitch - 8.0);
     let pen = scene.pen();
-    pen.text(grid.left, HEAD_Y + 20.0, "from", "t12 q");
-    pen.text(grid.left + grid.names - 12.0, HEAD_Y + 20.0, "to", "t12 q e");
+    pen.text(grid.left, HEAD_Y + 20.0, t!("network-policy-label-from"), "t12 q");
+    pen.text(
+        grid.left + grid.names - 12.0,
+        HEAD_Y + 20.0,
+        t!("network-policy-label-to"),
+        "t12 q e",
+    );
     for (column, item) in columns {
         let up = if tight && column % 2 == 1 { 18.0 } else { 0.0 };
         let room = if tight { 2.0 * pitch - 10.0 } else { pitch - 4.0 };
@@ -186,7 +192,8 @@ fn cell(scene: &mut Scene, item: &Rc<Item>, (x, y): (f64, f64), pitch: (f64, f64
     let (w, h) = (pitch.0 - 6.0, pitch.1 - 6.0);
     let bad = item.state.mark == StatusIcon::Failed;
     let open = item.ties.iter().any(|tie| tie.live);
-    let some = open && item.state.word.starts_with("port") && h > 40.0;
+    let ports = super::fact(item, "allowed ports");
+    let some = open && !ports.is_empty() && h > 40.0;
     let ground = if bad {
         "miss bad"
     } else if open {
@@ -208,8 +215,8 @@ fn cell(scene: &mut Scene, item: &Rc<Item>, (x, y): (f64, f64), pitch: (f64, f64
             pen.rect(cx - 2.5, cy - half, 5.0, 2.0 * half, 2.0, class);
         }
         if some {
-            let text = item.state.word.trim_start_matches("port ");
-            pen.text(cx, h - 7.0, fit(text, w - 4.0, "t12"), "t12 q m");
+            let text = t!("network-policy-label-ports", ports);
+            pen.text(cx, h - 7.0, fit(&text, w - 4.0, "t12"), "t12 q m");
         }
     });
 }
@@ -226,13 +233,13 @@ fn fences(
     let line = left + 60.0;
     let pen = scene.pen();
     pen.fitted(left, top + 32.0, w, &cell.label, "t20 b");
-    pen.text(left, top + 54.0, "Both fences must be open.", "t13 q");
+    pen.text(left, top + 54.0, t!("network-policy-label-both"), "t13 q");
     let mut y = top + 68.0;
     end(pen, left, y, from);
     y += 32.0;
     let mut passes = true;
-    for (way, lets, who) in [("way out", "lets out", from), ("way in", "lets in", to)] {
-        let shut = fact(way) == "shut";
+    for (way, lets, who) in [("egress", "egress reason", from), ("ingress", "ingress reason", to)] {
+        let shut = fact(way) == "denied";
         let says = lines(fact(lets), w - 62.0, "t12", 2);
         let h = 38.0 + says.len().max(1) as f64 * 16.0;
         let class = if passes { "edge" } else { "edge gone" };
@@ -247,8 +254,11 @@ fn fences(
         y += long;
         pen.rect(left, y, w, h, 8.0, if shut { "bads" } else { "card" });
         pen.glyph("k-policy", left + 12.0, y + h / 2.0 - 15.0, 30.0);
-        let side = if way == "way out" { "out of" } else { "into" };
-        let head = format!("way {side} {}: {}", who.label, fact(way));
+        let (name, verdict) = (&who.label, fact(way));
+        let head = match way {
+            "egress" => t!("network-policy-label-egress", name, verdict),
+            _ => t!("network-policy-label-ingress", name, verdict),
+        };
         let bold = if shut { "t13 b badt" } else { "t13 b" };
         pen.text(left + 52.0, y + 22.0, fit(&head, w - 60.0, "t13 b"), bold);
         let quiet = if shut { "t12" } else { "t12 q" };
@@ -264,7 +274,7 @@ fn fences(
 }
 
 fn end(pen: &mut Painter, x: f64, y: f64, item: &Item) {
-    let one = item.facts.iter().find(|fact| fact.name == "one of them");
+    let one = item.facts.iter().find(|fact| fact.name == "example Pod");
     let label = one.map_or_else(|| item.label.clone(), |fact| fact.value.clone());
     let pod = Item { label, ..item.clone() };
     pen.pod(x, y, 190.0, 32.0, &pod, PodLook::default());
@@ -278,9 +288,9 @@ fn policies(scene: &mut Scene, board: &Board, [x, top, panel_w]: [f64; 3]) {
     const ROW: f64 = 50.0;
     let (left, w) = (x + 16.0, panel_w - 32.0);
     let seats: Vec<&Slot> = board.children(None, Kind::Object).collect();
-    scene.pen().text(left, top + 32.0, "Policies", "t20 b");
+    scene.pen().text(left, top + 32.0, "NetworkPolicies", "t20 b");
     if seats.is_empty() {
-        scene.pen().text(left, top + 56.0, "There is none: every way is open.", "t13 q");
+        scene.pen().text(left, top + 56.0, t!("network-policy-label-none"), "t13 q");
     }
     for seat in seats {
         let y = top + 50.0 + seat.slot as f64 * ROW;

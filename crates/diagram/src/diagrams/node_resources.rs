@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP};
@@ -59,7 +60,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         if width_of(free, "t20 b") + 8.0 <= left {
             let mid = y + block_h / 2.0;
             scene.pen().text(x + left / 2.0, mid - 2.0, free, "t20 b m");
-            scene.pen().text(x + left / 2.0, mid + 16.0, "free", "t12 q m");
+            scene.pen().text(
+                x + left / 2.0,
+                mid + 16.0,
+                t!("node-resources-label-free"),
+                "t12 q m",
+            );
         }
     }
     if let Some(pod) = &waiting {
@@ -92,11 +98,11 @@ fn tray(scene: &mut Scene, node: &Rc<Item>, (room, h): (f64, f64)) {
         let legend = w - 300.0;
         pen.fitted(38.0, base, legend - 50.0, &node.label, "t15 b");
         pen.rect(legend, base - 10.0, 26.0, 12.0, 3.0, "card");
-        pen.text(legend + 32.0, base, "asked for", "t12");
+        pen.text(legend + 32.0, base, t!("node-resources-label-requested"), "t12");
         pen.rect(legend + 106.0, base - 9.0, 26.0, 9.0, 3.0, "machf");
-        pen.text(legend + 138.0, base, "in use", "t12");
+        pen.text(legend + 138.0, base, t!("node-resources-label-in-use"), "t12");
         pen.across(legend + 196.0, legend + 226.0, base - 4.0, "edge limit");
-        pen.text(legend + 232.0, base, "limit", "t12");
+        pen.text(legend + 232.0, base, t!("node-resources-label-limit"), "t12");
     });
 }
 
@@ -179,7 +185,12 @@ fn hanging(scene: &mut Scene, node: &Item, pod: &Rc<Item>, room: f64, free_at: [
         pen.rect(wall - x, 0.0, end - wall, 56.0, 10.0, "over");
         let inner = wall - x - 20.0;
         pen.fitted(14.0, 24.0, inner, &pod.label, "t15 b");
-        pen.text(14.0, 42.0, fit(&format!("asks for {text}"), inner, "t12"), "t12 q");
+        pen.text(
+            14.0,
+            42.0,
+            fit(&t!("node-resources-label-requests", amount = text), inner, "t12"),
+            "t12 q",
+        );
     });
     let pen = scene.pen();
     pen.down(wall, y - 6.0, TRAY, "edge gone bad");

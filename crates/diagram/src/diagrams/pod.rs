@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::axis::Axis;
@@ -30,7 +31,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let lanes: Vec<&Rc<Item>> =
         board.children(Some(&pod.key), Kind::Container).map(|seat| &seat.item).collect();
     let w = size.w - 2.0 * MARGIN;
-    let probes = |item: &Item| item.facts.iter().filter(|fact| fact.name.ends_with('?')).count();
+    let probes =
+        |item: &Item| item.facts.iter().filter(|fact| fact.name.ends_with("Probe")).count();
     let shown = &lanes[..lanes.len().min(LANES_MAX)];
     // What a lane needs for its probes.
     let below = |item: &Item| match probes(item) {
@@ -49,7 +51,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let place = pod
             .facts
             .iter()
-            .find(|fact| fact.name == "place")
+            .find(|fact| fact.name == "placement")
             .map_or("", |fact| fact.value.as_str());
         let name = fit(&pod.label, w * 0.4, "t15 b");
         pen.words(32.0, 34.0, 10.0, &[(&name, "t15 b"), (place, "t13 q")]);
@@ -75,12 +77,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         scene.pen().text(
             56.0,
             foot + 18.0,
-            format!("and {} more", lanes.len() - shown.len()),
+            t!("shared-label-more", count = lanes.len() - shown.len()),
             "t12 q",
         );
     }
     if let Some(axis) = &axis {
-        axis.now(scene.pen(), top - 4.0, foot, "now");
+        axis.now(scene.pen(), top - 4.0, foot, t!("shared-label-now"));
     }
     shared(&mut scene, board, &pod, (w, TOP + 8.0 + h - 96.0));
     scene.h = TOP + 8.0 + h + 20.0;
@@ -129,10 +131,15 @@ fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, lane_h): (f
             runs(pen, axis, item, [48.0, 4.0, h]);
         }
     });
-    let probes = item.facts.iter().filter(|fact| fact.name.ends_with('?'));
+    let probes = item.facts.iter().filter(|fact| fact.name.ends_with("Probe"));
     for (i, fact) in probes.enumerate() {
         let base = y + lane_h + ASIDE + i as f64 * PROBE + 10.0;
-        scene.pen().words(56.0, base, 6.0, &[(&fact.name, "t13 b"), (&fact.value, "t12 q")]);
+        scene.pen().words(
+            56.0,
+            base,
+            6.0,
+            &[(fact.name.trim_end_matches("Probe"), "t13 b"), (&fact.value, "t12 q")],
+        );
         let Some(axis) = axis else { continue };
         for span in item.spans.iter().filter(|span| span.word == fact.name) {
             let (from, to) = axis.ends(span);
@@ -148,7 +155,7 @@ fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, lane_h): (f
 /// The runs of a container and the waits between them, from `top` on and `h` high. `left` is where its item begins.
 pub fn runs(pen: &mut Painter, axis: &Axis, item: &Item, [left, top, h]: [f64; 3]) {
     let mid = top + h / 2.0;
-    for span in item.spans.iter().filter(|span| !span.word.ends_with('?')) {
+    for span in item.spans.iter().filter(|span| !span.word.ends_with("Probe")) {
         let (from, to) = axis.ends(span);
         let (x, w) = (from - left, (to - from).max(3.0));
         let word = |room: f64| {
@@ -207,13 +214,11 @@ pub fn answer(pen: &mut Painter, (from, to): (f64, f64), y: f64, mark: StatusIco
 fn shared(scene: &mut Scene, board: &Board, pod: &Item, (w, y): (f64, f64)) {
     let pen = scene.pen();
     pen.rect(MARGIN + 20.0, y, w - 40.0, 80.0, 24.0, "trayf");
-    pen.text(MARGIN + 44.0, y + 24.0, "Shared by all containers", "t13 b");
-    let address = pod
-        .facts
-        .iter()
-        .find(|fact| fact.name == "IP")
-        .map_or("no address yet", |fact| fact.value.as_str());
-    let one = if address.starts_with("no") { "" } else { "one address" };
+    pen.text(MARGIN + 44.0, y + 24.0, t!("pod-label-shared"), "t13 b");
+    let (address, one) = match super::fact(pod, "IP") {
+        "" => (t!("shared-label-no-ip-yet"), ""),
+        address => (address, t!("pod-label-ip")),
+    };
     let address = fit(address, 230.0, "t20 b mono");
     let room = 250.0 - width_of(&address, "t20 b mono");
     let one = if width_of(one, "t12") > room { "" } else { one };

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Fit, Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP, fact};
@@ -30,7 +31,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     question(scene.pen(), &first.item, size.w - 2.0 * MARGIN);
     let (binding, role, _) = columns(left);
     let pen = scene.pen();
-    for (x, word) in [(MARGIN, "who"), (MARGIN + binding, "binding"), (MARGIN + role, "role")] {
+    for (x, word) in [
+        (MARGIN, t!("rbac-label-subject")),
+        (MARGIN + binding, t!("rbac-label-binding")),
+        (MARGIN + role, t!("rbac-label-role")),
+    ] {
         pen.text(x, FIRST - 20.0, word, "t12 q");
     }
     for (i, space) in spaces.iter().enumerate() {
@@ -53,6 +58,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
+/// Returns the label of an access level: `delete`, `write`, `read`, `use` or `none`.
+pub fn access_label(level: &str) -> String {
+    t!("rbac-label-access", level)
+}
+
 /// Something that one could ask for, and the answer: it shows where a right ends.
 fn question(pen: &mut Painter, first: &Item, w: f64) {
     let fact = |name: &str| first.facts.iter().find(|fact| fact.name == name);
@@ -60,9 +70,9 @@ fn question(pen: &mut Painter, first: &Item, w: f64) {
     pen.glyph("k-client", MARGIN + 12.0, TOP + 24.0, 24.0);
     let Some(asked) = fact("asked") else {
         let who = fact("who").map_or("", |fact| fact.value.as_str());
-        let text = format!("{who}: {} anywhere", first.state.word);
+        let text = t!("rbac-label-anywhere", access = access_label(&first.state.word), who);
         pen.text(MARGIN + 50.0, TOP + 41.5, fit(&text, w - 180.0, "t15 mono b"), "t15 mono b");
-        return pen.text(MARGIN + w - 16.0, TOP + 41.5, "allowed", "t15 b okt e");
+        return pen.text(MARGIN + w - 16.0, TOP + 41.5, t!("rbac-label-allowed"), "t15 b okt e");
     };
     let text = fit(&asked.value, w - 200.0, "t15 mono b");
     pen.text(MARGIN + 50.0, TOP + 41.5, text, "t15 mono b");
@@ -124,7 +134,7 @@ fn row(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), (left, ends): (f6
     }
     for (i, tag) in item.tags.iter().enumerate().filter(|(_, tag)| tag.fit == Fit::Fits) {
         let x = left + i as f64 * PITCH + 8.0;
-        let strong = tag.value == "delete" || tag.value == "change";
+        let strong = tag.value == "delete" || tag.value == "write";
         let pen = scene.pen();
         pen.rect(
             x,
@@ -138,7 +148,7 @@ fn row(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), (left, ends): (f6
         pen.text(
             x + (COLUMN - 16.0) / 2.0,
             y + mid + 4.5,
-            fit(&tag.value, COLUMN - 18.0, "t12 b"),
+            fit(&access_label(&tag.value), COLUMN - 18.0, "t12 b"),
             class,
         );
     }

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Fit, Item, Kind, Tag};
 
 use super::{MARGIN, TOP};
@@ -100,13 +101,13 @@ fn way_in(scene: &mut Scene, service: &Rc<Item>, rows: Rows, at: (f64, bool, boo
     let (x, leads, to_pod) = at;
     let tags: &[Tag] = &service.tags;
     // The last door above is that of the Service itself.
-    let above = tags.iter().position(|tag| tag.key == "the Service").map_or(0, |at| at + 1);
+    let above = tags.iter().position(|tag| tag.key == "port").map_or(0, |at| at + 1);
     let outside = above > 1;
     let pen = scene.pen();
     if outside {
         pen.glyph("k-client", x - 54.0, TOP + 10.0, 28.0);
-        pen.text(x - 18.0, TOP + 23.0, "visitor", "t13 b");
-        pen.text(x - 18.0, TOP + 40.0, "from outside", "t12 q");
+        pen.text(x - 18.0, TOP + 23.0, t!("service-label-client"), "t13 b");
+        pen.text(x - 18.0, TOP + 40.0, t!("service-label-external"), "t12 q");
     }
     let top = if outside { TOP + 46.0 } else { rows.gate - 20.0 };
     pen.down(x, top, rows.gate, "edge");
@@ -165,8 +166,8 @@ fn clients(
     // Where the next column is free.
     if let Some(col) = last.filter(|col| col + 1 < cols && col + 1 != entry) {
         let (x, y) = (middle(col) + 24.0, (TOP + 56.0 + gate - 14.0) / 2.0);
-        scene.pen().text(x, y - 3.0, "each dot is a request", "t12 q");
-        scene.pen().text(x, y + 13.0, "on its way to one pod", "t12 q");
+        scene.pen().text(x, y - 3.0, t!("service-label-dot"), "t12 q");
+        scene.pen().text(x, y + 13.0, t!("service-label-dot-2"), "t12 q");
         return x + 140.0;
     }
     middle(last.unwrap_or(0).max(entry)) + 130.0
@@ -175,9 +176,9 @@ fn clients(
 /// Words beside the tube of a client that keeps its connection: on its right, but in the last column.
 fn one_connection(scene: &mut Scene, (x, gate): (f64, f64), pitch: f64, is_last: bool) {
     let (x, class) = if is_last { (x - 18.0, "t12 q e") } else { (x + 18.0, "t12 q") };
-    let rest = lines("all its requests to one pod", pitch - 36.0, "t12", 2);
+    let rest = lines(t!("service-label-keep-alive-2"), pitch - 36.0, "t12", 2);
     let y = (TOP + 56.0 + gate - 14.0) / 2.0 + 5.0 - 8.0 * rest.len() as f64;
-    scene.pen().text(x, y, "one connection,", class);
+    scene.pen().text(x, y, t!("service-label-keep-alive"), class);
     for (i, line) in rest.into_iter().enumerate() {
         scene.pen().text(x, y + 16.0 * (i + 1) as f64, line, class);
     }
@@ -196,9 +197,9 @@ fn gate(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64), column: f64) 
     let fact = |name: &str| {
         service.facts.iter().find(|fact| fact.name == name).map_or("", |fact| fact.value.as_str())
     };
-    let address = match fact("address") {
-        "" => "no address",
-        "None" => "no address of its own",
+    let address = match fact("clusterIP") {
+        "" => t!("service-label-no-ip"),
+        "None" => "headless",
         address => address,
     };
     scene.cover([MARGIN, y, w, GATE_H]);
@@ -207,15 +208,15 @@ fn gate(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64), column: f64) 
         pen.text(24.0, 37.0, fit(&service.label, w * 0.28, "t28 b"), "t28 b");
         pen.text(24.0, 60.0, format!("Service, {}", fact("type")), "t12 q");
         pen.text(w / 2.0, 37.0, fit(address, w * 0.36, "t28 b"), "t28 b m");
-        let says = "each new connection goes to one of the ready pods";
+        let says = t!("service-label-balancing");
         pen.text(w / 2.0, 60.0, fit(says, w * 0.4, "t12"), "t12 q m");
         let selector = fact("selector");
         if selector.is_empty() {
-            pen.text(w - 96.0, 42.0, "names no pods", "t12 q m");
+            pen.text(w - 96.0, 42.0, t!("shared-label-no-selector"), "t12 q m");
         } else {
             let half = width_of(selector, "t15 mono b") / 2.0 + 10.0;
             let x = if column + half <= w - 24.0 { column } else { w - 119.0 };
-            pen.text(x, 24.0, "wants", "t12 q m");
+            pen.text(x, 24.0, "selector", "t12 q m");
             pen.tag(x, 34.0, 190.0, selector, "on");
         }
     });
@@ -234,7 +235,7 @@ fn backend(
     let (top, foot) = (rows.gate + GATE_H, rows.pods);
     if let Some(tie) = cut {
         let (pen, y) = (scene.pen(), (top + foot) / 2.0 - 22.0);
-        pen.text(cx, y, "gets no requests", "t15 b badt m");
+        pen.text(cx, y, t!("service-label-no-traffic"), "t15 b badt m");
         for (i, line) in lines(&tie.word, w, "t13", 1).into_iter().enumerate() {
             pen.text(cx, y + 20.0 + i as f64 * 17.0, line, "t13 badt m");
         }
@@ -247,7 +248,7 @@ fn backend(
     }
     let address = pod.facts.iter().find(|fact| fact.name == "IP").map(|fact| fact.value.as_str());
     let word = match pod.state.mark {
-        protocol::StatusIcon::Ready => address.unwrap_or("no address"),
+        protocol::StatusIcon::Ready => address.unwrap_or(t!("shared-label-no-ip")),
         _ => pod.state.word.as_str(),
     };
     let look = PodLook { word: Some(word), ..PodLook::default() };
@@ -264,7 +265,7 @@ fn backend(
 fn nobody(scene: &mut Scene, service: &Item, rows: Rows, (x, w): (f64, f64)) {
     let (cx, pen) = (x + w / 2.0, scene.pen());
     pen.rect(x, rows.pods, w, 48.0, 24.0, "next");
-    pen.text(cx, rows.pods + 28.5, "no pod", "t13 q m");
+    pen.text(cx, rows.pods + 28.5, t!("shared-label-no-pod"), "t13 q m");
     let selector = service.facts.iter().find(|fact| fact.name == "selector");
     if let Some(selector) = selector {
         pen.tag(cx, rows.pods + 54.0, w, &selector.value, "");

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, NAME_GAP, TOP, word};
@@ -49,7 +50,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let col_w = (w - GAP * (cols as f64 - 1.0)) / cols as f64;
     // What the names of all pods end with.
     let named = |pod: &Rc<Item>| {
-        let name = pod.facts.iter().find(|fact| fact.name == "name")?;
+        let name = pod.facts.iter().find(|fact| fact.name == "DNS")?;
         name.value.strip_prefix(&pod.name).map(str::to_owned)
     };
     let air = (size.h - TOP - 428.0).clamp(0.0, AIR_MAX).floor();
@@ -58,7 +59,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let x = MARGIN + i as f64 * (col_w + GAP);
         column(&mut scene, board, &set, (chain, domain.as_deref()), [x, col_w, air]);
     }
-    let lesson = "The disk belongs to the name, not to the pod.";
+    let lesson = t!("statefulset-label-note");
     scene.pen().text(MARGIN, TOP + 410.0 + air, lesson, "t13 q");
     scene.help(&board.answer, size.w - MARGIN, TOP + 420.0 + air);
     scene.h = TOP + 430.0 + air;
@@ -105,12 +106,12 @@ fn column(
                 pen.pod(0.0, 0.0, inner, 52.0, pod, look);
             });
             let fact = |name: &str| pod.facts.iter().find(|fact| fact.name == name);
-            let dns = fact("name").map_or(name.clone(), |fact| fact.value.clone());
-            (dns, fact("IP").map_or("no address yet", |fact| fact.value.as_str()))
+            let dns = fact("DNS").map_or(name.clone(), |fact| fact.value.clone());
+            (dns, fact("IP").map_or(t!("shared-label-no-ip-yet"), |fact| fact.value.as_str()))
         }
         None => {
-            scene.pen().slot(x + 12.0, pod_y, inner, 52.0, &format!("{name} removed"));
-            (format!("{name}{}", domain.unwrap_or_default()), "no address")
+            scene.pen().slot(x + 12.0, pod_y, inner, 52.0, &t!("statefulset-label-removed", name));
+            (format!("{name}{}", domain.unwrap_or_default()), t!("shared-label-no-ip"))
         }
     };
     let class = if chain.pod.is_some() { "t13 mono b m" } else { "t13 mono q strike m" };
@@ -133,8 +134,8 @@ fn column(
         });
     }
     let (says, class) = match chain.pod {
-        Some(_) => (format!("belongs to {name}"), "t12 q m"),
-        None => (format!("kept for the next {name}"), "t12 b m"),
+        Some(_) => (t!("statefulset-label-used-by", name), "t12 q m"),
+        None => (t!("statefulset-label-retained-for", name), "t12 b m"),
     };
     scene.pen().text(cx, drum_y + air + 140.0, fit(&says, w, class), class);
 }
@@ -150,8 +151,8 @@ fn filled(pen: &mut Painter, drum: &Item, (w, y): (f64, f64)) {
         return pen.text(w / 2.0, y + 24.0, fit(size, w - 8.0, "t20 b"), "t20 b m");
     };
     let (first, second) = match stored {
-        "" => (size, "hardly used".to_owned()),
-        stored => (stored, format!("of {size}")),
+        "" => (size, t!("statefulset-label-almost-empty").to_owned()),
+        stored => (stored, t!("statefulset-label-of-size", size)),
     };
     pen.text(w / 2.0, y + 17.0, fit(first, w - 8.0, "t20 b"), "t20 b m");
     pen.text(w / 2.0, y + 37.0, fit(&second, w - 8.0, "t12"), "t12 q m");

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, NAME_GAP, TOP, fact};
@@ -80,18 +81,18 @@ fn to_come(scene: &mut Scene, board: &Board, (x, w): (f64, f64), all: f64) {
     pen.down(cx, TOP + 48.0, SOCKET, "edge gone");
     pen.socket(x + 4.0, SOCKET, w - 8.0, 70.0, 26.0, "ghost");
     pen.drum(x + 20.0, DRUM, w - 40.0, DRUM_H, 12.0, "ghost");
-    for (y, word) in [(TOP + 34.5, "pod"), (SOCKET + 40.0, "claim"), (DRUM + 64.0, "disk")] {
+    for (y, word) in [(TOP + 34.5, "Pod"), (SOCKET + 40.0, "PVC"), (DRUM + 64.0, "PV")] {
         pen.text(cx, y, word, "t15 b q m");
     }
     let class = board.root(Kind::StorageClass).map(|seat| seat.item.label.as_str());
     let makes = match class {
-        Some(class) => format!("{class} makes it, and it stays when the pod goes."),
-        None => "Somebody makes it by hand: there is no StorageClass.".into(),
+        Some(class) => t!("storage-label-step-3-dynamic", class),
+        None => t!("storage-label-step-3-static").into(),
     };
     let steps = [
-        (TOP + 30.0, "A pod names a claim", "It says nothing else of its disk."),
-        (SOCKET + 35.0, "The claim says how much", "And whether one node or many may use it."),
-        (DRUM + 60.0, "A disk fits the claim", &makes),
+        (TOP + 30.0, t!("storage-label-step-1"), t!("storage-label-step-1-detail")),
+        (SOCKET + 35.0, t!("storage-label-step-2"), t!("storage-label-step-2-detail")),
+        (DRUM + 60.0, t!("storage-label-step-3"), makes.as_str()),
     ];
     let left = x + w + 48.0;
     for (i, (y, head, more)) in steps.into_iter().enumerate() {
@@ -109,16 +110,16 @@ fn drum_h(item: &Item) -> f64 {
 
 /// An access mode as a number of pins.
 pub fn pins(item: &Item) -> usize {
-    if item.tags.iter().any(|tag| tag.value.starts_with("many")) { 3 } else { 1 }
+    if item.tags.iter().any(|tag| tag.key.ends_with("Many")) { 3 } else { 1 }
 }
 
 /// How large a disk is and where it stands, in a drum of a width. Its name is made up and says nothing.
 fn told(pen: &mut Painter, volume: &Item, w: f64) {
     let size = volume.gauges.first().map_or("", |gauge| gauge.text.as_str());
     pen.text(w / 2.0, 60.0, fit(size, w - 8.0, "t20 b"), "t20 b m");
-    let node = fact(volume, "on");
+    let node = fact(volume, "node");
     if !node.is_empty() {
-        pen.text(w / 2.0, 79.0, fit(&format!("on {node}"), w - 8.0, "t12"), "t12 q m");
+        pen.text(w / 2.0, 79.0, fit(&t!("storage-label-on-node", node), w - 8.0, "t12"), "t12 q m");
     }
 }
 
@@ -134,7 +135,7 @@ fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w): (f64, f64)) 
             });
         }
         None => {
-            scene.pen().slot(x + 10.0, TOP + 12.0, w - 20.0, 36.0, "no pod yet");
+            scene.pen().slot(x + 10.0, TOP + 12.0, w - 20.0, 36.0, t!("storage-label-no-pod"));
             scene.pen().down(cx, TOP + 48.0, SOCKET, "edge gone");
         }
     }
@@ -176,11 +177,11 @@ fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w): (f64, f64)) 
 
 fn left_over(scene: &mut Scene, item: &Rc<Item>, (x, w): (f64, f64)) {
     let (cx, width, h) = (x + w / 2.0, w - 40.0, drum_h(item).min(126.0));
-    let free = item.state.word == "free";
+    let free = item.state.word == "Available";
     scene.pen().text(
         cx,
         SOCKET + 25.0,
-        if free { "no claim yet" } else { "claim deleted" },
+        if free { t!("storage-label-no-claim") } else { t!("storage-label-claim-deleted") },
         "t13 q m",
     );
     scene.item(item, [x + 20.0, DRUM, width, h, 8.0], "volume", |pen| {
@@ -233,7 +234,7 @@ fn classes(scene: &mut Scene, board: &Board, w: f64, y: f64) {
     const SHOWN_MAX: usize = 3;
     let classes: Vec<&Slot> = board.children(None, Kind::StorageClass).collect();
     let Some(first) = classes.first() else {
-        let words = "No StorageClass: nobody makes disks, they must be there.";
+        let words = t!("storage-label-no-class");
         scene.pen().rect(MARGIN, y, w, CLASS_H, 8.0, "trayf");
         return scene.pen().text(MARGIN + 24.0, y + 37.0, words, "t13 q");
     };
@@ -266,23 +267,24 @@ fn class(
         pen.glyph("k-class", 16.0, 18.0, 28.0);
         if !alone {
             pen.fitted(56.0, 28.0, w - 68.0, &item.label, "t15 b");
-            return pen.fitted(56.0, 48.0, w - 68.0, fact("when"), "t12 q");
+            return pen.fitted(56.0, 48.0, w - 68.0, fact("volumeBindingMode"), "t12 q");
         }
         let name = fit(&item.label, w * 0.2, "t15 b");
         pen.words(56.0, 28.0, NAME_GAP, &[("StorageClass", "t15 b"), (&name, "t15 b")]);
-        pen.text(56.0, 48.0, fit(fact("makes"), w * 0.36, "t12"), "t12 q");
+        pen.text(56.0, 48.0, fit(fact("summary"), w * 0.36, "t12"), "t12 q");
         // What the pins of claims and disks mean.
         let pins = w * 0.41;
         if many {
             pen.pins(pins + 14.0, 24.0, 1, "pin");
-            pen.text(pins + 28.0, 28.5, "for one node", "t12 q");
+            pen.text(pins + 28.0, 28.5, "ReadWriteOnce", "t12 q");
             pen.pins(pins, 42.0, 3, "pin");
-            pen.text(pins + 28.0, 46.5, "for many", "t12 q");
+            pen.text(pins + 28.0, 46.5, "ReadWriteMany", "t12 q");
         } else {
             pen.pins(pins, 32.5, 1, "pin");
-            pen.text(pins + 12.0, 37.0, "for one node", "t13");
+            pen.text(pins + 12.0, 37.0, "ReadWriteOnce", "t13");
         }
-        pen.text(w * 0.67, 37.0, fit(fact("when"), w * 0.2, "t13"), "t13 m");
-        pen.text(w - 16.0, 37.0, fit(fact("then"), w * 0.22, "t13"), "t13 e");
+        pen.text(w * 0.67, 37.0, fit(fact("volumeBindingMode"), w * 0.2, "t13"), "t13 m");
+        let reclaim = format!("reclaimPolicy: {}", fact("reclaimPolicy"));
+        pen.text(w - 16.0, 37.0, fit(&reclaim, w * 0.22, "t13"), "t13 e");
     });
 }

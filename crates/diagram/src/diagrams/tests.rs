@@ -48,7 +48,7 @@ fn cluster(nodes: usize, pods: usize) -> Vec<Op> {
 fn deployment(sets: usize, pods: usize) -> Vec<Op> {
     let fact = |name: &str, value: String| Fact { name: name.into(), value, link: None };
     let facts = vec![
-        fact("wants", format!("{pods} pods")),
+        fact("replicas", pods.to_string()),
         fact("at least", pods.saturating_sub(1).to_string()),
         fact("at most", (pods + 1).to_string()),
     ];

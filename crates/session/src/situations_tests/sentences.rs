@@ -78,14 +78,14 @@ spec:
         let of = |spec: &str, path: &str, service: &str, port: u16| {
             format!("{web}{}", shop(spec, path, service, port))
         };
-        check(ON, &of("", "/", "wep", 80), "shop.example answers 503: there is no Service wep.");
+        check(ON, &of("", "/", "wep", 80), "shop.example returns 503: Service wep doesn't exist.");
         check(
             ON,
             &of("", "/", "web", 8080),
-            "shop.example answers 503: Service web has no port 8080.",
+            "shop.example returns 503: Service web has no port 8080.",
         );
         let deaf = app("web", 8080) + &shop("", "/", "web", 80);
-        check(ON, &deaf, "shop.example answers 502: the pods of web do not listen at port 8080.");
+        check(ON, &deaf, "shop.example returns 502: the web Pods don't listen on port 8080.");
         let fence = "apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: nobody}
@@ -93,15 +93,15 @@ spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress]}
 ---
 ";
         let fenced = format!("{fence}{}", of("", "/", "web", 80));
-        check(ON, &fenced, "shop.example answers 504: ingress policy default/nobody stops it.");
+        check(ON, &fenced, "shop.example returns 504: ingress policy default/nobody blocks it.");
     }
 
     #[test]
     fn without_a_controller_nobody_listens() {
         let text = app("web", 80) + &shop("", "/", "web", 80);
-        check("{nodes: 2}", &text, "Nobody listens to shop: it names no class.");
+        check("{nodes: 2}", &text, "No controller serves shop: it has no ingressClassName.");
         let text = app("web", 80) + &shop("ingressClassName: nginx", "/", "web", 80);
-        check("{nodes: 2}", &text, "Nobody listens to shop: there is no class nginx.");
+        check("{nodes: 2}", &text, "No controller serves shop: IngressClass nginx doesn't exist.");
     }
 
     #[test]
@@ -109,11 +109,11 @@ spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress]}
         let web = app("web", 80);
         let tls = "tls: [{hosts: [shop.example], secretName: shop-tls}]";
         let shop = shop(tls, "/", "web", 80);
-        let want = "shop.example has no certificate: there is no Secret shop-tls.";
+        let want = "shop.example has no TLS certificate: Secret shop-tls doesn't exist.";
         check(ON, &format!("{web}{shop}"), want);
         let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: shop-tls}\ntype: kubernetes.io/tls\n\
                       stringData: {tls.crt: nothing, tls.key: nothing}\n---\n";
-        let want = "shop.example has no certificate: Secret shop-tls holds none.";
+        let want = "shop.example has no TLS certificate: Secret shop-tls has no valid one.";
         check(ON, &format!("{web}{secret}{shop}"), want);
     }
 }
@@ -146,26 +146,29 @@ spec: {{podSelector: {pods}, {spec}}}
 
     #[test]
     fn each_kind_of_policy_is_told_by_what_it_shuts() {
-        check("", "Everybody reaches everybody: there is no policy.");
+        check("", "All traffic is allowed: there is no NetworkPolicy.");
         let deny = policy("deny", "{}", "policyTypes: [Ingress]");
-        check(&deny, "4 of 8 ways are shut, by deny.");
+        check(&deny, "4 of 8 connections are denied by deny.");
         let none = policy("none", "{}", "policyTypes: [Egress]");
-        check(&none, "db reaches nobody: none lets nothing out.");
+        check(&none, "db can't connect to anything: none denies all egress.");
         let out = policy(
             "out",
             "{matchLabels: {app: web}}",
             "egress: [{ports: [{port: 80}]}], policyTypes: [Egress]",
         );
-        check(&out, "web reaches nobody by name: its policy forgot the way to DNS.");
-        check(&format!("{out}{none}"), "db reaches nobody: none lets nothing out.");
+        check(&out, "web can't resolve names: its NetworkPolicy blocks egress to DNS.");
+        check(&format!("{out}{none}"), "db can't connect to anything: none denies all egress.");
         let names =
             "egress: [{ports: [{port: 50, endPort: 60, protocol: UDP}]}], policyTypes: [Egress]";
         let names = policy("names", "{matchLabels: {app: web}}", names);
-        check(&names, "3 of 8 ways are shut, by names.");
+        check(&names, "3 of 8 connections are denied by names.");
         let other = "ingress: [{from: [{namespaceSelector: {matchLabels: {team: a}}}]}]";
-        check(&policy("team", "{matchLabels: {app: db}}", other), "2 of 8 ways are shut, by team.");
+        check(
+            &policy("team", "{matchLabels: {app: db}}", other),
+            "2 of 8 connections are denied by team.",
+        );
         let open = policy("open", "{}", "ingress: [{}]");
-        check(&open, "Everybody reaches everybody: 1 policy shuts nothing.");
+        check(&open, "All traffic is allowed: 1 NetworkPolicy blocks nothing.");
     }
 }
 
@@ -193,8 +196,8 @@ fn the_waits_of_a_crashing_container_double() {
     let mut page = Page::open(&std::fs::read_to_string(file).unwrap());
     page.until(Duration::secs(120));
     let words = page.board.items().flat_map(|item| &item.spans).map(|span| span.word.as_str());
-    let waits: Vec<&str> = words.filter(|word| word.starts_with("waits")).collect();
-    assert_eq!(waits, ["waits 10 s", "waits 20 s", "waits 40 s"]);
+    let waits: Vec<&str> = words.filter(|word| word.starts_with("backoff")).collect();
+    assert_eq!(waits, ["backoff 10 s", "backoff 20 s", "backoff 40 s"]);
 }
 
 #[test]
@@ -207,7 +210,7 @@ kind: Pod
 metadata: {{name: {name}, labels: {{app: web}}}}
 spec: {{containers: [{{name: idle, image: busybox, command: [sleep, infinity]}}]}}"
         );
-        let want = format!("2 of 3 pods answer: nothing in {said} listens at port 80.");
+        let want = format!("2 of 3 Pods respond: nothing in {said} listens on port 80.");
         check("{diagram: service}", "{nodes: 2}", &(app("web", 80) + &idle), 40, &want);
     }
 }

@@ -1,6 +1,7 @@
 //! Sizes in words, in the family of units that whoever wrote them chose: `8 GB` for `8G`, `8 GiB` for `8Gi`.
 
 use api::quantity::{Format, Quantity};
+use i18n::t;
 
 /// `8 GB`
 pub fn size(quantity: &Quantity) -> String {
@@ -11,7 +12,7 @@ pub fn size(quantity: &Quantity) -> String {
 /// `3.5 of 8 GB`
 pub fn share(used: &Quantity, all: &Quantity) -> String {
     let (unit, name) = unit_of(all);
-    format!("{} of {} {name}", number(used, unit), number(all, unit))
+    t!("shared-view-share", used = number(used, unit), all = number(all, unit), unit = name)
 }
 
 /// `8.1 GB` of something as large as `all`; none for what is next to nothing beside it.

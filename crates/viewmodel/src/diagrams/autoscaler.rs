@@ -2,9 +2,10 @@
 
 use api::autoscaling::v2::HorizontalPodAutoscaler;
 use base::{Duration, Instant};
+use i18n::t;
 use protocol::{Answer, Gauge, Item, Kind, StatusIcon, TimeRange};
 
-use super::{DiagramContext, Picture, count, help, in_namespace, marked};
+use super::{DiagramContext, Picture, help, in_namespace, marked};
 use crate::item::{fact, of_object, plain};
 use crate::news::micros;
 
@@ -32,18 +33,18 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let mut head = of_object(scaler, key);
     let target = &spec.scale_target_ref;
     head.facts = vec![
-        fact("scales", format!("{} {}", target.kind, target.name)),
-        fact("from", least.to_string()),
-        fact("to", most.to_string()),
-        fact("pods", status.current_replicas.to_string()),
-        fact("wanted", status.desired_replicas.to_string()),
-        fact("window", window.to_string()),
+        fact("scaleTargetRef", format!("{} {}", target.kind, target.name)),
+        fact("minReplicas", least.to_string()),
+        fact("maxReplicas", most.to_string()),
+        fact("currentReplicas", status.current_replicas.to_string()),
+        fact("desiredReplicas", status.desired_replicas.to_string()),
+        fact("stabilizationWindowSeconds", window.to_string()),
     ];
     head.gauges = vec![Gauge {
-        name: "use".into(),
+        name: "CPU".into(),
         value: used.unwrap_or(0).max(0) as u64,
         max: goal as u64,
-        text: used.map_or_else(|| "nobody measures it".into(), |used| format!("{used} %")),
+        text: used.map_or_else(|| t!("hpa-view-no-metrics").into(), |used| format!("{used}%")),
     }];
     let from = Instant((now.0 - SHOWN.0).max(Instant::START.0));
     head.spans = vec![
@@ -53,10 +54,15 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             mark: StatusIcon::Plain,
             word: String::new(),
         },
-        TimeRange { from: micros(now), to: None, mark: StatusIcon::Plain, word: "now".into() },
+        TimeRange {
+            from: micros(now),
+            to: None,
+            mark: StatusIcon::Plain,
+            word: t!("shared-view-now").into(),
+        },
     ];
-    let mut pods = line("pods", &head);
-    let mut need = line("need", &head);
+    let mut pods = line("current", t!("hpa-view-line-current"), &head);
+    let mut need = line("recommended", t!("hpa-view-line-recommended"), &head);
     for point in look.world.memory.course_of(key) {
         step(&mut pods.spans, point.at, point.pods);
         let needed = point.percent.filter(|_| goal > 0).map(|percent| {
@@ -68,10 +74,10 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     if let Some(used) = used.filter(|_| goal > 0) {
         let pods = status.current_replicas;
         let exact = f64::from(pods) * f64::from(used) / f64::from(goal);
-        let times = count(pods.max(0) as usize, "pod");
-        head.facts.push(fact("sum", format!("{times} × {used} ÷ {goal} = {exact:.1}")));
-        let would = exact.ceil().max(0.0) as usize;
-        head.facts.push(fact("so", format!("so {} would do", count(would, "pod"))));
+        let times = t!("shared-view-pods", count = pods);
+        head.facts.push(fact("formula", format!("{times} × {used} ÷ {goal} = {exact:.1}")));
+        let count = exact.ceil().max(0.0) as usize;
+        head.facts.push(fact("recommendation", t!("hpa-view-recommendation", count)));
     }
     let needed = need.spans.last().and_then(|span| span.word.parse::<i32>().ok());
     let highest = highest(&need.spans, micros(now), window as u64 * 1_000_000);
@@ -88,8 +94,8 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     Picture { items: vec![head, pods, need], answer, ..Picture::default() }
 }
 
-fn line(name: &str, head: &Item) -> Item {
-    let item = plain(&format!("line/{name}/{}", head.key), Kind::Cell, name);
+fn line(id: &str, label: &str, head: &Item) -> Item {
+    let item = plain(&format!("line/{id}/{}", head.key), Kind::Cell, label);
     Item { parent: Some(head.key.clone()), ..item }
 }
 
@@ -132,18 +138,18 @@ fn answer(
         let silent = refused.message.contains("missing request for");
         let text = match refused.reason.as_str() {
             _ if silent => {
-                format!("It does not scale: the pods of {} ask for no CPU.", target.name)
+                t!("hpa-view-no-requests", name = target.name)
             }
-            "FailedGetResourceMetric" => "It does not scale: nobody measures the pods.".into(),
-            "ScalingDisabled" => "It does not scale: somebody set the number of pods to 0.".into(),
-            _ => "It does not scale.".into(),
+            "FailedGetResourceMetric" => t!("hpa-view-failed-metrics").into(),
+            "ScalingDisabled" => t!("hpa-view-disabled").into(),
+            _ => t!("hpa-view-inactive").into(),
         };
         let line = format!(
             "kubectl set resources {}/{} --requests=cpu=100m{place}",
             target.kind.to_lowercase(),
             target.name
         );
-        let help = silent.then(|| help("Ask for CPU", line)).into_iter().collect();
+        let help = silent.then(|| help(t!("hpa-view-set-request"), line)).into_iter().collect();
         return Answer {
             why: refused.message.to_string(),
             help,
@@ -151,38 +157,26 @@ fn answer(
         };
     }
     let (Some(used), Some(needed)) = (used, needed) else {
-        return marked(StatusIcon::Pending, "It waits for the first measurement.");
+        return marked(StatusIcon::Pending, t!("hpa-view-waiting"));
     };
     let least = scaler.spec.min_replicas.unwrap_or(1);
     if needed > scaler.spec.max_replicas {
-        let text =
-            format!("{needed} pods would be needed; it may make {}.", scaler.spec.max_replicas);
+        let text = t!("hpa-view-at-max", max = scaler.spec.max_replicas, needed);
         return marked(StatusIcon::NotReady, text);
     }
     if needed.max(least) > pods {
-        return marked(
-            StatusIcon::Creating,
-            format!("{used} % are used, {goal} % is the goal: it wants more pods."),
-        );
+        return marked(StatusIcon::Creating, t!("hpa-view-scaling-up", target = goal, used));
     }
     match highest {
         Some((peak, until)) if needed.max(least) < pods && peak > needed => {
             let passed = micros(look.now).saturating_sub(until);
             let left = Duration((window * 1_000_000 - passed as i64).max(0));
-            let text = format!(
-                "{} would do, but {pods} stay for another {}.",
-                count(needed.max(least) as usize, "pod"),
-                lasting(left)
-            );
-            let why = format!("What counts is the highest need of the last {}: {peak} pods.", {
-                lasting(Duration::secs(window))
-            });
+            let text =
+                t!("hpa-view-stabilizing", needed = needed.max(least), time = lasting(left), pods);
+            let why = t!("hpa-view-stabilizing-why", time = lasting(Duration::secs(window)), peak);
             Answer { why, ..marked(StatusIcon::Plain, text) }
         }
-        _ => marked(
-            StatusIcon::Ready,
-            format!("{} for {used} % of use, {goal} % is the goal.", are(pods)),
-        ),
+        _ => marked(StatusIcon::Ready, t!("hpa-view-steady", target = goal, pods, used)),
     }
 }
 
@@ -194,8 +188,4 @@ fn lasting(time: Duration) -> String {
         (minutes, 0) => format!("{minutes} min"),
         (minutes, seconds) => format!("{minutes} min {seconds} s"),
     }
-}
-
-fn are(pods: i32) -> String {
-    if pods == 1 { "1 pod is enough".into() } else { format!("{pods} pods are right") }
 }

@@ -7,12 +7,11 @@
 use api::core::v1::{ConfigMap, Container, Pod, Secret};
 use api::object::Key;
 use base::{Duration, Instant, Str};
+use i18n::t;
 use protocol::{Answer, Edge, Fit, Help, Item, Kind, StatusIcon, Tag};
 
 use super::service::alike;
-use super::{
-    DiagramContext, Picture, Subject, count, help, in_namespace, marked, says, strangeness,
-};
+use super::{DiagramContext, Picture, Subject, help, in_namespace, marked, says, strangeness};
 use crate::item::{fact, key_of, of_object, of_pod, plain, short_name, state};
 use crate::memory::preview;
 use crate::world::World;
@@ -34,7 +33,8 @@ pub fn config_map(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let Some(map) = look.world.get::<ConfigMap>(key) else { return Picture::default() };
     let texts = map.data.iter().map(|(name, value)| (name.clone(), preview(value)));
-    let bytes = map.binary_data.iter().map(|(name, _)| (name.clone(), "binary".to_owned()));
+    let bytes =
+        map.binary_data.iter().map(|(name, _)| (name.clone(), t!("config-view-binary").to_owned()));
     picture(look, of_object(map, key), texts.chain(bytes).collect())
 }
 
@@ -102,8 +102,8 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
             cell.facts.push(fact("read with", reading(about, name)));
         }
         if let Some(at) = changed {
-            cell.state = state(StatusIcon::Plain, "changed");
-            cell.state.note = format!("{} ago", spoken(look.now.since(at)));
+            cell.state = state(StatusIcon::Plain, t!("config-view-changed"));
+            cell.state.note = t!("config-view-ago", time = spoken(look.now.since(at)));
         }
         items.push(cell);
     }
@@ -132,7 +132,7 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
             let own = format!("use/{holder}/{container}/{}", seen.name);
             let mut row = plain(&own, Kind::Container, &seen.name);
             row.parent = Some(holder.clone());
-            row.facts.push(fact("how", seen.how));
+            row.facts.push(fact("source", seen.how));
             row.state = match &seen.key {
                 Some(key) if !exists(key) && !seen.optional => {
                     missing.get_or_insert_with(|| Missing {
@@ -140,10 +140,10 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
                         workload: workload(pod),
                         key: key.clone(),
                         near: keys.iter().map(|(name, _)| name).find(|n| alike(n, key)).cloned(),
-                        variable: (seen.how == "variable")
+                        variable: (seen.how == "env")
                             .then(|| (container.clone(), seen.name.clone())),
                     });
-                    state(StatusIcon::Failed, "no such key")
+                    state(StatusIcon::Failed, t!("config-view-no-key"))
                 }
                 Some(key) => {
                     let changed = look.world.memory.changed(about, key);
@@ -165,16 +165,16 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
                         row.facts.push(fact("value", value.unwrap_or_default()));
                     }
                     match () {
-                        () if is_old => state(StatusIcon::NotReady, "old until a restart"),
+                        () if is_old => state(StatusIcon::NotReady, t!("config-view-stale")),
                         () if follows && renewed => {
-                            state(StatusIcon::Ready, "new after up to 90 s")
+                            state(StatusIcon::Ready, t!("config-view-updated"))
                         }
-                        () if follows => state(StatusIcon::Creating, "follows within 90 s"),
-                        () if secret => state(StatusIcon::Ready, "found"),
-                        () => state(StatusIcon::Plain, "same"),
+                        () if follows => state(StatusIcon::Creating, t!("config-view-updating")),
+                        () if secret => state(StatusIcon::Ready, t!("config-view-found")),
+                        () => state(StatusIcon::Plain, t!("config-view-current")),
                     }
                 }
-                None => state(StatusIcon::Plain, "all keys"),
+                None => state(StatusIcon::Plain, t!("config-view-all-keys")),
             };
             if let Some(key) = &seen.key {
                 let live = exists(key) && row.state.mark != StatusIcon::NotReady;
@@ -224,7 +224,7 @@ impl Missing {
         );
         let place = in_namespace(&owner.namespace);
         Some(help(
-            "Correct the key",
+            t!("config-view-fix-key"),
             format!("kubectl patch deployment {}{place} -p '{body}'", owner.name),
         ))
     }
@@ -253,33 +253,26 @@ fn answer(
     let (name, place) = (&look.about.key.name, in_namespace(&look.about.key.namespace));
     let kind = if secret { "Secret" } else { "ConfigMap" };
     if let Some(missing) = missing {
-        let has = match &missing.near {
-            Some(near) => format!("the {kind} has \"{near}\""),
-            None => format!("the {kind} has none"),
+        let (workload, key) = (&missing.workload, &missing.key);
+        let text = match &missing.near {
+            Some(near) => t!("config-view-misspelled-key", workload, key, kind, near),
+            None => t!("config-view-missing-key", workload, kind, key),
         };
-        let text = format!(
-            "{} cannot start: it asks for the key \"{}\", {has}.",
-            missing.workload, missing.key
-        );
         let line = format!("kubectl describe {} {name}{place}", kind.to_lowercase());
-        let help = missing.correct(look, secret).unwrap_or_else(|| help("See its keys", line));
+        let help = missing
+            .correct(look, secret)
+            .unwrap_or_else(|| help(t!("config-view-list-keys"), line));
         return Answer { help: vec![help], ..marked(StatusIcon::CrashLoop, text) };
     }
     if let Some(first) = old.first() {
-        let verb = if old.len() == 1 { "keeps" } else { "keep" };
         let text = match both.filter(|key| key.chars().count() <= KEY_TOLD_MAX) {
-            Some(key) => format!(
-                "The file has the new {key}. The variable keeps the old one until a restart."
-            ),
-            None => format!(
-                "{name} changed: {} {verb} the old variables until a restart.",
-                count(old.len(), "pod")
-            ),
+            Some(key) => t!("config-view-file-updated", key),
+            None => t!("config-view-stale-pods", count = old.len(), name),
         };
         let owner = deployment(look, first);
         let restart = owner.map(|owner| {
             let line = format!("kubectl rollout restart deployment/{}{place}", owner.name);
-            help("Restart the pods", line)
+            help(t!("config-view-restart"), line)
         });
         return Answer {
             help: restart.into_iter().collect(),
@@ -287,13 +280,9 @@ fn answer(
         };
     }
     match users {
-        0 => says(format!("No pod uses the {kind} {name}.")),
-        _ => marked(StatusIcon::Ready, format!("{} what {name} says.", sees(users))),
+        0 => says(t!("config-view-unused", kind, name)),
+        _ => marked(StatusIcon::Ready, t!("config-view-in-use", users, name)),
     }
-}
-
-fn sees(pods: usize) -> String {
-    if pods == 1 { "1 pod sees".into() } else { format!("{pods} pods see") }
 }
 
 /// When the first container that runs has started.
@@ -331,7 +320,7 @@ fn uses(pod: &Pod, name: &str, secret: bool, keys: &[(Str, String)]) -> Vec<(Str
             for mount in container.volume_mounts.iter().filter(|mount| mount.name == volume.name) {
                 let alone = !mount.sub_path.is_empty();
                 let file = |path: &str, key: Option<Str>| Use {
-                    how: "file",
+                    how: "volume",
                     name: path.to_owned(),
                     key,
                     keeps: alone,
@@ -371,7 +360,7 @@ fn variables<'a>(
             _ => return None,
         };
         (own == name).then(|| Use {
-            how: "variable",
+            how: "env",
             name: variable.name.to_string(),
             key: Some(key.clone()),
             keeps: true,
@@ -386,7 +375,7 @@ fn variables<'a>(
         };
         let name_of = || format!("{}…", from.prefix);
         (own == name).then(|| Use {
-            how: "variable",
+            how: "env",
             name: name_of(),
             key: None,
             keeps: true,

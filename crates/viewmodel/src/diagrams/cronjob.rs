@@ -6,6 +6,7 @@ use api::cron::Schedule;
 use api::object::Key;
 use api::time::Time;
 use base::{Duration, Instant};
+use i18n::t;
 use protocol::{Answer, Item, Kind, StatusIcon, TimeRange};
 
 use super::job::outcome;
@@ -20,8 +21,6 @@ const FIRINGS: usize = 6;
 const JOBS_MAX: usize = 24;
 /// The annotation with the firing for which a Job was made; it may have started much later.
 const SCHEDULED: &str = "batch.kubernetes.io/cronjob-scheduled-timestamp";
-/// What is said of a firing that has no Job yet, and will get one.
-const WAITS: &str = "waits";
 
 /// Draws it.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
@@ -31,23 +30,19 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let forbids = cron.spec.concurrency_policy == "Forbid";
     head.facts = vec![
         fact("schedule", cron.spec.schedule.as_str()),
-        fact("says", {
-            let policy = match cron.spec.concurrency_policy.as_str() {
-                "Forbid" => "never two at once",
-                "Replace" => "a new one ends the old one",
-                _ => "several may run at once",
-            };
+        fact("summary", {
+            let policy = format!("concurrencyPolicy: {}", cron.spec.concurrency_policy);
             match in_words(&cron.spec.schedule) {
                 Some(when) => format!("{when}, {policy}"),
-                None => policy.into(),
+                None => policy,
             }
         }),
         fact(
-            "kept",
-            format!(
-                "Kept: {} and {}.",
-                last(cron.spec.successful_jobs_history_limit.unwrap_or(3), "good"),
-                last(cron.spec.failed_jobs_history_limit.unwrap_or(1), "failed")
+            "history",
+            t!(
+                "cronjob-view-history",
+                succeeded = cron.spec.successful_jobs_history_limit.unwrap_or(3),
+                failed = cron.spec.failed_jobs_history_limit.unwrap_or(1)
             ),
         ),
     ];
@@ -55,14 +50,14 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let Ok(schedule) = api::cron::of(&cron.spec.schedule, zone) else {
         return Picture {
             items: vec![head],
-            answer: marked(StatusIcon::Failed, "Its schedule is none."),
+            answer: marked(StatusIcon::Failed, t!("cronjob-view-invalid")),
             ..Picture::default()
         };
     };
     let Some(next) = schedule.next(now) else {
         return Picture {
             items: vec![head],
-            answer: marked(StatusIcon::Plain, "It never fires."),
+            answer: marked(StatusIcon::Plain, t!("cronjob-view-never")),
             ..Picture::default()
         };
     };
@@ -70,8 +65,8 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let from = Instant(next.0 - span.0.saturating_mul(FIRINGS as i64 - 1));
     let to = Instant(next.0 + span.0);
     let stretch = |from: Instant, to: Option<Instant>, mark: StatusIcon, word: String| TimeRange {
-        from: micros_of(from),
-        to: to.map(micros_of),
+        from: micros(from),
+        to: to.map(micros),
         mark,
         word,
     };
@@ -100,10 +95,10 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         let took = ended.unwrap_or(now).since(begun);
         let (mark, word) = match (failed.is_some(), ended) {
             (true, _) => (StatusIcon::Failed, exit(world, name)),
-            (_, None) => (StatusIcon::Creating, "runs".into()),
+            (_, None) => (StatusIcon::Creating, t!("shared-view-running").into()),
             // The next run had to wait for it.
             _ if forbids && took > span => {
-                (StatusIcon::Succeeded, format!("{}, too long", lasting(took)))
+                (StatusIcon::Succeeded, t!("cronjob-view-too-long", time = lasting(took)))
             }
             _ => (StatusIcon::Succeeded, lasting(took)),
         };
@@ -130,12 +125,22 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         let in_time = deadline.is_none_or(|seconds| now.since(at).as_secs() <= seconds);
         let waits = busy && is_busy && in_time && !suspended && schedule.next(at) == Some(next);
         let (mark, word, why) = match () {
-            () if at >= next => (StatusIcon::Plain, "next", ""),
+            () if at >= next => (StatusIcon::Plain, t!("cronjob-view-next"), ""),
             () if at < created => continue,
-            () if waits => (StatusIcon::Pending, WAITS, "the one before still runs"),
-            () if busy => (StatusIcon::Off, "skipped", "the one before still ran"),
-            () if suspended => (StatusIcon::Off, "skipped", "it was suspended"),
-            () => (StatusIcon::Off, "no job", "gone, or it could not start in time"),
+            () if waits => (
+                StatusIcon::Pending,
+                t!("shared-view-waiting"),
+                t!("cronjob-view-previous-running"),
+            ),
+            () if busy => (
+                StatusIcon::Off,
+                t!("cronjob-view-skipped"),
+                t!("cronjob-view-previous-was-running"),
+            ),
+            () if suspended => {
+                (StatusIcon::Off, t!("cronjob-view-skipped"), t!("cronjob-view-was-suspended"))
+            }
+            () => (StatusIcon::Off, t!("cronjob-view-no-job"), t!("cronjob-view-no-job-why")),
         };
         if at >= next && at > next {
             continue;
@@ -144,7 +149,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             skipped = Some(at);
         }
         let mut item =
-            plain(&format!("firing/{holder}/{}", micros_of(at)), Kind::Cell, &clock(at, false));
+            plain(&format!("firing/{holder}/{}", micros(at)), Kind::Cell, &clock(at, false));
         item.parent = Some(holder.clone());
         item.state = state(mark, word);
         item.state.note = why.into();
@@ -159,16 +164,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
 /// How the last pod of a failed Job ended, while it is there.
 fn exit(world: &World, job: &Key) -> String {
     let pods = world.owned::<Job, Pod>(job).map(|(_, pod)| outcome(pod));
-    pods.last().unwrap_or_else(|| "failed".into())
-}
-
-/// How many finished jobs stay.
-fn last(limit: i32, kind: &str) -> String {
-    match limit {
-        0 => format!("no {kind} job"),
-        1 => format!("the last {kind} job"),
-        _ => format!("the last {limit} {kind} jobs"),
-    }
+    pods.last().unwrap_or_else(|| t!("shared-view-failed").into())
 }
 
 /// A schedule as people say it, where that is short.
@@ -176,22 +172,18 @@ fn in_words(schedule: &str) -> Option<String> {
     let fields: Vec<&str> = schedule.split_whitespace().collect();
     let number = |text: &str| text.parse::<u8>().ok();
     match fields.as_slice() {
-        ["@hourly"] | ["0", "*", "*", "*", "*"] => Some("every hour".into()),
-        ["*", "*", "*", "*", "*"] => Some("every minute".into()),
+        ["@hourly"] | ["0", "*", "*", "*", "*"] => Some(t!("cronjob-view-hourly").into()),
+        ["*", "*", "*", "*", "*"] => Some(t!("cronjob-view-every-minute").into()),
         [step, "*", "*", "*", "*"] => {
             let step = number(step.strip_prefix("*/")?)?;
-            (step > 1 && 60 % step == 0).then(|| format!("every {step} minutes"))
+            (step > 1 && 60 % step == 0).then(|| t!("cronjob-view-every-minutes", step))
         }
         [minute, hour, "*", "*", "*"] => {
-            Some(format!("every day at {:02}:{:02}", number(hour)?, number(minute)?))
+            let time = format!("{:02}:{:02}", number(hour)?, number(minute)?);
+            Some(t!("cronjob-view-daily", time))
         }
         _ => None,
     }
-}
-
-/// Instants cross to the page as microseconds since the start; those before it as 0.
-fn micros_of(at: Instant) -> u64 {
-    micros(at)
 }
 
 /// The firings between two moments, both included.
@@ -237,33 +229,33 @@ fn answer(
     if cron.spec.suspend == Some(true) {
         let line =
             format!("kubectl patch cronjob/{name} -p '{{\"spec\":{{\"suspend\":false}}}}'{place}");
-        let mut answer =
-            marked(StatusIcon::Pending, format!("{name} is suspended: it does not fire."));
-        answer.help.push(help("Let it fire again", line));
+        let mut answer = marked(StatusIcon::Pending, t!("cronjob-view-suspended", name));
+        answer.help.push(help(t!("cronjob-view-resume"), line));
         return answer;
     }
-    let next = format!("Next run in {}.", lasting(until));
+    let next = t!("cronjob-view-next-run", time = lasting(until));
     if let Some(at) = skipped {
-        let text = format!(
-            "{next} The run at {} was skipped: the one before still ran.",
-            clock(at, false)
-        );
+        let text = t!("cronjob-view-run-skipped", time = clock(at, false), next);
         let mut answer = marked(StatusIcon::NotReady, text);
         let allow = r#"'{"spec":{"concurrencyPolicy":"Allow"}}'"#;
         let line = format!("kubectl patch cronjob {name} -p {allow}{place}");
-        answer.help.push(help("Let runs overlap", line));
+        answer.help.push(help(t!("cronjob-view-allow"), line));
         return answer;
     }
-    if let Some(firing) = items.iter().find(|item| item.state.word == WAITS) {
-        let text = format!("The run of {} waits until the one before is done.", firing.name);
+    let is_delayed =
+        |item: &&Item| item.kind == Kind::Cell && item.state.mark == StatusIcon::Pending;
+    if let Some(firing) = items.iter().find(is_delayed) {
+        let text = t!("cronjob-view-run-waits", time = firing.name);
         return marked(StatusIcon::Pending, text);
     }
     let last = items.iter().find(|item| item.kind == Kind::Job);
     match last.map(|job| job.state.mark) {
         Some(StatusIcon::Failed) => {
             let job = last.map_or("", |job| job.name.as_str());
-            let mut answer = marked(StatusIcon::Failed, format!("{next} The last one failed."));
-            answer.help.push(help("Read its log", format!("kubectl logs job/{job}{place}")));
+            let mut answer = marked(StatusIcon::Failed, t!("cronjob-view-last-failed", next));
+            answer
+                .help
+                .push(help(t!("shared-view-show-logs"), format!("kubectl logs job/{job}{place}")));
             answer
         }
         _ => marked(StatusIcon::Plain, next),

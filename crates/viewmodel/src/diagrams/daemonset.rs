@@ -5,9 +5,10 @@ use api::core::v1::{Node, Pod};
 use api::node_fit;
 use api::object::Key;
 use base::{BTreeMap, Str};
+use i18n::t;
 use protocol::{Edge, Fit, Item, StatusIcon, Tag};
 
-use super::{DiagramContext, Picture, count, help, marked};
+use super::{DiagramContext, Picture, help, marked};
 use crate::item::{fact, of_object, of_pod, state};
 use crate::order::counted;
 use crate::status::{node_state, pod_state};
@@ -24,7 +25,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let Some(set) = world.get::<DaemonSet>(key) else { return Picture::default() };
     let spec = &set.spec.template.spec;
     let mut head = of_object(set, key);
-    head.facts.push(fact("says", "a new node gets a pod at once"));
+    head.facts.push(fact("summary", t!("daemonset-view-summary")));
     let own: BTreeMap<Str, &Pod> = world
         .owned::<DaemonSet, Pod>(key)
         .filter(|(_, pod)| !pod.spec.node_name.is_empty())
@@ -60,12 +61,12 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             if let Some(taint) = taint {
                 let value = taint.value.to_string();
                 item.tags.push(Tag { key: taint.key.to_string(), value, fit: Fit::Differs });
-                item.state.note = "not tolerated".into();
+                item.state.note = t!("daemonset-view-not-tolerated").into();
                 locked = locked.or(Some((&name.name, taint.key.clone())));
             } else if !node_fit::fits_affinity(spec, node) {
-                item.state.note = "not asked for".into();
+                item.state.note = t!("daemonset-view-not-selected").into();
             } else {
-                item.state.note = "no pod yet".into();
+                item.state.note = t!("daemonset-view-no-pod").into();
             }
         }
         items.push(item);
@@ -78,35 +79,29 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         let near = others.get(&name.name).into_iter().flatten();
         items.extend(near.map(|pod| Item { parent: Some(holder.clone()), ..of_pod(pod) }));
     }
-    head.state = state(StatusIcon::Plain, format!("{have} of {}", nodes.len()));
+    head.state =
+        state(StatusIcon::Plain, t!("shared-view-ratio", count = have, total = nodes.len()));
     items.insert(0, head);
     let name = &key.name;
     let answer = match locked {
         Some((node, taint)) => {
-            let text = format!("Each node has its {name}, except {node}: it is locked by a taint.");
+            let text = t!("daemonset-view-tainted", name, node);
             let line = format!("kubectl taint node {node} {taint}-");
             let mut answer = marked(StatusIcon::Plain, text);
-            answer.help.push(help("Take the taint away", line));
+            answer.help.push(help(t!("daemonset-view-untaint"), line));
             answer
         }
         None if have < nodes.len() && set.status.desired_number_scheduled as usize <= have => {
             marked(
                 StatusIcon::Plain,
-                format!(
-                    "{} of {} have {name}: it asks for no others.",
-                    have,
-                    count(nodes.len(), "node")
-                ),
+                t!("daemonset-view-selected", total = nodes.len(), name, have),
             )
         }
         None if ready < nodes.len() => marked(
             StatusIcon::Creating,
-            format!("{ready} of {} have a ready {name}.", count(nodes.len(), "node")),
+            t!("daemonset-view-starting", total = nodes.len(), name, ready),
         ),
-        None => marked(
-            StatusIcon::Ready,
-            format!("Each of {} has its {name}.", count(nodes.len(), "node")),
-        ),
+        None => marked(StatusIcon::Ready, t!("daemonset-view-ready", total = nodes.len(), name)),
     };
     Picture { items, answer, ..Picture::default() }
 }

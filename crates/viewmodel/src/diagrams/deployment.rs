@@ -3,9 +3,10 @@
 use api::apps::v1::{Deployment, ReplicaSet};
 use api::core::v1::{Pod, PodTemplateSpec};
 use api::object::Key;
+use i18n::t;
 use protocol::{Answer, Gauge, Item, Kind, StatusIcon};
 
-use super::{DiagramContext, Picture, count, help, in_namespace, marked};
+use super::{DiagramContext, Picture, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, plain, state};
 use crate::status::{deployment_state, pod_state, waiting_message};
 use crate::world::World;
@@ -43,7 +44,7 @@ fn head(deployment: &Deployment, key: &Key) -> Item {
     let wanted = spec.replicas.unwrap_or(1);
     let (least, most) = bounds(deployment);
     let facts = vec![
-        fact("wants", count(wanted.max(0) as usize, "pod")),
+        fact("replicas", wanted.to_string()),
         fact("at least", least.to_string()),
         fact("at most", most.to_string()),
         fact("strategy", spec.strategy.type_.as_str()),
@@ -81,14 +82,14 @@ fn answer(
     let wanted = deployment.spec.replicas.unwrap_or(1).max(0) as usize;
     let place = in_namespace(&key.namespace);
     let Some(((newest, set), older)) = sets.split_first() else {
-        return marked(StatusIcon::Creating, format!("{} has no ReplicaSet yet.", key.name));
+        return marked(StatusIcon::Creating, t!("deployment-view-no-replicaset", name = key.name));
     };
     let ready = |set: &ReplicaSet| set.status.ready_replicas.max(0) as usize;
     let old: usize = older.iter().map(|(_, set)| ready(set)).sum();
     let back = older.iter().find(|(_, set)| ready(set) > 0 || old == 0);
     let undo = back.map(|(_, set)| {
         let line = format!("kubectl rollout undo deployment/{}{place}", key.name);
-        help(format!("Back to revision {}", revision(set)), line)
+        help(t!("deployment-view-undo", revision = revision(set)), line)
     });
     let refused = deployment
         .status
@@ -98,8 +99,8 @@ fn answer(
         .find(|condition| condition.type_ == "ReplicaFailure" && condition.status == "True");
     if let Some(refused) = refused {
         let text = match deployment.status.replicas {
-            0 => format!("{} was accepted, but its pods are refused.", key.name),
-            _ => format!("{} may not start all its pods.", key.name),
+            0 => t!("deployment-view-rejected", name = key.name),
+            _ => t!("deployment-view-partly-rejected", name = key.name),
         };
         return Answer { why: first_clause(&refused.message), ..marked(StatusIcon::Failed, text) };
     }
@@ -109,9 +110,9 @@ fn answer(
         .find(|pod| matches!(pod_state(pod).mark, StatusIcon::CrashLoop | StatusIcon::Failed));
     if let Some(pod) = broken {
         let text = match old {
-            0 if older.is_empty() => format!("{} cannot start.", key.name),
-            0 => "The new version cannot start, and no old pod is left.".into(),
-            _ => format!("The new version cannot start. {} answering.", keep(old)),
+            0 if older.is_empty() => t!("deployment-view-cannot-start", name = key.name),
+            0 => t!("deployment-view-broken-no-old").into(),
+            _ => t!("deployment-view-broken", old),
         };
         let why = waiting_message(pod).unwrap_or_else(|| format!("{}.", pod_state(pod).word));
         return Answer {
@@ -122,33 +123,29 @@ fn answer(
     }
     if wanted == 0 {
         let line = format!("kubectl scale deployment/{} --replicas=1{place}", key.name);
-        let text = format!("{} is scaled to 0: nobody asks for pods.", key.name);
+        let text = t!("shared-view-scaled-to-zero", name = key.name);
         return Answer {
-            help: vec![help("Start one pod", line)],
+            help: vec![help(t!("deployment-view-scale-up"), line)],
             ..marked(StatusIcon::Plain, text)
         };
     }
     if deployment.spec.paused {
         let line = format!("kubectl rollout resume deployment/{}{place}", key.name);
-        let text = format!("The rollout of {} is paused.", key.name);
-        return Answer { help: vec![help("Go on", line)], ..marked(StatusIcon::Pending, text) };
+        let text = t!("deployment-view-paused", name = key.name);
+        return Answer {
+            help: vec![help(t!("deployment-view-resume"), line)],
+            ..marked(StatusIcon::Pending, text)
+        };
     }
     let (new, image) = (ready(set), images(&set.spec.template));
     if old > 0 {
-        let text = format!("The new version takes over: {new} of {wanted} pods are new.");
+        let text = t!("deployment-view-rolling", new, wanted);
         return marked(StatusIcon::Creating, text);
     }
     match new {
-        _ if new >= wanted && wanted == 1 => {
-            marked(StatusIcon::Ready, format!("1 pod runs {image}."))
-        }
-        _ if new >= wanted => marked(StatusIcon::Ready, format!("All {wanted} pods run {image}.")),
-        _ => marked(StatusIcon::Creating, format!("{new} of {wanted} pods are ready.")),
+        _ if new >= wanted => marked(StatusIcon::Ready, t!("deployment-view-ready", wanted, image)),
+        _ => marked(StatusIcon::Creating, t!("deployment-view-starting", new, wanted)),
     }
-}
-
-fn keep(pods: usize) -> String {
-    if pods == 1 { "1 old pod keeps".into() } else { format!("{pods} old pods keep") }
 }
 
 /// A message up to where it goes into details.
@@ -160,7 +157,12 @@ fn first_clause(message: &str) -> String {
 
 fn gauge(value: i32, max: i32) -> Gauge {
     let (value, max) = (value.max(0) as u64, max.max(0) as u64);
-    Gauge { name: "ready".into(), value, max, text: format!("{value} of {max}") }
+    Gauge {
+        name: "ready".into(),
+        value,
+        max,
+        text: t!("shared-view-ratio", count = value, total = max),
+    }
 }
 
 fn revision(set: &ReplicaSet) -> i64 {
@@ -175,10 +177,12 @@ fn images(template: &PodTemplateSpec) -> String {
 fn set_items(world: &World, key: &Key, set: &ReplicaSet, parent: &str, out: &mut Vec<Item>) {
     let (wanted, ready) = (set.spec.replicas.unwrap_or(1), set.status.ready_replicas);
     let status = match (wanted, set.status.replicas) {
-        (0, 0) => state(StatusIcon::Succeeded, "empty"),
-        (0, _) => state(StatusIcon::Terminating, "draining"),
-        _ if ready >= wanted => state(StatusIcon::Ready, format!("{ready} of {wanted}")),
-        _ => state(StatusIcon::NotReady, format!("{ready} of {wanted}")),
+        (0, 0) => state(StatusIcon::Succeeded, t!("deployment-view-empty")),
+        (0, _) => state(StatusIcon::Terminating, t!("deployment-view-scaling-down")),
+        _ if ready >= wanted => {
+            state(StatusIcon::Ready, t!("shared-view-ratio", count = ready, total = wanted))
+        }
+        _ => state(StatusIcon::NotReady, t!("shared-view-ratio", count = ready, total = wanted)),
     };
     let item = Item {
         parent: Some(parent.into()),
@@ -204,7 +208,7 @@ fn set_items(world: &World, key: &Key, set: &ReplicaSet, parent: &str, out: &mut
         let hidden = count - PODS_MAX;
         out.push(Item {
             parent: Some(own.clone()),
-            ..plain(&format!("more/{own}"), Kind::More, &format!("+{hidden} more"))
+            ..plain(&format!("more/{own}"), Kind::More, &t!("shared-view-more", count = hidden))
         });
     }
 }

@@ -12,11 +12,12 @@ use api::core::v1::{Pod, Service};
 use api::networking::v1::Ingress;
 use api::object::Key;
 use base::Str;
+use i18n::t;
 use network::{Call, HttpRequest, To, Trace, What};
 use protocol::{Answer, Edge, Fit, Gauge, Item, Kind, Pulse, StatusIcon, Tag, Tone};
 
 use super::service::alike;
-use super::{DiagramContext, Picture, count, marked, shortened};
+use super::{DiagramContext, Picture, marked, shortened};
 use crate::item::{fact, key_of, of_object, plain, short_name, state};
 use crate::visits::{VISITORS, is_answered};
 use crate::world::World;
@@ -66,7 +67,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let pulses = traces.get(asked).zip(legs.get(asked));
     let pulses = pulses.map(|(trace, legs)| travels(&head.key, legs, trace)).into_iter().collect();
     if ways.len() > WAYS_MAX {
-        let label = format!("+{} more", ways.len() - WAYS_MAX);
+        let label = t!("shared-view-more", count = ways.len() - WAYS_MAX);
         let more = plain(&format!("more/{}", head.key), Kind::More, &label);
         items.push(Item { parent: Some(head.key.clone()), ..more });
     }
@@ -85,9 +86,9 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
 /// Somebody outside, and what they ask for.
 fn visitor(way: &Way, door: &Option<To>) -> Item {
     let host = if way.host.is_empty() { address(door) } else { way.host.to_string() };
-    let spoken = format!("a visitor who asks for {}", way.name(false));
+    let spoken = t!("ingress-view-client-spoken", url = way.name(false));
     let facts = vec![fact("host", host), fact("path", way.path.as_str())];
-    Item { spoken, facts, ..plain(VISITORS, Kind::Client, "visitor") }
+    Item { spoken, facts, ..plain(VISITORS, Kind::Client, t!("ingress-view-client")) }
 }
 
 /// The request with which a path was tried, on its way through the door to the Service.
@@ -96,7 +97,7 @@ fn travels(head: &str, legs: &[protocol::Key], trace: &Trace) -> Pulse {
     Pulse {
         path: path.collect(),
         tone: if is_answered(trace) { Tone::Request } else { Tone::Failed },
-        caption: format!("a visitor: {}", trace.outcome),
+        caption: t!("ingress-view-client-caption", outcome = trace.outcome),
         word: String::new(),
         took: trace.latency.0.max(0) as u64,
         count: 1,
@@ -154,13 +155,15 @@ fn describe_door(
     let Some((namespace, name)) = arrived else { return };
     let status = trace.and_then(|trace| trace.http()).map_or(0, |http| http.status);
     let says = match certificates.first() {
-        Some(first) if (300..400).contains(&status) => format!("{}: go to 443", first.host()),
-        Some(_) => "answers without a lock, too".into(),
-        None => "answers as it is asked".into(),
+        Some(first) if (300..400).contains(&status) => {
+            t!("ingress-view-redirects", host = first.label())
+        }
+        Some(_) => t!("ingress-view-also-http").into(),
+        None => t!("ingress-view-http").into(),
     };
     head.facts.push(fact("HTTP", says));
     let pod = look.world.get::<Pod>(&Key::new(namespace, name.clone()));
-    head.facts.push(fact("run by", pod.map_or_else(|| name.to_string(), short_name)));
+    head.facts.push(fact("controller", pod.map_or_else(|| name.to_string(), short_name)));
     if !certificates.is_empty() {
         head.tags.push(Tag { key: "HTTPS".into(), value: "443".into(), fit: Fit::Plain });
     }
@@ -179,8 +182,8 @@ fn row(world: &World, head: &str, way: &Way, said: Option<&tried::Said>) -> Vec<
     let mut rule = Item {
         parent: Some(head.to_owned()),
         name: way.host.to_string(),
-        spoken: format!("path {}", way.name(false)),
-        facts: vec![fact("compared", way.kind.as_str())],
+        spoken: t!("ingress-view-path-spoken", path = way.name(false)),
+        facts: vec![fact("pathType", way.kind.as_str())],
         ..plain(&format!("{head}#{id}"), Kind::Rule, &way.path)
     };
     if let Some(said) = said {
@@ -203,12 +206,12 @@ fn row(world: &World, head: &str, way: &Way, said: Option<&tried::Said>) -> Vec<
         name: "ready".into(),
         value: ready as u64,
         max: all as u64,
-        text: format!("{ready} of {}", count(all, "pod")),
+        text: t!("ingress-view-ready-pods", ready, all),
     };
     let item = match world.get::<Service>(&at) {
         Some(service) => Item { gauges: vec![gauge], ..of_object(service, &at) },
         None => Item {
-            state: state(StatusIcon::Failed, "does not exist"),
+            state: state(StatusIcon::Failed, t!("ingress-view-not-found")),
             ..plain(&own, Kind::Service, service)
         },
     };
@@ -223,11 +226,11 @@ fn fallback(head: &str, default: Option<&Str>, trace: Option<&Trace>) -> Item {
         Some((None, outcome)) => outcome.to_string(),
         None => String::new(),
     };
-    let note = default.map_or_else(String::new, |service| format!("from {service}"));
+    let note = default.map_or_else(String::new, |service| t!("ingress-view-from-service", service));
     let mut item = Item {
         parent: Some(head.to_owned()),
         state: state(StatusIcon::Plain, word),
-        ..plain(&format!("{head}#other"), Kind::Cell, "any other host or path")
+        ..plain(&format!("{head}#other"), Kind::Cell, t!("ingress-view-other"))
     };
     item.state.note = note;
     item
@@ -245,7 +248,7 @@ fn pods_behind(world: &World, service: &Key) -> (usize, usize) {
 /// Says so where nobody answers at an address that the objects have.
 fn nobody(door: &Option<To>, trace: Option<&Trace>) -> Option<Answer> {
     trace.filter(|trace| trace.http().is_none())?;
-    let text = format!("Nobody answers at {}: no ingress controller listens.", address(door));
+    let text = t!("ingress-view-no-controller", address = address(door));
     Some(marked(StatusIcon::Failed, text))
 }
 
@@ -254,26 +257,30 @@ fn troubled(ways: &[Way], found: &[tried::Said]) -> Option<Answer> {
     let one_host = ways.windows(2).all(|pair| pair[0].host == pair[1].host) && ways.len() > 1;
     let bad = |said: &&tried::Said| said.mark != StatusIcon::Ready;
     let (way, said) = ways.iter().zip(found).find(|(_, said)| bad(said))?;
-    let text = format!("{} answers {}: {}.", way.name(one_host), said.word, said.why);
+    let text = t!(
+        "ingress-view-path-fails",
+        path = way.name(one_host),
+        status = said.word,
+        reason = said.why
+    );
     Some(Answer { help: said.help.clone(), ..marked(said.mark, text) })
 }
 
 /// Everything leads somewhere.
 fn fine(world: &World, key: &Key, ways: &[Way]) -> Answer {
     match ways {
-        [] => marked(
-            StatusIcon::NotReady,
-            format!("{} has no rule: every request is answered 404.", key.name),
-        ),
+        [] => marked(StatusIcon::NotReady, t!("ingress-view-no-rules", name = key.name)),
         [way] => {
             let service = way.service.clone().unwrap_or_default();
             let (ready, _) = pods_behind(world, &Key::new(key.namespace.clone(), service.clone()));
-            let pods = count(ready, "pod");
-            marked(StatusIcon::Ready, format!("{} leads to {pods} of {service}.", way.name(false)))
+            marked(
+                StatusIcon::Ready,
+                t!("ingress-view-one-path", path = way.name(false), ready, service),
+            )
         }
         all => marked(
             StatusIcon::Ready,
-            format!("All {} paths of {} lead to ready pods.", all.len(), key.name),
+            t!("ingress-view-all-paths", count = all.len(), name = key.name),
         ),
     }
 }

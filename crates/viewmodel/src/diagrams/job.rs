@@ -4,10 +4,11 @@ use api::batch::v1::Job;
 use api::core::v1::Pod;
 use api::object::Key;
 use base::{Duration, Instant, Str};
+use i18n::t;
 use protocol::{Answer, Gauge, Item, Kind, StatusIcon};
 
 use super::config::spoken;
-use super::{DiagramContext, Picture, count, help, in_namespace, marked, nth};
+use super::{DiagramContext, Picture, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, plain, state};
 
 /// Parts that are drawn.
@@ -25,20 +26,20 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let limit = spec.backoff_limit.unwrap_or(6).max(0) as usize;
     let mut head = of_object(job, key);
     head.facts = vec![
-        fact("parts", format!("{}, {at_once} at a time", count(parts, "part"))),
+        fact("summary", format!("completions: {parts}, parallelism: {at_once}")),
         fact("failed", failed.to_string()),
-        fact("limit", limit.to_string()),
+        fact("backoffLimit", limit.to_string()),
     ];
     if failed > 0 && status.completion_time.is_none() {
         let pods: Vec<&Pod> = world.owned::<Job, Pod>(key).map(|(_, pod)| pod).collect();
         let waits = waits(in_a_row(&pods), (limit + 1).saturating_sub(failed));
-        head.facts.extend(waits.map(|waits| fact("next wait", waits)));
+        head.facts.extend(waits.map(|waits| fact("backoff", waits)));
     }
     head.gauges = vec![Gauge {
         name: "done".into(),
         value: done as u64,
         max: parts as u64,
-        text: format!("{done} of {parts}"),
+        text: t!("shared-view-ratio", count = done, total = parts),
     }];
     let mut pods: Vec<&Pod> = world.owned::<Job, Pod>(key).map(|(_, pod)| pod).collect();
     let order = |pod: &&Pod| (pod.metadata.creation_timestamp, pod.metadata.name.clone());
@@ -61,18 +62,18 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     for (n, tries) in cells.iter().enumerate() {
         let last = tries.last().map_or("", |pod| pod.status.phase.as_str());
         let status = match last {
-            "Succeeded" => state(StatusIcon::Succeeded, "done"),
-            "" if n < done => state(StatusIcon::Succeeded, "done"),
-            "" => state(StatusIcon::Plain, "waits"),
-            "Failed" => state(StatusIcon::Failed, "failed"),
-            _ => state(StatusIcon::Creating, "runs"),
+            "Succeeded" => state(StatusIcon::Succeeded, t!("shared-view-completed")),
+            "" if n < done => state(StatusIcon::Succeeded, t!("shared-view-completed")),
+            "" => state(StatusIcon::Plain, t!("shared-view-waiting")),
+            "Failed" => state(StatusIcon::Failed, t!("shared-view-failed")),
+            _ => state(StatusIcon::Creating, t!("shared-view-running")),
         };
         let own = format!("part/{}/{n}", head.key);
         let next = again.as_ref().filter(|_| status.mark == StatusIcon::Failed);
         items.push(Item {
             parent: Some(head.key.clone()),
             state: status,
-            facts: next.map(|when| fact("tries again", when.as_str())).into_iter().collect(),
+            facts: next.map(|when| fact("retry", when.as_str())).into_iter().collect(),
             rank: n as i64,
             ..plain(&own, Kind::Cell, &(n + 1).to_string())
         });
@@ -93,8 +94,8 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let held = world.owned::<Job, Pod>(key).find_map(|(_, pod)| held(pod));
     let answer = match held {
         Some((through, runs)) => {
-            let text = format!("{through} has done its work, but {runs} still runs.");
-            let why = "A Job ends when all its containers have ended; sidecars do not count.";
+            let text = t!("job-view-container-running", finished = through, running = runs);
+            let why = t!("job-view-container-running-why");
             Answer { why: why.into(), ..marked(StatusIcon::NotReady, text) }
         }
         None => answer(job, key, (done, parts), (failed, limit)),
@@ -109,8 +110,8 @@ fn next_try(now: Instant, pods: &[&Pod]) -> String {
     let last = failed.filter_map(|pod| ended(pod)).max().filter(|_| row > 0);
     let left = last.map_or(0, |at| wait_after(row).0 - now.since(at).0);
     match Duration(left).as_secs_f64().ceil() as i64 {
-        ..=0 => "now".into(),
-        seconds => format!("in {}", spoken(Duration::secs(seconds))),
+        ..=0 => t!("shared-view-now").into(),
+        seconds => t!("job-view-retry-in", time = spoken(Duration::secs(seconds))),
     }
 }
 
@@ -139,7 +140,7 @@ fn waits(row: usize, left: usize) -> Option<String> {
     // The last failure ends the Job.
     let told = row..row + left.saturating_sub(1).min(TOLD);
     let told: Vec<String> = told.map(|before| spoken(wait_after(before + 1))).collect();
-    (!told.is_empty()).then(|| told.join(", then "))
+    (!told.is_empty()).then(|| told.join(", "))
 }
 
 /// The container that has ended well and the one that keeps its pod from ending.
@@ -162,11 +163,11 @@ fn ended(pod: &Pod) -> Option<Instant> {
 pub fn outcome(pod: &Pod) -> String {
     let ended = pod.status.container_statuses.iter().find_map(|c| c.state.terminated.as_ref());
     match (pod.status.phase.as_str(), ended) {
-        ("Succeeded", _) => "done".into(),
+        ("Succeeded", _) => t!("shared-view-completed").into(),
         (_, Some(ended)) if ended.exit_code != 0 => format!("exit {}", ended.exit_code),
-        ("Running", _) => "runs".into(),
-        ("Failed", _) => "failed".into(),
-        _ => "starts".into(),
+        ("Running", _) => t!("shared-view-running").into(),
+        ("Failed", _) => t!("shared-view-failed").into(),
+        _ => t!("job-view-starting").into(),
     }
 }
 
@@ -182,52 +183,40 @@ fn answer(
     if let Some(end) = holds("Failed") {
         let text = match end.reason.as_str() {
             "BackoffLimitExceeded" => {
-                format!("{name} failed {} and tries no more.", times(failed))
+                t!("job-view-backoff-limit", name, failed)
             }
-            "DeadlineExceeded" => format!("{name} took longer than it may, and was ended."),
-            _ => format!("{name} has failed."),
+            "DeadlineExceeded" => t!("job-view-deadline", name),
+            _ => t!("job-view-failed", name),
         };
         let line = format!("kubectl logs job/{name}{place}");
         let mut answer = marked(StatusIcon::Failed, text);
-        answer.help.push(help("Read its log", line));
+        answer.help.push(help(t!("shared-view-show-logs"), line));
         return answer;
     }
     if holds("Complete").is_some() {
         return marked(
             StatusIcon::Succeeded,
             match parts {
-                1 => format!("{name} is done."),
-                _ => format!("All {parts} parts are done."),
+                1 => t!("job-view-complete", name),
+                _ => t!("job-view-all-complete", completions = parts),
             },
         );
     }
     if job.spec.suspend == Some(true) {
         let line =
             format!("kubectl patch job/{name} -p '{{\"spec\":{{\"suspend\":false}}}}'{place}");
-        let mut answer = marked(StatusIcon::Pending, format!("{name} is suspended."));
-        answer.help.push(help("Let it run", line));
+        let mut answer = marked(StatusIcon::Pending, t!("job-view-suspended", name));
+        answer.help.push(help(t!("job-view-resume"), line));
         return answer;
     }
     let progress = match parts {
-        1 => format!("{name} runs."),
-        _ => format!("{done} of {parts} parts are done."),
+        1 => t!("job-view-running", name),
+        _ => t!("job-view-progress", completions = parts, done),
     };
     match failed {
         0 => marked(StatusIcon::Creating, progress),
-        _ => {
-            let tries = if failed == 1 { "1 try".into() } else { format!("{failed} tries") };
-            let last = match nth(limit + 1) {
-                _ if failed == limit => "the next failure".into(),
-                Some(nth) => format!("the {nth} failure"),
-                None => format!("failure {}", limit + 1),
-            };
-            marked(StatusIcon::Creating, format!("{progress} {tries} failed; {last} ends the job."))
-        }
+        _ => marked(StatusIcon::Creating, t!("job-view-failures", progress, failed, limit)),
     }
-}
-
-fn times(n: usize) -> String {
-    if n == 1 { "once".into() } else { format!("{n} times") }
 }
 
 #[cfg(test)]
@@ -240,8 +229,8 @@ mod tests {
 
     #[test]
     fn waits_double_with_each_failure_in_a_row() {
-        check(0, 5, Some("10 s, then 20 s, then 40 s"));
-        check(1, 3, Some("20 s, then 40 s"));
+        check(0, 5, Some("10 s, 20 s, 40 s"));
+        check(1, 3, Some("20 s, 40 s"));
         check(9, 2, Some("10:00"));
     }
     #[test]

@@ -5,9 +5,10 @@ use api::core::v1::{Pod, Service};
 use api::object::Key;
 use api::selector::Selector;
 use base::Str;
+use i18n::t;
 use protocol::{Edge, Fit, Item, StatusIcon, Tag};
 
-use super::{DiagramContext, Picture, Subject, count, help, in_namespace, marked};
+use super::{DiagramContext, Picture, Subject, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, state};
 
 /// Pods that are drawn.
@@ -39,15 +40,15 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     };
     let text = selector.to_string();
     head.facts.push(fact("selector", text.as_str()));
-    let these = if wants.len() == 1 { "this label" } else { "these labels" };
+    let (name, labels) = (&about.key.name, wants.len());
     let says = match deployment {
         Some(deployment) if service.is_none() => {
             let pods = deployment.spec.replicas.unwrap_or(1).max(0) as usize;
-            format!("keeps {} with {these}", count(pods, "pod"))
+            t!("labels-view-deployment", name, pods, labels)
         }
-        _ => format!("sends to pods with {these}"),
+        _ => t!("labels-view-service", name, labels),
     };
-    head.facts.push(fact("says", says));
+    head.facts.push(fact("summary", says));
     let (mut items, mut picked, mut all, mut left) = (Vec::new(), 0, 0, None);
     for (key, pod) in world.within::<Pod>(&about.key.namespace).take(LOOKED_AT_MAX) {
         let labels = &pod.metadata.labels;
@@ -79,7 +80,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             Vec::new()
         };
         if gone {
-            item.state.note = "left the set, runs on alone".into();
+            item.state.note = t!("labels-view-orphaned").into();
             left = left.or(item
                 .tags
                 .iter()
@@ -90,16 +91,15 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         items.push(item);
     }
     let mark = if picked == 0 { StatusIcon::NotReady } else { StatusIcon::Plain };
-    head.state = state(mark, count(picked, "pod"));
-    let mut answer = marked(mark, format!("{text} picks {picked} of {}.", count(all, "pod")));
+    head.state = state(mark, t!("shared-view-pods", count = picked));
+    let mut answer =
+        marked(mark, t!("labels-view-matches", selector = text, count = picked, total = all));
     if text.is_empty() {
-        answer.text = format!("{} selects no pods.", about.key.name);
+        answer.text = t!("labels-view-no-selector", name);
     }
     if let Some((pod, tag)) = left {
         let wanted = wants.iter().find(|(key, _)| *key == tag.key).map_or("", |(_, value)| value);
-        answer.text = format!(
-            "{text} picks {picked} of {all} pods. One was relabelled, so a new one was made."
-        );
+        answer.text = t!("labels-view-relabeled", selector = text, count = picked, total = all);
         let gone_since = pod.metadata.creation_timestamp;
         let made = |item: &&mut Item| {
             let key = Key::new(item.namespace.as_str(), item.name.as_str());
@@ -107,14 +107,14 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             !item.ties.is_empty() && own > gone_since
         };
         if let Some(new) = items.iter_mut().find(made) {
-            new.state.note = "made to replace it".into();
+            new.state.note = t!("labels-view-replacement").into();
         }
         let place = in_namespace(&about.key.namespace);
         let line = format!(
             "kubectl label pod {} {}={wanted} --overwrite{place}",
             pod.metadata.name, tag.key
         );
-        answer.help.push(help("Give the label back", line));
+        answer.help.push(help(t!("labels-view-restore"), line));
     }
     // Those that are picked stand first, then those that left.
     let stays = |item: &Item| item.tags.iter().all(|tag| tag.fit != Fit::Differs);

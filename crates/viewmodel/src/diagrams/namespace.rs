@@ -10,10 +10,11 @@ use api::networking::v1::Ingress;
 use api::object::Key;
 use api::quantity::Quantity;
 use base::Str;
+use i18n::t;
 use protocol::{Answer, Edge, Gauge, Item, Kind, StatusIcon};
 
 use super::node_resources::{milli, short_cores};
-use super::{DiagramContext, Picture, amount, count, help, marked, nth};
+use super::{DiagramContext, Picture, amount, help, marked};
 use crate::item::{fact, key_of, of_object, of_pod, plain, state};
 use crate::world::World;
 
@@ -34,15 +35,11 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     if space.metadata.deletion_timestamp.is_some() {
         head.state = state(StatusIcon::Terminating, "Terminating");
     }
-    let classes = match world.keys("StorageClass").count() {
-        1 => "1 class".into(),
-        all => format!("{all} classes"),
-    };
     let nowhere = [
-        ("nodes", count(world.keys("Node").count(), "node")),
-        ("volumes", count(world.keys("PersistentVolume").count(), "volume")),
-        ("classes", classes),
-        ("roles", count(world.keys("ClusterRole").count(), "role")),
+        ("nodes", t!("namespace-view-nodes", count = world.keys("Node").count())),
+        ("volumes", t!("namespace-view-volumes", count = world.keys("PersistentVolume").count())),
+        ("classes", t!("namespace-view-classes", count = world.keys("StorageClass").count())),
+        ("roles", t!("namespace-view-roles", count = world.keys("ClusterRole").count())),
     ];
     head.facts.extend(nowhere.map(|(what, all)| fact(what, all)));
     let holder = head.key.clone();
@@ -71,7 +68,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         if failure.is_some() {
             let wanted = deployment.spec.replicas.unwrap_or(1);
             let missing = (wanted - deployment.status.replicas).max(1);
-            item.facts.push(fact("refused", missing.to_string()));
+            item.facts.push(fact("rejected", missing.to_string()));
             refused = refused.or(Some((key.name.clone(), deployment.status.replicas + 1)));
         }
         let own = item.key.clone();
@@ -105,7 +102,11 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         (Kind::CronJob, "CronJob", world.within::<CronJob>(name).count()),
     ] {
         if number > 0 {
-            let item = plain(&format!("sum/{word}"), kind, &count(number, word));
+            let item = plain(
+                &format!("sum/{word}"),
+                kind,
+                &t!("namespace-view-objects", count = number, kind = word),
+            );
             items.push(inside(item));
         }
     }
@@ -139,8 +140,10 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         let first: Vec<Item> =
             first.map(|(_, pod)| Item { parent: Some(own.clone()), ..of_pod(pod) }).collect();
         let pods = world.within::<Pod>(&key.name).count();
-        item.facts =
-            vec![fact("pods", count(pods, "pod")), fact("twins", twins(world, name, &key.name))];
+        item.facts = vec![
+            fact("pods", t!("shared-view-pods", count = pods)),
+            fact("same-name Service", twins(world, name, &key.name)),
+        ];
         items.push(item);
         items.extend(first);
     }
@@ -207,9 +210,13 @@ fn gauge(what: &str, used: &Quantity, hard: &Quantity) -> Gauge {
         value: number(used).max(0) as u64,
         max: number(hard).max(0) as u64,
         text: match name {
-            "cpu" => format!("{} of {}", short_cores(milli(used)), short_cores(milli(hard))),
+            "cpu" => t!(
+                "shared-view-ratio",
+                count = short_cores(milli(used)),
+                total = short_cores(milli(hard))
+            ),
             "memory" => amount::share(used, hard),
-            _ => format!("{used} of {hard}"),
+            _ => t!("shared-view-ratio", count = used, total = hard),
         },
     }
 }
@@ -221,42 +228,40 @@ fn answer(
     full: Option<(base::Str, String)>,
 ) -> Answer {
     if let Some((workload, next)) = refused {
-        let nth = nth(next.max(0) as usize).unwrap_or("next");
         let mut answer = marked(
             StatusIcon::Failed,
-            format!("{name} is full: {workload} may not start its {nth} pod."),
+            match full {
+                Some(_) => t!("namespace-view-quota-exceeded", number = next, name, workload),
+                None => t!("namespace-view-rejected", number = next, workload, name),
+            },
         );
-        answer.why =
-            format!("The error is noted at the ReplicaSet of {workload}, which makes its pods.");
+        answer.why = t!("namespace-view-rejected-why", workload);
         if let Some((quota, _)) = full {
             let line = format!("kubectl describe resourcequota {quota} -n {name}");
-            answer.help.push(help("See the limit", line));
+            answer.help.push(help(t!("namespace-view-describe-quota"), line));
         }
         return answer;
     }
     let pods = world.within::<Pod>(name).count();
     match (full, pods) {
-        (Some((_, what)), _) => marked(StatusIcon::NotReady, format!("{name} has no {what} left.")),
+        (Some((_, what)), _) => {
+            marked(StatusIcon::NotReady, t!("namespace-view-quota-full", resource = what, name))
+        }
         (None, 0) => {
             let others = world.all::<Namespace>().filter(|(key, _)| !key.name.starts_with("kube-"));
             let others = others.map(|(key, _)| (world.within::<Pod>(&key.name).count(), &key.name));
             match others.max_by_key(|(pods, _)| *pods).filter(|(pods, _)| *pods > 0) {
                 Some((pods, other)) => {
-                    let verb = if pods == 1 { "lives" } else { "live" };
-                    let text = format!("No pod lives in {name}, but {pods} {verb} in {other}.");
+                    let text = t!("namespace-view-elsewhere", name, other, pods);
                     let line = format!("kubectl get all -n {other}");
                     Answer {
-                        help: vec![help("Look there", line)],
+                        help: vec![help(t!("namespace-view-list"), line)],
                         ..marked(StatusIcon::Plain, text)
                     }
                 }
-                None => marked(StatusIcon::Plain, format!("No pod lives in {name}.")),
+                None => marked(StatusIcon::Plain, t!("namespace-view-empty", name)),
             }
         }
-        (None, _) => marked(StatusIcon::Plain, format!("{} in {name}.", lives(pods))),
+        (None, _) => marked(StatusIcon::Plain, t!("namespace-view-pods", name, pods)),
     }
-}
-
-fn lives(pods: usize) -> String {
-    format!("{} {}", count(pods, "pod"), if pods == 1 { "lives" } else { "live" })
 }

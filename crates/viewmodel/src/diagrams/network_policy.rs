@@ -9,10 +9,11 @@ mod words;
 use api::networking::v1::NetworkPolicy;
 use api::object::Key;
 use base::Str;
+use i18n::t;
 use network::{Payload, Trace, What};
 use protocol::{Answer, Edge, Help, Item, Kind, StatusIcon};
 
-use super::{DiagramContext, Picture, count, create, help, in_namespace, marked, says, shortened};
+use super::{DiagramContext, Picture, create, help, in_namespace, marked, says, shortened};
 use crate::item::{fact, of_object, plain, state};
 use crate::traffic::Refusal;
 use ends::End;
@@ -115,9 +116,9 @@ fn cell(ends: &[End], pair: &Pair) -> Item {
         .map(|(port, _)| port.to_string())
         .collect();
     let word = match open.len() {
-        0 => "shut".to_owned(),
-        all if all == pair.ports.len() => "open".to_owned(),
-        _ => format!("port {} only", open.join(", ")),
+        0 => t!("network-policy-view-denied").to_owned(),
+        all if all == pair.ports.len() => t!("network-policy-view-allowed").to_owned(),
+        _ => t!("network-policy-view-some-ports", ports = open.join(", ")),
     };
     let mark = if open.is_empty() { StatusIcon::Off } else { StatusIcon::Ready };
     let mut item = Item {
@@ -127,11 +128,14 @@ fn cell(ends: &[End], pair: &Pair) -> Item {
         ..plain(
             &format!("way/{}>{}", from.key, to.key),
             Kind::Cell,
-            &format!("{} to {}", from.label, to.label),
+            &t!("network-policy-view-connection", from = from.label, to = to.label),
         )
     };
     let by = pair.ports.iter().find_map(|(_, by)| by.as_ref());
     item.state.note = by.map_or_else(String::new, ToString::to_string);
+    if !open.is_empty() && open.len() < pair.ports.len() {
+        item.facts.push(fact("allowed ports", open.join(", ")));
+    }
     if ends[pair.from].item.kind == Kind::Client {
         let through = ends[pair.to].doors.iter().map(|(name, _)| fact("through", name.as_str()));
         item.facts.extend(through);
@@ -154,15 +158,22 @@ fn fences(look: &DiagramContext<'_>, ends: &[End], pair: &Pair) -> Vec<protocol:
     let lets = |by: Option<&Str>, way: &str| {
         by.map_or_else(String::new, |by| words::lets(look.world, space, by, way))
     };
-    let welcome = if passes { "a policy lets it in" } else { "no policy there" };
+    let welcome = if passes {
+        t!("network-policy-view-policy-allows")
+    } else {
+        t!("network-policy-view-no-policy")
+    };
     vec![
-        fact("way out", if leaves { "open" } else { "shut" }),
+        fact("egress", if leaves { "allowed" } else { "denied" }),
         fact(
-            "lets out",
-            if leaves { "no policy stops it there".into() } else { lets(by, "egress") },
+            "egress reason",
+            if leaves { t!("network-policy-view-not-blocked").into() } else { lets(by, "egress") },
         ),
-        fact("way in", if enters.is_none() { "open" } else { "shut" }),
-        fact("lets in", if enters.is_none() { welcome.into() } else { lets(enters, "ingress") }),
+        fact("ingress", if enters.is_none() { "allowed" } else { "denied" }),
+        fact(
+            "ingress reason",
+            if enters.is_none() { welcome.into() } else { lets(enters, "ingress") },
+        ),
     ]
 }
 
@@ -189,25 +200,27 @@ fn answer(look: &DiagramContext<'_>, ends: &[End], pairs: &[Pair]) -> (Option<us
     let groups = ends.iter().filter(|end| end.item.kind == Kind::Pod).count();
     let shut: Vec<&Str> = pairs.iter().filter_map(Pair::shut).collect();
     let text = match (groups, look.world.within::<NetworkPolicy>(space).count(), shut.len()) {
-        (0, ..) => return (None, says(format!("No pod of {space} has an address yet."))),
+        (0, ..) => return (None, says(t!("network-policy-view-no-pods", space))),
         (_, 0, 0) => {
-            let text = "Everybody reaches everybody: there is no policy.";
+            let text = t!("network-policy-view-none");
             return (None, Answer { help: vec![deny_all(space)], ..says(text) });
         }
         (_, policies, 0) => {
-            let shut = if policies == 1 { "shuts" } else { "shut" };
-            format!("Everybody reaches everybody: {} {shut} nothing.", count(policies, "policy"))
+            t!("network-policy-view-nothing-denied", policies)
         }
         (.., ways) => {
             let mut by: Vec<String> = shut.iter().flat_map(|by| words::names(by, space)).collect();
             base::sort::naturally(&mut by);
             by.dedup();
-            let by = if by.len() > 2 { count(by.len(), "policy") } else { by.join(" and ") };
-            let are = if ways == 1 { "is" } else { "are" };
-            format!("{ways} of {} ways {are} shut, by {by}.", pairs.len())
+            let by = match by.as_slice() {
+                [one] => one.clone(),
+                [first, second] => t!("network-policy-view-two-policies", first, second),
+                all => t!("network-policy-view-policies", count = all.len()),
+            };
+            t!("network-policy-view-some-denied", count = ways, total = pairs.len(), by)
         }
     };
-    (None, says(text.replace("policys", "policies")))
+    (None, says(text))
 }
 
 /// A command that shuts every way, so that one can see what has to be opened again.
@@ -215,7 +228,10 @@ fn deny_all(space: &str) -> Help {
     let spec = r#"{"podSelector":{},"policyTypes":["Ingress","Egress"]}"#;
     let meta = format!(r#"{{"name":"deny-all","namespace":"{space}"}}"#);
     let head = r#""apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy""#;
-    help("Shut every way", create(&format!(r#"{{{head},"metadata":{meta},"spec":{spec}}}"#)))
+    help(
+        t!("network-policy-view-deny-all"),
+        create(&format!(r#"{{{head},"metadata":{meta},"spec":{spec}}}"#)),
+    )
 }
 
 /// Pods that cannot ask the cluster's DNS.
@@ -228,23 +244,16 @@ fn no_names(look: &DiagramContext<'_>, from: &End, pair: &Pair) -> Answer {
     };
     let all: Vec<&NetworkPolicy> = names.iter().filter_map(policy).collect();
     let opens = all.iter().find(|policy| !policy.spec.egress.is_empty());
-    let (who, one) = (&from.item.label, names.len() == 1);
-    let text = match (opens, one) {
-        (None, _) => format!(
-            "{who} reaches nobody: {} {} nothing out.",
-            names.join(" and "),
-            if one { "lets" } else { "let" }
-        ),
-        (Some(_), _) => {
-            let policies = if one { "policy" } else { "policies" };
-            format!("{who} reaches nobody by name: its {policies} forgot the way to DNS.")
-        }
+    let (who, count) = (&from.item.label, names.len());
+    let text = match opens {
+        None => t!("network-policy-view-no-egress", policies = names.join(", "), who, count),
+        Some(_) => t!("network-policy-view-no-dns", who, count),
     };
     let rule =
         "{\"ports\":[{\"port\":53,\"protocol\":\"UDP\"},{\"port\":53,\"protocol\":\"TCP\"}]}";
     let cure = opens.or(all.first()).map(|policy| {
         let empty = policy.spec.egress.is_empty();
-        help(format!("Let {who} ask DNS"), patch(policy, "egress", empty, rule))
+        help(t!("network-policy-view-allow-dns", who), patch(policy, "egress", empty, rule))
     });
     Answer { help: cure.into_iter().collect(), ..marked(StatusIcon::Failed, text) }
 }
@@ -256,7 +265,12 @@ fn refused(look: &DiagramContext<'_>, ends: &[End], pair: &Pair, refusal: &Refus
     let way = if by.starts_with("egress") { "egress" } else { "ingress" };
     let (own, other) = if way == "egress" { (from, to) } else { (to, from) };
     let lets = words::lets(look.world, &own.namespace, &by, way);
-    let text = format!("{} does not reach {}: {lets}.", from.item.label, to.item.label);
+    let text = t!(
+        "network-policy-view-blocked",
+        from = from.item.label,
+        to = to.item.label,
+        reason = lets
+    );
     let names = words::names(&by, &own.namespace);
     let policy = names.first().and_then(|name| {
         look.world.get::<NetworkPolicy>(&Key::new(own.namespace.clone(), name.as_str()))
@@ -268,9 +282,9 @@ fn refused(look: &DiagramContext<'_>, ends: &[End], pair: &Pair, refusal: &Refus
     };
     let cure = policy.zip(peer).map(|(policy, peer)| {
         let (side, label) = match way {
-            "egress" => ("to", format!("Let it out to {}", other.item.label)),
-            _ if from.is_outside() => ("from", "Let the ingress controller in".into()),
-            _ => ("from", format!("Let {} in", other.item.label)),
+            "egress" => ("to", t!("network-policy-view-allow-egress", name = other.item.label)),
+            _ if from.is_outside() => ("from", t!("network-policy-view-allow-controller").into()),
+            _ => ("from", t!("network-policy-view-allow-ingress", name = other.item.label)),
         };
         let rule = format!("{{\"{side}\":[{peer}],\"ports\":[{{\"port\":{}}}]}}", refusal.port);
         let empty = match way {

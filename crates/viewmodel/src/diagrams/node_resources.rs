@@ -3,6 +3,7 @@
 use api::core::v1::{Node, Pod};
 use api::object::Key;
 use api::quantity::Quantity;
+use i18n::t;
 use protocol::{Answer, Gauge, Item, StatusIcon};
 
 use super::{DiagramContext, Picture, help, in_namespace, marked};
@@ -44,21 +45,37 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             "CPU",
             asked.0,
             cpu,
-            format!("{} cores, {} in use", short_cores(cpu), short_cores(used.0)),
+            t!("node-resources-view-cpu", total = short_cores(cpu), used = short_cores(used.0)),
         ),
-        gauge("Memory", asked.1, memory, format!("{}, {} in use", gib_of(memory), gib_of(used.1))),
+        gauge(
+            "Memory",
+            asked.1,
+            memory,
+            t!("node-resources-view-memory", total = gib_of(memory), used = gib_of(used.1)),
+        ),
     ];
     let free = (cpu.saturating_sub(asked.0), memory.saturating_sub(asked.1));
-    head.facts = vec![fact("free CPU", short_cores(free.0)), fact("free Memory", gib_of(free.1))];
+    head.facts = vec![
+        fact("free CPU", short_cores(free.0)),
+        fact("free Memory", gib_of(free.1)),
+        fact("allocatable CPU", short_cores(cpu)),
+        fact("allocatable Memory", gib_of(memory)),
+    ];
     let mut waiting = world.all::<Pod>().filter(|(_, pod)| pod.spec.node_name.is_empty());
     let stuck = waiting.find_map(|(key, pod)| {
         let (mut block, ask) = block(None, pod);
         if ask.0 > free.0 {
             let over = short_cores(ask.0 - free.0);
-            block.facts = vec![fact("lacks", "CPU"), fact("over", format!("{over} too much"))];
+            block.facts = vec![
+                fact("lacks", "CPU"),
+                fact("over", t!("node-resources-view-over", amount = over)),
+            ];
         } else if ask.1 > free.1 {
             let over = gib_of(ask.1 - free.1);
-            block.facts = vec![fact("lacks", "Memory"), fact("over", format!("{over} too much"))];
+            block.facts = vec![
+                fact("lacks", "Memory"),
+                fact("over", t!("node-resources-view-over", amount = over)),
+            ];
         } else {
             return None;
         }
@@ -69,12 +86,16 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         None => Answer {
             why: match modest {
                 0 => String::new(),
-                1 => "1 pod asks for nothing: it takes no room here, whatever it uses.".into(),
-                all => format!("{all} pods ask for nothing: they take no room, whatever they use."),
+                all => t!("node-resources-view-no-requests", count = all),
             },
             ..marked(
                 StatusIcon::Plain,
-                format!("{name} has {} free, and {} of memory.", cores_of(free.0), gib_of(free.1)),
+                t!(
+                    "node-resources-view-free",
+                    cpu = cores_of(free.0),
+                    memory = gib_of(free.1),
+                    name
+                ),
             )
         },
     };
@@ -151,13 +172,13 @@ fn misfit(
         false => (gib_of(ask.1), gib_of(free.1)),
     };
     let name = of_pod(pod).label;
-    let text = format!("{name} does not fit on {node}: it asks for {wants}, only {left} are free.");
+    let text = t!("node-resources-view-insufficient", request = wants, name, node, left);
     let mut answer = marked(StatusIcon::Pending, text);
     answer.why = match ask.0 > all.0 || ask.1 > all.1 {
-        true => "No node of this size can ever hold it.".into(),
-        false => "What counts is what pods ask for, not what they use.".into(),
+        true => t!("node-resources-view-too-large").into(),
+        false => t!("node-resources-view-requests-count").into(),
     };
     let line = format!("kubectl describe pod {}{}", key.name, in_namespace(&key.namespace));
-    answer.help.push(help("See every node's answer", line));
+    answer.help.push(help(t!("shared-view-describe-pod"), line));
     answer
 }

@@ -3,13 +3,15 @@
 use api::core::v1::{Container, ContainerStatus, Pod, Volume};
 use api::object::Key;
 use base::{Duration, Instant};
+use i18n::t;
 use protocol::{Answer, Item, Kind, StatusIcon, TimeRange};
 
 use super::config::spoken;
-use super::{DiagramContext, Picture, count, help, in_namespace, marked, says};
+use super::{DiagramContext, Picture, help, in_namespace, marked, says};
 use crate::item::{fact, of_pod, plain, state};
 use crate::memory::back_off;
 use crate::news::micros;
+use crate::probes::Probe;
 use crate::status::{pod_state, waiting_message};
 
 /// The axis shows at least so much, and doubles from there.
@@ -27,8 +29,12 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let mut head = of_pod(pod);
     let node = pod.spec.node_name.as_str();
     head.facts.push(fact(
-        "place",
-        if node.is_empty() { "on no node yet".into() } else { format!("on {node}") },
+        "placement",
+        if node.is_empty() {
+            t!("pod-view-unscheduled").into()
+        } else {
+            t!("pod-view-on-node", node)
+        },
     ));
     let holder = head.key.clone();
     let status = &pod.status;
@@ -47,22 +53,19 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         // A sidecar is there for the others.
         let lasts = item.spans.last_mut().filter(|span| span.to.is_none() && is_sidecar(container));
         if let Some(span) = lasts {
-            span.word = "runs beside the others".into();
+            span.word = t!("pod-view-sidecar-running").into();
         }
-        item.state = seen.map_or_else(|| state(StatusIcon::Pending, "waits"), container_state);
+        item.state = seen
+            .map_or_else(|| state(StatusIcon::Pending, t!("shared-view-waiting")), container_state);
         item
     };
     let mut items = Vec::new();
     for container in &pod.spec.init_containers {
-        let role = if is_sidecar(container) {
-            "sidecar: before the app, stays"
-        } else {
-            "init: first, alone"
-        };
+        let role = if is_sidecar(container) { t!("pod-view-sidecar") } else { t!("pod-view-init") };
         items.push(lane(container, role, &status.init_container_statuses));
     }
     for container in &pod.spec.containers {
-        items.push(lane(container, "application", &status.container_statuses));
+        items.push(lane(container, t!("pod-view-app"), &status.container_statuses));
     }
     items.truncate(LANES_MAX);
     let first = items.iter().flat_map(|item| &item.spans).map(|span| span.from).min();
@@ -77,7 +80,12 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     }
     head.spans = vec![
         TimeRange { from, to: Some(from + length), mark: StatusIcon::Plain, word: String::new() },
-        TimeRange { from: micros(now), to: None, mark: StatusIcon::Plain, word: "now".into() },
+        TimeRange {
+            from: micros(now),
+            to: None,
+            mark: StatusIcon::Plain,
+            word: t!("shared-view-now").into(),
+        },
     ];
     items.extend(
         pod.spec.volumes.iter().filter_map(|volume| shared(volume, &holder)).take(VOLUMES_MAX),
@@ -99,7 +107,7 @@ fn answers(look: &DiagramContext<'_>, pod: &Key, lane: &Item, length: u64) -> Ve
             let (first, last, every) = row.span(look.now);
             let mark = if row.good { StatusIcon::Ready } else { StatusIcon::Failed };
             let mut tell = |from: u64, to: u64| {
-                let word = probe.question().into();
+                let word = probe_field(probe).into();
                 out.push(TimeRange { from, to: Some(to), mark, word });
             };
             if every.0 > 0 && every.0 as u64 * MOMENTS_MAX < length {
@@ -118,19 +126,33 @@ fn answers(look: &DiagramContext<'_>, pod: &Key, lane: &Item, length: u64) -> Ve
     out
 }
 
+/// Returns the container field that defines a probe. The layout matches results to rows by it.
+fn probe_field(probe: Probe) -> &'static str {
+    match probe {
+        Probe::Started => "startupProbe",
+        Probe::Alive => "livenessProbe",
+        Probe::Ready => "readinessProbe",
+    }
+}
+
 /// What a kubelet asks a container, and how it stands.
 fn probes(container: &Container, seen: Option<&ContainerStatus>) -> Vec<protocol::Fact> {
     let mut facts = Vec::new();
     if container.startup_probe.is_some() {
         let started = seen.is_some_and(|seen| seen.started == Some(true));
-        facts.push(fact("started?", if started { "yes" } else { "no: not asked more yet" }));
+        let status =
+            if started { t!("pod-view-probe-passed") } else { t!("pod-view-probe-pending") };
+        facts.push(fact(probe_field(Probe::Started), status));
     }
     if let Some(probe) = &container.liveness_probe {
-        facts.push(fact("alive?", format!("{} times no: restart", probe.failure_threshold)));
+        let status = t!("pod-view-probe-threshold", count = probe.failure_threshold);
+        facts.push(fact(probe_field(Probe::Alive), status));
     }
     if container.readiness_probe.is_some() {
         let ready = seen.is_some_and(|seen| seen.ready);
-        facts.push(fact("ready?", if ready { "yes: gets requests" } else { "no: no requests" }));
+        let status =
+            if ready { t!("pod-view-probe-ready") } else { t!("pod-view-probe-not-ready") };
+        facts.push(fact(probe_field(Probe::Ready), status));
     }
     facts
 }
@@ -147,7 +169,7 @@ fn spans(
     for run in look.world.memory.runs(pod, &container.name) {
         let mark = if run.code == 0 { StatusIcon::Succeeded } else { StatusIcon::Failed };
         let word = match run.reason.as_str() {
-            "OOMKilled" => "out of memory".into(),
+            "OOMKilled" => "OOMKilled".into(),
             _ => format!("exit {}", run.code),
         };
         wait(&mut spans, said, run.from);
@@ -158,11 +180,18 @@ fn spans(
     if let Some(at) = seen.state.running.as_ref().and_then(|running| running.started_at) {
         wait(&mut spans, said, at.instant());
         let mark = if seen.ready { StatusIcon::Ready } else { StatusIcon::NotReady };
-        spans.push(TimeRange { from: micros(at.instant()), to: None, mark, word: "runs".into() });
+        spans.push(TimeRange {
+            from: micros(at.instant()),
+            to: None,
+            mark,
+            word: t!("shared-view-running").into(),
+        });
     } else if let (Some(waits), Some(last)) = (&seen.state.waiting, spans.last().and_then(|s| s.to))
     {
-        let word = back_off(&waits.message)
-            .map_or_else(|| "waits".into(), |time| format!("waits {}", spoken(time)));
+        let word = back_off(&waits.message).map_or_else(
+            || t!("shared-view-waiting").into(),
+            |time| t!("pod-view-backoff", time = spoken(time)),
+        );
         let to = back_off(&waits.message).map(|time| last + time.0 as u64);
         spans.push(TimeRange { from: last, to, mark: StatusIcon::Pending, word });
     }
@@ -177,7 +206,7 @@ fn wait(spans: &mut Vec<TimeRange>, said: Option<Duration>, next: Instant) {
     let whole = Duration(next.saturating_sub(last) as i64);
     let time = said.map_or(whole, |said| said.min(whole));
     if time > Duration::secs(2) {
-        let word = format!("waits {}", spoken(time));
+        let word = t!("pod-view-backoff", time = spoken(time));
         spans.push(TimeRange { from: last, to: Some(next), mark: StatusIcon::Pending, word });
     }
 }
@@ -185,15 +214,17 @@ fn wait(spans: &mut Vec<TimeRange>, said: Option<Duration>, next: Instant) {
 fn container_state(seen: &ContainerStatus) -> protocol::State {
     let now = &seen.state;
     match (&now.running, &now.terminated, &now.waiting) {
-        (Some(_), ..) if seen.ready => state(StatusIcon::Ready, "runs"),
-        (Some(_), ..) => state(StatusIcon::NotReady, "runs, not ready"),
-        (_, Some(ended), _) if ended.exit_code == 0 => state(StatusIcon::Succeeded, "done"),
+        (Some(_), ..) if seen.ready => state(StatusIcon::Ready, t!("shared-view-running")),
+        (Some(_), ..) => state(StatusIcon::NotReady, t!("pod-view-not-ready")),
+        (_, Some(ended), _) if ended.exit_code == 0 => {
+            state(StatusIcon::Succeeded, t!("shared-view-completed"))
+        }
         (_, Some(ended), _) => state(StatusIcon::Failed, format!("exit {}", ended.exit_code)),
         (_, _, Some(waits)) if seen.restart_count > 0 || waits.reason.ends_with("BackOff") => {
             state(StatusIcon::CrashLoop, waits.reason.as_str())
         }
         (_, _, Some(waits)) => state(StatusIcon::Creating, waits.reason.as_str()),
-        _ => state(StatusIcon::Pending, "waits"),
+        _ => state(StatusIcon::Pending, t!("shared-view-waiting")),
     }
 }
 
@@ -207,10 +238,10 @@ fn shared(volume: &Volume, holder: &str) -> Option<Item> {
             (Kind::Secret, format!("Secret {}", secret.secret_name))
         }
         Volume { persistent_volume_claim: Some(claim), .. } => {
-            (Kind::Volume, format!("claim {}", claim.claim_name))
+            (Kind::Volume, format!("PVC {}", claim.claim_name))
         }
-        Volume { empty_dir: Some(_), .. } => (Kind::Volume, "empty directory".into()),
-        Volume { host_path: Some(_), .. } => (Kind::Volume, "folder of the node".into()),
+        Volume { empty_dir: Some(_), .. } => (Kind::Volume, "emptyDir".into()),
+        Volume { host_path: Some(_), .. } => (Kind::Volume, "hostPath".into()),
         // The token that every pod gets tells nothing.
         _ => return None,
     };
@@ -230,27 +261,30 @@ fn answer(look: &DiagramContext<'_>, pod: &Pod) -> Answer {
         .max_by_key(|c| c.restart_count);
     if let Some(container) = crashed {
         // The crash that it waits for now has no restart yet.
-        let times = format!("{} times", container.restart_count + 1);
+        let count = container.restart_count + 1;
         let waits = container.state.waiting.as_ref().and_then(|waiting| back_off(&waiting.message));
         let ended = container.last_state.terminated.as_ref().and_then(|ended| ended.finished_at);
         let left = waits
             .zip(ended)
             .map(|(wait, at)| Duration((at.instant().0 + wait.0 - look.now.0).max(0)));
-        let next =
-            left.map_or_else(String::new, |left| format!(" It starts again in {}.", spoken(left)));
         let last = container.last_state.terminated.as_ref();
-        let did = match last.map_or("", |ended| ended.reason.as_str()) {
-            "OOMKilled" => match memory_limit(pod, &container.name) {
-                Some(limit) => format!("wanted more than its {limit} {times}"),
-                None => format!("ran out of memory {times}"),
+        let crashing = &container.name;
+        let problem = match last.map_or("", |ended| ended.reason.as_str()) {
+            "OOMKilled" => match memory_limit(pod, crashing) {
+                Some(limit) => t!("pod-view-oom-limit", name = crashing, count, limit),
+                None => t!("pod-view-oom", name = crashing, count),
             },
-            _ => format!("crashed {times}"),
+            _ => t!("pod-view-crashed", name = crashing, count),
         };
-        let mut answer = marked(StatusIcon::CrashLoop, format!("{} {did}.{next}", container.name));
+        let text = match left {
+            Some(left) => t!("pod-view-next-restart", time = spoken(left), problem),
+            None => problem,
+        };
+        let mut answer = marked(StatusIcon::CrashLoop, text);
         answer.why =
             look.trouble().map(|told| told.text).or(waiting_message(pod)).unwrap_or_default();
         let line = format!("kubectl logs {name} -c {} --previous{place}", container.name);
-        answer.help.push(help("Log of the crash", line));
+        answer.help.push(help(t!("pod-view-previous-logs"), line));
         return answer;
     }
     if let Some(trouble) = look.trouble() {
@@ -263,46 +297,42 @@ fn answer(look: &DiagramContext<'_>, pod: &Pod) -> Answer {
             && seen.is_some_and(|seen| seen.state.running.is_some())
     });
     if let Some(first) = first {
-        let text = format!("{} runs first: the others start when it is done.", first.name);
+        let text = t!("pod-view-init-running", name = first.name);
         return marked(StatusIcon::Creating, text);
     }
     match status.mark {
         StatusIcon::Pending => {
             let why = pod.status.conditions.iter().find(|c| c.type_ == "PodScheduled");
-            let mut answer = marked(StatusIcon::Pending, "It waits for a node.");
+            let mut answer = marked(StatusIcon::Pending, t!("pod-view-pending"));
             answer.why = why.map_or_else(String::new, |why| why.message.to_string());
-            answer.help.push(help("See why", format!("kubectl describe pod {name}{place}")));
+            answer.help.push(help(
+                t!("shared-view-describe-pod"),
+                format!("kubectl describe pod {name}{place}"),
+            ));
             answer
         }
         StatusIcon::CrashLoop | StatusIcon::Failed => {
-            let mut answer = marked(status.mark, format!("It cannot start: {}.", status.word));
+            let mut answer = marked(status.mark, t!("pod-view-cannot-start", status = status.word));
             answer.why = waiting_message(pod).unwrap_or_default();
-            answer.help.push(help("See why", format!("kubectl describe pod {name}{place}")));
+            answer.help.push(help(
+                t!("shared-view-describe-pod"),
+                format!("kubectl describe pod {name}{place}"),
+            ));
             answer
         }
         StatusIcon::NotReady => {
             let silent = all().filter(|c| !c.ready && c.state.running.is_some()).count();
-            let text = format!(
-                "It runs and is not ready: {} does not answer its probe.",
-                count(silent, "container")
-            );
+            let text = t!("pod-view-unready", count = silent);
             marked(StatusIcon::NotReady, text)
         }
         StatusIcon::Ready => {
             let running = all().filter(|c| c.state.running.is_some()).count();
-            let text = if running == 1 {
-                "Its container runs and is ready.".into()
-            } else {
-                format!("Its {running} containers run and are ready.")
-            };
-            marked(StatusIcon::Ready, text)
+            marked(StatusIcon::Ready, t!("pod-view-ready", count = running))
         }
-        StatusIcon::Succeeded => marked(StatusIcon::Succeeded, "Its work is done."),
-        StatusIcon::Terminating => {
-            marked(StatusIcon::Terminating, "It was asked to end, and has its grace time.")
-        }
+        StatusIcon::Succeeded => marked(StatusIcon::Succeeded, t!("pod-view-succeeded")),
+        StatusIcon::Terminating => marked(StatusIcon::Terminating, t!("pod-view-terminating")),
         StatusIcon::Creating => {
-            marked(StatusIcon::Creating, format!("It is being made: {}.", status.word))
+            marked(StatusIcon::Creating, t!("pod-view-creating", status = status.word))
         }
         _ => says(format!("{}.", status.word)),
     }

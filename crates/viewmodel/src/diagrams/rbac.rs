@@ -4,9 +4,10 @@ use api::core::v1::Namespace;
 use api::object::Key;
 use api::rbac::v1::{ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef};
 use base::{List, Str};
+use i18n::t;
 use protocol::{Answer, Fit, Item, Kind, StatusIcon, Tag};
 
-use super::{DiagramContext, Picture, count, help, marked, says, shortened};
+use super::{DiagramContext, Picture, help, marked, says, shortened};
 use crate::item::{fact, of_object, state};
 use crate::world::World;
 
@@ -58,14 +59,11 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let mut answer = match (refused, rows.first()) {
         (Some((at, space)), _) => refuses(&rows, &rows[at], &shown[space]),
         (None, Some(first)) => allows(first),
-        (None, None) => {
-            let all = count(all, "binding");
-            says(format!("Nobody was given a right by hand; the cluster itself has {all}."))
-        }
+        (None, None) => says(t!("rbac-view-none", count = all)),
     };
     if rows.iter().all(|row| row.namespace.is_empty()) {
         let line = "kubectl create rolebinding ann-edits --clusterrole=edit --user=ann";
-        answer.help.push(help("Let ann edit in default", line));
+        answer.help.push(help(t!("rbac-view-grant"), line));
     }
     if let Some((at, space)) = refused {
         let row = &mut rows[at];
@@ -123,13 +121,13 @@ fn refusal(rows: &[Item], at: usize, spaces: &[Str]) -> Option<usize> {
 /// Where a right ends.
 fn refuses(rows: &[Item], row: &Item, space: &str) -> Answer {
     let (who, what, role) = (fact_of(row, "who"), fact_of(row, "what for"), fact_of(row, "role"));
-    let no = format!("{who} may not {} {what} in {space}", row.state.word);
+    let verb = &row.state.word;
     let mut given: Vec<&str> = alike(rows, row).map(|row| row.namespace.as_str()).collect();
     given.dedup();
     let text = match given.as_slice() {
-        [one] => format!("{no}: the binding to \"{role}\" counts only in {one}."),
-        [one, other] => format!("{no}, only in {one} and {other}."),
-        all => format!("{no}, only in {} other namespaces.", all.len()),
+        [one] => t!("rbac-view-denied-one", who, verb, what, space, role, one),
+        [one, other] => t!("rbac-view-denied-two", who, verb, what, space, one, other),
+        all => t!("rbac-view-denied-many", count = all.len(), who, verb, what, space),
     };
     marked(StatusIcon::Failed, text)
 }
@@ -138,8 +136,11 @@ fn refuses(rows: &[Item], row: &Item, space: &str) -> Answer {
 fn allows(row: &Item) -> Answer {
     let (who, word, space) = (fact_of(row, "who"), &row.state.word, &row.namespace);
     says(match space.as_str() {
-        "" => format!("{who} may {word} everywhere."),
-        space => format!("{who} may {word} in {space}."),
+        _ if row.state.mark == StatusIcon::Failed => {
+            t!("rbac-view-missing-role", role = fact_of(row, "role"), who)
+        }
+        "" => t!("rbac-view-allowed-everywhere", verb = word, who),
+        space => t!("rbac-view-allowed", verb = word, who, space),
     })
 }
 
@@ -163,7 +164,7 @@ fn row(
     };
     let (word, mark) = match rules {
         Some(rules) => (may(rules), StatusIcon::Plain),
-        None => ("nothing: there is no such role", StatusIcon::Failed),
+        None => ("none", StatusIcon::Failed),
     };
     let each = subjects.iter().enumerate().map(|(i, subject)| {
         let mut row = item.clone();
@@ -176,9 +177,14 @@ fn row(
             fact("who", subject.name.as_str()),
             fact("what", subject.kind.as_str()),
             fact("role", role.name.as_str()),
-            fact("allows", rules.map_or_else(|| word.to_owned(), all_of)),
+            fact("allows", rules.map_or_else(|| t!("rbac-view-no-role").to_owned(), all_of)),
             fact("binding", if space.is_some() { "RoleBinding" } else { "ClusterRoleBinding" }),
-            fact("counts", space.map_or("everywhere".into(), |space| format!("in {space}"))),
+            fact(
+                "counts",
+                space.map_or(t!("rbac-view-all-namespaces").into(), |space| {
+                    t!("rbac-view-in-namespace", space)
+                }),
+            ),
             fact("cluster-wide", rules.map_or("", |rules| beyond(rules))),
             fact("what for", rules.map_or("", |rules| objects(rules, word))),
         ];
@@ -191,19 +197,19 @@ fn row(
 fn all_of(rules: &List<PolicyRule>) -> String {
     let all = |list: &List<Str>| list.iter().any(|one| one == "*");
     if rules.iter().any(|rule| all(&rule.verbs) && all(&rule.resources)) {
-        return "everything".into();
+        return t!("rbac-view-everything").into();
     }
     let has = |verbs: &[&str]| {
         rules.iter().any(|rule| rule.verbs.iter().any(|own| own == "*" || verbs.contains(&&**own)))
     };
     let words = [
-        ("read", has(&["get", "list", "watch"])),
-        ("change", has(&["create", "update", "patch"])),
-        ("delete", has(&["delete", "deletecollection"])),
+        (t!("rbac-view-read"), has(&["get", "list", "watch"])),
+        (t!("rbac-view-write"), has(&["create", "update", "patch"])),
+        (t!("rbac-view-delete"), has(&["delete", "deletecollection"])),
     ];
     let words: Vec<&str> =
         words.into_iter().filter(|(_, has)| *has).map(|(word, _)| word).collect();
-    if words.is_empty() { "ask".into() } else { words.join(", ") }
+    if words.is_empty() { t!("rbac-view-other-verbs").into() } else { words.join(", ") }
 }
 
 /// What rules allow that with: pods, if they are among it.
@@ -233,8 +239,8 @@ fn may(rules: &[PolicyRule]) -> &'static str {
     };
     match () {
         () if has("delete") || has("deletecollection") => "delete",
-        () if has("update") || has("patch") || has("create") => "change",
+        () if has("update") || has("patch") || has("create") => "write",
         () if has("get") || has("list") || has("watch") => "read",
-        () => "ask",
+        () => "use",
     }
 }

@@ -3,9 +3,10 @@
 use api::core::v1::{Pod, Service};
 use api::object::Key;
 use base::{BTreeMap, Str};
+use i18n::t;
 use protocol::{Answer, Edge, Fit, Item, Kind, StatusIcon, Tag};
 
-use super::{DiagramContext, Picture, Subject, count, help, in_namespace, marked};
+use super::{DiagramContext, Picture, Subject, help, in_namespace, marked};
 use crate::item::{fact, key_of, of_object, of_pod, pairs, plain, state};
 use crate::world::World;
 
@@ -35,12 +36,12 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         items.extend(end_items(look.world, service, key, ip, end));
     }
     if behind.len() > PODS_MAX {
-        let label = format!("+{} more", behind.len() - PODS_MAX);
+        let label = t!("shared-view-more", count = behind.len() - PODS_MAX);
         let more = plain(&format!("more/{}", head.key), Kind::More, &label);
         items.push(Item { parent: Some(head.key.clone()), ..more });
     }
     for near in &near {
-        let word = format!("{} is not {}", near.has, near.wants);
+        let word = t!("service-view-label-differs", actual = near.has, expected = near.wants);
         let mut pod = backend(near.pod, service, &head.key);
         pod.ties.push(Edge { to: head.key.clone(), word, live: false });
         items.push(pod);
@@ -70,8 +71,8 @@ fn deaf(look: &DiagramContext<'_>, behind: &BTreeMap<Str, End>) -> Option<Answer
     });
     let (name, port) = deaf.next()?;
     let text = match all - 1 - deaf.count() {
-        0 => format!("Nobody answers: nothing in {name} listens at port {port}."),
-        rest => format!("{rest} of {all} pods answer: nothing in {name} listens at port {port}."),
+        0 => t!("service-view-refused-all", name, port),
+        rest => t!("service-view-refused-some", rest, all, name, port),
     };
     Some(marked(StatusIcon::NotReady, text))
 }
@@ -127,13 +128,13 @@ fn behind(world: &World, key: &Key) -> BTreeMap<Str, End> {
 fn end_items(world: &World, service: &Service, key: &Key, ip: &str, end: &End) -> Vec<Item> {
     let parent = service_key(key);
     let status = match (end.leaves, end.ready) {
-        (true, _) => state(StatusIcon::Terminating, "terminating"),
-        (_, true) => state(StatusIcon::Ready, "ready"),
-        (_, false) => state(StatusIcon::NotReady, "not ready"),
+        (true, _) => state(StatusIcon::Terminating, t!("service-view-terminating")),
+        (_, true) => state(StatusIcon::Ready, t!("service-view-ready")),
+        (_, false) => state(StatusIcon::NotReady, t!("service-view-not-ready")),
     };
     let mut item = Item {
         parent: Some(parent.clone()),
-        spoken: format!("endpoint {ip}"),
+        spoken: t!("service-view-endpoint", ip),
         state: status,
         ..plain(&endpoint_key(key, ip), Kind::Endpoint, ip)
     };
@@ -142,7 +143,8 @@ fn end_items(world: &World, service: &Service, key: &Key, ip: &str, end: &End) -
     };
     let mut pod = backend(pod, service, &parent);
     if !end.ready {
-        let word = if end.leaves { "it is about to end" } else { "it is not ready" };
+        let word =
+            if end.leaves { t!("service-view-terminating") } else { t!("service-view-not-ready") };
         pod.ties.push(Edge { to: parent, word: word.into(), live: false });
     }
     item.ties.push(Edge { to: pod.key.clone(), word: String::new(), live: end.ready });
@@ -167,6 +169,13 @@ struct Near<'a> {
     key: Str,
     has: Str,
     wants: Str,
+}
+
+impl Near<'_> {
+    /// Returns the Pod's label and the one that the selector requires, each as `key=value`.
+    fn labels(&self) -> (String, String) {
+        (format!("{}={}", self.key, self.has), format!("{}={}", self.key, self.wants))
+    }
 }
 
 /// Pods that lack one label of the selector and are of the same workload as those behind the Service, or
@@ -226,16 +235,17 @@ fn answer(service: &Service, key: &Key, behind: &BTreeMap<Str, End>, near: &[Nea
         let (pod, place) = (&near.pod.metadata.name, in_namespace(&key.namespace));
         let line =
             format!("kubectl label pod {pod} {}={} --overwrite{place}", near.key, near.wants);
-        help("Correct the label", line)
+        help(t!("service-view-fix-label"), line)
     });
     let cure = fix.into_iter().collect();
     if service.spec.type_ == "ExternalName" {
-        let text = format!("{} is another name for {}.", key.name, service.spec.external_name);
+        let text =
+            t!("service-view-external-name", name = key.name, target = service.spec.external_name);
         return marked(StatusIcon::Plain, text);
     }
     let selector = pairs(service.spec.selector.iter());
     if let (0, [first, _, ..]) = (ready, near) {
-        let wrong = format!("{}={}, not {}={}", first.key, first.has, first.key, first.wants);
+        let (actual, expected) = first.labels();
         let line = format!(
             "kubectl patch service {}{} -p '{{\"spec\":{{\"selector\":{{\"{}\":\"{}\"}}}}}}'",
             key.name,
@@ -244,48 +254,29 @@ fn answer(service: &Service, key: &Key, behind: &BTreeMap<Str, End>, near: &[Nea
             first.has
         );
         return Answer {
-            help: vec![help("Correct the selector", line)],
-            ..marked(StatusIcon::NotReady, format!("Nobody answers: the pods say {wrong}."))
+            help: vec![help(t!("service-view-fix-selector"), line)],
+            ..marked(StatusIcon::NotReady, t!("service-view-selector-mismatch", expected, actual))
         };
     }
     if let Some(near) = near.first() {
-        let wrong = format!("{}={}, not {}={}", near.key, near.has, near.key, near.wants);
+        let (actual, expected) = near.labels();
         let text = match ready {
-            0 => format!("Nobody answers: a pod says {wrong}."),
-            _ => format!("{ready} of {all} pods answer: {} says {wrong}.", other(all, all - ready)),
+            0 => t!("service-view-only-pod-mismatch", actual, expected),
+            _ => t!("service-view-pod-mismatch", ready, all, actual, expected),
         };
         return Answer { help: cure, ..marked(StatusIcon::NotReady, text) };
     }
     match (ready, all) {
-        (0, 0) if selector.is_empty() => {
-            marked(StatusIcon::Plain, "It names no pods: its endpoints are set by hand.")
-        }
-        (0, 0) => marked(StatusIcon::Failed, format!("Nobody answers: no pod says {selector}.")),
-        (0, _) => marked(StatusIcon::Failed, format!("Nobody answers: {} not ready.", are(all))),
-        _ if ready == all && all == 1 => {
-            marked(StatusIcon::Ready, format!("1 pod answers at {}.", key.name))
-        }
+        (0, 0) if selector.is_empty() => marked(StatusIcon::Plain, t!("service-view-no-selector")),
+        (0, 0) => marked(StatusIcon::Failed, t!("service-view-no-match", selector)),
+        (0, _) => marked(StatusIcon::Failed, t!("service-view-none-ready", all)),
         _ if ready == all => {
-            marked(StatusIcon::Ready, format!("All {all} pods answer at {}.", key.name))
+            marked(StatusIcon::Ready, t!("service-view-all-ready", name = key.name, all))
         }
         _ => {
-            let text = format!("{ready} of {all} pods answer: {} not ready.", are(all - ready));
+            let text = t!("service-view-some-ready", count = all - ready, ready, all);
             marked(StatusIcon::NotReady, text)
         }
-    }
-}
-
-fn are(pods: usize) -> String {
-    format!("{} {}", count(pods, "pod"), if pods == 1 { "is" } else { "are" })
-}
-
-/// What to call a pod that does not answer, of so many: the last one if it is the only one.
-fn other(all: usize, silent: usize) -> &'static str {
-    const WORDS: [&str; 6] =
-        ["the first", "the other", "the third", "the fourth", "the fifth", "the sixth"];
-    match WORDS.get(all.wrapping_sub(1)) {
-        Some(word) if silent == 1 => word,
-        _ => "one",
     }
 }
 
@@ -298,14 +289,14 @@ fn head(service: &Service, key: &Key, first: Option<&Pod>) -> Item {
     let spec = &service.spec;
     let mut facts = vec![fact("type", spec.type_.as_str())];
     if !spec.cluster_ip.is_empty() {
-        facts.push(fact("address", spec.cluster_ip.as_str()));
+        facts.push(fact("clusterIP", spec.cluster_ip.as_str()));
     }
     for port in &spec.ports {
         let target =
             port.target_port.as_ref().map_or_else(|| port.port.to_string(), |t| t.to_string());
         let mut value = format!("{} → {target}", port.port);
         if port.node_port != 0 {
-            value.push_str(&format!(", node {}", port.node_port));
+            value.push_str(&format!(", nodePort {}", port.node_port));
         }
         facts.push(fact("port", value));
     }
@@ -321,14 +312,14 @@ fn doors(service: &Service, first: Option<&Pod>) -> Vec<Tag> {
     let Some(port) = service.spec.ports.first() else { return Vec::new() };
     let target = port.target_port.as_ref().map_or_else(|| port.port.to_string(), |t| t.to_string());
     let door = |key: &str, value: String| Tag { key: key.into(), value, fit: Fit::Plain };
-    let node = (port.node_port != 0).then(|| door("on any node", port.node_port.to_string()));
+    let node = (port.node_port != 0).then(|| door("nodePort", port.node_port.to_string()));
     let named = first.into_iter().flat_map(|pod| &pod.spec.containers).flat_map(|c| &c.ports);
     let mut named = named.filter(|own| !own.name.is_empty() && own.name == target.as_str());
     let inner = match named.next() {
-        Some(own) => door(&format!("in the pod: {target}"), own.container_port.to_string()),
-        None => door("in the pod", target),
+        Some(own) => door(&format!("targetPort: {target}"), own.container_port.to_string()),
+        None => door("targetPort", target),
     };
-    node.into_iter().chain([door("the Service", port.port.to_string()), inner]).collect()
+    node.into_iter().chain([door("port", port.port.to_string()), inner]).collect()
 }
 
 /// The key of a Service's item.

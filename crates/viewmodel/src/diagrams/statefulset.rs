@@ -4,6 +4,7 @@ use api::apps::v1::StatefulSet;
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use api::object::Key;
 use base::{BTreeMap, Duration};
+use i18n::t;
 use protocol::{Answer, Gauge, StatusIcon};
 
 use super::{DiagramContext, Picture, amount, help, in_namespace, marked};
@@ -43,8 +44,8 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     head.facts.push(fact(
         "order",
         match set.spec.pod_management_policy.as_str() {
-            "Parallel" => "all start at once",
-            _ => "starts in this order, stops in reverse",
+            "Parallel" => t!("statefulset-view-parallel"),
+            _ => t!("statefulset-view-ordered"),
         },
     ));
     let last =
@@ -66,12 +67,12 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             let mut item = of_pod(pod);
             (item.parent, item.rank) = (Some(head.key.clone()), rank);
             if back == Some(n) && item.state.mark == StatusIcon::NotReady {
-                item.state = state(StatusIcon::Creating, "starting again");
+                item.state = state(StatusIcon::Creating, t!("statefulset-view-recreating"));
             }
             let service = &set.spec.service_name;
             if !service.is_empty() {
                 item.facts
-                    .push(fact("name", format!("{}-{n}.{service}.{}", key.name, key.namespace)));
+                    .push(fact("DNS", format!("{}-{n}.{service}.{}", key.name, key.namespace)));
             }
             items.push(item);
         }
@@ -128,51 +129,46 @@ fn answer(
         .iter()
         .find(|(_, pod)| matches!(pod_state(pod).mark, StatusIcon::CrashLoop | StatusIcon::Failed));
     if let Some((n, pod)) = broken {
-        let text = format!("{name}-{n} does not start: the ones after it wait.");
+        let text = t!("statefulset-view-blocked", name, n);
         let line = format!("kubectl logs {}{place}", pod.metadata.name);
         let mut answer = marked(StatusIcon::CrashLoop, text);
         answer.why = crate::status::waiting_message(pod).unwrap_or_default();
-        answer.help.push(help("Read its log", line));
+        answer.help.push(help(t!("shared-view-show-logs"), line));
         return answer;
     }
     if let Some(n) = back {
-        let stays = kept
-            .map_or_else(String::new, |kept| format!(" {name}-{kept} is gone, its disk stays."));
-        let text = format!("{name}-{n} comes back with its name and its disk.{stays}");
+        let text = match kept {
+            Some(removed) => t!("statefulset-view-recreated-and-retained", name, n, removed),
+            None => t!("statefulset-view-recreated", name, n),
+        };
         return marked(StatusIcon::Creating, text);
     }
     let missing = (first..first + wanted)
         .find(|n| pods.get(n).is_none_or(|pod| pod_state(pod).mark != StatusIcon::Ready));
     match (missing, kept) {
-        (Some(n), _) if disks => marked(
-            StatusIcon::Creating,
-            format!("{name}-{n} starts with its own name and its own disk."),
-        ),
-        (Some(n), _) => {
-            marked(StatusIcon::Creating, format!("{name}-{n} starts; the ones after it wait."))
+        (Some(n), _) if disks => {
+            marked(StatusIcon::Creating, t!("statefulset-view-starting-with-pvc", name, n))
         }
+        (Some(n), _) => marked(StatusIcon::Creating, t!("statefulset-view-starting", name, n)),
         (None, Some(n)) => {
-            let mut answer =
-                marked(StatusIcon::Ready, format!("{name}-{n} is gone, its disk stays."));
+            let mut answer = marked(StatusIcon::Ready, t!("statefulset-view-retained", name, n));
             let line =
                 format!("kubectl scale statefulset/{name} --replicas={}{place}", n - first + 1);
-            answer.help.push(help(format!("Bring {name}-{n} back"), line));
+            answer.help.push(help(t!("statefulset-view-scale-up", name, n), line));
             answer
         }
-        (None, None) if wanted == 0 => marked(StatusIcon::Plain, format!("{name} is scaled to 0.")),
+        (None, None) if wanted == 0 => {
+            marked(StatusIcon::Plain, t!("shared-view-scaled-to-zero", name))
+        }
+        (None, None) if wanted == 1 && disks => {
+            marked(StatusIcon::Ready, t!("statefulset-view-single-with-pvc", name, first))
+        }
         (None, None) if wanted == 1 => {
-            let disk = if disks { " and its disk" } else { "" };
-            marked(
-                StatusIcon::Ready,
-                format!("{name}-{first} keeps its name{disk}, however often it is made anew."),
-            )
+            marked(StatusIcon::Ready, t!("statefulset-view-single", name, first))
         }
-        (None, None) if disks => marked(
-            StatusIcon::Ready,
-            format!("Each of {wanted} pods has its own name and its own disk."),
-        ),
-        (None, None) => {
-            marked(StatusIcon::Ready, format!("Each of {wanted} pods keeps its own name."))
+        (None, None) if disks => {
+            marked(StatusIcon::Ready, t!("statefulset-view-ready-with-pvc", wanted))
         }
+        (None, None) => marked(StatusIcon::Ready, t!("statefulset-view-ready", wanted)),
     }
 }

@@ -4,9 +4,10 @@ use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use api::object::Key;
 use api::storage::v1::StorageClass;
 use base::{BTreeMap, Str};
+use i18n::t;
 use protocol::{Answer, Fit, Gauge, Item, Kind, StatusIcon, Tag};
 
-use super::{DiagramContext, Picture, amount, count, create, help, in_namespace, marked, says};
+use super::{DiagramContext, Picture, amount, create, help, in_namespace, marked, says};
 use crate::item::{fact, key_of, of_object, of_pod, plain, state};
 use crate::world::World;
 
@@ -15,9 +16,6 @@ const CLAIMS_MAX: usize = 60;
 /// Pods that are looked through for those that use claims.
 const PODS_MAX: usize = 5_000;
 const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
-
-/// What a claim lacks whose class nobody has made.
-const NO_CLASS: &str = "no such class";
 
 /// Draws it.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
@@ -30,7 +28,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     for (key, claim) in claims().take(CLAIMS_MAX) {
         let volume = world.get::<PersistentVolume>(&Key::new("", claim.spec.volume_name.clone()));
         let mut item = of_object(claim, key);
-        item.facts.push(fact("asks", asks(claim)));
+        item.facts.push(fact("request", asks(claim)));
         item.tags = claim.spec.access_modes.iter().map(mode_tag).collect();
         let user = users.get(key);
         let (status, note) = status(world, claim, user.is_some());
@@ -38,7 +36,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         item.state.note = note;
         match item.state.mark {
             StatusIcon::Pending => waits.push(key),
-            StatusIcon::Failed => misses.push((key, item.state.word == NO_CLASS)),
+            StatusIcon::Failed => misses.push((key, is_class_missing(world, claim))),
             _ => {}
         }
         let holder = item.key.clone();
@@ -64,7 +62,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         // A disk stays in the place of its claim, where that is gone and nobody else has its name.
         let gone = owner.filter(|_| claim.is_none()).map(|key| {
             let own = key_of(<PersistentVolumeClaim as api::Kind>::INFO, &key);
-            let deleted = state(StatusIcon::Off, "claim deleted");
+            let deleted = state(StatusIcon::Off, t!("storage-view-claim-deleted"));
             Item { state: deleted, ..plain(&own, Kind::Claim, &key.name) }
         });
         let first = gone.filter(|gone| items.iter().all(|item: &Item| item.key != gone.key));
@@ -76,7 +74,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let mut answer = answer(world, (claims().count(), bound), &waits, &misses, kept);
     if claims().next().is_none() && world.all::<StorageClass>().any(|(_, class)| is_default(class))
     {
-        answer.help.push(help("Claim a disk of 1 GB", create(&claim_of_one())));
+        answer.help.push(help(t!("storage-view-create-claim"), create(&claim_of_one())));
     }
     Picture { items, answer, ..Picture::default() }
 }
@@ -119,19 +117,26 @@ fn asks(claim: &PersistentVolumeClaim) -> String {
 
 fn mode_tag(mode: &Str) -> Tag {
     let words = match mode.as_str() {
-        "ReadWriteOnce" => "one node",
-        "ReadWriteOncePod" => "one pod",
-        "ReadOnlyMany" => "many nodes, to read",
-        _ => "many nodes",
+        "ReadWriteOnce" => "RWO",
+        "ReadWriteOncePod" => "RWOP",
+        "ReadOnlyMany" => "ROX",
+        _ => "RWX",
     };
     Tag { key: mode.to_string(), value: words.into(), fit: Fit::Plain }
+}
+
+/// Returns whether an unbound PVC names a StorageClass that doesn't exist.
+fn is_class_missing(world: &World, claim: &PersistentVolumeClaim) -> bool {
+    let name = claim.spec.storage_class_name.as_deref().unwrap_or_default();
+    let exists = world.get::<StorageClass>(&Key::new("", name)).is_some();
+    claim.status.phase != "Lost" && !name.is_empty() && !exists
 }
 
 /// Whether a claim has its disk, and what it waits for.
 fn status(world: &World, claim: &PersistentVolumeClaim, used: bool) -> (protocol::State, String) {
     match claim.status.phase.as_str() {
-        "Bound" => return (state(StatusIcon::Ready, "bound"), String::new()),
-        "Lost" => return (state(StatusIcon::Failed, "its disk is gone"), String::new()),
+        "Bound" => return (state(StatusIcon::Ready, "Bound"), String::new()),
+        "Lost" => return (state(StatusIcon::Failed, "Lost"), String::new()),
         _ => {}
     }
     let name = claim.spec.storage_class_name.as_deref().unwrap_or_default();
@@ -140,22 +145,22 @@ fn status(world: &World, claim: &PersistentVolumeClaim, used: bool) -> (protocol
         == Some("WaitForFirstConsumer");
     match (class, late && !used) {
         (_, true) => (
-            state(StatusIcon::Pending, "waits for a pod"),
-            "no error: the disk is made where the pod will run".into(),
+            state(StatusIcon::Pending, t!("storage-view-waits-for-pod")),
+            t!("storage-view-waits-for-pod-why").into(),
         ),
         (None, _) if name.is_empty() => (
-            state(StatusIcon::Failed, "no disk fits"),
-            "it names no class, and no free disk fits".into(),
+            state(StatusIcon::Failed, t!("storage-view-no-volume")),
+            t!("storage-view-no-volume-why").into(),
         ),
         (None, _) => (
-            state(StatusIcon::Failed, NO_CLASS),
-            format!("it names the class {name}, which nobody has made"),
+            state(StatusIcon::Failed, t!("storage-view-no-class")),
+            t!("storage-view-no-class-why", name),
         ),
         (Some(class), _) if class.provisioner == "kubernetes.io/no-provisioner" => (
-            state(StatusIcon::Failed, "no disk fits"),
-            format!("{name} makes no disks: one must be there"),
+            state(StatusIcon::Failed, t!("storage-view-no-volume")),
+            t!("storage-view-no-provisioner", name),
         ),
-        _ => (state(StatusIcon::Creating, "is being made"), String::new()),
+        _ => (state(StatusIcon::Creating, t!("storage-view-provisioning")), String::new()),
     }
 }
 
@@ -165,18 +170,18 @@ fn volume_item(volume: &PersistentVolume) -> Item {
     let bytes = size.map_or(0, |size| size.value().max(0) as u64);
     let words = size.map(amount::size).unwrap_or_default();
     let (mark, word, note) = match volume.status.phase.as_str() {
-        "Bound" => (StatusIcon::Ready, "bound", ""),
-        "Available" => (StatusIcon::Plain, "free", "a claim can have it"),
-        "Released" => (StatusIcon::Plain, "free of its claim", "its data is kept"),
-        "Failed" => (StatusIcon::Failed, "failed", "it could not be taken back"),
-        _ => (StatusIcon::Creating, "is being made", ""),
+        "Bound" => (StatusIcon::Ready, "Bound", ""),
+        "Available" => (StatusIcon::Plain, "Available", t!("storage-view-available")),
+        "Released" => (StatusIcon::Plain, "Released", t!("storage-view-released")),
+        "Failed" => (StatusIcon::Failed, "Failed", t!("storage-view-reclaim-failed")),
+        _ => (StatusIcon::Creating, t!("storage-view-provisioning"), ""),
     };
     let mut item = of_object(volume, &key);
     item.state = state(mark, word);
     item.state.note = note.into();
     item.tags = volume.spec.access_modes.iter().map(mode_tag).collect();
     item.gauges = vec![Gauge { name: "size".into(), value: bytes, max: 0, text: words }];
-    item.facts.extend(place(volume).map(|node| fact("on", node)));
+    item.facts.extend(place(volume).map(|node| fact("node", node)));
     item
 }
 
@@ -195,23 +200,18 @@ fn is_default(class: &StorageClass) -> bool {
 }
 
 fn class_item(key: &Key, class: &StorageClass) -> Item {
-    let late = class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer");
-    let keeps = class.reclaim_policy.as_deref() == Some("Retain");
     let mut item = of_object(class, key);
     item.facts = vec![
         fact(
-            "makes",
+            "summary",
             if is_default(class) {
-                "makes disks for claims that name no class"
+                t!("storage-view-default-class")
             } else {
-                "makes the disks"
+                t!("storage-view-class")
             },
         ),
-        fact("when", if late { "when the pod has a node" } else { "at once" }),
-        fact(
-            "then",
-            if keeps { "a disk outlives its claim" } else { "a disk goes with its claim" },
-        ),
+        fact("volumeBindingMode", class.volume_binding_mode.as_deref().unwrap_or("Immediate")),
+        fact("reclaimPolicy", class.reclaim_policy.as_deref().unwrap_or("Delete")),
     ];
     item
 }
@@ -225,45 +225,42 @@ fn answer(
 ) -> Answer {
     if all == 0 {
         return match kept {
-            0 => says("Nothing is claimed."),
-            _ => says(format!("Nothing is claimed; {} free.", are(kept))),
+            0 => says(t!("storage-view-no-claims")),
+            _ => says(t!("storage-view-only-volumes", kept)),
         };
     }
     if let Some((Key { namespace, name }, no_class)) = misses.first() {
-        let lacks = if *no_class { "class" } else { "fitting disk" };
+        let missing = if *no_class { "class" } else { "volume" };
         let text = match waits.first() {
             Some(Key { name: other, .. }) => {
-                format!(
-                    "{bound} of {all} claims have a disk: no pod yet for {other}, no {lacks} for {name}."
-                )
+                t!("storage-view-stuck-and-waiting", bound, all, other, name, missing)
             }
-            None => format!("{bound} of {all} claims have a disk: no {lacks} for {name}."),
+            None => t!("storage-view-stuck", bound, all, name, missing),
         };
         let class = missing_class(world, misses[0].0).filter(|_| *no_class);
         let line = format!("kubectl describe pvc {name}{}", in_namespace(namespace));
         let help = match class {
-            Some(class) => help("Make the class", create(&class)),
-            None => help("See why", line),
+            Some(class) => help(t!("storage-view-create-class"), create(&class)),
+            None => help(t!("storage-view-describe"), line),
         };
         return Answer { help: vec![help], ..marked(StatusIcon::Failed, text) };
     }
     if let Some(claim) = waits.first() {
         let name = &claim.name;
         let text = match all {
-            1 => format!("The claim {name} has no disk yet: it waits for its pod."),
-            _ => format!("{bound} of {all} claims have a disk: {name} waits for its pod."),
+            1 => t!("storage-view-only-waiting", name),
+            _ => t!("storage-view-waiting", bound, all, name),
         };
-        let start = help("Start a pod for it", create(&user_of(claim)));
+        let start = help(t!("storage-view-create-pod"), create(&user_of(claim)));
         return Answer { help: vec![start], ..marked(StatusIcon::Pending, text) };
     }
     if bound < all {
-        let text = format!("{bound} of {all} claims have a disk; the others are being made.");
+        let text = t!("storage-view-some-provisioning", bound, all);
         return marked(StatusIcon::Creating, text);
     }
     let text = match (all, kept) {
-        (1, 0) => "The claim has its disk.".to_owned(),
-        (_, 0) => format!("All {all} claims have their disks."),
-        _ => format!("{bound} of {all} claims have a disk; {} kept without a claim.", are(kept)),
+        (_, 0) => t!("storage-view-all-bound", all),
+        _ => t!("storage-view-bound-and-unbound", bound, all, kept),
     };
     marked(StatusIcon::Ready, text)
 }
@@ -276,8 +273,4 @@ fn missing_class(world: &World, claim: &Key) -> Option<String> {
     let from = classes.find(|from| *from != "kubernetes.io/no-provisioner")?;
     let head = r#""apiVersion":"storage.k8s.io/v1","kind":"StorageClass""#;
     Some(format!(r#"{{{head},"metadata":{{"name":"{name}"}},"provisioner":"{from}"}}"#))
-}
-
-fn are(disks: usize) -> String {
-    format!("{} {}", count(disks, "disk"), if disks == 1 { "is" } else { "are" })
 }

@@ -1,5 +1,6 @@
 //! Autoscaler, narrow: the dial with its sum beside it, and the chart below both.
 
+use i18n::t;
 use protocol::{Item, Kind};
 
 use super::super::autoscaler::{Chart, arcs, patience};
@@ -43,12 +44,12 @@ fn dial(pen: &mut Painter, scaler: &Item, w: f64) {
     arcs(pen, scaler, (RADIUS + 12.0, 112.0, RADIUS));
     let room = w - SUM;
     let mut y = 50.0;
-    for line in lines("CPU in use, of what the pods asked for", room, "t12", 2) {
+    for line in lines(t!("hpa-label-utilization"), room, "t12", 2) {
         pen.text(SUM, y, line, "t12 q");
         y += 16.0;
     }
     y += 4.0;
-    for (name, class) in [("sum", "t13"), ("so", "t13 b")] {
+    for (name, class) in [("formula", "t13"), ("recommendation", "t13 b")] {
         for line in lines(fact(scaler, name), room, class, 2) {
             pen.text(SUM, y, line, class);
             y += 18.0;

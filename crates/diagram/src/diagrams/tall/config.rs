@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::super::config::{Places, ROWS_MAX, words};
@@ -69,7 +70,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         }
     } else {
         scene.pen().rect(plan.pod_x, START, plan.pod_w, h, 28.0, "next");
-        scene.pen().text(plan.pod_x + 18.0, START + 28.0, "No pod uses it yet", "t13 b q");
+        scene.pen().text(plan.pod_x + 18.0, START + 28.0, t!("config-label-no-pod"), "t13 b q");
     }
     for (seat, &(row, key)) in uses.iter().zip(&places.uses) {
         if row >= ROWS_MAX {
@@ -114,7 +115,7 @@ fn key(scene: &mut Scene, item: &Rc<Item>, (y, w): (f64, f64)) {
     });
     let show = fact(item, "read with");
     if !show.is_empty() {
-        scene.link(EDGE + INSET + w - 10.0, y + 62.0, "show", show);
+        scene.link(EDGE + INSET + w - 10.0, y + 62.0, t!("config-label-show"), show);
     }
 }
 
@@ -125,7 +126,7 @@ fn capsule(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]
         pen.pod_name(36.0, 23.0, w - 50.0, &pod.label, false);
         let (says, class) = match pod.state.mark {
             StatusIcon::CrashLoop => (pod.state.word.clone(), "t12 badt"),
-            _ if all > 1 => (format!("and {} more", all - 1), "t12 q"),
+            _ if all > 1 => (t!("shared-label-more", count = all - 1), "t12 q"),
             _ => (String::new(), "t12 q"),
         };
         pen.text(18.0, 42.0, fit(&says, w - 28.0, "t12"), class);

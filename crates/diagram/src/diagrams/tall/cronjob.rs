@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::super::axis::Axis;
@@ -35,7 +36,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let room = w - 56.0 - width_of(&schedule, "t13 mono");
         let name = fit(&format!("CronJob {}", cron.label), room, "t15 b");
         pen.words(36.0, 16.0, 10.0, &[(&name, "t15 b"), (&schedule, "t13 mono")]);
-        pen.fitted(36.0, 34.0, w - 36.0, fact(&cron, "says"), "t12 q");
+        pen.fitted(36.0, 34.0, w - 36.0, fact(&cron, "summary"), "t12 q");
     });
     let long = (size.h - TOP - 60.0).clamp(LONG.0, LONG.1);
     // On this axis left is up.
@@ -58,14 +59,14 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     for item in jobs {
         before = run(&mut scene, &axis, item, (half, before));
     }
-    let words = cron.spans.get(1).map_or("now", |span| span.word.as_str());
+    let words = cron.spans.get(1).map_or(t!("shared-label-now"), |span| span.word.as_str());
     let (now, plate) = (axis.x(axis.now), width_of(words, "t12 b") + 14.0);
     let pen = scene.pen();
     pen.across(EDGE, size.w - EDGE, now, "timel");
     pen.rect(size.w - EDGE - plate, now - 10.0, plate, 20.0, 4.0, "timef");
     pen.text(size.w - EDGE - plate / 2.0, now + 4.5, words, "t12 b m inv2");
     let foot = TOP + long + 30.0;
-    pen.fitted(EDGE, foot, w, fact(&cron, "kept"), "t12 q");
+    pen.fitted(EDGE, foot, w, fact(&cron, "history"), "t12 q");
     scene.h = acts(&mut scene, &board.answer, size.w, foot + 6.0);
     scene
 }
@@ -94,11 +95,11 @@ fn run(scene: &mut Scene, axis: &Axis, item: &Rc<Item>, (w, before): (f64, f64))
 fn firing(scene: &mut Scene, axis: &Axis, item: &Rc<Item>, (w, right): (f64, f64)) {
     let Some(span) = item.spans.first() else { return };
     let y = axis.x(span.from as f64);
-    if item.state.word == "next" {
+    if item.state.mark == StatusIcon::Plain {
         scene.pen().across(EDGE + RULER_W, RUNS, y, "timel dash");
         return scene.item(item, [RUNS, y, w, RUN_H, 4.0], "workload", |pen| {
             pen.rect(0.0, 0.0, w, RUN_H, 4.0, "next");
-            pen.text(12.0, 17.5, "next", "t13 b q");
+            pen.text(12.0, 17.5, item.state.word.as_str(), "t13 b q");
         });
     }
     let (x, h) = (RUNS + w + 8.0, 46.0);

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind};
 
 use super::super::daemonset::{self, own, taint};
@@ -57,7 +58,7 @@ fn node(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, (y, w): (
         pen.fitted(30.0, h - 7.5, w - 40.0, &item.label, "t13 b");
         if own(board, set, &item.key).is_none() {
             let own = pod_w(w);
-            pen.slot(14.0, 7.0, own, 34.0, "no pod");
+            pen.slot(14.0, 7.0, own, 34.0, t!("shared-label-no-pod"));
             let says = format!("{} {}", taint(item), item.state.note);
             for (i, line) in lines(&says, w - own - 36.0, "t12", 2).into_iter().enumerate() {
                 pen.text(own + 24.0, 20.5 + i as f64 * 15.0, line, "t12 q");

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::super::{NAME_GAP, fact, word};
@@ -65,11 +66,22 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         pen.glyph("k-deployment", 9.0, 4.0, 20.0);
         let name = fit(&head.label, 62.0, "t13 b");
         pen.words(35.0, 19.0, NAME_GAP, &[("Deployment", "t13 b"), (&name, "t13 b")]);
-        let wants = head.facts.first().map_or("", |fact| fact.value.as_str());
-        pen.fitted(186.0, 19.0, w - 192.0, &format!("wants {wants}"), "t13 q");
+        pen.fitted(
+            186.0,
+            19.0,
+            w - 192.0,
+            &format!("replicas: {}", fact(&head, "replicas")),
+            "t13 q",
+        );
         let (least, most) = (fact(&head, "at least"), fact(&head, "at most"));
         if !most.is_empty() {
-            let text = format!("at least {least} ready, at most {most} pods");
+            let max =
+                t!("deployment-label-max-pods", count = most, strategy = fact(&head, "strategy"));
+            let text = if least == "0" {
+                max
+            } else {
+                format!("{}, {max}", t!("deployment-label-min-ready", count = least))
+            };
             pen.fitted(10.0, 45.0, w - 20.0, &text, "t12 b time");
         }
     });
@@ -101,12 +113,21 @@ fn revision(scene: &mut Scene, board: &Board, set: &Rc<Item>, at: (Room, [f64; 4
     };
     let pod_w = room.pitch.0 - 8.0;
     scene.item(set, [x, y, w, h, 6.0], "workload", |pen| {
-        pen.folder(0.0, 0.0, w, h, 132.0, "folder");
+        pen.folder(0.0, 0.0, w, h, 192.0, "folder");
         pen.glyph("k-replicaset", 9.0, 4.0, 20.0);
-        pen.text(35.0, 19.0, format!("revision {}", fact(set, "revision")), "t13 b");
+        pen.text(
+            35.0,
+            19.0,
+            t!("deployment-label-replicaset", revision = fact(set, "revision")),
+            "t13 b",
+        );
         let says = match seats.len() {
-            0 => "empty, kept to go back".into(),
-            _ => format!("{} ready", set.gauges.first().map_or("", |gauge| gauge.text.as_str())),
+            0 => t!("deployment-label-empty-short").into(),
+            _ => t!(
+                "deployment-label-ready",
+                age = "",
+                ready = set.gauges.first().map_or("", |gauge| gauge.text.as_str())
+            ),
         };
         let image = fit(fact(set, "image"), w - 34.0 - width_of(&says, "t12"), "t13 mono b");
         pen.text(10.0, 50.0, image, "t13 mono b");

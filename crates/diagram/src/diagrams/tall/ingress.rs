@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::super::fact;
@@ -67,13 +68,18 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 /// Who comes from outside, and what they ask for.
 fn visitor(scene: &mut Scene, board: &Board, ingress: &Item, w: f64) {
     let Some(item) = board.root(Kind::Client).map(|seat| seat.item.clone()) else { return };
-    let class = if fact(ingress, "run by").is_empty() { "edge gone" } else { "edge" };
+    let class = if fact(ingress, "controller").is_empty() { "edge gone" } else { "edge" };
     let way = [(EDGE + 16.0, START + 36.0), (EDGE + 16.0, ARCH_Y + 30.0)];
     scene.way(&item.key, &ingress.key, &way, class);
     scene.item(&item, [EDGE, START, w, VISITOR_H, 4.0], "client", |pen| {
         pen.rect(0.0, 0.0, w, VISITOR_H, 4.0, "hit");
         pen.glyph("k-client", 0.0, 2.0, 32.0);
-        pen.words(42.0, 15.0, 6.0, &[(&item.label, "t13 b"), ("asks for", "t12 q")]);
+        pen.words(
+            42.0,
+            15.0,
+            6.0,
+            &[(&item.label, "t13 b"), (t!("ingress-label-requests"), "t12 q")],
+        );
         let asks = format!("{}{}", fact(&item, "host"), fact(&item, "path"));
         pen.fitted(42.0, 34.0, w - 42.0, &asks, "t13 mono b");
     });
@@ -82,13 +88,17 @@ fn visitor(scene: &mut Scene, board: &Board, ingress: &Item, w: f64) {
 /// The arch with its two doors side by side.
 fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, w: f64) {
     scene.cover([EDGE, ARCH_Y, w, ARCH_H]);
-    let runs = fact(ingress, "run by").trim_start_matches("ingress-");
+    let runs = fact(ingress, "controller").trim_start_matches("ingress-");
     scene.item(ingress, [EDGE, ARCH_Y, w, ARCH_H, 30.0], "ingress", |pen| {
         pen.arch(0.0, 0.0, w, ARCH_H, 40.0);
         let kind = if ingress.key.starts_with("gateway/") { "Gateway" } else { "Ingress" };
         let name = fit(&format!("{kind} {}", ingress.label), w * 0.6, "t15 b");
         pen.text(w / 2.0, 27.0, name, "t15 b m");
-        let by = if runs.is_empty() { "nobody runs it".into() } else { format!("run by {runs}") };
+        let by = if runs.is_empty() {
+            t!("ingress-label-no-controller").into()
+        } else {
+            t!("ingress-label-served-by", name = runs)
+        };
         pen.text(w / 2.0, 44.0, fit(&by, w * 0.7, "t12"), "t12 q m");
     });
     let certificates: Vec<&Slot> = board.children(Some(&ingress.key), Kind::Secret).collect();
@@ -100,14 +110,19 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, w: f64) {
         pen.words(x + 10.0, y + 21.0, 6.0, &[(port, "t15 b"), (name, "t12 b")]);
     }
     let http = match fact(ingress, "HTTP") {
-        "" => "nobody answers",
+        "" => t!("ingress-label-no-response"),
         says => says,
     };
     for (i, line) in crate::text::lines(http, half - 18.0, "t12", 3).into_iter().enumerate() {
         pen.text(right + 10.0, y + 42.0 + i as f64 * 16.0, line, "t12 q");
     }
     let Some((first, others)) = certificates.split_first() else {
-        pen.text(left + 10.0, y + 42.0, fit("no certificate", half - 18.0, "t12"), "t12 q");
+        pen.text(
+            left + 10.0,
+            y + 42.0,
+            fit(t!("ingress-label-no-certificate"), half - 18.0, "t12"),
+            "t12 q",
+        );
         return;
     };
     others.iter().for_each(|seat| scene.stand_in(&seat.item.key, &first.item.key));
@@ -120,7 +135,7 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, w: f64) {
             _ => "t12 b",
         };
         pen.fitted(10.0, 14.0, half - 18.0, &item.label, "t12 mono b");
-        pen.fitted(10.0, 31.0, half - 18.0, "certificate valid for", "t12 q");
+        pen.fitted(10.0, 31.0, half - 18.0, t!("ingress-label-certificate"), "t12 q");
         pen.fitted(10.0, 47.0, half - 18.0, &item.state.word, class);
     });
 }
@@ -133,7 +148,7 @@ fn rule(scene: &mut Scene, board: &Board, ingress: &Item, rule: &Rc<Item>, at: (
     scene.route_only(&ingress.key, &rule.key, &[(TRUNK, ARCH_Y + ARCH_H), (TRUNK, mid), (x, mid)]);
     scene.item(rule, [x, y, w, RULE_H, 8.0], "rule", |pen| {
         pen.rect(0.0, 0.0, w, RULE_H, 8.0, if bad { "card bad" } else { "card" });
-        let host = if rule.name.is_empty() { "any host" } else { &rule.name };
+        let host = if rule.name.is_empty() { t!("ingress-label-any-host") } else { &rule.name };
         pen.fitted(10.0, 20.0, w - 18.0, host, "t12 mono q");
         pen.fitted(10.0, 44.0, w - 18.0, &rule.label, "t15 mono b");
     });
@@ -150,20 +165,18 @@ fn rule(scene: &mut Scene, board: &Board, ingress: &Item, rule: &Rc<Item>, at: (
         });
     }
     let note = match ready {
-        Some(ready) if bad && ready.max > 0 => format!("{} ready", ready.text),
+        Some(ready) if bad && ready.max > 0 => t!("ingress-label-ready-count", pods = ready.text),
         _ if bad => rule.state.note.clone(),
         _ => String::new(),
     };
     if bad {
         return outcome(scene.pen(), rule, &note, (pods_x, mid - 8.0, pods_w));
     }
-    let pods = ready.map_or_else(String::new, |ready| format!("{}", ready.value));
     let pen = scene.pen();
     pen.across(gate_x + gate_w, pods_x, mid, "edge");
     pen.rect(pods_x, mid - 17.0, pods_w, 34.0, 17.0, "pod p-ready");
     pen.mark(StatusIcon::Ready, pods_x + 9.0, mid - 7.0, 14.0);
-    let word = if pods == "1" { "pod" } else { "pods" };
-    let text = format!("{pods} {word}");
+    let text = t!("ingress-label-pods", count = ready.map_or(0, |ready| ready.value));
     pen.text(pods_x + 28.0, mid + 4.5, fit(&text, pods_w - 34.0, "t12 b"), "t12 b");
 }
 
@@ -175,10 +188,15 @@ fn other(scene: &mut Scene, ingress: &Item, item: &Rc<Item>, (y, plan): (f64, Pl
     scene.item(item, [x, y, w, RULE_H, 8.0], "rule", |pen| {
         pen.rect(0.0, 0.0, w, RULE_H, 8.0, "card");
         pen.fitted(10.0, 20.0, w - 18.0, &item.label, "t12 q");
-        let rule = if item.state.note.is_empty() { "no rule" } else { "the default" };
+        let rule = if item.state.note.is_empty() {
+            t!("ingress-label-no-rule")
+        } else {
+            t!("ingress-label-default")
+        };
         pen.text(10.0, 44.0, rule, "t15 b");
     });
-    let word = if item.state.word.is_empty() { "no answer" } else { &item.state.word };
+    let word =
+        if item.state.word.is_empty() { t!("ingress-label-no-response") } else { &item.state.word };
     let (word, right) = (fit(word, plan.gate.1, "t15 b"), plan.pods.0 + plan.pods.1);
     let note = fit(&item.state.note, right - gate_x - width_of(&word, "t15 b") - 12.0, "t12");
     scene.pen().across(x + w + 4.0, gate_x, mid, "edge gone");

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::super::{fact, job::codes, job::small};
@@ -39,7 +40,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         pen.path(format!("M0 42H{}V{}L{tip} {}L0 {}Z", n(wide), n(neck), n(h), n(neck)), "folder");
         pen.glyph("k-job", 0.0, 4.0, 24.0);
         pen.text(32.0, 14.0, format!("Job {}", fit(&job.label, w - 70.0, "t15 b")), "t15 b");
-        pen.fitted(32.0, 31.0, w - 32.0, fact(&job, "parts"), "t12 q");
+        pen.fitted(32.0, 31.0, w - 32.0, fact(&job, "summary"), "t12 q");
     });
     for seat in &parts {
         if many {
@@ -73,7 +74,7 @@ fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (y, w): (f64, f64)) {
         }
     });
     let pod_w = (w - EDGE - PODS - WAIT_W) / 2.0;
-    let again = fact(item, "tries again");
+    let again = fact(item, "retry");
     let skipped = pods.len().saturating_sub(if again.is_empty() { 2 } else { 1 });
     for pod in &pods[..skipped] {
         scene.stand_in(&pod.key, &item.key);
@@ -96,7 +97,12 @@ fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (y, w): (f64, f64)) {
         let pen = scene.pen();
         pen.across(x - WAIT_W, x, mid, "timel dash");
         pen.rect(x, y - 1.0, pod_w, 42.0, 21.0, "next");
-        pen.text(x + pod_w / 2.0, y + 17.0, fit("tries again", pod_w - 12.0, "t12"), "t12 q m");
+        pen.text(
+            x + pod_w / 2.0,
+            y + 17.0,
+            fit(t!("job-label-retry"), pod_w - 12.0, "t12"),
+            "t12 q m",
+        );
         pen.text(x + pod_w / 2.0, y + 32.0, fit(again, pod_w - 12.0, "t12 b"), "t12 b time m");
     }
 }
@@ -105,11 +111,11 @@ fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (y, w): (f64, f64)) {
 fn failures(scene: &mut Scene, job: &Item, codes: &[String], (y, w): (f64, f64)) -> f64 {
     const BOXES_MAX: usize = 8;
     let number = |name: &str| fact(job, name).parse::<usize>().unwrap_or(0);
-    let (failed, limit) = (number("failed"), number("limit"));
+    let (failed, limit) = (number("failed"), number("backoffLimit"));
     let boxes = (limit + 1).min(BOXES_MAX);
     let pitch = (w / boxes as f64).min(60.0);
     let pen = scene.pen();
-    pen.text(EDGE, y + 13.0, "Failed tries", "t13 b");
+    pen.text(EDGE, y + 13.0, t!("job-label-failures"), "t13 b");
     for i in 0..boxes {
         let (x, hit, own) = (EDGE + i as f64 * pitch, i < failed, pitch - 6.0);
         pen.rect(x, y + 22.0, own, 24.0, 4.0, if hit { "badd" } else { "seat" });
@@ -117,12 +123,12 @@ fn failures(scene: &mut Scene, job: &Item, codes: &[String], (y, w): (f64, f64))
         let text = code.cloned().unwrap_or_else(|| (i + 1).to_string());
         pen.text(x + own / 2.0, y + 38.5, text, if hit { "t12 b m mk" } else { "t12 q m" });
     }
-    pen.text(EDGE, y + 64.0, format!("After {} the job has failed.", limit + 1), "t12 q");
-    let waits = fact(job, "next wait");
+    pen.text(EDGE, y + 64.0, t!("job-label-limit", limit), "t12 q");
+    let waits = fact(job, "backoff");
     if waits.is_empty() {
         return y + 74.0;
     }
     let waits = fit(waits, w - 80.0, "t12 b");
-    pen.words(EDGE, y + 82.0, 8.0, &[("Next wait", "t12 q"), (&waits, "t12 b time")]);
+    pen.words(EDGE, y + 82.0, 8.0, &[(t!("job-label-backoff"), "t12 q"), (&waits, "t12 b time")]);
     y + 92.0
 }

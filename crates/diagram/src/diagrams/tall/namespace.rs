@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind};
 
 use super::super::namespace::{limits, neighbours, refused};
@@ -62,7 +63,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     gates.iter().for_each(|gate| scene.stand_in(&gate.item.key, &own.key));
     if workloads.is_empty() {
-        scene.pen().text(EDGE + w / 2.0, folders + 18.0, "nothing lives here", "t13 q m");
+        scene.pen().text(EDGE + w / 2.0, folders + 18.0, t!("namespace-label-empty"), "t13 q m");
     }
     limits(&mut scene, &of(Kind::Quota), (EDGE + 12.0, limits_y, w - 24.0));
     let y = why(&mut scene, &board.answer, size.w, foot + 4.0);
@@ -135,7 +136,12 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, (room, at): (Room, 
         let (px, py) = place(slots);
         scene.pen().rect(px, py, pod_w, 31.0, 15.5, "bads");
         scene.pen().rect(px, py, pod_w, 31.0, 15.5, "nope");
-        scene.pen().text(px + pod_w / 2.0, py + 20.0, "refused", "t13 badt b m");
+        scene.pen().text(
+            px + pod_w / 2.0,
+            py + 20.0,
+            t!("namespace-label-rejected"),
+            "t13 badt b m",
+        );
     }
 }
 

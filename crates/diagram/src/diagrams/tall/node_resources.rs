@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::super::fact;
@@ -51,9 +52,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let scale = if gauge.max == 0 { 0.0 } else { high / gauge.max as f64 };
         let x = EDGE + WALL + i as f64 * (own + 12.0);
         let pile = Pile { name, x, w: own, floor: RIM + high, scale };
-        // How much there is; what of it is used does not fit beside it.
-        let text = gauge.text.split(',').next().unwrap_or_default();
-        let text = fit(text, own - 54.0, "t12");
+        let text = fit(fact(&node, &format!("allocatable {name}")), own - 54.0, "t12");
         let base = pile.floor + 19.0;
         scene.pen().words(x + 2.0, base, 6.0, &[(name, "t13 b"), (&text, "t12 q")]);
         let mut top = pile.floor;
@@ -64,7 +63,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         match waiting.as_ref().filter(|_| is_short) {
             Some(pod) => on_top(&mut scene, pod, pile, top),
             None if top - RIM >= 20.0 => {
-                let free = format!("{} free", fact(&node, &format!("free {name}")));
+                let free = t!(
+                    "node-resources-label-amount-free",
+                    amount = fact(&node, &format!("free {name}"))
+                );
                 let free = fit(&free, own - 8.0, "t15 b");
                 scene.pen().text(x + own / 2.0, (RIM + top) / 2.0 + 5.0, free, "t15 b m");
             }
@@ -84,9 +86,9 @@ fn tray(scene: &mut Scene, node: &Rc<Item>, w: f64, h: f64) {
         pen.mark(node.state.mark, 14.0, base - 11.5, 14.0);
         pen.fitted(36.0, base, w - 50.0, &node.label, "t13 b");
         pen.rect(14.0, base + 9.0, 20.0, 10.0, 3.0, "card");
-        pen.text(40.0, base + 18.5, "asked for", "t12");
+        pen.text(40.0, base + 18.5, t!("node-resources-label-requested"), "t12");
         pen.rect(110.0, base + 10.0, 20.0, 8.0, 3.0, "machf");
-        pen.text(136.0, base + 18.5, "in use", "t12");
+        pen.text(136.0, base + 18.5, t!("node-resources-label-in-use"), "t12");
     });
 }
 
@@ -143,7 +145,7 @@ fn on_top(scene: &mut Scene, pod: &Rc<Item>, pile: Pile, foot: f64) {
         pen.rect(0.0, 0.0, w, h, 10.0, format!("pod p-{}", mark_name(StatusIcon::Pending)));
         pen.rect(0.0, 0.0, w, RIM - top, 10.0, "over");
         let base = (RIM - top + h) / 2.0 + 5.0;
-        let text = fit(&format!("asks for {text}"), w * 0.55, "t12");
+        let text = fit(&t!("node-resources-label-requests", amount = text), w * 0.55, "t12");
         pen.fitted(10.0, base, w - 28.0 - width_of(&text, "t12"), &pod.label, "t13 b");
         pen.text(w - 10.0, base, text, "t12 q e");
     });

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::super::axis::Axis;
@@ -26,7 +27,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let lanes: Vec<&Rc<Item>> =
         board.children(Some(&pod.key), Kind::Container).map(|seat| &seat.item).collect();
     let shown = &lanes[..lanes.len().min(LANES_MAX)];
-    let probes = |item: &Item| item.facts.iter().filter(|fact| fact.name.ends_with('?')).count();
+    let probes =
+        |item: &Item| item.facts.iter().filter(|fact| fact.name.ends_with("Probe")).count();
     let lanes_h: f64 = shown.iter().map(|item| LANE + probes(item) as f64 * PROBE).sum();
     let kinds = [Kind::Volume, Kind::ConfigMap, Kind::Secret];
     let volumes: Vec<&Slot> =
@@ -37,7 +39,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene.item(&pod, [EDGE, START, w, h, 28.0], "capsule", |pen| {
         pen.rect(0.0, 0.0, w, h, 28.0, outline(&pod));
         pen.fitted(INSET, 24.0, w * 0.5, &pod.label, "t15 b");
-        pen.fitted(INSET, 41.0, w * 0.5, fact(&pod, "place"), "t12 q");
+        pen.fitted(INSET, 41.0, w * 0.5, fact(&pod, "placement"), "t12 q");
         let word = fit(&pod.state.word, w * 0.4, "t12 b");
         pen.mark(pod.state.mark, w - INSET - width_of(&word, "t12 b") - 20.0, 12.0, 15.0);
         let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
@@ -58,7 +60,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         scene.stand_in(&item.key, &pod.key);
     }
     if let Some(axis) = &axis {
-        axis.now(scene.pen(), top, foot, "now");
+        axis.now(scene.pen(), top, foot, t!("shared-label-now"));
     }
     shared(&mut scene, &pod, &volumes, [EDGE + 8.0, foot + 36.0, w - 16.0, shared_h]);
     scene.h = acts(&mut scene, &board.answer, size.w, START + h + 4.0);
@@ -75,7 +77,7 @@ fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, w): (f64, f
             runs(pen, axis, item, [x, 20.0, 26.0]);
         }
     });
-    let probes = item.facts.iter().filter(|fact| fact.name.ends_with('?'));
+    let probes = item.facts.iter().filter(|fact| fact.name.ends_with("Probe"));
     for (i, fact) in probes.enumerate() {
         let base = y + LANE + i as f64 * PROBE + 10.0;
         scene.pen().words(x, base, 6.0, &[(&fact.name, "t12 b"), (&fact.value, "t12 q")]);
@@ -90,9 +92,9 @@ fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, w): (f64, f
 fn shared(scene: &mut Scene, pod: &Item, volumes: &[&Slot], [x, y, w, h]: [f64; 4]) {
     let pen = scene.pen();
     pen.rect(x, y, w, h, 20.0, "trayf");
-    pen.text(x + 14.0, y + 20.0, "Shared by all containers", "t12 b");
+    pen.text(x + 14.0, y + 20.0, t!("pod-label-shared"), "t12 b");
     let address = match fact(pod, "IP") {
-        "" => "no address yet",
+        "" => t!("shared-label-no-ip-yet"),
         address => address,
     };
     pen.text(x + 14.0, y + 42.0, fit(address, w - 28.0, "t15 b mono"), "t15 b mono");

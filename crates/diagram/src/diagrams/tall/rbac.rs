@@ -2,9 +2,11 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Fit, Item, Kind, StatusIcon};
 
 use super::super::fact;
+use super::super::rbac::access_label;
 use super::{EDGE, START, acts};
 use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
@@ -40,7 +42,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         pen.rect(x + 2.0, FIRST, pitch - 4.0, slots * row, 4.0, class);
         pen.text(x + pitch / 2.0, FIRST - 8.0, fit(&tag.key, pitch - 2.0, "t12 b"), "t12 b m");
     }
-    scene.pen().text(EDGE, FIRST - 8.0, "who, by which role", "t12 q");
+    scene.pen().text(EDGE, FIRST - 8.0, t!("rbac-label-subject-and-role"), "t12 q");
     for seat in &rows {
         binding(&mut scene, &seat.item, (FIRST + seat.slot as f64 * row, row), columns);
     }
@@ -55,8 +57,12 @@ fn question(scene: &mut Scene, first: &Item, w: f64) {
     pen.glyph("k-client", EDGE + 10.0, START + 16.0, 24.0);
     let (text, says, class) = match fact(first, "asked") {
         "" => {
-            let text = format!("{}: {} anywhere", fact(first, "who"), first.state.word);
-            (text, "allowed", "t13 b okt")
+            let text = t!(
+                "rbac-label-anywhere",
+                who = fact(first, "who"),
+                access = access_label(&first.state.word)
+            );
+            (text, t!("rbac-label-allowed"), "t13 b okt")
         }
         asked => (asked.to_owned(), "403 Forbidden", "t13 b badt"),
     };
@@ -77,7 +83,8 @@ fn binding(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), columns: Colu
     let own = columns.pitch - 8.0;
     for (i, tag) in item.tags.iter().enumerate() {
         let (x, top) = (columns.left + i as f64 * columns.pitch + 4.0, y + mid - 13.0);
-        let strong = tag.value == "delete" || tag.value == "change";
+        let strong = tag.value == "delete" || tag.value == "write";
+        let label = access_label(&tag.value);
         let (ground, ink) = match (tag.fit, strong) {
             (Fit::Plain, _) => continue,
             (Fit::Differs, _) => ("nope", ""),
@@ -88,8 +95,8 @@ fn binding(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), columns: Colu
         pen.rect(x, top, own, 26.0, 4.0, ground);
         if tag.fit == Fit::Differs {
             pen.cross(x + own / 2.0, top + 13.0, 6.0);
-        } else if width_of(&tag.value, ink) <= own {
-            pen.text(x + own / 2.0, top + 17.5, tag.value.as_str(), ink);
+        } else if width_of(&label, ink) <= own {
+            pen.text(x + own / 2.0, top + 17.5, label, ink);
         } else {
             pen.mark(StatusIcon::Succeeded, x + own / 2.0 - 7.0, top + 6.0, 14.0);
         }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Fit, Item, Kind, StatusIcon};
 
 use super::super::fact;
@@ -60,13 +61,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 fn clients(scene: &mut Scene, board: &Board, service: &Rc<Item>, w: f64) -> f64 {
     const SHOWN: usize = 2;
     let seats: Vec<&Slot> = board.children(None, Kind::Client).collect();
-    let door = service.tags.iter().position(|tag| tag.key == "the Service").unwrap_or(0);
+    let door = service.tags.iter().position(|tag| tag.key == "port").unwrap_or(0);
     let outside = door > 0;
     let gate = START + if outside || !seats.is_empty() { 104.0 } else { 30.0 };
     let pen = scene.pen();
     if outside {
         pen.glyph("k-client", TRUNK - 13.0, START, 26.0);
-        pen.text(TRUNK + 20.0, START + 17.0, "visitor from outside", "t12 b");
+        pen.text(TRUNK + 20.0, START + 17.0, t!("service-label-external-client"), "t12 b");
     }
     pen.down(TRUNK, START + if outside { 30.0 } else { 0.0 }, gate, "edge");
     for (i, tag) in service.tags.iter().enumerate().take(door + 1) {
@@ -94,9 +95,9 @@ fn clients(scene: &mut Scene, board: &Board, service: &Rc<Item>, w: f64) -> f64 
 /// The gate: its name, its one address and the label that it wants.
 fn wall(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64)) {
     scene.cover([EDGE, y, w, GATE_H]);
-    let address = match fact(service, "address") {
-        "" => "no address",
-        "None" => "no address of its own",
+    let address = match fact(service, "clusterIP") {
+        "" => t!("service-label-no-ip"),
+        "None" => "headless",
         address => address,
     };
     scene.item(service, [EDGE, y, w, GATE_H, 4.0], "service", |pen| {
@@ -105,13 +106,13 @@ fn wall(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64)) {
         pen.text(w - 16.0, 31.0, fit(address, w * 0.46, "t15 b"), "t15 b e");
         pen.fitted(16.0, 55.0, w * 0.4, &format!("Service, {}", fact(service, "type")), "t12 q");
         match fact(service, "selector") {
-            "" => pen.text(w - 16.0, 55.0, "names no pods", "t12 q e"),
+            "" => pen.text(w - 16.0, 55.0, t!("shared-label-no-selector"), "t12 q e"),
             selector => {
-                let text = fit(selector, w * 0.42, "t13 mono b");
+                let text = fit(selector, w * 0.34, "t13 mono b");
                 let own = crate::text::width_of(&text, "t13 mono b") + 16.0;
                 pen.rect(w - 16.0 - own, 40.0, own, 24.0, 4.0, "tag on");
                 pen.text(w - 16.0 - own / 2.0, 56.5, text, "t13 mono b m ont");
-                pen.text(w - 22.0 - own, 56.0, "wants", "t12 q e");
+                pen.text(w - 22.0 - own, 56.0, "selector", "t12 q e");
             }
         }
     });
@@ -119,7 +120,7 @@ fn wall(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64)) {
 
 /// The doors behind the gate; returns where the pods begin.
 fn inside(scene: &mut Scene, service: &Item, y: f64) -> f64 {
-    let door = service.tags.iter().position(|tag| tag.key == "the Service").map_or(0, |at| at + 1);
+    let door = service.tags.iter().position(|tag| tag.key == "port").map_or(0, |at| at + 1);
     let pen = scene.pen();
     for (i, tag) in service.tags.iter().enumerate().skip(door) {
         let top = y + 20.0 + (i - door) as f64 * 28.0;
@@ -141,7 +142,7 @@ fn backend(scene: &mut Scene, service: &Item, pod: &Rc<Item>, (y, gate, w): (f64
         scene.route_only(&service.key, &pod.key, &way);
     }
     let word = match (pod.state.mark, fact(pod, "IP")) {
-        (StatusIcon::Ready, "") => "no address",
+        (StatusIcon::Ready, "") => t!("shared-label-no-ip"),
         (StatusIcon::Ready, address) => address,
         _ => pod.state.word.as_str(),
     };

@@ -1,5 +1,6 @@
 //! StatefulSet, narrow: a row for each ordinal, from the pod with its name to its claim and disk.
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::super::statefulset::{self, Chain};
@@ -45,7 +46,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         disk(&mut scene, board, chain, [disks, y, size.w - EDGE - disks, row]);
     }
     let foot = START + h + 18.0;
-    scene.pen().text(EDGE, foot, "The disk belongs to the name, not to the pod.", "t13 q");
+    scene.pen().text(EDGE, foot, t!("statefulset-label-note"), "t13 q");
     scene.h = acts(&mut scene, &board.answer, size.w, foot + 6.0);
     scene
 }
@@ -63,11 +64,11 @@ fn ordinal(scene: &mut Scene, set: &Item, chain: &Chain, (y, w, disks): (f64, f6
             scene.item(pod, [x, y, w, 44.0, 22.0], "capsule", |pen| {
                 pen.pod(0.0, 0.0, w, 44.0, pod, look);
             });
-            (fact(pod, "name"), fact(pod, "IP"))
+            (fact(pod, "DNS"), fact(pod, "IP"))
         }
         None => {
-            scene.pen().slot(x, y, w, 44.0, &format!("{name} removed"));
-            ("", "no address")
+            scene.pen().slot(x, y, w, 44.0, &t!("statefulset-label-removed", name));
+            ("", t!("shared-label-no-ip"))
         }
     };
     let dns = if dns.is_empty() { name.as_str() } else { dns };
@@ -91,7 +92,7 @@ fn disk(scene: &mut Scene, board: &Board, chain: &Chain, [x, y, w, row]: [f64; 4
             let size = stored.map_or("", |gauge| gauge.text.as_str());
             pen.text(wide / 2.0, h / 2.0 + 5.0, fit(size, wide - 6.0, "t15 b"), "t15 b m");
             if chain.pod.is_none() {
-                pen.text(wide / 2.0, h / 2.0 + 19.0, "is kept", "t12 b m");
+                pen.text(wide / 2.0, h / 2.0 + 19.0, t!("statefulset-label-retained"), "t12 b m");
             }
         });
     }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::super::fact;
@@ -73,7 +74,7 @@ fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, at: Row) {
                 pen.pod(0.0, 0.0, pod_w, 36.0, &seat.item, PodLook::default());
             });
         }
-        None => scene.pen().slot(EDGE, y + 2.0, pod_w, 36.0, "no pod yet"),
+        None => scene.pen().slot(EDGE, y + 2.0, pod_w, 36.0, t!("storage-label-no-pod")),
     }
     let disk = board.children(Some(&item.key), Kind::Volume).next();
     let open = disk.is_none();
@@ -99,7 +100,7 @@ fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, at: Row) {
 }
 
 fn drum(scene: &mut Scene, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
-    let free = matches!(item.state.word.as_str(), "free" | "");
+    let free = matches!(item.state.word.as_str(), "Available" | "");
     scene.item(item, [x, y, w, h, 8.0], "volume", |pen| {
         pen.drum(0.0, 0.0, w, h, 7.0, if free { "" } else { "old" });
         pen.pins(w / 2.0, 7.0, pins(item), "pin");
@@ -112,7 +113,11 @@ fn drum(scene: &mut Scene, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
 fn left_over(scene: &mut Scene, item: &Rc<Item>, at: Row) {
     let Row { y, h, pod, claim: (x, w) } = at;
     drum(scene, item, [x + 14.0, y + 24.0, w - 28.0, h - 36.0]);
-    let says = if item.state.word == "free" { "no claim yet" } else { "claim deleted" };
+    let says = if item.state.word == "Available" {
+        t!("storage-label-no-claim")
+    } else {
+        t!("storage-label-claim-deleted")
+    };
     let pen = scene.pen();
     pen.text(EDGE, y + 40.0, says, "t12 q");
     pen.text(EDGE, y + 58.0, fit(&item.state.word, pod + 16.0, "t13 b"), "t13 b");
@@ -121,13 +126,13 @@ fn left_over(scene: &mut Scene, item: &Rc<Item>, at: Row) {
 
 /// Where nobody has claimed a disk: who does what for it.
 fn to_come(scene: &mut Scene, w: f64) -> f64 {
-    const STEPS: [(&str, &str); 3] = [
-        ("A pod names a claim", "It says nothing else of its disk."),
-        ("The claim says how much", "And whether one node or many may use it."),
-        ("A disk fits the claim", "It stays when the pod goes."),
+    let steps = [
+        (t!("storage-label-step-1"), t!("storage-label-step-1-detail")),
+        (t!("storage-label-step-2"), t!("storage-label-step-2-detail")),
+        (t!("storage-label-step-3"), t!("storage-label-step-3-detail")),
     ];
     let pen = scene.pen();
-    for (i, (head, more)) in STEPS.into_iter().enumerate() {
+    for (i, (head, more)) in steps.into_iter().enumerate() {
         let y = START + 20.0 + i as f64 * 52.0;
         pen.door(EDGE + 12.0, y, i + 1);
         pen.text(EDGE + 36.0, y, head, "t15 b");
@@ -143,7 +148,7 @@ fn kinds(scene: &mut Scene, board: &Board, (y, w): (f64, f64)) -> f64 {
     let classes: Vec<&Slot> = board.children(None, Kind::StorageClass).collect();
     let Some(first) = classes.first() else {
         scene.pen().rect(EDGE, y, w, 32.0, 8.0, "trayf");
-        scene.pen().text(EDGE + 12.0, y + 20.5, "No StorageClass: nobody makes disks.", "t13 q");
+        scene.pen().text(EDGE + 12.0, y + 20.5, t!("storage-label-no-class"), "t13 q");
         return y + 40.0;
     };
     for (i, seat) in classes.iter().enumerate() {
@@ -157,7 +162,11 @@ fn kinds(scene: &mut Scene, board: &Board, (y, w): (f64, f64)) -> f64 {
             pen.glyph("k-class", 10.0, 13.0, 24.0);
             let name = fit(&item.label, w - 150.0, "t13 b");
             pen.words(44.0, 21.0, 3.6, &[("StorageClass", "t13 b"), (&name, "t13 b")]);
-            let says = format!("makes disks {}; {}", fact(item, "when"), fact(item, "then"));
+            let says = format!(
+                "{}, reclaimPolicy: {}",
+                fact(item, "volumeBindingMode"),
+                fact(item, "reclaimPolicy")
+            );
             pen.fitted(44.0, 38.0, w - 52.0, &says, "t12 q");
         });
     }

@@ -26,8 +26,12 @@ fn reach(groups: usize, policies: usize, bad: bool) -> Vec<Op> {
                 value: value.into(),
                 link: None,
             };
-            let facts =
-                vec![fact("way out", "shut"), fact("lets out", long), fact("lets in", long)];
+            let facts = vec![
+                fact("egress", "denied"),
+                fact("egress reason", long),
+                fact("ingress reason", long),
+                fact("allowed ports", "80, 8080"),
+            ];
             ops.push(up(Item { state, ties, facts, ..item(&key, Kind::Cell, Some(&from.key)) }));
         }
     }

@@ -3,11 +3,12 @@
 use api::core::v1::Secret;
 use api::object::Key;
 use base::{Duration, Instant, Str};
+use i18n::t;
 use network::{Certificate, CertificateError};
 use protocol::{Answer, Item, Kind, State, StatusIcon};
 
-use super::front::{Front, Secured};
-use crate::diagrams::{DiagramContext, count, help, in_namespace, marked};
+use super::front::{Front, Secured, host_label};
+use crate::diagrams::{DiagramContext, help, in_namespace, marked};
 use crate::item::{fact, key_of, plain, state};
 
 /// Hosts whose certificates are looked at.
@@ -50,17 +51,17 @@ fn shown(
         _ => host.to_string(),
     };
     let asked = asked.replacen('*', "www", usize::from(asked.starts_with('*')));
-    let host = &if host.is_empty() { base::lit!("any host") } else { host.clone() };
+    let (listener_host, host) = (host.clone(), host_label(host));
     let days = own.as_ref().map(|own| whole_days(own.not_after - look.now));
     let exists = look.world.object("Secret", &key).is_some();
     let wrong = match &own {
         None if !exists => Some((
-            format!("no Secret {secret}"),
-            format!("{host} has no certificate: there is no Secret {secret}."),
+            t!("ingress-view-no-secret", secret),
+            t!("ingress-view-no-secret-summary", host, secret),
         )),
         None => {
-            let text = format!("{host} has no certificate: Secret {secret} holds none.");
-            Some((format!("none in {secret}"), text))
+            let text = t!("ingress-view-empty-secret-summary", host, secret);
+            Some((t!("ingress-view-empty-secret", secret), text))
         }
         Some(own) => {
             own.fault(&asked, look.now, true).map(|fault| worded(host, own, &fault, look.now))
@@ -71,21 +72,22 @@ fn shown(
         None => {
             let days = days.unwrap_or(0);
             let mark = if days < SOON { StatusIcon::NotReady } else { StatusIcon::Ready };
-            state(mark, format!("{} more {}", days, if days == 1 { "day" } else { "days" }))
+            state(mark, t!("ingress-view-expires", days))
         }
     };
     let trouble = wrong.map(|(_, text)| {
         let look_at = || {
             let line = format!("kubectl describe secret {secret}{}", in_namespace(&key.namespace));
-            help("What the Secret holds", line)
+            help(t!("ingress-view-describe-secret"), line)
         };
-        let cure = fitting(look, &key, &asked)
-            .map(|other| named.put(format!("Take {other}"), "", &format!("\"{other}\"")));
+        let cure = fitting(look, &key, &asked).map(|other| {
+            named.put(t!("ingress-view-use-secret", name = other), "", &format!("\"{other}\""))
+        });
         let help = cure.or_else(|| exists.then(look_at)).into_iter().collect();
         Answer { help, ..marked(StatusIcon::Failed, text) }
     });
     let names = own.map(|own| own.names).unwrap_or_default();
-    Shown { host: host.clone(), secret: key, state, names, days, trouble }
+    Shown { host: listener_host, secret: key, state, names, days, trouble }
 }
 
 /// What a visitor holds against a certificate, in a few words and in a sentence.
@@ -97,16 +99,19 @@ fn worded(
 ) -> (String, String) {
     match fault {
         CertificateError::Expired => {
-            let ago = count(whole_days(now - own.not_after).max(0) as usize, "day");
-            (format!("expired {ago} ago"), format!("The certificate of {host} expired {ago} ago."))
+            let days = whole_days(now - own.not_after).max(0);
+            (t!("ingress-view-expired", days), t!("ingress-view-expired-summary", host, days))
         }
         CertificateError::NotYet => {
-            let days = count(whole_days(own.not_before - now).max(0) as usize + 1, "day");
-            (format!("holds in {days}"), format!("The certificate of {host} holds only in {days}."))
+            let days = whole_days(own.not_before - now).max(0) + 1;
+            (
+                t!("ingress-view-not-yet-valid", days),
+                t!("ingress-view-not-yet-valid-summary", host, days),
+            )
         }
         _ => {
-            let name = own.names.first().map_or("no name", |name| name.as_str());
-            (format!("is for {name}"), format!("The certificate of {host} is for {name}."))
+            let name = own.names.first().map_or(t!("ingress-view-no-name"), |name| name.as_str());
+            (t!("ingress-view-wrong-name", name), t!("ingress-view-wrong-name-summary", host, name))
         }
     }
 }
@@ -133,9 +138,14 @@ impl Shown {
         &self.host
     }
 
+    /// Returns the host as it is displayed.
+    pub fn label(&self) -> &str {
+        host_label(&self.host)
+    }
+
     /// Whether visitors of a host get it.
     pub fn covers(&self, host: &str) -> bool {
-        if self.host == "any host" {
+        if self.host.is_empty() {
             return true;
         }
         let parent = host.split_once('.').map(|(_, parent)| parent);
@@ -148,10 +158,9 @@ impl Shown {
     /// A word about one that ends soon.
     pub fn soon(&self) -> Option<Answer> {
         let days = self.days.filter(|days| *days < SOON)?;
-        let days = count(days.max(0) as usize, "more day");
         Some(marked(
             StatusIcon::NotReady,
-            format!("The certificate of {} holds {days}.", self.host),
+            t!("ingress-view-expires-summary", host = self.label(), days = days.max(0)),
         ))
     }
 
@@ -163,13 +172,10 @@ impl Shown {
             parent: Some(head.to_owned()),
             namespace: self.secret.namespace.to_string(),
             name: self.secret.name.to_string(),
-            spoken: format!("certificate of {}", self.host),
+            spoken: t!("ingress-view-certificate-spoken", host = self.label()),
             state: self.state.clone(),
-            facts: vec![
-                fact("Secret", self.secret.name.as_str()),
-                fact("is for", names.join(", ")),
-            ],
-            ..plain(&key, Kind::Secret, &self.host)
+            facts: vec![fact("Secret", self.secret.name.as_str()), fact("hosts", names.join(", "))],
+            ..plain(&key, Kind::Secret, self.label())
         }
     }
 }

@@ -3,6 +3,7 @@
 use api::networking::v1::{Ingress, IngressBackend, IngressClass};
 use api::object::Key;
 use base::Str;
+use i18n::t;
 use network::{IpAddr, To};
 use protocol::{Answer, Help, Item, StatusIcon};
 
@@ -112,12 +113,14 @@ impl Way {
     /// `shop.example/api`, or the path alone where all are of one host.
     pub fn name(&self, short: bool) -> String {
         let path = if &*self.path == "/" && !short { "" } else { &self.path };
-        let host = match self.host.as_str() {
-            "" => "any host",
-            host => host,
-        };
+        let host = host_label(&self.host);
         if short { path.to_owned() } else { format!("{host}{path}") }
     }
+}
+
+/// Returns a rule's host as it is displayed. An empty host matches every request.
+pub fn host_label(host: &str) -> &str {
+    if host.is_empty() { t!("ingress-view-any-host") } else { host }
 }
 
 impl Port {
@@ -227,9 +230,9 @@ fn unheard(
     let classes = Classes { kind: "ingress", field: "ingressClassName", merge: "", known };
     let annotated = ingress.spec.ingress_class_name.is_none();
     match class {
-        None if !has_door => Some(
-            classes.refuse(&key, format!("Nobody listens to {}: it names no class.", key.name)),
-        ),
+        None if !has_door => {
+            Some(classes.refuse(&key, t!("ingress-view-no-class", name = key.name)))
+        }
         Some(class) if !annotated && !classes.has(class) => Some(classes.missing(&key, class)),
         _ if !has_door => Some(unserved(&key.name, class.unwrap_or_default())),
         _ => None,
@@ -256,7 +259,8 @@ impl Classes<'_> {
 
     /// What to say of an object whose class is not there.
     pub fn missing(&self, of: &Key, class: &str) -> Answer {
-        self.refuse(of, format!("Nobody listens to {}: there is no class {class}.", of.name))
+        let kind = if self.kind == "gateway" { "GatewayClass" } else { "IngressClass" };
+        self.refuse(of, t!("ingress-view-missing-class", name = of.name, kind, class))
     }
 
     /// A sentence, and the command that names the first class there is.
@@ -266,7 +270,7 @@ impl Classes<'_> {
             let (name, place) = (&of.name, in_namespace(&of.namespace));
             let change = format!("{{\"spec\":{{\"{field}\":\"{class}\"}}}}");
             let line = format!("kubectl patch {kind} {name}{place}{merge} -p '{change}'");
-            help(format!("Name {class}"), line)
+            help(t!("ingress-view-use-class", class), line)
         };
         let help = known.first().map(name).into_iter().collect();
         Answer { help, ..marked(StatusIcon::Failed, text) }
@@ -275,6 +279,6 @@ impl Classes<'_> {
 
 /// What to say of an object that its controller has not taken up.
 pub fn unserved(name: &str, class: &str) -> Answer {
-    let text = format!("{name} has no address: no controller of class {class} serves it yet.");
+    let text = t!("ingress-view-no-address", name, class);
     marked(StatusIcon::Pending, text)
 }

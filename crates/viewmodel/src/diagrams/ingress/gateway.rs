@@ -5,6 +5,7 @@
 use api::object::Key;
 use api::{Json, Object};
 use base::Str;
+use i18n::t;
 use network::To;
 use protocol::{Answer, StatusIcon};
 
@@ -149,7 +150,7 @@ fn unheard(world: &World, key: &Key, class: &str, status: &Json, has_door: bool)
         return None;
     }
     let refused = refusal(status).map(|why| {
-        let text = format!("{} has no address: {why}.", key.name);
+        let text = t!("ingress-view-gateway-rejected", name = key.name, reason = why);
         marked(StatusIcon::Failed, text)
     });
     Some(refused.unwrap_or_else(|| unserved(&key.name, class)))

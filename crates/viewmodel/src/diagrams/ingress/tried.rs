@@ -3,6 +3,7 @@
 use api::core::v1::{Pod, Service};
 use api::networking::v1::Ingress;
 use api::object::Key;
+use i18n::t;
 use network::{Call, HttpRequest, IpAddr, Ipv4Addr, Origin, Payload, Place, To, Trace, What};
 use protocol::{Help, StatusIcon};
 
@@ -68,7 +69,7 @@ fn last(trace: &Trace) -> Option<(&Place, bool)> {
 /// What a path's request came to.
 pub fn said(look: &DiagramContext<'_>, way: &Way, trace: &Trace) -> Said {
     let Some(http) = trace.http() else {
-        let (word, why) = (trace.outcome.to_string(), "the controller does not answer".into());
+        let (word, why) = (trace.outcome.to_string(), t!("ingress-view-controller-down").into());
         return Said { mark: StatusIcon::Failed, word, why, help: Vec::new() };
     };
     let arrivals = trace.hops.iter().filter(|hop| matches!(hop.what, What::Arrive { .. })).count();
@@ -82,11 +83,11 @@ pub fn said(look: &DiagramContext<'_>, way: &Way, trace: &Trace) -> Said {
             What::Denied { by, .. } => Some(by),
             _ => None,
         }) {
-            Some(by) => (format!("{by} stops it"), Vec::new()),
-            None => ("its pod does not answer in time".into(), Vec::new()),
+            Some(by) => (t!("ingress-view-denied", policy = by), Vec::new()),
+            None => (t!("ingress-view-timeout").into(), Vec::new()),
         },
         404 if &*way.path != "/" => no_page(look, way),
-        _ => ("its pod says so".into(), Vec::new()),
+        _ => (t!("ingress-view-backend-status").into(), Vec::new()),
     };
     let mark = if http.status < 400 { StatusIcon::Ready } else { StatusIcon::Failed };
     Said { mark, word: http.status.to_string(), why, help }
@@ -102,14 +103,19 @@ fn by_controller(look: &DiagramContext<'_>, way: &Way) -> (String, Vec<Help>) {
         return (why.clone(), Vec::new());
     }
     let Some(name) = &way.service else {
-        return ("its backend is no Service".into(), Vec::new());
+        return (t!("ingress-view-not-a-service").into(), Vec::new());
     };
     let key = Key::new(way.text.of.namespace.clone(), name.clone());
     let Some(service) = look.world.get::<Service>(&key) else {
         let near = nearly(look.world, &key);
-        let name_it =
-            |near| way.text.put(format!("Name Service {near}"), "/name", &format!("\"{near}\""));
-        return (format!("there is no Service {name}"), near.map(name_it).into_iter().collect());
+        let name_it = |near| {
+            way.text.put(
+                t!("ingress-view-use-service", name = near),
+                "/name",
+                &format!("\"{near}\""),
+            )
+        };
+        return (t!("ingress-view-no-service", name), near.map(name_it).into_iter().collect());
     };
     let is_there = service.spec.ports.iter().any(|port| match &way.port {
         Port::Name(name) => port.name == *name,
@@ -126,15 +132,15 @@ fn by_controller(look: &DiagramContext<'_>, way: &Way) -> (String, Vec<Help>) {
                 "ingress" => format!("{{\"number\":{port}}}"),
                 _ => port.to_string(),
             };
-            way.text.put(format!("Ask for port {port}"), "/port", &value)
+            way.text.put(t!("ingress-view-use-port", port), "/port", &value)
         });
-        return (format!("Service {name} has no port {wanted}"), cure.into_iter().collect());
+        return (t!("ingress-view-no-port", port = wanted, name), cure.into_iter().collect());
     }
     let cures = cures(look, &key);
     let why = match pods_behind(look.world, &key) {
-        (_, 0) => format!("its Service {name} has no pod"),
-        (0, _) => format!("its Service {name} has no ready pod"),
-        _ => format!("the controller has not heard of the pods of {name} yet"),
+        (_, 0) => t!("ingress-view-no-endpoints", name),
+        (0, _) => t!("ingress-view-no-ready-endpoints", name),
+        _ => t!("ingress-view-not-synced", name),
     };
     (why, cures)
 }
@@ -157,7 +163,7 @@ fn cures(look: &DiagramContext<'_>, service: &Key) -> Vec<Help> {
         return own;
     }
     let line = format!("kubectl describe pod {}{}", pod.name, in_namespace(&pod.namespace));
-    vec![help("See why", line)]
+    vec![help(t!("shared-view-describe-pod"), line)]
 }
 
 /// The pod is there, and nobody listens at the port.
@@ -165,13 +171,13 @@ fn refused(look: &DiagramContext<'_>, way: &Way, trace: &Trace) -> (String, Vec<
     let port = last(trace).map_or(0, |(place, _)| place.at.port());
     let name = way.service.clone().unwrap_or_default();
     let key = Key::new(way.text.of.namespace.clone(), name.clone());
-    (format!("the pods of {name} do not listen at port {port}"), cures(look, &key))
+    (t!("ingress-view-refused", name, port), cures(look, &key))
 }
 
 /// The pod knows the page by another path.
 fn no_page(look: &DiagramContext<'_>, way: &Way) -> (String, Vec<Help>) {
     const REWRITE: &str = "nginx.ingress.kubernetes.io/rewrite-target";
-    let label = "Ask its pods for /";
+    let label = t!("ingress-view-rewrite");
     let cure = match look.world.get::<Ingress>(&way.text.of).filter(|_| way.text.kind == "ingress")
     {
         Some(ingress) => {
@@ -187,5 +193,5 @@ fn no_page(look: &DiagramContext<'_>, way: &Way) -> (String, Vec<Help>) {
         }
     };
     let service = way.service.as_ref().map_or("", |service| service.as_str());
-    (format!("the pods of {service} have no such page"), cure.into_iter().collect())
+    (t!("ingress-view-no-page", service), cure.into_iter().collect())
 }

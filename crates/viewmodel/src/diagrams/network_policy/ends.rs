@@ -3,10 +3,11 @@
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
 use base::{BTreeMap, Str};
+use i18n::t;
 use network::{Call, IpAddr, Ipv4Addr, Origin, Payload, Protocol, SocketAddr, To};
 use protocol::{Item, Kind};
 
-use crate::diagrams::{Subject, count, ingress};
+use crate::diagrams::{Subject, ingress};
 use crate::item::{fact, key_of, of_pod, plain, short_name};
 use crate::world::World;
 
@@ -87,7 +88,7 @@ pub fn all(world: &World, space: &str) -> Vec<End> {
         }
     }
     for end in &mut ends[fixed..] {
-        end.item.facts.insert(0, fact("pods", count(end.pods.len(), "pod")));
+        end.item.facts.insert(0, fact("pods", t!("shared-view-pods", count = end.pods.len())));
     }
     ends
 }
@@ -141,8 +142,8 @@ fn group_of(
     let item = Item {
         kind: Kind::Pod,
         namespace: key.namespace.to_string(),
-        spoken: format!("pods of {label}"),
-        facts: vec![fact("one of them", short_name(pod))],
+        spoken: t!("network-policy-view-group-spoken", name = label),
+        facts: vec![fact("example Pod", short_name(pod))],
         state: of_pod(pod).state,
         ..plain(&id, Kind::Pod, &label)
     };
@@ -179,8 +180,10 @@ fn door(world: &World, service: &Service) -> Option<SocketAddr> {
 }
 
 fn outside() -> End {
-    let item =
-        Item { spoken: "the outside".into(), ..plain("client/outside", Kind::Client, "outside") };
+    let item = Item {
+        spoken: t!("network-policy-view-external-spoken").into(),
+        ..plain("client/outside", Kind::Client, t!("network-policy-view-external"))
+    };
     end(item, Vec::new(), 443)
 }
 
@@ -194,10 +197,13 @@ fn dns(world: &World) -> Option<End> {
     let selector = &service.spec.selector;
     let mut pods = world.within::<Pod>("kube-system").map(|(_, pod)| pod);
     let own = pods.find(|pod| selector.iter().all(|(k, v)| pod.metadata.labels.get(k) == Some(v)));
-    let mut item = Item { spoken: "the cluster's DNS".into(), ..plain(&id, Kind::Service, "DNS") };
+    let mut item = Item {
+        spoken: t!("network-policy-view-dns-spoken").into(),
+        ..plain(&id, Kind::Service, "DNS")
+    };
     if let Some(pod) = own {
         item.state = of_pod(pod).state;
-        item.facts.push(fact("one of them", short_name(pod)));
+        item.facts.push(fact("example Pod", short_name(pod)));
     }
     Some(end(item, vec![(key.clone(), ip)], 53))
 }

@@ -4,6 +4,7 @@ use api::int_or_string::IntOrString;
 use api::meta::v1::LabelSelector;
 use api::networking::v1::{NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort};
 use api::object::Key;
+use i18n::t;
 use protocol::Fact;
 
 use super::End;
@@ -22,15 +23,14 @@ pub fn names(by: &str, space: &str) -> Vec<String> {
 /// What the policies of a trace let through: `web-in lets in only app=api`.
 pub fn lets(world: &World, space: &str, by: &str, way: &str) -> String {
     let names = names(by, space);
-    let verb = if way == "egress" { "out" } else { "in" };
     let [name] = &names[..] else {
-        return format!("neither {} lets it {verb}", names.join(" nor "));
+        return t!("network-policy-view-none-allows", policies = names.join(", "), direction = way);
     };
     let (of, own) = name.split_once('/').unwrap_or((space, name));
     let policy = world.get::<NetworkPolicy>(&Key::new(of, own));
-    match policy.map(|policy| rules(policy, way)).as_deref() {
-        None | Some("nobody") => format!("{name} lets nobody {verb}"),
-        Some(rules) => format!("{name} lets {verb} only {rules}"),
+    match policy.and_then(|policy| rules(policy, way)) {
+        None => t!("network-policy-view-denies-all", direction = way, name),
+        Some(rules) => t!("network-policy-view-allows-only", direction = way, name, rules),
     }
 }
 
@@ -38,31 +38,40 @@ pub fn lets(world: &World, space: &str, by: &str, way: &str) -> String {
 pub fn facts(policy: &NetworkPolicy) -> Vec<Fact> {
     let types = &policy.spec.policy_types;
     let mut facts = vec![fact("pods", selector(&policy.spec.pod_selector))];
-    for (way, name) in [("Ingress", "in"), ("Egress", "out")] {
+    for (way, name) in [("Ingress", "ingress"), ("Egress", "egress")] {
         if types.iter().any(|known| known == way) {
-            facts.push(fact(name, rules(policy, &way.to_lowercase())));
+            facts.push(fact(
+                name,
+                rules(policy, name).unwrap_or_else(|| t!("network-policy-view-all-denied").into()),
+            ));
         }
     }
     facts
 }
 
-fn rules(policy: &NetworkPolicy, way: &str) -> String {
+/// Describes a policy's rules for one direction. Returns `None` if it has none, which denies all.
+fn rules(policy: &NetworkPolicy, way: &str) -> Option<String> {
     let spec = &policy.spec;
     let all: Vec<String> = match way {
-        "egress" => spec.egress.iter().map(|r| rule("to ", &r.to, &r.ports)).collect(),
-        _ => spec.ingress.iter().map(|r| rule("", &r.from, &r.ports)).collect(),
+        "egress" => spec.egress.iter().map(|r| rule(way, &r.to, &r.ports)).collect(),
+        _ => spec.ingress.iter().map(|r| rule(way, &r.from, &r.ports)).collect(),
     };
-    if all.is_empty() { "nobody".into() } else { all.join(" or ") }
+    all.into_iter().reduce(|first, second| t!("network-policy-view-either-rule", first, second))
 }
 
-fn rule(side: &str, peers: &[NetworkPolicyPeer], ports: &[NetworkPolicyPort]) -> String {
+fn rule(direction: &str, peers: &[NetworkPolicyPeer], ports: &[NetworkPolicyPort]) -> String {
     let peers: Vec<String> = peers.iter().map(peer_words).collect();
     let ports: Vec<String> = ports.iter().map(port).collect();
     match (peers.is_empty(), ports.is_empty()) {
-        (true, true) => format!("{side}everybody"),
-        (true, false) => format!("{side}port {}", ports.join(", ")),
-        (false, true) => format!("{side}{}", peers.join(", ")),
-        (false, false) => format!("{side}{}, port {}", peers.join(", "), ports.join(", ")),
+        (true, true) => t!("network-policy-view-rule-any", direction),
+        (true, false) => t!("network-policy-view-rule-ports", ports = ports.join(", ")),
+        (false, true) => t!("network-policy-view-rule-peers", peers = peers.join(", "), direction),
+        (false, false) => t!(
+            "network-policy-view-rule-peers-ports",
+            peers = peers.join(", "),
+            ports = ports.join(", "),
+            direction
+        ),
     }
 }
 
@@ -70,7 +79,7 @@ fn port(port: &NetworkPolicyPort) -> String {
     match (&port.port, port.end_port) {
         (Some(IntOrString::Int(first)), Some(last)) => format!("{first}-{last}"),
         (Some(port), _) => port.to_string(),
-        (None, _) => "any".into(),
+        (None, _) => t!("network-policy-view-any-port").into(),
     }
 }
 
@@ -81,8 +90,8 @@ fn peer_words(peer: &NetworkPolicyPeer) -> String {
     let pods = peer.pod_selector.as_deref().map(selector);
     match (peer.namespace_selector.as_deref().map(selector), pods) {
         (None, pods) => pods.unwrap_or_default(),
-        (Some(spaces), None) => format!("namespaces {spaces}"),
-        (Some(spaces), Some(pods)) => format!("{pods} in {spaces}"),
+        (Some(spaces), None) => t!("network-policy-view-peer-namespaces", spaces),
+        (Some(spaces), Some(pods)) => t!("network-policy-view-peer-pods", pods, spaces),
     }
 }
 
@@ -98,7 +107,7 @@ fn selector(selector: &LabelSelector) -> String {
             words.push_str(&format!(" {}", values.join(", ")));
         }
     }
-    if words.is_empty() { "all".into() } else { words }
+    if words.is_empty() { "*".into() } else { words }
 }
 
 /// A peer of a rule that stands for the ingress controller.
