@@ -1,5 +1,5 @@
-//! Autoscaler: a dial with what is used of what was asked for, the sum that follows from it, and a chart of the pods
-//! there are and were needed.
+//! Lays out the HPA diagram: a CPU utilization dial, the scaling formula, and a chart of current
+//! and recommended replicas.
 
 use std::rc::Rc;
 
@@ -16,25 +16,25 @@ use crate::text::{fit, width_of};
 const RADIUS: f64 = 96.0;
 const DIAL_W: f64 = 270.0;
 const CEILING: f64 = TOP + 56.0;
-/// The lower edge of the chart, at least and at most.
+/// The minimum and maximum y of the chart's bottom edge.
 const FLOOR: (f64, f64) = (TOP + 366.0, TOP + 470.0);
 
-/// Lays it out.
+/// Lays out the HPA diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
-    let Some(scaler) = board.root(Kind::Autoscaler).map(|seat| seat.item.clone()) else {
+    let Some(hpa) = board.root(Kind::Autoscaler).map(|seat| seat.item.clone()) else {
         return scene;
     };
     let h = 380.0;
-    scene.item(&scaler, [MARGIN, TOP + 8.0, DIAL_W, h, 8.0], "workload", |pen| {
+    scene.item(&hpa, [MARGIN, TOP + 8.0, DIAL_W, h, 8.0], "workload", |pen| {
         pen.rect(0.0, 0.0, DIAL_W, h, 8.0, "hit");
-        dial(pen, &scaler);
+        dial(pen, &hpa);
     });
     let (left, right) = (MARGIN + 306.0, size.w - MARGIN - 20.0);
-    let Some(axis) = Axis::of(&scaler, left, right) else { return scene };
+    let Some(axis) = Axis::of(&hpa, left, right) else { return scene };
     let helped = if board.answer.help.is_empty() { 62.0 } else { 92.0 };
     let floor = (size.h - helped).clamp(FLOOR.0, FLOOR.1);
-    let foot = Chart::draw(&mut scene, board, &scaler, axis, (CEILING, floor));
+    let foot = Chart::draw(&mut scene, board, &hpa, axis, (CEILING, floor));
     scene.help(&board.answer, right, foot + 26.0);
     scene.h = foot + if board.answer.help.is_empty() { 10.0 } else { 40.0 };
     scene
@@ -44,52 +44,53 @@ fn number(item: &Item, name: &str) -> f64 {
     count(fact(item, name)).unwrap_or(0.0)
 }
 
-/// Whole numbers only: a visitor would wait for 10 KB more of what reads others.
+/// Parses a whole number. Parsing floats would add about 10 KB to the download.
 fn count(word: &str) -> Option<f64> {
     word.parse::<u32>().ok().map(f64::from)
 }
 
-/// The pods over the last minutes.
+/// The chart of replica counts over the last few minutes.
 pub struct Chart {
     axis: Axis,
     left: f64,
     right: f64,
-    /// Its upper and its lower edge.
+    /// The y of the top edge. `floor` is the bottom edge.
     ceiling: f64,
     floor: f64,
-    /// The number of pods at the upper edge. It doubles, so that it changes rarely.
+    /// The replica count at the top edge. It grows by doubling, so that the scale rarely changes.
     top: f64,
 }
 
 impl Chart {
-    /// Draws it between two heights; returns where the times below it end.
+    /// Draws the chart between the top and bottom y in `heights`. Returns the y below its time
+    /// labels.
     pub fn draw(
         scene: &mut Scene,
         board: &Board,
-        scaler: &Item,
+        hpa: &Item,
         axis: Axis,
         heights: (f64, f64),
     ) -> f64 {
         let lines: Vec<Rc<Item>> =
-            board.children(Some(&scaler.key), Kind::Cell).map(|seat| seat.item.clone()).collect();
-        let chart = Chart::of(scaler, &lines, axis, heights);
-        chart.ground(scene.pen(), scaler, &lines);
-        // The pods there are stand before those that are needed.
+            board.children(Some(&hpa.key), Kind::Cell).map(|seat| seat.item.clone()).collect();
+        let chart = Chart::of(hpa, &lines, axis, heights);
+        chart.grid(scene.pen(), hpa, &lines);
+        // Draw current replicas on top of recommended replicas.
         for item in lines.iter().rev() {
             chart.line(scene, item);
         }
         axis.now(scene.pen(), chart.ceiling, chart.floor, t!("shared-label-now"));
-        let peak = chart.peak(scene.pen(), scaler, &lines);
-        let window = axis.x(axis.now - number(scaler, "stabilizationWindowSeconds") * 1e6);
+        let peak = chart.peak(scene.pen(), hpa, &lines);
+        let window = axis.x(axis.now - number(hpa, "stabilizationWindowSeconds") * 1e6);
         chart.words(scene.pen(), &lines, (peak, window));
         chart.floor + 36.0
     }
 
-    fn of(scaler: &Item, lines: &[Rc<Item>], axis: Axis, (ceiling, floor): (f64, f64)) -> Chart {
+    fn of(hpa: &Item, lines: &[Rc<Item>], axis: Axis, (ceiling, floor): (f64, f64)) -> Chart {
         let (left, right) = (axis.from.1, axis.to.1);
         let seen = lines.iter().flat_map(|line| &line.spans);
         let seen = seen.filter_map(|span| count(&span.word));
-        let highest = seen.fold(number(scaler, "currentReplicas"), f64::max);
+        let highest = seen.fold(number(hpa, "currentReplicas"), f64::max);
         let mut top = 4.0;
         while top < highest {
             top *= 2.0;
@@ -101,13 +102,13 @@ impl Chart {
         self.floor - pods / self.top * (self.floor - self.ceiling)
     }
 
-    fn ground(&self, pen: &mut Painter, scaler: &Item, lines: &[Rc<Item>]) {
+    fn grid(&self, pen: &mut Painter, hpa: &Item, lines: &[Rc<Item>]) {
         let Chart { axis, left, right, ceiling, floor, .. } = *self;
-        let (window, now) = (number(scaler, "stabilizationWindowSeconds"), axis.x(axis.now));
+        let (window, now) = (number(hpa, "stabilizationWindowSeconds"), axis.x(axis.now));
         let from = axis.x(axis.now - window * 1e6);
         pen.rect(from, ceiling, now - from, floor - ceiling, 0.0, "times");
         pen.text(left, ceiling - 14.0, "Pods", "t13 b");
-        self.counts(pen, window, lines);
+        self.window_label(pen, window, lines);
         let mut named: Vec<f64> = Vec::new();
         let mut name = |pods: f64, text: String| {
             let y = self.y(pods);
@@ -121,7 +122,7 @@ impl Chart {
             }
         };
         for (limit, word) in [("maxReplicas", "max"), ("minReplicas", "min")] {
-            let pods = number(scaler, limit);
+            let pods = number(hpa, limit);
             if pods > 0.0 && pods <= self.top {
                 name(pods, format!("{word} {pods}"));
             }
@@ -144,8 +145,9 @@ impl Chart {
         }
     }
 
-    /// Says what the last minutes are tinted for: among them, where the lines leave room for it.
-    fn counts(&self, pen: &mut Painter, window: f64, lines: &[Rc<Item>]) {
+    /// Labels the shaded stabilization window: inside it if the lines leave space, otherwise above
+    /// the chart.
+    fn window_label(&self, pen: &mut Painter, window: f64, lines: &[Rc<Item>]) {
         const LINE: f64 = 17.0;
         if window == 0.0 {
             return;
@@ -161,7 +163,7 @@ impl Chart {
         let wide = width_of(&two[0], "t12 b").max(width_of(&two[1], "t12 b")) + 12.0;
         let top = match () {
             () if wide > now - from => None,
-            // Beside a line stands its number.
+            // Leave space for the value label next to a line.
             () if high - self.ceiling > 72.0 => Some(self.ceiling + 25.0),
             () if self.floor - low > 72.0 => Some(self.floor - 14.0 - LINE),
             () => None,
@@ -185,7 +187,7 @@ impl Chart {
             let mut d = String::new();
             for span in &item.spans {
                 let Some(pods) = count(&span.word) else { continue };
-                // What was before the chart begins is not on it.
+                // Skip steps that ended before the chart's time range.
                 if span.to.is_some_and(|to| to as f64 <= self.axis.from.0) {
                     continue;
                 }
@@ -197,9 +199,9 @@ impl Chart {
         });
     }
 
-    /// Marks the moment until which more pods were needed, and returns where it is.
-    fn peak(&self, pen: &mut Painter, scaler: &Item, lines: &[Rc<Item>]) -> Option<f64> {
-        let span = scaler.spans.get(2)?;
+    /// Marks the last time that more replicas were recommended, and returns its x.
+    fn peak(&self, pen: &mut Painter, hpa: &Item, lines: &[Rc<Item>]) -> Option<f64> {
+        let span = hpa.spans.get(2)?;
         let pods = count(&span.word).filter(|pods| *pods <= self.top)?;
         let (x, y) = (self.axis.x(span.from as f64), self.y(pods));
         pen.circle(x, y, 6.0, "timef");
@@ -213,14 +215,14 @@ impl Chart {
         Some(x)
     }
 
-    /// Where a line last changed its height before a place.
+    /// Returns the x of a line's last step to the left of `before`.
     fn step(&self, line: &Item, before: f64) -> f64 {
         let steps = line.spans.iter().map(|span| self.axis.ends(span).0);
         steps.filter(|step| *step < before - 1.0).fold(self.left, f64::max)
     }
 
-    /// The last numbers, each at its own line and away from the other one. `peak` is where more ceased to be needed, and
-    /// `window` where the minutes that count begin.
+    /// Labels each line with its latest value, on the side away from the other line. `peak` is the
+    /// x of the peak marker, and `window` is the x where the stabilization window starts.
     fn words(&self, pen: &mut Painter, lines: &[Rc<Item>], (peak, window): (Option<f64>, f64)) {
         let last = |name: &str| {
             let span = lines.iter().find(|line| is_line(line, name))?.spans.last()?;
@@ -232,7 +234,7 @@ impl Chart {
         let at = |pods: f64, above: bool| self.y(pods) + if above { -9.0 } else { 20.0 };
         let runs = t!("hpa-label-running", pods);
         let wide = width_of(&runs, "t15 b") + 4.0;
-        // Before the tinted minutes, if there were as many then.
+        // Put the label left of the shaded window if the count was already the same there.
         let end = if ran + wide + 8.0 < window { window - 8.0 } else { x };
         if end - wide > self.left {
             pen.text(end, at(pods, above), runs, "t15 b e");
@@ -241,7 +243,7 @@ impl Chart {
         let then = peak.is_some_and(|peak| (peak - since).abs() < 1.0);
         let text =
             if then { t!("hpa-label-needed-since", need) } else { t!("hpa-label-needed", need) };
-        // Below the lowest line stand the times, and near the other line its own number.
+        // Skip the label if it would overlap the time labels or the other line's label.
         let apart = (self.y(need) - self.y(pods)).abs() >= 24.0;
         let y = at(need, !above);
         if apart && y < self.floor && x - since > width_of(&text, "t13") {
@@ -260,37 +262,37 @@ fn duration(seconds: f64) -> String {
     if seconds % 60.0 == 0.0 { format!("{} min", seconds / 60.0) } else { format!("{seconds} s") }
 }
 
-/// The dial: what is used, with the goal as a mark, and how the number of pods follows.
-fn dial(pen: &mut Painter, scaler: &Item) {
+/// Draws the left panel: the utilization dial, the scaling formula and the replica limits.
+fn dial(pen: &mut Painter, hpa: &Item) {
     let (cx, cy) = (RADIUS + 10.0, 184.0);
-    let fact = |name: &str| fact(scaler, name);
+    let fact = |name: &str| fact(hpa, name);
     pen.glyph("k-hpa", 0.0, 4.0, 24.0);
-    pen.fitted(34.0, 21.0, DIAL_W - 34.0, &scaler.label, "t15 b");
+    pen.fitted(34.0, 21.0, DIAL_W - 34.0, &hpa.label, "t15 b");
     pen.text(0.0, 44.0, t!("hpa-label-utilization"), "t12 q");
-    arcs(pen, scaler, (cx, cy, RADIUS));
+    arcs(pen, hpa, (cx, cy, RADIUS));
     pen.text(0.0, cy + 56.0, fit(fact("formula"), DIAL_W, "t15 mono"), "t15 mono");
     pen.text(0.0, cy + 80.0, fit(fact("recommendation"), DIAL_W, "t15 b"), "t15 b");
     let (min, max) = (fact("minReplicas"), fact("maxReplicas"));
     let scales = t!("hpa-label-range", target = fact("scaleTargetRef"), min, max);
     pen.fitted(0.0, cy + 120.0, DIAL_W, &scales, "t13");
-    for (i, line) in patience(scaler).iter().enumerate() {
+    for (i, line) in scaling_delays(hpa).iter().enumerate() {
         pen.fitted(0.0, cy + 142.0 + i as f64 * 20.0, DIAL_W, line, "t13 q");
     }
 }
 
-/// How soon the number of pods follows.
-pub fn patience(scaler: &Item) -> [String; 2] {
-    let down = match number(scaler, "stabilizationWindowSeconds") {
+/// Returns two sentences that say how quickly the HPA scales up and down.
+pub fn scaling_delays(hpa: &Item) -> [String; 2] {
+    let down = match number(hpa, "stabilizationWindowSeconds") {
         0.0 => t!("hpa-label-down-now").into(),
         seconds => t!("hpa-label-down-after", time = duration(seconds)),
     };
     [t!("hpa-label-up-now").into(), down]
 }
 
-/// The dial itself, around a point: what is used, and the goal as a mark.
-pub fn arcs(pen: &mut Painter, scaler: &Item, (cx, cy, radius): (f64, f64, f64)) {
-    // Pods may use more than they asked for.
-    let highest = scaler.gauges.first().map_or(0, |gauge| gauge.value.max(gauge.max));
+/// Draws the dial, with an arc for current utilization and a tick for the target.
+pub fn arcs(pen: &mut Painter, hpa: &Item, (cx, cy, radius): (f64, f64, f64)) {
+    // Utilization can exceed 100% of requests.
+    let highest = hpa.gauges.first().map_or(0, |gauge| gauge.value.max(gauge.max));
     let end = if highest <= 100 { 100.0 } else { 200.0 };
     let at = |percent: f64, r: f64| {
         let angle = std::f64::consts::PI * (1.0 + (percent / end).clamp(0.0, 1.0));
@@ -303,17 +305,17 @@ pub fn arcs(pen: &mut Painter, scaler: &Item, (cx, cy, radius): (f64, f64, f64))
     pen.path(arc(end), "dial");
     pen.text(cx - radius, cy + 17.0, "0", "t12 q m");
     pen.text(cx + radius, cy + 17.0, format!("{end}%"), "t12 q m");
-    let Some(gauge) = scaler.gauges.first() else { return };
-    let goal = gauge.max as f64;
+    let Some(gauge) = hpa.gauges.first() else { return };
+    let target = gauge.max as f64;
     if gauge.value > 0 {
         pen.path(arc(gauge.value as f64), "dialv");
     }
-    if goal > 0.0 {
-        let ((x1, y1), (x2, y2)) = (at(goal, radius - 16.0), at(goal, radius + 16.0));
+    if target > 0.0 {
+        let ((x1, y1), (x2, y2)) = (at(target, radius - 16.0), at(target, radius + 16.0));
         pen.path(format!("M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}"), "curve");
-        let (x, y) = at(goal, radius + 30.0);
+        let (x, y) = at(target, radius + 30.0);
         if x >= 16.0 {
-            pen.text(x, y + 4.5, format!("{goal}%"), "t12 b m");
+            pen.text(x, y + 4.5, format!("{target}%"), "t12 b m");
         }
     }
     let class = match gauge.text.ends_with('%') {
@@ -322,7 +324,7 @@ pub fn arcs(pen: &mut Painter, scaler: &Item, (cx, cy, radius): (f64, f64, f64))
         false => "t13 b m",
     };
     pen.text(cx, cy - 14.0, fit(&gauge.text, 1.5 * radius, class), class);
-    if goal > 0.0 {
-        pen.text(cx, cy + 8.0, t!("hpa-label-target", percent = goal), "t13 q m");
+    if target > 0.0 {
+        pen.text(cx, cy + 8.0, t!("hpa-label-target", percent = target), "t13 q m");
     }
 }

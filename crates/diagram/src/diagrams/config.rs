@@ -1,5 +1,8 @@
-//! ConfigMap and Secret: a sheet with its keys at the left, a pod with what it sees of them at the right. A line joins
-//! a key with its user; one that does not carry is dotted, and a key that is not there ends in a cross.
+//! Lays out the ConfigMap and Secret diagrams: keys on the left, and a Pod's variables and files on
+//! the right.
+//!
+//! A line connects each key to its consumers. It is dotted if the value is stale, and has a cross
+//! if the key doesn't exist.
 
 use std::rc::Rc;
 
@@ -14,35 +17,36 @@ use crate::scene::{Scene, Size};
 use crate::shapes::CHIP_PITCH;
 use crate::text::fit;
 
-/// From one row to the next, at least and at most.
+/// The minimum and maximum row spacing.
 const ROW: (f64, f64) = (80.0, 118.0);
 const BOX_H: f64 = 68.0;
 const FIRST: f64 = TOP + 76.0;
-/// Keys and users that have a row.
+/// The maximum number of rows drawn.
 pub const ROWS_MAX: usize = 8;
 
-/// In which row each key and each of its users stands: a key has as many rows as users, so that no line crosses
-/// another. A key that nobody uses stands beside the second user of another one; who takes all keys stands where a key
-/// has no user.
-pub struct Places {
+/// The row assigned to each key and each consumer (an environment variable or file).
+///
+/// A key spans one row per consumer, so that no lines cross. Unused keys fill the gaps beside a
+/// key's additional consumers, and a consumer of all keys goes beside an unused key.
+pub struct RowAssignment {
     /// The row of each key.
     pub keys: Vec<usize>,
-    /// The row of a user, and which key is its own.
+    /// The row of each consumer, and the index of the key that it reads.
     pub uses: Vec<(usize, Option<usize>)>,
-    /// How many rows there are.
+    /// The total number of rows.
     pub count: usize,
 }
 
-impl Places {
-    /// Finds them.
-    pub fn of(keys: &[&Slot], uses: &[&Slot]) -> Places {
-        let own = |seat: &&Slot| {
+impl RowAssignment {
+    /// Assigns rows to keys and consumers.
+    pub fn of(keys: &[&Slot], uses: &[&Slot]) -> RowAssignment {
+        let key_index = |seat: &&Slot| {
             let tie = seat.item.ties.first()?;
             keys.iter().position(|key| key.item.key == tie.to)
         };
-        let mut places = Places {
+        let mut places = RowAssignment {
             keys: Vec::new(),
-            uses: uses.iter().map(|seat| (0, own(seat))).collect(),
+            uses: uses.iter().map(|seat| (0, key_index(seat))).collect(),
             count: 0,
         };
         let mut free = Vec::new();
@@ -77,7 +81,7 @@ impl Places {
     }
 }
 
-/// Lays it out.
+/// Lays out the ConfigMap or Secret diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let sheet = board.root(Kind::ConfigMap).or_else(|| board.root(Kind::Secret));
@@ -88,14 +92,14 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let shown = troubled.or(pods.first()).map(|seat| seat.item.clone());
     let uses: Vec<&Slot> =
         shown.iter().flat_map(|pod| board.children(Some(&pod.key), Kind::Container)).collect();
-    let places = Places::of(&keys, &uses);
+    let places = RowAssignment::of(&keys, &uses);
     let rows = places.count.clamp(3, ROWS_MAX);
-    // As far apart as three rows can be, with some room for what is said at the foot.
+    // Space the rows so that three fill the height, leaving space for the footer.
     let pitch = ((size.h - 86.0 - FIRST - BOX_H) / 2.0).clamp(ROW.0, ROW.1);
     let h = (rows as f64 * pitch + 108.0).max(size.h - TOP - 40.0);
     let (left_w, pod_w) = (300.0, 376.0_f64.max(size.w * 0.42));
     let pod_x = size.w - MARGIN - pod_w;
-    paper(&mut scene, &sheet, left_w, h);
+    object_box(&mut scene, &sheet, left_w, h);
     let mut drawn = 0;
     for (at, seat) in keys.iter().enumerate() {
         let row = places.keys[at];
@@ -109,10 +113,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     let all = sheet.facts.iter().find(|fact| fact.name == "keys");
     let all = all.and_then(|fact| fact.value.parse::<usize>().ok()).unwrap_or(keys.len());
-    // The middle of what is left below the last row.
+    // The vertical center of the space below the last row.
     let foot = (FIRST + (rows as f64 - 1.0) * pitch + BOX_H + TOP + 16.0 + h) / 2.0;
     if sheet.kind == Kind::Secret {
-        rule(scene.pen(), &sheet, MARGIN + 16.0, foot);
+        draw_note(scene.pen(), &sheet, MARGIN + 16.0, foot);
     } else {
         scene.act(
             MARGIN + 16.0,
@@ -127,8 +131,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         scene.pen().text(MARGIN + left_w - 16.0, foot + 4.5, text, "t12 b e");
     }
     match &shown {
-        Some(pod) => capsule(&mut scene, pod, pods.len(), [pod_x, TOP + 16.0, pod_w, h]),
-        None => to_come(&mut scene, &sheet, [pod_x, TOP + 16.0, pod_w, h], pitch),
+        Some(pod) => pod_box(&mut scene, pod, pods.len(), [pod_x, TOP + 16.0, pod_w, h]),
+        None => empty_state(&mut scene, &sheet, [pod_x, TOP + 16.0, pod_w, h], pitch),
     }
     for (seat, &(row, key)) in uses.iter().zip(&places.uses) {
         if row >= ROWS_MAX {
@@ -136,7 +140,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         } else {
             let from = key.map(|at| (keys[at], places.keys[at])).filter(|(_, row)| *row < ROWS_MAX);
             let at = [MARGIN + left_w, pod_x, pod_w, pitch];
-            user(&mut scene, from, &seat.item, row, at);
+            consumer(&mut scene, from, &seat.item, row, at);
         }
     }
     let free = others(&mut scene, board, &pods, shown.as_ref(), (pod_x, foot, pod_w));
@@ -145,13 +149,14 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     if let Some(help) = board.answer.help.first().filter(|_| free) {
         scene.pen().text(end + 12.0, foot + 4.5, effect(help, &uses), "t12 q");
     } else if free && shown.is_some() && sheet.kind != Kind::Secret {
-        rule(scene.pen(), &sheet, pod_x + 40.0, foot);
+        draw_note(scene.pen(), &sheet, pod_x + 40.0, foot);
     }
     scene.h = TOP + h + 40.0;
     scene
 }
 
-/// What the button will bring about. It corrects one key at a time.
+/// Returns a caption for the button's effect. A patch fixes only one key, so it gets no caption if
+/// several are missing.
 fn effect(help: &Help, uses: &[&Slot]) -> &'static str {
     let missing = uses.iter().filter(|seat| seat.item.state.mark == StatusIcon::Failed).count();
     match help.line.split(' ').nth(1) {
@@ -161,7 +166,7 @@ fn effect(help: &Help, uses: &[&Slot]) -> &'static str {
     }
 }
 
-/// Whether nothing that the pod takes is this key.
+/// Returns whether the Pod shown doesn't use this key.
 fn is_idle(key: &Item, uses: &[&Slot]) -> bool {
     let other = |seat: &&Slot| match seat.item.ties.first() {
         Some(tie) => tie.to != key.key,
@@ -170,14 +175,14 @@ fn is_idle(key: &Item, uses: &[&Slot]) -> bool {
     !uses.is_empty() && uses.iter().all(other)
 }
 
-/// What one has to know of it, around a height.
-fn rule(pen: &mut Painter, sheet: &Item, x: f64, y: f64) {
+/// Draws the two-line note about ConfigMaps or Secrets, centered on `y`.
+fn draw_note(pen: &mut Painter, sheet: &Item, x: f64, y: f64) {
     for (i, words) in words(sheet).iter().enumerate() {
         pen.text(x, y - 4.0 + i as f64 * 17.0, *words, "t12 q");
     }
 }
 
-/// What one has to know of it, in two lines.
+/// Returns a two-line note: how ConfigMap updates propagate, or that Secrets aren't encrypted.
 pub fn words(sheet: &Item) -> [&'static str; 2] {
     match sheet.kind {
         Kind::Secret => [t!("config-label-secret-note"), t!("config-label-secret-note-2")],
@@ -185,7 +190,7 @@ pub fn words(sheet: &Item) -> [&'static str; 2] {
     }
 }
 
-fn paper(scene: &mut Scene, sheet: &Rc<Item>, w: f64, h: f64) {
+fn object_box(scene: &mut Scene, sheet: &Rc<Item>, w: f64, h: f64) {
     scene.item(sheet, [MARGIN, TOP + 16.0, w, h, 4.0], "sheetitem", |pen| {
         if sheet.kind == Kind::Secret {
             pen.rect(0.0, 0.0, w, h, 4.0, "sheet");
@@ -211,13 +216,13 @@ fn key(scene: &mut Scene, item: &Rc<Item>, (y, w): (f64, f64), idle: bool) {
         let changed = !item.state.note.is_empty();
         pen.rect(0.0, 0.0, w, BOX_H, 8.0, if changed { "chg" } else { "trayf" });
         let value = item.facts.first().map_or("", |fact| fact.value.as_str());
-        let says = if idle { t!("config-label-unused") } else { item.state.word.as_str() };
-        let room = w - 36.0 - crate::text::width_of(says, "t12 b");
+        let text = if idle { t!("config-label-unused") } else { item.state.word.as_str() };
+        let room = w - 36.0 - crate::text::width_of(text, "t12 b");
         pen.text(16.0, 26.0, fit(&item.label, room, "t15 b mono"), "t15 b mono");
         let ago = item.state.note.as_str();
         let room = w - 36.0 - crate::text::width_of(ago, "t12");
         pen.text(16.0, 52.0, fit(value, room, "t13 mono"), "t13 mono");
-        pen.text(w - 12.0, 26.0, says, if idle { "t12 q e" } else { "t12 time b e" });
+        pen.text(w - 12.0, 26.0, text, if idle { "t12 q e" } else { "t12 time b e" });
         pen.text(w - 12.0, 52.0, ago, "t12 time e");
     });
     if let Some(line) = item.facts.iter().find(|fact| fact.name == "read with") {
@@ -225,7 +230,7 @@ fn key(scene: &mut Scene, item: &Rc<Item>, (y, w): (f64, f64), idle: bool) {
     }
 }
 
-fn capsule(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]) {
+fn pod_box(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]) {
     scene.item(pod, [x, y, w, h, 40.0], "capsule", |pen| {
         pen.rect(0.0, 0.0, w, h, 40.0, format!("pod p-{}", mark_name(pod.state.mark)));
         pen.mark(pod.state.mark, 24.0, 18.0, 16.0);
@@ -243,8 +248,8 @@ fn capsule(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]
     });
 }
 
-/// Where no pod uses it: the outline of one, with the two ways in which it could.
-fn to_come(scene: &mut Scene, sheet: &Item, [x, y, w, h]: [f64; 4], pitch: f64) {
+/// Draws a placeholder Pod that shows the two ways to consume an object that no Pod uses yet.
+fn empty_state(scene: &mut Scene, sheet: &Item, [x, y, w, h]: [f64; 4], pitch: f64) {
     let pen = scene.pen();
     pen.rect(x, y, w, h, 40.0, "next");
     pen.text(x + 28.0, y + 31.0, t!("config-label-no-pod"), "t15 b q");
@@ -264,8 +269,8 @@ fn to_come(scene: &mut Scene, sheet: &Item, [x, y, w, h]: [f64; 4], pitch: f64) 
     }
 }
 
-/// A variable or a file of the pod, and the line from its key.
-fn user(
+/// Draws an environment variable or file of the Pod, and the line from its key.
+fn consumer(
     scene: &mut Scene,
     from: Option<(&Slot, usize)>,
     item: &Rc<Item>,
@@ -277,7 +282,8 @@ fn user(
     let missing = item.state.mark == StatusIcon::Failed;
     let live = item.ties.first().is_none_or(|tie| tie.live);
     if missing {
-        // Another user of the key that is nearly meant takes the straight way.
+        // Shorten the line if the similarly spelled key is in another row, to clear that key's
+        // other lines.
         let aside = from.is_some_and(|(_, at)| at != row);
         let cx = if aside { left + (x - left) * 0.75 } else { (left + x) / 2.0 };
         let left = if aside { cx - 30.0 } else { left };
@@ -286,7 +292,7 @@ fn user(
         scene.pen().cross(cx, mid, 12.0);
     } else if let Some((key, at)) = from {
         let class = if live { "edge" } else { "edge gone" };
-        // The lines of a key part at one point.
+        // All lines from one key branch at the same point.
         let (top, lane) = (middle(at), left + (x - left) * 0.5);
         let points = if at == row {
             vec![(left, mid), (x, mid)]
@@ -329,8 +335,8 @@ fn user(
     });
 }
 
-/// The other pods as chips, where they are more than a few; those with an old value or none can be told. Returns whether
-/// the room below the rows stays free.
+/// Draws the other Pods as chips, if there are more than a few. Returns whether the space below the
+/// rows is still free.
 fn others(
     scene: &mut Scene,
     board: &Board,

@@ -1,4 +1,5 @@
-//! CronJob: a ruler of time; at a firing a Job grows out of it, a skipped one ends at a bar.
+//! Lays out the CronJob diagram: a timeline with an arrow for each Job and a stop bar for each
+//! skipped run.
 
 use std::rc::Rc;
 
@@ -12,10 +13,10 @@ use crate::marks::mark_name;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, lines};
 
-/// So much higher may the diagram be where there is room.
-const AIR_MAX: f64 = 110.0;
+/// The maximum extra height that the diagram uses on a tall canvas.
+const EXTRA_HEIGHT_MAX: f64 = 110.0;
 
-/// Where the ruler lies, how high the runs on it are, and where the words below it stand.
+/// The y of the timeline, the height of a Job arrow, and the y of the footer.
 #[derive(Clone, Copy)]
 struct Rows {
     ruler: f64,
@@ -25,13 +26,13 @@ struct Rows {
 
 impl Rows {
     fn of(height: f64) -> Rows {
-        let air = (height - TOP - 408.0).clamp(0.0, AIR_MAX).floor();
-        let job = 92.0 + (air * 0.5).floor();
-        Rows { ruler: TOP + 116.0 + job + (air * 0.2).floor(), job, foot: TOP + 382.0 + air }
+        let extra = (height - TOP - 408.0).clamp(0.0, EXTRA_HEIGHT_MAX).floor();
+        let job = 92.0 + (extra * 0.5).floor();
+        Rows { ruler: TOP + 116.0 + job + (extra * 0.2).floor(), job, foot: TOP + 382.0 + extra }
     }
 }
 
-/// Lays it out.
+/// Lays out the CronJob diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(cron) = board.root(Kind::CronJob).map(|seat| seat.item.clone()) else { return scene };
@@ -58,7 +59,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         pen.text(x, rows.ruler + 35.0, clock(at), "t13 time b m");
     }
     for seat in board.children(Some(&cron.key), Kind::Cell) {
-        firing(&mut scene, &axis, &seat.item, rows);
+        scheduled_time(&mut scene, &axis, &seat.item, rows);
     }
     let jobs: Vec<&Rc<Item>> =
         board.children(Some(&cron.key), Kind::Job).map(|seat| &seat.item).collect();
@@ -77,7 +78,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// The time of day; the cluster starts at midnight.
+/// Formats microseconds since the start as a time of day. The cluster starts at midnight.
 pub fn clock(at: f64) -> String {
     let seconds = (at / 1e6).round() as u64 % 86_400;
     match seconds % 60 {
@@ -86,7 +87,8 @@ pub fn clock(at: f64) -> String {
     }
 }
 
-/// A run as an arrow over its time; it is at least wide enough to be seen. Returns where it ends.
+/// Draws a Job as an arrow that spans its run time, with a minimum width. Returns the x of its
+/// right end.
 fn job(
     scene: &mut Scene,
     axis: &Axis,
@@ -96,7 +98,7 @@ fn job(
     let Some(span) = item.spans.first() else { return before };
     let (from, to) = axis.ends(span);
     let w = if many { 14.0 } else { (to - from).max(64.0) };
-    // Two that overlap stand one above the other.
+    // Raise a Job that overlaps the previous one.
     let lift = if from < before && !many { 26.0 } else { 0.0 };
     let h = rows.job;
     let y = rows.ruler - 28.0 - h - lift;
@@ -117,8 +119,9 @@ fn job(
     from + w
 }
 
-/// A firing without a Job: the next one, or one that was skipped and why.
-fn firing(scene: &mut Scene, axis: &Axis, item: &Rc<Item>, rows: Rows) {
+/// Draws a scheduled time that has no Job: the next run, or a delayed or skipped run with its
+/// reason.
+fn scheduled_time(scene: &mut Scene, axis: &Axis, item: &Rc<Item>, rows: Rows) {
     let Some(span) = item.spans.first() else { return };
     let (x, ruler, h) = (axis.x(span.from as f64), rows.ruler, rows.job);
     if item.state.mark == StatusIcon::Plain {

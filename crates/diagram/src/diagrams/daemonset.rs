@@ -1,4 +1,5 @@
-//! DaemonSet: a comb over the nodes, a tine into each; where it does not reach, a lock says why.
+//! Lays out the DaemonSet diagram: a bar with a connector down to each node, and a lock icon where
+//! a node has no daemon Pod.
 
 use std::rc::Rc;
 
@@ -12,13 +13,13 @@ use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
 use crate::text::fit;
 
-/// Up to so many nodes are trays with room for their other pods.
-pub const TRAYS_MAX: usize = 8;
+/// Up to this many nodes are drawn in full, with their other Pods. More are drawn as tiles.
+pub const FULL_NODES_MAX: usize = 8;
 const GAP: f64 = 13.0;
 const HEAD_Y: f64 = TOP + 16.0;
 const TRAY_Y: f64 = TOP + 120.0;
 
-/// Lays it out.
+/// Lays out the DaemonSet diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(set) = board.root(Kind::DaemonSet).map(|seat| seat.item.clone()) else {
@@ -27,7 +28,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let slots = board.capacity(None, Kind::Node);
     let nodes: Vec<&Slot> = board.children(None, Kind::Node).collect();
     let w = size.w - 2.0 * MARGIN;
-    if slots > TRAYS_MAX {
+    if slots > FULL_NODES_MAX {
         return tiles(board, &set, &nodes, w);
     }
     let cols = slots.max(4);
@@ -37,8 +38,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     for seat in &nodes {
         node(&mut scene, board, &set, &seat.item, [x(seat.slot), TRAY_Y, node_w, h]);
     }
-    comb(&mut scene, board, &set, &nodes, w, &|slot| x(slot) + node_w / 2.0);
-    // The pods hide the ends of the tines.
+    connectors(&mut scene, board, &set, &nodes, w, &|slot| x(slot) + node_w / 2.0);
+    // Draw the Pods last, so that they cover the ends of the connectors.
     for seat in &nodes {
         pods(&mut scene, board, &set, &seat.item, [x(seat.slot), TRAY_Y, node_w, h]);
     }
@@ -46,13 +47,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// The set's own pod on a node.
-pub fn own<'a>(board: &'a Board, set: &Item, node: &str) -> Option<&'a Rc<Item>> {
+/// Returns the DaemonSet's Pod on a node.
+pub fn daemon_pod<'a>(board: &'a Board, set: &Item, node: &str) -> Option<&'a Rc<Item>> {
     let mut pods = board.children(Some(node), Kind::Pod).map(|seat| &seat.item);
     pods.find(|pod| pod.ties.iter().any(|tie| tie.to == set.key))
 }
 
-/// What keeps the set's pod away from a node, if it is a taint.
+/// Returns a label for the taint that keeps the Pod off a node, or an empty string.
 pub fn taint(node: &Item) -> String {
     node.tags.first().map_or_else(String::new, |tag| match tag.value.as_str() {
         "" => format!("Taint {}", tag.key),
@@ -61,7 +62,7 @@ pub fn taint(node: &Item) -> String {
 }
 
 fn node(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
-    let ours = own(board, set, &item.key);
+    let ours = daemon_pod(board, set, &item.key);
     scene.item(item, [x, y, w, h, 8.0], "node", |pen| {
         pen.tray(0.0, 0.0, w, h, 30.0);
         pen.mark(item.state.mark, 10.0, h - 22.0, 14.0);
@@ -74,9 +75,9 @@ fn node(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, [x, y, w,
     });
 }
 
-/// The pods of a node: the set's own one on top.
+/// Draws a node's Pods, with the DaemonSet's Pod first.
 fn pods(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
-    let ours = own(board, set, &item.key).cloned();
+    let ours = daemon_pod(board, set, &item.key).cloned();
     if let Some(pod) = &ours {
         let look = PodLook { word: Some(word(pod)), tail: true, own: true, ..PodLook::default() };
         scene.item(pod, [x + 12.0, y + 20.0, w - 24.0, 44.0, 22.0], "capsule", |pen| {
@@ -97,8 +98,9 @@ fn pods(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, [x, y, w,
     }
 }
 
-/// The comb: its tines reach the pods; one without a pod ends at a lock.
-fn comb(
+/// Draws the DaemonSet's bar and its connectors. A connector ends at a lock icon if the node has no
+/// Pod.
+fn connectors(
     scene: &mut Scene,
     board: &Board,
     set: &Rc<Item>,
@@ -120,7 +122,7 @@ fn comb(
     );
     let mut locks = Vec::new();
     for seat in nodes.iter().rev() {
-        let (x, reaches) = (middle(seat.slot), own(board, set, &seat.item.key).is_some());
+        let (x, reaches) = (middle(seat.slot), daemon_pod(board, set, &seat.item.key).is_some());
         let end = if reaches { TRAY_Y + 28.0 } else { TRAY_Y - 34.0 };
         d.push_str(&format!("H{}V{}H{}V{}", n(x + 9.0), n(end), n(x - 9.0), n(foot)));
         if !reaches {
@@ -148,23 +150,23 @@ fn comb(
         NAME_GAP,
         &[("DaemonSet", "t15 b"), (&fit(&set.label, w * 0.4, "t15 b"), "t15 b")],
     );
-    let says = set.facts.first().map_or("", |fact| fact.value.as_str());
-    pen.text(r - 14.0, HEAD_Y + 27.0, says, "t13 e");
+    let text = set.facts.first().map_or("", |fact| fact.value.as_str());
+    pen.text(r - 14.0, HEAD_Y + 27.0, text, "t13 e");
     for x in locks {
         pen.glyph("m-lock", x - 11.0, TRAY_Y - 28.0, 22.0);
     }
 }
 
-/// Many nodes: a tile with one chip each.
+/// Draws a large cluster as one small tile per node.
 fn tiles(board: &Board, set: &Rc<Item>, nodes: &[&Slot], w: f64) -> Scene {
     const TILE: (f64, f64) = (30.0, 34.0);
     let mut scene = Scene::default();
-    comb(&mut scene, board, set, &[], w, &|_| 0.0);
+    connectors(&mut scene, board, set, &[], w, &|_| 0.0);
     let cols = ((w + 4.0) / (TILE.0 + 4.0)).floor().max(1.0) as usize;
     for seat in nodes {
         let x = MARGIN + (seat.slot % cols) as f64 * (TILE.0 + 4.0);
         let y = HEAD_Y + 60.0 + (seat.slot / cols) as f64 * (TILE.1 + 4.0);
-        let pod = own(board, set, &seat.item.key);
+        let pod = daemon_pod(board, set, &seat.item.key);
         scene.item(&seat.item, [x, y, TILE.0, TILE.1, 4.0], "node", |pen| {
             pen.rect(0.0, 0.0, TILE.0, TILE.1, 4.0, "trayf");
             if pod.is_none() {

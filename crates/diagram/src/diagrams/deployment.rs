@@ -1,5 +1,7 @@
-//! Deployment: a folder of folders, the newest revision on top. Old pods count slots from the left; while there are
-//! any, new ones begin after those that are kept, as far as the line of the most leaves room.
+//! Lays out the Deployment diagram: one row per ReplicaSet, newest first.
+//!
+//! Old Pods fill slots from the left. During a rollout, new Pods start to the right of the
+//! minimum-ready line, as far as the `maxSurge` line allows.
 
 use std::rc::Rc;
 
@@ -17,12 +19,12 @@ const EMPTY_ROW: f64 = 74.0;
 const PITCH: f64 = 122.0;
 const POD_W: f64 = 110.0;
 const FIRST: f64 = 236.0;
-/// So much higher may a row be.
-const AIR_MAX: f64 = 36.0;
-/// Revisions that are drawn as rows; the others are told.
+/// The maximum extra height of a row on a tall canvas.
+const EXTRA_HEIGHT_MAX: f64 = 36.0;
+/// The maximum number of ReplicaSet rows. Older revisions are only counted.
 const ROWS_MAX: usize = 4;
 
-/// Lays it out.
+/// Lays out the Deployment diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(head) = board.root(Kind::Deployment).map(|seat| seat.item.clone()) else {
@@ -38,16 +40,16 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let right = size.w - MARGIN;
     let mut rows: Vec<Row> = rows(board, &sets, least, most, right);
     let height = |rows: &[Row]| rows.iter().map(|row| row.h).sum::<f64>() + 122.0;
-    // A higher stage has higher rows.
+    // Distribute spare canvas height among the rows.
     let free = (size.h - TOP - 34.0 - height(&rows)) / rows.len().max(1) as f64;
     for row in &mut rows {
-        row.air = free.clamp(0.0, AIR_MAX).floor();
-        row.h += row.air;
+        row.padding = free.clamp(0.0, EXTRA_HEIGHT_MAX).floor();
+        row.h += row.padding;
     }
     let height = height(&rows);
     let top = TOP + 14.0;
-    let says = !board.answer.why.is_empty() || !board.answer.help.is_empty();
-    let (w, h) = (size.w - 2.0 * MARGIN, if says { height } else { height - 34.0 });
+    let has_footer = !board.answer.why.is_empty() || !board.answer.help.is_empty();
+    let (w, h) = (size.w - 2.0 * MARGIN, if has_footer { height } else { height - 34.0 });
     scene.item(&head, [MARGIN, top, w, h, 6.0], "workload", |pen| {
         pen.folder(0.0, 0.0, w, h, 172.0, "folder low");
         pen.glyph("k-deployment", 9.0, 4.0, 20.0);
@@ -66,7 +68,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         folder(&mut scene, row, (x, y, inner));
         y += row.h;
     }
-    bounds(&mut scene, &rows, (least, most), super::fact(&head, "strategy"), first_row, right);
+    limit_lines(&mut scene, &rows, (least, most), super::fact(&head, "strategy"), first_row, right);
     let mut y = first_row;
     for row in &rows {
         pods(&mut scene, row, (x, y, inner));
@@ -91,24 +93,24 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// A revision with the places of its pods.
+/// The layout of one ReplicaSet and its Pods.
 struct Row {
     set: Rc<Item>,
     h: f64,
-    /// How much of that it has beyond what it needs.
-    air: f64,
-    /// Its pods with their places, counted from the left.
+    /// The part of `h` that is extra padding.
+    padding: f64,
+    /// The Pods, each with its column index.
     pods: Vec<(Rc<Item>, usize)>,
-    /// Places that pods have left.
-    hollows: Vec<usize>,
-    /// `new` or `old` while one takes over from another.
+    /// Empty columns left by deleted Pods.
+    empty_slots: Vec<usize>,
+    /// `new` or `old` during a rollout, otherwise empty. Selects a variant of the row's label.
     age: &'static str,
     chips: bool,
-    /// How much larger than usual its chips are.
+    /// The scale factor for Pods drawn as chips.
     zoom: f64,
 }
 
-/// Chips that stand side by side.
+/// Returns the number of chips that fit on one line.
 fn per_row(right: f64, zoom: f64) -> usize {
     ((right - 16.0 - FIRST) / (CHIP_PITCH.0 * zoom)).floor().max(1.0) as usize
 }
@@ -123,7 +125,7 @@ fn rows(board: &Board, sets: &[&Slot], least: usize, most: usize, right: f64) ->
         || sets.iter().any(|seat| board.capacity(Some(&seat.item.key), Kind::Pod) > fitting);
     let fullest = sets.iter().map(|seat| board.capacity(Some(&seat.item.key), Kind::Pod)).max();
     let lines = |pods: usize, zoom: f64| pods.div_ceil(per_row(right, zoom)).max(1) as f64;
-    // A few chips are larger, as long as their row is not.
+    // Enlarge the chips as long as that doesn't make the row taller.
     let large = |zoom: &f64| lines(fullest.unwrap_or(0), *zoom) * CHIP_PITCH.1 * zoom <= 54.0;
     let zoom = [2.0, 1.5].into_iter().find(large).unwrap_or(1.0);
     let row = |(i, seat): (usize, &&Slot)| {
@@ -134,24 +136,24 @@ fn rows(board: &Board, sets: &[&Slot], least: usize, most: usize, right: f64) ->
             (_, true) => ROW.max(52.0 + lines * CHIP_PITCH.1 * zoom),
             _ => ROW,
         };
-        // The newest stands to the right of those that it takes over from.
+        // Place the newest revision's Pods to the right of the Pods that they replace.
         let from = least.min(most.saturating_sub(pods));
         let from = if i == 0 && takes_over && !chips && pods + from <= fitting { from } else { 0 };
         let kept = if i > 0 && several && !chips { least } else { usize::MAX };
-        let (own, mut hollows) = places(board, &seat.item.key, from, kept);
-        hollows.retain(|place| *place < most);
+        let (placed, mut empty_slots) = places(board, &seat.item.key, from, kept);
+        empty_slots.retain(|place| *place < most);
         let age = match (several, i, pods) {
             (true, 0, _) => "new",
             (true, _, 1..) => "old",
             _ => "",
         };
-        Row { set: seat.item.clone(), h, air: 0.0, pods: own, hollows, age, chips, zoom }
+        Row { set: seat.item.clone(), h, padding: 0.0, pods: placed, empty_slots, age, chips, zoom }
     };
     sets.iter().enumerate().map(row).take(ROWS_MAX).collect()
 }
 
-/// Where the pods of a revision stand, and the places that are free among them. A pod beyond `most` takes one of those:
-/// there the line says that so many are kept.
+/// Returns the column of each Pod in a ReplicaSet, and the empty columns. A Pod whose slot is
+/// `most` or higher moves to an empty column, so that it doesn't cross the limit line.
 fn places(
     board: &Board,
     set: &str,
@@ -171,8 +173,8 @@ fn places(
     (pods, free.into_iter().map(|slot| from + slot).collect())
 }
 
-/// The brass lines: how many must be ready, and how many there may be.
-fn bounds(
+/// Draws the dashed lines for the rollout limits that `maxUnavailable` and `maxSurge` set.
+fn limit_lines(
     scene: &mut Scene,
     rows: &[Row],
     (least, most): (usize, usize),
@@ -183,7 +185,8 @@ fn bounds(
     if rows.iter().any(|row| row.chips) || rows.is_empty() || most == 0 {
         return;
     }
-    // Pods that leave take up slots and do not count: lines would tell of too many where there are not.
+    // Terminating Pods occupy slots but don't count toward the limits. Hide the lines if they would
+    // wrongly suggest too many Pods.
     let (leaving, staying): (Vec<_>, Vec<_>) = rows
         .iter()
         .flat_map(|row| &row.pods)
@@ -191,7 +194,7 @@ fn bounds(
     if !leaving.is_empty() && staying.len() <= most && staying.iter().any(|(_, at)| *at >= most) {
         return;
     }
-    let low: f64 = rows.iter().filter(|row| row.h - row.air >= ROW).map(|row| row.h).sum();
+    let low: f64 = rows.iter().filter(|row| row.h - row.padding >= ROW).map(|row| row.h).sum();
     let x = |slot: usize| FIRST + slot as f64 * PITCH - 6.0;
     let words = [
         (least, t!("deployment-label-min-ready", count = least)),
@@ -203,9 +206,9 @@ fn bounds(
         if slot == 0 || x > right || low == 0.0 {
             continue;
         }
-        // The words stand over their line; where the next ones would touch them, these go higher.
+        // Center each label over its line, and raise it if it would overlap the previous label.
         let half = width_of(&text, "t13 b") / 2.0;
-        // At the edge of the folder they end at it.
+        // Near the right edge, end the label at its line.
         let middle = if x + half > right - 16.0 { x - half } else { x };
         let lift = if middle - half < end + 8.0 { 30.0 } else { 14.0 };
         scene.pen().down(x, y - lift + 6.0, y + low - 12.0, "timel dash");
@@ -214,10 +217,10 @@ fn bounds(
     }
 }
 
-/// A revision with its image, and the hollows that pods have left.
+/// Draws a ReplicaSet's box with its image and its empty Pod slots.
 fn folder(scene: &mut Scene, row: &Row, (x, y, w): (f64, f64, f64)) {
     let item = &row.set;
-    let (h, air) = (row.h - 12.0, row.air / 2.0);
+    let (h, padding) = (row.h - 12.0, row.padding / 2.0);
     let fact = |name: &str| super::fact(item, name);
     scene.item(item, [x, y, w, h, 6.0], "workload", |pen| {
         pen.folder(0.0, 0.0, w, h, 192.0, "folder");
@@ -228,30 +231,30 @@ fn folder(scene: &mut Scene, row: &Row, (x, y, w): (f64, f64, f64)) {
             t!("deployment-label-replicaset", revision = fact("revision")),
             "t13 b",
         );
-        pen.text(16.0, 51.0 + air, fit(fact("image"), 168.0, "t15 mono b"), "t15 mono b");
-        if !row.pods.is_empty() || h - row.air > 70.0 {
+        pen.text(16.0, 51.0 + padding, fit(fact("image"), 168.0, "t15 mono b"), "t15 mono b");
+        if !row.pods.is_empty() || h - row.padding > 70.0 {
             let ready = item.gauges.first().map_or("", |gauge| gauge.text.as_str());
             let text = t!("deployment-label-ready", age = row.age, ready);
-            pen.text(16.0, 72.0 + air, text, "t12 q");
+            pen.text(16.0, 72.0 + padding, text, "t12 q");
         }
         if row.pods.is_empty() {
-            return pen.text(FIRST - x, 51.0 + air, t!("deployment-label-empty"), "t13 q");
+            return pen.text(FIRST - x, 51.0 + padding, t!("deployment-label-empty"), "t13 q");
         }
-        // Before the new ones there is room for words: the old ones stand below it.
+        // Put a note in the space left of the new Pods, above the old ones.
         let first = row.pods.iter().map(|(_, place)| *place).min().unwrap_or(0);
         let room = first as f64 * PITCH - 24.0;
-        let says = t!("deployment-label-old-pods-stay");
-        if row.age == "new" && !row.chips && width_of(says, "t13 q") <= room {
-            pen.text(FIRST - x, 61.5 + air, says, "t13 q");
+        let text = t!("deployment-label-old-pods-stay");
+        if row.age == "new" && !row.chips && width_of(text, "t13 q") <= room {
+            pen.text(FIRST - x, 61.5 + padding, text, "t13 q");
         }
-        for place in row.hollows.iter().filter(|_| !row.chips) {
-            pen.slot(FIRST + *place as f64 * PITCH - x, 34.0 + air, POD_W, 46.0, "");
+        for place in row.empty_slots.iter().filter(|_| !row.chips) {
+            pen.slot(FIRST + *place as f64 * PITCH - x, 34.0 + padding, POD_W, 46.0, "");
         }
     });
 }
 
 fn pods(scene: &mut Scene, row: &Row, (x, y, w): (f64, f64, f64)) {
-    let y = y + row.air / 2.0;
+    let y = y + row.padding / 2.0;
     for (pod, place) in &row.pods {
         if row.chips {
             let (across, zoom) = (per_row(x + w + 16.0, row.zoom), row.zoom);
@@ -281,8 +284,9 @@ mod tests {
     use crate::sample::{frame, item};
     use crate::scene::Part;
 
-    /// Plays a script with a Deployment of three: `+a1` is a pod of revision 1 that comes, `~a1` leaves, `-a1` is gone.
-    /// Tells the places of the pods, and whether the line of at most four is drawn.
+    /// Runs a script against a Deployment with three replicas: `+a1` adds Pod `a` of revision 1,
+    /// `~a1` terminates it and `-a1` removes it. `want` lists each Pod's column, then `line` if the
+    /// `maxSurge` line is drawn.
     fn check(script: &str, want: &str) {
         let fact =
             |name: &str, value: &str| Fact { name: name.into(), value: value.into(), link: None };
@@ -306,21 +310,22 @@ mod tests {
         let scene = layout(&board, Size { w: 1_022.0, h: 580.0 });
         let pods = board.items().filter(|item| item.kind == Kind::Pod);
         let place = |pod: &Rc<Item>| (scene.figure(&pod.key).unwrap().x - FIRST) / PITCH;
-        let mut told: Vec<String> = pods.map(|pod| format!("{}:{}", pod.key, place(pod))).collect();
+        let mut actual: Vec<String> =
+            pods.map(|pod| format!("{}:{}", pod.key, place(pod))).collect();
         let is_line = |ink: &Shape| format!("{ink:?}").contains("≤ 4 Pods");
         let has_line = |part: &Part| matches!(part, Part::Loose(ink) if ink.iter().any(is_line));
-        told.extend(scene.parts.iter().any(has_line).then(|| "line".into()));
-        assert_eq!(told.join(" "), want, "{script}");
+        actual.extend(scene.parts.iter().any(has_line).then(|| "line".into()));
+        assert_eq!(actual.join(" "), want, "{script}");
     }
 
     #[test]
-    fn pods_that_replace_others_never_stand_beyond_the_line() {
+    fn replacement_pods_stay_within_the_max_surge_line() {
         let replaced = "+a1 +b1 +c1 ~a1 ~b1 ~c1 +d1 +e1 +f1";
         check(replaced, "a1:0 b1:1 c1:2 d1:3 e1:4 f1:5");
         check(&format!("{replaced} -b1 -a1 -c1"), "d1:1 e1:0 f1:2 line");
     }
     #[test]
-    fn nor_do_those_of_a_new_version() {
+    fn pods_of_a_new_revision_stay_within_the_max_surge_line() {
         check("+a1 +b1 +c1 +d2", "a1:0 b1:1 c1:2 d2:3 line");
         check("+a1 +b1 +c1 +d2 -c1 +e2", "a1:0 b1:1 d2:2 e2:3 line");
         check("+a1 +b1 +c1 +d2 -c1 +e2 -b1 +f2 -a1", "d2:0 e2:1 f2:2 line");

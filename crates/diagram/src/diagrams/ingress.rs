@@ -1,6 +1,7 @@
-//! Ingress: an arch with its doors, and behind it a row for each path: the rule, its Service, the pods.
+//! Lays out the Ingress diagram: an arch with the HTTPS and HTTP ports, then a row per path with
+//! its rule, Service and Pods.
 //!
-//! What no rule is for has the last row.
+//! The last row is for requests that match no rule.
 
 use std::rc::Rc;
 
@@ -16,42 +17,44 @@ use crate::text::{fit, width_of};
 const ARCH_X: f64 = 134.0;
 const ARCH_W: f64 = 232.0;
 const ARCH_Y: f64 = TOP + 8.0;
-/// How far down the bend of the arch goes.
+/// The height of the arch's curved top.
 const BEND: f64 = 110.0;
 const POST: f64 = 18.0;
-/// The doors fill the opening but for a margin.
-const DOOR_W: f64 = ARCH_W - 2.0 * POST - 16.0;
-/// Where the opening of the arch begins.
+/// The width of a port's box: the arch's opening minus a margin.
+const PORT_W: f64 = ARCH_W - 2.0 * POST - 16.0;
+/// The y where the arch's opening starts.
 const OPEN_Y: f64 = ARCH_Y + 86.0;
-const DOOR_Y: f64 = OPEN_Y + 16.0;
+const PORT_Y: f64 = OPEN_Y + 16.0;
 const CERTIFICATE_H: f64 = 60.0;
 const CERTIFICATES: usize = 2;
 const PLAIN_H: f64 = 58.0;
 const ROW_H: f64 = 74.0;
-/// From one row to the next, at least and at most.
+/// The minimum and maximum row spacing.
 const PITCH: (f64, f64) = (100.0, 140.0);
-/// The first row begins so far below the top of the arch, and the fourth ends so far above its foot.
+/// The gap between the top of the arch and the first row, and between the fourth row and the bottom
+/// of the arch.
 const INSET: f64 = 12.0;
 
-/// Lays it out.
+/// Lays out the Ingress diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(ingress) = board.root(Kind::Ingress).map(|seat| seat.item.clone()) else {
         return scene;
     };
     let rows: Vec<&Slot> = board.children(Some(&ingress.key), Kind::Rule).collect();
-    let at = Plan::of(size);
-    visitor(&mut scene, board, &ingress, at.row_y(1) + ROW_H / 2.0);
-    let doors = arch(&mut scene, board, &ingress, at.arch_h);
-    // What the headline says of a path is not said again beside it, and what helps stands there.
+    let at = Geometry::of(size);
+    external_client(&mut scene, board, &ingress, at.row_y(1) + ROW_H / 2.0);
+    let ports_bottom = arch(&mut scene, board, &ingress, at.arch_h);
+    // For the path that the summary describes, show the buttons instead of repeating the error.
     let mut certificates = board.children(Some(&ingress.key), Kind::Secret);
     let certified = certificates.all(|seat| seat.item.state.mark != StatusIcon::Failed);
     let alone = board.capacity(Some(&ingress.key), Kind::Secret) == 1;
-    let heard = !fact(&ingress, "controller").is_empty();
-    let told = rows.iter().find(|seat| is_bad(&seat.item)).filter(|_| certified && heard);
+    let has_controller = !fact(&ingress, "controller").is_empty();
+    let summarized =
+        rows.iter().find(|seat| is_failing(&seat.item)).filter(|_| certified && has_controller);
     for seat in &rows {
-        let is_told = told.is_some_and(|told| told.slot == seat.slot);
-        row(&mut scene, board, &ingress, seat, (&at, is_told));
+        let is_summarized = summarized.is_some_and(|summarized| summarized.slot == seat.slot);
+        row(&mut scene, board, &ingress, seat, (&at, is_summarized));
     }
     let mut y = at.row_y(board.capacity(Some(&ingress.key), Kind::Rule));
     for seat in board.children(Some(&ingress.key), Kind::More) {
@@ -61,7 +64,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     for seat in board.children(Some(&ingress.key), Kind::Cell) {
         match seat.slot {
-            0 => other(&mut scene, &ingress, &seat.item, y, &at),
+            0 => default_row(&mut scene, &ingress, &seat.item, y, &at),
             _ => scene.stand_in(&seat.item.key, &ingress.key),
         }
     }
@@ -69,19 +72,19 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let foot = rows_foot.max(arch_foot);
     scene.h = foot + 16.0;
     let help = Scene::help_w(&board.answer) - 12.0;
-    let beside = told.filter(|_| help <= at.right - at.gate_x);
+    let beside = summarized.filter(|_| help <= at.right - at.gate_x);
     if let Some(seat) = beside {
-        // Below the answer that it is about.
+        // Put the buttons below the failing path's status.
         let right = at.right.min(at.pods_x + help);
         scene.help(&board.answer, right, at.row_y(seat.slot) + ROW_H / 2.0 + 64.0);
-    } else if heard && !certified && alone && help <= DOOR_W - 24.0 {
-        // In the place of a second certificate.
-        let y = DOOR_Y + 36.0 + CERTIFICATE_H + 38.0;
+    } else if has_controller && !certified && alone && help <= PORT_W - 24.0 {
+        // Put the buttons where a second certificate would be.
+        let y = PORT_Y + 36.0 + CERTIFICATE_H + 38.0;
         scene.help(&board.answer, ARCH_X + POST + 20.0 + help, y);
-    } else if !heard && help > 0.0 && help <= DOOR_W {
-        // Below the doors that nobody opens.
+    } else if !has_controller && help > 0.0 && help <= PORT_W {
+        // With no controller, put the buttons below the ports.
         let right = ARCH_X + (ARCH_W + help) / 2.0;
-        scene.help(&board.answer, right, doors + 44.0);
+        scene.help(&board.answer, right, ports_bottom + 44.0);
     } else if rows_foot + 40.0 <= arch_foot {
         scene.help(&board.answer, at.right, arch_foot);
     } else if help > 0.0 {
@@ -91,8 +94,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// Where the parts of a row begin, from left to right, and how far the rows are apart: the arch is as high as four.
-struct Plan {
+/// The column positions and row spacing. The arch is four rows tall.
+struct Geometry {
     pitch: f64,
     arch_h: f64,
     rule_w: f64,
@@ -102,26 +105,27 @@ struct Plan {
     right: f64,
 }
 
-impl Plan {
+impl Geometry {
     const PODS_W: f64 = 112.0;
 
-    fn of(size: Size) -> Plan {
+    fn of(size: Size) -> Geometry {
         let (x, right) = (rule_x(), size.w - MARGIN);
         let pitch = ((size.h - ARCH_Y - ROW_H - 20.0) / 3.0).clamp(PITCH.0, PITCH.1);
         let gate_w = ((right - x) * 0.24).clamp(100.0, 170.0);
-        let pods_x = right - Plan::PODS_W;
+        let pods_x = right - Geometry::PODS_W;
         let gate_x = pods_x - 28.0 - gate_w;
         let arch_h = 3.0 * pitch + ROW_H;
         let pitch = pitch - 2.0 * INSET / 3.0;
-        Plan { pitch, arch_h, rule_w: gate_x - 28.0 - x, gate_x, gate_w, pods_x, right }
+        Geometry { pitch, arch_h, rule_w: gate_x - 28.0 - x, gate_x, gate_w, pods_x, right }
     }
 
     fn row_y(&self, slot: usize) -> f64 {
         ARCH_Y + INSET + slot as f64 * self.pitch
     }
 
-    /// The line from the arch to a row; one below the feet begins at the right post.
-    fn way_to(&self, mid: f64) -> Vec<(f64, f64)> {
+    /// Returns the connector from the arch to a row. For a row below the arch, it starts at the
+    /// right post.
+    fn connector_to(&self, mid: f64) -> Vec<(f64, f64)> {
         let (x, foot, post) = (rule_x(), ARCH_Y + self.arch_h, ARCH_X + ARCH_W - POST / 2.0);
         match mid < foot {
             true => vec![(arch_edge(mid), mid), (x, mid)],
@@ -130,7 +134,7 @@ impl Plan {
     }
 }
 
-/// Where the right side of the arch is at a height: it bends inwards above [`BEND`].
+/// Returns the x of the arch's right edge at `y`. The edge curves inward above [`BEND`].
 fn arch_edge(y: f64) -> f64 {
     let along = 1.0 - ((y - ARCH_Y) / BEND).clamp(0.0, 1.0).sqrt();
     ARCH_X + ARCH_W - ARCH_W / 2.0 * along * along
@@ -140,13 +144,13 @@ fn rule_x() -> f64 {
     ARCH_X + ARCH_W + 30.0
 }
 
-/// Whether a visitor gets no page there.
-pub fn is_bad(item: &Item) -> bool {
+/// Returns whether requests to this path fail.
+pub fn is_failing(item: &Item) -> bool {
     matches!(item.state.mark, StatusIcon::Failed | StatusIcon::NotReady)
 }
 
-/// Who comes from outside, and what they ask for.
-fn visitor(scene: &mut Scene, board: &Board, ingress: &Item, y: f64) {
+/// Draws the external client with the host and path that it requests.
+fn external_client(scene: &mut Scene, board: &Board, ingress: &Item, y: f64) {
     let Some(item) = board.root(Kind::Client).map(|seat| seat.item.clone()) else { return };
     let class = if fact(ingress, "controller").is_empty() { "edge gone" } else { "edge" };
     scene.way(&item.key, &ingress.key, &[(MARGIN + 44.0, y), (ARCH_X, y)], class);
@@ -160,7 +164,8 @@ fn visitor(scene: &mut Scene, board: &Board, ingress: &Item, y: f64) {
     });
 }
 
-/// The arch: who runs it, and its doors with their certificates. Returns where the doors end.
+/// Draws the arch with the controller's name, the ports and the certificates. Returns the y below
+/// the ports.
 fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, h: f64) -> f64 {
     let (runs, class) = (fact(ingress, "controller"), fact(ingress, "class"));
     scene.cover([ARCH_X, ARCH_Y, ARCH_W, h]);
@@ -178,44 +183,44 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, h: f64) -> f64 {
         };
         pen.text(mid, 64.0, fit(&by, 176.0, "t12"), "t12 q m");
     });
-    let (x, w) = (ARCH_X + POST + 8.0, DOOR_W);
+    let (x, w) = (ARCH_X + POST + 8.0, PORT_W);
     let secure = ingress.tags.iter().any(|tag| tag.value == "443");
-    // Below one that fails stands what helps.
+    // Reserve space for a button below an invalid certificate.
     let failed = |seat: &Slot| seat.item.state.mark == StatusIcon::Failed;
     let mut all = board.children(Some(&ingress.key), Kind::Secret);
     let places = board.capacity(Some(&ingress.key), Kind::Secret) + usize::from(all.any(failed));
     let secure_h = 38.0 + places.clamp(1, CERTIFICATES) as f64 * CERTIFICATE_H;
     let certificates: Vec<&Slot> = board.children(Some(&ingress.key), Kind::Secret).collect();
     let pen = scene.pen();
-    pen.rect(x, DOOR_Y, w, secure_h, 6.0, "card");
-    pen.words(x + 12.0, DOOR_Y + 24.0, 8.0, &[("443", "t20 b"), ("HTTPS", "t13 b")]);
+    pen.rect(x, PORT_Y, w, secure_h, 6.0, "card");
+    pen.words(x + 12.0, PORT_Y + 24.0, 8.0, &[("443", "t20 b"), ("HTTPS", "t13 b")]);
     if !certificates.is_empty() && secure {
-        pen.glyph("m-lock", x + w - 28.0, DOOR_Y + 10.0, 16.0);
+        pen.glyph("m-lock", x + w - 28.0, PORT_Y + 10.0, 16.0);
     }
     if certificates.is_empty() {
-        let says = match ingress.key.starts_with("gateway/") {
+        let text = match ingress.key.starts_with("gateway/") {
             true => [t!("ingress-label-no-listener"), t!("ingress-label-no-listener-2")],
             false => [t!("ingress-label-no-tls"), t!("ingress-label-no-tls-2")],
         };
-        pen.text(x + 12.0, DOOR_Y + 50.0, says[0], "t12 q");
-        pen.text(x + 12.0, DOOR_Y + 68.0, says[1], "t12 q");
+        pen.text(x + 12.0, PORT_Y + 50.0, text[0], "t12 q");
+        pen.text(x + 12.0, PORT_Y + 68.0, text[1], "t12 q");
     }
     for seat in &certificates {
         certificate(scene, ingress, seat, (x, w));
     }
-    let y = DOOR_Y + secure_h + 12.0;
+    let y = PORT_Y + secure_h + 12.0;
     let pen = scene.pen();
     pen.rect(x, y, w, PLAIN_H, 6.0, "card");
     pen.words(x + 12.0, y + 24.0, 8.0, &[("80", "t20 b"), ("HTTP", "t13 b")]);
-    let says = match fact(ingress, "HTTP") {
+    let text = match fact(ingress, "HTTP") {
         "" => t!("ingress-label-no-response"),
-        says => says,
+        text => text,
     };
-    pen.fitted(x + 12.0, y + 44.0, w - 20.0, says, "t12 q");
+    pen.fitted(x + 12.0, y + 44.0, w - 20.0, text, "t12 q");
     y + PLAIN_H
 }
 
-/// The arch with its opening, from its own corner.
+/// Returns the SVG path of the arch, relative to its top left corner.
 fn outline(h: f64) -> String {
     const ROUND: f64 = 26.0;
     let (l, r, top) = (POST, ARCH_W - POST, OPEN_Y - ARCH_Y);
@@ -234,7 +239,7 @@ fn certificate(scene: &mut Scene, ingress: &Item, seat: &Slot, (x, w): (f64, f64
         scene.stand_in(&item.key, &ingress.key);
         return;
     }
-    let y = DOOR_Y + 36.0 + seat.slot as f64 * CERTIFICATE_H;
+    let y = PORT_Y + 36.0 + seat.slot as f64 * CERTIFICATE_H;
     scene.item(item, [x, y, w, CERTIFICATE_H, 4.0], "certificate", |pen| {
         pen.rect(0.0, 0.0, w, CERTIFICATE_H, 4.0, "hit");
         pen.fitted(12.0, 15.0, w - 20.0, &item.label, "t12 mono b");
@@ -248,11 +253,11 @@ fn certificate(scene: &mut Scene, ingress: &Item, seat: &Slot, (x, w): (f64, f64
     });
 }
 
-/// What no rule is for, and who answers it.
-fn other(scene: &mut Scene, ingress: &Item, item: &Rc<Item>, y: f64, at: &Plan) {
+/// Draws the row for requests that match no rule.
+fn default_row(scene: &mut Scene, ingress: &Item, item: &Rc<Item>, y: f64, at: &Geometry) {
     let (mid, x, w) = (y + ROW_H / 2.0, rule_x(), at.rule_w);
     let state = &item.state;
-    scene.way(&ingress.key, &item.key, &at.way_to(mid), "edge");
+    scene.way(&ingress.key, &item.key, &at.connector_to(mid), "edge");
     scene.item(item, [x, y, w, ROW_H, 8.0], "rule", |pen| {
         pen.rect(0.0, 0.0, w, ROW_H, 8.0, "card");
         pen.fitted(14.0, 24.0, w - 28.0, &item.label, "t12 q");
@@ -271,23 +276,23 @@ fn other(scene: &mut Scene, ingress: &Item, item: &Rc<Item>, y: f64, at: &Plan) 
     pen.words(at.gate_x + 8.0, mid + 7.0, 8.0, &[(&word, "t20 b"), (&note, "t12 q")]);
 }
 
-/// A path, its Service, and the pods behind it.
+/// Draws a path rule, its Service and the Service's Pods.
 fn row(
     scene: &mut Scene,
     board: &Board,
     ingress: &Item,
     seat: &Slot,
-    (at, is_told): (&Plan, bool),
+    (at, is_summarized): (&Geometry, bool),
 ) {
     let (rule, y, x) = (&seat.item, at.row_y(seat.slot), rule_x());
     let mid = y + ROW_H / 2.0;
-    let Plan { rule_w, gate_x, gate_w, pods_x, right, .. } = *at;
-    let bad = is_bad(rule);
-    scene.way(&ingress.key, &rule.key, &at.way_to(mid), "edge");
+    let Geometry { rule_w, gate_x, gate_w, pods_x, right, .. } = *at;
+    let bad = is_failing(rule);
+    scene.way(&ingress.key, &rule.key, &at.connector_to(mid), "edge");
     scene.item(rule, [x, y, rule_w, ROW_H, 8.0], "rule", |pen| {
         pen.rect(0.0, 0.0, rule_w, ROW_H, 8.0, if bad { "card bad" } else { "card" });
         let host = if rule.name.is_empty() { t!("ingress-label-any-host") } else { &rule.name };
-        // What else a request must have.
+        // The rule's header matches.
         let more = rule.facts.iter().filter(|fact| fact.name != "pathType");
         let more: Vec<String> = more.map(|f| format!("{}: {}", f.name, f.value)).collect();
         let more = fit(&more.join(", "), rule_w * 0.4, "t12");
@@ -301,7 +306,7 @@ fn row(
         Some(ready) if ready.value == 0 && ready.max > 0 => {
             t!("ingress-label-ready-count", pods = ready.text)
         }
-        _ if is_told => String::new(),
+        _ if is_summarized => String::new(),
         _ => rule.state.note.clone(),
     };
     let said = (pods_x, mid, right - pods_x);
@@ -334,16 +339,16 @@ fn row(
     }
     let ready = service.gauges.first().map_or(0, |gauge| gauge.value);
     let pen = scene.pen();
-    pen.rect(pods_x, mid - 22.0, Plan::PODS_W, 44.0, 22.0, "pod p-ready");
+    pen.rect(pods_x, mid - 22.0, Geometry::PODS_W, 44.0, 22.0, "pod p-ready");
     pen.mark(StatusIcon::Ready, pods_x + 13.0, mid - 8.0, 16.0);
     let pods = t!("ingress-label-pods", count = ready);
     pen.text(pods_x + 36.0, mid - 2.0, pods, "t13 b");
     pen.text(pods_x + 36.0, mid + 14.0, t!("ingress-label-ready"), "t12 q");
 }
 
-/// What a visitor gets in the place of a page.
+/// Draws a path's HTTP status and its cause, in place of the backend Pods.
 pub fn outcome(pen: &mut Painter, rule: &Item, note: &str, (x, mid, w): (f64, f64, f64)) {
-    let class = if is_bad(rule) { "t20 b badt" } else { "t20 b" };
+    let class = if is_failing(rule) { "t20 b badt" } else { "t20 b" };
     pen.text(x, mid + 7.0, fit(&rule.state.word, w, "t20 b"), class);
     for (i, line) in crate::text::lines(note, w, "t12", 2).into_iter().enumerate() {
         pen.text(x, mid + 24.0 + i as f64 * 15.0, line, "t12 badt");

@@ -1,4 +1,5 @@
-//! Job: an arrow with a seat for each part, below it the pods that tried, and the row of failures that ends it.
+//! Lays out the Job diagram: a box per completion, the Pods that attempted it, and a row of
+//! failures up to `backoffLimit`.
 
 use std::rc::Rc;
 
@@ -12,13 +13,13 @@ use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
 use crate::text::{fit, width_of};
 
-/// Up to so many parts have their pods below them.
-const SEATS_MAX: usize = 8;
-const TRIES_MAX: usize = 2;
-/// So much higher may the diagram be where there is room.
-const AIR_MAX: f64 = 110.0;
+/// Up to this many completions are drawn with their Pods.
+const DETAILED_MAX: usize = 8;
+const ATTEMPTS_MAX: usize = 2;
+/// The maximum extra height that the diagram uses on a tall canvas.
+const EXTRA_HEIGHT_MAX: f64 = 110.0;
 
-/// The heights of what belongs to a part, of which a higher stage gives each some more.
+/// The vertical sizes and positions of the rows, which grow with the canvas height.
 #[derive(Clone, Copy)]
 struct Rows {
     seat: f64,
@@ -29,24 +30,25 @@ struct Rows {
 
 impl Rows {
     fn of(height: f64) -> Rows {
-        let air = (height - TOP - 412.0).clamp(0.0, AIR_MAX);
-        let seat = 56.0 + (air * 0.2).floor();
-        let first = TOP + 96.0 + seat + (air * 0.15).floor();
-        let pitch = 84.0 + (air * 0.15).floor();
-        Rows { seat, first, pitch, failures: TOP + 322.0 + (air * 0.75).floor() }
+        let extra = (height - TOP - 412.0).clamp(0.0, EXTRA_HEIGHT_MAX);
+        let seat = 56.0 + (extra * 0.2).floor();
+        let first = TOP + 96.0 + seat + (extra * 0.15).floor();
+        let pitch = 84.0 + (extra * 0.15).floor();
+        Rows { seat, first, pitch, failures: TOP + 322.0 + (extra * 0.75).floor() }
     }
 }
 
-/// Lays it out.
+/// Lays out the Job diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(job) = board.root(Kind::Job).map(|seat| seat.item.clone()) else { return scene };
     let w = size.w - 2.0 * MARGIN;
     let fact = |name: &str| fact(&job, name);
-    let parts: Vec<&Slot> = board.children(Some(&job.key), Kind::Cell).collect();
-    let many = parts.len() > SEATS_MAX;
-    let per_row = if many { ((w - 60.0) / 30.0).floor() as usize } else { parts.len().max(1) };
-    let rows = parts.len().div_ceil(per_row.max(1)).max(1) as f64;
+    let completions: Vec<&Slot> = board.children(Some(&job.key), Kind::Cell).collect();
+    let many = completions.len() > DETAILED_MAX;
+    let per_row =
+        if many { ((w - 60.0) / 30.0).floor() as usize } else { completions.len().max(1) };
+    let rows = completions.len().div_ceil(per_row.max(1)).max(1) as f64;
     let heights = Rows::of(size.h);
     let h = if many { 58.0 + rows * 34.0 } else { 58.0 + heights.seat };
     scene.item(&job, [MARGIN, TOP + 14.0, w, h, 4.0], "workload", |pen| {
@@ -56,31 +58,31 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let name = format!("Job {}", fit(&job.label, w * 0.4, "t15 b"));
         pen.words(46.0, 25.0, 10.0, &[(&name, "t15 b"), (fact("summary"), "t13 q")]);
     });
-    for seat in &parts {
+    for seat in &completions {
         if many {
             let (x, y) = (
                 MARGIN + 16.0 + (seat.slot % per_row) as f64 * 30.0,
                 TOP + 60.0 + (seat.slot / per_row) as f64 * 34.0,
             );
-            small(&mut scene, board, &seat.item, (x, y));
+            small_completion(&mut scene, board, &seat.item, (x, y));
         } else {
-            let pitch = (w - 52.0) / parts.len().max(1) as f64;
+            let pitch = (w - 52.0) / completions.len().max(1) as f64;
             let cell_w = (pitch - 12.0).min(220.0);
             let x = MARGIN + 16.0 + seat.slot as f64 * pitch;
-            part(&mut scene, board, &seat.item, (x, cell_w, heights));
+            completion(&mut scene, board, &seat.item, (x, cell_w, heights));
         }
     }
     let (failed, limit) =
         (fact("failed").parse().unwrap_or(0), fact("backoffLimit").parse().unwrap_or(0));
     let y = if many { TOP + 40.0 + h } else { heights.failures };
-    failures(&mut scene, (failed, limit), &codes(board, &parts), y, w);
+    failures(&mut scene, (failed, limit), &exit_codes(board, &completions), y, w);
     waits(&mut scene, fact("backoff"), failed, (y + 46.0, w));
     scene.help(&board.answer, size.w - MARGIN, y + 68.0);
     scene.h = y + 90.0;
     scene
 }
 
-fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w, rows): (f64, f64, Rows)) {
+fn completion(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w, rows): (f64, f64, Rows)) {
     let done = item.state.mark == StatusIcon::Succeeded;
     let (y, cx) = (TOP + 56.0, x + w / 2.0);
     let (h, mid) = (rows.seat, rows.seat / 2.0);
@@ -95,7 +97,7 @@ fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w, rows): (f64, f
     let pods: Vec<&Rc<Item>> =
         board.children(Some(&item.key), Kind::Pod).map(|seat| &seat.item).collect();
     let again = fact(item, "retry");
-    let skipped = pods.len().saturating_sub(TRIES_MAX - usize::from(!again.is_empty()));
+    let skipped = pods.len().saturating_sub(ATTEMPTS_MAX - usize::from(!again.is_empty()));
     for pod in &pods[..skipped] {
         scene.stand_in(&pod.key, &item.key);
     }
@@ -124,8 +126,8 @@ fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w, rows): (f64, f
     }
 }
 
-/// A part without room for its pods.
-pub fn small(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, y): (f64, f64)) {
+/// Draws a completion as a small box, without its Pods.
+pub fn small_completion(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, y): (f64, f64)) {
     let class = match item.state.mark {
         StatusIcon::Succeeded => "donef",
         StatusIcon::Failed => "badf",
@@ -140,14 +142,16 @@ pub fn small(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, y): (f64, f6
     }
 }
 
-/// How the pods that failed ended, as far as they are still there.
-pub fn codes(board: &Board, parts: &[&Slot]) -> Vec<String> {
-    let pods = parts.iter().flat_map(|part| board.children(Some(&part.item.key), Kind::Pod));
+/// Returns the `exit CODE` labels of the failed Pods that still exist.
+pub fn exit_codes(board: &Board, completions: &[&Slot]) -> Vec<String> {
+    let pods = completions
+        .iter()
+        .flat_map(|completion| board.children(Some(&completion.item.key), Kind::Pod));
     let failed = pods.filter(|pod| pod.item.state.note.starts_with("exit "));
     failed.map(|pod| pod.item.state.note.clone()).collect()
 }
 
-/// How long the Job waits after each of its next failures, below the boxes of those.
+/// Draws the upcoming backoff delays below the failure boxes that they belong to.
 fn waits(scene: &mut Scene, waits: &str, failed: usize, (y, w): (f64, f64)) {
     if waits.is_empty() {
         return;
@@ -163,13 +167,20 @@ fn waits(scene: &mut Scene, waits: &str, failed: usize, (y, w): (f64, f64)) {
     }
 }
 
-/// Boxes for failures, where they begin, and from one to the next.
+/// The maximum number of failure boxes. `BOXES` is the x of the first, and `BOX` is their spacing.
 const BOXES_MAX: usize = 8;
 const BOXES: f64 = MARGIN + 136.0;
 const BOX: f64 = 62.0;
 
-/// One box for each failure that the Job may have, and one for the last.
-fn failures(scene: &mut Scene, (failed, limit): (usize, usize), codes: &[String], y: f64, w: f64) {
+/// Draws a box for each failure that `backoffLimit` allows, plus one for the failure that ends the
+/// Job.
+fn failures(
+    scene: &mut Scene,
+    (failed, limit): (usize, usize),
+    exit_codes: &[String],
+    y: f64,
+    w: f64,
+) {
     let pen = scene.pen();
     pen.text(MARGIN + 16.0, y + 18.0, t!("job-label-failures"), "t15 b");
     let boxes = (limit + 1).min(BOXES_MAX);
@@ -177,12 +188,12 @@ fn failures(scene: &mut Scene, (failed, limit): (usize, usize), codes: &[String]
         let x = BOXES + i as f64 * BOX;
         let hit = i < failed;
         pen.rect(x, y, 54.0, 24.0, 4.0, if hit { "badd" } else { "seat" });
-        let code = codes.get(i).filter(|code| hit && width_of(code, "t12 b") <= 50.0);
+        let code = exit_codes.get(i).filter(|code| hit && width_of(code, "t12 b") <= 50.0);
         let text = code.cloned().unwrap_or_else(|| (i + 1).to_string());
         pen.text(x + 27.0, y + 16.5, text, if hit { "t12 b m mk" } else { "t12 q m" });
     }
     let x = BOXES + boxes as f64 * BOX + 6.0;
     pen.glyph("m-failed", x, y + 4.0, 16.0);
-    let says = t!("job-label-limit", limit);
-    pen.text(x + 24.0, y + 17.0, fit(&says, MARGIN + w - x - 24.0, "t13"), "t13 q");
+    let text = t!("job-label-limit", limit);
+    pen.text(x + 24.0, y + 17.0, fit(&text, MARGIN + w - x - 24.0, "t13"), "t13 q");
 }

@@ -1,4 +1,5 @@
-//! Labels: the selector on top, the pods as cards below; a line drops to each that it picks.
+//! Lays out the labels diagram: the selector on top, Pods as cards below it, and a line to each
+//! matching Pod.
 
 use std::rc::Rc;
 
@@ -13,33 +14,34 @@ use crate::scene::{Scene, Size};
 use crate::shapes::CHIP_PITCH;
 use crate::text::{fit, width_of};
 
-/// The least width of a card, and on a narrow stage.
+/// The minimum card width on a wide canvas and on a narrow one.
 const CARD_W: (f64, f64) = (186.0, 140.0);
-/// The height of a card, at least and at most.
+/// The minimum and maximum card height.
 const CARD_H: (f64, f64) = (150.0, 190.0);
-/// Between two cards: there a line drops.
+/// The gap between cards, which the connecting lines run through.
 const GAP: f64 = 26.0;
-/// In front of the first card.
+/// The space for the connecting line left of the first card.
 const LANE: f64 = 20.0;
-/// Up to so many pods are cards with their labels, then strips, then chips.
+/// Up to this many Pods are drawn as cards with labels. More are drawn as pills, and beyond
+/// `STRIPS_MAX` as chips.
 const CARDS_MAX: usize = 12;
 const STRIPS_MAX: usize = 60;
 
-/// What depends on the room there is.
+/// The dimensions that depend on the canvas size.
 #[derive(Clone, Copy)]
-struct Plan {
+struct Geometry {
     tall: bool,
     margin: f64,
     w: f64,
-    /// Where the bar with the selector ends, and where the pods begin.
+    /// The y of the selector bar's bottom edge. `first` is the y of the first row of Pods.
     head: f64,
     first: f64,
     cols: usize,
     card_w: f64,
 }
 
-impl Plan {
-    fn of(size: Size) -> Plan {
+impl Geometry {
+    fn of(size: Size) -> Geometry {
         let tall = size.w < WIDE;
         let (margin, head, least) =
             if tall { (EDGE, TOP + 76.0, CARD_W.1) } else { (MARGIN, TOP + 52.0, CARD_W.0) };
@@ -47,39 +49,41 @@ impl Plan {
         let room = w - LANE + GAP;
         let cols = (room / (least + GAP)).floor().max(1.0);
         let card_w = (room / cols - GAP).min(240.0);
-        Plan { tall, margin, w, head, first: head + 24.0, cols: cols as usize, card_w }
+        Geometry { tall, margin, w, head, first: head + 24.0, cols: cols as usize, card_w }
     }
 }
 
-/// Lays it out.
+/// Lays out the labels diagram for any canvas width.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let head = board.root(Kind::Deployment).or_else(|| board.root(Kind::Service));
     let Some(head) = head.map(|seat| seat.item.clone()) else { return scene };
-    let plan = Plan::of(size);
-    selector(&mut scene, &head, plan, Scene::help_w(&board.answer));
+    let geometry = Geometry::of(size);
+    selector(&mut scene, &head, geometry, Scene::help_w(&board.answer));
     let pods: Vec<&Slot> = board.children(None, Kind::Pod).collect();
     let slots = board.capacity(None, Kind::Pod);
-    let rows = slots.div_ceil(plan.cols).max(1) as f64;
+    let rows = slots.div_ceil(geometry.cols).max(1) as f64;
     if slots <= CARDS_MAX {
-        let free = (size.h - plan.first - 20.0 + GAP) / rows - GAP;
-        let h = if plan.tall { 138.0 } else { free.clamp(CARD_H.0, CARD_H.1).floor() };
+        let free = (size.h - geometry.first - 20.0 + GAP) / rows - GAP;
+        let h = if geometry.tall { 138.0 } else { free.clamp(CARD_H.0, CARD_H.1).floor() };
         for seat in &pods {
-            let x = plan.margin + LANE + (seat.slot % plan.cols) as f64 * (plan.card_w + GAP);
-            let y = plan.first + (seat.slot / plan.cols) as f64 * (h + GAP);
-            card(&mut scene, &head, &seat.item, [x, y, plan.card_w, h]);
+            let x = geometry.margin
+                + LANE
+                + (seat.slot % geometry.cols) as f64 * (geometry.card_w + GAP);
+            let y = geometry.first + (seat.slot / geometry.cols) as f64 * (h + GAP);
+            card(&mut scene, &head, &seat.item, [x, y, geometry.card_w, h]);
         }
-        scene.h = plan.first + rows * (h + GAP) - 4.0;
+        scene.h = geometry.first + rows * (h + GAP) - 4.0;
     } else {
         let chips = slots > STRIPS_MAX;
         let (cell, pitch) =
             if chips { ((22.0, 14.0), CHIP_PITCH) } else { ((122.0, 34.0), (134.0, 42.0)) };
-        let cols = (plan.w / pitch.0).floor().max(1.0) as usize;
+        let cols = (geometry.w / pitch.0).floor().max(1.0) as usize;
         for seat in &pods {
             let item = &seat.item;
-            let x = plan.margin + (seat.slot % cols) as f64 * pitch.0;
-            let y = plan.first + (seat.slot / cols) as f64 * pitch.1;
-            let class = if picked(item, &head) { "capsule" } else { "capsule dimmed" };
+            let x = geometry.margin + (seat.slot % cols) as f64 * pitch.0;
+            let y = geometry.first + (seat.slot / cols) as f64 * pitch.1;
+            let class = if is_matched(item, &head) { "capsule" } else { "capsule dimmed" };
             scene.item(item, [x, y, cell.0, cell.1, cell.1 / 2.0], class, |pen| {
                 if chips {
                     pen.chip(0.0, 0.0, item.state.mark);
@@ -88,9 +92,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
                 }
             });
         }
-        scene.h = plan.first + 14.0 + slots.div_ceil(cols) as f64 * pitch.1;
+        scene.h = geometry.first + 14.0 + slots.div_ceil(cols) as f64 * pitch.1;
     }
-    if plan.tall {
+    if geometry.tall {
         let foot = scene.h - 8.0;
         scene.h = acts(&mut scene, &board.answer, size.w, foot);
     } else {
@@ -99,34 +103,34 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-fn picked(pod: &Item, head: &Item) -> bool {
+fn is_matched(pod: &Item, head: &Item) -> bool {
     pod.ties.iter().any(|tie| tie.to == head.key)
 }
 
-/// The bar with the selector; `acts` is the room for what would help.
-fn selector(scene: &mut Scene, head: &Rc<Item>, plan: Plan, acts: f64) {
-    let (w, h) = (plan.w, plan.head - TOP - 8.0);
-    scene.item(head, [plan.margin, TOP + 8.0, w, h, 8.0], "workload", |pen| {
+/// Draws the selector bar, leaving a width of `acts` free for buttons.
+fn selector(scene: &mut Scene, head: &Rc<Item>, geometry: Geometry, acts: f64) {
+    let (w, h) = (geometry.w, geometry.head - TOP - 8.0);
+    scene.item(head, [geometry.margin, TOP + 8.0, w, h, 8.0], "workload", |pen| {
         pen.rect(0.0, 0.0, w, h, 8.0, "card");
         pen.glyph(glyph_of(head.kind), 12.0, 10.0, 24.0);
         let text = match fact(head, "selector") {
             "" => t!("shared-label-no-selector"),
             text => text,
         };
-        let text = fit(text, if plan.tall { w - 76.0 } else { w * 0.4 }, "t15 mono b");
+        let text = fit(text, if geometry.tall { w - 76.0 } else { w * 0.4 }, "t15 mono b");
         let plate = width_of(&text, "t15 mono b") + 20.0;
         pen.rect(46.0, 8.0, plate, 28.0, 4.0, "tag on");
         pen.text(46.0 + plate / 2.0, 27.0, text, "t15 mono b m ont");
-        let says = fact(head, "summary");
-        if plan.tall {
-            return pen.fitted(14.0, 57.0, w - 24.0, says, "t13");
+        let summary = fact(head, "summary");
+        if geometry.tall {
+            return pen.fitted(14.0, 57.0, w - 24.0, summary, "t13");
         }
-        pen.text(46.0 + plate + 14.0, 27.0, fit(says, w - plate - acts - 80.0, "t15"), "t15");
+        pen.text(46.0 + plate + 14.0, 27.0, fit(summary, w - plate - acts - 80.0, "t15"), "t15");
     });
 }
 
 fn card(scene: &mut Scene, head: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
-    let on = picked(item, head);
+    let on = is_matched(item, head);
     let left = item.tags.iter().any(|tag| tag.fit == Fit::Differs);
     let lane = x - 14.0;
     let top = scene.figure(&head.key).map_or(TOP, |figure| figure.y + figure.h);
@@ -175,7 +179,7 @@ fn label(pen: &mut crate::pen::Painter, tag: &Tag, x: f64, y: f64, w: f64) {
     if !plate.is_empty() {
         pen.rect(x - 8.0, y - 20.0, w + 16.0, 30.0, 4.0, plate);
     }
-    /// Values of short keys stand below each other.
+    /// The x offset that aligns the values of short keys.
     const VALUE: f64 = 64.0;
     let name = fit(tag.key.rsplit('/').next().unwrap_or_default(), w * 0.5, "t15 mono");
     let taken = width_of(&name, "t15 mono");

@@ -1,4 +1,5 @@
-//! Namespace: the chosen plot with its ways in, its gates, its workloads and its limits; the other plots beside it.
+//! Lays out the namespace diagram: the selected namespace with its Ingresses, Services, workloads
+//! and quota, and the other namespaces beside it.
 
 use std::rc::Rc;
 
@@ -12,42 +13,43 @@ use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP_PITCH, PodLook};
 use crate::text::{fit, width_of};
 
-/// The least height of a folder, and from one to the next.
+/// The minimum height of a workload's box, and the vertical spacing of the boxes.
 const FOLDER: (f64, f64) = (128.0, 140.0);
-/// Workloads that have a folder; others are told.
+/// The maximum number of workloads drawn.
 const FOLDERS_MAX: usize = 4;
 
-/// Lays it out.
+/// Lays out the namespace diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let focus = board.focus.as_deref().and_then(|key| board.item(key));
-    let Some(own) = focus.or_else(|| board.root(Kind::Namespace).map(|seat| &seat.item)).cloned()
+    let Some(namespace) =
+        focus.or_else(|| board.root(Kind::Namespace).map(|seat| &seat.item)).cloned()
     else {
         return scene;
     };
     let side = 224.0;
     let w = size.w - 2.0 * MARGIN - side - 24.0;
-    let of = |kind: Kind| -> Vec<&Slot> { board.children(Some(&own.key), kind).collect() };
+    let of = |kind: Kind| -> Vec<&Slot> { board.children(Some(&namespace.key), kind).collect() };
     let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
-    let (workloads, hidden) = places(board, Some(&own.key), &kinds, FOLDERS_MAX);
+    let (workloads, hidden) = places(board, Some(&namespace.key), &kinds, FOLDERS_MAX);
     let rows = workloads.len().div_ceil(2).max(1) as f64;
     let needed = rows * FOLDER.1 + 260.0;
     let h = needed.max(size.h - TOP - 28.0);
-    scene.item(&own, [MARGIN, TOP + 12.0, w, h, 4.0], "plotitem", |pen| {
+    scene.item(&namespace, [MARGIN, TOP + 12.0, w, h, 4.0], "plotitem", |pen| {
         pen.plot(0.0, 0.0, w, h);
         pen.glyph("k-namespace", 14.0, 10.0, 22.0);
-        pen.fitted(46.0, 28.0, w * 0.5, &own.label, "t20 b");
+        pen.fitted(46.0, 28.0, w * 0.5, &namespace.label, "t20 b");
     });
-    // What the plot has beyond what it needs stands between its rows, and in the folders.
-    let air = h - needed;
-    let (above, more) = ((air * 0.2).floor(), (air * 0.3 / rows).floor());
-    ways_in(&mut scene, &own, &of, (&workloads, w, above));
+    // Distribute spare height between the rows and inside the workload boxes.
+    let extra = h - needed;
+    let (above, more) = ((extra * 0.2).floor(), (extra * 0.3 / rows).floor());
+    services_and_ingresses(&mut scene, &namespace, &of, (&workloads, w, above));
     let top = TOP + 178.0 + above;
     let half = (w - 44.0) / 2.0;
     for item in hidden {
-        scene.stand_in(&item.key, &own.key);
+        scene.stand_in(&item.key, &namespace.key);
         for pod in board.children(Some(&item.key), Kind::Pod) {
-            scene.stand_in(&pod.item.key, &own.key);
+            scene.stand_in(&pod.item.key, &namespace.key);
         }
     }
     for (i, item) in workloads.iter().enumerate() {
@@ -60,29 +62,38 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         scene.pen().text(MARGIN + w / 2.0, top + 60.0, t!("namespace-label-empty"), "t15 q m");
     }
     let foot = TOP + 12.0 + h;
-    limits(&mut scene, &of(Kind::Quota), (MARGIN + 16.0, foot - 84.0, w - 32.0));
+    quota_bars(&mut scene, &of(Kind::Quota), (MARGIN + 16.0, foot - 84.0, w - 32.0));
     let answer = &board.answer;
     let room = w - 40.0 - answer.help.len() as f64 * 150.0;
     scene.pen().text(MARGIN + 16.0, foot - 18.0, fit(&answer.why, room, "t13"), "t13");
     scene.help(answer, MARGIN + w - 16.0, foot - 10.0);
-    let others: Vec<&Slot> =
-        board.children(None, Kind::Namespace).filter(|seat| seat.item.key != own.key).collect();
-    neighbours(&mut scene, board, &own, &others, (MARGIN + w + 24.0, side, TOP + 12.0, foot));
+    let others: Vec<&Slot> = board
+        .children(None, Kind::Namespace)
+        .filter(|seat| seat.item.key != namespace.key)
+        .collect();
+    other_namespaces(
+        &mut scene,
+        board,
+        &namespace,
+        &others,
+        (MARGIN + w + 24.0, side, TOP + 12.0, foot),
+    );
     scene.h = foot + 16.0;
     scene
 }
 
-/// Ingresses and Services, each above the workload that it leads to, and what else lies on the plot, each kind once.
-fn ways_in<'a>(
+/// Draws Ingresses and Services above the workloads that they route to, and a count for each other
+/// kind.
+fn services_and_ingresses<'a>(
     scene: &mut Scene,
-    own: &Item,
+    namespace: &Item,
     of: &dyn Fn(Kind) -> Vec<&'a Slot>,
-    (workloads, w, air): (&[Option<&Rc<Item>>], f64, f64),
+    (workloads, w, extra): (&[Option<&Rc<Item>>], f64, f64),
 ) {
-    let top = TOP + air;
+    let top = TOP + extra;
     const GATE: (f64, f64) = (116.0, 132.0);
     let half = (w - 44.0) / 2.0;
-    // Above each of the two folders there is room for so many.
+    // The number of Services that fit above each of the two workload columns.
     let each = ((half + GATE.1 - GATE.0) / GATE.1).floor().max(1.0) as usize;
     let left = |spot: usize| {
         MARGIN + 24.0 + (spot / each) as f64 * (half + 12.0) + (spot % each) as f64 * GATE.1
@@ -95,7 +106,7 @@ fn ways_in<'a>(
         let home = workloads.iter().take(2).position(|place| place.is_some_and(leads));
         let near = home.map_or(0..2 * each, |column| column * each..(column + 1) * each);
         let Some(spot) = near.into_iter().find(|spot| spots[*spot].is_none()) else {
-            scene.stand_in(&item.key, &own.key);
+            scene.stand_in(&item.key, &namespace.key);
             continue;
         };
         spots[spot] = Some(&item.key);
@@ -115,7 +126,7 @@ fn ways_in<'a>(
             spot.is_some_and(|service| item.ties.iter().any(|tie| tie.to == service))
         };
         let Some(spot) = spots.iter().position(leads).filter(|spot| !arches[*spot]) else {
-            scene.stand_in(&item.key, &own.key);
+            scene.stand_in(&item.key, &namespace.key);
             continue;
         };
         arches[spot] = true;
@@ -126,15 +137,15 @@ fn ways_in<'a>(
             pen.text(58.0, 28.0, named("Ingress", &item.label, 92.0), "t13 b m");
         });
     }
-    let sheets: Vec<&Slot> =
+    let object_counts: Vec<&Slot> =
         [Kind::ConfigMap, Kind::Secret, Kind::CronJob].into_iter().flat_map(of).collect();
-    // Beside the Ingresses, or above them where there is no room.
+    // Put the counts beside the Ingresses, or above them if they don't fit.
     let free = arches.iter().rposition(|taken| *taken).map_or(0, |last| last + 1);
-    let (needed, right) = (140.0 * sheets.len() as f64, MARGIN + w - 14.0);
+    let (needed, right) = (140.0 * object_counts.len() as f64, MARGIN + w - 14.0);
     let beside = free < spots.len() && left(free) + needed <= right;
     let (first, y) =
         if beside { (left(free) + 8.0, top + 66.0) } else { (right - needed, top + 24.0) };
-    for (i, seat) in sheets.iter().enumerate() {
+    for (i, seat) in object_counts.iter().enumerate() {
         let (item, x) = (&seat.item, first + 140.0 * i as f64);
         scene.item(item, [x, y, 132.0, 28.0, 4.0], "part", |pen| {
             pen.rect(0.0, 0.0, 132.0, 28.0, 4.0, "hit");
@@ -144,14 +155,14 @@ fn ways_in<'a>(
     }
 }
 
-/// An object with its kind, where there is room for both.
+/// Returns `KIND NAME` if that fits in `room`, otherwise only the name.
 fn named(kind: &str, name: &str, room: f64) -> String {
     let both = format!("{kind} {name}");
     if width_of(&both, "t13 b") <= room { both } else { fit(name, room, "t13 b") }
 }
 
-/// Pods that a workload wants and may not have.
-pub fn refused(workload: &Item) -> usize {
+/// Returns the number of a workload's Pods that the API server rejected.
+pub fn rejected_pods(workload: &Item) -> usize {
     fact(workload, "rejected").parse().unwrap_or(0)
 }
 
@@ -167,14 +178,14 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, [x, y, w, h]: [f64;
         let room = (w * 0.6).min(190.0) - 44.0;
         pen.text(35.0, 19.0, named(kind, &item.label, room), "t13 b");
     });
-    let refused = refused(item);
+    let rejected_pods = rejected_pods(item);
     let slots = board.capacity(Some(&item.key), Kind::Pod);
     let pods = board.children(Some(&item.key), Kind::Pod);
     let cell = (w - 32.0) / 2.0;
-    // Two rows of pods share the folder.
+    // Divide the box into two rows of Pods.
     let pitch = (h - 40.0) / 2.0;
     let pod_h = (pitch - 6.0).min(36.0);
-    let chips = slots + refused > 4;
+    let chips = slots + rejected_pods > 4;
     for seat in pods {
         let pod = &seat.item;
         if chips {
@@ -201,13 +212,13 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, [x, y, w, h]: [f64;
     }
     let claims: Vec<&Slot> = board.children(Some(&item.key), Kind::Claim).collect();
     for (i, seat) in claims.into_iter().enumerate() {
-        if i == 0 && slots == 1 && refused == 0 {
+        if i == 0 && slots == 1 && rejected_pods == 0 {
             disk(scene, &seat.item, (x + 12.0 + cell, y + 34.0 + pod_h / 2.0));
         } else {
             scene.stand_in(&seat.item.key, &item.key);
         }
     }
-    if refused > 0 && !chips {
+    if rejected_pods > 0 && !chips {
         let (px, py) =
             (x + 12.0 + (slots % 2) as f64 * (cell + 8.0), y + 34.0 + (slots / 2) as f64 * pitch);
         scene.pen().rect(px, py, cell, pod_h, pod_h / 2.0, "bads");
@@ -221,7 +232,7 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, [x, y, w, h]: [f64;
     }
 }
 
-/// The disk of the only pod of a workload, beside it.
+/// Draws the PVC of a single-Pod workload next to the Pod.
 fn disk(scene: &mut Scene, claim: &Rc<Item>, (x, y): (f64, f64)) {
     const W: f64 = 64.0;
     scene.pen().across(x, x + 28.0, y, "edge");
@@ -233,8 +244,8 @@ fn disk(scene: &mut Scene, claim: &Rc<Item>, (x, y): (f64, f64)) {
     });
 }
 
-/// How much of each limit is taken.
-pub fn limits(scene: &mut Scene, quotas: &[&Slot], (x, y, w): (f64, f64, f64)) {
+/// Draws usage bars for the first ResourceQuota, or a note if there is none.
+pub fn quota_bars(scene: &mut Scene, quotas: &[&Slot], (x, y, w): (f64, f64, f64)) {
     const SHOWN: usize = 3;
     let Some((first, others)) = quotas.split_first() else {
         return scene.pen().text(x, y + 16.0, t!("namespace-label-no-quota"), "t13 q");
@@ -243,7 +254,7 @@ pub fn limits(scene: &mut Scene, quotas: &[&Slot], (x, y, w): (f64, f64, f64)) {
         scene.stand_in(&other.item.key, &first.item.key);
     }
     let item = &first.item;
-    // Without room beside its name the amount stands below.
+    // On a narrow canvas, put the amount below the bar.
     let below = w < 420.0;
     let (gap, amount): (f64, f64) = if below { (14.0, 52.0) } else { (28.0, 14.0) };
     let h = amount.max(36.0) + 4.0;
@@ -271,47 +282,48 @@ pub fn limits(scene: &mut Scene, quotas: &[&Slot], (x, y, w): (f64, f64, f64)) {
     });
 }
 
-/// The other namespaces with their first pods, and what lies in none; returns where they end.
-pub fn neighbours(
+/// Draws the other namespaces with their first few Pods, then the counts of cluster-scoped objects.
+/// Returns the bottom y.
+pub fn other_namespaces(
     scene: &mut Scene,
     board: &Board,
-    own: &Item,
+    namespace: &Item,
     others: &[&Slot],
     (x, w, top, foot): (f64, f64, f64, f64),
 ) -> f64 {
     const H: f64 = 92.0;
-    /// A Service of the same name needs so much more.
-    const TWIN_H: f64 = 40.0;
-    const NOWHERE_H: f64 = 126.0;
+    /// The extra height for showing a Service with the same name.
+    const SAME_NAME_H: f64 = 40.0;
+    const CLUSTER_SCOPED_H: f64 = 126.0;
     let (mut y, mut hidden) = (top, 0);
-    // Those in which nobody lives are told.
+    // Namespaces without Pods are only counted.
     let empty = |seat: &&&Slot| board.children(Some(&seat.item.key), Kind::Pod).next().is_none();
     let (empty, full): (Vec<&&Slot>, Vec<&&Slot>) = others.iter().partition(empty);
     for seat in &empty {
         hidden += 1;
-        scene.stand_in(&seat.item.key, &own.key);
+        scene.stand_in(&seat.item.key, &namespace.key);
     }
     let mut no_room = false;
     for seat in full {
         let item = &seat.item;
         let pods = board.children(Some(&item.key), Kind::Pod);
-        let twin = fact(item, "same-name Service");
-        let aside = if twin.is_empty() { 0.0 } else { TWIN_H };
+        let same_name = fact(item, "same-name Service");
+        let aside = if same_name.is_empty() { 0.0 } else { SAME_NAME_H };
         let h = H + aside;
-        no_room |= y + h > foot - NOWHERE_H - 20.0;
+        no_room |= y + h > foot - CLUSTER_SCOPED_H - 20.0;
         if no_room {
             hidden += 1;
-            scene.stand_in(&item.key, &own.key);
-            pods.for_each(|pod| scene.stand_in(&pod.item.key, &own.key));
+            scene.stand_in(&item.key, &namespace.key);
+            pods.for_each(|pod| scene.stand_in(&pod.item.key, &namespace.key));
             continue;
         }
         scene.item(item, [x, y, w, h, 4.0], "plotitem", |pen| {
             pen.plot(0.0, 0.0, w, h);
             pen.fitted(16.0, 28.0, w - 32.0, &item.label, "t15 b");
             pen.text(16.0, h - 14.0, fact(item, "pods"), "t12 q");
-            if !twin.is_empty() {
+            if !same_name.is_empty() {
                 pen.gate(20.0, 40.0, 84.0, 28.0, 10.0, 7.0);
-                pen.text(62.0, 61.5, fit(twin, 62.0, "t13 b"), "t13 b m");
+                pen.text(62.0, 61.5, fit(same_name, 62.0, "t13 b"), "t13 b m");
                 pen.fitted(
                     118.0,
                     61.5,
@@ -344,7 +356,7 @@ pub fn neighbours(
     for (i, (glyph, word)) in kinds.into_iter().enumerate() {
         let (gx, gy) = (x, top + 10.0 + i as f64 * 24.0);
         pen.glyph(glyph, gx, gy, 20.0);
-        let all = own.facts.iter().find(|fact| fact.name == word);
+        let all = namespace.facts.iter().find(|fact| fact.name == word);
         let text = all.map_or(word, |fact| fact.value.as_str());
         pen.fitted(gx + 28.0, gy + 14.5, w - 28.0, text, "t13");
     }

@@ -1,5 +1,7 @@
-//! Who reaches whom: a row for who asks, a column for who is asked, and beside them the two fences of the way that
-//! matters, or the policies.
+//! Lays out the NetworkPolicy diagram: a matrix with sources as rows and destinations as columns.
+//!
+//! The side panel shows the egress and ingress checks for the highlighted connection, or else lists
+//! the policies.
 
 use std::rc::Rc;
 
@@ -16,22 +18,23 @@ use crate::text::{fit, lines, width_of};
 
 const LABEL_W: f64 = 96.0;
 const PANEL_W: f64 = 304.0;
-/// At least.
+/// The minimum height of the side panel.
 const PANEL_H: f64 = 372.0;
 const PANEL_Y: f64 = TOP + 10.0;
 const HEAD_Y: f64 = TOP + 30.0;
 const GRID_Y: f64 = TOP + 60.0;
 
-/// Where rows and columns are: the outside first, then DNS as a column alone, then the groups by slot.
+/// The geometry of the matrix. External hosts come first, then DNS (as a column only), then the Pod
+/// groups by slot.
 struct Grid {
-    /// Where names begin, and how much room they have.
+    /// The x of the row labels. `names` is their width.
     left: f64,
     names: f64,
     pitch: (f64, f64),
 }
 
 impl Grid {
-    /// The cells of so many groups: beside the panel, or above it where the room is narrow.
+    /// Sizes the matrix for `places` groups: beside the panel, or above it on a narrow canvas.
     fn of(size: Size, places: usize) -> Grid {
         let tall = size.w < WIDE;
         let (left, names) = if tall { (EDGE, 70.0) } else { (MARGIN, LABEL_W) };
@@ -46,18 +49,18 @@ impl Grid {
         Grid { left, names, pitch: (wide, high) }
     }
 
-    /// The left of a column.
+    /// Returns the x of a column's left edge.
     fn x(&self, column: usize) -> f64 {
         self.left + self.names + column as f64 * self.pitch.0
     }
 
-    /// The top of a row.
+    /// Returns the y of a row's top edge.
     fn y(&self, row: usize) -> f64 {
         GRID_Y + row as f64 * self.pitch.1
     }
 }
 
-/// Lays it out.
+/// Lays out the NetworkPolicy diagram for any canvas width.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let groups: Vec<&Slot> = board.children(None, Kind::Pod).collect();
@@ -65,7 +68,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let dns = board.root(Kind::Service).map(|seat| &seat.item);
     let Some(outside) = outside else { return scene };
     let tall = size.w < WIDE;
-    // Room is kept for four groups, or for eight.
+    // Reserve space for four or eight groups, so that adding one rarely moves the others.
     let places = if board.capacity(None, Kind::Pod) <= 4 { 4 } else { 8 };
     let grid = Grid::of(size, places);
     let foot = grid.y(places + 1);
@@ -82,11 +85,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     columns.extend(groups.iter().map(|seat| (2 + seat.slot, &seat.item)));
     let mut rows: Vec<(usize, &Rc<Item>)> = vec![(0, outside)];
     rows.extend(groups.iter().map(|seat| (1 + seat.slot, &seat.item)));
-    let chosen = way_that_matters(board, &columns);
-    heads(&mut scene, &grid, &columns, chosen.as_ref().map(|(.., to)| to.key.as_str()));
+    let chosen = highlighted_connection(board, &columns);
+    column_headers(&mut scene, &grid, &columns, chosen.as_ref().map(|(.., to)| to.key.as_str()));
     for (row, from) in &rows {
-        let matters = chosen.as_ref().is_some_and(|(_, chosen, _)| chosen.key == from.key);
-        name(&mut scene, &grid, *row, from, matters);
+        let highlighted = chosen.as_ref().is_some_and(|(_, chosen, _)| chosen.key == from.key);
+        name(&mut scene, &grid, *row, from, highlighted);
         let cells: Vec<&Rc<Item>> =
             board.children(Some(&from.key), Kind::Cell).map(|seat| &seat.item).collect();
         for (column, to) in &columns {
@@ -112,7 +115,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     match chosen {
         Some((cell, from, to)) => {
             let more = ((h - PANEL_H) / 4.0).clamp(0.0, 14.0);
-            fences(&mut scene, ([x, y, w], more), &cell, (&from, &to));
+            direction_checks(&mut scene, ([x, y, w], more), &cell, (&from, &to));
             for seat in board.children(None, Kind::Object) {
                 scene.stand_in(&seat.item.key, &cell.key);
             }
@@ -128,8 +131,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// The way that the answer is about, with who asks and who is asked.
-fn way_that_matters(
+/// Returns the cell that the summary describes, with its source and destination.
+fn highlighted_connection(
     board: &Board,
     ends: &[(usize, &Rc<Item>)],
 ) -> Option<(Rc<Item>, Rc<Item>, Rc<Item>)> {
@@ -141,8 +144,13 @@ fn way_that_matters(
     })
 }
 
-/// Who is asked. Where names have no room side by side, every other one stands higher.
-fn heads(scene: &mut Scene, grid: &Grid, columns: &[(usize, &Rc<Item>)], matters: Option<&str>) {
+/// Draws the column headers, raising every second one if they would overlap.
+fn column_headers(
+    scene: &mut Scene,
+    grid: &Grid,
+    columns: &[(usize, &Rc<Item>)],
+    highlighted: Option<&str>,
+) {
     let pitch = grid.pitch.0;
     let tight = columns.iter().any(|(_, item)| width_of(&item.label, "t13 b") > pitch - 8.0);
     let pen = scene.pen();
@@ -158,7 +166,7 @@ fn heads(scene: &mut Scene, grid: &Grid, columns: &[(usize, &Rc<Item>)], matters
         let room = if tight { 2.0 * pitch - 10.0 } else { pitch - 4.0 };
         let x = grid.x(*column) + (pitch - 6.0) / 2.0;
         let text = fit(&item.label, room, "t13 b");
-        let class = if matters == Some(&item.key) { "t13 b m badt" } else { "t13 b m" };
+        let class = if highlighted == Some(&item.key) { "t13 b m badt" } else { "t13 b m" };
         if item.kind == Kind::Service {
             let w = width_of(&text, "t13 b") + 4.0;
             scene.item(item, [x - w / 2.0, HEAD_Y + 7.0 - up, w, 17.0, 4.0], "service", |pen| {
@@ -170,8 +178,8 @@ fn heads(scene: &mut Scene, grid: &Grid, columns: &[(usize, &Rc<Item>)], matters
     }
 }
 
-/// Who asks.
-fn name(scene: &mut Scene, grid: &Grid, row: usize, item: &Rc<Item>, matters: bool) {
+/// Draws a row header.
+fn name(scene: &mut Scene, grid: &Grid, row: usize, item: &Rc<Item>, highlighted: bool) {
     let h = grid.pitch.1 - 6.0;
     let w = grid.names - 10.0;
     scene.item(item, [grid.left, grid.y(row), w, h, 6.0], "group", |pen| {
@@ -179,7 +187,7 @@ fn name(scene: &mut Scene, grid: &Grid, row: usize, item: &Rc<Item>, matters: bo
         let pods = item.facts.iter().find(|fact| fact.name == "pods").map(|fact| &fact.value);
         let two = pods.filter(|_| h > 40.0);
         let base = h / 2.0 + if two.is_some() { -2.0 } else { 4.5 };
-        let class = if matters { "t13 b badt" } else { "t13 b" };
+        let class = if highlighted { "t13 b badt" } else { "t13 b" };
         pen.text(0.0, base, fit(&item.label, w, "t13 b"), class);
         if let Some(pods) = two {
             pen.text(0.0, base + 16.0, pods.clone(), "t12 q");
@@ -187,7 +195,7 @@ fn name(scene: &mut Scene, grid: &Grid, row: usize, item: &Rc<Item>, matters: bo
     });
 }
 
-/// Whether one reaches the other.
+/// Draws a matrix cell: an arrow if the connection is allowed, or a bar if it is denied.
 fn cell(scene: &mut Scene, item: &Rc<Item>, (x, y): (f64, f64), pitch: (f64, f64)) {
     let (w, h) = (pitch.0 - 6.0, pitch.1 - 6.0);
     let bad = item.state.mark == StatusIcon::Failed;
@@ -221,8 +229,9 @@ fn cell(scene: &mut Scene, item: &Rc<Item>, (x, y): (f64, f64), pitch: (f64, f64
     });
 }
 
-/// The way that matters: out of one, into the other.
-fn fences(
+/// Draws the highlighted connection: the source's egress check, then the destination's ingress
+/// check.
+fn direction_checks(
     scene: &mut Scene,
     ([x, top, panel_w], more): ([f64; 3], f64),
     cell: &Item,
@@ -238,35 +247,37 @@ fn fences(
     end(pen, left, y, from);
     y += 32.0;
     let mut passes = true;
-    for (way, lets, who) in [("egress", "egress reason", from), ("ingress", "ingress reason", to)] {
-        let shut = fact(way) == "denied";
-        let says = lines(fact(lets), w - 62.0, "t12", 2);
-        let h = 38.0 + says.len().max(1) as f64 * 16.0;
+    for (direction, reason, who) in
+        [("egress", "egress reason", from), ("ingress", "ingress reason", to)]
+    {
+        let denied = fact(direction) == "denied";
+        let text = lines(fact(reason), w - 62.0, "t12", 2);
+        let h = 38.0 + text.len().max(1) as f64 * 16.0;
         let class = if passes { "edge" } else { "edge gone" };
         let long = 24.0 + more;
-        if shut && passes {
-            // Nothing comes further than the cross.
+        if denied && passes {
+            // End the line at a cross before the first check that denies the connection.
             pen.down(line, y, y + long / 2.0 - 4.0, class);
             pen.cross(line, y + long / 2.0 + 1.0, 6.0);
         } else {
             pen.down(line, y, y + long, class);
         }
         y += long;
-        pen.rect(left, y, w, h, 8.0, if shut { "bads" } else { "card" });
+        pen.rect(left, y, w, h, 8.0, if denied { "bads" } else { "card" });
         pen.glyph("k-policy", left + 12.0, y + h / 2.0 - 15.0, 30.0);
-        let (name, verdict) = (&who.label, fact(way));
-        let head = match way {
+        let (name, verdict) = (&who.label, fact(direction));
+        let head = match direction {
             "egress" => t!("network-policy-label-egress", name, verdict),
             _ => t!("network-policy-label-ingress", name, verdict),
         };
-        let bold = if shut { "t13 b badt" } else { "t13 b" };
+        let bold = if denied { "t13 b badt" } else { "t13 b" };
         pen.text(left + 52.0, y + 22.0, fit(&head, w - 60.0, "t13 b"), bold);
-        let quiet = if shut { "t12" } else { "t12 q" };
-        for (i, says) in says.iter().enumerate() {
-            pen.text(left + 52.0, y + 40.0 + i as f64 * 16.0, says.clone(), quiet);
+        let quiet = if denied { "t12" } else { "t12 q" };
+        for (i, text) in text.iter().enumerate() {
+            pen.text(left + 52.0, y + 40.0 + i as f64 * 16.0, text.clone(), quiet);
         }
         y += h;
-        passes &= !shut;
+        passes &= !denied;
     }
     let foot = y + 20.0 + more;
     pen.down(line, y, foot, if passes { "edge" } else { "edge gone" });
@@ -283,7 +294,7 @@ fn end(pen: &mut Painter, x: f64, y: f64, item: &Item) {
     }
 }
 
-/// All policies, where no way needs a word.
+/// Lists the NetworkPolicies. Used when no connection is highlighted.
 fn policies(scene: &mut Scene, board: &Board, [x, top, panel_w]: [f64; 3]) {
     const ROW: f64 = 50.0;
     let (left, w) = (x + 16.0, panel_w - 32.0);

@@ -1,5 +1,8 @@
-//! A node as a shelf: a block is as wide as what a pod asks for, its dark bar how much of that it uses, the dotted line
-//! above it what it may use. A pod that waits hangs above the free part and sticks out by what is missing.
+//! Lays out the node resources diagram, with one row for CPU and one for memory.
+//!
+//! A Pod's block is as wide as its request. The dark bar shows its usage, and the dotted line its
+//! limit. A pending Pod is drawn above the free space, and overhangs the node by the amount that is
+//! missing.
 
 use std::rc::Rc;
 
@@ -13,26 +16,27 @@ use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, lines, width_of};
 
-/// Where the boards begin, and what is left beside them for a pod that sticks out.
+/// The x where the resource rows start. `BESIDE` is the space on the right for an overhanging Pod.
 const LEFT: f64 = MARGIN + 18.0;
 const BESIDE: f64 = 118.0;
 const TRAY: f64 = TOP + 102.0;
-/// At least, with two boards of blocks that are at least so high.
+/// The minimum height of the node's box. `BLOCK_H` is the minimum height of a Pod's block.
 const TRAY_H: f64 = 310.0;
 const BLOCK_H: f64 = 76.0;
 const LIP: f64 = 44.0;
-const BOARDS: f64 = TOP + 134.0;
-/// From the foot of the blocks to those of the next board.
-const BOARD_H: f64 = 44.0;
-/// A block that asks for nothing is so wide.
-const SLIVER: f64 = 8.0;
-/// From the end of a board to the wall of the tray.
+const ROWS_Y: f64 = TOP + 134.0;
+/// The vertical gap between the CPU row and the memory row.
+const ROW_GAP: f64 = 44.0;
+/// The width of the block for a Pod with no request.
+const NO_REQUEST_W: f64 = 8.0;
+/// The gap between the end of a row and the edge of the node's box.
 const WALL: f64 = 10.0;
-/// From this width on a block has its name, and from the next one on its amount.
-const NAMED: f64 = 34.0;
-const TOLD: f64 = 56.0;
+/// The minimum block width for showing the Pod's name. The next constant is the minimum for showing
+/// its request.
+const NAME_MIN_W: f64 = 34.0;
+const AMOUNT_MIN_W: f64 = 56.0;
 
-/// Lays it out.
+/// Lays out the node resources diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(node) = board.root(Kind::Node).map(|seat| seat.item.clone()) else { return scene };
@@ -44,7 +48,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     tray(&mut scene, &node, (room, tray_h));
     let mut free_at = [LEFT; 2];
     for (row, name) in ["CPU", "Memory"].into_iter().enumerate() {
-        let y = BOARDS + row as f64 * (block_h + BOARD_H);
+        let y = ROWS_Y + row as f64 * (block_h + ROW_GAP);
         let Some(gauge) = node.gauges.iter().find(|gauge| gauge.name == name) else { continue };
         let scale = if gauge.max == 0 { 0.0 } else { room / gauge.max as f64 };
         scene.pen().words(LEFT + 6.0, y - 12.0, 8.0, &[(name, "t13 b"), (&gauge.text, "t12 q")]);
@@ -69,15 +73,15 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         }
     }
     if let Some(pod) = &waiting {
-        hanging(&mut scene, &node, pod, room, free_at);
+        pending_pod(&mut scene, &node, pod, room, free_at);
     }
-    // Left of where a pod would hang.
+    // Put the explanation to the left of the pending Pod.
     let answer = &board.answer;
     let end = waiting.map_or(LEFT + room, |pod| scene.figure(&pod.key).map_or(LEFT, |f| f.x));
-    let (help, told) = (Scene::help_w(answer) - 12.0, width_of(&answer.why, "t15"));
-    if MARGIN + told + 24.0 + help <= end - 24.0 {
+    let (help, text_w) = (Scene::help_w(answer) - 12.0, width_of(&answer.why, "t15"));
+    if MARGIN + text_w + 24.0 + help <= end - 24.0 {
         scene.pen().text(MARGIN, TOP + 45.0, answer.why.as_str(), "t15");
-        scene.help(answer, MARGIN + told + 24.0 + help, TOP + 54.0);
+        scene.help(answer, MARGIN + text_w + 24.0 + help, TOP + 54.0);
     } else {
         for (i, line) in lines(&answer.why, end - MARGIN - 24.0, "t13", 2).into_iter().enumerate() {
             scene.pen().text(MARGIN, TOP + 24.0 + i as f64 * 18.0, line, "t13 q");
@@ -88,7 +92,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// The node, with its name and what the parts of a block mean on its front.
+/// Draws the node's box, with its name and the legend along the bottom.
 fn tray(scene: &mut Scene, node: &Rc<Item>, (room, h): (f64, f64)) {
     let w = room + 28.0;
     scene.item(node, [LEFT - 14.0, TRAY, w, h, 8.0], "node", |pen| {
@@ -106,7 +110,7 @@ fn tray(scene: &mut Scene, node: &Rc<Item>, (room, h): (f64, f64)) {
     });
 }
 
-/// One pod on one board of the shelf; returns where the next begins.
+/// Draws a Pod's block in the row for resource `name`. Returns the x of the next block.
 fn block(
     scene: &mut Scene,
     item: &Rc<Item>,
@@ -116,15 +120,15 @@ fn block(
 ) -> f64 {
     let gauge = |name: &str| item.gauges.iter().find(|gauge| gauge.name == name);
     let number = |gauge: Option<&protocol::Gauge>| gauge.map_or(0.0, |gauge| gauge.value as f64);
-    let (ask, used) = (number(gauge(name)), number(gauge(&format!("{name} in use"))));
+    let (request, used) = (number(gauge(name)), number(gauge(&format!("{name} in use"))));
     let limit = gauge(name).map_or(0.0, |gauge| gauge.max as f64);
-    let w = (ask * scale).max(SLIVER).min((end - x).max(2.0));
+    let w = (request * scale).max(NO_REQUEST_W).min((end - x).max(2.0));
     let killed = name == "Memory" && item.state.word == "OOMKilled";
     let draw = |pen: &mut Painter, ox: f64, oy: f64| {
         let corner = 12.0_f64.min(w / 2.0 - 3.0).max(0.0);
         let class = if killed { "card bad" } else { "pod" };
         pen.rect(ox + 3.0, oy, w - 6.0, h, corner, class);
-        if w >= NAMED {
+        if w >= NAME_MIN_W {
             let short = item.label.split(" ·").next().unwrap_or_default();
             let inner = w - 20.0;
             pen.fitted(
@@ -132,13 +136,13 @@ fn block(
                 oy + 24.0,
                 inner,
                 short,
-                if w >= TOLD { "t15 b" } else { "t12 b" },
+                if w >= AMOUNT_MIN_W { "t15 b" } else { "t12 b" },
             );
-            if w >= TOLD {
+            if w >= AMOUNT_MIN_W {
                 let text = gauge(name).map_or("", |gauge| gauge.text.as_str());
                 pen.text(ox + 12.0, oy + 42.0, fit(text, inner, "t12"), "t12 q");
             }
-            let share = if ask > 0.0 { (used / ask).min(1.0) } else { 0.0 };
+            let share = if request > 0.0 { (used / request).min(1.0) } else { 0.0 };
             pen.rect(ox + 10.0, oy + h - 19.0, inner, 9.0, 3.0, "trayf");
             // Less would look like a scratch.
             if inner * share >= 3.0 {
@@ -148,21 +152,22 @@ fn block(
                 pen.mark(StatusIcon::Failed, ox + w - 24.0, oy + 10.0, 16.0);
             }
         }
-        if limit > ask {
+        if limit > request {
             pen.across(ox + 8.0, ox + (limit * scale).min(end - x), oy - 5.0, "edge limit");
         }
     };
     if name == "CPU" {
         scene.item(item, [x, y, w, h, 12.0], "capsule", |pen| draw(pen, 0.0, 0.0));
     } else {
-        // The second board shows the same pods: they are chosen on the first.
+        // Both rows show the same Pods, so only the CPU row's blocks are selectable.
         draw(scene.pen(), x, y);
     }
     x + w
 }
 
-/// The pod that does not fit, over the gap that is too small: what sticks out of the node is what is missing.
-fn hanging(scene: &mut Scene, node: &Item, pod: &Rc<Item>, room: f64, free_at: [f64; 2]) {
+/// Draws the pending Pod above the free space. The part that overhangs the node is the amount
+/// missing.
+fn pending_pod(scene: &mut Scene, node: &Item, pod: &Rc<Item>, room: f64, free_at: [f64; 2]) {
     let fact = |name: &str| super::fact(pod, name);
     let (lacks, from) = match fact("lacks") {
         "Memory" => ("Memory", free_at[1]),
@@ -172,12 +177,12 @@ fn hanging(scene: &mut Scene, node: &Item, pod: &Rc<Item>, room: f64, free_at: [
         let gauge = item.gauges.iter().find(|gauge| gauge.name == lacks);
         gauge.map_or((0.0, 0.0, String::new()), |g| (g.value as f64, g.max as f64, g.text.clone()))
     };
-    let ((_, all, _), (wants, _, text)) = (of(node), of(pod));
-    // It hangs from the wall of the tray, which stands a little outside of the boards.
+    let ((_, all, _), (request, _, text)) = (of(node), of(pod));
+    // Measure from the edge of the node's box, which is slightly outside the rows.
     let (wall, from) = (LEFT + room + WALL, from + WALL);
     let scale = if all == 0.0 { 0.0 } else { room / all };
-    // A pod that is much too large is cut at the edge of the drawing; a small one has room for its name.
-    let end = (from + wants * scale).clamp(wall + 24.0, wall + BESIDE - WALL - 8.0);
+    // Clip a very large Pod at the canvas edge, and widen a small one to fit its name.
+    let end = (from + request * scale).clamp(wall + 24.0, wall + BESIDE - WALL - 8.0);
     let x = from.min(end - 150.0).max(LEFT);
     let (w, y) = (end - x, TOP + 12.0);
     scene.item(pod, [x, y, w, 56.0, 12.0], "capsule", |pen| {

@@ -1,4 +1,5 @@
-//! Pod: a large capsule with a lane for each container on one time axis, and below it what all of them share.
+//! Lays out the Pod diagram: one timeline lane per container, above the IP address and volumes that
+//! they share.
 
 use std::rc::Rc;
 
@@ -15,16 +16,16 @@ use crate::text::{fit, width_of};
 
 const LANE: f64 = 48.0;
 const PROBE: f64 = 34.0;
-/// From a lane to its first probe.
+/// The gap between a lane and its first probe row.
 const ASIDE: f64 = 6.0;
-/// What the capsule has above and below its lanes.
+/// The height of the Pod's box, excluding its lanes.
 const BELOW: f64 = 190.0;
-/// What a lane takes more where there is room.
+/// The maximum extra height of a lane on a tall canvas.
 const STRETCH_MAX: f64 = 64.0;
-/// Lanes that are drawn; more are told.
+/// The maximum number of lanes. Further containers are only counted.
 const LANES_MAX: usize = 6;
 
-/// Lays it out.
+/// Lays out the Pod diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(pod) = board.root(Kind::Pod).map(|seat| seat.item.clone()) else { return scene };
@@ -34,7 +35,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let probes =
         |item: &Item| item.facts.iter().filter(|fact| fact.name.ends_with("Probe")).count();
     let shown = &lanes[..lanes.len().min(LANES_MAX)];
-    // What a lane needs for its probes.
+    // The height of a lane's probe rows.
     let below = |item: &Item| match probes(item) {
         0 => 0.0,
         count => ASIDE + count as f64 * PROBE,
@@ -89,14 +90,15 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// The class of the capsule. What crashes in it is seen in its lanes.
+/// Returns the CSS class of the Pod's outline. A crash loop gets the normal outline, because the
+/// lanes show it.
 pub fn outline(pod: &Item) -> String {
     let mark =
         if pod.state.mark == StatusIcon::CrashLoop { StatusIcon::Ready } else { pod.state.mark };
     format!("pod p-{}", mark_name(mark))
 }
 
-/// The seconds since the start, with a line for each step.
+/// Draws the time axis, with a grid line and the elapsed time at each tick.
 pub fn ruler(pen: &mut Painter, axis: &Axis, top: f64, foot: f64) {
     let now = axis.x(axis.now);
     for (at, after) in axis.steps(72.0) {
@@ -110,7 +112,7 @@ pub fn ruler(pen: &mut Painter, axis: &Axis, top: f64, foot: f64) {
         } else {
             format!("{}:{:02}", seconds / 60, seconds % 60)
         };
-        // The plate of this moment covers what is near it.
+        // Skip labels that the "now" marker would cover.
         if (x - now).abs() > 36.0 && x < axis.to.1 - 14.0 {
             pen.text(x, foot + 18.5, words, "t12 time m");
         }
@@ -119,7 +121,7 @@ pub fn ruler(pen: &mut Painter, axis: &Axis, top: f64, foot: f64) {
 }
 
 fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, lane_h): (f64, f64)) {
-    // The bar of a run, and the middle of it.
+    // The height and vertical center of a run's bar.
     let (h, mid) = (lane_h - 20.0, 4.0 + (lane_h - 20.0) / 2.0);
     let right = axis.map_or(400.0, |axis| axis.to.1);
     let fact = |name: &str| item.facts.iter().find(|fact| fact.name == name);
@@ -144,7 +146,7 @@ fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, lane_h): (f
         for span in item.spans.iter().filter(|span| span.word == fact.name) {
             let (from, to) = axis.ends(span);
             answer(scene.pen(), (from, to), base - 4.0, span.mark);
-            // The failure too many ends the run above it.
+            // Point from the failure that reached `failureThreshold` to the run that it ended.
             if span.mark == StatusIcon::CrashLoop && i == 0 {
                 scene.pen().down(from, base - 11.0, y + lane_h - 12.0, "edge thin arrow bad");
             }
@@ -152,7 +154,8 @@ fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, lane_h): (f
     }
 }
 
-/// The runs of a container and the waits between them, from `top` on and `h` high. `left` is where its item begins.
+/// Draws a container's runs and backoff delays as bars of height `h` at `top`. `left` is the x of
+/// the lane's item.
 pub fn runs(pen: &mut Painter, axis: &Axis, item: &Item, [left, top, h]: [f64; 3]) {
     let mid = top + h / 2.0;
     for span in item.spans.iter().filter(|span| !span.word.ends_with("Probe")) {
@@ -167,7 +170,7 @@ pub fn runs(pen: &mut Painter, axis: &Axis, item: &Item, [left, top, h]: [f64; 3
                 let text = word(w - 8.0);
                 if !text.is_empty() {
                     let plate = width_of(text, "t12 b") + 10.0;
-                    // The word keeps clear of the line of this moment where a side of it has room.
+                    // Keep the label clear of the "now" line if it fits on either side.
                     let now = axis.x(axis.now).clamp(from, to) - left;
                     let side =
                         [(x, now), (now, x + w)].into_iter().find(|(a, b)| b - a >= plate + 8.0);
@@ -178,7 +181,7 @@ pub fn runs(pen: &mut Painter, axis: &Axis, item: &Item, [left, top, h]: [f64; 3
             }
             StatusIcon::Succeeded => {
                 pen.rect(x, top, w, h, 4.0, "donef");
-                // A short run has its word beside it.
+                // Put the label beside a bar that is too short for it.
                 match word(w) {
                     "" => pen.text(x + w + 6.0, mid + 4.5, span.word.as_str(), "t12 b q"),
                     word => pen.text(x + 8.0, mid + 4.5, word, "t12 b mk"),
@@ -200,7 +203,7 @@ pub fn runs(pen: &mut Painter, axis: &Axis, item: &Item, [left, top, h]: [f64; 3
     }
 }
 
-/// An answer to a probe: a tick or a cross. Where answers would touch, a bar stands for all of them.
+/// Draws a probe result as a tick or a cross, or as a bar for a range of results.
 pub fn answer(pen: &mut Painter, (from, to): (f64, f64), y: f64, mark: StatusIcon) {
     match (mark, to > from) {
         (StatusIcon::Ready, false) => pen.rect(from - 2.0, y - 6.0, 4.0, 12.0, 2.0, "okf"),
@@ -210,7 +213,7 @@ pub fn answer(pen: &mut Painter, (from, to): (f64, f64), y: f64, mark: StatusIco
     }
 }
 
-/// One address, and the volumes that all containers can mount.
+/// Draws the Pod's IP address and the volumes that its containers can mount.
 fn shared(scene: &mut Scene, board: &Board, pod: &Item, (w, y): (f64, f64)) {
     let pen = scene.pen();
     pen.rect(MARGIN + 20.0, y, w - 40.0, 80.0, 24.0, "trayf");

@@ -1,4 +1,5 @@
-//! Rights: a row for each binding, from who over the binding and the role to the namespaces in which it counts.
+//! Lays out the RBAC diagram: one row per subject and binding, with the role and the namespaces
+//! where it applies.
 
 use std::rc::Rc;
 
@@ -15,7 +16,7 @@ const COLUMN: f64 = 66.0;
 const PITCH: f64 = 78.0;
 const FIRST: f64 = TOP + 112.0;
 
-/// Lays it out.
+/// Lays out the RBAC diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let rows: Vec<&Slot> = board.children(None, Kind::Binding).collect();
@@ -28,7 +29,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let left = size.w - MARGIN - spaces.len() as f64 * PITCH + (PITCH - COLUMN);
     let h = slots as f64 * row_h + 12.0;
     let refused = first.item.tags.iter().position(|tag| tag.fit == Fit::Differs);
-    question(scene.pen(), &first.item, size.w - 2.0 * MARGIN);
+    example_request(scene.pen(), &first.item, size.w - 2.0 * MARGIN);
     let (binding, role, _) = columns(left);
     let pen = scene.pen();
     for (x, word) in [
@@ -63,8 +64,8 @@ pub fn access_label(level: &str) -> String {
     t!("rbac-label-access", level)
 }
 
-/// Something that one could ask for, and the answer: it shows where a right ends.
-fn question(pen: &mut Painter, first: &Item, w: f64) {
+/// Draws an example request and whether it is allowed or forbidden.
+fn example_request(pen: &mut Painter, first: &Item, w: f64) {
     let fact = |name: &str| first.facts.iter().find(|fact| fact.name == name);
     pen.rect(MARGIN, TOP + 12.0, w, 48.0, 8.0, "card");
     pen.glyph("k-client", MARGIN + 12.0, TOP + 24.0, 24.0);
@@ -79,12 +80,13 @@ fn question(pen: &mut Painter, first: &Item, w: f64) {
     pen.text(MARGIN + w - 16.0, TOP + 41.5, "403 Forbidden", "t15 b badt e");
 }
 
-/// Where bindings and roles begin in a row, and how wide it is.
+/// Returns the x of the binding column, the x of the role column, and the row width.
 fn columns(left: f64) -> (f64, f64, f64) {
     (left * 0.26, left * 0.59, left - MARGIN - 16.0)
 }
 
-/// Where the lines behind who, binding and role begin: after the longest words of all rows.
+/// Returns the x where the connectors after subject, binding and role start, clearing the longest
+/// text in any row.
 fn ends(rows: &[&Slot], left: f64) -> [f64; 3] {
     let (binding, role, w) = columns(left);
     let longest = |from: f64, room: f64, width: &dyn Fn(&Item) -> f64| {

@@ -1,5 +1,7 @@
-//! Service: clients above, the gate with its one address, the pods behind it below. The first column is the way
-//! in with its numbered doors; a pod that nearly belongs keeps its place, and its missing line says what differs.
+//! Lays out the Service diagram: clients on top, the Service in the middle and its Pods below.
+//!
+//! One column shows the numbered ports that a request passes through. A Pod that almost matches the
+//! selector keeps its position, with the mismatch shown in place of its connection.
 
 use std::rc::Rc;
 
@@ -14,14 +16,23 @@ use crate::text::{fit, lines, width_of};
 
 const COLS: usize = 4;
 const GATE_H: f64 = 76.0;
-/// From the top of the pods to the foot of the drawing.
+/// The distance from the top of the Pods to the bottom of the diagram.
 const PODS_H: f64 = 104.0;
 
-/// Where the gate and the pods begin: a higher stage has longer ways between them.
+/// The y of the Service and of the Pods. They move apart on a taller canvas.
 #[derive(Clone, Copy)]
 struct Rows {
     gate: f64,
     pods: f64,
+}
+
+/// Where the line through the numbered ports is drawn, and how far it goes.
+struct PortPath {
+    x: f64,
+    /// Whether any Pod gets traffic.
+    has_backend: bool,
+    /// Whether the line continues to a Pod. It doesn't when Pods are drawn as chips.
+    ends_at_pod: bool,
 }
 
 impl Rows {
@@ -32,7 +43,7 @@ impl Rows {
     }
 }
 
-/// Lays it out.
+/// Lays out the Service diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(service) = board.root(Kind::Service).map(|seat| seat.item.clone()) else {
@@ -49,22 +60,27 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let chips = slots > cols;
     let rows = Rows::of(size.h);
 
-    // The way from outside leads to the first pod that the Service picks, in the column of that pod.
+    // Draw the port path in the column of the first Pod that gets traffic.
     let picked = |seat: &&&Slot| seat.item.ties.iter().all(|tie| tie.live || tie.to != service.key);
     let entry = pods.iter().find(picked).map_or(0, |seat| seat.slot);
     let entry = if chips { 0 } else { entry };
     let leads = pods.iter().any(|seat| picked(&seat));
-    way_in(&mut scene, &service, rows, (middle(entry), leads, !chips));
+    port_path(
+        &mut scene,
+        &service,
+        rows,
+        PortPath { x: middle(entry), has_backend: leads, ends_at_pod: !chips },
+    );
     let free = clients(&mut scene, board, &service, (cols, entry, rows.gate), &middle);
     if chips {
-        crowd(&mut scene, &service, &pods, (rows, w));
+        pod_chips(&mut scene, &service, &pods, (rows, w));
     } else {
         for seat in &pods {
             let at = (left(seat.slot), col_w, seat.slot == entry);
             backend(&mut scene, &service, &seat.item, rows, at);
         }
         if pods.is_empty() {
-            nobody(&mut scene, &service, rows, (left(0), col_w));
+            placeholder_pod(&mut scene, &service, rows, (left(0), col_w));
         }
     }
     gate(&mut scene, &service, (rows.gate, w), middle(cols - 1) - MARGIN);
@@ -77,17 +93,17 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let pod = seat.item.ties.first().map_or(service.key.as_str(), |tie| tie.to.as_str());
         scene.stand_in(&seat.item.key, pod);
     }
-    // The rules of the nodes are for the table: they frighten who sees them for the first time.
+    // iptables rules appear only in the table view, to keep the diagram simple for beginners.
     for seat in board.children(Some(&service.key), Kind::Rule) {
         scene.stand_in(&seat.item.key, &service.key);
     }
     let foot = rows.pods + if chips { 112.0 } else { PODS_H - 14.0 };
-    // What would help stands in the gap of the pod that it is about, or at the foot.
-    let own = Scene::help_w(&board.answer) - 12.0;
-    let cut = pods.iter().find(|seat| !picked(seat)).filter(|_| !chips && own <= col_w);
-    let above = free + own <= size.w - MARGIN;
+    // Put the buttons above the affected Pod, or else above the Service or at the bottom.
+    let buttons_w = Scene::help_w(&board.answer) - 12.0;
+    let cut = pods.iter().find(|seat| !picked(seat)).filter(|_| !chips && buttons_w <= col_w);
+    let above = free + buttons_w <= size.w - MARGIN;
     let (right, y) = match cut {
-        Some(seat) => (middle(seat.slot) + own / 2.0, rows.pods - 10.0),
+        Some(seat) => (middle(seat.slot) + buttons_w / 2.0, rows.pods - 10.0),
         None if above => (size.w - MARGIN, rows.gate - 20.0),
         None => (size.w - MARGIN, foot + 40.0),
     };
@@ -96,11 +112,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// The way from outside through the doors of the Service to the port of a pod.
-fn way_in(scene: &mut Scene, service: &Rc<Item>, rows: Rows, at: (f64, bool, bool)) {
-    let (x, leads, to_pod) = at;
+/// Draws the path of a request through `nodePort`, `port` and `targetPort` to a Pod.
+fn port_path(scene: &mut Scene, service: &Rc<Item>, rows: Rows, path: PortPath) {
+    let PortPath { x, has_backend, ends_at_pod } = path;
     let tags: &[Tag] = &service.tags;
-    // The last door above is that of the Service itself.
+    // Ports up to and including the Service's `port` are drawn above the Service.
     let above = tags.iter().position(|tag| tag.key == "port").map_or(0, |at| at + 1);
     let outside = above > 1;
     let pen = scene.pen();
@@ -111,28 +127,28 @@ fn way_in(scene: &mut Scene, service: &Rc<Item>, rows: Rows, at: (f64, bool, boo
     }
     let top = if outside { TOP + 46.0 } else { rows.gate - 20.0 };
     pen.down(x, top, rows.gate, "edge");
-    if leads && to_pod {
+    if has_backend && ends_at_pod {
         pen.down(x, rows.gate + GATE_H, rows.pods, "edge");
     }
-    // Those below stand in the middle of the way to the pod.
+    // Center the remaining ports between the Service and the Pod.
     let middle = (rows.gate + GATE_H + rows.pods) / 2.0;
     let first = middle - 19.0 * (tags.len() - above) as f64 + 19.0;
-    let mut doors = Vec::new();
-    // Behind the gate there are doors only for those who get that far.
-    for (i, tag) in tags.iter().enumerate().filter(|(i, _)| leads || *i < above) {
+    let mut port_markers = Vec::new();
+    // Omit the ports below the Service if no Pod gets traffic.
+    for (i, tag) in tags.iter().enumerate().filter(|(i, _)| has_backend || *i < above) {
         let y = if i < above {
             rows.gate - 20.0 - 32.0 * (above - 1 - i) as f64
         } else {
             first + 38.0 * (i - above) as f64
         };
-        doors.push([x - 11.0, y - 11.0, 22.0, 22.0]);
+        port_markers.push([x - 11.0, y - 11.0, 22.0, 22.0]);
         pen.door(x, y, i + 1);
         pen.words(x + 18.0, y + 4.5, 4.0, &[(&tag.value, "t12 b"), (&tag.key, "t12 q")]);
     }
-    doors.into_iter().for_each(|door| scene.cover(door));
+    port_markers.into_iter().for_each(|door| scene.cover(door));
 }
 
-/// Who asks from within; returns where the room beside them begins.
+/// Draws the client Pods. Returns the x where the free space to their right starts.
 fn clients(
     scene: &mut Scene,
     board: &Board,
@@ -163,7 +179,7 @@ fn clients(
         one_connection(scene, (middle(col), gate), middle(1) - middle(0), col + 1 == cols);
         return middle(last.unwrap_or(0).max(entry)) + 190.0;
     }
-    // Where the next column is free.
+    // Add a caption if the next column is empty.
     if let Some(col) = last.filter(|col| col + 1 < cols && col + 1 != entry) {
         let (x, y) = (middle(col) + 24.0, (TOP + 56.0 + gate - 14.0) / 2.0);
         scene.pen().text(x, y - 3.0, t!("service-label-dot"), "t12 q");
@@ -173,7 +189,7 @@ fn clients(
     middle(last.unwrap_or(0).max(entry)) + 130.0
 }
 
-/// Words beside the tube of a client that keeps its connection: on its right, but in the last column.
+/// Labels a client's persistent connection: on its right, or on its left in the last column.
 fn one_connection(scene: &mut Scene, (x, gate): (f64, f64), pitch: f64, is_last: bool) {
     let (x, class) = if is_last { (x - 18.0, "t12 q e") } else { (x + 18.0, "t12 q") };
     let rest = lines(t!("service-label-keep-alive-2"), pitch - 36.0, "t12", 2);
@@ -184,7 +200,7 @@ fn one_connection(scene: &mut Scene, (x, gate): (f64, f64), pitch: f64, is_last:
     }
 }
 
-/// A connection: requests run inside it.
+/// Draws a connection as a vertical tube that request dots move through.
 fn tube(scene: &mut Scene, x: f64, from: f64, to: f64) {
     if to > from {
         scene.pen().down(x, from, to, "tube");
@@ -192,7 +208,8 @@ fn tube(scene: &mut Scene, x: f64, from: f64, to: f64) {
     }
 }
 
-/// The gate; what it wants stands above the labels of the last column, whose middle is `column`.
+/// Draws the Service. The selector is centered at x = `column` if it fits, above the last Pod's
+/// label.
 fn gate(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64), column: f64) {
     let fact = |name: &str| {
         service.facts.iter().find(|fact| fact.name == name).map_or("", |fact| fact.value.as_str())
@@ -208,8 +225,8 @@ fn gate(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64), column: f64) 
         pen.text(24.0, 37.0, fit(&service.label, w * 0.28, "t28 b"), "t28 b");
         pen.text(24.0, 60.0, format!("Service, {}", fact("type")), "t12 q");
         pen.text(w / 2.0, 37.0, fit(address, w * 0.36, "t28 b"), "t28 b m");
-        let says = t!("service-label-balancing");
-        pen.text(w / 2.0, 60.0, fit(says, w * 0.4, "t12"), "t12 q m");
+        let text = t!("service-label-balancing");
+        pen.text(w / 2.0, 60.0, fit(text, w * 0.4, "t12"), "t12 q m");
         let selector = fact("selector");
         if selector.is_empty() {
             pen.text(w - 96.0, 42.0, t!("shared-label-no-selector"), "t12 q m");
@@ -222,7 +239,8 @@ fn gate(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64), column: f64) 
     });
 }
 
-/// A pod with the label that the Service looks at, and the line to it, or what is in its place.
+/// Draws a backend Pod with its label, and either its connection or the reason that it gets no
+/// traffic.
 fn backend(
     scene: &mut Scene,
     service: &Rc<Item>,
@@ -240,7 +258,7 @@ fn backend(
             pen.text(cx, y + 20.0 + i as f64 * 17.0, line, "t13 badt m");
         }
     } else {
-        // The first one is reached by the way from outside.
+        // The first Pod is already connected by the port path.
         if !first {
             tube(scene, cx, top + 14.0, foot - 14.0);
         }
@@ -261,8 +279,8 @@ fn backend(
     }
 }
 
-/// The place of a first pod, with the label that it would need.
-fn nobody(scene: &mut Scene, service: &Item, rows: Rows, (x, w): (f64, f64)) {
+/// Draws a placeholder Pod with the labels that the selector requires.
+fn placeholder_pod(scene: &mut Scene, service: &Item, rows: Rows, (x, w): (f64, f64)) {
     let (cx, pen) = (x + w / 2.0, scene.pen());
     pen.rect(x, rows.pods, w, 48.0, 24.0, "next");
     pen.text(cx, rows.pods + 28.5, t!("shared-label-no-pod"), "t13 q m");
@@ -272,8 +290,8 @@ fn nobody(scene: &mut Scene, service: &Item, rows: Rows, (x, w): (f64, f64)) {
     }
 }
 
-/// Many pods: chips under one broad stream.
-fn crowd(scene: &mut Scene, service: &Rc<Item>, pods: &[&Slot], (rows, w): (Rows, f64)) {
+/// Draws many Pods as chips below one wide connection.
+fn pod_chips(scene: &mut Scene, service: &Rc<Item>, pods: &[&Slot], (rows, w): (Rows, f64)) {
     let per_row = (w / CHIP_PITCH.0).floor().max(1.0) as usize;
     let (top, foot) = (rows.gate + GATE_H, rows.pods);
     scene.pen().rect(MARGIN + w * 0.25, top + 14.0, w * 0.5, foot - top - 26.0, 8.0, "flow");

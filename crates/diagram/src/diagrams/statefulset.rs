@@ -1,4 +1,4 @@
-//! StatefulSet: a chain for each ordinal, from the pod over its name and its claim down to its disk.
+//! Lays out the StatefulSet diagram: a column per ordinal with its Pod, DNS name, PVC and PV.
 
 use std::rc::Rc;
 
@@ -12,21 +12,21 @@ use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
 use crate::text::{fit, width_of};
 
-/// Up to so many ordinals have columns; beyond them a chip stands over a small drum.
+/// Up to this many ordinals get a column. More are drawn as chips above small volume icons.
 pub const COLUMNS_MAX: usize = 6;
 const GAP: f64 = 20.0;
-const DRUM_H: f64 = 122.0;
-/// So much higher may a disk be where there is room.
-const AIR_MAX: f64 = 84.0;
+const VOLUME_H: f64 = 122.0;
+/// The maximum extra height of a volume on a tall canvas.
+const EXTRA_HEIGHT_MAX: f64 = 84.0;
 
-/// Lays it out.
+/// Lays out the StatefulSet diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(set) = board.root(Kind::StatefulSet).map(|seat| seat.item.clone()) else {
         return scene;
     };
-    let chains = chains(board, &set);
-    let count = chains.len();
+    let replicas = replicas(board, &set);
+    let count = replicas.len();
     let w = size.w - 2.0 * MARGIN;
     scene.item(&set, [MARGIN, TOP + 14.0, w, 146.0, 6.0], "workload", |pen| {
         pen.folder(0.0, 0.0, w, 146.0, 172.0, "folder low");
@@ -44,40 +44,40 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         pen.text(196.0, 18.0, order, "t12 time");
     });
     if count > COLUMNS_MAX {
-        return chips(scene, board, &chains, w);
+        return chips(scene, board, &replicas, w);
     }
     let cols = count.max(4);
     let col_w = (w - GAP * (cols as f64 - 1.0)) / cols as f64;
-    // What the names of all pods end with.
+    // Find the DNS suffix that all the Pods share.
     let named = |pod: &Rc<Item>| {
         let name = pod.facts.iter().find(|fact| fact.name == "DNS")?;
         name.value.strip_prefix(&pod.name).map(str::to_owned)
     };
-    let air = (size.h - TOP - 428.0).clamp(0.0, AIR_MAX).floor();
-    let domain = chains.iter().filter_map(|chain| chain.pod.as_ref()).find_map(named);
-    for (i, chain) in chains.iter().enumerate() {
+    let extra = (size.h - TOP - 428.0).clamp(0.0, EXTRA_HEIGHT_MAX).floor();
+    let domain = replicas.iter().filter_map(|replica| replica.pod.as_ref()).find_map(named);
+    for (i, replica) in replicas.iter().enumerate() {
         let x = MARGIN + i as f64 * (col_w + GAP);
-        column(&mut scene, board, &set, (chain, domain.as_deref()), [x, col_w, air]);
+        column(&mut scene, board, &set, (replica, domain.as_deref()), [x, col_w, extra]);
     }
-    let lesson = t!("statefulset-label-note");
-    scene.pen().text(MARGIN, TOP + 410.0 + air, lesson, "t13 q");
-    scene.help(&board.answer, size.w - MARGIN, TOP + 420.0 + air);
-    scene.h = TOP + 430.0 + air;
+    let note = t!("statefulset-label-note");
+    scene.pen().text(MARGIN, TOP + 410.0 + extra, note, "t13 q");
+    scene.help(&board.answer, size.w - MARGIN, TOP + 420.0 + extra);
+    scene.h = TOP + 430.0 + extra;
     scene
 }
 
-/// What belongs to an ordinal.
-pub struct Chain {
-    /// The ordinal.
+/// The Pod and PVC of one StatefulSet ordinal.
+pub struct Replica {
+    /// The ordinal index.
     pub rank: i64,
-    /// Its pod.
+    /// The Pod, if it exists.
     pub pod: Option<Rc<Item>>,
-    /// Its claim, which outlives the pod.
+    /// The PVC, which outlives the Pod.
     pub claim: Option<Rc<Item>>,
 }
 
-/// The ordinals of a set, from the first that has a pod or a claim to the last.
-pub fn chains(board: &Board, set: &Item) -> Vec<Chain> {
+/// Returns every ordinal from the lowest to the highest that has a Pod or a PVC.
+pub fn replicas(board: &Board, set: &Item) -> Vec<Replica> {
     let of = |kind: Kind| -> Vec<Rc<Item>> {
         board.children(Some(&set.key), kind).map(|seat| seat.item.clone()).collect()
     };
@@ -85,20 +85,20 @@ pub fn chains(board: &Board, set: &Item) -> Vec<Chain> {
     let ranks = || pods.iter().chain(&claims).map(|item| item.rank);
     let find = |all: &[Rc<Item>], rank: i64| all.iter().find(|item| item.rank == rank).cloned();
     let all = ranks().min().unwrap_or(0)..=ranks().max().unwrap_or(0);
-    all.map(|rank| Chain { rank, pod: find(&pods, rank), claim: find(&claims, rank) }).collect()
+    all.map(|rank| Replica { rank, pod: find(&pods, rank), claim: find(&claims, rank) }).collect()
 }
 
 fn column(
     scene: &mut Scene,
     board: &Board,
     set: &Item,
-    (chain, domain): (&Chain, Option<&str>),
-    [x, w, air]: [f64; 3],
+    (replica, domain): (&Replica, Option<&str>),
+    [x, w, extra]: [f64; 3],
 ) {
     let (cx, inner) = (x + w / 2.0, w - 24.0);
-    let name = format!("{}-{}", set.label, chain.rank);
+    let name = format!("{}-{}", set.label, replica.rank);
     let pod_y = TOP + 52.0;
-    let (dns, address) = match &chain.pod {
+    let (dns, address) = match &replica.pod {
         Some(pod) => {
             let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
             let look = PodLook { word: Some(word(pod)), bad, ..PodLook::default() };
@@ -114,12 +114,12 @@ fn column(
             (format!("{name}{}", domain.unwrap_or_default()), t!("shared-label-no-ip"))
         }
     };
-    let class = if chain.pod.is_some() { "t13 mono b m" } else { "t13 mono q strike m" };
+    let class = if replica.pod.is_some() { "t13 mono b m" } else { "t13 mono q strike m" };
     scene.pen().text(cx, pod_y + 76.0, fit(&dns, w, class), class);
     scene.pen().text(cx, pod_y + 93.0, address, "t12 q m");
-    let Some(claim) = &chain.claim else { return };
+    let Some(claim) = &replica.claim else { return };
     let (socket_y, drum_y) = (TOP + 184.0, TOP + 230.0);
-    let line = if chain.pod.is_some() { "edge" } else { "edge gone" };
+    let line = if replica.pod.is_some() { "edge" } else { "edge gone" };
     scene.pen().down(cx, TOP + 160.0, socket_y, line);
     let width = w - 48.0;
     scene.item(claim, [x + 24.0, socket_y, width, 38.0, 5.0], "claim", |pen| {
@@ -127,21 +127,21 @@ fn column(
         pen.text(width / 2.0, 24.0, fit(&claim.label, width - 12.0, "t13 b"), "t13 b m inv");
     });
     for seat in board.children(Some(&claim.key), Kind::Volume) {
-        let (drum, width, h) = (&seat.item, w - 76.0, DRUM_H + air);
+        let (drum, width, h) = (&seat.item, w - 76.0, VOLUME_H + extra);
         scene.item(drum, [x + 38.0, drum_y, width, h, 8.0], "volume", |pen| {
             pen.drum(0.0, 0.0, width, h, 11.0, "");
-            filled(pen, drum, (width, 36.0 + air / 2.0));
+            usage(pen, drum, (width, 36.0 + extra / 2.0));
         });
     }
-    let (says, class) = match chain.pod {
+    let (text, class) = match replica.pod {
         Some(_) => (t!("statefulset-label-used-by", name), "t12 q m"),
         None => (t!("statefulset-label-retained-for", name), "t12 b m"),
     };
-    scene.pen().text(cx, drum_y + air + 140.0, fit(&says, w, class), class);
+    scene.pen().text(cx, drum_y + extra + 140.0, fit(&text, w, class), class);
 }
 
-/// How much lies on a disk, and how large it is: from `y` on, across a drum of a width.
-fn filled(pen: &mut Painter, drum: &Item, (w, y): (f64, f64)) {
+/// Draws a volume's usage and capacity, starting at `y`, inside a cylinder of width `w`.
+fn usage(pen: &mut Painter, drum: &Item, (w, y): (f64, f64)) {
     let text = |name: &str| {
         let gauge = drum.gauges.iter().find(|gauge| gauge.name == name);
         gauge.map_or("", |gauge| gauge.text.as_str())
@@ -161,10 +161,10 @@ fn filled(pen: &mut Painter, drum: &Item, (w, y): (f64, f64)) {
     pen.rect(16.0, y + 50.0, (w - 32.0) * share.clamp(0.0, 1.0), 8.0, 2.0, "fill");
 }
 
-fn chips(mut scene: Scene, board: &Board, chains: &[Chain], w: f64) -> Scene {
+fn chips(mut scene: Scene, board: &Board, replicas: &[Replica], w: f64) -> Scene {
     const PITCH: (f64, f64) = (33.0, 52.0);
     let per_row = (w / PITCH.0).floor().max(1.0) as usize;
-    for (i, Chain { pod, claim, .. }) in chains.iter().enumerate() {
+    for (i, Replica { pod, claim, .. }) in replicas.iter().enumerate() {
         let (x, y) = (
             MARGIN + 4.0 + (i % per_row) as f64 * PITCH.0,
             TOP + 176.0 + (i / per_row) as f64 * PITCH.1,
@@ -183,6 +183,6 @@ fn chips(mut scene: Scene, board: &Board, chains: &[Chain], w: f64) -> Scene {
             }
         }
     }
-    scene.h = TOP + 190.0 + chains.len().div_ceil(per_row) as f64 * PITCH.1;
+    scene.h = TOP + 190.0 + replicas.len().div_ceil(per_row) as f64 * PITCH.1;
     scene
 }

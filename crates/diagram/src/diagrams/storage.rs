@@ -1,5 +1,6 @@
-//! Storage: a column for each claim, from the pod over the socket down to the drum that fits it. An empty socket says
-//! what it waits for; a drum without a socket was left by its claim.
+//! Lays out the storage diagram: a column per PVC, with its Pod above and its PV below.
+//!
+//! An unbound PVC shows what it is waiting for. A PV without a PVC is Available or Released.
 
 use std::rc::Rc;
 
@@ -14,14 +15,14 @@ use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
 use crate::text::{fit, lines};
 
-/// Up to so many columns; beyond them sockets and drums are small.
+/// Up to this many PVCs and PVs get a column. More are drawn as small icons.
 pub const COLUMNS_MAX: usize = 7;
 const GAP: f64 = 13.0;
-const SOCKET: f64 = TOP + 76.0;
-const DRUM: f64 = TOP + 154.0;
+const CLAIM_Y: f64 = TOP + 76.0;
+const VOLUME_Y: f64 = TOP + 154.0;
 const CLASS_H: f64 = 64.0;
 
-/// Lays it out.
+/// Lays out the storage diagram for a wide canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let claims: Vec<&Slot> = board.children(None, Kind::Claim).collect();
@@ -39,17 +40,17 @@ pub fn layout(board: &Board, size: Size) -> Scene {
             let (item, at) = (&seat.item, (x(seat.slot), col_w));
             match board.children(Some(&item.key), Kind::Volume).next() {
                 Some(disk) if item.state.mark == StatusIcon::Off => {
-                    left_over(&mut scene, &disk.item, at);
+                    unbound_volume(&mut scene, &disk.item, at);
                     scene.stand_in(&item.key, &disk.item.key);
                 }
                 _ => claim(&mut scene, board, item, at),
             }
         }
         for seat in &free {
-            left_over(&mut scene, &seat.item, (x(taken + seat.slot), col_w));
+            unbound_volume(&mut scene, &seat.item, (x(taken + seat.slot), col_w));
         }
         if claims.is_empty() && free.is_empty() {
-            to_come(&mut scene, board, (x(0), col_w), w);
+            empty_state(&mut scene, board, (x(0), col_w), w);
         }
         (size.h - CLASS_H - 16.0).clamp(TOP + 348.0, TOP + 430.0)
     };
@@ -58,30 +59,31 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let lacking = lacks(StatusIcon::Failed).or_else(|| lacks(StatusIcon::Pending));
     let lacking = lacking.filter(|_| slots <= COLUMNS_MAX);
     let column = lacking.and_then(|seat| scene.figure(&seat.item.key));
-    // Below the claim that it is about, or at the foot.
-    let own = Scene::help_w(&board.answer) - 12.0;
-    let middle = column.filter(|figure| own <= figure.w + 8.0).map(|figure| figure.centre().0);
+    // Put the buttons below the affected PVC, or else at the bottom.
+    let buttons_w = Scene::help_w(&board.answer) - 12.0;
+    let middle =
+        column.filter(|figure| buttons_w <= figure.w + 8.0).map(|figure| figure.centre().0);
     let (right, y) = match middle {
-        Some(middle) => (middle + own / 2.0, (DRUM + 184.0).min(foot - 20.0)),
-        // Beside the outline of the first claim.
-        None if slots == 0 => (size.w - MARGIN, SOCKET + 49.0),
+        Some(middle) => (middle + buttons_w / 2.0, (VOLUME_Y + 184.0).min(foot - 20.0)),
+        // With no PVCs, put them beside the placeholder.
+        None if slots == 0 => (size.w - MARGIN, CLAIM_Y + 49.0),
         None => (size.w - MARGIN, foot + 104.0),
     };
     scene.help(&board.answer, right, y);
-    let beside = middle.is_some() || slots == 0 || own <= 0.0;
+    let beside = middle.is_some() || slots == 0 || buttons_w <= 0.0;
     scene.h = foot + if beside { 76.0 } else { 112.0 };
     scene
 }
 
-/// Where nobody has claimed a disk: the outlines of the first column, and who does what for it.
-fn to_come(scene: &mut Scene, board: &Board, (x, w): (f64, f64), all: f64) {
-    const DRUM_H: f64 = 112.0;
+/// Draws a placeholder Pod, PVC and PV with an explanation, for a cluster that has no PVCs.
+fn empty_state(scene: &mut Scene, board: &Board, (x, w): (f64, f64), all: f64) {
+    const VOLUME_H: f64 = 112.0;
     let (cx, pen) = (x + w / 2.0, scene.pen());
     pen.rect(x + 10.0, TOP + 12.0, w - 20.0, 36.0, 18.0, "next");
-    pen.down(cx, TOP + 48.0, SOCKET, "edge gone");
-    pen.socket(x + 4.0, SOCKET, w - 8.0, 70.0, 26.0, "ghost");
-    pen.drum(x + 20.0, DRUM, w - 40.0, DRUM_H, 12.0, "ghost");
-    for (y, word) in [(TOP + 34.5, "Pod"), (SOCKET + 40.0, "PVC"), (DRUM + 64.0, "PV")] {
+    pen.down(cx, TOP + 48.0, CLAIM_Y, "edge gone");
+    pen.socket(x + 4.0, CLAIM_Y, w - 8.0, 70.0, 26.0, "ghost");
+    pen.drum(x + 20.0, VOLUME_Y, w - 40.0, VOLUME_H, 12.0, "ghost");
+    for (y, word) in [(TOP + 34.5, "Pod"), (CLAIM_Y + 40.0, "PVC"), (VOLUME_Y + 64.0, "PV")] {
         pen.text(cx, y, word, "t15 b q m");
     }
     let class = board.root(Kind::StorageClass).map(|seat| seat.item.label.as_str());
@@ -91,8 +93,8 @@ fn to_come(scene: &mut Scene, board: &Board, (x, w): (f64, f64), all: f64) {
     };
     let steps = [
         (TOP + 30.0, t!("storage-label-step-1"), t!("storage-label-step-1-detail")),
-        (SOCKET + 35.0, t!("storage-label-step-2"), t!("storage-label-step-2-detail")),
-        (DRUM + 60.0, t!("storage-label-step-3"), makes.as_str()),
+        (CLAIM_Y + 35.0, t!("storage-label-step-2"), t!("storage-label-step-2-detail")),
+        (VOLUME_Y + 60.0, t!("storage-label-step-3"), makes.as_str()),
     ];
     let left = x + w + 48.0;
     for (i, (y, head, more)) in steps.into_iter().enumerate() {
@@ -102,19 +104,20 @@ fn to_come(scene: &mut Scene, board: &Board, (x, w): (f64, f64), all: f64) {
     }
 }
 
-/// The height of a drum follows its size, within what can be drawn.
-fn drum_h(item: &Item) -> f64 {
+/// Returns the height of a PV's cylinder, which grows with its capacity within fixed limits.
+fn volume_h(item: &Item) -> f64 {
     let gb = item.gauges.first().map_or(0.0, |gauge| gauge.value as f64 / 1e9);
     (52.0 + 6.0 * gb).clamp(96.0, 181.0)
 }
 
-/// An access mode as a number of pins.
+/// Returns the number of pins that depict the access mode: three for the `Many` modes, otherwise
+/// one.
 pub fn pins(item: &Item) -> usize {
     if item.tags.iter().any(|tag| tag.key.ends_with("Many")) { 3 } else { 1 }
 }
 
-/// How large a disk is and where it stands, in a drum of a width. Its name is made up and says nothing.
-fn told(pen: &mut Painter, volume: &Item, w: f64) {
+/// Draws a PV's capacity and node inside a cylinder of width `w`. Its generated name is omitted.
+fn volume_label(pen: &mut Painter, volume: &Item, w: f64) {
     let size = volume.gauges.first().map_or("", |gauge| gauge.text.as_str());
     pen.text(w / 2.0, 60.0, fit(size, w - 8.0, "t20 b"), "t20 b m");
     let node = fact(volume, "node");
@@ -129,71 +132,71 @@ fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w): (f64, f64)) 
     let pod_at = [x + 10.0, TOP + 12.0, w - 20.0, 36.0, 18.0];
     match pod {
         Some(seat) => {
-            scene.pen().down(cx, TOP + 48.0, SOCKET, "edge");
+            scene.pen().down(cx, TOP + 48.0, CLAIM_Y, "edge");
             scene.item(&seat.item, pod_at, "capsule", |pen| {
                 pen.pod(0.0, 0.0, w - 20.0, 36.0, &seat.item, PodLook::default());
             });
         }
         None => {
             scene.pen().slot(x + 10.0, TOP + 12.0, w - 20.0, 36.0, t!("storage-label-no-pod"));
-            scene.pen().down(cx, TOP + 48.0, SOCKET, "edge gone");
+            scene.pen().down(cx, TOP + 48.0, CLAIM_Y, "edge gone");
         }
     }
     let drum = board.children(Some(&item.key), Kind::Volume).next();
     let open = drum.is_none();
     let mode = item.tags.first().map_or("", |tag| tag.value.as_str());
-    let asks = item.facts.first().map_or("", |fact| fact.value.as_str());
+    let request = item.facts.first().map_or("", |fact| fact.value.as_str());
     let width = w - 8.0;
-    scene.item(item, [x + 4.0, SOCKET, width, 70.0, 5.0], "claim", |pen| {
+    scene.item(item, [x + 4.0, CLAIM_Y, width, 70.0, 5.0], "claim", |pen| {
         pen.socket(0.0, 0.0, width, 70.0, 26.0, if open { "open" } else { "" });
         let (bold, quiet) =
             if open { ("t15 b m", "t12 m q") } else { ("t15 b m inv", "t12 m invq") };
         pen.text(width / 2.0, 25.0, fit(&item.label, width - 16.0, "t15 b"), bold);
-        pen.text(width / 2.0, 43.0, fit(&format!("{asks}, {mode}"), width - 12.0, "t12"), quiet);
+        pen.text(width / 2.0, 43.0, fit(&format!("{request}, {mode}"), width - 12.0, "t12"), quiet);
         pen.pins(width / 2.0, 58.0, pins(item), if open { "pin" } else { "pininv" });
     });
     if let Some(seat) = drum {
         let (volume, width) = (&seat.item, w - 40.0);
-        let h = drum_h(volume);
-        return scene.item(volume, [x + 20.0, DRUM, width, h, 8.0], "volume", |pen| {
+        let h = volume_h(volume);
+        return scene.item(volume, [x + 20.0, VOLUME_Y, width, h, 8.0], "volume", |pen| {
             pen.drum(0.0, 0.0, width, h, 12.0, "");
             pen.pins(width / 2.0, 12.0, pins(volume), "pin");
-            told(pen, volume, width);
+            volume_label(pen, volume, width);
         });
     }
     let bad = item.state.mark == StatusIcon::Failed;
     let pen = scene.pen();
-    pen.glyph(format!("m-{}", mark_name(item.state.mark)), cx - 11.0, DRUM + 12.0, 22.0);
+    pen.glyph(format!("m-{}", mark_name(item.state.mark)), cx - 11.0, VOLUME_Y + 12.0, 22.0);
     pen.text(
         cx,
-        DRUM + 60.0,
+        VOLUME_Y + 60.0,
         fit(&item.state.word, w, "t15 b"),
         if bad { "t15 b badt m" } else { "t15 b m" },
     );
     for (i, line) in lines(&item.state.note, w - 4.0, "t12", 4).into_iter().enumerate() {
-        pen.text(cx, DRUM + 82.0 + i as f64 * 16.0, line, "t12 q m");
+        pen.text(cx, VOLUME_Y + 82.0 + i as f64 * 16.0, line, "t12 q m");
     }
 }
 
-fn left_over(scene: &mut Scene, item: &Rc<Item>, (x, w): (f64, f64)) {
-    let (cx, width, h) = (x + w / 2.0, w - 40.0, drum_h(item).min(126.0));
+fn unbound_volume(scene: &mut Scene, item: &Rc<Item>, (x, w): (f64, f64)) {
+    let (cx, width, h) = (x + w / 2.0, w - 40.0, volume_h(item).min(126.0));
     let free = item.state.word == "Available";
     scene.pen().text(
         cx,
-        SOCKET + 25.0,
+        CLAIM_Y + 25.0,
         if free { t!("storage-label-no-claim") } else { t!("storage-label-claim-deleted") },
         "t13 q m",
     );
-    scene.item(item, [x + 20.0, DRUM, width, h, 8.0], "volume", |pen| {
+    scene.item(item, [x + 20.0, VOLUME_Y, width, h, 8.0], "volume", |pen| {
         pen.drum(0.0, 0.0, width, h, 12.0, if free { "" } else { "old" });
         pen.pins(width / 2.0, 12.0, pins(item), "pin");
-        told(pen, item, width);
+        volume_label(pen, item, width);
     });
-    scene.pen().text(cx, DRUM + h + 24.0, fit(&item.state.word, w, "t13 b"), "t13 b m");
-    scene.pen().text(cx, DRUM + h + 42.0, fit(&item.state.note, w, "t12"), "t12 q m");
+    scene.pen().text(cx, VOLUME_Y + h + 24.0, fit(&item.state.word, w, "t13 b"), "t13 b m");
+    scene.pen().text(cx, VOLUME_Y + h + 42.0, fit(&item.state.note, w, "t12"), "t12 q m");
 }
 
-/// Many claims: a small socket and drum for each.
+/// Draws many PVCs and PVs as small icons. Returns the bottom y.
 pub fn small(scene: &mut Scene, board: &Board, claims: &[&Slot], free: &[&Slot], w: f64) -> f64 {
     const PITCH: (f64, f64) = (44.0, 62.0);
     let per_row = (w / PITCH.0).floor().max(1.0) as usize;
@@ -229,7 +232,7 @@ pub fn small(scene: &mut Scene, board: &Board, claims: &[&Slot], free: &[&Slot],
     (TOP + 36.0 + rows * PITCH.1).max(TOP + 200.0)
 }
 
-/// The classes, which make the drums: one over the whole width, several side by side.
+/// Draws the StorageClasses: a single one at full width, or several side by side.
 fn classes(scene: &mut Scene, board: &Board, w: f64, y: f64) {
     const SHOWN_MAX: usize = 3;
     let classes: Vec<&Slot> = board.children(None, Kind::StorageClass).collect();
@@ -247,7 +250,7 @@ fn classes(scene: &mut Scene, board: &Board, w: f64, y: f64) {
                 scene,
                 &seat.item,
                 (MARGIN + i as f64 * (each + GAP), y, each),
-                (shown == 1, many),
+                ClassStyle { alone: shown == 1, many },
             );
         } else {
             scene.stand_in(&seat.item.key, &first.item.key);
@@ -255,11 +258,19 @@ fn classes(scene: &mut Scene, board: &Board, w: f64, y: f64) {
     }
 }
 
+/// How much detail a StorageClass's box shows.
+struct ClassStyle {
+    /// Whether it is the only class, which leaves space for its settings and a legend.
+    alone: bool,
+    /// Whether the legend includes `ReadWriteMany`.
+    many: bool,
+}
+
 fn class(
     scene: &mut Scene,
     item: &Rc<Item>,
     (x, y, w): (f64, f64, f64),
-    (alone, many): (bool, bool),
+    ClassStyle { alone, many }: ClassStyle,
 ) {
     let fact = |name: &str| fact(item, name);
     scene.item(item, [x, y, w, CLASS_H, 8.0], "class", |pen| {
@@ -272,7 +283,7 @@ fn class(
         let name = fit(&item.label, w * 0.2, "t15 b");
         pen.words(56.0, 28.0, NAME_GAP, &[("StorageClass", "t15 b"), (&name, "t15 b")]);
         pen.text(56.0, 48.0, fit(fact("summary"), w * 0.36, "t12"), "t12 q");
-        // What the pins of claims and disks mean.
+        // The legend for the access mode pins.
         let pins = w * 0.41;
         if many {
             pen.pins(pins + 14.0, 24.0, 1, "pin");

@@ -1,21 +1,21 @@
-//! Sizes in words, in the family of units that whoever wrote them chose: `8 GB` for `8G`, `8 GiB` for `8Gi`.
+//! Formats storage sizes in the unit family of the manifest: `8 GB` for `8G`, `8 GiB` for `8Gi`.
 
 use api::quantity::{Format, Quantity};
 use i18n::t;
 
-/// `8 GB`
+/// Formats a quantity as a size, such as `8 GB`.
 pub fn size(quantity: &Quantity) -> String {
     let (unit, name) = unit_of(quantity);
     format!("{} {name}", number(quantity, unit))
 }
 
-/// `3.5 of 8 GB`
+/// Formats usage against a total, in the total's unit: `3.5 of 8 GB`.
 pub fn share(used: &Quantity, all: &Quantity) -> String {
     let (unit, name) = unit_of(all);
     t!("shared-view-share", used = number(used, unit), all = number(all, unit), unit = name)
 }
 
-/// `8.1 GB` of something as large as `all`; none for what is next to nothing beside it.
+/// Formats `bytes` in the unit of `all`, such as `8.1 GB`. Returns `None` if that rounds to zero.
 pub fn part(bytes: u64, all: &Quantity) -> Option<String> {
     let (unit, name) = unit_of(all);
     let tenths = (bytes as f64 / unit * 10.0).round();
@@ -32,7 +32,7 @@ fn unit_of(quantity: &Quantity) -> (f64, &'static str) {
     }
 }
 
-/// With at most one decimal.
+/// Formats a quantity as a multiple of `unit`, with at most one decimal.
 fn number(quantity: &Quantity, unit: f64) -> String {
     let text = format!("{:.1}", quantity.value() as f64 / unit);
     text.trim_end_matches(".0").to_owned()
@@ -48,14 +48,14 @@ mod tests {
     }
 
     #[test]
-    fn a_share_has_the_unit_of_the_whole() {
+    fn usage_has_the_unit_of_the_total() {
         check("3500M", "8G", "3.5 of 8 GB");
         check("3548Mi", "8Gi", "3.5 of 8 GiB");
         check("0", "500Mi", "0 of 500 MiB");
         assert_eq!(size(&Quantity::parse("10G").unwrap()), "10 GB");
     }
     #[test]
-    fn a_part_of_it_is_told_in_its_unit() {
+    fn bytes_are_formatted_in_the_unit_of_the_total() {
         let all = Quantity::parse("10G").unwrap();
         assert_eq!(part(8_100_000_000, &all).as_deref(), Some("8.1 GB"));
         assert_eq!(part(4_096, &all), None);

@@ -1,4 +1,5 @@
-//! Autoscaler: how much is used of what was asked for, and how the number of pods follows.
+//! The HorizontalPodAutoscaler diagram: CPU utilization against its target, and the replica count
+//! over time.
 
 use api::autoscaling::v2::HorizontalPodAutoscaler;
 use base::{Duration, Instant};
@@ -9,33 +10,35 @@ use super::{DiagramContext, Picture, help, in_namespace, marked};
 use crate::item::{fact, of_object, plain};
 use crate::news::micros;
 
-/// The chart shows so much.
-const SHOWN: Duration = Duration::secs(600);
-/// How long the highest need counts where the object says nothing else.
-const WINDOW: i64 = 300;
+/// The time range of the chart.
+const CHART_RANGE: Duration = Duration::secs(600);
+/// The default `stabilizationWindowSeconds` for scaling down.
+const DEFAULT_WINDOW_SECS: i64 = 300;
 
-/// Draws it.
+/// Builds the items and summary of the HPA diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (key, now) = (&look.about.key, look.now);
-    let Some(scaler) = look.world.get::<HorizontalPodAutoscaler>(key) else {
+    let Some(hpa) = look.world.get::<HorizontalPodAutoscaler>(key) else {
         return Picture::default();
     };
-    let (spec, status) = (&scaler.spec, &scaler.status);
-    let (least, most) = (spec.min_replicas.unwrap_or(1), spec.max_replicas);
-    let goal = spec.metrics.iter().find_map(|metric| metric.resource.as_ref());
-    let goal = goal.and_then(|metric| metric.target.average_utilization).unwrap_or(0).max(0);
+    let (spec, status) = (&hpa.spec, &hpa.status);
+    let (min_replicas, max_replicas) = (spec.min_replicas.unwrap_or(1), spec.max_replicas);
+    let target_percent = spec.metrics.iter().find_map(|metric| metric.resource.as_ref());
+    let target_percent =
+        target_percent.and_then(|metric| metric.target.average_utilization).unwrap_or(0).max(0);
     let used = status.current_metrics.iter().find_map(|metric| metric.resource.as_ref());
     let used = used.and_then(|metric| metric.current.average_utilization);
     let down = spec.behavior.as_ref().and_then(|behavior| behavior.scale_down.as_ref());
-    let window =
-        down.and_then(|rules| rules.stabilization_window_seconds).map_or(WINDOW, i64::from);
+    let window = down
+        .and_then(|rules| rules.stabilization_window_seconds)
+        .map_or(DEFAULT_WINDOW_SECS, i64::from);
 
-    let mut head = of_object(scaler, key);
+    let mut head = of_object(hpa, key);
     let target = &spec.scale_target_ref;
     head.facts = vec![
         fact("scaleTargetRef", format!("{} {}", target.kind, target.name)),
-        fact("minReplicas", least.to_string()),
-        fact("maxReplicas", most.to_string()),
+        fact("minReplicas", min_replicas.to_string()),
+        fact("maxReplicas", max_replicas.to_string()),
         fact("currentReplicas", status.current_replicas.to_string()),
         fact("desiredReplicas", status.desired_replicas.to_string()),
         fact("stabilizationWindowSeconds", window.to_string()),
@@ -43,14 +46,14 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     head.gauges = vec![Gauge {
         name: "CPU".into(),
         value: used.unwrap_or(0).max(0) as u64,
-        max: goal as u64,
+        max: target_percent as u64,
         text: used.map_or_else(|| t!("hpa-view-no-metrics").into(), |used| format!("{used}%")),
     }];
-    let from = Instant((now.0 - SHOWN.0).max(Instant::START.0));
+    let from = Instant((now.0 - CHART_RANGE.0).max(Instant::START.0));
     head.spans = vec![
         TimeRange {
             from: micros(from),
-            to: Some(micros(from) + SHOWN.0 as u64),
+            to: Some(micros(from) + CHART_RANGE.0 as u64),
             mark: StatusIcon::Plain,
             word: String::new(),
         },
@@ -65,23 +68,24 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let mut need = line("recommended", t!("hpa-view-line-recommended"), &head);
     for point in look.world.memory.course_of(key) {
         step(&mut pods.spans, point.at, point.pods);
-        let needed = point.percent.filter(|_| goal > 0).map(|percent| {
-            (u64::from(point.pods) * u64::from(percent)).div_ceil(goal as u64) as u32
+        let needed = point.percent.filter(|_| target_percent > 0).map(|percent| {
+            (u64::from(point.pods) * u64::from(percent)).div_ceil(target_percent as u64) as u32
         });
-        let needed = needed.unwrap_or(point.wanted).max(least.max(0) as u32);
+        let needed = needed.unwrap_or(point.wanted).max(min_replicas.max(0) as u32);
         step(&mut need.spans, point.at, needed);
     }
-    if let Some(used) = used.filter(|_| goal > 0) {
+    if let Some(used) = used.filter(|_| target_percent > 0) {
         let pods = status.current_replicas;
-        let exact = f64::from(pods) * f64::from(used) / f64::from(goal);
+        let exact = f64::from(pods) * f64::from(used) / f64::from(target_percent);
         let times = t!("shared-view-pods", count = pods);
-        head.facts.push(fact("formula", format!("{times} × {used} ÷ {goal} = {exact:.1}")));
+        head.facts
+            .push(fact("formula", format!("{times} × {used} ÷ {target_percent} = {exact:.1}")));
         let count = exact.ceil().max(0.0) as usize;
         head.facts.push(fact("recommendation", t!("hpa-view-recommendation", count)));
     }
     let needed = need.spans.last().and_then(|span| span.word.parse::<i32>().ok());
     let highest = highest(&need.spans, micros(now), window as u64 * 1_000_000);
-    // The moment until which more was needed is what keeps the pods.
+    // Mark the last time that more replicas were recommended, because it delays the scale-down.
     let keeps =
         |(peak, until): &(i32, u64)| *until < micros(now) && needed.is_some_and(|n| n < *peak);
     head.spans.extend(highest.filter(keeps).map(|(peak, until)| TimeRange {
@@ -90,7 +94,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         mark: StatusIcon::Plain,
         word: peak.to_string(),
     }));
-    let answer = answer(scaler, look, used, goal, needed, highest, window);
+    let answer = answer(hpa, look, used, target_percent, needed, highest, window);
     Picture { items: vec![head, pods, need], answer, ..Picture::default() }
 }
 
@@ -99,7 +103,7 @@ fn line(id: &str, label: &str, head: &Item) -> Item {
     Item { parent: Some(head.key.clone()), ..item }
 }
 
-/// A number that holds from a moment on; the one before ends there.
+/// Appends a value to a step chart at time `at`, ending the previous step if the value changed.
 fn step(spans: &mut Vec<TimeRange>, at: Instant, number: u32) {
     let (at, word) = (micros(at), number.to_string());
     if let Some(last) = spans.last_mut() {
@@ -111,7 +115,7 @@ fn step(spans: &mut Vec<TimeRange>, at: Instant, number: u32) {
     spans.push(TimeRange { from: at, to: None, mark: StatusIcon::Plain, word });
 }
 
-/// The highest number within the window, and when it ceased to hold.
+/// Returns the highest value within the stabilization window and the last time that it applied.
 fn highest(spans: &[TimeRange], now: u64, window: u64) -> Option<(i32, u64)> {
     let recent = spans.iter().filter(|span| span.to.is_none_or(|to| to + window > now));
     let numbers =
@@ -120,24 +124,24 @@ fn highest(spans: &[TimeRange], now: u64, window: u64) -> Option<(i32, u64)> {
 }
 
 fn answer(
-    scaler: &HorizontalPodAutoscaler,
+    hpa: &HorizontalPodAutoscaler,
     look: &DiagramContext<'_>,
     used: Option<i32>,
-    goal: i32,
+    target_percent: i32,
     needed: Option<i32>,
     highest: Option<(i32, u64)>,
     window: i64,
 ) -> Answer {
-    let status = &scaler.status;
+    let status = &hpa.status;
     let pods = status.current_replicas;
-    let target = &scaler.spec.scale_target_ref;
+    let target = &hpa.spec.scale_target_ref;
     let place = in_namespace(&look.about.key.namespace);
-    let refused =
+    let inactive =
         status.conditions.iter().find(|c| c.type_ == "ScalingActive" && c.status == "False");
-    if let Some(refused) = refused {
-        let silent = refused.message.contains("missing request for");
-        let text = match refused.reason.as_str() {
-            _ if silent => {
+    if let Some(inactive) = inactive {
+        let missing_request = inactive.message.contains("missing request for");
+        let text = match inactive.reason.as_str() {
+            _ if missing_request => {
                 t!("hpa-view-no-requests", name = target.name)
             }
             "FailedGetResourceMetric" => t!("hpa-view-failed-metrics").into(),
@@ -149,9 +153,10 @@ fn answer(
             target.kind.to_lowercase(),
             target.name
         );
-        let help = silent.then(|| help(t!("hpa-view-set-request"), line)).into_iter().collect();
+        let help =
+            missing_request.then(|| help(t!("hpa-view-set-request"), line)).into_iter().collect();
         return Answer {
-            why: refused.message.to_string(),
+            why: inactive.message.to_string(),
             help,
             ..marked(StatusIcon::Failed, text)
         };
@@ -159,29 +164,40 @@ fn answer(
     let (Some(used), Some(needed)) = (used, needed) else {
         return marked(StatusIcon::Pending, t!("hpa-view-waiting"));
     };
-    let least = scaler.spec.min_replicas.unwrap_or(1);
-    if needed > scaler.spec.max_replicas {
-        let text = t!("hpa-view-at-max", max = scaler.spec.max_replicas, needed);
+    let min_replicas = hpa.spec.min_replicas.unwrap_or(1);
+    if needed > hpa.spec.max_replicas {
+        let text = t!("hpa-view-at-max", max = hpa.spec.max_replicas, needed);
         return marked(StatusIcon::NotReady, text);
     }
-    if needed.max(least) > pods {
-        return marked(StatusIcon::Creating, t!("hpa-view-scaling-up", target = goal, used));
+    if needed.max(min_replicas) > pods {
+        return marked(
+            StatusIcon::Creating,
+            t!("hpa-view-scaling-up", target = target_percent, used),
+        );
     }
     match highest {
-        Some((peak, until)) if needed.max(least) < pods && peak > needed => {
+        Some((peak, until)) if needed.max(min_replicas) < pods && peak > needed => {
             let passed = micros(look.now).saturating_sub(until);
             let left = Duration((window * 1_000_000 - passed as i64).max(0));
-            let text =
-                t!("hpa-view-stabilizing", needed = needed.max(least), time = lasting(left), pods);
-            let why = t!("hpa-view-stabilizing-why", time = lasting(Duration::secs(window)), peak);
+            let text = t!(
+                "hpa-view-stabilizing",
+                needed = needed.max(min_replicas),
+                time = format_duration(left),
+                pods
+            );
+            let why = t!(
+                "hpa-view-stabilizing-why",
+                time = format_duration(Duration::secs(window)),
+                peak
+            );
             Answer { why, ..marked(StatusIcon::Plain, text) }
         }
-        _ => marked(StatusIcon::Ready, t!("hpa-view-steady", target = goal, pods, used)),
+        _ => marked(StatusIcon::Ready, t!("hpa-view-steady", target = target_percent, pods, used)),
     }
 }
 
-/// A length of time as a sentence says it: `2 min 35 s`.
-fn lasting(time: Duration) -> String {
+/// Formats a duration, such as `2 min 35 s`.
+fn format_duration(time: Duration) -> String {
     let seconds = time.as_secs_f64().max(0.0) as u64;
     match (seconds / 60, seconds % 60) {
         (0, seconds) => format!("{seconds} s"),

@@ -1,8 +1,8 @@
-//! ConfigMap and Secret: the keys of one, and who sees which of them.
+//! The ConfigMap and Secret diagrams: the object's keys, and how each Pod consumes them.
 //!
-//! A variable keeps the value that it had when its container started, and so does a file that was mounted by itself;
-//! another file follows. Which value a container has is told by the times of the change and of the start, and a file
-//! counts as renewed after the longest time that a kubelet takes for it.
+//! Environment variables and `subPath` mounts keep the value from when the container started. Other
+//! mounted files are updated. The diagram infers a container's value from the times of the change
+//! and of the start, and treats a file as updated once the kubelet's maximum sync delay has passed.
 
 use api::core::v1::{ConfigMap, Container, Pod, Secret};
 use api::object::Key;
@@ -16,19 +16,19 @@ use crate::item::{fact, key_of, of_object, of_pod, plain, short_name, state};
 use crate::memory::preview;
 use crate::world::World;
 
-/// Keys that are drawn.
+/// The maximum number of keys shown.
 const KEYS_MAX: usize = 12;
-/// Pods that are looked through, and drawn.
+/// The maximum number of Pods searched for references.
 const PODS_MAX: usize = 2_000;
 const USERS_MAX: usize = 60;
-/// Keys up to this length have room in the sentence.
-const KEY_TOLD_MAX: usize = 12;
-/// Files of a mounted ConfigMap that are told one by one.
+/// The longest key name that fits in the summary.
+const SUMMARY_KEY_LEN_MAX: usize = 12;
+/// A mounted object with up to this many keys gets one row per file.
 const FILES_MAX: usize = 6;
-/// A kubelet looks after its volumes at least so often.
-const RENEWED_WITHIN: Duration = Duration::secs(90);
+/// The longest time that the kubelet takes to update a mounted file.
+const SYNC_DELAY_MAX: Duration = Duration::secs(90);
 
-/// Draws a ConfigMap.
+/// Builds the items and summary of the ConfigMap diagram.
 pub fn config_map(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let Some(map) = look.world.get::<ConfigMap>(key) else { return Picture::default() };
@@ -38,7 +38,7 @@ pub fn config_map(look: &DiagramContext<'_>) -> Picture {
     picture(look, of_object(map, key), texts.chain(bytes).collect())
 }
 
-/// Draws a Secret; its values stay masked.
+/// Builds the items and summary of the Secret diagram. Values are masked.
 pub fn secret(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let Some(secret) = look.world.get::<Secret>(key) else { return Picture::default() };
@@ -46,46 +46,50 @@ pub fn secret(look: &DiagramContext<'_>) -> Picture {
     picture(look, of_object(secret, key), masked.collect())
 }
 
-/// The command that prints what a key of a Secret holds.
-fn reading(secret: &Key, name: &str) -> String {
-    let (own, place) = (&secret.name, in_namespace(&secret.namespace));
+/// Returns the command that prints the decoded value of a Secret's key.
+fn decode_command(secret: &Key, name: &str) -> String {
+    let (secret_name, place) = (&secret.name, in_namespace(&secret.namespace));
     let name = name.replace('.', r"\.");
-    format!("kubectl get secret {own}{place} -o jsonpath='{{.data.{name}}}' | base64 -d")
+    format!("kubectl get secret {secret_name}{place} -o jsonpath='{{.data.{name}}}' | base64 -d")
 }
 
-/// The ConfigMap or Secret of a list that is shown if nobody asked for one: somebody's own before the cluster's, and
-/// of those one that a pod uses. The list has the cluster's own last. None where it is of another kind.
+/// Chooses the ConfigMap or Secret to show by default. Prefers user-created objects, and then those
+/// that a Pod uses.
+///
+/// `list` must have system objects last. Returns `None` if it holds another kind, or only unused
+/// system objects.
 pub fn shown<'a>(world: &World, list: &'a [Subject]) -> Option<&'a Subject> {
-    /// So many are tried.
+    /// The maximum number of candidates checked for use by a Pod.
     const TRIED_MAX: usize = 40;
     let secret = match list.first()?.kind {
         "ConfigMap" => false,
         "Secret" => true,
         _ => return None,
     };
-    let own = list.iter().take_while(|subject| strangeness(world, subject) == 0).count();
+    let user_count = list.iter().take_while(|subject| strangeness(world, subject) == 0).count();
     let is_used = |subject: &&Subject| {
         let mut pods = world.within::<Pod>(&subject.key.namespace).take(PODS_MAX);
         pods.any(|(_, pod)| !uses(pod, &subject.key.name, secret, &[]).is_empty())
     };
-    let (own, others) = list.split_at(own);
-    own.iter()
+    let (user_created, others) = list.split_at(user_count);
+    user_created
+        .iter()
         .take(TRIED_MAX)
         .find(is_used)
-        .or(own.first())
+        .or(user_created.first())
         .or_else(|| others.iter().take(TRIED_MAX).find(is_used))
 }
 
-/// How a container sees a key.
-struct Use {
-    /// `variable` or `file`.
-    how: &'static str,
-    /// The name of the variable, or the path.
+/// A container's reference to a ConfigMap or Secret.
+struct Reference {
+    /// `env` or `volume`.
+    source: &'static str,
+    /// The name of the environment variable, or the path of the file.
     name: String,
-    /// Which key; none for all.
+    /// The referenced key, or `None` for all keys.
     key: Option<Str>,
-    /// It keeps its value until the container starts again.
-    keeps: bool,
+    /// Whether the value stays fixed until the container restarts.
+    fixed_at_start: bool,
     optional: bool,
 }
 
@@ -99,7 +103,7 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
         cell.parent = Some(head.key.clone());
         cell.facts.push(fact("value", value.as_str()));
         if secret {
-            cell.facts.push(fact("read with", reading(about, name)));
+            cell.facts.push(fact("read with", decode_command(about, name)));
         }
         if let Some(at) = changed {
             cell.state = state(StatusIcon::Plain, t!("config-view-changed"));
@@ -113,7 +117,7 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
         head.facts.push(fact("edit with", format!("kubectl edit configmap {}{place}", about.name)));
     }
     let (mut users, mut old, mut missing) = (0, Vec::new(), None);
-    // A key that one pod has in its old and in its new form.
+    // A key for which one Pod sees both the old value and the new one.
     let mut both: Option<Str> = None;
     for (pod_key, pod) in look.world.within::<Pod>(&about.namespace).take(PODS_MAX) {
         let uses = uses(pod, &about.name, secret, &keys);
@@ -124,33 +128,33 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
         if users > USERS_MAX {
             continue;
         }
-        let holder = key_of(<Pod as api::Kind>::INFO, pod_key);
+        let pod_item_key = key_of(<Pod as api::Kind>::INFO, pod_key);
         let started = started(pod);
         let (mut stale, mut fresh) = (None, None);
-        for (container, seen) in &uses {
+        for (container, reference) in &uses {
             let exists = |key: &Str| keys.iter().any(|(name, _)| name == key);
-            let own = format!("use/{holder}/{container}/{}", seen.name);
-            let mut row = plain(&own, Kind::Container, &seen.name);
-            row.parent = Some(holder.clone());
-            row.facts.push(fact("source", seen.how));
-            row.state = match &seen.key {
-                Some(key) if !exists(key) && !seen.optional => {
+            let row_key = format!("use/{pod_item_key}/{container}/{}", reference.name);
+            let mut row = plain(&row_key, Kind::Container, &reference.name);
+            row.parent = Some(pod_item_key.clone());
+            row.facts.push(fact("source", reference.source));
+            row.state = match &reference.key {
+                Some(key) if !exists(key) && !reference.optional => {
                     missing.get_or_insert_with(|| Missing {
                         pod: pod_key.clone(),
                         workload: workload(pod),
                         key: key.clone(),
                         near: keys.iter().map(|(name, _)| name).find(|n| alike(n, key)).cloned(),
-                        variable: (seen.how == "env")
-                            .then(|| (container.clone(), seen.name.clone())),
+                        variable: (reference.source == "env")
+                            .then(|| (container.clone(), reference.name.clone())),
                     });
                     state(StatusIcon::Failed, t!("config-view-no-key"))
                 }
                 Some(key) => {
                     let changed = look.world.memory.changed(about, key);
                     let after = changed.is_some_and(|at| started.is_some_and(|start| at > start));
-                    let is_old = after && seen.keeps;
+                    let is_old = after && reference.fixed_at_start;
                     let follows = after && !is_old;
-                    let renewed = changed.is_none_or(|at| look.now.since(at) > RENEWED_WITHIN);
+                    let renewed = changed.is_none_or(|at| look.now.since(at) > SYNC_DELAY_MAX);
                     if is_old {
                         stale = stale.or(Some(key.clone()));
                     } else if follows && renewed {
@@ -176,9 +180,9 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
                 }
                 None => state(StatusIcon::Plain, t!("config-view-all-keys")),
             };
-            if let Some(key) = &seen.key {
+            if let Some(key) = &reference.key {
                 let live = exists(key) && row.state.mark != StatusIcon::NotReady;
-                // The line of a key that is not there leads to the one that is spelt nearly like it.
+                // If the key doesn't exist, link to a key with a similar spelling.
                 let near = || keys.iter().map(|(name, _)| name).find(|name| alike(name, key));
                 let to = if exists(key) { Some(key) } else { near() };
                 let word = key.to_string();
@@ -199,20 +203,20 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
     Picture { items, answer, ..Picture::default() }
 }
 
-/// A key that a pod asks for and that is not there.
+/// A key that a Pod references but that doesn't exist.
 struct Missing {
     pod: Key,
-    /// What the pod is called in a sentence.
+    /// The name that the summary uses for the Pod.
     workload: String,
     key: Str,
-    /// A key that is spelt nearly like it.
+    /// An existing key with a similar spelling.
     near: Option<Str>,
-    /// The container and the variable that ask for it.
+    /// The container and the environment variable that reference the key.
     variable: Option<(Str, String)>,
 }
 
 impl Missing {
-    /// The command that asks for the key that is there.
+    /// Returns a command that patches the Deployment to reference the similarly spelled key.
     fn correct(&self, look: &DiagramContext<'_>, secret: bool) -> Option<Help> {
         let (near, (container, variable)) = (self.near.as_ref()?, self.variable.as_ref()?);
         let owner = deployment(look, &self.pod)?;
@@ -230,13 +234,13 @@ impl Missing {
     }
 }
 
-/// What a pod is called in a sentence: its workload, or its own name.
+/// Returns the name of a Pod's workload, or the Pod's name if it has none.
 fn workload(pod: &Pod) -> String {
     let name = short_name(pod);
     name.split(" ·").next().unwrap_or_default().to_owned()
 }
 
-/// The Deployment that a pod belongs to.
+/// Returns the Deployment that owns a Pod.
 fn deployment(look: &DiagramContext<'_>, pod: &Key) -> Option<Key> {
     let set = look.world.controller(&Subject { kind: "Pod", key: pod.clone() })?;
     let owner = look.world.controller(&set)?;
@@ -265,7 +269,7 @@ fn answer(
         return Answer { help: vec![help], ..marked(StatusIcon::CrashLoop, text) };
     }
     if let Some(first) = old.first() {
-        let text = match both.filter(|key| key.chars().count() <= KEY_TOLD_MAX) {
+        let text = match both.filter(|key| key.chars().count() <= SUMMARY_KEY_LEN_MAX) {
             Some(key) => t!("config-view-file-updated", key),
             None => t!("config-view-stale-pods", count = old.len(), name),
         };
@@ -285,13 +289,13 @@ fn answer(
     }
 }
 
-/// When the first container that runs has started.
+/// Returns the earliest start time among a Pod's running containers.
 fn started(pod: &Pod) -> Option<Instant> {
     let running = pod.status.container_statuses.iter().filter_map(|c| c.state.running.as_ref());
     running.filter_map(|running| running.started_at).map(|at| at.instant()).min()
 }
 
-/// A length of time as people say it.
+/// Formats a duration as `45 s`, `2:30` or `3 h`.
 pub fn spoken(time: Duration) -> String {
     let seconds = time.as_secs_f64().max(0.0) as u64;
     match seconds {
@@ -301,8 +305,8 @@ pub fn spoken(time: Duration) -> String {
     }
 }
 
-/// Everything that a pod takes from a ConfigMap or a Secret with these keys, with its container.
-fn uses(pod: &Pod, name: &str, secret: bool, keys: &[(Str, String)]) -> Vec<(Str, Use)> {
+/// Returns a Pod's references to the named ConfigMap or Secret, each with its container's name.
+fn uses(pod: &Pod, name: &str, secret: bool, keys: &[(Str, String)]) -> Vec<(Str, Reference)> {
     const USES_MAX: usize = 12;
     let mut all = Vec::new();
     for container in pod.spec.init_containers.iter().chain(&pod.spec.containers) {
@@ -311,28 +315,28 @@ fn uses(pod: &Pod, name: &str, secret: bool, keys: &[(Str, String)]) -> Vec<(Str
                 (Some(map), _) if !secret && map.name == name => {
                     Some((&map.items, map.optional == Some(true)))
                 }
-                (_, Some(own)) if secret && own.secret_name == name => {
-                    Some((&own.items, own.optional == Some(true)))
+                (_, Some(source)) if secret && source.secret_name == name => {
+                    Some((&source.items, source.optional == Some(true)))
                 }
                 _ => None,
             };
             let Some((items, optional)) = source else { continue };
             for mount in container.volume_mounts.iter().filter(|mount| mount.name == volume.name) {
-                let alone = !mount.sub_path.is_empty();
-                let file = |path: &str, key: Option<Str>| Use {
-                    how: "volume",
+                let is_sub_path = !mount.sub_path.is_empty();
+                let file = |path: &str, key: Option<Str>| Reference {
+                    source: "volume",
                     name: path.to_owned(),
                     key,
-                    keeps: alone,
+                    fixed_at_start: is_sub_path,
                     optional,
                 };
-                if items.is_empty() && !alone && (1..=FILES_MAX).contains(&keys.len()) {
+                if items.is_empty() && !is_sub_path && (1..=FILES_MAX).contains(&keys.len()) {
                     all.extend(keys.iter().map(|(key, _)| {
                         let path = format!("{}/{key}", mount.mount_path);
                         (container.name.clone(), file(&path, Some(key.clone())))
                     }));
                 } else if items.is_empty() {
-                    let key = alone.then(|| mount.sub_path.clone());
+                    let key = is_sub_path.then(|| mount.sub_path.clone());
                     all.push((container.name.clone(), file(&mount.mount_path, key)));
                 }
                 all.extend(items.iter().map(|item| {
@@ -341,7 +345,9 @@ fn uses(pod: &Pod, name: &str, secret: bool, keys: &[(Str, String)]) -> Vec<(Str
                 }));
             }
         }
-        all.extend(variables(container, name, secret).map(|seen| (container.name.clone(), seen)));
+        all.extend(
+            variables(container, name, secret).map(|reference| (container.name.clone(), reference)),
+        );
     }
     all.truncate(USES_MAX);
     all
@@ -351,34 +357,34 @@ fn variables<'a>(
     container: &'a Container,
     name: &'a str,
     secret: bool,
-) -> impl Iterator<Item = Use> + 'a {
+) -> impl Iterator<Item = Reference> + 'a {
     let each = container.env.iter().filter_map(move |variable| {
         let from = variable.value_from.as_ref()?;
-        let (own, key, optional) = match (&from.config_map_key_ref, &from.secret_key_ref) {
+        let (source_name, key, optional) = match (&from.config_map_key_ref, &from.secret_key_ref) {
             (Some(map), _) if !secret => (&map.name, &map.key, map.optional),
-            (_, Some(own)) if secret => (&own.name, &own.key, own.optional),
+            (_, Some(selector)) if secret => (&selector.name, &selector.key, selector.optional),
             _ => return None,
         };
-        (own == name).then(|| Use {
-            how: "env",
+        (source_name == name).then(|| Reference {
+            source: "env",
             name: variable.name.to_string(),
             key: Some(key.clone()),
-            keeps: true,
+            fixed_at_start: true,
             optional: optional == Some(true),
         })
     });
     let all = container.env_from.iter().filter_map(move |from| {
-        let own = match (&from.config_map_ref, &from.secret_ref) {
+        let source_name = match (&from.config_map_ref, &from.secret_ref) {
             (Some(map), _) if !secret => &map.name,
-            (_, Some(own)) if secret => &own.name,
+            (_, Some(reference)) if secret => &reference.name,
             _ => return None,
         };
         let name_of = || format!("{}…", from.prefix);
-        (own == name).then(|| Use {
-            how: "env",
+        (source_name == name).then(|| Reference {
+            source: "env",
             name: name_of(),
             key: None,
-            keeps: true,
+            fixed_at_start: true,
             optional: true,
         })
     });

@@ -1,4 +1,5 @@
-//! CronJob: a ruler of time with its firings, the Jobs that they made, and those that wait or were skipped.
+//! The CronJob diagram: a timeline of scheduled runs, the Jobs that they created, and delayed or
+//! skipped runs.
 
 use api::batch::v1::{CronJob, Job};
 use api::core::v1::Pod;
@@ -15,14 +16,14 @@ use crate::item::{fact, of_object, plain, state};
 use crate::news::micros;
 use crate::world::World;
 
-/// Firings that the ruler shows.
-const FIRINGS: usize = 6;
-/// Jobs that are drawn.
+/// The number of scheduled times on the timeline.
+const SCHEDULED_TIMES: usize = 6;
+/// The maximum number of Jobs shown.
 const JOBS_MAX: usize = 24;
-/// The annotation with the firing for which a Job was made; it may have started much later.
+/// The annotation that holds the time a Job was scheduled for. The Job may have started much later.
 const SCHEDULED: &str = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
-/// Draws it.
+/// Builds the items and summary of the CronJob diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (world, key, now) = (look.world, &look.about.key, look.now);
     let Some(cron) = world.get::<CronJob>(key) else { return Picture::default() };
@@ -32,7 +33,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         fact("schedule", cron.spec.schedule.as_str()),
         fact("summary", {
             let policy = format!("concurrencyPolicy: {}", cron.spec.concurrency_policy);
-            match in_words(&cron.spec.schedule) {
+            match describe_schedule(&cron.spec.schedule) {
                 Some(when) => format!("{when}, {policy}"),
                 None => policy,
             }
@@ -62,19 +63,16 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         };
     };
     let span = schedule.next(next).map_or(Duration::secs(3_600), |after| after.since(next));
-    let from = Instant(next.0 - span.0.saturating_mul(FIRINGS as i64 - 1));
+    let from = Instant(next.0 - span.0.saturating_mul(SCHEDULED_TIMES as i64 - 1));
     let to = Instant(next.0 + span.0);
-    let stretch = |from: Instant, to: Option<Instant>, mark: StatusIcon, word: String| TimeRange {
-        from: micros(from),
-        to: to.map(micros),
-        mark,
-        word,
+    let time_range = |from: Instant, to: Option<Instant>, mark: StatusIcon, word: String| {
+        TimeRange { from: micros(from), to: to.map(micros), mark, word }
     };
     head.spans = vec![
-        stretch(from, Some(to), StatusIcon::Plain, String::new()),
-        stretch(now, None, StatusIcon::Plain, clock(now, true)),
+        time_range(from, Some(to), StatusIcon::Plain, String::new()),
+        time_range(now, None, StatusIcon::Plain, clock(now, true)),
     ];
-    let holder = head.key.clone();
+    let parent_key = head.key.clone();
     let mut items = Vec::new();
     let mut runs: Vec<(Instant, Instant)> = Vec::new();
     let mut fired: Vec<Instant> = Vec::new();
@@ -94,18 +92,18 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         }
         let took = ended.unwrap_or(now).since(begun);
         let (mark, word) = match (failed.is_some(), ended) {
-            (true, _) => (StatusIcon::Failed, exit(world, name)),
+            (true, _) => (StatusIcon::Failed, failure_status(world, name)),
             (_, None) => (StatusIcon::Creating, t!("shared-view-running").into()),
-            // The next run had to wait for it.
+            // The Job delayed the next run.
             _ if forbids && took > span => {
-                (StatusIcon::Succeeded, t!("cronjob-view-too-long", time = lasting(took)))
+                (StatusIcon::Succeeded, t!("cronjob-view-too-long", time = format_duration(took)))
             }
-            _ => (StatusIcon::Succeeded, lasting(took)),
+            _ => (StatusIcon::Succeeded, format_duration(took)),
         };
         let mut item = of_object(job, name);
         item.state = state(mark, word.as_str());
-        item.spans = vec![stretch(begun, ended, mark, word)];
-        item.parent = Some(holder.clone());
+        item.spans = vec![time_range(begun, ended, mark, word)];
+        item.parent = Some(parent_key.clone());
         items.push(item);
     }
     let created = cron.metadata.creation_timestamp.map_or(from, Time::instant);
@@ -113,14 +111,15 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let is_busy = forbids && runs.iter().any(|(_, ended)| *ended == now);
     let last_fired = cron.status.last_schedule_time.map(Time::instant);
     let mut skipped = None;
-    for at in firings(&schedule, from, to) {
+    for at in scheduled_times(&schedule, from, to) {
         if fired.contains(&at) {
             continue;
         }
         let is_gone = last_fired == Some(at);
         let busy =
             forbids && !is_gone && runs.iter().any(|(begun, ended)| *begun < at && *ended > at);
-        // The latest one is made up for, as long as that is not too late.
+        // The controller starts the most recent missed run, unless `startingDeadlineSeconds` has
+        // passed.
         let deadline = cron.spec.starting_deadline_seconds;
         let in_time = deadline.is_none_or(|seconds| now.since(at).as_secs() <= seconds);
         let waits = busy && is_busy && in_time && !suspended && schedule.next(at) == Some(next);
@@ -149,11 +148,11 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             skipped = Some(at);
         }
         let mut item =
-            plain(&format!("firing/{holder}/{}", micros(at)), Kind::Cell, &clock(at, false));
-        item.parent = Some(holder.clone());
+            plain(&format!("firing/{parent_key}/{}", micros(at)), Kind::Cell, &clock(at, false));
+        item.parent = Some(parent_key.clone());
         item.state = state(mark, word);
         item.state.note = why.into();
-        item.spans = vec![stretch(at, None, mark, clock(at, false))];
+        item.spans = vec![time_range(at, None, mark, clock(at, false))];
         items.push(item);
     }
     items.insert(0, head);
@@ -161,14 +160,14 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     Picture { items, answer, ..Picture::default() }
 }
 
-/// How the last pod of a failed Job ended, while it is there.
-fn exit(world: &World, job: &Key) -> String {
+/// Returns how a failed Job's last Pod ended, or a generic status if its Pods are gone.
+fn failure_status(world: &World, job: &Key) -> String {
     let pods = world.owned::<Job, Pod>(job).map(|(_, pod)| outcome(pod));
     pods.last().unwrap_or_else(|| t!("shared-view-failed").into())
 }
 
-/// A schedule as people say it, where that is short.
-fn in_words(schedule: &str) -> Option<String> {
+/// Describes a simple cron schedule in words. Returns `None` for any other schedule.
+fn describe_schedule(schedule: &str) -> Option<String> {
     let fields: Vec<&str> = schedule.split_whitespace().collect();
     let number = |text: &str| text.parse::<u8>().ok();
     match fields.as_slice() {
@@ -186,8 +185,12 @@ fn in_words(schedule: &str) -> Option<String> {
     }
 }
 
-/// The firings between two moments, both included.
-fn firings(schedule: &Schedule, from: Instant, to: Instant) -> impl Iterator<Item = Instant> {
+/// Returns the scheduled times between `from` and `to`, inclusive.
+fn scheduled_times(
+    schedule: &Schedule,
+    from: Instant,
+    to: Instant,
+) -> impl Iterator<Item = Instant> {
     let before = Instant(from.0 - 1_000_000);
     let mut at = schedule.next(before);
     let next = std::iter::from_fn(move || {
@@ -195,11 +198,11 @@ fn firings(schedule: &Schedule, from: Instant, to: Instant) -> impl Iterator<Ite
         at = schedule.next(now);
         Some(now)
     });
-    next.take_while(move |at| *at <= to).take(4 * FIRINGS)
+    next.take_while(move |at| *at <= to).take(4 * SCHEDULED_TIMES)
 }
 
-/// A length of time with its unit, so that nobody takes it for a time of day.
-fn lasting(time: Duration) -> String {
+/// Formats a duration with a unit, so that it can't be mistaken for a time of day.
+fn format_duration(time: Duration) -> String {
     match time.as_secs_f64().max(0.0) as u64 {
         seconds @ ..120 => format!("{seconds} s"),
         seconds @ ..7_200 => format!("{} min", (seconds + 30) / 60),
@@ -207,7 +210,7 @@ fn lasting(time: Duration) -> String {
     }
 }
 
-/// The time of day.
+/// Formats the time of day as `HH:MM`, or as `HH:MM:SS` if `seconds` is set.
 fn clock(at: Instant, seconds: bool) -> String {
     let day = at.unix_seconds().rem_euclid(86_400);
     let (hours, minutes) = (day / 3_600, day / 60 % 60);
@@ -233,7 +236,7 @@ fn answer(
         answer.help.push(help(t!("cronjob-view-resume"), line));
         return answer;
     }
-    let next = t!("cronjob-view-next-run", time = lasting(until));
+    let next = t!("cronjob-view-next-run", time = format_duration(until));
     if let Some(at) = skipped {
         let text = t!("cronjob-view-run-skipped", time = clock(at, false), next);
         let mut answer = marked(StatusIcon::NotReady, text);
@@ -267,17 +270,17 @@ mod tests {
     use super::*;
 
     fn check(schedule: &str, want: Option<&str>) {
-        assert_eq!(in_words(schedule).as_deref(), want);
+        assert_eq!(describe_schedule(schedule).as_deref(), want);
     }
 
     #[test]
-    fn short_schedules_are_told_in_words() {
+    fn describes_simple_schedules() {
         check("*/5 * * * *", Some("every 5 minutes"));
         check("0 * * * *", Some("every hour"));
         check("30 7 * * *", Some("every day at 07:30"));
     }
     #[test]
-    fn others_stand_for_themselves() {
+    fn does_not_describe_complex_schedules() {
         check("*/7 * * * *", None);
         check("0 7 * * 1-5", None);
         check("0,30 7 * * *", None);

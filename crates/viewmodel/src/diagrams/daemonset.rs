@@ -1,4 +1,4 @@
-//! DaemonSet: every node, the set's one pod on it, and why a node has none.
+//! The DaemonSet diagram: every node with its daemon Pod, or the reason that it has none.
 
 use api::apps::v1::DaemonSet;
 use api::core::v1::{Node, Pod};
@@ -13,20 +13,20 @@ use crate::item::{fact, of_object, of_pod, state};
 use crate::order::counted;
 use crate::status::{node_state, pod_state};
 
-/// Nodes that are drawn.
+/// The maximum number of nodes shown.
 const NODES_MAX: usize = 200;
-/// Up to so many nodes their other pods are drawn too.
-const NEIGHBOURS_UP_TO: usize = 8;
-const NEIGHBOURS_MAX: usize = 3;
+/// In clusters of up to this many nodes, each node's other Pods are shown too.
+const DETAILED_NODES_MAX: usize = 8;
+const OTHER_PODS_MAX: usize = 3;
 
-/// Draws it.
+/// Builds the items and summary of the DaemonSet diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (world, key) = (look.world, &look.about.key);
     let Some(set) = world.get::<DaemonSet>(key) else { return Picture::default() };
     let spec = &set.spec.template.spec;
     let mut head = of_object(set, key);
     head.facts.push(fact("summary", t!("daemonset-view-summary")));
-    let own: BTreeMap<Str, &Pod> = world
+    let daemon_pods: BTreeMap<Str, &Pod> = world
         .owned::<DaemonSet, Pod>(key)
         .filter(|(_, pod)| !pod.spec.node_name.is_empty())
         .map(|(_, pod)| (pod.spec.node_name.clone(), pod))
@@ -34,35 +34,38 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let mut nodes: Vec<(&Key, &Node)> = world.all::<Node>().take(NODES_MAX).collect();
     base::sort::by(&mut nodes, |a, b| counted(&a.0.name, &b.0.name));
     let mut others: BTreeMap<Str, Vec<&Pod>> = BTreeMap::new();
-    if nodes.len() <= NEIGHBOURS_UP_TO {
+    if nodes.len() <= DETAILED_NODES_MAX {
         for (_, pod) in world.all::<Pod>().filter(|(_, pod)| !pod.spec.node_name.is_empty()) {
             let on = others.entry(pod.spec.node_name.clone()).or_default();
-            let ours = own
+            let ours = daemon_pods
                 .get(&pod.spec.node_name)
-                .is_some_and(|own| own.metadata.uid == pod.metadata.uid);
-            if !ours && on.len() < NEIGHBOURS_MAX {
+                .is_some_and(|daemon| daemon.metadata.uid == pod.metadata.uid);
+            if !ours && on.len() < OTHER_PODS_MAX {
                 on.push(pod);
             }
         }
     }
-    let (mut items, mut have, mut ready, mut locked) = (vec![], 0, 0, None);
+    let (mut items, mut have, mut ready, mut tainted) = (vec![], 0, 0, None);
     for (name, node) in &nodes {
         let powered = world.infra.machine(&name.name).powered;
         let mut item = of_object(*node, name);
         item.state = node_state(node, powered);
-        let holder = item.key.clone();
-        let pod = own.get(&name.name);
+        let node_key = item.key.clone();
+        let pod = daemon_pods.get(&name.name);
         if pod.is_none() {
             let taint = node.spec.taints.iter().find(|taint| {
                 !taint.key.starts_with("node.kubernetes.io/")
                     && taint.effect != "PreferNoSchedule"
-                    && !spec.tolerations.iter().any(|own| node_fit::tolerates(own, taint))
+                    && !spec
+                        .tolerations
+                        .iter()
+                        .any(|toleration| node_fit::tolerates(toleration, taint))
             });
             if let Some(taint) = taint {
                 let value = taint.value.to_string();
                 item.tags.push(Tag { key: taint.key.to_string(), value, fit: Fit::Differs });
                 item.state.note = t!("daemonset-view-not-tolerated").into();
-                locked = locked.or(Some((&name.name, taint.key.clone())));
+                tainted = tainted.or(Some((&name.name, taint.key.clone())));
             } else if !node_fit::fits_affinity(spec, node) {
                 item.state.note = t!("daemonset-view-not-selected").into();
             } else {
@@ -74,16 +77,16 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             have += 1;
             ready += usize::from(pod_state(pod).mark == StatusIcon::Ready);
             let tie = Edge { to: head.key.clone(), word: String::new(), live: true };
-            items.push(Item { parent: Some(holder.clone()), ties: vec![tie], ..of_pod(pod) });
+            items.push(Item { parent: Some(node_key.clone()), ties: vec![tie], ..of_pod(pod) });
         }
         let near = others.get(&name.name).into_iter().flatten();
-        items.extend(near.map(|pod| Item { parent: Some(holder.clone()), ..of_pod(pod) }));
+        items.extend(near.map(|pod| Item { parent: Some(node_key.clone()), ..of_pod(pod) }));
     }
     head.state =
         state(StatusIcon::Plain, t!("shared-view-ratio", count = have, total = nodes.len()));
     items.insert(0, head);
     let name = &key.name;
-    let answer = match locked {
+    let answer = match tainted {
         Some((node, taint)) => {
             let text = t!("daemonset-view-tainted", name, node);
             let line = format!("kubectl taint node {node} {taint}-");

@@ -1,4 +1,4 @@
-//! Deployment: one Deployment, its ReplicaSets newest first, and their pods.
+//! The Deployment diagram: a Deployment, its ReplicaSets from newest to oldest, and their Pods.
 
 use api::apps::v1::{Deployment, ReplicaSet};
 use api::core::v1::{Pod, PodTemplateSpec};
@@ -11,13 +11,13 @@ use crate::item::{fact, of_object, of_pod, plain, state};
 use crate::status::{deployment_state, pod_state, waiting_message};
 use crate::world::World;
 
-/// Pods of one ReplicaSet that are drawn.
+/// The maximum number of Pods shown per ReplicaSet.
 const PODS_MAX: usize = 120;
-/// ReplicaSets that are drawn: those with pods, and the newest of the empty ones.
+/// Empty ReplicaSets are omitted once this many are shown. Those with Pods are always shown.
 const SETS_MAX: usize = 8;
 const REVISION: &str = "deployment.kubernetes.io/revision";
 
-/// Draws it.
+/// Builds the items and summary of the Deployment diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let Some(deployment) = look.world.get::<Deployment>(key) else { return Picture::default() };
@@ -42,7 +42,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
 fn head(deployment: &Deployment, key: &Key) -> Item {
     let (spec, status) = (&deployment.spec, &deployment.status);
     let wanted = spec.replicas.unwrap_or(1);
-    let (least, most) = bounds(deployment);
+    let (least, most) = rollout_limits(deployment);
     let facts = vec![
         fact("replicas", wanted.to_string()),
         fact("at least", least.to_string()),
@@ -57,22 +57,23 @@ fn head(deployment: &Deployment, key: &Key) -> Item {
     }
 }
 
-/// How many pods a rollout keeps ready, and how many there are at most, rounded as the controller does.
-fn bounds(deployment: &Deployment) -> (i64, i64) {
+/// Returns the minimum number of ready Pods and the maximum number of Pods during a rollout.
+/// `maxUnavailable` rounds down and `maxSurge` rounds up, as in the Deployment controller.
+fn rollout_limits(deployment: &Deployment) -> (i64, i64) {
     let wanted = i64::from(deployment.spec.replicas.unwrap_or(1));
     let Some(rolling) = &deployment.spec.strategy.rolling_update else { return (0, wanted) };
     let scaled = |part: &Option<api::int_or_string::IntOrString>, up: bool| {
         part.as_ref().and_then(|part| part.scaled(wanted, up).ok()).unwrap_or(0)
     };
-    let (surge, mut off) =
+    let (surge, mut unavailable) =
         (scaled(&rolling.max_surge, true), scaled(&rolling.max_unavailable, false));
-    if surge == 0 && off == 0 {
-        off = 1;
+    if surge == 0 && unavailable == 0 {
+        unavailable = 1;
     }
-    ((wanted - off).max(0), wanted + surge)
+    ((wanted - unavailable).max(0), wanted + surge)
 }
 
-/// What is so: the newest revision against the others.
+/// Summarizes the rollout by comparing the newest ReplicaSet with the older ones.
 fn answer(
     world: &World,
     deployment: &Deployment,
@@ -91,18 +92,21 @@ fn answer(
         let line = format!("kubectl rollout undo deployment/{}{place}", key.name);
         help(t!("deployment-view-undo", revision = revision(set)), line)
     });
-    let refused = deployment
+    let failure = deployment
         .status
         .conditions
         .iter()
         .chain(&[])
         .find(|condition| condition.type_ == "ReplicaFailure" && condition.status == "True");
-    if let Some(refused) = refused {
+    if let Some(failure) = failure {
         let text = match deployment.status.replicas {
             0 => t!("deployment-view-rejected", name = key.name),
             _ => t!("deployment-view-partly-rejected", name = key.name),
         };
-        return Answer { why: first_clause(&refused.message), ..marked(StatusIcon::Failed, text) };
+        return Answer {
+            why: strip_error_prefix(&failure.message),
+            ..marked(StatusIcon::Failed, text)
+        };
     }
     let broken = world
         .owned::<ReplicaSet, Pod>(newest)
@@ -148,8 +152,8 @@ fn answer(
     }
 }
 
-/// A message up to where it goes into details.
-fn first_clause(message: &str) -> String {
+/// Strips the prefix up to the first colon from an error message, and ends it with a period.
+fn strip_error_prefix(message: &str) -> String {
     let text = message.split(": ").skip(1).collect::<Vec<_>>().join(": ");
     let text = if text.is_empty() { message } else { &text };
     format!("{}.", text.trim_end_matches('.'))
@@ -195,20 +199,20 @@ fn set_items(world: &World, key: &Key, set: &ReplicaSet, parent: &str, out: &mut
         ],
         ..of_object(set, key)
     };
-    let own = item.key.clone();
+    let set_key = item.key.clone();
     out.push(item);
     let mut count = 0;
     for (_, pod) in world.owned::<ReplicaSet, Pod>(key) {
         count += 1;
         if count <= PODS_MAX {
-            out.push(Item { parent: Some(own.clone()), ..of_pod(pod) });
+            out.push(Item { parent: Some(set_key.clone()), ..of_pod(pod) });
         }
     }
     if count > PODS_MAX {
         let hidden = count - PODS_MAX;
         out.push(Item {
-            parent: Some(own.clone()),
-            ..plain(&format!("more/{own}"), Kind::More, &t!("shared-view-more", count = hidden))
+            parent: Some(set_key.clone()),
+            ..plain(&format!("more/{set_key}"), Kind::More, &t!("shared-view-more", count = hidden))
         });
     }
 }

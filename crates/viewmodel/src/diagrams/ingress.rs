@@ -1,12 +1,13 @@
-//! Ingress: which host and path lead where, and the certificate that visitors are shown. A Gateway with its HTTPRoutes is
-//! shown in the same way.
+//! The Ingress diagram: where each host and path is routed, and which TLS certificates are served.
+//! It also shows a Gateway with its HTTPRoutes.
 //!
-//! Each path is tried with a request from outside, through the same controller and tables as real ones.
+//! Each path is probed with an external request, which passes through the same controller and
+//! iptables rules as other traffic.
 
 mod certificate;
-mod front;
 mod gateway;
-mod tried;
+mod probe;
+mod routing;
 
 use api::core::v1::{Pod, Service};
 use api::networking::v1::Ingress;
@@ -21,78 +22,81 @@ use super::{DiagramContext, Picture, marked, shortened};
 use crate::item::{fact, key_of, of_object, plain, short_name, state};
 use crate::visits::{VISITORS, is_answered};
 use crate::world::World;
-use front::{Front, Secured, Way};
+use routing::{PathRule, Routing, TlsHost};
 
-/// Paths that are tried and drawn.
-const WAYS_MAX: usize = 12;
+/// The maximum number of paths probed and shown.
+const PATHS_MAX: usize = 12;
 
-/// Draws it.
+/// Builds the items and summary of the Ingress diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
-    let front = match look.about.kind {
-        "Gateway" => look.world.object("Gateway", key).map(|one| gateway::front(look, one)),
-        _ => look.world.get::<Ingress>(key).map(|ingress| front::of_ingress(look, ingress)),
+    let routing = match look.about.kind {
+        "Gateway" => look.world.object("Gateway", key).map(|one| gateway::routing(look, one)),
+        _ => look.world.get::<Ingress>(key).map(|ingress| routing::of_ingress(look, ingress)),
     };
-    let Some(front) = front else { return Picture::default() };
-    let certificates = certificate::all(look, &front);
-    let Front { mut head, door, ways, default, unheard, .. } = front;
+    let Some(routing) = routing else { return Picture::default() };
+    let certificates = certificate::all(look, &routing);
+    let Routing { mut head, entry_point, path_rules, default, unserved_reason, .. } = routing;
     let mut calls = Vec::new();
-    if let Some(to) = &door {
+    if let Some(to) = &entry_point {
         let ask = |request: HttpRequest| {
             let tls = certificates.iter().any(|known| known.covers(&request.host));
-            tried::call(to, HttpRequest { tls, ..request })
+            probe::call(to, HttpRequest { tls, ..request })
         };
-        let shown = ways.iter().take(WAYS_MAX);
-        calls.extend(shown.map(|way| ask(tried::request(way, to))));
-        let secured = certificates.first().map_or("", |known| known.host());
-        calls.push(tried::call(to, HttpRequest::get(tried::host(secured, to), "/")));
-        calls.push(ask(HttpRequest::get(tried::host("", to), "/")));
+        let shown = path_rules.iter().take(PATHS_MAX);
+        calls.extend(shown.map(|path_rule| ask(probe::request(path_rule, to))));
+        let tls_hosts = certificates.first().map_or("", |known| known.host());
+        calls.push(probe::call(to, HttpRequest::get(probe::host(tls_hosts, to), "/")));
+        calls.push(ask(HttpRequest::get(probe::host("", to), "/")));
     }
     let mut traces = look.facts.tries(&calls, true);
     let (other, http) = (traces.pop(), traces.pop());
-    describe_door(look, &mut head, &door, &certificates, http.as_ref());
+    describe_entry_point(look, &mut head, &entry_point, &certificates, http.as_ref());
 
     let mut items = Vec::new();
     let (mut found, mut legs) = (Vec::new(), Vec::new());
-    for (i, way) in ways.iter().take(WAYS_MAX).enumerate() {
-        let said = traces.get(i).map(|trace| tried::said(look, way, trace));
-        let row = row(look.world, &head.key, way, said.as_ref());
+    for (i, path_rule) in path_rules.iter().take(PATHS_MAX).enumerate() {
+        let probe_result = traces.get(i).map(|trace| probe::probe_result(look, path_rule, trace));
+        let row = row(look.world, &head.key, path_rule, probe_result.as_ref());
         legs.push(row.iter().map(|item| item.key.clone()).collect::<Vec<protocol::Key>>());
         items.extend(row);
-        found.extend(said);
+        found.extend(probe_result);
     }
-    // The first path that leads nowhere is asked for, or else the first one.
-    let asked = found.iter().position(|said| said.mark != StatusIcon::Ready).unwrap_or(0);
-    items.extend(ways.get(asked).map(|way| visitor(way, &door)));
+    // Animate a request to the first failing path, or to the first path if all of them work.
+    let asked =
+        found.iter().position(|probe_result| probe_result.mark != StatusIcon::Ready).unwrap_or(0);
+    items.extend(path_rules.get(asked).map(|path_rule| external_client(path_rule, &entry_point)));
     let pulses = traces.get(asked).zip(legs.get(asked));
-    let pulses = pulses.map(|(trace, legs)| travels(&head.key, legs, trace)).into_iter().collect();
-    if ways.len() > WAYS_MAX {
-        let label = t!("shared-view-more", count = ways.len() - WAYS_MAX);
+    let pulses =
+        pulses.map(|(trace, legs)| request_pulse(&head.key, legs, trace)).into_iter().collect();
+    if path_rules.len() > PATHS_MAX {
+        let label = t!("shared-view-more", count = path_rules.len() - PATHS_MAX);
         let more = plain(&format!("more/{}", head.key), Kind::More, &label);
         items.push(Item { parent: Some(head.key.clone()), ..more });
     }
     items.extend(certificates.iter().map(|known| known.item(&head.key)));
     items.push(fallback(&head.key, default.as_ref(), other.as_ref()));
-    let answer = unheard
-        .or_else(|| nobody(&door, traces.first().or(other.as_ref())))
+    let answer = unserved_reason
+        .or_else(|| no_response(&entry_point, traces.first().or(other.as_ref())))
         .or_else(|| certificates.iter().find_map(|known| known.trouble.clone()))
-        .or_else(|| troubled(&ways, &found))
-        .or_else(|| certificates.iter().find_map(|known| known.soon()))
-        .unwrap_or_else(|| fine(look.world, key, &ways));
+        .or_else(|| first_failure(&path_rules, &found))
+        .or_else(|| certificates.iter().find_map(|known| known.expiry_warning()))
+        .unwrap_or_else(|| healthy_summary(look.world, key, &path_rules));
     items.push(head);
     Picture { items, answer: shortened(answer), pulses }
 }
 
-/// Somebody outside, and what they ask for.
-fn visitor(way: &Way, door: &Option<To>) -> Item {
-    let host = if way.host.is_empty() { address(door) } else { way.host.to_string() };
-    let spoken = t!("ingress-view-client-spoken", url = way.name(false));
-    let facts = vec![fact("host", host), fact("path", way.path.as_str())];
+/// Returns the item for the external client, with the host and path that it requests.
+fn external_client(path_rule: &PathRule, entry_point: &Option<To>) -> Item {
+    let host =
+        if path_rule.host.is_empty() { address(entry_point) } else { path_rule.host.to_string() };
+    let spoken = t!("ingress-view-client-spoken", url = path_rule.name(false));
+    let facts = vec![fact("host", host), fact("path", path_rule.path.as_str())];
     Item { spoken, facts, ..plain(VISITORS, Kind::Client, t!("ingress-view-client")) }
 }
 
-/// The request with which a path was tried, on its way through the door to the Service.
-fn travels(head: &str, legs: &[protocol::Key], trace: &Trace) -> Pulse {
+/// Returns the animation of a probe request from the client through the controller to the Service.
+fn request_pulse(head: &str, legs: &[protocol::Key], trace: &Trace) -> Pulse {
     let path = [VISITORS, head].map(str::to_owned).into_iter().chain(legs.iter().cloned());
     Pulse {
         path: path.collect(),
@@ -104,50 +108,69 @@ fn travels(head: &str, legs: &[protocol::Key], trace: &Trace) -> Pulse {
     }
 }
 
-/// Requests from outside that Ingresses and Gateways lead to one of these Services: one for each of them, with its name.
-pub fn ways_to(world: &World, namespace: &str, services: &[&Service]) -> Vec<(String, Call)> {
-    let is_meant = |way: &Way| {
-        way.text.of.namespace == namespace
-            && services.iter().any(|one| Some(&one.metadata.name) == way.service.as_ref())
+/// Returns an external request for each Ingress or Gateway that routes to one of `services`, with
+/// that object's name.
+pub fn external_requests(
+    world: &World,
+    namespace: &str,
+    services: &[&Service],
+) -> Vec<(String, Call)> {
+    let is_meant = |path_rule: &PathRule| {
+        path_rule.text.of.namespace == namespace
+            && services.iter().any(|one| Some(&one.metadata.name) == path_rule.service.as_ref())
     };
-    let ask = |name: String, door: Option<To>, ways: Vec<Way>, secured: &[Secured]| {
-        let (door, way) = (door?, ways.into_iter().find(is_meant)?);
-        let tls = secured.iter().any(|one| one.host == way.host);
-        Some((name, tried::call(&door, HttpRequest { tls, ..tried::request(&way, &door) })))
+    let ask = |name: String,
+               entry_point: Option<To>,
+               path_rules: Vec<PathRule>,
+               tls_hosts: &[TlsHost]| {
+        let (entry_point, path_rule) = (entry_point?, path_rules.into_iter().find(is_meant)?);
+        let tls = tls_hosts.iter().any(|one| one.host == path_rule.host);
+        Some((
+            name,
+            probe::call(
+                &entry_point,
+                HttpRequest { tls, ..probe::request(&path_rule, &entry_point) },
+            ),
+        ))
     };
     let ingresses = world.within::<Ingress>(namespace).filter_map(|(key, ingress)| {
-        let secured = front::secured(key, ingress);
-        let ways = front::ways(key, ingress);
-        ask(format!("Ingress {}", key.name), front::door_of(ingress), ways, &secured)
+        let tls_hosts = routing::tls_hosts(key, ingress);
+        let path_rules = routing::path_rules(key, ingress);
+        ask(
+            format!("Ingress {}", key.name),
+            routing::entry_point_of(ingress),
+            path_rules,
+            &tls_hosts,
+        )
     });
     let gateways = world.all_of("Gateway").filter_map(|(key, gateway)| {
-        let ways = gateway::ways(world, key);
-        ask(format!("Gateway {}", key.name), gateway::door_of(gateway), ways, &[])
+        let path_rules = gateway::path_rules(world, key);
+        ask(format!("Gateway {}", key.name), gateway::entry_point_of(gateway), path_rules, &[])
     });
     ingresses.chain(gateways).collect()
 }
 
-/// Where a way in is, in words.
-fn address(door: &Option<To>) -> String {
-    match door {
+/// Formats the address of an Ingress or Gateway. Returns an empty string if it has none.
+fn address(entry_point: &Option<To>) -> String {
+    match entry_point {
         Some(To::Ip(ip)) => ip.to_string(),
         Some(To::Name(name)) => name.to_string(),
         Some(To::Resolver) | None => String::new(),
     }
 }
 
-/// What the head item tells of the way in: the address, the doors, and the pod that stands there.
-fn describe_door(
+/// Adds the address, the ports and the controller Pod to the item of the Ingress or Gateway.
+fn describe_entry_point(
     look: &DiagramContext<'_>,
     head: &mut Item,
-    door: &Option<To>,
-    certificates: &[certificate::Shown],
+    entry_point: &Option<To>,
+    certificates: &[certificate::CertificateStatus],
     trace: Option<&Trace>,
 ) {
-    if door.is_none() {
+    if entry_point.is_none() {
         return;
     }
-    head.facts.push(fact("address", address(door)));
+    head.facts.push(fact("address", address(entry_point)));
     let arrived = trace.iter().flat_map(|trace| &trace.hops).find_map(|hop| match &hop.what {
         What::Arrive { place, listening: true, .. } => place.pod.clone(),
         _ => None,
@@ -170,38 +193,43 @@ fn describe_door(
     head.tags.push(Tag { key: "HTTP".into(), value: "80".into(), fit: Fit::Plain });
 }
 
-/// The item of a path and that of its Service.
-fn row(world: &World, head: &str, way: &Way, said: Option<&tried::Said>) -> Vec<Item> {
-    let mut id = format!("{}{} {}", way.host, way.path, way.kind);
-    if way.text.kind == "httproute" {
-        id.push_str(&format!(" {}{}", way.text.of.name, way.text.at));
+/// Returns the items for a path rule and its backend Service.
+fn row(
+    world: &World,
+    head: &str,
+    path_rule: &PathRule,
+    probe_result: Option<&probe::ProbeResult>,
+) -> Vec<Item> {
+    let mut id = format!("{}{} {}", path_rule.host, path_rule.path, path_rule.kind);
+    if path_rule.text.kind == "httproute" {
+        id.push_str(&format!(" {}{}", path_rule.text.of.name, path_rule.text.at));
     }
-    for (name, value) in &way.headers {
+    for (name, value) in &path_rule.headers {
         id.push_str(&format!(" {name}={value}"));
     }
     let mut rule = Item {
         parent: Some(head.to_owned()),
-        name: way.host.to_string(),
-        spoken: t!("ingress-view-path-spoken", path = way.name(false)),
-        facts: vec![fact("pathType", way.kind.as_str())],
-        ..plain(&format!("{head}#{id}"), Kind::Rule, &way.path)
+        name: path_rule.host.to_string(),
+        spoken: t!("ingress-view-path-spoken", path = path_rule.name(false)),
+        facts: vec![fact("pathType", path_rule.kind.as_str())],
+        ..plain(&format!("{head}#{id}"), Kind::Rule, &path_rule.path)
     };
-    if let Some(said) = said {
-        rule.state = state(said.mark, said.word.as_str());
-        rule.state.note.clone_from(&said.why);
+    if let Some(probe_result) = probe_result {
+        rule.state = state(probe_result.mark, probe_result.word.as_str());
+        rule.state.note.clone_from(&probe_result.why);
     }
-    for (name, value) in &way.headers {
+    for (name, value) in &path_rule.headers {
         rule.facts.push(fact(name, value.as_str()));
     }
-    let Some(service) = &way.service else { return vec![rule] };
-    let at = Key::new(way.text.of.namespace.clone(), service.clone());
-    let own = format!("{}#{id}", key_of(<Service as api::Kind>::INFO, &at));
+    let Some(service) = &path_rule.service else { return vec![rule] };
+    let at = Key::new(path_rule.text.of.namespace.clone(), service.clone());
+    let backend_key = format!("{}#{id}", key_of(<Service as api::Kind>::INFO, &at));
     rule.ties.push(Edge {
-        to: own.clone(),
+        to: backend_key.clone(),
         word: String::new(),
         live: rule.state.mark == StatusIcon::Ready,
     });
-    let (ready, all) = pods_behind(world, &at);
+    let (ready, all) = endpoint_counts(world, &at);
     let gauge = Gauge {
         name: "ready".into(),
         value: ready as u64,
@@ -212,14 +240,14 @@ fn row(world: &World, head: &str, way: &Way, said: Option<&tried::Said>) -> Vec<
         Some(service) => Item { gauges: vec![gauge], ..of_object(service, &at) },
         None => Item {
             state: state(StatusIcon::Failed, t!("ingress-view-not-found")),
-            ..plain(&own, Kind::Service, service)
+            ..plain(&backend_key, Kind::Service, service)
         },
     };
-    let service = Item { key: own, parent: Some(rule.key.clone()), ..item };
+    let service = Item { key: backend_key, parent: Some(rule.key.clone()), ..item };
     vec![rule, service]
 }
 
-/// What becomes of requests that no rule is for.
+/// Returns the item that shows the response to requests that match no rule.
 fn fallback(head: &str, default: Option<&Str>, trace: Option<&Trace>) -> Item {
     let word = match trace.map(|trace| (trace.http(), &trace.outcome)) {
         Some((Some(http), _)) => http.status.to_string(),
@@ -236,8 +264,8 @@ fn fallback(head: &str, default: Option<&Str>, trace: Option<&Trace>) -> Item {
     item
 }
 
-/// Ready endpoints of a Service, and all.
-fn pods_behind(world: &World, service: &Key) -> (usize, usize) {
+/// Returns the number of a Service's ready endpoints and the total, ignoring terminating ones.
+fn endpoint_counts(world: &World, service: &Key) -> (usize, usize) {
     let all = world.slices_of(service).flat_map(|slice| &slice.endpoints);
     let all = all.filter(|end| end.conditions.terminating != Some(true));
     all.fold((0, 0), |(ready, all), end| {
@@ -245,37 +273,40 @@ fn pods_behind(world: &World, service: &Key) -> (usize, usize) {
     })
 }
 
-/// Says so where nobody answers at an address that the objects have.
-fn nobody(door: &Option<To>, trace: Option<&Trace>) -> Option<Answer> {
+/// Returns an error summary if the probe request got no HTTP response.
+fn no_response(entry_point: &Option<To>, trace: Option<&Trace>) -> Option<Answer> {
     trace.filter(|trace| trace.http().is_none())?;
-    let text = t!("ingress-view-no-controller", address = address(door));
+    let text = t!("ingress-view-no-controller", address = address(entry_point));
     Some(marked(StatusIcon::Failed, text))
 }
 
-/// The first path that does not lead to a page.
-fn troubled(ways: &[Way], found: &[tried::Said]) -> Option<Answer> {
-    let one_host = ways.windows(2).all(|pair| pair[0].host == pair[1].host) && ways.len() > 1;
-    let bad = |said: &&tried::Said| said.mark != StatusIcon::Ready;
-    let (way, said) = ways.iter().zip(found).find(|(_, said)| bad(said))?;
+/// Returns a summary of the first failing path, if there is one.
+fn first_failure(path_rules: &[PathRule], found: &[probe::ProbeResult]) -> Option<Answer> {
+    let one_host =
+        path_rules.windows(2).all(|pair| pair[0].host == pair[1].host) && path_rules.len() > 1;
+    let bad = |probe_result: &&probe::ProbeResult| probe_result.mark != StatusIcon::Ready;
+    let (path_rule, probe_result) =
+        path_rules.iter().zip(found).find(|(_, probe_result)| bad(probe_result))?;
     let text = t!(
         "ingress-view-path-fails",
-        path = way.name(one_host),
-        status = said.word,
-        reason = said.why
+        path = path_rule.name(one_host),
+        status = probe_result.word,
+        reason = probe_result.why
     );
-    Some(Answer { help: said.help.clone(), ..marked(said.mark, text) })
+    Some(Answer { help: probe_result.help.clone(), ..marked(probe_result.mark, text) })
 }
 
-/// Everything leads somewhere.
-fn fine(world: &World, key: &Key, ways: &[Way]) -> Answer {
-    match ways {
+/// Returns the summary to use when no path fails.
+fn healthy_summary(world: &World, key: &Key, path_rules: &[PathRule]) -> Answer {
+    match path_rules {
         [] => marked(StatusIcon::NotReady, t!("ingress-view-no-rules", name = key.name)),
-        [way] => {
-            let service = way.service.clone().unwrap_or_default();
-            let (ready, _) = pods_behind(world, &Key::new(key.namespace.clone(), service.clone()));
+        [path_rule] => {
+            let service = path_rule.service.clone().unwrap_or_default();
+            let (ready, _) =
+                endpoint_counts(world, &Key::new(key.namespace.clone(), service.clone()));
             marked(
                 StatusIcon::Ready,
-                t!("ingress-view-one-path", path = way.name(false), ready, service),
+                t!("ingress-view-one-path", path = path_rule.name(false), ready, service),
             )
         }
         all => marked(
@@ -285,8 +316,8 @@ fn fine(world: &World, key: &Key, ways: &[Way]) -> Answer {
     }
 }
 
-/// A Service of the namespace whose name is nearly this one.
-fn nearly(world: &World, key: &Key) -> Option<Str> {
+/// Returns a Service in the same namespace whose name is spelled almost like `key`'s.
+fn similar_service(world: &World, key: &Key) -> Option<Str> {
     let mut names = world.within::<Service>(&key.namespace).map(|(other, _)| &other.name);
     names.find(|name| alike(name, &key.name)).cloned()
 }

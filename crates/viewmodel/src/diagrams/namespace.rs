@@ -1,4 +1,5 @@
-//! Namespace: what lives together on its plot, how much room is left, and the other plots beside it.
+//! The namespace diagram: a namespace's workloads, Services and ResourceQuotas, next to the other
+//! namespaces.
 
 use api::Resource;
 use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
@@ -18,15 +19,15 @@ use super::{DiagramContext, Picture, amount, help, marked};
 use crate::item::{fact, key_of, of_object, of_pod, plain, state};
 use crate::world::World;
 
-/// Workloads, Services and other namespaces that are drawn.
+/// The maximum number of objects shown per kind.
 const EACH_MAX: usize = 12;
-/// Pods of a workload that are drawn.
+/// The maximum number of Pods shown per workload.
 const PODS_MAX: usize = 24;
-/// Pods of another namespace that are drawn, and namespaces that are looked through.
-const NEIGHBOURS_MAX: usize = 7;
-const LOOKED_AT_MAX: usize = 1_000;
+/// The maximum number of Pods shown for each of the other namespaces.
+const OTHER_PODS_MAX: usize = 7;
+const SCANNED_MAX: usize = 1_000;
 
-/// Draws it.
+/// Builds the items and summary of the namespace diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let world = look.world;
     let name = &look.about.key.name;
@@ -35,30 +36,32 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     if space.metadata.deletion_timestamp.is_some() {
         head.state = state(StatusIcon::Terminating, "Terminating");
     }
-    let nowhere = [
+    let cluster_scoped = [
         ("nodes", t!("namespace-view-nodes", count = world.keys("Node").count())),
         ("volumes", t!("namespace-view-volumes", count = world.keys("PersistentVolume").count())),
         ("classes", t!("namespace-view-classes", count = world.keys("StorageClass").count())),
         ("roles", t!("namespace-view-roles", count = world.keys("ClusterRole").count())),
     ];
-    head.facts.extend(nowhere.map(|(what, all)| fact(what, all)));
-    let holder = head.key.clone();
-    let inside = |item: Item| Item { parent: Some(holder.clone()), ..item };
+    head.facts.extend(cluster_scoped.map(|(what, all)| fact(what, all)));
+    let namespace_key = head.key.clone();
+    let inside = |item: Item| Item { parent: Some(namespace_key.clone()), ..item };
     let mut items = Vec::new();
-    let homes = homes(world, name);
+    let workload_labels = workload_labels(world, name);
     items.extend(world.within::<Ingress>(name).take(EACH_MAX).map(|(key, ingress)| {
-        let to = leads_to(ingress).map(|service| Key::new(name.clone(), service.clone()));
+        let to = first_backend(ingress).map(|service| Key::new(name.clone(), service.clone()));
         let to = to.map(|key| key_of(<Service as api::Kind>::INFO, &key));
-        Item { ties: to.into_iter().map(tie).collect(), ..inside(of_object(ingress, key)) }
+        Item { ties: to.into_iter().map(edge_to).collect(), ..inside(of_object(ingress, key)) }
     }));
     items.extend(world.within::<Service>(name).take(EACH_MAX).map(|(key, service)| {
         let selector = &service.spec.selector;
-        let picks = |labels: &api::Map<Str>| selector.iter().all(|(k, v)| labels.get(k) == Some(v));
-        let home = homes.iter().find(|(_, labels)| !selector.is_empty() && picks(labels));
-        let ties = home.into_iter().map(|(workload, _)| tie(workload.clone())).collect();
+        let selects =
+            |labels: &api::Map<Str>| selector.iter().all(|(k, v)| labels.get(k) == Some(v));
+        let workload =
+            workload_labels.iter().find(|(_, labels)| !selector.is_empty() && selects(labels));
+        let ties = workload.into_iter().map(|(workload, _)| edge_to(workload.clone())).collect();
         Item { ties, ..inside(of_object(service, key)) }
     }));
-    let mut refused = None;
+    let mut rejected = None;
     for (key, deployment) in world.within::<Deployment>(name).take(EACH_MAX) {
         let mut item = inside(of_object(deployment, key));
         let failure =
@@ -69,31 +72,33 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             let wanted = deployment.spec.replicas.unwrap_or(1);
             let missing = (wanted - deployment.status.replicas).max(1);
             item.facts.push(fact("rejected", missing.to_string()));
-            refused = refused.or(Some((key.name.clone(), deployment.status.replicas + 1)));
+            rejected = rejected.or(Some((key.name.clone(), deployment.status.replicas + 1)));
         }
-        let own = item.key.clone();
+        let parent_key = item.key.clone();
         items.push(item);
         let sets = world.owned::<Deployment, ReplicaSet>(key);
         let pods = sets.flat_map(|(set, _)| world.owned::<ReplicaSet, Pod>(set));
         items.extend(
-            pods.take(PODS_MAX).map(|(_, pod)| Item { parent: Some(own.clone()), ..of_pod(pod) }),
+            pods.take(PODS_MAX)
+                .map(|(_, pod)| Item { parent: Some(parent_key.clone()), ..of_pod(pod) }),
         );
     }
     for (key, set) in world.within::<StatefulSet>(name).take(EACH_MAX) {
         let item = inside(of_object(set, key));
-        let own = item.key.clone();
+        let parent_key = item.key.clone();
         items.push(item);
         let pods = || world.owned::<StatefulSet, Pod>(key).take(PODS_MAX).map(|(_, pod)| pod);
-        items.extend(pods().map(|pod| Item { parent: Some(own.clone()), ..of_pod(pod) }));
-        items.extend(pods().flat_map(|pod| claims(world, pod, &own)));
+        items.extend(pods().map(|pod| Item { parent: Some(parent_key.clone()), ..of_pod(pod) }));
+        items.extend(pods().flat_map(|pod| claims(world, pod, &parent_key)));
     }
     for (key, set) in world.within::<DaemonSet>(name).take(EACH_MAX) {
         let item = inside(of_object(set, key));
-        let own = item.key.clone();
+        let parent_key = item.key.clone();
         items.push(item);
         let pods = world.owned::<DaemonSet, Pod>(key);
         items.extend(
-            pods.take(PODS_MAX).map(|(_, pod)| Item { parent: Some(own.clone()), ..of_pod(pod) }),
+            pods.take(PODS_MAX)
+                .map(|(_, pod)| Item { parent: Some(parent_key.clone()), ..of_pod(pod) }),
         );
     }
     for (kind, word, number) in [
@@ -124,8 +129,8 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         items.push(item);
     }
     let others = world.all::<Namespace>().filter(|(_, other)| other.metadata.name != *name);
-    let mut others: Vec<_> = others.take(LOOKED_AT_MAX).collect();
-    // What people made comes first, what is always empty last.
+    let mut others: Vec<_> = others.take(SCANNED_MAX).collect();
+    // Sort user-created namespaces first, and the system namespaces that are normally empty last.
     let rank = |name: &str| match name {
         "default" => 1,
         "kube-system" => 2,
@@ -135,24 +140,25 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     base::sort::by_key(&mut others, |(key, _)| (rank(&key.name), key.name.clone()));
     for (key, other) in others.into_iter().take(EACH_MAX) {
         let mut item = of_object(other, key);
-        let own = item.key.clone();
-        let first = world.within::<Pod>(&key.name).take(NEIGHBOURS_MAX);
-        let first: Vec<Item> =
-            first.map(|(_, pod)| Item { parent: Some(own.clone()), ..of_pod(pod) }).collect();
+        let parent_key = item.key.clone();
+        let first = world.within::<Pod>(&key.name).take(OTHER_PODS_MAX);
+        let first: Vec<Item> = first
+            .map(|(_, pod)| Item { parent: Some(parent_key.clone()), ..of_pod(pod) })
+            .collect();
         let pods = world.within::<Pod>(&key.name).count();
         item.facts = vec![
             fact("pods", t!("shared-view-pods", count = pods)),
-            fact("same-name Service", twins(world, name, &key.name)),
+            fact("same-name Service", common_service(world, name, &key.name)),
         ];
         items.push(item);
         items.extend(first);
     }
     items.insert(0, head);
-    let answer = answer(world, name, refused, full);
+    let answer = answer(world, name, rejected, full);
     Picture { items, answer, ..Picture::default() }
 }
 
-/// What a pod of a workload has claimed, with its size.
+/// Returns an item for each PVC that a workload's Pod mounts, with its requested size.
 fn claims(world: &World, pod: &Pod, workload: &str) -> Vec<Item> {
     let named =
         pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
@@ -167,12 +173,12 @@ fn claims(world: &World, pod: &Pod, workload: &str) -> Vec<Item> {
     found.collect()
 }
 
-fn tie(to: protocol::Key) -> Edge {
+fn edge_to(to: protocol::Key) -> Edge {
     Edge { to, word: String::new(), live: true }
 }
 
-/// The workloads of a namespace with the labels of their pods.
-fn homes<'a>(world: &'a World, name: &Str) -> Vec<(protocol::Key, &'a api::Map<Str>)> {
+/// Returns the workloads in a namespace, each with the labels of its Pod template.
+fn workload_labels<'a>(world: &'a World, name: &Str) -> Vec<(protocol::Key, &'a api::Map<Str>)> {
     let deployments = world.within::<Deployment>(name).take(EACH_MAX);
     let deployments =
         deployments.map(|(key, o)| (key_of(o.info(), key), &o.spec.template.metadata.labels));
@@ -183,24 +189,24 @@ fn homes<'a>(world: &'a World, name: &Str) -> Vec<(protocol::Key, &'a api::Map<S
     deployments.chain(sets).chain(daemons).collect()
 }
 
-/// The first Service that an Ingress sends to.
-fn leads_to(ingress: &Ingress) -> Option<&Str> {
+/// Returns the name of an Ingress's first backend Service.
+fn first_backend(ingress: &Ingress) -> Option<&Str> {
     let rules = ingress.spec.rules.iter().filter_map(|rule| rule.http.as_ref());
     let backends = rules.flat_map(|http| &http.paths).map(|path| &path.backend);
     let mut all = backends.chain(ingress.spec.default_backend.as_deref());
     all.find_map(|backend| Some(&backend.service.as_ref()?.name))
 }
 
-/// The name of a Service that both namespaces have.
-fn twins(world: &World, one: &str, other: &str) -> String {
+/// Returns the name of a Service that exists in both namespaces, or an empty string.
+fn common_service(world: &World, one: &str, other: &str) -> String {
     let same = world.within::<Service>(one).find(|(key, _)| {
-        let twin = Key::new(other, key.name.clone());
-        world.get::<Service>(&twin).is_some()
+        let same_name = Key::new(other, key.name.clone());
+        world.get::<Service>(&same_name).is_some()
     });
     same.map_or_else(String::new, |(key, _)| key.name.to_string())
 }
 
-/// One limit of a quota, in the words of who asks for it.
+/// Returns a gauge for one resource of a ResourceQuota.
 fn gauge(what: &str, used: &Quantity, hard: &Quantity) -> Gauge {
     let cpu = what.ends_with("cpu");
     let number = |quantity: &Quantity| if cpu { quantity.milli_value() } else { quantity.value() };
@@ -224,10 +230,10 @@ fn gauge(what: &str, used: &Quantity, hard: &Quantity) -> Gauge {
 fn answer(
     world: &World,
     name: &base::Str,
-    refused: Option<(base::Str, i32)>,
+    rejected: Option<(base::Str, i32)>,
     full: Option<(base::Str, String)>,
 ) -> Answer {
-    if let Some((workload, next)) = refused {
+    if let Some((workload, next)) = rejected {
         let mut answer = marked(
             StatusIcon::Failed,
             match full {

@@ -1,10 +1,11 @@
-//! Who reaches whom: groups of equal pods, and for each pair whether a connection comes through, or which policy stops it.
+//! The NetworkPolicy diagram: a connectivity matrix of Pod groups, showing which policy denies each
+//! connection.
 //!
-//! Each pair is tried with a connection between two of its pods, by the same way and the same policies that real ones
-//! meet.
+//! Each pair of groups is probed with a connection between two of their Pods, which takes the same
+//! route and passes the same policies as other traffic.
 
-mod ends;
-mod words;
+mod describe;
+mod peers;
 
 use api::networking::v1::NetworkPolicy;
 use api::object::Key;
@@ -16,64 +17,64 @@ use protocol::{Answer, Edge, Help, Item, Kind, StatusIcon};
 use super::{DiagramContext, Picture, create, help, in_namespace, marked, says, shortened};
 use crate::item::{fact, of_object, plain, state};
 use crate::traffic::Refusal;
-use ends::End;
+use peers::Peer;
 
-/// Policies that are listed.
+/// The maximum number of NetworkPolicies listed.
 const POLICIES_MAX: usize = 6;
 
-/// What became of connections from one end to another.
+/// The probe results for connections from one peer to another.
 struct Pair {
     from: usize,
     to: usize,
-    /// By port: the policies that stop it, or none.
+    /// Each probed port, with the policies that deny it, or `None` if it is allowed.
     ports: Vec<(u16, Option<Str>)>,
 }
 
 impl Pair {
-    /// The policies that stopped a connection that somebody wanted. What comes from outside asks at another port than the
-    /// pod's.
-    fn stopped(&self, ends: &[End], refusal: &Refusal) -> Option<&Str> {
-        let outside = ends[self.from].is_outside();
+    /// Returns the policies that denied an observed connection. Any port matches for external
+    /// traffic, because it arrives on a different port than the Pod's.
+    fn denied_by(&self, peers: &[Peer], refusal: &Refusal) -> Option<&Str> {
+        let outside = peers[self.from].is_outside();
         let mut asked = self.ports.iter().filter(|(port, _)| outside || *port == refusal.port);
         asked.find_map(|(_, by)| by.as_ref())
     }
 
-    /// The policies that stop it at every port.
-    fn shut(&self) -> Option<&Str> {
+    /// Returns the denying policies if every port is denied.
+    fn fully_denied(&self) -> Option<&Str> {
         let first = self.ports.first()?.1.as_ref();
         first.filter(|_| self.ports.iter().all(|(_, by)| by.is_some()))
     }
 }
 
-/// Draws it.
+/// Builds the items and summary of the NetworkPolicy diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let space = &look.about.key.name;
-    let ends = ends::all(look.world, space);
-    let pairs = pairs(look, &ends);
-    let (chosen, answer) = answer(look, &ends, &pairs);
-    let mut items: Vec<Item> = ends.iter().map(|end| end.item.clone()).collect();
+    let peers = peers::all(look.world, space);
+    let pairs = pairs(look, &peers);
+    let (chosen, answer) = answer(look, &peers, &pairs);
+    let mut items: Vec<Item> = peers.iter().map(|end| end.item.clone()).collect();
     for (i, pair) in pairs.iter().enumerate() {
-        let mut item = cell(&ends, pair);
+        let mut item = cell(&peers, pair);
         if chosen == Some(i) {
             item.state.mark = StatusIcon::Failed;
-            item.facts.extend(fences(look, &ends, pair));
+            item.facts.extend(direction_verdicts(look, &peers, pair));
         }
         items.push(item);
     }
     let policies = look.world.within::<NetworkPolicy>(space).take(POLICIES_MAX);
     items.extend(
         policies
-            .map(|(key, policy)| Item { facts: words::facts(policy), ..of_object(policy, key) }),
+            .map(|(key, policy)| Item { facts: describe::facts(policy), ..of_object(policy, key) }),
     );
     Picture { items, answer: shortened(answer), ..Picture::default() }
 }
 
-/// Tries every pair.
-fn pairs(look: &DiagramContext<'_>, ends: &[End]) -> Vec<Pair> {
+/// Probes every pair of peers, omitting the pairs that have no route.
+fn pairs(look: &DiagramContext<'_>, peers: &[Peer]) -> Vec<Pair> {
     let (mut pairs, mut calls, mut asked) = (Vec::new(), Vec::new(), Vec::new());
-    for from in 0..ends.len() {
-        for to in 0..ends.len() {
-            let ways = ends::calls(&ends[from], &ends[to], from == to);
+    for from in 0..peers.len() {
+        for to in 0..peers.len() {
+            let ways = peers::calls(&peers[from], &peers[to], from == to);
             if ways.is_empty() {
                 continue;
             }
@@ -84,8 +85,9 @@ fn pairs(look: &DiagramContext<'_>, ends: &[End]) -> Vec<Pair> {
     }
     let traces = look.facts.tries(&calls, true);
     for ((pair, port), (call, trace)) in asked.into_iter().zip(calls.iter().zip(&traces)) {
-        let (by, pods) = (denied(trace).cloned(), &ends[pairs[pair].to].pods);
-        // What leads through an Ingress is a way if it leads to a pod at all.
+        let (by, pods) = (denied(trace).cloned(), &peers[pairs[pair].to].pods);
+        // A request through an Ingress counts only if it was denied or reached one of the group's
+        // Pods.
         let met = trace.place.as_ref().and_then(|place| place.pod.as_ref());
         let led = pods.iter().any(|(key, _)| {
             met.is_some_and(|(space, name)| (space, name) == (&key.namespace, &key.name))
@@ -98,7 +100,7 @@ fn pairs(look: &DiagramContext<'_>, ends: &[End]) -> Vec<Pair> {
     pairs
 }
 
-/// The policies that stopped a connection.
+/// Returns the policies that denied a traced connection.
 fn denied(trace: &Trace) -> Option<&Str> {
     trace.hops.iter().find_map(|hop| match &hop.what {
         What::Denied { by, .. } => Some(by),
@@ -106,9 +108,9 @@ fn denied(trace: &Trace) -> Option<&Str> {
     })
 }
 
-/// The item of a pair.
-fn cell(ends: &[End], pair: &Pair) -> Item {
-    let (from, to) = (&ends[pair.from].item, &ends[pair.to].item);
+/// Returns the matrix cell for a pair of peers.
+fn cell(peers: &[Peer], pair: &Pair) -> Item {
+    let (from, to) = (&peers[pair.from].item, &peers[pair.to].item);
     let open: Vec<String> = pair
         .ports
         .iter()
@@ -136,70 +138,89 @@ fn cell(ends: &[End], pair: &Pair) -> Item {
     if !open.is_empty() && open.len() < pair.ports.len() {
         item.facts.push(fact("allowed ports", open.join(", ")));
     }
-    if ends[pair.from].item.kind == Kind::Client {
-        let through = ends[pair.to].doors.iter().map(|(name, _)| fact("through", name.as_str()));
+    if peers[pair.from].item.kind == Kind::Client {
+        let through =
+            peers[pair.to].entry_points.iter().map(|(name, _)| fact("through", name.as_str()));
         item.facts.extend(through);
     }
     item
 }
 
-/// Both sides of a pair: each has to let a connection through.
-fn fences(look: &DiagramContext<'_>, ends: &[End], pair: &Pair) -> Vec<protocol::Fact> {
+/// Returns the verdict and its reason for the source's egress and the destination's ingress. The
+/// verdicts `allowed` and `denied` are untranslated keys.
+fn direction_verdicts(
+    look: &DiagramContext<'_>,
+    peers: &[Peer],
+    pair: &Pair,
+) -> Vec<protocol::Fact> {
     let space = &look.about.key.name;
     let by = pair.ports.iter().find_map(|(_, by)| by.as_ref());
-    let leaves = by.is_none_or(|by| !by.starts_with("egress"));
-    let calls = ends::calls(&ends[pair.from], &ends[pair.to], pair.from == pair.to);
+    let egress_allowed = by.is_none_or(|by| !by.starts_with("egress"));
+    let calls = peers::calls(&peers[pair.from], &peers[pair.to], pair.from == pair.to);
     let beyond = look.facts.tries(calls.get(..1).unwrap_or_default(), false);
-    let enters = beyond.first().and_then(denied);
+    let ingress_denied_by = beyond.first().and_then(denied);
     let passes = beyond
         .iter()
         .flat_map(|trace| &trace.hops)
         .any(|hop| matches!(&hop.what, What::Admitted { by, .. } if by.contains("ingress")));
-    let lets = |by: Option<&Str>, way: &str| {
-        by.map_or_else(String::new, |by| words::lets(look.world, space, by, way))
+    let describe_allowed = |by: Option<&Str>, direction: &str| {
+        by.map_or_else(String::new, |by| {
+            describe::describe_allowed(look.world, space, by, direction)
+        })
     };
-    let welcome = if passes {
+    let ingress_reason = if passes {
         t!("network-policy-view-policy-allows")
     } else {
         t!("network-policy-view-no-policy")
     };
     vec![
-        fact("egress", if leaves { "allowed" } else { "denied" }),
+        fact("egress", if egress_allowed { "allowed" } else { "denied" }),
         fact(
             "egress reason",
-            if leaves { t!("network-policy-view-not-blocked").into() } else { lets(by, "egress") },
+            if egress_allowed {
+                t!("network-policy-view-not-blocked").into()
+            } else {
+                describe_allowed(by, "egress")
+            },
         ),
-        fact("ingress", if enters.is_none() { "allowed" } else { "denied" }),
+        fact("ingress", if ingress_denied_by.is_none() { "allowed" } else { "denied" }),
         fact(
             "ingress reason",
-            if enters.is_none() { welcome.into() } else { lets(enters, "ingress") },
+            if ingress_denied_by.is_none() {
+                ingress_reason.into()
+            } else {
+                describe_allowed(ingress_denied_by, "ingress")
+            },
         ),
     ]
 }
 
-/// What matters most: names that nobody can look up, connections that were refused, or how much is shut.
-fn answer(look: &DiagramContext<'_>, ends: &[End], pairs: &[Pair]) -> (Option<usize>, Answer) {
-    let deaf = pairs.iter().position(|pair| ends[pair.to].is_dns() && pair.shut().is_some());
-    if let Some(at) = deaf {
-        return (Some(at), no_names(look, &ends[pairs[at].from], &pairs[at]));
+/// Returns the summary, and the index of the pair that it describes. Blocked DNS takes priority,
+/// then a recently denied connection, then the number of denied pairs.
+fn answer(look: &DiagramContext<'_>, peers: &[Peer], pairs: &[Pair]) -> (Option<usize>, Answer) {
+    let dns_denied =
+        pairs.iter().position(|pair| peers[pair.to].is_dns() && pair.fully_denied().is_some());
+    if let Some(at) = dns_denied {
+        return (Some(at), dns_denied_summary(look, &peers[pairs[at].from], &pairs[at]));
     }
     for refusal in look.traffic.refusals() {
-        let is = |end: &End, pod: &Key| end.pods.iter().any(|(own, _)| own == pod);
+        let is = |end: &Peer, pod: &Key| end.pods.iter().any(|(member, _)| member == pod);
         let found = pairs.iter().position(|pair| {
             let from = match &refusal.from {
-                Some(pod) => is(&ends[pair.from], pod),
-                None => ends[pair.from].is_outside(),
+                Some(pod) => is(&peers[pair.from], pod),
+                None => peers[pair.from].is_outside(),
             };
-            from && is(&ends[pair.to], &refusal.to) && pair.stopped(ends, refusal).is_some()
+            from && is(&peers[pair.to], &refusal.to) && pair.denied_by(peers, refusal).is_some()
         });
         if let Some(at) = found {
-            return (Some(at), refused(look, ends, &pairs[at], refusal));
+            return (Some(at), denied_summary(look, peers, &pairs[at], refusal));
         }
     }
     let space = &look.about.key.name;
-    let groups = ends.iter().filter(|end| end.item.kind == Kind::Pod).count();
-    let shut: Vec<&Str> = pairs.iter().filter_map(Pair::shut).collect();
-    let text = match (groups, look.world.within::<NetworkPolicy>(space).count(), shut.len()) {
+    let groups = peers.iter().filter(|end| end.item.kind == Kind::Pod).count();
+    let fully_denied: Vec<&Str> = pairs.iter().filter_map(Pair::fully_denied).collect();
+    let text = match (groups, look.world.within::<NetworkPolicy>(space).count(), fully_denied.len())
+    {
         (0, ..) => return (None, says(t!("network-policy-view-no-pods", space))),
         (_, 0, 0) => {
             let text = t!("network-policy-view-none");
@@ -209,7 +230,8 @@ fn answer(look: &DiagramContext<'_>, ends: &[End], pairs: &[Pair]) -> (Option<us
             t!("network-policy-view-nothing-denied", policies)
         }
         (.., ways) => {
-            let mut by: Vec<String> = shut.iter().flat_map(|by| words::names(by, space)).collect();
+            let mut by: Vec<String> =
+                fully_denied.iter().flat_map(|by| describe::names(by, space)).collect();
             base::sort::naturally(&mut by);
             by.dedup();
             let by = match by.as_slice() {
@@ -223,7 +245,7 @@ fn answer(look: &DiagramContext<'_>, ends: &[End], pairs: &[Pair]) -> (Option<us
     (None, says(text))
 }
 
-/// A command that shuts every way, so that one can see what has to be opened again.
+/// Returns a command that creates a default-deny policy for ingress and egress.
 fn deny_all(space: &str) -> Help {
     let spec = r#"{"podSelector":{},"policyTypes":["Ingress","Egress"]}"#;
     let meta = format!(r#"{{"name":"deny-all","namespace":"{space}"}}"#);
@@ -234,10 +256,10 @@ fn deny_all(space: &str) -> Help {
     )
 }
 
-/// Pods that cannot ask the cluster's DNS.
-fn no_names(look: &DiagramContext<'_>, from: &End, pair: &Pair) -> Answer {
-    let by = pair.shut().cloned().unwrap_or_default();
-    let names = words::names(&by, &from.namespace);
+/// Returns the summary for Pods whose egress to the cluster DNS is denied.
+fn dns_denied_summary(look: &DiagramContext<'_>, from: &Peer, pair: &Pair) -> Answer {
+    let by = pair.fully_denied().cloned().unwrap_or_default();
+    let names = describe::names(&by, &from.namespace);
     let policy = |name: &String| {
         let (space, name) = name.split_once('/').unwrap_or((&from.namespace, name));
         look.world.get::<NetworkPolicy>(&Key::new(space, name))
@@ -251,58 +273,64 @@ fn no_names(look: &DiagramContext<'_>, from: &End, pair: &Pair) -> Answer {
     };
     let rule =
         "{\"ports\":[{\"port\":53,\"protocol\":\"UDP\"},{\"port\":53,\"protocol\":\"TCP\"}]}";
-    let cure = opens.or(all.first()).map(|policy| {
+    let fix = opens.or(all.first()).map(|policy| {
         let empty = policy.spec.egress.is_empty();
         help(t!("network-policy-view-allow-dns", who), patch(policy, "egress", empty, rule))
     });
-    Answer { help: cure.into_iter().collect(), ..marked(StatusIcon::Failed, text) }
+    Answer { help: fix.into_iter().collect(), ..marked(StatusIcon::Failed, text) }
 }
 
-/// A connection that somebody wanted.
-fn refused(look: &DiagramContext<'_>, ends: &[End], pair: &Pair, refusal: &Refusal) -> Answer {
-    let (from, to) = (&ends[pair.from], &ends[pair.to]);
-    let by = pair.stopped(ends, refusal).cloned().unwrap_or_default();
-    let way = if by.starts_with("egress") { "egress" } else { "ingress" };
-    let (own, other) = if way == "egress" { (from, to) } else { (to, from) };
-    let lets = words::lets(look.world, &own.namespace, &by, way);
+/// Returns the summary for a connection that a client attempted and a policy denied.
+fn denied_summary(
+    look: &DiagramContext<'_>,
+    peers: &[Peer],
+    pair: &Pair,
+    refusal: &Refusal,
+) -> Answer {
+    let (from, to) = (&peers[pair.from], &peers[pair.to]);
+    let by = pair.denied_by(peers, refusal).cloned().unwrap_or_default();
+    let direction = if by.starts_with("egress") { "egress" } else { "ingress" };
+    let (protected, other) = if direction == "egress" { (from, to) } else { (to, from) };
+    let describe_allowed =
+        describe::describe_allowed(look.world, &protected.namespace, &by, direction);
     let text = t!(
         "network-policy-view-blocked",
         from = from.item.label,
         to = to.item.label,
-        reason = lets
+        reason = describe_allowed
     );
-    let names = words::names(&by, &own.namespace);
+    let names = describe::names(&by, &protected.namespace);
     let policy = names.first().and_then(|name| {
-        look.world.get::<NetworkPolicy>(&Key::new(own.namespace.clone(), name.as_str()))
+        look.world.get::<NetworkPolicy>(&Key::new(protected.namespace.clone(), name.as_str()))
     });
-    let through = to.doors.iter().any(|(_, call)| matches!(call.payload, Payload::Http(_)));
+    let through = to.entry_points.iter().any(|(_, call)| matches!(call.payload, Payload::Http(_)));
     let peer = match from.is_outside() {
-        true => through.then(words::ingress_controller),
-        false => words::peer(own, other),
+        true => through.then(describe::ingress_controller),
+        false => describe::peer(protected, other),
     };
-    let cure = policy.zip(peer).map(|(policy, peer)| {
-        let (side, label) = match way {
+    let fix = policy.zip(peer).map(|(policy, peer)| {
+        let (side, label) = match direction {
             "egress" => ("to", t!("network-policy-view-allow-egress", name = other.item.label)),
             _ if from.is_outside() => ("from", t!("network-policy-view-allow-controller").into()),
             _ => ("from", t!("network-policy-view-allow-ingress", name = other.item.label)),
         };
         let rule = format!("{{\"{side}\":[{peer}],\"ports\":[{{\"port\":{}}}]}}", refusal.port);
-        let empty = match way {
+        let empty = match direction {
             "egress" => policy.spec.egress.is_empty(),
             _ => policy.spec.ingress.is_empty(),
         };
-        help(label, patch(policy, way, empty, &rule))
+        help(label, patch(policy, direction, empty, &rule))
     });
-    let help: Vec<Help> = cure.into_iter().collect();
+    let help: Vec<Help> = fix.into_iter().collect();
     Answer { help, ..marked(StatusIcon::Failed, text) }
 }
 
-/// A command that adds a rule to a policy.
-fn patch(policy: &NetworkPolicy, way: &str, empty: bool, rule: &str) -> String {
+/// Returns a command that adds an ingress or egress rule to a policy.
+fn patch(policy: &NetworkPolicy, direction: &str, empty: bool, rule: &str) -> String {
     let meta = &policy.metadata;
     let (path, value) = match empty {
-        true => (format!("/spec/{way}"), format!("[{rule}]")),
-        false => (format!("/spec/{way}/-"), rule.to_owned()),
+        true => (format!("/spec/{direction}"), format!("[{rule}]")),
+        false => (format!("/spec/{direction}/-"), rule.to_owned()),
     };
     format!(
         "kubectl patch networkpolicy {}{} --type=json -p '[{{\"op\":\"add\",\"path\":\"{path}\",\"value\":{value}}}]'",

@@ -1,4 +1,5 @@
-//! A node as a shelf: what its pods ask for, what they use and may use, and the pod that does not fit.
+//! The node resources diagram: the requests, limits and usage of a node's Pods, and a pending Pod
+//! that doesn't fit.
 
 use api::core::v1::{Node, Pod};
 use api::object::Key;
@@ -11,12 +12,12 @@ use crate::facts::Usage;
 use crate::item::{fact, of_object, of_pod};
 use crate::status::node_state;
 
-/// Pods that are drawn.
+/// The maximum number of Pods shown.
 const PODS_MAX: usize = 110;
-/// Pods that are looked through for those on the node.
+/// The number of bytes in a GiB.
 const GIB: f64 = 1_073_741_824.0;
 
-/// Draws it.
+/// Builds the items and summary of the node resources diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (world, name) = (look.world, &look.about.key.name);
     let Some(node) = world.get::<Node>(&look.about.key) else { return Picture::default() };
@@ -24,37 +25,37 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     head.state = node_state(node, world.infra.machine(name).powered);
     let has = |what: &str| node.status.allocatable.get(what).cloned().unwrap_or_default();
     let (cpu, memory) = (milli(&has("cpu")), bytes(&has("memory")));
-    let holder = head.key.clone();
+    let node_key = head.key.clone();
     let mut items = Vec::new();
     let usage = look.facts.usage(name);
-    let (mut asked, mut modest) = ((0, 0), 0);
+    let (mut requested, mut without_requests) = ((0, 0), 0);
     for (key, pod) in world.all::<Pod>().filter(|(_, pod)| pod.spec.node_name == *name) {
         if matches!(pod.status.phase.as_str(), "Succeeded" | "Failed") {
             continue;
         }
-        let (block, ask) = block(usage.get(key), pod);
-        (asked.0, asked.1) = (asked.0 + ask.0, asked.1 + ask.1);
-        modest += usize::from(ask == (0, 0));
+        let (pod_item, request) = pod_item(usage.get(key), pod);
+        (requested.0, requested.1) = (requested.0 + request.0, requested.1 + request.1);
+        without_requests += usize::from(request == (0, 0));
         if items.len() < PODS_MAX {
-            items.push(Item { parent: Some(holder.clone()), ..block });
+            items.push(Item { parent: Some(node_key.clone()), ..pod_item });
         }
     }
     let used = usage.values().fold((0, 0), |sum, one| (sum.0 + one.cpu, sum.1 + one.memory));
     head.gauges = vec![
         gauge(
             "CPU",
-            asked.0,
+            requested.0,
             cpu,
             t!("node-resources-view-cpu", total = short_cores(cpu), used = short_cores(used.0)),
         ),
         gauge(
             "Memory",
-            asked.1,
+            requested.1,
             memory,
             t!("node-resources-view-memory", total = gib_of(memory), used = gib_of(used.1)),
         ),
     ];
-    let free = (cpu.saturating_sub(asked.0), memory.saturating_sub(asked.1));
+    let free = (cpu.saturating_sub(requested.0), memory.saturating_sub(requested.1));
     head.facts = vec![
         fact("free CPU", short_cores(free.0)),
         fact("free Memory", gib_of(free.1)),
@@ -63,28 +64,30 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     ];
     let mut waiting = world.all::<Pod>().filter(|(_, pod)| pod.spec.node_name.is_empty());
     let stuck = waiting.find_map(|(key, pod)| {
-        let (mut block, ask) = block(None, pod);
-        if ask.0 > free.0 {
-            let over = short_cores(ask.0 - free.0);
-            block.facts = vec![
+        let (mut pod_item, request) = pod_item(None, pod);
+        if request.0 > free.0 {
+            let over = short_cores(request.0 - free.0);
+            pod_item.facts = vec![
                 fact("lacks", "CPU"),
                 fact("over", t!("node-resources-view-over", amount = over)),
             ];
-        } else if ask.1 > free.1 {
-            let over = gib_of(ask.1 - free.1);
-            block.facts = vec![
+        } else if request.1 > free.1 {
+            let over = gib_of(request.1 - free.1);
+            pod_item.facts = vec![
                 fact("lacks", "Memory"),
                 fact("over", t!("node-resources-view-over", amount = over)),
             ];
         } else {
             return None;
         }
-        Some((key, pod, block, ask))
+        Some((key, pod, pod_item, request))
     });
     let answer = match &stuck {
-        Some((key, pod, _, ask)) => misfit(key, pod, name, *ask, free, (cpu, memory)),
+        Some((key, pod, _, request)) => {
+            explain_insufficient(key, pod, name, *request, free, (cpu, memory))
+        }
         None => Answer {
-            why: match modest {
+            why: match without_requests {
                 0 => String::new(),
                 all => t!("node-resources-view-no-requests", count = all),
             },
@@ -99,7 +102,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             )
         },
     };
-    items.extend(stuck.map(|(_, _, block, _)| block));
+    items.extend(stuck.map(|(_, _, pod_item, _)| pod_item));
     items.insert(0, head);
     Picture { items, answer, ..Picture::default() }
 }
@@ -112,21 +115,22 @@ pub(super) fn bytes(quantity: &Quantity) -> u64 {
     quantity.value().max(0) as u64
 }
 
-/// A pod with what it asks for, may use and uses.
-fn block(usage: Option<&Usage>, pod: &Pod) -> (Item, (u64, u64)) {
+/// Returns a Pod's item, with gauges for requests, limits and usage, and its requests as
+/// (millicores, bytes).
+fn pod_item(usage: Option<&Usage>, pod: &Pod) -> (Item, (u64, u64)) {
     let (requests, limits) = api::quota::pod_totals(&pod.spec);
     let of = |map: &api::Map<Quantity>, what: &str| map.get(what).cloned().unwrap_or_default();
-    let ask = (milli(&of(&requests, "cpu")), bytes(&of(&requests, "memory")));
+    let request = (milli(&of(&requests, "cpu")), bytes(&of(&requests, "memory")));
     let most = (milli(&of(&limits, "cpu")), bytes(&of(&limits, "memory")));
     let usage = usage.copied().unwrap_or_default();
     let mut item = of_pod(pod);
     item.gauges = vec![
-        gauge("CPU", ask.0, most.0, cores_of(ask.0)),
-        gauge("Memory", ask.1, most.1, gib_of(ask.1)),
+        gauge("CPU", request.0, most.0, cores_of(request.0)),
+        gauge("Memory", request.1, most.1, gib_of(request.1)),
         gauge("CPU in use", usage.cpu, 0, cores_of(usage.cpu)),
         gauge("Memory in use", usage.memory, 0, gib_of(usage.memory)),
     ];
-    (item, ask)
+    (item, request)
 }
 
 fn gauge(name: &str, value: u64, max: u64, text: String) -> Gauge {
@@ -152,29 +156,29 @@ pub(super) fn gib_of(bytes: u64) -> String {
     }
 }
 
-/// With at most two decimals.
+/// Formats a number with at most two decimals.
 fn short(number: f64) -> String {
     let text = format!("{number:.2}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// Why a waiting pod does not fit.
-fn misfit(
+/// Explains why a pending Pod doesn't fit on the node. The tuples are (millicores, bytes).
+fn explain_insufficient(
     key: &Key,
     pod: &Pod,
     node: &str,
-    ask: (u64, u64),
+    request: (u64, u64),
     free: (u64, u64),
     all: (u64, u64),
 ) -> Answer {
-    let (wants, left) = match ask.0 > free.0 {
-        true => (cores_of(ask.0), short_cores(free.0)),
-        false => (gib_of(ask.1), gib_of(free.1)),
+    let (wants, left) = match request.0 > free.0 {
+        true => (cores_of(request.0), short_cores(free.0)),
+        false => (gib_of(request.1), gib_of(free.1)),
     };
     let name = of_pod(pod).label;
     let text = t!("node-resources-view-insufficient", request = wants, name, node, left);
     let mut answer = marked(StatusIcon::Pending, text);
-    answer.why = match ask.0 > all.0 || ask.1 > all.1 {
+    answer.why = match request.0 > all.0 || request.1 > all.1 {
         true => t!("node-resources-view-too-large").into(),
         false => t!("node-resources-view-requests-count").into(),
     };

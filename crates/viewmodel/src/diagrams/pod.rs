@@ -1,4 +1,5 @@
-//! Pod: its containers as lanes on a time axis, with their runs and the waits between them, and what they share.
+//! The Pod diagram: a timeline of each container's runs, backoff delays and probe results, plus the
+//! shared IP address and volumes.
 
 use api::core::v1::{Container, ContainerStatus, Pod, Volume};
 use api::object::Key;
@@ -14,13 +15,13 @@ use crate::news::micros;
 use crate::probes::Probe;
 use crate::status::{pod_state, waiting_message};
 
-/// The axis shows at least so much, and doubles from there.
-const SHOWN: Duration = Duration::secs(64);
-/// Containers and volumes that are drawn.
+/// The initial time range of the timeline. It doubles as the Pod gets older.
+const INITIAL_RANGE: Duration = Duration::secs(64);
+/// The maximum number of containers shown.
 const LANES_MAX: usize = 40;
 const VOLUMES_MAX: usize = 4;
 
-/// Draws it.
+/// Builds the items and summary of the Pod diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let Some(pod) = look.world.get::<Pod>(key) else { return Picture::default() };
@@ -36,26 +37,26 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             t!("pod-view-on-node", node)
         },
     ));
-    let holder = head.key.clone();
+    let pod_key = head.key.clone();
     let status = &pod.status;
     let is_sidecar = |c: &Container| c.restart_policy.as_deref() == Some("Always");
     let lane = |container: &Container, role: &str, all: &[ContainerStatus]| {
-        let seen = all.iter().find(|status| status.name == container.name);
+        let observed = all.iter().find(|status| status.name == container.name);
         let mut item = plain(
             &format!("container/{}/{}", key, container.name),
             Kind::Container,
             &container.name,
         );
-        item.parent = Some(holder.clone());
+        item.parent = Some(pod_key.clone());
         item.facts = vec![fact("role", role), fact("image", container.image.as_str())];
-        item.facts.extend(probes(container, seen));
-        item.spans = spans(look, key, container, seen);
-        // A sidecar is there for the others.
+        item.facts.extend(probes(container, observed));
+        item.spans = spans(look, key, container, observed);
+        // Label a running sidecar differently from an app container.
         let lasts = item.spans.last_mut().filter(|span| span.to.is_none() && is_sidecar(container));
         if let Some(span) = lasts {
             span.word = t!("pod-view-sidecar-running").into();
         }
-        item.state = seen
+        item.state = observed
             .map_or_else(|| state(StatusIcon::Pending, t!("shared-view-waiting")), container_state);
         item
     };
@@ -70,13 +71,13 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     items.truncate(LANES_MAX);
     let first = items.iter().flat_map(|item| &item.spans).map(|span| span.from).min();
     let from = first.map_or(micros(created), |first| first.min(micros(now)));
-    let mut length = SHOWN.0 as u64;
+    let mut length = INITIAL_RANGE.0 as u64;
     while from + length < micros(now) + length / 24 {
         length *= 2;
     }
     for item in &mut items {
-        let told = answers(look, key, item, length);
-        item.spans.extend(told);
+        let results = answers(look, key, item, length);
+        item.spans.extend(results);
     }
     head.spans = vec![
         TimeRange { from, to: Some(from + length), mark: StatusIcon::Plain, word: String::new() },
@@ -88,16 +89,21 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         },
     ];
     items.extend(
-        pod.spec.volumes.iter().filter_map(|volume| shared(volume, &holder)).take(VOLUMES_MAX),
+        pod.spec
+            .volumes
+            .iter()
+            .filter_map(|volume| volume_item(volume, &pod_key))
+            .take(VOLUMES_MAX),
     );
     items.insert(0, head);
     Picture { items, answer: answer(look, pod), ..Picture::default() }
 }
 
-/// What a container answered to its probes while it ran: a moment each, or a stretch where they would touch.
+/// Returns a container's probe results while it was running. Each result is a point in time, but
+/// results too close together to draw are merged into a range.
 fn answers(look: &DiagramContext<'_>, pod: &Key, lane: &Item, length: u64) -> Vec<TimeRange> {
-    /// So many stand side by side on the axis.
-    const MOMENTS_MAX: u64 = 90;
+    /// The number of separate results that fit on the timeline.
+    const RESULTS_MAX: u64 = 90;
     let now = micros(look.now);
     let runs = lane.spans.iter().filter(|span| span.mark != StatusIcon::Pending);
     let runs: Vec<(u64, u64)> = runs.map(|run| (run.from, run.to.unwrap_or(now))).collect();
@@ -106,18 +112,18 @@ fn answers(look: &DiagramContext<'_>, pod: &Key, lane: &Item, length: u64) -> Ve
         for row in answers.rows() {
             let (first, last, every) = row.span(look.now);
             let mark = if row.good { StatusIcon::Ready } else { StatusIcon::Failed };
-            let mut tell = |from: u64, to: u64| {
+            let mut push_result = |from: u64, to: u64| {
                 let word = probe_field(probe).into();
                 out.push(TimeRange { from, to: Some(to), mark, word });
             };
-            if every.0 > 0 && every.0 as u64 * MOMENTS_MAX < length {
+            if every.0 > 0 && every.0 as u64 * RESULTS_MAX < length {
                 let (first, last) = (micros(first), micros(last));
                 let within = runs.iter().map(|(from, to)| (first.max(*from), last.min(*to)));
-                within.filter(|(from, to)| from < to).for_each(|(from, to)| tell(from, to));
+                within.filter(|(from, to)| from < to).for_each(|(from, to)| push_result(from, to));
                 continue;
             }
             let ran = |at: &u64| runs.iter().any(|(from, to)| (*from..=*to).contains(at));
-            row.times(look.now).map(micros).filter(ran).for_each(|at| tell(at, at));
+            row.times(look.now).map(micros).filter(ran).for_each(|at| push_result(at, at));
             if let Some(last) = out.last_mut().filter(|_| row.fatal) {
                 last.mark = StatusIcon::CrashLoop;
             }
@@ -135,11 +141,11 @@ fn probe_field(probe: Probe) -> &'static str {
     }
 }
 
-/// What a kubelet asks a container, and how it stands.
-fn probes(container: &Container, seen: Option<&ContainerStatus>) -> Vec<protocol::Fact> {
+/// Returns a fact for each of a container's probes, with its current status.
+fn probes(container: &Container, observed: Option<&ContainerStatus>) -> Vec<protocol::Fact> {
     let mut facts = Vec::new();
     if container.startup_probe.is_some() {
-        let started = seen.is_some_and(|seen| seen.started == Some(true));
+        let started = observed.is_some_and(|observed| observed.started == Some(true));
         let status =
             if started { t!("pod-view-probe-passed") } else { t!("pod-view-probe-pending") };
         facts.push(fact(probe_field(Probe::Started), status));
@@ -149,7 +155,7 @@ fn probes(container: &Container, seen: Option<&ContainerStatus>) -> Vec<protocol
         facts.push(fact(probe_field(Probe::Alive), status));
     }
     if container.readiness_probe.is_some() {
-        let ready = seen.is_some_and(|seen| seen.ready);
+        let ready = observed.is_some_and(|observed| observed.ready);
         let status =
             if ready { t!("pod-view-probe-ready") } else { t!("pod-view-probe-not-ready") };
         facts.push(fact(probe_field(Probe::Ready), status));
@@ -157,36 +163,37 @@ fn probes(container: &Container, seen: Option<&ContainerStatus>) -> Vec<protocol
     facts
 }
 
-/// Ended runs, the wait after them, and the run that lasts.
+/// Returns a container's past runs, the backoff delays between them, and its current run or delay.
 fn spans(
     look: &DiagramContext<'_>,
     pod: &Key,
     container: &Container,
-    seen: Option<&ContainerStatus>,
+    observed: Option<&ContainerStatus>,
 ) -> Vec<TimeRange> {
     let mut spans: Vec<TimeRange> = Vec::new();
-    let mut said = None;
+    let mut reported = None;
     for run in look.world.memory.runs(pod, &container.name) {
         let mark = if run.code == 0 { StatusIcon::Succeeded } else { StatusIcon::Failed };
         let word = match run.reason.as_str() {
             "OOMKilled" => "OOMKilled".into(),
             _ => format!("exit {}", run.code),
         };
-        wait(&mut spans, said, run.from);
-        said = run.back_off;
+        wait(&mut spans, reported, run.from);
+        reported = run.back_off;
         spans.push(TimeRange { from: micros(run.from), to: Some(micros(run.to)), mark, word });
     }
-    let Some(seen) = seen else { return spans };
-    if let Some(at) = seen.state.running.as_ref().and_then(|running| running.started_at) {
-        wait(&mut spans, said, at.instant());
-        let mark = if seen.ready { StatusIcon::Ready } else { StatusIcon::NotReady };
+    let Some(observed) = observed else { return spans };
+    if let Some(at) = observed.state.running.as_ref().and_then(|running| running.started_at) {
+        wait(&mut spans, reported, at.instant());
+        let mark = if observed.ready { StatusIcon::Ready } else { StatusIcon::NotReady };
         spans.push(TimeRange {
             from: micros(at.instant()),
             to: None,
             mark,
             word: t!("shared-view-running").into(),
         });
-    } else if let (Some(waits), Some(last)) = (&seen.state.waiting, spans.last().and_then(|s| s.to))
+    } else if let (Some(waits), Some(last)) =
+        (&observed.state.waiting, spans.last().and_then(|s| s.to))
     {
         let word = back_off(&waits.message).map_or_else(
             || t!("shared-view-waiting").into(),
@@ -198,29 +205,30 @@ fn spans(
     spans
 }
 
-/// The wait between the last run and the next, if it can be seen. Its word is what the kubelet `said`, though the wait
-/// ends only at its next look at the pod.
-fn wait(spans: &mut Vec<TimeRange>, said: Option<Duration>, next: Instant) {
+/// Adds the delay between the last run and the next, if it is long enough to draw. The label shows
+/// the backoff that the kubelet reported, although the restart happens only at the kubelet's next
+/// sync.
+fn wait(spans: &mut Vec<TimeRange>, reported: Option<Duration>, next: Instant) {
     let Some(last) = spans.last().and_then(|span| span.to) else { return };
     let next = micros(next);
     let whole = Duration(next.saturating_sub(last) as i64);
-    let time = said.map_or(whole, |said| said.min(whole));
+    let time = reported.map_or(whole, |reported| reported.min(whole));
     if time > Duration::secs(2) {
         let word = t!("pod-view-backoff", time = spoken(time));
         spans.push(TimeRange { from: last, to: Some(next), mark: StatusIcon::Pending, word });
     }
 }
 
-fn container_state(seen: &ContainerStatus) -> protocol::State {
-    let now = &seen.state;
+fn container_state(observed: &ContainerStatus) -> protocol::State {
+    let now = &observed.state;
     match (&now.running, &now.terminated, &now.waiting) {
-        (Some(_), ..) if seen.ready => state(StatusIcon::Ready, t!("shared-view-running")),
+        (Some(_), ..) if observed.ready => state(StatusIcon::Ready, t!("shared-view-running")),
         (Some(_), ..) => state(StatusIcon::NotReady, t!("pod-view-not-ready")),
         (_, Some(ended), _) if ended.exit_code == 0 => {
             state(StatusIcon::Succeeded, t!("shared-view-completed"))
         }
         (_, Some(ended), _) => state(StatusIcon::Failed, format!("exit {}", ended.exit_code)),
-        (_, _, Some(waits)) if seen.restart_count > 0 || waits.reason.ends_with("BackOff") => {
+        (_, _, Some(waits)) if observed.restart_count > 0 || waits.reason.ends_with("BackOff") => {
             state(StatusIcon::CrashLoop, waits.reason.as_str())
         }
         (_, _, Some(waits)) => state(StatusIcon::Creating, waits.reason.as_str()),
@@ -228,8 +236,8 @@ fn container_state(seen: &ContainerStatus) -> protocol::State {
     }
 }
 
-/// Something that all containers can mount.
-fn shared(volume: &Volume, holder: &str) -> Option<Item> {
+/// Returns the item for a Pod volume, or `None` for a volume type that isn't shown.
+fn volume_item(volume: &Volume, pod_key: &str) -> Option<Item> {
     let (kind, word) = match volume {
         Volume { config_map: Some(map), .. } => {
             (Kind::ConfigMap, format!("ConfigMap {}", map.name))
@@ -242,11 +250,11 @@ fn shared(volume: &Volume, holder: &str) -> Option<Item> {
         }
         Volume { empty_dir: Some(_), .. } => (Kind::Volume, "emptyDir".into()),
         Volume { host_path: Some(_), .. } => (Kind::Volume, "hostPath".into()),
-        // The token that every pod gets tells nothing.
+        // This includes the projected ServiceAccount token, which nearly every Pod has.
         _ => return None,
     };
-    let mut item = plain(&format!("volume/{holder}/{}", volume.name), kind, &volume.name);
-    item.parent = Some(holder.into());
+    let mut item = plain(&format!("volume/{pod_key}/{}", volume.name), kind, &volume.name);
+    item.parent = Some(pod_key.into());
     item.state = state(StatusIcon::Plain, word);
     Some(item)
 }
@@ -260,7 +268,7 @@ fn answer(look: &DiagramContext<'_>, pod: &Pod) -> Answer {
         .filter(|c| c.restart_count > 0 && c.state.running.is_none())
         .max_by_key(|c| c.restart_count);
     if let Some(container) = crashed {
-        // The crash that it waits for now has no restart yet.
+        // The latest crash isn't included in `restartCount` until the container restarts.
         let count = container.restart_count + 1;
         let waits = container.state.waiting.as_ref().and_then(|waiting| back_off(&waiting.message));
         let ended = container.last_state.terminated.as_ref().and_then(|ended| ended.finished_at);
@@ -282,7 +290,7 @@ fn answer(look: &DiagramContext<'_>, pod: &Pod) -> Answer {
         };
         let mut answer = marked(StatusIcon::CrashLoop, text);
         answer.why =
-            look.trouble().map(|told| told.text).or(waiting_message(pod)).unwrap_or_default();
+            look.trouble().map(|results| results.text).or(waiting_message(pod)).unwrap_or_default();
         let line = format!("kubectl logs {name} -c {} --previous{place}", container.name);
         answer.help.push(help(t!("pod-view-previous-logs"), line));
         return answer;
@@ -290,11 +298,11 @@ fn answer(look: &DiagramContext<'_>, pod: &Pod) -> Answer {
     if let Some(trouble) = look.trouble() {
         return trouble;
     }
-    // Lanes of containers that wait for one that has to end first.
+    // A running init container blocks the containers after it.
     let first = pod.spec.init_containers.iter().find(|container| {
-        let seen = pod.status.init_container_statuses.iter().find(|c| c.name == container.name);
+        let observed = pod.status.init_container_statuses.iter().find(|c| c.name == container.name);
         container.restart_policy.as_deref() != Some("Always")
-            && seen.is_some_and(|seen| seen.state.running.is_some())
+            && observed.is_some_and(|observed| observed.state.running.is_some())
     });
     if let Some(first) = first {
         let text = t!("pod-view-init-running", name = first.name);
@@ -321,8 +329,8 @@ fn answer(look: &DiagramContext<'_>, pod: &Pod) -> Answer {
             answer
         }
         StatusIcon::NotReady => {
-            let silent = all().filter(|c| !c.ready && c.state.running.is_some()).count();
-            let text = t!("pod-view-unready", count = silent);
+            let unready = all().filter(|c| !c.ready && c.state.running.is_some()).count();
+            let text = t!("pod-view-unready", count = unready);
             marked(StatusIcon::NotReady, text)
         }
         StatusIcon::Ready => {
@@ -338,7 +346,7 @@ fn answer(look: &DiagramContext<'_>, pod: &Pod) -> Answer {
     }
 }
 
-/// The most memory that a container may take, as it was written.
+/// Returns a container's memory limit, as written in its spec.
 fn memory_limit(pod: &Pod, container: &str) -> Option<String> {
     let all = pod.spec.init_containers.iter().chain(&pod.spec.containers);
     let spec = all.into_iter().find(|spec| spec.name == container)?;

@@ -1,4 +1,5 @@
-//! Rights: who is bound to which role, and in which namespaces that counts.
+//! The RBAC diagram: which subjects are bound to which roles, and the namespaces where each binding
+//! applies.
 
 use api::core::v1::Namespace;
 use api::object::Key;
@@ -11,13 +12,13 @@ use super::{DiagramContext, Picture, help, marked, says, shortened};
 use crate::item::{fact, of_object, state};
 use crate::world::World;
 
-/// Bindings that are drawn, and namespaces that have a column.
+/// The maximum number of rows. Each subject of a binding has one.
 const ROWS_MAX: usize = 40;
-const SPACES_MAX: usize = 4;
-/// So many columns are filled up with namespaces in which nobody has a right.
-const SPACES_MIN: usize = 3;
+const NAMESPACES_MAX: usize = 4;
+/// The minimum number of namespace columns. Namespaces without bindings fill the rest.
+const NAMESPACES_MIN: usize = 3;
 
-/// Draws it.
+/// Builds the items and summary of the RBAC diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let world = look.world;
     let mut rows = Vec::new();
@@ -30,35 +31,35 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         rows.extend(row(world, item, None, &binding.role_ref, &binding.subjects));
     }
     let all = rows.len();
-    // Those that people made come first; the cluster's own are many and rarely asked about.
+    // Hide the cluster's many built-in bindings.
     rows.retain(|row| row.rank == 0);
-    // What somebody may do stands together.
+    // Group the rows by subject.
     base::sort::by_cached_key(&mut rows, |row| fact_of(row, "who").to_owned());
     rows.truncate(ROWS_MAX);
     let shown = columns(world, &rows);
     for row in &mut rows {
-        let (everywhere, right) = (row.namespace.is_empty(), row.state.word.clone());
+        let (everywhere, access) = (row.namespace.is_empty(), row.state.word.clone());
         let tag = |key: &str, counts: bool| Tag {
             key: key.into(),
-            value: if counts { right.clone() } else { String::new() },
+            value: if counts { access.clone() } else { String::new() },
             fit: if counts { Fit::Fits } else { Fit::Plain },
         };
         let mut tags: Vec<Tag> = shown
             .iter()
             .map(|space| tag(space, everywhere || row.namespace == *space.as_str()))
             .collect();
-        let beyond = fact_of(row, "cluster-wide").to_owned();
-        let mut own = tag("cluster", everywhere && !beyond.is_empty());
-        if own.fit == Fit::Fits {
-            own.value = beyond;
+        let cluster_access = fact_of(row, "cluster-wide").to_owned();
+        let mut cluster_tag = tag("cluster", everywhere && !cluster_access.is_empty());
+        if cluster_tag.fit == Fit::Fits {
+            cluster_tag.value = cluster_access;
         }
-        tags.push(own);
+        tags.push(cluster_tag);
         row.tags = tags;
     }
-    let refused = (0..rows.len()).find_map(|at| Some((at, refusal(&rows, at, &shown)?)));
+    let refused = (0..rows.len()).find_map(|at| Some((at, denied_namespace(&rows, at, &shown)?)));
     let mut answer = match (refused, rows.first()) {
-        (Some((at, space)), _) => refuses(&rows, &rows[at], &shown[space]),
-        (None, Some(first)) => allows(first),
+        (Some((at, space)), _) => denied_summary(&rows, &rows[at], &shown[space]),
+        (None, Some(first)) => allowed_summary(first),
         (None, None) => says(t!("rbac-view-none", count = all)),
     };
     if rows.iter().all(|row| row.namespace.is_empty()) {
@@ -79,50 +80,55 @@ fn fact_of<'a>(row: &'a Item, name: &str) -> &'a str {
     row.facts.iter().find(|fact| fact.name == name).map_or("", |fact| fact.value.as_str())
 }
 
-/// The namespaces that have a column: those in which somebody has a right, then others, the default one last.
+/// Returns the namespaces that get a column, preferring those with a RoleBinding. `default` comes
+/// last.
 fn columns(world: &World, rows: &[Item]) -> Vec<Str> {
     let spaces = world.all::<Namespace>().map(|(key, _)| key.name.clone());
     let bound = |space: &Str| rows.iter().any(|row| row.namespace == *space.as_str());
     let (mut used, mut others): (Vec<Str>, Vec<Str>) =
         spaces.filter(|name| !name.starts_with("kube-")).partition(bound);
     base::sort::by_key(&mut others, |name| *name == "default");
-    let filling = SPACES_MIN.saturating_sub(used.len());
-    used.truncate(SPACES_MAX);
+    let filling = NAMESPACES_MIN.saturating_sub(used.len());
+    used.truncate(NAMESPACES_MAX);
     used.extend(others.into_iter().take(filling));
-    base::sort::by_key(&mut used, |name| (*name == "default", step(name)));
+    base::sort::by_key(&mut used, |name| (*name == "default", stage_order(name)));
     used
 }
 
-/// The place of a namespace that is called after a step on the way to the users; others stand behind those.
-fn step(name: &str) -> usize {
-    const STEPS: [&str; 6] = ["dev", "test", "qa", "stag", "live", "prod"];
-    STEPS.iter().position(|step| name.contains(step)).unwrap_or(STEPS.len())
+/// Returns a sort key that orders namespaces by deployment stage, from dev to prod. Other names
+/// come last.
+fn stage_order(name: &str) -> usize {
+    const STAGES: [&str; 6] = ["dev", "test", "qa", "stag", "live", "prod"];
+    STAGES.iter().position(|stage_order| name.contains(stage_order)).unwrap_or(STAGES.len())
 }
 
-/// The rows that give the subject of a row the same right.
-fn alike<'a>(rows: &'a [Item], row: &'a Item) -> impl Iterator<Item = &'a Item> {
+/// Returns the rows that grant `row`'s subject the same access level.
+fn equivalent_rows<'a>(rows: &'a [Item], row: &'a Item) -> impl Iterator<Item = &'a Item> {
     let who = fact_of(row, "who");
     rows.iter()
         .filter(move |other| fact_of(other, "who") == who && other.state.word == row.state.word)
 }
 
-/// The first namespace in which nothing gives the subject of a row the right that the row gives: one in which somebody
-/// has a right tells more.
-fn refusal(rows: &[Item], at: usize, spaces: &[Str]) -> Option<usize> {
+/// Returns the index of a namespace where the subject of row `at` lacks that row's access level.
+/// Prefers a namespace that has RoleBindings.
+fn denied_namespace(rows: &[Item], at: usize, spaces: &[Str]) -> Option<usize> {
     let row = rows.get(at).filter(|row| row.state.mark != StatusIcon::Failed)?;
     let given = |space: &Str| {
-        alike(rows, row).any(|row| row.namespace.is_empty() || row.namespace == *space.as_str())
+        equivalent_rows(rows, row)
+            .any(|row| row.namespace.is_empty() || row.namespace == *space.as_str())
     };
     let used = |space: &Str| rows.iter().any(|row| row.namespace == *space.as_str());
     let none = |at: &usize| !given(&spaces[*at]);
     (0..spaces.len()).filter(none).min_by_key(|at| !used(&spaces[*at]))
 }
 
-/// Where a right ends.
-fn refuses(rows: &[Item], row: &Item, space: &str) -> Answer {
+/// Summarizes that the subject lacks the row's access in `space`, and says where it has that
+/// access.
+fn denied_summary(rows: &[Item], row: &Item, space: &str) -> Answer {
     let (who, what, role) = (fact_of(row, "who"), fact_of(row, "what for"), fact_of(row, "role"));
     let verb = &row.state.word;
-    let mut given: Vec<&str> = alike(rows, row).map(|row| row.namespace.as_str()).collect();
+    let mut given: Vec<&str> =
+        equivalent_rows(rows, row).map(|row| row.namespace.as_str()).collect();
     given.dedup();
     let text = match given.as_slice() {
         [one] => t!("rbac-view-denied-one", who, verb, what, space, role, one),
@@ -132,8 +138,8 @@ fn refuses(rows: &[Item], row: &Item, space: &str) -> Answer {
     marked(StatusIcon::Failed, text)
 }
 
-/// A right that ends nowhere.
-fn allows(row: &Item) -> Answer {
+/// Summarizes what a row grants. Used when no namespace shown denies it.
+fn allowed_summary(row: &Item) -> Answer {
     let (who, word, space) = (fact_of(row, "who"), &row.state.word, &row.namespace);
     says(match space.as_str() {
         _ if row.state.mark == StatusIcon::Failed => {
@@ -144,7 +150,7 @@ fn allows(row: &Item) -> Answer {
     })
 }
 
-/// A row for each subject of a binding.
+/// Returns a row for each subject of a binding.
 fn row(
     world: &World,
     item: Item,
@@ -152,7 +158,7 @@ fn row(
     role: &RoleRef,
     subjects: &List<api::rbac::v1::Subject>,
 ) -> Vec<Item> {
-    let own = role.name.starts_with("system:")
+    let built_in = role.name.starts_with("system:")
         || item.name.starts_with("system:")
         || item.name.starts_with("kubeadm:");
     let rules = match (role.kind.as_str(), space) {
@@ -163,7 +169,7 @@ fn row(
         _ => world.get::<ClusterRole>(&Key::new("", role.name.clone())).map(|role| &role.rules),
     };
     let (word, mark) = match rules {
-        Some(rules) => (may(rules), StatusIcon::Plain),
+        Some(rules) => (access_level(rules), StatusIcon::Plain),
         None => ("none", StatusIcon::Failed),
     };
     let each = subjects.iter().enumerate().map(|(i, subject)| {
@@ -171,13 +177,16 @@ fn row(
         row.key = format!("{}#{i}", item.key);
         row.kind = Kind::Binding;
         row.namespace = space.map_or_else(String::new, |space| space.to_string());
-        row.rank = i64::from(own || subject.name.starts_with("system:"));
+        row.rank = i64::from(built_in || subject.name.starts_with("system:"));
         row.state = state(mark, word);
         row.facts = vec![
             fact("who", subject.name.as_str()),
             fact("what", subject.kind.as_str()),
             fact("role", role.name.as_str()),
-            fact("allows", rules.map_or_else(|| t!("rbac-view-no-role").to_owned(), all_of)),
+            fact(
+                "allows",
+                rules.map_or_else(|| t!("rbac-view-no-role").to_owned(), describe_verbs),
+            ),
             fact("binding", if space.is_some() { "RoleBinding" } else { "ClusterRoleBinding" }),
             fact(
                 "counts",
@@ -185,22 +194,24 @@ fn row(
                     t!("rbac-view-in-namespace", space)
                 }),
             ),
-            fact("cluster-wide", rules.map_or("", |rules| beyond(rules))),
-            fact("what for", rules.map_or("", |rules| objects(rules, word))),
+            fact("cluster-wide", rules.map_or("", |rules| cluster_access(rules))),
+            fact("what for", rules.map_or("", |rules| example_resource(rules, word))),
         ];
         row
     });
     each.collect()
 }
 
-/// Everything that rules allow with objects, in three words at most.
-fn all_of(rules: &List<PolicyRule>) -> String {
+/// Summarizes the verbs that the rules allow, in at most three words.
+fn describe_verbs(rules: &List<PolicyRule>) -> String {
     let all = |list: &List<Str>| list.iter().any(|one| one == "*");
     if rules.iter().any(|rule| all(&rule.verbs) && all(&rule.resources)) {
         return t!("rbac-view-everything").into();
     }
     let has = |verbs: &[&str]| {
-        rules.iter().any(|rule| rule.verbs.iter().any(|own| own == "*" || verbs.contains(&&**own)))
+        rules.iter().any(|rule| {
+            rule.verbs.iter().any(|granted| granted == "*" || verbs.contains(&&**granted))
+        })
     };
     let words = [
         (t!("rbac-view-read"), has(&["get", "list", "watch"])),
@@ -212,30 +223,31 @@ fn all_of(rules: &List<PolicyRule>) -> String {
     if words.is_empty() { t!("rbac-view-other-verbs").into() } else { words.join(", ") }
 }
 
-/// What rules allow that with: pods, if they are among it.
-fn objects<'a>(rules: &'a List<PolicyRule>, word: &str) -> &'a str {
-    let allow = |rule: &&PolicyRule| may(std::slice::from_ref(*rule)) == word;
+/// Returns an example resource on which the rules grant an access level, preferring `pods`.
+fn example_resource<'a>(rules: &'a List<PolicyRule>, word: &str) -> &'a str {
+    let allow = |rule: &&PolicyRule| access_level(std::slice::from_ref(*rule)) == word;
     let mut names = rules.iter().filter(allow).flat_map(|rule| &rule.resources).map(Str::as_str);
     let first = names.clone().next().unwrap_or("objects");
     if names.any(|name| name == "pods" || name == "*") { "pods" } else { first }
 }
 
-/// The strongest thing that rules allow with what is in no namespace, such as nodes. The list of namespaces does not count:
-/// whoever reads anything may read it.
-fn beyond(rules: &[PolicyRule]) -> &'static str {
-    let is_wide = |name: &Str| {
+/// Returns the highest access level that the rules grant on cluster-scoped resources, or an empty
+/// string. Namespaces are ignored, because even the `view` role can list them.
+fn cluster_access(rules: &[PolicyRule]) -> &'static str {
+    let is_cluster_scoped = |name: &Str| {
         let wide = |info: &&api::KindInfo| !info.namespaced && info.plural == name.as_str();
         name == "*" || name != "namespaces" && api::KINDS.iter().any(wide)
     };
-    let rules = rules.iter().filter(|rule| rule.resources.iter().any(is_wide));
+    let rules = rules.iter().filter(|rule| rule.resources.iter().any(is_cluster_scoped));
     let rules: Vec<PolicyRule> = rules.cloned().collect();
-    if rules.is_empty() { "" } else { may(&rules) }
+    if rules.is_empty() { "" } else { access_level(&rules) }
 }
 
-/// The strongest thing that rules allow with objects.
-fn may(rules: &[PolicyRule]) -> &'static str {
+/// Returns the highest access level that the rules grant: `delete`, `write`, `read` or `use`. These
+/// are untranslated keys that the layout compares.
+fn access_level(rules: &[PolicyRule]) -> &'static str {
     let has = |verb: &str| {
-        rules.iter().any(|rule| rule.verbs.iter().any(|own| own == verb || own == "*"))
+        rules.iter().any(|rule| rule.verbs.iter().any(|granted| granted == verb || granted == "*"))
     };
     match () {
         () if has("delete") || has("deletecollection") => "delete",

@@ -1,4 +1,5 @@
-//! Service: who asks, the virtual address with its doors, the pods behind it, and those that nearly are.
+//! The Service diagram: clients, the cluster IP and ports, the endpoints, and Pods that almost
+//! match the selector.
 
 use api::core::v1::{Pod, Service};
 use api::object::Key;
@@ -10,96 +11,101 @@ use super::{DiagramContext, Picture, Subject, help, in_namespace, marked};
 use crate::item::{fact, key_of, of_object, of_pod, pairs, plain, state};
 use crate::world::World;
 
-/// Pods that are drawn.
+/// The maximum number of endpoints shown.
 const PODS_MAX: usize = 120;
-/// Clients that are drawn.
+/// The maximum number of client Pods shown.
 const CLIENTS_MAX: usize = 6;
-/// Pods that are looked through for those that nearly belong.
-const NEIGHBOURS_MAX: usize = 2_000;
+/// The maximum number of Pods searched for labels that almost match the selector.
+const SCANNED_MAX: usize = 2_000;
 
-/// The key of an endpoint.
+/// Returns the item key of a Service's endpoint.
 pub fn endpoint_key(service: &Key, ip: &str) -> String {
     format!("endpoint/{}/{}/{ip}", service.namespace, service.name)
 }
 
-/// Draws it.
+/// Builds the items and summary of the Service diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let key = &look.about.key;
     let Some(service) = look.world.get::<Service>(key) else { return Picture::default() };
-    let behind = behind(look.world, key);
-    let first = behind.values().find_map(|end| look.world.get::<Pod>(end.pod.as_ref()?));
+    let backends = backends(look.world, key);
+    let first = backends.values().find_map(|end| look.world.get::<Pod>(end.pod.as_ref()?));
     let mut head = head(service, key, first);
-    let near = near(look.world, service, key, &behind);
+    let near = near(look.world, service, key, &backends);
     let mut items = Vec::new();
-    for (ip, end) in behind.iter().take(PODS_MAX) {
+    for (ip, end) in backends.iter().take(PODS_MAX) {
         head.ties.push(Edge { to: endpoint_key(key, ip), word: String::new(), live: end.ready });
-        items.extend(end_items(look.world, service, key, ip, end));
+        items.extend(endpoint_items(look.world, service, key, ip, end));
     }
-    if behind.len() > PODS_MAX {
-        let label = t!("shared-view-more", count = behind.len() - PODS_MAX);
+    if backends.len() > PODS_MAX {
+        let label = t!("shared-view-more", count = backends.len() - PODS_MAX);
         let more = plain(&format!("more/{}", head.key), Kind::More, &label);
         items.push(Item { parent: Some(head.key.clone()), ..more });
     }
     for near in &near {
-        let word = t!("service-view-label-differs", actual = near.has, expected = near.wants);
+        let word = t!("service-view-label-differs", actual = near.actual, expected = near.expected);
         let mut pod = backend(near.pod, service, &head.key);
         pod.ties.push(Edge { to: head.key.clone(), word, live: false });
         items.push(pod);
     }
     let clients = look.traffic.clients(key).take(CLIENTS_MAX);
-    items.extend(clients.filter_map(|key| client(look, key, &behind)));
+    items.extend(clients.filter_map(|key| client(look, key, &backends)));
     items.extend(look.facts.rules(key).iter().enumerate().map(|(i, rule)| Item {
         parent: Some(head.key.clone()),
         ..plain(&format!("rule/{i}"), Kind::Rule, rule)
     }));
     items.push(head);
-    let answer = answer(service, key, &behind, &near);
-    // Pods that are ready may still be asked at a port where nobody listens.
+    let answer = answer(service, key, &backends, &near);
+    // Even with ready endpoints, `targetPort` may be a port that nothing listens on.
     let trouble = if answer.mark == StatusIcon::Ready { look.trouble() } else { None };
-    let trouble =
-        trouble.or_else(|| deaf(look, &behind).filter(|_| answer.mark == StatusIcon::Ready));
+    let trouble = trouble
+        .or_else(|| not_listening(look, &backends).filter(|_| answer.mark == StatusIcon::Ready));
     Picture { items, answer: trouble.unwrap_or(answer), ..Picture::default() }
 }
 
-/// Pods that count as ready although nothing in them listens: without a probe nobody finds that out.
-fn deaf(look: &DiagramContext<'_>, behind: &BTreeMap<Str, End>) -> Option<Answer> {
-    let ready = behind.values().filter(|end| end.ready && !end.leaves);
+/// Reports a ready Pod that doesn't listen on the target port, which can happen without a readiness
+/// probe.
+fn not_listening(look: &DiagramContext<'_>, backends: &BTreeMap<Str, Endpoint>) -> Option<Answer> {
+    let ready = backends.values().filter(|end| end.ready && !end.terminating);
     let all = ready.clone().count();
-    let mut deaf = ready.take(PODS_MAX).filter_map(|end| {
+    let mut not_listening = ready.take(PODS_MAX).filter_map(|end| {
         let (pod, port) = (look.world.get::<Pod>(end.pod.as_ref()?)?, end.port?);
         look.facts.is_closed(pod, port).then_some((&pod.metadata.name, port))
     });
-    let (name, port) = deaf.next()?;
-    let text = match all - 1 - deaf.count() {
+    let (name, port) = not_listening.next()?;
+    let text = match all - 1 - not_listening.count() {
         0 => t!("service-view-refused-all", name, port),
         rest => t!("service-view-refused-some", rest, all, name, port),
     };
     Some(marked(StatusIcon::NotReady, text))
 }
 
-/// A pod that asks, with the pod to which it keeps a connection open.
-fn client(look: &DiagramContext<'_>, key: &Key, behind: &BTreeMap<Str, End>) -> Option<Item> {
+/// Returns the item for a client Pod, noting the backend that it keeps a connection open to.
+fn client(
+    look: &DiagramContext<'_>,
+    key: &Key,
+    backends: &BTreeMap<Str, Endpoint>,
+) -> Option<Item> {
     let pod = look.world.get::<Pod>(key)?;
     let mut item = Item { key: client_key(key), kind: Kind::Client, ..of_pod(pod) };
-    let ours = |to: &&Key| behind.values().any(|end| end.pod.as_ref() == Some(to));
+    let ours = |to: &&Key| backends.values().any(|end| end.pod.as_ref() == Some(to));
     if let Some(to) = look.traffic.connection(key).filter(ours) {
         item.facts.push(fact("connection", to.name.as_str()));
     }
     Some(item)
 }
 
-/// Somebody behind the address.
+/// An endpoint of the Service.
 #[derive(Clone)]
-struct End {
+struct Endpoint {
     pod: Option<Key>,
-    /// Its first port, if that is of TCP.
+    /// The EndpointSlice's first port, if its protocol is TCP.
     port: Option<u16>,
     ready: bool,
-    leaves: bool,
+    terminating: bool,
 }
 
-/// The endpoints of a Service by address.
-fn behind(world: &World, key: &Key) -> BTreeMap<Str, End> {
+/// Returns the endpoints of a Service, by IP address.
+fn backends(world: &World, key: &Key) -> BTreeMap<Str, Endpoint> {
     let mut all = BTreeMap::new();
     let ends =
         world.slices_of(key).flat_map(|slice| slice.endpoints.iter().map(move |end| (slice, end)));
@@ -107,27 +113,33 @@ fn behind(world: &World, key: &Key) -> BTreeMap<Str, End> {
         let port = slice
             .ports
             .first()
-            .filter(|port| port.protocol.as_deref().is_none_or(|own| own == "TCP"));
+            .filter(|port| port.protocol.as_deref().is_none_or(|protocol| protocol == "TCP"));
         let Some(ip) = endpoint.addresses.first() else { continue };
         let target = endpoint.target_ref.as_ref().filter(|target| target.kind == "Pod");
         let conditions = &endpoint.conditions;
         all.insert(
             ip.clone(),
-            End {
+            Endpoint {
                 pod: target.map(|t| Key::new(key.namespace.clone(), t.name.clone())),
                 port: port.and_then(|port| port.port?.try_into().ok()),
                 ready: conditions.ready != Some(false),
-                leaves: conditions.terminating == Some(true),
+                terminating: conditions.terminating == Some(true),
             },
         );
     }
     all
 }
 
-/// An endpoint and its pod.
-fn end_items(world: &World, service: &Service, key: &Key, ip: &str, end: &End) -> Vec<Item> {
+/// Returns the items for an endpoint and its Pod.
+fn endpoint_items(
+    world: &World,
+    service: &Service,
+    key: &Key,
+    ip: &str,
+    end: &Endpoint,
+) -> Vec<Item> {
     let parent = service_key(key);
-    let status = match (end.leaves, end.ready) {
+    let status = match (end.terminating, end.ready) {
         (true, _) => state(StatusIcon::Terminating, t!("service-view-terminating")),
         (_, true) => state(StatusIcon::Ready, t!("service-view-ready")),
         (_, false) => state(StatusIcon::NotReady, t!("service-view-not-ready")),
@@ -143,49 +155,54 @@ fn end_items(world: &World, service: &Service, key: &Key, ip: &str, end: &End) -
     };
     let mut pod = backend(pod, service, &parent);
     if !end.ready {
-        let word =
-            if end.leaves { t!("service-view-terminating") } else { t!("service-view-not-ready") };
+        let word = if end.terminating {
+            t!("service-view-terminating")
+        } else {
+            t!("service-view-not-ready")
+        };
         pod.ties.push(Edge { to: parent, word: word.into(), live: false });
     }
     item.ties.push(Edge { to: pod.key.clone(), word: String::new(), live: end.ready });
     vec![pod, item]
 }
 
-/// A pod with the labels that the Service looks at.
+/// Returns the item for a backend Pod, tagged with its values for the selector's keys.
 fn backend(pod: &Pod, service: &Service, parent: &str) -> Item {
     let labels = &pod.metadata.labels;
-    let tags = service.spec.selector.iter().map(|(key, wants)| {
+    let tags = service.spec.selector.iter().map(|(key, expected)| {
         let value = labels.get(key);
-        let fit = if value == Some(wants) { Fit::Fits } else { Fit::Differs };
+        let fit = if value == Some(expected) { Fit::Fits } else { Fit::Differs };
         let value = value.map_or("", |value| value.as_str());
         Tag { key: key.to_string(), value: value.into(), fit }
     });
     Item { parent: Some(parent.into()), tags: tags.collect(), ..of_pod(pod) }
 }
 
-/// A pod that would belong to the Service but for one label.
-struct Near<'a> {
+/// A Pod that matches the selector except for one label.
+struct NearMatch<'a> {
     pod: &'a Pod,
     key: Str,
-    has: Str,
-    wants: Str,
+    actual: Str,
+    expected: Str,
 }
 
-impl Near<'_> {
+impl NearMatch<'_> {
     /// Returns the Pod's label and the one that the selector requires, each as `key=value`.
     fn labels(&self) -> (String, String) {
-        (format!("{}={}", self.key, self.has), format!("{}={}", self.key, self.wants))
+        (format!("{}={}", self.key, self.actual), format!("{}={}", self.key, self.expected))
     }
 }
 
-/// Pods that lack one label of the selector and are of the same workload as those behind the Service, or
-/// spell the value nearly like it, or are called like a Service that has none.
+/// Finds Pods that miss the selector by one label and were probably meant to match.
+///
+/// Such a Pod belongs to the same workload as the endpoints, has a likely typo in the label's
+/// value, or is named after a Service that has no endpoints.
 fn near<'a>(
     world: &'a World,
     service: &Service,
     key: &Key,
-    behind: &BTreeMap<Str, End>,
-) -> Vec<Near<'a>> {
+    backends: &BTreeMap<Str, Endpoint>,
+) -> Vec<NearMatch<'a>> {
     const SHOWN_MAX: usize = 4;
     let selector = &service.spec.selector;
     if selector.is_empty() {
@@ -195,18 +212,18 @@ fn near<'a>(
         let of = Subject { kind: "Pod", key: key.clone() };
         world.controller(&of).map(|set| world.controller(&set).unwrap_or(set))
     };
-    let ours = behind.values().find_map(|end| end.pod.as_ref()).and_then(workload);
+    let ours = backends.values().find_map(|end| end.pod.as_ref()).and_then(workload);
     let mut found = Vec::new();
-    for (name, pod) in world.within::<Pod>(&key.namespace).take(NEIGHBOURS_MAX) {
+    for (name, pod) in world.within::<Pod>(&key.namespace).take(SCANNED_MAX) {
         let labels = &pod.metadata.labels;
         let mut wrong = selector.iter().filter(|(key, value)| labels.get(key) != Some(*value));
-        let (Some((label, wants)), None) = (wrong.next(), wrong.next()) else { continue };
-        let Some(has) = labels.get(label) else { continue };
+        let (Some((label, expected)), None) = (wrong.next(), wrong.next()) else { continue };
+        let Some(actual) = labels.get(label) else { continue };
         let related = ours.is_some() && workload(name) == ours;
-        let named = behind.is_empty() && name.name.starts_with(key.name.as_str());
-        if related || named || alike(has, wants) {
-            let (key, has, wants) = (label.clone(), has.clone(), wants.clone());
-            found.push(Near { pod, key, has, wants });
+        let named = backends.is_empty() && name.name.starts_with(key.name.as_str());
+        if related || named || alike(actual, expected) {
+            let (key, actual, expected) = (label.clone(), actual.clone(), expected.clone());
+            found.push(NearMatch { pod, key, actual, expected });
             if found.len() == SHOWN_MAX {
                 break;
             }
@@ -215,7 +232,7 @@ fn near<'a>(
     found
 }
 
-/// Whether one text becomes the other by changing, adding, dropping or swapping one letter or two.
+/// Returns whether two strings differ only in one or two adjacent characters, as a typo would.
 pub(super) fn alike(one: &str, other: &str) -> bool {
     let (a, b): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
     if a.len().abs_diff(b.len()) > 1 || a.len().min(b.len()) < 2 || a.len() > 63 {
@@ -227,17 +244,22 @@ pub(super) fn alike(one: &str, other: &str) -> bool {
     a.len().max(b.len()) - start - end <= 2 && start + end > 0
 }
 
-/// How many answer, and what is wrong with the others.
-fn answer(service: &Service, key: &Key, behind: &BTreeMap<Str, End>, near: &[Near<'_>]) -> Answer {
-    let ready = behind.values().filter(|end| end.ready && !end.leaves).count();
-    let all = behind.values().filter(|end| !end.leaves).count() + near.len();
+/// Summarizes how many Pods get traffic, and why the others don't.
+fn answer(
+    service: &Service,
+    key: &Key,
+    backends: &BTreeMap<Str, Endpoint>,
+    near: &[NearMatch<'_>],
+) -> Answer {
+    let ready = backends.values().filter(|end| end.ready && !end.terminating).count();
+    let all = backends.values().filter(|end| !end.terminating).count() + near.len();
     let fix = near.first().map(|near| {
         let (pod, place) = (&near.pod.metadata.name, in_namespace(&key.namespace));
         let line =
-            format!("kubectl label pod {pod} {}={} --overwrite{place}", near.key, near.wants);
+            format!("kubectl label pod {pod} {}={} --overwrite{place}", near.key, near.expected);
         help(t!("service-view-fix-label"), line)
     });
-    let cure = fix.into_iter().collect();
+    let fixes = fix.into_iter().collect();
     if service.spec.type_ == "ExternalName" {
         let text =
             t!("service-view-external-name", name = key.name, target = service.spec.external_name);
@@ -251,7 +273,7 @@ fn answer(service: &Service, key: &Key, behind: &BTreeMap<Str, End>, near: &[Nea
             key.name,
             in_namespace(&key.namespace),
             first.key,
-            first.has
+            first.actual
         );
         return Answer {
             help: vec![help(t!("service-view-fix-selector"), line)],
@@ -264,7 +286,7 @@ fn answer(service: &Service, key: &Key, behind: &BTreeMap<Str, End>, near: &[Nea
             0 => t!("service-view-only-pod-mismatch", actual, expected),
             _ => t!("service-view-pod-mismatch", ready, all, actual, expected),
         };
-        return Answer { help: cure, ..marked(StatusIcon::NotReady, text) };
+        return Answer { help: fixes, ..marked(StatusIcon::NotReady, text) };
     }
     match (ready, all) {
         (0, 0) if selector.is_empty() => marked(StatusIcon::Plain, t!("service-view-no-selector")),
@@ -280,7 +302,8 @@ fn answer(service: &Service, key: &Key, behind: &BTreeMap<Str, End>, near: &[Nea
     }
 }
 
-/// The key of a pod in its part as a client: it may be a backend as well.
+/// Returns the item key of a Pod as a client. It differs from the Pod's usual key, because a client
+/// can also be a backend.
 pub fn client_key(pod: &Key) -> String {
     format!("client/{}/{}", pod.namespace, pod.name)
 }
@@ -303,26 +326,29 @@ fn head(service: &Service, key: &Key, first: Option<&Pod>) -> Item {
     if !spec.selector.is_empty() {
         facts.push(fact("selector", pairs(spec.selector.iter())));
     }
-    Item { facts, tags: doors(service, first), ..of_object(service, key) }
+    Item { facts, tags: port_tags(service, first), ..of_object(service, key) }
 }
 
-/// The numbered doors of the first port, from outside to the container. What a name stands for is known by the
-/// first pod.
-fn doors(service: &Service, first: Option<&Pod>) -> Vec<Tag> {
+/// Returns the `nodePort`, `port` and `targetPort` of the Service's first port, in that order. A
+/// named `targetPort` is resolved against the Pod `first`.
+fn port_tags(service: &Service, first: Option<&Pod>) -> Vec<Tag> {
     let Some(port) = service.spec.ports.first() else { return Vec::new() };
     let target = port.target_port.as_ref().map_or_else(|| port.port.to_string(), |t| t.to_string());
-    let door = |key: &str, value: String| Tag { key: key.into(), value, fit: Fit::Plain };
-    let node = (port.node_port != 0).then(|| door("nodePort", port.node_port.to_string()));
+    let port_tag = |key: &str, value: String| Tag { key: key.into(), value, fit: Fit::Plain };
+    let node = (port.node_port != 0).then(|| port_tag("nodePort", port.node_port.to_string()));
     let named = first.into_iter().flat_map(|pod| &pod.spec.containers).flat_map(|c| &c.ports);
-    let mut named = named.filter(|own| !own.name.is_empty() && own.name == target.as_str());
+    let mut named =
+        named.filter(|declared| !declared.name.is_empty() && declared.name == target.as_str());
     let inner = match named.next() {
-        Some(own) => door(&format!("targetPort: {target}"), own.container_port.to_string()),
-        None => door("targetPort", target),
+        Some(declared) => {
+            port_tag(&format!("targetPort: {target}"), declared.container_port.to_string())
+        }
+        None => port_tag("targetPort", target),
     };
-    node.into_iter().chain([door("port", port.port.to_string()), inner]).collect()
+    node.into_iter().chain([port_tag("port", port.port.to_string()), inner]).collect()
 }
 
-/// The key of a Service's item.
+/// Returns the item key of a Service.
 pub fn service_key(key: &Key) -> String {
     key_of(<Service as api::Kind>::INFO, key)
 }

@@ -1,4 +1,5 @@
-//! StatefulSet: for each ordinal its pod, its name and its disk; a disk stays when its pod goes.
+//! The StatefulSet diagram: each ordinal's Pod, DNS name, PVC and PV. A PVC remains when its Pod is
+//! deleted.
 
 use api::apps::v1::StatefulSet;
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
@@ -11,10 +12,10 @@ use super::{DiagramContext, Picture, amount, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, state};
 use crate::status::pod_state;
 
-/// Ordinals that are drawn.
+/// The maximum number of ordinals shown.
 const ORDINALS_MAX: usize = 100;
 
-/// Draws it.
+/// Builds the items and summary of the StatefulSet diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (world, key) = (look.world, &look.about.key);
     let Some(set) = world.get::<StatefulSet>(key) else { return Picture::default() };
@@ -50,8 +51,8 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     ));
     let last =
         pods.keys().chain(claims.keys()).copied().max().unwrap_or(first).max(first + wanted - 1);
-    // A disk that is older than its pod was there before it.
-    let back = (first..first + wanted).find(|n| {
+    // A Pod that is newer than its PVC has been recreated.
+    let recreated = (first..first + wanted).find(|n| {
         let pod = pods.get(n);
         let made = |at: Option<api::time::Time>| at.map(api::time::Time::instant);
         let disk = claims.get(n).and_then(|(_, claim)| made(claim.metadata.creation_timestamp));
@@ -60,13 +61,13 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         starts && disk.zip(since).is_some_and(|(disk, pod)| pod.since(disk) > Duration::secs(5))
     });
     let mut items = Vec::new();
-    let mut kept = None;
+    let mut retained = None;
     for n in (first..=last).take(ORDINALS_MAX) {
         let rank = i64::from(n);
         if let Some(pod) = pods.get(&n) {
             let mut item = of_pod(pod);
             (item.parent, item.rank) = (Some(head.key.clone()), rank);
-            if back == Some(n) && item.state.mark == StatusIcon::NotReady {
+            if recreated == Some(n) && item.state.mark == StatusIcon::NotReady {
                 item.state = state(StatusIcon::Creating, t!("statefulset-view-recreating"));
             }
             let service = &set.spec.service_name;
@@ -77,18 +78,19 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             items.push(item);
         }
         let Some((name, claim)) = claims.get(&n) else { continue };
-        let mut socket = of_object(*claim, name);
-        (socket.parent, socket.rank) = (Some(head.key.clone()), rank);
-        let holder = socket.key.clone();
-        socket.state = state(
+        let mut claim_item = of_object(*claim, name);
+        (claim_item.parent, claim_item.rank) = (Some(head.key.clone()), rank);
+        let claim_key = claim_item.key.clone();
+        claim_item.state = state(
             if claim.status.phase == "Bound" { StatusIcon::Ready } else { StatusIcon::Pending },
             claim.status.phase.as_str(),
         );
-        items.push(socket);
-        let drum = world.get::<PersistentVolume>(&Key::new("", claim.spec.volume_name.clone()));
-        if let Some(volume) = drum.filter(|_| !claim.spec.volume_name.is_empty()) {
+        items.push(claim_item);
+        let bound_volume =
+            world.get::<PersistentVolume>(&Key::new("", claim.spec.volume_name.clone()));
+        if let Some(volume) = bound_volume.filter(|_| !claim.spec.volume_name.is_empty()) {
             let mut item = of_object(volume, &Key::new("", volume.metadata.name.clone()));
-            (item.parent, item.rank) = (Some(holder), rank);
+            (item.parent, item.rank) = (Some(claim_key), rank);
             let size = volume.spec.capacity.get("storage");
             item.gauges.push(Gauge {
                 name: "size".into(),
@@ -107,11 +109,11 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             items.push(item);
         }
         if !pods.contains_key(&n) && n >= first + wanted {
-            kept = kept.or(Some(n));
+            retained = retained.or(Some(n));
         }
     }
     items.insert(0, head);
-    let answer = answer(set, key, &pods, (first, wanted), (kept, back));
+    let answer = answer(set, key, &pods, (first, wanted), (retained, recreated));
     Picture { items, answer, ..Picture::default() }
 }
 
@@ -120,11 +122,11 @@ fn answer(
     key: &Key,
     pods: &BTreeMap<i32, &Pod>,
     (first, wanted): (i32, i32),
-    (kept, back): (Option<i32>, Option<i32>),
+    (retained, recreated): (Option<i32>, Option<i32>),
 ) -> Answer {
     let name = &key.name;
     let place = in_namespace(&key.namespace);
-    let disks = !set.spec.volume_claim_templates.is_empty();
+    let has_claims = !set.spec.volume_claim_templates.is_empty();
     let broken = pods
         .iter()
         .find(|(_, pod)| matches!(pod_state(pod).mark, StatusIcon::CrashLoop | StatusIcon::Failed));
@@ -136,8 +138,8 @@ fn answer(
         answer.help.push(help(t!("shared-view-show-logs"), line));
         return answer;
     }
-    if let Some(n) = back {
-        let text = match kept {
+    if let Some(n) = recreated {
+        let text = match retained {
             Some(removed) => t!("statefulset-view-recreated-and-retained", name, n, removed),
             None => t!("statefulset-view-recreated", name, n),
         };
@@ -145,8 +147,8 @@ fn answer(
     }
     let missing = (first..first + wanted)
         .find(|n| pods.get(n).is_none_or(|pod| pod_state(pod).mark != StatusIcon::Ready));
-    match (missing, kept) {
-        (Some(n), _) if disks => {
+    match (missing, retained) {
+        (Some(n), _) if has_claims => {
             marked(StatusIcon::Creating, t!("statefulset-view-starting-with-pvc", name, n))
         }
         (Some(n), _) => marked(StatusIcon::Creating, t!("statefulset-view-starting", name, n)),
@@ -160,13 +162,13 @@ fn answer(
         (None, None) if wanted == 0 => {
             marked(StatusIcon::Plain, t!("shared-view-scaled-to-zero", name))
         }
-        (None, None) if wanted == 1 && disks => {
+        (None, None) if wanted == 1 && has_claims => {
             marked(StatusIcon::Ready, t!("statefulset-view-single-with-pvc", name, first))
         }
         (None, None) if wanted == 1 => {
             marked(StatusIcon::Ready, t!("statefulset-view-single", name, first))
         }
-        (None, None) if disks => {
+        (None, None) if has_claims => {
             marked(StatusIcon::Ready, t!("statefulset-view-ready-with-pvc", wanted))
         }
         (None, None) => marked(StatusIcon::Ready, t!("statefulset-view-ready", wanted)),

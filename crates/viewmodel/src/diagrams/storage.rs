@@ -1,4 +1,5 @@
-//! Storage: claims as sockets, volumes as the drums that fit them, and the classes that make drums.
+//! The storage diagram: PersistentVolumeClaims with their Pods and PersistentVolumes, and the
+//! StorageClasses.
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use api::object::Key;
@@ -11,13 +12,13 @@ use super::{DiagramContext, Picture, amount, create, help, in_namespace, marked,
 use crate::item::{fact, key_of, of_object, of_pod, plain, state};
 use crate::world::World;
 
-/// Claims that are drawn.
+/// The maximum number of PVCs shown, and of unbound PVs.
 const CLAIMS_MAX: usize = 60;
-/// Pods that are looked through for those that use claims.
+/// The maximum number of Pods searched for PVC mounts.
 const PODS_MAX: usize = 5_000;
 const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 
-/// Draws it.
+/// Builds the items and summary of the storage diagram.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let world = look.world;
     let users = users(world);
@@ -28,7 +29,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     for (key, claim) in claims().take(CLAIMS_MAX) {
         let volume = world.get::<PersistentVolume>(&Key::new("", claim.spec.volume_name.clone()));
         let mut item = of_object(claim, key);
-        item.facts.push(fact("request", asks(claim)));
+        item.facts.push(fact("request", requested_size(claim)));
         item.tags = claim.spec.access_modes.iter().map(mode_tag).collect();
         let user = users.get(key);
         let (status, note) = status(world, claim, user.is_some());
@@ -39,12 +40,14 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             StatusIcon::Failed => misses.push((key, is_class_missing(world, claim))),
             _ => {}
         }
-        let holder = item.key.clone();
+        let parent_key = item.key.clone();
         items.push(item);
         let pod = user.and_then(|pod| world.get::<Pod>(pod));
-        items.extend(pod.map(|pod| Item { parent: Some(holder.clone()), ..of_pod(pod) }));
-        let drum = volume.filter(|_| !claim.spec.volume_name.is_empty());
-        items.extend(drum.map(|volume| Item { parent: Some(holder), ..volume_item(volume) }));
+        items.extend(pod.map(|pod| Item { parent: Some(parent_key.clone()), ..of_pod(pod) }));
+        let bound_volume = volume.filter(|_| !claim.spec.volume_name.is_empty());
+        items.extend(
+            bound_volume.map(|volume| Item { parent: Some(parent_key), ..volume_item(volume) }),
+        );
     }
     let mut kept = 0;
     for (name, volume) in world.all::<PersistentVolume>() {
@@ -59,11 +62,11 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         if kept > CLAIMS_MAX {
             continue;
         }
-        // A disk stays in the place of its claim, where that is gone and nobody else has its name.
+        // Keep a released PV in its deleted PVC's position, unless a new PVC has taken that name.
         let gone = owner.filter(|_| claim.is_none()).map(|key| {
-            let own = key_of(<PersistentVolumeClaim as api::Kind>::INFO, &key);
+            let claim_key = key_of(<PersistentVolumeClaim as api::Kind>::INFO, &key);
             let deleted = state(StatusIcon::Off, t!("storage-view-claim-deleted"));
-            Item { state: deleted, ..plain(&own, Kind::Claim, &key.name) }
+            Item { state: deleted, ..plain(&claim_key, Kind::Claim, &key.name) }
         });
         let first = gone.filter(|gone| items.iter().all(|item: &Item| item.key != gone.key));
         let parent = first.as_ref().map(|gone| gone.key.clone());
@@ -74,20 +77,20 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let mut answer = answer(world, (claims().count(), bound), &waits, &misses, kept);
     if claims().next().is_none() && world.all::<StorageClass>().any(|(_, class)| is_default(class))
     {
-        answer.help.push(help(t!("storage-view-create-claim"), create(&claim_of_one())));
+        answer.help.push(help(t!("storage-view-create-claim"), create(&example_claim())));
     }
     Picture { items, answer, ..Picture::default() }
 }
 
-/// A claim that the default class has a disk for.
-fn claim_of_one() -> String {
+/// Returns the manifest of a 1 GB PVC that uses the default StorageClass.
+fn example_claim() -> String {
     let spec = r#"{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1G"}}}"#;
     let head = r#""apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"data"}"#;
     format!(r#"{{{head},"spec":{spec}}}"#)
 }
 
-/// A pod that uses a claim and is called like it.
-fn user_of(claim: &Key) -> String {
+/// Returns the manifest of a Pod that mounts a PVC and has the same name.
+fn example_pod(claim: &Key) -> String {
     let Key { namespace, name } = claim;
     let meta = format!(r#"{{"name":"{name}","namespace":"{namespace}"}}"#);
     let volume = format!(r#"{{"name":"disk","persistentVolumeClaim":{{"claimName":"{name}"}}}}"#);
@@ -97,7 +100,7 @@ fn user_of(claim: &Key) -> String {
     format!(r#"{{"apiVersion":"v1","kind":"Pod","metadata":{meta},"spec":{spec}}}"#)
 }
 
-/// The first pod that uses each claim.
+/// Maps each PVC to the first Pod that uses it.
 fn users(world: &World) -> BTreeMap<Key, Key> {
     let mut users = BTreeMap::new();
     for (key, pod) in world.all::<Pod>().take(PODS_MAX) {
@@ -111,7 +114,7 @@ fn users(world: &World) -> BTreeMap<Key, Key> {
     users
 }
 
-fn asks(claim: &PersistentVolumeClaim) -> String {
+fn requested_size(claim: &PersistentVolumeClaim) -> String {
     claim.spec.resources.requests.get("storage").map(amount::size).unwrap_or_default()
 }
 
@@ -132,7 +135,7 @@ fn is_class_missing(world: &World, claim: &PersistentVolumeClaim) -> bool {
     claim.status.phase != "Lost" && !name.is_empty() && !exists
 }
 
-/// Whether a claim has its disk, and what it waits for.
+/// Returns a PVC's status, and a note that explains why it isn't bound.
 fn status(world: &World, claim: &PersistentVolumeClaim, used: bool) -> (protocol::State, String) {
     match claim.status.phase.as_str() {
         "Bound" => return (state(StatusIcon::Ready, "Bound"), String::new()),
@@ -141,9 +144,9 @@ fn status(world: &World, claim: &PersistentVolumeClaim, used: bool) -> (protocol
     }
     let name = claim.spec.storage_class_name.as_deref().unwrap_or_default();
     let class = world.get::<StorageClass>(&Key::new("", name));
-    let late = class.and_then(|class| class.volume_binding_mode.as_deref())
+    let waits_for_consumer = class.and_then(|class| class.volume_binding_mode.as_deref())
         == Some("WaitForFirstConsumer");
-    match (class, late && !used) {
+    match (class, waits_for_consumer && !used) {
         (_, true) => (
             state(StatusIcon::Pending, t!("storage-view-waits-for-pod")),
             t!("storage-view-waits-for-pod-why").into(),
@@ -181,12 +184,12 @@ fn volume_item(volume: &PersistentVolume) -> Item {
     item.state.note = note.into();
     item.tags = volume.spec.access_modes.iter().map(mode_tag).collect();
     item.gauges = vec![Gauge { name: "size".into(), value: bytes, max: 0, text: words }];
-    item.facts.extend(place(volume).map(|node| fact("node", node)));
+    item.facts.extend(pinned_node(volume).map(|node| fact("node", node)));
     item
 }
 
-/// The only node from which a volume can be reached, where there is one.
-fn place(volume: &PersistentVolume) -> Option<&str> {
+/// Returns the node that a PV's node affinity restricts it to, if there is exactly one.
+fn pinned_node(volume: &PersistentVolume) -> Option<&str> {
     let required = volume.spec.node_affinity.as_ref()?.required.as_ref()?;
     let mut rules = required.node_selector_terms.iter().flat_map(|term| &term.match_expressions);
     let host = rules.find(|rule| rule.key == "kubernetes.io/hostname")?;
@@ -194,7 +197,7 @@ fn place(volume: &PersistentVolume) -> Option<&str> {
     Some(only.as_str())
 }
 
-/// Whether claims that name no class get its disks.
+/// Returns whether this is the default StorageClass.
 fn is_default(class: &StorageClass) -> bool {
     class.metadata.annotations.get(DEFAULT_CLASS).is_some_and(|value| value == "true")
 }
@@ -251,7 +254,7 @@ fn answer(
             1 => t!("storage-view-only-waiting", name),
             _ => t!("storage-view-waiting", bound, all, name),
         };
-        let start = help(t!("storage-view-create-pod"), create(&user_of(claim)));
+        let start = help(t!("storage-view-create-pod"), create(&example_pod(claim)));
         return Answer { help: vec![start], ..marked(StatusIcon::Pending, text) };
     }
     if bound < all {
@@ -265,7 +268,8 @@ fn answer(
     marked(StatusIcon::Ready, text)
 }
 
-/// The class that a claim names, with disks from where those of another class come.
+/// Returns a manifest for the missing StorageClass that a PVC names, using an existing class's
+/// provisioner.
 fn missing_class(world: &World, claim: &Key) -> Option<String> {
     let claim = world.get::<PersistentVolumeClaim>(claim)?;
     let name = claim.spec.storage_class_name.as_deref()?;

@@ -1,11 +1,12 @@
-//! ConfigMap and Secret, narrow: sheet and pod still stand side by side, and their boxes have three lines.
+//! The narrow ConfigMap and Secret layout: keys and Pod stay side by side, and each box has three
+//! lines of text.
 
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
-use super::super::config::{Places, ROWS_MAX, words};
+use super::super::config::{ROWS_MAX, RowAssignment, words};
 use super::super::fact;
 use super::{EDGE, START, acts};
 use crate::board::{Board, Slot};
@@ -16,11 +17,11 @@ use crate::text::{fit, lines};
 const HEAD: f64 = 54.0;
 const BOX_H: f64 = 74.0;
 const ROW: (f64, f64) = (84.0, 104.0);
-/// Between sheet and pod.
+/// The gap between the keys and the Pod.
 const BETWEEN: f64 = 34.0;
 const INSET: f64 = 8.0;
 
-/// Where sheet and pod stand, and how far their rows are apart.
+/// The column positions and row spacing.
 #[derive(Clone, Copy)]
 struct Plan {
     sheet_w: f64,
@@ -35,7 +36,7 @@ impl Plan {
     }
 }
 
-/// Lays it out.
+/// Lays out the ConfigMap or Secret diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let sheet = board.root(Kind::ConfigMap).or_else(|| board.root(Kind::Secret));
@@ -46,14 +47,14 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let shown = troubled.or(pods.first()).map(|seat| seat.item.clone());
     let uses: Vec<&Slot> =
         shown.iter().flat_map(|pod| board.children(Some(&pod.key), Kind::Container)).collect();
-    let places = Places::of(&keys, &uses);
+    let places = RowAssignment::of(&keys, &uses);
     let rows = places.count.clamp(2, ROWS_MAX) as f64;
     let w = size.w - 2.0 * EDGE - BETWEEN;
     let row = ((size.h - START - HEAD - 110.0) / rows).clamp(ROW.0, ROW.1);
     let pod_w = w * 0.53;
     let plan = Plan { sheet_w: w - pod_w, pod_x: size.w - EDGE - pod_w, pod_w, row };
     let h = HEAD + rows * row + 4.0;
-    paper(&mut scene, &sheet, [plan.sheet_w, h]);
+    object_box(&mut scene, &sheet, [plan.sheet_w, h]);
     for (seat, row) in keys.iter().zip(&places.keys) {
         match *row < ROWS_MAX {
             true => key(&mut scene, &seat.item, (plan.y(*row), plan.sheet_w - 2.0 * INSET)),
@@ -61,7 +62,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         }
     }
     if let Some(pod) = &shown {
-        capsule(&mut scene, pod, pods.len(), [plan.pod_x, START, plan.pod_w, h]);
+        pod_box(&mut scene, pod, pods.len(), [plan.pod_x, START, plan.pod_w, h]);
         for other in pods.iter().filter(|seat| seat.item.key != pod.key) {
             scene.stand_in(&other.item.key, &pod.key);
             for row in board.children(Some(&other.item.key), Kind::Container) {
@@ -79,7 +80,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         }
         let from = key.map(|at| (keys[at], places.keys[at])).filter(|(_, row)| *row < ROWS_MAX);
         line(&mut scene, from, &seat.item, row, plan);
-        user(&mut scene, &seat.item, (plan.pod_x + INSET, plan.y(row), plan.pod_w - 2.0 * INSET));
+        consumer(
+            &mut scene,
+            &seat.item,
+            (plan.pod_x + INSET, plan.y(row), plan.pod_w - 2.0 * INSET),
+        );
     }
     let mut y = START + h + 20.0;
     for line in lines(&words(&sheet).join(" "), size.w - 2.0 * EDGE, "t12", 2) {
@@ -90,7 +95,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-fn paper(scene: &mut Scene, sheet: &Rc<Item>, [w, h]: [f64; 2]) {
+fn object_box(scene: &mut Scene, sheet: &Rc<Item>, [w, h]: [f64; 2]) {
     let secret = sheet.kind == Kind::Secret;
     scene.item(sheet, [EDGE, START, w, h, 4.0], "sheetitem", |pen| {
         match secret {
@@ -119,21 +124,21 @@ fn key(scene: &mut Scene, item: &Rc<Item>, (y, w): (f64, f64)) {
     }
 }
 
-fn capsule(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]) {
+fn pod_box(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]) {
     scene.item(pod, [x, y, w, h, 28.0], "capsule", |pen| {
         pen.rect(0.0, 0.0, w, h, 28.0, format!("pod p-{}", mark_name(pod.state.mark)));
         pen.mark(pod.state.mark, 14.0, 11.0, 16.0);
         pen.pod_name(36.0, 23.0, w - 50.0, &pod.label, false);
-        let (says, class) = match pod.state.mark {
+        let (text, class) = match pod.state.mark {
             StatusIcon::CrashLoop => (pod.state.word.clone(), "t12 badt"),
             _ if all > 1 => (t!("shared-label-more", count = all - 1), "t12 q"),
             _ => (String::new(), "t12 q"),
         };
-        pen.text(18.0, 42.0, fit(&says, w - 28.0, "t12"), class);
+        pen.text(18.0, 42.0, fit(&text, w - 28.0, "t12"), class);
     });
 }
 
-/// The line from a key to whoever uses it.
+/// Draws the line from a key to the variable or file that reads it.
 fn line(scene: &mut Scene, from: Option<(&Slot, usize)>, item: &Rc<Item>, row: usize, plan: Plan) {
     let (left, right) = (EDGE + plan.sheet_w, plan.pod_x);
     let middle = |row: usize| plan.y(row) + BOX_H / 2.0;
@@ -152,8 +157,8 @@ fn line(scene: &mut Scene, from: Option<(&Slot, usize)>, item: &Rc<Item>, row: u
     scene.way(&key.item.key, &item.key, &points, if live { "edge" } else { "edge gone" });
 }
 
-/// A variable or a file of the pod, and what it says there.
-fn user(scene: &mut Scene, item: &Rc<Item>, (x, y, w): (f64, f64, f64)) {
+/// Draws an environment variable or file of the Pod, with its value and status.
+fn consumer(scene: &mut Scene, item: &Rc<Item>, (x, y, w): (f64, f64, f64)) {
     scene.item(item, [x, y, w, BOX_H, 8.0], "part", |pen| {
         let (ground, words) = match item.state.mark {
             StatusIcon::Failed => ("miss", "t12 b badt"),

@@ -1,4 +1,5 @@
-//! CronJob, narrow: time runs down like in a calendar, and each run is as high as it was long.
+//! The narrow CronJob layout: time runs downward as in a calendar, and a Job's height shows its
+//! duration.
 
 use std::rc::Rc;
 
@@ -16,15 +17,15 @@ use crate::scene::{Scene, Size};
 use crate::text::{fit, lines, width_of};
 
 const TOP: f64 = START + 62.0;
-/// The ruler, and where the runs begin.
+/// The width of the time axis. `RUNS` is the x of the Jobs.
 const RULER_W: f64 = 54.0;
 const RUNS: f64 = EDGE + RULER_W + 14.0;
-/// The height of the ruler.
+/// The minimum and maximum height of the time axis.
 const LONG: (f64, f64) = (330.0, 560.0);
-/// A run is at least so high.
+/// The minimum height of a Job.
 const RUN_H: f64 = 26.0;
 
-/// Lays it out.
+/// Lays out the CronJob diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(cron) = board.root(Kind::CronJob).map(|seat| seat.item.clone()) else { return scene };
@@ -39,7 +40,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         pen.fitted(36.0, 34.0, w - 36.0, fact(&cron, "summary"), "t12 q");
     });
     let long = (size.h - TOP - 60.0).clamp(LONG.0, LONG.1);
-    // On this axis left is up.
+    // The axis is vertical here, so `axis.x` returns a y coordinate.
     let Some(axis) = Axis::of(&cron, TOP, TOP + long) else { return scene };
     let pen = scene.pen();
     pen.rect(EDGE, TOP - 10.0, RULER_W, long + 20.0, 4.0, "times");
@@ -50,7 +51,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     let half = (size.w - EDGE - RUNS) * 0.52;
     for seat in board.children(Some(&cron.key), Kind::Cell) {
-        firing(&mut scene, &axis, &seat.item, (half, size.w - EDGE));
+        scheduled_time(&mut scene, &axis, &seat.item, (half, size.w - EDGE));
     }
     let mut jobs: Vec<&Rc<Item>> =
         board.children(Some(&cron.key), Kind::Job).map(|seat| &seat.item).collect();
@@ -71,7 +72,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// A run beside its time; one that began before another ended stands a little aside. Returns where it ends.
+/// Draws a Job beside the axis, indented if it overlaps the previous one. Returns its bottom y.
 fn run(scene: &mut Scene, axis: &Axis, item: &Rc<Item>, (w, before): (f64, f64)) -> f64 {
     let Some(span) = item.spans.first() else { return before };
     let (from, to) = axis.ends(span);
@@ -91,8 +92,9 @@ fn run(scene: &mut Scene, axis: &Axis, item: &Rc<Item>, (w, before): (f64, f64))
     from + h
 }
 
-/// The next firing, or one that was skipped and why.
-fn firing(scene: &mut Scene, axis: &Axis, item: &Rc<Item>, (w, right): (f64, f64)) {
+/// Draws a scheduled time that has no Job: the next run, or a delayed or skipped run with its
+/// reason.
+fn scheduled_time(scene: &mut Scene, axis: &Axis, item: &Rc<Item>, (w, right): (f64, f64)) {
     let Some(span) = item.spans.first() else { return };
     let y = axis.x(span.from as f64);
     if item.state.mark == StatusIcon::Plain {

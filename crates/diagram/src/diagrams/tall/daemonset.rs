@@ -1,11 +1,11 @@
-//! DaemonSet, narrow: the comb stands upright, with a tine into each node.
+//! The narrow DaemonSet layout: one row per node, with a connector from a vertical bar to each.
 
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::{Item, Kind};
 
-use super::super::daemonset::{self, own, taint};
+use super::super::daemonset::{self, daemon_pod, taint};
 use super::super::{NAME_GAP, word};
 use super::{EDGE, START, acts};
 use crate::board::{Board, Slot};
@@ -17,17 +17,17 @@ use crate::text::{fit, lines};
 const HEAD_H: f64 = 44.0;
 const ROW: f64 = 82.0;
 const FIRST: f64 = START + HEAD_H + 12.0;
-/// Where the nodes begin, beside the spine of the comb.
+/// The x of the nodes, right of the vertical bar.
 const LEFT: f64 = EDGE + 44.0;
 const LIP: f64 = 24.0;
 
-/// Lays it out.
+/// Lays out the DaemonSet diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let slots = board.capacity(None, Kind::Node);
     let Some(set) = board.root(Kind::DaemonSet).map(|seat| seat.item.clone()) else {
         return Scene::default();
     };
-    if slots > daemonset::TRAYS_MAX {
+    if slots > daemonset::FULL_NODES_MAX {
         return daemonset::layout(board, size);
     }
     let mut scene = Scene::default();
@@ -36,8 +36,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     for seat in &nodes {
         node(&mut scene, board, &set, &seat.item, (FIRST + seat.slot as f64 * ROW, w));
     }
-    comb(&mut scene, board, &set, &nodes, size.w - 2.0 * EDGE);
-    // The pods hide the ends of the tines.
+    connectors(&mut scene, board, &set, &nodes, size.w - 2.0 * EDGE);
+    // Draw the Pods last, so that they cover the ends of the connectors.
     for seat in &nodes {
         pods(&mut scene, board, &set, &seat.item, (FIRST + seat.slot as f64 * ROW, w));
     }
@@ -45,7 +45,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// The width of the pod that the set has on a node.
+/// Returns the width of the DaemonSet's Pod in a node of width `w`.
 fn pod_w(w: f64) -> f64 {
     (w * 0.46).min(180.0)
 }
@@ -56,20 +56,20 @@ fn node(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, (y, w): (
         pen.tray(0.0, 0.0, w, h, LIP);
         pen.mark(item.state.mark, 10.0, h - 19.0, 14.0);
         pen.fitted(30.0, h - 7.5, w - 40.0, &item.label, "t13 b");
-        if own(board, set, &item.key).is_none() {
-            let own = pod_w(w);
-            pen.slot(14.0, 7.0, own, 34.0, t!("shared-label-no-pod"));
-            let says = format!("{} {}", taint(item), item.state.note);
-            for (i, line) in lines(&says, w - own - 36.0, "t12", 2).into_iter().enumerate() {
-                pen.text(own + 24.0, 20.5 + i as f64 * 15.0, line, "t12 q");
+        if daemon_pod(board, set, &item.key).is_none() {
+            let slot_w = pod_w(w);
+            pen.slot(14.0, 7.0, slot_w, 34.0, t!("shared-label-no-pod"));
+            let text = format!("{} {}", taint(item), item.state.note);
+            for (i, line) in lines(&text, w - slot_w - 36.0, "t12", 2).into_iter().enumerate() {
+                pen.text(slot_w + 24.0, 20.5 + i as f64 * 15.0, line, "t12 q");
             }
         }
     });
 }
 
-/// The set's own pod, and beside it the others.
+/// Draws the DaemonSet's Pod, with the node's other Pods beside it.
 fn pods(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, (y, w): (f64, f64)) {
-    let (ours, own_w) = (own(board, set, &item.key).cloned(), pod_w(w));
+    let (ours, own_w) = (daemon_pod(board, set, &item.key).cloned(), pod_w(w));
     if let Some(pod) = &ours {
         let look = PodLook { word: Some(word(pod)), tail: true, own: true, ..PodLook::default() };
         scene.item(pod, [LEFT + 14.0, y + 3.0, own_w, 41.0, 20.5], "capsule", |pen| {
@@ -90,8 +90,8 @@ fn pods(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, (y, w): (
     }
 }
 
-/// The comb: a head with the name, a spine, and tines that reach the pods.
-fn comb(scene: &mut Scene, board: &Board, set: &Rc<Item>, nodes: &[&Slot], w: f64) {
+/// Draws the DaemonSet's header, its vertical bar and the connectors to its Pods.
+fn connectors(scene: &mut Scene, board: &Board, set: &Rc<Item>, nodes: &[&Slot], w: f64) {
     const SPINE: (f64, f64) = (8.0, 22.0);
     let (l, r, foot) = (EDGE, EDGE + w, START + HEAD_H);
     let (near, far) = (n(l + SPINE.0), n(l + SPINE.1));
@@ -99,7 +99,7 @@ fn comb(scene: &mut Scene, board: &Board, set: &Rc<Item>, nodes: &[&Slot], w: f6
     let mut locks = Vec::new();
     for (i, seat) in nodes.iter().enumerate() {
         let mid = FIRST + seat.slot as f64 * ROW + 24.0;
-        let reaches = own(board, set, &seat.item.key).is_some();
+        let reaches = daemon_pod(board, set, &seat.item.key).is_some();
         let end = if reaches { LEFT + 24.0 } else { l + SPINE.1 + 4.0 };
         let back = if i + 1 == nodes.len() { &near } else { &far };
         d.push_str(&format!("V{}H{}V{}H{back}", n(mid - 6.0), n(end), n(mid + 6.0)));
@@ -116,8 +116,8 @@ fn comb(scene: &mut Scene, board: &Board, set: &Rc<Item>, nodes: &[&Slot], w: f6
     pen.glyph("k-daemonset", l + 10.0, START + 10.0, 24.0);
     let name = fit(&set.label, w - 140.0, "t13 b");
     pen.words(l + 44.0, START + 19.0, NAME_GAP, &[("DaemonSet", "t13 b"), (&name, "t13 b")]);
-    let says = set.facts.first().map_or("", |fact| fact.value.as_str());
-    pen.fitted(l + 44.0, START + 35.0, w - 56.0, says, "t12 q");
+    let text = set.facts.first().map_or("", |fact| fact.value.as_str());
+    pen.fitted(l + 44.0, START + 35.0, w - 56.0, text, "t12 q");
     for mid in locks {
         pen.glyph("m-lock", LEFT - 16.0, mid - 8.0, 16.0);
     }

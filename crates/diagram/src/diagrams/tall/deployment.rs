@@ -1,4 +1,4 @@
-//! Deployment, narrow: a folder for each revision, with its pods below its image.
+//! The narrow Deployment layout: a box per ReplicaSet, with its Pods below the image name.
 
 use std::rc::Rc;
 
@@ -13,30 +13,30 @@ use crate::shapes::{CHIP, CHIP_PITCH, PodLook};
 use crate::text::{fit, width_of};
 
 const ROWS_MAX: usize = 4;
-/// The least width of a pod with the gap beside it, and its height with the gap below.
+/// The minimum width and the height of a Pod's cell, including gaps.
 const POD: (f64, f64) = (106.0, 52.0);
 const HEAD: f64 = 58.0;
-/// Above the pods of a revision.
+/// The height of the text above a ReplicaSet's Pods.
 const WORDS: f64 = 70.0;
-/// Chips are larger than usual: they are to be touched.
+/// The scale factor that makes chips large enough to tap.
 const ZOOM: f64 = 1.5;
 
-/// How the pods of all revisions stand.
+/// The Pod grid that all ReplicaSets use.
 #[derive(Clone, Copy)]
-struct Room {
+struct PodGrid {
     chips: bool,
     cols: usize,
     pitch: (f64, f64),
 }
 
-impl Room {
-    fn of(most: usize, w: f64) -> Room {
+impl PodGrid {
+    fn of(most: usize, w: f64) -> PodGrid {
         let cols = (w / POD.0).floor().max(1.0) as usize;
         if most <= 4 * cols {
-            return Room { chips: false, cols, pitch: (w / cols as f64, POD.1) };
+            return PodGrid { chips: false, cols, pitch: (w / cols as f64, POD.1) };
         }
         let pitch = (CHIP_PITCH.0 * ZOOM, CHIP_PITCH.1 * ZOOM);
-        Room { chips: true, cols: (w / pitch.0).floor().max(1.0) as usize, pitch }
+        PodGrid { chips: true, cols: (w / pitch.0).floor().max(1.0) as usize, pitch }
     }
 
     fn height(self, pods: usize) -> f64 {
@@ -47,7 +47,7 @@ impl Room {
     }
 }
 
-/// Lays it out.
+/// Lays out the Deployment diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(head) = board.root(Kind::Deployment).map(|seat| seat.item.clone()) else {
@@ -59,8 +59,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let shown = &sets[..sets.len().min(ROWS_MAX)];
     let w = size.w - 2.0 * EDGE;
     let most = shown.iter().map(|seat| pods(seat)).max().unwrap_or(0);
-    let room = Room::of(most, w - 36.0);
-    let h = HEAD + shown.iter().map(|seat| room.height(pods(seat)) + 8.0).sum::<f64>() + 4.0;
+    let grid = PodGrid::of(most, w - 36.0);
+    let h = HEAD + shown.iter().map(|seat| grid.height(pods(seat)) + 8.0).sum::<f64>() + 4.0;
     scene.item(&head, [EDGE, START, w, h, 6.0], "workload", |pen| {
         pen.folder(0.0, 0.0, w, h, 172.0, "folder low");
         pen.glyph("k-deployment", 9.0, 4.0, 20.0);
@@ -87,8 +87,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     });
     let mut y = START + HEAD;
     for seat in shown {
-        let h = room.height(pods(seat));
-        revision(&mut scene, board, &seat.item, (room, [EDGE + 8.0, y, w - 16.0, h]));
+        let h = grid.height(pods(seat));
+        revision(&mut scene, board, &seat.item, (grid, [EDGE + 8.0, y, w - 16.0, h]));
         y += h + 8.0;
     }
     for seat in &sets[shown.len()..] {
@@ -102,16 +102,16 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// A revision with its image and its pods, and the places that pods have left.
-fn revision(scene: &mut Scene, board: &Board, set: &Rc<Item>, at: (Room, [f64; 4])) {
-    let (room, [x, y, w, h]) = at;
+/// Draws a ReplicaSet with its image, its Pods and its empty Pod slots.
+fn revision(scene: &mut Scene, board: &Board, set: &Rc<Item>, at: (PodGrid, [f64; 4])) {
+    let (grid, [x, y, w, h]) = at;
     let seats: Vec<&Slot> = board.children(Some(&set.key), Kind::Pod).collect();
     let slots = board.capacity(Some(&set.key), Kind::Pod);
     let place = |slot: usize| {
-        let (col, row) = ((slot % room.cols) as f64, (slot / room.cols) as f64);
-        (10.0 + col * room.pitch.0, WORDS + row * room.pitch.1)
+        let (col, row) = ((slot % grid.cols) as f64, (slot / grid.cols) as f64);
+        (10.0 + col * grid.pitch.0, WORDS + row * grid.pitch.1)
     };
-    let pod_w = room.pitch.0 - 8.0;
+    let pod_w = grid.pitch.0 - 8.0;
     scene.item(set, [x, y, w, h, 6.0], "workload", |pen| {
         pen.folder(0.0, 0.0, w, h, 192.0, "folder");
         pen.glyph("k-replicaset", 9.0, 4.0, 20.0);
@@ -121,7 +121,7 @@ fn revision(scene: &mut Scene, board: &Board, set: &Rc<Item>, at: (Room, [f64; 4
             t!("deployment-label-replicaset", revision = fact(set, "revision")),
             "t13 b",
         );
-        let says = match seats.len() {
+        let text = match seats.len() {
             0 => t!("deployment-label-empty-short").into(),
             _ => t!(
                 "deployment-label-ready",
@@ -129,18 +129,18 @@ fn revision(scene: &mut Scene, board: &Board, set: &Rc<Item>, at: (Room, [f64; 4
                 ready = set.gauges.first().map_or("", |gauge| gauge.text.as_str())
             ),
         };
-        let image = fit(fact(set, "image"), w - 34.0 - width_of(&says, "t12"), "t13 mono b");
+        let image = fit(fact(set, "image"), w - 34.0 - width_of(&text, "t12"), "t13 mono b");
         pen.text(10.0, 50.0, image, "t13 mono b");
-        pen.text(w - 10.0, 50.0, says, "t12 q e");
+        pen.text(w - 10.0, 50.0, text, "t12 q e");
         let free = |slot: &usize| !seats.iter().any(|seat| seat.slot == *slot);
-        for slot in (0..slots).filter(free).filter(|_| !room.chips && !seats.is_empty()) {
+        for slot in (0..slots).filter(free).filter(|_| !grid.chips && !seats.is_empty()) {
             let (px, py) = place(slot);
             pen.slot(px, py, pod_w, 44.0, "");
         }
     });
     for seat in seats {
         let (pod, (px, py)) = (&seat.item, place(seat.slot));
-        if room.chips {
+        if grid.chips {
             let chip = (CHIP.0 * ZOOM, CHIP.1 * ZOOM);
             let at = [x + px, y + py, chip.0, chip.1, chip.1 / 2.0];
             scene.item(pod, at, "capsule", |pen| pen.chip_as(0.0, 0.0, chip, pod.state.mark));

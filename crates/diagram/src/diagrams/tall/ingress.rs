@@ -1,4 +1,4 @@
-//! Ingress, narrow: the arch stands over its rules, and each of them leads to the right.
+//! The narrow Ingress layout: the arch on top, and below it one row per rule.
 
 use std::rc::Rc;
 
@@ -6,7 +6,7 @@ use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
 use super::super::fact;
-use super::super::ingress::{is_bad, outcome};
+use super::super::ingress::{is_failing, outcome};
 use super::{EDGE, START, acts};
 use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
@@ -18,55 +18,55 @@ const ARCH_H: f64 = 152.0;
 const RULES_Y: f64 = ARCH_Y + ARCH_H + 14.0;
 const ROW: f64 = 72.0;
 const RULE_H: f64 = 60.0;
-/// The line that leads down from the arch.
+/// The x of the vertical line that connects the arch to the rules.
 const TRUNK: f64 = EDGE + 9.0;
 
-/// Where the parts of a row begin.
+/// The x and width of the rule, Service and Pods columns.
 #[derive(Clone, Copy)]
-struct Plan {
+struct Geometry {
     rule: (f64, f64),
     gate: (f64, f64),
     pods: (f64, f64),
 }
 
-impl Plan {
-    fn of(w: f64) -> Plan {
+impl Geometry {
+    fn of(w: f64) -> Geometry {
         let left = EDGE + 28.0;
         let room = w - EDGE - left;
         let (rule, gate) = (room * 0.44, room * 0.25);
         let (second, third) = (left + rule + 12.0, left + rule + gate + 24.0);
-        Plan { rule: (left, rule), gate: (second, gate), pods: (third, w - EDGE - third) }
+        Geometry { rule: (left, rule), gate: (second, gate), pods: (third, w - EDGE - third) }
     }
 }
 
-/// Lays it out.
+/// Lays out the Ingress diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(ingress) = board.root(Kind::Ingress).map(|seat| seat.item.clone()) else {
         return scene;
     };
-    let (w, plan) = (size.w - 2.0 * EDGE, Plan::of(size.w));
-    visitor(&mut scene, board, &ingress, w);
+    let (w, geometry) = (size.w - 2.0 * EDGE, Geometry::of(size.w));
+    external_client(&mut scene, board, &ingress, w);
     let rules: Vec<&Slot> = board.children(Some(&ingress.key), Kind::Rule).collect();
     let mut y = RULES_Y + board.capacity(Some(&ingress.key), Kind::Rule) as f64 * ROW;
     scene.pen().down(TRUNK, ARCH_Y + ARCH_H, y + RULE_H / 2.0, "edge");
     arch(&mut scene, board, &ingress, w);
     for seat in rules {
-        rule(&mut scene, board, &ingress, &seat.item, (RULES_Y + seat.slot as f64 * ROW, plan));
+        rule(&mut scene, board, &ingress, &seat.item, (RULES_Y + seat.slot as f64 * ROW, geometry));
     }
     for seat in board.children(Some(&ingress.key), Kind::More) {
         scene.stand_in(&seat.item.key, &ingress.key);
     }
     for seat in board.children(Some(&ingress.key), Kind::Cell) {
-        other(&mut scene, &ingress, &seat.item, (y, plan));
+        default_row(&mut scene, &ingress, &seat.item, (y, geometry));
         y += ROW;
     }
     scene.h = acts(&mut scene, &board.answer, size.w, y);
     scene
 }
 
-/// Who comes from outside, and what they ask for.
-fn visitor(scene: &mut Scene, board: &Board, ingress: &Item, w: f64) {
+/// Draws the external client with the host and path that it requests.
+fn external_client(scene: &mut Scene, board: &Board, ingress: &Item, w: f64) {
     let Some(item) = board.root(Kind::Client).map(|seat| seat.item.clone()) else { return };
     let class = if fact(ingress, "controller").is_empty() { "edge gone" } else { "edge" };
     let way = [(EDGE + 16.0, START + 36.0), (EDGE + 16.0, ARCH_Y + 30.0)];
@@ -85,7 +85,7 @@ fn visitor(scene: &mut Scene, board: &Board, ingress: &Item, w: f64) {
     });
 }
 
-/// The arch with its two doors side by side.
+/// Draws the arch with the HTTPS and HTTP ports side by side.
 fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, w: f64) {
     scene.cover([EDGE, ARCH_Y, w, ARCH_H]);
     let runs = fact(ingress, "controller").trim_start_matches("ingress-");
@@ -111,7 +111,7 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, w: f64) {
     }
     let http = match fact(ingress, "HTTP") {
         "" => t!("ingress-label-no-response"),
-        says => says,
+        text => text,
     };
     for (i, line) in crate::text::lines(http, half - 18.0, "t12", 3).into_iter().enumerate() {
         pen.text(right + 10.0, y + 42.0 + i as f64 * 16.0, line, "t12 q");
@@ -140,10 +140,10 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, w: f64) {
     });
 }
 
-/// A path, its Service, and what a visitor gets there.
-fn rule(scene: &mut Scene, board: &Board, ingress: &Item, rule: &Rc<Item>, at: (f64, Plan)) {
-    let (y, Plan { rule: (x, w), gate: (gate_x, gate_w), pods: (pods_x, pods_w) }) = at;
-    let (mid, bad) = (y + RULE_H / 2.0, is_bad(rule));
+/// Draws a path rule, its Service, and the ready Pods or the error.
+fn rule(scene: &mut Scene, board: &Board, ingress: &Item, rule: &Rc<Item>, at: (f64, Geometry)) {
+    let (y, Geometry { rule: (x, w), gate: (gate_x, gate_w), pods: (pods_x, pods_w) }) = at;
+    let (mid, bad) = (y + RULE_H / 2.0, is_failing(rule));
     scene.pen().across(TRUNK, x, mid, "edge");
     scene.route_only(&ingress.key, &rule.key, &[(TRUNK, ARCH_Y + ARCH_H), (TRUNK, mid), (x, mid)]);
     scene.item(rule, [x, y, w, RULE_H, 8.0], "rule", |pen| {
@@ -180,9 +180,9 @@ fn rule(scene: &mut Scene, board: &Board, ingress: &Item, rule: &Rc<Item>, at: (
     pen.text(pods_x + 28.0, mid + 4.5, fit(&text, pods_w - 34.0, "t12 b"), "t12 b");
 }
 
-/// What no rule is for, and who answers it.
-fn other(scene: &mut Scene, ingress: &Item, item: &Rc<Item>, (y, plan): (f64, Plan)) {
-    let ((x, w), (gate_x, _), mid) = (plan.rule, plan.gate, y + RULE_H / 2.0);
+/// Draws the row for requests that match no rule.
+fn default_row(scene: &mut Scene, ingress: &Item, item: &Rc<Item>, (y, geometry): (f64, Geometry)) {
+    let ((x, w), (gate_x, _), mid) = (geometry.rule, geometry.gate, y + RULE_H / 2.0);
     scene.pen().across(TRUNK, x, mid, "edge");
     scene.route_only(&ingress.key, &item.key, &[(TRUNK, ARCH_Y + ARCH_H), (TRUNK, mid), (x, mid)]);
     scene.item(item, [x, y, w, RULE_H, 8.0], "rule", |pen| {
@@ -197,7 +197,7 @@ fn other(scene: &mut Scene, ingress: &Item, item: &Rc<Item>, (y, plan): (f64, Pl
     });
     let word =
         if item.state.word.is_empty() { t!("ingress-label-no-response") } else { &item.state.word };
-    let (word, right) = (fit(word, plan.gate.1, "t15 b"), plan.pods.0 + plan.pods.1);
+    let (word, right) = (fit(word, geometry.gate.1, "t15 b"), geometry.pods.0 + geometry.pods.1);
     let note = fit(&item.state.note, right - gate_x - width_of(&word, "t15 b") - 12.0, "t12");
     scene.pen().across(x + w + 4.0, gate_x, mid, "edge gone");
     scene.pen().words(gate_x + 6.0, mid + 5.0, 6.0, &[(&word, "t15 b"), (&note, "t12 q")]);

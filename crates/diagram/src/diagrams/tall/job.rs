@@ -1,11 +1,11 @@
-//! Job, narrow: the arrow points down, and beside each part stand the pods that tried it.
+//! The narrow Job layout: one row per completion, with the Pods that attempted it.
 
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
-use super::super::{fact, job::codes, job::small};
+use super::super::{fact, job::exit_codes, job::small_completion};
 use super::{EDGE, START, acts};
 use crate::board::{Board, Slot};
 use crate::pen::n;
@@ -13,26 +13,26 @@ use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
 use crate::text::{fit, width_of};
 
-/// Up to so many parts have their pods beside them.
+/// Up to this many completions are drawn with their Pods.
 const ROWS_MAX: usize = 12;
 const ROW: f64 = 50.0;
 const FIRST: f64 = START + 50.0;
-/// The arrow, and where the first pods begin.
+/// The width of the Job's arrow. `PODS` is the x of the first Pod in a row.
 const ARROW_W: f64 = 64.0;
 const PODS: f64 = EDGE + ARROW_W + 18.0;
-/// Between two tries: the wait.
+/// The gap between two attempts, which shows the backoff delay.
 const WAIT_W: f64 = 40.0;
 
-/// Lays it out.
+/// Lays out the Job diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(job) = board.root(Kind::Job).map(|seat| seat.item.clone()) else { return scene };
-    let parts: Vec<&Slot> = board.children(Some(&job.key), Kind::Cell).collect();
-    let (w, many) = (size.w - 2.0 * EDGE, parts.len() > ROWS_MAX);
+    let completions: Vec<&Slot> = board.children(Some(&job.key), Kind::Cell).collect();
+    let (w, many) = (size.w - 2.0 * EDGE, completions.len() > ROWS_MAX);
     let per_row = ((w - 16.0) / 30.0).floor().max(1.0) as usize;
     let h = match many {
-        true => 58.0 + parts.len().div_ceil(per_row) as f64 * 34.0,
-        false => 66.0 + parts.len().max(1) as f64 * ROW,
+        true => 58.0 + completions.len().div_ceil(per_row) as f64 * 34.0,
+        false => 66.0 + completions.len().max(1) as f64 * ROW,
     };
     scene.item(&job, [EDGE, START, w, h, 4.0], "workload", |pen| {
         let (wide, neck) = (if many { w } else { ARROW_W }, h - 14.0);
@@ -42,21 +42,26 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         pen.text(32.0, 14.0, format!("Job {}", fit(&job.label, w - 70.0, "t15 b")), "t15 b");
         pen.fitted(32.0, 31.0, w - 32.0, fact(&job, "summary"), "t12 q");
     });
-    for seat in &parts {
+    for seat in &completions {
         if many {
             let (col, row) = ((seat.slot % per_row) as f64, (seat.slot / per_row) as f64);
-            small(&mut scene, board, &seat.item, (EDGE + 8.0 + col * 30.0, FIRST + row * 34.0));
+            small_completion(
+                &mut scene,
+                board,
+                &seat.item,
+                (EDGE + 8.0 + col * 30.0, FIRST + row * 34.0),
+            );
         } else {
-            part(&mut scene, board, &seat.item, (FIRST + seat.slot as f64 * ROW, size.w));
+            completion(&mut scene, board, &seat.item, (FIRST + seat.slot as f64 * ROW, size.w));
         }
     }
-    let y = failures(&mut scene, &job, &codes(board, &parts), (START + h + 14.0, w));
+    let y = failures(&mut scene, &job, &exit_codes(board, &completions), (START + h + 14.0, w));
     scene.h = acts(&mut scene, &board.answer, size.w, y);
     scene
 }
 
-/// A part and its last two tries.
-fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (y, w): (f64, f64)) {
+/// Draws a completion and its last two attempts.
+fn completion(scene: &mut Scene, board: &Board, item: &Rc<Item>, (y, w): (f64, f64)) {
     const SEAT: (f64, f64) = (48.0, 40.0);
     let done = item.state.mark == StatusIcon::Succeeded;
     let pods: Vec<&Rc<Item>> =
@@ -107,8 +112,8 @@ fn part(scene: &mut Scene, board: &Board, item: &Rc<Item>, (y, w): (f64, f64)) {
     }
 }
 
-/// A box for each failure that the Job may have; returns where the next thing begins.
-fn failures(scene: &mut Scene, job: &Item, codes: &[String], (y, w): (f64, f64)) -> f64 {
+/// Draws a box for each failure up to the one that ends the Job. Returns the next free y.
+fn failures(scene: &mut Scene, job: &Item, exit_codes: &[String], (y, w): (f64, f64)) -> f64 {
     const BOXES_MAX: usize = 8;
     let number = |name: &str| fact(job, name).parse::<usize>().unwrap_or(0);
     let (failed, limit) = (number("failed"), number("backoffLimit"));
@@ -117,11 +122,11 @@ fn failures(scene: &mut Scene, job: &Item, codes: &[String], (y, w): (f64, f64))
     let pen = scene.pen();
     pen.text(EDGE, y + 13.0, t!("job-label-failures"), "t13 b");
     for i in 0..boxes {
-        let (x, hit, own) = (EDGE + i as f64 * pitch, i < failed, pitch - 6.0);
-        pen.rect(x, y + 22.0, own, 24.0, 4.0, if hit { "badd" } else { "seat" });
-        let code = codes.get(i).filter(|code| hit && width_of(code, "t12 b") <= own - 2.0);
+        let (x, hit, box_w) = (EDGE + i as f64 * pitch, i < failed, pitch - 6.0);
+        pen.rect(x, y + 22.0, box_w, 24.0, 4.0, if hit { "badd" } else { "seat" });
+        let code = exit_codes.get(i).filter(|code| hit && width_of(code, "t12 b") <= box_w - 2.0);
         let text = code.cloned().unwrap_or_else(|| (i + 1).to_string());
-        pen.text(x + own / 2.0, y + 38.5, text, if hit { "t12 b m mk" } else { "t12 q m" });
+        pen.text(x + box_w / 2.0, y + 38.5, text, if hit { "t12 b m mk" } else { "t12 q m" });
     }
     pen.text(EDGE, y + 64.0, t!("job-label-limit", limit), "t12 q");
     let waits = fact(job, "backoff");

@@ -1,11 +1,12 @@
-//! Namespace, narrow: the workloads stand one below the other, each with the gate that leads to it on its folder.
+//! The narrow namespace layout: workloads are stacked, each with its Service on the top edge of its
+//! box.
 
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::{Item, Kind};
 
-use super::super::namespace::{limits, neighbours, refused};
+use super::super::namespace::{other_namespaces, quota_bars, rejected_pods};
 use super::{EDGE, START, acts, why};
 use crate::board::{Board, Slot};
 use crate::marks::glyph_of;
@@ -14,41 +15,42 @@ use crate::shapes::{CHIP_PITCH, PodLook};
 use crate::text::fit;
 
 const FOLDERS_MAX: usize = 4;
-/// A pod with its name, and what is between two.
+/// The minimum width and the height of a Pod's cell, including gaps.
 const POD: (f64, f64) = (150.0, 36.0);
 
-/// Lays it out.
+/// Lays out the namespace diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let focus = board.focus.as_deref().and_then(|key| board.item(key));
-    let Some(own) = focus.or_else(|| board.root(Kind::Namespace).map(|seat| &seat.item)).cloned()
+    let Some(namespace) =
+        focus.or_else(|| board.root(Kind::Namespace).map(|seat| &seat.item)).cloned()
     else {
         return scene;
     };
     let w = size.w - 2.0 * EDGE;
-    let of = |kind: Kind| -> Vec<&Slot> { board.children(Some(&own.key), kind).collect() };
+    let of = |kind: Kind| -> Vec<&Slot> { board.children(Some(&namespace.key), kind).collect() };
     let workloads: Vec<&Slot> =
         [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet].into_iter().flat_map(of).collect();
     let shown = &workloads[..workloads.len().min(FOLDERS_MAX)];
-    let room = Room::of(w - 24.0);
+    let grid = PodGrid::of(w - 24.0);
     let things = [Kind::Ingress, Kind::ConfigMap, Kind::Secret, Kind::CronJob];
     let things: Vec<&Slot> = things.into_iter().flat_map(of).collect();
     let folders = START + 42.0 + things.len().div_ceil(3) as f64 * 30.0;
-    let heights: Vec<f64> = shown.iter().map(|seat| room.height(board, &seat.item)).collect();
+    let heights: Vec<f64> = shown.iter().map(|seat| grid.height(board, &seat.item)).collect();
     let limits_y = folders + heights.iter().map(|h| h + 10.0).sum::<f64>().max(30.0) + 2.0;
     let foot = limits_y + 66.0;
-    scene.item(&own, [EDGE, START, w, foot - START, 4.0], "plotitem", |pen| {
+    scene.item(&namespace, [EDGE, START, w, foot - START, 4.0], "plotitem", |pen| {
         pen.plot(0.0, 0.0, w, foot - START);
         pen.glyph("k-namespace", 12.0, 9.0, 20.0);
-        pen.fitted(40.0, 25.0, w - 60.0, &own.label, "t15 b");
+        pen.fitted(40.0, 25.0, w - 60.0, &namespace.label, "t15 b");
     });
-    sheets(&mut scene, &things, (START + 38.0, w));
+    object_counts(&mut scene, &things, (START + 38.0, w));
     let mut y = folders;
-    let mut gates = of(Kind::Service);
+    let mut services = of(Kind::Service);
     for (seat, h) in shown.iter().zip(heights) {
         let leads = |gate: &&Slot| gate.item.ties.iter().any(|tie| tie.to == seat.item.key);
-        let gate = gates.iter().position(leads).map(|at| gates.remove(at));
-        folder(&mut scene, board, &seat.item, (room, [EDGE + 12.0, y, w - 24.0, h]));
+        let gate = services.iter().position(leads).map(|at| services.remove(at));
+        folder(&mut scene, board, &seat.item, (grid, [EDGE + 12.0, y, w - 24.0, h]));
         if let Some(gate) = gate {
             service(&mut scene, &gate.item, (EDGE + w - 24.0, y));
         }
@@ -56,50 +58,54 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     let hidden = workloads[shown.len()..].iter().map(|seat| &seat.item);
     for item in hidden {
-        scene.stand_in(&item.key, &own.key);
+        scene.stand_in(&item.key, &namespace.key);
         board
             .children(Some(&item.key), Kind::Pod)
-            .for_each(|pod| scene.stand_in(&pod.item.key, &own.key));
+            .for_each(|pod| scene.stand_in(&pod.item.key, &namespace.key));
     }
-    gates.iter().for_each(|gate| scene.stand_in(&gate.item.key, &own.key));
+    services.iter().for_each(|gate| scene.stand_in(&gate.item.key, &namespace.key));
     if workloads.is_empty() {
         scene.pen().text(EDGE + w / 2.0, folders + 18.0, t!("namespace-label-empty"), "t13 q m");
     }
-    limits(&mut scene, &of(Kind::Quota), (EDGE + 12.0, limits_y, w - 24.0));
+    quota_bars(&mut scene, &of(Kind::Quota), (EDGE + 12.0, limits_y, w - 24.0));
     let y = why(&mut scene, &board.answer, size.w, foot + 4.0);
     let y = acts(&mut scene, &board.answer, size.w, y);
-    let others: Vec<&Slot> =
-        board.children(None, Kind::Namespace).filter(|seat| seat.item.key != own.key).collect();
-    scene.h = neighbours(&mut scene, board, &own, &others, (EDGE, w, y + 8.0, y + 520.0)) + 12.0;
+    let others: Vec<&Slot> = board
+        .children(None, Kind::Namespace)
+        .filter(|seat| seat.item.key != namespace.key)
+        .collect();
+    scene.h =
+        other_namespaces(&mut scene, board, &namespace, &others, (EDGE, w, y + 8.0, y + 520.0))
+            + 12.0;
     scene
 }
 
-/// How pods stand in a folder.
+/// The Pod grid inside a workload's box.
 #[derive(Clone, Copy)]
-struct Room {
+struct PodGrid {
     cols: usize,
     cell: f64,
 }
 
-impl Room {
-    fn of(w: f64) -> Room {
+impl PodGrid {
+    fn of(w: f64) -> PodGrid {
         let cols = ((w - 12.0) / POD.0).floor().max(1.0) as usize;
-        Room { cols, cell: (w - 12.0) / cols as f64 }
+        PodGrid { cols, cell: (w - 12.0) / cols as f64 }
     }
 
-    /// Of so many pods all are chips.
+    /// Returns whether `count` Pods are too many to draw with names, and are drawn as chips.
     fn chips(self, count: usize) -> bool {
         count > 3 * self.cols
     }
 
     fn height(self, board: &Board, item: &Item) -> f64 {
-        let count = board.capacity(Some(&item.key), Kind::Pod) + refused(item).min(1);
+        let count = board.capacity(Some(&item.key), Kind::Pod) + rejected_pods(item).min(1);
         let rows = if self.chips(count) { 1 } else { count.div_ceil(self.cols).max(1) };
         40.0 + rows as f64 * POD.1
     }
 }
 
-fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, (room, at): (Room, [f64; 4])) {
+fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, (grid, at): (PodGrid, [f64; 4])) {
     let [x, y, w, h] = at;
     scene.item(item, [x, y, w, h, 6.0], "workload", |pen| {
         let tab = (w * 0.56).min(190.0);
@@ -108,12 +114,12 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, (room, at): (Room, 
         pen.fitted(35.0, 19.0, tab - 44.0, &item.label, "t13 b");
     });
     let slots = board.capacity(Some(&item.key), Kind::Pod);
-    let chips = room.chips(slots + refused(item).min(1));
+    let chips = grid.chips(slots + rejected_pods(item).min(1));
     let place = |slot: usize| {
-        let (col, row) = ((slot % room.cols) as f64, (slot / room.cols) as f64);
-        (x + 8.0 + col * room.cell, y + 34.0 + row * POD.1)
+        let (col, row) = ((slot % grid.cols) as f64, (slot / grid.cols) as f64);
+        (x + 8.0 + col * grid.cell, y + 34.0 + row * POD.1)
     };
-    let pod_w = room.cell - 6.0;
+    let pod_w = grid.cell - 6.0;
     let fitting = ((w - 16.0) / CHIP_PITCH.0).floor().max(1.0) as usize;
     for seat in board.children(Some(&item.key), Kind::Pod) {
         let pod = &seat.item;
@@ -132,7 +138,7 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, (room, at): (Room, 
     for seat in board.children(Some(&item.key), Kind::Claim) {
         scene.stand_in(&seat.item.key, &item.key);
     }
-    if refused(item) > 0 && !chips {
+    if rejected_pods(item) > 0 && !chips {
         let (px, py) = place(slots);
         scene.pen().rect(px, py, pod_w, 31.0, 15.5, "bads");
         scene.pen().rect(px, py, pod_w, 31.0, 15.5, "nope");
@@ -145,7 +151,7 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, (room, at): (Room, 
     }
 }
 
-/// A Service stands on the folder that it leads to; it ends at `right`.
+/// Draws a Service on the top edge of its workload's box, ending at x = `right`.
 fn service(scene: &mut Scene, item: &Rc<Item>, (right, y): (f64, f64)) {
     const W: f64 = 104.0;
     scene.item(item, [right - W, y - 4.0, W, 30.0, 4.0], "service", |pen| {
@@ -154,8 +160,8 @@ fn service(scene: &mut Scene, item: &Rc<Item>, (right, y): (f64, f64)) {
     });
 }
 
-/// What else lies on the plot, three side by side.
-fn sheets(scene: &mut Scene, things: &[&Slot], (y, w): (f64, f64)) {
+/// Draws the Ingresses and the counts of other kinds, three per row.
+fn object_counts(scene: &mut Scene, things: &[&Slot], (y, w): (f64, f64)) {
     let each = (w - 24.0) / 3.0;
     for (i, seat) in things.iter().enumerate() {
         let (item, at) = (&seat.item, ((i % 3) as f64 * each, (i / 3) as f64 * 30.0));

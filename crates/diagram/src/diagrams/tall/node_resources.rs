@@ -1,5 +1,5 @@
-//! A node's room, narrow: the pods are piled up, as high as what they ask for, and one that does not fit sticks out at the
-//! top.
+//! The narrow node resources layout: Pods are stacked, each as tall as its request. A Pod that
+//! doesn't fit overflows at the top.
 
 use std::rc::Rc;
 
@@ -13,74 +13,75 @@ use crate::marks::mark_name;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
-/// Above the node: a pod that sticks out.
+/// The space above the node for a Pod that overflows.
 const ABOVE: f64 = 66.0;
-const RIM: f64 = START + ABOVE;
-/// The height of the piles.
+const NODE_TOP: f64 = START + ABOVE;
+/// The minimum and maximum height of the stacks.
 const HIGH: (f64, f64) = (240.0, 460.0);
 const LIP: f64 = 50.0;
 const WALL: f64 = 14.0;
-/// Blocks as high as this have a name, and from the next one on a bar for what they use.
+/// The minimum block height for showing the Pod's name. `USED` is the minimum for showing its usage
+/// bar.
 const NAMED: f64 = 19.0;
 const USED: f64 = 34.0;
 
-/// One of the two piles.
+/// The geometry of the CPU stack or the memory stack.
 #[derive(Clone, Copy)]
-struct Pile {
+struct Stack {
     name: &'static str,
     x: f64,
     w: f64,
     floor: f64,
-    /// Pixels for a unit.
+    /// Pixels per millicore or per byte.
     scale: f64,
 }
 
-/// Lays it out.
+/// Lays out the node resources diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(node) = board.root(Kind::Node).map(|seat| seat.item.clone()) else { return scene };
     let pods: Vec<&Slot> = board.children(Some(&node.key), Kind::Pod).collect();
     let waiting = board.root(Kind::Pod).map(|seat| seat.item.clone());
     let w = size.w - 2.0 * EDGE;
-    let high = (size.h - RIM - LIP - 90.0).clamp(HIGH.0, HIGH.1);
+    let high = (size.h - NODE_TOP - LIP - 90.0).clamp(HIGH.0, HIGH.1);
     let tray_h = high + 28.0 + LIP;
     tray(&mut scene, &node, w, tray_h);
     let lacks = waiting.as_ref().map_or("", |pod| fact(pod, "lacks"));
-    let own = (w - 2.0 * WALL - 12.0) / 2.0;
+    let stack_w = (w - 2.0 * WALL - 12.0) / 2.0;
     for (i, name) in ["CPU", "Memory"].into_iter().enumerate() {
         let Some(gauge) = node.gauges.iter().find(|gauge| gauge.name == name) else { continue };
         let scale = if gauge.max == 0 { 0.0 } else { high / gauge.max as f64 };
-        let x = EDGE + WALL + i as f64 * (own + 12.0);
-        let pile = Pile { name, x, w: own, floor: RIM + high, scale };
-        let text = fit(fact(&node, &format!("allocatable {name}")), own - 54.0, "t12");
-        let base = pile.floor + 19.0;
+        let x = EDGE + WALL + i as f64 * (stack_w + 12.0);
+        let stack = Stack { name, x, w: stack_w, floor: NODE_TOP + high, scale };
+        let text = fit(fact(&node, &format!("allocatable {name}")), stack_w - 54.0, "t12");
+        let base = stack.floor + 19.0;
         scene.pen().words(x + 2.0, base, 6.0, &[(name, "t13 b"), (&text, "t12 q")]);
-        let mut top = pile.floor;
+        let mut top = stack.floor;
         for seat in &pods {
-            top = block(&mut scene, &seat.item, pile, top);
+            top = block(&mut scene, &seat.item, stack, top);
         }
         let is_short = lacks == name || (lacks.is_empty() && i == 0);
         match waiting.as_ref().filter(|_| is_short) {
-            Some(pod) => on_top(&mut scene, pod, pile, top),
-            None if top - RIM >= 20.0 => {
+            Some(pod) => pending_pod(&mut scene, pod, stack, top),
+            None if top - NODE_TOP >= 20.0 => {
                 let free = t!(
                     "node-resources-label-amount-free",
                     amount = fact(&node, &format!("free {name}"))
                 );
-                let free = fit(&free, own - 8.0, "t15 b");
-                scene.pen().text(x + own / 2.0, (RIM + top) / 2.0 + 5.0, free, "t15 b m");
+                let free = fit(&free, stack_w - 8.0, "t15 b");
+                scene.pen().text(x + stack_w / 2.0, (NODE_TOP + top) / 2.0 + 5.0, free, "t15 b m");
             }
             None => {}
         }
     }
-    let foot = why(&mut scene, &board.answer, size.w, RIM + tray_h + 6.0);
+    let foot = why(&mut scene, &board.answer, size.w, NODE_TOP + tray_h + 6.0);
     scene.h = acts(&mut scene, &board.answer, size.w, foot);
     scene
 }
 
-/// The node, with its name and what the parts of a block mean on its front.
+/// Draws the node's box, with its name and the legend along the bottom.
 fn tray(scene: &mut Scene, node: &Rc<Item>, w: f64, h: f64) {
-    scene.item(node, [EDGE, RIM, w, h, 8.0], "node", |pen| {
+    scene.item(node, [EDGE, NODE_TOP, w, h, 8.0], "node", |pen| {
         pen.tray(0.0, 0.0, w, h, LIP);
         let base = h - LIP + 20.0;
         pen.mark(node.state.mark, 14.0, base - 11.5, 14.0);
@@ -92,13 +93,13 @@ fn tray(scene: &mut Scene, node: &Rc<Item>, w: f64, h: f64) {
     });
 }
 
-/// One pod in a pile; returns where the next stands.
-fn block(scene: &mut Scene, item: &Rc<Item>, pile: Pile, foot: f64) -> f64 {
-    let Pile { name, x, w, scale, .. } = pile;
+/// Draws a Pod's block on a stack. Returns the y of its top edge.
+fn block(scene: &mut Scene, item: &Rc<Item>, stack: Stack, foot: f64) -> f64 {
+    let Stack { name, x, w, scale, .. } = stack;
     let gauge = |name: &str| item.gauges.iter().find(|gauge| gauge.name == name);
     let number = |gauge: Option<&protocol::Gauge>| gauge.map_or(0.0, |gauge| gauge.value as f64);
-    let (ask, used) = (number(gauge(name)), number(gauge(&format!("{name} in use"))));
-    let h = (ask * scale).max(5.0).min((foot - RIM).max(1.0));
+    let (request, used) = (number(gauge(name)), number(gauge(&format!("{name} in use"))));
+    let h = (request * scale).max(5.0).min((foot - NODE_TOP).max(1.0));
     let killed = name == "Memory" && item.state.word == "OOMKilled";
     let draw = |pen: &mut crate::Painter, ox: f64, oy: f64| {
         let corner = 10.0_f64.min(h / 2.0 - 1.0).max(0.0);
@@ -118,7 +119,7 @@ fn block(scene: &mut Scene, item: &Rc<Item>, pile: Pile, foot: f64) -> f64 {
             pen.mark(StatusIcon::Failed, mark, base - 11.0, 14.0);
         }
         if h >= USED {
-            let share = if ask > 0.0 { (used / ask).min(1.0) } else { 0.0 };
+            let share = if request > 0.0 { (used / request).min(1.0) } else { 0.0 };
             pen.rect(ox + 10.0, oy + h - 14.0, w - 20.0, 7.0, 3.0, "trayf");
             if (w - 20.0) * share >= 3.0 {
                 pen.rect(ox + 10.0, oy + h - 14.0, (w - 20.0) * share, 7.0, 3.0, "machf");
@@ -128,27 +129,27 @@ fn block(scene: &mut Scene, item: &Rc<Item>, pile: Pile, foot: f64) -> f64 {
     if name == "CPU" {
         scene.item(item, [x, foot - h, w, h, 10.0], "capsule", |pen| draw(pen, 0.0, 0.0));
     } else {
-        // The second pile shows the same pods: they are chosen in the first.
+        // Both stacks show the same Pods, so only the CPU stack's blocks are selectable.
         draw(scene.pen(), x, foot - h);
     }
     foot - h
 }
 
-/// The pod that does not fit: what stands above the rim is what is missing.
-fn on_top(scene: &mut Scene, pod: &Rc<Item>, pile: Pile, foot: f64) {
-    let Pile { name, x, w, scale, .. } = pile;
+/// Draws the pending Pod on a stack. The part above the node's top edge is the amount missing.
+fn pending_pod(scene: &mut Scene, pod: &Rc<Item>, stack: Stack, foot: f64) {
+    let Stack { name, x, w, scale, .. } = stack;
     let gauge = pod.gauges.iter().find(|gauge| gauge.name == name);
-    let (wants, text) = gauge.map_or((0.0, ""), |g| (g.value as f64, g.text.as_str()));
-    let top = (foot - wants * scale).clamp(RIM - ABOVE + 22.0, RIM - 16.0);
+    let (request, text) = gauge.map_or((0.0, ""), |g| (g.value as f64, g.text.as_str()));
+    let top = (foot - request * scale).clamp(NODE_TOP - ABOVE + 22.0, NODE_TOP - 16.0);
     let h = (foot - top).max(46.0);
     scene.item(pod, [x, top, w, h, 10.0], "capsule", |pen| {
         pen.rect(0.0, 0.0, w, h, 10.0, format!("pod p-{}", mark_name(StatusIcon::Pending)));
-        pen.rect(0.0, 0.0, w, RIM - top, 10.0, "over");
-        let base = (RIM - top + h) / 2.0 + 5.0;
+        pen.rect(0.0, 0.0, w, NODE_TOP - top, 10.0, "over");
+        let base = (NODE_TOP - top + h) / 2.0 + 5.0;
         let text = fit(&t!("node-resources-label-requests", amount = text), w * 0.55, "t12");
         pen.fitted(10.0, base, w - 28.0 - width_of(&text, "t12"), &pod.label, "t13 b");
         pen.text(w - 10.0, base, text, "t12 q e");
     });
-    scene.pen().across(EDGE, x + w + 10.0, RIM, "edge gone bad");
+    scene.pen().across(EDGE, x + w + 10.0, NODE_TOP, "edge gone bad");
     scene.pen().text(x + w / 2.0, top - 7.0, fit(fact(pod, "over"), w, "t12 b"), "t12 b badt m");
 }

@@ -1,4 +1,5 @@
-//! Pod, narrow: the words of a lane stand above its runs, so that the time axis has the whole width.
+//! The narrow Pod layout: each container's name is above its lane, so that the timeline gets the
+//! full width.
 
 use std::rc::Rc;
 
@@ -16,11 +17,11 @@ use crate::text::{fit, width_of};
 const LANE: f64 = 54.0;
 const PROBE: f64 = 34.0;
 const HEAD: f64 = 50.0;
-/// From the wall of the capsule to what is in it.
+/// The padding inside the Pod's box.
 const INSET: f64 = 16.0;
 const LANES_MAX: usize = 6;
 
-/// Lays it out.
+/// Lays out the Pod diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(pod) = board.root(Kind::Pod).map(|seat| seat.item.clone()) else { return scene };
@@ -88,7 +89,7 @@ fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, w): (f64, f
     }
 }
 
-/// One address, and the volumes that all containers can mount.
+/// Draws the Pod's IP address and the volumes that its containers can mount.
 fn shared(scene: &mut Scene, pod: &Item, volumes: &[&Slot], [x, y, w, h]: [f64; 4]) {
     let pen = scene.pen();
     pen.rect(x, y, w, h, 20.0, "trayf");

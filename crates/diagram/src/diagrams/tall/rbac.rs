@@ -1,4 +1,4 @@
-//! Rights, narrow: who and by which role, one below the other, and beside them where it counts.
+//! The narrow RBAC layout: each subject above its role, with the namespace columns beside them.
 
 use std::rc::Rc;
 
@@ -15,14 +15,14 @@ use crate::text::{fit, width_of};
 const FIRST: f64 = START + 92.0;
 const ROW: (f64, f64) = (58.0, 74.0);
 
-/// The columns of the namespaces.
+/// The position and spacing of the namespace columns.
 #[derive(Clone, Copy)]
 struct Columns {
     left: f64,
     pitch: f64,
 }
 
-/// Lays it out.
+/// Lays out the RBAC diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let rows: Vec<&Slot> = board.children(None, Kind::Binding).collect();
@@ -34,7 +34,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let pitch = (w * 0.58 / spaces).min(56.0);
     let columns = Columns { left: size.w - EDGE - spaces * pitch, pitch };
     let row = ((size.h - FIRST - 50.0) / slots.max(1.0)).clamp(ROW.0, ROW.1);
-    question(&mut scene, &first.item, w);
+    example_request(&mut scene, &first.item, w);
     for (i, tag) in first.item.tags.iter().enumerate() {
         let x = columns.left + i as f64 * pitch;
         let class = if tag.fit == Fit::Differs { "bads" } else { "trayf" };
@@ -50,8 +50,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// Something that one could ask for, and the answer: it shows where a right ends.
-fn question(scene: &mut Scene, first: &Item, w: f64) {
+/// Draws an example request and whether it is allowed or forbidden.
+fn example_request(scene: &mut Scene, first: &Item, w: f64) {
     let pen = scene.pen();
     pen.rect(EDGE, START, w, 56.0, 8.0, "card");
     pen.glyph("k-client", EDGE + 10.0, START + 16.0, 24.0);
@@ -80,7 +80,7 @@ fn binding(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), columns: Colu
         pen.glyph("k-role", 0.0, mid - 1.0, 20.0);
         pen.fitted(26.0, mid + 13.5, w - 28.0, fact(item, "role"), "t12");
     });
-    let own = columns.pitch - 8.0;
+    let cell_w = columns.pitch - 8.0;
     for (i, tag) in item.tags.iter().enumerate() {
         let (x, top) = (columns.left + i as f64 * columns.pitch + 4.0, y + mid - 13.0);
         let strong = tag.value == "delete" || tag.value == "write";
@@ -92,13 +92,13 @@ fn binding(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), columns: Colu
             (Fit::Fits, false) => ("seat", "t12 m"),
         };
         let pen = scene.pen();
-        pen.rect(x, top, own, 26.0, 4.0, ground);
+        pen.rect(x, top, cell_w, 26.0, 4.0, ground);
         if tag.fit == Fit::Differs {
-            pen.cross(x + own / 2.0, top + 13.0, 6.0);
-        } else if width_of(&label, ink) <= own {
-            pen.text(x + own / 2.0, top + 17.5, label, ink);
+            pen.cross(x + cell_w / 2.0, top + 13.0, 6.0);
+        } else if width_of(&label, ink) <= cell_w {
+            pen.text(x + cell_w / 2.0, top + 17.5, label, ink);
         } else {
-            pen.mark(StatusIcon::Succeeded, x + own / 2.0 - 7.0, top + 6.0, 14.0);
+            pen.mark(StatusIcon::Succeeded, x + cell_w / 2.0 - 7.0, top + 6.0, 14.0);
         }
     }
 }

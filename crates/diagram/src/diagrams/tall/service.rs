@@ -1,4 +1,5 @@
-//! Service, narrow: who asks above the gate, and below it the pods at one line.
+//! The narrow Service layout: clients above the Service, and its Pods along one vertical line
+//! below.
 
 use std::rc::Rc;
 
@@ -12,15 +13,15 @@ use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP, CHIP_PITCH, PodLook};
 use crate::text::fit;
 
-/// Up to so many pods have a row each; more are chips.
+/// Up to this many Pods get a row each. More are drawn as chips.
 const ROWS_MAX: usize = 8;
 const ROW: (f64, f64) = (60.0, 78.0);
 const GATE_H: f64 = 72.0;
-/// The way from outside, through the doors and down to the pods.
+/// The x of the vertical line from the client through the ports to the Pods.
 const TRUNK: f64 = EDGE + 20.0;
 const PODS: f64 = TRUNK + 24.0;
 
-/// Lays it out.
+/// Lays out the Service diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(service) = board.root(Kind::Service).map(|seat| seat.item.clone()) else {
@@ -32,7 +33,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let slots = board.capacity(Some(&service.key), Kind::Pod);
     let first = inside(&mut scene, &service, gate + GATE_H + 14.0);
     let foot = if slots > ROWS_MAX {
-        crowd(&mut scene, &service, &pods, (first, w))
+        pod_chips(&mut scene, &service, &pods, (first, w))
     } else {
         let row = ((size.h - first - 50.0) / slots.max(1) as f64).clamp(ROW.0, ROW.1);
         let last = pods.iter().map(|seat| seat.slot).max();
@@ -43,7 +44,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         }
         first + slots as f64 * row
     };
-    wall(&mut scene, &service, (gate, w));
+    service_box(&mut scene, &service, (gate, w));
     for seat in board.children(Some(&service.key), Kind::Endpoint) {
         let pod = seat.item.ties.first().map_or(service.key.as_str(), |tie| tie.to.as_str());
         scene.stand_in(&seat.item.key, pod);
@@ -57,7 +58,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// Who asks: somebody outside through numbered doors, and pods. Returns where the gate stands.
+/// Draws the external client, the ports above the Service and the client Pods. Returns the y of the
+/// Service.
 fn clients(scene: &mut Scene, board: &Board, service: &Rc<Item>, w: f64) -> f64 {
     const SHOWN: usize = 2;
     let seats: Vec<&Slot> = board.children(None, Kind::Client).collect();
@@ -92,8 +94,8 @@ fn clients(scene: &mut Scene, board: &Board, service: &Rc<Item>, w: f64) -> f64 
     gate
 }
 
-/// The gate: its name, its one address and the label that it wants.
-fn wall(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64)) {
+/// Draws the Service with its name, cluster IP and selector.
+fn service_box(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64)) {
     scene.cover([EDGE, y, w, GATE_H]);
     let address = match fact(service, "clusterIP") {
         "" => t!("service-label-no-ip"),
@@ -109,16 +111,16 @@ fn wall(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64)) {
             "" => pen.text(w - 16.0, 55.0, t!("shared-label-no-selector"), "t12 q e"),
             selector => {
                 let text = fit(selector, w * 0.34, "t13 mono b");
-                let own = crate::text::width_of(&text, "t13 mono b") + 16.0;
-                pen.rect(w - 16.0 - own, 40.0, own, 24.0, 4.0, "tag on");
-                pen.text(w - 16.0 - own / 2.0, 56.5, text, "t13 mono b m ont");
-                pen.text(w - 22.0 - own, 56.0, "selector", "t12 q e");
+                let tag_w = crate::text::width_of(&text, "t13 mono b") + 16.0;
+                pen.rect(w - 16.0 - tag_w, 40.0, tag_w, 24.0, 4.0, "tag on");
+                pen.text(w - 16.0 - tag_w / 2.0, 56.5, text, "t13 mono b m ont");
+                pen.text(w - 22.0 - tag_w, 56.0, "selector", "t12 q e");
             }
         }
     });
 }
 
-/// The doors behind the gate; returns where the pods begin.
+/// Draws the `targetPort` below the Service. Returns the y of the first Pod.
 fn inside(scene: &mut Scene, service: &Item, y: f64) -> f64 {
     let door = service.tags.iter().position(|tag| tag.key == "port").map_or(0, |at| at + 1);
     let pen = scene.pen();
@@ -130,7 +132,8 @@ fn inside(scene: &mut Scene, service: &Item, y: f64) -> f64 {
     y + 14.0 + (service.tags.len() - door) as f64 * 28.0
 }
 
-/// A pod at the line, with the label that the Service looks at; or a gap, and what differs.
+/// Draws a backend Pod with its label, and either its connection or the reason that it gets no
+/// traffic.
 fn backend(scene: &mut Scene, service: &Item, pod: &Rc<Item>, (y, gate, w): (f64, f64, f64)) {
     let pod_w = (w - PODS) * 0.56;
     let (mid, cut) = (y + 22.0, pod.ties.iter().find(|tie| !tie.live && tie.to == service.key));
@@ -153,12 +156,12 @@ fn backend(scene: &mut Scene, service: &Item, pod: &Rc<Item>, (y, gate, w): (f64
     let (x, room) = (PODS + pod_w + 8.0, w + EDGE - PODS - pod_w - 8.0);
     if let Some(tag) = pod.tags.iter().find(|tag| tag.fit == Fit::Differs).or(pod.tags.first()) {
         let text = fit(&format!("{}={}", tag.key, tag.value), room - 14.0, "t13 mono b");
-        let own = crate::text::width_of(&text, "t13 mono b") + 14.0;
+        let tag_w = crate::text::width_of(&text, "t13 mono b") + 14.0;
         let (ground, ink) = match tag.fit {
             Fit::Differs => ("tag no", "t13 mono b badt"),
             _ => ("tag", "t13 mono b"),
         };
-        scene.pen().rect(x, y + 3.0, own, 24.0, 4.0, ground);
+        scene.pen().rect(x, y + 3.0, tag_w, 24.0, 4.0, ground);
         scene.pen().text(x + 7.0, y + 19.5, text, ink);
     }
     if let Some(tie) = cut {
@@ -166,8 +169,8 @@ fn backend(scene: &mut Scene, service: &Item, pod: &Rc<Item>, (y, gate, w): (f64
     }
 }
 
-/// Many pods: chips below the gate.
-fn crowd(scene: &mut Scene, service: &Item, pods: &[&Slot], (y, w): (f64, f64)) -> f64 {
+/// Draws many Pods as chips below the Service. Returns the bottom y.
+fn pod_chips(scene: &mut Scene, service: &Item, pods: &[&Slot], (y, w): (f64, f64)) -> f64 {
     const ZOOM: f64 = 1.25;
     let pitch = (CHIP_PITCH.0 * ZOOM, CHIP_PITCH.1 * ZOOM);
     let chip = (CHIP.0 * ZOOM, CHIP.1 * ZOOM);

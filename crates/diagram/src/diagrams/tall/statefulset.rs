@@ -1,9 +1,9 @@
-//! StatefulSet, narrow: a row for each ordinal, from the pod with its name to its claim and disk.
+//! The narrow StatefulSet layout: one row per ordinal with its Pod, DNS name, PVC and PV.
 
 use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
-use super::super::statefulset::{self, Chain};
+use super::super::statefulset::{self, Replica};
 use super::super::{NAME_GAP, fact, word};
 use super::{EDGE, START, acts};
 use crate::board::Board;
@@ -11,25 +11,25 @@ use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
 use crate::text::{fit, lines};
 
-/// From one row to the next, at least and at most.
+/// The minimum and maximum row spacing.
 const ROW: (f64, f64) = (94.0, 120.0);
 const FIRST: f64 = START + 42.0;
 
-/// Lays it out.
+/// Lays out the StatefulSet diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(set) = board.root(Kind::StatefulSet).map(|seat| seat.item.clone()) else {
         return scene;
     };
-    let chains = statefulset::chains(board, &set);
-    if chains.len() > statefulset::COLUMNS_MAX {
+    let replicas = statefulset::replicas(board, &set);
+    if replicas.len() > statefulset::COLUMNS_MAX {
         return statefulset::layout(board, size);
     }
     let free = size.h - FIRST - 60.0;
-    let row = (free / chains.len().max(1) as f64).clamp(ROW.0, ROW.1);
-    // The disks stand outside of the folder: they outlive it.
+    let row = (free / replicas.len().max(1) as f64).clamp(ROW.0, ROW.1);
+    // Draw the volumes outside the StatefulSet's box, because they outlive it.
     let (w, disks) = ((size.w - 2.0 * EDGE) * 0.54, size.w * 0.6);
-    let h = FIRST - START + chains.len() as f64 * row;
+    let h = FIRST - START + replicas.len() as f64 * row;
     scene.item(&set, [EDGE, START, size.w - 2.0 * EDGE, h, 6.0], "workload", |pen| {
         pen.folder(0.0, 0.0, w, h, 172.0, "folder low");
         pen.glyph("k-statefulset", 9.0, 4.0, 20.0);
@@ -40,10 +40,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
             pen.text(188.0, 11.0 + i as f64 * 15.0, line, "t12 time");
         }
     });
-    for (i, chain) in chains.iter().enumerate() {
+    for (i, replica) in replicas.iter().enumerate() {
         let y = FIRST + i as f64 * row;
-        ordinal(&mut scene, &set, chain, (y, w - 16.0, disks));
-        disk(&mut scene, board, chain, [disks, y, size.w - EDGE - disks, row]);
+        ordinal(&mut scene, &set, replica, (y, w - 16.0, disks));
+        disk(&mut scene, board, replica, [disks, y, size.w - EDGE - disks, row]);
     }
     let foot = START + h + 18.0;
     scene.pen().text(EDGE, foot, t!("statefulset-label-note"), "t13 q");
@@ -51,13 +51,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// The pod of an ordinal, its name in the DNS and the line to its disk.
-fn ordinal(scene: &mut Scene, set: &Item, chain: &Chain, (y, w, disks): (f64, f64, f64)) {
+/// Draws an ordinal's Pod, its DNS name and the line to its PVC.
+fn ordinal(scene: &mut Scene, set: &Item, replica: &Replica, (y, w, disks): (f64, f64, f64)) {
     let x = EDGE + 8.0;
-    let name = format!("{}-{}", set.label, chain.rank);
-    let line = if chain.pod.is_some() { "edge" } else { "edge gone" };
+    let name = format!("{}-{}", set.label, replica.rank);
+    let line = if replica.pod.is_some() { "edge" } else { "edge gone" };
     scene.pen().across(x + w, disks, y + 18.0, line);
-    let (dns, address) = match &chain.pod {
+    let (dns, address) = match &replica.pod {
         Some(pod) => {
             let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
             let look = PodLook { word: Some(word(pod)), bad, ..PodLook::default() };
@@ -72,14 +72,14 @@ fn ordinal(scene: &mut Scene, set: &Item, chain: &Chain, (y, w, disks): (f64, f6
         }
     };
     let dns = if dns.is_empty() { name.as_str() } else { dns };
-    let class = if chain.pod.is_some() { "t12 mono b" } else { "t12 mono q strike" };
+    let class = if replica.pod.is_some() { "t12 mono b" } else { "t12 mono q strike" };
     scene.pen().text(x + 6.0, y + 59.0, fit(dns, w - 8.0, class), class);
     scene.pen().text(x + 6.0, y + 75.0, fit(address, w - 8.0, "t12"), "t12 q");
 }
 
-/// The claim with its disk, which waits for the next pod of that name.
-fn disk(scene: &mut Scene, board: &Board, chain: &Chain, [x, y, w, row]: [f64; 4]) {
-    let Some(claim) = &chain.claim else { return };
+/// Draws an ordinal's PVC and PV, marked as retained if the Pod is gone.
+fn disk(scene: &mut Scene, board: &Board, replica: &Replica, [x, y, w, row]: [f64; 4]) {
+    let Some(claim) = &replica.claim else { return };
     scene.item(claim, [x, y, w, 26.0, 5.0], "claim", |pen| {
         pen.socket(0.0, 0.0, w, 26.0, 12.0, "");
         pen.text(w / 2.0, 17.5, fit(&claim.label, w - 12.0, "t12 b"), "t12 b m inv");
@@ -91,7 +91,7 @@ fn disk(scene: &mut Scene, board: &Board, chain: &Chain, [x, y, w, row]: [f64; 4
             let stored = drum.gauges.iter().rev().find(|gauge| !gauge.text.is_empty());
             let size = stored.map_or("", |gauge| gauge.text.as_str());
             pen.text(wide / 2.0, h / 2.0 + 5.0, fit(size, wide - 6.0, "t15 b"), "t15 b m");
-            if chain.pod.is_none() {
+            if replica.pod.is_none() {
                 pen.text(wide / 2.0, h / 2.0 + 19.0, t!("statefulset-label-retained"), "t12 b m");
             }
         });

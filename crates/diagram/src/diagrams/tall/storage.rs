@@ -1,4 +1,4 @@
-//! Storage, narrow: a row for each claim, from the pod to the socket and the drum that fits it.
+//! The narrow storage layout: one row per PVC with its Pod and PV.
 
 use std::rc::Rc;
 
@@ -16,17 +16,17 @@ use crate::text::{fit, lines};
 
 const ROW: (f64, f64) = (108.0, 128.0);
 
-/// Where the parts of a row stand.
+/// The geometry of one row.
 #[derive(Clone, Copy)]
 struct Row {
     y: f64,
     h: f64,
-    /// The width of a pod, and the place of its claim.
+    /// The width of the Pod. `claim` is the x and width of the PVC.
     pod: f64,
     claim: (f64, f64),
 }
 
-/// Lays it out.
+/// Lays out the storage diagram for a narrow canvas.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let claims: Vec<&Slot> = board.children(None, Kind::Claim).collect();
@@ -46,23 +46,23 @@ pub fn layout(board: &Board, size: Size) -> Scene {
             let (item, at) = (&seat.item, row(seat.slot));
             match board.children(Some(&item.key), Kind::Volume).next() {
                 Some(disk) if item.state.mark == StatusIcon::Off => {
-                    left_over(&mut scene, &disk.item, at);
+                    unbound_volume(&mut scene, &disk.item, at);
                     scene.stand_in(&item.key, &disk.item.key);
                 }
                 _ => claim(&mut scene, board, item, at),
             }
         }
         for seat in &free {
-            left_over(&mut scene, &seat.item, row(taken + seat.slot));
+            unbound_volume(&mut scene, &seat.item, row(taken + seat.slot));
         }
-        if slots == 0 { to_come(&mut scene, size.w) } else { START + slots as f64 * h }
+        if slots == 0 { empty_state(&mut scene, size.w) } else { START + slots as f64 * h }
     };
     let foot = kinds(&mut scene, board, (foot + 4.0, size.w - 2.0 * EDGE));
     scene.h = acts(&mut scene, &board.answer, size.w, foot);
     scene
 }
 
-/// A claim with the pod that uses it, and its disk or what it waits for.
+/// Draws a PVC with its Pod, and either its PV or what it is waiting for.
 fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, at: Row) {
     let Row { y, h, pod: pod_w, claim: (x, w) } = at;
     let pod = board.children(Some(&item.key), Kind::Pod).next();
@@ -83,9 +83,9 @@ fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, at: Row) {
         let (bold, quiet) =
             if open { ("t13 b m", "t12 m q") } else { ("t13 b m inv", "t12 m invq") };
         let mode = item.tags.first().map_or("", |tag| tag.value.as_str());
-        let asks = item.facts.first().map_or("", |fact| fact.value.as_str());
+        let request = item.facts.first().map_or("", |fact| fact.value.as_str());
         pen.text(w / 2.0, 17.0, fit(&item.label, w - 12.0, "t13 b"), bold);
-        pen.text(w / 2.0, 33.0, fit(&format!("{asks}, {mode}"), w - 12.0, "t12"), quiet);
+        pen.text(w / 2.0, 33.0, fit(&format!("{request}, {mode}"), w - 12.0, "t12"), quiet);
     });
     if let Some(seat) = disk {
         return drum(scene, &seat.item, [x + 14.0, y + 44.0, w - 28.0, h - 56.0]);
@@ -109,23 +109,24 @@ fn drum(scene: &mut Scene, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
     });
 }
 
-/// A disk that no claim has.
-fn left_over(scene: &mut Scene, item: &Rc<Item>, at: Row) {
+/// Draws a PV that isn't bound to a PVC.
+fn unbound_volume(scene: &mut Scene, item: &Rc<Item>, at: Row) {
     let Row { y, h, pod, claim: (x, w) } = at;
     drum(scene, item, [x + 14.0, y + 24.0, w - 28.0, h - 36.0]);
-    let says = if item.state.word == "Available" {
+    let text = if item.state.word == "Available" {
         t!("storage-label-no-claim")
     } else {
         t!("storage-label-claim-deleted")
     };
     let pen = scene.pen();
-    pen.text(EDGE, y + 40.0, says, "t12 q");
+    pen.text(EDGE, y + 40.0, text, "t12 q");
     pen.text(EDGE, y + 58.0, fit(&item.state.word, pod + 16.0, "t13 b"), "t13 b");
     pen.text(EDGE, y + 74.0, fit(&item.state.note, pod + 16.0, "t12"), "t12 q");
 }
 
-/// Where nobody has claimed a disk: who does what for it.
-fn to_come(scene: &mut Scene, w: f64) -> f64 {
+/// Explains Pods, PVCs and PVs in three steps, for a cluster that has no PVCs. Returns the bottom
+/// y.
+fn empty_state(scene: &mut Scene, w: f64) -> f64 {
     let steps = [
         (t!("storage-label-step-1"), t!("storage-label-step-1-detail")),
         (t!("storage-label-step-2"), t!("storage-label-step-2-detail")),
@@ -141,7 +142,7 @@ fn to_come(scene: &mut Scene, w: f64) -> f64 {
     START + 166.0
 }
 
-/// The classes, which make the disks; returns where the next thing begins.
+/// Draws the StorageClasses. Returns the next free y.
 fn kinds(scene: &mut Scene, board: &Board, (y, w): (f64, f64)) -> f64 {
     const SHOWN_MAX: usize = 3;
     const H: f64 = 50.0;
@@ -162,12 +163,12 @@ fn kinds(scene: &mut Scene, board: &Board, (y, w): (f64, f64)) -> f64 {
             pen.glyph("k-class", 10.0, 13.0, 24.0);
             let name = fit(&item.label, w - 150.0, "t13 b");
             pen.words(44.0, 21.0, 3.6, &[("StorageClass", "t13 b"), (&name, "t13 b")]);
-            let says = format!(
+            let text = format!(
                 "{}, reclaimPolicy: {}",
                 fact(item, "volumeBindingMode"),
                 fact(item, "reclaimPolicy")
             );
-            pen.fitted(44.0, 38.0, w - 52.0, &says, "t12 q");
+            pen.fitted(44.0, 38.0, w - 52.0, &text, "t12 q");
         });
     }
     y + classes.len().min(SHOWN_MAX) as f64 * (H + 8.0)

@@ -1,6 +1,6 @@
-//! How a Gateway and its HTTPRoutes say what lets visitors in.
+//! Converts a Gateway and its HTTPRoutes to the routing model shared with Ingresses.
 //!
-//! A rule with several backends is shown with the one that gets most of its requests.
+//! For a rule with several backends, only the one with the highest weight is shown.
 
 use api::object::Key;
 use api::{Json, Object};
@@ -9,16 +9,16 @@ use i18n::t;
 use network::To;
 use protocol::{Answer, StatusIcon};
 
-use super::front::{Classes, Front, Place, Port, Secured, Way, door, unserved};
+use super::routing::{Classes, FieldPath, PathRule, Port, Routing, TlsHost, entry_point, unserved};
 use crate::diagrams::{DiagramContext, marked};
 use crate::item::{fact, of_object};
 use crate::world::World;
 
-static NOTHING: Json = Json::Null;
+static NULL: Json = Json::Null;
 
-/// A top-level field of a custom object.
+/// Returns a top-level field of a custom resource, or null if it is missing.
 fn field<'a>(object: &'a Object, name: &str) -> &'a Json {
-    object.custom().and_then(|custom| custom.get(name)).unwrap_or(&NOTHING)
+    object.custom().and_then(|custom| custom.get(name)).unwrap_or(&NULL)
 }
 
 fn text(of: &Json, name: &str) -> Str {
@@ -29,75 +29,76 @@ fn list<'a>(of: &'a Json, name: &str) -> &'a [Json] {
     of.get(name).map_or(&[], Json::items)
 }
 
-/// The message of the first condition that says no.
+/// Returns the message of the first condition whose status is `False`.
 fn refusal(of: &Json) -> Option<Str> {
     let bad = list(of, "conditions").iter().find(|one| text(one, "status") == "False")?;
     Some(text(bad, "message"))
 }
 
-/// What a Gateway and the routes that name it say.
-pub fn front(look: &DiagramContext<'_>, gateway: &Object) -> Front {
+/// Converts a Gateway and its attached HTTPRoutes to the shared routing model.
+pub fn routing(look: &DiagramContext<'_>, gateway: &Object) -> Routing {
     let key = &look.about.key;
     let (spec, status) = (field(gateway, "spec"), field(gateway, "status"));
     let class = text(spec, "gatewayClassName");
     let mut head = of_object(gateway.resource(), key);
     head.facts.push(fact("class", class.as_str()));
-    let door = door_of(gateway);
+    let entry_point = entry_point_of(gateway);
     let listeners = list(spec, "listeners").iter().enumerate();
-    let secured = listeners.filter_map(|(i, listener)| {
+    let tls_hosts = listeners.filter_map(|(i, listener)| {
         let secret = listener.at(&["tls", "certificateRefs"])?.items().first()?;
         let at = format!("/spec/listeners/{i}/tls/certificateRefs/0/name");
-        Some(Secured {
+        Some(TlsHost {
             host: text(listener, "hostname"),
             secret: text(secret, "name"),
-            text: Place { kind: "gateway", of: key.clone(), at },
+            text: FieldPath { kind: "gateway", of: key.clone(), at },
         })
     });
-    Front {
-        unheard: unheard(look.world, key, &class, status, door.is_some()),
+    Routing {
+        unserved_reason: unserved_reason(look.world, key, &class, status, entry_point.is_some()),
         head,
         namespace: key.namespace.clone(),
-        door,
-        ways: ways(look.world, key),
-        secured: secured.collect(),
+        entry_point,
+        path_rules: path_rules(look.world, key),
+        tls_hosts: tls_hosts.collect(),
         default: None,
     }
 }
 
-/// Where a Gateway is reached.
-pub fn door_of(gateway: &Object) -> Option<To> {
+/// Returns the first address in a Gateway's status.
+pub fn entry_point_of(gateway: &Object) -> Option<To> {
     let first = list(field(gateway, "status"), "addresses").first()?;
-    door(&text(first, "value"))
+    entry_point(&text(first, "value"))
 }
 
-/// The paths of all routes that name a Gateway.
-pub fn ways(world: &World, gateway: &Key) -> Vec<Way> {
-    let routes = world.all_of("HTTPRoute").filter(|(route, object)| hangs(object, route, gateway));
-    routes.flat_map(|(route, object)| ways_of(object, route, gateway)).collect()
+/// Returns the paths of all HTTPRoutes that reference a Gateway.
+pub fn path_rules(world: &World, gateway: &Key) -> Vec<PathRule> {
+    let routes =
+        world.all_of("HTTPRoute").filter(|(route, object)| is_attached(object, route, gateway));
+    routes.flat_map(|(route, object)| route_rules(object, route, gateway)).collect()
 }
 
-/// Whether a reference of a route, or a status about one, is for the Gateway.
+/// Returns whether a `parentRef` in a route's spec or status refers to the Gateway.
 fn is_for(reference: &Json, route: &Key, gateway: &Key) -> bool {
     let namespace = text(reference, "namespace");
     let near = if namespace.is_empty() { &route.namespace } else { &namespace };
     text(reference, "name") == gateway.name && *near == gateway.namespace
 }
 
-fn hangs(object: &Object, route: &Key, gateway: &Key) -> bool {
+fn is_attached(object: &Object, route: &Key, gateway: &Key) -> bool {
     list(field(object, "spec"), "parentRefs").iter().any(|one| is_for(one, route, gateway))
 }
 
-/// The matches of all rules of a route, each for every host.
-fn ways_of(object: &Object, route: &Key, gateway: &Key) -> Vec<Way> {
+/// Returns one entry for each combination of hostname and match in an HTTPRoute's rules.
+fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
     let spec = field(object, "spec");
     let parents = list(field(object, "status"), "parents").iter();
     let mut ours = parents.filter(|one| {
         one.get("parentRef").is_some_and(|reference| is_for(reference, route, gateway))
     });
     let refused = ours.find_map(|one| {
-        let taken = list(one, "conditions")
-            .iter()
-            .any(|said| text(said, "type") == "Accepted" && text(said, "status") == "True");
+        let taken = list(one, "conditions").iter().any(|probe_result| {
+            text(probe_result, "type") == "Accepted" && text(probe_result, "status") == "True"
+        });
         refusal(one).filter(|_| !taken)
     });
     let mut hosts: Vec<Str> =
@@ -105,28 +106,28 @@ fn ways_of(object: &Object, route: &Key, gateway: &Key) -> Vec<Way> {
     if hosts.is_empty() {
         hosts.push(Str::new());
     }
-    let mut ways = Vec::new();
+    let mut path_rules = Vec::new();
     for (r, rule) in list(spec, "rules").iter().enumerate() {
         let share = |backend: &Json| backend.get("weight").and_then(Json::as_i64).unwrap_or(1);
         let backends = list(rule, "backendRefs").iter().enumerate();
         let backend = backends.rev().max_by_key(|(_, backend)| share(backend));
-        let (b, backend) = backend.unwrap_or((0, &NOTHING));
+        let (b, backend) = backend.unwrap_or((0, &NULL));
         let matches = match list(rule, "matches") {
-            [] => std::slice::from_ref(&NOTHING),
+            [] => std::slice::from_ref(&NULL),
             matches => matches,
         };
         for (host, given) in hosts.iter().flat_map(|host| matches.iter().map(move |m| (host, m))) {
-            let path = given.get("path").unwrap_or(&NOTHING);
+            let path = given.get("path").unwrap_or(&NULL);
             let header = |one: &Json| (text(one, "name"), text(one, "value"));
             let or = |text: Str, usual: &str| if text.is_empty() { usual.into() } else { text };
-            ways.push(Way {
+            path_rules.push(PathRule {
                 host: host.clone(),
                 path: or(text(path, "value"), "/"),
                 kind: or(text(path, "type"), "PathPrefix"),
                 headers: list(given, "headers").iter().map(header).collect(),
                 service: Some(text(backend, "name")).filter(|name| !name.is_empty()),
                 port: Port::Number(backend.get("port").and_then(Json::as_i64).unwrap_or(0) as i32),
-                text: Place {
+                text: FieldPath {
                     kind: "httproute",
                     of: route.clone(),
                     at: format!("/spec/rules/{r}/backendRefs/{b}"),
@@ -135,18 +136,24 @@ fn ways_of(object: &Object, route: &Key, gateway: &Key) -> Vec<Way> {
             });
         }
     }
-    ways
+    path_rules
 }
 
-/// Why no controller answers for the Gateway at all.
-fn unheard(world: &World, key: &Key, class: &str, status: &Json, has_door: bool) -> Option<Answer> {
+/// Explains why no controller serves the Gateway. Returns `None` if one does.
+fn unserved_reason(
+    world: &World,
+    key: &Key,
+    class: &str,
+    status: &Json,
+    has_address: bool,
+) -> Option<Answer> {
     let known: Vec<&str> = world.keys("GatewayClass").map(|key| key.name.as_str()).collect();
     let merge = " --type=merge";
     let classes = Classes { kind: "gateway", field: "gatewayClassName", merge, known };
     if !classes.has(class) {
         return Some(classes.missing(key, class));
     }
-    if has_door {
+    if has_address {
         return None;
     }
     let refused = refusal(status).map(|why| {

@@ -1,4 +1,4 @@
-//! Policies in words.
+//! Describes NetworkPolicy rules in words, and builds JSON peers for suggested fixes.
 
 use api::int_or_string::IntOrString;
 use api::meta::v1::LabelSelector;
@@ -7,39 +7,43 @@ use api::object::Key;
 use i18n::t;
 use protocol::Fact;
 
-use super::End;
-use super::ends::INGRESS;
+use super::Peer;
+use super::peers::INGRESS;
 use crate::item::{fact, pairs};
 use crate::world::World;
 
-/// The policies that a hop of a trace names; without the namespace where it is this one.
+/// Returns the names of the policies in a trace hop, omitting the namespace if it is `space`.
 pub fn names(by: &str, space: &str) -> Vec<String> {
-    let own = format!("{space}/");
+    let prefix = format!("{space}/");
     network::trace::policies(by)
-        .map(|name| name.strip_prefix(&own).unwrap_or(name).to_owned())
+        .map(|name| name.strip_prefix(&prefix).unwrap_or(name).to_owned())
         .collect()
 }
 
-/// What the policies of a trace let through: `web-in lets in only app=api`.
-pub fn lets(world: &World, space: &str, by: &str, way: &str) -> String {
+/// Describes what the policies in a trace hop allow: `web-in allows ingress only from app=api`.
+pub fn describe_allowed(world: &World, space: &str, by: &str, direction: &str) -> String {
     let names = names(by, space);
     let [name] = &names[..] else {
-        return t!("network-policy-view-none-allows", policies = names.join(", "), direction = way);
+        return t!(
+            "network-policy-view-none-allows",
+            policies = names.join(", "),
+            direction = direction
+        );
     };
-    let (of, own) = name.split_once('/').unwrap_or((space, name));
-    let policy = world.get::<NetworkPolicy>(&Key::new(of, own));
-    match policy.and_then(|policy| rules(policy, way)) {
-        None => t!("network-policy-view-denies-all", direction = way, name),
-        Some(rules) => t!("network-policy-view-allows-only", direction = way, name, rules),
+    let (of, policy_name) = name.split_once('/').unwrap_or((space, name));
+    let policy = world.get::<NetworkPolicy>(&Key::new(of, policy_name));
+    match policy.and_then(|policy| rules(policy, direction)) {
+        None => t!("network-policy-view-denies-all", direction = direction, name),
+        Some(rules) => t!("network-policy-view-allows-only", direction = direction, name, rules),
     }
 }
 
-/// What a policy says, for its item.
+/// Returns a policy's Pod selector and rules as facts for its item.
 pub fn facts(policy: &NetworkPolicy) -> Vec<Fact> {
     let types = &policy.spec.policy_types;
     let mut facts = vec![fact("pods", selector(&policy.spec.pod_selector))];
-    for (way, name) in [("Ingress", "ingress"), ("Egress", "egress")] {
-        if types.iter().any(|known| known == way) {
+    for (direction, name) in [("Ingress", "ingress"), ("Egress", "egress")] {
+        if types.iter().any(|known| known == direction) {
             facts.push(fact(
                 name,
                 rules(policy, name).unwrap_or_else(|| t!("network-policy-view-all-denied").into()),
@@ -50,17 +54,17 @@ pub fn facts(policy: &NetworkPolicy) -> Vec<Fact> {
 }
 
 /// Describes a policy's rules for one direction. Returns `None` if it has none, which denies all.
-fn rules(policy: &NetworkPolicy, way: &str) -> Option<String> {
+fn rules(policy: &NetworkPolicy, direction: &str) -> Option<String> {
     let spec = &policy.spec;
-    let all: Vec<String> = match way {
-        "egress" => spec.egress.iter().map(|r| rule(way, &r.to, &r.ports)).collect(),
-        _ => spec.ingress.iter().map(|r| rule(way, &r.from, &r.ports)).collect(),
+    let all: Vec<String> = match direction {
+        "egress" => spec.egress.iter().map(|r| rule(direction, &r.to, &r.ports)).collect(),
+        _ => spec.ingress.iter().map(|r| rule(direction, &r.from, &r.ports)).collect(),
     };
     all.into_iter().reduce(|first, second| t!("network-policy-view-either-rule", first, second))
 }
 
 fn rule(direction: &str, peers: &[NetworkPolicyPeer], ports: &[NetworkPolicyPort]) -> String {
-    let peers: Vec<String> = peers.iter().map(peer_words).collect();
+    let peers: Vec<String> = peers.iter().map(describe_peer).collect();
     let ports: Vec<String> = ports.iter().map(port).collect();
     match (peers.is_empty(), ports.is_empty()) {
         (true, true) => t!("network-policy-view-rule-any", direction),
@@ -83,7 +87,7 @@ fn port(port: &NetworkPolicyPort) -> String {
     }
 }
 
-fn peer_words(peer: &NetworkPolicyPeer) -> String {
+fn describe_peer(peer: &NetworkPolicyPeer) -> String {
     if let Some(block) = &peer.ip_block {
         return block.cidr.to_string();
     }
@@ -110,19 +114,20 @@ fn selector(selector: &LabelSelector) -> String {
     if words.is_empty() { "*".into() } else { words }
 }
 
-/// A peer of a rule that stands for the ingress controller.
+/// Returns a NetworkPolicyPeer, as JSON, that selects the Ingress controller's namespace.
 pub fn ingress_controller() -> String {
     let space = format!("{{\"kubernetes.io/metadata.name\":\"{INGRESS}\"}}");
     format!("{{\"namespaceSelector\":{{\"matchLabels\":{space}}}}}")
 }
 
-/// A peer of a rule that stands for the pods of an end, as JSON; none for what has no labels.
-pub fn peer(own: &End, other: &End) -> Option<String> {
-    const TELLING: [&str; 4] = ["app", "app.kubernetes.io/name", "run", "k8s-app"];
-    let telling = TELLING.iter().find_map(|name| other.labels.get_key_value(*name));
-    let (key, value) = telling.or_else(|| other.labels.first_key_value())?;
+/// Returns a NetworkPolicyPeer, as JSON, that selects the Pods of `other`. Returns `None` if they
+/// have no labels.
+pub fn peer(protected: &Peer, other: &Peer) -> Option<String> {
+    const PREFERRED_LABELS: [&str; 4] = ["app", "app.kubernetes.io/name", "run", "k8s-app"];
+    let preferred = PREFERRED_LABELS.iter().find_map(|name| other.labels.get_key_value(*name));
+    let (key, value) = preferred.or_else(|| other.labels.first_key_value())?;
     let pods = format!("\"podSelector\":{{\"matchLabels\":{{\"{key}\":\"{value}\"}}}}");
-    if own.namespace == other.namespace {
+    if protected.namespace == other.namespace {
         return Some(format!("{{{pods}}}"));
     }
     let space = format!("{{\"kubernetes.io/metadata.name\":\"{}\"}}", other.namespace);

@@ -1,4 +1,4 @@
-//! One request from outside for each path: what came back, who said it, and why.
+//! Probes each path with an external request, and explains the response.
 
 use api::core::v1::{Pod, Service};
 use api::networking::v1::Ingress;
@@ -7,40 +7,49 @@ use i18n::t;
 use network::{Call, HttpRequest, IpAddr, Ipv4Addr, Origin, Payload, Place, To, Trace, What};
 use protocol::{Help, StatusIcon};
 
-use super::front::{Port, Way};
-use super::{nearly, pods_behind};
+use super::routing::{PathRule, Port};
+use super::{endpoint_counts, similar_service};
 use crate::diagrams::{DiagramContext, help, in_namespace};
 
-/// Somebody on the Internet.
-pub const VISITOR: IpAddr = IpAddr::V4(Ipv4Addr::new(203, 0, 113, 7));
+/// The IP address of the external client, from a range reserved for documentation.
+pub const EXTERNAL_CLIENT: IpAddr = IpAddr::V4(Ipv4Addr::new(203, 0, 113, 7));
 
-/// What became of a request.
-pub struct Said {
+/// The result of probing one path.
+pub struct ProbeResult {
     pub mark: StatusIcon,
-    /// `503`
+    /// The HTTP status, such as `503`, or the connection error.
     pub word: String,
-    /// Why, without a full stop.
+    /// The cause of a failure, without a final period.
     pub why: String,
     pub help: Vec<Help>,
 }
 
-/// A visitor's request.
-pub fn call(door: &To, request: HttpRequest) -> Call {
+/// Wraps an HTTP request in a call from the external client to port 80 or 443.
+pub fn call(entry_point: &To, request: HttpRequest) -> Call {
     let port = if request.tls { 443 } else { 80 };
     let server_name = Some(request.host.clone());
-    let call = Call::new(Origin::Outside(VISITOR), door.clone(), port, Payload::Http(request));
+    let call = Call::new(
+        Origin::Outside(EXTERNAL_CLIENT),
+        entry_point.clone(),
+        port,
+        Payload::Http(request),
+    );
     Call { server_name, detail: false, ..call }
 }
 
-/// A request that a rule is for.
-pub fn request(way: &Way, door: &To) -> HttpRequest {
-    let headers = way.headers.clone();
-    HttpRequest { headers, ..HttpRequest::get(host(&way.host, door), path(&way.path)) }
+/// Returns a request that matches a rule.
+pub fn request(path_rule: &PathRule, entry_point: &To) -> HttpRequest {
+    let headers = path_rule.headers.clone();
+    HttpRequest {
+        headers,
+        ..HttpRequest::get(host(&path_rule.host, entry_point), path(&path_rule.path))
+    }
 }
 
-/// A host that a rule is for: of a wildcard some name, of a rule for all hosts the address.
-pub fn host(rule: &str, door: &To) -> String {
-    match (rule.strip_prefix('*'), door) {
+/// Returns a host that matches a rule: `www` replaces a wildcard, and the address stands in for an
+/// empty host.
+pub fn host(rule: &str, entry_point: &To) -> String {
+    match (rule.strip_prefix('*'), entry_point) {
         (Some(rest), _) => format!("www{rest}"),
         (None, To::Ip(ip)) if rule.is_empty() => ip.to_string(),
         (None, To::Name(name)) if rule.is_empty() => name.to_string(),
@@ -48,7 +57,7 @@ pub fn host(rule: &str, door: &To) -> String {
     }
 }
 
-/// A path that a rule is for: of a regular expression its plain beginning.
+/// Returns a path that matches a rule. For a regular expression, this is its literal prefix.
 pub fn path(rule: &str) -> String {
     let special = |c: char| matches!(c, '(' | '[' | '.' | '*' | '?' | '+' | '|' | '$' | '^' | '\\');
     let plain = rule.find(special).filter(|_| rule.contains(['(', '*', '$', '^', '\\']));
@@ -58,7 +67,7 @@ pub fn path(rule: &str) -> String {
     }
 }
 
-/// The pod that answered, or that was to answer, and whether it listens.
+/// Returns the last destination that the request reached, and whether anything was listening there.
 fn last(trace: &Trace) -> Option<(&Place, bool)> {
     trace.hops.iter().rev().find_map(|hop| match &hop.what {
         What::Arrive { place, listening, .. } => Some((place, *listening)),
@@ -66,18 +75,18 @@ fn last(trace: &Trace) -> Option<(&Place, bool)> {
     })
 }
 
-/// What a path's request came to.
-pub fn said(look: &DiagramContext<'_>, way: &Way, trace: &Trace) -> Said {
+/// Interprets the trace of a probe request, and suggests fixes if it failed.
+pub fn probe_result(look: &DiagramContext<'_>, path_rule: &PathRule, trace: &Trace) -> ProbeResult {
     let Some(http) = trace.http() else {
         let (word, why) = (trace.outcome.to_string(), t!("ingress-view-controller-down").into());
-        return Said { mark: StatusIcon::Failed, word, why, help: Vec::new() };
+        return ProbeResult { mark: StatusIcon::Failed, word, why, help: Vec::new() };
     };
     let arrivals = trace.hops.iter().filter(|hop| matches!(hop.what, What::Arrive { .. })).count();
     let (why, help) = match http.status {
         ..400 => (String::new(), Vec::new()),
-        _ if arrivals < 2 && !denied(trace) => by_controller(look, way),
+        _ if arrivals < 2 && !denied(trace) => by_controller(look, path_rule),
         502..=504 if last(trace).is_some_and(|(_, listening)| !listening) => {
-            refused(look, way, trace)
+            refused(look, path_rule, trace)
         }
         502..=504 => match trace.hops.iter().find_map(|hop| match &hop.what {
             What::Denied { by, .. } => Some(by),
@@ -86,30 +95,30 @@ pub fn said(look: &DiagramContext<'_>, way: &Way, trace: &Trace) -> Said {
             Some(by) => (t!("ingress-view-denied", policy = by), Vec::new()),
             None => (t!("ingress-view-timeout").into(), Vec::new()),
         },
-        404 if &*way.path != "/" => no_page(look, way),
+        404 if &*path_rule.path != "/" => no_page(look, path_rule),
         _ => (t!("ingress-view-backend-status").into(), Vec::new()),
     };
     let mark = if http.status < 400 { StatusIcon::Ready } else { StatusIcon::Failed };
-    Said { mark, word: http.status.to_string(), why, help }
+    ProbeResult { mark, word: http.status.to_string(), why, help }
 }
 
 fn denied(trace: &Trace) -> bool {
     trace.hops.iter().any(|hop| matches!(hop.what, What::Denied { .. }))
 }
 
-/// The controller knows no pod to ask.
-fn by_controller(look: &DiagramContext<'_>, way: &Way) -> (String, Vec<Help>) {
-    if let Some(why) = &way.refused {
+/// Explains an error that the controller returned itself, because it had no backend to forward to.
+fn by_controller(look: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Vec<Help>) {
+    if let Some(why) = &path_rule.refused {
         return (why.clone(), Vec::new());
     }
-    let Some(name) = &way.service else {
+    let Some(name) = &path_rule.service else {
         return (t!("ingress-view-not-a-service").into(), Vec::new());
     };
-    let key = Key::new(way.text.of.namespace.clone(), name.clone());
+    let key = Key::new(path_rule.text.of.namespace.clone(), name.clone());
     let Some(service) = look.world.get::<Service>(&key) else {
-        let near = nearly(look.world, &key);
+        let near = similar_service(look.world, &key);
         let name_it = |near| {
-            way.text.put(
+            path_rule.text.put(
                 t!("ingress-view-use-service", name = near),
                 "/name",
                 &format!("\"{near}\""),
@@ -117,71 +126,75 @@ fn by_controller(look: &DiagramContext<'_>, way: &Way) -> (String, Vec<Help>) {
         };
         return (t!("ingress-view-no-service", name), near.map(name_it).into_iter().collect());
     };
-    let is_there = service.spec.ports.iter().any(|port| match &way.port {
+    let is_there = service.spec.ports.iter().any(|port| match &path_rule.port {
         Port::Name(name) => port.name == *name,
         Port::Number(number) => port.port == *number,
     });
     if !is_there {
-        let wanted = match &way.port {
+        let wanted = match &path_rule.port {
             Port::Name(name) => name.to_string(),
             Port::Number(number) => number.to_string(),
         };
         let first = service.spec.ports.first().map(|port| port.port);
-        let cure = first.map(|port| {
-            let value = match way.text.kind {
+        let fix = first.map(|port| {
+            let value = match path_rule.text.kind {
                 "ingress" => format!("{{\"number\":{port}}}"),
                 _ => port.to_string(),
             };
-            way.text.put(t!("ingress-view-use-port", port), "/port", &value)
+            path_rule.text.put(t!("ingress-view-use-port", port), "/port", &value)
         });
-        return (t!("ingress-view-no-port", port = wanted, name), cure.into_iter().collect());
+        return (t!("ingress-view-no-port", port = wanted, name), fix.into_iter().collect());
     }
-    let cures = cures(look, &key);
-    let why = match pods_behind(look.world, &key) {
+    let suggested_fixes = suggested_fixes(look, &key);
+    let why = match endpoint_counts(look.world, &key) {
         (_, 0) => t!("ingress-view-no-endpoints", name),
         (0, _) => t!("ingress-view-no-ready-endpoints", name),
         _ => t!("ingress-view-not-synced", name),
     };
-    (why, cures)
+    (why, suggested_fixes)
 }
 
-/// What helps a Service, or else the first of its pods that is not ready.
-fn cures(look: &DiagramContext<'_>, service: &Key) -> Vec<Help> {
+/// Returns suggested fixes for a Service, or else for its first Pod that isn't ready.
+fn suggested_fixes(look: &DiagramContext<'_>, service: &Key) -> Vec<Help> {
     let told = look.facts.why(<Service as api::Kind>::INFO, service);
-    let own = told.map(|told| told.help).unwrap_or_default();
-    if !own.is_empty() {
-        return own;
+    let fixes = told.map(|told| told.help).unwrap_or_default();
+    if !fixes.is_empty() {
+        return fixes;
     }
     let ends = look.world.slices_of(service).flat_map(|slice| &slice.endpoints);
-    let mut silent = ends.filter(|end| end.conditions.ready == Some(false));
-    let pod = silent.find_map(|end| end.target_ref.as_ref()).map(|target| target.name.clone());
+    let mut unready = ends.filter(|end| end.conditions.ready == Some(false));
+    let pod = unready.find_map(|end| end.target_ref.as_ref()).map(|target| target.name.clone());
     let pod = pod.map(|name| Key::new(service.namespace.clone(), name));
     let Some(pod) = pod else { return Vec::new() };
     let told = look.facts.why(<Pod as api::Kind>::INFO, &pod);
-    let own = told.map(|told| told.help).unwrap_or_default();
-    if !own.is_empty() {
-        return own;
+    let fixes = told.map(|told| told.help).unwrap_or_default();
+    if !fixes.is_empty() {
+        return fixes;
     }
     let line = format!("kubectl describe pod {}{}", pod.name, in_namespace(&pod.namespace));
     vec![help(t!("shared-view-describe-pod"), line)]
 }
 
-/// The pod is there, and nobody listens at the port.
-fn refused(look: &DiagramContext<'_>, way: &Way, trace: &Trace) -> (String, Vec<Help>) {
+/// Explains a connection that the backend Pod refused because nothing listens on the port.
+fn refused(look: &DiagramContext<'_>, path_rule: &PathRule, trace: &Trace) -> (String, Vec<Help>) {
     let port = last(trace).map_or(0, |(place, _)| place.at.port());
-    let name = way.service.clone().unwrap_or_default();
-    let key = Key::new(way.text.of.namespace.clone(), name.clone());
-    (t!("ingress-view-refused", name, port), cures(look, &key))
+    let name = path_rule.service.clone().unwrap_or_default();
+    let key = Key::new(path_rule.text.of.namespace.clone(), name.clone());
+    (t!("ingress-view-refused", name, port), suggested_fixes(look, &key))
 }
 
-/// The pod knows the page by another path.
-fn no_page(look: &DiagramContext<'_>, way: &Way) -> (String, Vec<Help>) {
+/// Explains a 404 from the backend, and suggests rewriting the path to `/`.
+fn no_page(look: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Vec<Help>) {
     const REWRITE: &str = "nginx.ingress.kubernetes.io/rewrite-target";
     let label = t!("ingress-view-rewrite");
-    let cure = match look.world.get::<Ingress>(&way.text.of).filter(|_| way.text.kind == "ingress")
+    let fix = match look
+        .world
+        .get::<Ingress>(&path_rule.text.of)
+        .filter(|_| path_rule.text.kind == "ingress")
     {
         Some(ingress) => {
-            let (name, place) = (&way.text.of.name, in_namespace(&way.text.of.namespace));
+            let (name, place) =
+                (&path_rule.text.of.name, in_namespace(&path_rule.text.of.namespace));
             let line = format!("kubectl annotate ingress {name}{place} {REWRITE}=/");
             let free = !ingress.metadata.annotations.contains_key(REWRITE);
             free.then(|| help(label, line))
@@ -189,9 +202,9 @@ fn no_page(look: &DiagramContext<'_>, way: &Way) -> (String, Vec<Help>) {
         None => {
             let to = "{\"type\":\"ReplacePrefixMatch\",\"replacePrefixMatch\":\"/\"}";
             let filter = format!("[{{\"type\":\"URLRewrite\",\"urlRewrite\":{{\"path\":{to}}}}}]");
-            Some(way.text.rule().add(label.into(), "/filters", &filter))
+            Some(path_rule.text.rule().add(label.into(), "/filters", &filter))
         }
     };
-    let service = way.service.as_ref().map_or("", |service| service.as_str());
-    (t!("ingress-view-no-page", service), cure.into_iter().collect())
+    let service = path_rule.service.as_ref().map_or("", |service| service.as_str());
+    (t!("ingress-view-no-page", service), fix.into_iter().collect())
 }

@@ -1,4 +1,5 @@
-//! The ends of connections: pods that are equal to policies, the cluster's DNS, and the outside.
+//! The peers in the connectivity matrix: groups of Pods with the same labels, the cluster DNS, and
+//! external hosts.
 
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
@@ -11,20 +12,20 @@ use crate::diagrams::{Subject, ingress};
 use crate::item::{fact, key_of, of_pod, plain, short_name};
 use crate::world::World;
 
-/// Groups that are drawn, those of other namespaces included.
+/// The maximum number of Pod groups, including those in other namespaces.
 const GROUPS_MAX: usize = 8;
-/// Pods that are looked through for them.
+/// The maximum number of Pods examined in this namespace, and again in the whole cluster.
 const PODS_MAX: usize = 2_000;
-/// Ports of a group that are tried, and ways to it from outside.
+/// The maximum number of ports probed per group.
 const PORTS_MAX: usize = 3;
-const DOORS_MAX: usize = 3;
-/// Somebody on the Internet who asks, and somebody who is asked.
-const VISITOR: IpAddr = IpAddr::V4(Ipv4Addr::new(203, 0, 113, 7));
-const SITE: IpAddr = IpAddr::V4(Ipv4Addr::new(192, 0, 2, 1));
-/// The namespace of the ingress controller.
+const ENTRY_POINTS_MAX: usize = 3;
+/// The IP address of the external client. `EXTERNAL_SERVER` is the external server.
+const EXTERNAL_CLIENT: IpAddr = IpAddr::V4(Ipv4Addr::new(203, 0, 113, 7));
+const EXTERNAL_SERVER: IpAddr = IpAddr::V4(Ipv4Addr::new(192, 0, 2, 1));
+/// The namespace of the Ingress controller.
 pub const INGRESS: &str = "ingress-nginx";
-/// Labels that differ between pods of one workload.
-const OWN: [&str; 5] = [
+/// Labels that differ between the Pods of one workload, and are ignored for grouping.
+const PER_POD_LABELS: [&str; 5] = [
     "pod-template-hash",
     "controller-revision-hash",
     "statefulset.kubernetes.io/pod-name",
@@ -32,68 +33,70 @@ const OWN: [&str; 5] = [
     "batch.kubernetes.io/job-completion-index",
 ];
 
-/// One end.
-pub struct End {
+/// A source or destination of connections.
+pub struct Peer {
     pub item: Item,
     pub namespace: Str,
-    /// The labels that all its pods have.
+    /// The labels that all Pods in the group share.
     pub labels: BTreeMap<Str, Str>,
-    /// Two of its pods at most are tried; all that were looked at are known.
+    /// The Pods in the group, with their IP addresses. Only the first two are probed.
     pub pods: Vec<(Key, IpAddr)>,
-    /// Where it is asked.
+    /// The ports to probe.
     ports: Vec<u16>,
-    /// How it is asked from outside: through what, and the request.
-    pub doors: Vec<(String, Call)>,
+    /// The external requests that lead to this group, each with the name of its Service, Ingress or
+    /// Gateway.
+    pub entry_points: Vec<(String, Call)>,
 }
 
-impl End {
-    /// Whether it is everybody outside of the cluster.
+impl Peer {
+    /// Returns whether this peer represents hosts outside the cluster.
     pub fn is_outside(&self) -> bool {
         self.item.kind == Kind::Client
     }
 
-    /// Whether it is the cluster's DNS.
+    /// Returns whether this peer is the cluster DNS.
     pub fn is_dns(&self) -> bool {
         self.item.kind == Kind::Service
     }
 }
 
-/// All ends that concern a namespace.
-pub fn all(world: &World, space: &str) -> Vec<End> {
-    let mut ends = vec![outside()];
-    ends.extend(dns(world));
-    let fixed = ends.len();
-    let own = world.within::<Pod>(space).take(PODS_MAX);
+/// Returns the peers for a namespace: external hosts, DNS, and then the Pod groups.
+pub fn all(world: &World, space: &str) -> Vec<Peer> {
+    let mut peers = vec![outside()];
+    peers.extend(dns(world));
+    let fixed = peers.len();
+    let local = world.within::<Pod>(space).take(PODS_MAX);
     let system = |name: &str| name.starts_with("kube-") || name == INGRESS || name == space;
     let others = world.all::<Pod>().take(PODS_MAX).filter(|(key, _)| !system(&key.namespace));
-    for (key, pod) in own.chain(others) {
+    for (key, pod) in local.chain(others) {
         let Ok(ip) = pod.status.pod_ip.parse::<IpAddr>() else { continue };
         let ended = matches!(pod.status.phase.as_str(), "Succeeded" | "Failed");
         if pod.spec.host_network || ended || pod.metadata.deletion_timestamp.is_some() {
             continue;
         }
-        let labels = pod.metadata.labels.iter().filter(|(name, _)| !OWN.contains(&name.as_str()));
+        let labels =
+            pod.metadata.labels.iter().filter(|(name, _)| !PER_POD_LABELS.contains(&name.as_str()));
         let labels: BTreeMap<Str, Str> = labels.map(|(k, v)| (k.clone(), v.clone())).collect();
         let workload = workload(world, key);
-        let group = ends[fixed..].iter().position(|end| {
+        let group = peers[fixed..].iter().position(|end| {
             let same = end.namespace == key.namespace && end.labels == labels;
             same && (!labels.is_empty() || end.item.key == workload.0)
         });
         match group {
-            Some(group) => ends[fixed + group].pods.push((key.clone(), ip)),
-            None if ends.len() - fixed < GROUPS_MAX => {
-                ends.push(group_of(world, space, (key, pod, ip), labels, workload));
+            Some(group) => peers[fixed + group].pods.push((key.clone(), ip)),
+            None if peers.len() - fixed < GROUPS_MAX => {
+                peers.push(group_of(world, space, (key, pod, ip), labels, workload));
             }
             None => {}
         }
     }
-    for end in &mut ends[fixed..] {
+    for end in &mut peers[fixed..] {
         end.item.facts.insert(0, fact("pods", t!("shared-view-pods", count = end.pods.len())));
     }
-    ends
+    peers
 }
 
-/// The key and the name of what made a pod, or its own.
+/// Returns the item key and name of a Pod's top-level owner, or of the Pod if it has no owner.
 fn workload(world: &World, pod: &Key) -> (String, Str) {
     let mut top = Subject { kind: "Pod", key: pod.clone() };
     while let Some(owner) = world.controller(&top).filter(|owner| owner.kind != "Node") {
@@ -109,7 +112,7 @@ fn group_of(
     (key, pod, ip): (&Key, &Pod, IpAddr),
     labels: BTreeMap<Str, Str>,
     (id, name): (String, Str),
-) -> End {
+) -> Peer {
     let services = world.within::<Service>(&key.namespace);
     let picks = services.filter(|(_, service)| {
         let selector = &service.spec.selector;
@@ -147,27 +150,32 @@ fn group_of(
         state: of_pod(pod).state,
         ..plain(&id, Kind::Pod, &label)
     };
-    let open = services.iter().find_map(|service| Some((service, door(world, service)?)));
+    let open =
+        services.iter().find_map(|service| Some((service, external_address(world, service)?)));
     let open = open.map(|(service, at)| {
-        let call =
-            Call::new(Origin::Outside(VISITOR), To::Ip(at.ip()), at.port(), Payload::Connect);
+        let call = Call::new(
+            Origin::Outside(EXTERNAL_CLIENT),
+            To::Ip(at.ip()),
+            at.port(),
+            Payload::Connect,
+        );
         (format!("Service {}", service.metadata.name), Call { detail: false, ..call })
     });
-    let mut doors: Vec<(String, Call)> = open.into_iter().collect();
-    doors.extend(ingress::ways_to(world, &key.namespace, &services));
-    doors.truncate(DOORS_MAX);
-    End {
+    let mut entry_points: Vec<(String, Call)> = open.into_iter().collect();
+    entry_points.extend(ingress::external_requests(world, &key.namespace, &services));
+    entry_points.truncate(ENTRY_POINTS_MAX);
+    Peer {
         item,
         namespace: key.namespace.clone(),
         labels,
         pods: vec![(key.clone(), ip)],
         ports,
-        doors,
+        entry_points,
     }
 }
 
-/// Where somebody outside reaches a Service.
-fn door(world: &World, service: &Service) -> Option<SocketAddr> {
+/// Returns a Service's external address: its load balancer, or else its NodePort on the first node.
+fn external_address(world: &World, service: &Service) -> Option<SocketAddr> {
     let port = service.spec.ports.first()?;
     let balancer = service.status.load_balancer.ingress.first();
     if let Some(ip) = balancer.and_then(|ingress| ingress.ip.parse().ok()) {
@@ -179,7 +187,7 @@ fn door(world: &World, service: &Service) -> Option<SocketAddr> {
     Some(SocketAddr::new(ip, open))
 }
 
-fn outside() -> End {
+fn outside() -> Peer {
     let item = Item {
         spoken: t!("network-policy-view-external-spoken").into(),
         ..plain("client/outside", Kind::Client, t!("network-policy-view-external"))
@@ -187,7 +195,7 @@ fn outside() -> End {
     end(item, Vec::new(), 443)
 }
 
-fn dns(world: &World) -> Option<End> {
+fn dns(world: &World) -> Option<Peer> {
     let services = world.within::<Service>("kube-system");
     let mut serving =
         services.filter(|(_, service)| service.metadata.labels.text("k8s-app") == Some("kube-dns"));
@@ -196,27 +204,28 @@ fn dns(world: &World) -> Option<End> {
     let id = key_of(<Service as api::Kind>::INFO, key);
     let selector = &service.spec.selector;
     let mut pods = world.within::<Pod>("kube-system").map(|(_, pod)| pod);
-    let own = pods.find(|pod| selector.iter().all(|(k, v)| pod.metadata.labels.get(k) == Some(v)));
+    let dns_pod =
+        pods.find(|pod| selector.iter().all(|(k, v)| pod.metadata.labels.get(k) == Some(v)));
     let mut item = Item {
         spoken: t!("network-policy-view-dns-spoken").into(),
         ..plain(&id, Kind::Service, "DNS")
     };
-    if let Some(pod) = own {
+    if let Some(pod) = dns_pod {
         item.state = of_pod(pod).state;
         item.facts.push(fact("example Pod", short_name(pod)));
     }
     Some(end(item, vec![(key.clone(), ip)], 53))
 }
 
-fn end(item: Item, pods: Vec<(Key, IpAddr)>, port: u16) -> End {
+fn end(item: Item, pods: Vec<(Key, IpAddr)>, port: u16) -> Peer {
     let (namespace, labels) = (Str::new(), BTreeMap::new());
-    End { item, namespace, labels, pods, ports: vec![port], doors: Vec::new() }
+    Peer { item, namespace, labels, pods, ports: vec![port], entry_points: Vec::new() }
 }
 
-/// The connections that are tried between two ends; none where there is no way.
-pub fn calls(from: &End, to: &End, same: bool) -> Vec<Call> {
+/// Returns the connections to probe between two peers. The list is empty if there is no route.
+pub fn calls(from: &Peer, to: &Peer, same: bool) -> Vec<Call> {
     let origin = match from.item.kind {
-        Kind::Client => Origin::Outside(VISITOR),
+        Kind::Client => Origin::Outside(EXTERNAL_CLIENT),
         Kind::Service => return Vec::new(),
         _ => Origin::Pod(from.pods[0].1),
     };
@@ -226,8 +235,8 @@ pub fn calls(from: &End, to: &End, same: bool) -> Vec<Call> {
     };
     match (from.item.kind, to.item.kind) {
         (Kind::Client, Kind::Client | Kind::Service) => Vec::new(),
-        (Kind::Client, _) => to.doors.iter().map(|(_, call)| call.clone()).collect(),
-        (_, Kind::Client) => vec![call(SITE, 443)],
+        (Kind::Client, _) => to.entry_points.iter().map(|(_, call)| call.clone()).collect(),
+        (_, Kind::Client) => vec![call(EXTERNAL_SERVER, 443)],
         (_, Kind::Service) => {
             vec![Call { protocol: Protocol::Udp, ..call(to.pods[0].1, 53) }]
         }

@@ -1,4 +1,4 @@
-//! What lets visitors in, whichever objects say so, and how an Ingress says it.
+//! A routing model shared by Ingresses and Gateways, and the conversion of an Ingress into it.
 
 use api::networking::v1::{Ingress, IngressBackend, IngressClass};
 use api::object::Key;
@@ -11,92 +11,92 @@ use crate::diagrams::{DiagramContext, help, in_namespace, marked};
 use crate::item::{fact, of_object};
 use crate::world::World;
 
-/// How Ingresses named their class before there was a field for it.
+/// The legacy annotation that `ingressClassName` replaced.
 const CLASS_ANNOTATION: &str = "kubernetes.io/ingress.class";
 
-/// An Ingress, or a Gateway with the routes that hang on it.
-pub struct Front {
-    /// Its item.
+/// An Ingress, or a Gateway with its attached HTTPRoutes.
+pub struct Routing {
+    /// The item for the Ingress or Gateway.
     pub head: Item,
-    /// Where the Services and Secrets are that it names.
+    /// The namespace of the referenced Services and Secrets.
     pub namespace: Str,
-    /// Where its controller says that it is reached.
-    pub door: Option<To>,
-    /// The paths that lead on.
-    pub ways: Vec<Way>,
-    /// Hosts that are reached over HTTPS.
-    pub secured: Vec<Secured>,
-    /// The Service for what no path is for.
+    /// The address that the controller published in the status.
+    pub entry_point: Option<To>,
+    /// The routing rules, one for each host and path.
+    pub path_rules: Vec<PathRule>,
+    /// The hosts served over HTTPS.
+    pub tls_hosts: Vec<TlsHost>,
+    /// The default backend Service, for requests that match no rule.
     pub default: Option<Str>,
-    /// Why it is served by nobody, as far as the objects say.
-    pub unheard: Option<Answer>,
+    /// Explains why no controller serves the object, if its spec or status shows that.
+    pub unserved_reason: Option<Answer>,
 }
 
-/// A host and a path, and where they lead.
-pub struct Way {
-    /// `shop.example`, `*.shop.example`, or nothing for any host.
+/// A rule that routes a host and path to a backend.
+pub struct PathRule {
+    /// `shop.example`, `*.shop.example`, or empty for any host.
     pub host: Str,
-    /// The path as the rule has it.
+    /// The path, as written in the rule.
     pub path: Str,
-    /// `Prefix`, `Exact` …
+    /// The path type, such as `Prefix` or `Exact`.
     pub kind: Str,
-    /// What else a request must have: headers.
+    /// The headers that a request must also match.
     pub headers: Vec<(Str, Str)>,
-    /// The Service, unless the rule answers by itself.
+    /// The backend Service, or `None` if the rule has none, as with a redirect.
     pub service: Option<Str>,
-    /// Its port, by number or by name.
+    /// The backend Service's port.
     pub port: Port,
-    /// Where the rule stands.
-    pub text: Place,
-    /// Why the rule counts for nothing.
+    /// The location of the backend reference in the manifest.
+    pub text: FieldPath,
+    /// The reason that the Gateway didn't accept the route, if it didn't.
     pub refused: Option<String>,
 }
 
 /// A port of a Service.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Port {
-    /// `80`
+    /// A port number, such as `80`.
     Number(i32),
-    /// `http`
+    /// A port name, such as `http`.
     Name(Str),
 }
 
-/// A host with the Secret of its certificate.
-pub struct Secured {
-    /// The host.
+/// A TLS host and the Secret that holds its certificate.
+pub struct TlsHost {
+    /// The hostname, or empty for any host.
     pub host: Str,
-    /// The Secret.
+    /// The name of the TLS Secret.
     pub secret: Str,
-    /// Where its name stands.
-    pub text: Place,
+    /// The location of the Secret's name in the manifest.
+    pub text: FieldPath,
 }
 
-/// A place in the text of an object that a command can change.
+/// A field of an object, as the target of a `kubectl patch` command.
 #[derive(Clone)]
-pub struct Place {
-    /// `ingress`, `httproute`, `gateway`.
+pub struct FieldPath {
+    /// `ingress`, `httproute` or `gateway`.
     pub kind: &'static str,
-    /// The object.
+    /// The object's namespace and name.
     pub of: Key,
-    /// The place, as a JSON patch names it.
+    /// The JSON Pointer to the field.
     pub at: String,
 }
 
-impl Place {
-    /// A command that writes something else there, or below.
+impl FieldPath {
+    /// Returns a command that replaces the value at the subpath `below` of this field.
     pub fn put(&self, label: String, below: &str, value: &str) -> Help {
         self.patch(label, "replace", below, value)
     }
 
-    /// A command that adds something below.
+    /// Returns a command that adds a value at the subpath `below` of this field.
     pub fn add(&self, label: String, below: &str, value: &str) -> Help {
         self.patch(label, "add", below, value)
     }
 
-    /// The rule of an HTTPRoute around one of its backends.
-    pub fn rule(&self) -> Place {
+    /// Returns the location of the HTTPRoute rule that contains this backend.
+    pub fn rule(&self) -> FieldPath {
         let at = self.at.split("/backendRefs").next().unwrap_or_default().to_owned();
-        Place { at, ..self.clone() }
+        FieldPath { at, ..self.clone() }
     }
 
     fn patch(&self, label: String, op: &str, below: &str, value: &str) -> Help {
@@ -109,8 +109,8 @@ impl Place {
     }
 }
 
-impl Way {
-    /// `shop.example/api`, or the path alone where all are of one host.
+impl PathRule {
+    /// Formats the rule as `shop.example/api`, or as only the path if `short` is set.
     pub fn name(&self, short: bool) -> String {
         let path = if &*self.path == "/" && !short { "" } else { &self.path };
         let host = host_label(&self.host);
@@ -134,76 +134,78 @@ impl Port {
     }
 }
 
-/// The address that a status has.
-pub fn door(address: &str) -> Option<To> {
+/// Parses an address from a status as an IP address or a hostname. Returns `None` if it is empty.
+pub fn entry_point(address: &str) -> Option<To> {
     match address.parse::<IpAddr>() {
         Ok(ip) => Some(To::Ip(ip)),
         Err(_) => (!address.is_empty()).then(|| To::Name(address.into())),
     }
 }
 
-/// Where an Ingress is reached.
-pub fn door_of(ingress: &Ingress) -> Option<To> {
+/// Returns the first load balancer address in an Ingress's status.
+pub fn entry_point_of(ingress: &Ingress) -> Option<To> {
     let first = ingress.status.load_balancer.ingress.first()?;
-    door(if first.ip.is_empty() { &first.hostname } else { &first.ip })
+    entry_point(if first.ip.is_empty() { &first.hostname } else { &first.ip })
 }
 
-/// What an Ingress says.
-pub fn of_ingress(look: &DiagramContext<'_>, ingress: &Ingress) -> Front {
+/// Converts an Ingress to the shared routing model.
+pub fn of_ingress(look: &DiagramContext<'_>, ingress: &Ingress) -> Routing {
     let key = &look.about.key;
     let class = class_of(ingress);
     let mut head = of_object(ingress, key);
     head.facts.push(fact("class", class.unwrap_or_default()));
-    let door = door_of(ingress);
+    let entry_point = entry_point_of(ingress);
     let default = ingress.spec.default_backend.as_ref().and_then(|b| b.service.as_ref());
-    Front {
+    Routing {
         head,
         namespace: key.namespace.clone(),
-        unheard: unheard(look.world, ingress, class, door.is_some()),
-        door,
-        ways: ways(key, ingress),
-        secured: secured(key, ingress),
+        unserved_reason: unserved_reason(look.world, ingress, class, entry_point.is_some()),
+        entry_point,
+        path_rules: path_rules(key, ingress),
+        tls_hosts: tls_hosts(key, ingress),
         default: default.map(|service| service.name.clone()),
     }
 }
 
-/// All paths of an Ingress; one without rules has its default backend.
-pub fn ways(key: &Key, ingress: &Ingress) -> Vec<Way> {
-    let way = |host: &Str, path: &Str, kind: &str, backend: &IngressBackend, at: String| Way {
-        host: host.clone(),
-        path: if path.is_empty() { base::lit!("/") } else { path.clone() },
-        kind: kind.into(),
-        headers: Vec::new(),
-        service: backend.service.as_ref().map(|service| service.name.clone()),
-        port: Port::of(backend),
-        text: Place { kind: "ingress", of: key.clone(), at },
-        refused: None,
-    };
-    let mut ways = Vec::new();
+/// Returns all paths of an Ingress, or its default backend if it has none.
+pub fn path_rules(key: &Key, ingress: &Ingress) -> Vec<PathRule> {
+    let path_rule =
+        |host: &Str, path: &Str, kind: &str, backend: &IngressBackend, at: String| PathRule {
+            host: host.clone(),
+            path: if path.is_empty() { base::lit!("/") } else { path.clone() },
+            kind: kind.into(),
+            headers: Vec::new(),
+            service: backend.service.as_ref().map(|service| service.name.clone()),
+            port: Port::of(backend),
+            text: FieldPath { kind: "ingress", of: key.clone(), at },
+            refused: None,
+        };
+    let mut path_rules = Vec::new();
     for (r, rule) in ingress.spec.rules.iter().enumerate() {
         for (p, path) in rule.http.iter().flat_map(|http| &http.paths).enumerate() {
             let kind = path.path_type.as_deref().unwrap_or("ImplementationSpecific");
             let at = format!("/spec/rules/{r}/http/paths/{p}/backend/service");
-            ways.push(way(&rule.host, &path.path, kind, &path.backend, at));
+            path_rules.push(path_rule(&rule.host, &path.path, kind, &path.backend, at));
         }
     }
-    if let Some(backend) = ingress.spec.default_backend.as_deref().filter(|_| ways.is_empty()) {
+    if let Some(backend) = ingress.spec.default_backend.as_deref().filter(|_| path_rules.is_empty())
+    {
         let at = "/spec/defaultBackend/service".into();
-        ways.push(way(&Str::new(), &Str::new(), "default", backend, at));
+        path_rules.push(path_rule(&Str::new(), &Str::new(), "default", backend, at));
     }
-    ways
+    path_rules
 }
 
-/// All hosts of an Ingress that have a certificate.
-pub fn secured(key: &Key, ingress: &Ingress) -> Vec<Secured> {
+/// Returns the TLS hosts of an Ingress.
+pub fn tls_hosts(key: &Key, ingress: &Ingress) -> Vec<TlsHost> {
     let mut found = Vec::new();
     for (i, tls) in ingress.spec.tls.iter().enumerate() {
         let ruled = ingress.spec.rules.iter().map(|rule| &rule.host);
         let ruled = ruled.filter(|host| tls.hosts.is_empty() && !host.is_empty());
-        found.extend(tls.hosts.iter().chain(ruled).map(|host| Secured {
+        found.extend(tls.hosts.iter().chain(ruled).map(|host| TlsHost {
             host: host.clone(),
             secret: tls.secret_name.clone(),
-            text: Place {
+            text: FieldPath {
                 kind: "ingress",
                 of: key.clone(),
                 at: format!("/spec/tls/{i}/secretName"),
@@ -218,52 +220,53 @@ fn class_of(ingress: &Ingress) -> Option<&str> {
     named.or_else(|| ingress.metadata.annotations.text(CLASS_ANNOTATION))
 }
 
-/// Why no controller answers for the Ingress at all.
-fn unheard(
+/// Explains why no controller serves the Ingress. Returns `None` if one does.
+fn unserved_reason(
     world: &World,
     ingress: &Ingress,
     class: Option<&str>,
-    has_door: bool,
+    has_address: bool,
 ) -> Option<Answer> {
     let known: Vec<&str> = world.all::<IngressClass>().map(|(key, _)| key.name.as_str()).collect();
     let key = Key::of(&ingress.metadata);
     let classes = Classes { kind: "ingress", field: "ingressClassName", merge: "", known };
     let annotated = ingress.spec.ingress_class_name.is_none();
     match class {
-        None if !has_door => {
+        None if !has_address => {
             Some(classes.refuse(&key, t!("ingress-view-no-class", name = key.name)))
         }
         Some(class) if !annotated && !classes.has(class) => Some(classes.missing(&key, class)),
-        _ if !has_door => Some(unserved(&key.name, class.unwrap_or_default())),
+        _ if !has_address => Some(unserved(&key.name, class.unwrap_or_default())),
         _ => None,
     }
 }
 
-/// The classes that an object can name, and how a command names one of them.
+/// The existing IngressClasses or GatewayClasses, and how to patch an object to use one.
 pub struct Classes<'a> {
-    /// `ingress`, `gateway`.
+    /// `ingress` or `gateway`.
     pub kind: &'static str,
-    /// The field of its spec.
+    /// The spec field that names the class.
     pub field: &'static str,
-    /// What `kubectl patch` needs besides for this kind.
+    /// Extra `kubectl patch` flags that this kind needs.
     pub merge: &'static str,
-    /// The classes there are.
+    /// The names of the existing classes.
     pub known: Vec<&'a str>,
 }
 
 impl Classes<'_> {
-    /// Whether a class is there.
+    /// Returns whether the class exists.
     pub fn has(&self, class: &str) -> bool {
         self.known.contains(&class)
     }
 
-    /// What to say of an object whose class is not there.
+    /// Returns the summary for an object whose class doesn't exist.
     pub fn missing(&self, of: &Key, class: &str) -> Answer {
         let kind = if self.kind == "gateway" { "GatewayClass" } else { "IngressClass" };
         self.refuse(of, t!("ingress-view-missing-class", name = of.name, kind, class))
     }
 
-    /// A sentence, and the command that names the first class there is.
+    /// Returns an error summary, with a command that switches the object to the first existing
+    /// class.
     fn refuse(&self, of: &Key, text: String) -> Answer {
         let Classes { kind, field, merge, known } = self;
         let name = |class: &&str| {
@@ -277,7 +280,7 @@ impl Classes<'_> {
     }
 }
 
-/// What to say of an object that its controller has not taken up.
+/// Returns the summary for an object that its controller hasn't assigned an address yet.
 pub fn unserved(name: &str, class: &str) -> Answer {
     let text = t!("ingress-view-no-address", name, class);
     marked(StatusIcon::Pending, text)
