@@ -97,7 +97,7 @@ const BATCH: u32 = 20_000;
 const EACH: Duration = Duration::micros(100);
 
 /// The manifests of the Service, the client Pod and the NetworkPolicy.
-const AROUND: &str = "---
+const CLIENT_MANIFESTS: &str = "---
 apiVersion: v1
 kind: Service
 metadata: {name: web}
@@ -121,7 +121,7 @@ impl Traffic {
     /// Creates a three-node cluster with `pods` ready web servers.
     pub fn new(pods: usize, seed: u64) -> Result<Traffic, String> {
         let mut cluster = Cluster::new(Config { seed, ..Config::default() });
-        cluster.apply_start(&format!("{}{AROUND}", deployment(0, pods)))?;
+        cluster.apply_start(&format!("{}{CLIENT_MANIFESTS}", deployment(0, pods)))?;
         cluster.run_for(Duration::mins(1));
         let from = cluster.origin("default/client").ok_or("the client has no address")?;
         let service =

@@ -40,11 +40,11 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         definitions_known: 0,
         processes: Vec::new(),
         nodes: BTreeMap::new(),
-        parts_as_pods: Default::default(),
+        static_pod_components: Default::default(),
         proxy_pods: BTreeMap::new(),
         off: BTreeMap::new(),
         retired: Vec::new(),
-        catalogue: Arc::new(catalogue(&config)),
+        image_registry: Arc::new(image_registry(&config)),
         cloud: cloud_of(&config).map(Box::new),
         cloud_wake: None,
         routes: HashMap::default(),
@@ -60,12 +60,12 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         events_done: 0,
         trace: 0,
         traced: 0,
-        heard: Default::default(),
+        succeeded: Default::default(),
         lost: Default::default(),
         asked: (0, 0),
         moments: Default::default(),
-        fronts: BTreeMap::new(),
-        meter: None,
+        system_pods: BTreeMap::new(),
+        scraper: None,
         terminals: Default::default(),
         files: BTreeMap::new(),
         printed: Vec::new(),
@@ -220,7 +220,7 @@ impl Cluster {
             control_plane::mark(&mut node);
         }
         self.fabric.set_node(name.clone(), NodeSite { ips: vec![ip], zone });
-        let part = kubelet::Kubelet::new(node, self.catalogue.clone(), config.seed);
+        let part = kubelet::Kubelet::new(node, self.image_registry.clone(), config.seed);
         let body = Body::Kubelet(Shared::new(part));
         let pid = match self.retired.pop() {
             Some(pid) => self.replace(pid, name.clone(), body),
@@ -253,12 +253,12 @@ impl Cluster {
     }
 }
 
-fn catalogue(config: &Config) -> runtime::Catalogue {
-    let mut catalogue = runtime::Catalogue::default();
-    config.images.iter().cloned().for_each(|image| catalogue.add(image));
+fn image_registry(config: &Config) -> runtime::ImageRegistry {
+    let mut image_registry = runtime::ImageRegistry::default();
+    config.images.iter().cloned().for_each(|image| image_registry.add(image));
     match config.pull {
-        Some(pull) => catalogue.uniform(pull, 50 << 20),
-        None => catalogue,
+        Some(pull) => image_registry.uniform(pull, 50 << 20),
+        None => image_registry,
     }
 }
 

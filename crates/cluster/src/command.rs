@@ -158,46 +158,48 @@ pub fn read_log(text: &str) -> Result<Vec<Entry>, LogError> {
 }
 
 fn words_of(command: &Command) -> Vec<String> {
-    let own = |words: &[&str]| words.iter().map(|w| w.to_string()).collect::<Vec<String>>();
+    let to_strings = |words: &[&str]| words.iter().map(|w| w.to_string()).collect::<Vec<String>>();
     // An optional trailing argument, which older logs lack.
     let some = |text: &Str| (!text.is_empty()).then(|| text.to_string());
     match command {
-        Command::Apply(yaml) => own(&["apply", yaml]),
-        Command::Terminal(line) => own(&["terminal", line]),
-        Command::File { name, text } => own(&["file", name, text]),
-        Command::Interrupt(session) => own(&["interrupt", &session.to_string()]),
-        Command::Input { session, text } => own(&["input", &session.to_string(), text]),
-        Command::Panic(why) => own(&["panic", why]),
-        Command::Request { from, url } => own(&["request", from, url]),
+        Command::Apply(yaml) => to_strings(&["apply", yaml]),
+        Command::Terminal(line) => to_strings(&["terminal", line]),
+        Command::File { name, text } => to_strings(&["file", name, text]),
+        Command::Interrupt(session) => to_strings(&["interrupt", &session.to_string()]),
+        Command::Input { session, text } => to_strings(&["input", &session.to_string(), text]),
+        Command::Panic(why) => to_strings(&["panic", why]),
+        Command::Request { from, url } => to_strings(&["request", from, url]),
         Command::Http { method, path, content_type, body, who } => {
-            let mut words = own(&["http", method, path, content_type, body]);
+            let mut words = to_strings(&["http", method, path, content_type, body]);
             words.extend(some(who));
             words
         }
         Command::Open { path, who } => {
-            let mut words = own(&["open", path]);
+            let mut words = to_strings(&["open", path]);
             words.extend(some(who));
             words
         }
         Command::Feed { stream, channel, text } => {
-            own(&["feed", &stream.to_string(), &channel.to_string(), text])
+            to_strings(&["feed", &stream.to_string(), &channel.to_string(), text])
         }
-        Command::Close(stream) => own(&["close", &stream.to_string()]),
+        Command::Close(stream) => to_strings(&["close", &stream.to_string()]),
         Command::Fault(fault) => match fault {
-            Fault::NodeOff(node) => own(&["node-off", node]),
-            Fault::NodeOn(node) => own(&["node-on", node]),
-            Fault::CutLink(node) => own(&["cut-link", node]),
-            Fault::MendLink(node) => own(&["mend-link", node]),
-            Fault::Unplug(component, node) => own(&["unplug", component.as_str(), node]),
-            Fault::ShutDown(component, node) => own(&["shut-down", component.as_str(), node]),
-            Fault::Plug(component, node) => own(&["plug", component.as_str(), node]),
-            Fault::StopMachine(node) => own(&["stop-machine", node]),
-            Fault::StartMachine(node) => own(&["start-machine", node]),
-            Fault::TerminateMachine(node) => own(&["terminate-machine", node]),
-            Fault::CutCloud => own(&["cut-cloud"]),
-            Fault::MendCloud => own(&["mend-cloud"]),
+            Fault::NodeOff(node) => to_strings(&["node-off", node]),
+            Fault::NodeOn(node) => to_strings(&["node-on", node]),
+            Fault::CutLink(node) => to_strings(&["cut-link", node]),
+            Fault::MendLink(node) => to_strings(&["mend-link", node]),
+            Fault::Unplug(component, node) => to_strings(&["unplug", component.as_str(), node]),
+            Fault::ShutDown(component, node) => {
+                to_strings(&["shut-down", component.as_str(), node])
+            }
+            Fault::Plug(component, node) => to_strings(&["plug", component.as_str(), node]),
+            Fault::StopMachine(node) => to_strings(&["stop-machine", node]),
+            Fault::StartMachine(node) => to_strings(&["start-machine", node]),
+            Fault::TerminateMachine(node) => to_strings(&["terminate-machine", node]),
+            Fault::CutCloud => to_strings(&["cut-cloud"]),
+            Fault::MendCloud => to_strings(&["mend-cloud"]),
             Fault::Crash { namespace, pod, container, code } => {
-                own(&["crash", namespace, pod, container, &code.to_string()])
+                to_strings(&["crash", namespace, pod, container, &code.to_string()])
             }
         },
     }
@@ -300,17 +302,17 @@ mod tests {
     }
 
     #[test]
-    fn a_text_with_quotes_and_line_breaks_survives() {
+    fn quotes_and_line_breaks_round_trip() {
         check(Command::Apply("a: \"b\\n\"\nc: d\r\n".into()));
     }
 
     #[test]
-    fn a_file_survives() {
+    fn a_file_round_trips() {
         check(Command::File { name: "web.yaml".into(), text: "a: 1\n---\nb: \"2\"\n".into() });
     }
 
     #[test]
-    fn every_fault_survives() {
+    fn every_fault_round_trips() {
         let node: Str = "node-1".into();
         check(Command::Fault(Fault::NodeOff(node.clone())));
         check(Command::Fault(Fault::NodeOn(node.clone())));
@@ -334,14 +336,14 @@ mod tests {
     }
 
     #[test]
-    fn the_end_of_a_line_and_of_the_model_survive() {
+    fn interrupt_input_and_panic_round_trip() {
         check(Command::Interrupt(12));
         check(Command::Input { session: 3, text: "ls\r\u{4}".into() });
         check(Command::Panic("asked for".into()));
     }
 
     #[test]
-    fn a_request_and_an_api_call_survive() {
+    fn requests_round_trip() {
         check(Command::Request { from: "default/client".into(), url: "http://web/".into() });
         check(Command::Http {
             method: "POST".into(),
@@ -353,7 +355,7 @@ mod tests {
     }
 
     #[test]
-    fn what_goes_into_a_container_survives() {
+    fn stream_commands_round_trip() {
         let path = "/api/v1/namespaces/a/pods/b/exec?command=sh&tty=true".into();
         check(Command::Open { path, who: Str::new() });
         let text = runtime::bytes::text(b"ls\n\x04\xff\0");

@@ -57,10 +57,13 @@ impl Cluster {
             let Body::Kubelet(kubelet) = &self.processes[pid].body else { return };
             let runs = |name: &&str| kubelet.runs("kube-system", &format!("{name}-{NODE}"));
             let runs = names.iter().all(runs);
-            if runs && self.parts_as_pods.insert(component) && !self.part_runs(component) {
-                self.break_or_mend(&Fault::Plug(component, Str::new()));
-            } else if !runs && self.parts_as_pods.remove(&component) {
-                self.break_or_mend(&Fault::Unplug(component, Str::new()));
+            if runs
+                && self.static_pod_components.insert(component)
+                && !self.component_runs(component)
+            {
+                self.apply_fault(&Fault::Plug(component, Str::new()));
+            } else if !runs && self.static_pod_components.remove(&component) {
+                self.apply_fault(&Fault::Unplug(component, Str::new()));
             }
         }
     }
@@ -90,7 +93,7 @@ impl Cluster {
         self.proxy_pods.insert(node, state);
     }
 
-    fn part_runs(&self, component: ComponentKind) -> bool {
+    fn component_runs(&self, component: ComponentKind) -> bool {
         match component {
             ComponentKind::ApiServer => self.server_running,
             _ => self.process(component, "").is_some_and(|process| process.running),

@@ -15,12 +15,12 @@ impl Cluster {
     }
 
     /// Syncs a node's disks with the cluster's, and supplies the ServiceAccount UIDs that it needs.
-    pub(crate) fn bring_disks(&mut self, pid: Pid) {
+    pub(crate) fn sync_disks(&mut self, pid: Pid) {
         let Body::Kubelet(kubelet) = &mut self.processes[pid].body else { return };
         for key in kubelet.take_missing_accounts() {
             let account = self.server.get(ServiceAccount::INFO, &key.namespace, &key.name);
             if let Some(account) = account {
-                kubelet.know_account(key, account.meta().uid.clone());
+                kubelet.set_account_uid(key, account.meta().uid.clone());
             }
         }
         kubelet.share_disks(&mut self.disks);

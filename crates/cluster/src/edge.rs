@@ -206,8 +206,9 @@ impl Cluster {
     /// Sends a GET request, or opens a connection for `tcp://`, from a Pod (`namespace/name`), a
     /// node or outside the cluster.
     pub fn curl(&mut self, from: &str, url: &str) -> Result<network::Trace, String> {
-        let origin =
-            self.origin(from).ok_or_else(|| format!("there is nobody called {from} to ask"))?;
+        let origin = self
+            .origin(from)
+            .ok_or_else(|| format!("there is nobody called {from} to ask"))?;
         let call = crate::traffic::call_of(url)
             .ok_or_else(|| format!("{url} is not a URL that can be asked"))?;
         Ok(self.request(&network::Call { from: origin, ..call }))
@@ -251,7 +252,7 @@ impl Cluster {
             Command::Input { session, text } => self.type_into(*session, text),
             Command::Panic(why) => panic!("{why}"),
             Command::Fault(fault) => {
-                self.break_or_mend(fault);
+                self.apply_fault(fault);
                 match fault {
                     Fault::Unplug(part, _) | Fault::ShutDown(part, _) => {
                         self.hold_static_pods(*part, true);
@@ -270,7 +271,7 @@ impl Cluster {
                 let _ = self.begin_stream(&HttpRequest::new("POST", path).identified(who));
             }
             Command::Feed { stream, channel, text } => {
-                self.carry_bytes(*stream, *channel, &runtime::bytes::bytes(text));
+                self.write_stream(*stream, *channel, &runtime::bytes::bytes(text));
             }
             Command::Close(stream) => self.end_stream(*stream),
             Command::Http { method, path, content_type, body, who } => {
@@ -288,8 +289,8 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn break_or_mend(&mut self, fault: &Fault) {
-        if self.break_member(fault) {
+    pub(crate) fn apply_fault(&mut self, fault: &Fault) {
+        if self.apply_etcd_fault(fault) {
             return;
         }
         let now = self.now;
@@ -328,9 +329,9 @@ impl Cluster {
                 for pid in pids {
                     let mut out = client::Outbox::default();
                     self.processes[pid].body.part().shut_down(now, &mut out);
-                    self.take_up(pid, out);
+                    self.schedule_output(pid, out);
                 }
-                self.break_or_mend(&Fault::Unplug(*component, node.clone()));
+                self.apply_fault(&Fault::Unplug(*component, node.clone()));
             }
             Fault::Unplug(component, node) => {
                 self.pids_of(*component, node).into_iter().for_each(|pid| self.stop(pid));
@@ -346,7 +347,7 @@ impl Cluster {
                     self.with_kubelet(pid, |kubelet| {
                         kubelet.crash(now, namespace, pod, container, *code);
                     });
-                    self.take_up(pid, client::Outbox::default());
+                    self.schedule_output(pid, client::Outbox::default());
                 }
             }
         }

@@ -99,7 +99,7 @@ impl Cluster {
                 }
                 self.input(pid, epoch, Input::Wake);
             }
-            Event::Call { from, epoch, id, journey } => self.carry_call(from, epoch, id, journey),
+            Event::Call { from, epoch, id, journey } => self.advance_call(from, epoch, id, journey),
             Event::Called { to, epoch, id, result } => {
                 self.input(to, epoch, Input::Called(id, result));
             }
@@ -143,11 +143,11 @@ impl Cluster {
             self.wait_for_members(needs, Waits::Component { from, epoch, id, request });
             return;
         }
-        self.carry_out(from, epoch, id, request);
+        self.execute_request(from, epoch, id, request);
     }
 
     /// Executes a component's API request and sends the response.
-    pub(crate) fn carry_out(&mut self, from: Pid, epoch: u32, id: u64, request: Request) {
+    pub(crate) fn execute_request(&mut self, from: Pid, epoch: u32, id: u64, request: Request) {
         let reply = self.server.handle(self.now, request);
         self.pump();
         self.reply(from, epoch, id, reply);
@@ -193,10 +193,10 @@ impl Cluster {
             kubelet.share_disks(&mut self.disks);
         }
         let out = process.handle(now, input);
-        self.take_up(pid, out);
+        self.schedule_output(pid, out);
     }
 
-    pub(crate) fn take_up(&mut self, pid: Pid, out: Outbox) {
+    pub(crate) fn schedule_output(&mut self, pid: Pid, out: Outbox) {
         let now = self.now;
         let epoch = self.processes[pid].epoch;
         for (id, request) in out.requests {
@@ -217,7 +217,7 @@ impl Cluster {
             let request = Box::new(request);
             self.queue.schedule(now + delay, Event::Cloud { from: pid, epoch, id, request });
         }
-        self.bring_disks(pid);
+        self.sync_disks(pid);
         self.network_changed(pid);
         self.follow_static_pods(pid);
         self.follow_proxy_pod(pid);
@@ -345,20 +345,20 @@ impl Cluster {
         {
             process.body = body;
         }
-        self.tell_health(component);
+        self.report_health(component);
         self.input(pid, epoch, Input::Start);
         self.connect(pid, epoch);
     }
 
     /// Updates a control plane component's health status in the API server.
-    fn tell_health(&mut self, component: ComponentKind) {
+    fn report_health(&mut self, component: ComponentKind) {
         let probed = match component {
             ComponentKind::ControllerManager => Probed::ControllerManager,
             ComponentKind::Scheduler => Probed::Scheduler,
             _ => return,
         };
-        let mut own = self.processes.iter().filter(|process| process.component == component);
-        self.server.set_answering(probed, own.any(|process| process.running));
+        let mut replicas = self.processes.iter().filter(|process| process.component == component);
+        self.server.set_answering(probed, replicas.any(|process| process.running));
     }
 
     /// Starts a process's lists and watches, or retries later if the API server is unreachable.
@@ -387,7 +387,9 @@ impl Cluster {
                 self.routes.insert(watch, Route::Process(pid, watches.len()));
                 watches.push(watch);
             }
-            Err(status) => unreachable!("a part may watch what it knows: {}", status.message),
+            Err(status) => {
+                unreachable!("a part may watch what it knows: {}", status.message)
+            }
         }
     }
 
@@ -427,7 +429,7 @@ impl Cluster {
             self.routes.remove(&watch);
             self.server.unwatch(watch);
         }
-        self.tell_health(component);
+        self.report_health(component);
     }
 
     /// Handles a process exit and schedules its restart.

@@ -76,14 +76,14 @@ pub struct Cluster {
     /// The kubelet of each node.
     nodes: BTreeMap<Str, Pid>,
     /// The components whose static Pods are running, if there is a control plane node.
-    parts_as_pods: BTreeSet<ComponentKind>,
+    static_pod_components: BTreeSet<ComponentKind>,
     /// The state of each node's kube-proxy Pod.
     proxy_pods: BTreeMap<Str, control_plane::ProxyPod>,
     /// The nodes that are powered off.
     off: BTreeMap<Str, ()>,
     /// The process slots of terminated nodes, for reuse by new nodes.
     retired: Vec<Pid>,
-    catalogue: std::sync::Arc<runtime::Catalogue>,
+    image_registry: std::sync::Arc<runtime::ImageRegistry>,
     cloud: Option<Box<Cloud>>,
     cloud_wake: Option<(Instant, sim::Ticket)>,
     routes: HashMap<WatchId, Route>,
@@ -102,7 +102,7 @@ pub struct Cluster {
     events_done: u64,
     trace: u64,
     traced: i64,
-    heard: std::collections::VecDeque<RequestRecord>,
+    succeeded: std::collections::VecDeque<RequestRecord>,
     /// Failed requests, buffered separately so that successful ones don't displace them.
     lost: std::collections::VecDeque<RequestRecord>,
     /// The total number of requests from Pods, and the number that failed.
@@ -110,9 +110,9 @@ pub struct Cluster {
     /// Buffered Pod lifecycle events.
     moments: std::collections::VecDeque<kubelet::Moment>,
     /// The Pods that back cluster add-ons, by IP address.
-    fronts: BTreeMap<network::IpAddr, traffic::Front>,
+    system_pods: BTreeMap<network::IpAddr, traffic::SystemPod>,
     /// The state of metrics-server, while it runs.
-    meter: Option<metrics::Meter>,
+    scraper: Option<metrics::Scraper>,
     terminals: terminal::Terminals,
     files: BTreeMap<Str, Str>,
     printed: Vec<TerminalOutput>,
@@ -241,8 +241,9 @@ impl Cluster {
     /// Drains the recorded requests from Pods and external clients, in time order. Only the newest
     /// are kept, with a larger limit for failed ones.
     pub fn take_heard(&mut self) -> Vec<RequestRecord> {
-        let mut all: Vec<RequestRecord> = self.heard.drain(..).chain(self.lost.drain(..)).collect();
-        base::sort::by_key(&mut all, |heard| heard.at);
+        let mut all: Vec<RequestRecord> =
+            self.succeeded.drain(..).chain(self.lost.drain(..)).collect();
+        base::sort::by_key(&mut all, |record| record.at);
         all
     }
 

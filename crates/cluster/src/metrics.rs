@@ -13,7 +13,7 @@ use base::{Duration, HashMap, Instant, Str, lit};
 use kubelet::ContainerStats;
 
 use crate::engine::Event;
-use crate::traffic::Front;
+use crate::traffic::SystemPod;
 use crate::{Body, Cluster};
 
 /// The delay between the Pod getting an IP address and the first scrape.
@@ -21,11 +21,11 @@ const FIRST: Duration = Duration::secs(5);
 /// The scrape interval.
 const EVERY: Duration = Duration::secs(15);
 /// The minimum age of a container to be reported on its first scrape.
-const YOUNG: Duration = Duration::secs(10);
+const MIN_AGE: Duration = Duration::secs(10);
 
 /// The samples from the last scrape.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Meter {
+pub(crate) struct Scraper {
     points: HashMap<(Key, Str), Point>,
 }
 
@@ -37,7 +37,7 @@ struct Point {
     cpu: Duration,
 }
 
-impl Meter {
+impl Scraper {
     /// Returns a container's usage and the measurement window: since the last scrape, or since its
     /// start if it is new.
     fn usage(
@@ -51,7 +51,7 @@ impl Meter {
         let last = self.points.insert(place, new).filter(|last| last.started == new.started);
         let age = now.since(stats.started);
         let fresh = Point { started: new.started, at: new.started, cpu: Duration::ZERO };
-        let last = last.or((YOUNG..EVERY).contains(&age).then_some(fresh))?;
+        let last = last.or((MIN_AGE..EVERY).contains(&age).then_some(fresh))?;
         let window = now.since(last.at);
         let busy = (new.cpu - last.cpu).0.max(0);
         let cpu = (i128::from(busy) * 1_000_000_000 / i128::from(window.0.max(1))) as i64;
@@ -64,33 +64,33 @@ impl Meter {
 impl Cluster {
     /// Starts scraping when a metrics-server Pod appears.
     pub(crate) fn start_metrics(&mut self) {
-        if self.meter.is_none() {
-            self.meter = Some(Meter::default());
+        if self.scraper.is_none() {
+            self.scraper = Some(Scraper::default());
             self.queue.schedule(self.now + FIRST, Event::Measure);
         }
     }
 
     /// Scrapes all kubelets and schedules the next scrape, until no metrics-server Pod is left.
     pub(crate) fn measure(&mut self) {
-        let runs = self.fronts.values().any(|front| *front == Front::Metrics);
-        let Some(mut meter) = self.meter.take().filter(|_| runs) else {
+        let runs = self.system_pods.values().any(|system_pod| *system_pod == SystemPod::Metrics);
+        let Some(mut scraper) = self.scraper.take().filter(|_| runs) else {
             self.server.set_measured(None);
-            return self.tell_measured();
+            return self.publish_metrics();
         };
-        let is_first = meter.points.is_empty();
-        let found = self.look(&mut meter);
-        self.meter = Some(meter);
+        let is_first = scraper.points.is_empty();
+        let found = self.scrape(&mut scraper);
+        self.scraper = Some(scraper);
         if !is_first {
             self.server.set_measured(Some(Arc::new(found)));
         }
-        self.tell_measured();
+        self.publish_metrics();
         self.queue.schedule(self.now + EVERY, Event::Measure);
     }
 
-    fn look(&mut self, meter: &mut Meter) -> Measurements {
+    fn scrape(&mut self, scraper: &mut Scraper) -> Measurements {
         let now = self.now;
         let mut all = Measurements::default();
-        let mut seen = Meter::default();
+        let mut seen = Scraper::default();
         for (node, pid) in &self.nodes {
             let process = &self.processes[*pid];
             let Body::Kubelet(kubelet) = &process.body else { continue };
@@ -104,9 +104,9 @@ impl Cluster {
                 let key = Key::new(containers[0].namespace.clone(), containers[0].pod.clone());
                 let mut one = Measured { at: now, window: Duration::ZERO, parts: Vec::new() };
                 for stats in containers {
-                    let usage = meter.usage(now, &key, stats);
+                    let usage = scraper.usage(now, &key, stats);
                     let place = (key.clone(), stats.container.clone());
-                    seen.points.extend(meter.points.get(&place).map(|point| (place, *point)));
+                    seen.points.extend(scraper.points.get(&place).map(|point| (place, *point)));
                     let Some((usage, window)) = usage else { continue };
                     total = total.plus(usage);
                     one.window = one.window.max(window);
@@ -120,13 +120,13 @@ impl Cluster {
             let parts = vec![(lit!(""), total)];
             all.nodes.insert(node.clone(), Measured { at: now, window: EVERY, parts });
         }
-        *meter = seen;
+        *scraper = seen;
         all
     }
 
     /// Passes the metrics API's current data to the controller manager, for the
     /// HorizontalPodAutoscaler.
-    fn tell_measured(&mut self) {
+    fn publish_metrics(&mut self) {
         let measured = self.server.measured().cloned();
         for process in &mut self.processes {
             if let Body::ControllerManager(runner) = &mut process.body {

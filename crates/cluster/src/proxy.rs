@@ -14,7 +14,7 @@ use crate::{Body, Cluster};
 const KUBELET_PORT: u16 = 10_250;
 
 /// Headers that are not forwarded: hop-by-hop headers and those meant for the API server.
-const OWN: [&str; 7] =
+const UNFORWARDED_HEADERS: [&str; 7] =
     ["host", "connection", "content-length", "transfer-encoding", "upgrade", "te", "authorization"];
 
 impl Cluster {
@@ -35,13 +35,14 @@ impl Cluster {
             _ => Origin::Node(forward.node.clone()),
         };
         if let Payload::Http(asked) = &mut call.payload {
-            let passed = |name: &str| !OWN.contains(&name.to_ascii_lowercase().as_str());
+            let passed =
+                |name: &str| !UNFORWARDED_HEADERS.contains(&name.to_ascii_lowercase().as_str());
             asked.method = request.method.clone();
             asked.tls = url.starts_with("https:");
             asked.headers = request.headers.iter().filter(|(n, _)| passed(n)).cloned().collect();
             asked.body = String::from_utf8_lossy(&request.body).into_owned().into();
         }
-        let answer = self.told_by_kubelet(&forward.node, &call).map(Ok).unwrap_or_else(|| {
+        let answer = self.kubelet_response(&forward.node, &call).map(Ok).unwrap_or_else(|| {
             let trace = self.request(&call);
             trace.http().cloned().ok_or_else(|| trace.outcome.error())
         });
@@ -56,7 +57,7 @@ impl Cluster {
     }
 
     /// Returns the kubelet's response if the call targets the node's kubelet and it is reachable.
-    fn told_by_kubelet(&self, node: &str, call: &Call) -> Option<HttpResponse> {
+    fn kubelet_response(&self, node: &str, call: &Call) -> Option<HttpResponse> {
         let process = &self.processes[*self.nodes.get(node)?];
         let (Body::Kubelet(kubelet), Payload::Http(request)) = (&process.body, &call.payload)
         else {
@@ -64,6 +65,6 @@ impl Cluster {
         };
         let is_meant = call.port == KUBELET_PORT && call.to == To::Ip(kubelet.config().internal_ip);
         let answers = is_meant && process.running && !process.link.is_partitioned();
-        answers.then(|| kubelet.tells(self.now, request.bare_path()))
+        answers.then(|| kubelet.handle_http_get(self.now, request.bare_path()))
     }
 }

@@ -39,7 +39,7 @@ pub(crate) enum Waits {
     /// A request from a cluster component.
     Component { from: Pid, epoch: u32, id: u64, request: Box<Request> },
     /// An external HTTP request. During a replay, its response is discarded.
-    Http { request: Box<HttpRequest>, is_heard: bool },
+    Http { request: Box<HttpRequest>, has_client: bool },
     /// A terminal command.
     Command(u64),
 }
@@ -118,13 +118,13 @@ impl Cluster {
     pub(crate) fn begin_http(
         &mut self,
         request: HttpRequest,
-        is_heard: bool,
+        has_client: bool,
     ) -> Result<HttpRequest, Later> {
         let Some(needs) = self.must_wait(|| Needs::of_http(&request)) else { return Ok(request) };
         let request = Box::new(request);
         Err(Later(match needs {
             Needs::Write => {
-                Pending::Write(self.wait_for_members(needs, Waits::Http { request, is_heard }))
+                Pending::Write(self.wait_for_members(needs, Waits::Http { request, has_client }))
             }
             _ => Pending::Read { request, until: self.now + REQUEST_MAX },
         }))
@@ -177,37 +177,39 @@ impl Cluster {
         if let Some(quorum) = &mut self.quorum {
             quorum.wake = None;
             quorum.members.advance(now);
-            self.hear_members();
+            self.handle_etcd_results();
         }
     }
 
     /// Executes the requests that etcd committed, and fails those that it didn't.
-    fn hear_members(&mut self) {
+    fn handle_etcd_results(&mut self) {
         let Some(quorum) = &mut self.quorum else { return };
         self.server.set_answering(Probed::Etcd, quorum.members.answers());
-        for (number, agreed) in quorum.members.take_done() {
+        for (number, etcd_result) in quorum.members.take_done() {
             let waiting = self.quorum.as_mut().and_then(|quorum| quorum.waiting.remove(&number));
             match waiting {
-                Some(Waits::Component { from, epoch, id, request }) => match agreed {
-                    Ok(()) if self.server_running => self.carry_out(from, epoch, id, *request),
+                Some(Waits::Component { from, epoch, id, request }) => match etcd_result {
+                    Ok(()) if self.server_running => {
+                        self.execute_request(from, epoch, id, *request)
+                    }
                     Ok(()) => {}
                     Err(why) => self.reply(from, epoch, id, Err(status(why))),
                 },
-                Some(Waits::Http { request, is_heard }) => {
-                    let response = self.end_http(&request, agreed);
-                    if is_heard {
+                Some(Waits::Http { request, has_client }) => {
+                    let response = self.end_http(&request, etcd_result);
+                    if has_client {
                         self.keep_answer(number, response);
                     }
                 }
-                Some(Waits::Command(id)) => self.resume_command(id, agreed),
+                Some(Waits::Command(id)) => self.resume_command(id, etcd_result),
                 None => {}
             }
         }
         self.set_members_wake();
     }
 
-    fn end_http(&mut self, request: &HttpRequest, agreed: Result<(), NoAnswer>) -> Response {
-        match agreed {
+    fn end_http(&mut self, request: &HttpRequest, etcd_result: Result<(), NoAnswer>) -> Response {
+        match etcd_result {
             Ok(()) if !self.server_running => refused(),
             Ok(()) => match self.http_now(request) {
                 HttpAnswer::Response(response) => {
@@ -245,7 +247,7 @@ impl Cluster {
     }
 
     /// Applies a fault to an etcd member. Returns `false` if the fault targets something else.
-    pub(crate) fn break_member(&mut self, fault: &Fault) -> bool {
+    pub(crate) fn apply_etcd_fault(&mut self, fault: &Fault) -> bool {
         let (Some(quorum), now, seed) = (&mut self.quorum, self.now, self.config.seed) else {
             return false;
         };
@@ -264,7 +266,7 @@ impl Cluster {
                 Fault::Plug(..) => quorum.members.start(now, id, seed),
                 _ => quorum.members.set_cut(now, id, matches!(fault, Fault::CutLink(_))),
             }
-            self.hear_members();
+            self.handle_etcd_results();
         }
         true
     }

@@ -122,7 +122,7 @@ impl Cluster {
         Ok(self.opened.last)
     }
 
-    pub(crate) fn carry_bytes(&mut self, id: StreamId, channel: u8, bytes: &[u8]) {
+    pub(crate) fn write_stream(&mut self, id: StreamId, channel: u8, bytes: &[u8]) {
         let now = self.now;
         if let Some((pid, session)) = self.session(id) {
             self.at_node(pid, |kubelet| kubelet.feed(now, session, channel, bytes));
@@ -150,7 +150,7 @@ impl Cluster {
         let Body::Kubelet(kubelet) = &mut self.processes[pid].body else { return None };
         let result = act(kubelet);
         self.input(pid, epoch, Input::Wake);
-        self.take_up(pid, Outbox::default());
+        self.schedule_output(pid, Outbox::default());
         Some(result)
     }
 }

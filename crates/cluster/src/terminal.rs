@@ -17,11 +17,11 @@ use crate::Cluster;
 use crate::engine::Event;
 use crate::quorum::Waits;
 
-mod desk;
+mod context;
 mod etcdctl;
 mod tools;
 
-use desk::{Agreed, Desk};
+use context::{EtcdResult, KubectlContext};
 
 /// A request that a terminal command sent over the cluster network.
 #[derive(Clone, Debug)]
@@ -91,15 +91,15 @@ struct Running {
     folder: Str,
     /// The latest time at which to resume the command.
     next: Instant,
-    watches: desk::Watches,
+    watches: context::Watches,
     /// The etcd result for the command's current step.
-    agreed: Agreed,
+    etcd_result: EtcdResult,
 }
 
 impl Running {
     /// Returns when to resume the command, or `None` while it waits for etcd.
     fn due(&self) -> Option<Instant> {
-        (self.agreed != Agreed::Asked).then_some(self.next)
+        (self.etcd_result != EtcdResult::Asked).then_some(self.next)
     }
 }
 
@@ -168,7 +168,7 @@ impl Cluster {
         let mut host = Shells::new(self);
         all.with(&mut host, |processes, world| processes.input(number as u32, text, world));
         let typed = host.typed;
-        all.hear(typed, self.now);
+        all.deliver_input(typed, self.now);
         self.terminals = all;
         self.advance_session(number);
     }
@@ -191,8 +191,8 @@ impl Cluster {
             all.end(*id, self);
         }
         let terminal = Some(number as u32);
-        let own = all.processes.all().filter(|process| process.terminal == terminal);
-        let pids: Vec<u32> = own.map(|process| process.pid).collect();
+        let attached = all.processes.all().filter(|process| process.terminal == terminal);
+        let pids: Vec<u32> = attached.map(|process| process.pid).collect();
         let mut host = Shells::new(self);
         all.with(&mut host, |processes, world| {
             for pid in &pids {
@@ -232,7 +232,7 @@ impl Cluster {
     pub(crate) fn put_file(&mut self, name: &Str, text: &Str) {
         let path = join(HOME, name);
         if name.contains('/') || self.terminals.tree.contains_key(&path[1..]) {
-            let given = Given(BTreeMap::new());
+            let given = ProvidedFiles(BTreeMap::new());
             if files(&mut self.terminals.tree, &given, self.now).write(&path, text, false).is_ok() {
                 return;
             }
@@ -251,9 +251,9 @@ impl Cluster {
         let home = all.home.clone();
         let folder = all.state.as_ref().map_or(HOME.into(), |state| state.cwd.clone());
         let now = self.now;
-        let mut watches = desk::Watches::default();
-        let found = all.at_desk(self, 0, &folder, &mut watches, Agreed::Not, |desk| {
-            kubectl::complete(line, now, desk, &home)
+        let mut watches = context::Watches::default();
+        let found = all.with_context(self, 0, &folder, &mut watches, EtcdResult::Not, |context| {
+            kubectl::complete(line, now, context, &home)
         });
         self.terminals = all;
         found
@@ -263,7 +263,7 @@ impl Cluster {
     pub(crate) fn resume_command(&mut self, id: u64, answer: Result<(), NoAnswer>) {
         let now = self.now;
         if let Some(running) = self.terminals.running.get_mut(&id) {
-            running.agreed = answer.map_or_else(Agreed::No, |()| Agreed::Yes);
+            running.etcd_result = answer.map_or_else(EtcdResult::No, |()| EtcdResult::Yes);
             running.next = now;
             let line = running.line;
             self.advance_session(line);
@@ -309,7 +309,7 @@ impl Cluster {
                 let at = if begun > BEGIN_MAX { now + REST } else { now };
                 all.begin(line, Some(asked), call, folder, at);
             }
-            all.hear(typed, now);
+            all.deliver_input(typed, now);
             for asked in ended {
                 let id = all
                     .running
@@ -348,7 +348,7 @@ impl Cluster {
 
 impl Terminals {
     /// Delivers input to running commands.
-    fn hear(&mut self, typed: Vec<(u64, String)>, now: Instant) {
+    fn deliver_input(&mut self, typed: Vec<(u64, String)>, now: Instant) {
         for (asked, text) in typed {
             for running in self.running.values_mut().filter(|running| running.asked == Some(asked))
             {
@@ -361,8 +361,8 @@ impl Terminals {
     fn begin(&mut self, line: usize, asked: Option<u64>, call: Call, folder: Str, next: Instant) {
         self.started += 1;
         let session = kubectl::Session::start(call);
-        let (watches, agreed) = Default::default();
-        let running = Running { line, session, asked, folder, next, watches, agreed };
+        let (watches, etcd_result) = Default::default();
+        let running = Running { line, session, asked, folder, next, watches, etcd_result };
         self.running.insert(self.started, running);
     }
 
@@ -373,22 +373,23 @@ impl Terminals {
         let mut home =
             if running.asked.is_some() { std::mem::take(&mut self.home) } else { Home::default() };
         let now = cluster.now;
-        let Running { line, folder, watches, agreed, session, .. } = &mut running;
+        let Running { line, folder, watches, etcd_result, session, .. } = &mut running;
         let before = cluster.may_wait().then(|| (session.clone(), home.clone(), watches.opened()));
-        let (progress, waits) = self.at_desk(cluster, *line, folder, watches, *agreed, |desk| {
-            (session.advance(now, desk, &mut home), desk.waits)
-        });
+        let (progress, waits) =
+            self.with_context(cluster, *line, folder, watches, *etcd_result, |context| {
+                (session.advance(now, context, &mut home), context.waits)
+            });
         if let (Some(needs), Some((session, home, opened))) = (waits, before) {
             if running.asked.is_some() {
                 self.home = home;
             }
             running.watches.close_from(opened, cluster);
-            (running.session, running.agreed) = (session, Agreed::Asked);
+            (running.session, running.etcd_result) = (session, EtcdResult::Asked);
             cluster.wait_for_members(needs, Waits::Command(id));
             self.running.insert(id, running);
             return;
         }
-        running.agreed = Agreed::Not;
+        running.etcd_result = EtcdResult::Not;
         if running.asked.is_some() {
             self.home = home;
         }
@@ -438,9 +439,9 @@ impl Terminals {
         let (now, mut home) = (cluster.now, std::mem::take(&mut self.home));
         let Running { line, folder, watches, session, .. } = &mut running;
         // Cleanup requests cannot wait for etcd.
-        let agreed = Agreed::at_once(cluster);
-        self.at_desk(cluster, *line, folder, watches, agreed, |desk| {
-            session.interrupt(now, desk, &mut home)
+        let etcd_result = EtcdResult::at_once(cluster);
+        self.with_context(cluster, *line, folder, watches, etcd_result, |context| {
+            session.interrupt(now, context, &mut home)
         });
         self.home = home;
         running.watches.close(cluster);
@@ -452,33 +453,33 @@ impl Terminals {
         host: &mut Shells<'_>,
         act: impl FnOnce(&mut Processes, &mut World<'_>) -> R,
     ) -> R {
-        let (now, given) = (host.cluster.now, Given(host.cluster.files.clone()));
+        let (now, given) = (host.cluster.now, ProvidedFiles(host.cluster.files.clone()));
         let files = files(&mut self.tree, &given, now);
         let mut world = World { now, files, host, hostname: "terminal", memory: 64 << 20 };
         act(&mut self.processes, &mut world)
     }
 
     /// Calls `act` with a command's context.
-    fn at_desk<R>(
+    fn with_context<R>(
         &mut self,
         cluster: &mut Cluster,
         line: usize,
         folder: &Str,
-        watches: &mut desk::Watches,
-        agreed: Agreed,
-        act: impl FnOnce(&mut Desk<'_, '_>) -> R,
+        watches: &mut context::Watches,
+        etcd_result: EtcdResult,
+        act: impl FnOnce(&mut KubectlContext<'_, '_>) -> R,
     ) -> R {
-        let given = Given(cluster.files.clone());
+        let given = ProvidedFiles(cluster.files.clone());
         let files = files(&mut self.tree, &given, cluster.now);
         let command = self.lines.get(line).map_or(0, |line| line.command);
-        act(&mut Desk {
+        act(&mut KubectlContext {
             cluster,
             files,
             folder,
             line,
             command,
             watches,
-            agreed,
+            etcd_result,
             waits: None,
             open: Vec::new(),
         })
@@ -492,7 +493,7 @@ fn named(folder: &str, name: &str) -> String {
     path.strip_prefix(HOME).and_then(|rest| rest.strip_prefix('/')).unwrap_or(&path).into()
 }
 
-fn files<'a>(tree: &'a mut Tree, given: &'a Given, now: Instant) -> Files<'a> {
+fn files<'a>(tree: &'a mut Tree, given: &'a ProvidedFiles, now: Instant) -> Files<'a> {
     for folder in ["root", "tmp"] {
         tree.entry(folder.into()).or_insert_with(|| Node::new(Kind::Dir, 0o755));
     }
@@ -510,9 +511,9 @@ fn files<'a>(tree: &'a mut Tree, given: &'a Given, now: Instant) -> Files<'a> {
 }
 
 /// The files provided by the host application, which appear in the home directory.
-struct Given(BTreeMap<Str, Str>);
+struct ProvidedFiles(BTreeMap<Str, Str>);
 
-impl Below for Given {
+impl Below for ProvidedFiles {
     fn node(&self, path: &str) -> Option<Node> {
         let name = path.strip_prefix(HOME)?.strip_prefix('/')?;
         self.0.get(name).map(|text| Node::file(text.clone()))
@@ -553,7 +554,7 @@ impl Host for Shells<'_> {
         if name == "watch" {
             return Some(watch(&ask.words[1..]));
         }
-        if let Some(act) = self.cluster.as_in_a_pod(ask, files) {
+        if let Some(act) = self.cluster.run_network_tool(ask, files) {
             return Some(act);
         }
         if name == "etcdctl" {

@@ -2,10 +2,10 @@
 //! server.
 
 mod batch;
-mod fronts;
-mod site;
+mod dry_run;
+mod hosts;
+mod system_pods;
 mod trace;
-mod trial;
 
 use api::Kind as _;
 use api::core::v1::Pod;
@@ -25,20 +25,20 @@ use crate::process::{Body, Pid, Process};
 use crate::{Cluster, HttpAnswer};
 
 pub use batch::Tally;
-pub(crate) use fronts::Front;
+pub(crate) use system_pods::SystemPod;
 pub use trace::text as trace_text;
 
 /// The maximum number of successful requests buffered.
-const HEARD_MAX: usize = 512;
+const SUCCEEDED_MAX: usize = 512;
 /// The maximum number of failed requests buffered.
-const LOST_MAX: usize = 2_048;
+const FAILED_MAX: usize = 2_048;
 /// The maximum number of Pod lifecycle events buffered. Probe results are kept only while the
 /// buffer is less than half full.
 const MOMENTS_MAX: usize = 1_024;
 /// The API server's processing time per request.
 const API_WORK: Duration = Duration::millis(2);
 /// The default IP address of external clients.
-pub(crate) const STRANGER: IpAddr = IpAddr::V4(network::Ipv4Addr::new(203, 0, 113, 7));
+pub(crate) const EXTERNAL_CLIENT_IP: IpAddr = IpAddr::V4(network::Ipv4Addr::new(203, 0, 113, 7));
 
 impl Cluster {
     /// Sends a request and runs it to completion, without advancing the cluster's clock.
@@ -65,17 +65,18 @@ impl Cluster {
 
     fn with_world<R>(&mut self, act: impl FnOnce(&mut World<'_>) -> R) -> R {
         let now = self.now;
-        self.with_site(|site, tables, rng| {
-            act(&mut World { fabric: site.scene.fabric, site, tables, now, rng })
+        self.with_hosts(|site, tables, rng| {
+            act(&mut World { fabric: site.view.fabric, site, tables, now, rng })
         })
     }
 
-    fn with_site<R>(
+    fn with_hosts<R>(
         &mut self,
-        act: impl FnOnce(&mut site::Here<'_>, &mut dyn NodeTables, &mut Rng) -> R,
+        act: impl FnOnce(&mut hosts::Hosts<'_>, &mut dyn NodeTables, &mut Rng) -> R,
     ) -> R {
         // Create the placeholder proxy only if needed, because that costs more than a request.
-        let nobody = (!self.config.parts.kube_proxy).then(|| Proxy::new(self.proxy_config()));
+        let placeholder_proxy =
+            (!self.config.parts.kube_proxy).then(|| Proxy::new(self.proxy_config()));
         // Move the mutable state out, so that the rest of `self` can be borrowed immutably.
         let mut processes = std::mem::take(&mut self.processes);
         let mut memories = std::mem::take(&mut self.memories);
@@ -83,7 +84,8 @@ impl Cluster {
         let disks = std::mem::take(&mut self.disks);
         let first = first_kubelet(&processes);
         let (control, kubelets) = processes.split_at_mut(first);
-        let (mut proxy, mut dns, mut policies, mut ingress) = (nobody.as_ref(), None, None, None);
+        let (mut proxy, mut dns, mut policies, mut ingress) =
+            (placeholder_proxy.as_ref(), None, None, None);
         for process in control {
             let runs = process.running;
             match &mut process.body {
@@ -97,23 +99,23 @@ impl Cluster {
             }
         }
         let proxy = proxy.expect("there is a kube-proxy where the configuration has one");
-        let mut here = site::Here {
-            scene: self.scene(first),
-            kubelets: site::Kubelets::Real(kubelets),
+        let mut all_hosts = hosts::Hosts {
+            view: self.view(first),
+            kubelets: hosts::Kubelets::Real(kubelets),
             proxy,
             dns,
             policies,
             ingress,
             disks,
-            stirred: Vec::new(),
+            rescheduled: Vec::new(),
         };
         let tables = memories.with_proxy(proxy, self.now);
         let mut tables = Powered { tables, off: &self.off, fabric: &self.fabric };
-        let result = act(&mut here, &mut tables, &mut rng);
-        let site::Here { disks, stirred, .. } = here;
+        let result = act(&mut all_hosts, &mut tables, &mut rng);
+        let hosts::Hosts { disks, rescheduled, .. } = all_hosts;
         self.disks = disks;
         (self.processes, self.memories, self.rng) = (processes, memories, rng);
-        for pid in stirred {
+        for pid in rescheduled {
             if self.processes[pid].running {
                 self.wake_at(pid, Some(self.now));
             }
@@ -154,7 +156,7 @@ impl Cluster {
     /// for an external client.
     pub fn origin(&self, from: &str) -> Option<Origin> {
         if from.is_empty() {
-            return Some(Origin::Outside(STRANGER));
+            return Some(Origin::Outside(EXTERNAL_CLIENT_IP));
         }
         if self.nodes.contains_key(from) {
             return Some(Origin::Node(from.into()));
@@ -173,10 +175,16 @@ impl Cluster {
     }
 
     /// Advances a process's network call and schedules its next step.
-    pub(crate) fn carry_call(&mut self, from: Pid, epoch: u32, id: u64, mut journey: Box<Journey>) {
+    pub(crate) fn advance_call(
+        &mut self,
+        from: Pid,
+        epoch: u32,
+        id: u64,
+        mut journey: Box<Journey>,
+    ) {
         match self.step_journey(&mut journey) {
             Step::Ends(trace) => {
-                self.hear(&trace, journey.caller());
+                self.record_request(&trace, journey.caller());
                 let at = self.now.max(journey.began() + trace.latency);
                 self.queue.schedule(at, Event::Called { to: from, epoch, id, result: trace });
             }
@@ -188,7 +196,7 @@ impl Cluster {
     }
 
     /// Records a request from a Pod or an external client, for the traffic visualization.
-    pub(crate) fn hear(&mut self, trace: &Trace, from: &Origin) {
+    pub(crate) fn record_request(&mut self, trace: &Trace, from: &Origin) {
         let from = match from {
             Origin::Outside(_) => None,
             Origin::Pod(ip) => {
@@ -202,8 +210,8 @@ impl Cluster {
             self.asked.1 += u64::from(trace.outcome.error().is_some());
         }
         let (list, most) = match trace.outcome.error() {
-            None => (&mut self.heard, HEARD_MAX),
-            Some(_) => (&mut self.lost, LOST_MAX),
+            None => (&mut self.succeeded, SUCCEEDED_MAX),
+            Some(_) => (&mut self.lost, FAILED_MAX),
         };
         if list.len() == most {
             list.pop_front();
@@ -218,11 +226,12 @@ impl Cluster {
             Body::Kubelet(kubelet) => {
                 let few = self.moments.len() < MOMENTS_MAX / 2;
                 let new = kubelet.take_moments().into_iter();
-                let told = |one: &Moment| few || !matches!(one.what, LifecycleEvent::Probed(_));
-                self.moments.extend(new.filter(told));
+                let should_record =
+                    |one: &Moment| few || !matches!(one.what, LifecycleEvent::Probed(_));
+                self.moments.extend(new.filter(should_record));
                 let excess = self.moments.len().saturating_sub(MOMENTS_MAX);
                 self.moments.drain(..excess);
-                kubelet.take_site_changes()
+                kubelet.take_ip_changes()
             }
             Body::Proxy(proxy) => return self.memories.forget(&proxy.take_synced()),
             _ => return,
@@ -230,8 +239,8 @@ impl Cluster {
         let node = process.node.clone();
         for change in changes {
             match change.pod {
-                Some((namespace, name)) => self.pod_came(&node, change.ip, namespace, name),
-                None => self.pod_went(change.ip),
+                Some((namespace, name)) => self.pod_added(&node, change.ip, namespace, name),
+                None => self.pod_removed(change.ip),
             }
         }
     }

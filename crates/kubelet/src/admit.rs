@@ -24,12 +24,12 @@ impl Kubelet {
     /// Returns the reason and message if the Pod must be rejected.
     pub(crate) fn refusal(&self, pod: &Pod) -> Option<(&'static str, String)> {
         self.under_pressure(pod)
-            .or_else(|| self.no_room(pod))
-            .or_else(|| self.not_for_us(pod))
+            .or_else(|| self.check_resources(pod))
+            .or_else(|| self.check_affinity_and_taints(pod))
             .or_else(|| self.ports_taken(pod))
     }
 
-    fn no_room(&self, pod: &Pod) -> Option<(&'static str, String)> {
+    fn check_resources(&self, pod: &Pod) -> Option<(&'static str, String)> {
         let (cpu, memory) = takes(&pod.spec);
         let allocatable = self.config.allocatable();
         let have = |name: &str| allocatable.get(name);
@@ -54,7 +54,7 @@ impl Kubelet {
         None
     }
 
-    fn not_for_us(&self, pod: &Pod) -> Option<(&'static str, String)> {
+    fn check_affinity_and_taints(&self, pod: &Pod) -> Option<(&'static str, String)> {
         let node = self.agent.node.node.as_deref()?;
         if !fits_affinity(&pod.spec, node) {
             let why = "node(s) didn't match Pod's node affinity/selector";
@@ -69,8 +69,9 @@ impl Kubelet {
 
     fn ports_taken(&self, pod: &Pod) -> Option<(&'static str, String)> {
         let ports = |pod: &Pod| -> Vec<(i32, Str, Str)> {
-            let own = pod.spec.containers.iter().flat_map(|c| c.ports.iter());
-            own.filter(|p| p.host_port > 0)
+            let declared = pod.spec.containers.iter().flat_map(|c| c.ports.iter());
+            declared
+                .filter(|p| p.host_port > 0)
                 .map(|p| (p.host_port, p.protocol.clone(), p.host_ip.clone()))
                 .collect()
         };

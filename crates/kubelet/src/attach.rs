@@ -14,7 +14,7 @@ use api::storage::v1::{CSIDriver, CSINode};
 use api::wire::{Reply, Request};
 use base::{List, Str};
 
-use crate::kubelet::{Ask, Kubelet};
+use crate::kubelet::{Kubelet, PendingRequest};
 use crate::refs::{Name, References};
 use crate::volumes::claim;
 use crate::worker::{Job, Stage};
@@ -26,7 +26,7 @@ const MIGRATED: &str = "kubernetes.io/aws-ebs,kubernetes.io/azure-disk,kubernete
 
 /// Returns the objects to fetch once a Pod's PVCs are known: their PersistentVolumes, then their
 /// CSIDrivers.
-pub(crate) fn deeper(pod: &Pod, refs: &References) -> BTreeSet<Name> {
+pub(crate) fn indirect_references(pod: &Pod, refs: &References) -> BTreeSet<Name> {
     let mut names = BTreeSet::new();
     for (_, volume) in volumes_of(pod, refs) {
         if let Some(csi) = refs.object(&volume).and_then(|v: &PersistentVolume| v.spec.csi.as_ref())
@@ -139,7 +139,7 @@ impl Kubelet {
             }),
             ..CSINode::default()
         };
-        self.ask(Ask::CsiNode, Request::create(Object::new(object)));
+        self.ask(PendingRequest::CsiNode, Request::create(Object::new(object)));
     }
 
     pub(crate) fn csi_node_answered(&mut self, reply: &Reply) {

@@ -18,19 +18,20 @@ pub(crate) struct View<'a> {
 }
 
 /// The condition types that the kubelet owns, in the order it writes them.
-pub(crate) const OWN: [&str; 5] =
+pub(crate) const KUBELET_CONDITIONS: [&str; 5] =
     ["PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled"];
 
 /// Returns whether the kubelet owns a condition type.
-pub(crate) fn is_own(type_: &str) -> bool {
-    OWN.contains(&type_) || matches!(type_, "PodResizePending" | "PodResizeInProgress")
+pub(crate) fn is_kubelet_condition(type_: &str) -> bool {
+    KUBELET_CONDITIONS.contains(&type_)
+        || matches!(type_, "PodResizePending" | "PodResizeInProgress")
 }
 
 type Verdict = (bool, &'static str, String);
 
 /// Returns all conditions: those of other components unchanged, followed by the kubelet's.
 pub(crate) fn all(view: &View<'_>) -> List<PodCondition> {
-    let others = view.pod.status.conditions.iter().filter(|c| !is_own(&c.type_));
+    let others = view.pod.status.conditions.iter().filter(|c| !is_kubelet_condition(&c.type_));
     let mut out: List<PodCondition> = others.cloned().collect();
     let containers = containers_ready(view);
     let ready = ready(view, &containers);
@@ -41,7 +42,7 @@ pub(crate) fn all(view: &View<'_>) -> List<PodCondition> {
         containers,
         (true, "", String::new()),
     ];
-    for (type_, (status, reason, message)) in OWN.into_iter().zip(verdicts) {
+    for (type_, (status, reason, message)) in KUBELET_CONDITIONS.into_iter().zip(verdicts) {
         let status: Str = if status { "True".into() } else { "False".into() };
         let old = view.old.conditions.iter().find(|c| c.type_ == type_);
         let since = old.filter(|old| old.status == status).and_then(|old| old.last_transition_time);

@@ -18,7 +18,7 @@ use crate::stats::ContainerStats;
 
 /// Resource usage: cumulative CPU in nanoseconds, CPU rate in nanocores, and memory in bytes.
 #[derive(Clone, Copy, Default)]
-struct Figures {
+struct ResourceUsage {
     nanos: i64,
     rate: i64,
     memory: i64,
@@ -26,7 +26,7 @@ struct Figures {
 
 impl Kubelet {
     /// Handles a GET request. `path` must not include a query.
-    pub fn tells(&self, now: Instant, path: &str) -> HttpResponse {
+    pub fn handle_http_get(&self, now: Instant, path: &str) -> HttpResponse {
         let (text, json) = (lit!("text/plain; charset=utf-8"), lit!("application/json"));
         let (status, kind, body) = match path.trim_end_matches('/') {
             "/healthz" | "/healthz/ping" | "/healthz/syncloop" => (200, text, "ok".into()),
@@ -75,35 +75,35 @@ impl Kubelet {
     }
 
     /// Returns the node's usage: system overhead plus all running containers.
-    fn node_figures(&self, now: Instant, stats: &[ContainerStats]) -> Figures {
+    fn node_usage(&self, now: Instant, stats: &[ContainerStats]) -> ResourceUsage {
         let system = self.system_use();
         let nanos = now.since(self.agent.started).as_secs() * system.cpu;
-        Figures { nanos, rate: system.cpu, memory: system.memory }.with(now, stats)
+        ResourceUsage { nanos, rate: system.cpu, memory: system.memory }.with(now, stats)
     }
 
     fn summary(&self, now: Instant) -> Json {
         let stats = self.stats(now);
         let name = ("nodeName", self.config.name.clone().into());
-        let figures = self.node_figures(now, &stats);
-        let mut node = figures.json(name, self.agent.started, now);
-        node.entry("memory").set("availableBytes", self.config.memory.value() - figures.memory);
+        let usage = self.node_usage(now, &stats);
+        let mut node = usage.json(name, self.agent.started, now);
+        node.entry("memory").set("availableBytes", self.config.memory.value() - usage.memory);
         let all = self.config.ephemeral_storage.value();
         let free = all.min(self.machine.free as i64);
         let disk = [("availableBytes", free), ("capacityBytes", all), ("usedBytes", all - free)];
         node.set("fs", object(disk.map(|(name, bytes)| (name, bytes.into()))));
         let container = |one: &[ContainerStats]| {
             let name = ("name", one[0].container.clone().into());
-            Figures::default().with(now, one).json(name, one[0].started, now)
+            ResourceUsage::default().with(now, one).json(name, one[0].started, now)
         };
         let pods = stats.chunk_by(|a, b| (&a.pod, &a.namespace) == (&b.pod, &b.namespace));
-        let pods = pods.filter_map(|own| {
-            let key = api::Key::new(own[0].namespace.clone(), own[0].pod.clone());
+        let pods = pods.filter_map(|pod_stats| {
+            let key = api::Key::new(pod_stats[0].namespace.clone(), pod_stats[0].pod.clone());
             let uid = self.agent.uids.get(&key)?;
             let names = [("name", key.name), ("namespace", key.namespace), ("uid", uid.clone())];
             let name = ("podRef", object(names.map(|(name, text)| (name, text.into()))));
             let started = self.agent.workers.get(uid)?.start_time;
-            let mut pod = Figures::default().with(now, own).json(name, started, now);
-            pod.set("containers", own.chunks(1).map(container).collect::<Json>());
+            let mut pod = ResourceUsage::default().with(now, pod_stats).json(name, started, now);
+            pod.set("containers", pod_stats.chunks(1).map(container).collect::<Json>());
             Some(pod)
         });
         object([("node", node), ("pods", pods.collect())])
@@ -116,18 +116,18 @@ impl Kubelet {
             let ContainerStats { container, namespace, pod, .. } = &one[0];
             let labels =
                 format!(r#"{{container="{container}",namespace="{namespace}",pod="{pod}"}}"#);
-            (labels, Figures::default().with(now, one))
+            (labels, ResourceUsage::default().with(now, one))
         });
-        let node = vec![(String::new(), self.node_figures(now, &stats))];
+        let node = vec![(String::new(), self.node_usage(now, &stats))];
         let (mut out, millis) = (String::new(), now.unix_seconds() * 1_000);
         for (of, rows) in [("container", containers.collect()), ("node", node)] {
             out += &format!("# TYPE {of}_cpu_usage_seconds_total counter\n");
-            for (labels, figures) in &rows {
-                let seconds = figures.nanos as f64 / 1e9;
+            for (labels, usage) in &rows {
+                let seconds = usage.nanos as f64 / 1e9;
                 out += &format!("{of}_cpu_usage_seconds_total{labels} {seconds} {millis}\n");
             }
             out += &format!("# TYPE {of}_memory_working_set_bytes gauge\n");
-            for (labels, Figures { memory, .. }) in &rows {
+            for (labels, ResourceUsage { memory, .. }) in &rows {
                 out += &format!("{of}_memory_working_set_bytes{labels} {memory} {millis}\n");
             }
         }
@@ -135,8 +135,8 @@ impl Kubelet {
     }
 }
 
-impl Figures {
-    fn with(mut self, now: Instant, containers: &[ContainerStats]) -> Figures {
+impl ResourceUsage {
+    fn with(mut self, now: Instant, containers: &[ContainerStats]) -> ResourceUsage {
         for one in containers {
             let (nanos, age) = (one.cpu.0.saturating_mul(1_000), now.since(one.started));
             self.nanos = self.nanos.saturating_add(nanos);

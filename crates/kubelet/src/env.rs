@@ -15,7 +15,7 @@ use base::{Instant, Str};
 
 use crate::refs::{Known, Name, References};
 use crate::worker::container;
-use runtime::image::Catalogue;
+use runtime::image::ImageRegistry;
 use shell::Env;
 
 /// The data needed to resolve downward API and object references.
@@ -28,7 +28,7 @@ pub(crate) struct Source<'a> {
     /// The node's host filesystem, if it has been initialized.
     pub host: Option<std::sync::Arc<shell::files::Tree>>,
     /// The available images.
-    pub images: &'a Catalogue,
+    pub images: &'a ImageRegistry,
 }
 
 /// Returns the objects that the environment variables of a Pod's containers refer to.
@@ -198,12 +198,12 @@ fn lines(map: &Map<Str>) -> Str {
 /// Resolves a `resourceFieldRef`. A missing limit defaults to the node's allocatable amount.
 pub(crate) fn resource_value(
     source: &Source<'_>,
-    own: &Container,
+    current: &Container,
     field: &ResourceFieldSelector,
 ) -> Result<Str, String> {
     let all = source.pod.spec.init_containers.iter().chain(&source.pod.spec.containers);
     let spec = match field.container_name.as_str() {
-        "" => own,
+        "" => current,
         name => match { all }.find(|spec| spec.name == name) {
             Some(spec) => spec,
             None => return Err(format!("container {name} not found")),
@@ -229,9 +229,9 @@ pub(crate) fn resource_value(
 /// skipped.
 pub(crate) fn service_variables(source: &Source<'_>, by: Option<Instant>) -> Env {
     let mut out = Env::new();
-    let own = &source.pod.metadata.namespace;
+    let pod_namespace = &source.pod.metadata.namespace;
     let links = source.pod.spec.enable_service_links != Some(false);
-    for namespace in ["default", own.as_str()] {
+    for namespace in ["default", pod_namespace.as_str()] {
         let Some(Known::Found(objects)) = source.refs.get(&Name::Services(namespace.into())) else {
             continue;
         };
@@ -242,7 +242,7 @@ pub(crate) fn service_variables(source: &Source<'_>, by: Option<Instant>) -> Env
                 continue;
             }
             let master = namespace == "default" && service.metadata.name == "kubernetes";
-            if master || links && namespace == own {
+            if master || links && namespace == pod_namespace {
                 one_service(service, &mut out);
             }
         }

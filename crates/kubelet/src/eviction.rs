@@ -35,16 +35,23 @@ pub(crate) struct Pressure {
     disk: Option<Instant>,
 }
 
+/// The values of the `MemoryPressure` and `DiskPressure` node conditions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct PressureConditions {
+    pub memory: bool,
+    pub disk: bool,
+}
+
 impl Pressure {
     /// Returns the node's current pressure conditions.
-    pub fn conditions(&self, now: Instant) -> (bool, bool) {
+    pub fn conditions(&self, now: Instant) -> PressureConditions {
         let holds = |since: Option<Instant>| since.is_some_and(|at| now.since(at) < TRANSITION);
-        (holds(self.memory), holds(self.disk))
+        PressureConditions { memory: holds(self.memory), disk: holds(self.disk) }
     }
 }
 
 /// The memory and disk usage of a Pod.
-struct Use {
+struct PodUsage {
     uid: Str,
     /// The index, memory usage and disk usage of each container.
     containers: Vec<(usize, i64, i64)>,
@@ -52,28 +59,28 @@ struct Use {
     volumes: i64,
 }
 
-impl Use {
-    fn of(&self, scarce: Scarce) -> i64 {
-        let own = self.containers.iter().map(|(_, memory, disk)| match scarce {
-            Scarce::Memory => *memory,
-            Scarce::Disk => *disk,
+impl PodUsage {
+    fn of(&self, starved: PressureResource) -> i64 {
+        let usage = self.containers.iter().map(|(_, memory, disk)| match starved {
+            PressureResource::Memory => *memory,
+            PressureResource::Disk => *disk,
         });
-        own.sum::<i64>() + if scarce == Scarce::Disk { self.volumes } else { 0 }
+        usage.sum::<i64>() + if starved == PressureResource::Disk { self.volumes } else { 0 }
     }
 }
 
 /// A resource that can be under pressure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Scarce {
+enum PressureResource {
     Memory,
     Disk,
 }
 
-impl Scarce {
+impl PressureResource {
     fn resource(self) -> &'static str {
         match self {
-            Scarce::Memory => "memory",
-            Scarce::Disk => "ephemeral-storage",
+            PressureResource::Memory => "memory",
+            PressureResource::Disk => "ephemeral-storage",
         }
     }
 }
@@ -81,16 +88,16 @@ impl Scarce {
 impl Kubelet {
     /// Enforces storage limits, updates the pressure conditions, and evicts at most one Pod for
     /// node pressure.
-    pub(crate) fn look_at_resources(&mut self) {
-        let uses: Vec<Use> =
+    pub(crate) fn check_eviction(&mut self) {
+        let uses: Vec<PodUsage> =
             self.agent.workers.iter().filter_map(|(uid, w)| self.use_of(uid, w)).collect();
-        self.keep_limits(&uses);
-        let total = |scarce| uses.iter().map(|one| one.of(scarce)).sum::<i64>();
+        self.enforce_storage_limits(&uses);
+        let total = |starved| uses.iter().map(|one| one.of(starved)).sum::<i64>();
         let memory = self.config.memory.value();
-        let memory_left = memory - self.system_memory() - total(Scarce::Memory);
+        let memory_left = memory - self.system_memory() - total(PressureResource::Memory);
         let disk = self.config.ephemeral_storage.value();
         let images = self.machine.images.values().map(|image| image.size).sum::<i64>();
-        let disk_left = disk / 100 * (100 - DISK_SYSTEM) - images - total(Scarce::Disk);
+        let disk_left = disk / 100 * (100 - DISK_SYSTEM) - images - total(PressureResource::Disk);
         let disk_left = disk_left + self.collect_images(disk, disk_left);
         self.machine.free = disk_left.max(0) as u64;
         let before = self.agent.pressure.conditions(self.now);
@@ -105,13 +112,13 @@ impl Kubelet {
             self.pressure_changed(before, after);
         }
         if memory_left < MEMORY_MIN {
-            self.evict_for(Scarce::Memory, &uses, MEMORY_MIN, memory_left);
+            self.evict_for(PressureResource::Memory, &uses, MEMORY_MIN, memory_left);
         } else if disk_left < disk / 100 * DISK_MIN {
-            self.evict_for(Scarce::Disk, &uses, disk / 100 * DISK_MIN, disk_left);
+            self.evict_for(PressureResource::Disk, &uses, disk / 100 * DISK_MIN, disk_left);
         }
     }
 
-    fn use_of(&self, uid: &Str, worker: &Worker) -> Option<Use> {
+    fn use_of(&self, uid: &Str, worker: &Worker) -> Option<PodUsage> {
         let sandbox = self.machine.pod(uid).filter(|_| worker.stage == Stage::Syncing)?;
         let running = sandbox.slots.iter().enumerate().filter_map(|(index, slot)| {
             let container = slot.current.as_deref().filter(|container| container.running())?;
@@ -119,12 +126,13 @@ impl Kubelet {
             Some((index, container.memory_used(), disk + container.log.size() as i64))
         });
         let containers = running.collect();
-        let volumes = own_volumes(&worker.pod.spec, &sandbox.volumes).map(|(_, _, size)| size);
-        Some(Use { uid: uid.clone(), containers, volumes: volumes.sum() })
+        let volumes =
+            empty_dir_volumes(&worker.pod.spec, &sandbox.volumes).map(|(_, _, size)| size);
+        Some(PodUsage { uid: uid.clone(), containers, volumes: volumes.sum() })
     }
 
     /// Evicts Pods that exceed their ephemeral storage limits.
-    fn keep_limits(&mut self, uses: &[Use]) {
+    fn enforce_storage_limits(&mut self, uses: &[PodUsage]) {
         for one in uses {
             let Some(worker) = self.agent.workers.get(&one.uid) else { continue };
             if let Some(why) = self.beyond_limits(one, worker) {
@@ -133,10 +141,10 @@ impl Kubelet {
         }
     }
 
-    fn beyond_limits(&self, one: &Use, worker: &Worker) -> Option<String> {
+    fn beyond_limits(&self, one: &PodUsage, worker: &Worker) -> Option<String> {
         let spec = &worker.pod.spec;
         let volumes = self.machine.pod(&one.uid).map_or(&[][..], |sandbox| &sandbox.volumes);
-        for (name, limit, used) in own_volumes(spec, volumes) {
+        for (name, limit, used) in empty_dir_volumes(spec, volumes) {
             if let Some(limit) = limit.filter(|limit| used > limit.value()) {
                 let name = &**name;
                 return Some(format!(
@@ -146,17 +154,18 @@ impl Kubelet {
         }
         let limit = |limits: &Map<Quantity>| limits.get("ephemeral-storage").cloned();
         let mut all = Quantity::ZERO;
-        for own in &spec.containers {
-            limit(&own.resources.limits).iter().for_each(|limit| all.add(limit));
+        for container_spec in &spec.containers {
+            limit(&container_spec.resources.limits).iter().for_each(|limit| all.add(limit));
         }
-        if !all.is_zero() && one.of(Scarce::Disk) > all.value() {
+        if !all.is_zero() && one.of(PressureResource::Disk) > all.value() {
             let why = "Pod ephemeral local storage usage exceeds the total limit of containers";
             return Some(format!("{why} {all}. "));
         }
         one.containers.iter().find_map(|(index, _, disk)| {
-            let own = worker.spec(*index);
-            let limit = limit(&own.resources.limits).filter(|limit| *disk > limit.value())?;
-            let name = &own.name;
+            let container_spec = worker.spec(*index);
+            let limit =
+                limit(&container_spec.resources.limits).filter(|limit| *disk > limit.value())?;
+            let name = &container_spec.name;
             Some(format!(
                 "Container {name} exceeded its local ephemeral storage limit \"{limit}\". "
             ))
@@ -165,21 +174,27 @@ impl Kubelet {
 
     /// Evicts one Pod, ranked as upstream: usage above requests first, then lowest priority, then
     /// largest excess.
-    fn evict_for(&mut self, scarce: Scarce, uses: &[Use], threshold: i64, left: i64) {
-        let resource = scarce.resource();
+    fn evict_for(
+        &mut self,
+        starved: PressureResource,
+        uses: &[PodUsage],
+        threshold: i64,
+        left: i64,
+    ) {
+        let resource = starved.resource();
         let text = format!("Attempting to reclaim {resource}");
         self.node_event_of("Warning", "EvictionThresholdMet", text);
         // Remove unused images before evicting a Pod.
-        if scarce == Scarce::Disk && left + self.remove_images(i64::MAX) >= threshold {
+        if starved == PressureResource::Disk && left + self.remove_images(i64::MAX) >= threshold {
             return;
         }
-        let rank = |one: &&Use| {
+        let rank = |one: &&PodUsage| {
             let worker = &self.agent.workers[&one.uid];
             let asked = requested(&worker.pod.spec, resource);
-            let beyond = one.of(scarce) - asked;
+            let beyond = one.of(starved) - asked;
             (beyond <= 0, priority(&worker.pod), -beyond, one.uid.clone())
         };
-        let may_go = |one: &&Use| {
+        let may_go = |one: &&PodUsage| {
             let worker = self.agent.workers.get(&one.uid);
             worker.is_some_and(|w| w.stage == Stage::Syncing && priority(&w.pod) < CRITICAL)
         };
@@ -191,14 +206,15 @@ impl Kubelet {
         );
         let worker = &self.agent.workers[&first.uid];
         for (index, memory, disk) in &first.containers {
-            let used = if scarce == Scarce::Memory { *memory } else { *disk };
-            let own = worker.spec(*index);
-            let asked = own.resources.requests.get(resource).cloned().unwrap_or(Quantity::ZERO);
+            let used = if starved == PressureResource::Memory { *memory } else { *disk };
+            let container_spec = worker.spec(*index);
+            let asked =
+                container_spec.resources.requests.get(resource).cloned().unwrap_or(Quantity::ZERO);
             if used > asked.value() {
                 let used = Quantity::bytes(used >> 10 << 10);
                 why += &format!(
                     "Container {} was using {used}, request is {asked}, has larger consumption of {resource}. ",
-                    own.name
+                    container_spec.name
                 );
             }
         }
@@ -219,7 +235,7 @@ impl Kubelet {
 
     /// Returns the reason and message if node pressure prevents admitting the Pod.
     pub(crate) fn under_pressure(&self, pod: &Pod) -> Option<(&'static str, String)> {
-        let (memory, disk) = self.agent.pressure.conditions(self.now);
+        let PressureConditions { memory, disk } = self.agent.pressure.conditions(self.now);
         let bears = pod.spec.tolerations.iter().any(|toleration| {
             matches!(&*toleration.key, "" | "node.kubernetes.io/memory-pressure")
         });
@@ -248,14 +264,14 @@ fn requested(spec: &PodSpec, resource: &str) -> i64 {
 }
 
 /// Returns the name, size limit and usage of each disk-backed `emptyDir` volume.
-fn own_volumes<'a>(
+fn empty_dir_volumes<'a>(
     spec: &'a PodSpec,
     volumes: &'a [std::sync::Arc<shell::files::Tree>],
 ) -> impl Iterator<Item = (&'a Str, Option<&'a Quantity>, i64)> {
     spec.volumes.iter().zip(volumes).filter_map(|(spec, tree)| {
-        let own = spec.empty_dir.as_deref()?;
+        let empty_dir = spec.empty_dir.as_deref()?;
         // An empty volume contains only its root directory.
         let used = if tree.len() > 1 { size(tree) as i64 } else { 0 };
-        (own.medium != "Memory").then_some((&spec.name, own.size_limit.as_ref(), used))
+        (empty_dir.medium != "Memory").then_some((&spec.name, empty_dir.size_limit.as_ref(), used))
     })
 }

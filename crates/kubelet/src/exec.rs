@@ -5,7 +5,7 @@ use shell::files::{Files, Node};
 
 use crate::kubelet::Kubelet;
 use runtime::container::Settings;
-use runtime::{ground, net};
+use runtime::{net, rootfs};
 
 /// The reason the kubelet runs a command.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,7 +19,7 @@ pub(crate) enum Purpose {
 }
 
 /// The immediate result of running a command.
-pub(crate) enum Ran {
+pub(crate) enum ExecResult {
     /// The command exited, with its output and exit code.
     Ended(String, i32),
     /// The command is still running on this stream. [`Kubelet::execs_ended`] handles its exit.
@@ -31,7 +31,8 @@ impl Kubelet {
     pub(crate) fn cannot_run(&mut self, uid: &Str, index: usize, first: &str) -> Option<String> {
         let set = self.machine.container(uid, index)?.set.clone();
         let now = self.now;
-        let why = self.machine.look(uid, &set, now, |files| missing(first, &set, files))??;
+        let why =
+            self.machine.with_files(uid, &set, now, |files| missing(first, &set, files))??;
         let stat =
             if why.starts_with("no such") { format!("stat {first}: ") } else { String::new() };
         let id = runtime::image::hex(&format!("{uid}/{index}/{}", now.0));
@@ -48,16 +49,17 @@ impl Kubelet {
         index: usize,
         command: &[Str],
         purpose: Purpose,
-    ) -> Option<Ran> {
+    ) -> Option<ExecResult> {
         self.prepare(uid, index);
-        let stream = self.machine.exec(uid, index, command, (false, false), self.now)?;
+        let stream =
+            self.machine.exec(uid, index, command, runtime::ExecIo::default(), self.now)?;
         if self.machine.streams.get(stream)?.ended.is_none() {
             self.agent.execs.insert(stream, (uid.clone(), index, purpose));
-            return Some(Ran::Goes(stream));
+            return Some(ExecResult::Goes(stream));
         }
         self.machine.streams.finished.retain(|id| *id != stream);
         let (out, status) = self.command_result(stream);
-        Some(Ran::Ended(out, status))
+        Some(ExecResult::Ended(out, status))
     }
 
     fn command_result(&mut self, stream: u32) -> (String, i32) {
@@ -67,10 +69,11 @@ impl Kubelet {
     }
 
     /// Kills a command that has timed out.
-    pub(crate) fn cut_off(&mut self, stream: u32) {
+    pub(crate) fn abort_exec(&mut self, stream: u32) {
         self.agent.execs.remove(&stream);
         let now = self.now;
-        self.machine.with_stream(stream, now, |container, host| container.hang_up(stream, host));
+        self.machine
+            .with_stream(stream, now, |container, host| container.kill_stream(stream, host));
         self.machine.streams.finished.retain(|id| *id != stream);
         self.machine.streams.close(stream);
     }
@@ -118,11 +121,13 @@ pub(crate) fn missing(first: &str, set: &Settings, files: &Files<'_>) -> Option<
     {
         return (node.is_dir() || !files.user.may(&node, 1)).then_some("permission denied");
     }
-    let inside = &set.inside;
+    let image_context = &set.image_context;
     let brought = files.node(&format!("/usr/bin/{name}")).is_some();
     let tool = shell::commands::knows(name) || net::knows(name);
-    let there = tool && inside.image.shell && !ground::at(set.system).lacks(&inside.name, name);
-    if there || brought || inside.image.open || inside.has(name) {
+    let there = tool
+        && image_context.image.shell
+        && !rootfs::at(set.system).lacks(&image_context.name, name);
+    if there || brought || image_context.image.open || image_context.has(name) {
         return None;
     }
     Some(if first.contains('/') {

@@ -14,11 +14,11 @@ use crate::start::Hook;
 use crate::worker::Job;
 
 /// The hook timeout. A `preStop` hook uses the Pod's grace period if that is longer.
-const PATIENCE_SECONDS: i64 = 30;
+const HOOK_TIMEOUT_SECONDS: i64 = 30;
 
 /// An in-flight HTTP hook request.
 #[derive(Clone, Debug)]
-pub(crate) struct Sent {
+pub(crate) struct HookRequest {
     uid: Str,
     index: usize,
     /// The ID of the container instance.
@@ -47,8 +47,9 @@ impl Kubelet {
             return Hook::Failed("the pod has no address".into());
         };
         let grace = if purpose == Purpose::PreStop { worker.grace } else { 0 };
-        call.timeout = Duration::secs(grace.max(PATIENCE_SECONDS));
-        let sent = Sent { uid: uid.clone(), index, container: container.id.clone(), purpose };
+        call.timeout = Duration::secs(grace.max(HOOK_TIMEOUT_SECONDS));
+        let sent =
+            HookRequest { uid: uid.clone(), index, container: container.id.clone(), purpose };
         let id = self.machine.call_number();
         self.agent.hook_calls.push((id, sent));
         self.machine.outgoing.push((id, call));
@@ -56,13 +57,16 @@ impl Kubelet {
     }
 
     /// Handles the result of a hook request.
-    pub(crate) fn hook_called(&mut self, sent: Sent, trace: &Trace) {
-        let Sent { uid, index, container, purpose } = sent;
-        if self.machine.container(&uid, index).is_none_or(|own| own.id != container) {
+    pub(crate) fn hook_called(&mut self, sent: HookRequest, trace: &Trace) {
+        let HookRequest { uid, index, container, purpose } = sent;
+        if self.machine.container(&uid, index).is_none_or(|current| current.id != container) {
             return;
         }
-        let waits =
-            self.agent.workers.get(&uid).is_some_and(|own| own.job == Job::PostStart(index));
+        let waits = self
+            .agent
+            .workers
+            .get(&uid)
+            .is_some_and(|current| current.job == Job::PostStart(index));
         match (purpose, trace.outcome.error()) {
             (Purpose::PreStop, why) => self.pre_stop_ended(&uid, index, i32::from(why.is_some())),
             (_, Some(why)) if waits => self.post_start_failed(&uid, index, why),

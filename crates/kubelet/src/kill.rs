@@ -32,12 +32,12 @@ impl Kubelet {
         let first: Vec<usize> =
             (0..count).filter(|i| *i >= inits || !worker.is_sidecar(*i)).collect();
         for index in first {
-            self.stop_for_good(uid, index, grace);
+            self.stop_for_termination(uid, index, grace);
         }
         self.check_stopped(uid);
     }
 
-    fn stop_for_good(&mut self, uid: &Str, index: usize, grace: i64) {
+    fn stop_for_termination(&mut self, uid: &Str, index: usize, grace: i64) {
         let runs = self.machine.container(uid, index).is_some_and(|c| c.running());
         if runs && self.agent.workers[uid].units[index].stopping.is_none() {
             let name = self.agent.workers[uid].spec(index).name.clone();
@@ -106,7 +106,7 @@ impl Kubelet {
     pub(crate) fn signal(&mut self, uid: &Str, index: usize) {
         let unit = self.agent.workers.get_mut(uid).and_then(|worker| worker.units.get_mut(index));
         if let Some((Some(stream), _)) = unit.and_then(|unit| unit.hook.take()).map(|hook| *hook) {
-            self.cut_off(stream);
+            self.abort_exec(stream);
         }
         let stops =
             |w: &crate::worker::Worker| w.units.get(index).is_some_and(|u| u.stopping.is_some());
@@ -127,7 +127,7 @@ impl Kubelet {
     }
 
     /// Reschedules SIGKILL after the grace period was shortened.
-    pub(crate) fn hurry(&mut self, uid: &Str) {
+    pub(crate) fn shorten_grace_period(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let end = self.now + Duration(Duration::secs(worker.grace).0.max(GRACE_MIN.0));
         for (index, unit) in worker.units.iter_mut().enumerate() {
@@ -153,7 +153,7 @@ impl Kubelet {
         // Sidecars stop one at a time, in reverse order.
         if let Some(index) = (0..worker.inits()).rev().find(runs) {
             let grace = worker.grace;
-            return self.stop_for_good(uid, index, grace);
+            return self.stop_for_termination(uid, index, grace);
         }
         self.machine.stop_sandbox(uid, self.now);
         let tick = self.tick_after(self.now);
@@ -170,7 +170,7 @@ impl Kubelet {
             return;
         }
         worker.stage = Stage::Finished;
-        self.give_back(uid);
+        self.release_resources(uid);
         self.use_changed(uid);
         self.observe_units(uid);
         self.decide_status(uid);

@@ -15,17 +15,17 @@ use crate::config::NodeConfig;
 use crate::exec::Purpose;
 use crate::node::NodeState;
 use crate::refs::References;
-use crate::statics::{Manifest, Mirror};
+use crate::static_pods::{Manifest, Mirror};
 use crate::timers::{Timer, Timers};
 use crate::worker::Worker;
-use runtime::{Catalogue, Machine};
+use runtime::{ImageRegistry, Machine};
 
 /// The kubelet of one node, together with its container runtime.
 #[derive(Clone, Debug)]
 pub struct Kubelet {
     pub(crate) config: Arc<NodeConfig>,
     pub(crate) machine: Machine,
-    pub(crate) agent: Agent,
+    pub(crate) agent: KubeletState,
     pub(crate) now: Instant,
     /// The next request ID. It keeps counting across restarts, so that late responses are not
     /// mismatched.
@@ -41,16 +41,16 @@ pub struct Kubelet {
 
 /// The in-memory state of the kubelet process, which is lost when it stops.
 #[derive(Clone, Debug)]
-pub(crate) struct Agent {
+pub(crate) struct KubeletState {
     pub running: bool,
     pub node: NodeState,
     pub workers: BTreeMap<Str, Worker>,
     pub uids: HashMap<Key, Str>,
     pub timers: Timers,
-    pub asks: HashMap<u64, Ask>,
+    pub asks: HashMap<u64, PendingRequest>,
     pub probe_calls: HashMap<u64, (Str, usize, usize, u32)>,
     /// In-flight HTTP hook requests, by call ID.
-    pub hook_calls: Vec<(u64, crate::http_hooks::Sent)>,
+    pub hook_calls: Vec<(u64, crate::http_hooks::HookRequest)>,
     /// Running hook and probe commands by stream ID: Pod UID, container index and purpose.
     pub execs: HashMap<u32, (Str, usize, Purpose)>,
     /// The port-forward session of each in-flight call.
@@ -79,7 +79,7 @@ pub(crate) struct Agent {
     pub taken: (i64, i64, i64),
     /// The memory and disk pressure state.
     pub pressure: crate::eviction::Pressure,
-    pub collection: crate::collect::Collection,
+    pub collection: crate::image_gc::Collection,
 }
 
 /// The number of distinct Events cached for deduplication.
@@ -87,7 +87,7 @@ const EVENTS_MAX: usize = 128;
 
 /// The purpose of an in-flight API request.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Ask {
+pub(crate) enum PendingRequest {
     /// Creating, reading or updating the Node.
     Node(crate::node::Step),
     /// Creating or renewing the node's Lease.
@@ -108,9 +108,9 @@ pub(crate) enum Ask {
     Reference(crate::refs::Name),
 }
 
-impl Agent {
-    fn new(config: &NodeConfig, now: Instant, rng: &mut Rng) -> Agent {
-        Agent {
+impl KubeletState {
+    fn new(config: &NodeConfig, now: Instant, rng: &mut Rng) -> KubeletState {
+        KubeletState {
             running: false,
             node: NodeState::default(),
             workers: BTreeMap::new(),
@@ -143,12 +143,12 @@ impl Agent {
 
 impl Kubelet {
     /// Creates a node that is powered on but whose kubelet has not started yet.
-    pub fn new(config: NodeConfig, images: Arc<Catalogue>, seed: u64) -> Kubelet {
+    pub fn new(config: NodeConfig, images: Arc<ImageRegistry>, seed: u64) -> Kubelet {
         let mut rng = Rng::stream(seed, &format!("kubelet/{}", config.name));
         let machine_rng = Rng::stream(seed, &format!("runtime/{}", config.name));
         let machine = Machine::new(images, config.internal_ip, machine_rng);
         let now = Instant::START;
-        let agent = Agent::new(&config, now, &mut rng);
+        let agent = KubeletState::new(&config, now, &mut rng);
         let boot_id = rng.uuid().into();
         Kubelet {
             config: Arc::new(config),
@@ -173,8 +173,12 @@ impl Kubelet {
     pub fn is_closed(&self, uid: &str, port: u16) -> bool {
         let pod = self.machine.pod(uid).filter(|pod| !pod.host_network);
         let slots = pod.iter().flat_map(|pod| &pod.slots);
-        let running = slots.filter_map(|slot| slot.current.as_deref()).filter(|own| own.running());
-        running.map(|own| !own.serves(port)).reduce(|one, other| one && other).unwrap_or(false)
+        let running =
+            slots.filter_map(|slot| slot.current.as_deref()).filter(|instance| instance.running());
+        running
+            .map(|instance| !instance.serves(port))
+            .reduce(|one, other| one && other)
+            .unwrap_or(false)
     }
 
     /// Returns whether the kubelet process is running.
@@ -184,7 +188,7 @@ impl Kubelet {
 
     /// Stops the kubelet process. Containers keep running, and [`Input::Start`] restarts it.
     pub fn stop(&mut self) {
-        self.agent = Agent::new(&self.config, self.now, &mut self.rng);
+        self.agent = KubeletState::new(&self.config, self.now, &mut self.rng);
     }
 
     /// Powers off the node. Containers and the kubelet's in-memory state are lost, but images stay
@@ -196,7 +200,7 @@ impl Kubelet {
         self.stop();
     }
 
-    pub(crate) fn ask(&mut self, ask: Ask, request: Request) {
+    pub(crate) fn ask(&mut self, ask: PendingRequest, request: Request) {
         let id = self.next_ask;
         self.next_ask += 1;
         let cause = Cause { actor: base::lit!("kubelet"), trigger: self.agent.trigger };
@@ -255,7 +259,7 @@ impl Kubelet {
 
     fn start(&mut self) {
         let now = self.now;
-        self.agent = Agent::new(&self.config, now, &mut self.rng);
+        self.agent = KubeletState::new(&self.config, now, &mut self.rng);
         self.agent.running = true;
         self.node_start();
     }
@@ -316,22 +320,24 @@ impl Kubelet {
             self.agent.trigger = Trigger::Revision(version);
         }
         match ask {
-            Ask::Node(step) => self.node_answered(step, reply),
-            Ask::Lease => self.lease_answered(reply),
-            Ask::Event(token) => self.agent.recorder.answered(token, &reply),
-            Ask::Status(uid) => self.status_answered(&uid, reply),
-            Ask::Pod(uid) => self.pod_answered(&uid, reply),
-            Ask::Delete(uid) => self.delete_answered(&uid, reply),
-            Ask::Mirror(uid) => self.mirror_answered(&uid, reply),
-            Ask::CsiNode => self.csi_node_answered(&reply),
-            Ask::Reference(name) => self.reference_answered(name, reply),
+            PendingRequest::Node(step) => self.node_answered(step, reply),
+            PendingRequest::Lease => self.lease_answered(reply),
+            PendingRequest::Event(token) => self.agent.recorder.answered(token, &reply),
+            PendingRequest::Status(uid) => self.status_answered(&uid, reply),
+            PendingRequest::Pod(uid) => self.pod_answered(&uid, reply),
+            PendingRequest::Delete(uid) => self.delete_answered(&uid, reply),
+            PendingRequest::Mirror(uid) => self.mirror_answered(&uid, reply),
+            PendingRequest::CsiNode => self.csi_node_answered(&reply),
+            PendingRequest::Reference(name) => self.reference_answered(name, reply),
         }
     }
 
     fn called(&mut self, id: u64, trace: &Trace) {
         if let Some((uid, unit, prober, serial)) = self.agent.probe_calls.remove(&id) {
             self.probe_called(&uid, unit, prober, serial, trace);
-        } else if let Some(at) = self.agent.hook_calls.iter().position(|(own, _)| *own == id) {
+        } else if let Some(at) =
+            self.agent.hook_calls.iter().position(|(call_id, _)| *call_id == id)
+        {
             let (_, sent) = self.agent.hook_calls.remove(at);
             self.hook_called(sent, trace);
         } else if let Some(session) = self.agent.port_calls.remove(&id) {
@@ -409,7 +415,7 @@ impl Kubelet {
         for (token, request) in self.agent.recorder.drain() {
             let id = self.next_ask;
             self.next_ask += 1;
-            self.agent.asks.insert(id, Ask::Event(token));
+            self.agent.asks.insert(id, PendingRequest::Event(token));
             out.send(id, request);
         }
         for (id, request) in std::mem::take(&mut self.agent.requests) {
@@ -443,7 +449,7 @@ impl Component for Kubelet {
             }
             self.machine.ended.clear();
             self.start();
-            self.look_at_manifests();
+            self.sync_manifests();
         } else if !self.agent.running {
             self.machine.advance(now);
             self.machine.ended.clear();
@@ -465,7 +471,7 @@ impl Component for Kubelet {
                 Input::Called(id, trace) => self.called(id, &trace),
             }
             self.catch_up();
-            self.look_at_manifests();
+            self.sync_manifests();
         }
         self.flush(out);
     }

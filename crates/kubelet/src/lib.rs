@@ -9,7 +9,7 @@
 
 mod admit;
 mod attach;
-mod collect;
+mod capabilities;
 mod conditions;
 mod config;
 mod endpoints;
@@ -17,9 +17,11 @@ mod env;
 mod eviction;
 mod exec;
 mod http_hooks;
+mod image_gc;
 mod kill;
 mod kubelet;
 mod logs;
+mod networking;
 mod node;
 mod pods;
 mod probes;
@@ -29,11 +31,9 @@ mod refresh;
 mod refs;
 mod resize;
 mod resources;
-mod rights;
 mod sessions;
-mod site;
 mod start;
-mod statics;
+mod static_pods;
 mod stats;
 mod status;
 mod sync;
@@ -47,8 +47,8 @@ pub use config::{NodeConfig, Times};
 pub use kubelet::Kubelet;
 pub use runtime::probe::{Kind as Probe, Probed};
 pub use runtime::{
-    Catalogue, DefaultResponse, Image, LifecycleEvent, LogOptions, Moment, Program, Server,
-    SiteChange, Term,
+    DefaultResponse, Image, ImageRegistry, LifecycleEvent, LogOptions, Moment, PodIpChange,
+    Program, Server, Term,
 };
 pub use sessions::failure;
 pub use stats::ContainerStats;

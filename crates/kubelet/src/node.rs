@@ -21,7 +21,8 @@ use api::wire::{Answer, Reply, Request, Verb};
 use base::{Duration, Instant, Rng, Str};
 use client::EventSpec;
 
-use crate::kubelet::{Ask, Kubelet, get};
+use crate::eviction::PressureConditions;
+use crate::kubelet::{Kubelet, PendingRequest, get};
 use crate::timers::Timer;
 
 /// The Node request that a response belongs to.
@@ -52,7 +53,7 @@ pub(crate) struct NodeState {
     lease: Option<Arc<Lease>>,
     lease_asked: bool,
     /// The time of the next status check.
-    look: Option<Instant>,
+    next_check: Option<Instant>,
     announced: bool,
     ready: bool,
     /// Whether the node was cordoned at the last status check.
@@ -76,14 +77,14 @@ impl Kubelet {
     pub(crate) fn node_start(&mut self) {
         self.node_event("Starting", "Starting kubelet.".to_string());
         self.register();
-        self.plan_look(STATUS_EVERY);
+        self.schedule_status_check(STATUS_EVERY);
     }
 
     /// Schedules a status check, unless an earlier one is already scheduled.
-    fn plan_look(&mut self, wait: Duration) {
+    fn schedule_status_check(&mut self, wait: Duration) {
         let at = self.now + wait;
-        if self.agent.node.look.is_none_or(|known| known > at) {
-            self.agent.node.look = Some(at);
+        if self.agent.node.next_check.is_none_or(|known| known > at) {
+            self.agent.node.next_check = Some(at);
             self.agent.timers.set(at, Timer::NodeStatus);
         }
     }
@@ -94,13 +95,13 @@ impl Kubelet {
         }
         self.agent.node.registering = true;
         let node = self.initial_node();
-        self.ask(Ask::Node(Step::Create), Request::create(Object::new(node)));
+        self.ask(PendingRequest::Node(Step::Create), Request::create(Object::new(node)));
     }
 
     fn initial_node(&self) -> Node {
         let config = &self.config;
         let mut labels = config.labels.clone();
-        for (key, value) in self.own_labels() {
+        for (key, value) in self.standard_labels() {
             labels.insert(key, value);
         }
         let mut taints = config.taints.clone();
@@ -131,7 +132,7 @@ impl Kubelet {
         }
     }
 
-    fn own_labels(&self) -> [(&'static str, Str); 5] {
+    fn standard_labels(&self) -> [(&'static str, Str); 5] {
         let config = &self.config;
         [
             ("beta.kubernetes.io/arch", config.arch.clone()),
@@ -156,7 +157,7 @@ impl Kubelet {
         }
         // Preserve extended resources that were patched into the capacity, and make them
         // allocatable.
-        let told: Vec<(Str, api::Quantity)> = status
+        let reported: Vec<(Str, api::Quantity)> = status
             .capacity
             .iter()
             .filter(|(name, _)| name.contains('/') && !config.extended.contains_key(name))
@@ -164,7 +165,7 @@ impl Kubelet {
             .collect();
         status.capacity = config.capacity();
         status.allocatable = config.allocatable();
-        for (name, amount) in told {
+        for (name, amount) in reported {
             status.capacity.insert(name.clone(), amount.clone());
             status.allocatable.insert(name, amount);
         }
@@ -202,7 +203,7 @@ impl Kubelet {
     fn node_images(&self) -> base::List<ContainerImage> {
         let mut images: Vec<_> = self.machine.images.iter().collect();
         base::sort::by(&mut images, |a, b| b.1.size.cmp(&a.1.size).then(a.0.cmp(b.0)));
-        let image = |(name, stored): (&Str, &runtime::machine::Stored)| ContainerImage {
+        let image = |(name, stored): (&Str, &runtime::machine::StoredImage)| ContainerImage {
             names: base::list![stored.id.clone(), name.clone()],
             size_bytes: Some(stored.size),
         };
@@ -214,7 +215,7 @@ impl Kubelet {
         let unready = "container runtime network not ready: NetworkReady=false \
                        reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin \
                        not initialized";
-        let (memory, disk) = self.agent.pressure.conditions(self.now);
+        let PressureConditions { memory, disk } = self.agent.pressure.conditions(self.now);
         let ours = [
             match memory {
                 true => (
@@ -289,7 +290,7 @@ impl Kubelet {
             }
             (Step::Create, Err(status)) if status.reason == "AlreadyExists" => {
                 let key = Key::new("", self.config.name.clone());
-                self.ask(Ask::Node(Step::Read), get(Node::INFO, &key));
+                self.ask(PendingRequest::Node(Step::Read), get(Node::INFO, &key));
             }
             (Step::Read, Ok(Answer::Object(object, _))) => {
                 self.agent.node.registering = false;
@@ -320,10 +321,10 @@ impl Kubelet {
                 self.agent.node.writing = false;
                 self.agent.node.dirty = true;
                 self.agent.node.retries += 1;
-                self.plan_look(STATUS_EVERY);
+                self.schedule_status_check(STATUS_EVERY);
                 if status.reason == "Conflict" && self.agent.node.retries <= 5 {
                     let key = Key::new("", self.config.name.clone());
-                    self.ask(Ask::Node(Step::Read), get(Node::INFO, &key));
+                    self.ask(PendingRequest::Node(Step::Read), get(Node::INFO, &key));
                 }
             }
             (Step::Create | Step::Read, _) => {
@@ -356,10 +357,14 @@ impl Kubelet {
     }
 
     /// Records Events and updates the Node status after a pressure condition changed.
-    pub(crate) fn pressure_changed(&mut self, before: (bool, bool), after: (bool, bool)) {
+    pub(crate) fn pressure_changed(
+        &mut self,
+        before: PressureConditions,
+        after: PressureConditions,
+    ) {
         let reasons = [
-            (before.0, after.0, "NodeHasInsufficientMemory", "NodeHasSufficientMemory"),
-            (before.1, after.1, "NodeHasDiskPressure", "NodeHasNoDiskPressure"),
+            (before.memory, after.memory, "NodeHasInsufficientMemory", "NodeHasSufficientMemory"),
+            (before.disk, after.disk, "NodeHasDiskPressure", "NodeHasNoDiskPressure"),
         ];
         for (_, is, bad, good) in reasons.into_iter().filter(|(was, is, ..)| was != is) {
             let reason = if is { bad } else { good };
@@ -380,7 +385,7 @@ impl Kubelet {
         if let Ok(block) = node.spec.pod_cidr.parse()
             && !self.machine.has_network()
         {
-            self.machine.set_block(block);
+            self.machine.set_pod_cidr(block);
             self.agent.node.dirty = true;
         }
         if self.machine.issuer.node.1 != node.metadata.uid {
@@ -392,7 +397,7 @@ impl Kubelet {
         self.agent.node.node = Some(node);
         self.attachments_changed();
         if cordon_changed {
-            self.plan_look(self.until_next(STATUS_EVERY));
+            self.schedule_status_check(self.until_next(STATUS_EVERY));
         }
         if disputed {
             self.node_changed();
@@ -400,7 +405,7 @@ impl Kubelet {
             self.write_node_status();
         }
         if self.machine.has_network() && !std::mem::replace(&mut self.agent.node.ready, true) {
-            self.network_came();
+            self.network_ready();
         }
     }
 
@@ -408,7 +413,7 @@ impl Kubelet {
     /// was marked unreachable.
     fn disputed(&self, node: &Node) -> bool {
         let ready = if self.machine.has_network() { "True" } else { "False" };
-        let (memory, disk) = self.agent.pressure.conditions(self.now);
+        let PressureConditions { memory, disk } = self.agent.pressure.conditions(self.now);
         let said = |is: bool| if is { "True" } else { "False" };
         // An extended resource was added to or removed from the capacity.
         let (capacity, allocatable) = (&node.status.capacity, &node.status.allocatable);
@@ -436,7 +441,7 @@ impl Kubelet {
     /// Marks the status as changed, so that the next check writes it.
     pub(crate) fn node_changed(&mut self) {
         self.agent.node.dirty = true;
-        self.plan_look(self.until_next(STATUS_EVERY));
+        self.schedule_status_check(self.until_next(STATUS_EVERY));
     }
 
     /// Schedules a refresh of `status.images`, which is updated less often than the rest of the
@@ -444,7 +449,7 @@ impl Kubelet {
     pub(crate) fn images_changed(&mut self) {
         let wait = self.until_next(IMAGES_EVERY);
         self.agent.node.images_listed.get_or_insert(self.now + wait);
-        self.plan_look(wait);
+        self.schedule_status_check(wait);
     }
 
     /// Returns the time until the next multiple of `every` since the kubelet started.
@@ -453,26 +458,26 @@ impl Kubelet {
     }
 
     pub(crate) fn node_status_due(&mut self) {
-        if self.agent.node.look.take_if(|at| *at <= self.now).is_none() {
+        if self.agent.node.next_check.take_if(|at| *at <= self.now).is_none() {
             return;
         }
-        self.tell_cordoned();
+        self.report_cordon_change();
         let state = &mut self.agent.node;
         state.dirty |= state.images_listed.take_if(|at| *at <= self.now).is_some();
         let last = self.agent.node.written.unwrap_or(self.agent.started);
         let age = self.now.since(last);
         if self.agent.node.dirty || age >= REPORT_EVERY {
             self.write_node_status();
-            self.plan_look(STATUS_EVERY);
+            self.schedule_status_check(STATUS_EVERY);
         } else {
             // Nothing changed, so skip checks until the next periodic report.
             let listed = self.agent.node.images_listed.map(|at| at.since(self.now));
-            self.plan_look(listed.unwrap_or(REPORT_EVERY).min(REPORT_EVERY - age));
+            self.schedule_status_check(listed.unwrap_or(REPORT_EVERY).min(REPORT_EVERY - age));
         }
     }
 
     /// Records an Event if the node was cordoned or uncordoned since the last check.
-    fn tell_cordoned(&mut self) {
+    fn report_cordon_change(&mut self) {
         let state = &mut self.agent.node;
         let Some(cordoned) = state.node.as_ref().map(|node| node.spec.unschedulable) else {
             return;
@@ -502,14 +507,14 @@ impl Kubelet {
         }
         let status = Arc::new(self.node_status(Some(&known.status)));
         let node = Node { status, ..(*known).clone() };
-        self.ask(Ask::Node(Step::Write), Request::update_status(Object::new(node)));
+        self.ask(PendingRequest::Node(Step::Write), Request::update_status(Object::new(node)));
     }
 
     pub(crate) fn renew_lease(&mut self) {
         let jitter = Duration::micros(self.rng.between(0, LEASE_EVERY.0 / 25));
         self.later(LEASE_EVERY + jitter, Timer::Lease);
         self.make_csi_node();
-        self.look_at_resources();
+        self.check_eviction();
         if std::mem::replace(&mut self.agent.node.lease_asked, true) {
             // The last renewal got no response. Stop waiting for it.
             self.agent.node.lease_asked = false;
@@ -524,7 +529,7 @@ impl Kubelet {
             }
             None => Request::create(Object::new(self.new_lease())),
         };
-        self.ask(Ask::Lease, request);
+        self.ask(PendingRequest::Lease, request);
     }
 
     fn new_lease(&self) -> Lease {
@@ -562,7 +567,7 @@ impl Kubelet {
             Err(status) if matches!(status.reason.as_str(), "AlreadyExists" | "Conflict") => {
                 self.agent.node.lease_asked = true;
                 let key = Key::new(LEASES, self.config.name.clone());
-                self.ask(Ask::Lease, Request::new(Lease::INFO, &key, Verb::Get));
+                self.ask(PendingRequest::Lease, Request::new(Lease::INFO, &key, Verb::Get));
             }
             Err(status) if status.reason == "NotFound" => self.agent.node.lease = None,
             _ => {}

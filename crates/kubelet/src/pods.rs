@@ -12,7 +12,7 @@ use crate::admit::takes;
 use crate::kubelet::Kubelet;
 use crate::node::version;
 use crate::timers::Timer;
-use crate::worker::{Job, Stage, Unit, Worker, container};
+use crate::worker::{ContainerRecord, Job, Stage, Worker, container};
 
 impl Kubelet {
     /// Handles a new or updated Pod on this node.
@@ -20,24 +20,24 @@ impl Kubelet {
         if self.mirror_seen(&pod) {
             return;
         }
-        let (pod, extras) = with_extras(pod);
+        let (pod, ephemeral_targets) = with_ephemeral_containers(pod);
         let uid = pod.metadata.uid.clone();
         let Some(worker) = self.agent.workers.get_mut(&uid) else {
-            return self.pod_added(pod, extras);
+            return self.pod_added(pod, ephemeral_targets);
         };
         if version(&pod.metadata.resource_version) < version(&worker.pod.metadata.resource_version)
         {
             return;
         }
         let old = std::mem::replace(&mut worker.pod, pod.clone());
-        let added = extras.len() > worker.extras.len();
+        let added = ephemeral_targets.len() > worker.ephemeral_targets.len();
         if added {
             // Ephemeral containers were added. They have no resources to allocate.
-            worker.extras = extras;
+            worker.ephemeral_targets = ephemeral_targets;
             worker.allocated = pod.spec.shared().clone();
             worker.actuated = pod.spec.shared().clone();
             let count = pod.spec.init_containers.len() + pod.spec.containers.len();
-            worker.units.resize_with(count, Unit::default);
+            worker.units.resize_with(count, ContainerRecord::default);
         }
         let ending = pod.metadata.deletion_timestamp.is_some();
         let ended_before = old.metadata.deletion_timestamp.is_some();
@@ -75,12 +75,13 @@ impl Kubelet {
             if spec.image != before.image {
                 let text = format!("Container {} definition changed, will be restarted", spec.name);
                 let unit = &mut worker.units[index];
-                (unit.unhealthy, unit.anew, unit.restart) = (Some(text.into()), true, None);
+                (unit.unhealthy, unit.force_restart, unit.restart) =
+                    (Some(text.into()), true, None);
             }
         }
     }
 
-    fn pod_added(&mut self, pod: Arc<Pod>, extras: Vec<Str>) {
+    fn pod_added(&mut self, pod: Arc<Pod>, ephemeral_targets: Vec<Str>) {
         let uid = pod.metadata.uid.clone();
         let key = Key::of(&pod.metadata);
         let done = matches!(pod.status.phase.as_str(), "Succeeded" | "Failed");
@@ -105,8 +106,8 @@ impl Kubelet {
             refreshing: false,
             mounting: None,
             grace,
-            units: vec![Unit::default(); count],
-            extras,
+            units: vec![ContainerRecord::default(); count],
+            ephemeral_targets,
             probes_from: self.now,
             status: pod.status.clone(),
             dirty: false,
@@ -116,7 +117,7 @@ impl Kubelet {
             takes: takes(&pod.spec),
             allocated: pod.spec.shared().clone(),
             actuated: pod.spec.shared().clone(),
-            unfit: None,
+            resize_blocker: None,
             pod: pod.clone(),
         };
         self.agent.uids.insert(key, uid.clone());
@@ -130,7 +131,7 @@ impl Kubelet {
         {
             return self.reject(&uid, reason, message);
         }
-        self.count_in(&uid);
+        self.reserve_resources(&uid);
         self.begin_probes(&uid);
         self.set_deadline(&uid);
         if pod.metadata.deletion_timestamp.is_some() {
@@ -159,7 +160,7 @@ impl Kubelet {
     }
 
     /// Adds a Pod's requests to the node's totals.
-    fn count_in(&mut self, uid: &Str) {
+    fn reserve_resources(&mut self, uid: &Str) {
         if let Some(worker) = self.agent.workers.get(uid) {
             self.agent.taken.0 += worker.takes.0;
             self.agent.taken.1 += worker.takes.1;
@@ -168,7 +169,7 @@ impl Kubelet {
     }
 
     /// Subtracts a Pod's requests from the node's totals and retries deferred resizes.
-    pub(crate) fn give_back(&mut self, uid: &Str) {
+    pub(crate) fn release_resources(&mut self, uid: &Str) {
         if let Some(worker) = self.agent.workers.get(uid).filter(|worker| !worker.rejected) {
             self.agent.taken.0 -= worker.takes.0;
             self.agent.taken.1 -= worker.takes.1;
@@ -182,7 +183,7 @@ impl Kubelet {
         worker.grace = grace;
         match worker.stage {
             Stage::Syncing => self.terminate(uid),
-            Stage::Terminating if sooner => self.hurry(uid),
+            Stage::Terminating if sooner => self.shorten_grace_period(uid),
             Stage::Terminating | Stage::Stopped => {}
             Stage::Finished => self.delete_when_written(uid),
         }
@@ -241,12 +242,12 @@ impl Kubelet {
         if worker.stage == Stage::Terminating {
             self.check_stopped(uid);
         } else {
-            self.look_after(uid, at);
+            self.schedule_relist(uid, at);
         }
     }
 
     /// Schedules the Pod for the first PLEG relist after `at`.
-    pub(crate) fn look_after(&mut self, uid: &Str, at: Instant) {
+    pub(crate) fn schedule_relist(&mut self, uid: &Str, at: Instant) {
         let tick = self.tick_after(at).max(self.now);
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         if !std::mem::replace(&mut worker.relist, true) {
@@ -255,7 +256,7 @@ impl Kubelet {
     }
 
     /// Schedules an on-demand relist of a Pod after the kubelet changed its containers.
-    pub(crate) fn look_on_demand(&mut self, uid: &Str) {
+    pub(crate) fn relist_on_demand(&mut self, uid: &Str) {
         let at = self.now + self.config.times.inspect;
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         worker.relist = true;
@@ -299,7 +300,7 @@ impl Kubelet {
     }
 
     /// Resumes the Pods that were waiting for the node's network.
-    pub(crate) fn network_came(&mut self) {
+    pub(crate) fn network_ready(&mut self) {
         let waiting: Vec<Str> = self.agent.workers.keys().cloned().collect();
         for uid in waiting {
             let worker = &self.agent.workers[&uid];
@@ -337,37 +338,41 @@ impl Kubelet {
 
 /// Appends a Pod's ephemeral containers to `containers`. Also returns the `targetContainerName` of
 /// each.
-fn with_extras(pod: Arc<Pod>) -> (Arc<Pod>, Vec<Str>) {
+fn with_ephemeral_containers(pod: Arc<Pod>) -> (Arc<Pod>, Vec<Str>) {
     if pod.spec.ephemeral_containers.is_empty() {
         return (pod, Vec::new());
     }
-    let extras = pod.spec.ephemeral_containers.iter().map(|own| own.target_container_name.clone());
-    let extras = extras.collect();
+    let ephemeral_targets = pod
+        .spec
+        .ephemeral_containers
+        .iter()
+        .map(|ephemeral| ephemeral.target_container_name.clone());
+    let ephemeral_targets = ephemeral_targets.collect();
     let mut pod = (*pod).clone();
     let spec = pod.spec.edit();
-    let own: Vec<Container> = spec.ephemeral_containers.iter().map(plain).collect();
-    spec.containers.extend(own);
-    (Arc::new(pod), extras)
+    let ephemeral: Vec<Container> = spec.ephemeral_containers.iter().map(plain).collect();
+    spec.containers.extend(ephemeral);
+    (Arc::new(pod), ephemeral_targets)
 }
 
 /// Converts an ephemeral container into a regular one with `restartPolicy: Never`.
-fn plain(own: &EphemeralContainer) -> Container {
+fn plain(ephemeral: &EphemeralContainer) -> Container {
     Container {
-        name: own.name.clone(),
-        image: own.image.clone(),
-        image_pull_policy: own.image_pull_policy.clone(),
-        command: own.command.clone(),
-        args: own.args.clone(),
-        env: own.env.clone(),
-        env_from: own.env_from.clone(),
-        working_dir: own.working_dir.clone(),
-        volume_mounts: own.volume_mounts.clone(),
-        security_context: own.security_context.clone(),
-        stdin: own.stdin,
-        stdin_once: own.stdin_once,
-        tty: own.tty,
-        termination_message_path: own.termination_message_path.clone(),
-        termination_message_policy: own.termination_message_policy.clone(),
+        name: ephemeral.name.clone(),
+        image: ephemeral.image.clone(),
+        image_pull_policy: ephemeral.image_pull_policy.clone(),
+        command: ephemeral.command.clone(),
+        args: ephemeral.args.clone(),
+        env: ephemeral.env.clone(),
+        env_from: ephemeral.env_from.clone(),
+        working_dir: ephemeral.working_dir.clone(),
+        volume_mounts: ephemeral.volume_mounts.clone(),
+        security_context: ephemeral.security_context.clone(),
+        stdin: ephemeral.stdin,
+        stdin_once: ephemeral.stdin_once,
+        tty: ephemeral.tty,
+        termination_message_path: ephemeral.termination_message_path.clone(),
+        termination_message_policy: ephemeral.termination_message_policy.clone(),
         restart_policy: Some(base::lit!("Never")),
         ..Container::default()
     }

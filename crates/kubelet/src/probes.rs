@@ -12,7 +12,7 @@ use network::{
     authority,
 };
 
-use crate::exec::{Purpose, Ran};
+use crate::exec::{ExecResult, Purpose};
 use crate::kubelet::Kubelet;
 use crate::timers::Timer;
 use crate::worker::{Stage, container};
@@ -28,7 +28,7 @@ pub(crate) struct Prober {
     pub result: Option<bool>,
     /// The result of the last attempt. `streak` counts its consecutive occurrences.
     last: Option<bool>,
-    row: i32,
+    streak: i32,
     /// Whether the probe is scheduled for the running instance.
     armed: bool,
     /// Whether the probe is on hold until the container restarts.
@@ -42,7 +42,7 @@ pub(crate) struct Prober {
 }
 
 /// The result of one probe attempt: its duration, plus a message on failure.
-pub(crate) type Sight = Result<Duration, (Duration, String)>;
+pub(crate) type ProbeResult = Result<Duration, (Duration, String)>;
 
 fn probe(spec: &Container, kind: Kind) -> Option<&Probe> {
     match kind {
@@ -68,7 +68,7 @@ impl Kubelet {
                     kind,
                     result: None,
                     last: None,
-                    row: 0,
+                    streak: 0,
                     armed: false,
                     held: false,
                     serial: 0,
@@ -90,7 +90,7 @@ impl Kubelet {
                 kind,
                 result,
                 last,
-                row: 0,
+                streak: 0,
                 armed: false,
                 held: false,
                 serial,
@@ -174,7 +174,7 @@ impl Kubelet {
         }
         if let Some(result) = prober.pending.take() {
             if let Some(stream) = prober.runs.take() {
-                self.cut_off(stream);
+                self.abort_exec(stream);
             }
             return self.probed(uid, index, place, *result);
         }
@@ -186,12 +186,12 @@ impl Kubelet {
         }
         let timeout = Duration::secs(i64::from(wanted.timeout_seconds.max(1)));
         if let Some(exec) = &wanted.exec {
-            return self.look_inside(uid, index, place, &exec.command, timeout);
+            return self.run_exec_probe(uid, index, place, &exec.command, timeout);
         }
-        if let Some(why) = nowhere(&spec, &wanted) {
+        if let Some(why) = named_port_error(&spec, &wanted) {
             return self.errored(uid, index, place, &why);
         }
-        let result = self.look(uid, &spec, &wanted);
+        let result = self.run_network_probe(uid, &spec, &wanted);
         match result {
             Err((took, why)) if took >= timeout => {
                 let Some(worker) = self.agent.workers.get_mut(uid) else { return };
@@ -220,12 +220,12 @@ impl Kubelet {
         let prober = &mut worker.units[index].probes[place];
         let good = result.is_ok();
         if prober.last == Some(good) {
-            prober.row = prober.row.saturating_add(1);
+            prober.streak = prober.streak.saturating_add(1);
         } else {
             prober.last = Some(good);
-            prober.row = 1;
+            prober.streak = 1;
         }
-        let counts = prober.row >= if good { successes } else { failures };
+        let counts = prober.streak >= if good { successes } else { failures };
         let before = prober.result;
         if counts {
             prober.result = Some(good);
@@ -235,20 +235,21 @@ impl Kubelet {
         }
         let held = prober.held;
         let settled = counts && good && before == Some(true);
-        let idle = settled && self.sees_the_same(uid, index, kind);
-        let told = Probed {
+        let idle = settled && self.result_is_stable(uid, index, kind);
+        let reported = Probed {
             container: self.agent.workers[uid].spec(index).name.clone(),
             probe: kind,
             good,
             fatal: counts && !good && kind != Kind::Readiness,
             every: idle.then_some(period),
         };
-        self.machine.passes(uid, self.now, LifecycleEvent::Probed(told));
+        self.machine.record_event(uid, self.now, LifecycleEvent::Probed(reported));
         if !held && !idle {
             self.next_tick(uid, index, place);
         } else if !held {
             // The result cannot change, so suspend the probe until `wake_probes` is called.
-            self.agent.workers.get_mut(uid).expect("it is there").units[index].probes[place]
+            self.agent.workers.get_mut(uid).expect("it is there").units[index].probes
+                [place]
                 .armed = false;
         }
         if counts && before != Some(good) {
@@ -286,20 +287,20 @@ impl Kubelet {
     }
 
     /// Returns whether a successful probe will keep succeeding unless something external changes.
-    fn sees_the_same(&self, uid: &Str, index: usize, kind: Kind) -> bool {
+    fn result_is_stable(&self, uid: &Str, index: usize, kind: Kind) -> bool {
         let worker = &self.agent.workers[uid];
         let Some(wanted) = probe(worker.spec(index), kind) else { return true };
         let Some(target) = self.machine.container(uid, index) else { return false };
         if wanted.exec.is_none() {
-            let mounted = !target.set.mounts.is_empty() && !self.asleep(uid);
+            let mounted = !target.set.mounts.is_empty() && !self.is_idle(uid);
             let steady = target.any_server().is_some_and(|server| server.steady());
             return steady && !mounted && !target.is_throttled(self.now);
         }
-        self.asleep(uid)
+        self.is_idle(uid)
     }
 
     /// Returns whether all of the Pod's processes are idle, with nothing scheduled.
-    fn asleep(&self, uid: &Str) -> bool {
+    fn is_idle(&self, uid: &Str) -> bool {
         let slots = self.machine.pod(uid).map(|pod| pod.slots.as_slice()).unwrap_or_default();
         slots.iter().filter_map(|slot| slot.current.as_deref()).all(|container| {
             container.wake.is_none() && !matches!(container.process, Process::Task(..))
@@ -378,7 +379,12 @@ impl Kubelet {
     }
 
     /// Runs an HTTP, TCP or gRPC probe against the Pod's own IP address.
-    pub(crate) fn look(&mut self, uid: &Str, spec: &Container, wanted: &Probe) -> Sight {
+    pub(crate) fn run_network_probe(
+        &mut self,
+        uid: &Str,
+        spec: &Container,
+        wanted: &Probe,
+    ) -> ProbeResult {
         let timeout = Duration::secs(i64::from(wanted.timeout_seconds.max(1)));
         let Some(ip) = self.machine.pod(uid).and_then(|pod| pod.ip) else {
             return Err((Duration::ZERO, "the pod has no address".into()));
@@ -394,27 +400,29 @@ impl Kubelet {
             let url = format!("Get \"{scheme}://{}{path}\"", authority(ip, port));
             let payload = Payload::Http(request(http, &authority(ip, port)));
             let slow = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
-            return match self.touch(ip, port, &payload, timeout) {
-                Touch::Answer(Response::Http(response), took) => {
+            return match self.send_probe(ip, port, &payload, timeout) {
+                ProbeResponse::Answer(Response::Http(response), took) => {
                     judge(response.status).map(|()| took).map_err(|why| (took, why))
                 }
-                Touch::Answer(_, took) | Touch::Reset(took) => Err((took, format!("{url}: EOF"))),
-                Touch::Refused => Err((
+                ProbeResponse::Answer(_, took) | ProbeResponse::Reset(took) => {
+                    Err((took, format!("{url}: EOF")))
+                }
+                ProbeResponse::Refused => Err((
                     Duration::ZERO,
                     format!("{url}: dial tcp {}: connect: connection refused", authority(ip, port)),
                 )),
-                Touch::Slow => Err((timeout, format!("{url}: {slow}"))),
+                ProbeResponse::Slow => Err((timeout, format!("{url}: {slow}"))),
             };
         }
         if let Some(tcp) = &wanted.tcp_socket {
             let port = number(&tcp.port, spec).unwrap_or(0);
-            return match self.touch(ip, port, &Payload::Connect, timeout) {
-                Touch::Refused => Err((
+            return match self.send_probe(ip, port, &Payload::Connect, timeout) {
+                ProbeResponse::Refused => Err((
                     Duration::ZERO,
                     format!("dial tcp {}: connect: connection refused", authority(ip, port)),
                 )),
-                Touch::Answer(_, took) | Touch::Reset(took) => Ok(took),
-                Touch::Slow => Ok(Duration::ZERO),
+                ProbeResponse::Answer(_, took) | ProbeResponse::Reset(took) => Ok(took),
+                ProbeResponse::Slow => Ok(Duration::ZERO),
             };
         }
         if let Some(grpc) = &wanted.grpc {
@@ -422,9 +430,11 @@ impl Kubelet {
             let service = grpc.service.clone().unwrap_or_default();
             let at = authority(ip, port);
             let seconds = timeout.as_secs();
-            return match self.touch(ip, port, &Payload::GrpcHealth(service), timeout) {
-                Touch::Answer(Response::GrpcHealth(state), took) if state == "SERVING" => Ok(took),
-                Touch::Answer(Response::GrpcHealth(state), took) => {
+            return match self.send_probe(ip, port, &Payload::GrpcHealth(service), timeout) {
+                ProbeResponse::Answer(Response::GrpcHealth(state), took) if state == "SERVING" => {
+                    Ok(took)
+                }
+                ProbeResponse::Answer(Response::GrpcHealth(state), took) => {
                     Err((took, format!("service unhealthy (responded with \"{state}\")")))
                 }
                 _ => Err((
@@ -439,7 +449,7 @@ impl Kubelet {
     }
 
     /// Runs an exec probe, which fails if it exceeds `timeout`.
-    fn look_inside(
+    fn run_exec_probe(
         &mut self,
         uid: &Str,
         index: usize,
@@ -458,9 +468,9 @@ impl Kubelet {
         }
         let serial = self.agent.workers[uid].units[index].probes[place].serial;
         match self.run_command(uid, index, command, Purpose::Probe(place, serial)) {
-            Some(Ran::Ended(_, 0)) => self.probed(uid, index, place, Ok(())),
-            Some(Ran::Ended(out, _)) => self.probed(uid, index, place, Err(out.into())),
-            Some(Ran::Goes(stream)) => {
+            Some(ExecResult::Ended(_, 0)) => self.probed(uid, index, place, Ok(())),
+            Some(ExecResult::Ended(out, _)) => self.probed(uid, index, place, Err(out.into())),
+            Some(ExecResult::Goes(stream)) => {
                 let words: Vec<&str> = command.iter().map(Str::as_str).collect();
                 let (words, after) = (words.join(" "), timeout.go());
                 let why = format!("command timed out: \"{words}\" timed out after {after}");
@@ -503,18 +513,26 @@ impl Kubelet {
         self.next_tick(uid, index, place);
     }
 
-    fn touch(&mut self, ip: IpAddr, port: u16, payload: &Payload, timeout: Duration) -> Touch {
+    fn send_probe(
+        &mut self,
+        ip: IpAddr,
+        port: u16,
+        payload: &Payload,
+        timeout: Duration,
+    ) -> ProbeResponse {
         let client = self.config.internal_ip;
         match self.machine.answer(ip, port, Protocol::Tcp, client, payload, self.now) {
-            Reply::Respond { after, response } if after < timeout => Touch::Answer(response, after),
-            Reply::Respond { .. } | Reply::Hang => Touch::Slow,
-            Reply::Reset | Reply::Forward { .. } => Touch::Reset(Duration::ZERO),
-            Reply::NotListening | Reply::Lost => Touch::Refused,
+            Reply::Respond { after, response } if after < timeout => {
+                ProbeResponse::Answer(response, after)
+            }
+            Reply::Respond { .. } | Reply::Hang => ProbeResponse::Slow,
+            Reply::Reset | Reply::Forward { .. } => ProbeResponse::Reset(Duration::ZERO),
+            Reply::NotListening | Reply::Lost => ProbeResponse::Refused,
         }
     }
 }
 
-enum Touch {
+enum ProbeResponse {
     Answer(Response, Duration),
     Reset(Duration),
     Refused,
@@ -560,7 +578,7 @@ fn number(port: &IntOrString, spec: &Container) -> Option<u16> {
 }
 
 /// Returns the error if the probe uses a port name that the container doesn't define.
-fn nowhere(spec: &Container, wanted: &Probe) -> Option<String> {
+fn named_port_error(spec: &Container, wanted: &Probe) -> Option<String> {
     let http = wanted.http_get.as_ref().map(|http| &http.port);
     let port = http.or(wanted.tcp_socket.as_ref().map(|tcp| &tcp.port))?;
     match port {

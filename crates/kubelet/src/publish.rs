@@ -14,9 +14,9 @@ use api::time::Time;
 use api::wire::{Answer, Reply, Request};
 use base::{Duration, Str};
 
-use crate::conditions::{OWN, is_own};
+use crate::conditions::{KUBELET_CONDITIONS, is_kubelet_condition};
 use crate::eviction::DISRUPTED;
-use crate::kubelet::{Ask, Kubelet, get};
+use crate::kubelet::{Kubelet, PendingRequest, get};
 use crate::node::version;
 use crate::status::shared;
 use crate::timers::Timer;
@@ -45,7 +45,7 @@ impl Kubelet {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let mut status = (*worker.status).clone();
         for condition in &mut status.conditions {
-            if condition.type_ == OWN[0] && condition.status != "True" {
+            if condition.type_ == KUBELET_CONDITIONS[0] && condition.status != "True" {
                 condition.status = base::lit!("True");
                 condition.last_transition_time = Some(Time::from(now));
             }
@@ -84,7 +84,7 @@ impl Kubelet {
         }
         worker.writing = true;
         let pod = Pod { status: Arc::new(status), ..(*worker.pod).clone() };
-        self.ask(Ask::Status(uid.clone()), Request::update_status(Object::new(pod)));
+        self.ask(PendingRequest::Status(uid.clone()), Request::update_status(Object::new(pod)));
     }
 
     /// Schedules a correction if another writer, such as the node lifecycle controller, changed
@@ -95,8 +95,8 @@ impl Kubelet {
             return;
         }
         let shown = &worker.pod.status.conditions;
-        let mut own = worker.status.conditions.iter().filter(|c| is_own(&c.type_));
-        if own.any(|condition| !shown.contains(condition)) {
+        let mut owned = worker.status.conditions.iter().filter(|c| is_kubelet_condition(&c.type_));
+        if owned.any(|condition| !shown.contains(condition)) {
             worker.dirty = true;
             self.later(RECONCILE, Timer::Publish(uid.clone()));
         }
@@ -119,7 +119,7 @@ impl Kubelet {
                 worker.dirty = true;
                 worker.writing = true;
                 let key = Key::of(&worker.pod.metadata);
-                self.ask(Ask::Pod(uid.clone()), get(Pod::INFO, &key));
+                self.ask(PendingRequest::Pod(uid.clone()), get(Pod::INFO, &key));
             }
             Err(status) if status.reason == "NotFound" => {}
             Err(_) => {
@@ -172,7 +172,7 @@ impl Kubelet {
             return;
         }
         let request = deletion(&worker.pod);
-        self.ask(Ask::Delete(uid.clone()), request);
+        self.ask(PendingRequest::Delete(uid.clone()), request);
     }
 
     pub(crate) fn delete_answered(&mut self, uid: &Str, reply: Reply) {
@@ -204,12 +204,12 @@ pub(crate) fn deletion(pod: &Pod) -> Request {
 fn merged(worker: &Worker) -> PodStatus {
     let mut status = (*worker.status).clone();
     let shown = &worker.pod.status.conditions;
-    let others = shown.iter().filter(|c| !is_own(&c.type_));
+    let others = shown.iter().filter(|c| !is_kubelet_condition(&c.type_));
     // Another component may already have set `DisruptionTarget`.
     let evicted = shown.iter().all(|c| c.type_ != DISRUPTED);
-    let is_ours = |type_: &str| is_own(type_) || evicted && type_ == DISRUPTED;
-    let own = status.conditions.iter().filter(|c| is_ours(&c.type_));
-    status.conditions = others.chain(own).cloned().collect();
+    let is_ours = |type_: &str| is_kubelet_condition(type_) || evicted && type_ == DISRUPTED;
+    let owned = status.conditions.iter().filter(|c| is_ours(&c.type_));
+    status.conditions = others.chain(owned).cloned().collect();
     if status.qos_class.is_empty() {
         status.qos_class = worker.pod.status.qos_class.clone();
     }

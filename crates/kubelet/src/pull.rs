@@ -12,12 +12,12 @@ use api::operator::is_operator;
 use api::wire::Request;
 use base::{Duration, Str};
 
-use crate::kubelet::{Ask, Kubelet};
+use crate::kubelet::{Kubelet, PendingRequest};
 use crate::refs::{Known, Name};
 use crate::worker::{Backoff, Job};
 use runtime::image::{Reference, hex};
 use runtime::images::fill::{self, fill};
-use runtime::machine::Stored;
+use runtime::machine::StoredImage;
 
 /// Returns a Pod's `imagePullSecrets`.
 pub(crate) fn secrets(pod: &Pod) -> impl Iterator<Item = Name> {
@@ -26,7 +26,7 @@ pub(crate) fn secrets(pod: &Pod) -> impl Iterator<Item = Name> {
 }
 
 /// Returns whether a Secret has credentials for a registry.
-fn opens(secret: &Secret, registry: &str) -> bool {
+fn has_credentials(secret: &Secret, registry: &str) -> bool {
     let texts =
         [".dockerconfigjson", ".dockercfg"].into_iter().filter_map(|key| secret.data.get(key));
     { texts }.any(|bytes| String::from_utf8_lossy(&bytes.0).contains(registry))
@@ -35,14 +35,15 @@ fn opens(secret: &Secret, registry: &str) -> bool {
 impl Kubelet {
     /// Returns whether a Pod has credentials for a registry, or `None` if it has no pull secrets.
     /// If `report` is set, missing Secrets produce an Event.
-    fn credentials(&mut self, uid: &Str, registry: &str, tell: bool) -> Option<bool> {
+    fn credentials(&mut self, uid: &Str, registry: &str, report: bool) -> Option<bool> {
         let pod = self.agent.workers[uid].pod.clone();
         let (mut missing, mut found) = (Vec::new(), None);
         for name in secrets(&pod) {
             let open = match self.agent.refs.get(&name) {
-                Some(Known::Found(objects)) => {
-                    objects.iter().filter_map(Object::get::<Secret>).any(|s| opens(s, registry))
-                }
+                Some(Known::Found(objects)) => objects
+                    .iter()
+                    .filter_map(Object::get::<Secret>)
+                    .any(|s| has_credentials(s, registry)),
                 Some(Known::Missing) => {
                     if let Name::Secret(key) = name {
                         missing.push(key.name.to_string());
@@ -53,7 +54,7 @@ impl Kubelet {
             };
             found = Some(open || found == Some(true));
         }
-        if tell && !missing.is_empty() {
+        if report && !missing.is_empty() {
             let text = format!(
                 "Unable to retrieve some image pull secrets ({}); attempting to pull the image may not succeed.",
                 missing.join(", ")
@@ -66,17 +67,16 @@ impl Kubelet {
     /// Creates the container once its image is present, after creating any objects that the image
     /// would install.
     fn prepared(&mut self, uid: &Str, index: usize, reference: &Reference) -> bool {
-        let image = self.machine.catalogue.find(reference).clone();
+        let image = self.machine.image_registry.find(reference).clone();
         let worker = &self.agent.workers[uid];
         let (pod, spec) = (worker.pod.clone(), worker.spec(index));
         let words: Vec<String> =
             spec.command.iter().chain(&spec.args).map(Str::to_string).collect();
         if image.open && is_operator(spec) {
-            let text =
-                "This cluster is a model: the operator runs, and nothing acts on its resources";
+            let text = "This cluster is a model: the operator runs, and nothing acts on its resources";
             self.pod_event(uid, Some(index), "Normal", "NotModelled", text);
         }
-        for (name, keys) in &image.leaves {
+        for (name, keys) in &image.installs {
             let option = |name: &str| {
                 let value =
                     words.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('='));
@@ -84,7 +84,7 @@ impl Kubelet {
             };
             let name = Str::from(fill(name, &option));
             if !name.is_empty() {
-                self.leave(Key::new(pod.metadata.namespace.clone(), name), keys);
+                self.install_object(Key::new(pod.metadata.namespace.clone(), name), keys);
             }
         }
         self.create(uid, index)
@@ -92,7 +92,7 @@ impl Kubelet {
 
     /// Creates a Secret, or a ConfigMap for `configmap/NAME`, as an installer Job would. An
     /// existing object is left unchanged.
-    fn leave(&mut self, mut key: Key, keys: &[Str]) {
+    fn install_object(&mut self, mut key: Key, keys: &[Str]) {
         let config = key.name.strip_prefix("configmap/").map(Str::from);
         if let Some(name) = &config {
             key.name.clone_from(name);
@@ -113,7 +113,7 @@ impl Kubelet {
             let type_ = base::lit!("Opaque");
             Object::from(Secret { data, metadata, type_, ..Secret::default() })
         };
-        self.ask(Ask::Lease, Request::create(object));
+        self.ask(PendingRequest::Lease, Request::create(object));
         // Ignore the response.
         if let Some((id, _)) = self.agent.requests.last() {
             self.agent.asks.remove(id);
@@ -183,10 +183,10 @@ impl Kubelet {
             return false;
         }
         self.pod_event(uid, Some(index), "Normal", "Pulling", format!("Pulling image \"{image}\""));
-        let known = self.machine.catalogue.find(reference).clone();
-        let (_, time) = self.machine.catalogue.pull(&known);
+        let known = self.machine.image_registry.find(reference).clone();
+        let (_, time) = self.machine.image_registry.pull(&known);
         let secrets = self.credentials(uid, &reference.registry, false);
-        let refused = self.machine.catalogue.refusal(&image, reference, secrets).is_some();
+        let refused = self.machine.image_registry.refusal(&image, reference, secrets).is_some();
         let time = match (refused, present) {
             (true, _) => Duration::millis(self.rng.between(700, 1_400)).min(time * 4),
             // The image is cached, so only its manifest is fetched.
@@ -215,7 +215,7 @@ impl Kubelet {
         let times = self.agent.pull_times.remove(&(uid.clone(), index));
         let (time, waited) = times.unwrap_or((Duration::ZERO, Duration::ZERO));
         let secrets = self.credentials(uid, &reference.registry, false);
-        if let Some(why) = self.machine.catalogue.refusal(&image, &reference, secrets) {
+        if let Some(why) = self.machine.image_registry.refusal(&image, &reference, secrets) {
             let text = format!("Failed to pull image \"{image}\": {why}");
             self.pod_event(uid, Some(index), "Warning", "Failed", text);
             self.pod_event(uid, Some(index), "Warning", "Failed", "Error: ErrImagePull");
@@ -227,10 +227,10 @@ impl Kubelet {
             self.fails(uid, index, base::lit!("ErrImagePull"), why.into());
             return self.start_next(uid);
         }
-        let known = self.machine.catalogue.find(&reference).clone();
-        let (size, _) = self.machine.catalogue.pull(&known);
+        let known = self.machine.image_registry.find(&reference).clone();
+        let (size, _) = self.machine.image_registry.pull(&known);
         self.agent.pulls.remove(&reference.full());
-        let stored = Stored { id: reference.id(), size, since: self.now };
+        let stored = StoredImage { id: reference.id(), size, since: self.now };
         if self.machine.images.insert(reference.full(), stored).is_none() {
             self.images_changed();
         }

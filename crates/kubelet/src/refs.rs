@@ -10,7 +10,7 @@ use api::storage::v1::CSIDriver;
 use api::wire::{Answer, ListOptions, Reply, Request, Verb};
 use base::{BTreeSet, Duration, HashMap, Instant, Str};
 
-use crate::kubelet::{Ask, Kubelet, get};
+use crate::kubelet::{Kubelet, PendingRequest, get};
 
 /// Identifies an object that a Pod refers to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -78,12 +78,12 @@ impl References {
         self.known.get(name).is_some_and(|(known, at)| {
             // ConfigMaps and Secrets are fetched again for each new Pod, except for the root CA
             // that all Pods mount.
-            let own = match name {
+            let is_per_pod = match name {
                 Name::ConfigMap(key) => key.name != "kube-root-ca.crt",
                 Name::Secret(_) => true,
                 _ => false,
             };
-            if own && *at < since {
+            if is_per_pod && *at < since {
                 return false;
             }
             let unbound = |claim: &PersistentVolumeClaim| claim.spec.volume_name.is_empty();
@@ -122,7 +122,7 @@ impl Kubelet {
                     Request::new(Service::INFO, &key, Verb::List(ListOptions::default()))
                 }
             };
-            self.ask(Ask::Reference(name), request);
+            self.ask(PendingRequest::Reference(name), request);
         }
         complete
     }

@@ -31,13 +31,13 @@ impl Kubelet {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         let (spec, old) = (worker.pod.spec.shared().clone(), worker.takes);
         let new = takes(&spec);
-        let unfit = self.unfit(old, new);
+        let resize_blocker = self.resize_blocker(old, new);
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
-        if let Some(unfit) = unfit {
-            worker.unfit = Some(Box::new(unfit));
+        if let Some(resize_blocker) = resize_blocker {
+            worker.resize_blocker = Some(Box::new(resize_blocker));
             return;
         }
-        worker.unfit = None;
+        worker.resize_blocker = None;
         worker.takes = new;
         worker.allocated = spec.clone();
         for index in 0..worker.units.len() {
@@ -51,10 +51,10 @@ impl Kubelet {
         self.agent.taken.1 += new.1 - old.1;
         let text = format!("Pod resize started: {}", self.resize_text(uid));
         self.pod_event(uid, None, "Normal", "ResizeStarted", text);
-        self.look_on_demand(uid);
+        self.relist_on_demand(uid);
     }
 
-    fn unfit(&self, old: (i64, i64), new: (i64, i64)) -> Option<(Str, Str)> {
+    fn resize_blocker(&self, old: (i64, i64), new: (i64, i64)) -> Option<(Str, Str)> {
         let allocatable = self.config.allocatable();
         let cpu = allocatable.get("cpu").map_or(0, |q| q.milli_value());
         let memory = allocatable.get("memory").map_or(0, |q| q.value());
@@ -83,7 +83,10 @@ impl Kubelet {
     pub(crate) fn retry_resizes(&mut self) {
         let waits = |worker: &Worker| {
             worker.stage == Stage::Syncing
-                && worker.unfit.as_ref().is_some_and(|unfit| unfit.0 == "Deferred")
+                && worker
+                    .resize_blocker
+                    .as_ref()
+                    .is_some_and(|resize_blocker| resize_blocker.0 == "Deferred")
         };
         let waiting: Vec<Str> = self
             .agent
@@ -190,7 +193,7 @@ pub(crate) fn conditions(worker: &Worker, now: Instant) -> List<PodCondition> {
             last_probe_time: None,
         });
     };
-    if let Some((reason, message)) = worker.unfit.as_deref() {
+    if let Some((reason, message)) = worker.resize_blocker.as_deref() {
         add("PodResizePending", reason.clone(), message.clone());
     }
     if worker.stage == Stage::Syncing && differs_between(&worker.actuated, &worker.allocated) {

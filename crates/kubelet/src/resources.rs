@@ -7,12 +7,15 @@ use crate::worker::is_sidecar;
 
 /// Returns the requests and limits of the whole Pod, as reported in its status.
 pub(crate) fn of_pod(spec: &PodSpec) -> ResourceRequirements {
-    let own = spec.resources.as_deref();
+    let pod_level = spec.resources.as_deref();
     let mut requests = total(spec, |c| &c.resources.requests);
     let mut limits = total(spec, |c| &c.resources.limits);
-    if let Some(own) = own {
-        own.requests.iter().for_each(|(name, q)| drop(requests.insert(name.clone(), q.clone())));
-        own.limits.iter().for_each(|(name, q)| drop(limits.insert(name.clone(), q.clone())));
+    if let Some(pod_level) = pod_level {
+        pod_level
+            .requests
+            .iter()
+            .for_each(|(name, q)| drop(requests.insert(name.clone(), q.clone())));
+        pod_level.limits.iter().for_each(|(name, q)| drop(limits.insert(name.clone(), q.clone())));
     }
     for (name, amount) in spec.overhead.iter() {
         add(&mut requests, name, amount);

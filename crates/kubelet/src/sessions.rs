@@ -13,6 +13,7 @@ use shell::bytes;
 use crate::env;
 use crate::kubelet::Kubelet;
 use crate::refs::Name;
+use runtime::ExecIo;
 use runtime::log::{Log, Mark};
 use runtime::{LogOptions, net};
 
@@ -54,7 +55,7 @@ pub(crate) struct Waiting {
     uid: Str,
     index: usize,
     command: Vec<Str>,
-    typed: (bool, bool),
+    io: ExecIo,
     input: Vec<Option<String>>,
 }
 
@@ -121,9 +122,14 @@ impl Kubelet {
                     index.ok_or_else(|| (500, format!("container not found ({name:?})")))?;
                 match what {
                     "exec" => {
-                        let own = query.iter().filter(|(name, _)| name == "command");
-                        let command: Vec<Str> = own.map(|(_, word)| word.clone()).collect();
-                        self.open_exec(&uid, index, &command, (is("stdin"), is("tty")))?
+                        let arguments = query.iter().filter(|(name, _)| name == "command");
+                        let command: Vec<Str> = arguments.map(|(_, word)| word.clone()).collect();
+                        self.open_exec(
+                            &uid,
+                            index,
+                            &command,
+                            ExecIo { stdin: is("stdin"), tty: is("tty") },
+                        )?
                     }
                     "attach" => self.open_attach(&uid, index, &full_name)?,
                     _ => self.open_log(pod, &uid, index, query)?,
@@ -150,7 +156,7 @@ impl Kubelet {
         uid: &Str,
         index: usize,
         command: &[Str],
-        typed: (bool, bool),
+        io: ExecIo,
     ) -> Result<Session, Refusal> {
         let name = self.agent.workers[uid].spec(index).name.clone();
         let runs = self.machine.container(uid, index).is_some_and(|container| container.running());
@@ -167,7 +173,7 @@ impl Kubelet {
             return Ok(Session::Failed(failure(&message, "InternalError", 500)));
         }
         let (uid, command) = (uid.clone(), command.to_vec());
-        Ok(Session::Waits(Box::new(Waiting { uid, index, command, typed, input: Vec::new() })))
+        Ok(Session::Waits(Box::new(Waiting { uid, index, command, io, input: Vec::new() })))
     }
 
     /// Starts the commands whose Service environment variables are now available.
@@ -179,8 +185,8 @@ impl Kubelet {
             let Some(Session::Waits(waiting)) = self.sessions.get(&number) else { continue };
             let (uid, index) = (waiting.uid.clone(), waiting.index);
             let Some(worker) = self.agent.workers.get(&uid) else { continue };
-            let own = worker.pod.metadata.namespace.clone();
-            let names = [own, base::lit!("default")].map(Name::Services);
+            let pod_namespace = worker.pod.metadata.namespace.clone();
+            let names = [pod_namespace, base::lit!("default")].map(Name::Services);
             if !self.fetch(&uid, names.into_iter().collect()) {
                 continue;
             }
@@ -189,7 +195,7 @@ impl Kubelet {
             let services = env::service_variables(&self.source(&uid), started);
             let now = self.now;
             let stream =
-                self.machine.exec_with(&uid, index, &waiting.command, waiting.typed, services, now);
+                self.machine.exec_with(&uid, index, &waiting.command, waiting.io, services, now);
             let session = match stream {
                 Some(stream) => Session::Exec(stream),
                 None => Session::Failed(ended(137)),
@@ -270,7 +276,7 @@ impl Kubelet {
                 self.machine.with_container(&uid, index, now, |container, host| {
                     if !closes {
                         container.input(0, &text, host);
-                    } else if container.set.stdin.1 {
+                    } else if container.set.stdin_once {
                         container.close_input(0, host);
                     }
                 });
@@ -348,7 +354,7 @@ impl Kubelet {
             }
             Some(Session::Log { uid, index, .. }) => {
                 self.machine.with_container(&uid, index, now, |container, host| {
-                    if container.set.stdin.1 {
+                    if container.set.stdin_once {
                         container.close_input(0, host);
                     }
                 });

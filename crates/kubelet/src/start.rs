@@ -10,16 +10,16 @@ use shell::Env;
 use shell::files::User;
 
 use crate::env;
-use crate::exec::{Purpose, Ran};
+use crate::exec::{ExecResult, Purpose};
 use crate::kubelet::Kubelet;
 use crate::volumes;
 use crate::worker::{Backoff, Job, Stage};
 use runtime::container::{Container, Settings};
-use runtime::ground;
 use runtime::image::Reference;
 use runtime::images::{ImageContext, ProcessEnv};
-use runtime::inner::Seen;
+use runtime::process_table::FileTree;
 use runtime::program::Program;
+use runtime::rootfs;
 
 impl Kubelet {
     /// Handles a Pod's sandbox becoming ready.
@@ -31,19 +31,19 @@ impl Kubelet {
     /// Begins starting a container. Returns `false` if it failed immediately, so there is nothing
     /// to wait for.
     pub(crate) fn start_unit(&mut self, uid: &Str, index: usize) -> bool {
-        if self.holds_back(uid, index) {
+        if self.in_restart_backoff(uid, index) {
             return false;
         }
         self.ensure_image(uid, index)
     }
 
     /// Returns whether the container is in CrashLoopBackOff, and updates its backoff.
-    fn holds_back(&mut self, uid: &Str, index: usize) -> bool {
+    fn in_restart_backoff(&mut self, uid: &Str, index: usize) -> bool {
         let now = self.now;
         let exit = self.machine.container(uid, index).and_then(|c| c.exit.as_ref());
         let Some(at) = exit.map(|exit| exit.at) else { return false };
         let Some(worker) = self.agent.workers.get_mut(uid) else { return true };
-        if worker.units[index].anew {
+        if worker.units[index].force_restart {
             return false;
         }
         let old = worker.units[index].restart;
@@ -96,9 +96,11 @@ impl Kubelet {
     fn check_user(&self, uid: &Str, index: usize) -> Result<(), String> {
         let worker = &self.agent.workers[uid];
         let spec = worker.spec(index);
-        let own = spec.security_context.as_deref();
+        let container_context = spec.security_context.as_deref();
         let pod = worker.pod.spec.security_context.as_deref();
-        let strict = own.and_then(|c| c.run_as_non_root).or(pod.and_then(|c| c.run_as_non_root));
+        let strict = container_context
+            .and_then(|c| c.run_as_non_root)
+            .or(pod.and_then(|c| c.run_as_non_root));
         if strict != Some(true) {
             return Ok(());
         }
@@ -107,8 +109,9 @@ impl Kubelet {
             "(pod: \"{}_{}({})\", container: {})",
             meta.name, meta.namespace, meta.uid, spec.name
         );
-        let asked = own.and_then(|c| c.run_as_user).or(pod.and_then(|c| c.run_as_user));
-        let image = ImageContext::new(&self.machine.catalogue, &worker.pod.spec, index).image;
+        let asked =
+            container_context.and_then(|c| c.run_as_user).or(pod.and_then(|c| c.run_as_user));
+        let image = ImageContext::new(&self.machine.image_registry, &worker.pod.spec, index).image;
         match asked {
             Some(0) => Err(format!("container's runAsUser breaks non-root policy {place}")),
             None if image.user == 0 && !image.open => {
@@ -121,8 +124,8 @@ impl Kubelet {
     /// Returns the effective CPU limit in millicores: the container's limit, else the Pod's, else
     /// the node's capacity.
     pub(crate) fn cpu_limit(&self, pod: &PodSpec, spec: &api::core::v1::Container) -> i64 {
-        let own = spec.resources.limits.get("cpu");
-        let limit = own.or_else(|| pod.resources.as_ref()?.limits.get("cpu"));
+        let container_limit = spec.resources.limits.get("cpu");
+        let limit = container_limit.or_else(|| pod.resources.as_ref()?.limits.get("cpu"));
         limit.filter(|limit| limit.milli_value() > 0).unwrap_or(&self.config.cpu).milli_value()
     }
 
@@ -130,16 +133,17 @@ impl Kubelet {
     fn settings(&self, uid: &Str, index: usize, mut env: Env) -> Settings {
         let worker = &self.agent.workers[uid];
         let (pod, spec) = (&worker.pod, worker.spec(index));
-        let inside = ImageContext::new(&self.machine.catalogue, &pod.spec, index);
-        for (name, value) in inside.env() {
+        let image_context = ImageContext::new(&self.machine.image_registry, &pod.spec, index);
+        for (name, value) in image_context.env() {
             env.entry(name).or_insert(value);
         }
-        let user = user(pod, spec, inside.image.user);
+        let user = user(pod, spec, image_context.image.user);
         let words = |list: &base::List<Str>| -> Vec<Str> {
             list.iter().map(|w| expand(w, |name| env.get(name).map(Str::as_str)).into()).collect()
         };
-        let title = inside.image.command_line(&words(&spec.command), &words(&spec.args)).join(" ");
-        let own = spec.security_context.as_deref();
+        let title =
+            image_context.image.command_line(&words(&spec.command), &words(&spec.args)).join(" ");
+        let container_context = spec.security_context.as_deref();
         let limit = |name: &str| spec.resources.limits.get(name);
         let shares = pod.spec.share_process_namespace == Some(true);
         let target = worker.target(index);
@@ -154,17 +158,18 @@ impl Kubelet {
             |set: &Arc<Settings>| Arc::new(Settings { near: Vec::new(), ..(**set).clone() });
         let near = (first..).zip(running.iter().map(|set| alone(set))).collect();
         Settings {
-            system: ground::system_of(&inside),
-            inside,
+            system: rootfs::system_of(&image_context),
+            image_context,
             mounts: volumes::mounts(pod, index, &env, &self.agent.refs),
             env: Arc::new(env),
             user,
-            rights: crate::rights::of(own),
-            read_only: own.and_then(|c| c.read_only_root_filesystem) == Some(true),
+            capabilities: crate::capabilities::of(container_context),
+            read_only: container_context.and_then(|c| c.read_only_root_filesystem) == Some(true),
             folder: spec.working_dir.clone(),
             title: title.into(),
             message_path: spec.termination_message_path.clone(),
-            stdin: (spec.stdin, spec.stdin_once),
+            stdin: spec.stdin,
+            stdin_once: spec.stdin_once,
             tty: spec.tty,
             memory: limit("memory").unwrap_or(&self.config.memory).value(),
             cpu: self.cpu_limit(&pod.spec, spec),
@@ -189,23 +194,24 @@ impl Kubelet {
             list.iter().map(|w| expand(w, |name| env.get(name).map(Str::as_str)).into()).collect()
         };
         let (command, args) = (words(&spec.command), words(&spec.args));
-        let made = self.machine.look(uid, &set, now, |files| {
+        let made = self.machine.with_files(uid, &set, now, |files| {
             if let Some(first) = command.first().filter(|first| first.contains('/'))
                 && let Some(node) = files.node(first)
                 && (node.is_dir() || !files.user.may(&node, 1))
             {
                 return Err(not_allowed(first));
             }
-            if let Some(program) = ground::cannot_write(&set, files) {
+            if let Some(program) = rootfs::cannot_write(&set, files) {
                 return Ok(program);
             }
-            let around = ProcessEnv { env: &env, hostname: &hostname, files: &Seen(files) };
-            set.inside.program(&command, &args, &around)
+            let process_env =
+                ProcessEnv { env: &env, hostname: &hostname, files: &FileTree(files) };
+            set.image_context.program(&command, &args, &process_env)
         });
         let made = made.unwrap_or_else(|| Err("the sandbox is gone".into()));
         let memory = match &made {
-            Ok(Program::Server(server)) => server.memory.unwrap_or(set.inside.image.memory),
-            _ => set.inside.image.memory,
+            Ok(Program::Server(server)) => server.memory.unwrap_or(set.image_context.image.memory),
+            _ => set.image_context.image.memory,
         };
         let too_little = set.memory < memory;
         let before = self.machine.container(uid, index).map(|container| container.attempt + 1);
@@ -242,7 +248,7 @@ impl Kubelet {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let unit = &mut worker.units[index];
         unit.waiting = None;
-        (unit.unhealthy, unit.anew) = (None, false);
+        (unit.unhealthy, unit.force_restart) = (None, false);
         unit.stopping = None;
         unit.started = false;
         unit.ready = false;
@@ -320,9 +326,9 @@ impl Kubelet {
                 return Hook::Failed(format!("rpc error: code = Unknown desc = {why}"));
             }
             return match self.run_command(uid, index, &exec.command, purpose) {
-                Some(Ran::Ended(_, 0)) | None => Hook::Takes(Duration::ZERO),
-                Some(Ran::Ended(_, status)) => Hook::Failed(exited(&exec.command, status)),
-                Some(Ran::Goes(stream)) => Hook::Runs(Some(stream)),
+                Some(ExecResult::Ended(_, 0)) | None => Hook::Takes(Duration::ZERO),
+                Some(ExecResult::Ended(_, status)) => Hook::Failed(exited(&exec.command, status)),
+                Some(ExecResult::Goes(stream)) => Hook::Runs(Some(stream)),
             };
         }
         if let Some(http) = &hook.http_get {
@@ -339,11 +345,11 @@ impl Kubelet {
         }
         let Some(text) = worker.units[index].unhealthy.take() else { return };
         let spec = worker.spec(index);
-        let own = [&spec.liveness_probe, &spec.startup_probe]
+        let probe_grace = [&spec.liveness_probe, &spec.startup_probe]
             .into_iter()
             .flatten()
             .find_map(|probe| probe.termination_grace_period_seconds);
-        let grace = own.or(worker.pod.spec.termination_grace_period_seconds).unwrap_or(30);
+        let grace = probe_grace.or(worker.pod.spec.termination_grace_period_seconds).unwrap_or(30);
         self.stop_unit(uid, index, grace, text);
     }
 
@@ -377,10 +383,10 @@ fn not_allowed(first: &str) -> String {
 
 /// Resolves the user and groups that a container's processes run as.
 fn user(pod: &Pod, spec: &api::core::v1::Container, image: u32) -> User {
-    let own = spec.security_context.as_deref();
+    let container_context = spec.security_context.as_deref();
     let all = pod.spec.security_context.as_deref();
-    let asked = own.and_then(|c| c.run_as_user).or(all.and_then(|c| c.run_as_user));
-    let group = own.and_then(|c| c.run_as_group).or(all.and_then(|c| c.run_as_group));
+    let asked = container_context.and_then(|c| c.run_as_user).or(all.and_then(|c| c.run_as_user));
+    let group = container_context.and_then(|c| c.run_as_group).or(all.and_then(|c| c.run_as_group));
     let groups = all.iter().flat_map(|c| c.fs_group.iter().chain(&c.supplemental_groups));
     User {
         uid: asked.map_or(image, |uid| uid as u32),

@@ -17,8 +17,10 @@ use crate::eviction::{DISRUPTED, EVICTED};
 use crate::kubelet::Kubelet;
 use crate::resize;
 use crate::resources;
-use crate::worker::{Stage, Unit, Worker, container, container_of, is_sidecar, restarts};
-use runtime::container::{Container, Past};
+use crate::worker::{
+    ContainerRecord, Stage, Worker, container, container_of, is_sidecar, restarts,
+};
+use runtime::container::{Container, PreviousInstance};
 
 impl Kubelet {
     /// Updates each container's started and ready flags from the runtime, and starts its probes.
@@ -74,7 +76,7 @@ impl Kubelet {
             None => self.phase(worker, &init, &main, done),
         };
         if done {
-            conceal_unknown(&mut init, &mut main, worker);
+            mark_unknown_containers(&mut init, &mut main, worker);
             if !matches!(phase, "Succeeded" | "Failed") {
                 phase = "Failed";
             }
@@ -176,7 +178,7 @@ impl Kubelet {
                     stopped += 1;
                     succeeded += usize::from(end.exit_code == 0);
                     let index = init.len() + place;
-                    again |= worker.units[index].anew;
+                    again |= worker.units[index].force_restart;
                     again |= restarts(&worker.pod, index, end.exit_code);
                 }
                 (None, None) => waiting += 1,
@@ -260,7 +262,7 @@ impl Kubelet {
     }
 }
 
-fn waiting(unit: &Unit, has_inits: bool) -> ContainerState {
+fn waiting(unit: &ContainerRecord, has_inits: bool) -> ContainerState {
     let default = if has_inits { "PodInitializing" } else { "ContainerCreating" };
     let (reason, message) = match unit.waiting.as_deref() {
         Some((reason, message)) => (reason.clone(), message.clone()),
@@ -270,7 +272,7 @@ fn waiting(unit: &Unit, has_inits: bool) -> ContainerState {
     ContainerState { waiting, ..ContainerState::default() }
 }
 
-fn past_state(past: &Past) -> ContainerStateTerminated {
+fn past_state(past: &PreviousInstance) -> ContainerStateTerminated {
     ContainerStateTerminated {
         container_id: past.id.clone(),
         exit_code: past.exit.code,
@@ -307,18 +309,24 @@ fn terminated(worker: &Worker, index: usize, container: &Container) -> Container
 
 /// Adds `memory: 0` to non-empty requests that lack it, as the real kubelet's status does.
 fn with_memory(requests: &Map<Quantity>) -> Map<Quantity> {
-    let mut told = requests.clone();
-    if !told.is_empty() && !told.contains_key("memory") {
-        told.insert("memory", Quantity::bytes(0));
+    let mut reported = requests.clone();
+    if !reported.is_empty() && !reported.contains_key("memory") {
+        reported.insert("memory", Quantity::bytes(0));
     }
-    told
+    reported
 }
 
 fn user(worker: &Worker, index: usize) -> Option<Box<ContainerUser>> {
-    let own = worker.spec(index).security_context.as_deref();
+    let container_context = worker.spec(index).security_context.as_deref();
     let pod = worker.pod.spec.security_context.as_deref();
-    let uid = own.and_then(|c| c.run_as_user).or(pod.and_then(|c| c.run_as_user)).unwrap_or(0);
-    let gid = own.and_then(|c| c.run_as_group).or(pod.and_then(|c| c.run_as_group)).unwrap_or(0);
+    let uid = container_context
+        .and_then(|c| c.run_as_user)
+        .or(pod.and_then(|c| c.run_as_user))
+        .unwrap_or(0);
+    let gid = container_context
+        .and_then(|c| c.run_as_group)
+        .or(pod.and_then(|c| c.run_as_group))
+        .unwrap_or(0);
     let mut supplemental_groups: List<i64> = base::list![gid];
     supplemental_groups
         .extend(pod.iter().flat_map(|c| c.fs_group.iter().chain(&c.supplemental_groups)).copied());
@@ -328,7 +336,7 @@ fn user(worker: &Worker, index: usize) -> Option<Box<ContainerUser>> {
 
 /// Marks a terminated Pod's containers that could have run but never terminated as
 /// `ContainerStatusUnknown`.
-fn conceal_unknown(
+fn mark_unknown_containers(
     init: &mut List<ContainerStatus>,
     main: &mut List<ContainerStatus>,
     worker: &Worker,

@@ -42,7 +42,7 @@ impl Kubelet {
         worker.planned = None;
         worker.errors = false;
         worker.acted = false;
-        self.begin_again(uid);
+        self.restart_all_if_requested(uid);
         self.observe_units(uid);
         let phase = self.decide_status(uid);
         if matches!(phase, "Succeeded" | "Failed") {
@@ -66,14 +66,14 @@ impl Kubelet {
         let mut names = env::references(&pod);
         names.extend(volumes::references(&pod));
         names.extend(crate::pull::secrets(&pod));
-        names.extend(attach::deeper(&pod, &self.agent.refs));
+        names.extend(attach::indirect_references(&pod, &self.agent.refs));
         if self.fetch(uid, names) {
             self.fetched(uid);
         }
     }
 
     /// Restarts all containers if an exit code matches a `RestartAllContainers` rule.
-    fn begin_again(&mut self, uid: &Str) {
+    fn restart_all_if_requested(&mut self, uid: &Str) {
         let worker = &self.agent.workers[uid];
         let begun = self.machine.pod(uid).map(|pod| pod.created);
         let asks = |index: &usize| {
@@ -90,7 +90,7 @@ impl Kubelet {
         for index in 0..count {
             self.machine.kill(uid, index, now, 137, "");
             if let Some(worker) = self.agent.workers.get_mut(uid) {
-                (worker.units[index].anew, worker.units[index].restart) = (true, None);
+                (worker.units[index].force_restart, worker.units[index].restart) = (true, None);
             }
         }
         if let Some(pod) = self.machine.pod_mut(uid) {
@@ -112,9 +112,9 @@ impl Kubelet {
         if worker.mounted.is_some() {
             return self.act(uid);
         }
-        let mut deeper = attach::deeper(&worker.pod, &self.agent.refs);
-        deeper.retain(|name| self.agent.refs.get(name).is_none());
-        if self.fetch(uid, deeper) {
+        let mut indirect_references = attach::indirect_references(&worker.pod, &self.agent.refs);
+        indirect_references.retain(|name| self.agent.refs.get(name).is_none());
+        if self.fetch(uid, indirect_references) {
             self.mount(uid);
         }
     }
@@ -200,7 +200,7 @@ impl Kubelet {
             host_ip: self.config.internal_ip.to_string().into(),
             allocatable: self.config.allocatable(),
             host: self.machine.disk(volumes::HOST).cloned(),
-            images: &self.machine.catalogue,
+            images: &self.machine.image_registry,
         }
     }
 
@@ -333,7 +333,7 @@ impl Kubelet {
         worker.idle_since = (!acted).then_some(now);
         if acted {
             // Relist on demand, so that the changes are seen right away.
-            self.look_on_demand(uid);
+            self.relist_on_demand(uid);
         } else if again {
             let tick = self.tick_after(now);
             self.plan_sync(uid, tick);
@@ -379,7 +379,8 @@ impl Kubelet {
                     }
                 }
                 Some(_) => {
-                    let again = |code| worker.units[index].anew || restarts(pod, index, code);
+                    let again =
+                        |code| worker.units[index].force_restart || restarts(pod, index, code);
                     if ended(index).is_some_and(again) {
                         out.start.push(index);
                     }

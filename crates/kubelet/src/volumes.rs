@@ -22,7 +22,7 @@ use crate::refs::{Known, Name, References};
 use crate::worker::container;
 use runtime::image::Reference;
 use runtime::tokens::marker;
-use runtime::{Disks, ground};
+use runtime::{Disks, rootfs};
 
 /// The contents of a Pod's volumes and the name of the disk behind each. The name is empty for
 /// ephemeral volumes.
@@ -32,14 +32,14 @@ pub(crate) type Contents = (Vec<Arc<Tree>>, Vec<Str>);
 pub(crate) const HOST: &str = "host:";
 
 /// A builder for a volume's contents.
-struct Filled {
+struct VolumeBuilder {
     tree: Tree,
     /// The default file mode.
     mode: u16,
     group: Option<u32>,
 }
 
-impl Filled {
+impl VolumeBuilder {
     fn put(&mut self, path: &Str, text: Str, mode: Option<i32>) {
         let mode = mode.map_or(self.mode, |mode| mode as u16);
         let (mode, gid) = match self.group {
@@ -90,7 +90,7 @@ pub(crate) fn contents(source: &Source<'_>) -> Result<Contents, Vec<(Str, String
     let context = source.pod.spec.security_context.as_deref();
     let group = context.and_then(|context| context.fs_group).map(|group| group as u32);
     for spec in &source.pod.spec.volumes {
-        let mut volume = Filled { tree: Tree::new(), mode: 0o644, group };
+        let mut volume = VolumeBuilder { tree: Tree::new(), mode: 0o644, group };
         if let Err(why) = fill(source, spec, &mut volume) {
             failed.push((spec.name.clone(), why));
         }
@@ -99,7 +99,7 @@ pub(crate) fn contents(source: &Source<'_>) -> Result<Contents, Vec<(Str, String
             None => Node::new(Kind::Dir, 0o777),
         };
         volume.tree.insert(Str::new(), root);
-        if host_folder(source.pod, spec, source.refs).is_some() {
+        if host_directory(source.pod, spec, source.refs).is_some() {
             volume.tree = node_files(source.pod);
         }
         volumes.push(Arc::new(volume.tree));
@@ -110,12 +110,12 @@ pub(crate) fn contents(source: &Source<'_>) -> Result<Contents, Vec<(Str, String
 
 /// Returns the initial host filesystem of the Pod's node.
 fn node_files(pod: &Pod) -> Tree {
-    ground::node_files(&crate::node::machine_id(&pod.spec.node_name))
+    rootfs::node_files(&crate::node::machine_id(&pod.spec.node_name))
 }
 
 /// Returns the host directory of a `hostPath` volume, or of a PVC bound to a statically provisioned
 /// `hostPath` PersistentVolume.
-fn host_folder<'a>(pod: &'a Pod, spec: &'a Spec, refs: &'a References) -> Option<&'a Str> {
+fn host_directory<'a>(pod: &'a Pod, spec: &'a Spec, refs: &'a References) -> Option<&'a Str> {
     if let Some(host) = &spec.host_path {
         return Some(&host.path);
     }
@@ -128,7 +128,7 @@ fn host_folder<'a>(pod: &'a Pod, spec: &'a Spec, refs: &'a References) -> Option
 }
 
 fn disk(source: &Source<'_>, spec: &Spec) -> Str {
-    if host_folder(source.pod, spec, source.refs).is_some() {
+    if host_directory(source.pod, spec, source.refs).is_some() {
         return HOST.into();
     }
     if let Some(nfs) = &spec.nfs {
@@ -142,20 +142,20 @@ fn disk(source: &Source<'_>, spec: &Spec) -> Str {
 }
 
 /// Fills an image volume with the image's files.
-fn image(source: &Source<'_>, reference: &str, out: &mut Filled) {
+fn image(source: &Source<'_>, reference: &str, out: &mut VolumeBuilder) {
     let Ok(reference) = Reference::parse(reference) else { return };
     for (path, text) in source.images.find(&reference).files.iter() {
         out.put(&path.trim_start_matches('/').into(), text.clone(), None);
     }
 }
 
-fn fill(source: &Source<'_>, spec: &Spec, out: &mut Filled) -> Result<(), String> {
+fn fill(source: &Source<'_>, spec: &Spec, out: &mut VolumeBuilder) -> Result<(), String> {
     let key = |name: &Str| Key::new(source.pod.metadata.namespace.clone(), name.clone());
-    let own = spec.config_map.as_ref().and_then(|v| v.default_mode);
-    let own = own.or(spec.secret.as_ref().and_then(|v| v.default_mode));
-    let own = own.or(spec.downward_api.as_ref().and_then(|v| v.default_mode));
-    let own = own.or(spec.projected.as_ref().and_then(|v| v.default_mode));
-    out.mode = own.map_or(0o644, |mode| mode as u16);
+    let volume_mode = spec.config_map.as_ref().and_then(|v| v.default_mode);
+    let volume_mode = volume_mode.or(spec.secret.as_ref().and_then(|v| v.default_mode));
+    let volume_mode = volume_mode.or(spec.downward_api.as_ref().and_then(|v| v.default_mode));
+    let volume_mode = volume_mode.or(spec.projected.as_ref().and_then(|v| v.default_mode));
+    out.mode = volume_mode.map_or(0o644, |mode| mode as u16);
     if let Some(host) = &spec.host_path {
         host_path(source, &host.path, host.type_.as_deref().unwrap_or_default())?;
     }
@@ -226,7 +226,11 @@ fn host_path(source: &Source<'_>, path: &str, type_: &str) -> Result<(), String>
     if fits { Ok(()) } else { Err(format!("hostPath type check failed: {path} is not a {wanted}")) }
 }
 
-fn projected(source: &Source<'_>, part: &VolumeProjection, out: &mut Filled) -> Result<(), String> {
+fn projected(
+    source: &Source<'_>,
+    part: &VolumeProjection,
+    out: &mut VolumeBuilder,
+) -> Result<(), String> {
     let key = |name: &Str| Key::new(source.pod.metadata.namespace.clone(), name.clone());
     if let Some(v) = &part.config_map {
         config_map(source, &Name::ConfigMap(key(&v.name)), &v.items, v.optional, out)?;
@@ -253,7 +257,7 @@ fn config_map(
     name: &Name,
     items: &List<KeyToPath>,
     optional: Option<bool>,
-    out: &mut Filled,
+    out: &mut VolumeBuilder,
 ) -> Result<(), String> {
     let Some(map) = found::<ConfigMap>(source, name, optional)? else { return Ok(()) };
     let mut all: BTreeMap<Str, Str> =
@@ -268,7 +272,7 @@ fn secret(
     name: &Name,
     items: &List<KeyToPath>,
     optional: Option<bool>,
-    out: &mut Filled,
+    out: &mut VolumeBuilder,
 ) -> Result<(), String> {
     let Some(secret) = found::<Secret>(source, name, optional)? else { return Ok(()) };
     let all = secret.data.iter().map(|(k, v)| (k.clone(), text(&v.0))).collect();
@@ -293,7 +297,7 @@ fn choose(
     all: BTreeMap<Str, Str>,
     items: &List<KeyToPath>,
     optional: Option<bool>,
-    out: &mut Filled,
+    out: &mut VolumeBuilder,
     missing: impl Fn(&str) -> String,
 ) -> Result<(), String> {
     if items.is_empty() {
@@ -313,7 +317,7 @@ fn choose(
 fn downward(
     source: &Source<'_>,
     items: &List<DownwardAPIVolumeFile>,
-    out: &mut Filled,
+    out: &mut VolumeBuilder,
 ) -> Result<(), String> {
     for item in items {
         let value = if let Some(field) = &item.field_ref {
@@ -366,7 +370,7 @@ pub(crate) fn mounts(pod: &Pod, index: usize, env: &shell::Env, refs: &Reference
         let sub_path = if expanded.is_empty() { m.sub_path.clone() } else { expanded.into() };
         let volume = place(&m.name)?;
         let spec = &pod.spec.volumes[volume];
-        let sub_path = match host_folder(pod, spec, refs) {
+        let sub_path = match host_directory(pod, spec, refs) {
             Some(folder) => {
                 let path = format!("{folder}/{sub_path}");
                 path.trim_matches('/').into()
@@ -377,7 +381,7 @@ pub(crate) fn mounts(pod: &Pod, index: usize, env: &shell::Env, refs: &Reference
             path: m.mount_path.trim_end_matches('/').into(),
             volume,
             sub_path,
-            read_only: m.read_only || is_fixed(spec),
+            read_only: m.read_only || is_read_only(spec),
             memory: in_memory(spec),
         })
     };
@@ -386,12 +390,12 @@ pub(crate) fn mounts(pod: &Pod, index: usize, env: &shell::Env, refs: &Reference
 
 /// Returns whether a volume is backed by tmpfs.
 fn in_memory(spec: &Spec) -> bool {
-    let asked = spec.empty_dir.as_ref().is_some_and(|own| own.medium == "Memory");
+    let asked = spec.empty_dir.as_ref().is_some_and(|dir| dir.medium == "Memory");
     asked || spec.secret.is_some() || spec.projected.is_some() || spec.downward_api.is_some()
 }
 
 /// Returns whether a volume is always read-only for containers.
-fn is_fixed(spec: &Spec) -> bool {
+fn is_read_only(spec: &Spec) -> bool {
     spec.config_map.is_some()
         || spec.secret.is_some()
         || spec.projected.is_some()
@@ -403,7 +407,7 @@ impl Kubelet {
     /// Syncs the node's disks with the cluster's. Call this before and after running anything on
     /// the node.
     pub fn share_disks(&mut self, all: &mut Disks) {
-        if self.machine.borrows_disks() {
+        if self.machine.has_cluster_disks() {
             for uid in self.machine.share_disks(all) {
                 self.wake_probes(&uid);
             }
@@ -416,7 +420,7 @@ impl Kubelet {
     }
 
     /// Sets a ServiceAccount's UID, for use in tokens.
-    pub fn know_account(&mut self, account: Key, uid: Str) {
+    pub fn set_account_uid(&mut self, account: Key, uid: Str) {
         self.machine.issuer.accounts.insert(account, uid);
     }
 
@@ -427,7 +431,7 @@ impl Kubelet {
         let pod = worker.pod.clone();
         for mount in mounts.iter_mut().filter(|mount| !mount.sub_path.is_empty()) {
             let spec = &pod.spec.volumes[mount.volume];
-            if is_fixed(spec) {
+            if is_read_only(spec) {
                 let Some(sandbox) = self.machine.pod_mut(uid) else { return };
                 let kept = sandbox.volumes.get(mount.volume).cloned().unwrap_or_default();
                 let known = sandbox

@@ -49,9 +49,9 @@ pub(crate) struct Worker {
     /// The termination grace period in seconds.
     pub grace: i64,
     /// The state of each container, init containers first.
-    pub units: Vec<Unit>,
+    pub units: Vec<ContainerRecord>,
     /// The `targetContainerName` of each ephemeral container. These containers come last.
-    pub extras: Vec<Str>,
+    pub ephemeral_targets: Vec<Str>,
     /// The time that probe periods are counted from.
     pub probes_from: Instant,
     /// The most recently computed status.
@@ -69,7 +69,7 @@ pub(crate) struct Worker {
     /// The spec whose resources are applied to the containers.
     pub actuated: Arc<PodSpec>,
     /// The reason and message, if a resize is deferred or infeasible.
-    pub unfit: Option<Box<(Str, Str)>>,
+    pub resize_blocker: Option<Box<(Str, Str)>>,
     /// The Pod's CPU request in millicores and memory request in bytes.
     pub takes: (i64, i64),
 }
@@ -108,7 +108,7 @@ pub(crate) enum Job {
 
 /// The kubelet's state for one container.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Unit {
+pub(crate) struct ContainerRecord {
     /// The reason and message, if the container is waiting.
     pub waiting: Option<Box<(Str, Str)>>,
     /// The restart backoff.
@@ -127,7 +127,7 @@ pub(crate) struct Unit {
     pub hook: Option<Box<(Option<u32>, Instant)>>,
     /// Whether to restart regardless of `restartPolicy`, after a spec change or a restart of all
     /// containers.
-    pub anew: bool,
+    pub force_restart: bool,
     /// The Event message, if the container must be killed and restarted.
     pub unhealthy: Option<Str>,
 }
@@ -190,12 +190,12 @@ impl Worker {
 
     /// Returns the index of the first ephemeral container.
     pub fn added(&self) -> usize {
-        self.units.len() - self.extras.len()
+        self.units.len() - self.ephemeral_targets.len()
     }
 
     /// Returns an ephemeral container's `targetContainerName`, if set.
     pub fn target(&self, index: usize) -> Option<&str> {
-        let target = self.extras.get(index.checked_sub(self.added())?)?;
+        let target = self.ephemeral_targets.get(index.checked_sub(self.added())?)?;
         Some(target.as_str()).filter(|target| !target.is_empty())
     }
 
@@ -264,12 +264,12 @@ mod tests {
     }
 
     #[test]
-    fn waits_double_up_to_five_minutes() {
+    fn backoff_doubles_up_to_five_minutes() {
         check(&[0, 20, 60, 130, 300, 620, 1000], &[10, 20, 40, 80, 160, 300, 300]);
     }
 
     #[test]
-    fn ten_quiet_minutes_start_anew() {
+    fn backoff_resets_after_ten_minutes() {
         check(&[0, 20, 700], &[10, 20, 10]);
     }
 }

@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn marks_of_editors_are_passed_over() {
+    fn byte_order_marks_are_skipped() {
         check("\u{feff}a: 1\n---\n\u{feff}b: 2\n", "1:a: 1~|3:b: 2~");
     }
 

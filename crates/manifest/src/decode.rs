@@ -23,8 +23,8 @@ pub fn decode(bytes: &[u8]) -> String {
 }
 
 fn windows(byte: &u8) -> char {
-    let own = byte.checked_sub(0x80).and_then(|at| WINDOWS.chars().nth(at.into()));
-    own.unwrap_or(char::from(*byte))
+    let mapped = byte.checked_sub(0x80).and_then(|at| WINDOWS.chars().nth(at.into()));
+    mapped.unwrap_or(char::from(*byte))
 }
 
 #[cfg(test)]

@@ -213,14 +213,14 @@ fn read_yaml(text: &str) -> Result<Tree, Fault> {
 }
 
 fn fault(text: &str, cx: &Cx<'_>, error: &serde_yaml::Error) -> Fault {
-    let problem = error::take_apart(error);
+    let problem = error::parse_library_error(error);
     let place = match (problem.offset, problem.place) {
         (Some(byte), _) => Place::Byte(byte),
         (None, Some((line, column))) => Place::At(line, column),
         (None, None) => Place::Unknown,
     };
     let words = match (cx.failure.take(), problem.text.as_str()) {
-        (Some(own), _) => own,
+        (Some(recorded), _) => recorded,
         (None, "unknown anchor") => match problem.place {
             Some(at) => format!("yaml: unknown anchor '{}' referenced", anchor_at(text, at)),
             None => "yaml: unknown anchor".into(),
@@ -229,7 +229,7 @@ fn fault(text: &str, cx: &Cx<'_>, error: &serde_yaml::Error) -> Fault {
             format!("yaml: exceeded max depth of {}", guard::DEPTH_MAX)
         }
         (None, "repetition limit exceeded") => "yaml: document contains excessive aliasing".into(),
-        _ => error::go_words(&problem),
+        _ => error::go_yaml_message(&problem),
     };
     Fault { words, place }
 }

@@ -69,7 +69,7 @@ pub(crate) struct Problem {
 
 /// Extracts the details of a YAML library error from its debug output, the only form that
 /// distinguishes scanner and parser errors.
-pub(crate) fn take_apart(error: &serde_yaml::Error) -> Problem {
+pub(crate) fn parse_library_error(error: &serde_yaml::Error) -> Problem {
     let place = error.location().map(|l| (l.line(), l.column()));
     let debug = format!("{error:?}");
     let Some(rest) = debug.split_once("problem: \"").map(|(_, rest)| rest) else {
@@ -100,7 +100,7 @@ pub(crate) fn take_apart(error: &serde_yaml::Error) -> Problem {
 
 /// Formats an error like go-yaml. Scanner errors name their line, parser errors name the preceding
 /// line, and the first line is never named.
-pub(crate) fn go_words(problem: &Problem) -> String {
+pub(crate) fn go_yaml_message(problem: &Problem) -> String {
     let line = problem.place.map_or(0, |(line, _)| line - 1);
     match line {
         0 => format!("yaml: {}", problem.text),

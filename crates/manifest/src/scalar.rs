@@ -262,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn octal_that_is_none_becomes_a_float() {
+    fn invalid_octal_becomes_a_float() {
         check("08", Scalar::Float(8.0));
         check("0899", Scalar::Float(899.0));
     }
@@ -292,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn base_sixty_is_recognised() {
+    fn base_sixty_is_recognized() {
         for text in ["12:30", "1:2:3", "-190:20:30.15", "1_0:5"] {
             assert!(is_base60(text), "{text}");
         }

@@ -263,7 +263,7 @@ impl<'de> Visitor<'de> for Node<'_, 'de> {
 struct Fields {
     list: Vec<(Str, Json)>,
     /// Whether each field was written in the mapping itself, rather than merged in.
-    own: Vec<bool>,
+    explicit: Vec<bool>,
     /// An index into `list`, built once the mapping is large.
     index: HashMap<Str, usize>,
 }
@@ -272,7 +272,7 @@ const INDEXED_FROM: usize = 16;
 
 impl Fields {
     /// Sets a field. Returns whether the mapping itself already defined it.
-    fn insert(&mut self, key: Str, value: Json, own: bool) -> bool {
+    fn insert(&mut self, key: Str, value: Json, explicit: bool) -> bool {
         let old = if self.list.len() < INDEXED_FROM {
             self.list.iter().position(|(k, _)| *k == key)
         } else {
@@ -283,13 +283,13 @@ impl Fields {
         };
         if let Some(at) = old {
             self.list[at].1 = value;
-            return std::mem::replace(&mut self.own[at], own) && own;
+            return std::mem::replace(&mut self.explicit[at], explicit) && explicit;
         }
         if self.list.len() >= INDEXED_FROM {
             self.index.insert(key.clone(), self.list.len());
         }
         self.list.push((key, value));
-        self.own.push(own);
+        self.explicit.push(explicit);
         false
     }
 

@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn text_without_a_sound_prefix_is_refused() {
+    fn invalid_prefixes_are_rejected() {
         for bad in ["10.0.0.1", "10.0.0.0/33", "nonsense/8", "10.0.0.0/"] {
             assert!(bad.parse::<Cidr>().is_err(), "{bad}");
         }

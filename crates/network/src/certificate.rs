@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn a_certificate_is_for_its_names_while_it_holds() {
+    fn a_certificate_is_valid_for_its_names_and_dates() {
         check("shop.io", 1, true, "");
         check("API.shop.io", 1, true, "");
         check("a.b.shop.io", 1, true, "host name 'a.b.shop.io'");

@@ -371,7 +371,7 @@ mod tests {
     }
 
     #[test]
-    fn chance_spreads_connections_evenly() {
+    fn random_matches_spread_connections_evenly() {
         let hits = hits(false, 1..=3000);
         assert_eq!(hits.len(), 3);
         assert!(hits.values().all(|n| (900..1100).contains(n)), "{hits:?}");
@@ -388,7 +388,7 @@ mod tests {
     }
 
     #[test]
-    fn following_every_chance_finds_all_endpoints() {
+    fn reachable_finds_all_endpoints() {
         let reach = reachable(&tables(false), &packet("10.96.0.1:80", 1), Entry::Arrived);
         let all: Vec<_> = reach.endpoints.iter().map(|e| e.to_string()).collect();
         assert_eq!(all, ["10.0.0.1:80", "10.0.0.2:80", "10.0.0.3:80"]);
@@ -404,7 +404,7 @@ mod tests {
     }
 
     #[test]
-    fn the_trace_lists_rules_that_lost_by_chance() {
+    fn the_trace_lists_failed_random_matches() {
         let (tables, mut state) = (tables(false), NodeState::default());
         let traces = (0..20).map(|seed| {
             let (mut rng, packet) = (Rng::new(seed), packet("10.96.0.1:80", seed as u16 + 1));

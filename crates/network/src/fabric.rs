@@ -100,9 +100,9 @@ impl Fabric {
         let Some(site) = self.pods.remove(&ip) else { return };
         if self.host_ports(&site.node).iter().any(|port| port.to.ip() == ip) {
             let all = Arc::make_mut(&mut self.host_ports);
-            let own = all.entry(site.node.clone()).or_default();
-            own.retain(|port| port.to.ip() != ip);
-            if own.is_empty() {
+            let node_ports = all.entry(site.node.clone()).or_default();
+            node_ports.retain(|port| port.to.ip() != ip);
+            if node_ports.is_empty() {
                 all.remove(&site.node);
             }
         }

@@ -24,9 +24,9 @@ const DNS_WORK: Duration = Duration::micros(150);
 /// The initial retransmission timeout, which doubles on each retry.
 const RESEND_AFTER: Duration = Duration::secs(1);
 /// A proxy's upstream connect timeout.
-const PROXY_CONNECTS: Duration = Duration::secs(5);
+const PROXY_CONNECT_TIMEOUT: Duration = Duration::secs(5);
 /// A proxy's upstream read timeout.
-const PROXY_READS: Duration = Duration::secs(60);
+const PROXY_READ_TIMEOUT: Duration = Duration::secs(60);
 
 /// An in-flight request.
 #[derive(Clone, Debug)]
@@ -44,7 +44,7 @@ pub struct Journey {
     first: Option<SocketAddr>,
     proxies: usize,
     /// Whether an HTTP proxy is involved, which turns upstream failures into error responses.
-    answers_for: bool,
+    behind_http_proxy: bool,
     /// Whether the client reused an open connection.
     reused: bool,
 }
@@ -93,7 +93,7 @@ impl Journey {
             arrival: None,
             first: None,
             proxies: 0,
-            answers_for: false,
+            behind_http_proxy: false,
             reused: false,
         }
     }
@@ -166,7 +166,7 @@ impl Journey {
             Ok(arrival) => Ok(arrival),
             Err(Failure::Refused) => Err(Outcome::Refused(to)),
             Err(Failure::Lost) => {
-                self.wait_in_vain(PROXY_CONNECTS);
+                self.wait_for_timeout(PROXY_CONNECT_TIMEOUT);
                 Err(Outcome::ConnectTimeout(to))
             }
         }
@@ -188,7 +188,7 @@ impl Journey {
                 continue;
             };
             if self.cross(world, here, next).is_err() {
-                self.wait_in_vain(PROXY_READS);
+                self.wait_for_timeout(PROXY_READ_TIMEOUT);
                 return Err(Outcome::AnswerTimeout(to));
             }
         }
@@ -196,9 +196,9 @@ impl Journey {
     }
 
     /// Advances time to the timeout of the client, or of the proxy that made the current call.
-    fn wait_in_vain(&mut self, proxy: Duration) {
-        let own = self.call.timeout;
-        self.spent = if self.proxies > 0 { self.spent + proxy } else { own };
+    fn wait_for_timeout(&mut self, proxy: Duration) {
+        let client_timeout = self.call.timeout;
+        self.spent = if self.proxies > 0 { self.spent + proxy } else { client_timeout };
     }
 
     /// Delivers the request to the process at the destination.
@@ -207,7 +207,7 @@ impl Journey {
         let reply = match arrival.answered.take() {
             Some(reply) => reply,
             None => {
-                if let Some(outcome) = self.greet(world, &arrival) {
+                if let Some(outcome) = self.tls_handshake(world, &arrival) {
                     return self.end(outcome);
                 }
                 if let Payload::Http(request) = &self.call.payload
@@ -232,7 +232,7 @@ impl Journey {
         let Arrival { place, client, .. } = arrival;
         if matches!(reply, Reply::Lost) {
             self.hop(Duration::ZERO, What::Nowhere { to: place.at });
-            self.wait_in_vain(PROXY_CONNECTS);
+            self.wait_for_timeout(PROXY_CONNECT_TIMEOUT);
             return self.end(Outcome::ConnectTimeout(to));
         }
         let listening = !matches!(reply, Reply::NotListening);
@@ -253,7 +253,7 @@ impl Journey {
             Reply::NotListening | Reply::Lost => Outcome::Refused(to),
             Reply::Reset => Outcome::Reset(to),
             Reply::Hang => {
-                self.wait_in_vain(PROXY_READS);
+                self.wait_for_timeout(PROXY_READ_TIMEOUT);
                 Outcome::AnswerTimeout(to)
             }
             Reply::Forward { after, to: next, port, payload } => {
@@ -270,7 +270,7 @@ impl Journey {
 
     /// Performs the TLS handshake. Returns an outcome if it ends the request, such as when
     /// verification fails.
-    fn greet(&mut self, world: &mut World<'_>, arrival: &Arrival) -> Option<Outcome> {
+    fn tls_handshake(&mut self, world: &mut World<'_>, arrival: &Arrival) -> Option<Outcome> {
         let Payload::Http(request) = &self.call.payload else { return None };
         if !request.tls || self.proxies > 0 || self.reused {
             return None;
@@ -303,7 +303,7 @@ impl Journey {
 
     /// Starts a proxy's upstream request.
     fn forward(&mut self, from: Origin, to: To, port: u16, payload: Payload) -> Step {
-        self.answers_for |= matches!(self.call.payload, Payload::Http(_));
+        self.behind_http_proxy |= matches!(self.call.payload, Payload::Http(_));
         self.proxies += 1;
         if self.proxies > FORWARDS_MAX {
             return self.end(gateway(508));
@@ -320,7 +320,7 @@ impl Journey {
     fn end(&mut self, outcome: Outcome) -> Step {
         let outcome = match outcome {
             Outcome::Answered(_) => outcome,
-            _ if !self.answers_for => outcome,
+            _ if !self.behind_http_proxy => outcome,
             Outcome::ConnectTimeout(_) | Outcome::AnswerTimeout(_) => gateway(504),
             _ => gateway(502),
         };
@@ -340,7 +340,7 @@ impl Journey {
 
     fn config(&self, world: &World<'_>) -> Option<ResolvConf> {
         match &self.call.resolver {
-            Some(own) => Some(ResolvConf::clone(own)),
+            Some(custom) => Some(ResolvConf::clone(custom)),
             None => world.site.config(&self.call.from),
         }
     }
@@ -452,8 +452,8 @@ impl Journey {
                 (site.node.clone(), *ip, Entry::Arrived)
             }
             Origin::Node(name) => {
-                let own = fabric.node_ip(name, to.ip()).unwrap_or(to.ip());
-                let client = if to.ip().is_loopback() { to.ip() } else { own };
+                let node_address = fabric.node_ip(name, to.ip()).unwrap_or(to.ip());
+                let client = if to.ip().is_loopback() { to.ip() } else { node_address };
                 (name.clone(), client, Entry::Local)
             }
             Origin::Outside(ip) => {
@@ -620,8 +620,8 @@ fn preferred(from: &Origin, found: &[IpAddr]) -> IpAddr {
         Origin::Pod(ip) | Origin::Outside(ip) => ip.is_ipv4(),
         Origin::Node(_) => true,
     };
-    let own = found.iter().find(|ip| ip.is_ipv4() == v4);
-    own.or(found.first()).copied().unwrap_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED))
+    let same_family = found.iter().find(|ip| ip.is_ipv4() == v4);
+    same_family.or(found.first()).copied().unwrap_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED))
 }
 
 fn pod_place(site: &crate::fabric::PodSite, at: SocketAddr, protocol: Protocol) -> Place {

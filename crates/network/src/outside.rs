@@ -64,7 +64,7 @@ impl Host {
     }
 
     fn ip(&self) -> IpAddr {
-        self.address.unwrap_or_else(|| made_up(&self.name.to_ascii_lowercase()))
+        self.address.unwrap_or_else(|| derived_address(&self.name.to_ascii_lowercase()))
     }
 }
 
@@ -78,7 +78,7 @@ impl Outside {
     pub fn resolve(&self, name: &str) -> Option<IpAddr> {
         let name = name.trim_end_matches('.').to_ascii_lowercase();
         let host = self.hosts.iter().find(|host| host.name.eq_ignore_ascii_case(&name));
-        host.map(Host::ip).or_else(|| is_public(&name).then(|| made_up(&name)))
+        host.map(Host::ip).or_else(|| is_public(&name).then(|| derived_address(&name)))
     }
 
     /// Returns whether the address is a public DNS resolver or the nodes' resolver.
@@ -140,7 +140,7 @@ fn invented() -> Cidr {
 }
 
 /// Derives a stable IP address from a name.
-fn made_up(name: &str) -> IpAddr {
+fn derived_address(name: &str) -> IpAddr {
     let hash = name
         .bytes()
         .fold(0x811c_9dc5u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));

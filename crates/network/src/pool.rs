@@ -173,12 +173,12 @@ mod tests {
     }
 
     #[test]
-    fn a_released_address_comes_back_when_the_block_has_been_gone_through() {
+    fn a_released_address_is_reused_after_wrapping_around() {
         check("+ + -2 ~ + + + + -3 ~ +", "2 3 4 5 6 2 3");
     }
 
     #[test]
-    fn a_full_block_gives_up_resting_addresses_rather_than_fail() {
+    fn a_full_block_reuses_recently_released_addresses() {
         check("+ + + + + -4 -3 + +", "2 3 4 5 6 3 4");
     }
 

@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn a_port_of_the_node_leads_to_the_pod() {
+    fn a_host_port_routes_to_the_pod() {
         check("192.168.0.1:8088", &["10.244.1.2:80"]);
         check("192.168.0.1:8089", &[]);
         check("192.168.0.9:8088", &[]);

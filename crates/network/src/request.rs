@@ -123,7 +123,7 @@ pub trait Site {
     /// Delivers a request from `client` to the process at `place`, and returns its reply.
     fn answer(&mut self, place: &Place, client: IpAddr, payload: &Payload, now: Instant) -> Reply;
 
-    /// Returns whether the API server listens at `place`. The caller handles such requests: see
+    /// Returns whether the API server listens on `place`. The caller handles such requests: see
     /// [`Step::Asks`].
     fn is_api_server(&self, place: &Place) -> bool {
         let _ = place;

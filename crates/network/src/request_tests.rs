@@ -10,7 +10,7 @@ use base::lit;
 
 /// The test cluster: web Pods on both nodes, a client on node-1, DNS at 10.96.0.10, and the `web`
 /// Service at 10.96.0.1:80.
-struct Lab {
+struct TestCluster {
     fabric: Fabric,
     tables: Ruleset,
     state: NodeState,
@@ -97,8 +97,8 @@ fn ip(text: &str) -> IpAddr {
     text.parse().unwrap()
 }
 
-impl Lab {
-    fn new() -> Lab {
+impl TestCluster {
+    fn new() -> TestCluster {
         let mut fabric = Fabric::default();
         for (name, at) in [("node-1", "192.168.0.1"), ("node-2", "192.168.0.2")] {
             fabric.set_node(name.into(), NodeSite { ips: vec![ip(at)], zone: "a".into() });
@@ -134,7 +134,7 @@ impl Lab {
         let refuse = Chain::new("FORWARD", vec![Rule::new(vec![at], Target::Reject)]);
         tables.add(Table::Filter, refuse);
         let state = NodeState::default();
-        Lab { fabric, tables, state, dns_up: true, deny: false, seen: Vec::new() }
+        TestCluster { fabric, tables, state, dns_up: true, deny: false, seen: Vec::new() }
     }
 
     fn ask(&mut self, from: Origin, to: &str, port: u16) -> Trace {
@@ -159,7 +159,7 @@ fn outside() -> Origin {
     Origin::Outside(ip("198.51.100.7"))
 }
 
-fn check(lab: &mut Lab, from: Origin, to: &str, port: u16, want: &str) -> Trace {
+fn check(lab: &mut TestCluster, from: Origin, to: &str, port: u16, want: &str) -> Trace {
     let trace = lab.ask(from, to, port);
     assert_eq!(trace.outcome.to_string(), want, "{to}:{port} {:#?}", trace.hops);
     trace
@@ -167,7 +167,7 @@ fn check(lab: &mut Lab, from: Origin, to: &str, port: u16, want: &str) -> Trace 
 
 #[test]
 fn a_name_becomes_an_address_then_an_endpoint_on_another_node() {
-    let mut lab = Lab::new();
+    let mut lab = TestCluster::new();
     let trace = check(&mut lab, client(), "web", 80, "200 OK");
     let story: Vec<String> = trace.hops.iter().map(|hop| hop.what.to_string()).collect();
     assert_eq!(
@@ -187,7 +187,7 @@ fn a_name_becomes_an_address_then_an_endpoint_on_another_node() {
 
 #[test]
 fn the_rules_on_the_way_are_listed() {
-    let trace = Lab::new().ask(client(), "10.96.0.1", 80);
+    let trace = TestCluster::new().ask(client(), "10.96.0.1", 80);
     let What::Tables { passage, .. } = &trace.hops[0].what else { panic!("{:?}", trace.hops) };
     let rules: Vec<String> =
         passage.steps.iter().map(|s| format!("{}: {}", s.chain, s.rule)).collect();
@@ -198,32 +198,37 @@ fn the_rules_on_the_way_are_listed() {
 #[test]
 fn a_port_nobody_listens_on_refuses() {
     let want = "dial tcp 10.244.2.3:99: connect: connection refused";
-    check(&mut Lab::new(), client(), "10.244.2.3", 99, want);
+    check(&mut TestCluster::new(), client(), "10.244.2.3", 99, want);
 }
 
 #[test]
 fn a_rule_that_rejects_looks_like_a_refusal() {
     let want = "dial tcp 10.96.0.3:80: connect: connection refused";
-    let trace = check(&mut Lab::new(), client(), "10.96.0.3", 80, want);
+    let trace = check(&mut TestCluster::new(), client(), "10.96.0.3", 80, want);
     assert!(trace.place.is_none());
 }
 
 #[test]
-fn an_address_nobody_has_times_out() {
-    let trace =
-        check(&mut Lab::new(), client(), "10.96.0.4", 80, "dial tcp 10.96.0.4:80: i/o timeout");
+fn an_unassigned_address_times_out() {
+    let trace = check(
+        &mut TestCluster::new(),
+        client(),
+        "10.96.0.4",
+        80,
+        "dial tcp 10.96.0.4:80: i/o timeout",
+    );
     assert_eq!(trace.latency, Duration::secs(20));
 }
 
 #[test]
 fn a_process_that_hangs_lets_the_caller_time_out() {
-    check(&mut Lab::new(), client(), "10.244.2.3", 8081, "context deadline exceeded");
+    check(&mut TestCluster::new(), client(), "10.244.2.3", 8081, "context deadline exceeded");
 }
 
 #[test]
 fn an_unknown_name_is_tried_with_every_search_domain() {
     let want = "dial tcp: lookup nowhere on 10.96.0.10:53: no such host";
-    let trace = check(&mut Lab::new(), client(), "nowhere", 80, want);
+    let trace = check(&mut TestCluster::new(), client(), "nowhere", 80, want);
     let tried = trace.hops.iter().find_map(|hop| match &hop.what {
         What::Resolve { tried, .. } => Some(tried.len()),
         _ => None,
@@ -233,7 +238,7 @@ fn an_unknown_name_is_tried_with_every_search_domain() {
 
 #[test]
 fn without_a_dns_process_names_do_not_resolve_but_addresses_work() {
-    let mut lab = Lab::new();
+    let mut lab = TestCluster::new();
     lab.dns_up = false;
     let want = "dial tcp: lookup web on 10.96.0.10:53: connection refused";
     check(&mut lab, client(), "web", 80, want);
@@ -242,7 +247,7 @@ fn without_a_dns_process_names_do_not_resolve_but_addresses_work() {
 
 #[test]
 fn a_cut_link_loses_dns_first() {
-    let mut lab = Lab::new();
+    let mut lab = TestCluster::new();
     lab.fabric.links.set_cut("node-2", "node-1", true);
     let want = "dial tcp: lookup web on 10.96.0.10:53: i/o timeout";
     let trace = check(&mut lab, client(), "web", 80, want);
@@ -254,7 +259,7 @@ fn a_cut_link_loses_dns_first() {
 
 #[test]
 fn an_isolated_node_still_talks_to_itself() {
-    let mut lab = Lab::new();
+    let mut lab = TestCluster::new();
     lab.fabric.links.set_isolated("node-2", true);
     check(&mut lab, Origin::Node("node-2".into()), "10.244.2.3", 8080, "200 OK");
     check(&mut lab, client(), "10.244.2.3", 8080, "dial tcp 10.244.2.3:8080: i/o timeout");
@@ -262,7 +267,7 @@ fn an_isolated_node_still_talks_to_itself() {
 
 #[test]
 fn the_outside_comes_in_by_load_balancer_and_node_port_only() {
-    let mut lab = Lab::new();
+    let mut lab = TestCluster::new();
     check(&mut lab, outside(), "203.0.113.9", 80, "200 OK");
     check(&mut lab, outside(), "192.168.0.1", 30080, "200 OK");
     check(&mut lab, outside(), "10.96.0.1", 80, "dial tcp 10.96.0.1:80: i/o timeout");
@@ -270,8 +275,8 @@ fn the_outside_comes_in_by_load_balancer_and_node_port_only() {
 }
 
 #[test]
-fn a_proxying_load_balancer_hides_the_client_and_keeps_strangers_out() {
-    let mut lab = Lab::new();
+fn a_proxying_load_balancer_applies_snat_and_source_ranges() {
+    let mut lab = TestCluster::new();
     let nodes = ["node-1".into()].into();
     let ports = [(80, 30080)].into_iter().collect();
     let balancer = Balancer {
@@ -294,7 +299,7 @@ fn a_proxying_load_balancer_hides_the_client_and_keeps_strangers_out() {
 
 #[test]
 fn a_pod_reaches_a_node_port_of_another_node() {
-    let mut lab = Lab::new();
+    let mut lab = TestCluster::new();
     lab.fabric.set_pod(
         ip("10.244.2.9"),
         PodSite { node: "node-2".into(), namespace: lit!("default"), name: lit!("other") },
@@ -304,7 +309,7 @@ fn a_pod_reaches_a_node_port_of_another_node() {
 
 #[test]
 fn a_policy_keeps_packets_out_silently() {
-    let mut lab = Lab::new();
+    let mut lab = TestCluster::new();
     lab.deny = true;
     let trace = check(&mut lab, client(), "10.96.0.1", 80, "dial tcp 10.96.0.1:80: i/o timeout");
     let last = trace.hops.last().unwrap().what.to_string();
@@ -316,7 +321,7 @@ fn a_policy_keeps_packets_out_silently() {
 
 #[test]
 fn a_proxy_passes_on_the_answer_or_says_bad_gateway() {
-    let mut lab = Lab::new();
+    let mut lab = TestCluster::new();
     let trace = check(&mut lab, client(), "10.244.2.3", 8083, "200 OK");
     assert_eq!(&*trace.http().unwrap().body, "web-1");
     lab.dns_up = false;
@@ -325,14 +330,14 @@ fn a_proxy_passes_on_the_answer_or_says_bad_gateway() {
 
 #[test]
 fn a_pod_reaches_itself_by_loopback() {
-    let mut lab = Lab::new();
+    let mut lab = TestCluster::new();
     check(&mut lab, Origin::Pod(ip("10.244.2.3")), "localhost", 8080, "200 OK");
     assert_eq!(lab.seen[0].0, "pod default/web-1 at 10.244.2.3:8080");
 }
 
 #[test]
 fn a_lossy_link_is_slow_before_it_fails() {
-    let mut lab = Lab::new();
+    let mut lab = TestCluster::new();
     lab.fabric.links.loss_per_mille = 400;
     let traces: Vec<Trace> = (0..40).map(|_| lab.ask(client(), "10.244.2.3", 8080)).collect();
     assert!(traces.iter().all(|t| t.latency == traces[0].latency), "equal seeds, equal runs");

@@ -64,9 +64,10 @@ pub fn issue(request: &Request, terms: &Terms<'_>) -> Vec<u8> {
 
 /// Returns the cluster CA's certificate in DER. It has no private key.
 pub fn authority(not_before: Instant, not_after: Instant) -> Vec<u8> {
-    let own = Request::new(cluster().name, &Key::drawn(b"the cluster's authority"), Vec::new());
+    let ca_request =
+        Request::new(cluster().name, &Key::from_seed(b"the cluster's authority"), Vec::new());
     let usages = &["digital signature", "key encipherment", "cert sign"];
-    signed(&own, &Terms { serial: &[0], not_before, not_after, usages }, true, &cluster())
+    signed(&ca_request, &Terms { serial: &[0], not_before, not_after, usages }, true, &cluster())
 }
 
 /// Builds a DER certificate from names and dates, for certificates that the simulator stores only
@@ -77,7 +78,7 @@ pub fn like(
     names: Vec<AlternativeName>,
     terms: &Terms<'_>,
 ) -> Vec<u8> {
-    let key = |name: &Name| Key::drawn(name.to_string().as_bytes());
+    let key = |name: &Name| Key::from_seed(name.to_string().as_bytes());
     let signer = Signer { key: Some(key(&issuer).public()), name: issuer };
     signed(&Request::new(subject.clone(), &key(&subject), names), terms, false, &signer)
 }
@@ -107,8 +108,9 @@ impl Request {
         });
         let attributes = value(ATTRIBUTES, &[&wanted.unwrap_or_default()]);
         let version = value(INTEGER, &[&[0]]);
-        let told = value(SEQUENCE, &[&version, &self.subject_der, &self.key_der, &attributes]);
-        sealed(&told, &self.key_der)
+        let to_be_signed =
+            value(SEQUENCE, &[&version, &self.subject_der, &self.key_der, &attributes]);
+        sealed(&to_be_signed, &self.key_der)
     }
 
     /// Encodes the subjectAltName extension, if there are any names.
@@ -150,7 +152,7 @@ pub(crate) fn signed(
     }
     extensions.extend(extension(BASIC_CONSTRAINTS, true, &value(SEQUENCE, &[&authority])));
     extensions.extend(request.extension());
-    let told = value(
+    let to_be_signed = value(
         SEQUENCE,
         &[
             &value(0xa0, &[&value(INTEGER, &[&[2]])]),
@@ -163,13 +165,13 @@ pub(crate) fn signed(
             &value(EXTENSIONS, &[&value(SEQUENCE, &[&extensions])]),
         ],
     );
-    sealed(&told, signer.key.as_deref().unwrap_or_default())
+    sealed(&to_be_signed, signer.key.as_deref().unwrap_or_default())
 }
 
 /// Appends a simulated signature by `key` to the data to be signed.
-fn sealed(told: &[u8], key: &[u8]) -> Vec<u8> {
-    let signature = value(BITS, &[&[0], &seal(&[told, key].concat())]);
-    value(SEQUENCE, &[told, &algorithm(ALGORITHM), &signature])
+fn sealed(to_be_signed: &[u8], key: &[u8]) -> Vec<u8> {
+    let signature = value(BITS, &[&[0], &seal(&[to_be_signed, key].concat())]);
+    value(SEQUENCE, &[to_be_signed, &algorithm(ALGORITHM), &signature])
 }
 
 /// Returns the minimal DER encoding of a non-negative integer.
@@ -214,7 +216,7 @@ MxRxo4w+Dg/czANlTLGpTHCCJhl2NA09
     }
 
     #[test]
-    fn what_was_issued_is_read_again() {
+    fn issued_certificates_round_trip() {
         for years in [1, 30] {
             let pem = to_pem(&made(years), crate::CERTIFICATE);
             let read = Certificate::of_pem(pem.as_bytes()).expect("a certificate");
@@ -227,7 +229,7 @@ MxRxo4w+Dg/czANlTLGpTHCCJhl2NA09
     }
 
     #[test]
-    fn a_changed_certificate_is_not_ours() {
+    fn a_modified_certificate_fails_verification() {
         let mut bytes = made(1);
         let at = bytes.windows(3).position(|part| part == b"ana").expect("the name");
         bytes[at] = b'A';
@@ -243,7 +245,7 @@ MxRxo4w+Dg/czANlTLGpTHCCJhl2NA09
     }
 
     #[test]
-    fn what_is_cut_off_is_no_certificate() {
+    fn truncated_certificates_are_rejected() {
         let bytes = made(1);
         for end in 0..bytes.len() {
             assert_eq!(Certificate::read(&bytes[..end]), None);

@@ -18,7 +18,7 @@ pub(crate) struct Key {
 
 impl Key {
     /// Derives a key deterministically from `seed`.
-    pub fn drawn(seed: &[u8]) -> Key {
+    pub fn from_seed(seed: &[u8]) -> Key {
         let mut number = seal(seed);
         number[0] |= 0x80;
         Key { modulus: positive(&number) }
@@ -29,7 +29,10 @@ impl Key {
     pub fn of_pem(text: &str) -> Option<Key> {
         let labels = [LABEL, "RSA PRIVATE KEY", "EC PRIVATE KEY"];
         let bytes = labels.iter().find_map(|label| pem(text.as_bytes(), label).pop())?;
-        Some(modulus(&bytes).map_or_else(|| Key::drawn(&bytes), |own| Key { modulus: own.into() }))
+        Some(
+            modulus(&bytes)
+                .map_or_else(|| Key::from_seed(&bytes), |parsed| Key { modulus: parsed.into() }),
+        )
     }
 
     /// Encodes the private key as PEM (PKCS #8).

@@ -47,9 +47,9 @@ const SWITCHES: &str = "new x509 nodes noenc noout text subject issuer dates sta
 const RANDOM_MAX: usize = 4_096;
 
 /// Runs an `openssl` command. The error is the message to print before exiting with code 1.
-pub fn run(args: &[&str], around: OpensslEnv<'_>) -> Result<Made, String> {
+pub fn run(args: &[&str], env: OpensslEnv<'_>) -> Result<Made, String> {
     let (command, rest) = args.split_first().unwrap_or((&"", &[]));
-    let mut call = Call { flags: flags(rest), around, made: Made::default() };
+    let mut call = Call { flags: flags(rest), env, made: Made::default() };
     match *command {
         "genrsa" | "genpkey" | "ecparam" => make::key(&mut call).map(drop),
         "req" => make::req(&mut call),
@@ -76,7 +76,7 @@ fn flags<'a>(args: &[&'a str]) -> Vec<(&'a str, &'a str)> {
         all.push(match name.split_once('=') {
             _ if name == arg => ("", arg),
             Some(both) => both,
-            None if SWITCHES.split_whitespace().any(|own| own == name) => (name, ""),
+            None if SWITCHES.split_whitespace().any(|switch| switch == name) => (name, ""),
             None => (name, args.next().unwrap_or_default()),
         });
     }
@@ -86,7 +86,7 @@ fn flags<'a>(args: &[&'a str]) -> Vec<(&'a str, &'a str)> {
 /// The state of a running command.
 struct Call<'a> {
     flags: Vec<(&'a str, &'a str)>,
-    around: OpensslEnv<'a>,
+    env: OpensslEnv<'a>,
     made: Made,
 }
 
@@ -100,7 +100,7 @@ impl<'a> Call<'a> {
     }
 
     fn read(&self, path: &str) -> Result<String, String> {
-        (self.around.read)(path).ok_or_else(|| {
+        (self.env.read)(path).ok_or_else(|| {
             format!("Can't open \"{path}\" for reading, No such file or directory\n")
         })
     }
@@ -125,14 +125,14 @@ impl<'a> Call<'a> {
         Ok(())
     }
 
-    fn drawn(&mut self, count: usize) -> Vec<u8> {
-        (0..count).map(|_| self.around.rng.below(256) as u8).collect()
+    fn from_seed(&mut self, count: usize) -> Vec<u8> {
+        (0..count).map(|_| self.env.rng.below(256) as u8).collect()
     }
 }
 
 fn rand(call: &mut Call<'_>) -> Result<(), String> {
     let count = call.value("").and_then(|count| count.parse().ok()).filter(|n| *n <= RANDOM_MAX);
-    let bytes = call.drawn(count.ok_or("rand: name a number of bytes, 4096 at most\n")?);
+    let bytes = call.from_seed(count.ok_or("rand: name a number of bytes, 4096 at most\n")?);
     let text = match call.has("base64") {
         true => crate::wrapped(&bytes),
         false => bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>() + "\n",

@@ -50,8 +50,8 @@ impl Claims<'_> {
     /// Encodes the claims as a token.
     pub fn token(&self) -> String {
         let is_pods = self.bound.iter().any(|(what, _)| *what == "pod");
-        let own = self.audiences.iter().all(|audience| *audience == ISSUER);
-        let longer = is_pods && own && self.seconds == POD_SECONDS;
+        let default_audience = self.audiences.iter().all(|audience| *audience == ISSUER);
+        let longer = is_pods && default_audience && self.seconds == POD_SECONDS;
         let seconds = if longer { POD_SECONDS_MORE } else { self.seconds };
         let from = self.from.unix_seconds();
         let uid = self.account_uid.map(Str::from);
@@ -99,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_its_own_tokens_are_believed() {
+    fn only_issued_tokens_are_accepted() {
         let token = issue(r#"{"sub":"a"}"#);
         assert_eq!(claims(&token).as_deref(), Some(&br#"{"sub":"a"}"#[..]));
         let other = issue(r#"{"sub":"b"}"#);

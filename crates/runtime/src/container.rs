@@ -9,12 +9,12 @@ use network::{Call, IpAddr, Protocol, Trace};
 use shell::files::{Files, Mount, Tree, User};
 use shell::{Env, Handle, Processes, Start, Terminal, World, command};
 
-use super::ground::{RootFs, at};
+use super::cpu::CpuAccount;
 use super::images::ImageContext;
-use super::inner::{Inner, NOBODY, Planned, Reach, ending};
 use super::log::Log;
-use super::processor::Processor;
+use super::process_table::{ContainerHost, NO_COMMAND, ProcessTable, ScheduledCall, ending};
 use super::program::Program;
+use super::rootfs::{RootFs, at};
 use super::server::{Server, Term};
 use super::streams::Streams;
 use super::tokens::ProjectedTokens;
@@ -56,12 +56,12 @@ pub struct Slot {
     /// The current instance.
     pub current: Option<Box<Container>>,
     /// The previous, terminated instance.
-    pub previous: Option<Box<Past>>,
+    pub previous: Option<Box<PreviousInstance>>,
 }
 
 /// The record of a terminated container instance.
 #[derive(Clone, Debug)]
-pub struct Past {
+pub struct PreviousInstance {
     /// The container ID.
     pub id: Str,
     /// The start time.
@@ -89,7 +89,7 @@ pub struct Exit {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
     /// The image and the container's role in the Pod.
-    pub inside: ImageContext,
+    pub image_context: ImageContext,
     /// The index of the image's base OS in [`super::rootfs`].
     pub system: usize,
     /// The environment variables.
@@ -99,7 +99,7 @@ pub struct Settings {
     /// The user and groups that processes run as.
     pub user: User,
     /// The Linux capabilities, as a bit mask.
-    pub rights: u64,
+    pub capabilities: u64,
     /// Whether the root filesystem is read-only.
     pub read_only: bool,
     /// The working directory.
@@ -109,7 +109,9 @@ pub struct Settings {
     /// The container's `terminationMessagePath`.
     pub message_path: Str,
     /// Whether the container keeps stdin open (`stdin` in the spec).
-    pub stdin: (bool, bool),
+    pub stdin: bool,
+    /// Whether stdin is closed after the first client detaches (`stdinOnce` in the spec).
+    pub stdin_once: bool,
     /// Whether the container has a TTY.
     pub tty: bool,
     /// The memory limit in bytes.
@@ -122,6 +124,15 @@ pub struct Settings {
     pub others: Vec<Str>,
     /// The settings of those other containers, by PID.
     pub near: Vec<(u32, Arc<Settings>)>,
+}
+
+/// The I/O options of a command that runs in a container.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ExecIo {
+    /// Whether the command can read from stdin.
+    pub stdin: bool,
+    /// Whether the command has a TTY.
+    pub tty: bool,
 }
 
 /// One instance of a container.
@@ -148,13 +159,13 @@ pub struct Container {
     /// Resident memory in bytes.
     pub memory: i64,
     /// The CPU time spent on requests and scripts, excluding idle usage.
-    processor: Option<Box<Processor>>,
+    cpu: Option<Box<CpuAccount>>,
     /// The main process.
     pub process: Process,
     /// The time of the main process's next scheduled action.
     due: Option<Instant>,
     /// The processes started by scripts and by `exec`.
-    inner: Option<Box<Inner>>,
+    process_table: Option<Box<ProcessTable>>,
     /// The next time the container needs to run.
     pub wake: Option<Instant>,
 }
@@ -212,13 +223,13 @@ impl Container {
             started: now,
             exit: None,
             log: Log::default(),
-            memory: set.inside.image.memory,
+            memory: set.image_context.image.memory,
             set: Arc::new(set),
             files: Tree::new(),
-            processor: None,
+            cpu: None,
             process: Process::Gone,
             due: None,
-            inner: None,
+            process_table: None,
             wake: None,
         }
     }
@@ -240,26 +251,26 @@ impl Container {
             Program::Script(script, args) => {
                 self.process = Process::Script;
                 let set = self.set.clone();
-                let mut inner = Inner::default();
-                let stdin = if set.stdin.0 { Handle::Terminal(0, 0) } else { Handle::Null };
-                inner.processes.terminals.insert(0, Terminal::new(set.tty, set.stdin.0));
+                let mut process_table = ProcessTable::default();
+                let stdin = if set.stdin { Handle::Terminal(0, 0) } else { Handle::Null };
+                process_table.processes.terminals.insert(0, Terminal::new(set.tty, set.stdin));
                 for other in &set.others {
-                    inner.processes.adopt(other.clone(), host.now);
+                    process_table.processes.adopt(other.clone(), host.now);
                 }
                 let start = Start {
                     script: Some((script.clone(), args.clone())),
                     streams: [stdin, Handle::Terminal(0, 1), Handle::Terminal(0, 2)],
                     ..start(&set, set.title.clone(), host.hostname)
                 };
-                inner.main = inner.processes.start(start, host.now);
-                self.inner = Some(Box::new(inner));
+                process_table.main = process_table.processes.start(start, host.now);
+                self.process_table = Some(Box::new(process_table));
             }
             Program::Task { takes, prints, code } => {
                 self.process = Process::Task(prints.clone(), *code);
                 self.due = Some(host.now + *takes);
             }
         }
-        self.turn(host, &mut |_, _| {});
+        self.step(host, &mut |_, _| {});
     }
 
     /// Runs the processes when their wake-up time is reached.
@@ -283,44 +294,44 @@ impl Container {
                 Process::Script | Process::Gone => {}
             }
         }
-        self.turn(host, &mut |_, _| {});
+        self.step(host, &mut |_, _| {});
     }
 
     /// Applies `act` to the processes, runs them until they block, then handles signals, exits and
     /// OOM kills.
-    fn turn(&mut self, host: &mut Host<'_>, act: Act<'_>) {
-        let Some(mut inner) = self.inner.take().filter(|_| self.running()) else {
+    fn step(&mut self, host: &mut Host<'_>, act: Act<'_>) {
+        let Some(mut process_table) = self.process_table.take().filter(|_| self.running()) else {
             self.wake = self.due;
             return;
         };
         let (set, now) = (self.set.clone(), host.now);
         let system = at(set.system);
-        let listening = self.listening(&inner);
+        let listening = self.listening(&process_table);
         let server =
             if let Process::Server(server) = &self.process { Some(&**server) } else { None };
-        let ground =
+        let rootfs =
             RootFs::new(&set, host.hostname, now, &listening).with_page(server).using(self.memory);
         let files = Files {
             own: &mut self.files,
             mounts: &set.mounts,
             volumes: host.volumes,
-            below: &ground,
+            below: &rootfs,
             user: &set.user,
             read_only: set.read_only,
             now,
             free: host.free,
         };
         let mut signals = Vec::new();
-        let Inner { processes, calls, planned, servers, .. } = &mut *inner;
+        let ProcessTable { processes, calls, planned, servers, .. } = &mut *process_table;
         let due: Vec<(u32, i32)> = servers
             .iter()
             .filter_map(|serving| {
                 serving.ends.filter(|(at, _)| *at <= now).map(|e| (serving.pid, e.1))
             })
             .collect();
-        let mut reach = Reach {
+        let mut reach = ContainerHost {
             now,
-            inside: &set.inside,
+            image_context: &set.image_context,
             system,
             hostname: host.hostname,
             ip: host.ip,
@@ -343,24 +354,24 @@ impl Container {
             processes.stop(pid, code, &mut world);
         }
         act(processes, &mut world);
-        let (idle, before) = (Processor::default(), processes.busy);
-        let processor = self.processor.as_deref().unwrap_or(&idle);
-        processes.throttled = processor.computed(now, shell::REST, set.cpu);
+        let (idle, before) = (CpuAccount::default(), processes.busy);
+        let cpu = self.cpu.as_deref().unwrap_or(&idle);
+        processes.throttled = cpu.computed(now, shell::REST, set.cpu);
         processes.run(&mut world);
         if processes.busy > before {
-            self.processor.get_or_insert_default().compute(now, processes.busy - before, set.cpu);
+            self.cpu.get_or_insert_default().compute(now, processes.busy - before, set.cpu);
         }
         servers.retain(|serving| processes.stays(serving.pid));
         let (full, ended) = (processes.full, processes.take_ended());
         for (pid, signal) in signals {
-            self.signalled(pid, &signal, &mut inner, now);
+            self.signalled(pid, &signal, &mut process_table, now);
         }
         for end in ended {
-            if let Some(at) = inner.streams.iter().position(|(pid, _)| *pid == end.pid) {
-                let (_, stream) = inner.streams.remove(at);
-                inner.processes.terminals.remove(&stream);
+            if let Some(at) = process_table.streams.iter().position(|(pid, _)| *pid == end.pid) {
+                let (_, stream) = process_table.streams.remove(at);
+                process_table.processes.terminals.remove(&stream);
                 host.streams.end(stream, end.status);
-            } else if end.pid == inner.main {
+            } else if end.pid == process_table.main {
                 return self.end(now, end.status, "");
             }
         }
@@ -369,28 +380,36 @@ impl Container {
         }
         // If only the main server process is left, drop the process table.
         let script = matches!(self.process, Process::Script);
-        if !script && inner.processes.all().count() <= 1 && !inner.follows() {
+        if !script && process_table.processes.all().count() <= 1 && !process_table.follows() {
             self.wake = self.due;
             return;
         }
-        self.wake = self.due.into_iter().chain(inner.next()).min();
-        self.inner = Some(inner);
+        self.wake = self.due.into_iter().chain(process_table.next()).min();
+        self.process_table = Some(process_table);
     }
 
     /// Returns the listening ports and protocols, one per line, for `netstat` to read from `/proc`.
-    fn listening(&self, inner: &Inner) -> String {
-        let own = match &self.process {
+    fn listening(&self, process_table: &ProcessTable) -> String {
+        let main_server = match &self.process {
             Process::Server(server) => Some(&**server),
             _ => None,
         };
-        let servers = own.into_iter().chain(inner.servers.iter().map(|serving| &*serving.server));
+        let servers = main_server
+            .into_iter()
+            .chain(process_table.servers.iter().map(|serving| &*serving.server));
         let ports = servers.flat_map(|server| server.ports.iter());
         ports.map(|(port, protocol)| format!("{} 0.0.0.0:{port}\n", protocol.lower())).collect()
     }
 
     /// Handles a signal that a process in the container sent to a server.
-    fn signalled(&mut self, pid: u32, signal: &str, inner: &mut Inner, now: Instant) {
-        if let Some(serving) = inner.servers.iter_mut().find(|serving| serving.pid == pid) {
+    fn signalled(
+        &mut self,
+        pid: u32,
+        signal: &str,
+        process_table: &mut ProcessTable,
+        now: Instant,
+    ) {
+        if let Some(serving) = process_table.servers.iter_mut().find(|serving| serving.pid == pid) {
             if let Some((code, after)) = ending(&serving.server, signal) {
                 serving.ends = Some((now + after, code));
             }
@@ -405,50 +424,48 @@ impl Container {
 
     /// Delivers the result of a network call to the process that made it.
     pub fn called(&mut self, id: u64, trace: &Trace, host: &mut Host<'_>) {
-        let Some((ask, mut tool)) = self.inner.as_mut().and_then(|inner| inner.called(id)) else {
+        let Some((ask, mut tool)) =
+            self.process_table.as_mut().and_then(|process_table| process_table.called(id))
+        else {
             return;
         };
         let mut next = None;
-        self.turn(host, &mut |processes, world| {
+        self.step(host, &mut |processes, world| {
             let (out, err, status) = tool.finish(trace, &mut world.files);
             next = tool.next(trace, &world.files);
             processes.answer(ask, &out, &err, next.is_none().then_some(status), world);
         });
-        let waits = self.inner.as_ref().is_some_and(|inner| inner.processes.waits_for(ask));
+        let waits = self
+            .process_table
+            .as_ref()
+            .is_some_and(|process_table| process_table.processes.waits_for(ask));
         if let Some((pause, call)) =
-            next.filter(|_| waits || ask == NOBODY && self.any_server().is_some())
+            next.filter(|_| waits || ask == NO_COMMAND && self.any_server().is_some())
         {
-            self.plan(Planned { at: host.now + pause, ask, call, tool });
+            self.plan(ScheduledCall { at: host.now + pause, ask, call, tool });
         }
     }
 
-    fn plan(&mut self, next: Planned) {
+    fn plan(&mut self, next: ScheduledCall) {
         self.wake = Some(self.wake.map_or(next.at, |wake| wake.min(next.at)));
-        self.inner().planned.push(next);
+        self.process_table().planned.push(next);
     }
 
     /// Returns the process table, creating it on first use.
-    fn inner(&mut self) -> &mut Inner {
-        self.inner.get_or_insert_with(|| {
-            let mut inner = Inner::default();
-            inner.processes.adopt(self.set.title.clone(), self.started);
-            Box::new(inner)
+    fn process_table(&mut self) -> &mut ProcessTable {
+        self.process_table.get_or_insert_with(|| {
+            let mut process_table = ProcessTable::default();
+            process_table.processes.adopt(self.set.title.clone(), self.started);
+            Box::new(process_table)
         })
     }
 
     /// Runs a command in the container, sending its output to `stream`.
-    pub fn exec(
-        &mut self,
-        words: &[Str],
-        stream: u32,
-        typed: (bool, bool),
-        more: Env,
-        host: &mut Host<'_>,
-    ) {
+    pub fn exec(&mut self, words: &[Str], stream: u32, io: ExecIo, more: Env, host: &mut Host<'_>) {
         let set = self.set.clone();
-        let inner = self.inner();
-        let (stdin, tty) = typed;
-        inner.processes.terminals.insert(stream, Terminal::new(tty, stdin));
+        let process_table = self.process_table();
+        let ExecIo { stdin, tty } = io;
+        process_table.processes.terminals.insert(stream, Terminal::new(tty, stdin));
         let input = if stdin { Handle::Terminal(stream, 0) } else { Handle::Null };
         let errors = if tty { 1 } else { 2 };
         let mut start = Start {
@@ -464,27 +481,29 @@ impl Container {
             }
             start.env = Arc::new(env);
         }
-        let pid = inner.processes.start(start, host.now);
-        inner.streams.push((pid, stream));
-        self.turn(host, &mut |_, _| {});
+        let pid = process_table.processes.start(start, host.now);
+        process_table.streams.push((pid, stream));
+        self.step(host, &mut |_, _| {});
     }
 
     /// Writes to the stdin of a stream. Stream 0 is the main process.
     pub fn input(&mut self, stream: u32, text: &str, host: &mut Host<'_>) {
-        self.turn(host, &mut |processes, world| processes.input(stream, text, world));
+        self.step(host, &mut |processes, world| processes.input(stream, text, world));
     }
 
     /// Closes the stdin of a stream.
     pub fn close_input(&mut self, stream: u32, host: &mut Host<'_>) {
-        self.turn(host, &mut |processes, _| processes.close_input(stream));
+        self.step(host, &mut |processes, _| processes.close_input(stream));
     }
 
     /// Kills the command attached to a stream.
-    pub fn hang_up(&mut self, stream: u32, host: &mut Host<'_>) {
-        let found =
-            self.inner.as_ref().and_then(|inner| inner.streams.iter().find(|s| s.1 == stream));
+    pub fn kill_stream(&mut self, stream: u32, host: &mut Host<'_>) {
+        let found = self
+            .process_table
+            .as_ref()
+            .and_then(|process_table| process_table.streams.iter().find(|s| s.1 == stream));
         let Some((pid, _)) = found.copied() else { return };
-        self.turn(host, &mut |processes, world| {
+        self.step(host, &mut |processes, world| {
             processes.signal(pid, "KILL", true, world);
         });
     }
@@ -499,15 +518,17 @@ impl Container {
             Process::Task(..) => Some((143, Duration::millis(5))),
             Process::Ending(_) | Process::Gone => return,
             Process::Script => {
-                let inner = self.inner.as_ref();
-                let main = inner.map_or(1, |inner| inner.main);
-                let alone = inner.filter(|inner| inner.processes.is_alone(main));
-                let own = alone
-                    .and_then(|inner| inner.servers.iter().find(|serving| serving.pid == main));
-                match own {
+                let process_table = self.process_table.as_ref();
+                let main = process_table.map_or(1, |process_table| process_table.main);
+                let alone =
+                    process_table.filter(|process_table| process_table.processes.is_alone(main));
+                let main_server = alone.and_then(|process_table| {
+                    process_table.servers.iter().find(|serving| serving.pid == main)
+                });
+                match main_server {
                     Some(serving) => ends(serving.server.term),
                     None => {
-                        return self.turn(host, &mut |processes, world| {
+                        return self.step(host, &mut |processes, world| {
                             processes.signal(main, "TERM", true, world);
                         });
                     }
@@ -517,7 +538,7 @@ impl Container {
         if let Some((code, after)) = ending {
             self.process = Process::Ending(code);
             self.due = Some(host.now + after);
-            self.turn(host, &mut |_, _| {});
+            self.step(host, &mut |_, _| {});
         }
     }
 
@@ -536,7 +557,7 @@ impl Container {
             self.files.get(path).and_then(|node| node.text().cloned()).unwrap_or_default();
         self.exit = Some(Exit { at: now, code, reason: reason.into(), message });
         self.process = Process::Gone;
-        (self.due, self.wake, self.inner) = (None, None, None);
+        (self.due, self.wake, self.process_table) = (None, None, None);
         self.files = Tree::new();
     }
 
@@ -544,7 +565,7 @@ impl Container {
     pub fn server(&self, now: Instant) -> Option<&Server> {
         let since = match &self.process {
             Process::Server(_) => self.started,
-            _ => self.inner.as_ref()?.servers.first()?.since,
+            _ => self.process_table.as_ref()?.servers.first()?.since,
         };
         self.any_server().filter(|server| now >= since + server.starts_in)
     }
@@ -553,7 +574,7 @@ impl Container {
     pub fn any_server(&self) -> Option<&Server> {
         match &self.process {
             Process::Server(server) => Some(server),
-            _ => self.inner.as_ref()?.servers.first().map(|serving| &*serving.server),
+            _ => self.process_table.as_ref()?.servers.first().map(|serving| &*serving.server),
         }
     }
 
@@ -561,23 +582,26 @@ impl Container {
     pub fn server_mut(&mut self) -> Option<&mut Server> {
         match &mut self.process {
             Process::Server(server) => Some(Arc::make_mut(server)),
-            _ => self.inner.as_mut()?.servers.first_mut().map(|serving| &mut *serving.server),
+            _ => {
+                self.process_table.as_mut()?.servers.first_mut().map(|serving| &mut *serving.server)
+            }
         }
     }
 
     /// Returns the CPU time used so far, excluding idle usage.
     pub fn used(&self, now: Instant) -> Duration {
-        self.processor.as_ref().map_or(Duration::ZERO, |processor| processor.used(now))
+        self.cpu.as_ref().map_or(Duration::ZERO, |cpu| cpu.used(now))
     }
 
     /// Returns whether requests are delayed by CPU throttling.
     pub fn is_throttled(&self, now: Instant) -> bool {
-        self.processor.as_ref().is_some_and(|processor| processor.wait(now) > Duration::ZERO)
+        self.cpu.as_ref().is_some_and(|cpu| cpu.wait(now) > Duration::ZERO)
     }
 
     /// Returns the current memory usage in bytes, including script variables and pipes.
     pub fn memory_used(&self) -> i64 {
-        let held = self.inner.as_ref().map_or(0, |inner| inner.processes.memory());
+        let held =
+            self.process_table.as_ref().map_or(0, |process_table| process_table.processes.memory());
         self.memory + held as i64
     }
 }

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use base::{BTreeMap, Duration, Rng, Str};
 
-use super::images::behaviour::Behaviour;
-use super::images::book::book;
+use super::images::behavior::Behavior;
+use super::images::catalog::catalog;
 use super::images::{base_name, is_command, wrappers};
 use super::program::Program;
 use super::server::Server;
@@ -38,7 +38,7 @@ pub struct Image {
     /// files.
     pub program: Option<Program>,
     /// The programs that the image provides.
-    pub programs: Arc<[Behaviour]>,
+    pub programs: Arc<[Behavior]>,
     /// The names of the client programs that the image provides.
     pub clients: Vec<Str>,
     /// Whether the contents are unknown, so that any program is assumed to exist.
@@ -49,7 +49,7 @@ pub struct Image {
     pub files: Arc<[(Str, Str)]>,
     /// The Secrets (or `configmap/NAME` ConfigMaps) that the image creates in its namespace, with
     /// their keys.
-    pub leaves: Vec<(Str, Vec<Str>)>,
+    pub installs: Vec<(Str, Vec<Str>)>,
     /// Resident memory in bytes while it runs.
     pub memory: i64,
 }
@@ -87,7 +87,7 @@ impl Image {
             open: false,
             language: false,
             files: Arc::new([]),
-            leaves: Vec::new(),
+            installs: Vec::new(),
             memory: 12 << 20,
         };
         image.sized(megabytes)
@@ -135,9 +135,9 @@ impl Image {
         // program.
         let is_command = |word: &String| !word.starts_with('-') && !word.contains("://");
         if words.first().is_some_and(|word| !is_command(word))
-            && let Some(own) = self.cmd.first()
+            && let Some(default_program) = self.cmd.first()
         {
-            words.insert(0, own.to_string());
+            words.insert(0, default_program.to_string());
         }
         words
     }
@@ -146,13 +146,13 @@ impl Image {
     fn has_tag(&self, tag: &str) -> bool {
         match &self.tags {
             Tags::Any => true,
-            Tags::Only(tags) => tag.is_empty() || tags.iter().any(|own| own == tag),
+            Tags::Only(tags) => tag.is_empty() || tags.iter().any(|allowed| allowed == tag),
             Tags::UpTo(major, minor) => {
                 let first = tag.split('-').next().unwrap_or_default();
                 let numbers = first.strip_prefix('v').unwrap_or(first);
                 if !numbers.starts_with(|c: char| c.is_ascii_digit()) {
                     let end = |c: char| c.is_ascii_digit() || c == '.';
-                    return tag.is_empty() || book().is_tag(first.trim_end_matches(end));
+                    return tag.is_empty() || catalog().is_tag(first.trim_end_matches(end));
                 }
                 let mut parts = numbers.split('.').map(|part| {
                     let end = part.find(|c: char| !c.is_ascii_digit()).unwrap_or(part.len());
@@ -256,7 +256,7 @@ pub fn hex(text: &str) -> String {
 
 /// The simulated image registry: all images that can be pulled, and their behavior.
 #[derive(Clone, Debug)]
-pub struct Catalogue {
+pub struct ImageRegistry {
     /// Images added by the scenario.
     images: BTreeMap<Str, Arc<Image>>,
     /// The fallback for unknown images.
@@ -267,9 +267,9 @@ pub struct Catalogue {
     uniform: Option<(Duration, i64)>,
 }
 
-impl Default for Catalogue {
-    fn default() -> Catalogue {
-        Catalogue {
+impl Default for ImageRegistry {
+    fn default() -> ImageRegistry {
+        ImageRegistry {
             images: BTreeMap::new(),
             other: Arc::new(Image { memory: 8 << 20, ..Image::new("", 50, &[], &[]).opened() }),
             missing: [
@@ -288,7 +288,7 @@ impl Default for Catalogue {
     }
 }
 
-impl Catalogue {
+impl ImageRegistry {
     /// Adds or replaces an image. A name that includes a tag matches only that tag.
     pub fn add(&mut self, image: Image) {
         self.images.insert(image.name.clone(), Arc::new(image));
@@ -300,7 +300,7 @@ impl Catalogue {
     }
 
     /// Sets a fixed duration and size for every pull.
-    pub fn uniform(mut self, pull: Duration, size: i64) -> Catalogue {
+    pub fn uniform(mut self, pull: Duration, size: i64) -> ImageRegistry {
         self.uniform = Some((pull, size));
         self
     }
@@ -308,7 +308,9 @@ impl Catalogue {
     /// Looks up an image, falling back to the unknown image. Mirrors under another registry or
     /// organization match too.
     pub fn find(&self, reference: &Reference) -> &Arc<Image> {
-        self.added(reference).or_else(|| book().find(&reference.repository)).unwrap_or(&self.other)
+        self.added(reference)
+            .or_else(|| catalog().find(&reference.repository))
+            .unwrap_or(&self.other)
     }
 
     /// Returns the fallback for unknown images.
@@ -356,7 +358,7 @@ impl Catalogue {
             && !official
             && (secrets == Some(false) || private && secrets.is_none());
         if absent && known.name.is_empty() && hub
-            || official && !book().in_library(short)
+            || official && !catalog().in_library(short)
             || locked && hub
         {
             return Some(format!(
@@ -373,8 +375,8 @@ impl Catalogue {
             ));
         }
         // Don't validate tags of mirrored images, which may have additional tags.
-        let own = hub && short == known.name || known.name.contains('/');
-        if absent || own && !known.has_tag(&reference.tag) {
+        let is_canonical = hub && short == known.name || known.name.contains('/');
+        if absent || is_canonical && !known.has_tag(&reference.tag) {
             return Some(format!("rpc error: code = NotFound desc = {resolve}: {full}: not found"));
         }
         None
@@ -401,7 +403,7 @@ mod tests {
     }
 
     #[test]
-    fn wrong_names_are_refused() {
+    fn invalid_references_are_rejected() {
         check("nginx:", "invalid reference format");
         check("ngi nx", "invalid reference format");
         check(
@@ -412,7 +414,7 @@ mod tests {
 
     fn refused(text: &str, secrets: Option<bool>, want: &str) {
         let reference = Reference::parse(text).unwrap();
-        let why = Catalogue::default().refusal(text, &reference, secrets).unwrap_or_default();
+        let why = ImageRegistry::default().refusal(text, &reference, secrets).unwrap_or_default();
         assert!(why.contains(want) && why.is_empty() == want.is_empty(), "{text}: {why}");
     }
 
@@ -452,7 +454,7 @@ mod tests {
     }
 
     #[test]
-    fn private_images_want_a_secret() {
+    fn private_images_require_a_pull_secret() {
         refused("jane/private-app:1", None, "pull access denied");
         refused("example.com/team/app:1", Some(false), "401 Unauthorized");
         refused("example.com/team/app:1", Some(true), "");

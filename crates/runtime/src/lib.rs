@@ -1,7 +1,7 @@
 //! Simulates containerd and its CRI plugin: Pod sandboxes and containers as state machines in
 //! virtual time.
 //!
-//! A container's behavior is defined by its image ([`image::Catalogue`], [`program`]). Containers
+//! A container's behavior is defined by its image ([`image::ImageRegistry`], [`program`]). Containers
 //! survive a kubelet restart, but not a node power loss.
 //!
 //! Known deviations:
@@ -9,16 +9,16 @@
 //!   variables and pipes.
 
 pub mod container;
-pub mod ground;
+pub mod cpu;
 pub mod image;
 pub mod images;
-pub mod inner;
 pub mod log;
 pub mod machine;
 pub mod net;
 pub mod probe;
-pub mod processor;
+pub mod process_table;
 pub mod program;
+pub mod rootfs;
 pub mod server;
 pub mod shell;
 pub mod spec;
@@ -26,9 +26,9 @@ pub mod streams;
 pub mod tokens;
 
 pub use ::shell::{bytes, files};
-pub use container::{Container, Exit, Requests, Sandbox, Slot};
-pub use image::{Catalogue, Image, Reference};
+pub use container::{Container, ExecIo, Exit, Requests, Sandbox, Slot};
+pub use image::{Image, ImageRegistry, Reference};
 pub use log::LogOptions;
-pub use machine::{Disks, LifecycleEvent, Machine, Moment, SiteChange};
+pub use machine::{Disks, LifecycleEvent, Machine, Moment, PodIpChange};
 pub use program::Program;
 pub use server::{DefaultResponse, Server, Term};

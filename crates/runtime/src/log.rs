@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn since_and_limit_cut() {
+    fn since_and_limit_truncate_output() {
         let since = Some(Instant::START + Duration::secs(1));
         check(LogOptions { since, ..LogOptions::default() }, "four\nopen");
         check(LogOptions { limit: Some(5), ..LogOptions::default() }, "one\nt");
@@ -238,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn who_follows_reads_what_is_new() {
+    fn follow_returns_only_new_output() {
         let (mut log, mut mark) = (log(), Mark::default());
         let now = Instant::START + Duration::secs(9);
         assert_eq!(log.read(&mut mark, false, now), "one\ntwo\nthree\nfour\nopen");

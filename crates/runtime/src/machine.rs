@@ -13,10 +13,10 @@ use network::{Call, Cidr, IpAddr, PodPool, Protocol, Trace};
 use shell::Env;
 use shell::files::{Files, Tree};
 
-use super::container::{Container, Host, Sandbox, Settings, Slot};
-use super::ground::RootFs;
-use super::image::Catalogue;
+use super::container::{Container, ExecIo, Host, Sandbox, Settings, Slot};
+use super::image::ImageRegistry;
 use super::program::Program;
+use super::rootfs::RootFs;
 use super::server::Server;
 use super::streams::Streams;
 use super::tokens::Issuer;
@@ -27,7 +27,7 @@ pub use disks::Disks;
 
 /// The allocation or release of a Pod IP address.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SiteChange {
+pub struct PodIpChange {
     /// The IP address.
     pub ip: IpAddr,
     /// The namespace and name of the Pod that now has the address, or `None` if it was released.
@@ -60,7 +60,7 @@ pub enum LifecycleEvent {
 
 /// An image on the node.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Stored {
+pub struct StoredImage {
     /// The image reference with its digest.
     pub id: Str,
     /// The size in bytes.
@@ -73,9 +73,9 @@ pub struct Stored {
 #[derive(Clone, Debug)]
 pub struct Machine {
     /// The images that can be pulled.
-    pub catalogue: Arc<Catalogue>,
+    pub image_registry: Arc<ImageRegistry>,
     /// Images on the node by full name.
-    pub images: BTreeMap<Str, Stored>,
+    pub images: BTreeMap<Str, StoredImage>,
     pods: BTreeMap<Str, Sandbox>,
     by_ip: HashMap<IpAddr, Str>,
     host_pods: BTreeSet<Str>,
@@ -83,7 +83,7 @@ pub struct Machine {
     disks: Disks,
     /// The attached cluster disks, each with its contents at the last sync (`None` before the first
     /// sync).
-    borrowed: Vec<(Str, Option<Arc<Tree>>)>,
+    cluster_disks: Vec<(Str, Option<Arc<Tree>>)>,
     /// Whether a Pod that used a disk was removed since the last sync.
     unmounted: bool,
     /// The ServiceAccounts of new Pods, whose UIDs have yet to be looked up.
@@ -102,7 +102,7 @@ pub struct Machine {
     pub outgoing: Vec<(u64, Call)>,
     /// The Pod UID and time of each container exit. Drained by the kubelet.
     pub ended: Vec<(Str, Instant)>,
-    changes: Vec<SiteChange>,
+    changes: Vec<PodIpChange>,
     moments: Vec<Moment>,
     rng: Rng,
     node_ip: IpAddr,
@@ -134,15 +134,15 @@ fn share<T: PartialEq>(known: &mut Vec<Arc<T>>, value: Arc<T>) -> Arc<T> {
 
 impl Machine {
     /// Creates the runtime of a freshly booted node.
-    pub fn new(catalogue: Arc<Catalogue>, node_ip: IpAddr, rng: Rng) -> Machine {
+    pub fn new(image_registry: Arc<ImageRegistry>, node_ip: IpAddr, rng: Rng) -> Machine {
         Machine {
-            catalogue,
+            image_registry,
             images: BTreeMap::new(),
             pods: BTreeMap::new(),
             by_ip: HashMap::default(),
             host_pods: BTreeSet::new(),
             disks: BTreeMap::new(),
-            borrowed: Vec::new(),
+            cluster_disks: Vec::new(),
             unmounted: false,
             missing_accounts: Vec::new(),
             streams: Streams::default(),
@@ -168,7 +168,7 @@ impl Machine {
     }
 
     /// Sets the node's Pod CIDR, unless it already has one.
-    pub fn set_block(&mut self, block: Cidr) {
+    pub fn set_pod_cidr(&mut self, block: Cidr) {
         if self.pool.is_none() {
             self.pool = Some(PodPool::new(block));
         }
@@ -205,7 +205,7 @@ impl Machine {
     }
 
     /// Drains the recorded Pod IP address changes.
-    pub fn take_changes(&mut self) -> Vec<SiteChange> {
+    pub fn take_changes(&mut self) -> Vec<PodIpChange> {
         std::mem::take(&mut self.changes)
     }
 
@@ -227,7 +227,7 @@ impl Machine {
             sandbox.ip = Some(ip);
             self.by_ip.insert(ip, uid.clone());
             let pod = Some((sandbox.namespace.clone(), sandbox.name.clone()));
-            self.changes.push(SiteChange { ip, pod });
+            self.changes.push(PodIpChange { ip, pod });
         }
         for (disk, volume) in sandbox.disks.iter().zip(&mut sandbox.volumes) {
             // Disk contents are shared by all Pods that mount the disk, and move with it between
@@ -237,8 +237,10 @@ impl Machine {
                 *volume = share(&mut self.shared.volumes, new);
             } else {
                 self.disks.entry(disk.clone()).or_insert(new);
-                if !disk.starts_with("host:") && self.borrowed.iter().all(|(own, _)| own != disk) {
-                    self.borrowed.push((disk.clone(), None));
+                if !disk.starts_with("host:")
+                    && self.cluster_disks.iter().all(|(attached, _)| attached != disk)
+                {
+                    self.cluster_disks.push((disk.clone(), None));
                 }
             }
         }
@@ -268,7 +270,7 @@ impl Machine {
             && !sandbox.host_network
         {
             self.by_ip.remove(&ip);
-            self.changes.push(SiteChange { ip, pod: None });
+            self.changes.push(PodIpChange { ip, pod: None });
             if let Some(pool) = &mut self.pool {
                 pool.release(ip, now);
             }
@@ -307,15 +309,15 @@ impl Machine {
             _ => None,
         };
         let program = match program {
-            Program::Server(_) if busy.is_some() => in_use(&container.set.inside.name, busy),
+            Program::Server(_) if busy.is_some() => in_use(&container.set.image_context.name, busy),
             Program::Server(server) => {
                 Program::Server(share(&mut self.shared.servers, server.clone()))
             }
             other => other.clone(),
         };
-        self.shelve(uid, index);
+        self.retire_instance(uid, index);
         if let Program::Script(..) = &program {
-            self.show_tokens(uid, now);
+            self.issue_tokens(uid, now);
         }
         self.with(uid, index, now, Some(container), |container, host| {
             container.begin(&program, host);
@@ -336,11 +338,11 @@ impl Machine {
         if let Some(exit) = &mut container.exit {
             exit.message = why.into();
         }
-        self.shelve(uid, index);
+        self.retire_instance(uid, index);
         self.with(uid, index, now, Some(container), |_, _| ());
     }
 
-    fn shelve(&mut self, uid: &str, index: usize) {
+    fn retire_instance(&mut self, uid: &str, index: usize) {
         let Some(sandbox) = self.pods.get_mut(uid) else { return };
         if sandbox.slots.len() <= index {
             sandbox.slots.resize_with(index + 1, Slot::default);
@@ -349,8 +351,12 @@ impl Machine {
         if let Some(old) = slot.current.take()
             && let Some(exit) = old.exit
         {
-            let past =
-                super::container::Past { id: old.id, started: old.started, exit, log: old.log };
+            let past = super::container::PreviousInstance {
+                id: old.id,
+                started: old.started,
+                exit,
+                log: old.log,
+            };
             slot.previous = Some(Box::new(past));
         }
     }
@@ -358,13 +364,13 @@ impl Machine {
     /// Sends SIGTERM to a container.
     pub fn terminate(&mut self, uid: &Str, index: usize, now: Instant) {
         if self.container(uid, index).is_some_and(Container::running) {
-            self.passes(uid, now, LifecycleEvent::Asked);
+            self.record_event(uid, now, LifecycleEvent::Asked);
         }
         self.with(uid, index, now, None, Container::terminate);
     }
 
     /// Records a Pod lifecycle event.
-    pub fn passes(&mut self, uid: &str, at: Instant, what: LifecycleEvent) {
+    pub fn record_event(&mut self, uid: &str, at: Instant, what: LifecycleEvent) {
         if let Some(sandbox) = self.pods.get(uid) {
             let pod = (sandbox.namespace.clone(), sandbox.name.clone());
             self.moments.push(Moment { at, pod, what });
@@ -383,10 +389,10 @@ impl Machine {
         uid: &Str,
         index: usize,
         words: &[Str],
-        typed: (bool, bool),
+        io: ExecIo,
         now: Instant,
     ) -> Option<u32> {
-        self.exec_with(uid, index, words, typed, Env::new(), now)
+        self.exec_with(uid, index, words, io, Env::new(), now)
     }
 
     /// Like [`Machine::exec`], with additional environment variables.
@@ -395,21 +401,21 @@ impl Machine {
         uid: &Str,
         index: usize,
         words: &[Str],
-        typed: (bool, bool),
+        io: ExecIo,
         more: Env,
         now: Instant,
     ) -> Option<u32> {
         let id = self.container(uid, index).filter(|container| container.running())?.id.clone();
         let stream = self.streams.open(uid, index, id);
-        self.show_tokens(uid, now);
+        self.issue_tokens(uid, now);
         self.with(uid, index, now, None, |container, host| {
-            container.exec(words, stream, typed, more, host);
+            container.exec(words, stream, io, more, host);
         });
         Some(stream)
     }
 
     /// Issues a Pod's ServiceAccount tokens if that has not happened yet.
-    fn show_tokens(&mut self, uid: &str, now: Instant) {
+    fn issue_tokens(&mut self, uid: &str, now: Instant) {
         if let Some(sandbox) = self.pods.get_mut(uid).filter(|sandbox| sandbox.tokens.is_none()) {
             self.issuer.show(uid, sandbox, now);
         }
@@ -445,7 +451,7 @@ impl Machine {
     }
 
     /// Calls `see` with the filesystem that a container with these settings would have.
-    pub fn look<R>(
+    pub fn with_files<R>(
         &mut self,
         uid: &str,
         set: &Settings,
@@ -455,16 +461,16 @@ impl Machine {
         let sandbox = self.pods.get_mut(uid)?;
         exchange(&mut self.disks, sandbox);
         let current = sandbox.slots.iter().filter_map(|slot| slot.current.as_deref());
-        let mut own = { current }
+        let mut layer = { current }
             .find(|container| std::ptr::eq(&*container.set, set))
             .map(|container| container.files.clone())
             .unwrap_or_default();
-        let ground = RootFs::new(set, &sandbox.hostname, now, "");
+        let rootfs = RootFs::new(set, &sandbox.hostname, now, "");
         let files = Files {
-            own: &mut own,
+            own: &mut layer,
             mounts: &set.mounts,
             volumes: &mut sandbox.volumes,
-            below: &ground,
+            below: &rootfs,
             user: &set.user,
             read_only: set.read_only,
             now,
@@ -604,7 +610,7 @@ impl Machine {
         }
         exchange(&mut self.disks, sandbox);
         if closed {
-            self.passes(uid, now, LifecycleEvent::Closed);
+            self.record_event(uid, now, LifecycleEvent::Closed);
         }
         Some(result)
     }

@@ -3,7 +3,7 @@
 mod curl;
 mod nc;
 mod openssl;
-mod told;
+mod output;
 mod wget;
 
 use std::sync::Arc;
@@ -24,7 +24,7 @@ use super::images::{self, store::Store};
 use super::server::Server;
 
 pub use curl::greeting;
-pub(super) use nc::{answer, heard};
+pub(super) use nc::{answer, received_text};
 
 /// A network tool that is waiting for the result of a call.
 #[derive(Clone, Debug)]
@@ -50,7 +50,7 @@ pub enum Tool {
 }
 
 /// The result of starting a network tool.
-pub enum Begun {
+pub enum ToolStart {
     /// The tool finished, with its stdout, stderr and exit code.
     Said(String, String, i32),
     /// The tool makes a network call.
@@ -76,12 +76,12 @@ pub fn knows(name: &str) -> bool {
     NAMES.contains(&name)
 }
 
-fn fails(why: impl Into<String>, status: i32) -> Begun {
-    Begun::Said(String::new(), why.into(), status)
+fn fails(why: impl Into<String>, status: i32) -> ToolStart {
+    ToolStart::Said(String::new(), why.into(), status)
 }
 
 /// Starts a network tool in the Pod with the given IP address.
-pub fn begin(name: &str, ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> Begun {
+pub fn begin(name: &str, ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> ToolStart {
     let args: Vec<&str> = ask.words[1..].iter().map(String::as_str).collect();
     let mut begun = match name {
         "curl" => curl::begin(&args, ask, ip, files),
@@ -92,14 +92,14 @@ pub fn begin(name: &str, ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> Be
         "openssl" => openssl::begin(&args, ask, ip, files),
         name => lookup(name, &args, ip, files),
     };
-    if let Begun::Calls(call, _) = &mut begun {
-        as_set_by_hand(call, files);
+    if let ToolStart::Calls(call, _) = &mut begun {
+        apply_resolver_edits(call, files);
     }
     begun
 }
 
 /// Applies manual edits of `/etc/hosts` and `/etc/resolv.conf` to a call.
-fn as_set_by_hand(call: &mut Call, files: &Files<'_>) {
+fn apply_resolver_edits(call: &mut Call, files: &Files<'_>) {
     let changed = |path: &str| {
         let node = files.node(path).filter(|node| node.time.0 != 0)?;
         node.text().cloned()
@@ -192,12 +192,15 @@ fn flags<'a>(args: &[&'a str], takes: &str) -> Vec<(String, &'a str)> {
     while let Some(arg) = args.next() {
         if let Some(long) = arg.strip_prefix("--") {
             let (name, value) = long.split_once('=').map_or((long, None), |(n, v)| (n, Some(v)));
-            let known = takes.split(' ').any(|own| own == name);
+            let known = takes.split(' ').any(|flag_name| flag_name == name);
             let value = value.or_else(|| if known { args.next() } else { None });
             out.push((name.to_string(), value.unwrap_or_default()));
         } else if let Some(letters) = arg.strip_prefix('-').filter(|l| !l.is_empty()) {
             for (at, letter) in letters.char_indices() {
-                if takes.split(' ').any(|own| own.len() == 1 && own.starts_with(letter)) {
+                if takes
+                    .split(' ')
+                    .any(|flag_name| flag_name.len() == 1 && flag_name.starts_with(letter))
+                {
                     let rest = &letters[at + letter.len_utf8()..];
                     let value =
                         if rest.is_empty() { args.next().unwrap_or_default() } else { rest };
@@ -222,14 +225,14 @@ fn encoded(text: &str) -> String {
 }
 
 /// Splits an HTTP message into its head and body.
-fn parted(text: &str) -> (&str, &str) {
+fn split_http_message(text: &str) -> (&str, &str) {
     let ends = ["\r\n\r\n", "\n\r\n", "\n\n"];
     ends.iter().find_map(|end| text.split_once(end)).unwrap_or((text, ""))
 }
 
 /// Parses a raw HTTP request, such as one piped to `nc` or received through a port-forward.
 pub fn http(text: &str) -> Option<Payload> {
-    let (head, body) = parted(text);
+    let (head, body) = split_http_message(text);
     let mut lines = head.lines();
     let mut first = lines.next()?.split(' ');
     let (method, path, version) = (first.next()?, first.next()?, first.next()?);
@@ -252,7 +255,7 @@ pub fn http(text: &str) -> Option<Payload> {
     Some(Payload::Http(request))
 }
 
-fn ping(args: &[&str], ip: IpAddr) -> Begun {
+fn ping(args: &[&str], ip: IpAddr) -> ToolStart {
     let (mut host, mut count) = (None, 4);
     for (name, value) in flags(args, "c i W w s I") {
         match name.as_str() {
@@ -264,7 +267,7 @@ fn ping(args: &[&str], ip: IpAddr) -> Begun {
     match host {
         Some(host) => {
             let call = call(ip, host, 7, Payload::Connect, 2.0);
-            Begun::Calls(call, Tool::Ping(host.to_string(), count))
+            ToolStart::Calls(call, Tool::Ping(host.to_string(), count))
         }
         None => fails("ping: missing host\n", 1),
     }
@@ -281,7 +284,7 @@ pub enum Form {
     Short,
 }
 
-fn lookup(name: &str, args: &[&str], ip: IpAddr, files: &Files<'_>) -> Begun {
+fn lookup(name: &str, args: &[&str], ip: IpAddr, files: &Files<'_>) -> ToolStart {
     let (mut kind, mut server, mut form, mut plain) = (None, None, Form::Whole, Vec::new());
     let (mut reverses, mut searches) = (false, name != "dig");
     let mut args = args.iter().copied();
@@ -333,7 +336,7 @@ fn lookup(name: &str, args: &[&str], ip: IpAddr, files: &Files<'_>) -> Begun {
     let questions =
         names.iter().map(|name| Question { name: name.as_str().into(), kind }).collect();
     let call = dns::call(Origin::Pod(ip), server, questions);
-    Begun::Calls(
+    ToolStart::Calls(
         Box::new(call),
         Tool::Lookup(name.into(), format!("{asked} {}", kind.name()), form),
     )

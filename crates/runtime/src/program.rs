@@ -5,7 +5,7 @@ use std::sync::Arc;
 use base::{Duration, Str};
 
 use super::image::Image;
-use super::images::{ImageContext, Nothing, ProcessEnv};
+use super::images::{EmptyTree, ImageContext, ProcessEnv};
 use super::server::Server;
 use super::shell::vm::Env;
 use super::shell::{Script, compile};
@@ -46,18 +46,18 @@ pub struct Start<'a> {
 
 /// Resolves a container's program, or returns the runtime's start error.
 pub fn program(start: &Start<'_>) -> Result<Program, String> {
-    let inside = ImageContext {
+    let image_context = ImageContext {
         image: Arc::new(start.image.clone()),
         name: start.image.name.clone(),
         tag: Str::new(),
         folder: Str::new(),
         ports: start.ports.to_vec(),
-        works: false,
+        runs_to_completion: false,
         alone: false,
-        operates: false,
+        is_operator_image: false,
     };
-    let around = ProcessEnv { env: start.env, hostname: start.hostname, files: &Nothing };
-    inside.program(start.command, start.args, &around)
+    let process_env = ProcessEnv { env: start.env, hostname: start.hostname, files: &EmptyTree };
+    image_context.program(start.command, start.args, &process_env)
 }
 
 /// Quotes a word for the shell.
@@ -74,11 +74,11 @@ pub fn quoted(words: &[String]) -> Arc<Script> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::image::{Catalogue, Reference};
+    use crate::image::{ImageRegistry, Reference};
 
     fn run(image: &str, command: &[&str], args: &[&str]) -> Result<Program, String> {
-        let catalogue = Catalogue::default();
-        let image = catalogue.find(&Reference::parse(image).unwrap()).clone();
+        let image_registry = ImageRegistry::default();
+        let image = image_registry.find(&Reference::parse(image).unwrap()).clone();
         let words = |words: &[&str]| words.iter().map(|w| Str::from(*w)).collect::<Vec<_>>();
         let (command, args) = (words(command), words(args));
         program(&Start {
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn a_database_without_its_password_ends() {
+    fn a_database_without_its_password_exits() {
         for image in ["mysql:9", "postgres:17", "mariadb"] {
             assert!(matches!(run(image, &[], &[]), Ok(Program::Task { code: 1, .. })), "{image}");
         }

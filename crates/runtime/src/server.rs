@@ -131,7 +131,7 @@ impl Server {
     }
 
     /// Sets the lines logged at startup.
-    pub fn greets(mut self, lines: &[&str]) -> Server {
+    pub fn with_startup_log(mut self, lines: &[&str]) -> Server {
         self.greeting = lines.iter().map(|line| Str::from(*line)).collect();
         self
     }
@@ -162,7 +162,7 @@ impl Server {
     }
 
     /// Handles a request and writes the access log line.
-    pub fn answer(&self, payload: &Payload, at: &mut Desk<'_>) -> Reply {
+    pub fn answer(&self, payload: &Payload, at: &mut RequestContext<'_>) -> Reply {
         if self.hangs {
             return Reply::Hang;
         }
@@ -221,7 +221,11 @@ impl Server {
 
     /// Handles an HTTP request. Returns a response, an upstream request to proxy (`Err`), or `None`
     /// to reset the connection.
-    fn http(&self, request: &HttpRequest, at: &mut Desk<'_>) -> Option<Result<HttpResponse, Next>> {
+    fn http(
+        &self,
+        request: &HttpRequest,
+        at: &mut RequestContext<'_>,
+    ) -> Option<Result<HttpResponse, Next>> {
         let path = request.bare_path();
         let age = at.now.since(at.started);
         let by_port = self.rows.iter().any(|row| row.path.starts_with(':'));
@@ -273,13 +277,13 @@ impl Server {
         root: &str,
         welcome: &Str,
         name: &Str,
-        at: &mut Desk<'_>,
+        at: &mut RequestContext<'_>,
     ) -> HttpResponse {
         let path = request.bare_path();
         let index = if path.ends_with('/') { "index.html" } else { "" };
         let mounted = at.files.mounts.iter().any(|mount| mount.path == root);
         let found =
-            at.kept.file.get_or_insert_with(|| at.files.read(&[root, path, index].concat()));
+            at.cache.file.get_or_insert_with(|| at.files.read(&[root, path, index].concat()));
         let (status, body) = match found {
             Some(text) => (200, text.clone()),
             None if welcome.is_empty() => (404, Str::from(BARE_404)),
@@ -295,16 +299,16 @@ impl Server {
         response
     }
 
-    fn print(&self, request: &HttpRequest, status: u16, bytes: usize, at: &mut Desk<'_>) {
+    fn print(&self, request: &HttpRequest, status: u16, bytes: usize, at: &mut RequestContext<'_>) {
         if self.each.is_empty() {
             return;
         }
-        if let Some((_, line)) = at.kept.line.as_ref().filter(|(of, _)| *of == (status, bytes)) {
+        if let Some((_, line)) = at.cache.line.as_ref().filter(|(of, _)| *of == (status, bytes)) {
             return at.log.line(at.now, line.clone());
         }
         let know = |name: &str| Known::Value(at.know(name, request, status, bytes));
         let line = Str::from(fill(&self.each, &know));
-        at.kept.line = Some(((status, bytes), line.clone()));
+        at.cache.line = Some(((status, bytes), line.clone()));
         at.log.line(at.now, line);
     }
 }
@@ -332,7 +336,7 @@ fn typed(status: u16, body: Str) -> HttpResponse {
 }
 
 /// The context in which a server handles a request, or a batch of identical requests.
-pub struct Desk<'a> {
+pub struct RequestContext<'a> {
     /// The current virtual time.
     pub now: Instant,
     /// The container's start time.
@@ -352,12 +356,12 @@ pub struct Desk<'a> {
     /// The Pod's IP address.
     pub ip: Option<IpAddr>,
     /// Values cached from the previous request in the batch.
-    pub kept: Kept,
+    pub cache: BatchCache,
 }
 
 /// Values cached across a batch of identical requests.
 #[derive(Default)]
-pub struct Kept {
+pub struct BatchCache {
     /// The result of looking up the requested file.
     file: Option<Option<Str>>,
     /// The access log line, keyed by response status and length.
@@ -376,7 +380,7 @@ fn error_page(status: u16, reason: &str, name: &str) -> Str {
     .into()
 }
 
-impl Desk<'_> {
+impl RequestContext<'_> {
     /// Returns the value of a template placeholder.
     fn know(&self, name: &str, request: &HttpRequest, status: u16, bytes: usize) -> String {
         let text = |text: Option<&Str>| text.map(Str::to_string).unwrap_or_default();
@@ -421,18 +425,21 @@ pub(crate) mod testing {
     use super::*;
 
     /// Calls `act` with a request context that has the given files.
-    pub fn at_desk<R>(own: &mut Tree, act: impl FnOnce(&mut Desk<'_>) -> R) -> R {
-        act(&mut Desk {
+    pub fn with_request_context<R>(
+        layer: &mut Tree,
+        act: impl FnOnce(&mut RequestContext<'_>) -> R,
+    ) -> R {
+        act(&mut RequestContext {
             now: Instant::START + Duration::secs(5),
             started: Instant::START,
             client: "10.244.0.9".parse().expect("an address"),
             port: 80,
             rng: &mut Rng::stream(1, "desk"),
-            files: Files { below: &Anything, ..Files::of(own, Instant::START) },
+            files: Files { below: &Anything, ..Files::of(layer, Instant::START) },
             log: &mut Log::default(),
             hostname: "web-0",
             ip: "10.244.1.2".parse().ok(),
-            kept: Kept::default(),
+            cache: BatchCache::default(),
         })
     }
 }

@@ -79,9 +79,9 @@ impl Streams {
 
     /// Ends all streams of a terminated container with exit code 137.
     pub fn end_all(&mut self, container: &str) {
-        let own = self.all.iter().filter(|(_, stream)| stream.container == container);
-        let own: Vec<u32> = own.map(|(id, _)| *id).collect();
-        own.into_iter().for_each(|id| self.end(id, 137));
+        let matching = self.all.iter().filter(|(_, stream)| stream.container == container);
+        let matching: Vec<u32> = matching.map(|(id, _)| *id).collect();
+        matching.into_iter().for_each(|id| self.end(id, 137));
     }
 
     /// Drains a stream's unread output.

@@ -42,7 +42,9 @@ pub(super) fn answer(cluster: &Cluster, words: &[String]) -> Act {
             return Act::Ends(Duration::ZERO, out, errors, 0);
         }
         ["endpoint", _] if members.is_empty() => {
-            return refused("this etcd has a single member; a new cluster can have three");
+            return refused(
+                "this etcd has a single member; a new cluster can have three",
+            );
         }
         ["endpoint", "status"] => status(&members, answers),
         ["endpoint", "health"] => health(&members, answers),

@@ -14,7 +14,7 @@ use network::{
 };
 use runtime::Requests;
 
-use super::site::Here;
+use super::hosts::Hosts;
 use crate::Cluster;
 
 /// The maximum number of concurrent connections.
@@ -69,12 +69,12 @@ impl Cluster {
     /// Sends `count` simultaneous copies of a request from a Pod to a cluster address.
     pub fn request_many(&mut self, call: &Call, count: u32) -> Tally {
         let now = self.now;
-        let sent = self.with_site(|here, tables, rng| {
-            let mut batch = Batch::new(here, tables, call, now)?;
+        let sent = self.with_hosts(|all_hosts, tables, rng| {
+            let mut batch = Batch::new(all_hosts, tables, call, now)?;
             tables.with(&batch.node.clone(), &mut |_, state| {
                 for done in (0..count).step_by(OPEN_MAX as usize) {
-                    let open = batch.connect(here, state, rng, OPEN_MAX.min(count - done));
-                    batch.serve(here);
+                    let open = batch.connect(all_hosts, state, rng, OPEN_MAX.min(count - done));
+                    batch.serve(all_hosts);
                     open.iter().for_each(|packet| state.forget(packet));
                 }
             });
@@ -93,7 +93,7 @@ impl Cluster {
 impl<'a> Batch<'a> {
     /// Prepares a batch, or returns `None` if the fast path doesn't apply.
     fn new(
-        here: &Here<'_>,
+        all_hosts: &Hosts<'_>,
         tables: &mut dyn NodeTables,
         call: &'a Call,
         now: Instant,
@@ -104,9 +104,9 @@ impl<'a> Batch<'a> {
             return None;
         };
         let (fabric, packet) =
-            (here.fabric, Packet::new(call.protocol, *client, 0, *ip, call.port));
+            (all_hosts.fabric, Packet::new(call.protocol, *client, 0, *ip, call.port));
         let node = fabric.pod_at(*client)?.node.clone();
-        let service = here.proxy.rules(&node).service_at(*ip, call.port, call.protocol)?;
+        let service = all_hosts.proxy.rules(&node).service_at(*ip, call.port, call.protocol)?;
         if request.tls || service.affinity_seconds.is_some() || fabric.links.loss_per_mille > 0 {
             return None;
         }
@@ -115,8 +115,9 @@ impl<'a> Batch<'a> {
             .with(&node, &mut |tables, _| reach = Some(reachable(tables, &packet, Entry::Arrived)));
         let reach = reach.filter(|reach| !reach.masquerade && !reach.endpoints.is_empty())?;
         let endpoint = |at: SocketAddr| {
-            let (home, pod) = (fabric.pod_at(at.ip())?.node.clone(), here.pod(at.ip())?);
-            let plain = fabric.links.open(&node, &home) && !here.fronts.contains_key(&at.ip());
+            let (home, pod) = (fabric.pod_at(at.ip())?.node.clone(), all_hosts.pod(at.ip())?);
+            let plain =
+                fabric.links.open(&node, &home) && !all_hosts.system_pods.contains_key(&at.ip());
             plain.then(|| Endpoint {
                 at,
                 delay: fabric.delay(&node, &home),
@@ -126,14 +127,14 @@ impl<'a> Batch<'a> {
             })
         };
         let endpoints = reach.endpoints.into_iter().map(endpoint).collect::<Option<_>>()?;
-        let (sender, tally) = (here.pod(*client)?, Tally::default());
+        let (sender, tally) = (all_hosts.pod(*client)?, Tally::default());
         Some(Batch { call, now, packet, node, sender, endpoints, tally, passed_on: Vec::new() })
     }
 
     /// Opens `count` connections. Returns the first packet of each one that NetworkPolicies allow.
     fn connect(
         &mut self,
-        here: &mut Here<'_>,
+        all_hosts: &mut Hosts<'_>,
         state: &mut NodeState,
         rng: &mut Rng,
         count: u32,
@@ -146,7 +147,7 @@ impl<'a> Batch<'a> {
             let to = End { ip: endpoint.at.ip(), pod: endpoint.pod.get() };
             let (port, protocol) = (endpoint.at.port(), packet.protocol);
             let connection = Connection { from, seen: from, to, port, protocol };
-            if here.policies.as_mut().is_some_and(|policies| !policies.allows(&connection)) {
+            if all_hosts.policies.as_mut().is_some_and(|policies| !policies.allows(&connection)) {
                 self.tally.add(false, self.call.timeout);
                 continue;
             }
@@ -159,7 +160,7 @@ impl<'a> Batch<'a> {
     }
 
     /// Makes each endpoint serve its queued requests.
-    fn serve(&mut self, here: &mut Here<'_>) {
+    fn serve(&mut self, all_hosts: &mut Hosts<'_>) {
         let Call { payload, protocol, timeout, .. } = self.call;
         for endpoint in &mut self.endpoints {
             let (at, round_trip) = (endpoint.at, endpoint.delay * 2);
@@ -176,7 +177,8 @@ impl<'a> Batch<'a> {
                     self.passed_on.push(Call::new(Origin::Pod(at.ip()), to, port, payload));
                 }
             };
-            here.at_node(&endpoint.node, |node| node.answer_each(self.now, &requests, &mut take));
+            all_hosts
+                .at_node(&endpoint.node, |node| node.answer_batch(self.now, &requests, &mut take));
         }
     }
 }

@@ -25,9 +25,10 @@ impl Cluster {
         let url = if to.contains("://") { to.to_string() } else { format!("tcp://{to}") };
         let from = match question.get("from").map(Json::fields).unwrap_or_default() {
             [] => Str::new(),
-            [(kind, who)] if matches!(kind.as_str(), "pod" | "node" | "ip") => {
-                who.as_str().map(Str::from).ok_or_else(|| format!("\"from.{kind}\" is a text"))?
-            }
+            [(kind, who)] if matches!(kind.as_str(), "pod" | "node" | "ip") => who
+                .as_str()
+                .map(Str::from)
+                .ok_or_else(|| format!("\"from.{kind}\" is a text"))?,
             _ => return Err("\"from\" has one of \"pod\", \"node\" and \"ip\"".into()),
         };
         let trace = self.ask(&from, &url)?;

@@ -54,13 +54,13 @@ fn a_pod_starts_once_its_volume_is_attached_and_the_node_has_claimed_it() {
 }
 
 #[test]
-fn a_pod_that_waits_for_its_volume_for_long_says_so() {
+fn a_long_attach_wait_records_failed_mount() {
     let mut bench = bench("");
     bench.run(300.0);
     let events = bench.events("p");
-    let told = "FailedMount Unable to attach or mount volumes: unmounted volumes=[data], unattached \
+    let reported = "FailedMount Unable to attach or mount volumes: unmounted volumes=[data], unattached \
                 volumes=[data], failed to process volumes=[]: context deadline exceeded";
-    assert!(events.iter().any(|event| event == told), "{events:?}");
+    assert!(events.iter().any(|event| event == reported), "{events:?}");
     assert!(!events.iter().any(|event| event.contains("SetUp failed")), "{events:?}");
 }
 
@@ -96,9 +96,9 @@ fn a_claim_that_is_bound_a_moment_later_is_read_again() {
     let volumes = r#", "volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"c"}}]"#;
     bench.put(&pod("p", r#"{"name":"c","image":"nginx"}"#, volumes));
     bench.run(2.0);
-    let told = "FailedMount Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], \
+    let reported = "FailedMount Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], \
                 failed to process volumes=[data]: error processing PVC default/c: PVC is not bound";
-    assert_eq!(bench.events("p").last().map(String::as_str), Some(told));
+    assert_eq!(bench.events("p").last().map(String::as_str), Some(reported));
     bench.edit::<PersistentVolumeClaim>("c", |claim| {
         Arc::make_mut(&mut claim.spec).volume_name = "v".into()
     });

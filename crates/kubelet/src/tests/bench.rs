@@ -14,7 +14,7 @@ use base::{BTreeMap, Duration, Instant, Str};
 use client::component::{Component, Input, Outbox};
 use network::{Outcome, Trace};
 
-use crate::{Catalogue, Kubelet, NodeConfig};
+use crate::{ImageRegistry, Kubelet, NodeConfig};
 
 const LATENCY: Duration = Duration::millis(2);
 
@@ -44,8 +44,8 @@ pub(crate) fn config() -> NodeConfig {
     NodeConfig::new("node-1", "10.0.0.11".parse().unwrap())
 }
 
-pub(crate) fn uniform() -> Catalogue {
-    Catalogue::default().uniform(Duration::millis(200), 52_428_800)
+pub(crate) fn uniform() -> ImageRegistry {
+    ImageRegistry::default().uniform(Duration::millis(200), 52_428_800)
 }
 
 impl Bench {
@@ -56,8 +56,8 @@ impl Bench {
         bench
     }
 
-    pub fn with(config: NodeConfig, catalogue: Catalogue) -> Bench {
-        let kubelet = Kubelet::new(config, Arc::new(catalogue), 1);
+    pub fn with(config: NodeConfig, image_registry: ImageRegistry) -> Bench {
+        let kubelet = Kubelet::new(config, Arc::new(image_registry), 1);
         let mut bench = Bench {
             kubelet,
             now: Instant::START,
@@ -342,7 +342,7 @@ impl Bench {
     }
 
     /// Returns a Pod's distinct states, one line each.
-    pub fn story(&self, name: &str) -> Vec<String> {
+    pub fn history(&self, name: &str) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
         for (_, pod) in self.states.iter().filter(|(_, pod)| pod.metadata.name == name) {
             let line = line(pod);

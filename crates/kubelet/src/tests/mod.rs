@@ -2,10 +2,10 @@
 
 mod attach;
 mod bench;
-mod life;
+mod containers;
+mod lifecycle;
 mod node;
 mod pressure;
 mod probing;
 mod recorded;
 mod tokens;
-mod work;

@@ -37,18 +37,18 @@ fn an_idle_node_renews_its_lease_and_reports_every_five_minutes() {
 }
 
 #[test]
-fn an_image_is_told_with_the_next_list_of_images() {
+fn images_are_reported_at_the_next_refresh() {
     let mut bench = Bench::new();
     bench.put(&pod("a", r#"{"name":"c","image":"nginx"}"#, ""));
-    let told = |bench: &Bench| bench.get::<Node>("node-1").unwrap().status.images.len();
+    let reported = |bench: &Bench| bench.get::<Node>("node-1").unwrap().status.images.len();
     bench.run(15.0);
-    assert_eq!(told(&bench), 0);
+    assert_eq!(reported(&bench), 0);
     bench.run(16.0);
-    assert_eq!(told(&bench), 1);
+    assert_eq!(reported(&bench), 1);
 }
 
 #[test]
-fn a_lease_names_its_node_and_moves_on() {
+fn a_lease_names_its_node_and_is_renewed() {
     let mut bench = Bench::new();
     let lease = |bench: &Bench| {
         let key = api::object::Key::new("kube-node-lease", "node-1");
@@ -64,7 +64,7 @@ fn a_lease_names_its_node_and_moves_on() {
 }
 
 #[test]
-fn a_node_that_is_known_is_taken_over() {
+fn an_existing_node_object_is_reused() {
     let mut bench = Bench::new();
     bench.edit::<Node>("node-1", |node| {
         std::sync::Arc::make_mut(&mut node.metadata).labels.insert("disk", base::lit!("ssd"));
@@ -94,7 +94,7 @@ fn containers_run_on_while_the_kubelet_is_away() {
     let after = bench.pod("web").status.container_statuses[0].clone();
     assert_eq!((after.container_id, after.restart_count), (before, 0));
     assert_eq!(bench.count("PUT pods/web/status"), 0);
-    assert_eq!(bench.story("short").last().unwrap(), "Succeeded c=Completed:0 I");
+    assert_eq!(bench.history("short").last().unwrap(), "Succeeded c=Completed:0 I");
     let ticks = bench.kubelet.logs("default", "web", "c", &Default::default()).unwrap();
     assert!(ticks.lines().count() >= 38, "{}", ticks.lines().count());
 }
@@ -109,7 +109,7 @@ fn power_loss_restarts_every_container() {
     bench.boot();
     bench.run(10.0);
     let status = bench.pod("web").status.clone();
-    assert_eq!(bench.story("web").last().unwrap(), "Running c+#1=running<Unknown:255 SICR");
+    assert_eq!(bench.history("web").last().unwrap(), "Running c+#1=running<Unknown:255 SICR");
     assert_eq!(status.pod_ip, bench.kubelet.pods().next().unwrap().2.to_string());
     let events = bench.events("node-1");
     assert!(events.iter().any(|event| event.starts_with("Rebooted Node node-1 has been rebooted")));
@@ -133,13 +133,13 @@ fn addresses_are_announced_and_given_back() {
     let mut bench = Bench::new();
     bench.put(&pod("web", r#"{"name":"c","image":"nginx"}"#, ""));
     bench.run(5.0);
-    let taken = bench.kubelet.take_site_changes();
+    let taken = bench.kubelet.take_ip_changes();
     assert_eq!(taken.len(), 1);
     assert_eq!(taken[0].pod, Some(("default".into(), "web".into())));
     assert_eq!(bench.pod("web").status.pod_ip, taken[0].ip.to_string());
     bench.delete("web", 30);
     bench.run(5.0);
-    let freed = bench.kubelet.take_site_changes();
+    let freed = bench.kubelet.take_ip_changes();
     assert_eq!((freed[0].ip, &freed[0].pod), (taken[0].ip, &None));
 }
 
@@ -160,7 +160,7 @@ fn without_an_api_server_containers_are_still_restarted() {
 }
 
 #[test]
-fn a_thousand_pods_cost_three_writes_each() {
+fn each_pod_costs_three_status_writes() {
     let mut config = config();
     config.pods = 1_000;
     let mut bench = Bench::with(config, uniform());
@@ -176,21 +176,21 @@ fn a_thousand_pods_cost_three_writes_each() {
 }
 
 #[test]
-fn a_cordon_is_told_with_the_next_look_and_one_undone_before_it_is_not() {
+fn a_cordon_is_reported_only_if_it_lasts_until_the_next_check() {
     let mut bench = Bench::new();
     let mut cordon = |on: bool, seconds: f64| {
         bench.edit::<Node>("node-1", |node| {
             std::sync::Arc::make_mut(&mut node.spec).unschedulable = on;
         });
         bench.run(seconds);
-        let told = bench.events("node-1");
+        let reported = bench.events("node-1");
         let is_told = |line: &&String| line.contains("Schedulable");
-        told.iter().filter(is_told).cloned().collect::<Vec<_>>()
+        reported.iter().filter(is_told).cloned().collect::<Vec<_>>()
     };
-    let told = ["NodeNotSchedulable Node node-1 status is now: NodeNotSchedulable"];
+    let reported = ["NodeNotSchedulable Node node-1 status is now: NodeNotSchedulable"];
     cordon(true, 1.0);
     assert!(cordon(false, 10.0).is_empty());
-    assert_eq!(cordon(true, 10.0), told);
+    assert_eq!(cordon(true, 10.0), reported);
     assert_eq!(
         cordon(false, 10.0)[1..],
         ["NodeSchedulable Node node-1 status is now: NodeSchedulable"]
@@ -198,7 +198,7 @@ fn a_cordon_is_told_with_the_next_look_and_one_undone_before_it_is_not() {
 }
 
 #[test]
-fn a_node_that_was_thought_lost_speaks_up_within_ten_seconds() {
+fn a_node_marked_unknown_reports_ready_within_ten_seconds() {
     let mut bench = Bench::new();
     bench.edit::<Node>("node-1", |node| {
         for condition in &mut std::sync::Arc::make_mut(&mut node.status).conditions {
@@ -211,8 +211,8 @@ fn a_node_that_was_thought_lost_speaks_up_within_ten_seconds() {
         ready(&bench.get::<Node>("node-1").unwrap()),
         ("True".into(), "KubeletReady".into())
     );
-    let told = bench.events("node-1");
-    assert!(told.contains(&"NodeReady Node node-1 status is now: NodeReady".to_string()));
+    let reported = bench.events("node-1");
+    assert!(reported.contains(&"NodeReady Node node-1 status is now: NodeReady".to_string()));
 }
 
 #[test]
@@ -223,8 +223,8 @@ fn statuses_are_written_once_the_api_server_answers_again() {
     let down = api::wire::failure(504, "Timeout", "context deadline exceeded");
     bench.refuse = Some(("pods", down));
     bench.run(30.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Running c+=running SICR");
+    assert_eq!(bench.history("web").last().unwrap(), "Running c+=running SICR");
     bench.refuse = None;
     bench.run(11.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Succeeded c=Completed:0 I");
+    assert_eq!(bench.history("web").last().unwrap(), "Succeeded c=Completed:0 I");
 }

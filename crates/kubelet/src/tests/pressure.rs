@@ -3,7 +3,7 @@
 use api::core::v1::Node;
 use base::Str;
 
-use runtime::machine::Stored;
+use runtime::machine::StoredImage;
 
 use super::bench::{Bench, pod, sh};
 
@@ -27,7 +27,7 @@ fn stress(memory: &str, more: &str) -> String {
 }
 
 #[test]
-fn who_takes_more_than_it_asked_for_goes_first() {
+fn pods_above_their_requests_are_evicted_first() {
     let mut bench = Bench::new();
     let asks = r#","resources":{"requests":{"memory":"5Gi"}}"#;
     bench.put(&pod("modest", &stress("4500M", asks), ""));
@@ -61,10 +61,10 @@ fn check_disk(script: &str, resources: &str, more: &str, expect: &str) -> Bench 
 }
 
 #[test]
-fn a_pod_keeps_to_its_local_storage() {
+fn ephemeral_storage_limits_are_enforced() {
     let write = "dd if=/dev/zero of=/d/x bs=1M count=30; sleep 999";
     let mount = r#""volumeMounts":[{"name":"d","mountPath":"/d"}],"#;
-    let volume = |own: &str| format!(r#","volumes":[{{"name":"d","emptyDir":{{{own}}}}}]"#);
+    let volume = |options: &str| format!(r#","volumes":[{{"name":"d","emptyDir":{{{options}}}}}]"#);
     let why = r#"Failed Evicted Usage of EmptyDir volume "d" exceeds the limit "20Mi""#;
     check_disk(write, mount, &volume(r#""sizeLimit":"20Mi""#), why);
     check_disk(write, mount, &volume(r#""sizeLimit":"40Mi""#), "Running  ");
@@ -77,12 +77,12 @@ fn a_pod_keeps_to_its_local_storage() {
 /// Adds an unused image of `size` GiB to the node.
 fn left_over(bench: &mut Bench, name: &str, size: i64) {
     let since = bench.kubelet.now;
-    let stored = Stored { id: "sha256:1".into(), size: size << 30, since };
+    let stored = StoredImage { id: "sha256:1".into(), size: size << 30, since };
     bench.kubelet.machine.images.insert(name.into(), stored);
 }
 
 #[test]
-fn unused_images_go_before_a_pod_has_to() {
+fn unused_images_are_removed_before_pods_are_evicted() {
     let check = |age: f64, script: &str, expect: &str, pressed: &str| {
         let mut bench = Bench::new();
         left_over(&mut bench, "old", 6);
@@ -107,7 +107,7 @@ fn unused_images_go_before_a_pod_has_to() {
 }
 
 #[test]
-fn a_full_disk_costs_the_pod_that_fills_it() {
+fn a_pod_that_fills_the_disk_is_evicted() {
     let write = "dd if=/dev/zero of=/x bs=1G count=72; sleep 999";
     let why = "Failed Evicted The node was low on resource: ephemeral-storage";
     let bench = check_disk(write, "", "", why);

@@ -11,7 +11,7 @@ fn check(json: &str, seconds: f64, state: &str, event: &str) -> Bench {
     let mut bench = Bench::new();
     bench.put(json);
     bench.run(seconds);
-    assert_eq!(bench.story("web").last().unwrap(), state, "{:#?}", bench.events("web"));
+    assert_eq!(bench.history("web").last().unwrap(), state, "{:#?}", bench.events("web"));
     let events = bench.events("web");
     assert!(
         event.is_empty() || events.iter().any(|e| e == event),
@@ -27,7 +27,7 @@ fn a_probe_that_succeeds_makes_a_pod_ready() {
 }
 
 #[test]
-fn the_first_look_waits_for_its_delay() {
+fn the_first_probe_waits_for_the_initial_delay() {
     let json = web(
         r#""readinessProbe":{"tcpSocket":{"port":80},"initialDelaySeconds":15,"periodSeconds":5}"#,
     );
@@ -98,9 +98,9 @@ fn a_sidecar_lets_the_others_start_once_its_startup_probe_succeeds() {
     let mut bench = Bench::new();
     bench.put(&pod("web", r#"{"name":"c","image":"nginx"}"#, inits));
     bench.run(2.5);
-    assert_eq!(bench.story("web").last().unwrap(), "Pending side=running c=PodInitializing S");
+    assert_eq!(bench.history("web").last().unwrap(), "Pending side=running c=PodInitializing S");
     bench.run(6.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Running side+=running c+=running SICR");
+    assert_eq!(bench.history("web").last().unwrap(), "Running side+=running c+=running SICR");
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn a_server_that_hangs_loses_and_regains_readiness() {
     let now = bench.now;
     assert!(bench.kubelet.alter(now, "default", "web", "c", |server| server.hangs = true));
     bench.run(25.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Running c=running SI");
+    assert_eq!(bench.history("web").last().unwrap(), "Running c=running SI");
     let url = "Get \"http://10.244.1.2:80/\": context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
     assert!(
         bench
@@ -123,7 +123,7 @@ fn a_server_that_hangs_loses_and_regains_readiness() {
     let now = bench.now;
     bench.kubelet.alter(now, "default", "web", "c", |server| server.hangs = false);
     bench.run(10.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Running c+=running SICR");
+    assert_eq!(bench.history("web").last().unwrap(), "Running c+=running SICR");
 }
 
 #[test]

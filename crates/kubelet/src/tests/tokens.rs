@@ -19,7 +19,7 @@ fn reader(script: &str) -> String {
 #[test]
 fn a_pod_reads_a_token_of_its_own_that_is_renewed() {
     let mut bench = Bench::new();
-    bench.kubelet.know_account(Key::new("default", "robot"), "u-robot".into());
+    bench.kubelet.set_account_uid(Key::new("default", "robot"), "u-robot".into());
     let script = "cat /t/token; echo; sleep 3000; cat /t/token; echo; sleep 9999";
     for name in ["a", "b"] {
         bench.put(&pod(name, &reader(script), VOLUME));

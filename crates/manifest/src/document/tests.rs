@@ -234,7 +234,7 @@ fn fields_are_found_at_their_place() {
 }
 
 #[test]
-fn a_missing_field_is_shown_at_what_is_around_it() {
+fn a_missing_field_is_located_at_its_parent() {
     check_place(0, "spec.selector.matchLabels", "7:1 8:3 near");
     check_place(0, "spec.containers[7].name", "8:3 9:5 near");
 }

@@ -120,7 +120,7 @@ fn lines_that_end_in_spaces_or_hold_tabs_are_quoted_whole() {
 }
 
 #[test]
-fn a_literal_that_keeps_its_end_is_followed_at_once() {
+fn no_extra_newline_follows_a_keep_literal() {
     check(r#"{"a":"x\n\n","b":["y\n",1]}"#, "a: |+\n  x\n\nb:\n- |\n  y\n- 1\n");
 }
 
@@ -222,7 +222,7 @@ fn any_json() -> impl Strategy<Value = Json> {
 
 proptest! {
     #[test]
-    fn what_is_written_reads_back(value in any_json()) {
+    fn output_round_trips(value in any_json()) {
         let yaml = to_yaml(&value);
         let back = parse_strict(&yaml);
         prop_assert!(back.is_ok(), "{:?} for\n{yaml}", back.unwrap_err());

@@ -14,7 +14,7 @@ const DAY: i64 = 86_400;
 
 /// Generates a key and writes it to the command's output.
 pub(super) fn key(call: &mut Call<'_>) -> Result<Key, String> {
-    let key = Key::drawn(&call.drawn(32));
+    let key = Key::from_seed(&call.from_seed(32));
     let is_beside = ["newkey", "new", "x509"].iter().any(|flag| call.has(flag));
     call.put(if is_beside { "keyout" } else { "out" }, key.to_pem())?;
     Ok(key)
@@ -79,19 +79,19 @@ fn certify(call: &mut Call<'_>, request: &Request, is_authority: bool) -> Result
         true => authority(call)?,
         false => Signer { name: request.subject.clone(), key: Some(request.key_der.clone()) },
     };
-    let (serial, now) = (call.drawn(19), call.around.now);
+    let (serial, now) = (call.from_seed(19), call.env.now);
     let not_after = now + Duration::secs(days * DAY);
     let terms = Terms { serial: &serial, not_before: now, not_after, usages: &[] };
     call.put("out", to_pem(&signed(request, &terms, is_authority, &signer), CERTIFICATE))
 }
 
 fn authority(call: &Call<'_>) -> Result<Signer, String> {
-    let own = call.load("CA", "CA certificate", |text| Certificate::of_pem(text.as_bytes()))?;
+    let ca = call.load("CA", "CA certificate", |text| Certificate::of_pem(text.as_bytes()))?;
     let flag = if call.has("CAkey") { "CAkey" } else { "CA" };
-    if call.load(flag, "CA private key", Key::of_pem)?.public() != own.key_der {
+    if call.load(flag, "CA private key", Key::of_pem)?.public() != ca.key_der {
         return Err("CA certificate and CA private key do not match\n".into());
     }
-    Ok(Signer { name: own.subject, key: Some(own.key_der) })
+    Ok(Signer { name: ca.subject, key: Some(ca.key_der) })
 }
 
 /// Returns the configuration file named by `flag`, plus any `-addext` lines.

@@ -20,32 +20,32 @@ fn block(text: &str, label: &str) -> Option<Vec<u8>> {
 }
 
 pub(super) fn x509(call: &mut Call<'_>) -> Result<(), String> {
-    let (own, bytes) = call.load("in", "certificate", |text| {
+    let (parsed, bytes) = call.load("in", "certificate", |text| {
         block(text, CERTIFICATE).and_then(|bytes| Some((Certificate::read(&bytes)?, bytes)))
     })?;
-    let (from, to) = (date(own.not_before), date(own.not_after));
+    let (from, to) = (date(parsed.not_before), date(parsed.not_after));
     let mut out = String::new();
     for (flag, value) in &call.flags {
         out += &match *flag {
-            "subject" => format!("subject={}\n", own.subject),
-            "issuer" => format!("issuer={}\n", own.issuer),
+            "subject" => format!("subject={}\n", parsed.subject),
+            "issuer" => format!("issuer={}\n", parsed.issuer),
             "startdate" => format!("notBefore={from}\n"),
             "enddate" => format!("notAfter={to}\n"),
             "dates" => format!("notBefore={from}\nnotAfter={to}\n"),
-            "ext" if value.contains("subjectAltName") => names(&own.names, ""),
+            "ext" if value.contains("subjectAltName") => names(&parsed.names, ""),
             "text" => format!(
                 "Certificate:\n    Data:\n        Version: 3 (0x2)\n        Issuer: {}\n        Validity\n            \
                  Not Before: {from}\n            Not After : {to}\n        Subject: {}\n        X509v3 extensions:\n            \
                  X509v3 Basic Constraints: critical\n                CA:{}\n{}",
-                own.issuer,
-                own.subject,
-                if own.is_authority { "TRUE" } else { "FALSE" },
-                names(&own.names, &" ".repeat(12)),
+                parsed.issuer,
+                parsed.subject,
+                if parsed.is_authority { "TRUE" } else { "FALSE" },
+                names(&parsed.names, &" ".repeat(12)),
             ),
             "checkend" => {
                 let seconds =
                     value.parse::<u32>().map_err(|_| "x509: Invalid number of seconds\n")?;
-                if call.around.now + Duration::secs(seconds.into()) > own.not_after {
+                if call.env.now + Duration::secs(seconds.into()) > parsed.not_after {
                     return Err("Certificate will expire\n".into());
                 }
                 "Certificate will not expire\n".into()
@@ -60,19 +60,19 @@ pub(super) fn x509(call: &mut Call<'_>) -> Result<(), String> {
 }
 
 pub(super) fn req(call: &mut Call<'_>) -> Result<(), String> {
-    let (own, bytes) = call.load("in", "certificate request", |text| {
+    let (parsed, bytes) = call.load("in", "certificate request", |text| {
         Request::of_pem(text.as_bytes()).zip(block(text, REQUEST))
     })?;
     let mut out = String::new();
     if call.has("text") {
         out += &format!(
             "Certificate Request:\n    Data:\n        Version: 1 (0x0)\n        Subject: {}\n{}",
-            own.subject,
-            names(&own.names, &" ".repeat(16))
+            parsed.subject,
+            names(&parsed.names, &" ".repeat(16))
         );
     }
     if call.has("subject") {
-        out += &format!("subject={}\n", own.subject);
+        out += &format!("subject={}\n", parsed.subject);
     }
     if !call.has("noout") {
         out += &to_pem(&bytes, REQUEST);
@@ -90,18 +90,18 @@ fn names(names: &[AlternativeName], indent: &str) -> String {
 }
 
 pub(super) fn verify(call: &mut Call<'_>) -> Result<(), String> {
-    let own = call.load("", "certificate file", |text| Certificate::of_pem(text.as_bytes()))?;
+    let parsed = call.load("", "certificate file", |text| Certificate::of_pem(text.as_bytes()))?;
     let trusted = call.value("CAfile").map_or(Ok(String::new()), |path| call.read(path))?;
     let trusted = pem(trusted.as_bytes(), CERTIFICATE);
     let mut trusted = trusted.iter().filter_map(|bytes| Certificate::read(bytes));
     let file = call.value("").unwrap_or("stdin");
-    let (number, why) = match trusted.any(|authority| own.is_by(&authority)) {
-        false if own.subject == own.issuer => (18, "self-signed certificate"),
+    let (number, why) = match trusted.any(|authority| parsed.is_by(&authority)) {
+        false if parsed.subject == parsed.issuer => (18, "self-signed certificate"),
         false => (20, "unable to get local issuer certificate"),
-        true if call.around.now > own.not_after => (10, "certificate has expired"),
+        true if call.env.now > parsed.not_after => (10, "certificate has expired"),
         true => return call.put("out", format!("{file}: OK\n")),
     };
-    let subject = own.subject;
+    let subject = parsed.subject;
     Err(format!(
         "{subject}\nerror {number} at 0 depth lookup: {why}\nerror {file}: verification failed\n"
     ))

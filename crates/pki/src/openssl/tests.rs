@@ -6,7 +6,7 @@ use super::*;
 use crate::Certificate;
 
 /// Runs commands in order, one simulated day apart. Returns their output and files.
-fn played(lines: &[&str]) -> (String, BTreeMap<String, String>) {
+fn run_commands(lines: &[&str]) -> (String, BTreeMap<String, String>) {
     let mut files = BTreeMap::new();
     files.insert(
         "san".to_string(),
@@ -29,7 +29,7 @@ fn played(lines: &[&str]) -> (String, BTreeMap<String, String>) {
 }
 
 fn check(lines: &[&str], want: &str) {
-    assert_eq!(played(lines).0, want, "{lines:?}");
+    assert_eq!(run_commands(lines).0, want, "{lines:?}");
 }
 
 const OWN: &str =
@@ -79,14 +79,14 @@ fn only_its_own_authority_verifies_a_certificate() {
 }
 
 #[test]
-fn what_somebody_signs_is_not_the_clusters() {
-    let (_, files) = played(&["req -x509 -keyout k -out crt -subj /CN=kubernetes"]);
+fn user_signed_certificates_are_not_cluster_signed() {
+    let (_, files) = run_commands(&["req -x509 -keyout k -out crt -subj /CN=kubernetes"]);
     let read = Certificate::of_pem(files.get("crt").expect("it was written").as_bytes());
     assert!(read.is_some_and(|read| !read.is_sealed));
 }
 
 #[test]
-fn mistakes_are_named() {
+fn invalid_arguments_report_errors() {
     check(
         &["req -new -key no -subj /CN=a"],
         "! Can't open \"no\" for reading, No such file or directory\n",

@@ -7,11 +7,11 @@ use network::{IpAddr, Payload, Protocol, Reply, SocketAddr};
 use shell::files::Files;
 
 use super::{Container, Host, Process};
-use crate::ground::RootFs;
 use crate::images::store::DbProtocol;
-use crate::inner::{NOBODY, Planned};
-use crate::net::{Tool, heard};
-use crate::server::{DefaultResponse, Desk, Kept, Server};
+use crate::net::{Tool, received_text};
+use crate::process_table::{NO_COMMAND, ScheduledCall};
+use crate::rootfs::RootFs;
+use crate::server::{BatchCache, DefaultResponse, RequestContext, Server};
 
 /// A batch of identical requests that arrive at the same time. Usually there is just one.
 #[derive(Clone, Copy, Debug)]
@@ -39,8 +39,8 @@ impl Container {
     ) -> bool {
         let Some(server) = self.listener(requests, host.now) else { return false };
         let set = &*self.set;
-        let ground = RootFs::new(set, host.hostname, host.now, "").for_server();
-        let mut desk = Desk {
+        let rootfs = RootFs::new(set, host.hostname, host.now, "").for_server();
+        let mut cx = RequestContext {
             now: host.now,
             started: self.started,
             client: requests.client,
@@ -50,7 +50,7 @@ impl Container {
                 own: &mut self.files,
                 mounts: &set.mounts,
                 volumes: host.volumes,
-                below: &ground,
+                below: &rootfs,
                 user: &set.user,
                 read_only: set.read_only,
                 now: host.now,
@@ -59,13 +59,12 @@ impl Container {
             log: &mut self.log,
             hostname: host.hostname,
             ip: host.ip,
-            kept: Kept::default(),
+            cache: BatchCache::default(),
         };
         for _ in 0..requests.count {
-            let mut reply = server.answer(requests.payload, &mut desk);
+            let mut reply = server.answer(requests.payload, &mut cx);
             if matches!(requests.payload, Payload::Http(_)) {
-                let wait =
-                    self.processor.get_or_insert_default().serve(host.now, server.cost, set.cpu);
+                let wait = self.cpu.get_or_insert_default().serve(host.now, server.cost, set.cpu);
                 if let Reply::Respond { after, .. } | Reply::Forward { after, .. } = &mut reply {
                     *after = *after + wait;
                 }
@@ -73,27 +72,29 @@ impl Container {
             take(reply);
         }
         if let (Some(store), Some(ip)) = (server.store_of(DbProtocol::Mysql), host.ip)
-            && !self.inner.as_ref().is_some_and(|inner| inner.follows())
-            && let Some(call) = store.ask_source(ip, &desk.files)
+            && !self.process_table.as_ref().is_some_and(|process_table| process_table.follows())
+            && let Some(call) = store.poll_source(ip, &cx.files)
         {
             let tool = Tool::Follows(store.clone(), ip);
-            self.plan(Planned { at: host.now, ask: NOBODY, call, tool });
+            self.plan(ScheduledCall { at: host.now, ask: NO_COMMAND, call, tool });
         }
         if let DefaultResponse::Raw { stays, .. } = server.says {
-            self.hear(requests, stays, host);
+            self.deliver_to_listener(requests, stays, host);
         }
         true
     }
 
     /// Makes `nc -l` print what it received, then exit unless `stays` is set.
-    fn hear(&mut self, requests: &Requests<'_>, stays: bool, host: &mut Host<'_>) {
-        let mut servers = self.inner.iter().flat_map(|inner| &inner.servers);
-        let own = servers.find(|own| own.server.listens(requests.at.port(), requests.protocol));
-        let Some(pid) = own.map(|own| own.pid) else { return };
+    fn deliver_to_listener(&mut self, requests: &Requests<'_>, stays: bool, host: &mut Host<'_>) {
+        let mut servers =
+            self.process_table.iter().flat_map(|process_table| &process_table.servers);
+        let entry =
+            servers.find(|entry| entry.server.listens(requests.at.port(), requests.protocol));
+        let Some(pid) = entry.map(|entry| entry.pid) else { return };
         // Release the port first, because a shell loop may listen on it again right away.
-        self.inner().servers.retain(|own| stays || own.pid != pid);
-        self.turn(host, &mut |processes, world| {
-            processes.say(pid, &heard(requests.payload), world);
+        self.process_table().servers.retain(|entry| stays || entry.pid != pid);
+        self.step(host, &mut |processes, world| {
+            processes.say(pid, &received_text(requests.payload), world);
             if !stays {
                 processes.stop(pid, 0, world);
             }
@@ -102,8 +103,12 @@ impl Container {
 
     /// Returns whether the container has a server for a TCP port, even one that is still starting.
     pub fn serves(&self, port: u16) -> bool {
-        let others = self.inner.iter().flat_map(|inner| &inner.servers).map(|own| &*own.server);
-        self.any_server().into_iter().chain(others).any(|own| own.listens(port, Protocol::Tcp))
+        let others = self
+            .process_table
+            .iter()
+            .flat_map(|process_table| &process_table.servers)
+            .map(|entry| &*entry.server);
+        self.any_server().into_iter().chain(others).any(|entry| entry.listens(port, Protocol::Tcp))
     }
 
     fn listener(&self, requests: &Requests<'_>, now: Instant) -> Option<Arc<Server>> {
@@ -113,7 +118,7 @@ impl Container {
         match &self.process {
             Process::Server(server) if listens(server, self.started) => Some(server.clone()),
             _ => {
-                let mut servers = self.inner.as_ref()?.servers.iter();
+                let mut servers = self.process_table.as_ref()?.servers.iter();
                 let found = servers.find(|serving| listens(&serving.server, serving.since))?;
                 Some(Arc::new((*found.server).clone()))
             }

@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn places_are_filled_in() {
+    fn placeholders_are_expanded() {
         check("on {{host}}!", "on web-0!");
         check("{{tag|latest}} {{a|{{b|none}}}} {{a|{{host}}}}", "latest none web-0");
         check("{{path}} of {{host}}", "{{path}} of web-0");

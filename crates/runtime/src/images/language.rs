@@ -5,15 +5,15 @@
 
 use base::Str;
 
-use super::folder;
-use super::inside::{Act, ImageContext, ProcessEnv, base_name, ends};
+use super::context::{Act, ImageContext, ProcessEnv, base_name, ends};
+use super::file_server;
 
 /// Simulates an interpreter that is started with a one-liner or without a program.
-pub fn act(inside: &ImageContext, name: &str, words: &[String]) -> Option<Act> {
+pub fn act(image_context: &ImageContext, name: &str, words: &[String]) -> Option<Act> {
     const NAMES: &[&str] = &[
         "python", "python3", "perl", "node", "ruby", "php", "java", "go", "jshell", "irb", "deno",
     ];
-    if !NAMES.contains(&name) || !(inside.image.language || inside.image.open) {
+    if !NAMES.contains(&name) || !(image_context.image.language || image_context.image.open) {
         return None;
     }
     let first = words.get(1).map(String::as_str);
@@ -22,7 +22,7 @@ pub fn act(inside: &ImageContext, name: &str, words: &[String]) -> Option<Act> {
         && server == "http.server"
     {
         let port = rest.iter().find_map(|arg| arg.parse().ok()).unwrap_or(8000);
-        return Some(Act::Serves(Box::new(folder::python(port, &inside.folder))));
+        return Some(Act::Serves(Box::new(file_server::python(port, &image_context.folder))));
     }
     let text = words[1..].join(" ");
     if name == "perl" && text.contains("bpi(") {
@@ -61,12 +61,19 @@ fn printed(text: &str) -> String {
 }
 
 /// Returns the mounted source file that a command line runs, if any.
-pub fn source(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) -> Option<Str> {
+pub fn source(
+    image_context: &ImageContext,
+    words: &[String],
+    process_env: &ProcessEnv<'_>,
+) -> Option<Str> {
     const ENDS: &[&str] = &[".js", ".mjs", ".ts", ".py", ".rb", ".php", ".go", ".java", ".pl"];
     let read = |name: &str| {
-        let path =
-            if name.starts_with('/') { name.into() } else { format!("{}/{name}", inside.folder) };
-        around.files.read(&path).filter(|text| !text.is_empty())
+        let path = if name.starts_with('/') {
+            name.into()
+        } else {
+            format!("{}/{name}", image_context.folder)
+        };
+        process_env.files.read(&path).filter(|text| !text.is_empty())
     };
     let file = |text: &str| -> Option<Str> {
         let mut names =
@@ -82,8 +89,12 @@ pub fn source(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) 
 }
 
 /// Guesses the output of the source file that a command line runs.
-pub fn prints(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) -> Option<String> {
-    source(inside, words, around).map(|text| printed(&text))
+pub fn prints(
+    image_context: &ImageContext,
+    words: &[String],
+    process_env: &ProcessEnv<'_>,
+) -> Option<String> {
+    source(image_context, words, process_env).map(|text| printed(&text))
 }
 
 /// Guesses the listening port from source code.

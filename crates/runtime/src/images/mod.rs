@@ -3,22 +3,22 @@
 //! [`catalog`] loads well-known images from `images.txt`, and `unknown` has heuristics for all
 //! others. Containers use both through [`ImageContext`].
 
-pub mod ask;
-pub mod behaviour;
-pub mod book;
+pub mod behavior;
+pub mod catalog;
+pub mod client;
+mod context;
+mod file_server;
 pub mod fill;
-mod folder;
-mod inside;
 mod language;
-mod own;
 mod settings;
 pub mod store;
 #[cfg(test)]
 mod tests;
+mod unknown;
 
-pub use ask::Ask;
-pub use folder::is_httpd;
-pub use inside::{Act, ImageContext, ProcessEnv, Tree, base_name, wrappers};
+pub use client::Ask;
+pub use context::{Act, ImageContext, ProcessEnv, Tree, base_name, wrappers};
+pub use file_server::is_httpd;
 
 use base::Str;
 
@@ -26,9 +26,9 @@ use super::server::Server;
 use super::shell::vm::Env;
 
 /// An empty filesystem.
-pub(super) struct Nothing;
+pub(super) struct EmptyTree;
 
-impl Tree for Nothing {
+impl Tree for EmptyTree {
     fn read(&self, _: &str) -> Option<Str> {
         None
     }
@@ -41,10 +41,10 @@ impl Tree for Nothing {
 /// Returns the well-known server that a command line starts, if any.
 pub fn server(words: &[String], env: &Env, hostname: &str) -> Option<Server> {
     let name = words.first()?.rsplit('/').next()?;
-    let around = ProcessEnv { env, hostname, files: &Nothing };
-    let mut programs = book::book().official().flat_map(|image| image.programs.iter());
+    let process_env = ProcessEnv { env, hostname, files: &EmptyTree };
+    let mut programs = catalog::catalog().official().flat_map(|image| image.programs.iter());
     let program = programs.find(|program| program.fits(name, words.get(1)))?;
-    match program.act(&behaviour::Line { words, tag: "", around: &around }) {
+    match program.act(&behavior::Line { words, tag: "", process_env: &process_env }) {
         Act::Serves(server) => Some(*server),
         _ => None,
     }

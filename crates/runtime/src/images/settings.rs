@@ -11,7 +11,7 @@ use std::sync::Arc;
 use base::{Duration, Str};
 use network::Protocol;
 
-use super::behaviour::Line;
+use super::behavior::Line;
 use crate::server::{Answer, DefaultResponse, Row, Server};
 
 /// Applies configuration files and flags in the given format to a server.
@@ -29,7 +29,7 @@ pub fn read(server: &mut Server, format: &str, line: &Line<'_>) {
 fn porter(server: &mut Server, line: &Line<'_>) {
     let json = line.words.iter().any(|word| word == "--json-response");
     let (mut ports, mut rows) = (Vec::new(), Vec::new());
-    for (name, value) in line.around.env {
+    for (name, value) in line.process_env.env {
         let port = ["SERVE_PORT_", "SERVE_TLS_PORT_"].iter().find_map(|p| name.strip_prefix(p));
         let Some(port) = port.and_then(|port| port.parse::<u16>().ok()) else { continue };
         let text = match json {
@@ -46,7 +46,7 @@ fn porter(server: &mut Server, line: &Line<'_>) {
 /// Applies MySQL replication settings from `conf.d` and the command line.
 fn mysql(server: &mut Server, line: &Line<'_>) {
     let Some(store) = &mut server.store else { return };
-    let (files, folder) = (line.around.files, "/etc/mysql/conf.d");
+    let (files, folder) = (line.process_env.files, "/etc/mysql/conf.d");
     let names = files.list(folder).into_iter().filter(|name| name.ends_with(".cnf"));
     let texts: Vec<Str> =
         names.filter_map(|name| files.read(&format!("{folder}/{name}"))).collect();
@@ -65,7 +65,7 @@ fn redis(server: &mut Server, line: &Line<'_>) {
     let Some(store) = &mut server.store else { return };
     let store = Arc::make_mut(store);
     let file = line.words.get(1).filter(|word| !word.starts_with('-'));
-    let text = file.and_then(|path| line.around.files.read(path)).unwrap_or_default();
+    let text = file.and_then(|path| line.process_env.files.read(path)).unwrap_or_default();
     let kept =
         text.lines().map(str::trim).filter(|line| !line.starts_with('#') && line.contains(' '));
     store.set.extend(kept.map(Str::from));
@@ -73,7 +73,10 @@ fn redis(server: &mut Server, line: &Line<'_>) {
     store.set.extend(rest.split(" --").skip(1).map(Str::from));
     let last = |name: &str| {
         let pairs = store.set.iter().rev().filter_map(|line| line.split_once(' '));
-        pairs.filter(|(own, _)| *own == name).map(|(_, value)| value.trim()).next()
+        pairs
+            .filter(|(setting_name, _)| *setting_name == name)
+            .map(|(_, value)| value.trim())
+            .next()
     };
     if let Some(port) = last("port").and_then(|port| port.parse().ok()) {
         server.ports = vec![(port, Protocol::Tcp)];
@@ -85,10 +88,10 @@ fn redis(server: &mut Server, line: &Line<'_>) {
 
 /// Applies the directives of a mounted nginx configuration.
 fn nginx(server: &mut Server, line: &Line<'_>) {
-    let files = line.around.files;
+    let files = line.process_env.files;
     let folder = "/etc/nginx/conf.d";
-    let own = line.option("-c").unwrap_or("/etc/nginx/nginx.conf");
-    let mut text = files.read(own).unwrap_or_default().to_string();
+    let config_path = line.option("-c").unwrap_or("/etc/nginx/nginx.conf");
+    let mut text = files.read(config_path).unwrap_or_default().to_string();
     if text.is_empty() || text.contains("conf.d/") {
         let names = files.list(folder);
         for name in names.iter().filter(|name| name.ends_with(".conf")) {
@@ -193,7 +196,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn directives_are_cut_at_their_signs() {
+    fn directives_are_split_at_delimiters() {
         let text = "server { # mine\n listen 8080;\n location / { return 200 'a; b\\n'; } }";
         let all: Vec<String> = directives(text).iter().map(|words| words.join(" ")).collect();
         assert_eq!(

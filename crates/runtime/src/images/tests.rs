@@ -9,10 +9,10 @@ use base::{BTreeMap, Str};
 use network::{HttpRequest, Payload, Reply, Response};
 
 use super::{ImageContext, ProcessEnv, Tree};
-use crate::image::Catalogue;
+use crate::image::ImageRegistry;
 use crate::program::Program;
-use crate::server::testing::at_desk;
-use crate::server::{Desk, Server};
+use crate::server::testing::with_request_context;
+use crate::server::{RequestContext, Server};
 use crate::shell::vm::Env;
 
 type Disk = BTreeMap<Str, Str>;
@@ -40,14 +40,15 @@ fn pod(spec: &str) -> Arc<Pod> {
 /// Resolves the program of the first container in a JSON Pod spec, with `files` mounted.
 fn start(spec: &str, files: &[(&str, &str)]) -> Result<Program, String> {
     let pod = pod(spec);
-    let inside = ImageContext::new(&Catalogue::default(), &pod.spec, 0);
+    let image_context = ImageContext::new(&ImageRegistry::default(), &pod.spec, 0);
     let spec = crate::spec::container_of(&pod.spec, 0);
     let words = |list: &base::List<Str>| list.iter().cloned().collect::<Vec<_>>();
     let env: Env = spec.env.iter().map(|var| (var.name.clone(), var.value.clone())).collect();
     let disk: Disk =
         files.iter().map(|(path, text)| (Str::from(*path), Str::from(*text))).collect();
-    let around = ProcessEnv { env: &env, hostname: "web-0", files: &Mounted(&disk, &inside) };
-    inside.program(&words(&spec.command), &words(&spec.args), &around)
+    let process_env =
+        ProcessEnv { env: &env, hostname: "web-0", files: &Mounted(&disk, &image_context) };
+    image_context.program(&words(&spec.command), &words(&spec.args), &process_env)
 }
 
 fn server(program: Result<Program, String>) -> Arc<Server> {
@@ -62,11 +63,11 @@ fn ask(server: &Server, port: u16, path: &str) -> String {
         return "refused".into();
     }
     let payload = Payload::Http(HttpRequest::get("web", path));
-    let answer = |desk: &mut Desk<'_>| {
-        desk.port = port;
-        server.answer(&payload, desk)
+    let answer = |cx: &mut RequestContext<'_>| {
+        cx.port = port;
+        server.answer(&payload, cx)
     };
-    match at_desk(&mut shell::files::Tree::new(), answer) {
+    match with_request_context(&mut shell::files::Tree::new(), answer) {
         Reply::Respond { response: Response::Http(response), .. } => {
             format!("{} {}", response.status, response.body)
         }
@@ -83,7 +84,7 @@ fn check(image: &str, args: &str, port: u16, path: &str, want: &str) {
 }
 
 #[test]
-fn known_servers_answer_as_people_know_them() {
+fn known_servers_return_their_usual_responses() {
     check("nginx:1.27", "[]", 80, "/", "<h1>Welcome to nginx!</h1>");
     check("nginxinc/nginx-unprivileged", "[]", 8080, "/", "Welcome to nginx!");
     check("registry.k8s.io/nginx-slim:0.24", "[]", 80, "/no", "404 ");
@@ -181,7 +182,7 @@ fn the_curl_image_runs_other_commands_too() {
 }
 
 #[test]
-fn the_porter_says_at_each_port_what_a_variable_tells() {
+fn porter_serves_the_text_configured_for_each_port() {
     let spec = |args: &str| {
         format!(
             r#"{{"containers":[{{"name":"c","image":"agnhost","args":["porter"{args}],"env":[
@@ -215,15 +216,22 @@ fn an_unknown_server_answers_on_declared_and_probed_ports() {
 }
 
 #[test]
-fn unknown_work_ends_well() {
+fn unknown_tasks_succeed() {
     let task = |spec: &str| match start(spec, &[]) {
         Ok(Program::Task { takes, code, .. }) => (takes.as_millis(), code),
         other => panic!("{spec}: {other:?}"),
     };
-    let own = r#"{"name":"c","image":"example.com/team/seed:1","args":["--users=10"]}"#;
+    let unknown_container =
+        r#"{"name":"c","image":"example.com/team/seed:1","args":["--users=10"]}"#;
     let web = r#"{"name":"w","image":"nginx"}"#;
-    assert_eq!(task(&format!(r#"{{"initContainers":[{own}],"containers":[{web}]}}"#)), (1_500, 0));
-    assert_eq!(task(&format!(r#"{{"restartPolicy":"Never","containers":[{own}]}}"#)), (1_500, 0));
+    assert_eq!(
+        task(&format!(r#"{{"initContainers":[{unknown_container}],"containers":[{web}]}}"#)),
+        (1_500, 0)
+    );
+    assert_eq!(
+        task(&format!(r#"{{"restartPolicy":"Never","containers":[{unknown_container}]}}"#)),
+        (1_500, 0)
+    );
     let copy = r#"{"initContainers":[{"name":"c","image":"a.io/b/tool:1","command":["cp","/usr/local/bin/tool","/s/tool"]}],
                    "containers":[{"name":"w","image":"nginx"}]}"#;
     assert!(matches!(start(copy, &[]), Ok(Program::Script(..))));
@@ -244,7 +252,7 @@ fn arguments_of_an_unknown_image_are_its_own_or_a_command() {
 }
 
 #[test]
-fn a_program_in_a_language_serves_its_source() {
+fn interpreted_programs_are_inferred_from_source() {
     let spec = r#"{"containers":[{"name":"c","image":"node:22","workingDir":"/app","command":["npm","start"]}]}"#;
     let package = r#"{"scripts": {"start": "node server.js"}}"#;
     let source = r#"require("http").createServer((q, a) => a.end("hi")).listen(4000)"#;
@@ -284,9 +292,9 @@ fn programs_that_an_image_lacks_are_not_found() {
 }
 
 #[test]
-fn equal_replicas_have_equal_insides() {
-    let catalogue = Catalogue::default();
+fn replicas_have_equal_image_contexts() {
+    let image_registry = ImageRegistry::default();
     let pod = pod(r#"{"containers":[{"name":"c","image":"nginx"}]}"#);
-    let inside = || ImageContext::new(&catalogue, &pod.spec, 0);
-    assert_eq!(inside(), inside());
+    let image_context = || ImageContext::new(&image_registry, &pod.spec, 0);
+    assert_eq!(image_context(), image_context());
 }

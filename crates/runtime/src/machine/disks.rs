@@ -14,31 +14,31 @@ pub type Disks = BTreeMap<Str, Arc<Tree>>;
 
 impl Machine {
     /// Returns whether any cluster disks are attached to the node.
-    pub fn borrows_disks(&self) -> bool {
-        !self.borrowed.is_empty()
+    pub fn has_cluster_disks(&self) -> bool {
+        !self.cluster_disks.is_empty()
     }
 
     /// Publishes local writes to `all` and fetches other nodes' writes. Returns the UIDs of the
     /// Pods whose volumes changed.
     pub fn share_disks(&mut self, all: &mut Disks) -> Vec<Str> {
         let mut changed = Vec::new();
-        for (name, last) in &mut self.borrowed {
-            let Some(own) = self.disks.get_mut(name) else { continue };
-            let written = last.as_ref().is_some_and(|last| !Arc::ptr_eq(last, own));
+        for (name, last) in &mut self.cluster_disks {
+            let Some(local) = self.disks.get_mut(name) else { continue };
+            let written = last.as_ref().is_some_and(|last| !Arc::ptr_eq(last, local));
             match all.get(name).filter(|_| !written) {
-                None => drop(all.insert(name.clone(), own.clone())),
-                Some(newest) if Arc::ptr_eq(newest, own) => {}
+                None => drop(all.insert(name.clone(), local.clone())),
+                Some(newest) if Arc::ptr_eq(newest, local) => {}
                 Some(newest) => {
-                    *own = newest.clone();
+                    *local = newest.clone();
                     let users = self.pods.iter().filter(|(_, pod)| pod.disks.contains(name));
                     changed.extend(users.map(|(uid, _)| uid.clone()));
                 }
             }
-            *last = Some(own.clone());
+            *last = Some(local.clone());
         }
         if std::mem::take(&mut self.unmounted) {
             let is_used = |name: &Str| self.pods.values().any(|pod| pod.disks.contains(name));
-            for (name, _) in self.borrowed.extract_if(.., |(name, _)| !is_used(name)) {
+            for (name, _) in self.cluster_disks.extract_if(.., |(name, _)| !is_used(name)) {
                 self.disks.remove(&name);
             }
         }
@@ -46,7 +46,7 @@ impl Machine {
     }
 
     /// Adds or replaces a disk.
-    pub fn bring_disk(&mut self, name: Str, tree: Arc<Tree>) {
+    pub fn insert_disk(&mut self, name: Str, tree: Arc<Tree>) {
         self.disks.insert(name, tree);
     }
 

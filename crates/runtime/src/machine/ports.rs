@@ -9,9 +9,9 @@ impl Machine {
     /// Returns a port of `server` that is already in use in the Pod's network namespace, which may
     /// be the host's.
     pub fn taken(&self, uid: &str, index: usize, server: &Server) -> Option<(u16, Protocol)> {
-        let own = self.pod(uid)?;
+        let sandbox = self.pod(uid)?;
         let shared = self.pods().filter(|(other, pod)| {
-            other.as_str() == uid || own.host_network && pod.host_network && pod.ready
+            other.as_str() == uid || sandbox.host_network && pod.host_network && pod.ready
         });
         let others = shared.flat_map(|(other, pod)| {
             let slots = pod.slots.iter().enumerate();

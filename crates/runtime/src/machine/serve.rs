@@ -20,12 +20,12 @@ impl Machine {
     ) -> Reply {
         let one = Requests { at: SocketAddr::new(ip, port), protocol, client, payload, count: 1 };
         let mut answer = Reply::Lost;
-        self.answer_each(&one, now, &mut |reply| answer = reply);
+        self.answer_batch(&one, now, &mut |reply| answer = reply);
         answer
     }
 
     /// Delivers a batch of identical requests, passing each reply to `take`.
-    pub fn answer_each(
+    pub fn answer_batch(
         &mut self,
         requests: &Requests<'_>,
         now: Instant,

@@ -7,7 +7,7 @@ use network::Connection;
 use pki::openssl::date;
 use shell::urls::REDIRECTS_MAX;
 
-use super::told::called;
+use super::output::called;
 use super::*;
 
 const TAKES: &str = "o output w write-out H header X request d data data-raw data-binary data-urlencode json m \
@@ -39,7 +39,9 @@ pub struct Curl {
     silent: bool,
     fail: bool,
     /// Whether to print the response headers (`-i`).
-    head: (bool, bool),
+    include_headers: bool,
+    /// Whether to print only the response headers (`-I`).
+    headers_only: bool,
     verbose: bool,
     /// The file to write response headers to (`-D`).
     dump: Option<String>,
@@ -59,7 +61,7 @@ pub struct Curl {
 }
 
 /// Parses the command line and starts the first request.
-pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &Files<'_>) -> Begun {
+pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &Files<'_>) -> ToolStart {
     let (from, folder) = (Some(ip), ask.process.cwd.clone());
     let mut curl =
         Curl { from, folder, trust: Trust::Public, wait_seconds: 300.0, ..Curl::default() };
@@ -76,13 +78,17 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &Files<'_>)
                 }
                 curl.body = Some(curl.body.map_or(text.clone(), |old| format!("{old}&{text}")));
             }
-            "rate" => match distance(value) {
+            "rate" => match parse_rate(value) {
                 Some(every) => curl.every = every,
                 None => return fails("curl: option --rate: is badly used here\n", 2),
             },
             "S" | "show-error" => shows = true,
             "V" | "version" => {
-                return Begun::Said("curl 8.14.1 (x86_64-pc-linux-gnu)\n".into(), String::new(), 0);
+                return ToolStart::Said(
+                    "curl 8.14.1 (x86_64-pc-linux-gnu)\n".into(),
+                    String::new(),
+                    0,
+                );
             }
             name => curl.set(name, value),
         }
@@ -99,15 +105,15 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &Files<'_>)
         }
     }
     match curl.call() {
-        Some(call) => Begun::Calls(call, Tool::Curl(Box::new(curl))),
+        Some(call) => ToolStart::Calls(call, Tool::Curl(Box::new(curl))),
         None => fails("curl: try 'curl --help' or 'curl --manual' for more information\n", 2),
     }
 }
 
 /// Resolves a `-d` argument: literal text, `@FILE`, or `@-` for stdin.
-fn data(value: &str, ask: &Ask<'_>, files: &Files<'_>) -> Result<String, Begun> {
+fn data(value: &str, ask: &Ask<'_>, files: &Files<'_>) -> Result<String, ToolStart> {
     match value.strip_prefix('@') {
-        Some("-") => ask.stdin.map(str::to_string).ok_or(Begun::Reads),
+        Some("-") => ask.stdin.map(str::to_string).ok_or(ToolStart::Reads),
         Some(path) => match files.load(&join(&ask.process.cwd, path)) {
             Ok(text) => Ok(text.to_string()),
             Err(_) => Err(fails("curl: option -d: error encountered when reading a file\n", 26)),
@@ -117,7 +123,7 @@ fn data(value: &str, ask: &Ask<'_>, files: &Files<'_>) -> Result<String, Begun> 
 }
 
 /// Parses a rate such as `10/s` or `1/5m` into an interval. A bare number is per hour.
-fn distance(rate: &str) -> Option<Duration> {
+fn parse_rate(rate: &str) -> Option<Duration> {
     let (count, span) = rate.split_once('/').unwrap_or((rate, "h"));
     let mut units = [('s', 1), ('m', 60), ('h', 3_600), ('d', 86_400)].into_iter();
     let (times, unit) =
@@ -150,8 +156,12 @@ impl Curl {
             "b" | "cookie" => self.headers.push((base::lit!("Cookie"), value.into())),
             "s" | "silent" => self.silent = true,
             "f" | "fail" => self.fail = true,
-            "i" | "include" => self.head.0 = true,
-            "I" | "head" => (self.head, self.method) = ((true, true), Some("HEAD".into())),
+            "i" | "include" => self.include_headers = true,
+            "I" | "head" => {
+                self.include_headers = true;
+                self.headers_only = true;
+                self.method = Some("HEAD".into());
+            }
             "G" | "get" => self.method = Some("GET".into()),
             "v" | "verbose" => self.verbose = true,
             "L" | "location" => self.follows = true,
@@ -161,7 +171,10 @@ impl Curl {
     }
 
     fn header(&self, name: &str) -> Option<&Str> {
-        self.headers.iter().find(|(own, _)| own.eq_ignore_ascii_case(name)).map(|(_, value)| value)
+        self.headers
+            .iter()
+            .find(|(header_name, _)| header_name.eq_ignore_ascii_case(name))
+            .map(|(_, value)| value)
     }
 
     /// Keeps the response's connection for reuse, and returns the next call with the delay before
@@ -172,7 +185,7 @@ impl Curl {
             self.open.insert(0, (self.url.host.clone(), self.url.port, connection));
             self.open.truncate(OPEN_MAX);
         }
-        if let Some(url) = self.leads_to(trace).filter(|_| self.redirects < REDIRECTS_MAX) {
+        if let Some(url) = self.redirect_target(trace).filter(|_| self.redirects < REDIRECTS_MAX) {
             self.redirects += 1;
             let repeats = trace.http().is_some_and(|answer| answer.status >= 307);
             return Some((PAUSE_MIN, *self.call_to(url, repeats)?));
@@ -181,7 +194,7 @@ impl Curl {
     }
 
     /// Returns the redirect target if redirects are followed.
-    fn leads_to(&self, trace: &Trace) -> Option<Url> {
+    fn redirect_target(&self, trace: &Trace) -> Option<Url> {
         self.url.next(trace).filter(|_| self.follows)
     }
 
@@ -204,9 +217,9 @@ impl Curl {
     fn call(&mut self) -> Option<Box<Call>> {
         let url = self.next_url()?;
         self.redirects = 0;
-        let own = url.path.split('?').next().and_then(|path| path.rsplit('/').next());
+        let remote_name = url.path.split('?').next().and_then(|path| path.rsplit('/').next());
         let file = self.outputs.get(self.place.0).map(String::as_str);
-        let file = if file == Some("") { own } else { file };
+        let file = if file == Some("") { remote_name } else { file };
         self.file =
             file.filter(|file| !matches!(*file, "" | "-")).map(|file| join(&self.folder, file));
         self.call_to(url, true)
@@ -249,7 +262,7 @@ impl Curl {
     pub(super) fn finish(&self, trace: &Trace, files: &mut Files<'_>) -> (String, String, i32) {
         let (host, port, millis) = (&self.url.host, self.url.port, trace.latency.as_millis());
         let (mut out, mut err, mut code) = (String::new(), String::new(), 0);
-        let goes_on = self.leads_to(trace).is_some();
+        let goes_on = self.redirect_target(trace).is_some();
         let distrust = trace.certificate().and_then(|(_, distrust)| distrust);
         match &trace.outcome {
             Outcome::Answered(Response::Http(response)) => {
@@ -260,8 +273,8 @@ impl Curl {
                 } else if goes_on && self.redirects == REDIRECTS_MAX {
                     err = format!("curl: (47) Maximum ({REDIRECTS_MAX}) redirects followed\n");
                     code = 47;
-                } else if self.head.0 {
-                    out = raw(response, self.head.1 || goes_on);
+                } else if self.include_headers {
+                    out = raw(response, self.headers_only || goes_on);
                 } else if !goes_on {
                     out = response.body.to_string();
                 }
@@ -329,7 +342,7 @@ impl Curl {
             err.clear();
         }
         if self.verbose {
-            err.insert_str(0, &self.told(trace));
+            err.insert_str(0, &self.verbose_output(trace));
         }
         (out, err, code)
     }
@@ -358,7 +371,7 @@ impl Curl {
     }
 
     /// Returns the `--verbose` output.
-    fn told(&self, trace: &Trace) -> String {
+    fn verbose_output(&self, trace: &Trace) -> String {
         let Url { host, port, path, authority, .. } = &self.url;
         let Some(at) =
             called(trace).filter(|_| !matches!(trace.outcome, Outcome::Unresolved { .. }))
@@ -385,11 +398,11 @@ impl Curl {
 
 /// Returns the `curl -v` lines about the server certificate, or an empty string without TLS.
 pub fn greeting(trace: &Trace) -> String {
-    let Some((own, _)) = trace.certificate() else { return String::new() };
-    let (from, to) = (date(own.not_before), date(own.not_after));
+    let Some((leaf, _)) = trace.certificate() else { return String::new() };
+    let (from, to) = (date(leaf.not_before), date(leaf.not_after));
     format!(
         "* Server certificate:\n*  subject: {}\n*  start date: {from}\n*  expire date: {to}\n*  issuer: {}\n",
-        own.subject.replace(" = ", "=").replace(", ", "; "),
-        own.issuer.replace(" = ", "=").replace(", ", "; "),
+        leaf.subject.replace(" = ", "=").replace(", ", "; "),
+        leaf.issuer.replace(" = ", "=").replace(", ", "; "),
     )
 }

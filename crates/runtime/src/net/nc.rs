@@ -10,12 +10,13 @@ use super::*;
 use crate::program::quote;
 use crate::server::{DefaultResponse, Term};
 
-pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> Begun {
+pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> ToolStart {
     // The arguments after `-e` are the program to run.
     let runs = args.iter().position(|arg| matches!(*arg, "-e" | "--exec" | "-c" | "--sh-exec"));
     let (args, program) = args.split_at(runs.unwrap_or(args.len()));
     let (mut listens, mut stays, mut verbose, mut looks) = (0, false, false, false);
-    let (mut wait, mut plain, mut own, mut protocol) = (30.0, Vec::new(), None, Protocol::Tcp);
+    let (mut wait, mut plain, mut local_port, mut protocol) =
+        (30.0, Vec::new(), None, Protocol::Tcp);
     for (name, value) in flags(args, "w p i s q") {
         match name.as_str() {
             "" => plain.push(value),
@@ -25,15 +26,15 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> Begun {
             "z" => looks = true,
             "u" => protocol = Protocol::Udp,
             "w" => wait = value.parse().unwrap_or(wait),
-            "p" => own = value.parse::<u16>().ok(),
+            "p" => local_port = value.parse::<u16>().ok(),
             _ => {}
         }
     }
     if ask.stdin.is_none() && ask.piped && !looks {
-        return Begun::Reads;
+        return ToolStart::Reads;
     }
     if listens > 0 {
-        let port = own.or_else(|| plain.last()?.parse().ok()).unwrap_or(0);
+        let port = local_port.or_else(|| plain.last()?.parse().ok()).unwrap_or(0);
         let stays = stays || listens > 1 || protocol == Protocol::Udp;
         return match program {
             [] => listen((port, protocol), ask.stdin.unwrap_or_default(), stays),
@@ -49,18 +50,18 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr) -> Begun {
     };
     let mut call = call(ip, host, port, payload, wait);
     call.protocol = protocol;
-    Begun::Calls(call, Tool::Nc(host.to_string(), port, verbose))
+    ToolStart::Calls(call, Tool::Nc(host.to_string(), port, verbose))
 }
 
-fn listen(port: (u16, Protocol), text: &str, stays: bool) -> Begun {
+fn listen(port: (u16, Protocol), text: &str, stays: bool) -> ToolStart {
     let server = Server::new(&[], DefaultResponse::Raw { text: text.into(), stays });
-    Begun::Listens(Box::new(
+    ToolStart::Listens(Box::new(
         Server { ports: vec![port], ..server }.starts(0).on_term(Term::Ignores),
     ))
 }
 
 /// Starts a listener that responds with a program's output.
-fn with_program(port: u16, flag: &str, words: &[&str], stays: bool) -> Begun {
+fn with_program(port: u16, flag: &str, words: &[&str], stays: bool) -> ToolStart {
     let program = match (flag, words) {
         ("-c" | "--sh-exec" | "--exec", [line, ..]) | (_, [line]) => {
             format!("sh -c {}", quote(line))
@@ -69,24 +70,25 @@ fn with_program(port: u16, flag: &str, words: &[&str], stays: bool) -> Begun {
     };
     let once = format!("{program} </dev/null | nc -l -p {port} >/dev/null");
     match compile(&if stays { format!("while {once}; do :; done") } else { once }) {
-        Ok(script) => Begun::Runs(script),
+        Ok(script) => ToolStart::Runs(script),
         Err(why) => fails(format!("{why}\n"), 1),
     }
 }
 
 /// Connects to `/dev/tcp/HOST/PORT`.
-pub(super) fn socket(path: &str, ip: IpAddr) -> Begun {
+pub(super) fn socket(path: &str, ip: IpAddr) -> ToolStart {
     let ends = path.strip_prefix("/dev/tcp/").and_then(|rest| rest.split_once('/'));
     match ends.and_then(|(host, port)| Some((host, port.parse().ok()?))) {
-        Some((host, port)) => {
-            Begun::Calls(call(ip, host, port, Payload::Connect, 127.0), Tool::Socket(path.into()))
-        }
+        Some((host, port)) => ToolStart::Calls(
+            call(ip, host, port, Payload::Connect, 127.0),
+            Tool::Socket(path.into()),
+        ),
         None => fails(format!("bash: line 1: {path}: Invalid argument\n"), 1),
     }
 }
 
 /// Returns what a listener prints for a received payload.
-pub fn heard(payload: &Payload) -> String {
+pub fn received_text(payload: &Payload) -> String {
     match payload {
         Payload::Text(text) => text.to_string(),
         Payload::Http(request) => {
@@ -102,7 +104,7 @@ pub fn heard(payload: &Payload) -> String {
 /// Converts a listener's fixed text into a response, parsing it as HTTP for HTTP clients.
 pub fn answer(text: &Str, payload: &Payload) -> Response {
     let as_http = matches!(payload, Payload::Http(_)).then(|| {
-        let (head, body) = parted(text);
+        let (head, body) = split_http_message(text);
         let mut lines = head.lines();
         let status = lines.next()?.strip_prefix("HTTP/")?.split(' ').nth(1)?.parse().ok()?;
         let mut response = HttpResponse::new(status, Str::from(body));

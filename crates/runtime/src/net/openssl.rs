@@ -12,7 +12,7 @@ use network::Certificate;
 use pki::openssl::{OpensslEnv, date};
 use pki::{AlternativeName, CERTIFICATE, Name, Terms};
 
-use super::told::reason;
+use super::output::reason;
 use super::*;
 
 /// The options of `s_client`.
@@ -26,7 +26,7 @@ pub struct Client {
 }
 
 /// Starts an openssl subcommand.
-pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> Begun {
+pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> ToolStart {
     if args.first() != Some(&"s_client") {
         return on_files(args, ask, files);
     }
@@ -42,11 +42,11 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &mut Files<
     let mut call = call(ip, host, port.parse().unwrap_or(443), Payload::Http(asked), 10.0);
     (call.server_name, call.trust) = (Some(name.into()), Trust::Anybody);
     let (shows_all, trusts) = (args.contains(&"-showcerts"), value("-CAfile").is_some());
-    Begun::Calls(call, Tool::Tls(Client { target: target.into(), shows_all, trusts }))
+    ToolStart::Calls(call, Tool::Tls(Client { target: target.into(), shows_all, trusts }))
 }
 
 /// Runs a subcommand that doesn't use the network.
-fn on_files(args: &[&str], ask: &Ask<'_>, files: &mut Files<'_>) -> Begun {
+fn on_files(args: &[&str], ask: &Ask<'_>, files: &mut Files<'_>) -> ToolStart {
     let place = |path: &str| join(&ask.process.cwd, path);
     let lacks_input = Cell::new(false);
     let read = |path: &str| match path {
@@ -59,7 +59,7 @@ fn on_files(args: &[&str], ask: &Ask<'_>, files: &mut Files<'_>) -> Begun {
     let rng = Rng::stream(files.now.0 as u64, &format!("openssl {} {}", ask.id, args.join(" ")));
     let made = pki::openssl::run(args, OpensslEnv { now: files.now, rng, read: &read });
     let made = match made {
-        _ if lacks_input.get() => return Begun::Reads,
+        _ if lacks_input.get() => return ToolStart::Reads,
         Ok(made) => made,
         Err(why) => return fails(why, 1),
     };
@@ -68,19 +68,19 @@ fn on_files(args: &[&str], ask: &Ask<'_>, files: &mut Files<'_>) -> Begun {
             return fails(format!("Can't open \"{path}\" for writing, {why}\n"), 1);
         }
     }
-    Begun::Said(made.out, String::new(), 0)
+    ToolStart::Said(made.out, String::new(), 0)
 }
 
 impl Client {
     /// Returns the stdout, stderr and exit code for a TLS handshake.
     pub(super) fn finish(&self, trace: &Trace, now: Instant) -> (String, String, i32) {
-        let Some((own, _)) = trace.certificate() else {
+        let Some((leaf, _)) = trace.certificate() else {
             let why =
                 if trace.connected() { "wrong version number" } else { reason(&trace.outcome) };
             return (String::new(), format!("connect:errno=111\n{}: {why}\n", self.target), 1);
         };
         let mut out = String::from("CONNECTED(00000003)\n---\nCertificate chain\n");
-        for (depth, one) in std::iter::once(&**own).chain(&own.chain).enumerate() {
+        for (depth, one) in std::iter::once(&**leaf).chain(&leaf.chain).enumerate() {
             out += &format!("{depth:>2} s:{}\n   i:{}\n", one.subject, one.issuer);
             out += &format!(
                 "   v:NotBefore: {}; NotAfter: {}\n",
@@ -93,22 +93,22 @@ impl Client {
         }
         out += "---\nServer certificate\n";
         if !self.shows_all {
-            out += &pem(own);
+            out += &pem(leaf);
         }
-        out += &format!("subject={}\nissuer={}\n---\n", own.subject, own.issuer);
+        out += &format!("subject={}\nissuer={}\n---\n", leaf.subject, leaf.issuer);
         out += "New, TLSv1.3, Cipher is TLS_AES_256_GCM_SHA384\n";
-        out += &format!("Verify return code: {}\n---\n", self.verdict(own, now));
+        out += &format!("Verify return code: {}\n---\n", self.verdict(leaf, now));
         (out, String::new(), 0)
     }
 
     /// Returns the verify return code for a certificate chain. Hostnames are not checked.
-    fn verdict(&self, own: &Certificate, now: Instant) -> &'static str {
-        let all = || std::iter::once(own).chain(&own.chain);
-        match own.chain.last() {
+    fn verdict(&self, leaf: &Certificate, now: Instant) -> &'static str {
+        let all = || std::iter::once(leaf).chain(&leaf.chain);
+        match leaf.chain.last() {
             _ if all().any(|one| now > one.not_after) => "10 (certificate has expired)",
             _ if all().any(|one| now < one.not_before) => "9 (certificate is not yet valid)",
-            _ if own.trusted || self.trusts => "0 (ok)",
-            None if own.subject == own.issuer => "18 (self-signed certificate)",
+            _ if leaf.trusted || self.trusts => "0 (ok)",
+            None if leaf.subject == leaf.issuer => "18 (self-signed certificate)",
             None => "21 (unable to verify the first certificate)",
             Some(top) if top.subject == top.issuer => {
                 "19 (self-signed certificate in certificate chain)"

@@ -1,6 +1,6 @@
 //! Simulates BusyBox wget.
 
-use super::told::{called, reason};
+use super::output::{called, reason};
 use super::*;
 
 const TAKES: &str = "O output-document T timeout header post-data U user-agent P t tries o Y";
@@ -23,7 +23,7 @@ pub struct Wget {
 }
 
 /// Parses the command line and starts the first request.
-pub(super) fn begin(args: &[&str], ask: &Ask<'_>, from: IpAddr) -> Begun {
+pub(super) fn begin(args: &[&str], ask: &Ask<'_>, from: IpAddr) -> ToolStart {
     let (mut file, mut quiet, mut wait, mut target, mut shows) = (None, false, 900.0, None, false);
     let (mut body, mut headers, mut spider, mut agent) = (None, Vec::new(), false, "Wget");
     for (name, value) in flags(args, TAKES) {
@@ -47,7 +47,7 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, from: IpAddr) -> Begun {
     let file = if file == "-" { file.into() } else { join(&ask.process.cwd, file) };
     headers.push((base::lit!("User-Agent"), agent.into()));
     let wget = Wget { from, url, headers, wait_seconds: wait, file, quiet, shows, redirects: 0 };
-    Begun::Calls(wget.call(body), Tool::Wget(Box::new(wget)))
+    ToolStart::Calls(wget.call(body), Tool::Wget(Box::new(wget)))
 }
 
 impl Wget {

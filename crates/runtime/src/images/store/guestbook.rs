@@ -8,14 +8,14 @@ use network::{HttpRequest, HttpResponse, To};
 
 use super::Store;
 use crate::image::hex;
-use crate::server::{Desk, Next, field};
+use crate::server::{Next, RequestContext, field};
 
 impl Store {
     /// Handles a guestbook request. Returns a response, or an upstream request to proxy (`Err`).
     pub fn guestbook(
         &self,
         request: &HttpRequest,
-        at: &mut Desk<'_>,
+        at: &mut RequestContext<'_>,
     ) -> Result<HttpResponse, Box<Next>> {
         let (key, value) = (field(request, "key"), field(request, "value"));
         let pass = |host: &str, path: &str| {

@@ -6,9 +6,9 @@
 //!   bytes.
 //! - PostgreSQL replicas don't replicate. Redis replicas forward every command to their primary.
 
-mod documents;
 mod guestbook;
-mod keys;
+mod mongodb;
+mod redis;
 mod replica;
 mod sql;
 mod tables;
@@ -17,7 +17,7 @@ mod tests;
 
 use base::Str;
 
-use crate::server::Desk;
+use crate::server::RequestContext;
 
 /// The configuration of a database server.
 #[derive(Clone, Debug, PartialEq)]
@@ -128,10 +128,10 @@ impl Question {
 
 impl Store {
     /// Runs a query. Returns the result, or the host and port to forward it to (`Err`).
-    pub fn answer(&self, text: &str, at: &mut Desk<'_>) -> Result<String, (Str, u16)> {
+    pub fn answer(&self, text: &str, at: &mut RequestContext<'_>) -> Result<String, (Str, u16)> {
         let question = Question::read(text);
         match self.speaks {
-            DbProtocol::Keys => keys::answer(self, question, text, at),
+            DbProtocol::Keys => redis::answer(self, question, text, at),
             DbProtocol::Mysql | DbProtocol::Postgres => Ok(match question {
                 Some(question) => tables::answer(self, &question, at),
                 None => String::new(),
@@ -139,7 +139,7 @@ impl Store {
             DbProtocol::Guestbook => Ok(String::new()),
             DbProtocol::Backup => Ok(self.backup(&at.files)),
             DbProtocol::Documents => Ok(match question {
-                Some(question) => documents::answer(self, &question, at),
+                Some(question) => mongodb::answer(self, &question, at),
                 None => String::new(),
             }),
         }
@@ -148,7 +148,7 @@ impl Store {
     /// Returns the values of a setting, last one first.
     fn setting<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
         let pairs = self.set.iter().rev().filter_map(|line| line.split_once(' '));
-        pairs.filter(move |(own, _)| *own == name).map(|(_, value)| value.trim())
+        pairs.filter(move |(setting_name, _)| *setting_name == name).map(|(_, value)| value.trim())
     }
 }
 

@@ -35,10 +35,10 @@ pub(super) struct Source {
 
 impl Store {
     /// The interval at which a replica polls its source.
-    pub const FOLLOWS_EVERY: Duration = Duration::secs(1);
+    pub const POLL_INTERVAL: Duration = Duration::secs(1);
 
     /// Returns the call that polls the source, or `None` if replication isn't running.
-    pub fn ask_source(&self, from: IpAddr, files: &Files<'_>) -> Option<Call> {
+    pub fn poll_source(&self, from: IpAddr, files: &Files<'_>) -> Option<Call> {
         let Source { host, port, user, password, .. } = self.source(files).filter(|s| s.started)?;
         let text = format!("{DUMP}{}", digest(&self.content(files)));
         let payload =

@@ -42,8 +42,8 @@ pub fn statements(text: &str, mysql: bool) -> Result<Vec<(Vec<Token>, String)>, 
             loop {
                 match chars.get(at) {
                     None => return Err(chars[begin..].iter().collect()),
-                    Some(own) if *own == c && chars.get(at + 1) == Some(&c) => at += 1,
-                    Some(own) if *own == c => break,
+                    Some(next_char) if *next_char == c && chars.get(at + 1) == Some(&c) => at += 1,
+                    Some(next_char) if *next_char == c => break,
                     Some('\\') if mysql => at += 1,
                     _ => {}
                 }
@@ -138,7 +138,7 @@ pub trait Row {
 
 /// An error in evaluating an expression.
 #[derive(Debug, PartialEq)]
-pub enum Wrong {
+pub enum EvalError {
     /// An unexpected token at this index.
     Syntax(usize),
     /// An unknown column.
@@ -147,13 +147,13 @@ pub enum Wrong {
     Function(String),
 }
 
-impl From<usize> for Wrong {
-    fn from(at: usize) -> Wrong {
-        Wrong::Syntax(at)
+impl From<usize> for EvalError {
+    fn from(at: usize) -> EvalError {
+        EvalError::Syntax(at)
     }
 }
 
-type Value = Result<Cell, Wrong>;
+type Value = Result<Cell, EvalError>;
 
 fn truth(yes: bool) -> Cell {
     Some(i32::from(yes).to_string())
@@ -264,7 +264,7 @@ fn sum(r: &mut Reader<'_>, row: &dyn Row) -> Value {
 }
 
 fn single(r: &mut Reader<'_>, row: &dyn Row) -> Value {
-    let Some(token) = r.tokens.get(r.at) else { return Err(Wrong::Syntax(r.at)) };
+    let Some(token) = r.tokens.get(r.at) else { return Err(EvalError::Syntax(r.at)) };
     r.at += 1;
     let word = match token {
         Token::Text(text) | Token::Number(text) => return cast(r, Some(text.clone())),
@@ -292,12 +292,12 @@ fn single(r: &mut Reader<'_>, row: &dyn Row) -> Value {
                 args.push(value(r, row)?);
                 r.take(",");
                 if r.done() {
-                    return Err(Wrong::Syntax(r.at));
+                    return Err(EvalError::Syntax(r.at));
                 }
             }
             function(lower, args, row)
         }
-        _ => Err(Wrong::Syntax(r.at - 1)),
+        _ => Err(EvalError::Syntax(r.at - 1)),
     }
 }
 
@@ -314,7 +314,7 @@ fn named(r: &mut Reader<'_>, name: &str, row: &dyn Row) -> Value {
     while r.take(".") {
         name = r.name()?;
     }
-    let found = row.column(&name).ok_or(Wrong::Column(name))?;
+    let found = row.column(&name).ok_or(EvalError::Column(name))?;
     cast(r, found)
 }
 
@@ -328,7 +328,7 @@ fn function(name: &str, args: Vec<Cell>, row: &dyn Row) -> Value {
         "coalesce" | "ifnull" => args.into_iter().flatten().next(),
         _ => match row.fact(name) {
             Some(fact) => Some(fact),
-            None => return Err(Wrong::Function(name.into())),
+            None => return Err(EvalError::Function(name.into())),
         },
     })
 }

@@ -9,9 +9,9 @@ mod replication;
 mod select;
 mod show;
 
-use super::sql::{Cell, Reader, Row, Token, Wrong, holds, statements, value};
+use super::sql::{Cell, EvalError, Reader, Row, Token, holds, statements, value};
 use super::{BYTES_MAX, DbProtocol, Question, Store, WORD, escape, unescape};
-use crate::server::Desk;
+use crate::server::RequestContext;
 
 /// The result of a statement.
 enum Outcome {
@@ -37,19 +37,19 @@ struct Session<'a, 'b> {
     mysql: bool,
     user: String,
     database: String,
-    desk: &'a mut Desk<'b>,
+    cx: &'a mut RequestContext<'b>,
 }
 
-pub fn answer(store: &Store, question: &Question, desk: &mut Desk<'_>) -> String {
+pub fn answer(store: &Store, question: &Question, cx: &mut RequestContext<'_>) -> String {
     let mysql = store.speaks == DbProtocol::Mysql;
-    let own = store.setting("user").find(|user| !user.contains(' ') && !user.is_empty());
+    let default_user = store.setting("user").find(|user| !user.contains(' ') && !user.is_empty());
     let user = match question.user.as_str() {
         "" if mysql => "root",
-        "" => own.unwrap_or("postgres"),
+        "" => default_user.unwrap_or("postgres"),
         user => user,
     };
     let mut session =
-        Session { store, mysql, user: user.into(), database: question.database.clone(), desk };
+        Session { store, mysql, user: user.into(), database: question.database.clone(), cx };
     if !mysql && session.database.is_empty() {
         session.database = user.into();
     }
@@ -57,7 +57,7 @@ pub fn answer(store: &Store, question: &Question, desk: &mut Desk<'_>) -> String
         return format!("{WORD}{why}\n");
     }
     if let Some(has) = question.text.strip_prefix(super::replica::DUMP) {
-        return store.dump(has, &session.desk.files);
+        return store.dump(has, &session.cx.files);
     }
     let mut out = String::new();
     let parsed = statements(&question.text, mysql);
@@ -103,15 +103,18 @@ fn failure(number: u32, state: &'static str, mysql: String, postgres: String) ->
 }
 
 /// The scope of an expression: built-in values and an optional table row.
-struct Seen<'a> {
+struct Scope<'a> {
     facts: &'a dyn Fn(&str) -> Option<String>,
     table: Option<(&'a Table, &'a [Cell])>,
 }
 
-impl Row for Seen<'_> {
+impl Row for Scope<'_> {
     fn column(&self, name: &str) -> Option<Cell> {
         let (table, row) = self.table?;
-        let at = table.columns.iter().position(|(own, _)| own.eq_ignore_ascii_case(name))?;
+        let at = table
+            .columns
+            .iter()
+            .position(|(column_name, _)| column_name.eq_ignore_ascii_case(name))?;
         Some(row.get(at).cloned().flatten())
     }
 
@@ -124,8 +127,8 @@ impl Session<'_, '_> {
     /// Returns the error message if the connection is rejected, for a wrong password or an unknown
     /// database.
     fn refusal(&self, question: &Question) -> Option<String> {
-        let client = self.desk.client;
-        let local = client.is_loopback() || self.desk.ip == Some(client);
+        let client = self.cx.client;
+        let local = client.is_loopback() || self.cx.ip == Some(client);
         let mut password = self.store.setting("password").find(|word| !word.is_empty());
         if self.mysql && self.user != "root" {
             let users = self.store.setting("user").filter_map(|line| line.split_once(' '));
@@ -134,7 +137,7 @@ impl Session<'_, '_> {
         let wrong = password.is_some_and(|word| word != question.password);
         if self.mysql {
             let using = if question.password.is_empty() { "NO" } else { "YES" };
-            let (user, client) = (&self.user, self.desk.client);
+            let (user, client) = (&self.user, self.cx.client);
             let at = if local { "localhost".to_string() } else { client.to_string() };
             if wrong {
                 return Some(format!(
@@ -161,7 +164,7 @@ impl Session<'_, '_> {
 
     /// Parses and evaluates the next expression.
     fn value(&self, r: &mut Reader<'_>, table: Option<(&Table, &[Cell])>) -> Result<Cell, Failure> {
-        let seen = Seen { facts: &|name| self.fact(name), table };
+        let seen = Scope { facts: &|name| self.fact(name), table };
         value(r, &seen).map_err(|why| wrong(why, r.tokens))
     }
 
@@ -170,16 +173,16 @@ impl Session<'_, '_> {
             "version" | "@@version" if self.mysql => "8.4.7".into(),
             "version" => "PostgreSQL 18.1 on x86_64-pc-linux-gnu, 64-bit".into(),
             "now" | "current_timestamp" | "localtime" => {
-                let c = api::time::Civil::from(self.desk.now);
+                let c = api::time::Civil::from(self.cx.now);
                 let date = format!("{:04}-{:02}-{:02}", c.year, c.month, c.day);
                 format!("{date} {:02}:{:02}:{:02}", c.hour, c.minute, c.second)
             }
             "database" | "current_database" | "schema" => self.database.clone(),
             "user" | "current_user" if self.mysql => format!("{}@%", self.user),
             "user" | "current_user" => self.user.clone(),
-            "@@hostname" => self.desk.hostname.into(),
+            "@@hostname" => self.cx.hostname.into(),
             "@@server_id" => {
-                let digits = self.desk.hostname.rsplit('-').next().unwrap_or_default();
+                let digits = self.cx.hostname.rsplit('-').next().unwrap_or_default();
                 let usual = digits.parse::<u16>().map_or(1, |ordinal| 100 + u32::from(ordinal));
                 self.store.setting("server-id").next().map_or(usual.to_string(), String::from)
             }
@@ -196,17 +199,16 @@ impl Session<'_, '_> {
     }
 
     fn databases(&self) -> Vec<String> {
-        let own: &[&str] = match self.mysql {
+        let built_in: &[&str] = match self.mysql {
             true => &["information_schema", "mysql", "performance_schema", "sys"],
             false => &["postgres", "template0", "template1"],
         };
         let root = self.root();
-        let made = self.desk.files.list(&root).into_iter();
-        let made = made.filter(|name| {
-            self.desk.files.read(&format!("{root}/{name}/{}", self.mark())).is_some()
-        });
+        let made = self.cx.files.list(&root).into_iter();
+        let made = made
+            .filter(|name| self.cx.files.read(&format!("{root}/{name}/{}", self.mark())).is_some());
         let first = self.store.setting("database").filter(|name| !name.is_empty());
-        let mut all: Vec<String> = own
+        let mut all: Vec<String> = built_in
             .iter()
             .map(|name| name.to_string())
             .chain(made)
@@ -248,7 +250,7 @@ impl Session<'_, '_> {
 
     fn load(&self, place: &(String, String)) -> Result<Table, Failure> {
         let (path, name) = place;
-        let Some(text) = self.desk.files.read(path) else {
+        let Some(text) = self.cx.files.read(path) else {
             let short = name.rsplit('.').next().unwrap_or_default();
             let postgres = format!("relation \"{short}\" does not exist");
             return Err(failure(1146, "42S02", format!("Table '{name}' doesn't exist"), postgres));
@@ -279,7 +281,7 @@ impl Session<'_, '_> {
         if text.len() > BYTES_MAX {
             return Err(full("No space left on device"));
         }
-        self.desk.files.write(&place.0, &text, false).map_err(full)
+        self.cx.files.write(&place.0, &text, false).map_err(full)
     }
 
     fn run(&mut self, tokens: &[Token]) -> Answer {
@@ -312,7 +314,7 @@ impl Session<'_, '_> {
                 let place = self.path(&mut r)?;
                 match self.load(&place) {
                     Err(why) if !lenient => return Err(why),
-                    _ => drop(self.desk.files.remove(&place.0)),
+                    _ => drop(self.cx.files.remove(&place.0)),
                 }
                 Ok(Outcome::Done("DROP TABLE", 0))
             }
@@ -358,7 +360,7 @@ impl Session<'_, '_> {
         }
         if !self.databases().contains(&name) {
             let path = format!("{}/{name}/{}", self.root(), self.mark());
-            let written = self.desk.files.write(&path, "18\n", false);
+            let written = self.cx.files.write(&path, "18\n", false);
             written.map_err(|why| failure(3, "HY000", why.to_string(), why.to_string()))?;
         } else if !lenient {
             let mysql = format!("Can't create database '{name}'; database exists");
@@ -371,7 +373,7 @@ impl Session<'_, '_> {
     fn drop(&mut self, r: &mut Reader<'_>) -> Answer {
         let lenient = r.take("if exists");
         let name = r.name().map_err(|at| near(r.tokens, at))?;
-        if self.desk.files.remove(&format!("{}/{name}", self.root())).is_err() && !lenient {
+        if self.cx.files.remove(&format!("{}/{name}", self.root())).is_err() && !lenient {
             let mysql = format!("Can't drop database '{name}'; database doesn't exist");
             let postgres = format!("database \"{name}\" does not exist");
             return Err(failure(1008, "HY000", mysql, postgres));
@@ -445,7 +447,10 @@ impl Session<'_, '_> {
             order.clear();
             while !r.take(")") {
                 let name = r.name().map_err(|at| near(r.tokens, at))?;
-                let at = table.columns.iter().position(|(own, _)| own.eq_ignore_ascii_case(&name));
+                let at = table
+                    .columns
+                    .iter()
+                    .position(|(column_name, _)| column_name.eq_ignore_ascii_case(&name));
                 order.push(at.ok_or_else(|| column(&name))?);
                 r.take(",");
             }
@@ -535,8 +540,10 @@ impl Session<'_, '_> {
             loop {
                 let name = r.name().map_err(|at| near(r.tokens, at))?;
                 r.expect("=").map_err(|at| near(r.tokens, at))?;
-                let place =
-                    table.columns.iter().position(|(own, _)| own.eq_ignore_ascii_case(&name));
+                let place = table
+                    .columns
+                    .iter()
+                    .position(|(column_name, _)| column_name.eq_ignore_ascii_case(&name));
                 let cell = self.value(r, Some((&table, &before)))?;
                 table.rows[at][place.ok_or_else(|| column(&name))?] = cell;
                 if !r.take(",") {
@@ -569,7 +576,7 @@ impl Session<'_, '_> {
                     ));
                 }
                 let folder = format!("{}/{}", self.root(), self.database);
-                let mut names = self.desk.files.list(&folder);
+                let mut names = self.cx.files.list(&folder);
                 names.retain(|name| name != self.mark());
                 if !self.mysql {
                     let user = Some(self.user.clone());
@@ -605,11 +612,11 @@ fn column(name: &str) -> Failure {
     failure(1054, "42S22", mysql, format!("column \"{name}\" does not exist"))
 }
 
-fn wrong(why: Wrong, tokens: &[Token]) -> Failure {
+fn wrong(why: EvalError, tokens: &[Token]) -> Failure {
     match why {
-        Wrong::Syntax(at) => near(tokens, at),
-        Wrong::Column(name) => column(&name),
-        Wrong::Function(name) => {
+        EvalError::Syntax(at) => near(tokens, at),
+        EvalError::Column(name) => column(&name),
+        EvalError::Function(name) => {
             let mysql = format!("FUNCTION {name} does not exist");
             failure(1305, "42000", mysql, format!("function {name}() does not exist"))
         }

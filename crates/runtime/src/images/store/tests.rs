@@ -4,7 +4,7 @@ use base::Str;
 use shell::files::Tree;
 
 use super::{DbProtocol, Question, Store, WORD};
-use crate::server::testing::at_desk;
+use crate::server::testing::with_request_context;
 
 fn ask(disk: &mut Tree, speaks: DbProtocol, set: &[&str], question: &Question) -> String {
     let store = Store {
@@ -12,7 +12,7 @@ fn ask(disk: &mut Tree, speaks: DbProtocol, set: &[&str], question: &Question) -
         folder: "/data".into(),
         set: set.iter().map(|line| Str::from(*line)).collect(),
     };
-    match at_desk(disk, |desk| store.answer(&question.write(), desk)) {
+    match with_request_context(disk, |cx| store.answer(&question.write(), cx)) {
         Ok(text) => text.replace(WORD, "!"),
         Err((host, port)) => format!("asks {host}:{port}"),
     }
@@ -36,7 +36,7 @@ fn check(speaks: DbProtocol, database: &str, pretty: bool, lines: &[&str], want:
 }
 
 #[test]
-fn redis_keeps_texts_lists_sets_and_maps() {
+fn redis_stores_strings_lists_sets_and_hashes() {
     let run = |lines: &[&str], want: &str| check(DbProtocol::Keys, "", true, lines, want);
     run(&["set a 'b c'", "get a"], "\"b c\"\n");
     run(&["get a"], "(nil)\n");
@@ -57,7 +57,7 @@ fn redis_keeps_texts_lists_sets_and_maps() {
 }
 
 #[test]
-fn redis_tells_its_settings_and_hands_on_to_its_leader() {
+fn redis_reports_config_and_forwards_to_its_primary() {
     let mut disk = Tree::new();
     let mut run = |set: &[&str], text: &str| {
         let question = Question { pretty: true, text: text.into(), ..Question::default() };
@@ -112,7 +112,7 @@ fn mysql_keeps_databases_and_tables() {
 }
 
 #[test]
-fn postgres_draws_its_tables() {
+fn postgres_formats_tables() {
     let run = |lines: &[&str], want: &str| check(DbProtocol::Postgres, "shop", false, lines, want);
     let make = "create table users (id serial primary key, name text not null)";
     run(&[make], "CREATE TABLE\n");
@@ -163,7 +163,7 @@ fn mongo_keeps_documents() {
 }
 
 #[test]
-fn what_is_kept_has_a_limit() {
+fn store_size_is_limited() {
     let mut disk = Tree::new();
     let long = "x".repeat(40_000);
     let mut put = |key: &str| {

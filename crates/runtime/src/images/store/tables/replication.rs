@@ -8,7 +8,7 @@ impl Session<'_, '_> {
     /// Runs a replication statement or rejects a write on a read-only replica. `first` is the
     /// already consumed first word. Returns `None` for other statements.
     pub(super) fn replication(&mut self, first: &str, r: &mut Reader<'_>) -> Option<Answer> {
-        let old = self.store.source(&self.desk.files);
+        let old = self.store.source(&self.cx.files);
         let new = match first {
             "change" if r.take("master to") || r.take("replication source to") => {
                 self.change(r, old.unwrap_or(Source { port: 3306, ..Source::default() }))
@@ -35,7 +35,7 @@ impl Session<'_, '_> {
             _ => return None,
         };
         Some(new.map(|source| {
-            self.store.set_source(&source, &mut self.desk.files);
+            self.store.set_source(&source, &mut self.cx.files);
             Outcome::Done("", 0)
         }))
     }
@@ -70,8 +70,13 @@ fn refusal(number: u32, text: &str) -> Failure {
     failure(number, "HY000", text.into(), String::new())
 }
 
-fn status(source: Option<Source>, theirs: &str, own: &str) -> Outcome {
-    let heads = [(theirs, "Host"), (theirs, "User"), (own, "IO_Running"), (own, "SQL_Running")];
+fn status(source: Option<Source>, theirs: &str, replica_prefix: &str) -> Outcome {
+    let heads = [
+        (theirs, "Host"),
+        (theirs, "User"),
+        (replica_prefix, "IO_Running"),
+        (replica_prefix, "SQL_Running"),
+    ];
     let row = source.map(|source| {
         let (asks, writes) = match (source.started, source.reached) {
             (true, true) => ("Yes", "Yes"),

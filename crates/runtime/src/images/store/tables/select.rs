@@ -31,7 +31,10 @@ impl Session<'_, '_> {
             table.rows.iter().zip(hits).filter(|(_, hit)| *hit).map(|(row, _)| row).collect();
         if r.take("order by") {
             let name = r.name().map_err(|at| near(r.tokens, at))?;
-            let at = table.columns.iter().position(|(own, _)| own.eq_ignore_ascii_case(&name));
+            let at = table
+                .columns
+                .iter()
+                .position(|(column_name, _)| column_name.eq_ignore_ascii_case(&name));
             let at = at.ok_or_else(|| column(&name))?;
             let text = |row: &&Vec<Cell>| row[at].clone().unwrap_or_default();
             base::sort::by(&mut rows, |a, b| order(&text(a), &text(b)));

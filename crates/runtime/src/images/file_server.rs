@@ -2,7 +2,7 @@
 
 use base::Str;
 
-use super::inside::{Act, ends};
+use super::context::{Act, ends};
 use crate::program::quote;
 use crate::server::{DefaultResponse, Server, Term};
 use crate::shell::compile;
@@ -47,7 +47,7 @@ pub fn httpd(words: &[String], folder: &str) -> Act {
 pub fn python(port: u16, folder: &str) -> Server {
     let welcome = base::lit!("<title>Directory listing for /</title>\n");
     let greeting = format!("Serving HTTP on 0.0.0.0 port {port} (http://0.0.0.0:{port}/) ...");
-    server(port, folder, welcome, base::lit!("SimpleHTTP/0.6")).greets(&[&greeting])
+    server(port, folder, welcome, base::lit!("SimpleHTTP/0.6")).with_startup_log(&[&greeting])
 }
 
 fn server(port: u16, folder: &str, welcome: Str, name: Str) -> Server {

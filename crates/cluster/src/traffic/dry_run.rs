@@ -11,7 +11,7 @@ use kube_proxy::Memories;
 use network::journey::Step;
 use network::{Call, Certificate, Journey, Trace, World};
 
-use super::site::{Here, Kubelets};
+use super::hosts::{Hosts, Kubelets};
 use super::{API_WORK, Powered, first_kubelet};
 use crate::Cluster;
 use crate::process::Body;
@@ -41,22 +41,22 @@ impl Cluster {
             }
         }
         let Some(proxy) = proxy else { return Vec::new() };
-        let mut here = Here {
-            scene: self.scene(control.len()),
+        let mut all_hosts = Hosts {
+            view: self.view(control.len()),
             kubelets: Kubelets::Copies(kubelets, BTreeMap::new()),
             proxy,
             dns: dns.as_deref_mut(),
             policies: policies.as_mut(),
             ingress: ingress.as_deref_mut(),
             disks: self.disks.clone(),
-            stirred: Vec::new(),
+            rescheduled: Vec::new(),
         };
         let mut memories = Memories::default();
         let tables = memories.with_proxy(proxy, self.now);
         let mut tables = Powered { tables, off: &self.off, fabric: &self.fabric };
         let mut world = World {
             fabric: &self.fabric,
-            site: &mut here,
+            site: &mut all_hosts,
             tables: &mut tables,
             now: self.now,
             rng: &mut Rng::new(SEED),

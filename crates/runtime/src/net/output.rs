@@ -8,10 +8,10 @@ impl Tool {
         let (pause, mut call) = match self {
             Tool::Curl(curl) => curl.next(trace)?,
             Tool::Wget(wget) => (PAUSE_MIN, wget.next(trace)?),
-            Tool::Follows(store, ip) => (Store::FOLLOWS_EVERY, store.ask_source(*ip, files)?),
+            Tool::Follows(store, ip) => (Store::POLL_INTERVAL, store.poll_source(*ip, files)?),
             _ => return None,
         };
-        as_set_by_hand(&mut call, files);
+        apply_resolver_edits(&mut call, files);
         Some((pause, call))
     }
 

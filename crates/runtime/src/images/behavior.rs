@@ -5,8 +5,8 @@ use std::sync::Arc;
 use base::{Duration, Str};
 use network::Protocol;
 
+use super::context::{Act, ProcessEnv};
 use super::fill::{Known, fill};
-use super::inside::{Act, ProcessEnv};
 use super::settings;
 use super::store::Store;
 use crate::server::{Answer, DefaultResponse, Row, Server};
@@ -14,13 +14,13 @@ use crate::shell::compile;
 
 /// The definition of a program in an image.
 #[derive(Clone, Debug, Default)]
-pub struct Behaviour {
+pub struct Behavior {
     /// The command names that start the program.
     pub names: Vec<Str>,
     /// The subcommands (first arguments) that this definition applies to. Empty matches any.
     pub first: Vec<Str>,
     /// The kind of program.
-    pub does: Does,
+    pub does: ProgramKind,
     /// The listening ports.
     pub ports: Vec<Port>,
     /// The server template, before the command line is applied.
@@ -35,7 +35,7 @@ pub struct Behaviour {
 
 /// The kind of a program.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub enum Does {
+pub enum ProgramKind {
     /// A long-running process, which may listen on ports.
     #[default]
     Serves,
@@ -63,7 +63,7 @@ pub struct Line<'a> {
     /// The image tag.
     pub tag: &'a str,
     /// The environment variables, files and hostname.
-    pub around: &'a ProcessEnv<'a>,
+    pub process_env: &'a ProcessEnv<'a>,
 }
 
 impl Line<'_> {
@@ -80,7 +80,7 @@ impl Line<'_> {
     /// Returns the value of a flag, or of an environment variable if `name` starts with `$`.
     pub fn value(&self, name: &str) -> Option<&str> {
         match name.strip_prefix('$') {
-            Some(name) => self.around.env.get(name).map(Str::as_str).filter(|v| !v.is_empty()),
+            Some(name) => self.process_env.env.get(name).map(Str::as_str).filter(|v| !v.is_empty()),
             None => self.option(name),
         }
     }
@@ -120,22 +120,22 @@ impl Port {
     }
 }
 
-impl Behaviour {
+impl Behavior {
     /// Returns whether this definition matches a command name and first argument.
     pub fn fits(&self, name: &str, first: Option<&String>) -> bool {
-        self.names.iter().any(|own| *own == name)
+        self.names.iter().any(|candidate| *candidate == name)
             && (self.first.is_empty()
-                || first.is_some_and(|first| self.first.iter().any(|own| own == first)))
+                || first.is_some_and(|first| self.first.iter().any(|candidate| candidate == first)))
     }
 
     /// Instantiates the program for a command line.
     pub fn act(&self, line: &Line<'_>) -> Act {
         match &self.does {
-            Does::Serves => Act::Serves(Box::new(self.server(line))),
-            Does::Ends(code, takes, prints) => {
+            ProgramKind::Serves => Act::Serves(Box::new(self.server(line))),
+            ProgramKind::Ends(code, takes, prints) => {
                 Act::Ends { takes: *takes, prints: line.fill(prints, 0), code: *code }
             }
-            Does::Script(text) => match compile(text) {
+            ProgramKind::Script(text) => match compile(text) {
                 Ok(script) => Act::Runs(script, line.words[1..].iter().map(Str::from).collect()),
                 Err(why) => {
                     Act::Ends { takes: Duration::ZERO, prints: format!("{why}\n").into(), code: 2 }
@@ -154,7 +154,7 @@ impl Behaviour {
         let host = |text: &Str| {
             let text = line.fill(text, port);
             let known = |name: &str| match name {
-                "host" => Known::Value(line.around.hostname.into()),
+                "host" => Known::Value(line.process_env.hostname.into()),
                 _ => Known::Value(String::new()),
             };
             if text.contains("{{") { fill(&text, &known).into() } else { text }

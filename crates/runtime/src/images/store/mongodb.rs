@@ -4,9 +4,9 @@
 //! - Filters support only exact field equality, with no query operators.
 
 use super::{BYTES_MAX, Question, Store, WORD};
-use crate::server::Desk;
+use crate::server::RequestContext;
 
-pub fn answer(store: &Store, question: &Question, at: &mut Desk<'_>) -> String {
+pub fn answer(store: &Store, question: &Question, at: &mut RequestContext<'_>) -> String {
     let database = if question.database.is_empty() { "test" } else { &question.database };
     let mut database = database.to_string();
     let mut out = String::new();
@@ -24,8 +24,12 @@ pub fn answer(store: &Store, question: &Question, at: &mut Desk<'_>) -> String {
                 let mut found: Vec<&str> = names
                     .iter()
                     .filter_map(|name| name.trim_end_matches(".wt").split_once('.'))
-                    .filter(|(own, _)| what.starts_with('d') || *own == database)
-                    .map(|(own, collection)| if what.starts_with('d') { own } else { collection })
+                    .filter(|(db_name, _)| what.starts_with('d') || *db_name == database)
+                    .map(
+                        |(db_name, collection)| {
+                            if what.starts_with('d') { db_name } else { collection }
+                        },
+                    )
                     .chain(
                         what.starts_with('d')
                             .then_some(["admin", "config", "local"])
@@ -85,7 +89,12 @@ fn show(document: &[(String, String)]) -> String {
 }
 
 /// Runs a method call such as `db.things.insertOne({…})`.
-fn call(store: &Store, database: &str, line: &str, at: &mut Desk<'_>) -> Result<String, String> {
+fn call(
+    store: &Store,
+    database: &str,
+    line: &str,
+    at: &mut RequestContext<'_>,
+) -> Result<String, String> {
     let unknown = || {
         format!("ReferenceError: {} is not defined", line.split(['.', '(']).next().unwrap_or(line))
     };

@@ -48,15 +48,15 @@ const NAMES: [&str; 41] = [
 ];
 const ALL: u64 = (1 << NAMES.len()) - 1;
 /// The container runtime's default capabilities.
-const USUAL: u64 = 0xa804_25fb;
+const DEFAULT: u64 = 0xa804_25fb;
 
 /// Returns the capabilities of root in a container with this security context.
 pub(crate) fn of(context: Option<&SecurityContext>) -> u64 {
-    let Some(context) = context else { return USUAL };
+    let Some(context) = context else { return DEFAULT };
     if context.privileged == Some(true) {
         return ALL;
     }
-    let Some(asked) = context.capabilities.as_deref() else { return USUAL };
+    let Some(asked) = context.capabilities.as_deref() else { return DEFAULT };
     let bit = |name: &base::Str| {
         let name = name.strip_prefix("CAP_").unwrap_or(name);
         match name {
@@ -64,11 +64,11 @@ pub(crate) fn of(context: Option<&SecurityContext>) -> u64 {
             name => NAMES.iter().position(|known| *known == name).map_or(0, |at| 1 << at),
         }
     };
-    let (mut rights, all) = (USUAL, |names: &base::List<base::Str>| {
+    let (mut capabilities, all) = (DEFAULT, |names: &base::List<base::Str>| {
         names.iter().map(bit).fold(0, |bits, bit| bits | bit)
     });
-    rights &= !all(&asked.drop);
-    rights | all(&asked.add)
+    capabilities &= !all(&asked.drop);
+    capabilities | all(&asked.add)
 }
 
 #[cfg(test)]
@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_added_and_dropped_counts() {
+    fn add_and_drop_change_the_mask() {
         let context = |add: &'static str, drop: &'static str| SecurityContext {
             capabilities: Some(Box::new(Capabilities {
                 add: list![add.into()],

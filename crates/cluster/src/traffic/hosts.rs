@@ -24,10 +24,10 @@ const DNS_PORT: u16 = 53;
 /// The API server's port on the control plane host.
 const API_PORT: u16 = 6443;
 /// The validity period of the certificates issued by the cluster CA at startup.
-const CERTIFICATES_HOLD: Duration = Duration::secs(365 * 24 * 3600);
+const CERTIFICATE_VALIDITY: Duration = Duration::secs(365 * 24 * 3600);
 
 /// The read-only cluster state needed to handle requests.
-pub(super) struct Scene<'a> {
+pub(super) struct ClusterView<'a> {
     pub now: Instant,
     pub fabric: &'a Fabric,
     pub server: &'a ApiServer,
@@ -39,13 +39,13 @@ pub(super) struct Scene<'a> {
     /// The process ID of the first kubelet.
     pub first: Pid,
     /// The Pods that back cluster add-ons, by IP address.
-    pub fronts: &'a BTreeMap<IpAddr, super::Front>,
+    pub system_pods: &'a BTreeMap<IpAddr, super::SystemPod>,
 }
 
 impl crate::Cluster {
     /// Borrows the read-only state. `first` is the process ID of the first kubelet.
-    pub(super) fn scene(&self, first: Pid) -> Scene<'_> {
-        Scene {
+    pub(super) fn view(&self, first: Pid) -> ClusterView<'_> {
+        ClusterView {
             now: self.now,
             fabric: self.fabric(),
             server: self.server(),
@@ -54,14 +54,14 @@ impl crate::Cluster {
             off: &self.off,
             nodes: &self.nodes,
             first,
-            fronts: &self.fronts,
+            system_pods: &self.system_pods,
         }
     }
 }
 
 /// All components that can handle a request at the current time.
-pub(super) struct Here<'a> {
-    pub scene: Scene<'a>,
+pub(super) struct Hosts<'a> {
+    pub view: ClusterView<'a>,
     pub kubelets: Kubelets<'a>,
     pub proxy: &'a Proxy,
     pub dns: Option<&'a mut Dns>,
@@ -69,7 +69,7 @@ pub(super) struct Here<'a> {
     pub ingress: Option<&'a mut IngressController>,
     pub disks: runtime::Disks,
     /// The kubelets whose wake-up time changed while they handled requests.
-    pub stirred: Vec<Pid>,
+    pub rescheduled: Vec<Pid>,
 }
 
 /// The kubelets of all nodes.
@@ -108,15 +108,15 @@ impl Kubelets<'_> {
     }
 }
 
-impl<'a> std::ops::Deref for Here<'a> {
-    type Target = Scene<'a>;
+impl<'a> std::ops::Deref for Hosts<'a> {
+    type Target = ClusterView<'a>;
 
-    fn deref(&self) -> &Scene<'a> {
-        &self.scene
+    fn deref(&self) -> &ClusterView<'a> {
+        &self.view
     }
 }
 
-impl Here<'_> {
+impl Hosts<'_> {
     /// Returns the Pod with the given IP address.
     pub fn pod(&self, ip: IpAddr) -> Option<Object> {
         let site = self.fabric.pod_at(ip)?;
@@ -140,7 +140,7 @@ impl Here<'_> {
         let result = act(kubelet);
         kubelet.share_disks(&mut self.disks);
         if kubelet.next_wake() != wake {
-            self.stirred.push(pid);
+            self.rescheduled.push(pid);
         }
         Some(result)
     }
@@ -150,20 +150,20 @@ impl Here<'_> {
         self.kubelet(&self.fabric.pod_at(ip)?.node)
     }
 
-    /// Returns cluster DNS if one of its Pods listens at `place`.
+    /// Returns cluster DNS if one of its Pods listens on `place`.
     fn dns_at(&mut self, place: &Place) -> Option<&mut Dns> {
-        let serves = self.fronts.get(&place.at.ip()) == Some(&super::Front::Dns);
+        let serves = self.system_pods.get(&place.at.ip()) == Some(&super::SystemPod::Dns);
         let there = serves && place.at.port() == DNS_PORT && !self.off.contains_key(&place.node);
         self.dns.as_deref_mut().filter(|_| there)
     }
 
-    fn is_front(&self, place: &Place) -> bool {
-        let front = self.fronts.get(&place.at.ip());
-        front == Some(&super::Front::Ingress) && matches!(place.at.port(), 80 | 443)
+    fn is_ingress_controller(&self, place: &Place) -> bool {
+        let system_pod = self.system_pods.get(&place.at.ip());
+        system_pod == Some(&super::SystemPod::Ingress) && matches!(place.at.port(), 80 | 443)
     }
 }
 
-impl Site for Here<'_> {
+impl Site for Hosts<'_> {
     fn hosts(&self, from: &Origin, name: &str) -> Option<Vec<IpAddr>> {
         if name == "localhost" {
             return Some(vec![IpAddr::V4(network::Ipv4Addr::LOCALHOST)]);
@@ -247,18 +247,23 @@ impl Site for Here<'_> {
                 response: Response::Http(response),
             };
         }
-        let ask = |here: &mut Self, place: &Place, payload: &Payload| {
-            let reply = here.at_node(&place.node, |node| node.answer(now, place, client, payload));
+        let ask = |all_hosts: &mut Self, place: &Place, payload: &Payload| {
+            let reply =
+                all_hosts.at_node(&place.node, |node| node.answer(now, place, client, payload));
             reply.unwrap_or(Reply::NotListening)
         };
         let request = match payload {
-            Payload::Http(request) if self.ingress.is_some() && self.is_front(place) => request,
+            Payload::Http(request)
+                if self.ingress.is_some() && self.is_ingress_controller(place) =>
+            {
+                request
+            }
             _ => return ask(self, place, payload),
         };
         // Check that the container is listening, then let the ingress controller respond.
-        let mut door = place.clone();
-        door.at.set_port(80);
-        match (ask(self, &door, &Payload::Connect), &mut self.ingress) {
+        let mut http_port = place.clone();
+        http_port.at.set_port(80);
+        match (ask(self, &http_port, &Payload::Connect), &mut self.ingress) {
             (Reply::Respond { .. }, Some(controller)) => {
                 controller.answer_on(place.at.port(), request, client)
             }
@@ -305,26 +310,28 @@ impl Site for Here<'_> {
     fn certificate(&mut self, place: &Place, server_name: &str) -> Option<Arc<Certificate>> {
         if self.is_api_server(place) {
             let service = self.server.options().service_range.api_server();
-            return Some(Arc::new(own_certificate(service)));
+            return Some(Arc::new(api_server_certificate(service)));
         }
         if place.node.is_empty() {
             let name =
                 if server_name.is_empty() { place.at.ip().to_string() } else { server_name.into() };
             return Some(Arc::new(public_certificate(name.into(), self.now)));
         }
-        if let Some(controller) = self.ingress.as_deref().filter(|_| self.is_front(place)) {
+        if let Some(controller) =
+            self.ingress.as_deref().filter(|_| self.is_ingress_controller(place))
+        {
             return Some(controller.certificate(server_name).clone());
         }
         // The simulator doesn't know whether a Pod's server uses TLS, so guess from the port.
         let speaks = matches!(place.at.port(), 443 | 6443 | 8443 | 9443 | 10250);
         let name =
             if server_name.is_empty() { place.at.ip().to_string() } else { server_name.into() };
-        speaks.then(|| Arc::new(made_by_hand(name.into(), self.now)))
+        speaks.then(|| Arc::new(self_signed_certificate(name.into(), self.now)))
     }
 }
 
 /// Returns the API server's serving certificate.
-fn own_certificate(service: core::net::Ipv4Addr) -> Certificate {
+fn api_server_certificate(service: core::net::Ipv4Addr) -> Certificate {
     let names = ["kubernetes", "kubernetes.default", "kubernetes.default.svc"].map(Str::from);
     let full =
         [lit!("kubernetes.default.svc.cluster.local"), service.to_string().into(), lit!(ADDRESS)];
@@ -333,14 +340,14 @@ fn own_certificate(service: core::net::Ipv4Addr) -> Certificate {
         issuer: lit!("CN = kubernetes"),
         names: names.into_iter().chain(full).collect(),
         not_before: Instant::START,
-        not_after: Instant::START + CERTIFICATES_HOLD,
+        not_after: Instant::START + CERTIFICATE_VALIDITY,
         chain: Vec::new(),
         trusted: false,
     }
 }
 
 /// Returns a self-signed certificate, as used by servers in Pods.
-fn made_by_hand(name: Str, now: Instant) -> Certificate {
+fn self_signed_certificate(name: Str, now: Instant) -> Certificate {
     let subject = Str::from(format!("CN = {name}"));
     Certificate {
         issuer: subject.clone(),

@@ -5,28 +5,28 @@ use base::{Duration, Instant, Str};
 use network::{Call, IpAddr, Origin, Protocol};
 use shell::{Act, Ask, Files, Processes};
 
-use super::ground::System;
 use super::images::{self, ImageContext, ProcessEnv};
 use super::log::Log;
 use super::net::{self, Tool};
+use super::rootfs::System;
 use super::server::{Server, Term};
 use super::streams::Streams;
 
 /// The command ID of network calls that a server makes, which no shell command waits for.
-pub const NOBODY: u64 = u64::MAX;
+pub const NO_COMMAND: u64 = u64::MAX;
 
 /// The processes started by scripts and by `exec`, and their pending work.
 #[derive(Clone, Debug, Default)]
-pub struct Inner {
+pub struct ProcessTable {
     /// The shell's process table.
     pub processes: Processes,
     /// The processes that run servers.
-    pub servers: Vec<Serving>,
+    pub servers: Vec<RunningServer>,
     /// In-flight network calls: call ID, ID of the waiting command, and the tool that made the
     /// call.
     pub calls: Vec<(u64, u64, Tool)>,
     /// Network calls scheduled for later.
-    pub planned: Vec<Planned>,
+    pub planned: Vec<ScheduledCall>,
     /// The PID and stream ID of each `exec` command.
     pub streams: Vec<(u32, u32)>,
     /// The PID of the main process, or 0 if the main process is a server.
@@ -35,7 +35,7 @@ pub struct Inner {
 
 /// The next network call of a program that makes several.
 #[derive(Clone, Debug)]
-pub struct Planned {
+pub struct ScheduledCall {
     /// The time to send the call.
     pub at: Instant,
     /// The ID of the waiting command.
@@ -48,7 +48,7 @@ pub struct Planned {
 
 /// A server run by a shell process.
 #[derive(Clone, Debug)]
-pub struct Serving {
+pub struct RunningServer {
     /// The process ID.
     pub pid: u32,
     /// The start time.
@@ -60,11 +60,11 @@ pub struct Serving {
 }
 
 /// The [`shell::Host`] of a container: everything its processes can access other than files.
-pub struct Reach<'a> {
+pub struct ContainerHost<'a> {
     /// The current virtual time.
     pub now: Instant,
     /// The container's image.
-    pub inside: &'a ImageContext,
+    pub image_context: &'a ImageContext,
     /// The image's base OS.
     pub system: &'static System,
     /// The Pod's hostname.
@@ -79,30 +79,30 @@ pub struct Reach<'a> {
     pub outgoing: &'a mut Vec<(u64, Call)>,
     /// The ID of the next network call.
     pub next_call: &'a mut u64,
-    /// In-flight network calls. See [`Inner::calls`].
+    /// In-flight network calls. See [`ProcessTable::calls`].
     pub calls: &'a mut Vec<(u64, u64, Tool)>,
     /// The processes that run servers.
-    pub servers: &'a mut Vec<Serving>,
+    pub servers: &'a mut Vec<RunningServer>,
     /// Network calls scheduled for later.
-    pub planned: &'a mut Vec<Planned>,
+    pub planned: &'a mut Vec<ScheduledCall>,
     /// Signals to deliver to servers, by PID.
     pub signals: &'a mut Vec<(u32, Str)>,
     /// Ports that other containers in the Pod listen on.
     pub taken: &'a [(u16, Protocol)],
 }
 
-impl Inner {
+impl ProcessTable {
     /// Removes an in-flight call and returns its command ID and tool.
     pub fn called(&mut self, id: u64) -> Option<(u64, Tool)> {
-        let at = self.calls.iter().position(|(own, ..)| *own == id)?;
+        let at = self.calls.iter().position(|(call_id, ..)| *call_id == id)?;
         let (_, ask, tool) = self.calls.remove(at);
         Some((ask, tool))
     }
 
     /// Returns whether the container's server is replicating from another server.
     pub fn follows(&self) -> bool {
-        self.calls.iter().any(|(_, ask, _)| *ask == NOBODY)
-            || self.planned.iter().any(|next| next.ask == NOBODY)
+        self.calls.iter().any(|(_, ask, _)| *ask == NO_COMMAND)
+            || self.planned.iter().any(|next| next.ask == NO_COMMAND)
     }
 
     /// Returns the next time the processes need to run.
@@ -113,9 +113,9 @@ impl Inner {
 }
 
 /// Exposes a container's files to image programs as an [`images::Tree`].
-pub struct Seen<'a, 'f>(pub &'a Files<'f>);
+pub struct FileTree<'a, 'f>(pub &'a Files<'f>);
 
-impl images::Tree for Seen<'_, '_> {
+impl images::Tree for FileTree<'_, '_> {
     fn read(&self, path: &str) -> Option<Str> {
         self.0.read(path)
     }
@@ -125,12 +125,12 @@ impl images::Tree for Seen<'_, '_> {
     }
 }
 
-impl Reach<'_> {
+impl ContainerHost<'_> {
     /// Starts a server for process `pid`, or fails if one of its ports is in use.
     fn serve(&mut self, pid: u32, server: Server) -> Act {
         let used = |port: &&(u16, Protocol)| {
-            let own = self.servers.iter().any(|serving| serving.server.ports.contains(port));
-            own || self.taken.contains(port)
+            let bound_here = self.servers.iter().any(|serving| serving.server.ports.contains(port));
+            bound_here || self.taken.contains(port)
         };
         if let Some((port, _)) = server.ports.iter().find(used) {
             let why = format!("listen tcp :{port}: bind: address already in use\n");
@@ -139,14 +139,14 @@ impl Reach<'_> {
         let at = self.now + server.starts_in;
         server.greeting.iter().for_each(|line| self.log.line(at, line.clone()));
         let ends = server.ends.map(|(after, code)| (self.now + after, code));
-        self.servers.push(Serving { pid, since: self.now, server: Box::new(server), ends });
+        self.servers.push(RunningServer { pid, since: self.now, server: Box::new(server), ends });
         Act::Stays
     }
 
     /// Sends the scheduled calls that are due.
     pub fn call_planned(&mut self) {
         while let Some(due) = self.planned.iter().position(|next| next.at <= self.now) {
-            let Planned { ask, call, tool, .. } = self.planned.remove(due);
+            let ScheduledCall { ask, call, tool, .. } = self.planned.remove(due);
             self.call(ask, call, tool);
         }
     }
@@ -160,19 +160,25 @@ impl Reach<'_> {
     }
 }
 
-impl shell::Host for Reach<'_> {
+impl shell::Host for ContainerHost<'_> {
     fn knows(&self, name: &str) -> bool {
         net::knows(name)
-            || images::is_httpd(&self.inside.name, name)
-            || self.inside.image.programs.iter().any(|own| own.names.iter().any(|own| own == name))
+            || images::is_httpd(&self.image_context.name, name)
+            || self
+                .image_context
+                .image
+                .programs
+                .iter()
+                .any(|candidate| candidate.names.iter().any(|candidate| candidate == name))
     }
 
     fn lacks(&self, name: &str, files: &Files<'_>) -> bool {
-        if self.inside.image.open || self.inside.has(name) {
+        if self.image_context.image.open || self.image_context.has(name) {
             return false;
         }
-        let brought = || files.own.contains_key(format!("usr/bin/{name}").as_str());
-        (!self.inside.image.shell || self.system.lacks(&self.inside.name, name)) && !brought()
+        let image_file = || files.own.contains_key(format!("usr/bin/{name}").as_str());
+        (!self.image_context.image.shell || self.system.lacks(&self.image_context.name, name))
+            && !image_file()
     }
 
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<Act> {
@@ -181,19 +187,21 @@ impl shell::Host for Reach<'_> {
         {
             let signal =
                 if ask.words.get(2).is_some_and(|w| w == "reload") { "HUP" } else { "QUIT" };
-            let own = self.servers.first().map_or(1, |serving| serving.pid);
-            self.signals.push((own, signal.into()));
+            let server_pid = self.servers.first().map_or(1, |serving| serving.pid);
+            self.signals.push((server_pid, signal.into()));
             return Some(Act::Ends(Duration::ZERO, String::new(), String::new(), 0));
         }
         let first = ask.words.get(1).map(String::as_str);
-        if net::knows(name) && !self.inside.brings(name, first) {
+        if net::knows(name) && !self.image_context.brings(name, first) {
             let ip = self.ip?;
             return Some(match net::begin(name, ask, ip, files) {
-                net::Begun::Said(out, err, status) => Act::Ends(Duration::ZERO, out, err, status),
-                net::Begun::Calls(call, tool) => self.call(ask.id, *call, tool),
-                net::Begun::Listens(server) => self.serve(ask.process.pid, *server),
-                net::Begun::Runs(script) => Act::Runs(script, Vec::new()),
-                net::Begun::Reads => Act::Reads,
+                net::ToolStart::Said(out, err, status) => {
+                    Act::Ends(Duration::ZERO, out, err, status)
+                }
+                net::ToolStart::Calls(call, tool) => self.call(ask.id, *call, tool),
+                net::ToolStart::Listens(server) => self.serve(ask.process.pid, *server),
+                net::ToolStart::Runs(script) => Act::Runs(script, Vec::new()),
+                net::ToolStart::Reads => Act::Reads,
             });
         }
         let mut env = ask.process.environment();
@@ -203,17 +211,18 @@ impl shell::Host for Reach<'_> {
             None if ask.open || ask.piped => None,
             None => Some(""),
         };
-        let around = ProcessEnv { env: &env, hostname: self.hostname, files: &Seen(files) };
+        let process_env =
+            ProcessEnv { env: &env, hostname: self.hostname, files: &FileTree(files) };
         // Only the main script's last command can start the container's server; `exec` commands
         // cannot.
         let last = ask.last && ask.process.terminal == Some(0);
         let folder = ask.process.cwd.trim_end_matches('/').into();
-        let here = ImageContext { folder, ..self.inside.clone() };
-        let act = here.command(ask.words, input, last, &around)?;
+        let here = ImageContext { folder, ..self.image_context.clone() };
+        let act = here.command(ask.words, input, last, &process_env)?;
         Some(match act {
             images::Act::Serves(server) => self.serve(ask.process.pid, *server),
             images::Act::Runs(..)
-                if ask.piped && self.inside.image.clients.iter().any(|c| c == name) =>
+                if ask.piped && self.image_context.image.clients.iter().any(|c| c == name) =>
             {
                 Act::Reads
             }

@@ -11,7 +11,7 @@ fn check(json: &str, seconds: f64, want: &[&str]) -> Bench {
     let mut bench = Bench::new();
     let key = bench.put(json);
     bench.run(seconds);
-    assert_eq!(bench.story(&key.name), want, "events: {:#?}", bench.events(&key.name));
+    assert_eq!(bench.history(&key.name), want, "events: {:#?}", bench.events(&key.name));
     bench
 }
 
@@ -41,7 +41,7 @@ fn a_server_runs_after_three_writes() {
 }
 
 #[test]
-fn a_pod_that_ends_well_succeeds() {
+fn a_pod_that_exits_with_zero_succeeds() {
     check(
         &pod("once", &sh("c", "echo work; sleep 1"), r#","restartPolicy":"Never""#),
         10.0,
@@ -81,11 +81,11 @@ fn init_containers_run_in_order_and_a_sidecar_stays() {
             "Running setup+=Completed:0 proxy+=running migrate+=Completed:0 app+=running SICR",
         ],
     );
-    let before = bench.story("demo").len();
+    let before = bench.history("demo").len();
     bench.delete("demo", 30);
     bench.run(10.0);
     assert_eq!(
-        bench.story("demo")[before..],
+        bench.history("demo")[before..],
         [
             "Running setup+=Completed:0 proxy+=running migrate+=Completed:0 app+=running SICR ending",
             "Succeeded setup+=Completed:0 proxy=Completed:0 migrate+=Completed:0 app=Completed:0 I ending",
@@ -168,7 +168,7 @@ fn an_image_that_is_not_there_backs_off() {
 }
 
 #[test]
-fn a_name_that_is_no_image_is_not_pulled() {
+fn an_invalid_image_name_is_not_pulled() {
     let bench = check(
         &pod("bad", r#"{"name":"c","image":"Nginx:1"}"#, ""),
         5.0,
@@ -186,7 +186,7 @@ fn a_name_that_is_no_image_is_not_pulled() {
 }
 
 #[test]
-fn never_pulling_wants_the_image_on_the_node() {
+fn pull_policy_never_requires_a_local_image() {
     let container = r#"{"name":"c","image":"nginx:1.27","imagePullPolicy":"Never"}"#;
     let bench = check(
         &pod("never", container, ""),
@@ -220,7 +220,7 @@ fn a_missing_config_map_for_a_variable_keeps_the_container_from_being_made() {
     );
     bench.put(r#"{"kind":"ConfigMap","metadata":{"name":"cfg"},"data":{"a":"1"}}"#);
     bench.run(20.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Running c+=running SICR");
+    assert_eq!(bench.history("web").last().unwrap(), "Running c+=running SICR");
 }
 
 #[test]
@@ -263,7 +263,7 @@ fn a_missing_config_map_for_a_volume_keeps_the_pod_waiting() {
     assert_eq!(bench.events("web"), [text]);
     bench.put(r#"{"kind":"ConfigMap","metadata":{"name":"cfg"},"data":{"a":"1"}}"#);
     bench.run(10.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Running c+=running SICR");
+    assert_eq!(bench.history("web").last().unwrap(), "Running c+=running SICR");
 }
 
 #[test]
@@ -274,9 +274,9 @@ fn a_process_that_ignores_the_signal_is_killed_after_its_grace() {
     bench.run(5.0);
     bench.delete("stuck", 5);
     bench.run(4.5);
-    assert_eq!(bench.story("stuck").last().unwrap(), "Running c+=running SICR ending");
+    assert_eq!(bench.history("stuck").last().unwrap(), "Running c+=running SICR ending");
     bench.run(3.0);
-    assert_eq!(bench.story("stuck").last().unwrap(), "Failed c=Error:137 I ending");
+    assert_eq!(bench.history("stuck").last().unwrap(), "Failed c=Error:137 I ending");
     assert!(bench.get::<api::core::v1::Pod>("stuck").is_none());
 }
 
@@ -288,11 +288,11 @@ fn a_trap_ends_a_script_at_the_signal() {
     bench.run(5.0);
     bench.delete("polite", 30);
     bench.run(4.0);
-    assert_eq!(bench.story("polite").last().unwrap(), "Succeeded c=Completed:0 I ending");
+    assert_eq!(bench.history("polite").last().unwrap(), "Succeeded c=Completed:0 I ending");
 }
 
 #[test]
-fn a_hook_before_the_stop_delays_the_signal() {
+fn a_pre_stop_hook_delays_sigterm() {
     let container =
         r#"{"name":"c","image":"nginx","lifecycle":{"preStop":{"sleep":{"seconds":8}}}}"#;
     let mut bench = Bench::new();
@@ -300,19 +300,19 @@ fn a_hook_before_the_stop_delays_the_signal() {
     bench.run(5.0);
     bench.delete("web", 30);
     bench.run(7.5);
-    assert_eq!(bench.story("web").last().unwrap(), "Running c+=running SICR ending");
+    assert_eq!(bench.history("web").last().unwrap(), "Running c+=running SICR ending");
     bench.run(3.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Succeeded c=Completed:0 I ending");
+    assert_eq!(bench.history("web").last().unwrap(), "Succeeded c=Completed:0 I ending");
 }
 
 #[test]
-fn a_pod_whose_time_is_over_fails() {
+fn a_pod_past_its_active_deadline_fails() {
     let more =
         r#","activeDeadlineSeconds":4,"terminationGracePeriodSeconds":1,"restartPolicy":"Never""#;
     let mut bench = Bench::new();
     bench.put(&pod("late", &sh("c", "sleep 600"), more));
     bench.run(12.0);
-    assert_eq!(bench.story("late").last().unwrap(), "Failed (DeadlineExceeded) c=Error:137 I");
+    assert_eq!(bench.history("late").last().unwrap(), "Failed (DeadlineExceeded) c=Error:137 I");
     let text = "DeadlineExceeded Pod was active on the node longer than the specified deadline";
     assert!(bench.events("late").contains(&text.to_string()));
 }
@@ -324,8 +324,8 @@ fn a_pod_too_large_for_the_node_is_rejected() {
     bench.put(&pod("first", container, ""));
     bench.put(&pod("second", container, ""));
     bench.run(5.0);
-    assert_eq!(bench.story("first").last().unwrap(), "Running c+=running SICR");
-    assert_eq!(bench.story("second").last().unwrap(), "Failed (OutOfcpu)");
+    assert_eq!(bench.history("first").last().unwrap(), "Running c+=running SICR");
+    assert_eq!(bench.history("second").last().unwrap(), "Failed (OutOfcpu)");
     let message =
         "Node didn't have enough resource: cpu, requested: 3000, used: 3000, capacity: 4000";
     assert_eq!(bench.pod("second").status.message, format!("Pod was rejected: {message}"));
@@ -333,19 +333,19 @@ fn a_pod_too_large_for_the_node_is_rejected() {
 }
 
 #[test]
-fn a_status_tells_memory_where_anything_is_requested() {
+fn status_includes_memory_if_anything_is_requested() {
     let container = r#"{"name":"c","image":"nginx","resources":{"requests":{"cpu":"1"}}}"#;
     let mut bench = Bench::new();
     bench.put(&pod("some", container, ""));
     bench.put(&pod("none", r#"{"name":"c","image":"nginx"}"#, ""));
     bench.run(5.0);
-    let told = |name: &str| {
+    let reported = |name: &str| {
         let status = bench.pod(name).status.container_statuses[0].clone();
         let given = status.resources.map_or_else(Default::default, |given| given.requests);
         given.iter().map(|(name, amount)| format!("{name}={amount}")).collect::<Vec<_>>()
     };
-    assert_eq!(told("some"), ["cpu=1", "memory=0"]);
-    assert_eq!(told("none"), [""; 0]);
+    assert_eq!(reported("some"), ["cpu=1", "memory=0"]);
+    assert_eq!(reported("none"), [""; 0]);
 }
 
 #[test]
@@ -367,7 +367,10 @@ fn a_pod_deleted_before_it_starts_fails() {
     bench.run(5.0);
     bench.delete("lost", 30);
     bench.run(3.0);
-    assert_eq!(bench.story("lost").last().unwrap(), "Failed c=ContainerStatusUnknown:137 I ending");
+    assert_eq!(
+        bench.history("lost").last().unwrap(),
+        "Failed c=ContainerStatusUnknown:137 I ending"
+    );
     assert!(bench.get::<api::core::v1::Pod>("lost").is_none());
 }
 
@@ -377,7 +380,7 @@ fn a_readiness_gate_keeps_a_pod_unready() {
     let mut bench = Bench::new();
     bench.put(&pod("web", r#"{"name":"c","image":"nginx"}"#, more));
     bench.run(5.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Running c+=running SIC");
+    assert_eq!(bench.history("web").last().unwrap(), "Running c+=running SIC");
     bench.edit::<api::core::v1::Pod>("web", |pod| {
         let gate = api::core::v1::PodCondition {
             type_: "lb".into(),
@@ -387,7 +390,7 @@ fn a_readiness_gate_keeps_a_pod_unready() {
         std::sync::Arc::make_mut(&mut pod.status).conditions.push(gate);
     });
     bench.run(3.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Running c+=running SICR");
+    assert_eq!(bench.history("web").last().unwrap(), "Running c+=running SICR");
 }
 
 /// Sets the requests and limits of the Pod's only container, like the `resize` subresource.
@@ -407,7 +410,7 @@ const RESIZABLE: &str = r#"{"name":"c","image":"nginx",
     "resources":{"requests":{"cpu":"700m","memory":"200Mi"},"limits":{"cpu":"700m","memory":"200Mi"}}}"#;
 
 #[test]
-fn processors_are_resized_in_place_and_memory_with_a_restart() {
+fn cpu_is_resized_in_place_and_memory_with_a_restart() {
     let mut bench = Bench::new();
     bench.put(&pod("web", RESIZABLE, ""));
     bench.run(5.0);
@@ -440,7 +443,7 @@ fn processors_are_resized_in_place_and_memory_with_a_restart() {
 }
 
 #[test]
-fn a_resize_without_room_waits_or_never_happens() {
+fn a_resize_without_capacity_is_deferred_or_infeasible() {
     let mut bench = Bench::new();
     bench.put(&pod("web", RESIZABLE, ""));
     bench.put(&pod(
@@ -470,7 +473,7 @@ fn a_resize_without_room_waits_or_never_happens() {
 }
 
 #[test]
-fn a_container_with_another_image_is_started_anew() {
+fn changing_the_image_restarts_the_container() {
     let mut bench = Bench::new();
     bench.put(&pod("web", r#"{"name":"c","image":"nginx:1.26"}"#, ""));
     bench.run(5.0);
@@ -479,24 +482,24 @@ fn a_container_with_another_image_is_started_anew() {
         pod.spec.edit().containers[0].image = "nginx:1.27".into();
     });
     bench.run(5.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Running c+#1=running<Completed:0 SICR");
+    assert_eq!(bench.history("web").last().unwrap(), "Running c+#1=running<Completed:0 SICR");
     assert_eq!(bench.pod("web").status.container_statuses[0].image, "docker.io/library/nginx:1.27");
     let text = "Killing Container c definition changed, will be restarted".to_string();
     assert!(bench.events("web").contains(&text));
 }
 
 #[test]
-fn a_condition_that_somebody_else_changed_is_put_right() {
+fn an_externally_changed_condition_is_restored() {
     let mut bench = Bench::new();
     bench.put(&pod("web", r#"{"name":"nginx","image":"nginx:1.27"}"#, ""));
     bench.run(10.0);
-    let well = bench.story("web").last().cloned();
+    let well = bench.history("web").last().cloned();
     bench.edit::<Pod>("web", |pod| {
         let conditions = &mut Arc::make_mut(&mut pod.status).conditions;
         let ready = conditions.iter_mut().find(|c| c.type_ == "Ready").expect("it is ready");
         ready.status = base::lit!("False");
     });
-    assert_ne!(bench.story("web").last().cloned(), well);
+    assert_ne!(bench.history("web").last().cloned(), well);
     bench.run(11.0);
-    assert_eq!(bench.story("web").last().cloned(), well);
+    assert_eq!(bench.history("web").last().cloned(), well);
 }

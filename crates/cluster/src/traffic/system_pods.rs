@@ -27,7 +27,7 @@ const METRICS_IMAGE: &str = "metrics-server";
 
 /// The add-on that a Pod belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Front {
+pub(crate) enum SystemPod {
     /// Cluster DNS.
     Dns,
     /// The ingress controller.
@@ -38,7 +38,7 @@ pub(crate) enum Front {
 
 impl Cluster {
     /// Registers a Pod that was assigned an IP address, with its host ports and add-on role.
-    pub(super) fn pod_came(&mut self, node: &Str, ip: IpAddr, namespace: Str, name: Str) {
+    pub(super) fn pod_added(&mut self, node: &Str, ip: IpAddr, namespace: Str, name: Str) {
         let object = self.server.get(Pod::INFO, &namespace, &name);
         self.fabric.set_pod(ip, PodSite { node: node.clone(), namespace, name });
         let Some(pod) = object.as_ref().and_then(|object| object.get::<Pod>()) else { return };
@@ -60,22 +60,22 @@ impl Cluster {
         let running = |image: &str| pod.spec.containers.iter().find(|c| c.image.contains(image));
         let controller = running(INGRESS_IMAGE);
         if pod.metadata.labels.text(DNS_LABEL) == Some("kube-dns") {
-            self.fronts.insert(ip, Front::Dns);
+            self.system_pods.insert(ip, SystemPod::Dns);
         } else if let Some(container) = controller {
-            self.fronts.insert(ip, Front::Ingress);
+            self.system_pods.insert(ip, SystemPod::Ingress);
             self.start_ingress(pod, container, node);
         } else if running(METRICS_IMAGE).is_some() {
-            self.fronts.insert(ip, Front::Metrics);
+            self.system_pods.insert(ip, SystemPod::Metrics);
             self.start_metrics();
         }
     }
 
     /// Unregisters a Pod that released its IP address.
-    pub(super) fn pod_went(&mut self, ip: IpAddr) {
+    pub(super) fn pod_removed(&mut self, ip: IpAddr) {
         self.fabric.remove_pod(ip);
-        let was = self.fronts.remove(&ip);
-        let left = self.fronts.values().any(|front| *front == Front::Ingress);
-        if was == Some(Front::Ingress) && !left {
+        let was = self.system_pods.remove(&ip);
+        let left = self.system_pods.values().any(|system_pod| *system_pod == SystemPod::Ingress);
+        if was == Some(SystemPod::Ingress) && !left {
             self.pids_of(ComponentKind::Ingress, "").into_iter().for_each(|pid| self.stop(pid));
         }
     }

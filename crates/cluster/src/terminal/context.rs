@@ -38,7 +38,7 @@ impl Watches {
 }
 
 /// A command's access to the cluster, the terminal's files and its watches.
-pub(super) struct Desk<'a, 'b> {
+pub(super) struct KubectlContext<'a, 'b> {
     pub cluster: &'a mut Cluster,
     pub files: Files<'b>,
     pub folder: &'a Str,
@@ -48,7 +48,7 @@ pub(super) struct Desk<'a, 'b> {
     pub command: u32,
     pub watches: &'a mut Watches,
     /// The etcd result for the current step.
-    pub agreed: Agreed,
+    pub etcd_result: EtcdResult,
     /// Set if the current step has to wait for etcd, in which case it is rolled back.
     pub waits: Option<Needs>,
     /// Keep-alive connections from earlier requests.
@@ -60,7 +60,7 @@ type Ends = (Origin, To, u16, Option<Str>);
 
 /// The etcd result for one step of a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Agreed {
+pub(super) enum EtcdResult {
     /// Nothing has been submitted to etcd.
     #[default]
     Not,
@@ -72,14 +72,14 @@ pub(super) enum Agreed {
     No(NoAnswer),
 }
 
-impl Agreed {
+impl EtcdResult {
     /// Returns the result for a step that cannot wait: success if etcd has a leader.
-    pub fn at_once(cluster: &Cluster) -> Agreed {
-        if cluster.store_answers() { Agreed::Yes } else { Agreed::No(NoAnswer::TimedOut) }
+    pub fn at_once(cluster: &Cluster) -> EtcdResult {
+        if cluster.store_answers() { EtcdResult::Yes } else { EtcdResult::No(NoAnswer::TimedOut) }
     }
 }
 
-impl Desk<'_, '_> {
+impl KubectlContext<'_, '_> {
     /// Returns a substitute response if the request cannot run because etcd is unavailable or has
     /// not responded yet.
     fn withheld(&mut self, request: &HttpRequest) -> Option<Response> {
@@ -87,10 +87,10 @@ impl Desk<'_, '_> {
             return Some(Response::default());
         }
         let needs = self.cluster.must_wait(|| Needs::of_http(request))?;
-        match self.agreed {
-            Agreed::Yes => None,
-            Agreed::No(why) => Some(answer(no_answer(request, needs, why))),
-            Agreed::Not | Agreed::Asked => {
+        match self.etcd_result {
+            EtcdResult::Yes => None,
+            EtcdResult::No(why) => Some(answer(no_answer(request, needs, why))),
+            EtcdResult::Not | EtcdResult::Asked => {
                 self.waits = Some(needs);
                 Some(Response::default())
             }
@@ -100,7 +100,7 @@ impl Desk<'_, '_> {
     /// Sends a call, reusing a keep-alive connection to the same server.
     fn send(&mut self, call: &mut network::Call) -> network::Trace {
         let ends = (call.from.clone(), call.to.clone(), call.port, call.server_name.clone());
-        let open = self.open.iter().position(|(own, _)| *own == ends);
+        let open = self.open.iter().position(|(open_ends, _)| *open_ends == ends);
         call.over = open.map(|at| self.open.remove(at).1);
         let trace = self.cluster.request(call);
         if let Payload::Http(request) = &call.payload
@@ -128,7 +128,7 @@ fn answer(response: apiserver::http::Response) -> Response {
     Response { code: response.code, headers: response.headers, body: response.body }
 }
 
-impl kubectl::Server for Desk<'_, '_> {
+impl kubectl::Server for KubectlContext<'_, '_> {
     fn http(&mut self, method: &str, path: &str, headers: Headers<'_>, body: &[u8]) -> Response {
         if !self.cluster.server_running {
             return Response::default();
@@ -188,7 +188,7 @@ impl kubectl::Server for Desk<'_, '_> {
     }
 
     fn feed(&mut self, stream: u32, channel: u8, bytes: &[u8]) {
-        self.cluster.carry_bytes(stream, channel, bytes);
+        self.cluster.write_stream(stream, channel, bytes);
     }
 
     fn take(&mut self, stream: u32) -> Vec<(u8, Vec<u8>)> {
@@ -256,7 +256,7 @@ impl kubectl::Server for Desk<'_, '_> {
             }
         }
         let (at, trace) = (self.cluster.now, self.send(&mut call));
-        self.cluster.hear(&trace, &call.from);
+        self.cluster.record_request(&trace, &call.from);
         let (from, url) = (from.into(), question.url.as_str().into());
         self.cluster.note_asked(self.line, Asked { at, from, url, trace: trace.clone() });
         match (trace.http(), trace.outcome.error()) {

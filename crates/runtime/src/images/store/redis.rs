@@ -7,7 +7,7 @@
 use base::{BTreeMap, Str};
 
 use super::{BYTES_MAX, Question, Store, WORD, escape, unescape};
-use crate::server::Desk;
+use crate::server::RequestContext;
 use crate::shell::text::fits;
 
 /// A Redis value. `kind` is `s` (string), `l` (list), `t` (set), `h` (hash) or `z` (sorted set).
@@ -36,7 +36,7 @@ pub fn answer(
     store: &Store,
     question: Option<Question>,
     text: &str,
-    at: &mut Desk<'_>,
+    at: &mut RequestContext<'_>,
 ) -> Result<String, (Str, u16)> {
     let wire = question.is_none();
     let question = question.unwrap_or(Question { text: text.into(), ..Question::default() });
@@ -50,10 +50,11 @@ pub fn answer(
             split(line)
         };
         let Some(name) = words.first().map(|word| word.to_lowercase()) else { continue };
-        let own = matches!(name.as_str(), "ping" | "config" | "info" | "role" | "auth" | "echo");
+        let is_local =
+            matches!(name.as_str(), "ping" | "config" | "info" | "role" | "auth" | "echo");
         let leader = store.setting("replicaof").chain(store.setting("slaveof")).next();
         if let Some((host, port)) = leader.and_then(|leader| leader.split_once(' '))
-            && !own
+            && !is_local
         {
             return Err((host.into(), port.trim().parse().unwrap_or(6379)));
         }
@@ -143,7 +144,7 @@ fn run(
     args: &[String],
     keys: &mut Keys,
     changed: &mut bool,
-    at: &Desk<'_>,
+    at: &RequestContext<'_>,
     follows: bool,
 ) -> Reply {
     let now = at.now.unix_seconds();

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use base::{Duration, Str};
 use network::{Call, HttpRequest, Origin, Outcome, Payload, Response, To, Trace};
 
+use super::context::{Act, ProcessEnv};
 use super::fill::{Known, fill};
-use super::inside::{Act, ProcessEnv};
 use super::store::{Question, WORD};
 use crate::shell::compile;
 
@@ -54,7 +54,7 @@ pub struct Ask {
 
 /// A parsed client command line.
 #[derive(Default)]
-struct Said {
+struct ParsedArgs {
     question: Question,
     host: String,
     port: Option<u16>,
@@ -62,7 +62,7 @@ struct Said {
     given: bool,
 }
 
-impl Said {
+impl ParsedArgs {
     fn set(&mut self, what: &str, value: &str) {
         let question = &mut self.question;
         match what {
@@ -110,12 +110,12 @@ impl Client {
         self: &Arc<Client>,
         words: &[String],
         input: Option<&str>,
-        around: &ProcessEnv<'_>,
+        process_env: &ProcessEnv<'_>,
     ) -> Act {
-        let mut said = self.read(words, around);
-        if !said.given && !self.pings && !self.reads {
+        let mut parsed = self.read(words, process_env);
+        if !parsed.given && !self.pings && !self.reads {
             match input {
-                Some(text) => said.question.text = text.into(),
+                Some(text) => parsed.question.text = text.into(),
                 None => {
                     let args = words[1..].iter().map(Str::from).collect();
                     return match compile(&self.open) {
@@ -129,30 +129,32 @@ impl Client {
         }
         let payload = match (self.pings, self.reads) {
             (true, _) => Payload::Connect,
-            (_, true) => Payload::Http(HttpRequest::get(said.host.as_str(), said.page.as_str())),
-            _ => Payload::Text(said.question.write().into()),
+            (_, true) => {
+                Payload::Http(HttpRequest::get(parsed.host.as_str(), parsed.page.as_str()))
+            }
+            _ => Payload::Text(parsed.question.write().into()),
         };
-        let host = if said.host.is_empty() { "localhost" } else { &said.host };
-        let port = said.port.unwrap_or(self.port);
+        let host = if parsed.host.is_empty() { "localhost" } else { &parsed.host };
+        let port = parsed.port.unwrap_or(self.port);
         Act::Asks(Box::new(Ask { host: host.into(), port, payload, client: self.clone() }))
     }
 
-    fn read(&self, words: &[String], around: &ProcessEnv<'_>) -> Said {
-        let mut said = Said::default();
+    fn read(&self, words: &[String], process_env: &ProcessEnv<'_>) -> ParsedArgs {
+        let mut parsed = ParsedArgs::default();
         for (what, names) in &self.options {
             let variable = names.iter().filter_map(|name| name.strip_prefix('$'));
-            if let Some(value) = { variable }.find_map(|name| around.env.get(name)) {
-                said.set(what, value);
+            if let Some(value) = { variable }.find_map(|name| process_env.env.get(name)) {
+                parsed.set(what, value);
             }
         }
-        let terminal = around.env.get("TERM").is_some_and(|name| name != "dumb");
-        said.question.pretty = terminal;
+        let terminal = process_env.env.get("TERM").is_some_and(|name| name != "dumb");
+        parsed.question.pretty = terminal;
         let mut plain = Vec::new();
         let mut rest = words[1..].iter();
         while let Some(word) = rest.next() {
             match word.as_str() {
-                "--pretty" => (said.question.pretty, said.question.talks) = (true, true),
-                "--line" => said.set("text", rest.next().map_or("", String::as_str)),
+                "--pretty" => (parsed.question.pretty, parsed.question.talks) = (true, true),
+                "--line" => parsed.set("text", rest.next().map_or("", String::as_str)),
                 _ if word.starts_with('-')
                     && word.len() > 1
                     && (plain.is_empty() || !self.first.is_empty()) =>
@@ -164,12 +166,12 @@ impl Client {
                         !word.starts_with("--") && matches!(found, None | Some((_, None)));
                     // For mysql, `-t` selects table output.
                     let frame = letters && self.names[0] == "mysql" && word.contains('t');
-                    said.question.pretty |= frame;
-                    said.question.bare |= letters && !frame && word.contains(['N', 't', 'A']);
+                    parsed.question.pretty |= frame;
+                    parsed.question.bare |= letters && !frame && word.contains(['N', 't', 'A']);
                     match found {
-                        Some((what, Some(value))) => said.set(what, value),
+                        Some((what, Some(value))) => parsed.set(what, value),
                         Some((what, None)) => {
-                            said.set(what, rest.next().map_or("", String::as_str))
+                            parsed.set(what, rest.next().map_or("", String::as_str))
                         }
                         None => {}
                     }
@@ -180,17 +182,17 @@ impl Client {
         match (plain.first(), self.first.as_str()) {
             (None, _) => {}
             (Some(_), "") => {
-                said.question.apart = true;
-                said.set("text", &plain.join(&WORD.to_string()));
+                parsed.question.apart = true;
+                parsed.set("text", &plain.join(&WORD.to_string()));
             }
-            (Some(word), what) => said.set(what, word),
+            (Some(word), what) => parsed.set(what, word),
         }
         if let [_, port] = plain[..]
             && self.first == "host"
         {
-            said.set("port", port);
+            parsed.set("port", port);
         }
-        said
+        parsed
     }
 
     /// Returns the parameter that a flag sets, and its value if it is in the same argument.
@@ -200,11 +202,11 @@ impl Client {
         // A flag defined as `-p=` takes its value only from the same argument.
         let mut joined = None;
         for (what, name) in all {
-            let own = name.strip_suffix('=').unwrap_or(name);
-            match word.strip_prefix(own) {
-                Some("") if own.len() < name.len() => return Some((what, Some(""))),
+            let bare_name = name.strip_suffix('=').unwrap_or(name);
+            match word.strip_prefix(bare_name) {
+                Some("") if bare_name.len() < name.len() => return Some((what, Some(""))),
                 Some("") => return Some((what, None)),
-                Some(rest) if own.starts_with("--") => {
+                Some(rest) if bare_name.starts_with("--") => {
                     if let Some(value) = rest.strip_prefix('=') {
                         return Some((what, Some(value)));
                     }
@@ -213,11 +215,11 @@ impl Client {
                 None => {}
             }
             // In combined flags such as `-tAc TEXT`, the last one takes the value.
-            let letters = !word.starts_with("--") && own.len() == 2;
+            let letters = !word.starts_with("--") && bare_name.len() == 2;
             if joined.is_none()
                 && letters
                 && word.len() > 2
-                && word.ends_with(&own[1..])
+                && word.ends_with(&bare_name[1..])
                 && word[1..].chars().all(char::is_alphabetic)
             {
                 joined = Some((what, None));
@@ -277,8 +279,8 @@ impl Ask {
 
 #[cfg(test)]
 mod tests {
-    use super::super::Nothing;
-    use super::super::book::book;
+    use super::super::EmptyTree;
+    use super::super::catalog::catalog;
     use super::*;
     use crate::shell::vm::Env;
 
@@ -286,17 +288,17 @@ mod tests {
     fn check(line: &str, want: &str) {
         let words: Vec<String> = line.split(' ').map(str::to_string).collect();
         let env: Env = [("PGPASSWORD".into(), "word".into())].into_iter().collect();
-        let around = ProcessEnv { env: &env, hostname: "a", files: &Nothing };
-        let got = match book().client(&words[0]).unwrap().act(&words, None, &around) {
+        let process_env = ProcessEnv { env: &env, hostname: "a", files: &EmptyTree };
+        let got = match catalog().client(&words[0]).unwrap().act(&words, None, &process_env) {
             Act::Asks(ask) => {
-                let said = match &ask.payload {
+                let parsed = match &ask.payload {
                     Payload::Text(text) => {
                         text.trim_matches('\u{1f}').replace(['\u{1f}', WORD], " ")
                     }
                     Payload::Http(request) => format!("{} {}", request.method, request.path),
                     other => format!("{other:?}"),
                 };
-                format!("{}:{} {said}", ask.host, ask.port)
+                format!("{}:{} {parsed}", ask.host, ask.port)
             }
             Act::Runs(..) => "reads".into(),
             other => format!("{other:?}"),

@@ -77,19 +77,21 @@ fn resolv_conf(
     let mut conf = match policy {
         "None" => ResolvConf { servers: Vec::new(), search: [].into(), ndots: 1 },
         "ClusterFirst" | "ClusterFirstWithHostNet" if !servers.is_empty() => {
-            let own = [format!("{namespace}.svc.{domain}"), format!("svc.{domain}"), domain.into()];
-            let own = own.into_iter().map(Str::from);
-            let search = own.chain(node.search.iter().cloned()).collect();
+            let cluster_search =
+                [format!("{namespace}.svc.{domain}"), format!("svc.{domain}"), domain.into()];
+            let cluster_search = cluster_search.into_iter().map(Str::from);
+            let search = cluster_search.chain(node.search.iter().cloned()).collect();
             ResolvConf { servers: servers.to_vec(), search, ndots: 5 }
         }
         _ => node.clone(),
     };
-    if let Some(wish) = &spec.dns_config {
-        conf.servers.extend(wish.nameservers.iter().filter_map(|ip| ip.parse::<IpAddr>().ok()));
+    if let Some(dns_config) = &spec.dns_config {
+        conf.servers
+            .extend(dns_config.nameservers.iter().filter_map(|ip| ip.parse::<IpAddr>().ok()));
         let mut search = conf.search.to_vec();
-        search.extend(wish.searches.iter().cloned());
+        search.extend(dns_config.searches.iter().cloned());
         conf.search = unique(search, SEARCH_MAX).into();
-        let ndots = wish.options.iter().find(|option| option.name == "ndots");
+        let ndots = dns_config.options.iter().find(|option| option.name == "ndots");
         conf.ndots = ndots.and_then(|o| o.value.parse().ok()).unwrap_or(conf.ndots);
     }
     conf.servers = unique(conf.servers, SERVERS_MAX);
@@ -109,8 +111,8 @@ fn unique<T: PartialEq>(all: Vec<T>, most: usize) -> Vec<T> {
 /// Renders `/etc/resolv.conf`, including options that the simulated resolver ignores.
 fn text_of(conf: &ResolvConf, spec: &PodSpec) -> String {
     let mut text = conf.to_string();
-    let wished = spec.dns_config.iter().flat_map(|wish| &wish.options);
-    for option in wished.filter(|option| option.name != "ndots") {
+    let dns_options = spec.dns_config.iter().flat_map(|dns_config| &dns_config.options);
+    for option in dns_options.filter(|option| option.name != "ndots") {
         let started = text.lines().last().is_some_and(|line| line.starts_with("options "));
         match started {
             true => drop(text.pop()),
@@ -169,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn host_network_pods_use_the_node_unless_they_insist() {
+    fn host_network_pods_use_node_dns_by_default() {
         let node = "search example.com\nnameserver 192.168.0.254\n";
         assert_eq!(conf(&policy("ClusterFirst", true)), node);
         assert_eq!(conf(&policy("Default", false)), node);
@@ -180,13 +182,13 @@ mod tests {
     fn a_pod_may_have_settings_of_its_own() {
         let option =
             |name: &str, value: &str| PodDNSConfigOption { name: name.into(), value: value.into() };
-        let wish = PodDNSConfig {
+        let dns_config = PodDNSConfig {
             nameservers: [lit!("192.0.2.1")].into_iter().collect(),
             searches: [lit!("my.dns.search.suffix")].into_iter().collect(),
             options: [option("ndots", "2"), option("edns0", "")].into_iter().collect(),
         };
         let mut spec = policy("None", false);
-        spec.dns_config = Some(Box::new(wish));
+        spec.dns_config = Some(Box::new(dns_config));
         let want = "search my.dns.search.suffix\nnameserver 192.0.2.1\noptions ndots:2 edns0\n";
         assert_eq!(conf(&spec), want);
     }

@@ -16,13 +16,13 @@ use api::{Decode, qos};
 use base::{Duration, Rng, Str, lit};
 use shell::files::{self, Tree, below};
 
-use crate::kubelet::{Ask, Kubelet};
+use crate::kubelet::{Kubelet, PendingRequest};
 use crate::node::version;
 use crate::pods::grace_of;
 use crate::publish::deletion;
 use crate::timers::Timer;
 use crate::volumes::HOST;
-use runtime::ground;
+use runtime::rootfs;
 
 /// The static Pod directory on the node.
 const FOLDER: &str = "etc/kubernetes/manifests/";
@@ -88,24 +88,25 @@ impl Kubelet {
 
     fn edit_host(&mut self, act: impl FnOnce(&mut Tree)) {
         let tree = self.machine.disk(HOST).cloned();
-        let own = crate::node::machine_id(&self.config.name);
-        let mut tree = tree.unwrap_or_else(|| Arc::new(ground::node_files(&own)));
+        let host_id = crate::node::machine_id(&self.config.name);
+        let mut tree = tree.unwrap_or_else(|| Arc::new(rootfs::node_files(&host_id)));
         act(Arc::make_mut(&mut tree));
-        self.machine.bring_disk(HOST.into(), tree);
+        self.machine.insert_disk(HOST.into(), tree);
     }
 
     /// Starts and stops static Pods if any manifest changed.
-    pub(crate) fn look_at_manifests(&mut self) {
+    pub(crate) fn sync_manifests(&mut self) {
         let Some(tree) = self.machine.disk(HOST) else { return };
-        let known = self.agent.manifests.iter().map(|(name, own)| (&**name, &own.text));
+        let known = self.agent.manifests.iter().map(|(name, loaded)| (&**name, &loaded.text));
         if manifests(tree).eq(known) {
             return;
         }
         let tree = tree.clone();
         let mut kept = std::mem::take(&mut self.agent.manifests);
-        kept.retain(|name, own| {
-            let stays = manifests(&tree).any(|(file, text)| file == &**name && *text == own.text);
-            if let Some(uid) = own.uid.as_ref().filter(|_| !stays) {
+        kept.retain(|name, loaded| {
+            let stays =
+                manifests(&tree).any(|(file, text)| file == &**name && *text == loaded.text);
+            if let Some(uid) = loaded.uid.as_ref().filter(|_| !stays) {
                 self.stop_static(uid);
             }
             stays
@@ -167,7 +168,7 @@ impl Kubelet {
 
     fn stop_static(&mut self, uid: &Str) {
         if let Some(mirror) = self.agent.mirrors.remove(uid).and_then(|mirror| mirror.pod) {
-            self.ask(Ask::Mirror(Str::new()), deletion(&mirror));
+            self.ask(PendingRequest::Mirror(Str::new()), deletion(&mirror));
         }
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let mut pod = (*worker.pod).clone();
@@ -194,7 +195,7 @@ impl Kubelet {
             }
             // The mirror Pod is stale or terminating. Delete it; it is recreated if its static Pod
             // still exists.
-            None => self.ask(Ask::Mirror(Str::new()), deletion(pod)),
+            None => self.ask(PendingRequest::Mirror(Str::new()), deletion(pod)),
         }
         true
     }
@@ -250,7 +251,7 @@ impl Kubelet {
         if let Some(mirror) = self.agent.mirrors.get_mut(uid) {
             mirror.asking = true;
         }
-        self.ask(Ask::Mirror(uid.clone()), request);
+        self.ask(PendingRequest::Mirror(uid.clone()), request);
     }
 
     /// Handles the response to a mirror Pod write.

@@ -47,8 +47,8 @@ fn read(text: &'static str) -> Vec<System> {
     let mut file: Option<(Str, String)> = None;
     for line in text.lines().chain(["=="]) {
         if let Some((_, content)) = &mut file {
-            if let Some(own) = line.strip_prefix('|') {
-                content.push_str(own);
+            if let Some(line_text) = line.strip_prefix('|') {
+                content.push_str(line_text);
                 content.push('\n');
                 continue;
             }
@@ -96,10 +96,10 @@ fn read(text: &'static str) -> Vec<System> {
 }
 
 /// Returns the index of an image's base OS, for use with [`at`].
-pub fn system_of(inside: &ImageContext) -> usize {
+pub fn system_of(image_context: &ImageContext) -> usize {
     let all = systems();
-    let named = |system: &System| system.images.iter().any(|name| *name == inside.name);
-    let tagged = |system: &System| !system.tag.is_empty() && inside.tag.contains(system.tag);
+    let named = |system: &System| system.images.iter().any(|name| *name == image_context.name);
+    let tagged = |system: &System| !system.tag.is_empty() && image_context.tag.contains(system.tag);
     all.iter().position(named).or_else(|| all.iter().position(tagged)).unwrap_or(all.len() - 1)
 }
 
@@ -123,7 +123,7 @@ pub fn node_files(machine: &str) -> Tree {
 /// Returns a failing program if nginx cannot create its cache directory, because it runs as a
 /// non-root user or on a read-only filesystem.
 pub fn cannot_write(set: &Settings, files: &Files<'_>) -> Option<Program> {
-    if set.inside.name != "nginx" || !set.title.starts_with("nginx") {
+    if set.image_context.name != "nginx" || !set.title.starts_with("nginx") {
         return None;
     }
     let place = "/var/cache/nginx/client_temp";
@@ -138,10 +138,10 @@ pub fn cannot_write(set: &Settings, files: &Files<'_>) -> Option<Program> {
 impl System {
     /// Returns whether `image`, which is based on this OS, lacks the named tool.
     pub fn lacks(&self, image: &str, name: &str) -> bool {
-        let mut own = self.has.iter().filter(|(owner, _)| *owner == image);
+        let mut extras = self.has.iter().filter(|(owner, _)| *owner == image);
         (self.known.is_empty() || self.known.contains(&image))
             && self.lacks.contains(&name)
-            && !own.any(|(_, tools)| tools.contains(&name))
+            && !extras.any(|(_, tools)| tools.contains(&name))
     }
 }
 
@@ -164,7 +164,7 @@ impl<'a> RootFs<'a> {
     /// Creates the root filesystem of a container. `listening` lists the ports that `netstat`
     /// shows.
     pub fn new(set: &'a Settings, hostname: &'a str, now: Instant, listening: &'a str) -> Self {
-        let (system, used) = (at(set.system), set.inside.image.memory);
+        let (system, used) = (at(set.system), set.image_context.image.memory);
         RootFs { set, system, hostname, now, listening, used, serves: false, page: None }
     }
 
@@ -188,7 +188,8 @@ impl<'a> RootFs<'a> {
 
     /// Returns the directories that the image adds to its base OS.
     fn dirs(&self) -> impl Iterator<Item = &'static str> {
-        let more = self.system.more.iter().filter(|(image, _)| *image == self.set.inside.name);
+        let more =
+            self.system.more.iter().filter(|(image, _)| *image == self.set.image_context.name);
         more.flat_map(|(_, dirs)| dirs.iter().copied())
     }
 
@@ -197,9 +198,9 @@ impl<'a> RootFs<'a> {
         // As on Linux, files outside the cgroup directory describe the node, not the container.
         let (cpu, memory) = self.set.node;
         let kib = memory / 1_024;
-        let limit = |own: i64, all: i64, scale: i64| match own == all {
+        let limit = |value: i64, all: i64, scale: i64| match value == all {
             true => "max".to_string(),
-            false => (own * scale).to_string(),
+            false => (value * scale).to_string(),
         };
         let up = self.now.since(Instant::START - Duration::mins(90)).as_secs();
         Some(match path {
@@ -244,20 +245,22 @@ impl<'a> RootFs<'a> {
             _ => {
                 let (pid, file) = path.strip_prefix("/proc/")?.split_once('/')?;
                 // `/proc/PID/root` of another container exposes only its image's files.
-                if let Some(own) = file.strip_prefix("root") {
+                if let Some(value) = file.strip_prefix("root") {
                     let pid = pid.parse::<u32>().ok()?;
                     let (_, set) = self.set.near.iter().find(|(other, _)| *other == pid)?;
-                    let brought = set.inside.files().iter().find(|(path, _)| path == own);
-                    let system = || at(set.system).files.get(own.strip_prefix('/')?)?.text();
-                    return brought.map(|(_, text)| text).or_else(system).map(Str::to_string);
+                    let image_file =
+                        set.image_context.files().iter().find(|(path, _)| path == value);
+                    let system = || at(set.system).files.get(value.strip_prefix('/')?)?.text();
+                    return image_file.map(|(_, text)| text).or_else(system).map(Str::to_string);
                 }
                 let pid = if pid == "self" { 1 } else { pid.parse::<u32>().ok()? };
                 match file {
                     "status" => {
                         // Non-root processes have no capabilities.
-                        let rights = if self.set.user.uid == 0 { self.set.rights } else { 0 };
+                        let capabilities =
+                            if self.set.user.uid == 0 { self.set.capabilities } else { 0 };
                         let sets: String = ["CapPrm", "CapEff", "CapBnd"]
-                            .map(|name| format!("{name}:\t{rights:016x}\n"))
+                            .map(|name| format!("{name}:\t{capabilities:016x}\n"))
                             .concat();
                         format!(
                             "Name:\tmain\nState:\tS (sleeping)\nTgid:\t{pid}\nPid:\t{pid}\nPPid:\t0\nThreads:\t1\n\
@@ -269,7 +272,7 @@ impl<'a> RootFs<'a> {
                     "maps" => format!(
                         "55a000000000-55a000021000 r-xp 00000000 fe:01 131 /usr/sbin/{}\n\
                          7ffc00000000-7ffc00021000 rw-p 00000000 00:00 0 [stack]\n",
-                        self.set.inside.name
+                        self.set.image_context.name
                     ),
                     "cmdline" => format!("{}\0", self.set.title.replace(' ', "\0")),
                     "comm" => {
@@ -290,8 +293,8 @@ const PROC: &str = "/etc/hostname /proc/1/cmdline /proc/1/status /proc/cpuinfo /
 
 /// Returns whether a base OS file describes the same OS as the image's version of it, comparing
 /// `ID=` lines.
-fn is_told_by(node: &Node, brought: &str) -> bool {
-    let id = brought.lines().find(|line| line.starts_with("ID="));
+fn describes_same_os(node: &Node, image_file: &str) -> bool {
+    let id = image_file.lines().find(|line| line.starts_with("ID="));
     id.is_none_or(|id| node.text().is_some_and(|text| text.lines().any(|line| line == id)))
 }
 
@@ -300,18 +303,19 @@ impl Below for RootFs<'_> {
         if let Some(text) = self.proc(path) {
             return Some(Node::new(Kind::File(text.into(), 0), 0o444));
         }
-        if let Some((_, text)) = self.page.as_ref().filter(|(own, _)| own == path) {
+        if let Some((_, text)) = self.page.as_ref().filter(|(candidate, _)| candidate == path) {
             return Some(Node::file(text.clone()));
         }
         // The kubelet mounts a world-writable file at the termination message path.
         if path == self.set.message_path {
             return Some(Node::new(Kind::File(Str::new(), 0), 0o666));
         }
-        let brought = self.set.inside.files().iter().find(|(own, _)| own == path);
+        let image_file =
+            self.set.image_context.files().iter().find(|(candidate, _)| candidate == path);
         // The image's file wins if it names a different OS than the base file does.
-        if self.set.inside.image.shell
+        if self.set.image_context.image.shell
             && let Some(node) = self.system.files.get(&path[1..])
-            && brought.is_none_or(|(_, text)| is_told_by(node, text))
+            && image_file.is_none_or(|(_, text)| describes_same_os(node, text))
         {
             return Some(node.clone());
         }
@@ -319,13 +323,13 @@ impl Below for RootFs<'_> {
         if self.dirs().any(|dir| dir == &path[1..]) {
             return Some(Node::new(Kind::Dir, 0o777));
         }
-        let text = brought?.1.clone();
+        let text = image_file?.1.clone();
         let runs = path.contains("/bin/") || text.starts_with("#!");
         Some(Node::new(Kind::File(text, 0), if runs { 0o755 } else { 0o644 }))
     }
 
     fn names(&self, start: &str, add: &mut dyn FnMut(&str)) {
-        if self.set.inside.image.shell {
+        if self.set.image_context.image.shell {
             let files = below(&self.system.files, &start[1..]);
             files.for_each(|(rest, _)| add(&format!("{start}{rest}")));
             if matches!(start, "/bin/" | "/usr/bin/") {
@@ -335,20 +339,20 @@ impl Below for RootFs<'_> {
         self.dirs()
             .filter(|dir| dir.starts_with(&start[1..]))
             .for_each(|dir| add(&format!("/{dir}")));
-        let own = self.set.inside.files().iter().map(|(path, _)| path.as_str());
+        let image_paths = self.set.image_context.files().iter().map(|(path, _)| path.as_str());
         let page = self.page.iter().map(|(path, _)| path.as_str());
         let system =
             matches!(start.get(..4), None | Some("/etc" | "/pro" | "/sys")).then_some(PROC);
         let system = system.into_iter().flat_map(|all| all.split(' '));
-        own.chain(page).chain(system).filter(|path| path.starts_with(start)).for_each(add);
+        image_paths.chain(page).chain(system).filter(|path| path.starts_with(start)).for_each(add);
     }
 
     fn open(&self) -> bool {
-        self.serves || self.set.inside.image.open
+        self.serves || self.set.image_context.image.open
     }
 
     fn asked(&self, path: &str) -> Option<Str> {
-        self.set.inside.file(path)
+        self.set.image_context.file(path)
     }
 }
 

@@ -8,14 +8,14 @@ use api::operator::is_operator;
 use base::{Duration, Str};
 use network::Protocol;
 
-use super::ask::{Ask, Client};
-use super::behaviour::{Behaviour, Line, version};
-use super::book::book;
+use super::behavior::{Behavior, Line, version};
+use super::catalog::catalog;
+use super::client::{Ask, Client};
 use super::fill::{Known, fill};
-use super::{folder, is_userland, language, own};
-use crate::ground;
-use crate::image::{Catalogue, Image, Reference};
+use super::{file_server, is_userland, language, unknown};
+use crate::image::{Image, ImageRegistry, Reference};
 use crate::program::{Program, quoted};
+use crate::rootfs;
 use crate::server::Server;
 use crate::shell::vm::Env;
 use crate::shell::{Script, compile};
@@ -73,19 +73,20 @@ pub struct ImageContext {
     /// The ports that the container declares or that its probes and hooks use.
     pub ports: Vec<(u16, Protocol)>,
     /// Whether the container runs to completion, like an init container or a Job's container.
-    pub works: bool,
+    pub runs_to_completion: bool,
     /// Whether this is the Pod's only app container.
     pub alone: bool,
     /// Whether the container looks like an operator, which would reconcile custom resources on a
     /// real cluster.
-    pub operates: bool,
+    pub is_operator_image: bool,
 }
 
 impl PartialEq for ImageContext {
     fn eq(&self, other: &ImageContext) -> bool {
         Arc::ptr_eq(&self.image, &other.image)
             && (&self.name, &self.tag, &self.folder) == (&other.name, &other.tag, &other.folder)
-            && (&self.ports, self.works, self.alone) == (&other.ports, other.works, other.alone)
+            && (&self.ports, self.runs_to_completion, self.alone)
+                == (&other.ports, other.runs_to_completion, other.alone)
     }
 }
 
@@ -104,14 +105,14 @@ impl ImageContext {
     }
 
     /// Creates the context for the container at `index`, counting init containers first.
-    pub fn new(catalogue: &Catalogue, pod: &PodSpec, index: usize) -> ImageContext {
+    pub fn new(image_registry: &ImageRegistry, pod: &PodSpec, index: usize) -> ImageContext {
         let spec = container_of(pod, index);
         let (image, short, tag) = match Reference::parse(&spec.image) {
             Ok(reference) => {
-                let image = catalogue.find(&reference).clone();
+                let image = image_registry.find(&reference).clone();
                 (image, Str::from(reference.short()), reference.tag)
             }
-            Err(_) => (catalogue.unknown(), spec.image.clone(), Str::new()),
+            Err(_) => (image_registry.unknown(), spec.image.clone(), Str::new()),
         };
         let init = index < pod.init_containers.len() && !is_sidecar(spec);
         let ports = ports(spec);
@@ -122,10 +123,10 @@ impl ImageContext {
             name: short.rsplit('/').next().unwrap_or_default().into(),
             tag,
             folder: spec.working_dir.clone(),
-            works: init || ends && ports.is_empty() && !watched,
+            runs_to_completion: init || ends && ports.is_empty() && !watched,
             ports,
             alone: pod.containers.len() == 1,
-            operates: is_operator(spec),
+            is_operator_image: is_operator(spec),
         }
     }
 
@@ -134,7 +135,7 @@ impl ImageContext {
         &self,
         command: &[Str],
         args: &[Str],
-        around: &ProcessEnv<'_>,
+        process_env: &ProcessEnv<'_>,
     ) -> Result<Program, String> {
         let image = &*self.image;
         if let Some(program) = &image.program
@@ -147,7 +148,7 @@ impl ImageContext {
         if let Some((names, message)) = &image.needs
             && command.is_empty()
             && name == image.main()
-            && !names.iter().any(|name| around.env.get(name).is_some_and(|v| !v.is_empty()))
+            && !names.iter().any(|name| process_env.env.get(name).is_some_and(|v| !v.is_empty()))
         {
             let takes = Duration::millis(300);
             return Ok(Program::Task { takes, prints: format!("{message}\n").into(), code: 1 });
@@ -158,9 +159,9 @@ impl ImageContext {
         if self.client(name).is_some() {
             return Ok(Program::Script(quoted(&words), Vec::new()));
         }
-        match self.command(&words, Some(""), true, around) {
-            Some(Act::Serves(server)) if self.own(name) => {
-                Ok(own::with_calls(*server, &words, around.env))
+        match self.command(&words, Some(""), true, process_env) {
+            Some(Act::Serves(server)) if self.is_unknown_program(name) => {
+                Ok(unknown::with_calls(*server, &words, process_env.env))
             }
             Some(Act::Serves(server)) => Ok(Program::Server(Arc::new(*server))),
             Some(Act::Runs(script, args)) => Ok(Program::Script(script, args)),
@@ -184,32 +185,32 @@ impl ImageContext {
         words: &[String],
         input: Option<&str>,
         last: bool,
-        around: &ProcessEnv<'_>,
+        process_env: &ProcessEnv<'_>,
     ) -> Option<Act> {
         let words = &words[wrappers(words)..];
         let first = words.first()?;
         let name = base_name(first);
         if let Some(client) = self.client(name) {
-            return Some(client.act(words, input, around));
+            return Some(client.act(words, input, process_env));
         }
-        if name == own::SERVER {
-            return self.command(&words[1..], input, true, around);
+        if name == unknown::SERVER {
+            return self.command(&words[1..], input, true, process_env);
         }
-        if folder::is_httpd(&self.name, name) {
-            return Some(folder::httpd(words, &self.folder));
+        if file_server::is_httpd(&self.name, name) {
+            return Some(file_server::httpd(words, &self.folder));
         }
-        if let Some(behaviour) = self.behaviour(name, words.get(1)) {
-            let mut act = behaviour.act(&Line { words, tag: &self.tag, around });
+        if let Some(behavior) = self.behavior(name, words.get(1)) {
+            let mut act = behavior.act(&Line { words, tag: &self.tag, process_env });
             if let Act::Serves(server) = &mut act
                 && self.image.open
                 && server.greeting.is_empty()
             {
-                server.greeting.push(own::greeting(self, &server.ports));
+                server.greeting.push(unknown::greeting(self, &server.ports));
             }
             return Some(act);
         }
-        let brought = if first.contains('/') { around.files.read(first) } else { None };
-        if let Some(text) = brought.as_ref().filter(|text| text.starts_with("#!")) {
+        let image_file = if first.contains('/') { process_env.files.read(first) } else { None };
+        if let Some(text) = image_file.as_ref().filter(|text| text.starts_with("#!")) {
             let head = text.lines().next().unwrap_or_default();
             if head.ends_with("sh") || head.contains("sh ") {
                 let args = words[1..].iter().map(Str::from).collect();
@@ -222,42 +223,46 @@ impl ImageContext {
         if let Some(act) = language::act(self, name, words) {
             return Some(act);
         }
-        let program = brought.is_some_and(|text| text.starts_with(BINARY));
-        let own = self.own(name) || program && !is_userland(name);
-        own.then(|| own::act(self, words, last, around))
+        let program = image_file.is_some_and(|text| text.starts_with(BINARY));
+        let is_unknown = self.is_unknown_program(name) || program && !is_userland(name);
+        is_unknown.then(|| unknown::act(self, words, last, process_env))
     }
 
     /// Returns whether the image provides `program` in addition to the standard Unix tools.
     pub fn has(&self, program: &str) -> bool {
         let name = base_name(program);
-        self.own(name)
-            || folder::is_httpd(&self.name, name)
+        self.is_unknown_program(name)
+            || file_server::is_httpd(&self.name, name)
             || self.client(name).is_some()
-            || self.image.programs.iter().any(|own| own.names.iter().any(|own| own == name))
+            || self
+                .image
+                .programs
+                .iter()
+                .any(|candidate| candidate.names.iter().any(|candidate| candidate == name))
     }
 
     /// Returns whether the image defines a program for this name and first argument.
     pub fn brings(&self, name: &str, first: Option<&str>) -> bool {
         let first = first.map(str::to_string);
-        self.image.programs.iter().any(|own| own.fits(name, first.as_ref()))
+        self.image.programs.iter().any(|candidate| candidate.fits(name, first.as_ref()))
     }
 
     /// Returns whether the image has the named standard Unix tool.
     fn has_tool(&self, name: &str) -> bool {
         let known = is_userland(name) || shell::commands::knows(name);
-        known && !ground::at(ground::system_of(self)).lacks(&self.name, name)
+        known && !rootfs::at(rootfs::system_of(self)).lacks(&self.name, name)
     }
 
     /// Returns a file from the image. In an unknown image, any requested file is assumed to exist.
     pub fn file(&self, path: &str) -> Option<Str> {
-        let known = self.files().iter().find(|(own, _)| own == path);
-        let own = || {
+        let known = self.files().iter().find(|(assumed, _)| assumed == path);
+        let assumed = || {
             let name = base_name(path);
             let file = self.image.open && !name.is_empty() && !path.starts_with("/dev/");
             let program = path.contains("/bin/") || !name.contains('.');
             file.then(|| if program { BINARY.into() } else { Str::new() })
         };
-        known.map(|(_, text)| text.clone()).or_else(own)
+        known.map(|(_, text)| text.clone()).or_else(assumed)
     }
 
     /// Returns the files that the image adds to its base OS, by absolute path.
@@ -266,12 +271,12 @@ impl ImageContext {
     }
 
     /// Returns whether `name` is treated as an unknown application program.
-    fn own(&self, name: &str) -> bool {
+    fn is_unknown_program(&self, name: &str) -> bool {
         (self.image.open || self.image.language) && !is_userland(name)
     }
 
-    fn behaviour(&self, name: &str, first: Option<&String>) -> Option<&Behaviour> {
-        let fits = |behaviour: &&Behaviour| behaviour.fits(name, first);
+    fn behavior(&self, name: &str, first: Option<&String>) -> Option<&Behavior> {
+        let fits = |behavior: &&Behavior| behavior.fits(name, first);
         let of = |image: &'_ Image| -> Option<usize> {
             // Prefer a definition for this subcommand over a general one.
             let special =
@@ -281,17 +286,19 @@ impl ImageContext {
         match of(&self.image) {
             Some(at) => self.image.programs.get(at),
             None if self.image.open => {
-                book().official().find_map(|image| image.programs.get(of(image)?))
+                catalog().official().find_map(|image| image.programs.get(of(image)?))
             }
             None => None,
         }
     }
 
     fn client(&self, name: &str) -> Option<&'static Arc<Client>> {
-        let client = book().client(name)?;
+        let client = catalog().client(name)?;
         // These helper clients are always available, for the scripts in `images.txt`.
         let plain = matches!(name, "reach" | "fetch" | "keys");
-        let has = plain || self.image.open || self.image.clients.iter().any(|own| own == name);
+        let has = plain
+            || self.image.open
+            || self.image.clients.iter().any(|candidate| candidate == name);
         has.then_some(client)
     }
 }
@@ -364,17 +371,17 @@ fn ports(spec: &Container) -> Vec<(u16, Protocol)> {
             all.push((port, Protocol::Tcp));
         }
     };
-    let own = |host: &str| matches!(host, "" | "localhost" | "127.0.0.1");
+    let is_local = |host: &str| matches!(host, "" | "localhost" | "127.0.0.1");
     let probes = [&spec.startup_probe, &spec.liveness_probe, &spec.readiness_probe];
     for probe in probes.into_iter().flatten() {
         let probe: &Probe = probe;
-        add(probe.http_get.as_ref().filter(|http| own(&http.host)).map(|http| &http.port));
-        add(probe.tcp_socket.as_ref().filter(|tcp| own(&tcp.host)).map(|tcp| &tcp.port));
+        add(probe.http_get.as_ref().filter(|http| is_local(&http.host)).map(|http| &http.port));
+        add(probe.tcp_socket.as_ref().filter(|tcp| is_local(&tcp.host)).map(|tcp| &tcp.port));
         add(probe.grpc.as_ref().map(|grpc| IntOrString::Int(grpc.port)).as_ref());
     }
     if let Some(hooks) = &spec.lifecycle {
         for hook in [&hooks.post_start, &hooks.pre_stop].into_iter().flatten() {
-            add(hook.http_get.as_ref().filter(|http| own(&http.host)).map(|http| &http.port));
+            add(hook.http_get.as_ref().filter(|http| is_local(&http.host)).map(|http| &http.port));
         }
     }
     all

@@ -49,7 +49,7 @@ fn scripts_print_and_loop() {
 }
 
 #[test]
-fn a_script_that_never_rests_does_not_hang_the_world() {
+fn a_busy_loop_does_not_hang_the_simulation() {
     check(
         "n=0; while true; do n=$((n+1)); if [ $n -gt 20000 ]; then echo $n; break; fi; done",
         "20001\n",
@@ -140,9 +140,9 @@ fn servers_answer_as_their_images_do() {
     assert_eq!(run(netexec, 8080, "/hostname"), "200 web-0");
     let hello = r#"{"name":"c","image":"gcr.io/google-samples/hello-app:1.0"}"#;
     assert_eq!(run(hello, 8080, "/"), "200 Hello, world!\nVersion: 1.0.0\nHostname: web-0\n");
-    let own = r#"{"name":"c","image":"acme/shop:3","ports":[{"containerPort":9000}]}"#;
-    assert_eq!(run(own, 9000, "/"), "200 OK\n");
-    assert_eq!(run(own, 80, "/"), "NotListening");
+    let unknown_image = r#"{"name":"c","image":"acme/shop:3","ports":[{"containerPort":9000}]}"#;
+    assert_eq!(run(unknown_image, 9000, "/"), "200 OK\n");
+    assert_eq!(run(unknown_image, 80, "/"), "NotListening");
 }
 
 #[test]
@@ -189,9 +189,9 @@ fn a_container_above_its_memory_limit_is_killed() {
     bench.put(&pod("small", container, ""));
     bench.run(2.5);
     assert!(
-        bench.story("small").iter().any(|line| line.contains("OOMKilled:137")),
+        bench.history("small").iter().any(|line| line.contains("OOMKilled:137")),
         "{:?}",
-        bench.story("small")
+        bench.history("small")
     );
 }
 
@@ -203,11 +203,11 @@ fn faults_end_containers() {
     let now = bench.now;
     assert!(bench.kubelet.crash(now, "default", "web", "c", 139));
     bench.run(3.0);
-    assert_eq!(bench.story("web").last().unwrap(), "Running c+#1=running<Error:139 SICR");
+    assert_eq!(bench.history("web").last().unwrap(), "Running c+#1=running<Error:139 SICR");
     let now = bench.now + Duration::ZERO;
     assert!(bench.kubelet.oom(now, "default", "web", "c"));
     bench.run(3.0);
-    assert!(bench.story("web").iter().any(|line| line.contains("c#1=OOMKilled:137")));
+    assert!(bench.history("web").iter().any(|line| line.contains("c#1=OOMKilled:137")));
     bench.run(60.0);
     assert!(bench.kubelet.crash(bench.now, "default", "web", "", 1), "without a name, the first");
 }
@@ -275,7 +275,7 @@ fn check_exec(bench: &mut Bench, command: &[&str], want: &str) {
 }
 
 #[test]
-fn commands_run_beside_a_server() {
+fn exec_runs_in_a_server_container() {
     let mut bench = Bench::new();
     bench.network = |_| Outcome::Answered(Response::Http(HttpResponse::new(200, "pong\n")));
     bench.put(r#"{"kind":"Service","metadata":{"name":"my-db"},"spec":{"clusterIP":"10.96.0.7","ports":[{"port":5432}]}}"#);
@@ -304,7 +304,7 @@ fn commands_run_beside_a_server() {
 }
 
 #[test]
-fn a_shell_in_a_container_is_typed_to() {
+fn an_interactive_shell_reads_input() {
     let mut bench = Bench::new();
     bench.put(&pod("box", &sh("c", "sleep 1d"), ""));
     bench.run(5.0);
@@ -320,7 +320,7 @@ fn a_shell_in_a_container_is_typed_to() {
 }
 
 #[test]
-fn a_copy_goes_in_and_out() {
+fn files_are_copied_in_and_out_with_tar() {
     let mut bench = Bench::new();
     bench.put(&pod("box", &sh("c", "sleep 1d"), ""));
     bench.run(5.0);
@@ -339,7 +339,7 @@ fn a_copy_goes_in_and_out() {
 }
 
 #[test]
-fn requests_cost_processor_time() {
+fn requests_cost_cpu_time() {
     let mut bench = Bench::new();
     bench.put(&pod("web", r#"{"name":"c","image":"registry.k8s.io/hpa-example"}"#, ""));
     bench.run(5.0);
@@ -381,17 +381,17 @@ fn a_program_that_takes_more_memory_than_its_limit_is_killed_again_and_again() {
     bench.put(&pod("fits", &stress("200Mi"), ""));
     bench.put(&pod("bursts", &stress("100Mi"), ""));
     bench.run(20.0);
-    assert_eq!(bench.story("fits").last().unwrap(), "Running c+=running SICR");
+    assert_eq!(bench.history("fits").last().unwrap(), "Running c+=running SICR");
     assert!(
         bench
-            .story("bursts")
+            .history("bursts")
             .contains(&"Running c#1=CrashLoopBackOff<OOMKilled:137 SI".to_string())
     );
     assert_eq!(bench.kubelet.stats(bench.now)[0].memory, 150 << 20);
 }
 
 #[test]
-fn a_program_that_burns_processors_is_held_by_its_limit() {
+fn cpu_load_is_capped_at_the_limit() {
     let container = r#"{"name":"c","image":"vish/stress","args":["-cpus","2"],"resources":{"limits":{"cpu":"1"},"requests":{"cpu":"500m"}}}"#;
     let mut bench = Bench::new();
     bench.put(&pod("web", container, ""));
@@ -412,6 +412,6 @@ fn clients_of_a_store_see_whether_it_listens() {
         "readinessProbe":{"exec":{"command":["pg_isready","-U","postgres"]},"periodSeconds":1}}"#;
     bench.put(&pod("web", container, ""));
     bench.run(10.0);
-    assert!(bench.story("web").contains(&"Running c=running SI".to_string()));
-    assert_eq!(bench.story("web").last().unwrap(), "Running c+=running SICR");
+    assert!(bench.history("web").contains(&"Running c=running SI".to_string()));
+    assert_eq!(bench.history("web").last().unwrap(), "Running c+=running SICR");
 }

@@ -5,9 +5,9 @@ use std::sync::{Arc, OnceLock};
 use base::{BTreeMap, BTreeSet, Duration, Str};
 use network::Protocol;
 
-use super::ask::Client;
-use super::behaviour::{Behaviour, Does, Port};
-use super::inside::base_name;
+use super::behavior::{Behavior, Port, ProgramKind};
+use super::client::Client;
+use super::context::base_name;
 use super::store::{DbProtocol, Store};
 use crate::image::{Image, Tags};
 use crate::server::{Answer, DefaultResponse, Row, Server, Term};
@@ -28,9 +28,9 @@ pub struct ImageCatalog {
 ///
 /// # Panics
 /// Panics if `images.txt` is invalid, which a unit test rules out.
-pub fn book() -> &'static ImageCatalog {
-    static BOOK: OnceLock<ImageCatalog> = OnceLock::new();
-    BOOK.get_or_init(|| {
+pub fn catalog() -> &'static ImageCatalog {
+    static CATALOG: OnceLock<ImageCatalog> = OnceLock::new();
+    CATALOG.get_or_init(|| {
         read(assets::text("images.txt")).unwrap_or_else(|why| panic!("images.txt:{why}"))
     })
 }
@@ -64,7 +64,7 @@ impl ImageCatalog {
 
     /// Looks up a client program by name.
     pub fn client(&self, name: &str) -> Option<&Arc<Client>> {
-        self.clients.iter().find(|client| client.names.iter().any(|own| own == name))
+        self.clients.iter().find(|client| client.names.iter().any(|entry| entry == name))
     }
 }
 
@@ -82,7 +82,9 @@ fn fields(text: &str) -> Result<Vec<Field<'_>>, String> {
         let number = at + 1;
         let inner = line.trim_start();
         if let Some(more) = inner.strip_prefix('|') {
-            let field = all.last_mut().ok_or(format!("{number}: nothing to go on with"))?;
+            let field = all
+                .last_mut()
+                .ok_or(format!("{number}: nothing to go on with"))?;
             if !field.text.is_empty() && !field.text.ends_with('\n') {
                 field.text.push('\n');
             }
@@ -98,7 +100,7 @@ fn fields(text: &str) -> Result<Vec<Field<'_>>, String> {
 
 /// Parses the catalog. Errors start with the line number.
 fn read(text: &str) -> Result<ImageCatalog, String> {
-    let mut book = ImageCatalog::default();
+    let mut catalog = ImageCatalog::default();
     let fields = fields(text)?;
     let mut rest = &fields[..];
     while let Some(head) = rest.first() {
@@ -107,15 +109,15 @@ fn read(text: &str) -> Result<ImageCatalog, String> {
         rest = after;
         let words: Vec<Str> = head.text.split_whitespace().map(Str::from).collect();
         match head.word {
-            "official" => book.library.extend(words),
-            "tagwords" => book.tag_words.extend(words),
-            "client" => book.clients.push(Arc::new(client(words, &entry[1..])?)),
+            "official" => catalog.library.extend(words),
+            "tagwords" => catalog.tag_words.extend(words),
+            "client" => catalog.clients.push(Arc::new(client(words, &entry[1..])?)),
             "image" => {
-                let image = image(&book, &words, &entry[1..])?;
-                let at = book.images.len();
-                book.images.push(Arc::new(image));
+                let image = image(&catalog, &words, &entry[1..])?;
+                let at = catalog.images.len();
+                catalog.images.push(Arc::new(image));
                 for name in words {
-                    if book.names.insert(name.clone(), at).is_some() {
+                    if catalog.names.insert(name.clone(), at).is_some() {
                         return Err(format!("{}: there are two of {name}", head.number));
                     }
                 }
@@ -123,7 +125,7 @@ fn read(text: &str) -> Result<ImageCatalog, String> {
             word => return Err(format!("{}: what is {word}?", head.number)),
         }
     }
-    Ok(book)
+    Ok(catalog)
 }
 
 /// Splits text into words, honoring double quotes.
@@ -137,10 +139,10 @@ fn words(text: &str) -> Vec<Str> {
         .collect()
 }
 
-fn image(book: &ImageCatalog, names: &[Str], fields: &[Field<'_>]) -> Result<Image, String> {
+fn image(catalog: &ImageCatalog, names: &[Str], fields: &[Field<'_>]) -> Result<Image, String> {
     let mut image = Image::new(names.first().map_or("", Str::as_str), 50, &[], &[]);
     let mut files = Vec::new();
-    let mut programs: Vec<Behaviour> = Vec::new();
+    let mut programs: Vec<Behavior> = Vec::new();
     // The index of the current program, and whether its ports were inherited through `like`.
     let (mut at, mut taken) = (0, false);
     for field in fields {
@@ -148,9 +150,9 @@ fn image(book: &ImageCatalog, names: &[Str], fields: &[Field<'_>]) -> Result<Ima
         let number = || field.text.trim().parse::<i64>().map_err(|_| wrong());
         match field.word {
             "like" => {
-                let other = book.names.get(field.text.trim()).ok_or_else(wrong)?;
+                let other = catalog.names.get(field.text.trim()).ok_or_else(wrong)?;
                 let name = image.name.clone();
-                image = Image { name, ..(*book.images[*other]).clone() };
+                image = Image { name, ..(*catalog.images[*other]).clone() };
                 files = image.files.to_vec();
                 programs = image.programs.to_vec();
                 taken = true;
@@ -182,23 +184,23 @@ fn image(book: &ImageCatalog, names: &[Str], fields: &[Field<'_>]) -> Result<Ima
             "leaves" => {
                 let words = words(&field.text);
                 let (name, keys) = words.split_first().ok_or_else(wrong)?;
-                image.leaves.push((name.clone(), keys.to_vec()));
+                image.installs.push((name.clone(), keys.to_vec()));
             }
             "os" => files.push((base::lit!("/etc/os-release"), os_release(&field.text))),
             "file" => {
                 let (path, text) = field.text.split_once([' ', '\n']).ok_or_else(wrong)?;
-                files.retain(|(own, _)| own != path);
+                files.retain(|(entry, _)| entry != path);
                 files.push((path.into(), text.into()));
             }
             "program" => {
                 let (names, first) = field.text.split_once(':').unwrap_or((&field.text, ""));
                 let (names, first) = (words(names), words(first));
-                programs.push(Behaviour { names, first, ..Behaviour::default() });
+                programs.push(Behavior { names, first, ..Behavior::default() });
                 (at, taken) = (programs.len() - 1, false);
             }
             _ => {
                 if programs.is_empty() {
-                    programs.push(Behaviour::default());
+                    programs.push(Behavior::default());
                 }
                 if field.word == "port" && std::mem::take(&mut taken) {
                     programs[at].ports.clear();
@@ -213,8 +215,8 @@ fn image(book: &ImageCatalog, names: &[Str], fields: &[Field<'_>]) -> Result<Ima
     let main = Str::from(image.main());
     programs
         .iter_mut()
-        .filter(|own| own.names.is_empty())
-        .for_each(|own| own.names.push(main.clone()));
+        .filter(|entry| entry.names.is_empty())
+        .for_each(|entry| entry.names.push(main.clone()));
     base::sort::naturally(&mut files);
     (image.files, image.programs) = (files.into(), programs.into());
     Ok(image)
@@ -226,7 +228,7 @@ fn os_release(name: &str) -> Str {
 }
 
 /// Applies one line to a program definition. Returns `None` if the line is invalid.
-fn line(program: &mut Behaviour, field: &Field<'_>) -> Option<()> {
+fn line(program: &mut Behavior, field: &Field<'_>) -> Option<()> {
     let text = field.text.as_str();
     let all = words(text);
     let millis = |at: usize| Some(Duration::millis(all.get(at)?.parse().ok()?));
@@ -272,12 +274,12 @@ fn line(program: &mut Behaviour, field: &Field<'_>) -> Option<()> {
         "cpu" => server.cost = millis(0)?,
         "work" => server.work = (millis(0)?, millis(1)?),
         "takes" => program.takes.push((all.first()?.clone(), all[1..].to_vec())),
-        "sh" => program.does = Does::Script(text.into()),
+        "sh" => program.does = ProgramKind::Script(text.into()),
         "prints" => {
             let mut parts = text.splitn(3, ' ');
             let code = parts.next()?.parse().ok()?;
             let takes = Duration::millis(parts.next()?.parse().ok()?);
-            program.does = Does::Ends(code, takes, parts.next().unwrap_or_default().into());
+            program.does = ProgramKind::Ends(code, takes, parts.next().unwrap_or_default().into());
         }
         _ => return None,
     }
@@ -337,10 +339,10 @@ impl Image {
     /// Returns the name of the image's default program.
     pub fn main(&self) -> &str {
         let words = self.entrypoint.iter().chain(&self.cmd);
-        let own = { words }.find(|word| {
+        let program_word = { words }.find(|word| {
             !word.ends_with("docker-entrypoint.sh") && *word != "docker-php-entrypoint"
         });
-        own.map_or("", |word| base_name(word))
+        program_word.map_or("", |word| base_name(word))
     }
 }
 
@@ -350,16 +352,16 @@ mod tests {
     use crate::shell::compile;
 
     #[test]
-    fn the_text_can_be_read_and_its_scripts_too() {
-        let book = read(assets::text("images.txt")).unwrap();
-        assert!(book.images.len() > 100 && book.clients.len() > 7);
-        let programs = book.images.iter().flat_map(|image| image.programs.iter());
+    fn catalog_parses_and_its_scripts_compile() {
+        let catalog = read(assets::text("images.txt")).unwrap();
+        assert!(catalog.images.len() > 100 && catalog.clients.len() > 7);
+        let programs = catalog.images.iter().flat_map(|image| image.programs.iter());
         for program in programs {
-            if let Does::Script(text) = &program.does {
+            if let ProgramKind::Script(text) = &program.does {
                 compile(text).unwrap_or_else(|why| panic!("{}: {why}", program.names[0]));
             }
         }
-        for client in &book.clients {
+        for client in &catalog.clients {
             compile(&client.open).unwrap_or_else(|why| panic!("{}: {why}", client.names[0]));
         }
     }
@@ -378,8 +380,8 @@ mod tests {
     }
 
     #[test]
-    fn an_image_is_known_by_the_end_of_its_name() {
-        let name = |text: &str| book().find(text).map_or("", |image| image.name.as_str());
+    fn images_match_by_path_suffix() {
+        let name = |text: &str| catalog().find(text).map_or("", |image| image.name.as_str());
         assert_eq!(name("library/nginx"), "nginx");
         assert_eq!(name("google-samples/containers/gke/gb-frontend"), "gb-frontend");
         assert_eq!(

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use base::{Duration, Str};
 use network::Protocol;
 
-use super::inside::{Act, ImageContext, ProcessEnv, ends};
+use super::context::{Act, ImageContext, ProcessEnv, ends};
 use super::language;
 use crate::program::{Program, quote};
 use crate::server::{Answer, DefaultResponse, Row, Server, Term};
@@ -20,40 +20,49 @@ use crate::shell::vm::Env;
 pub const SERVER: &str = "own-server";
 
 /// Simulates an unknown program.
-pub fn act(inside: &ImageContext, words: &[String], last: bool, around: &ProcessEnv<'_>) -> Act {
+pub fn act(
+    image_context: &ImageContext,
+    words: &[String],
+    last: bool,
+    process_env: &ProcessEnv<'_>,
+) -> Act {
     let asks = |word: &String| matches!(word.as_str(), "--version" | "-v" | "--help" | "version");
     if !last || words.len() == 2 && asks(&words[1]) {
         return ends(20, "", 0);
     }
-    if inside.works {
-        let text = language::prints(inside, words, around);
-        let done = || format!("{}: done\n", inside.name);
+    if image_context.runs_to_completion {
+        let text = language::prints(image_context, words, process_env);
+        let done = || format!("{}: done\n", image_context.name);
         return ends(1_500, text.unwrap_or_else(done), 0);
     }
-    Act::Serves(Box::new(server(inside, words, around)))
+    Act::Serves(Box::new(server(image_context, words, process_env)))
 }
 
 /// Builds the server for a long-running container.
-pub fn server(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) -> Server {
+pub fn server(
+    image_context: &ImageContext,
+    words: &[String],
+    process_env: &ProcessEnv<'_>,
+) -> Server {
     let mut server = Server::new(&[], DefaultResponse::Fine);
-    server.ports.clone_from(&inside.ports);
-    let source = language::source(inside, words, around);
+    server.ports.clone_from(&image_context.ports);
+    let source = language::source(image_context, words, process_env);
     if server.ports.is_empty() {
         let option = words.iter().find_map(|word| word.strip_prefix("--port="));
-        let named = option.or(around.env.get("PORT").map(Str::as_str));
+        let named = option.or(process_env.env.get("PORT").map(Str::as_str));
         let port = named.and_then(|port| port.parse().ok());
         let port = port.or_else(|| language::port(source.as_ref()?));
         server.ports.extend(port.map(|port| (port, Protocol::Tcp)));
     }
-    server.any_port = server.ports.is_empty() && inside.alone;
+    server.any_port = server.ports.is_empty() && image_context.alone;
     if let Some(text) = source.as_ref().and_then(|source| language::answer(source)) {
         let answer = Answer::Text(200, text.into());
         server.rows = Arc::new([Row { path: base::lit!("*"), after: Duration::ZERO, answer }]);
     }
     server.starts_in = Duration::millis(200);
     server.term = Term::Ends(0, Duration::millis(100));
-    server.greeting.push(greeting(inside, &server.ports));
-    if inside.operates {
+    server.greeting.push(greeting(image_context, &server.ports));
+    if image_context.is_operator_image {
         let text = "this cluster is a model: the operator runs, and nothing acts on its resources";
         server.greeting.push(text.into());
     }
@@ -61,10 +70,10 @@ pub fn server(inside: &ImageContext, words: &[String], around: &ProcessEnv<'_>) 
 }
 
 /// Returns the generic startup log line of an unknown server.
-pub fn greeting(inside: &ImageContext, ports: &[(u16, Protocol)]) -> Str {
+pub fn greeting(image_context: &ImageContext, ports: &[(u16, Protocol)]) -> Str {
     match ports.first() {
-        Some((port, _)) => format!("{} is ready on port {port}", inside.name).into(),
-        None => format!("{} is ready", inside.name).into(),
+        Some((port, _)) => format!("{} is ready on port {port}", image_context.name).into(),
+        None => format!("{} is ready", image_context.name).into(),
     }
 }
 
@@ -115,9 +124,9 @@ fn calls(env: &Env) -> Vec<String> {
         let authority = rest.split('/').next().unwrap_or_default();
         let authority = authority.rsplit('@').next().unwrap_or_default();
         let (host, port) = authority.split_once(':').unwrap_or((authority, ""));
-        let told =
+        let is_address =
             !scheme.is_empty() || !port.is_empty() || names_host.iter().any(|e| name.ends_with(e));
-        if !told || !service(host) {
+        if !is_address || !service(host) {
             continue;
         }
         let words = format!("{scheme} {name} {host}").to_lowercase();

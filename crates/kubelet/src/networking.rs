@@ -9,7 +9,7 @@ use network::{IpAddr, Payload, Place, Reply, ResolvConf};
 
 use crate::kubelet::Kubelet;
 use runtime::machine::Moment;
-use runtime::{Requests, Server, SiteChange};
+use runtime::{PodIpChange, Requests, Server};
 
 /// A response this slow could make a probe time out.
 const SLOW: Duration = Duration::secs(1);
@@ -20,7 +20,7 @@ impl Kubelet {
         resolver::node_resolver()
     }
 
-    /// Delivers a request from `client` to the process that listens at `place`, and returns its
+    /// Delivers a request from `client` to the process that listens on `place`, and returns its
     /// reply.
     pub fn answer(
         &mut self,
@@ -42,14 +42,14 @@ impl Kubelet {
     }
 
     /// Delivers a batch of identical requests, passing each reply to `take`.
-    pub fn answer_each(
+    pub fn answer_batch(
         &mut self,
         now: Instant,
         requests: &Requests<'_>,
         take: &mut dyn FnMut(Reply),
     ) {
         self.machine.advance(now);
-        self.machine.answer_each(requests, now, take);
+        self.machine.answer_batch(requests, now, take);
     }
 
     /// Returns the namespace, name and IP address of each Pod with a running sandbox.
@@ -63,11 +63,11 @@ impl Kubelet {
     pub fn runs_on_host(&self, image: &str) -> bool {
         let slots = self.machine.host_pods().flat_map(|pod| &pod.slots);
         let mut containers = slots.filter_map(|slot| slot.current.as_deref());
-        containers.any(|container| container.running() && container.set.inside.name == image)
+        containers.any(|container| container.running() && container.set.image_context.name == image)
     }
 
     /// Drains the recorded Pod IP address changes.
-    pub fn take_site_changes(&mut self) -> Vec<SiteChange> {
+    pub fn take_ip_changes(&mut self) -> Vec<PodIpChange> {
         self.machine.take_changes()
     }
 

@@ -14,7 +14,7 @@ pub const WAIT_MAX: Duration = Duration::secs(10);
 
 /// A container's CPU usage and backlog. Limits are in millicores.
 #[derive(Clone, Debug, Default)]
-pub struct Processor {
+pub struct CpuAccount {
     /// The total CPU time demanded, including work that is still queued.
     asked: Duration,
     requests: Backlog,
@@ -40,7 +40,7 @@ impl Backlog {
     }
 }
 
-impl Processor {
+impl CpuAccount {
     /// Charges the CPU cost of a request and returns its throttling delay.
     pub fn serve(&mut self, now: Instant, cost: Duration, limit: i64) -> Duration {
         if self.wait(now) < WAIT_MAX {
@@ -79,19 +79,19 @@ mod tests {
     /// Sends `count` simultaneous 40 ms requests, then checks the longest delay and the CPU time
     /// used after one second, in milliseconds.
     fn check(count: usize, limit: i64, want: (i64, i64)) {
-        let (mut processor, now) = (Processor::default(), Instant::START);
-        let wait = (0..count).map(|_| processor.serve(now, Duration::millis(40), limit)).max();
-        let used = processor.used(now + Duration::secs(1));
+        let (mut cpu, now) = (CpuAccount::default(), Instant::START);
+        let wait = (0..count).map(|_| cpu.serve(now, Duration::millis(40), limit)).max();
+        let used = cpu.used(now + Duration::secs(1));
         assert_eq!((wait.unwrap().as_millis(), used.as_millis()), want);
     }
 
     #[test]
-    fn what_fits_into_a_period_does_not_wait() {
+    fn work_within_one_period_is_not_throttled() {
         check(1, 500, (0, 40));
     }
 
     #[test]
-    fn more_waits_and_uses_the_limit() {
+    fn excess_work_is_throttled_to_the_limit() {
         check(1, 100, (300, 40));
         check(50, 500, (3_900, 500));
         check(9_999, 500, (10_000, 500));
