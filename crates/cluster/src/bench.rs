@@ -123,13 +123,13 @@ impl Traffic {
         let mut cluster = Cluster::new(Config { seed, ..Config::default() });
         cluster.apply_start(&format!("{}{CLIENT_MANIFESTS}", deployment(0, pods)))?;
         cluster.run_for(Duration::mins(1));
-        let from = cluster.origin("default/client").ok_or("the client has no address")?;
+        let from = cluster.origin("default/client").ok_or("the client has no IP address")?;
         let service =
             cluster.server().get(<api::core::v1::Service as api::Kind>::INFO, "default", "web");
         let ip = service.as_ref().and_then(|object| object.get::<api::core::v1::Service>());
         let ip = ip.and_then(|service| service.spec.cluster_ip.parse().ok());
         let payload = Payload::Http(HttpRequest::get("web", "/"));
-        let call = Call::new(from, To::Ip(ip.ok_or("the Service has no address")?), 80, payload);
+        let call = Call::new(from, To::Ip(ip.ok_or("the Service has no cluster IP")?), 80, payload);
         Ok(Traffic { cluster, call })
     }
 
@@ -157,7 +157,7 @@ impl Traffic {
         const AT_A_TIME: u64 = 100;
         let traced =
             rate(span, clock, || (0..AT_A_TIME).all(|_| self.traced()).then_some(AT_A_TIME));
-        plain.zip(traced).ok_or_else(|| "a request was not answered".into())
+        plain.zip(traced).ok_or_else(|| "a request failed".into())
     }
 }
 

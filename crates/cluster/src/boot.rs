@@ -72,7 +72,7 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         config,
     };
     cluster.note_writes();
-    let address = apiserver::bootstrap::ADDRESS.parse().expect("a sound address");
+    let address = apiserver::bootstrap::ADDRESS.parse().expect("valid IP address");
     let machine = NodeSite { ips: vec![address], zone: Str::new() };
     cluster.fabric.set_node(lit!("control-plane"), machine);
     cluster.start_control_plane();
@@ -192,7 +192,7 @@ impl Cluster {
     pub(crate) fn start_node(&mut self, number: usize, name: Str, zone: Str) {
         let is_control_plane = self.config.control_plane_node && name == control_plane::NODE;
         let ip = match is_control_plane {
-            true => apiserver::bootstrap::ADDRESS.parse().expect("a sound address"),
+            true => apiserver::bootstrap::ADDRESS.parse().expect("valid IP address"),
             false => node_ip(number),
         };
         let config = &self.config;

@@ -84,14 +84,14 @@ impl Command {
     /// Returns a short summary of the command for display.
     pub fn words(&self) -> String {
         let words = match self {
-            Command::Apply(_) => "applied the text of the editor".to_owned(),
+            Command::Apply(_) => "applied the manifest in the editor".to_owned(),
             Command::Terminal(line) => line.lines().next().unwrap_or_default().to_owned(),
             Command::File { name, .. } => format!("wrote {name}"),
-            Command::Interrupt(_) => "ended a line of the terminal".to_owned(),
+            Command::Interrupt(_) => "interrupted a terminal command".to_owned(),
             Command::Fault(fault) => fault.to_string(),
-            Command::Request { url, .. } => format!("asked {url}"),
+            Command::Request { url, .. } => format!("sent a request to {url}"),
             Command::Input { .. } | Command::Feed { .. } => {
-                "typed into a container or the terminal".to_owned()
+                "sent input to a container or the terminal".to_owned()
             }
             Command::Open { path, .. } => format!("opened {path}"),
             Command::Close(_) => "closed a stream".to_owned(),
@@ -146,12 +146,12 @@ pub fn read_log(text: &str) -> Result<Vec<Entry>, LogError> {
         }
         let fail = |reason: &str| LogError { line: i + 1, reason: reason.to_string() };
         let (at, rest) =
-            line.split_once(' ').ok_or_else(|| fail("a time and a command are expected"))?;
+            line.split_once(' ').ok_or_else(|| fail("expected a time and a command"))?;
         let at: i64 = at.parse().map_err(|_| fail("the time is not a number of microseconds"))?;
         let (word, rest) = rest.split_once(' ').unwrap_or((rest, ""));
-        let args = unquote_all(rest).ok_or_else(|| fail("a quoted argument does not end"))?;
+        let args = unquote_all(rest).ok_or_else(|| fail("unterminated quoted argument"))?;
         let command =
-            command_of(word, &args).ok_or_else(|| fail("not a command that a log can hold"))?;
+            command_of(word, &args).ok_or_else(|| fail("unknown command or invalid arguments"))?;
         entries.push(Entry { at: Instant(Instant::START.0.saturating_add(at)), command });
     }
     Ok(entries)
@@ -366,6 +366,6 @@ mod tests {
     #[test]
     fn a_damaged_log_names_its_line() {
         let error = read_log("# fine\n5 terminal \"x\n").unwrap_err();
-        assert_eq!(error.to_string(), "line 2: a quoted argument does not end");
+        assert_eq!(error.to_string(), "line 2: unterminated quoted argument");
     }
 }

@@ -120,7 +120,7 @@ const NODES_MAX: usize = 5_000;
 
 impl Config {
     /// The names that [`Config::restrict_to`] accepts, for error messages.
-    pub const PART_NAMES: &str = "apiserver, controller-manager, scheduler, cloud-controller-manager, kube-proxy, dns or kubelet (kube- may come first)";
+    pub const PART_NAMES: &str = "apiserver, controller-manager, scheduler, cloud-controller-manager, kube-proxy, dns or kubelet (the kube- prefix is optional)";
 
     /// Disables all but the named components and the API server. Without `kubelet`, there are no
     /// nodes.

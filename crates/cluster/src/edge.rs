@@ -208,9 +208,9 @@ impl Cluster {
     pub fn curl(&mut self, from: &str, url: &str) -> Result<network::Trace, String> {
         let origin = self
             .origin(from)
-            .ok_or_else(|| format!("there is nobody called {from} to ask"))?;
+            .ok_or_else(|| format!("no node or Pod with an IP address matches {from}"))?;
         let call = crate::traffic::call_of(url)
-            .ok_or_else(|| format!("{url} is not a URL that can be asked"))?;
+            .ok_or_else(|| format!("{url} is not a valid http, https, tcp or udp URL"))?;
         Ok(self.request(&network::Call { from: origin, ..call }))
     }
 

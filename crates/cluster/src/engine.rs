@@ -388,7 +388,7 @@ impl Cluster {
                 watches.push(watch);
             }
             Err(status) => {
-                unreachable!("a part may watch what it knows: {}", status.message)
+                unreachable!("a component must be able to watch its kinds: {}", status.message)
             }
         }
     }

@@ -107,26 +107,26 @@ impl fmt::Display for Fault {
     /// Describes the fault as a sentence.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Fault::NodeOff(node) => write!(f, "{node} lost its power."),
-            Fault::NodeOn(node) => write!(f, "{node} is switched on."),
+            Fault::NodeOff(node) => write!(f, "{node} lost power."),
+            Fault::NodeOn(node) => write!(f, "{node} is powered on."),
             Fault::CutLink(name) if is_member(name) => {
-                write!(f, "{name} is cut off from the other members.")
+                write!(f, "{name} is partitioned from the other etcd members.")
             }
             Fault::MendLink(name) if is_member(name) => {
-                write!(f, "{name} is joined to the other members again.")
+                write!(f, "{name} is reconnected to the other etcd members.")
             }
-            Fault::CutLink(node) => write!(f, "{node} is cut off from the control plane."),
-            Fault::MendLink(node) => write!(f, "{node} is joined to the control plane again."),
+            Fault::CutLink(node) => write!(f, "{node} is partitioned from the control plane."),
+            Fault::MendLink(node) => write!(f, "{node} is reconnected to the control plane."),
             Fault::Unplug(part, node) => write!(f, "{} is unplugged.", place(*part, node)),
             Fault::ShutDown(part, node) => write!(f, "{} is shut down.", place(*part, node)),
             Fault::Plug(part, node) => write!(f, "{} is plugged in.", place(*part, node)),
-            Fault::StopMachine(node) => write!(f, "The machine of {node} is stopped."),
-            Fault::StartMachine(node) => write!(f, "The machine of {node} is started."),
-            Fault::TerminateMachine(node) => write!(f, "The machine of {node} is terminated."),
-            Fault::CutCloud => write!(f, "The cloud provider does not answer."),
-            Fault::MendCloud => write!(f, "The cloud provider answers again."),
+            Fault::StopMachine(node) => write!(f, "The VM of {node} is stopped."),
+            Fault::StartMachine(node) => write!(f, "The VM of {node} is started."),
+            Fault::TerminateMachine(node) => write!(f, "The VM of {node} is terminated."),
+            Fault::CutCloud => write!(f, "The cloud provider API is unreachable."),
+            Fault::MendCloud => write!(f, "The cloud provider API is reachable again."),
             Fault::Crash { namespace, pod, .. } => {
-                write!(f, "The process of {namespace}/{pod} was killed.")
+                write!(f, "The main process of {namespace}/{pod} was killed.")
             }
         }
     }

@@ -28,7 +28,7 @@ impl Cluster {
             apiserver::http::refusal(request, &status)
         };
         let Some(mut call) = crate::traffic::call_of(url) else {
-            return refuse(&format!("{url} is no address"));
+            return refuse(&format!("invalid address {url}"));
         };
         call.from = match forward.node.as_str() {
             "" => Origin::Outside(ADDRESS.parse().expect("an address")),

@@ -218,7 +218,7 @@ impl Cluster {
                 }
                 HttpAnswer::Watch(watch) => {
                     self.close_outside(watch.id);
-                    plain(400, "a watch writes nothing".into())
+                    plain(400, "a watch must use the GET method".into())
                 }
             },
             Err(why) => no_answer(request, Needs::Write, why),

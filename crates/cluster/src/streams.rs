@@ -102,7 +102,7 @@ impl Cluster {
             HttpAnswer::Response(response) => return Err(response),
             HttpAnswer::Watch(stream) => {
                 self.server.unwatch(stream.id);
-                return Err(plain(400, "a watch is no stream into a container".into()));
+                return Err(plain(400, "a watch cannot be opened as a container stream".into()));
             }
         };
         let pid = self.kubelet_of(&forward)?;

@@ -98,7 +98,7 @@ impl Cluster {
                 _ => {}
             }
         }
-        let proxy = proxy.expect("there is a kube-proxy where the configuration has one");
+        let proxy = proxy.expect("kube-proxy is configured but has no process");
         let mut all_hosts = hosts::Hosts {
             view: self.view(first),
             kubelets: hosts::Kubelets::Real(kubelets),
@@ -191,7 +191,7 @@ impl Cluster {
             Step::Arrives(at) => {
                 self.queue.schedule(at, Event::Call { from, epoch, id, journey });
             }
-            Step::Asks(_) => unreachable!("the API server has been asked"),
+            Step::Asks(_) => unreachable!("API requests are handled in step_journey"),
         }
     }
 

@@ -44,7 +44,7 @@ impl Kubelet {
         let wanted = Probe { http_get: Some(http.into()), ..Probe::default() };
         let call = self.remote_call(worker.spec(index), &wanted);
         let (Some(mut call), Some(container)) = (call, self.machine.container(uid, index)) else {
-            return Hook::Failed("the pod has no address".into());
+            return Hook::Failed("the pod has no IP address".into());
         };
         let grace = if purpose == Purpose::PreStop { worker.grace } else { 0 };
         call.timeout = Duration::secs(grace.max(HOOK_TIMEOUT_SECONDS));

@@ -248,7 +248,7 @@ impl Kubelet {
             self.next_tick(uid, index, place);
         } else if !held {
             // The result cannot change, so suspend the probe until `wake_probes` is called.
-            self.agent.workers.get_mut(uid).expect("it is there").units[index].probes
+            self.agent.workers.get_mut(uid).expect("the worker exists").units[index].probes
                 [place]
                 .armed = false;
         }
@@ -387,7 +387,7 @@ impl Kubelet {
     ) -> ProbeResult {
         let timeout = Duration::secs(i64::from(wanted.timeout_seconds.max(1)));
         let Some(ip) = self.machine.pod(uid).and_then(|pod| pod.ip) else {
-            return Err((Duration::ZERO, "the pod has no address".into()));
+            return Err((Duration::ZERO, "the pod has no IP address".into()));
         };
         if let Some(http) = &wanted.http_get {
             let port = number(&http.port, spec).unwrap_or(0);

@@ -73,7 +73,7 @@ impl Kubelet {
         let words: Vec<String> =
             spec.command.iter().chain(&spec.args).map(Str::to_string).collect();
         if image.open && is_operator(spec) {
-            let text = "This cluster is a model: the operator runs, and nothing acts on its resources";
+            let text = "This cluster is simulated: the operator runs, but does not reconcile its custom resources";
             self.pod_event(uid, Some(index), "Normal", "NotModelled", text);
         }
         for (name, keys) in &image.installs {

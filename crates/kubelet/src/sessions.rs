@@ -99,7 +99,7 @@ impl Kubelet {
         let session = match what {
             "portforward" => {
                 let port = value("port").or(value("ports")).and_then(|port| port.parse().ok());
-                let port = port.ok_or((400, "a port is missing".to_string()))?;
+                let port = port.ok_or((400, "a port is required".to_string()))?;
                 let sandbox = self.machine.pod(&uid).filter(|sandbox| sandbox.ready);
                 let ip = sandbox.and_then(|sandbox| sandbox.ip);
                 let ip = ip.ok_or_else(|| (500, format!("pod not found ({full_name:?})")))?;
@@ -135,7 +135,7 @@ impl Kubelet {
                     _ => self.open_log(pod, &uid, index, query)?,
                 }
             }
-            _ => return Err((400, format!("{what} is no stream"))),
+            _ => return Err((400, format!("unsupported stream type {what}"))),
         };
         if self.sessions.len() >= SESSIONS_MAX {
             self.sessions.pop_first();

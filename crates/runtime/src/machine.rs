@@ -504,7 +504,7 @@ impl Machine {
         while let Some((at, ..)) = self.timers.first()
             && *at <= now
         {
-            let (at, uid, index) = self.timers.pop_first().expect("it was there");
+            let (at, uid, index) = self.timers.pop_first().expect("a timer is due");
             self.with(&uid, index, at, None, Container::run);
         }
     }

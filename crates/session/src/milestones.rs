@@ -155,7 +155,7 @@ mod tests {
     #[test]
     fn a_long_text_is_cut_between_two_words() {
         assert_eq!(short("kubectl scale deployment web --replicas=4"), "scale deployment web");
-        assert_eq!(short("node-2 lost its power."), "node-2 lost its power");
+        assert_eq!(short("node-2 lost power."), "node-2 lost power");
         assert_eq!(short("ä".repeat(80).as_str()).chars().count(), SHORT_MAX);
     }
 }

@@ -231,7 +231,7 @@ impl kubectl::Server for KubectlContext<'_, '_> {
     fn curl(&mut self, from: &str, question: &Question) -> Reply {
         let failed = |code, why: String| Reply { error: Some((code, why)), ..Reply::default() };
         let Some(origin) = self.cluster.origin(from) else {
-            return failed(7, format!("there is nobody called {from} to ask"));
+            return failed(7, format!("no node or Pod with an IP address matches {from}"));
         };
         let Some(mut call) = crate::traffic::call_of(&question.url) else {
             return failed(3, "URL rejected: Bad hostname".into());

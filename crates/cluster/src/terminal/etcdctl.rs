@@ -43,14 +43,14 @@ pub(super) fn answer(cluster: &Cluster, words: &[String]) -> Act {
         }
         ["endpoint", _] if members.is_empty() => {
             return refused(
-                "this etcd has a single member; a new cluster can have three",
+                "this command needs a multi-member etcd; create a cluster with three members",
             );
         }
         ["endpoint", "status"] => status(&members, answers),
         ["endpoint", "health"] => health(&members, answers),
         _ => {
             return refused(
-                "here it knows `get KEY [--prefix] [--keys-only]`, `endpoint status` and `endpoint health`",
+                "the simulator supports only `get KEY [--prefix] [--keys-only]`, `endpoint status` and `endpoint health`",
             );
         }
     };
@@ -74,7 +74,7 @@ fn get(cluster: &Cluster, key: &str, has: impl Fn(&str) -> bool) -> (String, Str
         out.push('\n');
     }
     let more = store.count(&range).saturating_sub(KEYS_MAX);
-    let note = (more > 0).then(|| format!("etcdctl: {more} more keys; ask for a longer prefix\n"));
+    let note = (more > 0).then(|| format!("etcdctl: {more} more keys; use a longer prefix\n"));
     (out, note.unwrap_or_default())
 }
 

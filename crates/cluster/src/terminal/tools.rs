@@ -26,7 +26,7 @@ impl Cluster {
             }
             ToolStart::Listens(_) | ToolStart::Runs(_) => {
                 let why = format!(
-                    "{name}: nothing reaches this terminal; listen in a pod\n"
+                    "{name}: the terminal cannot accept connections; run the listener in a Pod\n"
                 );
                 Act::Ends(Duration::ZERO, String::new(), why, 1)
             }

@@ -21,15 +21,15 @@ impl Cluster {
     /// the input log records it.
     pub fn trace(&mut self, question: &Json) -> Result<Json, String> {
         let to = question.get("to").and_then(Json::as_str).filter(|to| !to.is_empty());
-        let to = to.ok_or("\"to\" is a URL, or an address with a port")?;
+        let to = to.ok_or("\"to\" must be a URL or an address with a port")?;
         let url = if to.contains("://") { to.to_string() } else { format!("tcp://{to}") };
         let from = match question.get("from").map(Json::fields).unwrap_or_default() {
             [] => Str::new(),
             [(kind, who)] if matches!(kind.as_str(), "pod" | "node" | "ip") => who
                 .as_str()
                 .map(Str::from)
-                .ok_or_else(|| format!("\"from.{kind}\" is a text"))?,
-            _ => return Err("\"from\" has one of \"pod\", \"node\" and \"ip\"".into()),
+                .ok_or_else(|| format!("\"from.{kind}\" must be a string"))?,
+            _ => return Err("\"from\" must have one of \"pod\", \"node\" or \"ip\"".into()),
         };
         let trace = self.ask(&from, &url)?;
         let endpoints = self.endpoints_of(&trace);

@@ -32,7 +32,7 @@ pub(super) fn req(call: &mut Call<'_>) -> Result<(), String> {
     };
     if subject.0.is_empty() {
         return Err(
-            "req: nobody is asked here: give the name with -subj \"/CN=example.com\"\n".into()
+            "req: interactive prompts are not supported; set the subject with -subj \"/CN=example.com\"\n".into()
         );
     }
     let names = names(&config)?;

@@ -84,7 +84,7 @@ fn fields(text: &str) -> Result<Vec<Field<'_>>, String> {
         if let Some(more) = inner.strip_prefix('|') {
             let field = all
                 .last_mut()
-                .ok_or(format!("{number}: nothing to go on with"))?;
+                .ok_or(format!("{number}: continuation line without a preceding line"))?;
             if !field.text.is_empty() && !field.text.ends_with('\n') {
                 field.text.push('\n');
             }
@@ -118,11 +118,11 @@ fn read(text: &str) -> Result<ImageCatalog, String> {
                 catalog.images.push(Arc::new(image));
                 for name in words {
                     if catalog.names.insert(name.clone(), at).is_some() {
-                        return Err(format!("{}: there are two of {name}", head.number));
+                        return Err(format!("{}: duplicate image {name}", head.number));
                     }
                 }
             }
-            word => return Err(format!("{}: what is {word}?", head.number)),
+            word => return Err(format!("{}: unknown keyword {word}", head.number)),
         }
     }
     Ok(catalog)
@@ -372,11 +372,11 @@ mod tests {
 
     #[test]
     fn an_error_names_its_line() {
-        check("image a\n  colour red", "2: colour red");
-        check("# no\nimages a", "2: what is images?");
-        check("image a\nimage a", "2: there are two of a");
+        check("image a\n  color red", "2: color red");
+        check("# no\nimages a", "2: unknown keyword images");
+        check("image a\nimage a", "2: duplicate image a");
         check("image a\n  port many", "2: port many");
-        check("|more", "1: nothing to go on with");
+        check("|more", "1: continuation line without a preceding line");
     }
 
     #[test]

@@ -212,7 +212,7 @@ fn an_unknown_server_answers_on_declared_and_probed_ports() {
     assert_eq!(ask(&server(start(&beside, &[])), 3000, "/"), "refused");
     let operator =
         start(r#"{"containers":[{"name":"c","image":"quay.io/acme/shop-operator:v1"}]}"#, &[]);
-    assert!(server(operator).greeting[1].contains("this cluster is a model"));
+    assert!(server(operator).greeting[1].contains("this cluster is simulated"));
 }
 
 #[test]

@@ -63,7 +63,7 @@ pub fn server(
     server.term = Term::Ends(0, Duration::millis(100));
     server.greeting.push(greeting(image_context, &server.ports));
     if image_context.is_operator_image {
-        let text = "this cluster is a model: the operator runs, and nothing acts on its resources";
+        let text = "this cluster is simulated: the operator runs, but does not reconcile its custom resources";
         server.greeting.push(text.into());
     }
     server
