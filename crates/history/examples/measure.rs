@@ -11,7 +11,7 @@ use api::wire::WatchSpec;
 use base::Duration;
 use cluster::Command;
 use cluster::bench::{Scale, fill};
-use history::{Past, Place, Seek};
+use history::{FieldRef, RunHistory, Seek};
 
 fn timed<T>(what: &str, act: impl FnOnce() -> T) -> T {
     let begun = Clock::now();
@@ -31,7 +31,7 @@ fn measure(nodes: usize, pods: usize) {
     let mut bench = Scale::new(nodes, pods, 1);
     fill(&mut bench).expect("all pods run");
     let mut cluster = bench.cluster;
-    let mut past = Past::new(&cluster, "main");
+    let mut past = RunHistory::new(&cluster, "main");
     drop(timed("a copy of the cluster", || cluster.clone()));
     let all = WatchSpec { namespace: "default".into(), ..WatchSpec::all(Deployment::INFO) };
     let all = cluster.server().list(&all).expect("they can be listed").items;
@@ -51,7 +51,7 @@ fn measure(nodes: usize, pods: usize) {
     println!("kept: {:.1} MB, after {writes} writes", past.bytes() as f64 / 1e6);
     let seek = |back| {
         let (at, begun) = (cluster.now() - Duration::secs(back), Clock::now());
-        let _then = past.seek(&cluster, past.live(), at).map(Seek::arrived).expect("it is kept");
+        let _then = past.seek(&cluster, past.live(), at).map(Seek::finish).expect("it is kept");
         begun.elapsed()
     };
     let mut seeks: Vec<Wall> = (1..600).step_by(7).map(seek).collect();
@@ -61,13 +61,13 @@ fn measure(nodes: usize, pods: usize) {
     for back in [1, 60, 300, 599] {
         let at = cluster.now() - Duration::secs(back);
         let then = timed(&format!("{back} s back"), || {
-            past.seek(&cluster, past.live(), at).map(Seek::arrived)
+            past.seek(&cluster, past.live(), at).map(Seek::finish)
         });
         let then = then.expect("it is kept");
         for (object, field) in
             [("deployment/app-0000", "status.readyReplicas"), ("node/node-1", "Ready")]
         {
-            let place = Place::read(&then, object, field).expect("a place");
+            let place = FieldRef::read(&then, object, field).expect("a place");
             let links =
                 timed(&format!("  why {object} {field}"), || past.why(&then, past.live(), &place));
             println!("  in {} links", links.len());

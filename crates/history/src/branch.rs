@@ -3,10 +3,10 @@
 use base::{Instant, Str};
 use cluster::{Cluster, Entry};
 
-use crate::thin;
+use crate::retention;
 
 /// Simulator events between checkpoints. Replaying this many takes no noticeable time.
-const EVENTS_BETWEEN: u64 = 2_000;
+const EVENTS_PER_CHECKPOINT: u64 = 2_000;
 
 /// Identifies a branch. IDs are never reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -33,7 +33,7 @@ struct Checkpoint {
 
 impl Checkpoint {
     fn new(cluster: &Cluster) -> Checkpoint {
-        Checkpoint { bytes: thin::bytes(cluster), cluster: cluster.clone() }
+        Checkpoint { bytes: retention::bytes(cluster), cluster: cluster.clone() }
     }
 }
 
@@ -77,7 +77,7 @@ impl Branch {
     /// Takes a checkpoint if enough events have run since the last one. Returns whether it did.
     pub(crate) fn keep(&mut self, cluster: &Cluster) -> bool {
         let last = self.checkpoints().next_back().map_or(0, Cluster::events_done);
-        let is_due = cluster.events_done() >= last + EVENTS_BETWEEN;
+        let is_due = cluster.events_done() >= last + EVENTS_PER_CHECKPOINT;
         if is_due {
             self.checkpoints.push(Checkpoint::new(cluster));
         }
@@ -95,13 +95,13 @@ impl Branch {
 
     /// Returns the estimated memory use of the checkpoints and the suspended cluster.
     pub(crate) fn bytes(&self) -> usize {
-        let left = self.left.as_ref().map_or(0, thin::bytes);
+        let left = self.left.as_ref().map_or(0, retention::bytes);
         self.checkpoints.iter().map(|kept| kept.bytes).sum::<usize>() + left
     }
 
-    /// Returns the index and value of the least valuable checkpoint. See [`thin::least`].
-    pub(crate) fn least(&self, now: Instant) -> Option<(usize, f64)> {
-        thin::least(&self.checkpoints().map(Cluster::now).collect::<Vec<_>>(), now)
+    /// Returns the index and value of the least valuable checkpoint. See [`retention::least_valuable`].
+    pub(crate) fn least_valuable(&self, now: Instant) -> Option<(usize, f64)> {
+        retention::least_valuable(&self.checkpoints().map(Cluster::now).collect::<Vec<_>>(), now)
     }
 
     pub(crate) fn forget(&mut self, at: usize) {
@@ -116,11 +116,11 @@ impl Branch {
         self.from = from.from;
     }
 
-    pub(crate) fn rest(&mut self, cluster: &Cluster) {
+    pub(crate) fn suspend(&mut self, cluster: &Cluster) {
         self.left = Some(cluster.clone());
     }
 
-    pub(crate) fn wake(&mut self) -> Option<Cluster> {
+    pub(crate) fn resume(&mut self) -> Option<Cluster> {
         self.left.take()
     }
 }

@@ -16,7 +16,7 @@ pub struct Change {
 }
 
 /// Fields that change with every write or duplicate other fields.
-const RESTLESS: [&str; 8] = [
+const NOISE_FIELDS: [&str; 8] = [
     "resourceVersion",
     "uid",
     "managedFields",
@@ -38,7 +38,9 @@ pub(crate) fn changes(before: &Json, after: &Json, most: usize) -> Vec<Change> {
 /// Returns whether a change at `path` is only bookkeeping: a version, UID or timestamp.
 pub(crate) fn is_noise(path: &Path) -> bool {
     path.steps().iter().map(Step::name).any(|name| {
-        RESTLESS.contains(&name.as_str()) || name.ends_with("Time") || name.ends_with("Timestamp")
+        NOISE_FIELDS.contains(&name.as_str())
+            || name.ends_with("Time")
+            || name.ends_with("Timestamp")
     })
 }
 
@@ -60,7 +62,7 @@ fn compare<'a>(
         _ => return found.push(Change { path, before: before.cloned(), after: after.cloned() }),
     };
     let of = |parts: &[(Path, &'a Json)], path: &Path| {
-        parts.iter().find(|(own, _)| own == path).map(|(_, value)| *value)
+        parts.iter().find(|(other, _)| other == path).map(|(_, value)| *value)
     };
     for (path, value) in &is {
         compare(path.clone(), of(&was, path), Some(value), most, found);

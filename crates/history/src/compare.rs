@@ -13,7 +13,7 @@ const OBJECTS_MAX: usize = 200;
 /// Maximum number of changed fields per object.
 const FIELDS_MAX: usize = 64;
 /// Kinds that change constantly, and so are ignored.
-const RESTLESS: [&str; 2] = ["Event", "Lease"];
+const IGNORED_KINDS: [&str; 2] = ["Event", "Lease"];
 
 /// The differences between two clusters, ignoring Events and Leases.
 #[derive(Clone, Debug, Default)]
@@ -22,11 +22,11 @@ pub struct Comparison {
     /// relevant write there.
     pub parted: Option<(Option<WriteRecord>, Option<WriteRecord>)>,
     /// Objects that exist only in the first cluster.
-    pub only_one: Listed<(&'static KindInfo, Key)>,
+    pub only_one: Truncated<(&'static KindInfo, Key)>,
     /// Objects that exist only in the second cluster.
-    pub only_other: Listed<(&'static KindInfo, Key)>,
+    pub only_other: Truncated<(&'static KindInfo, Key)>,
     /// Objects that exist in both clusters but differ.
-    pub differ: Listed<Difference>,
+    pub differ: Truncated<Difference>,
 }
 
 /// An object that differs. Versions, UIDs and timestamps are listed only if the clusters differ in
@@ -43,20 +43,20 @@ pub struct Difference {
 
 /// A truncated list with its full length.
 #[derive(Clone, Debug)]
-pub struct Listed<T> {
+pub struct Truncated<T> {
     /// The first items.
     pub first: Vec<T>,
     /// The total number of items.
     pub count: usize,
 }
 
-impl<T> Default for Listed<T> {
-    fn default() -> Listed<T> {
-        Listed { first: Vec::new(), count: 0 }
+impl<T> Default for Truncated<T> {
+    fn default() -> Truncated<T> {
+        Truncated { first: Vec::new(), count: 0 }
     }
 }
 
-impl<T> Listed<T> {
+impl<T> Truncated<T> {
     fn add(&mut self, item: T) {
         self.count += 1;
         if self.first.len() < OBJECTS_MAX {
@@ -75,8 +75,8 @@ impl Comparison {
 
 /// Compares two clusters, typically two branches of a run at the same time.
 pub fn compare(one: &Cluster, other: &Cluster) -> Comparison {
-    let mut found = Comparison { parted: parting(one, other), ..Comparison::default() };
-    let mut restless = Listed::default();
+    let mut found = Comparison { parted: first_divergence(one, other), ..Comparison::default() };
+    let mut noise_only = Truncated::default();
     let all = Range::all();
     let (mut left, mut right) = (objects(one, &all).peekable(), objects(other, &all).peekable());
     loop {
@@ -97,7 +97,7 @@ pub fn compare(one: &Cluster, other: &Cluster) -> Comparison {
                 if !fields.is_empty() {
                     found.differ.add(Difference { kind, key, fields });
                 } else if !noise.is_empty() {
-                    restless.add(Difference { kind, key, fields: noise });
+                    noise_only.add(Difference { kind, key, fields: noise });
                 }
             }
             (Some(a), None) => found.only_one.add(name(&a.value)),
@@ -106,7 +106,7 @@ pub fn compare(one: &Cluster, other: &Cluster) -> Comparison {
         }
     }
     if found.only_one.count + found.only_other.count + found.differ.count == 0 {
-        found.differ = restless;
+        found.differ = noise_only;
     }
     found
 }
@@ -118,11 +118,14 @@ fn name(object: &Object) -> (&'static KindInfo, Key) {
 /// Returns the stored objects in etcd key order, except Events and Leases.
 fn objects<'a>(cluster: &'a Cluster, all: &'a Range) -> impl Iterator<Item = &'a KeyValue<Object>> {
     let all = cluster.server().etcd().store().iter(all).map(|kv| &**kv);
-    all.filter(|kv| !RESTLESS.contains(&kv.value.info().kind))
+    all.filter(|kv| !IGNORED_KINDS.contains(&kv.value.info().kind))
 }
 
 /// Finds the oldest revision at which the two write ledgers differ, ignoring Events and Leases.
-fn parting(one: &Cluster, other: &Cluster) -> Option<(Option<WriteRecord>, Option<WriteRecord>)> {
+fn first_divergence(
+    one: &Cluster,
+    other: &Cluster,
+) -> Option<(Option<WriteRecord>, Option<WriteRecord>)> {
     let (mut left, mut right) =
         (one.server().writes().peekable(), other.server().writes().peekable());
     let mut parted = None;
@@ -135,7 +138,7 @@ fn parting(one: &Cluster, other: &Cluster) -> Option<(Option<WriteRecord>, Optio
             (a.time, a.verb, a.kind, &a.key) == (b.time, b.verb, b.kind, &b.key)
         };
         let is_same = a.zip(b).is_some_and(|(a, b)| same(a, b));
-        let [a, b] = [a, b].map(|write| write.filter(|a| !RESTLESS.contains(&a.kind.kind)));
+        let [a, b] = [a, b].map(|write| write.filter(|a| !IGNORED_KINDS.contains(&a.kind.kind)));
         if !is_same && a.or(b).is_some() {
             parted = Some((a, b));
         }

@@ -4,25 +4,25 @@
 //! point in time by replaying from the previous checkpoint. Changing something in the past forks a
 //! [`Branch`]. The previous branch is kept and can be resumed.
 //!
-//! [`Past::why`] traces a value to its cause, and [`compare()`] diffs two clusters.
+//! [`RunHistory::why`] traces a value to its cause, and [`compare()`] diffs two clusters.
 
 mod branch;
 mod change;
 mod compare;
+mod field_ref;
 mod path;
-mod place;
 mod records;
+mod retention;
 mod seek;
-mod thin;
 mod why;
 
 pub use branch::{Branch, BranchId};
 pub use change::Change;
-pub use compare::{Comparison, Difference, Listed, compare};
+pub use compare::{Comparison, Difference, Truncated, compare};
+pub use field_ref::{FieldRef, FieldRefError};
 pub use path::{Path, PathError, Step};
-pub use place::{Place, PlaceError};
-pub use seek::{Seek, share, step};
-pub use why::{Act, End, Link};
+pub use seek::{Seek, progress, step};
+pub use why::{CauseKind, Link, RootCause};
 
 use base::{BTreeMap, Instant, Str};
 use cluster::{Cluster, Entry};
@@ -34,18 +34,18 @@ const BRANCHES_MAX: usize = 16;
 
 /// The branches and checkpoints of a run. The caller owns the live cluster and passes it in where
 /// needed.
-pub struct Past {
+pub struct RunHistory {
     branches: BTreeMap<BranchId, Branch>,
     live: BranchId,
     begun: u32,
 }
 
-impl Past {
+impl RunHistory {
     /// Starts recording history from `cluster`'s current state, in a branch called `name`.
-    pub fn new(cluster: &Cluster, name: &str) -> Past {
+    pub fn new(cluster: &Cluster, name: &str) -> RunHistory {
         let mut branches = BTreeMap::new();
         branches.insert(BranchId(0), Branch::new(name.into(), None, cluster));
-        Past { branches, live: BranchId(0), begun: 1 }
+        RunHistory { branches, live: BranchId(0), begun: 1 }
     }
 
     /// Returns the live branch, whose cluster the caller is running.
@@ -67,7 +67,7 @@ impl Past {
     pub fn keep(&mut self, cluster: &Cluster) {
         let live = self.branches.get_mut(&self.live);
         if live.is_some_and(|live| live.keep(cluster)) {
-            self.thin(cluster.now());
+            self.prune(cluster.now());
         }
     }
 
@@ -79,14 +79,14 @@ impl Past {
 
     /// Drops the least valuable checkpoints while they exceed the memory budget or are too dense
     /// for their age.
-    fn thin(&mut self, now: Instant) {
+    fn prune(&mut self, now: Instant) {
         loop {
-            let least = |(id, branch): (&BranchId, &Branch)| {
-                branch.least(now).map(|(at, worth)| (*id, at, worth))
+            let least_valuable = |(id, branch): (&BranchId, &Branch)| {
+                branch.least_valuable(now).map(|(at, value)| (*id, at, value))
             };
-            let all = self.branches.iter().filter_map(least);
-            let Some((id, at, worth)) = all.min_by(|a, b| a.2.total_cmp(&b.2)) else { return };
-            if worth >= thin::GAP && self.bytes() <= thin::BYTES_MAX {
+            let all = self.branches.iter().filter_map(least_valuable);
+            let Some((id, at, value)) = all.min_by(|a, b| a.2.total_cmp(&b.2)) else { return };
+            if value >= retention::GAP && self.bytes() <= retention::BYTES_MAX {
                 return;
             }
             if let Some(branch) = self.branches.get_mut(&id) {
@@ -134,11 +134,11 @@ impl Past {
     }
 
     /// Traces a field's value back to its root cause, in at most five links. `then` is the cluster
-    /// at the time in question: the live one, or the result of [`Seek::arrived`] for branch `id`.
+    /// at the time in question: the live one, or the result of [`Seek::finish`] for branch `id`.
     ///
     /// Call it again with a link's field to dig deeper. The result is empty if the object has no
     /// recorded writes.
-    pub fn why(&self, then: &Cluster, id: BranchId, place: &Place) -> Vec<Link> {
+    pub fn why(&self, then: &Cluster, id: BranchId, place: &FieldRef) -> Vec<Link> {
         why::why(&mut records::Records::new(then, self.kept(id)), place)
     }
 
@@ -159,7 +159,7 @@ impl Past {
         .flatten()
     }
 
-    /// Forks a new live branch from branch `of`. `then` is the result of [`Seek::arrived`], which
+    /// Forks a new live branch from branch `of`. `then` is the result of [`Seek::finish`], which
     /// the caller runs from now on. `cluster` is the previously live cluster.
     pub fn fork(
         &mut self,
@@ -168,7 +168,7 @@ impl Past {
         then: &Cluster,
         name: &str,
     ) -> BranchId {
-        self.rest(cluster);
+        self.suspend(cluster);
         let id = BranchId(self.begun);
         self.begun += 1;
         self.branches.insert(id, Branch::new(name.into(), Some((of, then.now())), then));
@@ -177,7 +177,7 @@ impl Past {
             let oldest = self.branches.keys().copied().find(|old| *old != id && *old != of);
             oldest.map(|oldest| self.forget(oldest));
         }
-        self.thin(cluster.now().max(then.now()));
+        self.prune(cluster.now().max(then.now()));
         id
     }
 
@@ -187,9 +187,9 @@ impl Past {
         if to == self.live || !self.branches.contains_key(&to) {
             return None;
         }
-        self.rest(cluster);
+        self.suspend(cluster);
         self.live = to;
-        self.branches.get_mut(&to)?.wake()
+        self.branches.get_mut(&to)?.resume()
     }
 
     /// Renames a branch.
@@ -200,9 +200,9 @@ impl Past {
     }
 
     /// Stores the live cluster in its branch, so that it can be resumed.
-    fn rest(&mut self, cluster: &Cluster) {
+    fn suspend(&mut self, cluster: &Cluster) {
         if let Some(live) = self.branches.get_mut(&self.live) {
-            live.rest(cluster);
+            live.suspend(cluster);
         }
     }
 }

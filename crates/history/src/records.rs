@@ -8,7 +8,7 @@ use api::object::{Key, KindInfo};
 use apiserver::ledger::WriteRecord;
 use cluster::Cluster;
 
-use crate::place::Place;
+use crate::field_ref::FieldRef;
 use crate::seek::step;
 
 /// A cluster at one point in time, with its earlier checkpoints.
@@ -47,7 +47,7 @@ impl<'a> Records<'a> {
     }
 
     /// Returns the last write to an object at or before `revision`, which may be its deletion.
-    pub fn last_write(&mut self, place: &Place, revision: i64) -> Option<WriteRecord> {
+    pub fn last_write(&mut self, place: &FieldRef, revision: i64) -> Option<WriteRecord> {
         if let Some(object) = self.object(place.kind, &place.key, revision) {
             return self.write(object.meta().resource_version.parse().ok()?);
         }

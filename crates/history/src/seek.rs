@@ -42,18 +42,18 @@ impl Seek {
 
     /// Returns the progress, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        share(self.from, self.now(), self.to)
+        progress(self.from, self.now(), self.to)
     }
 
     /// Finishes the replay and returns the cluster at the target time.
-    pub fn arrived(mut self) -> Cluster {
+    pub fn finish(mut self) -> Cluster {
         while !self.work(u32::MAX) {}
         self.cluster
     }
 }
 
 /// Returns the position of `now` between `from` and `to`, clamped to the range 0 to 1.
-pub fn share(from: Instant, now: Instant, to: Instant) -> f64 {
+pub fn progress(from: Instant, now: Instant, to: Instant) -> f64 {
     ((now - from).0 as f64 / (to - from).0.max(1) as f64).clamp(0.0, 1.0)
 }
 

@@ -6,9 +6,9 @@ use cluster::{Cluster, Command, Config};
 use super::*;
 
 /// Runs a cluster for `until` seconds, with a command every ten seconds.
-fn run(until: i64) -> (Cluster, Past) {
+fn run(until: i64) -> (Cluster, RunHistory) {
     let mut cluster = Cluster::new(Config::default());
-    let mut past = Past::new(&cluster, "main");
+    let mut past = RunHistory::new(&cluster, "main");
     for second in 0..until {
         if second % 10 == 5 {
             cluster
@@ -28,7 +28,7 @@ fn at(second: i64) -> Instant {
 fn a_moment_is_found_as_it_was() {
     let (cluster, past) = run(60);
     let (then, _) = run(32);
-    let found = past.seek(&cluster, past.live(), at(32)).map(Seek::arrived).unwrap();
+    let found = past.seek(&cluster, past.live(), at(32)).map(Seek::finish).unwrap();
     assert_eq!((found.now(), found.trace_hash()), (then.now(), then.trace_hash()));
     assert_eq!(found.log(), then.log());
     assert!(past.seek(&cluster, past.live(), at(61)).is_none());
@@ -38,7 +38,7 @@ fn a_moment_is_found_as_it_was() {
 fn what_is_done_in_the_past_begins_a_branch_and_the_old_one_goes_on() {
     let (mut cluster, mut past) = run(60);
     let main = past.live();
-    let mut then = past.seek(&cluster, main, at(30)).map(Seek::arrived).unwrap();
+    let mut then = past.seek(&cluster, main, at(30)).map(Seek::finish).unwrap();
     let other = past.fork(&cluster, main, &then, "other");
     then.command(Command::Terminal("kubectl create configmap other".into()));
     then.run_for(Duration::secs(5));
@@ -46,7 +46,7 @@ fn what_is_done_in_the_past_begins_a_branch_and_the_old_one_goes_on() {
     assert_eq!(back.trace_hash(), cluster.trace_hash());
     // Seek in the other branch: before the fork, and at its end.
     for (second, hash) in [(20, run(20).0.trace_hash()), (35, then.trace_hash())] {
-        let found = past.seek(&back, other, at(second)).map(Seek::arrived).unwrap();
+        let found = past.seek(&back, other, at(second)).map(Seek::finish).unwrap();
         assert_eq!(found.trace_hash(), hash, "at {second}");
     }
     cluster.run_for(Duration::secs(30));
@@ -59,12 +59,12 @@ fn what_is_done_in_the_past_begins_a_branch_and_the_old_one_goes_on() {
 fn a_branch_that_is_given_up_leaves_what_others_need() {
     let (cluster, mut past) = run(60);
     let main = past.live();
-    let mut then = past.seek(&cluster, main, at(30)).map(Seek::arrived).unwrap();
+    let mut then = past.seek(&cluster, main, at(30)).map(Seek::finish).unwrap();
     let other = past.fork(&cluster, main, &then, "other");
     then.run_for(Duration::secs(5));
     assert!(!past.forget(other), "it runs");
     assert!(past.forget(main) && past.branch(main).is_none());
-    let found = past.seek(&then, other, at(20)).map(Seek::arrived).unwrap();
+    let found = past.seek(&then, other, at(20)).map(Seek::finish).unwrap();
     assert_eq!(found.trace_hash(), run(20).0.trace_hash());
 }
 
@@ -72,7 +72,7 @@ fn a_branch_that_is_given_up_leaves_what_others_need() {
 fn there_are_never_too_many_branches() {
     let (mut cluster, mut past) = run(10);
     for number in 0..40 {
-        let then = past.seek(&cluster, past.live(), at(9)).map(Seek::arrived).unwrap();
+        let then = past.seek(&cluster, past.live(), at(9)).map(Seek::finish).unwrap();
         past.fork(&cluster, past.live(), &then, &format!("try {number}"));
         cluster = then;
         cluster.run_for(Duration::secs(1));

@@ -2,13 +2,13 @@
 //!
 //! Each link in the chain is a field and the write that set it. General rules find the next link: a
 //! copied value leads to its source, a status to a Warning event about it, an event to the field
-//! that its message mentions, and anything else to the write that triggered it. See [`leads`], and
-//! [`grounds`] for causes that no write records.
+//! that its message mentions, and anything else to the write that triggered it. See [`heuristics`], and
+//! [`implicit_causes`] for causes that no write records.
 
-mod grounds;
-mod leads;
-mod shut;
-mod words;
+mod heuristics;
+mod implicit_causes;
+mod message_match;
+mod policy_probe;
 
 use api::Json;
 use api::time::MicroTime;
@@ -17,7 +17,7 @@ use apiserver::ledger::WriteRecord;
 use base::{Instant, Str};
 use cluster::{Cluster, Command};
 
-use crate::place::Place;
+use crate::field_ref::FieldRef;
 use crate::records::Records;
 
 /// Maximum number of links returned.
@@ -31,7 +31,7 @@ const WRITES_MAX: usize = 4_096;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
     /// The field.
-    pub place: Place,
+    pub place: FieldRef,
     /// When the write happened.
     pub at: Instant,
     /// The etcd revision of the write.
@@ -45,14 +45,14 @@ pub struct Link {
     /// The kind of write, such as `create`, `update`, `status`, `patch` or `delete`.
     pub verb: &'static str,
     /// The root cause. Set on the last link of a chain.
-    pub end: Option<End>,
+    pub end: Option<RootCause>,
 }
 
 /// The root cause of a chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct End {
+pub struct RootCause {
     /// The kind of cause.
-    pub act: Act,
+    pub act: CauseKind,
     /// When it happened.
     pub at: Instant,
     /// A description of the command or fault, in English. Empty for other causes.
@@ -61,7 +61,7 @@ pub struct End {
 
 /// The kinds of root cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Act {
+pub enum CauseKind {
     /// A command, by its log position. See [`cluster::Cluster::command_of`].
     Command(u32),
     /// A fault, by the log position of the command that injected it.
@@ -90,10 +90,10 @@ impl Link {
         json.set("verb", self.verb);
         if let Some(end) = &self.end {
             let act = match end.act {
-                Act::Command(_) => "command",
-                Act::Fault(_) => "fault",
-                Act::Timer => "timer",
-                Act::Start => "start",
+                CauseKind::Command(_) => "command",
+                CauseKind::Fault(_) => "fault",
+                CauseKind::Timer => "timer",
+                CauseKind::Start => "start",
             };
             let end =
                 [("act", act.into()), ("at", time(end.at)), ("said", end.said.as_str().into())];
@@ -108,17 +108,17 @@ impl Link {
 
 /// Returns the chain from a field to its root cause, in at most five links. Empty if the object has
 /// no recorded writes.
-pub(crate) fn why(records: &mut Records<'_>, place: &Place) -> Vec<Link> {
+pub(crate) fn why(records: &mut Records<'_>, place: &FieldRef) -> Vec<Link> {
     let newest = records.then().server().revision();
     let Some(first) = link(records, place, newest) else { return Vec::new() };
     let mut links = vec![first];
     let mut copies = Vec::new();
     while links.len() < STEPS_MAX {
         let last = links.last().expect("there is one");
-        let Some(lead) = leads::next(records, last) else { break };
+        let Some(lead) = heuristics::next(records, last) else { break };
         let next = match lead.to {
-            leads::To::Place(place, until) => link(records, &place, until),
-            leads::To::End(end) => {
+            heuristics::Next::FieldRef(place, until) => link(records, &place, until),
+            heuristics::Next::RootCause(end) => {
                 links.last_mut().expect("there is one").end = Some(end);
                 break;
             }
@@ -132,31 +132,35 @@ pub(crate) fn why(records: &mut Records<'_>, place: &Place) -> Vec<Link> {
         links.push(next);
     }
     let last = links.last_mut().expect("there is one");
-    last.end.get_or_insert_with(|| by_itself(last.at));
+    last.end.get_or_insert_with(|| timer_cause(last.at));
     fold(links, &copies)
 }
 
-fn by_itself(at: Instant) -> End {
-    End { act: Act::Timer, at, said: String::new() }
+fn timer_cause(at: Instant) -> RootCause {
+    RootCause { act: CauseKind::Timer, at, said: String::new() }
 }
 
 /// Shortens a chain: drops intermediate copies of a value, then links from the middle until it
 /// fits.
 fn fold(links: Vec<Link>, copies: &[bool]) -> Vec<Link> {
     let last = links.len() - 1;
-    let on_the_way = |at: usize| at > 0 && at < last && copies[at] && copies[at - 1];
-    let mut told: Vec<Link> =
-        links.into_iter().enumerate().filter(|(at, _)| !on_the_way(*at)).map(|(_, l)| l).collect();
-    while told.len() > LINKS_MAX {
-        told.remove(LINKS_MAX / 2);
+    let is_intermediate_copy = |at: usize| at > 0 && at < last && copies[at] && copies[at - 1];
+    let mut chain: Vec<Link> = links
+        .into_iter()
+        .enumerate()
+        .filter(|(at, _)| !is_intermediate_copy(*at))
+        .map(|(_, l)| l)
+        .collect();
+    while chain.len() > LINKS_MAX {
+        chain.remove(LINKS_MAX / 2);
     }
-    told
+    chain
 }
 
 /// Finds the write that set the value that a field has at `revision`.
 ///
 /// For an unset status field, uses the last write to its nearest existing parent.
-fn link(records: &mut Records<'_>, place: &Place, revision: i64) -> Option<Link> {
+fn link(records: &mut Records<'_>, place: &FieldRef, revision: i64) -> Option<Link> {
     let (kind, key) = (place.kind, &place.key);
     let mut write = records.last_write(place, revision)?;
     let document = records.object(kind, key, write.revision).map(|object| object.to_json());
@@ -190,15 +194,15 @@ fn link(records: &mut Records<'_>, place: &Place, revision: i64) -> Option<Link>
 }
 
 /// Returns the root cause if a command or the initial setup triggered `write`.
-fn end_of(then: &Cluster, write: &WriteRecord) -> Option<End> {
+fn end_of(then: &Cluster, write: &WriteRecord) -> Option<RootCause> {
     let at = write.time;
     match write.cause.trigger {
         Trigger::Command(0) | Trigger::Start => {
-            Some(End { act: Act::Start, at, said: String::new() })
+            Some(RootCause { act: CauseKind::Start, at, said: String::new() })
         }
         Trigger::Command(number) => {
             let said = then.command_of(number).map(Command::words).unwrap_or_default();
-            Some(End { act: Act::Command(number), at, said })
+            Some(RootCause { act: CauseKind::Command(number), at, said })
         }
         Trigger::Revision(_) | Trigger::Timer => None,
     }

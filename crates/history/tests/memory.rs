@@ -1,4 +1,4 @@
-//! Checks that the estimate from `Past::bytes`, which the memory budget relies on, is close to the
+//! Checks that the estimate from `RunHistory::bytes`, which the memory budget relies on, is close to the
 //! real size of a checkpoint.
 
 use std::alloc::System;
@@ -6,7 +6,7 @@ use std::alloc::System;
 use base::Duration;
 use cluster::Command;
 use cluster::bench::{Scale, fill};
-use history::Past;
+use history::RunHistory;
 use stats_alloc::{INSTRUMENTED_SYSTEM, StatsAlloc};
 
 #[global_allocator]
@@ -33,7 +33,7 @@ fn kept(nodes: usize, pods: usize, clients: usize) -> (usize, usize) {
     }
     bench.cluster.run_for(Duration::mins(1));
     bench.cluster.take_heard();
-    let past = Past::new(&bench.cluster, "main");
+    let past = RunHistory::new(&bench.cluster, "main");
     bench.cluster.run_for(Duration::mins(1));
     bench.cluster.take_heard();
     let (said, with) = (past.bytes(), used());

@@ -7,7 +7,7 @@ use anyhow::{Result, anyhow, ensure};
 use api::Json;
 use base::{Duration, Instant};
 use cluster::Cluster;
-use history::{Act, Link, Past, Place};
+use history::{CauseKind, FieldRef, Link, RunHistory};
 
 /// Arguments of `orrery why`.
 #[derive(clap::Args)]
@@ -35,7 +35,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     let scenario = crate::run::read_scenario(&args.file)?;
     let mut cluster = Cluster::new(scenario.config());
     cluster.apply_start(&scenario.manifests).map_err(|why| anyhow!(why))?;
-    let mut past = Past::new(&cluster, "main");
+    let mut past = RunHistory::new(&cluster, "main");
     let end = cluster.now() + args.after;
     while cluster.step_before(end) {
         past.keep(&cluster);
@@ -51,8 +51,13 @@ pub fn main(args: &Args) -> Result<ExitCode> {
 }
 
 /// Returns the chain of causes of a field's current value.
-pub fn answer(past: &Past, cluster: &Cluster, object: &str, field: &str) -> Result<Vec<Link>> {
-    let place = Place::read(cluster, object, field)?;
+pub fn answer(
+    past: &RunHistory,
+    cluster: &Cluster,
+    object: &str,
+    field: &str,
+) -> Result<Vec<Link>> {
+    let place = FieldRef::read(cluster, object, field)?;
     let links = past.why(cluster, past.live(), &place);
     ensure!(!links.is_empty(), "{} not found in the cluster or its history", place.object());
     Ok(links)
@@ -78,9 +83,11 @@ fn line(link: &Link) -> String {
         (Some(before), Some(after)) => format!(": {} → {}", short(before), short(after)),
     };
     let end = link.end.as_ref().map_or(String::new(), |end| match end.act {
-        Act::Command(_) | Act::Fault(_) => format!(": {} (at {})", end.said, since(end.at)),
-        Act::Timer => ", on a timer".to_owned(),
-        Act::Start => ", at the start".to_owned(),
+        CauseKind::Command(_) | CauseKind::Fault(_) => {
+            format!(": {} (at {})", end.said, since(end.at))
+        }
+        CauseKind::Timer => ", on a timer".to_owned(),
+        CauseKind::Start => ", at the start".to_owned(),
     });
     format!("{}  {}{values}  by {}{end}", since(link.at), link.place, link.who)
 }

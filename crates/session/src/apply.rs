@@ -11,7 +11,9 @@ const MESSAGE_MAX: usize = 400;
 /// them before the API server could reject them.
 pub fn problems(text: &str) -> Vec<Problem> {
     let error = match manifest::parse(text) {
-        Ok(documents) => return documents.iter().flat_map(|d| &d.duplicates).map(twice).collect(),
+        Ok(documents) => {
+            return documents.iter().flat_map(|d| &d.duplicates).map(duplicate_key).collect();
+        }
         Err(error) => error,
     };
     let at = error.position();
@@ -42,7 +44,7 @@ pub fn of_scenario(text: &str) -> Option<Vec<Problem>> {
 }
 
 /// Reports a duplicate key in the API server's wording.
-fn twice(duplicate: &Duplicate) -> Problem {
+fn duplicate_key(duplicate: &Duplicate) -> Problem {
     let Duplicate { key, position } = duplicate;
     let (line, column) = (position.line as u32, position.column as u32);
     let errors = format!("line {line}: key {:?} already set in map", &**key);
@@ -56,14 +58,14 @@ pub fn outcome(text: &str, printed: &str) -> (Vec<AppliedLine>, Vec<Problem>) {
     let documents = manifest::parse(text).unwrap_or_default();
     let (mut lines, mut wrong) = (Vec::new(), Vec::<String>::new());
     for line in printed.lines().filter(|line| !line.trim().is_empty()) {
-        match done(line) {
+        match parse_result(line) {
             Some(_) => lines.push(AppliedLine { text: line.into(), key: key(line, &documents) }),
             None if line.starts_with("Warning") => {
                 lines.push(AppliedLine { text: line.into(), key: None });
             }
             None => match wrong.last_mut() {
                 // An error message can span several lines.
-                Some(before) if !begins(line) => {
+                Some(before) if !starts_error(line) => {
                     before.push(' ');
                     before.push_str(line.trim());
                 }
@@ -75,12 +77,12 @@ pub fn outcome(text: &str, printed: &str) -> (Vec<AppliedLine>, Vec<Problem>) {
 }
 
 /// Returns whether `line` starts a new error message.
-fn begins(line: &str) -> bool {
+fn starts_error(line: &str) -> bool {
     ["error", "Error", "The ", "unable"].iter().any(|word| line.starts_with(word))
 }
 
 /// Extracts the resource and name from a line such as `deployment.apps/web created`.
-fn done(line: &str) -> Option<(&str, &str)> {
+fn parse_result(line: &str) -> Option<(&str, &str)> {
     let (object, verb) = line.split_once(' ')?;
     let known = ["created", "configured", "unchanged", "serverside-applied", "deleted"];
     known.iter().any(|word| verb.starts_with(word)).then(|| object.split_once('/')).flatten()
@@ -88,7 +90,7 @@ fn done(line: &str) -> Option<(&str, &str)> {
 
 /// Returns the diagram key of the object that a result line names.
 fn key(line: &str, documents: &[Document]) -> Option<String> {
-    let (resource, name) = done(line)?;
+    let (resource, name) = parse_result(line)?;
     let singular = resource.split('.').next()?;
     let info = api::KINDS.iter().copied().find(|info| info.singular == singular)?;
     let of = |document: &Document, path: &str| {

@@ -12,23 +12,23 @@ use protocol::LessonState;
 use scenario::{History, Looking, Session};
 use viewmodel::Remembered;
 
-use crate::aims;
-use crate::deeds::{self, UserAction};
+use crate::actions::{self, UserAction};
 use crate::feed::{Feed, instant, micros};
-use crate::run::{Run, Typed};
+use crate::goal_markers;
+use crate::run::{OutputTarget, Run};
 
 /// How often the diagrams sample the cluster while it replays toward a target time.
-const LOOK: Duration = Duration::millis(250);
+const SAMPLE_INTERVAL: Duration = Duration::millis(250);
 /// Maximum number of lesson snapshots kept per branch.
 const LESSONS_MAX: usize = 1_000;
 
 /// The live cluster and its state, set aside while a historical copy is displayed.
-pub struct Waiting {
+pub struct SuspendedCluster {
     cluster: Cluster,
     /// The diagrams' accumulated state.
     memory: Remembered,
     /// The terminal commands that are still running.
-    typed: BTreeMap<usize, Typed>,
+    running_commands: BTreeMap<usize, OutputTarget>,
     /// The watches on the cluster.
     feed: Feed,
     /// The time up to which the displayed copy can replay.
@@ -37,7 +37,7 @@ pub struct Waiting {
 
 /// The state of a branch other than its cluster.
 #[derive(Clone, Default)]
-pub struct Own {
+pub struct BranchState {
     /// The object changes that lesson checks query.
     pub history: History,
     /// The active lesson.
@@ -45,14 +45,14 @@ pub struct Own {
     /// Snapshots of the lesson, oldest first.
     pub lessons: VecDeque<(Instant, Session)>,
     /// The user's actions, oldest first.
-    pub deeds: Vec<UserAction>,
+    pub actions: Vec<UserAction>,
     /// The diagrams' accumulated state, saved while another branch is live.
     memory: Remembered,
     /// The watches on the cluster, saved while another branch is live.
     feed: Feed,
 }
 
-impl Own {
+impl BranchState {
     /// Returns the lesson's state at time `at`.
     pub fn lesson(&self, at: Instant) -> Option<&Session> {
         let then = self.lessons.iter().rev().find(|(seen, _)| *seen <= at);
@@ -68,15 +68,16 @@ impl Own {
     }
 
     /// Returns the state for a new branch that forks at `cluster`'s time.
-    fn until(&self, cluster: &Cluster) -> Own {
+    fn until(&self, cluster: &Cluster) -> BranchState {
         let now = cluster.now();
-        let deeds = self.deeds.iter().filter(|deed| deed.number as usize <= cluster.log().len());
-        Own {
+        let actions =
+            self.actions.iter().filter(|action| action.number as usize <= cluster.log().len());
+        BranchState {
             history: self.history.until(now),
             session: self.session.as_ref().and(self.lesson(now)).cloned(),
             lessons: self.lessons.iter().filter(|(at, _)| *at <= now).cloned().collect(),
-            deeds: deeds.cloned().collect(),
-            ..Own::default()
+            actions: actions.cloned().collect(),
+            ..BranchState::default()
         }
     }
 }
@@ -84,13 +85,13 @@ impl Own {
 impl Run {
     /// Returns the live cluster, even while a historical copy is displayed.
     pub fn live(&self) -> &Cluster {
-        self.waiting.as_ref().map_or(&self.cluster, |waiting| &waiting.cluster)
+        self.suspended.as_ref().map_or(&self.cluster, |suspended| &suspended.cluster)
     }
 
     /// Returns how far the displayed historical copy can replay, or `None` if the live cluster is
     /// displayed.
     pub fn copy_ends(&self) -> Option<Instant> {
-        self.waiting.as_ref().map(|waiting| waiting.end)
+        self.suspended.as_ref().map(|suspended| suspended.end)
     }
 
     /// Returns the latest state of a branch's cluster.
@@ -105,13 +106,13 @@ impl Run {
     }
 
     /// Returns the state of a branch.
-    pub fn own(&self, of: BranchId) -> Option<&Own> {
-        if of == self.past.live() { Some(&self.own) } else { self.others.get(&of) }
+    pub fn branch_state(&self, of: BranchId) -> Option<&BranchState> {
+        if of == self.past.live() { Some(&self.branch_state) } else { self.others.get(&of) }
     }
 
     /// Takes a checkpoint of the live cluster if one is due.
     pub fn keep(&mut self) {
-        if self.waiting.is_none() {
+        if self.suspended.is_none() {
             self.past.keep(&self.cluster);
         }
     }
@@ -121,14 +122,15 @@ impl Run {
     pub fn lesson_state(&mut self, of: Option<BranchId>) -> Option<(LessonState, Option<Instant>)> {
         let now = self.cluster.now();
         if let Some(of) = of {
-            return Some((self.own(of)?.lesson(now)?.state(now), None));
+            return Some((self.branch_state(of)?.lesson(now)?.state(now), None));
         }
-        let session = self.own.session.as_mut()?;
-        let world = Looking { cluster: &self.cluster, history: &self.own.history };
+        let session = self.branch_state.session.as_mut()?;
+        let world = Looking { cluster: &self.cluster, history: &self.branch_state.history };
         session.look(&world);
-        let aims = aims::of(&session.lacks(&world));
-        let own = self.own.deeds.iter().filter(|deed| deed.at >= session.begun()).count();
-        let effort = (own as u32, session.shortest().min(own) as u32);
+        let aims = goal_markers::of(&session.lacks(&world));
+        let taken =
+            self.branch_state.actions.iter().filter(|action| action.at >= session.begun()).count();
+        let effort = (taken as u32, session.shortest().min(taken) as u32);
         Some((LessonState { aims, effort, ..session.state(now) }, session.next_look(now)))
     }
 
@@ -136,17 +138,18 @@ impl Run {
     /// up to `end`.
     pub fn show(&mut self, then: Cluster, left: VecDeque<Entry>, end: Instant) {
         let cluster = std::mem::replace(&mut self.cluster, then);
-        let eyes = self.feed.of_copy();
-        let feed = std::mem::replace(&mut self.feed, eyes);
-        let waiting = match self.waiting.take() {
-            Some(waiting) => Waiting { end, ..*waiting },
+        let copy_feed = self.feed.of_copy();
+        let feed = std::mem::replace(&mut self.feed, copy_feed);
+        let suspended = match self.suspended.take() {
+            Some(suspended) => SuspendedCluster { end, ..*suspended },
             None => {
-                let (memory, typed) = (self.views.memory(), std::mem::take(&mut self.typed));
-                Waiting { cluster, memory, typed, feed, end }
+                let (memory, running_commands) =
+                    (self.views.memory(), std::mem::take(&mut self.running_commands));
+                SuspendedCluster { cluster, memory, running_commands, feed, end }
             }
         };
-        let memory = waiting.memory.clone();
-        self.waiting = Some(Box::new(waiting));
+        let memory = suspended.memory.clone();
+        self.suspended = Some(Box::new(suspended));
         self.replay = left;
         self.cluster.take_printed();
         self.turn(memory);
@@ -156,8 +159,8 @@ impl Run {
 
     /// Advances the displayed copy one sample toward `until` and updates the diagrams. Returns true
     /// once it gets there.
-    pub fn come(&mut self, until: Instant) -> bool {
-        let next = until.min(self.cluster.now() + LOOK);
+    pub fn advance_to(&mut self, until: Instant) -> bool {
+        let next = until.min(self.cluster.now() + SAMPLE_INTERVAL);
         while self.step_before(next) {}
         self.cluster.run_until(next);
         self.drain();
@@ -170,9 +173,9 @@ impl Run {
 
     /// Displays the live cluster again.
     pub fn back(&mut self) {
-        let Some(waiting) = self.waiting.take() else { return };
-        let Waiting { cluster, memory, typed, feed, .. } = *waiting;
-        (self.cluster, self.typed, self.feed) = (cluster, typed, feed);
+        let Some(suspended) = self.suspended.take() else { return };
+        let SuspendedCluster { cluster, memory, running_commands, feed, .. } = *suspended;
+        (self.cluster, self.running_commands, self.feed) = (cluster, running_commands, feed);
         self.replay.clear();
         self.turn(memory);
     }
@@ -180,20 +183,24 @@ impl Run {
     /// Makes the displayed copy of branch `of` a new live branch. Returns the IDs of the terminal
     /// commands that stay behind on the previous branch.
     pub fn fork(&mut self, of: BranchId, name: &str) -> Vec<u32> {
-        let own = self.own(of).map(|own| own.until(&self.cluster)).unwrap_or_default();
-        let Some(waiting) = self.waiting.take() else { return Vec::new() };
+        let branch_state = self
+            .branch_state(of)
+            .map(|branch_state| branch_state.until(&self.cluster))
+            .unwrap_or_default();
+        let Some(suspended) = self.suspended.take() else { return Vec::new() };
         let left = self.past.live();
-        self.past.fork(&waiting.cluster, of, &self.cluster, name);
-        let before = std::mem::replace(&mut self.own, own);
-        self.others.insert(left, Own { memory: waiting.memory, feed: waiting.feed, ..before });
+        self.past.fork(&suspended.cluster, of, &self.cluster, name);
+        let before = std::mem::replace(&mut self.branch_state, branch_state);
+        self.others
+            .insert(left, BranchState { memory: suspended.memory, feed: suspended.feed, ..before });
         // Forking may have dropped the oldest branches.
         self.others.retain(|id, _| self.past.branch(*id).is_some());
         self.replay.clear();
         // Commands that were already running at the fork keep running.
-        let goes_on = |session: &usize| of == left && *session < self.cluster.sessions();
+        let keeps_running = |session: &usize| of == left && *session < self.cluster.sessions();
         let (kept, ended): (BTreeMap<_, _>, BTreeMap<_, _>) =
-            waiting.typed.into_iter().partition(|(session, _)| goes_on(session));
-        self.typed = kept;
+            suspended.running_commands.into_iter().partition(|(session, _)| keeps_running(session));
+        self.running_commands = kept;
         lines(ended)
     }
 
@@ -203,24 +210,24 @@ impl Run {
         self.back();
         let left = self.past.live();
         self.cluster = self.past.switch(&self.cluster, to)?;
-        let own = self.others.remove(&to).unwrap_or_default();
+        let branch_state = self.others.remove(&to).unwrap_or_default();
         let memory = self.views.memory();
-        let before = std::mem::replace(&mut self.own, own);
-        let feed = std::mem::replace(&mut self.feed, self.own.feed.clone());
-        self.others.insert(left, Own { memory, feed, ..before });
-        self.turn(self.own.memory.clone());
+        let before = std::mem::replace(&mut self.branch_state, branch_state);
+        let feed = std::mem::replace(&mut self.feed, self.branch_state.feed.clone());
+        self.others.insert(left, BranchState { memory, feed, ..before });
+        self.turn(self.branch_state.memory.clone());
         self.views.hush();
-        Some(lines(std::mem::take(&mut self.typed)))
+        Some(lines(std::mem::take(&mut self.running_commands)))
     }
 
     /// Starts a seek to just before command `number` (1-based) of the live branch.
-    pub fn way_before(&self, number: u32) -> Option<Seek> {
+    pub fn seek_before(&self, number: u32) -> Option<Seek> {
         let at = self.live().log().get(number.checked_sub(1)? as usize)?.at;
         self.past.seek(self.live(), self.past.live(), at - Duration::micros(1))
     }
 
     /// Returns the cluster immediately before command `number`. `then` is the result of
-    /// [`Run::way_before`].
+    /// [`Run::seek_before`].
     pub fn just_before(&self, number: u32, mut then: Cluster) -> Cluster {
         let done = &self.live().log()[..number as usize];
         let [before @ .., _] = done else { return then };
@@ -234,17 +241,19 @@ impl Run {
 
     /// Records the last command as a user action if it is a fault or wrote anything after
     /// `revision`. Returns its log position if Follow can trace it.
-    pub fn note_deed(&mut self, revision: i64) -> Option<u32> {
-        let deed = deeds::last(&self.cluster, revision)?;
-        let number = (!deed.is_fault()).then_some(deed.number);
-        self.own.deeds.push(deed);
+    pub fn record_action(&mut self, revision: i64) -> Option<u32> {
+        let action = actions::last(&self.cluster, revision)?;
+        let number = (!action.is_fault()).then_some(action.number);
+        self.branch_state.actions.push(action);
         self.undone.clear();
         number
     }
 }
 
 /// Returns the page's IDs of the terminal commands.
-fn lines(typed: BTreeMap<usize, Typed>) -> Vec<u32> {
-    let line = |typed| if let Typed::Line(id) = typed { Some(id) } else { None };
-    typed.into_values().filter_map(line).collect()
+fn lines(running_commands: BTreeMap<usize, OutputTarget>) -> Vec<u32> {
+    let line = |running_commands| {
+        if let OutputTarget::Line(id) = running_commands { Some(id) } else { None }
+    };
+    running_commands.into_values().filter_map(line).collect()
 }

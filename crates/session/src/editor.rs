@@ -7,20 +7,20 @@
 mod check;
 mod clean;
 mod compare;
+mod completion;
 mod drafts;
 mod fields;
-mod hints;
-mod place;
+mod structure;
 
 use protocol::{Ask, EditorCommand, EditorReply, Message, Problem, Template};
 
 use crate::Host;
 
 pub(crate) use drafts::Drafts;
-pub use place::levels;
+pub use structure::levels;
 
 /// Maximum number of diagnostics per file.
-const REMARKS_MAX: usize = 100;
+const DIAGNOSTICS_MAX: usize = 100;
 /// Files with more bytes than this are validated only on apply, not while typing.
 const TEXT_MAX: usize = 512 * 1024;
 
@@ -32,10 +32,10 @@ impl Host {
             Ask::Check { text } if text.len() > TEXT_MAX => EditorReply::Remarks(Vec::new()),
             Ask::Check { text } => EditorReply::Remarks(check::problems(&text)),
             Ask::Look { text, line, column } => {
-                hints::look(&text, line as usize, column as usize, cluster)
+                completion::look(&text, line as usize, column as usize, cluster)
             }
             Ask::Compare { text } => EditorReply::Remarks(
-                cluster.map_or_else(Vec::new, |own| compare::remarks(&text, own)),
+                cluster.map_or_else(Vec::new, |cluster| compare::diagnostics(&text, cluster)),
             ),
             Ask::Clean { text } => EditorReply::Text(clean::clean(&text)),
             Ask::Files(files) => {
@@ -49,7 +49,7 @@ impl Host {
 }
 
 /// Creates a diagnostic at field `path` of a document.
-fn remark(document: &manifest::Document, path: &str, message: String) -> Problem {
+fn diagnostic(document: &manifest::Document, path: &str, message: String) -> Problem {
     let at = document.locate(path).map(|found| found.mark());
     let (line, column) = at.map_or((document.line(), 1), |at| (at.line, at.column));
     Problem { line: line as u32, column: column as u32, message }

@@ -14,12 +14,12 @@ pub fn of_page(fault: &protocol::Fault) -> Option<Fault> {
     Some(match fault {
         Page::NodeOff(key) => Fault::NodeOff(node(key)?),
         Page::NodeOn(key) => Fault::NodeOn(node(key)?),
-        Page::CutLink(a, b) => Fault::CutLink(far_end(a, b)?),
-        Page::HealLink(a, b) => Fault::MendLink(far_end(a, b)?),
+        Page::CutLink(a, b) => Fault::CutLink(partition_target(a, b)?),
+        Page::HealLink(a, b) => Fault::MendLink(partition_target(a, b)?),
         Page::Unplug(key) if is_provider(key) => Fault::CutCloud,
         Page::Plug(key) if is_provider(key) => Fault::MendCloud,
-        Page::Unplug(key) => part(key).map(|(c, n)| Fault::Unplug(c, n))?,
-        Page::Plug(key) => part(key).map(|(c, n)| Fault::Plug(c, n))?,
+        Page::Unplug(key) => component(key).map(|(c, n)| Fault::Unplug(c, n))?,
+        Page::Plug(key) => component(key).map(|(c, n)| Fault::Plug(c, n))?,
         Page::KillPod(key) => {
             let (namespace, pod) = key.strip_prefix("pod/")?.split_once('/')?;
             Fault::Crash {
@@ -37,13 +37,13 @@ fn node(key: &str) -> Option<Str> {
 }
 
 /// Returns the node or etcd member that is partitioned when the link between `a` and `b` is cut.
-fn far_end(a: &str, b: &str) -> Option<Str> {
+fn partition_target(a: &str, b: &str) -> Option<Str> {
     let member =
         |key| viewmodel::part_of_key(key).map(|(name, _)| name).filter(|name| is_member(name));
     node(a).or_else(|| node(b)).or_else(|| member(a).or_else(|| member(b)).map(Str::from))
 }
 
-fn part(key: &str) -> Option<(ComponentKind, Str)> {
+fn component(key: &str) -> Option<(ComponentKind, Str)> {
     let (name, node) = viewmodel::part_of_key(key)?;
     Some((ComponentKind::parse(name)?, node.into()))
 }
@@ -54,7 +54,7 @@ fn is_provider(key: &str) -> bool {
 }
 
 /// Returns the diagram key of a fault's target.
-pub fn hit(fault: &Fault) -> protocol::Key {
+pub fn target(fault: &Fault) -> protocol::Key {
     match fault {
         Fault::CutLink(name) | Fault::MendLink(name) if is_member(name) => {
             viewmodel::key_of_part(name, "")
@@ -66,9 +66,9 @@ pub fn hit(fault: &Fault) -> protocol::Key {
         | Fault::StopMachine(node)
         | Fault::StartMachine(node)
         | Fault::TerminateMachine(node) => format!("node/{node}"),
-        Fault::Unplug(part, node) | Fault::ShutDown(part, node) | Fault::Plug(part, node) => {
-            viewmodel::key_of_part(part.as_str(), node)
-        }
+        Fault::Unplug(component, node)
+        | Fault::ShutDown(component, node)
+        | Fault::Plug(component, node) => viewmodel::key_of_part(component.as_str(), node),
         Fault::CutCloud | Fault::MendCloud => {
             viewmodel::key_of_part("cloud-controller-manager", "")
         }

@@ -17,7 +17,7 @@ use viewmodel::{Component, Facts, Infra, Machine, Remembered, Source, Usage, Vie
 
 use scenario::History;
 
-use crate::source::{LOOK_BACK, Reading};
+use crate::source::{ClusterSource, LOOK_BACK};
 
 /// The kinds that diagrams draw or lessons check. Objects are shared with the API server, so
 /// watching one costs only a pointer.
@@ -146,9 +146,9 @@ impl Feed {
             }
         }
         for event in self.events.map(|watch| cluster.take_watched(watch)).unwrap_or_default() {
-            if let Some(told) = event.object.get().filter(|_| event.change == WatchChange::Added) {
+            if let Some(item) = event.object.get().filter(|_| event.change == WatchChange::Added) {
                 let record = cluster.server().cause_of(event.revision);
-                views.event(record.map_or(now, |record| record.time), told);
+                views.event(record.map_or(now, |record| record.time), item);
             }
         }
         let fresh: Vec<Write> = cluster
@@ -182,7 +182,7 @@ impl Feed {
                 LifecycleEvent::Gone => {
                     views.passes(moment.at, &pod, viewmodel::LifecycleEvent::Gone)
                 }
-                LifecycleEvent::Probed(told) => views.probed(moment.at, &pod, &probed(told)),
+                LifecycleEvent::Probed(item) => views.probed(moment.at, &pod, &probed(item)),
             }
         }
         views.pass(now);
@@ -192,8 +192,8 @@ impl Feed {
 }
 
 /// Converts the kubelet's probe result to the view model's type.
-fn probed(told: kubelet::Probed) -> viewmodel::Probed {
-    let kubelet::Probed { container, probe, good, fatal, every } = told;
+fn probed(item: kubelet::Probed) -> viewmodel::Probed {
+    let kubelet::Probed { container, probe, good, fatal, every } = item;
     let probe = match probe {
         kubelet::Probe::Startup => viewmodel::Probe::Started,
         kubelet::Probe::Liveness => viewmodel::Probe::Alive,
@@ -203,11 +203,11 @@ fn probed(told: kubelet::Probed) -> viewmodel::Probed {
 }
 
 /// Gives the view model access to component state that isn't stored in API objects.
-pub struct Known<'a>(pub &'a Feed, pub &'a Cluster);
+pub struct ClusterFacts<'a>(pub &'a Feed, pub &'a Cluster);
 
-impl Facts for Known<'_> {
+impl Facts for ClusterFacts<'_> {
     fn why(&self, kind: &'static KindInfo, key: &Key) -> Option<Answer> {
-        let source = Reading(self.1);
+        let source = ClusterSource(self.1);
         let object = source.object(kind, key)?;
         Some(viewmodel::explain(&source, &object))
     }
@@ -229,10 +229,10 @@ impl Facts for Known<'_> {
 
     fn writes(&self, within: &Range<Instant>, most: usize) -> Vec<Write> {
         let records = self.1.server().writes().take(LOOK_BACK);
-        let told = records.take_while(|record| record.time >= within.start).filter(|record| {
+        let item = records.take_while(|record| record.time >= within.start).filter(|record| {
             record.time < within.end && !matches!(record.kind.kind, "Event" | "Lease")
         });
-        told.take(most).map(write).collect()
+        item.take(most).map(write).collect()
     }
 
     fn certificate(&self, secret: &Key) -> Option<network::Certificate> {
@@ -258,7 +258,7 @@ impl Facts for Known<'_> {
     }
 
     fn usage(&self, node: &str) -> BTreeMap<Key, Usage> {
-        let Known(_, cluster) = self;
+        let ClusterFacts(_, cluster) = self;
         let mut pods: BTreeMap<Key, Usage> = BTreeMap::new();
         let process =
             cluster.process(ComponentKind::Kubelet, node).filter(|_| cluster.has_power(node));
@@ -332,10 +332,10 @@ pub fn infra(cluster: &Cluster) -> Infra {
         let replicas = cluster.processes().iter().filter(|process| process.component == component);
         replicas.map(|process| process.running).reduce(|one, other| one || other)
     };
-    let mut parts = vec![part(Kind::ApiServer, "kube-apiserver", cluster.server_running())];
+    let mut parts = vec![status_of(Kind::ApiServer, "kube-apiserver", cluster.server_running())];
     let members = cluster.etcd_members();
     match members.is_empty() {
-        true => parts.push(part(Kind::Etcd, "etcd", true)),
+        true => parts.push(status_of(Kind::Etcd, "etcd", true)),
         false => parts.extend(members.iter().map(member)),
     }
     for (component, kind) in [
@@ -343,10 +343,10 @@ pub fn infra(cluster: &Cluster) -> Infra {
         (ComponentKind::Scheduler, Kind::Scheduler),
         (ComponentKind::CloudControllerManager, Kind::CloudControllerManager),
     ] {
-        parts.extend(runs(component).map(|running| part(kind, component.as_str(), running)));
+        parts.extend(runs(component).map(|running| status_of(kind, component.as_str(), running)));
     }
     let provider = cluster.cloud().map(|cloud| (cloud.provider().name(), cloud.is_reachable()));
-    parts.extend(provider.map(|(name, answers)| part(Kind::Provider, name, answers)));
+    parts.extend(provider.map(|(name, answers)| status_of(Kind::Provider, name, answers)));
     let proxies = cluster.process(ComponentKind::KubeProxy, "");
     let is_stopped = |node: &str| match proxies.map(|process| &process.body) {
         Some(Body::Proxy(proxy)) => proxy.is_stopped(node),
@@ -371,13 +371,16 @@ pub fn infra(cluster: &Cluster) -> Infra {
     Infra { parts, machines }
 }
 
-fn part(kind: Kind, name: &str, running: bool) -> Component {
+fn status_of(kind: Kind, name: &str, running: bool) -> Component {
     Component { kind, name: name.into(), running, member: None }
 }
 
 fn member(state: &MemberState) -> Component {
-    let part = part(Kind::Etcd, ComponentKind::Etcd(state.id).as_str(), state.running);
-    Component { member: Some(viewmodel::Member { leads: state.leads, joined: !state.cut }), ..part }
+    let component = status_of(Kind::Etcd, ComponentKind::Etcd(state.id).as_str(), state.running);
+    Component {
+        member: Some(viewmodel::Member { leads: state.leads, joined: !state.cut }),
+        ..component
+    }
 }
 
 /// Converts an instant to microseconds since the cluster started.

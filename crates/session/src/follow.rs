@@ -15,7 +15,7 @@ use viewmodel::{Thread, Write};
 
 use crate::Host;
 use crate::feed::{instant, write};
-use crate::source::Reading;
+use crate::source::ClusterSource;
 
 /// Following ends after `QUIET` without a hop, or after `LENGTH_MAX` in total.
 const QUIET: Duration = Duration::secs(60);
@@ -41,7 +41,7 @@ impl Following {
 /// Finds a command's hops by running a copy of the cluster until the command has no further
 /// effects.
 fn hops(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
-    let mut thread = Thread::new(number, &Reading(before));
+    let mut thread = Thread::new(number, &ClusterSource(before));
     let (mut cluster, mut left) = (before.clone(), log.clone());
     let (begun, mut seen) = (cluster.now(), cluster.server().revision());
     let mut until = begun + QUIET;
@@ -52,7 +52,7 @@ fn hops(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
         let writes = cluster.server().writes().take_while(|write| write.revision > seen);
         let fresh: Vec<Write> = writes.map(write).collect();
         for write in fresh.iter().rev() {
-            if thread.hear(write, &Reading(&cluster)) {
+            if thread.hear(write, &ClusterSource(&cluster)) {
                 until = (cluster.now() + QUIET).min(begun + LENGTH_MAX);
             }
         }
@@ -62,7 +62,7 @@ fn hops(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
     let (mut cluster, mut left) = (before.clone(), log.clone());
     while step(&mut cluster, &mut left, thread.ended()) {}
     cluster.run_until(thread.ended());
-    thread.close(cluster.now(), &Reading(&cluster))
+    thread.close(cluster.now(), &ClusterSource(&cluster))
 }
 
 impl Host {
@@ -88,25 +88,25 @@ impl Host {
     }
 
     fn follow_change(&mut self, number: Option<u32>, wall: f64) {
-        self.present(wall);
+        self.return_to_present(wall);
         let Some(run) = &mut self.run else { return };
         run.drain();
-        let deed = run
-            .own
-            .deeds
+        let action = run
+            .branch_state
+            .actions
             .iter()
-            .rfind(|deed| !deed.is_fault() && number.is_none_or(|n| n == deed.number));
-        let before = deed.and_then(|deed| {
-            let then = run.way_before(deed.number)?.arrived();
-            let mut before = run.just_before(deed.number, then);
+            .rfind(|action| !action.is_fault() && number.is_none_or(|n| n == action.number));
+        let before = action.and_then(|action| {
+            let then = run.seek_before(action.number)?.finish();
+            let mut before = run.just_before(action.number, then);
             // Simulator events with the same timestamp run before the command.
-            before.run_until(deed.at);
-            Some((deed, before))
+            before.run_until(action.at);
+            Some((action, before))
         });
-        let Some((deed, before)) = before else {
+        let Some((action, before)) = before else {
             return self.notice(t!("notice-nothing-to-follow"));
         };
-        let (title, number) = (deed.text(), deed.number);
+        let (title, number) = (action.text(), action.number);
         let log: VecDeque<Entry> =
             run.cluster.log()[number as usize - 1..].iter().cloned().collect();
         let stops = hops(number, &before, &log);
@@ -126,12 +126,12 @@ impl Host {
                 run.show(before.clone(), log.clone(), until);
             }
             if at > 0 {
-                run.come(until);
+                run.advance_to(until);
             }
         }
         following.story.at = at as u32;
         self.out.push(Message::Follow(Some(Box::new(following.story.clone()))));
-        self.show_anew();
+        self.request_refresh();
     }
 
     /// Stops following. The live cluster resumes from the displayed time, or from its own if that
@@ -143,8 +143,8 @@ impl Host {
             run.back();
             run.cluster.run_until(at.max(run.cluster.now()));
         }
-        self.pace.play(self.pace.playing(), wall, run.cluster.now());
+        self.playback.play(self.playback.playing(), wall, run.cluster.now());
         self.out.push(Message::Follow(None));
-        self.show_anew();
+        self.request_refresh();
     }
 }

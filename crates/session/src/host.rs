@@ -11,29 +11,29 @@ use protocol::{
 use scenario::{Grader, Share, ViewSpec, catalogue};
 use viewmodel::inspect;
 
-use crate::beside::{self, Beside};
+use crate::comparison::{self, Comparison};
 use crate::editor::Drafts;
 use crate::follow::Following;
+use crate::history_view::HistoryView;
 use crate::milestones::TimerLookahead;
-use crate::pace::Pace;
-use crate::requests::Ways;
-use crate::run::{Run, Typed};
-use crate::source::Reading;
-use crate::trip::HistoryView;
-use crate::{apply, bench, deeds, faults, feed, terminal};
+use crate::playback::Playback;
+use crate::requests::RecentRequests;
+use crate::run::{OutputTarget, Run};
+use crate::source::ClusterSource;
+use crate::{actions, apply, bench, faults, feed, terminal};
 
 /// Milliseconds of simulation between checks for new commands.
 pub(crate) const SLICE_MS: f64 = 8.0;
 /// Minimum milliseconds between refreshes of the lesson checks and the inspector.
-const LOOK_MS: f64 = 120.0;
+const REFRESH_MS: f64 = 120.0;
 /// Minimum milliseconds between frames that only advance the clock.
 const CLOCK_MS: f64 = 80.0;
 /// Minimum milliseconds between time slices while the clock is running.
 const PAUSE_MS: f64 = 12.0;
 /// Maximum milliseconds to sleep while the cluster is idle. Any command wakes the host earlier.
-const REST_MS: f64 = 200.0;
+const IDLE_MS_MAX: f64 = 200.0;
 /// Simulator events between reads of the wall clock.
-const EVENTS_BETWEEN: u32 = 16;
+const EVENTS_PER_CLOCK_READ: u32 = 16;
 /// The Step button runs until the next write, but for at most this much virtual time.
 const STEP_MAX: Duration = Duration::secs(60);
 
@@ -44,18 +44,18 @@ pub struct Host {
     pub(crate) run: Option<Run>,
     /// The default cluster, started early because the page will probably ask for it.
     expected: Option<Run>,
-    pub(crate) pace: Pace,
+    pub(crate) playback: Playback,
     pub(crate) out: Vec<Message>,
     views: Vec<Subscription>,
     seq: u32,
     in_flight: bool,
     /// Whether a frame is needed even if no diagram changed.
-    restless: bool,
+    frame_needed: bool,
     /// When the last frame was sent, in wall-clock milliseconds.
     sent: f64,
     announced: Vec<LogLine>,
-    looked: f64,
-    looked_revision: i64,
+    refreshed_ms: f64,
+    refreshed_revision: i64,
     pub(crate) inspection: Option<Inspection>,
     /// The lesson state last sent to the page, and when to evaluate it next.
     pub(crate) lesson: Option<LessonState>,
@@ -65,17 +65,17 @@ pub struct Host {
     /// The change being followed. The live cluster is paused meanwhile.
     pub(crate) following: Option<Following>,
     /// The historical view, if one is open. The live cluster is paused meanwhile.
-    pub(crate) looking: Option<HistoryView>,
+    pub(crate) history_view: Option<HistoryView>,
     /// The search for the next timer, while one is in progress.
-    pub(crate) scout: Option<TimerLookahead>,
+    pub(crate) timer_lookahead: Option<TimerLookahead>,
     /// The branch being compared with the displayed one.
-    pub(crate) beside: Option<Beside>,
+    pub(crate) comparison: Option<Comparison>,
     /// Traces of recent requests.
-    pub(crate) requests: Ways,
+    pub(crate) requests: RecentRequests,
     /// When seek progress was last sent, in wall-clock milliseconds.
-    pub(crate) told_way: f64,
+    pub(crate) progress_sent_ms: f64,
     /// The question or answer last sent to the page.
-    pub(crate) told: Option<Talk>,
+    pub(crate) sent_talk: Option<Talk>,
     /// The recording state last sent to the page.
     pub(crate) recorded: Option<Recording>,
     /// The grading job, while one is in progress.
@@ -101,27 +101,27 @@ impl Default for Host {
             version: "dev",
             run: None,
             expected: None,
-            pace: Pace::new(0.0, Instant::START),
+            playback: Playback::new(0.0, Instant::START),
             out: Vec::new(),
             views: Vec::new(),
             seq: 0,
             in_flight: false,
-            restless: false,
+            frame_needed: false,
             sent: 0.0,
             announced: Vec::new(),
-            looked: 0.0,
-            looked_revision: 0,
+            refreshed_ms: 0.0,
+            refreshed_revision: 0,
             inspection: None,
             lesson: None,
             lesson_due: None,
             boots: 0,
             following: None,
-            looking: None,
-            scout: None,
-            beside: None,
-            requests: Ways::default(),
-            told_way: 0.0,
-            told: None,
+            history_view: None,
+            timer_lookahead: None,
+            comparison: None,
+            requests: RecentRequests::default(),
+            progress_sent_ms: 0.0,
+            sent_talk: None,
             recorded: None,
             grader: None,
             drafts: Drafts::default(),
@@ -152,13 +152,13 @@ impl Host {
 
     /// Starts building the default cluster while the page is still loading.
     pub fn expect(&mut self) {
-        self.expected = Some(Run::default_one());
+        self.expected = Some(Run::default_cluster());
     }
 
     /// Advances the preloaded cluster to just before its opening time.
     fn prepare(&mut self, clock: &dyn Fn() -> f64) -> Next {
         let Some(run) = &mut self.expected else { return Next::Never };
-        let nearly = run.ahead_until - Duration::micros(1);
+        let nearly = run.fast_forward_to - Duration::micros(1);
         if work(run, nearly, clock(), clock) { Next::Now } else { Next::Never }
     }
 
@@ -176,13 +176,13 @@ impl Host {
                     run.views.subscribe(&views);
                 }
                 self.views = views;
-                self.subscribe_beside();
-                self.restless = true;
+                self.subscribe_comparison();
+                self.frame_needed = true;
             }
             Command::Clock(clock) => self.clock(clock, wall),
             Command::Lesson(LessonCommand::Start(name)) => self.boot(&Start::Lesson(name), wall),
-            Command::Lesson(LessonCommand::Again) => self.again(wall),
-            Command::Lesson(LessonCommand::Anew) => self.anew(wall),
+            Command::Lesson(LessonCommand::Again) => self.restart_step(wall),
+            Command::Lesson(LessonCommand::Anew) => self.restart_lesson(wall),
             Command::Apply { yaml } if apply::of_scenario(&yaml).is_some_and(|p| p.is_empty()) => {
                 self.boot(&Start::File(yaml), wall);
             }
@@ -198,8 +198,8 @@ impl Host {
             other => {
                 if input(&other).is_some() || matches!(other, Command::Lesson(_)) {
                     self.end_follow(wall);
-                    self.scout = None;
-                    if self.looking.is_some() && self.is_answered(&other, wall) {
+                    self.timer_lookahead = None;
+                    if self.history_view.is_some() && self.try_read_only(&other, wall) {
                         return;
                     }
                 }
@@ -212,42 +212,42 @@ impl Host {
     pub(crate) fn act(&mut self, command: Command) {
         let view = self.shown();
         let Some(run) = &mut self.run else { return };
-        let deeds = run.own.deeds.len();
+        let actions = run.branch_state.actions.len();
         // Run simulator events with the same timestamp first, as a replay of the log will.
         run.cluster.run_until(run.cluster.now());
         let input = input(&command);
         if input.is_some() {
-            run.leave_link();
+            run.skip_link_check();
         }
-        let Some(mut desk) = self.desk() else { return };
+        let Some(mut context) = self.context() else { return };
         match (command, input) {
-            (Command::Apply { yaml }, Some(input)) => desk.apply(&yaml, input),
-            (Command::Terminal(command), _) => desk.terminal(command),
-            (_, Some(Input::Fault(fault))) => desk.fault(fault),
-            (Command::Request { from, url }, _) => desk.request(from, url),
-            (Command::Share { from_start }, _) => desk.share(from_start, view),
+            (Command::Apply { yaml }, Some(input)) => context.apply(&yaml, input),
+            (Command::Terminal(command), _) => context.terminal(command),
+            (_, Some(Input::Fault(fault))) => context.fault(fault),
+            (Command::Request { from, url }, _) => context.request(from, url),
+            (Command::Share { from_start }, _) => context.share(from_start, view),
             (Command::Inspect(key), _) => {
-                desk.run.inspected = key;
+                context.run.inspected = key;
                 self.inspection = None;
             }
             (Command::Lesson(command), _) => {
-                desk.lesson(&command);
+                context.lesson(&command);
                 self.lesson = None;
             }
             _ => {}
         }
-        if self.run.as_ref().is_some_and(|run| run.own.deeds.len() > deeds) {
-            self.tell_branches();
+        if self.run.as_ref().is_some_and(|run| run.branch_state.actions.len() > actions) {
+            self.send_branches();
         }
-        self.tell_talk();
-        self.tell_recording();
-        self.show_anew();
+        self.send_question();
+        self.send_recording();
+        self.request_refresh();
     }
 
     /// Returns the context for executing a command, or `None` before the first boot.
-    pub(crate) fn desk(&mut self) -> Option<Desk<'_>> {
+    pub(crate) fn context(&mut self) -> Option<CommandContext<'_>> {
         let run = self.run.as_mut()?;
-        Some(Desk {
+        Some(CommandContext {
             version: self.version,
             run,
             out: &mut self.out,
@@ -258,10 +258,10 @@ impl Host {
     }
 
     /// Forces the next time slice to refresh the inspector and the lesson, and to send a frame.
-    pub(crate) fn show_anew(&mut self) {
-        self.looked = f64::NEG_INFINITY;
-        self.looked_revision = -1;
-        self.restless = true;
+    pub(crate) fn request_refresh(&mut self) {
+        self.refreshed_ms = f64::NEG_INFINITY;
+        self.refreshed_revision = -1;
+        self.frame_needed = true;
     }
 
     /// Switches the interface language and resends everything that contains text.
@@ -273,11 +273,11 @@ impl Host {
         run.views.subscribe(&self.views);
         self.reopen_comparison_views();
         (self.inspection, self.lesson) = (None, None);
-        self.tell_branches();
-        self.tell_look();
-        self.tell_talk();
-        self.tell_recording();
-        self.show_anew();
+        self.send_branches();
+        self.send_history_view();
+        self.send_question();
+        self.send_recording();
+        self.request_refresh();
     }
 
     pub(crate) fn boot(&mut self, start: &Start, wall: f64) {
@@ -290,13 +290,13 @@ impl Host {
                 if self.run.is_some() {
                     return;
                 }
-                Run::default_one()
+                Run::default_cluster()
             }
         };
-        self.pace = Pace::new(wall, run.cluster.now());
+        self.playback = Playback::new(wall, run.cluster.now());
         self.following = None;
         self.requests.clear();
-        (self.looking, self.scout, self.beside) = (None, None, None);
+        (self.history_view, self.timer_lookahead, self.comparison) = (None, None, None);
         self.boots += 1;
         self.drafts.forget_opened();
         self.out.push(Message::Ready {
@@ -306,8 +306,11 @@ impl Host {
             show: run.show.clone(),
         });
         self.out.extend(run.notice.clone().map(|text| Message::Notice { text }));
-        let lesson =
-            run.own.session.as_ref().map(|session| Box::new(session.state(run.cluster.now())));
+        let lesson = run
+            .branch_state
+            .session
+            .as_ref()
+            .map(|session| Box::new(session.state(run.cluster.now())));
         self.out.push(Message::Lesson(lesson));
         self.inspection = None;
         (self.lesson, self.lesson_due) = (None, None);
@@ -315,23 +318,23 @@ impl Host {
         if let Some(run) = &mut self.run {
             run.views.subscribe(&self.views);
         }
-        self.desk().iter_mut().for_each(Desk::place);
-        self.tell_branches();
-        self.tell_talk();
-        self.tell_recording();
-        self.restless = true;
+        self.context().iter_mut().for_each(CommandContext::send_prompt);
+        self.send_branches();
+        self.send_question();
+        self.send_recording();
+        self.frame_needed = true;
     }
 
     /// Restarts the current lesson step from the time it was opened.
-    fn again(&mut self, wall: f64) {
+    fn restart_step(&mut self, wall: f64) {
         if let Some(link) = self.run.as_ref().and_then(Run::start_of_step) {
             let talk = self.run.as_mut().and_then(|run| run.talk.take());
             self.boot(&Start::Share(link), wall);
             let Some(run) = &mut self.run else { return };
             // The link is internal, so don't report whether its replay matched.
-            run.leave_link();
+            run.skip_link_check();
             run.talk = talk;
-            self.tell_talk();
+            self.send_question();
         }
     }
 
@@ -344,44 +347,44 @@ impl Host {
                 Clock::Speed(_) => {}
             }
         }
-        if clock == Clock::Step && self.looking.is_some() {
+        if clock == Clock::Step && self.history_view.is_some() {
             return self.go_to_event(false, None, wall);
         }
         let Some(run) = &mut self.run else { return };
         let now = run.cluster.now();
         match clock {
-            Clock::Play => self.pace.play(true, wall, now),
-            Clock::Pause => self.pace.play(false, wall, now),
-            Clock::Speed(speed) => self.pace.set_speed(speed, wall, now),
+            Clock::Play => self.playback.play(true, wall, now),
+            Clock::Pause => self.playback.play(false, wall, now),
+            Clock::Speed(speed) => self.playback.set_speed(speed, wall, now),
             Clock::Step => {
                 let (until, before) = (now + STEP_MAX, run.cluster.server().revision());
                 while run.step_before(until) && run.cluster.server().revision() == before {}
-                self.pace.play(false, wall, run.cluster.now());
+                self.playback.play(false, wall, run.cluster.now());
             }
         }
-        self.restless = true;
+        self.frame_needed = true;
     }
 
     /// Runs the simulation for one time slice and queues the resulting messages.
     pub fn slice(&mut self, clock: &dyn Fn() -> f64) -> Next {
-        if self.grades(clock) {
+        if self.advance_grading(clock) {
             return Next::Now;
         }
         if self.run.is_none() {
             return self.prepare(clock);
         }
-        let on_way = self.walk(clock) || self.scouts(clock);
-        if self.is_coming() {
+        let seeking = self.advance_seek(clock) || self.advance_timer_lookahead(clock);
+        if self.is_replaying_lead_in() {
             return Next::Now;
         }
         let Some(run) = &mut self.run else { return Next::Never };
         let begun = clock();
-        let (ahead, end) = (run.is_ahead(), run.copy_ends().unwrap_or(Instant(i64::MAX)));
+        let (ahead, end) = (run.is_fast_forwarding(), run.copy_ends().unwrap_or(Instant(i64::MAX)));
         let due = match () {
-            () if on_way || self.following.is_some() => None,
-            () if ahead => Some(run.ahead_until),
-            () if !self.pace.playing() => None,
-            () => Some(self.pace.due(begun).unwrap_or(end).min(end)),
+            () if seeking || self.following.is_some() => None,
+            () if ahead => Some(run.fast_forward_to),
+            () if !self.playback.playing() => None,
+            () => Some(self.playback.due(begun).unwrap_or(end).min(end)),
         };
         let (mut behind, holds) = (false, self.following.is_some());
         if let Some(due) = due {
@@ -391,83 +394,83 @@ impl Host {
                 run.cluster.run_until(due);
             }
             if ahead || behind {
-                self.pace.anchor(wall, run.cluster.now());
+                self.playback.anchor(wall, run.cluster.now());
             }
-            self.pace.measure(wall, run.cluster.now());
+            self.playback.measure(wall, run.cluster.now());
             if ahead && !behind {
-                self.out.extend(run.arrived());
-                if std::mem::take(&mut run.held) {
-                    self.pace.play(false, wall, run.cluster.now());
+                self.out.extend(run.finish_opening());
+                if std::mem::take(&mut run.pause_on_open) {
+                    self.playback.play(false, wall, run.cluster.now());
                 }
                 // Don't reopen files that replayed commands opened in the editor.
                 run.cluster.take_edits();
-                self.desk().iter_mut().for_each(Desk::place);
-                self.tell_branches();
+                self.context().iter_mut().for_each(CommandContext::send_prompt);
+                self.send_branches();
                 self.resume();
-                self.hear_answer(wall);
+                self.compare_answer(wall);
             } else if run.cluster.now() >= end {
                 self.caught_up(wall);
             }
-            self.come_beside();
+            self.advance_comparison();
         }
-        if let Some(mut desk) = self.desk().filter(|_| !holds) {
-            desk.run.drain();
+        if let Some(mut context) = self.context().filter(|_| !holds) {
+            context.run.drain();
             if ahead {
                 // Don't animate writes from the fast-forward to the opening time.
-                desk.run.views.still();
+                context.run.views.still();
             }
-            desk.printed();
-            desk.run.keep();
+            context.printed();
+            context.run.keep();
         }
         let wall = clock();
-        if wall - self.looked >= LOOK_MS {
-            self.looked = wall;
-            self.look();
+        if wall - self.refreshed_ms >= REFRESH_MS {
+            self.refreshed_ms = wall;
+            self.refresh();
         }
         self.frame(wall);
-        match (behind || on_way, due) {
+        match (behind || seeking, due) {
             (true, _) => Next::Now,
-            (_, Some(_)) => Next::In(self.rest_ms(wall)),
-            (_, None) if self.restless || self.in_flight => Next::In(PAUSE_MS as i32),
+            (_, Some(_)) => Next::In(self.idle_ms(wall)),
+            (_, None) if self.frame_needed || self.in_flight => Next::In(PAUSE_MS as i32),
             _ => Next::Never,
         }
     }
 
     /// Returns the milliseconds to sleep until the next simulator event.
-    fn rest_ms(&self, wall: f64) -> i32 {
+    fn idle_ms(&self, wall: f64) -> i32 {
         let next = self.run.as_ref().and_then(|run| run.cluster.next_event());
-        let ms = next.map_or(REST_MS, |next| self.pace.until(next, wall));
-        ms.ceil().clamp(PAUSE_MS, REST_MS) as i32
+        let ms = next.map_or(IDLE_MS_MAX, |next| self.playback.until(next, wall));
+        ms.ceil().clamp(PAUSE_MS, IDLE_MS_MAX) as i32
     }
 
     /// Refreshes the lesson and the inspector if they may have changed.
-    fn look(&mut self) {
+    fn refresh(&mut self) {
         let Some(run) = &mut self.run else { return };
         let (now, revision) = (run.cluster.now(), run.cluster.server().revision());
-        let changed = revision != self.looked_revision;
+        let changed = revision != self.refreshed_revision;
         if self.following.is_none() && (changed || self.lesson_due.is_some_and(|at| at <= now)) {
-            self.look_at_lesson();
+            self.refresh_lesson();
         }
         let Some(run) = &mut self.run else { return };
         if changed
             && let Some(key) = &run.inspected
-            && let Some(seen) = inspect(&Reading(&run.cluster), key)
+            && let Some(seen) = inspect(&ClusterSource(&run.cluster), key)
         {
-            let change = deeds::behind(&run.cluster, key);
+            let change = actions::cause_of(&run.cluster, key);
             let seen = Inspection { key: key.clone(), change, ..seen };
             if self.inspection.as_ref() != Some(&seen) {
                 self.out.push(Message::Inspection(Box::new(seen.clone())));
                 self.inspection = Some(seen);
             }
         }
-        self.looked_revision = revision;
+        self.refreshed_revision = revision;
         if changed {
-            self.tell_difference();
+            self.send_differences();
         }
     }
 
     /// Returns the subscription of the visible diagram, if any.
-    pub(crate) fn on_stage(&self) -> Vec<Subscription> {
+    pub(crate) fn visible_views(&self) -> Vec<Subscription> {
         self.views.last().cloned().into_iter().collect()
     }
 
@@ -478,8 +481,8 @@ impl Host {
         Some(ViewSpec { diagram: shown.view.row().name.into(), focus })
     }
 
-    fn look_at_lesson(&mut self) {
-        let looked_at = self.looking.as_ref().map(HistoryView::of);
+    fn refresh_lesson(&mut self) {
+        let looked_at = self.history_view.as_ref().map(HistoryView::of);
         let Some(run) = &mut self.run else { return };
         let Some((state, due)) = run.lesson_state(looked_at) else { return };
         self.lesson_due = due;
@@ -489,9 +492,9 @@ impl Host {
         let step = self.lesson.as_ref().map(|lesson| lesson.at);
         self.out.push(Message::Lesson(Some(Box::new(state.clone()))));
         if looked_at.is_none() {
-            run.own.note_lesson(run.cluster.now());
+            run.branch_state.note_lesson(run.cluster.now());
             if step != Some(state.at) {
-                self.tell_branches();
+                self.send_branches();
             }
         }
         self.lesson = Some(state);
@@ -509,12 +512,13 @@ impl Host {
             log.clear();
         }
         let at = feed::micros(run.cluster.now());
-        let clock = self.pace.state();
+        let clock = self.playback.state();
         let clock = ClockState { playing: clock.playing && self.following.is_none(), ..clock };
         log.append(&mut self.announced);
-        let requests = beside::requests(&run.cluster);
-        let beside = self.frame_beside();
-        let quiet = views.is_empty() && beside.is_empty() && log.is_empty() && !self.restless;
+        let requests = comparison::requests(&run.cluster);
+        let comparison = self.comparison_frame();
+        let quiet =
+            views.is_empty() && comparison.is_empty() && log.is_empty() && !self.frame_needed;
         // Throttle frames that only advance the clock.
         if quiet && (!clock.playing || wall - self.sent < CLOCK_MS) {
             return;
@@ -522,8 +526,8 @@ impl Host {
         self.sent = wall;
         self.seq = self.seq.wrapping_add(1);
         self.in_flight = true;
-        self.restless = false;
-        let frame = Frame { seq: self.seq, at, clock, views, log, requests, beside };
+        self.frame_needed = false;
+        let frame = Frame { seq: self.seq, at, clock, views, log, requests, beside: comparison };
         self.out.push(Message::Frame(Box::new(frame)));
     }
 }
@@ -533,7 +537,7 @@ fn work(run: &mut Run, due: Instant, begun: f64, clock: &dyn Fn() -> f64) -> boo
     let mut count = 0;
     while run.step_before(due) {
         count += 1;
-        if count % EVENTS_BETWEEN == 0 && clock() - begun >= SLICE_MS {
+        if count % EVENTS_PER_CLOCK_READ == 0 && clock() - begun >= SLICE_MS {
             return true;
         }
     }
@@ -564,16 +568,16 @@ pub(crate) fn sender(from: &str) -> &str {
 }
 
 /// The parts of a [`Host`] that executing a command needs: the run and the outgoing messages.
-pub(crate) struct Desk<'a> {
+pub(crate) struct CommandContext<'a> {
     version: &'static str,
     pub(crate) run: &'a mut Run,
     pub(crate) out: &'a mut Vec<Message>,
     announced: &'a mut Vec<LogLine>,
-    pub(crate) requests: &'a mut Ways,
+    pub(crate) requests: &'a mut RecentRequests,
     pub(crate) drafts: &'a mut Drafts,
 }
 
-impl Desk<'_> {
+impl CommandContext<'_> {
     fn apply(&mut self, yaml: &str, input: Input) {
         let problems = apply::of_scenario(yaml).unwrap_or_else(|| apply::problems(yaml));
         if !problems.is_empty() {
@@ -581,7 +585,7 @@ impl Desk<'_> {
             return;
         }
         let session = self.run.cluster.sessions();
-        self.run.typed.insert(session, Typed::Editor(yaml.into(), String::new()));
+        self.run.running_commands.insert(session, OutputTarget::Editor(yaml.into(), String::new()));
         self.change(input, None);
         self.printed();
     }
@@ -590,10 +594,10 @@ impl Desk<'_> {
     pub(crate) fn change(&mut self, input: Input, line: Option<u32>) {
         let revision = self.run.cluster.server().revision();
         self.run.cluster.command(input);
-        let number = self.run.note_deed(revision);
-        if let Some(deed) = self.run.own.deeds.last().filter(|_| number.is_some()) {
+        let number = self.run.record_action(revision);
+        if let Some(action) = self.run.branch_state.actions.last().filter(|_| number.is_some()) {
             let (at, text) =
-                (feed::micros(deed.at), t!("user-action-log-line", action = deed.text()));
+                (feed::micros(action.at), t!("user-action-log-line", action = action.text()));
             self.announced.push(LogLine { at, text, about: None, warning: false });
         }
         self.out.extend(number.map(|number| Message::Changed { line, number }));
@@ -602,13 +606,13 @@ impl Desk<'_> {
     /// Routes the output of shell sessions to the terminal or the editor.
     pub(crate) fn printed(&mut self) {
         for output in self.run.cluster.take_printed() {
-            match self.run.typed.get_mut(&output.session) {
-                Some(Typed::Line(id)) => {
+            match self.run.running_commands.get_mut(&output.session) {
+                Some(OutputTarget::Line(id)) => {
                     let id = *id;
                     self.out.push(terminal::printed(&self.run.cluster, id, &output));
                     output.asked.into_iter().for_each(|asked| self.asked(id, *asked));
                 }
-                Some(Typed::Editor(yaml, text)) => {
+                Some(OutputTarget::Editor(yaml, text)) => {
                     text.push_str(&output.text);
                     if output.done.is_some() {
                         let (lines, problems) = apply::outcome(yaml, text);
@@ -618,7 +622,7 @@ impl Desk<'_> {
                 None => {}
             }
             if output.done.is_some() {
-                self.run.typed.remove(&output.session);
+                self.run.running_commands.remove(&output.session);
             }
         }
     }
@@ -644,7 +648,7 @@ impl Desk<'_> {
         match command {
             LessonCommand::Start(_) | LessonCommand::Again | LessonCommand::Anew => {}
             LessonCommand::Predict(key) => {
-                if let Some(session) = &mut self.run.own.session {
+                if let Some(session) = &mut self.run.branch_state.session {
                     session.predict(key);
                 }
             }
@@ -652,20 +656,21 @@ impl Desk<'_> {
                 let code = self.run.hand_in(name, *locks, self.version);
                 self.out.push(Message::HandIn { code });
             }
-            LessonCommand::Leave => self.run.own.session = None,
+            LessonCommand::Leave => self.run.branch_state.session = None,
             LessonCommand::Return => self.run.return_to_lesson(),
             LessonCommand::Next => {
-                if let Some(session) = &mut self.run.own.session {
+                if let Some(session) = &mut self.run.branch_state.session {
                     session.next(now);
                 }
             }
             LessonCommand::Answer(option) => {
-                if let Some(session) = &mut self.run.own.session {
+                if let Some(session) = &mut self.run.branch_state.session {
                     session.answer(*option as usize);
                 }
             }
         }
-        let state = self.run.own.session.as_ref().map(|session| Box::new(session.state(now)));
+        let state =
+            self.run.branch_state.session.as_ref().map(|session| Box::new(session.state(now)));
         self.out.push(Message::Lesson(state));
     }
 }

@@ -12,7 +12,7 @@ use protocol::{
 };
 use scenario::{Fragment, Report, Scenario, Share, parse_fragment};
 
-use crate::{Host, Next, Record};
+use crate::{CrashRecord, Host, Next};
 
 /// The version that hosts report in tests.
 pub(crate) const VERSION: &str = "1.0.0+test";
@@ -39,7 +39,7 @@ pub(crate) struct Page {
     /// The run as a file.
     pub(crate) saved: String,
     pub(crate) repeated: Option<(Moment, Option<bool>)>,
-    pub(crate) record: Record,
+    pub(crate) record: CrashRecord,
     pub(crate) refused: String,
     pub(crate) notice: String,
     pub(crate) at: u64,
@@ -77,7 +77,7 @@ impl Page {
             edited: String::new(),
             saved: String::new(),
             repeated: None,
-            record: Record::default(),
+            record: CrashRecord::default(),
             refused: String::new(),
             notice: String::new(),
             at: 0,
@@ -197,7 +197,7 @@ impl Page {
     /// Lets such a machine come to the moment that was asked for, and counts the pieces of the way.
     pub(crate) fn crawl(&mut self) -> u32 {
         let mut pieces = 0;
-        while self.host.is_on_way() {
+        while self.host.is_seeking() {
             self.creep();
             pieces += 1;
         }
@@ -292,7 +292,7 @@ fn a_cluster_that_was_built_before_it_was_asked_for_is_the_same() {
         host.handle(Command::Boot { start: Start::Default }, &|| 0.0, &|| 0.0);
         while host.slice(&|| 0.0) == Next::Now {}
         let run = host.run().unwrap();
-        assert!(!run.is_ahead());
+        assert!(!run.is_fast_forwarding());
         (run.cluster.now(), run.cluster.trace_hash())
     };
     assert_eq!(opened(true), opened(false));

@@ -3,20 +3,20 @@
 //! [`Host`] is sans-IO. Its owner passes in commands and the wall-clock time, and delivers its
 //! messages, so it can be tested natively. The `worker` crate connects it to the browser.
 
-mod aims;
+mod actions;
 mod apply;
-mod author;
 #[cfg(test)]
 mod author_tests;
+mod authoring;
 mod bench;
-mod beside;
 mod branch;
-mod class;
 #[cfg(test)]
 mod class_tests;
+mod classroom;
+mod comparison;
+mod crash_record;
 #[cfg(test)]
 mod crowds_tests;
-mod deeds;
 #[cfg(test)]
 mod drafts_tests;
 mod editor;
@@ -27,38 +27,38 @@ mod firings_tests;
 mod follow;
 #[cfg(test)]
 mod follow_tests;
+mod goal_markers;
 #[cfg(test)]
 mod harms_tests;
+mod history_view;
 mod host;
 #[cfg(test)]
 mod host_tests;
 mod milestones;
-mod pace;
+mod playback;
+mod questions;
 #[cfg(test)]
 mod races_tests;
-mod record;
 mod requests;
 mod resume;
 mod run;
 #[cfg(test)]
 mod situations_tests;
+mod sliced_seek;
 mod source;
-mod talk;
 #[cfg(test)]
 mod talk_tests;
 mod terminal;
-mod trip;
+mod time_travel;
 mod values;
 #[cfg(test)]
 mod values_tests;
-mod walk;
 #[cfg(test)]
 mod walk_tests;
-mod way;
-mod written;
+mod why;
 
+pub use crash_record::CrashRecord;
 pub use host::{Host, Next};
-pub use record::Record;
 
 i18n::catalog!(
     "../..",

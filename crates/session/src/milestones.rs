@@ -10,8 +10,8 @@ use i18n::t;
 use protocol::{Branch, Message, Milestone, Sort, TimeMessage};
 
 use crate::Host;
-use crate::branch::Own;
-use crate::deeds::describe;
+use crate::actions::describe;
+use crate::branch::BranchState;
 use crate::feed::micros;
 use crate::host::SLICE_MS;
 use crate::run::Run;
@@ -19,11 +19,11 @@ use crate::run::Run;
 /// Maximum characters in a timeline label.
 const SHORT_MAX: usize = 32;
 /// Maximum number of markers per branch. The most recent are kept.
-const TOLD_MAX: usize = 200;
+const MILESTONES_MAX: usize = 200;
 /// How far ahead to search for a timer.
 const TIMER_MAX: Duration = Duration::secs(24 * 3600);
 /// Simulator events between reads of the wall clock.
-const EVENTS_BETWEEN: u32 = 64;
+const EVENTS_PER_CLOCK_READ: u32 = 64;
 
 /// A copy of the cluster that runs ahead to find when the next timer fires.
 pub struct TimerLookahead {
@@ -48,40 +48,43 @@ impl TimerLookahead {
 
 impl Host {
     /// Starts searching for the next timer.
-    pub(crate) fn scout(&mut self, wall: f64) {
+    pub(crate) fn skip_to_timer(&mut self, wall: f64) {
         self.end_follow(wall);
-        self.present(wall);
-        let Some(run) = self.run.as_ref().filter(|run| !run.is_ahead()) else { return };
+        self.return_to_present(wall);
+        let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) else { return };
         let copy = run.cluster.clone();
         let (until, seen) = (copy.now() + TIMER_MAX, copy.server().revision());
-        self.scout = Some(TimerLookahead { copy, until, seen });
+        self.timer_lookahead = Some(TimerLookahead { copy, until, seen });
     }
 
     /// Continues the search for one time slice, and returns true while it is unfinished. On
     /// success, the live cluster fast-forwards to the timer.
-    pub(crate) fn scouts(&mut self, clock: &dyn Fn() -> f64) -> bool {
-        let (Some(run), Some(scout)) = (&mut self.run, &mut self.scout) else { return false };
+    pub(crate) fn advance_timer_lookahead(&mut self, clock: &dyn Fn() -> f64) -> bool {
+        let (Some(run), Some(timer_lookahead)) = (&mut self.run, &mut self.timer_lookahead) else {
+            return false;
+        };
         let begun = clock();
         loop {
-            let fired =
-                (0..EVENTS_BETWEEN).map(|_| scout.step()).find(|fired| *fired != Some(false));
+            let fired = (0..EVENTS_PER_CLOCK_READ)
+                .map(|_| timer_lookahead.step())
+                .find(|fired| *fired != Some(false));
             match fired {
                 None if clock() - begun >= SLICE_MS => return true,
                 None => continue,
-                Some(Some(_)) => run.ahead_until = scout.copy.now(),
+                Some(Some(_)) => run.fast_forward_to = timer_lookahead.copy.now(),
                 Some(None) => {
                     let text = t!("notice-no-timer").into();
                     self.out.push(Message::Notice { text });
                 }
             }
-            self.scout = None;
-            self.pace.anchor(clock(), run.cluster.now());
+            self.timer_lookahead = None;
+            self.playback.anchor(clock(), run.cluster.now());
             return false;
         }
     }
 
     /// Sends all branches and their timeline markers to the page.
-    pub(crate) fn tell_branches(&mut self) {
+    pub(crate) fn send_branches(&mut self) {
         let Some(run) = &self.run else { return };
         let all = run.past.branches().filter_map(|(id, branch)| {
             Some(Branch {
@@ -96,19 +99,21 @@ impl Host {
             })
         });
         let (runs, all) = (run.past.live().0, all.collect());
-        let last = |own: &Own| own.deeds.last().map(|deed| short(&deed.text()));
-        let undone = run.undone.last().and_then(|left| run.own(*left));
-        let undo = [last(&run.own), undone.and_then(last)];
+        let last = |branch_state: &BranchState| {
+            branch_state.actions.last().map(|action| short(&action.text()))
+        };
+        let undone = run.undone.last().and_then(|left| run.branch_state(*left));
+        let undo = [last(&run.branch_state), undone.and_then(last)];
         self.out.push(Message::Time(TimeMessage::Branches { runs, all, undo }));
     }
 }
 
 /// Returns a branch's timeline markers, oldest first.
 fn milestones(run: &Run, of: BranchId) -> Option<Vec<Milestone>> {
-    let (own, newest) = (run.own(of)?, run.newest(of)?);
-    let deeds = own.deeds.iter().map(|deed| {
-        let sort = if deed.is_fault() { Sort::Fault } else { Sort::UserAction };
-        Milestone { at: micros(deed.at), text: short(&deed.text()), sort }
+    let (branch_state, newest) = (run.branch_state(of)?, run.newest(of)?);
+    let actions = branch_state.actions.iter().map(|action| {
+        let sort = if action.is_fault() { Sort::Fault } else { Sort::UserAction };
+        Milestone { at: micros(action.at), text: short(&action.text()), sort }
     });
     let planned = newest.config().timeline.iter();
     let faults =
@@ -117,16 +122,16 @@ fn milestones(run: &Run, of: BranchId) -> Option<Vec<Milestone>> {
             text: short(&describe(&entry.command)),
             sort: Sort::Fault,
         });
-    let mut all: Vec<Milestone> = deeds.chain(faults).chain(steps(own)).collect();
+    let mut all: Vec<Milestone> = actions.chain(faults).chain(steps(branch_state)).collect();
     base::sort::by_key(&mut all, |milestone| milestone.at);
-    all.drain(..all.len().saturating_sub(TOLD_MAX));
+    all.drain(..all.len().saturating_sub(MILESTONES_MAX));
     Some(all)
 }
 
 /// Returns a marker for the start of each lesson step.
-fn steps(own: &Own) -> impl Iterator<Item = Milestone> {
+fn steps(branch_state: &BranchState) -> impl Iterator<Item = Milestone> {
     let mut last = None;
-    own.lessons.iter().filter_map(move |(at, session)| {
+    branch_state.lessons.iter().filter_map(move |(at, session)| {
         let new = last.replace(session.at()) != Some(session.at());
         let text = t!("milestone-lesson-step", number = session.at() + 1);
         new.then(|| Milestone { at: micros(*at), text, sort: Sort::Step })

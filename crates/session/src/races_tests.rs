@@ -70,17 +70,17 @@ fn lanes_panel_and_clients_count_the_same() {
     page.pass(1_500.0);
     page.run("kubectl logs -l app=client --tail=-1 --max-log-requests=50");
     page.pass(500.0);
-    let own = page.terminal.lines().filter(|line| *line == "lost").count();
-    assert!(own >= 500, "{own} were lost");
+    let counted = page.terminal.lines().filter(|line| *line == "lost").count();
+    assert!(counted >= 500, "{counted} were lost");
     assert_eq!(page.requests.all as usize, CLIENTS * REQUESTS);
-    assert_eq!((crosses(&page), page.requests.lost as usize), (own, own));
+    assert_eq!((crosses(&page), page.requests.lost as usize), (counted, counted));
 
     // The same as a stretch that somebody has chosen, which comes in pieces.
     let stretch = Some((page.at - 12_000_000, page.at));
     page.send(Command::Time(TimeCommand::TimeRange(stretch)));
     assert!(page.crawl() > 10);
     page.pass(200.0);
-    assert_eq!(crosses(&page), own, "in the stretch");
+    assert_eq!(crosses(&page), counted, "in the stretch");
 
     let begun = Wall::now();
     let mut board = Board::default();
@@ -91,6 +91,6 @@ fn lanes_panel_and_clients_count_the_same() {
     let scene = layout(View::Race, &board, Size { w: 994.0, h: 580.0 });
     let text = svg(&scene, &board.answer, "");
     let took = begun.elapsed().as_secs_f64() * 1e3;
-    println!("{own} lost requests are drawn in {took:.1} ms");
+    println!("{counted} lost requests are drawn in {took:.1} ms");
     assert!(text.contains("lost"));
 }

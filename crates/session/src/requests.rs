@@ -9,7 +9,7 @@ use network::Trace;
 use protocol::{Key, Message, Story};
 
 use crate::feed;
-use crate::host::{Desk, sender};
+use crate::host::{CommandContext, sender};
 
 /// Number of recent requests that Follow can trace.
 const KEPT_MAX: usize = 30;
@@ -18,12 +18,12 @@ const TERMINAL: &str = "client/kubectl";
 
 /// The hops of recent requests, by trace ID.
 #[derive(Default)]
-pub struct Ways {
+pub struct RecentRequests {
     kept: VecDeque<(u32, Story)>,
     sent: u32,
 }
 
-impl Ways {
+impl RecentRequests {
     /// Returns the hops of request `id`, if it is still stored.
     pub fn find(&self, id: u32) -> Option<&Story> {
         self.kept.iter().find(|(kept, _)| *kept == id).map(|(_, story)| story)
@@ -40,20 +40,20 @@ impl Ways {
     }
 }
 
-impl Desk<'_> {
+impl CommandContext<'_> {
     /// Sends a request and reports its trace to the page.
     pub(crate) fn request(&mut self, from: Key, url: String) {
         let at = self.run.cluster.now();
         match self.run.cluster.ask(sender(&from), &url) {
-            Ok(way) => {
+            Ok(trace) => {
                 match sender(&from).split_once('/') {
                     Some((namespace, pod)) => {
-                        self.run.views.request(at, &api::Key::new(namespace, pod), &way);
+                        self.run.views.request(at, &api::Key::new(namespace, pod), &trace);
                     }
-                    None if sender(&from).is_empty() => self.run.views.visit(at, &way),
+                    None if sender(&from).is_empty() => self.run.views.visit(at, &trace),
                     None => {}
                 }
-                self.tell_way(at, from, url, &way);
+                self.send_trace(at, from, url, &trace);
             }
             Err(why) => self.out.push(Message::Trace(Box::new(protocol::Trace {
                 id: self.requests.next(),
@@ -73,20 +73,20 @@ impl Desk<'_> {
     pub(crate) fn asked(&mut self, line: u32, asked: Asked) {
         let from =
             if asked.from.is_empty() { TERMINAL.into() } else { format!("pod/{}", asked.from) };
-        let number = self.tell_way(asked.at, from, asked.url.to_string(), &asked.trace);
+        let number = self.send_trace(asked.at, from, asked.url.to_string(), &asked.trace);
         self.out.push(Message::Asked { line, number });
     }
 
     /// Stores a trace and sends it to the page. Returns its ID.
-    fn tell_way(&mut self, at: Instant, from: Key, url: String, way: &Trace) -> u32 {
-        let service = self.run.views.service_asked(way).map(|key| format!("service/{key}"));
-        let stops = viewmodel::of_request(at, &from, &url, service.as_ref(), way);
+    fn send_trace(&mut self, at: Instant, from: Key, url: String, trace: &Trace) -> u32 {
+        let service = self.run.views.service_asked(trace).map(|key| format!("service/{key}"));
+        let stops = viewmodel::of_request(at, &from, &url, service.as_ref(), trace);
         let id = self.requests.next();
         if self.requests.kept.len() == KEPT_MAX {
             self.requests.kept.pop_front();
         }
         self.requests.kept.push_back((id, Story { title: url.clone(), stops, at: 0 }));
-        self.out.push(Message::Trace(Box::new(viewmodel::trace(id, at, from, url, way))));
+        self.out.push(Message::Trace(Box::new(viewmodel::trace(id, at, from, url, trace))));
         id
     }
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use base::{Duration, Instant, Str};
 use cluster::{Cluster, Entry, read_log, write_log};
-use history::{BranchId, Past};
+use history::{BranchId, RunHistory};
 use protocol::{Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
 use scenario::{
     Fragment, History, LessonProgress, Names, Origin, Recorder, Report, Scenario, Session, Share,
@@ -16,54 +16,54 @@ use scenario::{
 };
 use viewmodel::{Remembered, Views};
 
-use crate::branch::{Own, Waiting};
-use crate::feed::{Feed, Known};
-use crate::resume::Waits;
-use crate::talk::Talking;
-use crate::{apply, deeds};
+use crate::branch::{BranchState, SuspendedCluster};
+use crate::feed::{ClusterFacts, Feed};
+use crate::questions::QuestionThread;
+use crate::resume::PendingRestore;
+use crate::{actions, apply};
 
 /// The scenario that the page opens by default.
 const DEFAULT: &str = include_str!("default.yaml");
 /// The first branch has no name until the user gives it one, so that its label follows the language.
-const FIRST: &str = "";
+const FIRST_BRANCH_NAME: &str = "";
 
 /// A simulated cluster and all state that is discarded when another one boots.
 pub struct Run {
     /// The displayed cluster: the live one, or a historical copy.
     pub cluster: Cluster,
     /// The live cluster, while a historical copy is displayed.
-    pub(crate) waiting: Option<Box<Waiting>>,
+    pub(crate) suspended: Option<Box<SuspendedCluster>>,
     /// The checkpoints of all branches.
-    pub past: Past,
+    pub past: RunHistory,
     /// The earliest time that history can show.
     pub begun: Instant,
     /// The state of the live branch.
-    pub own: Own,
+    pub branch_state: BranchState,
     /// The state of the other branches.
-    pub(crate) others: BTreeMap<BranchId, Own>,
+    pub(crate) others: BTreeMap<BranchId, BranchState>,
     /// The redo stack: branches that Undo left, oldest first.
     pub undone: Vec<BranchId>,
     /// The view model of the diagrams.
     pub views: Views,
     /// Running commands, by the cluster's shell session number.
-    pub typed: BTreeMap<usize, Typed>,
+    pub running_commands: BTreeMap<usize, OutputTarget>,
     /// Commands still to replay, oldest first.
     pub replay: VecDeque<Entry>,
     /// Remaps generated object names in a link's commands while they replay.
     names: Option<Names>,
     /// The question or answer that came with the link.
-    pub talk: Option<Talking>,
+    pub talk: Option<QuestionThread>,
     /// The lesson recording in progress.
     pub recorder: Option<Recorder>,
     /// The run fast-forwards to this time before it follows the wall clock.
-    pub ahead_until: Instant,
-    /// Set while a link replays to `ahead_until`. Holds the expected trace hash, if the link has
+    pub fast_forward_to: Instant,
+    /// Set while a link replays to `fast_forward_to`. Holds the expected trace hash, if the link has
     /// one.
-    promised: Option<Option<u64>>,
+    expected_trace: Option<Option<u64>>,
     /// The link that opened this run, until its replay finishes.
-    pub(crate) arriving: Option<Box<Share>>,
+    pub(crate) opening_link: Option<Box<Share>>,
     /// State to restore when the replay finishes.
-    pub(crate) waits: Waits,
+    pub(crate) pending_restore: PendingRestore,
     /// The object that the inspector shows.
     pub inspected: Option<Key>,
     /// The seed of the random number generator.
@@ -71,7 +71,7 @@ pub struct Run {
     /// The diagram to show first.
     pub show: Option<Subscription>,
     /// Whether to pause on reaching the opening time.
-    pub held: bool,
+    pub pause_on_open: bool,
     /// A notice to show when the run opens.
     pub notice: Option<String>,
     pub(crate) feed: Feed,
@@ -80,7 +80,7 @@ pub struct Run {
 
 /// Where a shell session's output goes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Typed {
+pub enum OutputTarget {
     /// The terminal command with this ID.
     Line(u32),
     /// An apply from the editor: the manifest, and the output so far.
@@ -104,23 +104,23 @@ pub(crate) fn show(spec: &ViewSpec) -> Result<Subscription, String> {
 }
 
 /// A message that explains why a run can't start.
-pub type Refused = String;
+pub type StartError = String;
 
 impl Run {
     /// Creates the run that `start` describes.
-    pub fn new(start: &Start) -> Result<Run, Refused> {
+    pub fn new(start: &Start) -> Result<Run, StartError> {
         match start {
-            Start::Default | Start::Bench { .. } => Ok(Run::default_one()),
+            Start::Default | Start::Bench { .. } => Ok(Run::default_cluster()),
             Start::Sample(file) => {
                 let manifests = DEFAULT.find("\nmanifests:").map_or("", |at| &DEFAULT[at..]);
                 Run::file(&format!("{}{manifests}", file.trim_end()))
             }
             Start::Lesson(name) => Run::lesson(name, 1),
-            Start::Pupil { lesson, name } => Run::pupil(lesson, name),
+            Start::Pupil { lesson, name } => Run::for_student(lesson, name),
             Start::File(text) => Run::file(text),
-            Start::Report(text) => Run::again(text),
+            Start::Report(text) => Run::from_crash_report(text),
             Start::Share(fragment) => match parse_fragment(fragment) {
-                Ok(Fragment::Nothing) => Ok(Run::default_one()),
+                Ok(Fragment::Nothing) => Ok(Run::default_cluster()),
                 Ok(Fragment::Lesson { address, step }) => Run::lesson(&address, step),
                 Ok(Fragment::Share(share)) => Run::share(&share),
                 Err(error) => Err(t!("open-link-error", error)),
@@ -129,7 +129,7 @@ impl Run {
     }
 
     /// Creates the default run.
-    pub fn default_one() -> Run {
+    pub fn default_cluster() -> Run {
         let scenario = Scenario::parse(DEFAULT).expect("the built-in scenario is read by a test");
         let origin = Origin::Bare {
             cluster: scenario.cluster.clone(),
@@ -140,7 +140,7 @@ impl Run {
     }
 
     /// Opens the built-in lesson at address `name`, at `step` (1-based).
-    pub(crate) fn lesson(name: &str, step: usize) -> Result<Run, Refused> {
+    pub(crate) fn lesson(name: &str, step: usize) -> Result<Run, StartError> {
         let lesson = catalogue::lesson(name).ok_or_else(|| t!("open-unknown-lesson", name))?;
         let mut run = Run::of(&lesson, Origin::Lesson(name.into()))?;
         run.open_step(lesson, step.saturating_sub(1));
@@ -151,27 +151,27 @@ impl Run {
     fn open_step(&mut self, lesson: Scenario, step: usize) {
         if let Some(Way { log, at }) = way_to(&Rc::new(lesson.clone()), step) {
             self.replay = log.into();
-            self.ahead_until = at;
+            self.fast_forward_to = at;
             self.notice = Some(t!("open-steps-completed", count = step));
         }
-        self.begin(lesson, step, self.ahead_until);
+        self.begin(lesson, step, self.fast_forward_to);
     }
 
-    fn file(text: &str) -> Result<Run, Refused> {
+    fn file(text: &str) -> Result<Run, StartError> {
         if Report::is_saved(text) {
-            return Run::saved_one(text);
+            return Run::from_saved(text);
         }
         if !apply::is_scenario(text) {
-            return Run::copy_of(text);
+            return Run::from_import(text);
         }
         let scenario = Scenario::parse(text).map_err(|error| t!("open-file-error", error))?;
         let mut run = Run::of(&scenario, Origin::File(text.into()))?;
-        run.begin(scenario, 0, run.ahead_until);
+        run.begin(scenario, 0, run.fast_forward_to);
         Ok(run)
     }
 
     /// Opens a saved run file.
-    fn saved_one(text: &str) -> Result<Run, Refused> {
+    fn from_saved(text: &str) -> Result<Run, StartError> {
         let (scenario, seen) = Report::read(text);
         let seen = seen.filter(|_| Report::is_whole(text));
         let (Some(scenario), Some(seen)) = (scenario, seen) else {
@@ -190,7 +190,7 @@ impl Run {
     }
 
     /// Imports objects exported from a real cluster.
-    fn copy_of(text: &str) -> Result<Run, Refused> {
+    fn from_import(text: &str) -> Result<Run, StartError> {
         let copied = copy(text).map_err(|error| t!("open-import-error", error))?;
         let scenario =
             Scenario::parse(&copied.file).map_err(|error| t!("open-import-error", error))?;
@@ -204,34 +204,37 @@ impl Run {
     }
 
     /// Replays a crash report up to, but not including, whatever crashed.
-    fn again(text: &str) -> Result<Run, Refused> {
+    fn from_crash_report(text: &str) -> Result<Run, StartError> {
         let (scenario, seen) = Report::read(text);
         let damaged = || t!("recovery-report-damaged").to_owned();
-        let own = scenario.ok_or_else(damaged)?;
-        let scenario = Scenario::parse(&own).map_err(|_| damaged())?;
+        let file = scenario.ok_or_else(damaged)?;
+        let scenario = Scenario::parse(&file).map_err(|_| damaged())?;
         let mut log = read_log(text).map_err(|_| damaged())?;
         let seen = seen.ok_or(t!("recovery-nothing-to-restore"))?;
-        let broke = log.get(seen.done).map(|entry| deeds::describe(&entry.command));
+        let broke = log.get(seen.done).map(|entry| actions::describe(&entry.command));
         log.truncate(seen.done);
-        let mut run = Run::of(&scenario, Origin::File(own.into()))?;
-        run.ahead_until = Instant::START + seen.at;
+        let mut run = Run::of(&scenario, Origin::File(file.into()))?;
+        run.fast_forward_to = Instant::START + seen.at;
         run.replay = log.into();
-        run.held = true;
+        run.pause_on_open = true;
         run.notice = Some(match broke {
             Some(command) => t!("recovery-after-command", command),
             None => t!("recovery-after-internal-error").into(),
         });
         let (step, opened) = Report::read_step(text).unwrap_or((1, scenario.opens));
         run.begin(scenario, step.saturating_sub(1) as usize, Instant::START + opened);
-        run.expect(Waits { standing: Report::read_standing(text), ..Waits::default() });
+        run.expect(PendingRestore {
+            standing: Report::read_standing(text),
+            ..PendingRestore::default()
+        });
         Ok(run)
     }
 
-    pub(crate) fn share(share: &Share) -> Result<Run, Refused> {
+    pub(crate) fn share(share: &Share) -> Result<Run, StartError> {
         let scenario = share.scenario().map_err(|error| t!("open-link-error", error))?;
         let (log, end) = share.run().map_err(|error| t!("open-link-error", error))?;
         let mut run = Run::of(&scenario, share.origin.clone())?;
-        run.arriving = Some(Box::new(share.clone()));
+        run.opening_link = Some(Box::new(share.clone()));
         // A link to a lesson with no recorded actions opens it from scratch.
         let fresh = share.moment.is_none() && log.is_empty() && !scenario.steps.is_empty();
         let step = share.step.unwrap_or(1).saturating_sub(1) as usize;
@@ -239,20 +242,23 @@ impl Run {
             match &share.origin {
                 Origin::Lesson(_) => run.open_step(scenario, step),
                 // An external lesson's solutions may never finish, so don't replay them.
-                _ => run.begin(scenario, step, run.ahead_until),
+                _ => run.begin(scenario, step, run.fast_forward_to),
             }
             return Ok(run);
         }
-        run.ahead_until = end;
-        run.talk = Talking::of(share, &log);
+        run.fast_forward_to = end;
+        run.talk = QuestionThread::of(share, &log);
         run.replay = log.into();
         run.names = Some(Names::new(&share.log, &share.places));
-        run.promised = share.moment.map(|_| share.trace);
+        run.expected_trace = share.moment.map(|_| share.trace);
         if let Some(Ok(shown)) = share.view.as_ref().map(show) {
             run.show = Some(shown);
         }
         run.begin(scenario, step, Instant::START + share.opened.unwrap_or_default());
-        run.expect(Waits { standing: share.standing.clone(), recording: share.recording.clone() });
+        run.expect(PendingRestore {
+            standing: share.standing.clone(),
+            recording: share.recording.clone(),
+        });
         Ok(run)
     }
 
@@ -266,13 +272,13 @@ impl Run {
         self.origin.file()
     }
 
-    fn of(scenario: &Scenario, origin: Origin) -> Result<Run, Refused> {
+    fn of(scenario: &Scenario, origin: Origin) -> Result<Run, StartError> {
         let mut cluster = Cluster::new(scenario.config());
         cluster
             .apply_start(&scenario.manifests)
             .map_err(|error| t!("open-manifests-error", error))?;
         let feed = Feed::open(&mut cluster);
-        let (past, begun) = (Past::new(&cluster, FIRST), cluster.now());
+        let (past, begun) = (RunHistory::new(&cluster, FIRST_BRANCH_NAME), cluster.now());
         let (show, notice) = match scenario.view.as_ref().map(show) {
             Some(Ok(shown)) => (Some(shown), None),
             Some(Err(notice)) => (None, Some(notice)),
@@ -280,26 +286,26 @@ impl Run {
         };
         Ok(Run {
             cluster,
-            waiting: None,
+            suspended: None,
             past,
             begun,
-            own: Own::default(),
+            branch_state: BranchState::default(),
             others: BTreeMap::new(),
             undone: Vec::new(),
             views: Views::default(),
-            typed: BTreeMap::new(),
+            running_commands: BTreeMap::new(),
             replay: VecDeque::new(),
             names: None,
             talk: None,
             recorder: None,
-            ahead_until: Instant::START + scenario.opens,
-            promised: None,
-            arriving: None,
-            waits: Waits::default(),
+            fast_forward_to: Instant::START + scenario.opens,
+            expected_trace: None,
+            opening_link: None,
+            pending_restore: PendingRestore::default(),
             inspected: None,
             seed: scenario.seed,
             show,
-            held: false,
+            pause_on_open: false,
             notice,
             feed,
             origin,
@@ -309,8 +315,8 @@ impl Run {
     /// Starts a lesson at `step`, as of time `opened`, which may be in the future. A scenario
     /// without steps starts no lesson.
     fn begin(&mut self, lesson: Scenario, step: usize, opened: Instant) {
-        self.own.session = Session::start(Rc::new(lesson), opened);
-        if let Some(session) = &mut self.own.session
+        self.branch_state.session = Session::start(Rc::new(lesson), opened);
+        if let Some(session) = &mut self.branch_state.session
             && step > 0
         {
             session.open(step, opened);
@@ -322,14 +328,15 @@ impl Run {
     /// are already in the history.
     pub fn drain(&mut self) {
         let mut known = History::default();
-        let history = if self.waiting.is_some() { &mut known } else { &mut self.own.history };
+        let history =
+            if self.suspended.is_some() { &mut known } else { &mut self.branch_state.history };
         self.feed.drain(&mut self.cluster, &mut self.views, history);
     }
 
     /// Returns whether the run is still fast-forwarding or replaying to its opening time.
-    pub fn is_ahead(&self) -> bool {
-        let left = self.cluster.now() < self.ahead_until || !self.replay.is_empty();
-        self.waiting.is_none() && left
+    pub fn is_fast_forwarding(&self) -> bool {
+        let left = self.cluster.now() < self.fast_forward_to || !self.replay.is_empty();
+        self.suspended.is_none() && left
     }
 
     /// Resets the views after the displayed cluster was replaced.
@@ -339,13 +346,13 @@ impl Run {
 
     /// Returns the pending diagram updates and event log lines.
     pub fn frame(&mut self) -> (Vec<ViewFrame>, Vec<LogLine>) {
-        self.views.frame(&Known(&self.feed, &self.cluster))
+        self.views.frame(&ClusterFacts(&self.feed, &self.cluster))
     }
 
     /// Returns the share link data for this run at `cluster`'s time.
     pub fn share_at(&self, cluster: &Cluster) -> Share {
         let moment = cluster.now() - Instant::START;
-        let session = self.own.lesson(cluster.now());
+        let session = self.branch_state.lesson(cluster.now());
         Share {
             trace: Some(cluster.trace_hash()),
             places: places(cluster.log(), cluster),
@@ -355,13 +362,13 @@ impl Run {
 
     /// Returns the URL fragment of a link to the start of this run.
     pub fn link_to_start(&self) -> String {
-        let share = self.link(self.own.lesson(self.cluster.now()), String::new(), None);
+        let share = self.link(self.branch_state.lesson(self.cluster.now()), String::new(), None);
         share.short().unwrap_or_else(|| share.to_fragment())
     }
 
     /// Returns the URL fragment of a link to the start of the current lesson step.
     pub fn start_of_step(&self) -> Option<String> {
-        let session = self.own.session.as_ref()?;
+        let session = self.branch_state.session.as_ref()?;
         let opened = session.opened();
         let before = self.cluster.log().partition_point(|entry| entry.at < opened);
         let log = write_log(&self.cluster.log()[..before]);
@@ -389,22 +396,22 @@ impl Run {
 
     /// Finishes the initial replay. For a link, returns the message that says whether the replay
     /// matched.
-    pub fn arrived(&mut self) -> Option<Message> {
+    pub fn finish_opening(&mut self) -> Option<Message> {
         self.names = None;
         // An answer replays twice, the second time without its actions.
-        if !self.talk.as_ref().is_some_and(Talking::compares_next) {
-            self.arriving = None;
+        if !self.talk.as_ref().is_some_and(QuestionThread::compares_next) {
+            self.opening_link = None;
         }
-        if self.own.deeds.is_empty() {
-            self.own.deeds = deeds::all(&self.cluster);
+        if self.branch_state.actions.is_empty() {
+            self.branch_state.actions = actions::all(&self.cluster);
         }
-        let same = self.promised.take()?.map(|trace| trace == self.cluster.trace_hash());
+        let same = self.expected_trace.take()?.map(|trace| trace == self.cluster.trace_hash());
         Some(Message::Repeated { moment: self.moment(), same })
     }
 
     /// Skips the link's trace check, because the user has changed the run.
-    pub fn leave_link(&mut self) {
-        self.promised = None;
+    pub fn skip_link_check(&mut self) {
+        self.expected_trace = None;
     }
 
     /// Runs the next simulator event or replayed command that is due by `until`. Returns false if

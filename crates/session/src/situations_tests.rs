@@ -263,8 +263,8 @@ fn play(name: &str, text: &str, drawings: Option<&Path>) -> Vec<String> {
     }
     let scene = layout(page.view, &page.board, SIZES[0]);
     let links = scene.figures().filter_map(|figure| figure.run.as_deref());
-    let own = |line: &&str| answer.help.iter().any(|help| help.line == **line);
-    for line in links.filter(|line| asks(line) && !own(line)) {
+    let is_help = |line: &&str| answer.help.iter().any(|help| help.line == **line);
+    for line in links.filter(|line| asks(line) && !is_help(line)) {
         wrong.extend(page.run(line).err());
         if page.printed.trim().is_empty() {
             wrong.push(format!("{line} prints nothing"));

@@ -11,7 +11,7 @@ use cluster::{Body, Cluster, ComponentKind};
 use protocol::Verdict;
 use viewmodel::{Infra, Source, Write};
 
-use crate::deeds::describe;
+use crate::actions::describe;
 use crate::feed::{infra, write};
 
 /// Maximum number of write ledger records to search.
@@ -22,9 +22,9 @@ const LINES_MAX: usize = 20;
 const VERDICTS_MAX: usize = 100;
 
 /// Implements [`Source`] for a borrowed cluster.
-pub struct Reading<'a>(pub &'a Cluster);
+pub struct ClusterSource<'a>(pub &'a Cluster);
 
-impl Source for Reading<'_> {
+impl Source for ClusterSource<'_> {
     fn object(&self, kind: &'static KindInfo, key: &Key) -> Option<Object> {
         self.0.server().get(kind, &key.namespace, &key.name)
     }

@@ -8,8 +8,8 @@ use api::object::{Key as ObjectKey, KindInfo};
 use cluster::{Cluster, Command as Input, TerminalOutput};
 use protocol::{Completion, Key, Mention, Message, TerminalCommand, TerminalMessage};
 
-use crate::host::Desk;
-use crate::run::Typed;
+use crate::host::CommandContext;
+use crate::run::OutputTarget;
 use crate::values;
 
 /// The command that crashes the simulator on purpose, to test crash reporting.
@@ -54,7 +54,7 @@ pub(crate) fn ended(id: u32) -> Message {
     })
 }
 
-impl Desk<'_> {
+impl CommandContext<'_> {
     pub(crate) fn terminal(&mut self, command: TerminalCommand) {
         match (input(&command), command) {
             (Some(input), TerminalCommand::Run { id, line }) => {
@@ -62,14 +62,14 @@ impl Desk<'_> {
                     self.run.cluster.command(file);
                 }
                 let session = self.run.cluster.sessions();
-                self.run.typed.insert(session, Typed::Line(id));
+                self.run.running_commands.insert(session, OutputTarget::Line(id));
                 self.change(input, Some(id));
                 self.printed();
-                self.place();
+                self.send_prompt();
             }
-            (_, TerminalCommand::Interrupt { id }) => self.tell(id, Input::Interrupt),
+            (_, TerminalCommand::Interrupt { id }) => self.send_to_session(id, Input::Interrupt),
             (_, TerminalCommand::Input { id, text }) => {
-                self.tell(id, |session| Input::Input { session, text: text.into() });
+                self.send_to_session(id, |session| Input::Input { session, text: text.into() });
             }
             (_, TerminalCommand::Complete { id, line }) => {
                 let found = self.run.cluster.complete(&line);
@@ -87,8 +87,12 @@ impl Desk<'_> {
     }
 
     /// Sends an input to the shell session of terminal command `id`.
-    fn tell(&mut self, id: u32, command: impl FnOnce(usize) -> Input) {
-        let session = self.run.typed.iter().find(|(_, typed)| **typed == Typed::Line(id));
+    fn send_to_session(&mut self, id: u32, command: impl FnOnce(usize) -> Input) {
+        let session = self
+            .run
+            .running_commands
+            .iter()
+            .find(|(_, running_commands)| **running_commands == OutputTarget::Line(id));
         if let Some((&session, _)) = session {
             self.run.cluster.command(command(session));
             self.printed();
@@ -96,7 +100,7 @@ impl Desk<'_> {
     }
 
     /// Sends the prompt's context and namespace, and any files that commands opened in the editor.
-    pub(crate) fn place(&mut self) {
+    pub(crate) fn send_prompt(&mut self) {
         let (context, namespace) = self.run.cluster.terminal_place();
         let (context, namespace) = (context.to_string(), namespace.to_string());
         self.out.push(Message::Terminal(TerminalMessage::Prompt { context, namespace }));
@@ -123,7 +127,7 @@ fn kind_of(word: &str) -> Option<&'static KindInfo> {
 
 /// Finds the object names and table cells in `text` that can become links.
 fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
-    let own = cluster.terminal_place().1;
+    let current = cluster.terminal_place().1;
     let tried: Vec<&KindInfo> = TRIED.split_whitespace().filter_map(kind_of).collect();
     let mut known: BTreeMap<(String, String), Option<Key>> = BTreeMap::new();
     let (mut mentions, mut first, mut spread, mut left) =
@@ -140,8 +144,8 @@ fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
             known.clear();
         }
         let namespace = match spread {
-            true => line.split_whitespace().next().unwrap_or(&own),
-            false => own.as_str(),
+            true => line.split_whitespace().next().unwrap_or(&current),
+            false => current.as_str(),
         };
         for (at, word) in words(line) {
             if is_head || left == 0 {
@@ -182,19 +186,19 @@ fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
 fn columns_of(head: &str) -> Vec<(usize, &str)> {
     let names = head.split("  ").map(str::trim).filter(|name| !name.is_empty());
     let mut end = 0;
-    let place = |name| {
+    let locate = |name| {
         let at = end + head[end..].find(name)?;
         end = at + str::len(name);
         Some((at, name))
     };
-    names.filter_map(place).collect()
+    names.filter_map(locate).collect()
 }
 
 /// Adds a link for each cell of a row whose field is known. The NAME column identifies the object.
 fn cells(line: &str, start: usize, columns: &[(usize, &str)], mentions: &mut Vec<Mention>) {
     let Some((named, _)) = columns.iter().find(|(_, name)| *name == "NAME") else { return };
-    let own = mentions.partition_point(|mention| (mention.start as usize) < start + named);
-    let Some(key) = mentions.get(own).map(|mention| mention.key.clone()) else { return };
+    let first_in_row = mentions.partition_point(|mention| (mention.start as usize) < start + named);
+    let Some(key) = mentions.get(first_in_row).map(|mention| mention.key.clone()) else { return };
     let kind = key.split('/').next().unwrap_or_default();
     for (at, (from, name)) in columns.iter().enumerate() {
         let to = columns.get(at + 1).map_or(line.len(), |(next, _)| *next);
@@ -203,11 +207,11 @@ fn cells(line: &str, start: usize, columns: &[(usize, &str)], mentions: &mut Vec
             continue;
         };
         let (start, end) = ((start + from) as u32, (start + from + cell.len()) as u32);
-        if mentions[own..].iter().all(|other| other.end <= start || other.start >= end) {
+        if mentions[first_in_row..].iter().all(|other| other.end <= start || other.start >= end) {
             mentions.push(Mention { start, end, key: key.clone(), field: field.into() });
         }
     }
-    base::sort::by_key(&mut mentions[own..], |mention| mention.start);
+    base::sort::by_key(&mut mentions[first_in_row..], |mention| mention.start);
 }
 
 /// Returns the words that could be object names, with their offsets.
@@ -249,10 +253,11 @@ mod tests {
             cluster.command(Input::Terminal(line.into()));
         }
         cluster.take_printed();
-        let place = |m: &Mention| format!("{}={}", &text[m.start as usize..m.end as usize], m.key);
+        let describe =
+            |m: &Mention| format!("{}={}", &text[m.start as usize..m.end as usize], m.key);
         let found: Vec<String> = mentions(&cluster, text)
             .iter()
-            .map(|mention| [place(mention).as_str(), &mention.field].join("."))
+            .map(|mention| [describe(mention).as_str(), &mention.field].join("."))
             .map(|found| found.trim_end_matches('.').to_owned())
             .collect();
         assert_eq!(found.join(" "), want, "{text}");

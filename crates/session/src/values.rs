@@ -36,12 +36,12 @@ pub fn columns(row: &'static str) -> impl Iterator<Item = (&'static str, &'stati
 
 /// Returns the kinds whose table could have these headings, most likely first.
 pub fn kinds_with<'a>(headings: impl Iterator<Item = &'a str>) -> Vec<&'static str> {
-    let own = headings.filter(|name| !matches!(*name, "NAMESPACE" | "NAME" | "AGE"));
-    let own: Vec<String> = own.map(|name| name.replace(' ', "-")).collect();
-    let shared = |row| columns(row).zip(&own).take_while(|((a, _), b)| a == b).count();
+    let wanted = headings.filter(|name| !matches!(*name, "NAMESPACE" | "NAME" | "AGE"));
+    let wanted: Vec<String> = wanted.map(|name| name.replace(' ', "-")).collect();
+    let shared = |row| columns(row).zip(&wanted).take_while(|((a, _), b)| a == b).count();
     let most = rows().map(|(_, row)| shared(row)).max().unwrap_or(0);
     let fits = |row: &'static str| match most {
-        0 => own.is_empty() && row.is_empty(),
+        0 => wanted.is_empty() && row.is_empty(),
         most => shared(row) == most,
     };
     let mut found: Vec<_> = rows().filter(|(_, row)| fits(row)).collect();
@@ -50,7 +50,7 @@ pub fn kinds_with<'a>(headings: impl Iterator<Item = &'a str>) -> Vec<&'static s
 }
 
 /// Returns the field that a column shows. If that depends on the object's state, returns the
-/// heading, which [`settled`] resolves.
+/// heading, which [`resolve_column`] resolves.
 pub fn of_column(kind: &str, column: &str) -> Option<&'static str> {
     let (column, (_, row)) = (column.replace(' ', "-"), rows().find(|(its, _)| *its == kind)?);
     let (name, field) = columns(row).find(|(name, _)| *name == column)?;
@@ -59,7 +59,7 @@ pub fn of_column(kind: &str, column: &str) -> Option<&'static str> {
 
 /// Resolves a heading from [`of_column`] to the field that it currently shows. Other fields are
 /// returned unchanged.
-pub fn settled(object: Option<&Object>, field: &str) -> String {
+pub fn resolve_column(object: Option<&Object>, field: &str) -> String {
     match (field, object) {
         ("STATUS", Some(object)) => state::status(object),
         ("RESTARTS", Some(object)) => state::restarts(object),
@@ -83,7 +83,7 @@ pub fn named(cluster: &Cluster, object: &Object, name: &str) -> Option<(Object, 
     let field = if name.starts_with(char::is_uppercase) {
         let column = name.to_uppercase();
         let known = of_column(kind, &column).or_else(|| of_column(ANY, &column));
-        let known = known.map(|field| settled(Some(object), field));
+        let known = known.map(|field| resolve_column(Some(object), field));
         known.or_else(|| item(object, &LISTS, name)).unwrap_or_else(|| name.into())
     } else {
         let others = ["spec.initContainers", "spec.containers", "status.conditions"];
@@ -102,7 +102,7 @@ fn item(object: &Object, lists: &[&str], name: &str) -> Option<String> {
 
 /// Returns the path of the field on a 0-based line of YAML, such as `spec.containers[0].image`.
 pub fn of_line(yaml: &str, line: usize) -> String {
-    let mut way: Vec<(usize, Step<'_>)> = Vec::new();
+    let mut stack: Vec<(usize, Step<'_>)> = Vec::new();
     for text in yaml.lines().take(line + 1) {
         for level in levels(text) {
             let is_inner = |(indent, step): &(usize, Step<'_>)| match (level.key, step) {
@@ -111,18 +111,18 @@ pub fn of_line(yaml: &str, line: usize) -> String {
                 (None, Step::Item(_)) => *indent > level.indent,
                 (Some(_), _) => *indent >= level.indent,
             };
-            while way.last().is_some_and(is_inner) {
-                way.pop();
+            while stack.last().is_some_and(is_inner) {
+                stack.pop();
             }
-            match (level.key, way.last_mut()) {
-                (Some(key), _) => way.push((level.indent, Step::Key(key))),
+            match (level.key, stack.last_mut()) {
+                (Some(key), _) => stack.push((level.indent, Step::Key(key))),
                 (None, Some((_, Step::Item(at)))) => *at += 1,
-                (None, _) => way.push((level.indent, Step::Item(0))),
+                (None, _) => stack.push((level.indent, Step::Item(0))),
             }
         }
     }
     let mut path = String::new();
-    for (_, step) in way {
+    for (_, step) in stack {
         match step {
             Step::Key(key) if path.is_empty() => path.push_str(key),
             Step::Key(key) => path.extend([".", key]),

@@ -5,7 +5,7 @@ use std::cell::{Cell, RefCell};
 use protocol::{Command, Message};
 use scenario::Report;
 use serde::{Deserialize, Serialize};
-use session::{Host, Next, Record};
+use session::{CrashRecord, Host, Next};
 use version::VERSION;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::JsValue;
@@ -14,13 +14,13 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessageP
 
 thread_local! {
     static HOST: RefCell<Host> = RefCell::new(Host::new(VERSION));
-    static RECORD: RefCell<Record> = RefCell::default();
-    static LOOP: RefCell<Option<Loop>> = const { RefCell::new(None) };
+    static RECORD: RefCell<CrashRecord> = RefCell::default();
+    static SCHEDULER: RefCell<Option<Scheduler>> = const { RefCell::new(None) };
     static CRASHED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The handles and callbacks that schedule the next tick.
-struct Loop {
+struct Scheduler {
     scope: DedicatedWorkerGlobalScope,
     /// Posting a message to this port schedules a tick sooner than any timer can.
     wake: MessagePort,
@@ -39,8 +39,8 @@ fn main() {
     {
         return report(&error);
     }
-    lessons::fetch_with(fetched);
-    assets::fetch_with(fetched);
+    lessons::fetch_with(fetch_asset);
+    assets::fetch_with(fetch_asset);
     let Ok(channel) = MessageChannel::new() else { return };
     let (wake, echo) = (channel.port1(), channel.port2());
     let onwake = Closure::new(|event: MessageEvent| {
@@ -49,7 +49,7 @@ fn main() {
     echo.set_onmessage(Some(onwake.as_ref().unchecked_ref()));
     let oncommand = Closure::new(|event: MessageEvent| command(&event));
     scope.set_onmessage(Some(oncommand.as_ref().unchecked_ref()));
-    LOOP.set(Some(Loop {
+    SCHEDULER.set(Some(Scheduler {
         scope,
         wake,
         turn: 0,
@@ -62,7 +62,7 @@ fn main() {
     let expects = js_sys::Reflect::get(&js_sys::global(), &"expects".into());
     if expects.is_ok_and(|expects| expects.is_truthy()) {
         HOST.with_borrow_mut(Host::expect);
-        call_again(Next::Now);
+        schedule_tick(Next::Now);
     }
 }
 
@@ -74,10 +74,10 @@ fn texts(scope: &DedicatedWorkerGlobalScope) -> Option<String> {
 
 /// Fetches a lesson or another lazily loaded file through the loader script, blocking until it
 /// arrives.
-fn fetched(name: &str) -> Option<String> {
+fn fetch_asset(name: &str) -> Option<String> {
     let fetch = js_sys::Reflect::get(&js_sys::global(), &"late".into()).ok()?;
-    let fetched = fetch.dyn_ref::<js_sys::Function>()?.call1(&JsValue::NULL, &name.into());
-    fetched.ok()?.as_string()
+    let fetch_asset = fetch.dyn_ref::<js_sys::Function>()?.call1(&JsValue::NULL, &name.into());
+    fetch_asset.ok()?.as_string()
 }
 
 fn command(event: &MessageEvent) {
@@ -100,12 +100,14 @@ fn command(event: &MessageEvent) {
         host.take()
     });
     messages.iter().for_each(send);
-    call_again(Next::Now);
+    schedule_tick(Next::Now);
 }
 
 fn tick(turn: u32) {
-    let ours = LOOP.with_borrow(|own| own.as_ref().is_some_and(|own| own.turn == turn));
-    if CRASHED.get() || !ours {
+    let is_current = SCHEDULER.with_borrow(|scheduler| {
+        scheduler.as_ref().is_some_and(|scheduler| scheduler.turn == turn)
+    });
+    if CRASHED.get() || !is_current {
         return;
     }
     let (next, messages) = HOST.with_borrow_mut(|host| {
@@ -114,25 +116,26 @@ fn tick(turn: u32) {
         (next, host.take())
     });
     messages.iter().for_each(send);
-    call_again(next);
+    schedule_tick(next);
 }
 
 /// Schedules the next tick, canceling any earlier one.
-fn call_again(next: Next) {
-    LOOP.with_borrow_mut(|own| {
-        let Some(own) = own else { return };
-        own.turn = own.turn.wrapping_add(1);
-        let turn = own.turn;
+fn schedule_tick(next: Next) {
+    SCHEDULER.with_borrow_mut(|scheduler| {
+        let Some(scheduler) = scheduler else { return };
+        scheduler.turn = scheduler.turn.wrapping_add(1);
+        let turn = scheduler.turn;
         // Neither call can fail in a running worker.
         match next {
             Next::Now => {
-                let _ = own.wake.post_message(&JsValue::from_f64(f64::from(turn)));
+                let _ = scheduler.wake.post_message(&JsValue::from_f64(f64::from(turn)));
             }
             Next::In(pause) => {
                 let call = Closure::once_into_js(move || tick(turn));
                 let call = call.unchecked_ref();
-                let _ =
-                    own.scope.set_timeout_with_callback_and_timeout_and_arguments_0(call, pause);
+                let _ = scheduler
+                    .scope
+                    .set_timeout_with_callback_and_timeout_and_arguments_0(call, pause);
             }
             Next::Never => {}
         }

@@ -2,7 +2,7 @@
 
 use base::Duration;
 use cluster::{Cluster, Command, Config, Fault};
-use history::{Past, Seek, compare};
+use history::{RunHistory, Seek, compare};
 
 /// The commands of each scenario, run two seconds apart.
 pub const SCENARIOS: [&[&str]; 10] = [
@@ -32,7 +32,7 @@ const STEP: Duration = Duration::secs(2);
 /// Runs a scenario, forks at its midpoint, replays the rest and asserts that nothing differs.
 pub fn check(scenario: &[&str], seed: u64) {
     let mut cluster = Cluster::new(Config { seed, nodes: 2, ..Config::default() });
-    let mut past = Past::new(&cluster, "main");
+    let mut past = RunHistory::new(&cluster, "main");
     for line in scenario {
         cluster.run_for(STEP);
         cluster.command(match *line {
@@ -44,7 +44,7 @@ pub fn check(scenario: &[&str], seed: u64) {
     let (middle, end) = (cluster.now() + STEP, cluster.now() + STEP * 3);
     cluster.run_until(end);
     let live = past.live();
-    let mut fork = past.seek(&cluster, live, middle).map(Seek::arrived).expect("it was there");
+    let mut fork = past.seek(&cluster, live, middle).map(Seek::finish).expect("it was there");
     past.fork(&cluster, live, &fork, "the same");
     fork.run_until(end);
     let found = compare(&cluster, &fork);

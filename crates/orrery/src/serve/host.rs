@@ -10,7 +10,7 @@ use apiserver::http::{HttpRequest, Response};
 use base::{Duration, Instant};
 use bytes::Bytes;
 use cluster::{Cluster, StreamId};
-use history::Past;
+use history::RunHistory;
 use tokio::sync::mpsc;
 
 /// How long the model may work before waiting connections are looked at.
@@ -25,7 +25,7 @@ pub struct Host {
     /// The model.
     pub cluster: Cluster,
     /// Where it has been.
-    pub past: Past,
+    pub past: RunHistory,
     pub watches: HashMap<WatchId, mpsc::UnboundedSender<Bytes>>,
     streams: BTreeMap<StreamId, mpsc::Sender<Said>>,
     /// Virtual seconds for each second on the wall.
@@ -47,7 +47,7 @@ pub fn outlet() -> (mpsc::Sender<Said>, mpsc::Receiver<Said>) {
 impl Host {
     pub fn new(cluster: Cluster, speed: f64) -> Shared {
         let virtual_start = cluster.now();
-        let past = Past::new(&cluster, "main");
+        let past = RunHistory::new(&cluster, "main");
         Rc::new(RefCell::new(Host {
             cluster,
             past,

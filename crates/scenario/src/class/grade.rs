@@ -71,7 +71,7 @@ impl Grader {
             {
                 self.done.0.push(match went {
                     Ok(_) => row(&replay, share, self.version),
-                    Err(why) => refused(replay.hand_in.name, why),
+                    Err(why) => rejected(replay.hand_in.name, why),
                 });
             }
             return true;
@@ -80,9 +80,9 @@ impl Grader {
         let row = match next {
             Ok(hand_in) => {
                 let name = hand_in.name.clone();
-                self.begin(hand_in).err().map(|why| refused(name, why))
+                self.begin(hand_in).err().map(|why| rejected(name, why))
             }
-            Err(Unread { name, why }) => Some(refused(name, why)),
+            Err(Unread { name, why }) => Some(rejected(name, why)),
         };
         self.done.0.extend(row);
         true
@@ -148,37 +148,37 @@ impl Rows {
     /// Returns the report, with one row per student and lesson.
     pub fn report(&self) -> ClassReport {
         let mut all: Vec<Graded> = Vec::new();
-        for own in self.pupils() {
+        for submissions in self.students() {
             // Break ties by the number of commands, then prefer the later submission.
-            let far = |row: &&&Row| (row.run.is_some(), row.graded.done, row.graded.deeds);
-            let Some(row) = own.iter().max_by_key(far) else { continue };
+            let progress = |row: &&&Row| (row.run.is_some(), row.graded.done, row.graded.deeds);
+            let Some(row) = submissions.iter().max_by_key(progress) else { continue };
             let mut graded = row.graded.clone();
-            graded.notes.extend(self.beside_others(row));
-            graded.notes.extend(beside_own(row, &own));
+            graded.notes.extend(self.notes_from_other_students(row));
+            graded.notes.extend(notes_from_same_student(row, &submissions));
             all.push(graded);
         }
         ClassReport { stopped: stopped(&all), csv: sheet::csv(&all), all }
     }
 
     /// Groups the submissions by student and lesson, in order of first appearance.
-    fn pupils(&self) -> Vec<Vec<&Row>> {
-        let mut pupils: Vec<Vec<&Row>> = Vec::new();
+    fn students(&self) -> Vec<Vec<&Row>> {
+        let mut students: Vec<Vec<&Row>> = Vec::new();
         for row in &self.0 {
             // A rejected submission's lesson is unknown, so it matches any.
             let fits = |other: &&Row| {
                 let either = row.run.is_none() || other.run.is_none();
                 row.has_name_of(other) && (either || row.graded.lesson == other.graded.lesson)
             };
-            match pupils.iter_mut().find(|own| own.iter().all(fits)) {
-                Some(own) => own.push(row),
-                None => pupils.push(vec![row]),
+            match students.iter_mut().find(|submissions| submissions.iter().all(fits)) {
+                Some(submissions) => submissions.push(row),
+                None => students.push(vec![row]),
             }
         }
-        pupils
+        students
     }
 
     /// Returns notes from comparing a submission with the others: different locks, or a copied run.
-    fn beside_others(&self, of: &Row) -> Vec<String> {
+    fn notes_from_other_students(&self, of: &Row) -> Vec<String> {
         let Some(run) = &of.run else { return Vec::new() };
         let same = || self.0.iter().filter(|row| row.graded.lesson == of.graded.lesson);
         let mut notes = Vec::new();
@@ -191,14 +191,14 @@ impl Rows {
         // Identical commands at identical times don't happen by chance.
         let is_copy = |other: &Share| other.log == run.log && other.origin == run.origin;
         let others = self.0.iter().filter(|row| !run.log.is_empty() && !row.has_name_of(of));
-        let mut twins: Vec<&str> = Vec::new();
+        let mut copies: Vec<&str> = Vec::new();
         for row in others.filter(|row| row.run.as_ref().is_some_and(is_copy)) {
-            if !twins.contains(&&*row.graded.name) {
-                twins.push(&row.graded.name);
+            if !copies.contains(&&*row.graded.name) {
+                copies.push(&row.graded.name);
             }
         }
-        if !twins.is_empty() {
-            notes.push(format!("Same commands at the same times as {}.", twins.join(", ")));
+        if !copies.is_empty() {
+            notes.push(format!("Same commands at the same times as {}.", copies.join(", ")));
         }
         notes
     }
@@ -207,29 +207,29 @@ impl Rows {
 impl Row {
     /// Returns whether both submissions have the same nonempty name, ignoring case.
     fn has_name_of(&self, other: &Row) -> bool {
-        let (own, other) = (&self.graded.name, &other.graded.name);
-        !own.is_empty() && own.to_lowercase() == other.to_lowercase()
+        let (name, other) = (&self.graded.name, &other.graded.name);
+        !name.is_empty() && name.to_lowercase() == other.to_lowercase()
     }
 }
 
 /// Returns notes about the student's other submissions, which the report omits.
-fn beside_own(shown: &Row, own: &[&Row]) -> Vec<String> {
+fn notes_from_same_student(shown: &Row, submissions: &[&Row]) -> Vec<String> {
     let Some(run) = &shown.run else { return Vec::new() };
     let mut notes = Vec::new();
-    let goes_on = |one: &Share, other: &Share| one.log.starts_with(&*other.log);
-    let mut runs = own.iter().filter_map(|row| row.run.as_ref());
-    if runs.any(|other| !goes_on(run, other) && !goes_on(other, run)) {
+    let extends = |one: &Share, other: &Share| one.log.starts_with(&*other.log);
+    let mut runs = submissions.iter().filter_map(|row| row.run.as_ref());
+    if runs.any(|other| !extends(run, other) && !extends(other, run)) {
         notes.push("Another run was submitted under this name. This row shows the one with the most progress.".into());
     }
     // A rejected submission may have had more progress than the one shown.
-    let refused =
-        own.iter().rfind(|row| row.run.is_none() && shown.graded.done < shown.graded.steps);
-    let why = refused.map(|row| row.graded.notes.join(" "));
+    let rejected =
+        submissions.iter().rfind(|row| row.run.is_none() && shown.graded.done < shown.graded.steps);
+    let why = rejected.map(|row| row.graded.notes.join(" "));
     notes.extend(why.map(|why| format!("Another submission under this name was rejected. {why}")));
     notes
 }
 
-fn refused(name: String, why: String) -> Row {
+fn rejected(name: String, why: String) -> Row {
     let graded = Graded { name, notes: vec![why], ..Graded::default() };
     Row { graded, locks: Locks::default(), run: None }
 }

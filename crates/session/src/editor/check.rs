@@ -13,7 +13,7 @@ use i18n::t;
 use manifest::Document;
 use protocol::Problem;
 
-use super::{REMARKS_MAX, fields, remark};
+use super::{DIAGNOSTICS_MAX, diagnostic, fields};
 use crate::apply;
 
 /// Maximum edit distance for a "did you mean" suggestion.
@@ -36,12 +36,12 @@ pub fn problems(text: &str) -> Vec<Problem> {
                     if is_list(&document.value) { format!("items[{at}]") } else { String::new() };
                 Reader { document: &document, above }.object(item, &mut problems);
             }
-            if problems.len() >= REMARKS_MAX {
+            if problems.len() >= DIAGNOSTICS_MAX {
                 break;
             }
         }
     }
-    problems.truncate(REMARKS_MAX);
+    problems.truncate(DIAGNOSTICS_MAX);
     problems
 }
 
@@ -61,16 +61,16 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    fn remark(&self, path: &str, message: String) -> Problem {
+    fn diagnostic(&self, path: &str, message: String) -> Problem {
         let dot = if self.above.is_empty() || path.is_empty() { "" } else { "." };
-        remark(self.document, &format!("{}{dot}{path}", self.above), message)
+        diagnostic(self.document, &format!("{}{dot}{path}", self.above), message)
     }
 
     fn object(&self, value: &Json, problems: &mut Vec<Problem>) {
         let (version, kind) = (text(value, "apiVersion"), text(value, "kind"));
         for (key, value) in [("apiVersion", version), ("kind", kind)] {
             if value.is_empty() {
-                problems.push(self.remark("", format!("{key} not set")));
+                problems.push(self.diagnostic("", format!("{key} not set")));
             }
         }
         if version.is_empty() || kind.is_empty() {
@@ -78,22 +78,22 @@ impl Reader<'_> {
         }
         let Some(info) = KindInfo::find(version, kind) else {
             // Custom resources are validated on apply, against their CRD.
-            let own = version
+            let is_custom = version
                 .split('/')
                 .next()
                 .is_some_and(|g| g.contains('.') && !g.ends_with(".k8s.io"));
-            if !own {
-                problems.push(self.remark("kind", no_kind(version, kind)));
+            if !is_custom {
+                problems.push(self.diagnostic("kind", no_kind(version, kind)));
             }
             return;
         };
         let mut cx = Decode::new();
         let object = Object::decode(info, value.clone(), &mut cx);
         for path in &cx.unknown {
-            problems.push(self.remark(path, unknown(info, path)));
+            problems.push(self.diagnostic(path, unknown(info, path)));
         }
         match cx.error {
-            Some(error) => problems.push(self.remark(&place_of(value, &error), error)),
+            Some(error) => problems.push(self.diagnostic(&place_of(value, &error), error)),
             None => self.rules(object, problems),
         }
     }
@@ -117,7 +117,8 @@ impl Reader<'_> {
         );
         let cx = validation::Ctx { now, subresource, new_events: false };
         for error in validation::create(&object, &cx) {
-            problems.push(self.remark(&error.field, format!("{}: {}", error.field, error.message)));
+            problems
+                .push(self.diagnostic(&error.field, format!("{}: {}", error.field, error.message)));
         }
     }
 }
@@ -139,7 +140,7 @@ fn unknown(info: &KindInfo, path: &str) -> String {
     let steps = above.split(['.', '[']).filter(|step| !step.is_empty() && !step.ends_with(']'));
     let schema = fields::find(Ty::Struct(info.schema), steps).and_then(|ty| fields::schema(&ty));
     let names = schema.into_iter().flat_map(|schema| schema.fields).map(|field| field.name);
-    let near = names.map(|own| (scenario::distance(own, name), own)).min();
+    let near = names.map(|known| (scenario::distance(known, name), known)).min();
     let near = near.filter(|(distance, _)| *distance <= NEAR);
     let error = format!("unknown field \"{path}\"");
     match near {
@@ -165,7 +166,7 @@ fn first(value: &Json, path: &str, what: &str, at: String) -> Option<String> {
         return items.iter().enumerate().find_map(within);
     }
     if path.is_empty() {
-        let own = match value {
+        let type_name = match value {
             Json::Null => "null",
             Json::Bool(_) => "bool",
             Json::Str(_) => "string",
@@ -173,7 +174,7 @@ fn first(value: &Json, path: &str, what: &str, at: String) -> Option<String> {
             Json::Object(_) => "object",
             Json::Int(_) | Json::Float(_) => "number",
         };
-        return (own == what).then_some(at);
+        return (type_name == what).then_some(at);
     }
     let (name, rest) = path.split_once('.').unwrap_or((path, ""));
     let dot = if at.is_empty() { "" } else { "." };

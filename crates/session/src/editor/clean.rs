@@ -5,10 +5,10 @@
 
 use api::Json;
 
-use super::place::{self, Level};
+use super::structure::{self, Level};
 
 /// The server-managed fields of `metadata`.
-const WRITTEN_BY_CLUSTER: &[&str] = &[
+const SERVER_MANAGED: &[&str] = &[
     "creationTimestamp",
     "deletionGracePeriodSeconds",
     "deletionTimestamp",
@@ -27,7 +27,8 @@ pub fn clean(text: &str) -> String {
     let ends_a_line = text.ends_with('\n');
     let text = without_shell(&text);
     if let Some(objects) = json(&text) {
-        let yaml = objects.into_iter().map(|object| manifest::to_yaml(&own_part(object)));
+        let yaml =
+            objects.into_iter().map(|object| manifest::to_yaml(&without_server_fields(object)));
         return yaml.collect::<Vec<_>>().join("---\n");
     }
     let mut out = without_cluster(&indented(&text));
@@ -141,14 +142,14 @@ fn end_of_json(text: &str) -> Option<usize> {
 }
 
 /// Removes the server-managed fields from an object.
-fn own_part(mut object: Json) -> Json {
+fn without_server_fields(mut object: Json) -> Json {
     if is_live(
         object.get("metadata").into_iter().flat_map(|meta| meta.fields()).map(|(key, _)| &**key),
     ) {
         object.remove("status");
     }
     if let Some(meta) = object.get_mut("metadata") {
-        for key in WRITTEN_BY_CLUSTER {
+        for key in SERVER_MANAGED {
             meta.remove(key);
         }
         if let Some(annotations) = meta.get_mut("annotations") {
@@ -185,7 +186,7 @@ fn indented(text: &str) -> String {
 fn without_cluster(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
     fn first<'a>(line: &&'a str) -> Option<Level<'a>> {
-        place::levels(line).first().copied()
+        structure::levels(line).first().copied()
     }
     if !is_live(lines.iter().filter_map(first).filter_map(|level| level.key)) {
         return text.to_owned();
@@ -195,7 +196,9 @@ fn without_cluster(text: &str) -> String {
     while at < lines.len() {
         let level = first(&lines[at]).filter(|level| level.key.is_some());
         let end = match level {
-            Some(level) if goes(&lines, at, level) => end_of_value(&lines, at, level.indent),
+            Some(level) if is_server_managed(&lines, at, level) => {
+                end_of_value(&lines, at, level.indent)
+            }
             _ => at,
         };
         if end == at {
@@ -209,20 +212,20 @@ fn without_cluster(text: &str) -> String {
 
 /// Returns whether the key on line `at` is server-managed, in a top-level object or in a List's
 /// `items`.
-fn goes(lines: &[&str], at: usize, level: Level) -> bool {
+fn is_server_managed(lines: &[&str], at: usize, level: Level) -> bool {
     let Some(key) = level.key else { return false };
-    let path = place::above(lines, at, level.indent);
+    let path = structure::above(lines, at, level.indent);
     let path = path.strip_prefix(&["items"]).unwrap_or(&path);
     match path {
         [] => key == "status",
         ["metadata"] if key == "annotations" => {
-            let own = &lines[at + 1..end_of_value(lines, at, level.indent)];
-            let keys = own.iter().filter_map(|line| place::levels(line).first().copied());
+            let value = &lines[at + 1..end_of_value(lines, at, level.indent)];
+            let keys = value.iter().filter_map(|line| structure::levels(line).first().copied());
             let indent = keys.clone().map(|level| level.indent).min();
             let mut keys = keys.filter(|level| Some(level.indent) == indent);
             indent.is_some() && keys.all(|level| level.key == Some(LAST_APPLIED))
         }
-        ["metadata"] => WRITTEN_BY_CLUSTER.contains(&key),
+        ["metadata"] => SERVER_MANAGED.contains(&key),
         ["metadata", "annotations"] => key == LAST_APPLIED,
         _ => false,
     }
@@ -231,10 +234,10 @@ fn goes(lines: &[&str], at: usize, level: Level) -> bool {
 /// Returns the index of the first line after the value of the key at line `at` and column `indent`.
 fn end_of_value(lines: &[&str], at: usize, indent: usize) -> usize {
     let inner = |line: &&&str| {
-        let own = line.len() - line.trim_start().len();
+        let depth = line.len() - line.trim_start().len();
         line.trim().is_empty()
-            || own > indent
-            || (own == indent && line.trim_start().starts_with("- "))
+            || depth > indent
+            || (depth == indent && line.trim_start().starts_with("- "))
     };
     at + 1 + lines[at + 1..].iter().take_while(inner).count()
 }
@@ -298,10 +301,10 @@ mod tests {
         let last =
             "    kubectl.kubernetes.io/last-applied-configuration: |\n      {\"a\": \"b\"}\n";
         check(&live(last), "metadata:\n  name: web\n");
-        let own = "    own: x\n";
+        let custom = "    own: x\n";
         check(
-            &live(&format!("{last}{own}")),
-            &format!("metadata:\n  annotations:\n{own}  name: web\n"),
+            &live(&format!("{last}{custom}")),
+            &format!("metadata:\n  annotations:\n{custom}  name: web\n"),
         );
     }
     #[test]

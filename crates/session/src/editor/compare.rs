@@ -10,21 +10,21 @@ use i18n::t;
 use manifest::Document;
 use protocol::Problem;
 
-use super::{REMARKS_MAX, remark};
+use super::{DIAGNOSTICS_MAX, diagnostic};
 
 /// Maximum characters of a quoted value.
 const VALUE_MAX: usize = 60;
 
 /// Returns a note for each field that differs and each object that doesn't exist yet.
-pub fn remarks(text: &str, cluster: &Cluster) -> Vec<Problem> {
-    let mut remarks = Vec::new();
+pub fn diagnostics(text: &str, cluster: &Cluster) -> Vec<Problem> {
+    let mut diagnostics = Vec::new();
     for document in manifest::parse(text).unwrap_or_default() {
-        compare(&document, cluster, &mut remarks);
+        compare(&document, cluster, &mut diagnostics);
     }
-    remarks
+    diagnostics
 }
 
-fn compare(document: &Document, cluster: &Cluster, remarks: &mut Vec<Problem>) {
+fn compare(document: &Document, cluster: &Cluster, diagnostics: &mut Vec<Problem>) {
     let value = &document.value;
     let text = |path: &[&str]| value.at(path).and_then(Json::as_str).unwrap_or_default();
     let Some(info) = KindInfo::find(text(&["apiVersion"]), text(&["kind"])) else { return };
@@ -35,23 +35,23 @@ fn compare(document: &Document, cluster: &Cluster, remarks: &mut Vec<Problem>) {
         false => "",
     };
     let Some(live) = cluster.server().get(info, namespace, name) else {
-        remarks.push(remark(document, "metadata.name", t!("live-diff-new-object").into()));
+        diagnostics.push(diagnostic(document, "metadata.name", t!("live-diff-new-object").into()));
         return;
     };
     // Round-trip the manifest so that equal values compare equal, such as 0.5 and 500m.
-    let own = Object::decode(info, value.clone(), &mut Decode::new()).to_json();
+    let manifest = Object::decode(info, value.clone(), &mut Decode::new()).to_json();
     let mut found = Vec::new();
-    differ(&own, &live.to_json(), String::new(), &mut found);
+    differ(&manifest, &live.to_json(), String::new(), &mut found);
     for (path, words) in found {
-        remarks.push(remark(document, &path, words));
+        diagnostics.push(diagnostic(document, &path, words));
     }
 }
 
-fn differ(own: &Json, live: &Json, at: String, found: &mut Vec<(String, String)>) {
-    if own == live || found.len() >= REMARKS_MAX {
+fn differ(manifest: &Json, live: &Json, at: String, found: &mut Vec<(String, String)>) {
+    if manifest == live || found.len() >= DIAGNOSTICS_MAX {
         return;
     }
-    match (own, live) {
+    match (manifest, live) {
         (Json::Object(fields), Json::Object(_)) => {
             for (key, value) in fields.iter().filter(|(key, _)| &**key != "status") {
                 let path = match at.is_empty() {
@@ -65,11 +65,11 @@ fn differ(own: &Json, live: &Json, at: String, found: &mut Vec<(String, String)>
                 }
             }
         }
-        (Json::Array(own), Json::Array(live)) => {
+        (Json::Array(manifest), Json::Array(live)) => {
             let name = |item: &Json| item.get("name").and_then(Json::as_str).map(str::to_owned);
-            for (i, item) in own.iter().enumerate() {
+            for (i, item) in manifest.iter().enumerate() {
                 let other = match name(item) {
-                    Some(own) => live.iter().find(|other| name(other).as_ref() == Some(&own)),
+                    Some(key) => live.iter().find(|other| name(other).as_ref() == Some(&key)),
                     None => live.get(i),
                 };
                 match other {
@@ -77,8 +77,8 @@ fn differ(own: &Json, live: &Json, at: String, found: &mut Vec<(String, String)>
                     None => found.push((format!("{at}[{i}]"), t!("live-diff-missing").into())),
                 }
             }
-            if live.len() > own.len() {
-                let more = live.len() - own.len();
+            if live.len() > manifest.len() {
+                let more = live.len() - manifest.len();
                 found.push((at, t!("live-diff-more-items", count = more)));
             }
         }
@@ -102,7 +102,7 @@ mod tests {
     fn check(text: &str, want: &[&str]) {
         let mut cluster = Cluster::new(cluster::Config::default());
         cluster.apply_start(WEB).unwrap();
-        let found = remarks(text, &cluster);
+        let found = diagnostics(text, &cluster);
         let found: Vec<_> = found.iter().map(|p| format!("{} {}", p.line, p.message)).collect();
         assert_eq!(found, want);
     }

@@ -48,7 +48,9 @@ impl Drafts {
             }
             let since = cluster.log().iter().skip(opened.map_or(0, |(_, since)| *since));
             let handed = since.rev().find_map(|entry| match &entry.command {
-                Input::File { name: own, text } if own == name.as_str() => Some(text.as_str()),
+                Input::File { name: written, text } if written == name.as_str() => {
+                    Some(text.as_str())
+                }
                 _ => None,
             });
             match handed.or(opened.map(|(text, _)| text.as_str())) {

@@ -12,15 +12,15 @@ pub fn values(schema: &Schema, field: &str) -> &'static str {
 }
 
 /// Returns a field's description, or an empty string.
-pub fn meaning(schema: &Schema, field: &str) -> &'static str {
+pub fn description(schema: &Schema, field: &str) -> &'static str {
     row("fields.txt", schema, field).unwrap_or_default()
 }
 
 /// Looks up `Struct.field` in `file`, falling back to the bare field name.
 fn row(file: &str, schema: &Schema, field: &str) -> Option<&'static str> {
     let rows = || assets::text(file).lines().filter_map(|line| line.split_once(": "));
-    let own = |(name, _): &(&str, &str)| name.split_once('.') == Some((schema.name(), field));
-    let found = rows().find(own).or_else(|| rows().find(|(name, _)| *name == field));
+    let is_exact = |(name, _): &(&str, &str)| name.split_once('.') == Some((schema.name(), field));
+    let found = rows().find(is_exact).or_else(|| rows().find(|(name, _)| *name == field));
     found.map(|(_, text)| text)
 }
 
@@ -42,7 +42,7 @@ pub fn schema(ty: &Ty) -> Option<&'static Schema> {
 }
 
 /// Returns a field's type name, in the style of `kubectl explain`.
-pub fn word_of(field: &Field) -> String {
+pub fn type_name(field: &Field) -> String {
     fn word(ty: &Ty) -> String {
         match ty {
             Ty::Bool => "boolean".into(),

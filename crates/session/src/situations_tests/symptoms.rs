@@ -19,13 +19,13 @@ use api::selector::Selector;
 use api::wire::WatchSpec;
 use base::{Duration, Instant};
 use cluster::{Cluster, Entry};
-use history::{Act, Link, Past, Place, Seek, Step};
+use history::{CauseKind, FieldRef, Link, RunHistory, Seek, Step};
 use protocol::{Answer, StatusIcon};
 use scenario::{History, Scenario, parse_span};
 use viewmodel::Views;
 
 use super::{Head, STEP, each, fits};
-use crate::feed::{Feed, Known};
+use crate::feed::{ClusterFacts, Feed};
 
 /// Questions that may be needed.
 const CLICKS_MAX: usize = 3;
@@ -45,8 +45,9 @@ impl<'a> Symptom<'a> {
         Symptom { object, field, at: parse_span(at).expect("a length of time") }
     }
 
-    fn place(&self, cluster: &Cluster) -> Option<Place> {
-        let place = Place::read(cluster, self.object, self.field).unwrap_or_else(|e| panic!("{e}"));
+    fn place(&self, cluster: &Cluster) -> Option<FieldRef> {
+        let place =
+            FieldRef::read(cluster, self.object, self.field).unwrap_or_else(|e| panic!("{e}"));
         let name = place.key.name.as_str();
         let (begins, labels) = name.strip_suffix('*').map_or(("", name), |begins| (begins, ""));
         if !name.contains(['=', '*']) {
@@ -59,14 +60,14 @@ impl<'a> Symptom<'a> {
         };
         let found = cluster.server().list(&interest).expect("a kind that can be listed").items;
         let key = api::Key::of(found.iter().find(|one| one.name().starts_with(begins))?.meta());
-        Some(Place { key, ..place })
+        Some(FieldRef { key, ..place })
     }
 }
 
 /// A run that the diagrams watch.
 struct Watched {
     cluster: Cluster,
-    past: Past,
+    past: RunHistory,
     feed: Feed,
     views: Views,
 }
@@ -79,7 +80,7 @@ impl Watched {
         timeline.sort_by_key(|entry| entry.at);
         let mut cluster = Cluster::new(config);
         cluster.apply_start(&scenario.manifests)?;
-        let (feed, past) = (Feed::open(&mut cluster), Past::new(&cluster, "main"));
+        let (feed, past) = (Feed::open(&mut cluster), RunHistory::new(&cluster, "main"));
         let mut run = Watched { cluster, past, feed, views: Views::default() };
         for entry in timeline {
             let at = start + (entry.at - Instant::START);
@@ -100,7 +101,7 @@ impl Watched {
             }
             self.cluster.run_until(next);
             self.feed.drain(&mut self.cluster, &mut self.views, &mut History::default());
-            self.views.frame(&Known(&self.feed, &self.cluster));
+            self.views.frame(&ClusterFacts(&self.feed, &self.cluster));
         }
     }
 
@@ -108,7 +109,7 @@ impl Watched {
     fn at(&self, at: Instant) -> Cluster {
         let (past, live) = (&self.past, self.past.live());
         let start = || past.kept_at(live, at + Duration::micros(1)).cloned();
-        past.seek(&self.cluster, live, at).map(Seek::arrived).or_else(start).expect("it is kept")
+        past.seek(&self.cluster, live, at).map(Seek::finish).or_else(start).expect("it is kept")
     }
 
     /// A fork from just before a command, up to the same moment: everything is done again but that.
@@ -119,7 +120,7 @@ impl Watched {
         left.remove(place - cluster.log().len());
         let (mut feed, mut views) = (self.feed.of_copy(), Views::default());
         feed.turn(&mut cluster, &mut views, self.views.memory());
-        let mut fork = Watched { past: Past::new(&cluster, "fork"), cluster, feed, views };
+        let mut fork = Watched { past: RunHistory::new(&cluster, "fork"), cluster, feed, views };
         fork.come(self.cluster.now(), left);
         fork
     }
@@ -128,7 +129,7 @@ impl Watched {
     fn says(&mut self, scenario: &Scenario) -> Answer {
         let shown = crate::run::show(scenario.view.as_ref().expect("the file has a view"));
         self.views.subscribe(&[shown.expect("there is such a diagram")]);
-        let (mut frames, _) = self.views.frame(&Known(&self.feed, &self.cluster));
+        let (mut frames, _) = self.views.frame(&ClusterFacts(&self.feed, &self.cluster));
         frames.remove(0).answer.expect("the first frame has one")
     }
 }
@@ -138,9 +139,9 @@ fn is_cause(head: &Head<'_>, link: &Link) -> bool {
     let Some(end) = &link.end else { return false };
     let last = |text: &str| text.trim_end_matches('.').rsplit(' ').next().map(str::to_owned);
     match (head.0.get("act"), end.act) {
-        (_, Act::Timer) => false,
+        (_, CauseKind::Timer) => false,
         (Some(act), _) => fits(&format!("{} {}", link.place, end.said), &format!("…{act}…")),
-        (None, Act::Fault(_)) => last(&end.said) == last(head.get("cause")),
+        (None, CauseKind::Fault(_)) => last(&end.said) == last(head.get("cause")),
         (None, _) => fits(&end.said, &format!("{}…", head.get("cause").replace("POD", "…"))),
     }
 }
@@ -155,7 +156,7 @@ fn without(scenario: &Scenario, run: &Watched, link: &Link, says: &str) -> Optio
             .then(|| format!("without {what}: {said:?}"))
     };
     let end = link.end.as_ref()?;
-    if let Act::Command(number) | Act::Fault(number) = end.act {
+    if let CauseKind::Command(number) | CauseKind::Fault(number) = end.act {
         return gone(&end.said, run.fork(number), true);
     }
     std::iter::successors(Some(link.place.path.clone()), |path| path.parent()).find_map(|path| {
@@ -163,12 +164,12 @@ fn without(scenario: &Scenario, run: &Watched, link: &Link, says: &str) -> Optio
         let other = Scenario { manifests: manifests.into(), ..scenario.clone() };
         // A manifest that is refused without the field proves nothing.
         let other = Watched::play(&other, run.cluster.now()).ok()?;
-        gone(&Place { path, ..link.place.clone() }.to_string(), other, false)
+        gone(&FieldRef { path, ..link.place.clone() }.to_string(), other, false)
     })
 }
 
 /// Manifests without a field of an object, or without the object; none if they do not have it.
-fn cut(manifests: &str, place: &Place, steps: &[Step]) -> Option<String> {
+fn cut(manifests: &str, place: &FieldRef, steps: &[Step]) -> Option<String> {
     let mut found = false;
     let mut documents = Vec::new();
     for document in manifest::parse(manifests).expect("good manifests") {

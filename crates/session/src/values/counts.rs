@@ -21,8 +21,9 @@ pub fn of(cluster: &Cluster, object: &Object, text: &str) -> Option<(Object, Str
         "ResourceQuota" => used(object.get()?, text)?,
         "Pod" => request(object.get()?, text)?,
         "Service" => {
-            let own = format!("kubernetes.io/service-name={}", object.name());
-            let (namespace, labels) = (object.namespace().clone(), Selector::parse(&own).ok()?);
+            let selector = format!("kubernetes.io/service-name={}", object.name());
+            let (namespace, labels) =
+                (object.namespace().clone(), Selector::parse(&selector).ok()?);
             let slices =
                 list(WatchSpec { namespace, labels, ..WatchSpec::all(EndpointSlice::INFO) });
             let written = |slice: &Object| slice.meta().resource_version.parse::<i64>().ok();

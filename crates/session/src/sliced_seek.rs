@@ -7,21 +7,21 @@ use history::Seek;
 use crate::host::SLICE_MS;
 
 /// Events to replay between reads of the wall clock.
-const EVENTS_BETWEEN: u32 = 64;
+const EVENTS_PER_CLOCK_READ: u32 = 64;
 
 /// A seek that yields after each time slice.
-pub(crate) struct Way(Seek);
+pub(crate) struct SlicedSeek(Seek);
 
-impl Way {
+impl SlicedSeek {
     /// Wraps `seek`.
-    pub(crate) fn new(seek: Seek) -> Way {
-        Way(seek)
+    pub(crate) fn new(seek: Seek) -> SlicedSeek {
+        SlicedSeek(seek)
     }
 
     /// Replays for one time slice. Returns true once the target is reached.
-    pub(crate) fn walk(&mut self, clock: &dyn Fn() -> f64) -> bool {
+    pub(crate) fn advance_seek(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let begun = clock();
-        while !self.0.work(EVENTS_BETWEEN) {
+        while !self.0.work(EVENTS_PER_CLOCK_READ) {
             if clock() - begun >= SLICE_MS {
                 return false;
             }
@@ -40,7 +40,7 @@ impl Way {
     }
 
     /// Finishes the seek synchronously and returns the cluster at the target time.
-    pub(crate) fn arrived(self) -> Cluster {
-        self.0.arrived()
+    pub(crate) fn finish(self) -> Cluster {
+        self.0.finish()
     }
 }

@@ -30,8 +30,8 @@ impl UserAction {
     /// a command number caused a write.
     fn of(entry: &Entry, number: u32, mut wrote: impl FnMut(u32) -> bool) -> Option<UserAction> {
         let fault = matches!(entry.command, Command::Fault(_));
-        let deed = || UserAction { number, at: entry.at, command: entry.command.clone() };
-        (fault || wrote(number)).then(deed)
+        let action = || UserAction { number, at: entry.at, command: entry.command.clone() };
+        (fault || wrote(number)).then(action)
     }
 
     /// Describes the action in the interface language.
@@ -81,13 +81,13 @@ pub fn last(cluster: &Cluster, revision: i64) -> Option<UserAction> {
 }
 
 /// Returns the log position of the command that caused an object's current state.
-pub fn behind(cluster: &Cluster, key: &str) -> Option<u32> {
+pub fn cause_of(cluster: &Cluster, key: &str) -> Option<u32> {
     let (kind, key) = reference(key).filter(|_| !cluster.log().is_empty())?;
     let records = cluster.server().writes().take(LOOK_BACK);
-    let own = records.filter(|record| record.kind == kind && record.key == key);
+    let writes = records.filter(|record| record.kind == kind && record.key == key);
     let number = |revision| match cluster.chain_of_causes(revision).last()?.cause.trigger {
         Trigger::Command(number) if number > 0 => Some(number),
         _ => None,
     };
-    own.take(WRITES_MAX).find_map(|record| number(record.revision))
+    writes.take(WRITES_MAX).find_map(|record| number(record.revision))
 }

@@ -10,16 +10,16 @@ use api::{Json, Object};
 use base::Duration;
 use cluster::{Command, ComponentKind, Fault};
 
-use super::leads::{To, belongs, seen};
-use super::{Act, End, Link, shut};
-use crate::place::Place;
+use super::heuristics::{Next, is_or_depends_on, seen};
+use super::{CauseKind, Link, RootCause, policy_probe};
+use crate::field_ref::FieldRef;
 use crate::records::Records;
 
 /// The reason of the Event that a CronJob emits when it skips a run.
 const SKIPPED: &str = "JobAlreadyActive";
 
 /// Returns the implicit cause of a link's value, provided that the field still has that value.
-pub(super) fn of(records: &Records<'_>, link: &Link) -> Option<To> {
+pub(super) fn of(records: &Records<'_>, link: &Link) -> Option<Next> {
     let (place, server) = (&link.place, records.then().server());
     let object = server.get(place.kind, &place.key.namespace, &place.key.name)?;
     if place.path.of(&object.to_json()) != link.after.as_ref() {
@@ -37,11 +37,11 @@ pub(super) fn of(records: &Records<'_>, link: &Link) -> Option<To> {
     };
     let pods = || {
         let all = list(records, Pod::INFO, &place.key.namespace).into_iter();
-        all.filter(|pod| belongs(records, pod, place))
+        all.filter(|pod| is_or_depends_on(records, pod, place))
     };
     let (object, field) = match (place.kind.kind, steps.as_slice()) {
-        ("Pod", ["spec", "nodeName"] | ["status", "phase"]) if is_unseen(&object) => {
-            return no_scheduler(records).map(To::End);
+        ("Pod", ["spec", "nodeName"] | ["status", "phase"]) if awaits_scheduler(&object) => {
+            return no_scheduler(records).map(Next::RootCause);
         }
         ("Pod", ["status", list, name, "restartCount"]) if link.before.is_some() => {
             (object, format!("status.{list}[{name}].lastState.terminated"))
@@ -49,13 +49,13 @@ pub(super) fn of(records: &Records<'_>, link: &Link) -> Option<To> {
         ("Pod", ["status", rest @ ..]) => {
             let shut = match rest {
                 [_, name, "state" | "lastState", "terminated", ..] => {
-                    shut::from_dns(records.then(), object.get()?, name)
+                    policy_probe::from_dns(records.then(), object.get()?, name)
                 }
                 _ => None,
             };
             shut.or_else(|| Some((object.clone(), of_pod(object.get()?, rest, link)?)))?
         }
-        ("CronJob", ["status", "lastScheduleTime"]) => held_back(records, object, link)?,
+        ("CronJob", ["status", "lastScheduleTime"]) => skipped_run_cause(records, object, link)?,
         ("Event", _) => of_event(records, object.get()?)?,
         ("EndpointSlice", ["ports", ..]) => {
             let service = service()?;
@@ -85,12 +85,12 @@ pub(super) fn of(records: &Records<'_>, link: &Link) -> Option<To> {
         })?,
         (_, ["status", "unavailableReplicas" | "readyReplicas" | "availableReplicas"]) => {
             no_scheduler(records)?;
-            (pods().find(is_unseen)?, "spec.nodeName".into())
+            (pods().find(awaits_scheduler)?, "spec.nodeName".into())
         }
         _ => return None,
     };
     let (kind, key) = (object.info(), Key::of(object.meta()));
-    Some(To::Place(Place { kind, key, path: field.parse().ok()? }, server.revision()))
+    Some(Next::FieldRef(FieldRef { kind, key, path: field.parse().ok()? }, server.revision()))
 }
 
 fn list(records: &Records<'_>, kind: &'static KindInfo, namespace: &str) -> Vec<Object> {
@@ -126,7 +126,7 @@ fn container(pod: Object, is: fn(&ContainerStatus) -> bool) -> Option<(Object, S
 
 /// Explains why a CronJob hasn't started another Job: it is suspended, or reported that the
 /// previous Job is still active.
-fn held_back(records: &Records<'_>, cron: Object, link: &Link) -> Option<(Object, String)> {
+fn skipped_run_cause(records: &Records<'_>, cron: Object, link: &Link) -> Option<(Object, String)> {
     if cron.get::<CronJob>()?.spec.suspend == Some(true) {
         return Some((cron, "spec.suspend".into()));
     }
@@ -146,8 +146,8 @@ fn of_event(records: &Records<'_>, event: &Event) -> Option<(Object, String)> {
     if event.reason == "FailedScheduling" {
         let nodes = nodes_for(records, &pod(&about.name)?.get::<Pod>()?.spec).into_iter();
         // Blame a taint only if every candidate node has an untolerated one.
-        let closed: Option<Vec<_>> = nodes.map(|(node, taint)| Some((node, taint?))).collect();
-        return closed?.pop();
+        let tainted: Option<Vec<_>> = nodes.map(|(node, taint)| Some((node, taint?))).collect();
+        return tainted?.pop();
     }
     if event.reason == SKIPPED {
         let cron = records.then().server().get(CronJob::INFO, &about.namespace, &about.name)?;
@@ -161,14 +161,17 @@ fn of_event(records: &Records<'_>, event: &Event) -> Option<(Object, String)> {
 /// Returns the nodes that match the `nodeSelector`, each with the path of an untolerated taint if
 /// it has one.
 fn nodes_for(records: &Records<'_>, spec: &PodSpec) -> Vec<(Object, Option<String>)> {
-    let closes = |taint: &&Taint| {
+    let blocks = |taint: &&Taint| {
         taint.effect != "PreferNoSchedule"
-            && !spec.tolerations.iter().any(|own| api::node_fit::tolerates(own, taint))
+            && !spec
+                .tolerations
+                .iter()
+                .any(|toleration| api::node_fit::tolerates(toleration, taint))
     };
     let with_taint = |object: Object| {
         let node = object.get::<Node>()?;
         let has = |(key, value): (&base::Str, _)| node.metadata.labels.get(key) == Some(value);
-        let taint = node.spec.taints.iter().find(closes);
+        let taint = node.spec.taints.iter().find(blocks);
         let field = taint.map(|taint| format!("spec.taints[{}]", taint.key));
         spec.node_selector.iter().all(has).then_some((object, field))
     };
@@ -176,13 +179,13 @@ fn nodes_for(records: &Records<'_>, spec: &PodSpec) -> Vec<(Object, Option<Strin
 }
 
 /// Returns whether no scheduler has processed the Pod yet.
-fn is_unseen(pod: &Object) -> bool {
+fn awaits_scheduler(pod: &Object) -> bool {
     pod.get::<Pod>()
         .is_some_and(|pod| pod.spec.node_name.is_empty() && pod.status.conditions.is_empty())
 }
 
 /// If no scheduler is running, returns the fault that stopped the last one.
-fn no_scheduler(records: &Records<'_>) -> Option<End> {
+fn no_scheduler(records: &Records<'_>) -> Option<RootCause> {
     let then = records.then();
     if then.processes().iter().any(|one| one.component == ComponentKind::Scheduler && one.running) {
         return None;
@@ -191,7 +194,9 @@ fn no_scheduler(records: &Records<'_>) -> Option<End> {
         Command::Fault(
             fault @ (Fault::Unplug(ComponentKind::Scheduler, _)
             | Fault::ShutDown(ComponentKind::Scheduler, _)),
-        ) if at <= then.now() => Some(End { act: Act::Fault(number), at, said: fault.to_string() }),
+        ) if at <= then.now() => {
+            Some(RootCause { act: CauseKind::Fault(number), at, said: fault.to_string() })
+        }
         _ => None,
     });
     faults.max_by_key(|end| end.at)

@@ -16,12 +16,12 @@ use scenario::Share;
 use viewmodel::reference;
 
 use crate::Host;
-use crate::deeds::{UserAction, describe};
+use crate::actions::{UserAction, describe};
 use crate::feed::instant;
+use crate::history_view::{HistoryView, Purpose, SeekTask};
 use crate::host::input;
 use crate::milestones;
-use crate::trip::{HistoryView, Purpose, SeekTask};
-use crate::way::Way;
+use crate::sliced_seek::SlicedSeek;
 
 /// How much virtual time a read-only command may take in a historical view.
 const ASK_MAX: Duration = Duration::secs(5);
@@ -33,26 +33,26 @@ impl Host {
             self.end_undo(wall);
         }
         match command {
-            TimeCommand::Go { branch, at } => self.go(branch.map(BranchId), instant(at), wall),
+            TimeCommand::Go { branch, at } => self.seek_to(branch.map(BranchId), instant(at), wall),
             TimeCommand::Walk(by) => {
-                let from = self.bound_for().map(|(_, at)| Instant(at.0.saturating_add(by)));
-                from.into_iter().for_each(|at| self.go(None, at, wall));
+                let from = self.seek_target().map(|(_, at)| Instant(at.0.saturating_add(by)));
+                from.into_iter().for_each(|at| self.seek_to(None, at, wall));
             }
             TimeCommand::Compare(with) => self.compare(with.map(BranchId), wall),
-            TimeCommand::Who { key, value } => self.who_wrote(key, &value),
-            TimeCommand::TimeRange(stretch) => {
-                self.show_stretch(stretch.map(|(from, to)| instant(from)..instant(to)), wall);
+            TimeCommand::Who { key, value } => self.explain_value(key, &value),
+            TimeCommand::TimeRange(range) => {
+                self.show_time_range(range.map(|(from, to)| instant(from)..instant(to)), wall);
             }
             TimeCommand::Event { back, about } => self.go_to_event(back, about.as_deref(), wall),
-            TimeCommand::Now => self.present(wall),
-            TimeCommand::Timer => self.scout(wall),
+            TimeCommand::Now => self.return_to_present(wall),
+            TimeCommand::Timer => self.skip_to_timer(wall),
             TimeCommand::Switch(to) => self.switch(BranchId(to), wall),
             TimeCommand::Rename { branch, name } => {
                 let name = milestones::short(&name);
                 if let Some(run) = self.run.as_mut().filter(|_| !name.is_empty()) {
                     run.past.rename(BranchId(branch), &name);
                 }
-                self.tell_branches();
+                self.send_branches();
             }
             TimeCommand::Undo => self.undo(wall),
             TimeCommand::Redo => match self.run.as_mut().and_then(|run| run.undone.pop()) {
@@ -72,37 +72,39 @@ impl Host {
     /// Returns the displayed branch.
     pub(crate) fn shown_branch(&self) -> BranchId {
         let live = self.run.as_ref().map_or(BranchId(0), |run| run.past.live());
-        self.looking.as_ref().map_or(live, |looking| looking.of)
+        self.history_view.as_ref().map_or(live, |history_view| history_view.of)
     }
 
     /// Returns to the present, and restarts the clock if it was running.
-    pub(crate) fn present(&mut self, wall: f64) {
-        let (Some(run), Some(looking)) = (&mut self.run, self.looking.take()) else { return };
+    pub(crate) fn return_to_present(&mut self, wall: f64) {
+        let (Some(run), Some(history_view)) = (&mut self.run, self.history_view.take()) else {
+            return;
+        };
         run.back();
-        self.pace.play(looking.played || self.pace.playing(), wall, run.cluster.now());
+        self.playback.play(history_view.played || self.playback.playing(), wall, run.cluster.now());
         self.compare(None, wall);
-        self.tell_look();
-        self.show_anew();
+        self.send_history_view();
+        self.request_refresh();
     }
 
     /// Handles playback reaching the end of the displayed branch.
     pub(crate) fn caught_up(&mut self, wall: f64) {
-        let (Some(run), Some(looking)) = (&self.run, &self.looking) else { return };
-        if looking.of == run.past.live() {
-            return self.present(wall);
+        let (Some(run), Some(history_view)) = (&self.run, &self.history_view) else { return };
+        if history_view.of == run.past.live() {
+            return self.return_to_present(wall);
         }
-        self.pace.play(false, wall, run.cluster.now());
-        self.show_anew();
+        self.playback.play(false, wall, run.cluster.now());
+        self.request_refresh();
     }
 
     /// Seeks to the next write, or the previous one if `back`. With `about`, only writes to that
     /// object count.
     pub(crate) fn go_to_event(&mut self, back: bool, about: Option<&str>, wall: f64) {
         let Some(run) = &self.run else { return };
-        if !back && self.looking.is_none() {
+        if !back && self.history_view.is_none() {
             return self.clock(Clock::Step, wall);
         }
-        let Some((of, now)) = self.bound_for() else { return };
+        let Some((of, now)) = self.seek_target() else { return };
         let Some(newest) = run.newest(of) else { return };
         let about = about.and_then(reference);
         let counts = |write: &&WriteRecord| match &about {
@@ -117,7 +119,7 @@ impl Host {
             }
         };
         match to.filter(|at| *at >= run.begun) {
-            Some(at) => self.go(Some(of), at, wall),
+            Some(at) => self.seek_to(Some(of), at, wall),
             None => self.notice(t!("notice-no-earlier-change")),
         }
     }
@@ -125,22 +127,22 @@ impl Host {
     /// Tries a command in the historical view, and returns true if it was read-only and has been
     /// answered. Otherwise makes a cluster live for the caller to run it on, forking if the command
     /// changes something.
-    pub(crate) fn is_answered(&mut self, command: &Command, wall: f64) -> bool {
-        self.arrive(wall);
+    pub(crate) fn try_read_only(&mut self, command: &Command, wall: f64) -> bool {
+        self.finish_seek(wall);
         let Some(input) = input(command) else {
-            self.present(wall);
+            self.return_to_present(wall);
             return false;
         };
-        let (Some(run), Some(looking)) = (&self.run, &self.looking) else { return false };
-        let (kept, of) = (run.cluster.clone(), looking.of);
+        let (Some(run), Some(history_view)) = (&self.run, &self.history_view) else { return false };
+        let (kept, of) = (run.cluster.clone(), history_view.of);
         if !matches!(input, Input::Fault(_)) {
-            let (said, deeds) = (self.out.len(), run.own.deeds.len());
+            let (said, actions) = (self.out.len(), run.branch_state.actions.len());
             self.act(command.clone());
-            let wrote = self.let_end(&kept);
+            let wrote = self.run_to_exit(&kept);
             let Some(run) = &mut self.run else { return false };
             run.cluster = kept;
-            run.typed.clear();
-            run.own.deeds.truncate(deeds);
+            run.running_commands.clear();
+            run.branch_state.actions.truncate(actions);
             if !wrote {
                 return true;
             }
@@ -152,18 +154,18 @@ impl Host {
 
     /// Runs the pending commands on the throwaway copy until they exit, and sends their output.
     /// Returns true if they wrote anything.
-    fn let_end(&mut self, before: &Cluster) -> bool {
-        let Some(mut desk) = self.desk() else { return false };
+    fn run_to_exit(&mut self, before: &Cluster) -> bool {
+        let Some(mut context) = self.context() else { return false };
         let until = before.now() + ASK_MAX;
-        while !desk.run.typed.is_empty() && desk.run.cluster.step_before(until) {
-            desk.printed();
+        while !context.run.running_commands.is_empty() && context.run.cluster.step_before(until) {
+            context.printed();
         }
         // Interrupt commands such as watches, which would never exit while the clock is paused.
-        let waiting: Vec<usize> = desk.run.typed.keys().copied().collect();
-        waiting.into_iter().for_each(|id| desk.run.cluster.command(Input::Interrupt(id)));
-        desk.printed();
+        let waiting: Vec<usize> = context.run.running_commands.keys().copied().collect();
+        waiting.into_iter().for_each(|id| context.run.cluster.command(Input::Interrupt(id)));
+        context.printed();
         let (revision, number) = (before.server().revision(), before.log().len() as u32 + 1);
-        let mut fresh = desk.run.cluster.server().writes().take_while(|w| w.revision > revision);
+        let mut fresh = context.run.cluster.server().writes().take_while(|w| w.revision > revision);
         fresh.any(|write| write.cause.trigger == Trigger::Command(number))
     }
 
@@ -171,70 +173,71 @@ impl Host {
     pub(crate) fn fork(&mut self, of: BranchId, name: &str, wall: f64) {
         let Some(run) = &mut self.run else { return };
         let ended = run.fork(of, name);
-        self.run_anew(ended, wall);
+        self.announce_branch_change(ended, wall);
     }
 
     /// Makes branch `to` live, resuming where it was suspended.
     fn switch(&mut self, to: BranchId, wall: f64) {
         self.end_follow(wall);
-        self.present(wall);
+        self.return_to_present(wall);
         let ended = self.run.as_mut().and_then(|run| run.switch(to));
-        ended.into_iter().for_each(|ended| self.run_anew(ended, wall));
+        ended.into_iter().for_each(|ended| self.announce_branch_change(ended, wall));
     }
 
     /// Updates the page after another branch became live, and ends the terminal commands in
     /// `ended`.
-    fn run_anew(&mut self, ended: Vec<u32>, wall: f64) {
-        let played = self.looking.take().is_some_and(|looking| looking.played);
+    fn announce_branch_change(&mut self, ended: Vec<u32>, wall: f64) {
+        let played = self.history_view.take().is_some_and(|history_view| history_view.played);
         let Some(run) = &self.run else { return };
-        self.pace.play(played || self.pace.playing(), wall, run.cluster.now());
+        self.playback.play(played || self.playback.playing(), wall, run.cluster.now());
         self.boots += 1;
         self.compare(None, wall);
         (self.lesson, self.lesson_due, self.inspection) = (None, None, None);
         self.out.extend(ended.into_iter().map(crate::terminal::ended));
-        if let Some(mut desk) = self.desk() {
-            desk.place();
+        if let Some(mut context) = self.context() {
+            context.send_prompt();
         }
-        self.tell_branches();
-        self.tell_look();
-        self.show_anew();
+        self.send_branches();
+        self.send_history_view();
+        self.request_refresh();
     }
 
     /// Starts a seek to just before the last user action, to fork there.
     fn undo(&mut self, wall: f64) {
         self.end_follow(wall);
-        self.present(wall);
-        let Some(run) = self.run.as_ref().filter(|run| !run.is_ahead()) else { return };
-        let last = run.own.deeds.last().cloned();
-        let Some((deed, seek)) = last.and_then(|deed| {
-            let seek = run.way_before(deed.number)?;
-            Some((deed, seek))
+        self.return_to_present(wall);
+        let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) else { return };
+        let last = run.branch_state.actions.last().cloned();
+        let Some((action, seek)) = last.and_then(|action| {
+            let seek = run.seek_before(action.number)?;
+            Some((action, seek))
         }) else {
             return self.notice(t!("notice-nothing-to-undo"));
         };
-        let (of, to, played) = (run.past.live(), deed.at, self.pace.playing());
-        self.pace.play(false, wall, run.cluster.now());
-        let trip = Some(SeekTask::new((of, to), Purpose::Undo(deed), Way::new(seek), wall));
-        self.looking = Some(HistoryView { of, played, trip });
+        let (of, to, played) = (run.past.live(), action.at, self.playback.playing());
+        self.playback.play(false, wall, run.cluster.now());
+        let task =
+            Some(SeekTask::new((of, to), Purpose::Undo(action), SlicedSeek::new(seek), wall));
+        self.history_view = Some(HistoryView { of, played, task });
     }
 
     /// Finishes an undo in progress before another command runs.
     fn end_undo(&mut self, wall: f64) {
-        let trip = self.looking.as_ref().and_then(|looking| looking.trip.as_ref());
-        if trip.is_some_and(SeekTask::undoes) {
-            self.arrive(wall);
+        let task = self.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
+        if task.is_some_and(SeekTask::undoes) {
+            self.finish_seek(wall);
         }
     }
 
     /// Forks a branch without the undone action. `then` is the result of the seek to just before
     /// it.
-    pub(crate) fn take_back(&mut self, deed: &UserAction, then: Cluster, wall: f64) {
+    pub(crate) fn finish_undo(&mut self, action: &UserAction, then: Cluster, wall: f64) {
         let Some(run) = &mut self.run else { return };
-        let (left, then) = (run.past.live(), run.just_before(deed.number, then));
+        let (left, then) = (run.past.live(), run.just_before(action.number, then));
         let end = then.now();
         run.show(then, VecDeque::new(), end);
         run.undone.push(left);
-        let action = milestones::short(&deed.text());
+        let action = milestones::short(&action.text());
         self.fork(left, &t!("branch-name-undone", action), wall);
         self.notice(&t!("notice-undone", action));
     }

@@ -11,7 +11,7 @@ use crate::path::{Path, PathError};
 
 /// A reference to a field of an API object.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct FieldRef {
     /// The object's kind.
     pub kind: &'static KindInfo,
     /// The object's namespace and name.
@@ -22,7 +22,7 @@ pub struct Place {
 
 /// The error for an invalid field reference.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum PlaceError {
+pub enum FieldRefError {
     /// The object isn't in the form `kind/namespace/name` or `kind/name`.
     #[error("{}", t!("field-ref-bad-object", object = format!("{:?}", .0)))]
     Object(String),
@@ -34,15 +34,15 @@ pub enum PlaceError {
     Field(String, PathError),
 }
 
-impl Place {
+impl FieldRef {
     /// Parses an object such as `pod/default/web`, `deployments.apps/web` or `deploy/web`, where
     /// the namespace defaults to `default`. `field` is a path such as `status.readyReplicas`, or a
     /// condition type.
-    pub fn read(cluster: &Cluster, object: &str, field: &str) -> Result<Place, PlaceError> {
-        let wrong = || PlaceError::Object(object.to_owned());
+    pub fn read(cluster: &Cluster, object: &str, field: &str) -> Result<FieldRef, FieldRefError> {
+        let wrong = || FieldRefError::Object(object.to_owned());
         let (kind, rest) = object.split_once('/').ok_or_else(wrong)?;
         let kind = kubectl::kind_named(kind, cluster.server().custom_kinds())
-            .ok_or_else(|| PlaceError::Kind(kind.to_owned()))?;
+            .ok_or_else(|| FieldRefError::Kind(kind.to_owned()))?;
         let (namespace, name) = match (kind.namespaced, rest.split_once('/')) {
             (true, None) => ("default", rest),
             (true, Some(parts)) => parts,
@@ -52,11 +52,12 @@ impl Place {
         if name.is_empty() || name.contains('/') || (kind.namespaced && namespace.is_empty()) {
             return Err(wrong());
         }
-        let path: Path = field.parse().map_err(|why| PlaceError::Field(field.to_owned(), why))?;
-        Ok(Place { kind, key: Key::new(namespace, name), path: condition(path) })
+        let path: Path =
+            field.parse().map_err(|why| FieldRefError::Field(field.to_owned(), why))?;
+        Ok(FieldRef { kind, key: Key::new(namespace, name), path: condition(path) })
     }
 
-    /// Formats the object in the form that [`Place::read`] accepts.
+    /// Formats the object in the form that [`FieldRef::read`] accepts.
     pub fn object(&self) -> String {
         format!("{}/{}", self.kind.singular, self.key)
     }
@@ -67,12 +68,12 @@ impl Place {
     }
 
     /// Returns a reference to another field of the same object.
-    pub(crate) fn at(&self, path: Path) -> Place {
-        Place { path, ..self.clone() }
+    pub(crate) fn at(&self, path: Path) -> FieldRef {
+        FieldRef { path, ..self.clone() }
     }
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for FieldRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.object())?;
         if self.path == Path::default() { Ok(()) } else { write!(f, " {}", self.path) }
@@ -99,7 +100,7 @@ mod tests {
 
     fn check(object: &str, field: &str, wanted: &str) {
         let cluster = Cluster::new(Config::default());
-        let place = Place::read(&cluster, object, field);
+        let place = FieldRef::read(&cluster, object, field);
         assert_eq!(place.map_or_else(|why| why.to_string(), |place| place.to_string()), wanted);
     }
 

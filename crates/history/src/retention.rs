@@ -9,7 +9,7 @@ pub(crate) const BYTES_MAX: usize = 200 << 20;
 /// their age.
 pub(crate) const GAP: f64 = 0.125;
 /// Checkpoints younger than this are dropped only to stay within the budget.
-const LATELY: Duration = Duration::mins(10);
+const RECENT: Duration = Duration::mins(10);
 
 /// Estimated bytes per checkpoint, per process and per object, once the live cluster has moved on.
 /// Unchanged data is shared.
@@ -25,13 +25,13 @@ pub(crate) fn bytes(cluster: &Cluster) -> usize {
 
 /// Returns the index and value of the least valuable checkpoint in sorted `moments`. The value is
 /// the gap that dropping it would leave, divided by its age. Never picks the first or last.
-pub(crate) fn least(moments: &[Instant], now: Instant) -> Option<(usize, f64)> {
-    let worth = |around: &[Instant]| {
+pub(crate) fn least_valuable(moments: &[Instant], now: Instant) -> Option<(usize, f64)> {
+    let value = |around: &[Instant]| {
         let age = now - around[2];
-        let lately = if age < LATELY { GAP } else { 0.0 };
-        lately + (around[2] - around[0]).as_secs_f64() / age.as_secs_f64().max(1.0)
+        let recency_bonus = if age < RECENT { GAP } else { 0.0 };
+        recency_bonus + (around[2] - around[0]).as_secs_f64() / age.as_secs_f64().max(1.0)
     };
-    (1..).zip(moments.windows(3).map(worth)).min_by(|a, b| a.1.total_cmp(&b.1))
+    (1..).zip(moments.windows(3).map(value)).min_by(|a, b| a.1.total_cmp(&b.1))
 }
 
 #[cfg(test)]
@@ -44,10 +44,10 @@ mod tests {
         let mut kept = Vec::new();
         for minute in 0..=600 {
             kept.push(at(minute));
-            while let Some((least, worth)) = super::least(&kept, at(minute))
-                && worth < GAP
+            while let Some((least_valuable, value)) = super::least_valuable(&kept, at(minute))
+                && value < GAP
             {
-                kept.remove(least);
+                kept.remove(least_valuable);
             }
         }
         assert!(kept.len() < 70, "{} of 601", kept.len());

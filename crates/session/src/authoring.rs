@@ -22,12 +22,12 @@ impl Host {
             return self.revise(text);
         }
         self.end_follow(wall);
-        self.present(wall);
+        self.return_to_present(wall);
         let view = self.shown();
         let Some(run) = &mut self.run else { return };
         match command {
             RecordCommand::Begin => {
-                run.own.session = None;
+                run.branch_state.session = None;
                 run.recorder = Some(Recorder::begin(&run.scenario_text(), run.live(), view));
                 self.lesson = None;
                 self.out.push(Message::Lesson(None));
@@ -44,7 +44,7 @@ impl Host {
             RecordCommand::Discard => run.recorder = None,
             RecordCommand::Revise(_) => {}
         }
-        self.tell_recording();
+        self.send_recording();
     }
 
     /// Reloads the running lesson from the editor's text, or reports in the editor why it can't.
@@ -53,7 +53,7 @@ impl Host {
         let mut lines = Vec::new();
         if self.run.as_mut().and_then(|run| run.revise(text)).is_some() {
             self.lesson = None;
-            self.show_anew();
+            self.request_refresh();
         } else if problems.is_empty() {
             lines.push(AppliedLine { text: t!("recorder-different-lesson").into(), key: None });
         }
@@ -75,14 +75,14 @@ impl Host {
             if title.trim().is_empty() { t!("recorder-default-title") } else { title.trim() };
         let text = open.file(title);
         run.recorder = None;
-        self.tell_recording();
+        self.send_recording();
         let edit = TerminalMessage::Edit { name: FILE.into(), text: text.clone() };
         self.out.push(Message::Terminal(edit));
         self.boot(&Start::File(text), wall);
     }
 
     /// Sends the recording's progress to the page if it changed.
-    pub(crate) fn tell_recording(&mut self) {
+    pub(crate) fn send_recording(&mut self) {
         let run = self.run.as_ref();
         let state = run.and_then(|run| {
             let open = run.recorder.as_ref()?;
@@ -103,7 +103,7 @@ impl Run {
     /// invalid or starts a different cluster.
     fn revise(&mut self, text: &str) -> Option<()> {
         let new = Scenario::parse(text).ok()?;
-        let session = self.own.session.as_mut()?;
+        let session = self.branch_state.session.as_mut()?;
         let old = session.scenario();
         let starts = |lesson: &Scenario| {
             let Scenario { cluster, seed, images, outside, manifests, timeline, .. } =

@@ -13,7 +13,7 @@ const PART_MIN: usize = 3;
 
 /// A field that a message may refer to.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Named {
+pub(super) struct FieldMatch {
     /// The path of the field.
     pub path: Path,
     /// The match score. Higher is better.
@@ -21,18 +21,18 @@ pub(super) struct Named {
 }
 
 /// Returns the user-specified field of `document` that best matches `text`.
-pub(super) fn named(text: &str, document: &Json) -> Option<Named> {
+pub(super) fn best_match(text: &str, document: &Json) -> Option<FieldMatch> {
     let text = Text::new(text);
     let mut leaves = Vec::new();
     for part in ["spec", "data", "webhooks", "rules", "subjects", "roleRef"] {
         if let Some(value) = document.get(part) {
-            gather(Path::default().field(part), value, &mut leaves);
+            collect_scalars(Path::default().field(part), value, &mut leaves);
         }
     }
     let words: Vec<String> = leaves.iter().map(|(_, value)| word(value)).collect();
-    let weigh = |at: usize| {
+    let score = |at: usize| {
         let (path, value) = &leaves[at];
-        let own = match text.has(&words[at]) {
+        let value_score = match text.has(&words[at]) {
             // Values that occur in many fields score lower. Numbers score higher, as they rarely
             // match by accident.
             true => {
@@ -42,13 +42,13 @@ pub(super) fn named(text: &str, document: &Json) -> Option<Named> {
             }
             false => 0.0,
         };
-        own + text.explained_by(path)
+        value_score + text.explained_by(path)
     };
-    let mut best: Option<Named> = None;
+    let mut best: Option<FieldMatch> = None;
     for (at, (path, _)) in leaves.iter().enumerate() {
-        let weight = weigh(at);
+        let weight = score(at);
         if weight > 0.0 && best.as_ref().is_none_or(|best| weight >= best.weight) {
-            best = Some(Named { path: item_of(path), weight });
+            best = Some(FieldMatch { path: item_of(path), weight });
         }
     }
     best
@@ -82,7 +82,7 @@ impl Text {
     /// `readinessProbe` partly matches "Readiness probe failed".
     fn explained_by(&self, path: &Path) -> f64 {
         let fields = path.steps().iter().filter(|step| matches!(step, Step::Field(_)));
-        let weigh = |step: &Step| match self.has(&step.name().to_lowercase()) {
+        let score = |step: &Step| match self.has(&step.name().to_lowercase()) {
             true => step.name().len() as f64,
             false => {
                 let parts = split(step.name());
@@ -90,7 +90,7 @@ impl Text {
                 known.map(|part| part.len() as f64 / 4.0).sum()
             }
         };
-        fields.map(weigh).sum()
+        fields.map(score).sum()
     }
 }
 
@@ -116,11 +116,13 @@ fn word(value: &Json) -> String {
 }
 
 /// Collects the scalar values under `path`, skipping bookkeeping fields.
-fn gather<'a>(path: Path, value: &'a Json, leaves: &mut Vec<(Path, &'a Json)>) {
+fn collect_scalars<'a>(path: Path, value: &'a Json, leaves: &mut Vec<(Path, &'a Json)>) {
     match value {
         _ if is_noise(&path) => {}
         Json::Object(_) | Json::Array(_) => {
-            path.parts(value).into_iter().for_each(|(path, part)| gather(path, part, leaves));
+            path.parts(value)
+                .into_iter()
+                .for_each(|(path, part)| collect_scalars(path, part, leaves));
         }
         _ => leaves.push((path, value)),
     }
@@ -139,7 +141,7 @@ mod tests {
         "preemptionPolicy": "Never"}}"#;
 
     fn check(text: &str, path: &str) {
-        let found = named(text, &Json::parse(POD.as_bytes()).unwrap());
+        let found = best_match(text, &Json::parse(POD.as_bytes()).unwrap());
         assert_eq!(found.map(|found| found.path.to_string()).unwrap_or_default(), path, "{text}");
     }
 

@@ -7,7 +7,7 @@ use cluster::Cluster;
 use i18n::t;
 use protocol::{EditorReply, Hint};
 
-use super::{fields, place, templates};
+use super::{fields, structure, templates};
 
 /// Maximum number of live object names offered as completions.
 const NAMES_MAX: usize = 50;
@@ -16,21 +16,24 @@ const NOT_WRITTEN: &str = "-";
 
 /// Returns the completions and documentation at a 1-based line and column.
 pub fn look(text: &str, line: usize, column: usize, cluster: Option<&Cluster>) -> EditorReply {
-    let (lines, at) = place::document(text, line.saturating_sub(1));
-    let own = lines[at];
-    let cut = own.char_indices().nth(column.saturating_sub(1)).map_or(own.len(), |(byte, _)| byte);
-    let typed = &own[..cut];
-    let start = place::start(typed);
-    let desk = Desk { lines: &lines, at, cluster };
+    let (lines, at) = structure::document(text, line.saturating_sub(1));
+    let cursor_line = lines[at];
+    let cut = cursor_line
+        .char_indices()
+        .nth(column.saturating_sub(1))
+        .map_or(cursor_line.len(), |(byte, _)| byte);
+    let typed = &cursor_line[..cut];
+    let start = structure::start(typed);
+    let cursor = Cursor { lines: &lines, at, cluster };
     let (from, hints) = match typed[start..].split_once(": ") {
-        Some((key, value)) => (typed.len() - value.trim_start().len(), desk.values(start, key)),
-        None => (start, desk.keys(start)),
+        Some((key, value)) => (typed.len() - value.trim_start().len(), cursor.values(start, key)),
+        None => (start, cursor.keys(start)),
     };
     let from = typed[..from].chars().count() as u32 + 1;
-    EditorReply::Place { from, hints, about: desk.about().unwrap_or_default() }
+    EditorReply::Place { from, hints, about: cursor.about().unwrap_or_default() }
 }
 
-struct Desk<'a> {
+struct Cursor<'a> {
     /// The lines of the YAML document that contains the cursor.
     lines: &'a [&'a str],
     /// The index of the cursor's line in `lines`.
@@ -38,19 +41,19 @@ struct Desk<'a> {
     cluster: Option<&'a Cluster>,
 }
 
-impl Desk<'_> {
+impl Cursor<'_> {
     /// Returns the schema of the mapping whose keys start at column `indent` of the cursor's line.
     fn schema(&self, indent: usize) -> Option<&'static Schema> {
-        let root = |key| place::root(self.lines, key);
+        let root = |key| structure::root(self.lines, key);
         let info = KindInfo::find(root("apiVersion"), root("kind"))?;
-        let above = place::above(self.lines, self.at, indent);
+        let above = structure::above(self.lines, self.at, indent);
         fields::schema(&fields::find(Ty::Struct(info.schema), above)?)
     }
 
     fn keys(&self, indent: usize) -> Vec<Hint> {
         let Some(schema) = self.schema(indent) else {
             // In a document without a kind, offer the manifest templates.
-            let is_new = indent == 0 && place::root(self.lines, "kind").is_empty();
+            let is_new = indent == 0 && structure::root(self.lines, "kind").is_empty();
             let offered = templates().into_iter().filter(|_| is_new);
             let offer = |one: protocol::Template| Hint {
                 label: one.kind,
@@ -60,7 +63,7 @@ impl Desk<'_> {
             };
             return offered.map(offer).collect();
         };
-        let there = place::brothers(self.lines, self.at, indent);
+        let there = structure::sibling_keys(self.lines, self.at, indent);
         let mut hints = Vec::new();
         for field in schema.fields.iter().filter(|field| !there.contains(&field.name)) {
             if field.name.is_empty() || fields::values(schema, field.name) == NOT_WRITTEN {
@@ -71,7 +74,7 @@ impl Desk<'_> {
                 Ty::List(_) => format!("\n{}- ", " ".repeat(indent)),
                 _ => " ".into(),
             };
-            let type_name = fields::word_of(field);
+            let type_name = fields::type_name(field);
             hints.push(Hint {
                 label: field.name.into(),
                 text: format!("{}:{inner}", field.name),
@@ -79,7 +82,7 @@ impl Desk<'_> {
                     true => t!("completion-required", schema = type_name),
                     false => type_name,
                 },
-                about: fields::meaning(schema, field.name).into(),
+                about: fields::description(schema, field.name).into(),
             });
         }
         hints
@@ -95,7 +98,7 @@ impl Desk<'_> {
         let mut values: Vec<String> = match (indent, key) {
             (0, "kind") => api::KINDS.iter().map(|info| info.kind.into()).collect(),
             (0, "apiVersion") => {
-                let kind = place::root(self.lines, "kind");
+                let kind = structure::root(self.lines, "kind");
                 let fits = |info: &&&api::object::KindInfo| kind.is_empty() || info.kind == kind;
                 api::KINDS.iter().filter(fits).map(|info| info.api_version()).collect()
             }
@@ -126,11 +129,11 @@ impl Desk<'_> {
 
     /// Returns the type and description of the key on the cursor's line.
     fn about(&self) -> Option<String> {
-        let level = place::levels(self.lines[self.at]).pop()?;
+        let level = structure::levels(self.lines[self.at]).pop()?;
         let schema = self.schema(level.indent)?;
         let field = schema.field(level.key?)?;
-        let about = fields::meaning(schema, field.name);
-        Some(format!("{}: {}\n{about}", field.name, fields::word_of(field)).trim_end().to_owned())
+        let about = fields::description(schema, field.name);
+        Some(format!("{}: {}\n{about}", field.name, fields::type_name(field)).trim_end().to_owned())
     }
 }
 

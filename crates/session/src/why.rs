@@ -1,16 +1,16 @@
-//! The Why? explanation: formats each link of the causal chain from [`history::Past::why`] as a
+//! The Why? explanation: formats each link of the causal chain from [`history::RunHistory::why`] as a
 //! sentence.
 
 use api::json::Json;
 use cluster::Cluster;
-use history::{Act, Link, Place, Step};
+use history::{CauseKind, FieldRef, Link, Step};
 use i18n::t;
 use protocol::{Cause, Key, Message, TimeMessage, Value, Written};
 use scenario::short;
 use viewmodel::{key_of, who};
 
 use crate::Host;
-use crate::deeds::describe;
+use crate::actions::describe;
 use crate::feed::micros;
 use crate::values;
 
@@ -22,16 +22,15 @@ const WARNING_MAX: usize = 160;
 impl Host {
     /// Explains which writes led to a value at the displayed time, and sends the result to the
     /// page.
-    pub(crate) fn who_wrote(&mut self, key: Key, value: &Value) {
+    pub(crate) fn explain_value(&mut self, key: Key, value: &Value) {
         let Some(run) = &self.run else { return };
         // A `#` suffix distinguishes several rows of the same object.
         let mut of = key.split('#').next().unwrap_or_default().to_owned();
-        let object =
-            Place::read(&run.cluster, &of, "").ok().and_then(|Place { kind, key, .. }| {
-                run.cluster.server().get(kind, &key.namespace, &key.name)
-            });
+        let object = FieldRef::read(&run.cluster, &of, "").ok().and_then(
+            |FieldRef { kind, key, .. }| run.cluster.server().get(kind, &key.namespace, &key.name),
+        );
         let field = match value {
-            Value::Field(field) => values::settled(object.as_ref(), field),
+            Value::Field(field) => values::resolve_column(object.as_ref(), field),
             Value::Line(line) => {
                 let yaml = self.inspection.as_ref().map_or("", |seen| seen.yaml.as_str());
                 values::of_line(yaml, *line as usize)
@@ -45,7 +44,7 @@ impl Host {
                 field
             }
         };
-        let links = Place::read(&run.cluster, &of, &field)
+        let links = FieldRef::read(&run.cluster, &of, &field)
             .map(|place| run.past.why(&run.cluster, self.shown_branch(), &place));
         let links = match links {
             Ok(links) => links,
@@ -73,10 +72,12 @@ fn line(cluster: &Cluster, link: &Link) -> Cause {
     let action = |number| cluster.command_of(number).map(describe).unwrap_or_default();
     let (text, said) = match link.end.as_ref().map(|end| end.act) {
         None => (change, String::new()),
-        Some(Act::Command(number)) => (t!("provenance-cause-command", change), action(number)),
-        Some(Act::Fault(number)) => (t!("provenance-cause-fault", change), action(number)),
-        Some(Act::Timer) => (t!("provenance-cause-timer", change), String::new()),
-        Some(Act::Start) => (t!("provenance-cause-start", change), String::new()),
+        Some(CauseKind::Command(number)) => {
+            (t!("provenance-cause-command", change), action(number))
+        }
+        Some(CauseKind::Fault(number)) => (t!("provenance-cause-fault", change), action(number)),
+        Some(CauseKind::Timer) => (t!("provenance-cause-timer", change), String::new()),
+        Some(CauseKind::Start) => (t!("provenance-cause-start", change), String::new()),
     };
     let at = link.end.as_ref().map_or(link.at, |end| end.at);
     Cause { at: micros(at), text, said, about: Some(key_of(link.place.kind, &link.place.key)) }

@@ -13,7 +13,7 @@ use crate::run::Run;
 
 /// A serialized copy of the command log, and the last known good state.
 #[derive(Default)]
-pub struct Record {
+pub struct CrashRecord {
     boot: u32,
     scenario: String,
     seed: String,
@@ -25,7 +25,7 @@ pub struct Record {
     /// The current lesson step (1-based) and when it was opened.
     step: Option<(u32, Duration)>,
     standing: Option<LessonProgress>,
-    under_way: String,
+    pending_command: String,
 }
 
 /// Returns whether a command imports objects from a real cluster.
@@ -33,10 +33,10 @@ fn is_copy(command: &Command) -> bool {
     matches!(command, Command::Boot { start: Start::File(text) } if !apply::is_scenario(text))
 }
 
-impl Record {
+impl CrashRecord {
     /// Records the command that is about to run.
     pub fn before(&mut self, host: &Host, command: &Command) {
-        self.under_way = match (host.run(), input(command)) {
+        self.pending_command = match (host.run(), input(command)) {
             // A command in a historical view doesn't extend this log, so record it only as a
             // comment.
             (Some(run), Some(_)) if run.copy_ends().is_some() => format!("# {command:?}\n"),
@@ -52,10 +52,10 @@ impl Record {
 
     /// Records the state after a command or time slice has completed.
     pub fn after(&mut self, host: &Host) {
-        self.under_way.clear();
+        self.pending_command.clear();
         let Some(run) = host.run() else { return };
         if self.boot != host.boots() {
-            *self = Record::of(run, host.boots());
+            *self = CrashRecord::of(run, host.boots());
         }
         let cluster = run.live();
         let log = cluster.log();
@@ -73,18 +73,18 @@ impl Record {
         });
     }
 
-    fn of(run: &Run, boot: u32) -> Record {
+    fn of(run: &Run, boot: u32) -> CrashRecord {
         let mut log: Vec<Entry> = run.live().log().to_vec();
         if run.copy_ends().is_none() {
             log.extend(run.replay.iter().cloned());
         }
-        Record {
+        CrashRecord {
             boot,
             scenario: run.scenario_text(),
             seed: run.seed.to_string(),
             log: write_log(&log),
             written: log.len(),
-            ..Record::default()
+            ..CrashRecord::default()
         }
     }
 
@@ -98,7 +98,7 @@ impl Record {
             step: self.step,
             standing: self.standing.clone(),
             scenario: self.scenario.clone(),
-            log: format!("{}{}", self.log, self.under_way),
+            log: format!("{}{}", self.log, self.pending_command),
         }
     }
 }

@@ -6,25 +6,25 @@ use api::object::{Key as ObjectKey, KindInfo};
 use apiserver::ledger::WriteRecord;
 use base::{Duration, Instant};
 use cluster::{Cluster, Command, Entry};
-use history::{BranchId, Comparison};
+use history::BranchId;
 use i18n::t;
 use protocol::{Compared, Differs, Key, Message, Requests, Subscription, TimeMessage, ViewFrame};
 use scenario::History;
 use viewmodel::{Remembered, Views, key_of, who};
 
-use crate::feed::{Feed, Known, micros};
+use crate::feed::{ClusterFacts, Feed, micros};
 use crate::run::Run;
-use crate::way::Way;
-use crate::written::shown;
+use crate::sliced_seek::SlicedSeek;
+use crate::why::shown;
 use crate::{Host, faults};
 
 /// Jumps longer than this seek from a checkpoint instead of simulating forward.
 const NEAR: Duration = Duration::secs(10);
 /// Maximum number of differences sent to the page.
-const TOLD_MAX: usize = 100;
+const DIFFERENCES_MAX: usize = 100;
 
 /// The branch that is compared with the displayed one.
-pub struct Beside {
+pub struct Comparison {
     of: BranchId,
     cluster: Cluster,
     /// Log entries of this branch that haven't been replayed yet.
@@ -32,57 +32,66 @@ pub struct Beside {
     feed: Feed,
     views: Views,
     /// The seek to the displayed time, while one is in progress.
-    pub(crate) way: Option<Way>,
+    pub(crate) seek: Option<SlicedSeek>,
     /// When the branches diverged, and the request counts at that time.
     parted: (Instant, Requests),
-    told: Option<Compared>,
+    sent: Option<Compared>,
 }
 
-impl Beside {
+impl Comparison {
     /// Opens branch `of` at the time it diverged from `with`. Returns `None` if the branch doesn't
     /// exist.
-    fn open(run: &Run, with: BranchId, of: BranchId, views: &[Subscription]) -> Option<Beside> {
+    fn open(run: &Run, with: BranchId, of: BranchId, views: &[Subscription]) -> Option<Comparison> {
         let parted = run.parted(with, of);
         // One of the two has a checkpoint at the fork, unless it was pruned.
         let begun = [with, of].into_iter().find_map(|id| run.past.kept_at(id, parted)).cloned();
         let seek = || run.past.seek(run.live(), of, parted);
-        let mut cluster = begun.or_else(|| Some(seek()?.arrived()))?;
-        let (mut feed, mut views_beside) = (run.feed.of_copy(), Views::default());
-        views_beside.subscribe(views);
-        feed.turn(&mut cluster, &mut views_beside, Remembered::default());
+        let mut cluster = begun.or_else(|| Some(seek()?.finish()))?;
+        let (mut feed, mut comparison_views) = (run.feed.of_copy(), Views::default());
+        comparison_views.subscribe(views);
+        feed.turn(&mut cluster, &mut comparison_views, Remembered::default());
         let left = run.newest(of)?.log()[cluster.log().len()..].iter().cloned().collect();
         let parted = (parted, requests(&cluster));
-        Some(Beside { of, cluster, left, feed, views: views_beside, way: None, parted, told: None })
+        Some(Comparison {
+            of,
+            cluster,
+            left,
+            feed,
+            views: comparison_views,
+            seek: None,
+            parted,
+            sent: None,
+        })
     }
 
     /// Advances to the displayed time, or to the end of this branch if that is earlier. Starts a
     /// seek if that time is in the past or far ahead.
-    fn come(&mut self, run: &Run) {
+    fn advance_to(&mut self, run: &Run) {
         let Some(end) = run.newest(self.of).map(Cluster::now) else { return };
         let at = run.cluster.now().min(end);
         let now = self.cluster.now();
         if at < now || at.since(now) > NEAR {
             let seek = run.past.seek(run.live(), self.of, at);
-            self.way = seek.map(Way::new);
+            self.seek = seek.map(SlicedSeek::new);
             return;
         }
-        self.way = None;
+        self.seek = None;
         while history::step(&mut self.cluster, &mut self.left, at) {}
         self.cluster.run_until(at);
         self.feed.drain(&mut self.cluster, &mut self.views, &mut History::default());
     }
 
     /// Completes the seek and shows its cluster.
-    fn arrive(&mut self, run: &Run) {
-        let (Some(way), Some(newest)) = (self.way.take(), run.newest(self.of)) else { return };
-        self.cluster = way.arrived();
+    fn finish_seek(&mut self, run: &Run) {
+        let (Some(seek), Some(newest)) = (self.seek.take(), run.newest(self.of)) else { return };
+        self.cluster = seek.finish();
         self.left = newest.log()[self.cluster.log().len()..].iter().cloned().collect();
         self.feed.turn(&mut self.cluster, &mut self.views, Remembered::default());
     }
 
     /// Lists the differences between the two branches at the current time.
     fn compare(&self, run: &Run) -> Compared {
-        let Comparison { parted, only_one, only_other, differ } =
+        let history::Comparison { parted, only_one, only_other, differ } =
             history::compare(&run.cluster, &self.cluster);
         let row = |(kind, key): &(&'static KindInfo, ObjectKey), field: String, sides| Differs {
             about: key_of(kind, key),
@@ -97,11 +106,11 @@ impl Beside {
         let fields = differ.first.iter().flat_map(|object| {
             let name = (object.kind, object.key.clone());
             // A node's image list follows from its Pods, and would add many rows.
-            let told = object
+            let sent = object
                 .fields
                 .iter()
                 .filter(|field| !field.path.to_string().starts_with("status.images"));
-            told.map(move |field| {
+            sent.map(move |field| {
                 let both = [&field.before, &field.after].map(|value| shown(value.as_ref()));
                 row(&name, field.path.to_string(), both)
             })
@@ -113,16 +122,16 @@ impl Beside {
         let first = parted.and_then(|(one, other)| {
             let earliest = one.iter().chain(&other).min_by_key(|write| write.time)?;
             let about = key_of(earliest.kind, &earliest.key);
-            Some((micros(earliest.time), about, [&one, &other].map(did)))
+            Some((micros(earliest.time), about, [&one, &other].map(describe_write)))
         });
         Compared {
             branch: self.of.0,
             parted: micros(self.parted.0),
-            first: broken([&run.cluster, &self.cluster])
+            first: first_fault([&run.cluster, &self.cluster])
                 .into_iter()
                 .chain(first)
                 .min_by_key(|first| first.0),
-            differs: ones.chain(others).chain(fields).take(TOLD_MAX).collect(),
+            differs: ones.chain(others).chain(fields).take(DIFFERENCES_MAX).collect(),
             count: (only_one.count + only_other.count + differ.count) as u32,
             requests: [&run.cluster, &self.cluster].map(|cluster| since(requests(cluster))),
         }
@@ -131,7 +140,7 @@ impl Beside {
 
 /// Finds the first fault after the logs diverge, which can long precede any write that it causes.
 /// Returns its time, its target and a description for each side.
-fn broken(both: [&Cluster; 2]) -> Option<(u64, Key, [String; 2])> {
+fn first_fault(both: [&Cluster; 2]) -> Option<(u64, Key, [String; 2])> {
     let shared = both[0].log().iter().zip(both[1].log()).take_while(|(a, b)| a == b).count();
     let faults = both.iter().enumerate().filter_map(|(side, cluster)| {
         cluster.log()[shared..].iter().find_map(|entry| match &entry.command {
@@ -142,11 +151,11 @@ fn broken(both: [&Cluster; 2]) -> Option<(u64, Key, [String; 2])> {
     let (at, side, fault) = faults.min_by_key(|(at, ..)| *at)?;
     let mut words = <[String; 2]>::default();
     words[side] = faults::describe(fault).trim_end_matches('.').into();
-    Some((micros(at), faults::hit(fault), words))
+    Some((micros(at), faults::target(fault), words))
 }
 
 /// Summarizes a write as actor, verb and object. Empty for `None`.
-fn did(write: &Option<WriteRecord>) -> String {
+fn describe_write(write: &Option<WriteRecord>) -> String {
     write.as_ref().map_or_else(String::new, |write| {
         let by = who(&write.cause.actor);
         format!("{by}: {} {} {}", write.verb, write.kind.kind, write.key.name)
@@ -163,7 +172,7 @@ impl Host {
     /// Starts comparing with branch `with`, at a time that both branches have reached. `None` ends
     /// the comparison.
     pub(crate) fn compare(&mut self, with: Option<BranchId>, wall: f64) {
-        self.beside = None;
+        self.comparison = None;
         let Some(run) = &self.run else { return };
         let shown = self.shown_branch();
         let other =
@@ -174,59 +183,59 @@ impl Host {
         // Pause at the latest time that both branches have, just before the present.
         let at = run.cluster.now().min(newest.now() - Duration::micros(1));
         let at = at.min(run.live().now() - Duration::micros(1));
-        let beside = Beside::open(run, shown, with, &self.on_stage());
-        self.go(Some(shown), at, wall);
-        self.beside = beside.filter(|_| self.looking.is_some());
+        let comparison = Comparison::open(run, shown, with, &self.visible_views());
+        self.seek_to(Some(shown), at, wall);
+        self.comparison = comparison.filter(|_| self.history_view.is_some());
     }
 
     /// Advances the compared branch to the displayed time.
-    pub(crate) fn come_beside(&mut self) {
-        if let (Some(run), Some(beside)) = (&self.run, &mut self.beside) {
-            beside.come(run);
+    pub(crate) fn advance_comparison(&mut self) {
+        if let (Some(run), Some(comparison)) = (&self.run, &mut self.comparison) {
+            comparison.advance_to(run);
         }
     }
 
     /// Completes the compared branch's seek and updates the page.
-    pub(crate) fn arrive_beside(&mut self, wall: f64) {
-        let (Some(run), Some(beside)) = (&self.run, &mut self.beside) else { return };
-        beside.arrive(run);
-        self.pace.anchor(wall, run.cluster.now());
-        self.tell_look();
-        self.show_anew();
+    pub(crate) fn finish_comparison_seek(&mut self, wall: f64) {
+        let (Some(run), Some(comparison)) = (&self.run, &mut self.comparison) else { return };
+        comparison.finish_seek(run);
+        self.playback.anchor(wall, run.cluster.now());
+        self.send_history_view();
+        self.request_refresh();
     }
 
     /// Sends the list of differences to the page if it changed.
-    pub(crate) fn tell_difference(&mut self) {
-        if self.is_on_way() {
+    pub(crate) fn send_differences(&mut self) {
+        if self.is_seeking() {
             return;
         }
-        let (Some(run), Some(beside)) = (&self.run, &mut self.beside) else { return };
-        let found = beside.compare(run);
-        if beside.told.as_ref() != Some(&found) {
+        let (Some(run), Some(comparison)) = (&self.run, &mut self.comparison) else { return };
+        let found = comparison.compare(run);
+        if comparison.sent.as_ref() != Some(&found) {
             self.out.push(Message::Time(TimeMessage::Compared(Some(Box::new(found.clone())))));
-            beside.told = Some(found);
+            comparison.sent = Some(found);
         }
     }
 
     /// Returns the pending updates of the comparison diagram.
-    pub(crate) fn frame_beside(&mut self) -> Vec<ViewFrame> {
-        let Some(beside) = &mut self.beside else { return Vec::new() };
-        beside.views.frame(&Known(&beside.feed, &beside.cluster)).0
+    pub(crate) fn comparison_frame(&mut self) -> Vec<ViewFrame> {
+        let Some(comparison) = &mut self.comparison else { return Vec::new() };
+        comparison.views.frame(&ClusterFacts(&comparison.feed, &comparison.cluster)).0
     }
 
     /// Makes the next frame carry the comparison diagram in full.
     pub(crate) fn reopen_comparison_views(&mut self) {
-        if let Some(beside) = &mut self.beside {
-            beside.views.subscribe(&[]);
+        if let Some(comparison) = &mut self.comparison {
+            comparison.views.subscribe(&[]);
         }
-        self.subscribe_beside();
+        self.subscribe_comparison();
     }
 
     /// Switches the comparison diagram to the displayed view.
-    pub(crate) fn subscribe_beside(&mut self) {
-        let views = self.on_stage();
-        if let Some(beside) = &mut self.beside {
-            beside.views.subscribe(&views);
+    pub(crate) fn subscribe_comparison(&mut self) {
+        let views = self.visible_views();
+        if let Some(comparison) = &mut self.comparison {
+            comparison.views.subscribe(&views);
         }
     }
 }

@@ -7,17 +7,17 @@ use scenario::{
 };
 
 use crate::Host;
-use crate::run::{Refused, Run};
+use crate::run::{Run, StartError};
 
 /// Milliseconds of grading between message checks. This can be long because a grading worker runs
 /// no live cluster.
 const SLICE_MS: f64 = 100.0;
 /// Grading steps between reads of the wall clock.
-const PIECES_BETWEEN: u32 = 16;
+const STEPS_PER_CLOCK_READ: u32 = 16;
 
 impl Run {
     /// Opens a linked lesson in the variant that the student's name selects.
-    pub(crate) fn pupil(link: &str, name: &str) -> Result<Run, Refused> {
+    pub(crate) fn for_student(link: &str, name: &str) -> Result<Run, StartError> {
         let refused = |error: LinkError| t!("open-link-error", error);
         match parse_fragment(link).map_err(refused)? {
             Fragment::Nothing => Err(t!("open-link-without-lesson").into()),
@@ -25,7 +25,7 @@ impl Run {
                 let lesson = catalogue::lesson(&address)
                     .ok_or_else(|| t!("open-unknown-lesson", name = address))?;
                 match seat(&Origin::Lesson(address.clone()), &lesson, name) {
-                    Origin::Lesson(own) => Run::lesson(&own, 1),
+                    Origin::Lesson(variant) => Run::lesson(&variant, 1),
                     _ => Run::lesson(&address, 1),
                 }
             }
@@ -63,7 +63,7 @@ impl Host {
     }
 
     /// Grades for one time slice. Returns true while work remains.
-    pub(crate) fn grades(&mut self, clock: &dyn Fn() -> f64) -> bool {
+    pub(crate) fn advance_grading(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let Some(grader) = &mut self.grader else { return false };
         let (begun, before) = (clock(), grader.progress());
         let mut pieces = 0;
@@ -74,7 +74,7 @@ impl Host {
                 self.out.push(progress(grader));
                 return true;
             }
-            if pieces % PIECES_BETWEEN == 0 && clock() - begun >= SLICE_MS {
+            if pieces % STEPS_PER_CLOCK_READ == 0 && clock() - begun >= SLICE_MS {
                 return true;
             }
         }

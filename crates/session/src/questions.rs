@@ -17,13 +17,13 @@ use crate::feed::micros;
 use crate::run::Run;
 
 /// Maximum characters in a question, an answer or a name.
-const SAID_MAX: usize = 400;
+const TEXT_CHARS_MAX: usize = 400;
 /// Maximum number of actions listed for an answer.
 const DONE_MAX: usize = 60;
 
 /// The question, and possibly the answer, that came with a link.
 #[derive(Clone, Debug)]
-pub struct Talking {
+pub struct QuestionThread {
     said: Talk,
     by: Str,
     /// When the question was asked.
@@ -38,15 +38,24 @@ pub struct Talking {
     compared: bool,
 }
 
-impl Talking {
+impl QuestionThread {
     /// Extracts a link's question or answer. `log` is the link's parsed command log.
-    pub fn of(share: &Share, log: &[Entry]) -> Option<Talking> {
+    pub fn of(share: &Share, log: &[Entry]) -> Option<QuestionThread> {
         let (at, said) = (share.asked_at()?, share.talk.clone()?);
         let done = share.done_since(log);
         let before = log[..log.len() - done.len()].to_vec();
         let done = if said.says.is_some() { done.to_vec() } else { Vec::new() };
-        let said = Talk { asks: cut(&said.asks), says: said.says.as_deref().map(cut), ..said };
-        Some(Talking { said, by: cut(&share.by), at, before, done, with: None, compared: false })
+        let said =
+            Talk { asks: sanitize(&said.asks), says: said.says.as_deref().map(sanitize), ..said };
+        Some(QuestionThread {
+            said,
+            by: sanitize(&share.by),
+            at,
+            before,
+            done,
+            with: None,
+            compared: false,
+        })
     }
 
     /// Returns the commands since the question: those of the received answer, or else the user's
@@ -95,15 +104,15 @@ fn done(entry: &Entry) -> Option<Remedy> {
 }
 
 /// Trims user text, removes control characters and limits its length.
-fn cut(text: &str) -> Str {
-    text.trim().chars().filter(|c| !c.is_control()).take(SAID_MAX).collect::<String>().into()
+fn sanitize(text: &str) -> Str {
+    text.trim().chars().filter(|c| !c.is_control()).take(TEXT_CHARS_MAX).collect::<String>().into()
 }
 
 impl Run {
     /// Returns the run as it is autosaved for a reload, including an open question, lesson progress
     /// and any recording.
     pub fn kept(&self) -> Share {
-        if let Some(share) = self.arriving.as_ref().filter(|_| self.is_ahead()) {
+        if let Some(share) = self.opening_link.as_ref().filter(|_| self.is_fast_forwarding()) {
             return (**share).clone();
         }
         let cluster = self.live();
@@ -123,7 +132,7 @@ impl Run {
     /// Serializes the run as a file to download.
     fn saved(&self, version: &str) -> String {
         let cluster = &self.cluster;
-        let session = self.own.lesson(cluster.now());
+        let session = self.branch_state.lesson(cluster.now());
         let report = Report {
             build: version.into(),
             seed: self.seed.to_string(),
@@ -154,17 +163,17 @@ impl Host {
             }
             LinkCommand::Close => {
                 run.talk = None;
-                return self.tell_talk();
+                return self.send_question();
             }
             LinkCommand::Ask { asks, about } => {
                 let about = about.map(Str::from);
-                let talk = Talk { asks: cut(&asks), about, ..Talk::default() };
+                let talk = Talk { asks: sanitize(&asks), about, ..Talk::default() };
                 Share { talk: Some(talk), ..here }
             }
             LinkCommand::Answer { says, by } => {
                 let log = run.cluster.log();
-                let talk = run.talk.as_ref().map(|talk| talk.placed(log, Some(cut(&says))));
-                Share { talk, by: cut(&by), ..here }
+                let talk = run.talk.as_ref().map(|talk| talk.placed(log, Some(sanitize(&says))));
+                Share { talk, by: sanitize(&by), ..here }
             }
         };
         let moment = Some(run.moment());
@@ -172,36 +181,36 @@ impl Host {
     }
 
     /// Sends the question or answer to the page if it changed.
-    pub(crate) fn tell_talk(&mut self) {
+    pub(crate) fn send_question(&mut self) {
         let run = self.run.as_ref();
         let state = run.and_then(|run| Some(run.talk.as_ref()?.state(run.live())));
-        if self.told != state {
-            self.told.clone_from(&state);
+        if self.sent_talk != state {
+            self.sent_talk.clone_from(&state);
             self.out.push(Message::Talk(state.map(Box::new)));
         }
     }
 
     /// Called when a replay finishes. For an answer link, replays the same period without the
     /// answer, then opens the comparison.
-    pub(crate) fn hear_answer(&mut self, wall: f64) {
-        self.tell_talk();
+    pub(crate) fn compare_answer(&mut self, wall: f64) {
+        self.send_question();
         let Some(run) = &mut self.run else { return };
-        let open = |talk: &&mut Talking| !talk.done.is_empty() && !talk.compared;
+        let open = |talk: &&mut QuestionThread| !talk.done.is_empty() && !talk.compared;
         let Some(talk) = run.talk.as_mut().filter(open) else { return };
         if let Some(with) = talk.with {
             talk.compared = true;
             self.compare(Some(with), wall);
-            return self.tell_talk();
+            return self.send_question();
         }
         let (number, end) = (talk.before.len() as u32 + 1, run.cluster.now());
         let with = run.past.live();
-        let Some(seek) = run.way_before(number) else { return };
-        let then = run.just_before(number, seek.arrived());
+        let Some(seek) = run.seek_before(number) else { return };
+        let then = run.just_before(number, seek.finish());
         let now = then.now();
         run.past.rename(with, t!("branch-name-with-answer"));
         run.show(then, VecDeque::new(), now);
         run.talk.iter_mut().for_each(|talk| talk.with = Some(with));
         self.fork(with, t!("branch-name-without-answer"), wall);
-        self.run.iter_mut().for_each(|run| run.ahead_until = end);
+        self.run.iter_mut().for_each(|run| run.fast_forward_to = end);
     }
 }

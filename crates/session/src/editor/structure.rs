@@ -51,15 +51,15 @@ pub fn start(line: &str) -> usize {
 }
 
 /// Returns the other keys of the mapping whose keys start at column `indent` of `line`.
-pub fn brothers<'a>(lines: &[&'a str], line: usize, indent: usize) -> Vec<&'a str> {
+pub fn sibling_keys<'a>(lines: &[&'a str], line: usize, indent: usize) -> Vec<&'a str> {
     let mut keys = Vec::new();
     // Collects a line's key, and returns whether the mapping continues past that line.
     let mut take = |text: &'a str, up: bool| {
         let levels = levels(text);
-        let own = levels.iter().position(|level| level.indent == indent && level.key.is_some());
+        let index = levels.iter().position(|level| level.indent == indent && level.key.is_some());
         let begins = levels.first().is_some_and(|level| level.indent < indent);
-        if let Some(own) = own.filter(|_| up || !begins) {
-            keys.extend(levels[own].key);
+        if let Some(index) = index.filter(|_| up || !begins) {
+            keys.extend(levels[index].key);
         }
         !begins
     };
@@ -109,8 +109,8 @@ pub fn document(text: &str, line: usize) -> (Vec<&str>, usize) {
 
 /// Returns the value of a top-level key, or an empty string.
 pub fn root<'a>(lines: &[&'a str], key: &str) -> &'a str {
-    let own = lines.iter().filter_map(|line| levels(line).first().copied());
-    let found = own.into_iter().find(|level| level.indent == 0 && level.key == Some(key));
+    let first_levels = lines.iter().filter_map(|line| levels(line).first().copied());
+    let found = first_levels.into_iter().find(|level| level.indent == 0 && level.key == Some(key));
     found.map_or("", |level| level.value.trim_matches(['"', '\'']))
 }
 

@@ -5,7 +5,7 @@ use protocol::{ClockState, Speed};
 
 /// The playback state: paused or playing, the requested speed and the measured speed.
 #[derive(Clone, Debug)]
-pub struct Pace {
+pub struct Playback {
     playing: bool,
     speed: Speed,
     wall: f64,
@@ -18,11 +18,11 @@ pub struct Pace {
 /// The window for measuring the actual speed, in milliseconds.
 const RATE_MS: f64 = 1_000.0;
 
-impl Pace {
+impl Playback {
     /// Starts playing at 1×. `wall` is the wall-clock time in milliseconds.
-    pub fn new(wall: f64, at: Instant) -> Pace {
+    pub fn new(wall: f64, at: Instant) -> Playback {
         let speed = Speed::Times(1.0);
-        Pace { playing: true, speed, wall, at, rate: 0.0, rate_wall: wall, rate_at: at }
+        Playback { playing: true, speed, wall, at, rate: 0.0, rate_wall: wall, rate_at: at }
     }
 
     /// Returns whether the clock is running.
@@ -95,9 +95,9 @@ mod tests {
     use super::*;
 
     fn check(speed: Speed, wall_ms: f64, want_ms: Option<i64>) {
-        let mut pace = Pace::new(1_000.0, Instant::START);
-        pace.set_speed(speed, 1_000.0, Instant::START);
-        let due = pace.due(1_000.0 + wall_ms).map(|at| (at - Instant::START).0 / 1000);
+        let mut playback = Playback::new(1_000.0, Instant::START);
+        playback.set_speed(speed, 1_000.0, Instant::START);
+        let due = playback.due(1_000.0 + wall_ms).map(|at| (at - Instant::START).0 / 1000);
         assert_eq!(due, want_ms);
     }
 
@@ -110,12 +110,12 @@ mod tests {
     }
     #[test]
     fn the_wall_is_told_when_virtual_time_arrives() {
-        let mut pace = Pace::new(1_000.0, Instant::START);
+        let mut playback = Playback::new(1_000.0, Instant::START);
         let at = Instant::START + Duration::secs(2);
-        assert_eq!(pace.until(at, 1_500.0), 1_500.0);
-        pace.set_speed(Speed::Times(4.0), 1_000.0, Instant::START);
-        assert_eq!(pace.until(at, 1_100.0), 400.0);
-        assert_eq!(pace.until(at, 9_000.0), 0.0);
+        assert_eq!(playback.until(at, 1_500.0), 1_500.0);
+        playback.set_speed(Speed::Times(4.0), 1_000.0, Instant::START);
+        assert_eq!(playback.until(at, 1_100.0), 400.0);
+        assert_eq!(playback.until(at, 9_000.0), 0.0);
     }
     #[test]
     fn a_speed_that_is_no_number_is_normal() {
@@ -123,10 +123,10 @@ mod tests {
     }
     #[test]
     fn the_rate_is_what_passed_in_a_second() {
-        let mut pace = Pace::new(0.0, Instant::START);
-        pace.measure(500.0, Instant::START + Duration::secs(20));
-        assert_eq!(pace.state().rate, 0.0);
-        pace.measure(1_000.0, Instant::START + Duration::secs(40));
-        assert_eq!(pace.state().rate, 40.0);
+        let mut playback = Playback::new(0.0, Instant::START);
+        playback.measure(500.0, Instant::START + Duration::secs(20));
+        assert_eq!(playback.state().rate, 0.0);
+        playback.measure(1_000.0, Instant::START + Duration::secs(40));
+        assert_eq!(playback.state().rate, 40.0);
     }
 }

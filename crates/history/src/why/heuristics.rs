@@ -8,24 +8,24 @@ use apiserver::ledger::WriteRecord;
 use base::{Duration, Instant, Str};
 use cluster::{Command, Fault};
 
-use super::words::{self, Named};
-use super::{Act, End, Link};
+use super::message_match::{self, FieldMatch};
+use super::{CauseKind, Link, RootCause};
 use crate::change::{Change, changes, is_noise};
+use crate::field_ref::FieldRef;
 use crate::path::Path;
-use crate::place::Place;
 use crate::records::Records;
 
 /// The next link to follow, or the root cause.
 pub(super) struct Lead {
-    pub to: To,
+    pub to: Next,
     /// Whether the target is the source that the value was copied from.
     pub is_copy: bool,
 }
 
-pub(super) enum To {
+pub(super) enum Next {
     /// A field at a revision.
-    Place(Place, i64),
-    End(End),
+    FieldRef(FieldRef, i64),
+    RootCause(RootCause),
 }
 
 /// Maximum depth of owner references to follow.
@@ -33,43 +33,43 @@ const OWNERS_MAX: usize = 4;
 /// Maximum number of Warning events to consider, newest first.
 const WARNINGS_MAX: usize = 100;
 /// Minimum score for a status message to count as mentioning a field.
-const REMARK_MIN: f64 = 4.0;
+const MESSAGE_SCORE_MIN: f64 = 4.0;
 /// Maximum number of changed fields to consider per write.
 const CHANGES_MAX: usize = 64;
 /// Maximum number of writes to search between two reconciles of an object.
-const ECHO_MAX: usize = 1_000;
+const RECONCILE_GAP_MAX: usize = 1_000;
 /// Maximum number of writes to search for an intervening user action.
 const LOOK_BACK: usize = 50_000;
 
-fn to(place: Place, until: i64) -> Option<Lead> {
-    Some(Lead { to: To::Place(place, until), is_copy: false })
+fn to(place: FieldRef, until: i64) -> Option<Lead> {
+    Some(Lead { to: Next::FieldRef(place, until), is_copy: false })
 }
 
 /// Returns the next step from `link` toward the root cause, or `None` if no heuristic applies.
 pub(super) fn next(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
-    if let Some(to) = super::grounds::of(records, link) {
+    if let Some(to) = super::implicit_causes::of(records, link) {
         return Some(Lead { to, is_copy: false });
     }
     if link.place.kind == Event::INFO {
-        return about(records, link);
+        return event_field(records, link);
     }
     let seen = link.place.path.is_status();
-    let complaint = if seen { complaint(records, link) } else { None };
-    let complaint = complaint.or_else(|| remark(records, link));
+    let warning_event = if seen { warning_event(records, link) } else { None };
+    let warning_event = warning_event.or_else(|| status_message(records, link));
     // Check Warning events even if a command made the write: creating an object doesn't choose its
     // status.
-    if complaint.is_some() || link.end.is_some() {
-        return complaint;
+    if warning_event.is_some() || link.end.is_some() {
+        return warning_event;
     }
     copy(records, link)
-        .or_else(|| meanwhile(records, link))
-        .or_else(|| reaction(records, link))
-        .or_else(|| if seen { wish(records, link) } else { replaced(link) })
+        .or_else(|| intervening_action(records, link))
+        .or_else(|| triggering_change(records, link))
+        .or_else(|| if seen { last_spec_change(records, link) } else { previous_value(link) })
 }
 
 /// Finds the most specific Warning event about the object or its dependents since the value was
 /// written.
-fn complaint(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
+fn warning_event(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let server = records.then().server();
     let interest =
         WatchSpec { namespace: link.place.key.namespace.clone(), ..WatchSpec::all(Event::INFO) };
@@ -80,29 +80,30 @@ fn complaint(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let warnings = events.filter(|event| event.type_ == "Warning" && seen(event) >= since);
     let ours = warnings.filter_map(|event| {
         let subject = subject(records, event)?;
-        belongs(records, &subject, &link.place).then_some((event, subject))
+        is_or_depends_on(records, &subject, &link.place).then_some((event, subject))
     });
     let mut ours: Vec<(&Event, Object)> = ours.collect();
     base::sort::by_key(&mut ours, |(event, _)| std::cmp::Reverse(seen(event)));
     let mut best: Option<(f64, Key)> = None;
     for (event, subject) in ours.iter().take(WARNINGS_MAX) {
-        let weight = words::named(&event.message, &subject.to_json()).map_or(0.0, |n| n.weight);
+        let weight =
+            message_match::best_match(&event.message, &subject.to_json()).map_or(0.0, |n| n.weight);
         if best.as_ref().is_none_or(|(most, _)| weight > *most) {
             best = Some((weight, Key::of(&event.metadata)));
         }
     }
     let (_, key) = best?;
-    let place = Place { kind: Event::INFO, key, path: Path::default().field("message") };
+    let place = FieldRef { kind: Event::INFO, key, path: Path::default().field("message") };
     to(place, records.then().server().revision())
 }
 
 /// Finds the field that the `message` next to a status value mentions.
-fn remark(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
+fn status_message(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let place = &link.place;
     let beside = place.path.parent().filter(|_| place.path.is_status())?.field("message");
     let document = records.object(place.kind, &place.key, link.revision)?.to_json();
-    let found = words::named(beside.of(&document)?.as_str()?, &document)?;
-    to(place.at(found.path), link.revision).filter(|_| found.weight >= REMARK_MIN)
+    let found = message_match::best_match(beside.of(&document)?.as_str()?, &document)?;
+    to(place.at(found.path), link.revision).filter(|_| found.weight >= MESSAGE_SCORE_MIN)
 }
 
 /// Returns when an Event last occurred.
@@ -115,13 +116,13 @@ pub(super) fn seen(event: &Event) -> Instant {
 
 /// Returns the current state of an Event's involved object.
 fn subject(records: &Records<'_>, event: &Event) -> Option<Object> {
-    let about = &event.involved_object;
-    let kind = KindInfo::find(&about.api_version, &about.kind)?;
-    records.then().server().get(kind, &about.namespace, &about.name)
+    let event_field = &event.involved_object;
+    let kind = KindInfo::find(&event_field.api_version, &event_field.kind)?;
+    records.then().server().get(kind, &event_field.namespace, &event_field.name)
 }
 
 /// Returns whether `object` is the referenced object or one of its dependents.
-pub(super) fn belongs(records: &Records<'_>, object: &Object, place: &Place) -> bool {
+pub(super) fn is_or_depends_on(records: &Records<'_>, object: &Object, place: &FieldRef) -> bool {
     let mut object = object.clone();
     for _ in 0..OWNERS_MAX {
         if place.is_of(object.info(), &Key::of(object.meta())) {
@@ -147,14 +148,14 @@ fn owner(object: &Object) -> Option<(&'static KindInfo, Key)> {
 
 /// Finds the field that an Event's message refers to, in the involved object or else in an object
 /// that it names.
-fn about(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
+fn event_field(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let key = &link.place.key;
     let event = records.then().server().get(Event::INFO, &key.namespace, &key.name)?;
     let event = event.get::<Event>()?;
     let subject = subject(records, event)?;
     let newest = records.then().server().revision();
-    let found = words::named(&event.message, &subject.to_json());
-    let place = |object: &Object, Named { path, .. }| Place {
+    let found = message_match::best_match(&event.message, &subject.to_json());
+    let place = |object: &Object, FieldMatch { path, .. }| FieldRef {
         kind: object.info(),
         key: Key::of(object.meta()),
         path,
@@ -164,10 +165,10 @@ fn about(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     }
     let others = mentioned(records, &event.message, &subject);
     let found = others.iter().find_map(|other| {
-        words::named(&event.message, &other.to_json()).map(|found| place(other, found))
+        message_match::best_match(&event.message, &other.to_json()).map(|found| place(other, found))
     });
     to(
-        found.unwrap_or_else(|| place(&subject, Named { path: Path::default(), weight: 0.0 })),
+        found.unwrap_or_else(|| place(&subject, FieldMatch { path: Path::default(), weight: 0.0 })),
         newest,
     )
 }
@@ -211,11 +212,11 @@ fn copy(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
         {
             best = (1, path);
         }
-        same(&document, Path::default(), value, &place.path, &mut best);
+        find_copy_source(&document, Path::default(), value, &place.path, &mut best);
         let (shared, path) = best;
         if shared > 0 && !place.is_of(kind, &key) {
-            let place = Place { kind, key, path };
-            return Some(Lead { to: To::Place(place, revision), is_copy: true });
+            let place = FieldRef { kind, key, path };
+            return Some(Lead { to: Next::FieldRef(place, revision), is_copy: true });
         }
     }
     None
@@ -223,14 +224,20 @@ fn copy(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
 
 /// Searches `document` for `value`, keeping in `best` the path that shares the longest suffix with
 /// `like`.
-fn same(document: &Json, path: Path, value: &Json, like: &Path, best: &mut (usize, Path)) {
+fn find_copy_source(
+    document: &Json,
+    path: Path,
+    value: &Json,
+    like: &Path,
+    best: &mut (usize, Path),
+) {
     let alike = path.steps().iter().rev().zip(like.steps().iter().rev());
     let shared = alike.take_while(|(a, b)| a.name() == b.name()).count();
     if shared > best.0 && document == value {
         *best = (shared, path.clone());
     }
     for (path, part) in path.parts(document) {
-        same(part, path, value, like, best);
+        find_copy_source(part, path, value, like, best);
     }
 }
 
@@ -247,29 +254,34 @@ fn trigger(records: &mut Records<'_>, link: &Link) -> Option<WriteRecord> {
     }
     let then = records.then();
     let between = then.server().writes().skip_while(|write| write.revision >= link.revision);
-    let mut between = between.take(ECHO_MAX).take_while(|write| write.revision > revision);
+    let mut between = between.take(RECONCILE_GAP_MAX).take_while(|write| write.revision > revision);
     let ours = between.find(|write| {
         let object = then.server().get(write.kind, &write.key.namespace, &write.key.name);
         object.is_some_and(|object| {
-            !link.place.is_of(write.kind, &write.key) && belongs(records, &object, &link.place)
+            !link.place.is_of(write.kind, &write.key)
+                && is_or_depends_on(records, &object, &link.place)
         })
     });
     ours.cloned()
 }
 
 /// Finds the field that changed in the triggering write.
-fn reaction(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
+fn triggering_change(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let write = trigger(records, link)?;
     if matches!(write.kind.kind, "Event" | "Lease") {
         return None;
     }
-    let path = telling(records, &write, Some(&link.place.path));
-    to(Place { kind: write.kind, key: write.key.clone(), path }, write.revision)
+    let path = most_relevant_change(records, &write, Some(&link.place.path));
+    to(FieldRef { kind: write.kind, key: write.key.clone(), path }, write.revision)
 }
 
 /// Returns a write's most relevant changed field: one with the same name as `like`, or else one
 /// outside `status`.
-fn telling(records: &mut Records<'_>, write: &WriteRecord, like: Option<&Path>) -> Path {
+fn most_relevant_change(
+    records: &mut Records<'_>,
+    write: &WriteRecord,
+    like: Option<&Path>,
+) -> Path {
     let mut state = |revision| {
         let object = records.object(write.kind, &write.key, revision);
         object.map(|object| object.to_json())
@@ -290,7 +302,7 @@ fn telling(records: &mut Records<'_>, write: &WriteRecord, like: Option<&Path>) 
 
 /// Finds the latest user action or fault since the previous value that affected the object or
 /// something that it names.
-fn meanwhile(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
+fn intervening_action(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     if trigger(records, link).is_some() {
         return None;
     }
@@ -301,36 +313,37 @@ fn meanwhile(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let document = object.to_json();
     let names = |name: &str| *object.name() == *name || mentions(&document, name);
     let then = records.then();
-    let lately = then.server().writes().skip_while(|write| write.revision >= link.revision);
-    let mut acts = lately.take(LOOK_BACK).take_while(|write| write.time > since).filter(|write| {
-        matches!(write.cause.trigger, Trigger::Command(_)) && names(&write.key.name)
-    });
+    let recency_bonus = then.server().writes().skip_while(|write| write.revision >= link.revision);
+    let mut acts =
+        recency_bonus.take(LOOK_BACK).take_while(|write| write.time > since).filter(|write| {
+            matches!(write.cause.trigger, Trigger::Command(_)) && names(&write.key.name)
+        });
     let act = acts.next().cloned();
     let broken = then.commands().filter(|(_, at, _)| *at > since && *at <= link.at);
     let broken = broken.filter_map(|(number, at, command)| match command {
         Command::Fault(fault) if of_fault(fault).is_some_and(&names) => {
-            Some(End { act: Act::Fault(number), at, said: fault.to_string() })
+            Some(RootCause { act: CauseKind::Fault(number), at, said: fault.to_string() })
         }
         _ => None,
     });
     let broken = broken.max_by_key(|end| end.at);
     match (act, broken) {
-        (Some(act), Some(broken)) if act.time > broken.at => act_of(records, &act),
-        (_, Some(broken)) => Some(Lead { to: To::End(broken), is_copy: false }),
-        (Some(act), None) => act_of(records, &act),
+        (Some(act), Some(broken)) if act.time > broken.at => changed_field(records, &act),
+        (_, Some(broken)) => Some(Lead { to: Next::RootCause(broken), is_copy: false }),
+        (Some(act), None) => changed_field(records, &act),
         (None, None) => None,
     }
 }
 
-fn act_of(records: &mut Records<'_>, act: &WriteRecord) -> Option<Lead> {
-    let path = telling(records, act, None);
-    to(Place { kind: act.kind, key: act.key.clone(), path }, act.revision)
+fn changed_field(records: &mut Records<'_>, act: &WriteRecord) -> Option<Lead> {
+    let path = most_relevant_change(records, act, None);
+    to(FieldRef { kind: act.kind, key: act.key.clone(), path }, act.revision)
 }
 
 /// Returns whether any string in `document` equals `text`.
 fn mentions(document: &Json, text: &str) -> bool {
     match document {
-        Json::Str(own) => own == text,
+        Json::Str(value) => value == text,
         Json::Array(items) => items.iter().any(|item| mentions(item, text)),
         Json::Object(fields) => fields.iter().any(|(_, value)| mentions(value, text)),
         _ => false,
@@ -353,19 +366,19 @@ fn of_fault(fault: &Fault) -> Option<&str> {
 
 /// Falls back to the field's previous value, since a component only modified what another writer
 /// set.
-fn replaced(link: &Link) -> Option<Lead> {
+fn previous_value(link: &Link) -> Option<Lead> {
     link.before.as_ref()?;
     to(link.place.clone(), link.revision - 1)
 }
 
 /// Falls back to the last change to the object's own spec.
-fn wish(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
+fn last_spec_change(records: &mut Records<'_>, link: &Link) -> Option<Lead> {
     let place = &link.place;
     let object = records.object(place.kind, &place.key, link.revision)?;
     let path = Path::default().field("spec");
     let path = if path.of(&object.to_json()).is_some() { path } else { Path::default() };
     let spec = super::link(records, &place.at(path), link.revision)?;
     let write = records.write(spec.revision)?;
-    let path = telling(records, &write, None);
+    let path = most_relevant_change(records, &write, None);
     to(place.at(path), spec.revision)
 }

@@ -6,12 +6,12 @@ use scenario::Lack;
 use viewmodel::{key_of, key_of_part, kind_of};
 
 /// Maximum number of goal markers shown.
-const AIMS_MAX: usize = 12;
+const MARKERS_MAX: usize = 12;
 
 /// Returns the markers for `lacks`, skipping unknown kinds.
 pub fn of(lacks: &[Lack]) -> Vec<GoalMarker> {
     let info = |kind: &str| api::KINDS.iter().copied().find(|info| info.kind == kind);
-    let aim = |lack: &Lack| {
+    let to_marker = |lack: &Lack| {
         Some(match lack {
             Lack::Missing { kind, name, count, .. } => GoalMarker::Missing {
                 kind: kind_of(info(kind)?),
@@ -24,12 +24,12 @@ pub fn of(lacks: &[Lack]) -> Vec<GoalMarker> {
             Lack::Component { name, node } => GoalMarker::Wrong(key_of_part(name, node)),
         })
     };
-    let mut aims: Vec<GoalMarker> = Vec::new();
-    for found in lacks.iter().filter_map(aim).take(AIMS_MAX) {
+    let mut markers: Vec<GoalMarker> = Vec::new();
+    for found in lacks.iter().filter_map(to_marker).take(MARKERS_MAX) {
         // Two checks can fail on the same object.
-        if !aims.contains(&found) {
-            aims.push(found);
+        if !markers.contains(&found) {
+            markers.push(found);
         }
     }
-    aims
+    markers
 }

@@ -1,0 +1,280 @@
+//! Seeks to a point in history and displays it.
+//!
+//! The most recent target wins. A queued target belongs to the seek that it waits for, so canceling
+//! a seek also drops its queued target, and an older target never overrides a newer one.
+
+use std::ops::Range;
+
+use base::{Duration, Instant};
+use cluster::Cluster;
+use history::BranchId;
+use protocol::{Look, Message, TimeMessage};
+
+use crate::Host;
+use crate::actions::UserAction;
+use crate::feed::micros;
+use crate::host::SLICE_MS;
+use crate::run::Run;
+use crate::sliced_seek::SlicedSeek;
+
+/// A seek that has run for this many milliseconds is canceled by a new target. Shorter seeks finish
+/// first, so dragging shows intermediate states.
+const CANCEL_AFTER_MS: f64 = 200.0;
+/// Milliseconds between progress updates.
+const PROGRESS_MS: f64 = 100.0;
+/// How much time before the target is replayed through the diagrams.
+const LEAD_IN: Duration = Duration::secs(4);
+/// The same lead-in for a time range: a Pod that terminated just before it can still cause failed
+/// requests in it.
+const RANGE_LEAD_IN: Duration = Duration::secs(1);
+/// The resolution of virtual time.
+const TICK: Duration = Duration::micros(1);
+
+/// A branch and a time in it.
+type Target = (BranchId, Instant);
+
+/// The state of viewing history instead of the present.
+pub struct HistoryView {
+    /// The displayed branch.
+    pub(crate) of: BranchId,
+    /// Whether the clock was running when the view was opened.
+    pub(crate) played: bool,
+    /// The seek in progress.
+    pub(crate) task: Option<SeekTask>,
+}
+
+/// A seek in two phases: replay a hidden copy to the start of the lead-in, then display it and
+/// replay to the target.
+pub(crate) struct SeekTask {
+    target: Target,
+    what: Purpose,
+    /// The virtual time at which the replay started.
+    from: Instant,
+    /// The first phase, until it finishes.
+    seek: Option<SlicedSeek>,
+    /// When the seek started, in wall-clock milliseconds.
+    begun: f64,
+    /// The latest target requested during this seek.
+    queued: Option<Target>,
+}
+
+/// What to do at a seek's target.
+pub(crate) enum Purpose {
+    /// Display it.
+    Look,
+    /// Show this time range in the Pod timeline.
+    TimeRange(Range<Instant>),
+    /// Fork there to undo this action.
+    Undo(UserAction),
+}
+
+impl HistoryView {
+    /// Returns the displayed branch.
+    pub fn of(&self) -> BranchId {
+        self.of
+    }
+}
+
+impl SeekTask {
+    /// Starts a seek to `goal` whose lead-in starts at `from`.
+    fn begin(
+        run: &Run,
+        target: Target,
+        from: Instant,
+        what: Purpose,
+        wall: f64,
+    ) -> Option<SeekTask> {
+        let seek = run.past.seek(run.live(), target.0, from.max(run.begun))?;
+        Some(SeekTask::new(target, what, SlicedSeek::new(seek), wall))
+    }
+
+    /// Creates a task from a seek that has already been started.
+    pub(crate) fn new(target: Target, what: Purpose, seek: SlicedSeek, wall: f64) -> SeekTask {
+        SeekTask { target, what, from: seek.now(), seek: Some(seek), begun: wall, queued: None }
+    }
+
+    /// Returns whether this seek is part of an undo.
+    pub(crate) fn undoes(&self) -> bool {
+        matches!(self.what, Purpose::Undo(_))
+    }
+
+    /// Returns the most recently requested target.
+    fn end(&self) -> Target {
+        self.queued.unwrap_or(self.target)
+    }
+}
+
+impl Host {
+    /// Returns the displayed branch and time, or the target of the seek in progress.
+    pub(crate) fn seek_target(&self) -> Option<Target> {
+        let run = self.run.as_ref()?;
+        Some(match &self.history_view {
+            Some(HistoryView { task: Some(task), .. }) => task.end(),
+            Some(history_view) => (history_view.of, run.cluster.now()),
+            None => (run.past.live(), run.cluster.now()),
+        })
+    }
+
+    /// Starts a seek to time `at` of branch `of`. Seeking to the end of the live branch returns to
+    /// the present.
+    pub(crate) fn seek_to(&mut self, of: Option<BranchId>, at: Instant, wall: f64) {
+        let Some((bound, _)) = self.seek_target() else { return };
+        let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) else { return };
+        let (live, of) = (run.past.live(), of.unwrap_or(bound));
+        let Some(end) = run.newest(of).map(Cluster::now) else { return };
+        if of == live && at >= end {
+            return self.return_to_present(wall);
+        }
+        self.end_follow(wall);
+        let Some(run) = &self.run else { return };
+        let played = self.playback.playing();
+        self.playback.play(false, wall, run.cluster.now());
+        let new = HistoryView { of: live, played, task: None };
+        let history_view = self.history_view.get_or_insert(new);
+        let to = (of, at.min(end).max(run.begun));
+        match &mut history_view.task {
+            Some(task) if wall - task.begun < CANCEL_AFTER_MS => task.queued = Some(to),
+            _ => history_view.task = SeekTask::begin(run, to, to.1 - LEAD_IN, Purpose::Look, wall),
+        }
+        self.send_history_view();
+    }
+
+    /// Shows a time range in the Pod timeline. `None` clears the range.
+    pub(crate) fn show_time_range(&mut self, range: Option<Range<Instant>>, wall: f64) {
+        let Some(range) = range else {
+            self.run.iter_mut().for_each(|run| run.views.set_stretch(None));
+            return self.request_refresh();
+        };
+        let Some(run) = &self.run else { return };
+        // A range that reaches the present ends just before it, so that the view stays historical.
+        let to = range.end.min(run.live().now() - TICK);
+        self.seek_to(None, to, wall);
+        let Some(target) = self.seek_target() else { return };
+        let (Some(run), Some(history_view)) = (&self.run, &mut self.history_view) else { return };
+        let from = range.start.min(to) - RANGE_LEAD_IN;
+        history_view.task = SeekTask::begin(run, target, from, Purpose::TimeRange(range), wall);
+        self.send_history_view();
+    }
+
+    /// Advances the seek in progress for one time slice. Returns true while it is unfinished.
+    pub(crate) fn advance_seek(&mut self, clock: &dyn Fn() -> f64) -> bool {
+        let Some(run) = &mut self.run else { return false };
+        let task = self.history_view.as_mut().and_then(|history_view| history_view.task.as_mut());
+        let comparison = self.comparison.as_mut().and_then(|comparison| comparison.seek.as_mut());
+        let is_displayed = task.is_some();
+        let there = match (task, comparison) {
+            (Some(task), _) => match &mut task.seek {
+                Some(seek) => seek.advance_seek(clock),
+                None => advance_to(run, task.target.1, clock),
+            },
+            (None, Some(seek)) => seek.advance_seek(clock),
+            (None, None) => return false,
+        };
+        let wall = clock();
+        if !there {
+            if wall - self.progress_sent_ms >= PROGRESS_MS {
+                self.progress_sent_ms = wall;
+                self.send_history_view();
+            }
+            return true;
+        }
+        match is_displayed {
+            true => self.finish_seek_phase(wall),
+            false => self.finish_comparison_seek(wall),
+        }
+        if self.is_replaying_lead_in() { self.advance_seek(clock) } else { self.is_seeking() }
+    }
+
+    /// Returns whether the displayed or the compared branch is still seeking.
+    pub(crate) fn is_seeking(&self) -> bool {
+        self.history_view.as_ref().is_some_and(|history_view| history_view.task.is_some())
+            || self.comparison.as_ref().is_some_and(|comparison| comparison.seek.is_some())
+    }
+
+    /// Returns whether a seek is in its second phase, replaying the lead-in through the diagrams.
+    pub(crate) fn is_replaying_lead_in(&self) -> bool {
+        let task = self.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
+        task.is_some_and(|task| task.seek.is_none())
+    }
+
+    /// Finishes the seek to the latest target synchronously, however long that takes.
+    pub(crate) fn finish_seek(&mut self, wall: f64) {
+        loop {
+            let (Some(run), Some(history_view)) = (&mut self.run, &mut self.history_view) else {
+                return;
+            };
+            let Some(task) = &mut history_view.task else { return };
+            if let Some(queued) = task.queued.take() {
+                history_view.task =
+                    SeekTask::begin(run, queued, queued.1 - LEAD_IN, Purpose::Look, wall);
+                continue;
+            }
+            while task.seek.is_none() && !run.advance_to(task.target.1) {}
+            self.finish_seek_phase(wall);
+        }
+    }
+
+    /// Completes the current phase: displays the copy after the first, or ends the seek after the
+    /// second.
+    fn finish_seek_phase(&mut self, wall: f64) {
+        let (Some(run), Some(history_view)) = (&mut self.run, &mut self.history_view) else {
+            return;
+        };
+        let Some(task) = &mut history_view.task else { return };
+        let (of, to) = task.target;
+        if let Some(seek) = task.seek.take() {
+            let then = seek.finish();
+            let what = std::mem::replace(&mut task.what, Purpose::Look);
+            if let Purpose::Undo(action) = what {
+                history_view.task = None;
+                return self.finish_undo(&action, then, wall);
+            }
+            let Some(newest) = run.newest(of) else { return history_view.task = None };
+            let left = newest.log()[then.log().len()..].iter().cloned().collect();
+            let end = newest.now();
+            run.show(then, left, end);
+            history_view.of = of;
+            if let Purpose::TimeRange(range) = what {
+                run.views.set_stretch(Some(range));
+            }
+            return;
+        }
+        self.playback.anchor(wall, to);
+        let queued = task.queued.take();
+        history_view.task = queued.and_then(|queued| {
+            SeekTask::begin(run, queued, queued.1 - LEAD_IN, Purpose::Look, wall)
+        });
+        self.advance_comparison();
+        self.send_history_view();
+        self.request_refresh();
+    }
+
+    /// Sends the displayed branch, time and seek progress to the page.
+    pub(crate) fn send_history_view(&mut self) {
+        let comparison = self.comparison.as_ref().and_then(|comparison| comparison.seek.as_ref());
+        let comparison = comparison.map(SlicedSeek::progress);
+        let look = self.run.as_ref().zip(self.history_view.as_ref()).map(|(run, history_view)| {
+            let now = run.cluster.now();
+            let ((of, at), progress) = match &history_view.task {
+                Some(task) => {
+                    let advance_to = task.seek.as_ref().map_or(now, SlicedSeek::now);
+                    (task.end(), Some(history::progress(task.from, advance_to, task.target.1)))
+                }
+                None => ((history_view.of, now), comparison),
+            };
+            Look { branch: of.0, at: micros(at), now: micros(run.live().now()), progress }
+        });
+        self.out.push(Message::Time(TimeMessage::Look(look)));
+    }
+}
+
+/// Advances the displayed copy toward `to` for one time slice. Returns true once it gets there.
+fn advance_to(run: &mut Run, to: Instant, clock: &dyn Fn() -> f64) -> bool {
+    let begun = clock();
+    while !run.advance_to(to) {
+        if clock() - begun >= SLICE_MS {
+            return false;
+        }
+    }
+    true
+}
