@@ -119,32 +119,19 @@ mod tests {
     #[test]
     fn faults_name_what_they_break() {
         check(Page::NodeOff("node/node-1".into()), "node-1 lost power.");
-<<<<<<< HEAD
         check(Page::Unplug("part/kube-scheduler".into()), "kube-scheduler was unplugged.");
         check(Page::Plug("part/kubelet/node-2".into()), "kubelet on node-2 was plugged in.");
         check(Page::Unplug("part/aws".into()), "The cloud provider API is unreachable.");
         check(Page::KillPod("pod/shop/web-1".into()), "The process in shop/web-1 was killed.");
         let link = Page::CutLink("part/kube-apiserver".into(), "node/node-3".into());
         check(link, "node-3 was partitioned from the control plane.");
-=======
-        check(Page::Unplug("part/kube-scheduler".into()), "kube-scheduler is unplugged.");
-        check(Page::Plug("part/kubelet/node-2".into()), "kubelet of node-2 is plugged in.");
-        check(Page::Unplug("part/aws".into()), "The cloud provider API is unreachable.");
-        check(Page::KillPod("pod/shop/web-1".into()), "The main process of shop/web-1 was killed.");
-        let link = Page::CutLink("part/kube-apiserver".into(), "node/node-3".into());
-        check(link, "node-3 is partitioned from the control plane.");
->>>>>>> ffa040d (Reword fault descriptions and errors in the cluster and kubelet)
     }
     #[test]
     fn what_cannot_break_is_refused() {
         check(Page::Unplug("part/etcd".into()), "");
         check(Page::Unplug("part/etcd-2".into()), "etcd-2 was unplugged.");
         let link = Page::CutLink("part/kube-apiserver".into(), "part/etcd-2".into());
-<<<<<<< HEAD
         check(link, "etcd-2 was partitioned from the other etcd members.");
-=======
-        check(link, "etcd-2 is partitioned from the other etcd members.");
->>>>>>> ffa040d (Reword fault descriptions and errors in the cluster and kubelet)
         check(Page::NodeOff("pod/default/web".into()), "");
     }
 }
