@@ -13,6 +13,16 @@ import { colours, look } from "./look.js";
 import { asking, checking, comparing, completing, explaining } from "./model.js";
 import style from "./editor.css";
 
+/**
+ * Returns the editor's text by message ID, which the page provides in the current language as one `ID=text` per line.
+ * @param {HTMLTextAreaElement} field
+ * @returns {Record<string, string>}
+ */
+function messagesOf(field) {
+  const lines = (field.dataset.messages ?? "").split("\n");
+  return Object.fromEntries(lines.map((line) => line.split(/=(.*)/)));
+}
+
 /** Puts the editor over a text field. `before` is what stood in it when somebody came, `worker` gives the worker that runs. */
 export function dress(field, before, worker) {
   if (field.dataset.dressed) return;
@@ -52,12 +62,12 @@ export function dress(field, before, worker) {
     colours,
     look,
     EditorState.tabSize.of(2),
-    EditorView.contentAttributes.of({
+    EditorView.contentAttributes.of(() => ({
       "aria-label": "YAML",
-      "aria-description": "Tab indents. Escape, then Tab, leaves the editor.",
+      "aria-description": messagesOf(field)["web-editor-keys"],
       "aria-describedby": "",
       spellcheck: "false",
-    }),
+    })),
     autocompletion({ override: [completing(ask)], activateOnCompletion: () => true }),
     explaining(ask),
     checking(ask),
@@ -82,7 +92,7 @@ export function dress(field, before, worker) {
     EditorView.domEventHandlers({ paste, dragover: (event) => event.preventDefault(), drop }),
   ];
   const begin = (doc) => EditorState.create({ doc, extensions });
-  const files = new Files(ask, (text) => {
+  const files = new Files(ask, messagesOf(field), (text) => {
     view.setState(begin(text));
     tell(text);
   });
@@ -122,6 +132,7 @@ export function dress(field, before, worker) {
     }
   });
   new MutationObserver(() => files.open(field.value, true, field.dataset.name)).observe(field, { attributeFilter: ["data-draft"] });
+  new MutationObserver(() => files.translate(messagesOf(field))).observe(field, { attributeFilter: ["data-messages"] });
   field.addEventListener("focus", () =>
     setTimeout(() => {
       const at = Math.min(field.selectionStart, view.state.doc.length);

@@ -18,31 +18,45 @@ const nameOf = (text) => `${/^metadata:\s*(?:\n[ \t]+.*)*?\n[ \t]+name:\s*["']?(
 
 export class Files {
   /** `show` is called with the text of the file that comes to the front. */
-  constructor(ask, show) {
+  constructor(ask, messages, show) {
     this.ask = ask;
     this.show = show;
     this.texts = kept(KEPT_AS);
     this.names = kept(NAMES_AS);
     this.front = -1;
-    this.tabs = make("div", { className: "tabs", role: "tablist", ariaLabel: "Files" });
-    this.kinds = make("select", { ariaLabel: "New file" }, make("option", { value: "", textContent: "New…" }));
+    this.tabs = make("div", { className: "tabs", role: "tablist" });
+    this.kinds = make("select", {}, make("option", { value: "" }));
     this.kinds.addEventListener("change", () => {
       this.open(this.templates[Number(this.kinds.value)].text, true);
       this.kinds.value = "";
     });
     const input = make("input", { type: "file", multiple: true, accept: ".yaml,.yml,.json,.txt", hidden: true });
-    const opens = make("button", { type: "button", textContent: "Open…" });
+    const opens = (this.opens = make("button", { type: "button" }));
     opens.addEventListener("click", () => input.click());
     input.addEventListener("change", async () => {
       await this.read([...input.files]);
       input.value = "";
     });
     this.bar = make("div", { className: "files" }, this.tabs, this.kinds, opens, input);
+    this.translate(messages);
     ask("Templates").then(({ Templates }) => {
       this.templates = Templates;
       const options = Templates.map(({ kind, about }, at) => make("option", { value: at, textContent: kind, title: about }));
       this.kinds.append(...options);
     });
+  }
+
+  /**
+   * Labels the controls in the page's language.
+   * @param {Record<string, string>} messages
+   */
+  translate(messages) {
+    this.messages = messages;
+    this.tabs.ariaLabel = messages["web-editor-files"];
+    this.kinds.ariaLabel = messages["web-editor-new-file"];
+    this.kinds.options[0].textContent = messages["web-editor-new"];
+    this.opens.textContent = messages["web-editor-open"];
+    if (this.front >= 0) this.draw();
   }
 
   /** Opens a text, in the place of the file of its name. What is kept from an earlier visit comes first, unless the text is new. */
@@ -106,7 +120,7 @@ export class Files {
       const [chosen, name] = [at === this.front, this.name(at)];
       const tab = make("button", { type: "button", role: "tab", ariaSelected: String(chosen), textContent: name, title: name });
       tab.addEventListener("click", () => this.choose(at));
-      const close = make("button", { type: "button", className: "close", ariaLabel: `Close ${name}`, textContent: "×" });
+      const close = make("button", { type: "button", className: "close", ariaLabel: this.messages["web-editor-close"].replace("{name}", () => name), textContent: "×" });
       close.addEventListener("click", () => this.close(at));
       return this.texts.length > 1 ? [tab, close] : [tab];
     });

@@ -102,7 +102,7 @@ new IntersectionObserver((entries) => {
 
 // What the article may ask. Each thing has its fields, with what they have to be.
 
-const text = (most) => [(value) => typeof value === "string" && value.length <= most, `a text of at most ${most} characters`];
+const text = (most) => [(value) => typeof value === "string" && value.length <= most, `a string of at most ${most} characters`];
 const number = (most) => [(value) => typeof value === "number" && value >= 0 && value <= most, `a number from 0 to ${most}`];
 const one = (...of) => [(value) => of.includes(value), of.join(" or ")];
 
@@ -176,7 +176,7 @@ function link(done) {
 let loading;
 
 function load({ src, show = "" }, done, refuse) {
-  if (loading) throw new Error("another cluster is on its way");
+  if (loading) throw new Error("another cluster is still loading");
   loading = { done, refuse };
   const query = new URLSearchParams(location.search);
   query.set("show", show);
@@ -234,13 +234,13 @@ const DEEDS = {
 
 /** The name of what is wrong with a message; nothing for one that can be carried out. */
 function wrong(message) {
-  if (typeof message !== "object" || message?.orrery === undefined) return "a message is an object with orrery: 1";
-  if (message.orrery !== VERSION) return `this figure speaks version ${VERSION}`;
-  if (typeof message.do !== "string" || !Object.hasOwn(DEEDS, message.do)) return `do is one of ${Object.keys(DEEDS).join(", ")}`;
+  if (typeof message !== "object" || message?.orrery === undefined) return "a message must be an object with orrery: 1";
+  if (message.orrery !== VERSION) return `this figure supports protocol version ${VERSION}`;
+  if (typeof message.do !== "string" || !Object.hasOwn(DEEDS, message.do)) return `do must be one of ${Object.keys(DEEDS).join(", ")}`;
   const [, needed, further = {}] = DEEDS[message.do];
   for (const [name, [fits, words]] of Object.entries({ ...needed, ...further })) {
     const left = message[name] === undefined && name in further;
-    if (!left && !fits(message[name])) return `${name} is ${words}`;
+    if (!left && !fits(message[name])) return `${name} must be ${words}`;
   }
 }
 
@@ -250,7 +250,7 @@ function refuse(id, reason) {
   refusals += 1;
   const last = refusals === REFUSALS_MAX;
   if (last) removeEventListener("message", hear);
-  say({ id, refused: last ? `${reason}. That was number ${REFUSALS_MAX}: the figure no longer listens` : reason });
+  say({ id, refused: last ? `${reason}. After ${REFUSALS_MAX} rejected messages, the figure ignores all further ones` : reason });
 }
 
 function hear({ data, source, origin }) {

@@ -24,7 +24,7 @@ const BODY = `
 <i></i>
 <div class="figure" tabindex="-1">
   <div class="still"><slot></slot><img alt="" decoding="async" hidden><p hidden></p></div>
-  <div class="plinth"><span class="play">${PLAY}</span><span class="word">Touch to run it</span></div>
+  <div class="plinth"><span class="play">${PLAY}</span><span class="word">Click to run</span></div>
   <button type="button"></button>
   <a target="_blank">Open in Orrery</a>
 </div>`;
@@ -78,7 +78,7 @@ export class OrreryCluster extends HTMLElement {
     removeEventListener("message", this);
     this.#screen.disconnect();
     clearInterval(this.#looks);
-    this.#end("the figure was taken out of the page");
+    this.#end("the figure was removed from the page");
   }
 
   attributeChangedCallback(name, before, after) {
@@ -106,7 +106,7 @@ export class OrreryCluster extends HTMLElement {
     this.#frame = document.createElement("iframe");
     this.#frame.src = new URL(`?${query}${this.src}`, HERE);
     this.#frame.title = this.#part("button").getAttribute("aria-label");
-    this.#part(".word").textContent = "It is on its way…";
+    this.#part(".word").textContent = "Loading…";
     this.#part(".figure").append(this.#frame);
   }
 

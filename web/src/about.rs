@@ -1,35 +1,36 @@
 //! What the parts of Kubernetes do, and what one sees when one of them is gone.
 
+use i18n::t;
 use protocol::Kind;
 
 /// What a part does, as a sentence about it.
 pub fn does(kind: Kind) -> &'static str {
     match kind {
         Kind::Client => {
-            "This is you, and whoever else asks from outside. What you type goes to the API server."
+            t!("web-about-client")
         }
         Kind::ApiServer => {
-            "It answers every request, checks it, and is the only one that talks to etcd."
+            t!("web-about-api-server")
         }
-        Kind::Etcd => "It keeps every object, and tells the API server of each change.",
+        Kind::Etcd => t!("web-about-etcd"),
         Kind::ControllerManager => {
-            "It compares what is with what you asked for, and makes up the difference."
+            t!("web-about-controller-manager")
         }
-        Kind::Scheduler => "It picks a node for each pod that has none.",
+        Kind::Scheduler => t!("web-about-scheduler"),
         Kind::CloudControllerManager => {
-            "It asks the provider for machines, load balancers and disks."
+            t!("web-about-cloud-controller")
         }
-        Kind::Provider => "It owns the machines, the load balancers and the disks.",
+        Kind::Provider => t!("web-about-provider"),
         Kind::Kubelet => {
-            "It starts the containers of its node's pods, asks how they are, and reports it."
+            t!("web-about-kubelet")
         }
         Kind::KubeProxy => {
-            "It writes the packet rules that lead from a Service's address to its pods, on its node."
+            t!("web-about-kube-proxy")
         }
-        Kind::Waiting => "Pods wait here until the scheduler has picked a node for them.",
-        Kind::Endpoint => "An address at which a Service finds one of its pods.",
-        Kind::Rule => "A line of the packet rules that kube-proxy wrote on each node.",
-        Kind::More => "These are not drawn one by one. The table and kubectl get list them all.",
+        Kind::Waiting => t!("web-about-unscheduled"),
+        Kind::Endpoint => t!("web-about-endpoint"),
+        Kind::Rule => t!("web-about-rule"),
+        Kind::More => t!("web-about-more"),
         _ => "",
     }
 }
@@ -38,32 +39,36 @@ pub fn does(kind: Kind) -> &'static str {
 pub fn without(kind: Kind) -> &'static str {
     match kind {
         Kind::ApiServer => {
-            "Nobody can ask or change anything. Pods go on, and requests still reach them."
+            t!("web-about-api-server-down")
         }
         Kind::ControllerManager => {
-            "Whatever dies is not replaced, and nothing new is made. What runs goes on."
+            t!("web-about-controller-manager-down")
         }
-        Kind::Scheduler => "New pods stay Pending. What runs goes on.",
-        Kind::CloudControllerManager => "New load balancers, disks and machines do not come.",
-        Kind::Provider => "No machine, load balancer or disk comes or goes.",
-        Kind::Kubelet => "Its containers go on, but after 50 s the node counts as NotReady.",
+        Kind::Scheduler => t!("web-about-scheduler-down"),
+        Kind::CloudControllerManager => t!("web-about-cloud-controller-down"),
+        Kind::Provider => t!("web-about-provider-down"),
+        Kind::Kubelet => t!("web-about-kubelet-down"),
         Kind::KubeProxy => {
-            "The nodes keep the rules they have: they miss new pods and still try dead ones."
+            t!("web-about-kube-proxy-down")
         }
         _ => "",
     }
 }
 
-/// The name of a part in a sentence.
-pub fn the(kind: Kind) -> &'static str {
-    match kind {
-        Kind::ApiServer => "the API server",
-        Kind::ControllerManager => "the controller manager",
-        Kind::Scheduler => "the scheduler",
-        Kind::CloudControllerManager => "the cloud controller manager",
-        Kind::Provider => "the provider",
-        Kind::Kubelet => "its kubelet",
-        Kind::KubeProxy => "kube-proxy",
-        _ => "it",
-    }
+/// Returns the labels of the buttons that plug in and unplug a component, in that order.
+pub fn plug_labels(kind: Kind) -> Option<[&'static str; 2]> {
+    Some(match kind {
+        Kind::ApiServer => [t!("web-about-plug-api-server"), t!("web-about-unplug-api-server")],
+        Kind::ControllerManager => {
+            [t!("web-about-plug-controller-manager"), t!("web-about-unplug-controller-manager")]
+        }
+        Kind::Scheduler => [t!("web-about-plug-scheduler"), t!("web-about-unplug-scheduler")],
+        Kind::CloudControllerManager => {
+            [t!("web-about-plug-cloud-controller"), t!("web-about-unplug-cloud-controller")]
+        }
+        Kind::Provider => [t!("web-about-plug-provider"), t!("web-about-unplug-provider")],
+        Kind::Kubelet => [t!("web-about-plug-kubelet"), t!("web-about-unplug-kubelet")],
+        Kind::KubeProxy => [t!("web-about-plug-kube-proxy"), t!("web-about-unplug-kube-proxy")],
+        _ => return None,
+    })
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Command, Start, Value, View};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -115,7 +116,7 @@ pub fn App() -> Html {
                     }
                     <Rail view={page.view} />
                     <Outline board={cluster.clone()} selected={page.selected.clone()} open={page.outline} />
-                    <section class="lesson" aria-label="Learn" hidden={page.screen != Screen::Learn}>
+                    <section class="lesson" aria-label={t!("web-header-learn")} hidden={page.screen != Screen::Learn}>
                         <Learn lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
                             recording={page.recording.clone()} handed={page.handed.clone()} visits={page.guest.is_some()} />
                     </section>
@@ -200,7 +201,7 @@ pub fn notice(page: &Page, bus: &Bus) -> Html {
             bus.perform(&deed);
             bus.act.emit(Act::Dismiss);
         });
-        html! { <button type="button" class="button" {onclick}>{ "Undo" }</button> }
+        html! { <button type={t!("web-undo")} class="button" {onclick}>{ "Undo" }</button> }
     });
     let back = back.map(|back| {
         let (bus, words) = (bus.clone(), back.words());
@@ -215,7 +216,7 @@ pub fn notice(page: &Page, bus: &Bus) -> Html {
             <p>{ text }</p>
             { undo.unwrap_or_default() }
             { back.unwrap_or_default() }
-            <button type="button" class="button" onclick={dismiss}>{ "Close" }</button>
+            <button type="button" class="button" onclick={dismiss}>{ t!("web-close") }</button>
         </div>
     }
 }
@@ -249,11 +250,11 @@ fn Sheets(props: &SheetsProps) -> Html {
         }
     };
     html! {
-        <div class="sheets tabs" role="group" aria-label="Panels">
-            { tab(Sheet::Why, "About", Act::Sheet(Sheet::Why)) }
-            { tab(Sheet::Dock, "Terminal", Act::Sheet(Sheet::Dock)) }
-            { tab(Sheet::Diagrams, "Diagrams", Act::Sheet(Sheet::Diagrams)) }
-            { tab(Sheet::Lessons, "Lessons", Act::Screen(Screen::Learn)) }
+        <div class="sheets tabs" role="group" aria-label={t!("web-app-panels")}>
+            { tab(Sheet::Why, t!("web-app-tab-inspector"), Act::Sheet(Sheet::Why)) }
+            { tab(Sheet::Dock, t!("web-terminal"), Act::Sheet(Sheet::Dock)) }
+            { tab(Sheet::Diagrams, t!("web-diagrams"), Act::Sheet(Sheet::Diagrams)) }
+            { tab(Sheet::Lessons, t!("web-app-tab-lessons"), Act::Screen(Screen::Learn)) }
         </div>
     }
 }

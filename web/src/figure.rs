@@ -1,6 +1,7 @@
 //! A figure in somebody's article: the stage alone, on a plinth with the clock and what one can do. `?embed` in the
 //! address asks for it; `web/embed/frame.js` talks to the article.
 
+use i18n::t;
 use protocol::{Action, Command, Stop, UserAction};
 use yew::prelude::*;
 
@@ -34,9 +35,9 @@ pub fn Figure() -> Html {
                 <h1 class="headline"><Symbol mark={answer.mark} /><span>{ &answer.text }</span></h1>
                 <Stage {view} {board} selected={page.selected.clone()} playing={page.clock.playing} stop={None::<Stop>}
                     presenting=false spot=false whole=true />
-                <div class="plinth" role="group" aria-label="Figure">
+                <div class="plinth" role="group" aria-label={t!("web-figure-controls")}>
                     { play(page.clock.playing, page.phase != Phase::Running, &bus) }
-                    <output class="time" aria-label="Cluster time">{ moment(page.at) }</output>
+                    <output class="time" aria-label={t!("web-timeline-clock")}>{ moment(page.at) }</output>
                     <span class={classes!("deeds", page.selected.is_none().then_some("help"))}>
                         { for deeds(&page).iter().map(|action| button(action, false, &bus)) }
                     </span>
@@ -55,8 +56,8 @@ fn way_out(name: &str) -> Html {
     let hash = web_sys::window().and_then(|window| window.location().hash().ok());
     let href = format!("./?show={name}{}", hash.unwrap_or_default());
     html! {
-        <a class="button full" {href} target="_blank" aria-label="Open in Orrery">
-            <span>{ "Open in Orrery" }</span>
+        <a class="button full" {href} target="_blank" aria-label={t!("web-figure-open")}>
+            <span>{ t!("web-figure-open") }</span>
             <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="M6 3H3v10h10v-3M9 3h4v4M13 3 7.5 8.5" /></svg>
         </a>
     }

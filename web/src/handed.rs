@@ -1,5 +1,6 @@
 //! What somebody drops onto the page or pastes there: a link, a file, objects of a real cluster, or a manifest.
 
+use i18n::t;
 use js_sys::{Function, Reflect};
 use protocol::{Command, Start};
 use wasm_bindgen::{JsCast, JsValue};
@@ -78,7 +79,7 @@ pub fn use_handed(bus: &Bus) {
                 let bus = own.clone();
                 let taken = Callback::from(move |text: String| {
                     if !open(&bus, text) {
-                        let text = "This file holds no cluster: a scenario, a lesson, a saved run or objects in YAML open here.";
+                        let text = t!("web-notice-bad-file");
                         bus.act.emit(Act::Tell(Notice::bad(text)));
                     }
                 });

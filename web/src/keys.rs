@@ -1,5 +1,6 @@
 //! The keys of the stage and the timeline. They work only while one of the two has the focus.
 
+use i18n::{Message, msg};
 use protocol::{Clock, Command, TimeCommand};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent};
@@ -167,33 +168,33 @@ fn meaning(key: &str) -> Option<StageKey> {
 }
 
 /// The keys and what they do, for the help.
-pub const HELP: [(&str, &str); 26] = [
-    ("Space", "play or pause"),
-    (",  .", "the event before, the next one"),
-    ("Ctrl-Z, Ctrl-Shift-Z", "take back what was done, do it again"),
-    ("Arrows, Home, End", "on the timeline: to another moment"),
-    ("Shift and arrows", "on the timeline: choose a stretch"),
-    ("o, Shift-O", "on the timeline: the next event of the selected object, the one before"),
-    ("[  ]", "slower, faster"),
-    ("Arrows", "to the neighbour"),
-    ("o  i", "to what it sits in, into it"),
-    ("Enter", "read about it"),
-    ("d", "its own diagram"),
-    ("+  -  0", "larger, smaller, as it fits"),
-    ("Esc", "close"),
-    ("b", "break something"),
-    ("t", "requests"),
-    ("n", "follow the last change; its next hop"),
-    ("Page Up, Page Down", "a hop back, the next hop; in a talk the moment before, the next one"),
-    ("p", "present"),
-    ("m", "name this moment, to present it"),
-    ("/", "the terminal"),
-    ("f", "the outline"),
-    ("1 to 9", "a group of diagrams; again: its next one"),
-    ("?", "this list"),
-    ("Ctrl-K", "find an object or a diagram"),
-    ("Ctrl-`", "the terminal, from anywhere"),
-    ("Ctrl-Enter", "apply, in the editor"),
+pub const HELP: [(&str, Message); 26] = [
+    ("Space", msg!("web-shortcut-play")),
+    (",  .", msg!("web-shortcut-step")),
+    ("Ctrl-Z, Ctrl-Shift-Z", msg!("web-shortcut-undo")),
+    ("← →, Home, End", msg!("web-shortcut-seek")),
+    ("Shift-← →", msg!("web-shortcut-range")),
+    ("o, Shift-O", msg!("web-shortcut-object-event")),
+    ("[  ]", msg!("web-shortcut-speed")),
+    ("← → ↑ ↓", msg!("web-shortcut-neighbor")),
+    ("o  i", msg!("web-shortcut-parent")),
+    ("Enter", msg!("web-shortcut-inspect")),
+    ("d", msg!("web-shortcut-diagram")),
+    ("+  -  0", msg!("web-shortcut-zoom")),
+    ("Esc", msg!("web-close")),
+    ("b", msg!("web-shortcut-break")),
+    ("t", msg!("web-shortcut-traffic")),
+    ("n", msg!("web-shortcut-follow")),
+    ("Page Up, Page Down", msg!("web-shortcut-hop")),
+    ("p", msg!("web-header-present")),
+    ("m", msg!("web-shortcut-bookmark")),
+    ("/", msg!("web-shortcut-terminal")),
+    ("f", msg!("web-shortcut-tree")),
+    ("1–9", msg!("web-shortcut-group")),
+    ("?", msg!("web-shortcut-help")),
+    ("Ctrl-K", msg!("web-shortcut-find")),
+    ("Ctrl-`", msg!("web-shortcut-terminal-global")),
+    ("Ctrl-Enter", msg!("web-shortcut-apply")),
 ];
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use i18n::t;
 use js_sys::Function;
 use protocol::{Clock, Command, Message, TimeMessage};
 use serde::{Deserialize, Serialize};
@@ -11,6 +12,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{ErrorEvent, MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
+use crate::language;
+
 /// A worker that runs. Dropped, it stops.
 pub struct Link {
     worker: Worker,
@@ -18,6 +21,8 @@ pub struct Link {
     waiting: Rc<RefCell<Option<Vec<Command>>>>,
     heard: Callback<Message>,
     away: Rc<Away>,
+    /// The catalogs that this worker was last sent. Empty for English.
+    translation: RefCell<Rc<str>>,
     _onmessage: Closure<dyn FnMut(MessageEvent)>,
     _onerror: Closure<dyn FnMut(ErrorEvent)>,
 }
@@ -54,8 +59,7 @@ impl Link {
         lost: Callback<String>,
         aside: bool,
     ) -> Result<Link, String> {
-        let worker = worker(aside)
-            .map_err(|_| "This browser does not start the worker of the model.".to_owned())?;
+        let worker = worker(aside).map_err(|_| t!("web-worker-unsupported").to_owned())?;
         let waiting = Rc::new(RefCell::new(Some(Vec::new())));
         let away = Rc::new(Away::default());
         let onmessage = {
@@ -74,16 +78,35 @@ impl Link {
                     away.sort(message).into_iter().for_each(|message| heard.emit(message));
                 }
                 Err(error) => {
-                    lost.emit(format!("The model said something the page does not know: {error}"));
+                    lost.emit(t!("web-worker-bad-message", error));
                 }
             })
         };
         let onerror = Closure::new(move |event: ErrorEvent| {
-            lost.emit(format!("The model did not start. {}", event.message()));
+            lost.emit(t!("web-worker-failed", error = event.message()));
         });
         worker.set_onmessage(Some(onmessage.as_ref().unchecked_ref()));
         worker.set_onerror(Some(onerror.as_ref().unchecked_ref()));
-        Ok(Link { worker, waiting, heard, away, _onmessage: onmessage, _onerror: onerror })
+        let translation = RefCell::default();
+        let handle = Link {
+            worker,
+            waiting,
+            heard,
+            away,
+            translation,
+            _onmessage: onmessage,
+            _onerror: onerror,
+        };
+        handle.sync_language();
+        Ok(handle)
+    }
+
+    /// Sends the page's current translation to the worker, unless it already has it.
+    pub fn sync_language(&self) {
+        let catalogs = language::catalogs();
+        if self.translation.replace(catalogs.clone()) != catalogs {
+            self.send(Command::Translation(catalogs.to_string()));
+        }
     }
 
     /// The page turns to another worker. This one stands still meanwhile.
@@ -96,6 +119,7 @@ impl Link {
     pub fn come_back(&self) {
         let ((seq, played), unheard) = (self.away.frame.get(), self.away.unheard.take());
         unheard.into_iter().flatten().for_each(|message| self.heard.emit(message));
+        self.sync_language();
         if played {
             self.send(Command::Clock(Clock::Play));
         }

@@ -10,12 +10,15 @@ mod app;
 mod back;
 mod board;
 mod breath;
+mod clipboard;
 mod field;
 mod figure;
 mod handed;
 mod kept;
 mod keys;
+mod language;
 mod link;
+mod lms;
 mod mark;
 mod page;
 mod panel;
@@ -23,6 +26,7 @@ mod pick;
 mod rove;
 mod session;
 mod stage;
+mod student;
 mod theme;
 mod timeline;
 mod tour;
@@ -30,12 +34,23 @@ mod track;
 mod wire;
 mod words;
 
+i18n::catalog!(
+    "..",
+    "web-page",
+    "web-panels",
+    "web-diagram",
+    "web-timeline",
+    "web-share",
+    "web-learn"
+);
+
 fn main() {
     if address::is_figure() {
         // The article has chosen the palette.
         yew::Renderer::<figure::Figure>::new().render();
         return;
     }
+    session::migrate();
     theme::show(theme::current());
     yew::Renderer::<app::App>::new().render();
 }

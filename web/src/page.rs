@@ -437,6 +437,11 @@ pub struct Bus {
     pub restart: Callback<Option<String>>,
     /// Shows somebody else's cluster while the own one waits, or goes back to that.
     pub visit: Callback<Option<Guest>>,
+    /// The code of the interface language, empty for English. Components that use this context
+    /// render again when it changes.
+    pub language: AttrValue,
+    /// Switches the interface language and saves the choice.
+    pub set_language: Callback<AttrValue>,
 }
 
 impl Bus {

@@ -9,12 +9,14 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use i18n::t;
 use protocol::{Command, LessonCommand, RecordCommand, Start, TimeCommand};
 use wasm_bindgen::JsValue;
 
 use crate::address::is_figure;
-use crate::kept;
+use crate::panel::class;
 use crate::wire::wanted;
+use crate::{kept, lms, student};
 
 /// A link is made so long after the last thing that was done.
 const AFTER_MS: u32 = 1_200;
@@ -22,6 +24,8 @@ const AFTER_MS: u32 = 1_200;
 const LENGTH_MAX: usize = 200_000;
 /// Where the newest run of a lesson or a link is. Older ones have a number behind it, from 2.
 const OF_LINK: &str = "run-of-link";
+/// Storage key of the terminal output that belongs to the most recent lesson or link.
+pub const TERMINAL_OF_LINK: &str = "terminal-of-link";
 /// So many of them are kept: more than there are lessons.
 const LINKS_MAX: usize = 80;
 /// As long as they are not longer together.
@@ -32,6 +36,12 @@ pub const LESSON: &str = "#lesson/";
 pub const OWN: &str = "#own/";
 /// Where the run is that another one has replaced at the same address.
 const BEFORE: &str = "run-before";
+/// Storage key of the replaced run on a class link, saved together with its [`key`].
+const BEFORE_OF_STUDENT: &str = "run-before-of-student";
+/// Storage key that is set once [`migrate`] has assigned the runs of older releases to students.
+const MIGRATED: &str = "runs-by-student";
+/// Separates the URL fragment from the student in a [`key`]. URLs never contain a tab.
+const OWNER_SEPARATOR: char = '\t';
 
 /// Where a run is kept that somebody has left.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,6 +75,8 @@ struct State {
     rests: bool,
     /// The model has stopped.
     stopped: bool,
+    /// The student was already told that the run no longer fits in the LMS.
+    lms_warned: bool,
 }
 
 impl Session {
@@ -73,7 +85,7 @@ impl Session {
         if self.rests() {
             return;
         }
-        let address = hash();
+        let address = key();
         *self.0.borrow_mut() = State { address, worked: resumed, ..State::default() };
     }
 
@@ -110,7 +122,7 @@ impl Session {
             Command::Boot { start } => {
                 let resumes = left().map(Start::Share).as_ref() == Some(start);
                 // Who goes back quickly makes the page hear of the last address several times.
-                if resumes && self.0.borrow().address == hash() {
+                if resumes && self.0.borrow().address == key() {
                     return None;
                 }
                 return self.leave(&ask, !resumes && *start != wanted());
@@ -175,7 +187,9 @@ impl Session {
     /// before them is worth coming back to.
     fn leave(&self, ask: &impl Fn(), is_other: bool) -> Option<Left> {
         let mut state = self.0.borrow_mut();
-        let (before, now) = (std::mem::replace(&mut state.address, hash()), hash());
+        let (before, now) = (std::mem::replace(&mut state.address, key()), key());
+        // One student is never offered a way back to another student's run.
+        let is_other_student = before != now && fragment_of(&before) == fragment_of(&now);
         state.timer = None;
         state.moves = is_other && now.starts_with(LESSON) && !is_figure();
         let was_exam = std::mem::take(&mut state.is_exam);
@@ -191,7 +205,7 @@ impl Session {
         }
         // Whoever comes back to an address finds what they did there.
         state.worked = self::left().is_some();
-        worked.then_some(left)
+        (worked && !is_other_student).then_some(left)
     }
 
     /// Another cluster runs. `ask` is called for a link to one that no address opens.
@@ -205,7 +219,7 @@ impl Session {
             let address = format!("{OWN}{number}");
             // The page does not hear of this address. Where a browser refuses it, the one before stays.
             let _ = history.map(|all| all.push_state_with_url(&JsValue::NULL, "", Some(&address)));
-            self.0.borrow_mut().address = hash();
+            self.0.borrow_mut().address = key();
             self.changed(ask);
         }
     }
@@ -234,13 +248,19 @@ impl Session {
         }
     }
 
-    /// The worker has made a link that it was asked for; false if it is too long to be kept.
-    pub fn keep(&self, fragment: &str) -> bool {
-        let Some(left) = self.0.borrow_mut().asked.pop_front() else { return true };
+    /// Saves a share link that the worker was asked for. Returns a warning for the user if the link
+    /// is too long for local storage or, the first time only, for the LMS.
+    pub fn keep(&self, fragment: &str) -> Result<(), &'static str> {
+        let Some(left) = self.0.borrow_mut().asked.pop_front() else { return Ok(()) };
         if fragment.len() > LENGTH_MAX {
-            return false;
+            return Err(t!("web-notice-too-long"));
         }
+        let is_assigned = class::link().is_some();
+        let lms_full = is_assigned && left == Left::Address(key()) && !lms::save_run(fragment);
         match left {
+            Left::Before if is_assigned => {
+                kept::set(BEFORE_OF_STUDENT, &format!("{}\n{fragment}", key()))
+            }
             Left::Before => kept::set(BEFORE, fragment),
             Left::Address(hash) if hash.is_empty() => kept::set("run", &format!("\n{fragment}")),
             Left::Address(hash) => {
@@ -250,24 +270,94 @@ impl Session {
                 names(&hash).zip(all).for_each(|(name, run)| kept::set(&name, &run));
             }
         }
-        true
+        if lms_full && !std::mem::replace(&mut self.0.borrow_mut().lms_warned, true) {
+            return Err(t!("web-notice-too-long-for-lms"));
+        }
+        Ok(())
     }
 }
 
 /// The run that was left at the address that the page has now.
 pub fn left() -> Option<String> {
-    let hash = hash();
-    names(&hash).find_map(|name| of(&hash, &kept::get(&name)?))
+    let local = find(&key());
+    match class::link().and_then(|_| lms::saved_run()) {
+        Some(saved) if saved.is_newer || local.is_none() => Some(saved.fragment),
+        _ => local,
+    }
+}
+
+/// Returns the run in local storage that was saved under `key`.
+fn find(key: &str) -> Option<String> {
+    names(key).find_map(|name| of(key, &kept::get(&name)?))
+}
+
+/// Returns the key under which the current run is saved: the URL fragment, followed on a class link
+/// by the student, so that students who share a browser profile never get each other's work.
+pub fn key() -> String {
+    match class::link() {
+        Some(_) => student_key(&hash(), &student::owner()),
+        None => hash(),
+    }
+}
+
+fn student_key(hash: &str, owner: &str) -> String {
+    // A line break ends the key in a stored entry.
+    format!("{hash}{OWNER_SEPARATOR}{}", owner.replace('\n', " "))
+}
+
+/// Returns the URL fragment of a [`key`].
+fn fragment_of(key: &str) -> &str {
+    key.split_once(OWNER_SEPARATOR).map_or(key, |(hash, _)| hash)
+}
+
+/// Assigns class runs that older releases saved by URL alone to their students. Call it before
+/// anything reads a saved run.
+///
+/// Those releases stored one name, for the class link that was opened last. That link's run goes to
+/// that name, and all others stay [`unclaimed`]. An LMS student takes over the run saved under their
+/// name only if the LMS has an earlier attempt by them, because names aren't unique.
+pub fn migrate() {
+    if kept::get(MIGRATED).is_none() {
+        if let Some((hash, name)) = student::last_entered() {
+            rekey(&hash, &student_key(&hash, &student::owner_named(&name)));
+        }
+        kept::set(MIGRATED, "true");
+    }
+    if let Some(student) = lms::student().filter(|student| student.is_returning)
+        && left().is_none()
+    {
+        rekey(&student_key(&hash(), &student::owner_named(&student.name)), &key());
+    }
+}
+
+/// Moves the run and the terminal output saved under the key `from` to the key `to`.
+fn rekey(from: &str, to: &str) {
+    for name in names(from).chain([TERMINAL_OF_LINK.to_owned()]) {
+        if let Some(value) = kept::get(&name).and_then(|entry| of(from, &entry)) {
+            kept::set(&name, &format!("{to}\n{value}"));
+        }
+    }
+}
+
+/// Returns the run that an older release saved for the open class link, if its student is unknown.
+pub fn unclaimed() -> Option<String> {
+    class::link().and_then(|_| find(&hash()))
 }
 
 /// The run that another one has replaced.
 pub fn before() -> Option<String> {
+    if class::link().is_some() {
+        return of(&key(), &kept::get(BEFORE_OF_STUDENT)?);
+    }
     kept::get(BEFORE).filter(|fragment| !fragment.is_empty())
 }
 
 /// Forgets the run of this address.
 pub fn forget() {
-    let hash = hash();
+    if class::link().is_some() {
+        lms::save_run("");
+    }
+    let hash = key();
     let own = |name: &String| kept::get(name).is_some_and(|kept| of(&hash, &kept).is_some());
     names(&hash).filter(own).for_each(|name| kept::set(&name, ""));
 }
@@ -276,7 +366,7 @@ pub fn forget() {
 pub fn go(hash: &str) {
     let location = web_sys::window().map(|window| window.location());
     // The page hears that its address is another one. A location takes every fragment.
-    let _ = location.map(|location| location.set_hash(hash));
+    let _ = location.map(|location| location.set_hash(fragment_of(hash)));
 }
 
 /// Where the run of an address may be.
@@ -319,6 +409,15 @@ mod tests {
         assert_eq!(of("#lesson/a", "#lesson/a\n#1x"), Some("#1x".into()));
         assert_eq!(of("#lesson/b", "#lesson/a\n#1x"), None);
         assert_eq!(of("", ""), None);
+    }
+    #[test]
+    fn students_on_the_same_class_link_have_separate_runs() {
+        let [anna, ben] = ["id:1", "id:2"].map(|owner| student_key("#class/lesson/a", owner));
+        let all = with(with(Vec::new(), &anna, "#1"), &ben, "#2");
+        let saved = |key: &str| all.iter().find_map(|entry| of(key, entry));
+        assert_eq!((saved(&anna), saved(&ben)), (Some("#1".into()), Some("#2".into())));
+        assert_eq!(saved("#class/lesson/a"), None);
+        assert_eq!(fragment_of(&anna), "#class/lesson/a");
     }
     #[test]
     fn the_run_of_one_link_leaves_those_of_others() {

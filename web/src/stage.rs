@@ -14,6 +14,7 @@ use std::rc::Rc;
 use diagram::diagrams::TOP;
 use diagram::{Board, CROWD_FROM, Scene, Size, layout, whole};
 use gloo_timers::callback::Timeout;
+use i18n::t;
 use protocol::{FollowCommand, GridOptions, Key, Stop, View};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -74,8 +75,15 @@ pub fn Stage(props: &StageProps) -> Html {
     let as_table = use_state(|| false);
     let size = use_size(frame.clone(), *as_table);
     let drawn = use_memo(
-        (props.view, props.board.clone(), *size, props.presenting, props.whole),
-        |(view, board, size, presenting, is_whole)| {
+        (
+            props.view,
+            props.board.clone(),
+            *size,
+            props.presenting,
+            props.whole,
+            bus.language.clone(),
+        ),
+        |(view, board, size, presenting, is_whole, _)| {
             if *is_whole {
                 let (scene, zoom) = whole(*view, board, *size);
                 return (Rc::new(scene), zoom);
@@ -96,14 +104,14 @@ pub fn Stage(props: &StageProps) -> Html {
         let larger = larger.clone();
         Callback::from(move |event: KeyboardEvent| on_key(&event, &bus, &scene, &props, &larger))
     };
-    let sum = use_memo(scene.clone(), |scene| summary(scene.items()));
+    let sum = use_memo((scene.clone(), bus.language.clone()), |(scene, _)| summary(scene.items()));
     let row = props.view.row();
     let (title, answer) = (row.title.text(), props.board.answer.clone());
     let high = (scene.h - TOP).max(0.0);
     let (w, h) = (px(scene.w * zoom), px(high * zoom));
     let view_box = AttrValue::from(format!("0 {TOP} {} {high}", scene.w));
     html! {
-        <section class="stage" aria-label="Stage">
+        <section class="stage" aria-label={t!("web-diagram")}>
             <Family />
             <p id="stage-summary" class="unseen">{ format!("{} {}", answer.text, *sum) }</p>
             if *as_table {
@@ -111,7 +119,7 @@ pub fn Stage(props: &StageProps) -> Html {
             } else {
                 <div class={classes!("canvas", (larger.times > 1.0).then_some("larger"))} ref={frame} tabindex="0"
                     role="application" {onkeydown} {onwheel} onpointermove={larger.pan()}
-                    aria-label={format!("{title} diagram. {} Arrow keys go from item to item.", row.asks.text())}
+                    aria-label={t!("web-canvas-label", title, question = row.asks.text())}
                     aria-describedby="stage-summary">
                     if props.board.is_empty() && props.board.grid.blocks.is_empty() {
                         <div class="empty">

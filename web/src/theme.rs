@@ -1,6 +1,7 @@
 //! The palettes. The browser's wish counts until somebody chooses; the choice is kept in the browser.
 
 use crate::kept;
+use i18n::{Message, msg};
 
 /// A palette of `tokens.css`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,10 +16,10 @@ pub enum Theme {
 
 impl Theme {
     /// Every palette with its name and its words.
-    pub const ALL: [(Theme, &'static str, &'static str); 3] = [
-        (Theme::Light, "light", "Light"),
-        (Theme::Dark, "dark", "Dark"),
-        (Theme::Projector, "projector", "Projector"),
+    pub const ALL: [(Theme, &'static str, Message); 3] = [
+        (Theme::Light, "light", msg!("web-theme-light")),
+        (Theme::Dark, "dark", msg!("web-theme-dark")),
+        (Theme::Projector, "projector", msg!("web-theme-projector")),
     ];
 
     fn name(self) -> &'static str {

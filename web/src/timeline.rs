@@ -4,6 +4,7 @@ mod line;
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Clock, ClockState, Command, Key, Look, Micros, Speed, Story, TimeCommand};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
@@ -65,7 +66,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         <Moments tour={props.tour.clone()} track={props.track.clone()} link={props.link.clone()} />
     };
     html! {
-        <section class="timeline" aria-label="Timeline" {onkeydown}>
+        <section class="timeline" aria-label={t!("web-timeline-label")} {onkeydown}>
             <Hands playing={props.clock.playing} speed={props.clock.speed} enabled={props.enabled} />
             if presenting || props.story.is_some() {
                 <EditorReply story={props.story.clone()} headline={props.headline.clone().unwrap_or_default()} {presenting}
@@ -75,9 +76,9 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                     selected={props.selected.clone()} playing={props.clock.playing} />
             }
             <div class="clock">
-                <output class="time" aria-label="Cluster time">{ moment(props.at) }</output>
+                <output class="time" aria-label={t!("web-timeline-clock")}>{ moment(props.at) }</output>
                 if let Some(look) = &props.look {
-                    <span class="pace">{ format!("now is {}", minutes(look.now)) }</span>
+                    <span class="pace">{ t!("web-timeline-now", time = minutes(look.now)) }</span>
                 } else {
                     <span class={classes!("pace", props.clock.playing.then_some("live"))}>{ pace(&props.clock) }</span>
                 }
@@ -93,13 +94,13 @@ pub fn Timeline(props: &TimelineProps) -> Html {
 
 fn pace(clock: &ClockState) -> String {
     match clock.speed {
-        _ if !clock.playing => "Paused".into(),
+        _ if !clock.playing => t!("web-timeline-paused").into(),
         // A model that cannot keep up says how fast it is.
         Speed::Times(times) if clock.rate > 0.0 && clock.rate < times * 0.8 => {
-            format!("{:.1}× now", clock.rate)
+            t!("web-timeline-rate", rate = format!("{:.1}", clock.rate))
         }
-        Speed::Times(_) => "live".into(),
-        Speed::Max => format!("{:.0}× now", clock.rate),
+        Speed::Times(_) => t!("web-timeline-live").into(),
+        Speed::Max => t!("web-timeline-rate", rate = format!("{:.0}", clock.rate)),
     }
 }
 
@@ -136,23 +137,23 @@ fn Hands(props: &HandsProps) -> Html {
     let nudge = |by: i32| Callback::from(move |_: MouseEvent| nudge_speed(by));
     html! {
         <div class="hands">
-            <button type="button" class="hand" onclick={back} {disabled} aria-label="Step back" title="The event before">
+            <button type="button" class="hand" onclick={back} {disabled} aria-label={t!("web-timeline-back")} title={t!("web-timeline-back-hint")}>
                 <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="m14 2-8 6 8 6zM2 2h3v12H2z" /></svg>
             </button>
             { play(playing, disabled, &bus) }
-            <button type="button" class="hand" onclick={does(Command::Clock(Clock::Step))} {disabled} aria-label="Step" title="One event">
+            <button type="button" class="hand" onclick={does(Command::Clock(Clock::Step))} {disabled} aria-label={t!("web-timeline-step")} title={t!("web-timeline-step-hint")}>
                 <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="m2 2 8 6-8 6zM11 2h3v12h-3z" /></svg>
             </button>
-            <button type="button" class="hand" onclick={timer} {disabled} aria-label="Next timer" title="To what happens next by itself">
+            <button type="button" class="hand" onclick={timer} {disabled} aria-label={t!("web-timeline-timer")} title={t!("web-timeline-timer-hint")}>
                 <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
                     <path d="M8 2.5A6 6 0 1 0 14 8.5 6 6 0 0 0 8 2.5zm0 1.6A4.4 4.4 0 1 1 3.6 8.5 4.4 4.4 0 0 1 8 4.1zM7.2 5.2h1.6v3l2.2 1.6-.9 1.2L7.2 9zM6 .4h4v1.3H6z" />
                 </svg>
             </button>
             <span class="speed">
-                <button type="button" class="hand" onclick={nudge(-1)} {disabled} aria-label="Slower">{ "−" }</button>
-                <Pick id="speed" label="Speed" options={speeds.collect::<Vec<_>>()} value={speed_words(props.speed)}
+                <button type="button" class="hand" onclick={nudge(-1)} {disabled} aria-label={t!("web-timeline-slower")}>{ "−" }</button>
+                <Pick id="speed" label={t!("web-timeline-speed")} options={speeds.collect::<Vec<_>>()} value={speed_words(props.speed)}
                     {onpick} {disabled} />
-                <button type="button" class="hand" onclick={nudge(1)} {disabled} aria-label="Faster">{ "+" }</button>
+                <button type="button" class="hand" onclick={nudge(1)} {disabled} aria-label={t!("web-timeline-faster")}>{ "+" }</button>
             </span>
         </div>
     }
@@ -166,7 +167,7 @@ pub fn play(playing: bool, disabled: bool, bus: &Bus) -> Html {
     });
     let d = if playing { "M3.5 2h3v12h-3zM9.5 2h3v12h-3z" } else { "M4 1.5 14 8 4 14.5z" };
     html! {
-        <button type="button" class="hand play" {onclick} {disabled} aria-label={if playing { "Pause" } else { "Play" }}>
+        <button type="button" class="hand play" {onclick} {disabled} aria-label={if playing { t!("web-timeline-pause") } else { t!("web-timeline-play") }}>
             <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true"><path {d} /></svg>
         </button>
     }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
+use i18n::{Message, msg};
 use protocol::{Branch, LogLine, Micros, Milestone};
 
 /// Lines that are kept of a branch.
@@ -58,16 +59,16 @@ pub enum Filter {
 
 impl Filter {
     /// Every filter with its words.
-    pub const ALL: [(Filter, &'static str); 9] = [
-        (Filter::Everything, "Everything"),
-        (Filter::Warnings, "Warnings"),
-        (Filter::Done, "What was done"),
-        (Filter::Pods, "Pods"),
-        (Filter::Workloads, "Workloads"),
-        (Filter::Network, "Services and routes"),
-        (Filter::Data, "Configuration and storage"),
-        (Filter::Nodes, "Nodes"),
-        (Filter::Selected, "The selected object"),
+    pub const ALL: [(Filter, Message); 9] = [
+        (Filter::Everything, msg!("web-events-all")),
+        (Filter::Warnings, msg!("web-events-warnings")),
+        (Filter::Done, msg!("web-events-actions")),
+        (Filter::Pods, msg!("web-events-pods")),
+        (Filter::Workloads, msg!("web-events-workloads")),
+        (Filter::Network, msg!("web-events-network")),
+        (Filter::Data, msg!("web-events-storage")),
+        (Filter::Nodes, msg!("web-nodes")),
+        (Filter::Selected, msg!("web-events-selected")),
     ];
 
     /// Whether a line is shown.
@@ -256,12 +257,12 @@ mod tests {
         let taken = |line: &LogLine| {
             let all =
                 Filter::ALL.into_iter().filter(|(filter, _)| filter.takes(line, Some("pod/a")));
-            all.map(|(_, words)| words).collect::<Vec<_>>().join(", ")
+            all.map(|(_, words)| words.text()).collect::<Vec<_>>().join(", ")
         };
-        assert_eq!(taken(&line(0, "pod/a", false)), "Everything, Pods, The selected object");
+        assert_eq!(taken(&line(0, "pod/a", false)), "Everything, Pods, Selected object");
         assert_eq!(taken(&line(0, "node/a", true)), "Everything, Warnings, Nodes");
         assert_eq!(taken(&line(0, "cronjob/a/b", false)), "Everything, Workloads");
         let done = LogLine { about: None, ..line(0, "", true) };
-        assert_eq!(taken(&done), "Everything, Warnings, What was done");
+        assert_eq!(taken(&done), "Everything, Warnings, User actions");
     }
 }

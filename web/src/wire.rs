@@ -3,6 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{
     Command, Message, Start, Subscription, TerminalCommand, TimeCommand, TimeMessage, View,
 };
@@ -10,7 +11,9 @@ use yew::prelude::*;
 
 use crate::address::{self, is_figure};
 use crate::app::use_heard;
+use crate::back::Back;
 use crate::breath::FramePacer;
+use crate::language;
 use crate::link::Link;
 use crate::page::{Act, Bus, Notice, Page, Phase};
 use crate::panel::learn::is_without_hints;
@@ -27,6 +30,7 @@ type Wire = Rc<RefCell<Option<Link>>>;
 #[hook]
 pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
     let dispatch = page.dispatcher();
+    let current_language = use_state_eq(AttrValue::default);
     let own = use_memo((), |()| {
         let wire = Wire::default();
         let count = Rc::new(Cell::new(0_u32));
@@ -98,20 +102,44 @@ pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
                 start(&wire, &act, (&breath, &session), report.map(Start::Report));
             })
         };
-        (Bus { send, act, run, restart, visit }, wire, breath, session)
+        let set_language = language_switch(current_language.setter(), &wire, &act, &breath);
+        let language = AttrValue::default();
+        (Bus { send, act, run, restart, visit, language, set_language }, wire, breath, session)
     });
     {
         let own = own.clone();
         use_effect_with((), move |()| {
             let (bus, wire, breath, session) = &*own;
             start(wire, &bus.act, (breath, session), None);
+            if let Some(code) = language::saved() {
+                bus.set_language.emit(code.into());
+            }
         });
     }
     {
         let breath = own.2.clone();
         use_heard("keydown", move |_| breath.typed());
     }
-    own.0.clone()
+    Bus { language: (*current_language).clone(), ..own.0.clone() }
+}
+
+/// Creates the callback that switches the page and the running worker to another language.
+fn language_switch(
+    current: UseStateSetter<AttrValue>,
+    wire: &Wire,
+    act: &Callback<Act>,
+    breath: &FramePacer,
+) -> Callback<AttrValue> {
+    let (wire, act, breath) = (wire.clone(), act.clone(), breath.clone());
+    let done = Callback::from(move |loaded: Option<AttrValue>| {
+        if loaded.is_none() {
+            act.emit(Act::Tell(Notice::bad(t!("web-notice-language-failed"))));
+        }
+        wire.borrow().iter().for_each(Link::sync_language);
+        breath.wake();
+        current.set(loaded.unwrap_or_default());
+    });
+    Callback::from(move |code| language::switch(code, done.clone()))
 }
 
 fn tell(wire: &Wire, command: Command) {
@@ -152,10 +180,8 @@ fn start(
                     }
                 }
                 Message::Time(TimeMessage::Kept { fragment }) => {
-                    let is_kept = session.keep(fragment);
-                    if !is_kept {
-                        let text = "This run is too long for the browser to keep. Share saves it as a file.";
-                        act.emit(Act::Tell(Notice::bad(text)));
+                    if let Err(warning) = session.keep(fragment) {
+                        act.emit(Act::Tell(Notice::bad(warning)));
                     }
                 }
                 Message::Refused { .. } => session.refused(keep()),
@@ -194,6 +220,9 @@ fn start(
             session.begin(left.is_some());
             if left.is_some() {
                 act.emit(Act::Resumed(terminal::left()));
+            } else if let Some(link) = session::unclaimed().filter(|_| wish.is_none()) {
+                let notice = Notice::of(t!("web-notice-unclaimed"));
+                act.emit(Act::Tell(Notice { back: Some(Back::Unclaimed(link)), ..notice }));
             }
             let start = wish.or(left.map(Start::Share)).unwrap_or_else(wanted);
             link.send(Command::Boot { start });

@@ -1,5 +1,6 @@
 //! Times, numbers and texts as people read them.
 
+use i18n::t;
 use protocol::{Kind, Micros, Speed, State};
 
 /// The speeds of the timeline, slowest first.
@@ -44,12 +45,11 @@ pub fn minutes(at: Micros) -> String {
 /// How long ago something was: `28 seconds`, `3 minutes`.
 pub fn span(took: Micros) -> String {
     let seconds = took / 1_000_000;
-    let (number, unit) = match seconds {
-        0..120 => (seconds, "second"),
-        120..7_200 => (seconds / 60, "minute"),
-        _ => (seconds / 3_600, "hour"),
-    };
-    format!("{number} {unit}{}", if number == 1 { "" } else { "s" })
+    match seconds {
+        0..120 => t!("web-time-seconds-ago", count = seconds),
+        120..7_200 => t!("web-time-minutes-ago", count = seconds / 60),
+        _ => t!("web-time-hours-ago", count = seconds / 3_600),
+    }
 }
 
 /// A short time: `0.4 ms`, `12 ms`, `1.5 s`.
@@ -75,25 +75,34 @@ pub fn kind(kind: Kind) -> &'static str {
     kinds(kind).0
 }
 
-/// What one item is, and what several are.
-pub fn kinds(kind: Kind) -> (&'static str, &'static str) {
+/// Returns a count of two or more items of a kind, such as `3 Pods`.
+pub fn kind_count(kind: Kind, count: usize) -> String {
+    format!("{count} {}", kinds(kind).1)
+}
+
+/// Returns the singular and plural names of a kind.
+fn kinds(kind: Kind) -> (&'static str, &'static str) {
     match kind {
-        Kind::Client => ("client", "clients"),
-        Kind::ApiServer => ("API server", "API servers"),
-        Kind::Etcd => ("etcd", "etcd members"),
-        Kind::ControllerManager => ("controller manager", "controller managers"),
-        Kind::Scheduler => ("scheduler", "schedulers"),
-        Kind::CloudControllerManager => ("cloud controller", "cloud controllers"),
-        Kind::Provider => ("provider", "providers"),
-        Kind::Node => ("node", "nodes"),
+        Kind::Client => (t!("web-kind-client"), t!("web-kind-clients")),
+        Kind::ApiServer => (t!("web-kind-api-server"), t!("web-kind-api-servers")),
+        Kind::Etcd => ("etcd", t!("web-kind-etcd-members")),
+        Kind::ControllerManager => {
+            (t!("web-kind-controller-manager"), t!("web-kind-controller-managers"))
+        }
+        Kind::Scheduler => (t!("web-kind-scheduler"), t!("web-kind-schedulers")),
+        Kind::CloudControllerManager => {
+            (t!("web-kind-cloud-controller"), t!("web-kind-cloud-controllers"))
+        }
+        Kind::Provider => (t!("web-kind-provider"), t!("web-kind-providers")),
+        Kind::Node => (t!("web-kind-node"), t!("web-kind-nodes")),
         Kind::Kubelet => ("kubelet", "kubelets"),
         Kind::KubeProxy => ("kube-proxy", "kube-proxies"),
-        Kind::Waiting => ("lane", "lanes"),
-        Kind::Pod => ("pod", "pods"),
-        Kind::Container => ("container", "containers"),
-        Kind::Endpoint => ("endpoint", "endpoints"),
-        Kind::Rule => ("rule", "rules"),
-        Kind::More => ("more", "more"),
+        Kind::Waiting => (t!("web-kind-queue"), t!("web-kind-queues")),
+        Kind::Pod => ("Pod", "Pods"),
+        Kind::Container => (t!("web-kind-container"), t!("web-kind-containers")),
+        Kind::Endpoint => (t!("web-kind-endpoint"), t!("web-kind-endpoints")),
+        Kind::Rule => (t!("web-kind-rule"), t!("web-kind-rules")),
+        Kind::More => (t!("web-kind-more"), t!("web-kind-more")),
         Kind::Deployment => ("Deployment", "Deployments"),
         Kind::ReplicaSet => ("ReplicaSet", "ReplicaSets"),
         Kind::DaemonSet => ("DaemonSet", "DaemonSets"),
@@ -104,11 +113,11 @@ pub fn kinds(kind: Kind) -> (&'static str, &'static str) {
         Kind::Ingress => ("Ingress", "Ingresses"),
         Kind::ConfigMap => ("ConfigMap", "ConfigMaps"),
         Kind::Secret => ("Secret", "Secrets"),
-        Kind::Volume => ("volume", "volumes"),
-        Kind::Claim => ("claim", "claims"),
-        Kind::StorageClass => ("storage class", "storage classes"),
-        Kind::Namespace => ("namespace", "namespaces"),
-        _ => ("object", "objects"),
+        Kind::Volume => ("PersistentVolume", "PersistentVolumes"),
+        Kind::Claim => ("PersistentVolumeClaim", "PersistentVolumeClaims"),
+        Kind::StorageClass => ("StorageClass", "StorageClasses"),
+        Kind::Namespace => ("Namespace", "Namespaces"),
+        _ => (t!("web-kind-object"), t!("web-kind-objects")),
     }
 }
 
@@ -122,7 +131,7 @@ mod tests {
         assert_eq!(moment(10_921_000_000), "3:02:01");
         assert_eq!(
             [1_900_000, 28_000_000, 185_000_000].map(span),
-            ["1 second", "28 seconds", "3 minutes"]
+            ["1 second ago.", "28 seconds ago.", "3 minutes ago."]
         );
         assert_eq!(duration(450), "0.5 ms");
         assert_eq!(duration(12_300), "12 ms");

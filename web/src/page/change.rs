@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{
     FollowCommand, Frame, Inspection, Key, Message, Micros, Moment, Subscription, Talk,
     TerminalMessage, TimeMessage, View,
@@ -26,21 +27,21 @@ impl Page {
         match message {
             Message::Loaded { build } => {
                 if build != version::VERSION {
-                    self.phase = Phase::Lost(
-                        "The page and its model are of different builds. Reload the page.".into(),
-                    );
+                    self.phase = Phase::Lost(t!("web-notice-build-mismatch").into());
                 }
             }
             Message::Ready { version, lessons, show, .. } => {
                 if self.phase == Phase::Running {
                     self.tour = Rc::default();
                     // Of two clusters in quick succession the first has told of the way back.
-                    self.notice.take_if(|notice| !matches!(notice.back, Some(Back::To(_))));
+                    self.notice.take_if(|notice| {
+                        !matches!(notice.back, Some(Back::To(_) | Back::Unclaimed(_)))
+                    });
                     Rc::make_mut(&mut self.terminal).forget_moments();
                 }
                 self.phase = Phase::Running;
                 if let Some(left) = self.left.take() {
-                    let kept = Notice::of("The cluster before this one is kept.");
+                    let kept = Notice::of(t!("web-notice-previous-saved"));
                     self.notice = Some(Notice { back: Some(Back::To(left)), ..kept });
                 }
                 self.version = version;
@@ -262,7 +263,7 @@ impl Page {
         if let Phase::Crashed(report) = phase {
             reports.truncate(REPORTS_MAX - 1);
             reports.push(report);
-            let text = "The model stopped, and was started anew.";
+            let text = t!("web-notice-restarted");
             notice = Some(Notice { back: Some(Back::Report), ..Notice::of(text) });
         }
         Page { terminal, reports, notice, draft, folds, tour, guest, view, ..Page::default() }
@@ -290,11 +291,7 @@ impl Page {
     /// The moment on the stage becomes one of the talk.
     fn name(&mut self) {
         let named = self.named(self.shown().0, self.at);
-        let text = format!(
-            "{} is called \"{}\". Present goes from one such moment to the next.",
-            words::minutes(named.at),
-            named.name
-        );
+        let text = t!("web-notice-bookmarked", time = words::minutes(named.at), name = named.name);
         self.notice = Some(Notice::of(text));
         Rc::make_mut(&mut self.tour).add(named);
     }
@@ -350,12 +347,10 @@ fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
 fn repeated(moment: &Moment, same: Option<bool>, resumed: bool) -> Notice {
     let at = words::moment(moment.at);
     let text = match same {
-        Some(true) if resumed => "Your cluster is as you left it.".into(),
-        Some(true) => format!("Opened at {at}. Same state as the author's."),
-        Some(false) => format!(
-            "Opened at {at}. The link was made with another version, and the state differs from the author's."
-        ),
-        None => format!("Opened at {at}."),
+        Some(true) if resumed => t!("web-notice-resumed").into(),
+        Some(true) => t!("web-notice-opened-same", at),
+        Some(false) => t!("web-notice-opened-different", at),
+        None => t!("web-notice-opened", at),
     };
     let back = resumed.then_some(Back::Anew);
     Notice { bad: same == Some(false), back, ..Notice::of(text) }

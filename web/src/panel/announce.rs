@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use i18n::t;
 use protocol::LogLine;
 use yew::prelude::*;
 
@@ -58,6 +59,7 @@ impl Telling {
 #[component]
 pub fn Announce(props: &AnnounceProps) -> Html {
     let said = use_state(Vec::<(u32, String)>::new);
+    crate::language::use_language();
     let telling = use_mut_ref(Telling::default);
     {
         // Counted from when it stands on the page, which on a busy one is later than when it was made.
@@ -86,7 +88,7 @@ pub fn Announce(props: &AnnounceProps) -> Html {
         });
     }
     html! {
-        <div class="unseen" role="log" aria-live="polite" aria-label="What happens">
+        <div class="unseen" role="log" aria-live="polite" aria-label={t!("web-announce-label")}>
             { for said.iter().map(|(id, text)| html! { <p key={*id}>{ text }</p> }) }
         </div>
     }
@@ -101,8 +103,7 @@ fn message(log: &VecDeque<LogLine>, new: u32) -> Option<String> {
     let line = fresh().find(|line| line.warning).or_else(|| fresh().next())?;
     Some(match new {
         1 => line.text.clone(),
-        2 => format!("{} One more change.", line.text),
-        more => format!("{} {} more changes.", line.text, more - 1),
+        more => t!("web-announce-more", text = line.text, count = more - 1),
     })
 }
 

@@ -3,45 +3,45 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{ClassLink, Command, LessonCommand, Start};
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsCast;
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::kept;
-use crate::page::Bus;
+use crate::page::{Act, Bus};
 use crate::panel::dialogs::Copy;
-use crate::session;
+use crate::panel::terminal::{self, TerminalAct};
 use crate::stage::focus;
-
-/// Where the browser keeps the name, with the link that it was given for. A platform's script writes it, too.
-const NAME: &str = "pupil";
+use crate::{lms, session, student};
 
 /// The class link that the address holds, if it is one.
 pub fn link() -> Option<ClassLink> {
     ClassLink::parse(&session::hash())
 }
 
-/// Who sits here, for the class link that is open.
-pub fn pupil() -> Option<String> {
-    session::of(&session::hash(), &kept::get(NAME)?)
-}
-
 /// The lesson that a class link opens. Until there is a name, it is the one that all have.
 pub fn start(link: ClassLink) -> Start {
-    match pupil() {
+    match student::name() {
         Some(name) => Start::Pupil { lesson: link.lesson, name },
         None => Start::Share(link.lesson),
     }
 }
 
-/// Tells a school's platform how far the lesson is, where its script stands in the page.
-pub fn report(done: u32, count: u32) {
-    let report = js_sys::Reflect::get(&js_sys::global(), &"orreryLesson".into());
-    if let Ok(report) = report.and_then(|report| report.dyn_into::<js_sys::Function>()) {
-        // What goes wrong there is no matter of the lesson.
-        let _ = report.call2(&JsValue::NULL, &done.into(), &count.into());
+/// Starts the lesson for the student called `name`, or resumes the run saved under that name.
+fn sign_in(bus: &Bus, link: &ClassLink, name: &str) {
+    let previous = session::key();
+    student::set_name(name);
+    // The same student sees the form again only if their run no longer has a lesson.
+    let switched = session::key() != previous;
+    let saved = session::left().filter(|_| switched);
+    if saved.is_some() {
+        bus.act.emit(Act::Resumed(Some(terminal::left().unwrap_or_default())));
+    } else if switched {
+        bus.act.emit(Act::Terminal(TerminalAct::Clear));
     }
+    let start = saved.map_or_else(|| start(link.clone()), Start::Share);
+    bus.send.emit(Command::Boot { start });
 }
 
 /// Properties of [`Door`].
@@ -61,7 +61,7 @@ pub fn Door(props: &DoorProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     use_effect_with(props.open, |_| focus("#pupil"));
     let onsubmit = {
-        let (props, send) = (props.clone(), bus.send.clone());
+        let props = props.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let form = event.target_dyn_into::<HtmlFormElement>();
@@ -69,18 +69,17 @@ pub fn Door(props: &DoorProps) -> Html {
             let name = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
             let name = name.map(|field| field.value().trim().to_owned()).unwrap_or_default();
             if !name.is_empty() {
-                kept::set(NAME, &format!("{}\n{name}", session::hash()));
-                send.emit(Command::Boot { start: start(props.link.clone()) });
+                sign_in(&bus, &props.link, &name);
                 props.onbegin.emit(());
             }
         })
     };
     html! {
         <form class="body" {onsubmit}>
-            <h2>{ "Who are you?" }</h2>
-            <p>{ "Your teacher sees this name beside what you hand in. Until then it stays in this browser." }</p>
-            <label>{ "Name" }<input type="text" id="pupil" maxlength="60" autocomplete="off" required=true /></label>
-            <p class="end"><button type="submit" class="button primary">{ "Begin" }</button></p>
+            <h2>{ t!("web-class-title") }</h2>
+            <p>{ t!("web-class-name-note") }</p>
+            <label>{ t!("web-name") }<input type="text" id="pupil" maxlength="60" autocomplete="off" required=true /></label>
+            <p class="end"><button type="submit" class="button primary">{ t!("web-class-start") }</button></p>
         </form>
     }
 }
@@ -97,14 +96,18 @@ pub struct PupilProps {
 /// The name above the lesson.
 #[component]
 pub fn Pupil(props: &PupilProps) -> Html {
+    crate::language::use_language();
     let onleave = props.onleave.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        kept::set(NAME, "");
+        student::set_name("");
         onleave.emit(());
     });
     html! {
         <p class="row pupil"><strong>{ &props.name }</strong>
-            <button type="button" class="button" {onclick}>{ "Somebody else" }</button></p>
+            if lms::student().is_none() {
+                <button type="button" class="button" {onclick}>{ t!("web-class-switch") }</button>
+            }
+        </p>
     }
 }
 
@@ -112,7 +115,7 @@ pub fn Pupil(props: &PupilProps) -> Html {
 pub fn hand_in(bus: &Bus, link: &ClassLink) -> Callback<MouseEvent> {
     let (send, locks) = (bus.send.clone(), link.locks);
     Callback::from(move |_| {
-        let name = pupil().unwrap_or_default();
+        let name = student::name().unwrap_or_default();
         send.emit(Command::Lesson(LessonCommand::HandIn { name, locks }));
     })
 }
@@ -127,14 +130,15 @@ pub struct HandedInProps {
 /// The code, to be sent by whatever way there is.
 #[component]
 pub fn HandedIn(props: &HandedInProps) -> Html {
+    crate::language::use_language();
     let code = AttrValue::from(props.code.clone());
     use_effect_with(code.clone(), |_| focus("#hand-in"));
     html! {
         <section class="handed" aria-labelledby="handed">
-            <h3 id="handed">{ "Send this to your teacher" }</h3>
+            <h3 id="handed">{ t!("web-class-send") }</h3>
             <textarea id="hand-in" class="field" readonly=true rows="4" aria-labelledby="handed" value={code.clone()} />
-            <p class="row"><Copy text={code} label="Copy the code" primary=true /></p>
-            <p class="quiet">{ "It holds your name and all that you have done so far. Whoever does more hands in again." }</p>
+            <p class="row"><Copy text={code} label={t!("web-copy-code")} primary=true /></p>
+            <p class="quiet">{ t!("web-class-code-note") }</p>
         </section>
     }
 }

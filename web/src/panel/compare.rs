@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use diagram::{Board, diagrams::TOP};
+use i18n::t;
 use protocol::{Compared, Differs, Key, TimeCommand, View};
 use yew::prelude::*;
 
@@ -38,7 +39,7 @@ pub fn Twin(props: &TwinProps) -> Html {
     html! {
         <>
         <h2 class="half">{ shown }</h2>
-        <section class="twin" aria-label="The other branch">
+        <section class="twin" aria-label={t!("web-compare-other")}>
             <h2 class="half">{ other }</h2>
             <div class="canvas" ref={frame} tabindex="0" role="region" aria-label={props.board.answer.text.clone()}>
                 <svg class="drawing" aria-hidden="true" width={px(scene.w * zoom)} height={px((scene.h - TOP).max(0.0) * zoom)}
@@ -85,22 +86,22 @@ pub fn Differences(props: &DifferencesProps) -> Html {
         }
     };
     html! {
-        <div class="scroll differs" tabindex="0" role="region" aria-label="Differences">
+        <div class="scroll differs" tabindex="0" role="region" aria-label={t!("web-differences")}>
             <table>
                 <thead><tr>
-                    <th scope="col">{ format!("Since {}", moment(*parted)) }</th>
+                    <th scope="col">{ t!("web-compare-since", time = moment(*parted)) }</th>
                     { for props.names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }
                 </tr></thead>
                 <tbody>
                     <tr class="big">
-                        <th scope="row">{ "Requests that failed" }</th>
+                        <th scope="row">{ t!("web-compare-failed") }</th>
                         { for requests.iter().map(|side| html! {
-                            <td><b>{ side.lost }</b><span class="quiet">{ format!(" of {}", side.all) }</span></td>
+                            <td><b>{ side.lost }</b><span class="quiet">{ " " }{ t!("web-compare-total", total = side.all) }</span></td>
                         }) }
                     </tr>
                     if let Some((at, about, sides)) = first {
                         <tr>
-                            <th scope="row">{ "First difference, at " }
+                            <th scope="row">{ t!("web-compare-first") }{ " " }
                                 <button type="button" class="link when" onclick={go(*at)}>{ moment(*at) }</button></th>
                             { for sides.iter().map(|side| html! {
                                 <td>
@@ -115,7 +116,7 @@ pub fn Differences(props: &DifferencesProps) -> Html {
                 </tbody>
             </table>
             if *count == 0 {
-                <p class="quiet">{ "Nothing differs at this moment." }</p>
+                <p class="quiet">{ t!("web-compare-same") }</p>
             }
         </div>
     }

@@ -4,29 +4,44 @@ use protocol::Key;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 
+/// Words between two numbers that make a duration, not a count.
+const TIME_UNITS: [&str; 4] = ["d", "h", "min", "s"];
+
 /// The object whose count somebody points at, and the text that holds it.
 pub fn counted(event: &Event) -> Option<(Key, String)> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let figure = target.closest(".stage .figure[data-key]").ok()??;
     let is_text = matches!(&*target.tag_name(), "text" | "tspan");
-    let text = target.text_content().filter(|text| is_text && is_count(text))?;
+    let text = canonical_count(&target.text_content().filter(|_| is_text)?)?;
     Some((figure.get_attribute("data-key")?, text))
 }
 
-/// Whether a text holds such a count.
-fn is_count(text: &str) -> bool {
-    let digit = |c: char| c.is_ascii_digit();
-    text.split_once(" of ")
-        .is_some_and(|(is, wanted)| is.ends_with(digit) && wanted.starts_with(digit))
+/// Rewrites the count in `text` ("2 von 3", "2/3") as "2 of 3", the form that the worker expects in
+/// any language. Returns `None` if `text` has no count.
+fn canonical_count(text: &str) -> Option<String> {
+    let is_number = |word: &str| word.trim_end_matches([',', '.']).parse::<u32>().is_ok();
+    let text = text.replace('/', " of ");
+    let mut words: Vec<&str> = text.split_whitespace().collect();
+    let is_count = |w: &[&str]| is_number(w[0]) && w[1].chars().all(char::is_alphabetic) && !TIME_UNITS.contains(&w[1]) && is_number(w[2]);
+    let start = words.windows(3).position(is_count)?;
+    words[start + 1] = "of";
+    Some(words.join(" "))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    fn check(text: &str, want: Option<&str>) {
+        assert_eq!(canonical_count(text).as_deref(), want);
+    }
+
     #[test]
-    fn a_count_is_known_by_its_numbers() {
-        assert!(is_count("4 s old, 2 of 3 ready"));
-        assert!(!is_count("kubelet of node-1"));
+    fn recognizes_a_count_in_any_language() {
+        check("4 s old, 2 of 3 ready", Some("4 s old, 2 of 3 ready"));
+        check("2 von 3 bereit", Some("2 of 3 bereit"));
+        check("2/3 ready", Some("2 of 3 ready"));
+        check("4 min 20 s", None);
+check("kubelet of node-1", None);
     }
 }

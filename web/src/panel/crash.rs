@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use yew::prelude::*;
 
 use crate::page::{Bus, Phase};
@@ -56,20 +57,20 @@ pub fn Crash(props: &CrashProps) -> Html {
         Phase::Starting | Phase::Running => Html::default(),
         Phase::Lost(why) => html! {
             <main><section class="window crash" role="alertdialog" aria-labelledby="crash-title">
-                <h1 id="crash-title">{ "The model is not there" }</h1>
+                <h1 id="crash-title">{ t!("web-crash-unavailable") }</h1>
                 <p>{ why }</p>
-                <p><button type="button" class="button primary" onclick={start(None)}>{ "Try again" }</button></p>
+                <p><button type="button" class="button primary" onclick={start(None)}>{ t!("web-crash-retry") }</button></p>
             </section></main>
         },
         Phase::Crashed(_) if by_itself.is_some() => Html::default(),
         Phase::Crashed(report) => html! {
             <main><section class="window crash" role="alertdialog" aria-labelledby="crash-title">
-                <h1 id="crash-title">{ "The model stopped again" }</h1>
+                <h1 id="crash-title">{ t!("web-crash-again") }</h1>
                 { told(report) }
                 <p class="end">
-                    <button type="button" class="button" onclick={start(None)}>{ "Start again" }</button>
+                    <button type="button" class="button" onclick={start(None)}>{ t!("web-crash-restart") }</button>
                     <button type="button" class="button primary" onclick={start(Some(report.log.clone()))}>
-                        { "Go back to just before" }
+                        { t!("web-crash-rewind") }
                     </button>
                 </p>
             </section></main>
@@ -81,15 +82,14 @@ pub fn Crash(props: &CrashProps) -> Html {
 pub fn told(Report { message, seed, log }: &Report) -> Html {
     html! {
         <>
-            <p>{ "It broke one of its own rules and shows nothing rather than something wrong. Nothing is lost: the cluster can go back to the moment before." }</p>
+            <p>{ t!("web-crash-explanation") }</p>
             <pre class="said">{ message }</pre>
-            <p>{ "The seed was " }<code>{ seed }</code>
-                { ". The report below repeats the run exactly: save it to a file and run " }
-                <code>{ "orrery run --replay FILE" }</code>{ "." }</p>
-            <label class="crashlog">{ "Report: the seed, the scenario and everything that was done" }
+            <p>{ t!("web-crash-seed") }{ " " }<code>{ seed }</code>{ ". " }
+                { t!("web-crash-replay") }{ " " }<code>{ "orrery run --replay FILE" }</code></p>
+            <label class="crashlog">{ t!("web-crash-report") }
                 <textarea readonly=true rows="10" wrap="off" value={log.clone()} />
             </label>
-            <p><Copy text={log.clone()} label="Copy the report" /></p>
+            <p><Copy text={log.clone()} label={t!("web-crash-copy")} /></p>
         </>
     }
 }

@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Found, Item, LessonCard, Talk, View};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
+use crate::clipboard::copy;
 use crate::keys::{self, HELP};
 use crate::page::{Act, Bus, Dialog, Shared};
 use crate::panel::crash::{Report, told};
@@ -13,13 +15,6 @@ use crate::panel::find::Find;
 use crate::panel::settings::Settings;
 use crate::panel::share::{AnswerForm, ShareForm};
 use crate::panel::teach::Teach;
-
-/// Puts a text on the clipboard. A browser that refuses leaves the text selectable on the page.
-pub fn copy(text: &str) {
-    if let Some(window) = web_sys::window() {
-        let _ = window.navigator().clipboard().write_text(text);
-    }
-}
 
 /// Properties of [`Copy`].
 #[derive(Clone, PartialEq, Properties)]
@@ -39,19 +34,19 @@ pub struct CopyProps {
 /// A button that copies a text and says that it did.
 #[component]
 pub fn Copy(props: &CopyProps) -> Html {
+    crate::language::use_language();
     let copied = use_state(|| None::<AttrValue>);
     let onclick = {
         let (copied, text) = (copied.setter(), props.text.clone());
         Callback::from(move |_: MouseEvent| {
-            copy(&text);
-            copied.set(Some(text.clone()));
+            copied.set(copy(&text).then(|| text.clone()));
         })
     };
     let done = props.copied || copied.as_ref() == Some(&props.text);
     html! {
         <>
             <button type="button" class={classes!("button", props.primary.then_some("primary"))} {onclick}>{ &props.label }</button>
-            <span role="status">{ if done { "Copied" } else { "" } }</span>
+            <span role="status">{ if done { t!("web-copied") } else { "" } }</span>
         </>
     }
 }
@@ -115,21 +110,21 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         Some(Dialog::Share) => {
             let (share, about) = (props.share.clone(), props.about.clone());
             let form = html! { <ShareForm {share} {about} view={props.view} /> };
-            ("Share this moment", form)
+            (t!("web-dialog-share"), form)
         }
         Some(Dialog::Answer) => {
             let form =
                 html! { <AnswerForm share={props.share.clone()} talk={props.talk.clone()} /> };
-            ("Your answer", form)
+            (t!("web-dialog-answer"), form)
         }
-        Some(Dialog::Fidelity) => ("What is modelled", fidelity(&props.version)),
-        Some(Dialog::Find) => ("Find", html! { <Find found={props.found.clone()} /> }),
+        Some(Dialog::Fidelity) => (t!("web-fidelity"), fidelity(&props.version)),
+        Some(Dialog::Find) => (t!("web-find"), html! { <Find found={props.found.clone()} /> }),
         Some(Dialog::Report) => {
-            ("The model stopped", props.report.as_deref().map(told).unwrap_or_default())
+            (t!("web-dialog-crashed"), props.report.as_deref().map(told).unwrap_or_default())
         }
-        Some(Dialog::Help) => ("Keys", html! { <Help /> }),
-        Some(Dialog::Settings) => ("A new cluster", html! { <Settings /> }),
-        Some(Dialog::Teach) => ("For a class", Html::default()),
+        Some(Dialog::Help) => (t!("web-shortcuts"), html! { <Help /> }),
+        Some(Dialog::Settings) => (t!("web-new-cluster"), html! { <Settings /> }),
+        Some(Dialog::Teach) => (t!("web-teach"), Html::default()),
     };
     html! {
         <dialog ref={window} class={classes!("window", teaches.then_some("wide"))} aria-labelledby="dialog-title" {onclose}>
@@ -141,7 +136,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             <div class="teach" hidden={!teaches}><Teach open={teaches} lessons={props.lessons.clone()}
                 share={props.share.clone()} teaches={props.teaches} /></div>
             if props.dialog.is_some() {
-                <p class="end"><button type="button" class="button" onclick={close}>{ "Close" }</button></p>
+                <p class="end"><button type="button" class="button" onclick={close}>{ t!("web-close") }</button></p>
             }
         </dialog>
     }
@@ -150,16 +145,14 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
 fn fidelity(version: &str) -> Html {
     html! {
         <>
-            <p>{ format!("Orrery is a simulation of Kubernetes {version}. It runs in this tab and talks to nobody.") }</p>
+            <p>{ t!("web-fidelity-intro", version) }</p>
             <dl class="facts">
-                <dt>{ "Modelled" }</dt>
-                <dd>{ "the API with its defaults and its answers, the store with revisions and watches, the controllers, \
-                       the scheduler, the kubelets, the proxies' packet rules, the cluster's DNS" }</dd>
-                <dt>{ "Simplified" }</dt>
-                <dd>{ "a container image is a behaviour: how long it starts, what it listens on, what it prints, when it \
-                       ends; how long things take is drawn from a seeded stream" }</dd>
-                <dt>{ "Absent" }</dt>
-                <dd>{ "no container runs, and no packet leaves the tab" }</dd>
+                <dt>{ t!("web-fidelity-simulated") }</dt>
+                <dd>{ t!("web-fidelity-simulated-list") }</dd>
+                <dt>{ t!("web-fidelity-simplified") }</dt>
+                <dd>{ t!("web-fidelity-simplified-list") }</dd>
+                <dt>{ t!("web-fidelity-absent") }</dt>
+                <dd>{ t!("web-fidelity-absent-list") }</dd>
             </dl>
         </>
     }
@@ -168,6 +161,7 @@ fn fidelity(version: &str) -> Html {
 /// The keys, and the switch that turns the single ones off.
 #[component]
 fn Help() -> Html {
+    crate::language::use_language();
     let on = use_state(keys::enabled);
     let onchange = {
         let on = on.clone();
@@ -178,13 +172,13 @@ fn Help() -> Html {
     };
     html! {
         <>
-            <p>{ "Single keys work while the stage or the timeline has the focus, and / wherever no text is typed." }</p>
+            <p>{ t!("web-dialog-shortcuts-scope") }</p>
             <dl class="facts">
                 { for HELP.iter().map(|(key, text)| html! {
-                    <><dt><kbd>{ *key }</kbd></dt><dd>{ *text }</dd></>
+                    <><dt><kbd>{ *key }</kbd></dt><dd>{ text.text() }</dd></>
                 }) }
             </dl>
-            <label class="check"><input type="checkbox" checked={*on} {onchange} />{ "Single keys are on" }</label>
+            <label class="check"><input type="checkbox" checked={*on} {onchange} />{ t!("web-dialog-shortcuts-enable") }</label>
         </>
     }
 }

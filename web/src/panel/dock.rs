@@ -1,5 +1,6 @@
 //! The dock below the stage: terminal, editor, traffic, events. Folded it is one prompt line.
 
+use i18n::t;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -23,11 +24,11 @@ pub struct DockProps {
 pub fn DockPanel(props: &DockProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let tabs = [
-        (Dock::Terminal, "dock-terminal", "Terminal"),
-        (Dock::Editor, "dock-editor", "Editor"),
-        (Dock::Traffic, "dock-traffic", "Traffic"),
-        (Dock::Events, "dock-events", "Events"),
-        (Dock::Differences, "dock-differences", "Differences"),
+        (Dock::Terminal, "dock-terminal", t!("web-terminal")),
+        (Dock::Editor, "dock-editor", t!("web-panel-editor")),
+        (Dock::Traffic, "dock-traffic", t!("web-panel-traffic")),
+        (Dock::Events, "dock-events", t!("web-panel-events")),
+        (Dock::Differences, "dock-differences", t!("web-differences")),
     ];
     let folded = props.folds.dock;
     let shown = if folded { Dock::Terminal } else { props.dock };
@@ -49,16 +50,16 @@ pub fn DockPanel(props: &DockProps) -> Html {
         })
     };
     html! {
-        <section class={classes!("dock", folded.then_some("folded"))} aria-label="Dock">
+        <section class={classes!("dock", folded.then_some("folded"))} aria-label={t!("web-panel-label")}>
             if !folded {
                 <Grip folds={props.folds} />
             }
-            <div class="bar"><div class="tabs" role="group" aria-label="Dock tabs">{ for tabs.into_iter().filter(|(dock, ..)| props.compares || *dock != Dock::Differences).map(tab) }</div></div>
+            <div class="bar"><div class="tabs" role="group" aria-label={t!("web-panel-tabs")}>{ for tabs.into_iter().filter(|(dock, ..)| props.compares || *dock != Dock::Differences).map(tab) }</div></div>
             { for tabs.iter().zip(props.children.iter()).map(|((dock, id, _), child)| html! {
                 <div key={*id} id={*id} class="dockbody" hidden={*dock != shown}>{ child }</div>
             }) }
             <button type="button" class="button icon fold" onclick={fold} aria-expanded={(!folded).to_string()}
-                aria-label={if folded { "Open the dock" } else { "Fold the dock away" }}>
+                aria-label={if folded { t!("web-panel-expand") } else { t!("web-panel-collapse") }}>
                 <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
                     <path d={if folded { "m4 10 4-4 4 4" } else { "m4 6 4 4 4-4" }} />
                 </svg>
@@ -119,7 +120,7 @@ fn Grip(props: &GripProps) -> Html {
         })
     };
     html! {
-        <button type="button" ref={own} class="grip" aria-label="Height of the dock" title="Drag, or use the arrow keys"
+        <button type="button" ref={own} class="grip" aria-label={t!("web-panel-resize")} title={t!("web-panel-resize-hint")}
             {onpointerdown} {onpointermove} {onkeydown} ondblclick={resize.reform(|_| None)} />
     }
 }

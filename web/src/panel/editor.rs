@@ -6,6 +6,7 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use i18n::t;
 use protocol::{Command, FollowCommand, Problem, RecordCommand};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -128,17 +129,17 @@ pub fn Editor(props: &EditorProps) -> Html {
             <div class="code">
                 <div class="gutter" ref={gutter} aria-hidden="true">{ for (1..=lines).map(number) }</div>
                 <textarea ref={area.clone()} aria-label="YAML" spellcheck="false" autocomplete="off" wrap="off"
-                    data-draft={drafts.to_string()} data-name={props.draft.name.clone()} aria-describedby="apply-result" aria-invalid={(!problems.is_empty()).to_string()}
+                    data-messages={script_messages()} data-draft={drafts.to_string()} data-name={props.draft.name.clone()} aria-describedby="apply-result" aria-invalid={(!problems.is_empty()).to_string()}
                     value={(*text).clone()} {oninput} {onscroll} {onkeydown} />
             </div>
             <div class="result">
                 <p class="row">
-                    <button type="button" class="primary" onclick={move |_: MouseEvent| apply.emit(())}>{ "Apply" }</button>
+                    <button type="button" class="primary" onclick={move |_: MouseEvent| apply.emit(())}>{ t!("web-editor-apply") }</button>
                     <span class="quiet keys">{ "Ctrl-Enter" }</span>
-                    <button type="button" class="button" onclick={save} title="Saves the text as a file">{ "Save" }</button>
+                    <button type="button" class="button" onclick={save} title={t!("web-editor-save-hint")}>{ t!("web-editor-save") }</button>
                 </p>
                 if text.contains(LESSON) && props.applied.as_ref().is_none_or(|told| told.lines.is_empty() && problems.is_empty()) {
-                    <p class="quiet">{ "The lesson follows what you write here." }</p>
+                    <p class="quiet">{ t!("web-editor-lesson-live") }</p>
                 }
                 <div id="apply-result" role="status">
                     { props.applied.as_ref().map(|applied| result(applied, &bus, &area)).unwrap_or_default() }
@@ -149,6 +150,20 @@ pub fn Editor(props: &EditorProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// Returns the text that the scripts in `web/editor` show, as one `ID=text` per line.
+fn script_messages() -> String {
+    [
+        ("web-editor-keys", t!("web-editor-keys")),
+        ("web-editor-files", t!("web-editor-files")),
+        ("web-editor-new-file", t!("web-editor-new-file")),
+        ("web-editor-new", t!("web-editor-new")),
+        ("web-editor-open", t!("web-editor-open")),
+        ("web-editor-close", &t!("web-editor-close", name = "{name}")),
+    ]
+    .map(|(id, text)| format!("{id}={text}"))
+    .join("\n")
 }
 
 fn result(applied: &Applied, bus: &Bus, area: &NodeRef) -> Html {
@@ -177,8 +192,8 @@ fn place(problem: &Problem, area: &NodeRef) -> Html {
         return Html::default();
     }
     let words = match problem.column {
-        0 => format!("Line {}", problem.line),
-        column => format!("Line {}, column {column}", problem.line),
+        0 => t!("web-editor-line", line = problem.line),
+        column => t!("web-editor-line-column", line = problem.line, column),
     };
     let (area, line, column) = (area.clone(), problem.line, problem.column);
     let onclick = Callback::from(move |_: MouseEvent| {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Command, Key, LogLine, Micros, TimeCommand};
 use web_sys::Element;
 use yew::prelude::*;
@@ -48,17 +49,21 @@ pub fn Events(props: &EventsProps) -> Html {
     let rows = all[from..(here + AFTER).min(all.len())].iter().map(|line| (*line).clone());
     let onpick = {
         let act = bus.act.clone();
-        Callback::from(move |words: String| {
-            let filter = Filter::ALL.into_iter().find(|(_, its)| *its == words);
-            filter.into_iter().for_each(|(filter, _)| act.emit(Act::Filter(filter)));
+        Callback::from(move |index: String| {
+            if let Some((filter, _)) =
+                index.parse().ok().and_then(|index: usize| Filter::ALL.get(index))
+            {
+                act.emit(Act::Filter(*filter));
+            }
         })
     };
-    let words = Filter::ALL.map(|(_, words)| (AttrValue::from(words), AttrValue::from(words)));
-    let value = Filter::ALL.iter().find(|(filter, _)| *filter == props.filter);
+    let options = Filter::ALL.map(|(filter, label)| {
+        (AttrValue::from((filter as usize).to_string()), AttrValue::from(label.text()))
+    });
     html! {
         <div class="happened">
-            <p><label>{ "Show " }<Pick options={words.to_vec()} value={value.map_or("", |(_, words)| words)} {onpick} /></label>
-                <span class="quiet">{ " on the timeline too" }</span></p>
+            <p><label>{ t!("web-events-show") }{ " " }<Pick options={options.to_vec()} value={(props.filter as usize).to_string()} {onpick} /></label>
+                <span class="quiet">{ " " }{ t!("web-events-filter-note") }</span></p>
             <Rows rows={rows.collect::<Vec<_>>()} here={here - from} />
         </div>
     }
@@ -107,7 +112,7 @@ fn Rows(props: &RowsProps) -> Html {
         }
     };
     html! {
-        <ol class="scroll" ref={list} aria-label="What happened" onkeydown={Callback::from(rove)}>
+        <ol class="scroll" ref={list} aria-label={t!("web-events-list")} onkeydown={Callback::from(rove)}>
             { for props.rows.iter().enumerate().map(row) }
         </ol>
     }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Action, Fault, Inspection, Item, Key, Kind, StatusIcon, UserAction};
 use yew::prelude::*;
 
@@ -50,7 +51,7 @@ pub fn Faults(props: &FaultsProps) -> Html {
     };
     html! {
         <details class="menu" id="faults">
-            <summary class="button harm more"><span>{ "Break" }<span class="wide">{ " something" }</span></span></summary>
+            <summary class="button harm more"><span>{ t!("web-faults-menu") }<span class="wide">{ " " }{ t!("web-faults-menu-suffix") }</span></span></summary>
             <div class="popup faults">
                 { for props.groups.iter().map(|group| html! {
                     <section key={group.title.clone()}>
@@ -95,7 +96,7 @@ pub fn groups(board: &Board, selected: Option<&str>, seen: Option<&Inspection>) 
     for node in all.filter(|node| is_off(node) || is_cut(node)).take(2 * NODES_MAX) {
         broken.extend(of(node).into_iter().filter(|action| action.expect.is_empty()));
     }
-    out.push(Group { title: "Put right".into(), actions: broken });
+    out.push(Group { title: t!("web-faults-restore").into(), actions: broken });
     if let Some(seen) = seen.filter(|seen| !seen.gone) {
         let harms = seen.actions.iter().filter(|action| !action.expect.is_empty()).cloned();
         out.push(Group { title: seen.title.clone(), actions: harms.collect() });
@@ -108,9 +109,9 @@ pub fn groups(board: &Board, selected: Option<&str>, seen: Option<&Inspection>) 
     };
     let most = if node.is_some() { 2 } else { 1 };
     let machines = nodes.iter().flat_map(|node| harms(node).into_iter().take(most));
-    out.push(Group { title: "Machines".into(), actions: machines.collect() });
+    out.push(Group { title: t!("web-nodes").into(), actions: machines.collect() });
     out.push(Group {
-        title: "Control plane".into(),
+        title: t!("web-faults-control-plane").into(),
         actions: plane.into_iter().flat_map(harms).collect(),
     });
     out.retain(|group| !group.actions.is_empty());
@@ -142,15 +143,15 @@ pub fn of(item: &Item) -> Vec<Action> {
             let api: Key = "part/kube-apiserver".into();
             let power = pair(
                 is_off(item),
-                [format!("Switch {name} on"), format!("Switch {name} off")],
+                [t!("web-faults-power-on", name), t!("web-faults-power-off", name)],
                 [Fault::NodeOn(key.clone()), Fault::NodeOff(key.clone())],
-                "After 50 s it counts as NotReady; five minutes later its pods are made anew elsewhere.",
+                t!("web-faults-power-off-effect"),
             );
             let link = pair(
                 is_cut(item),
-                [format!("Join {name} again"), format!("Cut {name} off")],
+                [t!("web-faults-reconnect", name), t!("web-faults-partition", name)],
                 [Fault::HealLink(api.clone(), key.clone()), Fault::CutLink(api, key)],
-                "Its pods go on, but the control plane no longer hears of them.",
+                t!("web-faults-partition-effect"),
             );
             vec![power, link]
         }
@@ -161,22 +162,22 @@ pub fn of(item: &Item) -> Vec<Action> {
             let api: Key = "part/kube-apiserver".into();
             let process = pair(
                 is_off(item),
-                [format!("Plug in {name}"), format!("Unplug {name}")],
+                [t!("web-faults-plug", name), t!("web-faults-unplug", name)],
                 [Fault::Plug(key.clone()), Fault::Unplug(key.clone())],
-                "The others go on while they are a majority. Without one, nothing can be written.",
+                t!("web-faults-etcd-unplug-effect"),
             );
             let link = pair(
                 is_cut(item),
-                [format!("Join {name} again"), format!("Cut {name} off")],
+                [t!("web-faults-reconnect", name), t!("web-faults-partition", name)],
                 [Fault::HealLink(api.clone(), key.clone()), Fault::CutLink(api, key)],
-                "The side with a majority has a leader. Only the API server's side is asked.",
+                t!("web-faults-etcd-partition-effect"),
             );
             vec![process, link]
         }
-        kind if !about::without(kind).is_empty() => {
+        kind => {
+            let Some(labels) = about::plug_labels(kind) else { return Vec::new() };
             let off = item.state.mark == StatusIcon::Off;
-            let names =
-                [format!("Plug in {}", about::the(kind)), format!("Unplug {}", about::the(kind))];
+            let names = labels.map(str::to_owned);
             vec![pair(
                 off,
                 names,
@@ -184,7 +185,6 @@ pub fn of(item: &Item) -> Vec<Action> {
                 about::without(kind),
             )]
         }
-        _ => Vec::new(),
     }
 }
 
@@ -217,7 +217,7 @@ mod tests {
             StatusIcon::Ready,
             StatusIcon::Ready,
             None,
-            &["Switch n1 off", "Unplug the scheduler"],
+            &["Power off n1", "Unplug the scheduler"],
         );
     }
     #[test]
@@ -232,8 +232,8 @@ mod tests {
             of(&item).into_iter().map(|action| action.label).collect::<Vec<_>>()
         };
         assert_eq!(labels("etcd", true), [""; 0]);
-        assert_eq!(labels("etcd-2", true), ["Unplug etcd-2", "Cut etcd-2 off"]);
-        assert_eq!(labels("etcd-2", false), ["Unplug etcd-2", "Join etcd-2 again"]);
+        assert_eq!(labels("etcd-2", true), ["Unplug etcd-2", "Partition etcd-2"]);
+        assert_eq!(labels("etcd-2", false), ["Unplug etcd-2", "Reconnect etcd-2"]);
     }
     #[test]
     fn what_is_off_comes_first_and_can_be_put_right() {
@@ -241,12 +241,12 @@ mod tests {
             StatusIcon::Off,
             StatusIcon::Off,
             None,
-            &["Plug in the scheduler", "Switch n1 on", "Cut n1 off"],
+            &["Plug in the scheduler", "Power on n1", "Partition n1"],
         );
     }
     #[test]
     fn the_node_of_a_selected_pod_can_be_cut_off_too() {
-        let want = ["Switch n1 off", "Cut n1 off", "Unplug the scheduler"];
+        let want = ["Power off n1", "Partition n1", "Unplug the scheduler"];
         check(StatusIcon::Ready, StatusIcon::Ready, Some("pod/default/p"), &want);
     }
 }

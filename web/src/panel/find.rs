@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use i18n::t;
 use protocol::{Command, Found, ROWS, StatusIcon};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -77,11 +78,11 @@ pub fn Find(props: &FindProps) -> Html {
     let any = !offers.is_empty();
     html! {
         <div class="find">
-            <input type="text" role="combobox" aria-label="Name, kind, label or status" aria-controls="hits"
+            <input type="text" role="combobox" aria-label={t!("web-find-label")} aria-controls="hits"
                 aria-expanded={any.to_string()} aria-activedescendant={any.then(|| format!("hit-{}", *at))}
                 placeholder="web, node-2, svc, app=web, pending" autocomplete="off" autocapitalize="off"
                 spellcheck="false" maxlength="300" {oninput} {onkeydown} />
-            <ul id="hits" role="listbox" aria-label="Found" hidden={!any}>
+            <ul id="hits" role="listbox" aria-label={t!("web-find-results")} hidden={!any}>
                 { for offers.into_iter().enumerate().map(|(i, Offer { mark, name, note, act })| html! {
                     <li id={format!("hit-{i}")} role="option" aria-selected={(i == *at).to_string()}
                         onclick={go.reform(move |_| act.clone())}>
@@ -108,7 +109,7 @@ fn offers(found: &Found) -> Vec<Offer> {
     let diagrams = rows.take(DIAGRAMS_MAX).map(|row| Offer {
         mark: StatusIcon::Plain,
         name: row.title.text().into(),
-        note: "Diagram".into(),
+        note: t!("web-diagram").into(),
         act: Act::Show(row.view),
     });
     objects.chain(diagrams).collect()
@@ -117,11 +118,11 @@ fn offers(found: &Found) -> Vec<Offer> {
 /// What the list does not say.
 fn rest(found: &Found, any: bool) -> String {
     match (found.text.trim().is_empty(), any, found.more) {
-        (true, false, _) => "Type a part of a name, a kind, a label or a status.".into(),
-        (true, true, 0) => "These are not ready.".into(),
-        (true, true, more) => format!("These and {more} more are not ready."),
-        (false, false, _) => "Nothing fits.".into(),
+        (true, false, _) => t!("web-find-hint").into(),
+        (true, true, 0) => t!("web-find-not-ready").into(),
+        (true, true, more) => t!("web-find-not-ready-more", more),
+        (false, false, _) => t!("web-find-none").into(),
         (false, true, 0) => String::new(),
-        (false, true, more) => format!("{more} more fit."),
+        (false, true, more) => t!("web-find-more", more),
     }
 }

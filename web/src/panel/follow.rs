@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Command, FollowCommand, Story};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
@@ -32,9 +33,9 @@ pub fn Follow(props: &FollowProps) -> Html {
     let what = props.what;
     let onclick = Callback::from(move |_: MouseEvent| ask(&bus, what));
     html! {
-        <button type="button" class="button follow" {onclick} title="Hop by hop, while the clock holds">
+        <button type="button" class="button follow" {onclick} title={t!("web-follow-hint")}>
             <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="M2 8h9M8 4.5 11.5 8 8 11.5M14 3v10" /></svg>
-            { "Follow" }
+            { t!("web-follow") }
         </button>
     }
 }
@@ -99,18 +100,18 @@ pub fn EditorReply(props: &ToldProps) -> Html {
         None => (0, false),
     };
     let next = match (&props.story, last) {
-        (None, _) => ("Follow the last change", FollowCommand::Change(None)),
-        (Some(_), false) => ("Next", FollowCommand::Go(at + 1)),
-        (Some(_), true) => ("Go on", FollowCommand::End),
+        (None, _) => (t!("web-follow-last"), FollowCommand::Change(None)),
+        (Some(_), false) => (t!("web-next"), FollowCommand::Go(at + 1)),
+        (Some(_), true) => (t!("web-follow-resume"), FollowCommand::End),
     };
     html! {
-        <div class="told" role="group" aria-label="Follow">
+        <div class="told" role="group" aria-label={t!("web-follow")}>
             <p id="told" role="status">{ text }</p>
             <div class="way-on">
                 if let Some(story) = &props.story {
-                    { beads(story.at as usize, story.stops.len(), "Hop", &story.title) }
+                    { beads(story.at as usize, story.stops.len(), t!("web-follow-hop", number = at + 1, count = story.stops.len()), &story.title) }
                 } else if speaks {
-                    { beads(tour.at.unwrap_or(tour.moments.len()), tour.moments.len(), "Moment", "") }
+                    { beads(tour.at.unwrap_or(tour.moments.len()), tour.moments.len(), bookmark_position(tour), "") }
                     { to_moment(&bus, tour, true) }
                     { to_moment(&bus, tour, false) }
                 }
@@ -119,14 +120,14 @@ pub fn EditorReply(props: &ToldProps) -> Html {
                 }
                 if props.story.is_some() {
                     <button type="button" id="last-hop" class="button" disabled={at == 0}
-                        onclick={go(FollowCommand::Go(at.saturating_sub(1)))}>{ "Back" }</button>
+                        onclick={go(FollowCommand::Go(at.saturating_sub(1)))}>{ t!("web-back") }</button>
                 }
                 if !speaks {
                     <button type="button" id="next-hop" class="button next" aria-describedby="told" onclick={go(next.1)}>{ next.0 }</button>
                 }
                 if props.story.is_some() {
                     <button type="button" id="end-follow" class="button" hidden={last}
-                        onclick={go(FollowCommand::End)}>{ "End" }</button>
+                        onclick={go(FollowCommand::End)}>{ t!("web-follow-end") }</button>
                 }
                 if props.presenting {
                     { props.list.clone() }
@@ -146,9 +147,9 @@ fn to_moment(bus: &Bus, tour: &Rc<Tour>, back: bool) -> Html {
     };
     let (id, class) = if back { ("last-hop", "button") } else { ("next-hop", "button next") };
     let words = match next {
-        _ if back => "Back".to_owned(),
-        Some(_) => "Next".to_owned(),
-        None => "Now".to_owned(),
+        _ if back => t!("web-back").to_owned(),
+        Some(_) => t!("web-next").to_owned(),
+        None => t!("web-follow-now").to_owned(),
     };
     html! { <button type="button" {id} {class} aria-describedby="told" {onclick}>{ words }</button> }
 }
@@ -157,19 +158,24 @@ fn to_moment(bus: &Bus, tour: &Rc<Tour>, back: bool) -> Html {
 fn back(bus: &Bus, tour: &Rc<Tour>) -> Html {
     let (bus, tour) = (bus.clone(), tour.clone());
     let onclick = Callback::from(move |_: MouseEvent| moments::go(&bus, &tour, tour.at));
-    html! { <button type="button" id="return" class="button" title="Escape" {onclick}>{ "Return" }</button> }
+    html! { <button type="button" id="return" class="button" title="Escape" {onclick}>{ t!("web-follow-return") }</button> }
+}
+
+/// Returns the accessible label for the position among the bookmarks.
+fn bookmark_position(tour: &Tour) -> String {
+    let count = tour.moments.len();
+    match tour.at {
+        Some(at) => t!("web-bookmark-position", number = at + 1, count),
+        None => t!("web-bookmark-count", count),
+    }
 }
 
 /// One bead for each of `count`; the long one is the one that is shown.
-fn beads(here: usize, count: usize, what: &str, title: &str) -> Html {
+fn beads(here: usize, count: usize, label: String, title: &str) -> Html {
     let place = |at: usize| match at.cmp(&here) {
         std::cmp::Ordering::Less => "done",
         std::cmp::Ordering::Equal => "here",
         std::cmp::Ordering::Greater => "",
-    };
-    let label = match here {
-        here if here < count => format!("{what} {} of {count}", here + 1),
-        _ => format!("{count} moments"),
     };
     html! {
         <span class="beads" role="img" aria-label={label} title={title.to_owned()}>
@@ -194,8 +200,8 @@ fn Plate(props: &PlateProps) -> Html {
     html! {
         <>
             <button type="button" id="spotlight" class="button" aria-pressed={props.spot.to_string()}
-                onclick={does(Act::Spot(!props.spot))}>{ "Spotlight" }</button>
-            <button type="button" id="leave" class="button" onclick={does(Act::Screen(Screen::Play))}>{ "Leave" }</button>
+                onclick={does(Act::Spot(!props.spot))}>{ t!("web-follow-spotlight") }</button>
+            <button type="button" id="leave" class="button" onclick={does(Act::Screen(Screen::Play))}>{ t!("web-follow-exit") }</button>
         </>
     }
 }

@@ -2,8 +2,10 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use yew::prelude::*;
 
+use crate::language::{self, LANGUAGES};
 use crate::page::{Act, Bus, Dialog, Screen};
 use crate::panel::faults::{Faults, Group};
 use crate::panel::share::ask;
@@ -53,18 +55,18 @@ pub fn Header(props: &HeaderProps) -> Html {
                 </svg>
                 { "Orrery" }
             </h1>
-            <nav class="tabs" aria-label="Screens">
-                { tab(Screen::Play, "Play") }
-                { tab(Screen::Learn, "Learn") }
-                { tab(Screen::Present, "Present") }
+            <nav class="tabs" aria-label={t!("web-header-modes")}>
+                { tab(Screen::Play, t!("web-header-play")) }
+                { tab(Screen::Learn, t!("web-header-learn")) }
+                { tab(Screen::Present, t!("web-header-present")) }
             </nav>
             <span class="space"></span>
             <button type="button" class="button plain wide" onclick={dialog(Dialog::Fidelity)}>
-                { format!("A simulation of Kubernetes {}", props.version) }
+                { t!("web-header-version", version = props.version) }
             </button>
-            <button type="button" class="button wide" title="Ctrl-K" onclick={dialog(Dialog::Find)}>{ "Find" }</button>
+            <button type="button" class="button wide" title="Ctrl-K" onclick={dialog(Dialog::Find)}>{ t!("web-find") }</button>
             <Faults groups={props.faults.clone()} />
-            <button type="button" class="button soft" onclick={share}>{ "Share" }</button>
+            <button type="button" class="button soft" onclick={share}>{ t!("web-header-share") }</button>
             <More outline={props.outline} stopped={props.stopped} />
         </header>
     }
@@ -81,7 +83,7 @@ struct MoreProps {
 fn More(props: &MoreProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let chosen = use_state(theme::current);
-    let palette = |(theme, _, words): (Theme, &str, &'static str)| {
+    let palette = |(theme, _, words): (Theme, &str, i18n::Message)| {
         let chosen = chosen.clone();
         let open = *chosen == theme;
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -90,7 +92,7 @@ fn More(props: &MoreProps) -> Html {
         });
         html! {
             <button type="button" class={classes!(open.then_some("open"))} aria-pressed={open.to_string()} {onclick}>
-                { words }
+                { words.text() }
             </button>
         }
     };
@@ -102,26 +104,30 @@ fn More(props: &MoreProps) -> Html {
         });
         html! { <li><button type="button" {onclick}><span>{ words }</span><kbd>{ key }</kbd></button></li> }
     };
-    let outline = if props.outline { "Close the outline" } else { "Outline" };
+    let outline = if props.outline { t!("web-header-close-tree") } else { t!("web-tree") };
     html! {
         <details class="menu" id="more">
-            <summary class="button icon" aria-label="More">
+            <summary class="button icon" aria-label={t!("web-header-more")}>
                 <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
                     <path d="M3 8h.01M8 8h.01M13 8h.01" stroke-width="2.5" />
                 </svg>
             </summary>
             <div class="popup">
-                <h2 id="theme-title">{ "Colours" }</h2>
+                <h2 id="theme-title">{ t!("web-header-theme") }</h2>
                 <div class="choice" role="group" aria-labelledby="theme-title">{ for Theme::ALL.into_iter().map(palette) }</div>
+                <h2 id="language-title">{ t!("web-header-language") }</h2>
+                <div class="choice" role="group" aria-labelledby="language-title">
+                    { for LANGUAGES.into_iter().map(|(code, name)| language::button(code, name, &bus)) }
+                </div>
                 <ul>
-                    { row("A new cluster", "", Act::Dialog(Some(Dialog::Settings))) }
-                    { row("For a class", "", Act::Dialog(Some(Dialog::Teach))) }
-                    { row("Find an object", "Ctrl-K", Act::Dialog(Some(Dialog::Find))) }
+                    { row(t!("web-new-cluster"), "", Act::Dialog(Some(Dialog::Settings))) }
+                    { row(t!("web-teach"), "", Act::Dialog(Some(Dialog::Teach))) }
+                    { row(t!("web-header-find-object"), "Ctrl-K", Act::Dialog(Some(Dialog::Find))) }
                     { row(outline, "f", Act::Outline(!props.outline)) }
-                    { row("Keys", "?", Act::Dialog(Some(Dialog::Help))) }
-                    { row("What is modelled", "", Act::Dialog(Some(Dialog::Fidelity))) }
+                    { row(t!("web-shortcuts"), "?", Act::Dialog(Some(Dialog::Help))) }
+                    { row(t!("web-fidelity"), "", Act::Dialog(Some(Dialog::Fidelity))) }
                     if props.stopped {
-                        { row("Why the model stopped", "", Act::Dialog(Some(Dialog::Report))) }
+                        { row(t!("web-header-crash-report"), "", Act::Dialog(Some(Dialog::Report))) }
                     }
                 </ul>
             </div>

@@ -5,6 +5,7 @@ mod why;
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Action, Fact, Inspection, Item, Key, State, StatusIcon, Value, Written};
 use yew::prelude::*;
 
@@ -52,6 +53,7 @@ pub struct InspectorProps {
 /// The inspector.
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
+    crate::language::use_language();
     let body = match (&props.inspection, &props.item, &props.selected) {
         (Some(seen), ..) => {
             html! { <Seen seen={seen.clone()} written={props.written.clone()} closer={props.closer} /> }
@@ -65,7 +67,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         (None, None, None) => html! { <Hello victim={props.victim.clone()} /> },
     };
     html! {
-        <aside class="inspector" id="inspector" aria-label="Inspector" tabindex="-1">
+        <aside class="inspector" id="inspector" aria-label={t!("web-inspector-label")} tabindex="-1">
             <Handle folds={props.folds} />
             { body }
         </aside>
@@ -89,7 +91,7 @@ fn Handle(props: &HandleProps) -> Html {
     });
     html! {
         <button type="button" class="handle" {onclick} aria-expanded={(!folded).to_string()}
-            aria-label={if folded { "Open the inspector" } else { "Fold the inspector away" }}><i></i></button>
+            aria-label={if folded { t!("web-inspector-expand") } else { t!("web-inspector-collapse") }}><i></i></button>
     }
 }
 
@@ -122,11 +124,11 @@ fn Part(props: &PartProps) -> Html {
     let (does, without) = (about::does(item.kind), about::without(item.kind));
     let off = item.state.mark == StatusIcon::Off;
     let actions = faults::of(item);
-    let place = if without.is_empty() { kind(item.kind) } else { "Part of Kubernetes" };
+    let place = if without.is_empty() { kind(item.kind) } else { t!("web-inspector-component") };
     html! {
         <>
             { head(place, &item.label, Some(&item.state)) }
-            <div class="body" tabindex="0" role="region" aria-label="Details">
+            <div class="body" tabindex="0" role="region" aria-label={t!("web-details")}>
                 <p class="lead">{ if off { without } else { does } }</p>
                 if off {
                     <p>{ does }</p>
@@ -151,18 +153,18 @@ fn Seen(props: &SeenProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let tab = use_state(|| Tab::Why);
     let seen = &props.seen;
-    let mut tabs = vec![(Tab::Why, "Why?".to_owned())];
+    let mut tabs = vec![(Tab::Why, t!("web-inspector-why").to_owned())];
     if !seen.summary.is_empty() {
-        tabs.push((Tab::Summary, "Summary".into()));
+        tabs.push((Tab::Summary, t!("web-inspector-summary").into()));
     }
     if !seen.yaml.is_empty() {
         tabs.push((Tab::Yaml, "YAML".into()));
     }
     if !seen.events.is_empty() {
-        tabs.push((Tab::Events, format!("Events {}", seen.events.len())));
+        tabs.push((Tab::Events, t!("web-inspector-events", count = seen.events.len())));
     }
     if !seen.logs.is_empty() {
-        tabs.push((Tab::Log, "Log".into()));
+        tabs.push((Tab::Log, t!("web-inspector-logs").into()));
     }
     let open = if tabs.iter().any(|(has, _)| *has == *tab) { *tab } else { Tab::Why };
     let part = match open {
@@ -176,15 +178,19 @@ fn Seen(props: &SeenProps) -> Html {
             }) }
         },
     };
-    let gone = State { mark: StatusIcon::Off, word: "gone".into(), note: String::new() };
+    let gone = State {
+        mark: StatusIcon::Off,
+        word: t!("web-inspector-deleted").into(),
+        note: String::new(),
+    };
     let state = if seen.gone { &gone } else { &seen.state };
     html! {
         <>
             { head(&seen.place, &seen.title, Some(state)) }
             if props.closer && !seen.gone {
-                <button type="button" class="button closer" onclick={bus.act.reform(|_| Act::Closer)}>{ "Its diagram" }</button>
+                <button type="button" class="button closer" onclick={bus.act.reform(|_| Act::Closer)}>{ t!("web-inspector-open-diagram") }</button>
             }
-            <div class="tabs" role="group" aria-label="About the object">
+            <div class="tabs" role="group" aria-label={t!("web-inspector-tabs")}>
                 { for tabs.into_iter().map(|(of, words)| {
                     let setter = tab.setter();
                     let onclick = Callback::from(move |_: MouseEvent| setter.set(of));
@@ -194,10 +200,10 @@ fn Seen(props: &SeenProps) -> Html {
                     }
                 }) }
             </div>
-            <div class="body" tabindex="0" role="region" aria-label="Details">
+            <div class="body" tabindex="0" role="region" aria-label={t!("web-details")}>
                 { props.written.as_ref().map(|written| why::written(written, &bus)).unwrap_or_default() }
                 if seen.gone && open != Tab::Why {
-                    <p class="quiet">{ "So it was when it was last seen." }</p>
+                    <p class="quiet">{ t!("web-inspector-last-known") }</p>
                 }
                 { part }
             </div>
@@ -261,7 +267,7 @@ pub fn value(text: &str, key: &Key, value: Value, stop: bool, bus: &Bus) -> Html
     let (bus, key) = (bus.clone(), key.clone());
     let onclick = Callback::from(move |_: MouseEvent| bus.who(&key, &value));
     html! {
-        <button type="button" class="link value" title="Who wrote this?" tabindex={if stop { "0" } else { "-1" }} {onclick}>
+        <button type="button" class="link value" title={t!("web-inspector-who")} tabindex={if stop { "0" } else { "-1" }} {onclick}>
             { text }
         </button>
     }
@@ -292,7 +298,7 @@ fn yaml(seen: &Inspection, bus: &Bus) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| act.emit(Act::Edit(text.clone())));
     html! {
         <>
-            <p><button type="button" class="button soft" {onclick}>{ "Open in the editor" }</button></p>
+            <p><button type="button" class="button soft" {onclick}>{ t!("web-inspector-edit") }</button></p>
             <pre class="yaml" onkeydown={Callback::from(rove)}>
                 { for seen.yaml.lines().enumerate().map(|(at, text)| written_line(at, text, seen, bus)) }
             </pre>
@@ -321,7 +327,7 @@ fn events(seen: &Inspection) -> Html {
                     <p>
                         <b class="when">{ moment(event.at) }</b>
                         <strong>{ &event.reason }</strong>
-                        <span class="quiet">{ if event.count > 1 { format!("{} times", event.count) } else { String::new() } }</span>
+                        <span class="quiet">{ if event.count > 1 { t!("web-inspector-event-count", count = event.count) } else { String::new() } }</span>
                     </p>
                     <p>{ &event.message }</p>
                     <p class="note quiet">{ &event.from }</p>

@@ -45,10 +45,11 @@ pub fn Learn(props: &LearnProps) -> Html {
     if let Some(recording) = props.recording.clone() {
         return html! { <Record {recording} /> };
     }
-    let class = class::link();
+    // A run that is only being viewed can't be submitted or reported to an LMS.
+    let class = class::link().filter(|_| !props.visits);
     match (&props.lesson, class) {
         // Who has left the lesson of a class comes back to it by the same door.
-        (lesson, Some(link)) if lesson.is_none() || class::pupil().is_none() => {
+        (lesson, Some(link)) if lesson.is_none() || crate::student::name().is_none() => {
             html! { <Door {link} open={lesson.is_some()} onbegin={turn} /> }
         }
         (Some(lesson), class) => html! {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Clock, Command, Micros, TerminalCommand, TimeCommand};
 use yew::prelude::*;
 
@@ -77,10 +78,10 @@ pub fn Moments(props: &MomentsProps) -> Html {
         without.moments.remove(at);
         html! {
             <li key={format!("{} {}", named.branch, named.at)}>
-                <Field value={named.name.clone()} {typed} maxlength="80" label={format!("Name of {}", minutes(named.at))} />
+                <Field value={named.name.clone()} {typed} maxlength="80" label={t!("web-bookmark-name", time = minutes(named.at))} />
                 <span class="quiet">{ minutes(named.at) }</span>
-                <button type="button" class="button" onclick={show}>{ "Show" }</button>
-                <button type="button" class="button" onclick={act(Act::Tour(without))}>{ "Remove" }</button>
+                <button type="button" class="button" onclick={show}>{ t!("web-bookmark-show") }</button>
+                <button type="button" class="button" onclick={act(Act::Tour(without))}>{ t!("web-bookmark-remove") }</button>
             </li>
         }
     };
@@ -90,17 +91,17 @@ pub fn Moments(props: &MomentsProps) -> Html {
     });
     html! {
         <details class="menu branches" id="moments">
-            <summary class="button">{ "Moments" }</summary>
+            <summary class="button">{ t!("web-bookmark-menu") }</summary>
             <div class="popup up">
                 if tour.moments.is_empty() {
-                    <p>{ "Name the moments that you want to show. Page Down then goes from one to the next, and Escape back to where you were." }</p>
+                    <p>{ t!("web-bookmark-empty") }</p>
                 }
                 <ul>{ for (0..tour.moments.len()).map(row) }</ul>
                 <p class="row">
-                    <button type="button" class="button" onclick={act(Act::Name)}>{ "Name this moment" }</button>
-                    <button type="button" class="button" onclick={act(Act::NameDeeds)}>{ "Take all that was done" }</button>
+                    <button type="button" class="button" onclick={act(Act::Name)}>{ t!("web-bookmark-add") }</button>
+                    <button type="button" class="button" onclick={act(Act::NameDeeds)}>{ t!("web-bookmark-add-all") }</button>
                     if let Some(link) = link {
-                        <Copy text={link} label="Copy a link to this talk" />
+                        <Copy text={link} label={t!("web-bookmark-copy")} />
                     }
                 </p>
             </div>
@@ -112,5 +113,5 @@ pub fn Moments(props: &MomentsProps) -> Html {
 pub fn name_of(track: &Track, branch: u32, at: Micros) -> String {
     let milestones = track.branch(branch).map(|branch| &branch.milestones[..]).unwrap_or_default();
     let last = milestones.iter().rfind(|milestone| milestone.at <= at);
-    last.map_or_else(|| format!("At {}", minutes(at)), |milestone| milestone.text.clone())
+    last.map_or_else(|| minutes(at), |milestone| milestone.text.clone())
 }

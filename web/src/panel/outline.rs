@@ -6,6 +6,7 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use i18n::t;
 use protocol::{Item, Key, Kind};
 use yew::prelude::*;
 
@@ -91,21 +92,21 @@ pub fn Outline(props: &OutlineProps) -> Html {
         Callback::from(move |_: MouseEvent| act.emit(Act::Outline(false)))
     };
     html! {
-        <section class={classes!("outline", props.open.then_some("open"))} aria-label="Outline">
+        <section class={classes!("outline", props.open.then_some("open"))} aria-label={t!("web-tree")}>
             if props.open {
                 <div class="bar">
-                    <h2>{ "Outline" }</h2><span class="space"></span>
-                    <button type="button" class="button" onclick={close}>{ "Close" }</button>
+                    <h2>{ t!("web-tree") }</h2><span class="space"></span>
+                    <button type="button" class="button" onclick={close}>{ t!("web-close") }</button>
                 </div>
             }
-            <div class="tree" role="tree" aria-label="Outline of the cluster" ref={tree} {onkeydown}>
+            <div class="tree" role="tree" aria-label={t!("web-tree-label")} ref={tree} {onkeydown}>
                 { for rows[..shown].iter().enumerate().map(|(i, row)| html! {
                     <Line key={row.item.key.clone()} row={row.clone()} index={i} at={i == at}
                         selected={props.selected.as_deref() == Some(row.item.key.as_str())} />
                 }) }
             </div>
             if rows.len() > shown {
-                <p class="quiet note">{ format!("{} more are not listed. Use kubectl get in the terminal.", rows.len() - shown) }</p>
+                <p class="quiet note">{ t!("web-tree-more", count = rows.len() - shown) }</p>
             }
         </section>
     }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::{Message, msg, t};
 use protocol::{Command, Look, Micros, TimeCommand};
 use yew::prelude::*;
 
@@ -41,29 +42,29 @@ pub fn Past(props: &PastProps) -> Html {
     let PastProps { look, at, track, compares } = props;
     let other = track.branch(look.branch).filter(|branch| branch.id != track.runs);
     let place = match other {
-        Some(branch) => format!("On the branch \"{}\".", branch.name),
+        Some(branch) => t!("web-history-on-branch", name = branch.name),
         None => match look.now.saturating_sub(*at) {
-            ..1_000_000 => "A moment ago.".into(),
-            ago => format!("{} ago.", span(ago)),
+            ..1_000_000 => t!("web-time-moment-ago").into(),
+            ago => span(ago),
         },
     };
     html! {
-        <div class="bygone" role="group" aria-label="The past">
+        <div class="bygone" role="group" aria-label={t!("web-history-label")}>
             if let Some(progress) = look.progress {
-                <strong>{ format!("On the way to {}", moment(look.at)) }</strong>
-                <progress aria-label="How far it is" value={format!("{progress:.2}")}></progress>
+                <strong>{ t!("web-history-seeking", time = moment(look.at)) }</strong>
+                <progress aria-label={t!("web-history-progress")} value={format!("{progress:.2}")}></progress>
             } else {
-                <strong>{ format!("You look at {}", moment(*at)) }</strong>
-                <p>{ place }{ " Nothing changes here; whatever you do starts a new branch." }</p>
+                <strong>{ t!("web-history-viewing", time = moment(*at)) }</strong>
+                <p>{ place }{ " " }{ t!("web-history-read-only") }</p>
             }
             <span class="space"></span>
             if let Some(branch) = other {
-                { button(&bus, "Go on with it", "", TimeCommand::Switch(branch.id)) }
+                { button(&bus, t!("web-history-switch-here"), "", TimeCommand::Switch(branch.id)) }
             }
             if *compares {
-                { button(&bus, "Leave the comparison", "", TimeCommand::Compare(None)) }
+                { button(&bus, t!("web-history-stop-comparing"), "", TimeCommand::Compare(None)) }
             }
-            { button(&bus, "Back to now", "primary", TimeCommand::Now) }
+            { button(&bus, t!("web-history-now"), "primary", TimeCommand::Now) }
         </div>
     }
 }
@@ -80,11 +81,21 @@ pub struct UndoProps {
 pub fn Undo(props: &UndoProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let ways = [
-        ("Undo", "Ctrl-Z", TimeCommand::Undo, "M6 2 2 6l4 4M2.5 6H10a4 4 0 0 1 0 8H7"),
-        ("Redo", "Ctrl-Shift-Z", TimeCommand::Redo, "m10 2 4 4-4 4M13.5 6H6a4 4 0 0 0 0 8h3"),
+        (
+            msg!("web-history-undo"),
+            "Ctrl-Z",
+            TimeCommand::Undo,
+            "M6 2 2 6l4 4M2.5 6H10a4 4 0 0 1 0 8H7",
+        ),
+        (
+            msg!("web-history-redo"),
+            "Ctrl-Shift-Z",
+            TimeCommand::Redo,
+            "m10 2 4 4-4 4M13.5 6H6a4 4 0 0 0 0 8h3",
+        ),
     ];
     let way = |(text, (word, title, command, d)): (&Option<String>, _)| {
-        let words = format!("{word} {}", text.as_ref()?);
+        let words = Message::format(word, &[("action", text.as_ref()?)]);
         let send = bus.send.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             send.emit(Command::Time(TimeCommand::clone(&command)));
@@ -122,26 +133,28 @@ pub fn Branches(props: &BranchesProps) -> Html {
         let typed = Callback::from(move |name: String| {
             send.emit(Command::Time(TimeCommand::Rename { branch: id, name }));
         });
-        let from = branch.from.map_or_else(String::new, |(_, at)| format!("from {}", minutes(at)));
+        let from = branch
+            .from
+            .map_or_else(String::new, |(_, at)| t!("web-history-branch-start", time = minutes(at)));
         html! {
             <li key={id}>
-                <Field value={branch.name.clone()} {typed} label={format!("Name of branch {}", id + 1)} />
+                <Field value={branch.name.clone()} {typed} label={t!("web-history-branch-name", number = id + 1)} />
                 <span class="quiet">{ from }</span>
                 if id == track.runs {
-                    <span class="quiet">{ "runs" }</span>
+                    <span class="quiet">{ t!("web-history-branch-current") }</span>
                 } else {
                     if shown != id {
-                        { button(&bus, "Compare", "", TimeCommand::Compare(Some(id))) }
+                        { button(&bus, t!("web-history-compare"), "", TimeCommand::Compare(Some(id))) }
                     }
-                    { button(&bus, "Look", "", TimeCommand::Go { branch: Some(id), at: end }) }
-                    { button(&bus, "Go on", "", TimeCommand::Switch(id)) }
+                    { button(&bus, t!("web-view"), "", TimeCommand::Go { branch: Some(id), at: end }) }
+                    { button(&bus, t!("web-history-switch"), "", TimeCommand::Switch(id)) }
                 }
             </li>
         }
     };
     html! {
         <details class="menu branches">
-            <summary class="button" aria-label={format!("{} branches", track.branches.len())}>
+            <summary class="button" aria-label={t!("web-history-branches", count = track.branches.len())}>
                 <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="M1 4h14M4 4l3 8h7" /></svg>
                 { track.branches.len() }
             </summary>

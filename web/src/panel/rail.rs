@@ -1,5 +1,6 @@
 //! The rail: the diagrams in the order of the course, in groups that are known by the silhouette of what they show.
 
+use i18n::t;
 use protocol::View;
 use yew::prelude::*;
 
@@ -42,7 +43,7 @@ pub fn Rail(props: &RailProps) -> Html {
         }
     };
     html! {
-        <nav class="rail" aria-label="Diagrams"><ul>{ for View::groups().map(group) }</ul></nav>
+        <nav class="rail" aria-label={t!("web-diagrams")}><ul>{ for View::groups().map(group) }</ul></nav>
     }
 }
 

@@ -1,6 +1,7 @@
 //! A new cluster: its machines, whose they are, and what it starts with.
 
 use gloo_timers::callback::Timeout;
+use i18n::{Message, msg, t};
 use protocol::{Command, Start};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -15,12 +16,12 @@ use crate::session;
 const FILE_MAX: f64 = 3_000_000.0;
 
 /// Add-ons as scenario files name them, what each is good for, and whether the page's first cluster has it.
-const ADDONS: [(&str, &str, bool); 5] = [
-    ("dns", "DNS: Services have names", true),
-    ("ingress", "Ingress: one door for web traffic from outside", true),
-    ("gateway", "Gateway API: the newer way to make that door", false),
-    ("metrics", "Metrics: for kubectl top and for autoscalers", true),
-    ("storage", "Storage: volumes are made when somebody asks", true),
+const ADDONS: [(&str, Message, bool); 5] = [
+    ("dns", msg!("web-cluster-dns"), true),
+    ("ingress", msg!("web-cluster-ingress"), true),
+    ("gateway", msg!("web-cluster-gateway"), false),
+    ("metrics", msg!("web-cluster-metrics"), true),
+    ("storage", msg!("web-cluster-storage"), true),
 ];
 
 /// The fields that take a number, with the least and the most.
@@ -74,7 +75,7 @@ pub fn Settings() -> Html {
     let before = session::before().map(|before| {
         let start = start.clone();
         let onclick = Callback::from(move |_: MouseEvent| start.emit(Start::Share(before.clone())));
-        html! { <button type="button" class="button" {onclick}>{ "Back to the one before" }</button> }
+        html! { <button type="button" class="button" {onclick}>{ t!("web-cluster-previous") }</button> }
     });
     let onchange = Callback::from(move |event: Event| {
         let input = event.target_dyn_into::<HtmlInputElement>();
@@ -100,36 +101,36 @@ pub fn Settings() -> Html {
     };
     html! {
         <>
-            <p>{ "It takes the place of the one that runs, which the browser keeps for you." }</p>
+            <p>{ t!("web-cluster-intro") }</p>
             <form class="form" {onsubmit}>
-                { field("nodes", "Nodes", "3", "up to 5,000") }
-                { field("cpu", "CPU of each", "4", "cores, or 500m") }
-                { field("memory", "Memory of each", "8Gi", "") }
-                { field("zones", "Zones", "", "a, b, c") }
+                { field("nodes", t!("web-nodes"), "3", t!("web-cluster-nodes-note")) }
+                { field("cpu", t!("web-cluster-cpu"), "4", t!("web-cluster-cpu-note")) }
+                { field("memory", t!("web-cluster-memory"), "8Gi", "") }
+                { field("zones", t!("web-cluster-zones"), "", "a, b, c") }
                 <label>
-                    <span>{ "Machines" }</span>
+                    <span>{ t!("web-cluster-provider") }</span>
                     <select name="provider">
-                        <option value="none" selected=true>{ "your own" }</option>
-                        <option value="aws">{ "of AWS" }</option>
-                        <option value="digitalocean">{ "of DigitalOcean" }</option>
+                        <option value="none" selected=true>{ t!("web-cluster-provider-none") }</option>
+                        <option value="aws">{ "AWS" }</option>
+                        <option value="digitalocean">{ "DigitalOcean" }</option>
                     </select>
-                    <span class="quiet">{ "a cloud has load balancers and disks" }</span>
+                    <span class="quiet">{ t!("web-cluster-provider-note") }</span>
                 </label>
                 <fieldset>
-                    <legend>{ "It comes with" }</legend>
-                    { for ADDONS.iter().map(|(name, words, usual)| check(name, words, *usual)) }
-                    { check("control-plane", "Control plane as a node: its parts are pods (on your own machines, with one etcd)", true) }
+                    <legend>{ t!("web-cluster-addons") }</legend>
+                    { for ADDONS.iter().map(|(name, words, usual)| check(name, words.text(), *usual)) }
+                    { check("control-plane", t!("web-cluster-control-plane"), true) }
                 </fieldset>
-                { field("etcd", "Members of etcd", "1", "of 3, one may fail") }
-                { field("proxy-delay", "Delay of rules", "", "2s: nodes learn of Services late") }
-                { field("seed", "Seed", "1", "the same seed, the same run") }
+                { field("etcd", t!("web-cluster-etcd"), "1", t!("web-cluster-etcd-note")) }
+                { field("proxy-delay", t!("web-cluster-proxy-delay"), "", t!("web-cluster-proxy-delay-note")) }
+                { field("seed", t!("web-cluster-seed"), "1", t!("web-cluster-seed-note")) }
                 <p class="end">
                     { before.unwrap_or_default() }
-                    <button type="button" class="button" onclick={sample}>{ "Start with the sample" }</button>
-                    <button type="submit" class="button primary">{ "Start empty" }</button>
+                    <button type="button" class="button" onclick={sample}>{ t!("web-cluster-start-sample") }</button>
+                    <button type="submit" class="button primary">{ t!("web-cluster-start-empty") }</button>
                 </p>
             </form>
-            <label class="fileline">{ "Or open a file: a scenario, a lesson, a saved run, or what kubectl get -o yaml prints of your cluster " }
+            <label class="fileline">{ t!("web-cluster-open-file") }{ " " }
                 <input type="file" accept=".yaml,.yml,.json,.txt,text/yaml,text/plain" {onchange} />
             </label>
         </>
@@ -204,7 +205,7 @@ fn file_of(wish: &Wish) -> String {
 pub fn read(bus: &Bus, file: &web_sys::File, taken: Callback<String>) {
     if file.size() > FILE_MAX {
         bus.act.emit(Act::Dialog(None));
-        return bus.act.emit(Act::Tell(Notice::bad("This file is too large to be a cluster.")));
+        return bus.act.emit(Act::Tell(Notice::bad(t!("web-cluster-file-too-large"))));
     }
     read_as(file, "utf-8", taken);
 }

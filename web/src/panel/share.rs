@@ -2,21 +2,26 @@
 
 use std::rc::Rc;
 
+use i18n::{Message, msg, t};
 use protocol::{Command, Item, LinkCommand, Moment, Talk, View};
 use qrcodegen::{QrCode, QrCodeEcc};
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::board::Board;
+use crate::clipboard::copy;
 use crate::page::{Act, Bus, Dialog, Shared};
-use crate::panel::dialogs::{Copy, copy};
+use crate::panel::dialogs::Copy;
 use crate::panel::learn::remedy;
 use crate::stage::{save_text, still};
 use crate::words::{kind, moment};
 
 /// How long a link may be: to fit anywhere, into mail and chat, and at all.
-const LENGTHS: [(usize, &str); 3] =
-    [(300, "anywhere"), (1_900, "mail and chat"), (8_000, "may be cut")];
+const LENGTHS: [(usize, Message); 3] = [
+    (300, msg!("web-share-fits-anywhere")),
+    (1_900, msg!("web-share-fits-mail")),
+    (8_000, msg!("web-share-truncated")),
+];
 /// Cameras do not read finer pictures.
 const SCANNED_MAX: usize = 1_300;
 
@@ -46,13 +51,15 @@ pub fn ShareForm(props: &ShareProps) -> Html {
             </button>
         }
     };
-    let here =
-        share.moment.as_ref().map_or("At this moment".into(), |at| format!("At {}", moment(at.at)));
+    let here = share
+        .moment
+        .as_ref()
+        .map_or(t!("web-share-at-now").into(), |at| t!("web-share-at", time = moment(at.at)));
     html! {
         <>
-            <p>{ "Whoever opens the link repeats what you did. Nothing is sent to a server." }</p>
-            <p class="choice" role="group" aria-label="It opens">
-                { choice(false, here) }{ choice(true, "From the start".into()) }
+            <p>{ t!("web-share-intro") }</p>
+            <p class="choice" role="group" aria-label={t!("web-share-start")}>
+                { choice(false, here) }{ choice(true, t!("web-share-from-start").into()) }
             </p>
             <Made share={share.clone()} view={props.view} />
             <Question about={props.about.clone()} />
@@ -97,17 +104,17 @@ fn Question(props: &QuestionProps) -> Html {
         })
     };
     let about = about.map_or_else(
-        || "Select something on the stage first to point at it.".to_owned(),
-        |item| format!("It points at {} {}.", kind(item.kind), item.label),
+        || t!("web-share-select").to_owned(),
+        |item| t!("web-share-about", kind = kind(item.kind), name = item.label),
     );
     html! {
         <form class="talkform" {onsubmit}>
-            <label for="asks">{ "Or ask somebody about this moment" }</label>
+            <label for="asks">{ t!("web-share-question") }</label>
             <div class="linkrow">
-                <input id="asks" name="asks" type="text" maxlength="400" autocomplete="off" placeholder="Why does nobody answer?" />
-                <button type="submit" class="button soft">{ "Ask" }</button>
+                <input id="asks" name="asks" type="text" maxlength="400" autocomplete="off" placeholder={t!("web-share-question-example")} />
+                <button type="submit" class="button soft">{ t!("web-share-ask") }</button>
             </div>
-            <p class="note quiet">{ about }{ " Ask copies a link; whoever opens it can send back what they did." }</p>
+            <p class="note quiet">{ about }{ " " }{ t!("web-share-ask-note") }</p>
         </form>
     }
 }
@@ -137,15 +144,15 @@ pub fn AnswerForm(props: &AnswerProps) -> Html {
     };
     html! {
         <>
-            <p>{ "Send the link to whoever asked. They see what you did, and the cluster with it and without it." }</p>
-            <ol class="did" aria-label="What you did">{ for done.map(|done| html! { <li>{ remedy(done) }</li> }) }</ol>
+            <p>{ t!("web-share-answer-intro") }</p>
+            <ol class="did" aria-label={t!("web-your-actions")}>{ for done.map(|done| html! { <li>{ remedy(done) }</li> }) }</ol>
             <form class="talkform" {onsubmit}>
                 <div class="linkrow">
-                    <input name="says" type="text" maxlength="400" autocomplete="off" aria-label="Say something with it"
-                        placeholder="Say something with it" />
-                    <input name="by" type="text" maxlength="60" size="12" autocomplete="name" aria-label="Your name"
-                        placeholder="Your name" />
-                    <button type="submit" class="button soft">{ "Add" }</button>
+                    <input name="says" type="text" maxlength="400" autocomplete="off" aria-label={t!("web-share-comment")}
+                        placeholder={t!("web-share-comment")} />
+                    <input name="by" type="text" maxlength="60" size="12" autocomplete="name" aria-label={t!("web-share-name")}
+                        placeholder={t!("web-share-name")} />
+                    <button type="submit" class="button soft">{ t!("web-share-add") }</button>
                 </div>
             </form>
             <Made share={props.share.clone()} />
@@ -172,39 +179,44 @@ struct MadeProps {
 /// The link with its length, as a picture, and the other ways to hand the cluster on.
 #[component]
 fn Made(props: &MadeProps) -> Html {
+    crate::language::use_language();
     let Shared { fragment, moment, copies, .. } = &props.share;
     let link = fragment.as_ref().map(|fragment| AttrValue::from(format!("{}{fragment}", here())));
     use_effect_with((link.clone(), *copies), |(link, copies)| {
-        link.iter().filter(|_| *copies).for_each(|link| copy(link));
+        if let Some(link) = link.as_ref().filter(|_| *copies) {
+            copy(link);
+        }
     });
-    let Some(link) = link else { return html! { <p role="status">{ "Making the link…" }</p> } };
+    let Some(link) = link else {
+        return html! { <p role="status">{ t!("web-share-creating") }</p> };
+    };
     let length = link.len();
     let level = LENGTHS.iter().position(|(most, _)| length <= *most).unwrap_or(LENGTHS.len());
     html! {
         <div class="made">
             <div class="linkrow">
-                <input id="share-link" class="field" aria-label="Link" readonly=true value={link.clone()} />
-                <Copy text={link.clone()} label="Copy" primary=true copied={*copies} />
+                <input id="share-link" class="field" aria-label={t!("web-share-link")} readonly=true value={link.clone()} />
+                <Copy text={link.clone()} label={t!("web-copy")} primary=true copied={*copies} />
             </div>
-            <div class={format!("meter level-{level}")} role="group" aria-label="How far it gets">
+            <div class={format!("meter level-{level}")} role="group" aria-label={t!("web-share-length")}>
                 { for LENGTHS.iter().enumerate().map(|(at, (most, words))| html! {
                     <div class={classes!((at <= level.min(2)).then_some("on"))}>
                         <i></i>
                         if at == level.min(2) {
-                            <b>{ format!("{length}") }</b>{ format!(" of {most}: {words}") }
+                            <b>{ format!("{length}") }</b>{ " " }{ t!("web-share-limit", limit = most, note = words.text()) }
                         } else {
-                            { format!("{most}: {words}") }
+                            { format!("{most}: {}", words.text()) }
                         }
                     </div>
                 }) }
             </div>
             if level == LENGTHS.len() {
-                <p>{ "Most programs cut a link of this length. Save the run as a file, and send that." }</p>
+                <p>{ t!("web-share-too-long") }</p>
             }
             <Scan link={link.clone()} />
             <Ways link={link.clone()} view={props.view} board={props.share.board.clone()} />
             if let Some(Moment { trace, .. }) = moment {
-                <p class="note quiet">{ "Whoever opens it is told whether their cluster is in the same state as yours: " }
+                <p class="note quiet">{ t!("web-share-checksum") }{ " " }
                     <code id="share-trace">{ trace }</code></p>
             }
         </div>
@@ -219,6 +231,7 @@ struct ScanProps {
 /// The link for a camera, and for slides and paper.
 #[component]
 fn Scan(props: &ScanProps) -> Html {
+    crate::language::use_language();
     let picture = {
         let link = props.link.clone();
         Callback::from(move |_: MouseEvent| {
@@ -228,14 +241,14 @@ fn Scan(props: &ScanProps) -> Html {
             }
         })
     };
-    let code = scanned(&props.link, "Scan to open");
+    let code = scanned(&props.link, t!("web-share-scan"));
     if code == Html::default() {
         return code;
     }
     html! {
         <div class="scans">
             { code }
-            <button type="button" class="button" onclick={picture}>{ "Save the code as SVG" }</button>
+            <button type="button" class="button" onclick={picture}>{ t!("web-share-save-qr") }</button>
         </div>
     }
 }
@@ -269,19 +282,19 @@ fn Ways(props: &WaysProps) -> Html {
         .map(|view| AttrValue::from(element(&props.link, view, &still(view, &props.board))));
     html! {
         <>
-            <ul class="ways" aria-label="Other ways">
+            <ul class="ways" aria-label={t!("web-share-other")}>
                 if props.view.is_some() {
-                    <li><button type="button" class="button" onclick={embed} aria-expanded={embeds.to_string()}>{ "Embed code" }</button></li>
-                    <li><button type="button" class="button" onclick={teach}>{ "Class link" }</button></li>
+                    <li><button type="button" class="button" onclick={embed} aria-expanded={embeds.to_string()}>{ t!("web-share-embed") }</button></li>
+                    <li><button type="button" class="button" onclick={teach}>{ t!("web-class-link") }</button></li>
                 }
-                <li><button type="button" class="button" onclick={file}>{ "Save as a file" }</button></li>
+                <li><button type="button" class="button" onclick={file}>{ t!("web-share-save") }</button></li>
             </ul>
             if let Some(code) = code {
                 <div class="embed">
-                    <label for="embed-code">{ "Put this into your page. It becomes a live figure of the diagram that is open." }</label>
+                    <label for="embed-code">{ t!("web-share-embed-note") }</label>
                     <div class="linkrow">
                         <textarea id="embed-code" class="field" readonly=true rows="4" spellcheck="false" value={code.clone()} />
-                        <Copy text={code} label="Copy the code" />
+                        <Copy text={code} label={t!("web-copy-code")} />
                     </div>
                 </div>
             }
@@ -311,18 +324,19 @@ pub struct WallProps {
 /// The link for those who sit before a wall; a click makes it as large as the wall.
 #[component]
 pub fn Wall(props: &WallProps) -> Html {
+    crate::language::use_language();
     let large = use_state(|| false);
     let onclick = {
         let large = large.clone();
         Callback::from(move |_: MouseEvent| large.set(!*large))
     };
-    let code = scanned(&format!("{}{}", here(), props.link), "Open it on your screen");
+    let code = scanned(&format!("{}{}", here(), props.link), t!("web-share-open-yours"));
     if code == Html::default() {
         return code;
     }
     html! {
         <button type="button" class={classes!("wall", large.then_some("large"))} {onclick} aria-pressed={large.to_string()}
-            aria-label="Open it on your screen: the code, large">{ code }</button>
+            aria-label={t!("web-share-enlarge")}>{ code }</button>
     }
 }
 
@@ -365,7 +379,7 @@ pub fn scanned(link: &str, words: &str) -> Html {
     let Some(code) = Code::of(link) else { return Html::default() };
     html! {
         <figure class="scan">
-            <svg viewBox={code.view_box()} shape-rendering="crispEdges" role="img" aria-label="QR code">
+            <svg viewBox={code.view_box()} shape-rendering="crispEdges" role="img" aria-label={t!("web-share-qr")}>
                 <path d={code.d} />
             </svg>
             <figcaption class="note quiet">{ words.to_owned() }</figcaption>

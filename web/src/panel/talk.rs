@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Command, LinkCommand, Look, Reply, Talk, TimeCommand};
 use yew::prelude::*;
 
@@ -38,19 +39,19 @@ pub fn TalkBar(props: &TalkProps) -> Html {
         let act = bus.act.clone();
         let name = key.rsplit('/').next().unwrap_or_default().to_owned();
         let onclick = Callback::from(move |_: MouseEvent| act.emit(Act::Select(Some(key.clone()))));
-        html! { <button type="button" class="button soft about" {onclick} title="Select it on the stage">{ name }</button> }
+        html! { <button type="button" class="button soft about" {onclick} title={t!("web-question-select")}>{ name }</button> }
     });
     let reply = {
         let bus = bus.clone();
         Callback::from(move |_: MouseEvent| answer(&bus, String::new(), String::new()))
     };
-    let asked = format!("asked at {}", moment(talk.at));
+    let asked = t!("web-question-asked", time = moment(talk.at));
     html! {
-        <section class="talk" aria-label={if talk.answer.is_some() { "An answer" } else { "A question" }}>
+        <section class="talk" aria-label={if talk.answer.is_some() { t!("web-question-answer-label") } else { t!("web-question-label") }}>
             if let Some(reply) = &talk.answer {
                 <p>
                     <strong>{ said(reply) }</strong>{ " " }
-                    <span class="quiet">{ format!("to “{}”", talk.asks) }</span>
+                    <span class="quiet">{ t!("web-question-in-reply", question = talk.asks) }</span>
                 </p>
             } else {
                 <p><strong>{ &talk.asks }</strong>{ " " }<span class="quiet">{ asked }</span></p>
@@ -60,9 +61,9 @@ pub fn TalkBar(props: &TalkProps) -> Html {
             if let Some(reply) = &talk.answer {
                 { sides(reply, props, &bus) }
             } else {
-                <button type="button" class="button primary" onclick={reply}>{ "Answer" }</button>
+                <button type="button" class="button primary" onclick={reply}>{ t!("web-question-answer") }</button>
             }
-            <button type="button" class="button" onclick={close}>{ "Close" }</button>
+            <button type="button" class="button" onclick={close}>{ t!("web-close") }</button>
         </section>
     }
 }
@@ -70,8 +71,8 @@ pub fn TalkBar(props: &TalkProps) -> Html {
 /// What somebody says with an answer.
 fn said(reply: &Reply) -> String {
     match (&*reply.says, &*reply.by) {
-        ("", "") => "Here is what somebody did.".into(),
-        ("", by) => format!("Here is what {by} did."),
+        ("", "") => t!("web-question-anonymous").into(),
+        ("", by) => t!("web-question-by", name = by),
         (says, "") => says.into(),
         (says, by) => format!("{by}: {says}"),
     }
@@ -81,8 +82,7 @@ fn said(reply: &Reply) -> String {
 fn done(talk: &Talk) -> Html {
     let words = match talk.done.len() {
         0 => return Html::default(),
-        1 => "1 command".to_owned(),
-        count => format!("{count} commands"),
+        count => t!("web-question-commands", count),
     };
     html! {
         <details class="menu done-since">
@@ -124,13 +124,13 @@ fn sides(reply: &Reply, props: &TalkProps, bus: &Bus) -> Html {
     let with = !props.compares && shown == Some(branch);
     html! {
         <>
-            <p class="choice" role="group" aria-label="The cluster">
-                { choice("Before", "", !props.compares && !with, TimeCommand::Now) }
-                { choice("After", "", with, TimeCommand::Go { branch: Some(branch), at: end }) }
-                { choice("Both", "wide", props.compares, TimeCommand::Compare(Some(branch))) }
+            <p class="choice" role="group" aria-label={t!("web-question-state")}>
+                { choice(t!("web-question-before"), "", !props.compares && !with, TimeCommand::Now) }
+                { choice(t!("web-question-after"), "", with, TimeCommand::Go { branch: Some(branch), at: end }) }
+                { choice(t!("web-question-both"), "wide", props.compares, TimeCommand::Compare(Some(branch))) }
             </p>
-            <button type="button" class="button primary" onclick={take} title="The cluster goes on as it is after the answer">
-                { "Take it over" }
+            <button type="button" class="button primary" onclick={take} title={t!("web-question-accept-hint")}>
+                { t!("web-question-accept") }
             </button>
         </>
     }
@@ -144,7 +144,7 @@ mod tests {
     fn an_answer_without_words_is_told_by_who_gave_it() {
         let said =
             |says: &str, by: &str| said(&Reply { says: says.into(), by: by.into(), branch: None });
-        assert_eq!(said("", ""), "Here is what somebody did.");
+        assert_eq!(said("", ""), "Here is a suggested fix.");
         assert_eq!(said("", "Ada"), "Here is what Ada did.");
         assert_eq!(said("A typo.", "Ada"), "Ada: A typo.");
     }

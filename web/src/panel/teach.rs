@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{
     ClassLink, ClassReport, Command, Graded, LessonCard, Locks, Message, StatusIcon, Stopped,
 };
@@ -98,11 +99,11 @@ pub fn Teach(props: &TeachProps) -> Html {
         <>
             <Invite lessons={props.lessons.clone()} share={props.share.clone()} teaches={props.teaches} />
             <section class="handins">
-                <h3>{ "What they hand in" }</h3>
-                <label for="codes">{ "Paste all codes here. Whole mails will do, and nothing leaves this browser." }</label>
+                <h3>{ t!("web-teach-submissions") }</h3>
+                <label for="codes">{ t!("web-teach-paste") }</label>
                 <textarea ref={text} id="codes" class="field" rows="4" spellcheck="false" defaultvalue={codes.borrow().clone()} />
                 <p class="row">
-                    <button type="button" class="button primary" onclick={check} disabled={running}>{ "Repeat and check" }</button>
+                    <button type="button" class="button primary" onclick={check} disabled={running}>{ t!("web-teach-grade") }</button>
                     <span role="status">{ told(&work) }</span>
                 </p>
                 if let Work::Done(report) = &*work {
@@ -121,10 +122,9 @@ fn hear(message: Message, known: &std::cell::Cell<(u32, u32)>) -> Option<Work> {
             known.set((done, of));
             Work::Runs(done, of)
         }
-        Message::Crashed { message, .. } => Work::Failed(format!(
-            "Hand-in {} stopped the model. Take it out and check the others again. It said: {message}",
-            known.get().0 + 1
-        )),
+        Message::Crashed { message, .. } => {
+            Work::Failed(t!("web-teach-crashed", number = known.get().0 + 1, message))
+        }
         _ => return None,
     })
 }
@@ -132,15 +132,13 @@ fn hear(message: Message, known: &std::cell::Cell<(u32, u32)>) -> Option<Work> {
 fn told(work: &Work) -> String {
     match work {
         Work::Nothing => String::new(),
-        Work::Runs(_, 0) => "The model starts…".into(),
-        Work::Runs(done, of) => format!("{done} of {of} are repeated…"),
+        Work::Runs(_, 0) => t!("web-teach-starting").into(),
+        Work::Runs(done, of) => t!("web-teach-grading", done, total = of),
         Work::Failed(why) => why.clone(),
-        Work::Done(report) if report.all.is_empty() => {
-            "There is no code in this text. A code begins with handin:".into()
-        }
+        Work::Done(report) if report.all.is_empty() => t!("web-teach-no-codes").into(),
         Work::Done(report) => {
             let solved = report.all.iter().filter(|one| is_solved(one)).count();
-            format!("{solved} of {} have solved it.", report.all.len())
+            t!("web-teach-solved", solved, total = report.all.len())
         }
     }
 }
@@ -164,7 +162,7 @@ fn outcome(report: &Rc<ClassReport>, bus: &Bus) -> Html {
     let place = |place: &Stopped| {
         let names = place.names.join(", ");
         html! {
-            <li><strong>{ format!("{} stopped at step {} of {}", place.names.len(), place.step, place.lesson) }</strong>
+            <li><strong>{ t!("web-teach-stopped", count = place.names.len(), step = place.step, lesson = place.lesson) }</strong>
                 { format!(": {names}. ") }<span class="quiet">{ &place.missing }</span></li>
         }
     };
@@ -173,16 +171,16 @@ fn outcome(report: &Rc<ClassReport>, bus: &Bus) -> Html {
             if !report.stopped.is_empty() {
                 <ul class="stopped">{ for report.stopped.iter().map(place) }</ul>
             }
-            <div class="astable" tabindex="0" role="region" aria-label="Hand-ins">
+            <div class="astable" tabindex="0" role="region" aria-label={t!("web-teach-submissions")}>
                 <table>
                     <thead><tr>
-                        <th scope="col">{ "Name" }</th><th scope="col">{ "Steps" }</th><th scope="col">{ "Time" }</th>
-                        <th scope="col">{ "Commands" }</th><th scope="col">{ "What is missing" }</th><th scope="col"><span class="unseen">{ "Cluster" }</span></th>
+                        <th scope="col">{ t!("web-name") }</th><th scope="col">{ t!("web-teach-steps") }</th><th scope="col">{ t!("web-time") }</th>
+                        <th scope="col">{ t!("web-teach-commands") }</th><th scope="col">{ t!("web-teach-missing") }</th><th scope="col"><span class="unseen">{ t!("web-teach-cluster") }</span></th>
                     </tr></thead>
                     <tbody>{ for report.all.iter().map(|graded| row(graded, bus)) }</tbody>
                 </table>
             </div>
-            <p><button type="button" class="button soft" onclick={save}>{ "Save as a table (CSV)" }</button></p>
+            <p><button type="button" class="button soft" onclick={save}>{ t!("web-teach-save") }</button></p>
         </>
     }
 }
@@ -195,8 +193,8 @@ fn row(graded: &Graded, bus: &Bus) -> Html {
         _ => StatusIcon::Creating,
     };
     let steps = match graded.steps {
-        0 => "refused".to_owned(),
-        steps => format!("{} of {steps}", graded.done),
+        0 => t!("web-teach-rejected").to_owned(),
+        steps => t!("web-teach-steps-done", done = graded.done, steps),
     };
     let onclick = {
         let guest = Guest { name: name.to_owned().into(), link: graded.link.clone() };
@@ -215,8 +213,8 @@ fn row(graded: &Graded, bus: &Bus) -> Html {
             </td>
             <td>
                 if !graded.link.is_empty() {
-                    <button type="button" class="button" {onclick} title="Opens the cluster as it was handed in"
-                        aria-label={format!("Look at the cluster of {name}")}>{ "Look" }</button>
+                    <button type="button" class="button" {onclick} title={t!("web-teach-view-hint")}
+                        aria-label={t!("web-teach-view", name)}>{ t!("web-view") }</button>
                 }
             </td>
         </tr>
@@ -236,6 +234,7 @@ const OWN: &str = "";
 /// The link for the class: which lesson, and what is locked.
 #[component]
 fn Invite(props: &InviteProps) -> Html {
+    crate::language::use_language();
     let chosen = use_state(|| None::<String>);
     let locks = use_state(Locks::default);
     let own = props.share.fragment.as_deref().map(|own| own.trim_start_matches('#'));
@@ -273,25 +272,25 @@ fn Invite(props: &InviteProps) -> Html {
     html! {
         <section class="invite">
             <div>
-                <h3>{ "A link for the class" }</h3>
+                <h3>{ t!("web-teach-invite") }</h3>
                 <p>{ if is_lesson {
-                    "Everybody who opens it says a name, has the lesson on a cluster of their own, and gets a code to hand in."
+                    t!("web-teach-invite-lesson")
                 } else {
-                    "Everybody who opens it has this cluster for themselves. For a code to hand in, it takes a lesson: record one."
+                    t!("web-teach-invite-cluster")
                 } }</p>
                 <p class="row">
-                    <Pick label="Lesson" options={options.collect::<Vec<_>>()} value={name} {onpick} />
+                    <Pick label={t!("web-teach-lesson")} options={options.collect::<Vec<_>>()} value={name} {onpick} />
                     if is_lesson {
-                        { lock("Hints", locks.hints, |locks, hints| Locks { hints, ..locks }) }
-                        { lock("Solutions", locks.solution, |locks, solution| Locks { solution, ..locks }) }
+                        { lock(t!("web-teach-hints"), locks.hints, |locks, hints| Locks { hints, ..locks }) }
+                        { lock(t!("web-teach-solutions"), locks.solution, |locks, solution| Locks { solution, ..locks }) }
                     }
                 </p>
                 <div class="linkrow">
-                    <input id="class-link" class="field" aria-label="Link for the class" readonly=true value={link.clone()} />
-                    <Copy text={link.clone()} label="Copy" />
+                    <input id="class-link" class="field" aria-label={t!("web-class-link")} readonly=true value={link.clone()} />
+                    <Copy text={link.clone()} label={t!("web-copy")} />
                 </div>
             </div>
-            { scanned(&link, "Scan to open") }
+            { scanned(&link, t!("web-share-scan")) }
         </section>
     }
 }
@@ -299,10 +298,10 @@ fn Invite(props: &InviteProps) -> Html {
 /// What the cluster that runs is called among the lessons.
 fn own_words(props: &InviteProps) -> &'static str {
     match (props.teaches, props.share.from_start) {
-        (true, true) => "This lesson, from its start",
-        (true, false) => "This lesson, as it is now",
-        (false, true) => "This cluster, from its start",
-        (false, false) => "This cluster, as it is now",
+        (true, true) => t!("web-teach-lesson-start"),
+        (true, false) => t!("web-teach-lesson-now"),
+        (false, true) => t!("web-teach-cluster-start"),
+        (false, false) => t!("web-teach-cluster-now"),
     }
 }
 
@@ -320,7 +319,7 @@ mod tests {
         let crashed =
             Message::Crashed { message: "x".into(), seed: String::new(), log: String::new() };
         let Some(Work::Failed(why)) = hear(crashed, &known) else { panic!() };
-        assert!(why.starts_with("Hand-in 3 stopped the model."), "{why}");
+        assert!(why.starts_with("Submission 3 crashed the simulator."), "{why}");
     }
 
     #[test]
@@ -328,6 +327,6 @@ mod tests {
         let one = |done| Graded { steps: 2, done, ..Graded::default() };
         let all = vec![one(2), one(1), Graded::default()];
         let report = ClassReport { all, ..ClassReport::default() };
-        assert_eq!(told(&Work::Done(Rc::new(report))), "1 of 3 have solved it.");
+        assert_eq!(told(&Work::Done(Rc::new(report))), "1 of 3 completed the lesson.");
     }
 }

@@ -7,6 +7,7 @@ mod screen;
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Command, TerminalCommand, Value};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -35,8 +36,8 @@ pub struct TerminalProps {
 pub fn elsewhere(page: &Page) -> Vec<Option<&'static str>> {
     let (branch, now) = page.shown();
     let word = |(of, at): When| match page.track.is_on(branch, of, at) {
-        true => (page.look.is_some() && at > now).then_some("later"),
-        false => Some("on another branch"),
+        true => (page.look.is_some() && at > now).then_some(t!("web-terminal-later")),
+        false => Some(t!("web-terminal-other-branch")),
     };
     page.terminal.tab().entries.iter().map(|entry| entry.when.and_then(word)).collect()
 }
@@ -99,7 +100,7 @@ pub fn Terminal(props: &TerminalProps) -> Html {
     html! {
         <div class="terminal">
             <div class="scroll" ref={scroll} {onscroll} ondblclick={Callback::from(whole_name)} tabindex="0"
-                role="region" aria-label="Terminal output">
+                role="region" aria-label={t!("web-terminal-output")}>
                 { for tab.entries.iter().enumerate().map(|(i, entry)| html! {
                     <Answer key={i} entry={entry.clone()} elsewhere={props.elsewhere.get(i).copied().flatten()} />
                 }) }
@@ -107,25 +108,25 @@ pub fn Terminal(props: &TerminalProps) -> Html {
             <div class="prompt">
                 if reads.is_none() {
                     <label for="command">
-                        <span class="place" title={format!("Context {context}, namespace {namespace}")}>
+                        <span class="place" title={t!("web-terminal-context", context, namespace)}>
                             if !context.is_empty() {
                                 <span class="context">{ format!("{context}:") }</span>
                             }
                             { namespace }
                         </span>
                         <span aria-hidden="true">{ "$" }</span>
-                        <span class="unseen">{ "Command line" }</span>
+                        <span class="unseen">{ t!("web-terminal-command") }</span>
                     </label>
                 } else {
-                    <label class="unseen" for="command">{ "Input for the program" }</label>
+                    <label class="unseen" for="command">{ t!("web-terminal-stdin") }</label>
                 }
                 <Line choices={props.screen.choices.clone()} {reads} running={running.clone()} {sends} />
                 if !running.is_empty() {
-                    <button type="button" onclick={stop}>{ "Stop" }</button>
+                    <button type="button" onclick={stop}>{ t!("web-terminal-stop") }</button>
                 }
                 if !tab.entries.is_empty() {
-                    <Copy text={transcript(&tab.entries)} label="Copy" />
-                    <button type="button" onclick={act(TerminalAct::Clear)}>{ "Clear" }</button>
+                    <Copy text={transcript(&tab.entries)} label={t!("web-copy")} />
+                    <button type="button" onclick={act(TerminalAct::Clear)}>{ t!("web-terminal-clear") }</button>
                 }
                 { tabs(&props.screen, &act) }
             </div>
@@ -139,18 +140,18 @@ fn tabs(screen: &Screen, act: &dyn Fn(TerminalAct) -> Callback<MouseEvent>) -> H
         let open = i == screen.open;
         html! {
             <button key={tab.number} type="button" class={classes!(open.then_some("open"))}
-                aria-pressed={open.to_string()} aria-label={format!("Terminal {}", tab.number)}
+                aria-pressed={open.to_string()} aria-label={t!("web-terminal-tab", number = tab.number)}
                 onclick={act(TerminalAct::Open(i))}>{ tab.number }</button>
         }
     };
     html! {
-        <div class="shells" role="group" aria-label="Terminals">
+        <div class="shells" role="group" aria-label={t!("web-terminal-tabs")}>
             if several {
                 { for screen.tabs.iter().enumerate().map(button) }
-                <button type="button" aria-label="Close this terminal" title="Close this terminal"
+                <button type="button" aria-label={t!("web-terminal-close")} title={t!("web-terminal-close")}
                     onclick={act(TerminalAct::Close(screen.open))}>{ "×" }</button>
             }
-            <button type="button" aria-label="Another terminal" title="Another terminal"
+            <button type="button" aria-label={t!("web-terminal-new")} title={t!("web-terminal-new")}
                 onclick={act(TerminalAct::Add)}>{ "+" }</button>
         </div>
     }
@@ -168,6 +169,7 @@ const SHOWN: usize = 6;
 /// A line with its answer.
 #[component]
 fn Answer(props: &AnswerProps) -> Html {
+    crate::language::use_language();
     let more = use_state(|| SHOWN);
     let entry = &props.entry;
     let hidden = entry.blocks.len().saturating_sub(*more);
@@ -179,7 +181,8 @@ fn Answer(props: &AnswerProps) -> Html {
     html! {
         <div class={classes!(props.elsewhere.map(|_| "elsewhere"))}>
             <div class={classes!("typed", entry.echo.then_some("echo"))}>
-                { if entry.echo { "# the same: " } else { "$ " } }{ &entry.line }
+                if entry.echo { { format!("# {} ", t!("web-terminal-equivalent")) } } else { { "$ " } }
+                { &entry.line }
                 if let Some(word) = props.elsewhere {
                     <span class="whence">{ word }</span>
                 } else if let Some(what) = entry.follow {
@@ -187,9 +190,9 @@ fn Answer(props: &AnswerProps) -> Html {
                 }
             </div>
             if rows > 0 {
-                <button type="button" class="link" onclick={earlier}>{ format!("{rows} earlier rows") }</button>
+                <button type="button" class="link" onclick={earlier}>{ t!("web-terminal-earlier", rows) }</button>
             } else if entry.dropped > 0 {
-                <div class="quiet">{ format!("{} earlier rows are gone", entry.dropped) }</div>
+                <div class="quiet">{ t!("web-terminal-dropped", rows = entry.dropped) }</div>
             }
             if !entry.blocks.is_empty() {
                 <pre onkeydown={Callback::from(rove)} class={classes!(entry.code.is_some_and(|code| code != 0).then_some("failed"))}>
@@ -199,7 +202,7 @@ fn Answer(props: &AnswerProps) -> Html {
                 </pre>
             }
             if entry.code.is_none() && !entry.reads {
-                <div class="quiet">{ "runs, Ctrl-C ends it" }</div>
+                <div class="quiet">{ t!("web-terminal-running") }</div>
             }
         </div>
     }

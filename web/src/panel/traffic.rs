@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Command, FollowCommand, Hop, Kind, Outcome, Requests, StatusIcon, Trace};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -69,12 +70,12 @@ pub fn Traffic(props: &TrafficProps) -> Html {
         <div class="traffic">
             <div class="side">
                 <p class="row wrap">
-                    <label>{ "From " }<Pick options={options.collect::<Vec<_>>()} value={sender} {onpick} /></label>
-                    <label class="grow">{ "to " }<Field field={url} value="http://web/" enter={send.clone()} /></label>
-                    <button type="button" class="button primary" onclick={move |_: MouseEvent| send.emit(())}>{ "Send" }</button>
+                    <label>{ t!("web-traffic-from") }{ " " }<Pick options={options.collect::<Vec<_>>()} value={sender} {onpick} /></label>
+                    <label class="grow">{ t!("web-traffic-to") }{ " " }<Field field={url} value="http://web/" enter={send.clone()} /></label>
+                    <button type="button" class="button primary" onclick={move |_: MouseEvent| send.emit(())}>{ t!("web-traffic-send") }</button>
                 </p>
-                <p class="quiet">{ format!("Pods have asked {} times; {} got no answer.", props.requests.all, props.requests.lost) }</p>
-                <ul class="traces" aria-label="Requests">
+                <p class="quiet">{ t!("web-traffic-totals", all = props.requests.all, lost = props.requests.lost) }</p>
+                <ul class="traces" aria-label={t!("web-traffic-requests")}>
                     { for props.traces.iter().map(|trace| {
                         let (open, id) = (open.setter(), trace.id);
                         let onclick = Callback::from(move |_: MouseEvent| open.set(Some(id)));
@@ -87,10 +88,10 @@ pub fn Traffic(props: &TrafficProps) -> Html {
                     }) }
                 </ul>
             </div>
-            <div class="scroll" tabindex="0" role="region" aria-label="The way of the request">
+            <div class="scroll" tabindex="0" role="region" aria-label={t!("web-traffic-path")}>
                 { match chosen {
                     Some(trace) => html! { <Way trace={trace.clone()} /> },
-                    None => html! { <p class="quiet">{ "Send a request to see every hop it takes." }</p> },
+                    None => html! { <p class="quiet">{ t!("web-traffic-empty") }</p> },
                 } }
             </div>
         </div>
@@ -111,7 +112,7 @@ fn Way(props: &WayProps) -> Html {
         <>
             <p>
                 <strong>{ &trace.result }</strong>
-                <span class="quiet">{ format!(" in {}", duration(trace.took)) }</span>
+                <span class="quiet">{ " " }{ t!("web-traffic-took", duration = duration(trace.took)) }</span>
                 if !trace.hops.is_empty() {
                     <Follow what={FollowCommand::Request(trace.id)} />
                 }
@@ -126,10 +127,10 @@ fn Way(props: &WayProps) -> Html {
 
 fn stop(hop: &Hop, bus: &Bus) -> Html {
     let (mark, word) = match hop.outcome {
-        Outcome::Passed => (StatusIcon::Succeeded, "passed"),
-        Outcome::Chosen => (StatusIcon::Ready, "chosen"),
-        Outcome::Rejected => (StatusIcon::Off, "not taken"),
-        Outcome::Dropped => (StatusIcon::Failed, "ended here"),
+        Outcome::Passed => (StatusIcon::Succeeded, t!("web-traffic-passed")),
+        Outcome::Chosen => (StatusIcon::Ready, t!("web-traffic-selected")),
+        Outcome::Rejected => (StatusIcon::Off, t!("web-traffic-skipped")),
+        Outcome::Dropped => (StatusIcon::Failed, t!("web-traffic-dropped")),
     };
     let place = match hop.key.clone() {
         Some(key) => {

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use yew::prelude::*;
 
 use crate::page::{Bus, Page};
@@ -56,10 +57,10 @@ pub fn VisitBar(props: &VisitProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let back = Callback::from(move |_: MouseEvent| bus.visit.emit(None));
     html! {
-        <section class="talk" aria-label="Somebody else's cluster">
-            <p>{ "You look at the cluster of " }<strong>{ &props.name }</strong>{ ". " }
-                <span class="quiet">{ "Yours waits as you left it." }</span></p>
-            <button type="button" class="button primary" onclick={back}>{ "Back to my cluster" }</button>
+        <section class="talk" aria-label={t!("web-visit-label")}>
+            <p>{ t!("web-visit-viewing") }{ " " }<strong>{ &props.name }</strong>{ ". " }
+                <span class="quiet">{ t!("web-visit-paused") }</span></p>
+            <button type="button" class="button primary" onclick={back}>{ t!("web-visit-back") }</button>
         </section>
     }
 }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use diagram::{Board, Scene, glyph_of, legend};
+use i18n::{Message, msg, t};
 use protocol::{Colour, GridOptions, Grouping, Kind, StatusIcon, View};
 use yew::prelude::*;
 
@@ -13,16 +14,16 @@ use crate::page::{Act, Bus};
 use crate::pick::Pick;
 use crate::words::kind;
 
-const COLOURS: [(Colour, &str); 4] = [
-    (Colour::Status, "status"),
-    (Colour::Age, "age"),
-    (Colour::Cpu, "CPU"),
-    (Colour::Memory, "memory"),
+const COLOURS: [(Colour, Message); 4] = [
+    (Colour::Status, msg!("web-canvas-color-status")),
+    (Colour::Age, msg!("web-canvas-color-age")),
+    (Colour::Cpu, msg!("web-canvas-color-cpu")),
+    (Colour::Memory, msg!("web-canvas-color-memory")),
 ];
-const GROUPS: [(Grouping, &str); 3] = [
-    (Grouping::Zone, "nodes by zone"),
-    (Grouping::Owner, "pods by owner"),
-    (Grouping::Namespace, "pods by namespace"),
+const GROUPS: [(Grouping, Message); 3] = [
+    (Grouping::Zone, msg!("web-canvas-group-zone")),
+    (Grouping::Owner, msg!("web-canvas-group-owner")),
+    (Grouping::Namespace, msg!("web-canvas-group-namespace")),
 ];
 
 /// Properties of [`Says`].
@@ -74,7 +75,7 @@ pub fn Says(props: &SaysProps) -> Html {
                 { props.zoom.buttons() }
             }
             <details class="menu legend" {ontoggle}>
-                <summary>{ "Legend" }</summary>
+                <summary>{ t!("web-legend") }</summary>
                 if *open {
                     { more(props) }
                 }
@@ -87,23 +88,28 @@ pub fn Says(props: &SaysProps) -> Html {
 fn sights(sight: GridOptions, bus: &Bus) -> Html {
     html! {
         <>
-            { one_of("Group", &GROUPS, sight.group, bus.act.reform(move |group| Act::GridOptions(GridOptions { group, ..sight }))) }
-            { one_of("Colour by", &COLOURS, sight.colour, bus.act.reform(move |colour| Act::GridOptions(GridOptions { colour, ..sight }))) }
+            { one_of(t!("web-canvas-group"), &GROUPS, sight.group, bus.act.reform(move |group| Act::GridOptions(GridOptions { group, ..sight }))) }
+            { one_of(t!("web-canvas-color"), &COLOURS, sight.colour, bus.act.reform(move |colour| Act::GridOptions(GridOptions { colour, ..sight }))) }
         </>
     }
 }
 
 fn one_of<T: Copy + PartialEq>(
     label: &'static str,
-    all: &'static [(T, &str)],
+    all: &'static [(T, Message)],
     now: T,
     take: Callback<T>,
 ) -> Html {
-    let options: Vec<(AttrValue, AttrValue)> =
-        all.iter().map(|&(_, word)| (word.into(), word.into())).collect();
-    let value = all.iter().find(|(one, _)| *one == now).map_or("", |(_, word)| word);
-    let onpick = Callback::from(move |picked: String| {
-        all.iter().filter(|(_, word)| *word == picked).for_each(|(one, _)| take.emit(*one));
+    let options: Vec<(AttrValue, AttrValue)> = all
+        .iter()
+        .enumerate()
+        .map(|(index, (_, label))| (index.to_string().into(), label.text().into()))
+        .collect();
+    let value = all.iter().position(|(one, _)| *one == now).unwrap_or_default().to_string();
+    let onpick = Callback::from(move |index: String| {
+        if let Some((one, _)) = index.parse().ok().and_then(|index: usize| all.get(index)) {
+            take.emit(*one);
+        }
     });
     html! { <label class="sight">{ label }<Pick {label} {options} {value} {onpick} /></label> }
 }
@@ -122,7 +128,7 @@ fn Chooser(props: &ChooserProps) -> Html {
             (AttrValue::from(choice.key.clone()), AttrValue::from(choice.label.clone()))
         });
     html! {
-        <Pick class="pick" label={format!("Which {}", view.row().title.text())}
+        <Pick class="pick" label={t!("web-canvas-choose", title = view.row().title.text())}
             options={options.collect::<Vec<_>>()}
             value={props.board.focus.clone().unwrap_or_default()} {onpick} />
     }
@@ -138,16 +144,16 @@ struct ChooserProps {
 fn more(props: &SaysProps) -> Html {
     use StatusIcon::*;
     let marks = [
-        (Ready, "works"),
-        (NotReady, "runs, not ready"),
-        (Pending, "waits"),
-        (Creating, "is being made"),
-        (CrashLoop, "fails again and again"),
-        (Terminating, "goes away"),
-        (Succeeded, "ended well"),
-        (Failed, "ended badly"),
-        (Off, "switched off"),
-        (Unknown, "nobody knows"),
+        (Ready, t!("web-legend-ready")),
+        (NotReady, t!("web-legend-not-ready")),
+        (Pending, t!("web-legend-pending")),
+        (Creating, t!("web-legend-creating")),
+        (CrashLoop, t!("web-legend-crash-loop")),
+        (Terminating, t!("web-legend-terminating")),
+        (Succeeded, t!("web-legend-succeeded")),
+        (Failed, t!("web-legend-failed")),
+        (Off, t!("web-legend-off")),
+        (Unknown, t!("web-legend-unknown")),
     ];
     let flip = {
         let as_table = props.as_table.clone();
@@ -162,7 +168,8 @@ fn more(props: &SaysProps) -> Html {
             let _ = save(props.view.row().name, &still, &props.board.answer);
         })
     };
-    let table = if *props.as_table { "Show as a drawing" } else { "Show as a table" };
+    let table =
+        if *props.as_table { t!("web-canvas-as-diagram") } else { t!("web-canvas-as-table") };
     let mut kinds: Vec<Kind> = Vec::new();
     for item in props
         .scene
@@ -197,8 +204,8 @@ fn more(props: &SaysProps) -> Html {
             </ul>
             <div class="ways">
                 <button type="button" class="button" onclick={flip}>{ table }</button>
-                <button type="button" class="button" onclick={save(false)}>{ "Save as SVG" }</button>
-                <button type="button" class="button" onclick={save(true)}>{ "Save as PNG" }</button>
+                <button type="button" class="button" onclick={save(false)}>{ t!("web-canvas-save-svg") }</button>
+                <button type="button" class="button" onclick={save(true)}>{ t!("web-canvas-save-png") }</button>
                 { props.zoom.buttons() }
             </div>
         </div>

@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use diagram::Scene;
+use i18n::t;
 use protocol::{Grid, GridBlock, Item, Key, Kind};
 use yew::prelude::*;
 
 use crate::mark::Symbol;
-use crate::words::{kind, kinds, status};
+use crate::words::{kind, kind_count, status};
 
 /// Properties of [`Table`].
 #[derive(Clone, PartialEq, Properties)]
@@ -27,12 +28,19 @@ pub struct TableProps {
 /// The table.
 #[component]
 pub fn Table(props: &TableProps) -> Html {
-    let head = ["What", "Name", "Status", "In", "More"];
+    crate::language::use_language();
+    let head = [
+        t!("web-table-kind"),
+        t!("web-name"),
+        t!("web-table-status"),
+        t!("web-table-parent"),
+        t!("web-details"),
+    ];
     let rows = props.scene.items().map(|item| row(item, props));
     let grids = props.scene.cells.iter().map(|cells| &cells.grid);
     let blocks = grids.flat_map(|grid| grid.blocks.iter().map(|block| of_block(grid, block)));
     html! {
-        <div class="scroll astable" tabindex="0" role="region" aria-label="Table">
+        <div class="scroll astable" tabindex="0" role="region" aria-label={t!("web-table-label")}>
             <table>
                 <caption>{ format!("{}. {}", props.title, summary(props.scene.items())) }</caption>
                 <thead><tr>{ for head.iter().map(|word| html! { <th scope="col">{ *word }</th> }) }</tr></thead>
@@ -48,10 +56,10 @@ fn of_block(grid: &Grid, block: &GridBlock) -> Html {
         let number = block.shades.iter().filter(|own| **own == at).count();
         (number > 0).then(|| format!("{number} {}", shade.word))
     });
-    let name = if block.name.is_empty() { "all" } else { &block.name };
+    let name = if block.name.is_empty() { t!("web-table-all") } else { &block.name };
     html! {
         <tr>
-            <td>{ "Cells" }</td><th scope="row">{ name }</th><td>{ counted.collect::<Vec<_>>().join(", ") }</td>
+            <td>{ t!("web-table-cells") }</td><th scope="row">{ name }</th><td>{ counted.collect::<Vec<_>>().join(", ") }</td>
             <td></td><td>{ &grid.note }</td>
         </tr>
     }
@@ -106,7 +114,7 @@ pub fn summary<'a>(items: impl Iterator<Item = &'a Rc<Item>>) -> String {
             return String::new();
         }
         let number =
-            if all == 1 { kinds(*kind).0.to_owned() } else { format!("{all} {}", kinds(*kind).1) };
+            if all == 1 { crate::words::kind(*kind).to_owned() } else { kind_count(*kind, all) };
         let colon = if words.is_empty() { "" } else { ": " };
         format!("{number}{colon}{}.", words.join(", "))
     });
@@ -144,7 +152,7 @@ mod tests {
                 ("pod/a/p", Kind::Pod, "Running"),
                 ("pod/a/q", Kind::Pod, "Pending"),
             ],
-            "etcd: running. 2 nodes: Ready. 2 pods: 1 Pending, 1 Running.",
+            "etcd: running. 2 nodes: Ready. 2 Pods: 1 Pending, 1 Running.",
         );
     }
     #[test]

@@ -1,5 +1,6 @@
 //! A drawing larger or smaller than it fits, and moving it by hand. The browser scrolls it, so fingers and bars work too.
 
+use i18n::t;
 use protocol::View;
 use web_sys::Element;
 use yew::prelude::*;
@@ -103,10 +104,10 @@ impl Zoom {
             html! { <button type="button" title={label} aria-label={(by != 0).then_some(label)} {onclick}>{ text }</button> }
         };
         html! {
-            <div class="zoom" role="group" aria-label="Size of the drawing">
-                { button(-1, "Smaller", "−".into()) }
-                { button(0, "As it fits", format!("{} %", (self.times * 100.0).round() as u32)) }
-                { button(1, "Larger", "+".into()) }
+            <div class="zoom" role="group" aria-label={t!("web-canvas-zoom")}>
+                { button(-1, t!("web-canvas-zoom-out"), "−".into()) }
+                { button(0, t!("web-canvas-zoom-fit"), format!("{} %", (self.times * 100.0).round() as u32)) }
+                { button(1, t!("web-canvas-zoom-in"), "+".into()) }
             </div>
         }
     }

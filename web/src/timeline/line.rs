@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Clock, Command, Key, Look, Micros, Sort, TimeCommand, View};
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
@@ -137,7 +138,7 @@ pub fn Line(props: &LineProps) -> Html {
     };
     html! {
         <div class="track">
-            <div class="slide" ref={frame.clone()} role="slider" tabindex="0" aria-label="Time" aria-valuemin="0"
+            <div class="slide" ref={frame.clone()} role="slider" tabindex="0" aria-label={t!("web-time")} aria-valuemin="0"
                 aria-valuemax={(end / 1_000_000).to_string()} aria-valuenow={(at / 1_000_000).to_string()}
                 aria-valuetext={told(at)} {onkeydown} onpointerdown={point(true)} onpointermove={point(false)}
                 onpointerleave={leave}>
@@ -146,7 +147,7 @@ pub fn Line(props: &LineProps) -> Html {
                     <i class="later" style={format!("left:{}", percent(at))}></i>
                     <i class="known" style={format!("width:{}", percent(end))}></i>
                 }
-                <i class="hours" title="Drag here to choose a stretch"></i>
+                <i class="hours" title={t!("web-timeline-range-hint")}></i>
                 <i class="gone" style={format!("width:{}", percent(at))}></i>
                 if let Some((from, to)) = *chosen {
                     <i class="chosen" style={format!("left:{};right:calc(100% - {})", percent(from.min(to)), percent(from.max(to)))}></i>
@@ -203,14 +204,14 @@ fn TimeRange(props: &StretchProps) -> Html {
     html! {
         <div class="stretch">
             if let Some((one, other)) = **chosen {
-                <button type="button" class="button" onclick={lanes(one.min(other), one.max(other))}>{ "As lanes" }</button>
+                <button type="button" class="button" onclick={lanes(one.min(other), one.max(other))}>{ t!("web-timeline-range-pods") }</button>
                 <button type="button" class="button"
                     onclick={set(Some(Scale { from: one.min(other), to: one.max(other).max(one.min(other) + ZOOM_MIN) }))}>
-                    { "Show it large" }
+                    { t!("web-timeline-range-zoom") }
                 </button>
             }
             if zoom.is_some() {
-                <button type="button" class="button" onclick={set(None)}>{ "The whole run" }</button>
+                <button type="button" class="button" onclick={set(None)}>{ t!("web-timeline-range-reset") }</button>
             }
         </div>
     }

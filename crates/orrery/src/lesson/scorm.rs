@@ -1,6 +1,7 @@
-//! `orrery lesson scorm`: a lesson with the whole page as a package for a school's platform, after SCORM 1.2.
+//! `orrery lesson scorm`: packages a lesson and the built page as a SCORM 1.2 zip file for a learning
+//! management system (LMS).
 //!
-//! Left out: the schema files that a package may carry along; platforms bring their own.
+//! The optional XSD schema files are omitted, because an LMS has its own copies.
 
 use std::io::{Cursor, Write as _};
 use std::path::{Path, PathBuf};
@@ -12,26 +13,26 @@ use protocol::{ClassLink, Locks};
 use scenario::{Scenario, catalogue};
 use zip::write::{SimpleFileOptions, ZipWriter};
 
-/// Speaks with the platform; the page calls it as often as a step is done.
+/// The SCORM adapter: identifies the student, reports the score and saves the run in the LMS.
 const SCRIPT: &str = include_str!("scorm.js");
-/// Before this the script has to stand in the page.
+/// The tag in `index.html` before which the adapter is inserted.
 const START: &str = "<script type=\"module\"";
 
-/// What goes into the package.
+/// Arguments of `orrery lesson scorm`.
 #[derive(clap::Args)]
 pub struct Args {
     /// The name of a built-in lesson, or a lesson file.
     lesson: String,
-    /// The built page.
+    /// The directory that contains the built page.
     #[arg(long, default_value = "dist")]
     page: PathBuf,
-    /// The package to write.
+    /// The zip file to write.
     #[arg(short, long)]
     output: PathBuf,
-    /// Show no hints.
+    /// Hide hints.
     #[arg(long)]
     no_hints: bool,
-    /// Show no solutions.
+    /// Hide solutions.
     #[arg(long)]
     no_solution: bool,
 }
@@ -39,13 +40,13 @@ pub struct Args {
 /// Writes the package.
 pub fn main(args: &Args) -> Result<ExitCode> {
     let (lesson, link) = lesson(&args.lesson)?;
-    ensure!(!lesson.steps.is_empty(), "{} has no steps: only a lesson can be passed", args.lesson);
+    ensure!(!lesson.steps.is_empty(), "{} has no steps, so an LMS can't grade it", args.lesson);
     let locks = Locks { hints: args.no_hints, solution: args.no_solution };
     let link = ClassLink { locks, lesson: link }.to_string();
     let mut files = Vec::new();
     collect(&args.page, "", &mut files)?;
     let package = package(&lesson, &link, files).with_context(|| {
-        format!("{} is no built page: cargo xtask build makes one", args.page.display())
+        format!("{} doesn't contain a built page; run `cargo xtask build` first", args.page.display())
     })?;
     let (name, size) = (args.output.display(), package.len() / 1_000);
     std::fs::write(&args.output, package).with_context(|| format!("writing {name}"))?;
@@ -53,20 +54,20 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// A lesson by its name or file, and the link to it.
+/// Loads a lesson by file path or built-in name, and returns it with its link fragment.
 fn lesson(name: &str) -> Result<(Scenario, String)> {
     let path = Path::new(name);
     if path.exists() {
         return Ok((crate::run::read_scenario(path)?, crate::fragment(path)?));
     }
     let lesson = catalogue::lesson(name);
-    let lesson = lesson.ok_or_else(|| anyhow!("there is neither a lesson nor a file {name:?}"))?;
+    let lesson = lesson.ok_or_else(|| anyhow!("no built-in lesson or file is named {name:?}"))?;
     Ok((lesson, format!("lesson/{name}")))
 }
 
 type Files = Vec<(String, Vec<u8>)>;
 
-/// All files of a folder, by their names from there.
+/// Reads all files below `folder` into `files`, sorted by relative path.
 fn collect(folder: &Path, prefix: &str, files: &mut Files) -> Result<()> {
     let reading = || format!("reading {}", folder.display());
     for entry in std::fs::read_dir(folder).with_context(reading)? {
@@ -82,12 +83,12 @@ fn collect(folder: &Path, prefix: &str, files: &mut Files) -> Result<()> {
     Ok(())
 }
 
-/// The package of a lesson, whose page opens at `link`.
+/// Builds the zip file of a package whose page opens `link`.
 fn package(lesson: &Scenario, link: &str, mut files: Files) -> Result<Vec<u8>> {
     let page = files.iter_mut().find(|(name, _)| name == "index.html");
-    let (_, page) = page.context("there is no index.html")?;
+    let (_, page) = page.context("index.html is missing")?;
     let text = std::str::from_utf8(page)?;
-    ensure!(text.contains(START), "index.html starts no script");
+    ensure!(text.contains(START), "index.html has no module script");
     *page =
         text.replacen(START, &format!("<script src=\"./scorm.js\"></script>\n{START}"), 1).into();
     let link = Json::from(link).to_string();
@@ -98,7 +99,7 @@ fn package(lesson: &Scenario, link: &str, mut files: Files) -> Result<Vec<u8>> {
     zipped(&files)
 }
 
-/// A zip file without dates, so that the same files give the same package.
+/// Creates a zip file with fixed timestamps, so that the output is reproducible.
 fn zipped(files: &[(String, Vec<u8>)]) -> Result<Vec<u8>> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     let plain = SimpleFileOptions::default()
@@ -134,7 +135,7 @@ fn manifest(name: &str, title: &str, files: &[&str]) -> String {
     )
 }
 
-/// The address of a file, from that of the package.
+/// Percent-encodes a file path as a URL relative to the package.
 fn address(file: &str) -> String {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~@/".contains(&byte);
     let part = |byte: u8| match is_plain(byte) {
@@ -158,7 +159,7 @@ mod tests {
 
     const PAGE: &str = "<head>\n<script type=\"module\" src=\"./start.js\"></script>\n</head>";
 
-    /// The files of a package, as other programs read them.
+    /// Extracts the files of a package.
     fn unzipped(package: Vec<u8>) -> BTreeMap<String, String> {
         let mut zip = zip::ZipArchive::new(Cursor::new(package)).unwrap();
         let mut files = BTreeMap::new();
@@ -171,7 +172,7 @@ mod tests {
         files
     }
 
-    /// What `orrery lesson scorm` writes for a small page.
+    /// Runs `orrery lesson scorm` on a minimal page and returns the package's files.
     fn written(lesson: &str) -> BTreeMap<String, String> {
         let folder = std::env::temp_dir().join(format!("orrery-scorm-{}", std::process::id()));
         std::fs::create_dir_all(folder.join("page/late")).unwrap();
@@ -186,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn a_package_keeps_the_rules_of_scorm_1_2() {
+    fn package_conforms_to_scorm_1_2() {
         const PACKAGING: &str = "http://www.imsproject.org/xsd/imscp_rootv1p1p2";
         const SCORM: &str = "http://www.adlnet.org/xsd/adlcp_rootv1p2";
         let files = written("self-heal");
@@ -203,7 +204,7 @@ mod tests {
         assert_eq!(document.root_element(), only("manifest"));
         assert_eq!(only("schema").text(), Some("ADL SCORM"));
         assert_eq!(only("schemaversion").text(), Some("1.2"));
-        // Each names the next: the organization its item, the item its resource, and that the page.
+        // The references must resolve: default organization, item, resource, page.
         assert_eq!(
             only("organizations").attribute("default"),
             only("organization").attribute("identifier")
@@ -220,7 +221,7 @@ mod tests {
         let names = document.descendants().filter_map(|node| node.attribute("identifier"));
         let names: Vec<&str> = names.collect();
         assert_eq!(names.iter().collect::<BTreeSet<_>>().len(), names.len());
-        // Every file is listed, by an address that counts from the package.
+        // Every file is listed, by a relative URL.
         let listed = all("file").into_iter().filter_map(|file| file.attribute("href"));
         let listed: BTreeSet<String> = listed.map(|href| href.replace("%20", " ")).collect();
         let mut packed: BTreeSet<String> = files.keys().cloned().collect();
@@ -230,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn the_page_in_a_package_speaks_with_the_platform_before_it_starts() {
+    fn adapter_loads_before_the_page() {
         let files = written("self-heal");
         let page = &files["index.html"];
         assert!(page.find("./scorm.js") < page.find("./start.js"), "{page}");
@@ -238,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn a_title_is_text_in_the_manifest() {
+    fn manifest_escapes_titles_and_paths() {
         let text = manifest("a", "</title><x a=\"&\">", &["ä?.js"]);
         let document = roxmltree::Document::parse(&text).unwrap();
         let titles = document.descendants().filter(|node| node.tag_name().name() == "title");
@@ -248,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn a_folder_without_a_page_makes_no_package() {
+    fn rejects_a_missing_page_or_lesson() {
         let (lesson, link) = lesson("self-heal").unwrap();
         assert!(package(&lesson, &link, Vec::new()).is_err());
         assert!(super::lesson("none").is_err());

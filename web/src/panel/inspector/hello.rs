@@ -1,5 +1,6 @@
 //! What there is to do, for somebody who has done nothing yet.
 
+use i18n::t;
 use protocol::{Kind, StatusIcon};
 use yew::prelude::*;
 
@@ -38,25 +39,25 @@ pub fn Hello(props: &HelloProps) -> Html {
     };
     html! {
         <div class="body hello">
-            <h2>{ "A whole Kubernetes cluster runs in this tab." }</h2>
+            <h2>{ t!("web-welcome-title") }</h2>
             if let Some(pod) = &props.victim {
-                <p class="lead">{ "Delete a pod and watch the cluster bring it back." }</p>
+                <p class="lead">{ t!("web-welcome-delete") }</p>
                 <Run line={format!("kubectl delete pod {pod} --wait=false")} run={bus.run.clone()} />
             }
             <dl class="key">
                 <dt><i class="yours"></i></dt>
-                <dd><b>{ "Light is yours." }</b>{ " A pod runs your program." }</dd>
+                <dd><b>{ t!("web-welcome-pods") }</b>{ " " }{ t!("web-welcome-pods-note") }</dd>
                 <dt><i class="steel"></i></dt>
-                <dd><b>{ "Dark is Kubernetes." }</b>{ " It keeps your pods running." }</dd>
+                <dd><b>{ t!("web-welcome-components") }</b>{ " " }{ t!("web-welcome-components-note") }</dd>
                 <dt><i class="tray"></i></dt>
-                <dd><b>{ "A tray is a node," }</b>{ " a computer with room for pods." }</dd>
+                <dd><b>{ t!("web-welcome-nodes") }</b>{ " " }{ t!("web-welcome-nodes-note") }</dd>
             </dl>
             <section class="try">
-                <h3>{ "Or begin with" }</h3>
+                <h3>{ t!("web-welcome-start") }</h3>
                 <ul class="links">
-                    { to("A lesson of six minutes", Act::Screen(Screen::Learn), None) }
-                    <li><button type="button" class="button" onclick={broken}>{ "Something broken to repair" }</button></li>
-                    { to("Your own YAML", Act::Dock(Dock::Editor), Some("#dock-editor textarea, #dock-editor [contenteditable]")) }
+                    { to(t!("web-welcome-lesson"), Act::Screen(Screen::Learn), None) }
+                    <li><button type="button" class="button" onclick={broken}>{ t!("web-welcome-broken") }</button></li>
+                    { to(t!("web-welcome-yaml"), Act::Dock(Dock::Editor), Some("#dock-editor textarea, #dock-editor [contenteditable]")) }
                 </ul>
             </section>
         </div>

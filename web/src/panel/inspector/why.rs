@@ -1,5 +1,6 @@
 //! "Why?": the sentence, what led to it, and what would help.
 
+use i18n::t;
 use protocol::{Cause, Command, FollowCommand, Help, Inspection, TimeCommand, Verdict, Written};
 use yew::prelude::*;
 
@@ -19,19 +20,19 @@ pub fn why(seen: &Inspection, bus: &Bus) -> Html {
             }
             if !seen.verdicts.is_empty() {
                 <table class="verdicts">
-                    <caption class="unseen">{ "What the scheduler says of each node" }</caption>
+                    <caption class="unseen">{ t!("web-inspector-verdicts") }</caption>
                     <tbody>{ for seen.verdicts.iter().map(|verdict| refused(verdict, bus)) }</tbody>
                 </table>
             }
             if !seen.causes.is_empty() {
-                { chain(&seen.causes, "What led to it, newest first", bus) }
+                { chain(&seen.causes, t!("web-inspector-causes"), bus) }
             }
             if let Some(number) = seen.change {
                 <p><Follow what={FollowCommand::Change(Some(number))} /></p>
             }
             if !answer.help.is_empty() {
                 <section class="try">
-                    <h3>{ "What would help" }</h3>
+                    <h3>{ t!("web-inspector-fixes") }</h3>
                     { for answer.help.iter().map(|help| cure(help, bus)) }
                 </section>
             }
@@ -44,7 +45,7 @@ pub fn written(written: &Written, bus: &Bus) -> Html {
     html! {
         <section class="written" role="status">
             <p class="lead">{ &written.value }</p>
-            { chain(&written.causes, "Who wrote it, and why", bus) }
+            { chain(&written.causes, t!("web-inspector-written"), bus) }
         </section>
     }
 }
@@ -82,7 +83,7 @@ fn told(cause: &Cause, bus: &Bus) -> Html {
     };
     html! {
         <>
-            <button type="button" class="link when" title="Go to this moment" onclick={go}>{ minutes(cause.at) }</button>
+            <button type="button" class="link when" title={t!("web-inspector-go-to-time")} onclick={go}>{ minutes(cause.at) }</button>
             <div>
                 { text }
                 if !cause.said.is_empty() {
@@ -111,5 +112,5 @@ pub struct RunProps {
 pub fn Run(props: &RunProps) -> Html {
     let (run, line) = (props.run.clone(), props.line.clone());
     let onclick = Callback::from(move |_: MouseEvent| run.emit(line.to_string()));
-    html! { <button type="button" class="run" title="Runs in the terminal" {onclick}>{ &props.line }</button> }
+    html! { <button type="button" class="run" title={t!("web-run-hint")} {onclick}>{ &props.line }</button> }
 }

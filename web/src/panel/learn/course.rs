@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Command, LessonCard, LessonCommand, StatusIcon};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -12,10 +13,8 @@ use crate::mark::Symbol;
 use crate::page::{Act, Bus, Dialog};
 use crate::panel::dialogs::Copy;
 use crate::rove::rove;
-use crate::{kept, session};
+use crate::{language, session};
 
-/// Where the browser keeps the language of the lessons; empty for their own.
-const LANGUAGE: &str = "language";
 /// How many incidents an exam can have.
 const EXAMS: [usize; 3] = [3, 5, 10];
 
@@ -34,11 +33,10 @@ pub struct CourseProps {
 pub fn Course(props: &CourseProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let done = use_state(progress::done);
-    let language = use_state(|| kept::get(LANGUAGE).unwrap_or_default());
     let (incidents, course): (Vec<_>, Vec<_>) =
         props.lessons.iter().partition(|card| card.incident);
     let row = |card: &&LessonCard| {
-        card_row(card, done.contains(&card.name), &language, (&bus, props.visits))
+        card_row(card, done.contains(&card.name), &bus.language, (&bus, props.visits))
     };
     let record = record::begin(&bus);
     let teach = {
@@ -48,22 +46,22 @@ pub fn Course(props: &CourseProps) -> Html {
     let today = incidents.get(today() % incidents.len().max(1));
     html! {
         <div class="body">
-            <h2>{ "The course" }</h2>
-            <Languages lessons={props.lessons.clone()} chosen={language.clone()} />
+            <h2>{ t!("web-course-title") }</h2>
+            <Languages lessons={props.lessons.clone()} />
             <ol class="cards" onkeydown={Callback::from(rove)}>{ for course.iter().map(row) }</ol>
             if let Some(card) = today {
-                <h2>{ "The incident of today" }</h2>
+                <h2>{ t!("web-course-daily") }</h2>
                 <ul class="cards">{ row(card) }</ul>
                 <Exams lessons={props.lessons.clone()} />
-                <h2>{ "All incidents" }</h2>
+                <h2>{ t!("web-course-incidents") }</h2>
                 <ol class="cards" onkeydown={Callback::from(rove)}>{ for incidents.iter().map(row) }</ol>
             }
             <Carry lessons={props.lessons.clone()} {done} />
-            <h2>{ "A lesson of your own" }</h2>
-            <p>{ "Do it once, and the page writes it: the commands, what they have to change, and the diagram." }</p>
-            <p><button type="button" class="button soft" onclick={record}>{ "Record a lesson" }</button></p>
-            <h2>{ "For a class" }</h2>
-            <p class="row"><button type="button" class="button soft" onclick={teach}>{ "A link, and what they hand in" }</button></p>
+            <h2>{ t!("web-course-create") }</h2>
+            <p>{ t!("web-course-create-note") }</p>
+            <p><button type="button" class="button soft" onclick={record}>{ t!("web-course-record") }</button></p>
+            <h2>{ t!("web-course-teachers") }</h2>
+            <p class="row"><button type="button" class="button soft" onclick={teach}>{ t!("web-course-teach") }</button></p>
         </div>
     }
 }
@@ -77,12 +75,12 @@ fn today() -> usize {
 #[derive(Clone, PartialEq, Properties)]
 struct LanguagesProps {
     lessons: Rc<Vec<LessonCard>>,
-    chosen: UseStateHandle<String>,
 }
 
 /// The languages that some lesson speaks; the others stay as they are.
 #[component]
 fn Languages(props: &LanguagesProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
     let mut all = vec![String::new()];
     for (language, _) in props.lessons.iter().flat_map(|card| &card.languages) {
         if !all.contains(language) {
@@ -92,21 +90,10 @@ fn Languages(props: &LanguagesProps) -> Html {
     if all.len() == 1 {
         return Html::default();
     }
-    let choice = |language: String| {
-        let open = language == *props.chosen;
-        let words = if language.is_empty() { "en".to_owned() } else { language.clone() };
-        let chosen = props.chosen.setter();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            kept::set(LANGUAGE, &language);
-            chosen.set(language.clone());
-        });
-        html! {
-            <button type="button" class={classes!(open.then_some("open"))} aria-pressed={open.to_string()}
-                lang={words.clone()} {onclick}>{ words }</button>
-        }
-    };
+    let choice =
+        |code: String| language::button(&code, if code.is_empty() { "en" } else { &code }, &bus);
     html! {
-        <p class="row">{ "Language of the lessons:" }<span class="choice">{ for all.into_iter().map(choice) }</span></p>
+        <p class="row">{ t!("web-course-language") }<span class="choice">{ for all.into_iter().map(choice) }</span></p>
     }
 }
 
@@ -126,9 +113,9 @@ fn card_row(card: &LessonCard, done: bool, language: &str, (bus, visits): (&Bus,
         <li>
             <button type="button" class="card" {onclick}>
                 <Symbol mark={if done { StatusIcon::Ready } else { StatusIcon::Pending }} />
-                <span>{ title }<small>{ format!("{} minutes{about}", card.minutes) }</small></span>
+                <span>{ title }<small>{ t!("web-course-minutes", count = card.minutes) + &about }</small></span>
                 if done {
-                    <span class="unseen">{ "done" }</span>
+                    <span class="unseen">{ t!("web-done") }</span>
                 }
             </button>
         </li>
@@ -161,11 +148,11 @@ fn Exams(props: &CourseProps) -> Html {
     };
     html! {
         <>
-            <h2>{ "An exam" }</h2>
-            <p class="row">{ "Incidents against the clock, without hints:" }
+            <h2>{ t!("web-course-exam") }</h2>
+            <p class="row">{ t!("web-course-exam-note") }
                 <span class="choice">{ for EXAMS.into_iter().map(begin) }</span></p>
             if let Some(exam) = last {
-                <p class="quiet">{ format!("Last time {} of {} in {}.", exam.solved, exam.names.len(), exam::span(exam.took)) }</p>
+                <p class="quiet">{ t!("web-course-exam-last", solved = exam.solved, total = exam.names.len(), time = exam::span(exam.took)) }</p>
             }
         </>
     }
@@ -180,6 +167,7 @@ struct CarryProps {
 /// The code that carries the marks to another computer.
 #[component]
 fn Carry(props: &CarryProps) -> Html {
+    crate::language::use_language();
     let wrong = use_state(|| false);
     let onchange = {
         let (props, wrong) = (props.clone(), wrong.setter());
@@ -197,10 +185,10 @@ fn Carry(props: &CarryProps) -> Html {
     let code = progress::code(&props.lessons, &props.done);
     html! {
         <>
-            <h2>{ "On another computer" }</h2>
-            <p class="row"><code>{ code.clone() }</code><Copy text={code} label="Copy your code" /></p>
-            <label>{ "Code from elsewhere" }<input type="text" autocomplete="off" {onchange} aria-invalid={wrong.to_string()} /></label>
-            <p class="problem" role="status">{ if *wrong { "This is no such code: compare it letter by letter." } else { "" } }</p>
+            <h2>{ t!("web-course-transfer") }</h2>
+            <p class={t!("web-course-copy")}><code>{ code.clone() }</code><Copy text={code} label="Copy your code" /></p>
+            <label>{ t!("web-course-enter") }<input type="text" autocomplete="off" {onchange} aria-invalid={wrong.to_string()} /></label>
+            <p class="problem" role="status">{ if *wrong { t!("web-course-invalid") } else { "" } }</p>
         </>
     }
 }

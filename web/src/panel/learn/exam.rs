@@ -1,6 +1,7 @@
 //! An exam: some incidents one after the other, and a clock. The browser keeps it, so a reload is no way out.
 
 use gloo_timers::callback::Interval;
+use i18n::t;
 use protocol::{Command, LessonCard, LessonCommand};
 use yew::prelude::*;
 
@@ -118,16 +119,16 @@ pub fn Papers(props: &PapersProps) -> Html {
         })
     };
     let words = match (left, exam.at + 1 == exam.names.len(), props.solved) {
-        (0, ..) | (_, true, _) => "End the exam",
-        (_, _, true) => "Next incident",
-        _ => "Leave it and go on",
+        (0, ..) | (_, true, _) => t!("web-exam-end"),
+        (_, _, true) => t!("web-exam-next"),
+        _ => t!("web-exam-skip"),
     };
     html! {
         <>
             <button type="button" class={classes!("button", (props.solved || left == 0).then_some("primary"))}
                 {onclick}>{ words }</button>
             <span class="space"></span>
-            <span role="timer">{ format!("{} of {}, {} left", exam.at + 1, exam.names.len(), span(left)) }</span>
+            <span role="timer">{ t!("web-exam-status", number = exam.at + 1, total = exam.names.len(), time = span(left)) }</span>
         </>
     }
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{
     ClassLink, GoalMarker, Key, LessonCommand, LessonState, Prediction, Quiz, StatusIcon, StepState,
 };
@@ -44,8 +45,11 @@ pub fn Lesson(props: &LessonProps) -> Html {
         }
     });
     let solved = lesson.at + u32::from(lesson.steps.last().is_some_and(|step| step.done));
-    use_effect_with((name.clone(), solved, lesson.count), |(_, solved, count)| {
-        class::report(*solved, *count)
+    let is_assigned = props.class.is_some();
+    use_effect_with((name.clone(), solved, lesson.count), move |(_, solved, count)| {
+        if is_assigned {
+            crate::lms::report_progress(*solved, *count);
+        }
     });
     // The button that led here is gone or means something else: the reader goes on at the new text.
     use_effect_with((name.clone(), at), |_| focus(".lesson .prose"));
@@ -71,22 +75,22 @@ pub fn Lesson(props: &LessonProps) -> Html {
         <>
             <div class="head">
                 if props.class.is_some() {
-                    <Pupil name={class::pupil().unwrap_or_default()} onleave={props.onleave.clone()} />
+                    <Pupil name={crate::student::name().unwrap_or_default()} onleave={props.onleave.clone()} />
                 } else {
-                    <button type="button" class="button back" onclick={tell(&bus, LessonCommand::Leave)}>{ "‹ All lessons" }</button>
+                    <button type="button" class="button back" onclick={tell(&bus, LessonCommand::Leave)}>{ format!("‹ {}", t!("web-lesson-all")) }</button>
                 }
                 if at > 0 && exam.is_none() {
                     <button type="button" class="button anew" onclick={tell(&bus, LessonCommand::Anew)}
-                        title="The lesson begins anew">{ "From step 1" }</button>
+                        title={t!("web-lesson-restart-hint")}>{ t!("web-lesson-restart") }</button>
                 }
                 <h2>{ &lesson.card.title }</h2>
                 if lesson.count > 1 {
-                    <p class="steps" role="img" aria-label={format!("Step {} of {}", at + 1, lesson.count)}>
+                    <p class="steps" role="img" aria-label={t!("web-lesson-position", number = at + 1, count = lesson.count)}>
                         { for (0..lesson.count).map(|at| html! { <i class={place(at)}></i> }) }
                     </p>
                 }
             </div>
-            <div class="body prose" tabindex="0" role="region" aria-label="Step">
+            <div class="body prose" tabindex="0" role="region" aria-label={t!("web-lesson-step")}>
                 { for step.text.iter().map(prose::block) }
                 { step.predict.as_ref().map(|p| prediction(p, props.selected.as_ref(), &bus)).unwrap_or_default() }
                 { checks(step) }
@@ -102,7 +106,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                     { for step.solution.iter().map(|remedy| html! { <p>{ prose::remedy(remedy) }</p> }) }
                 }
                 if lesson.done {
-                    <p class="done" role="status"><Symbol mark={StatusIcon::Ready} /><strong>{ "Done." }</strong></p>
+                    <p class="done" role="status"><Symbol mark={StatusIcon::Ready} /><strong>{ t!("web-lesson-complete") }</strong></p>
                     if let Some(words) = effort(lesson.effort) { <p class="quiet">{ words }</p> }
                     { for lesson.next.iter().map(prose::block) }
                 }
@@ -116,21 +120,21 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 } else {
                     if at + 1 < lesson.count {
                         <button type="button" class="button primary" disabled={!step.done}
-                            onclick={tell(&bus, LessonCommand::Next)}>{ "Next step" }</button>
+                            onclick={tell(&bus, LessonCommand::Next)}>{ t!("web-lesson-next") }</button>
                     } else if lesson.done && props.class.is_none() {
-                        <button type="button" class="button primary" onclick={tell(&bus, LessonCommand::Leave)}>{ "All lessons" }</button>
+                        <button type="button" class="button primary" onclick={tell(&bus, LessonCommand::Leave)}>{ t!("web-lesson-all") }</button>
                     }
                     if let Some(link) = &props.class {
                         <button type="button" class={classes!("button", asks.then_some("primary"))}
-                            onclick={class::hand_in(&bus, link)}>{ "Hand in" }</button>
+                            onclick={class::hand_in(&bus, link)}>{ t!("web-lesson-submit") }</button>
                     }
                     if asked {
-                        <button type="button" class="button soft" onclick={to_question}>{ "Answer the question" }</button>
+                        <button type="button" class="button soft" onclick={to_question}>{ t!("web-lesson-answer") }</button>
                     } else if !step.done && !locks.solution {
-                        <button type="button" class="button" onclick={help} aria-expanded={shown.to_string()}>{ "Solution" }</button>
+                        <button type="button" class="button" onclick={help} aria-expanded={shown.to_string()}>{ t!("web-lesson-solution") }</button>
                     }
                     <button type="button" class="button" onclick={tell(&bus, LessonCommand::Again)}
-                        title="The cluster goes back to where this step began">{ "Start over" }</button>
+                        title={t!("web-lesson-reset-hint")}>{ t!("web-lesson-reset") }</button>
                 }
             </div>
         </>
@@ -139,20 +143,19 @@ pub fn Lesson(props: &LessonProps) -> Html {
 
 /// How somebody solved it, beside the shortest way.
 fn effort((own, shortest): (u32, u32)) -> Option<String> {
-    let commands = if own == 1 { "1 command".into() } else { format!("{own} commands") };
-    (own > 0).then(|| format!("Solved in {commands}, shortest {shortest}."))
+    (own > 0).then(|| t!("web-lesson-effort", count = own, shortest))
 }
 
 fn checks(step: &StepState) -> Html {
     let check = |check: &protocol::CheckState| {
         let (mark, word) = match (check.done, check.kept) {
-            (true, _) => (StatusIcon::Ready, "done"),
-            (_, true) => (StatusIcon::Ready, "stays so"),
+            (true, _) => (StatusIcon::Ready, t!("web-done")),
+            (_, true) => (StatusIcon::Ready, t!("web-lesson-invariant")),
             _ => (StatusIcon::Creating, &*check.why),
         };
         html! { <li><Symbol {mark} /><span>{ &check.text }</span><span class="quiet">{ word }</span></li> }
     };
-    html! { <ul class="checks" aria-label="Checks">{ for step.checks.iter().map(check) }</ul> }
+    html! { <ul class="checks" aria-label={t!("web-lesson-checks")}>{ for step.checks.iter().map(check) }</ul> }
 }
 
 /// What the stage marks for the step, as far as it marks anything. The style sheet hides the signs that the diagram
@@ -168,12 +171,12 @@ fn signs(aims: &[GoalMarker]) -> Html {
             if missing {
                 <li class="missing"><svg viewBox="0 0 24 14" width="24" height="14" aria-hidden="true">
                     <rect x="1" y="1" width="22" height="12" rx="6" stroke-dasharray="1 4" />
-                </svg>{ "Is still missing on the stage" }</li>
+                </svg>{ t!("web-lesson-missing") }</li>
             }
             if wrong {
                 <li class="amiss"><svg viewBox="0 0 24 14" width="24" height="14" aria-hidden="true">
                     <path d="M7 2h10v10z" fill="currentColor" stroke="none" color="var(--act)" />
-                </svg>{ "Is not yet right on the stage" }</li>
+                </svg>{ t!("web-lesson-wrong") }</li>
             }
         </ul>
     }
@@ -185,10 +188,10 @@ fn prediction(predict: &Prediction, selected: Option<&Key>, bus: &Bus) -> Html {
     let kind = format!("{}/", predict.pick);
     let chosen = selected.filter(|key| is_open && key.starts_with(&kind));
     let said = match (&predict.picked, &predict.came) {
-        (_, Some(came)) if predict.right => format!("{came}, as you said."),
-        (Some(picked), Some(came)) => format!("You said {picked}. It was {came}."),
-        (Some(picked), None) => format!("You say {picked}. Now let it happen."),
-        (None, Some(came)) => format!("The answer is {came}."),
+        (_, Some(came)) if predict.right => t!("web-lesson-predict-right", answer = came),
+        (Some(picked), Some(came)) => t!("web-lesson-predict-wrong", picked, answer = came),
+        (Some(picked), None) => t!("web-lesson-predict-pending", picked),
+        (None, Some(came)) => t!("web-lesson-predict-answer", answer = came),
         (None, None) => String::new(),
     };
     let button = |key: &Key, class: &'static str, words: String| {
@@ -208,7 +211,7 @@ fn prediction(predict: &Prediction, selected: Option<&Key>, bus: &Bus) -> Html {
                 <p class="row">{ for predict.choices.iter().map(|key| button(key, "button soft", Prediction::called(key))) }</p>
             }
             if let Some(key) = chosen {
-                { button(key, "button primary", format!("I say {}", Prediction::called(key))) }
+                { button(key, "button primary", t!("web-lesson-predict", name = Prediction::called(key))) }
             }
         </div>
     }
@@ -228,8 +231,8 @@ fn question(quiz: &Quiz, bus: &Bus) -> Html {
     };
     let said = match quiz.answered {
         None => "",
-        Some((_, true)) => "That is right.",
-        Some((_, false)) => "No, another one.",
+        Some((_, true)) => t!("web-lesson-correct"),
+        Some((_, false)) => t!("web-lesson-incorrect"),
     };
     html! {
         <fieldset>

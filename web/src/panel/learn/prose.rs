@@ -1,10 +1,11 @@
 //! The texts of lessons on the page, with buttons for what they say can be done.
 
+use i18n::t;
 use protocol::{Block, Remedy, Span, UserAction};
 use yew::prelude::*;
 
+use crate::clipboard::copy;
 use crate::page::Bus;
-use crate::panel::dialogs::copy;
 
 /// A piece of prose.
 pub fn block(block: &Block) -> Html {
@@ -42,8 +43,10 @@ fn span(span: &Span) -> Html {
         Span::Do(words, fault) => does(words, UserAction::Fault(fault.clone())),
         Span::Copy(text) => {
             let copied = text.clone();
-            let onclick = Callback::from(move |_: MouseEvent| copy(&copied));
-            html! { <button type="button" class="run copy" title="Copies the text" {onclick}>{ text }</button> }
+            let onclick = Callback::from(move |_: MouseEvent| {
+                copy(&copied);
+            });
+            html! { <button type="button" class="run copy" title={t!("web-lesson-copy-hint")} {onclick}>{ text }</button> }
         }
     }
 }
@@ -72,8 +75,8 @@ fn Does(props: &DoesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let did = use_state(|| None::<UserAction>);
     let title = match props.deed {
-        UserAction::Run(_) => "Runs in the terminal",
-        UserAction::Fault(_) => "Does this to the cluster",
+        UserAction::Run(_) => t!("web-run-hint"),
+        UserAction::Fault(_) => t!("web-lesson-fault-hint"),
     };
     let ran = did.as_ref() == Some(&props.deed);
     let onclick = {

@@ -1,5 +1,6 @@
 //! A lesson that somebody writes by doing it: what was done in the open step, and its text.
 
+use i18n::t;
 use protocol::{Command, RecordCommand, Recording};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -85,22 +86,22 @@ pub fn Record(props: &RecordProps) -> Html {
     html! {
         <>
             <div class="head">
-                <button type="button" class="button back" onclick={tell(Box::new(|| RecordCommand::Discard))}>{ "‹ Discard" }</button>
-                <h2>{ format!("You record step {step}") }</h2>
+                <button type="button" class="button back" onclick={tell(Box::new(|| RecordCommand::Discard))}>{ format!("‹ {}", t!("web-record-discard")) }</button>
+                <h2>{ t!("web-record-title", step) }</h2>
             </div>
             <div class="body prose" {oninput}>
-                <p>{ "Do what the step should ask for: in the terminal, in the editor or on the stage. What it changes becomes its checks." }</p>
-                <ol class="did" aria-label="What you did">{ for done.iter().map(|done| html! { <li>{ prose::remedy(done) }</li> }) }</ol>
-                <label class="above">{ "What the step tells" }
-                    <textarea id="step-text" ref={text} rows="7" placeholder="In Markdown. Left empty, it lists the commands." />
+                <p>{ t!("web-record-intro") }</p>
+                <ol class="did" aria-label={t!("web-your-actions")}>{ for done.iter().map(|done| html! { <li>{ prose::remedy(done) }</li> }) }</ol>
+                <label class="above">{ t!("web-record-text") }
+                    <textarea id="step-text" ref={text} rows="7" placeholder={t!("web-record-text-hint")} />
                 </label>
-                <label class="above">{ "Title of the lesson" }
-                    <input type="text" ref={title} autocomplete="off" maxlength="80" placeholder="My lesson" />
+                <label class="above">{ t!("web-record-lesson-title") }
+                    <input type="text" ref={title} autocomplete="off" maxlength="80" placeholder={t!("web-record-title-example")} />
                 </label>
             </div>
             <div class="actions">
-                <button type="button" class="button primary" disabled={done.is_empty() && *step == 1} onclick={write}>{ "Write the lesson" }</button>
-                <button type="button" class="button" disabled={done.is_empty()} onclick={next}>{ "Next step" }</button>
+                <button type="button" class="button primary" disabled={done.is_empty() && *step == 1} onclick={write}>{ t!("web-record-finish") }</button>
+                <button type="button" class="button" disabled={done.is_empty()} onclick={next}>{ t!("web-lesson-next") }</button>
             </div>
         </>
     }

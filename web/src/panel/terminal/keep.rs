@@ -29,19 +29,19 @@ pub fn use_kept(screen: Option<Rc<Screen>>) {
     *used.borrow_mut() |= !last.borrow().tab().entries.is_empty();
     let used = *used.borrow();
     use_heard_while(used, "visibilitychange", move |_| {
-        let hash = session::hash();
+        let hash = session::key();
         kept::set(name(&hash), &format!("{hash}\n{}", write(&last.borrow())));
     });
 }
 
 /// The terminal that was left at the address that the page has now.
 pub fn left() -> Option<Screen> {
-    let hash = session::hash();
+    let hash = session::key();
     session::of(&hash, &kept::get(name(&hash))?).map(|text| read(&text))
 }
 
 fn name(hash: &str) -> &'static str {
-    if hash.is_empty() { "terminal" } else { "terminal-of-link" }
+    if hash.is_empty() { "terminal" } else { session::TERMINAL_OF_LINK }
 }
 
 fn write(screen: &Screen) -> String {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{Command, TerminalCommand};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -92,7 +93,7 @@ pub fn Line(props: &LineProps) -> Html {
     html! {
         <div class="line">
             if !offer.all.is_empty() {
-                <ul class="choices" id="choices" role="listbox" aria-label={if offer.past { "Past lines" } else { "Completions" }}>
+                <ul class="choices" id="choices" role="listbox" aria-label={if offer.past { t!("web-terminal-history") } else { t!("web-terminal-completions") }}>
                     { for offer.all.iter().enumerate().map(|(i, (text, hint))| html! {
                         <li key={i} id={format!("choice-{i}")} role="option" aria-selected={(i == offer.at).to_string()}
                             onmousedown={pick(i)}>
@@ -102,7 +103,7 @@ pub fn Line(props: &LineProps) -> Html {
                 </ul>
             }
             <textarea id="command" ref={field} rows="1" autocomplete="off" autocapitalize="off" spellcheck="false"
-                aria-description="Tab completes, Ctrl-R searches past lines. Escape, then Tab leaves the field."
+                aria-description={t!("web-terminal-keys")}
                 aria-controls={marked.clone().map(|_| "choices")} aria-activedescendant={marked}
                 placeholder={hint} {oninput} {onkeydown} />
         </div>

@@ -1,0 +1,109 @@
+web-class-title = Gib deinen Namen ein
+web-class-name-note = Deine Lehrkraft sieht diesen Namen bei deiner Abgabe. Bis dahin bleibt er in diesem Browser.
+web-class-start = Lektion starten
+web-class-switch = Person wechseln
+web-class-send = Schicke diesen Code an deine Lehrkraft
+web-class-code-note = Der Code enthält deinen Namen und deine bisherige Arbeit. Wenn du weiterarbeitest, gib erneut ab.
+
+web-teach-submissions = Abgaben
+web-teach-paste = Füge hier alle Abgabecodes ein, gern auch ganze E-Mails. Nichts verlässt diesen Browser.
+web-teach-grade = Abgaben auswerten
+web-teach-crashed = Abgabe { $number } hat den Simulator abstürzen lassen. Entferne sie und werte die übrigen erneut aus. Fehler: { $message }
+web-teach-starting = Simulator startet…
+web-teach-grading = { $done } von { $total } ausgewertet…
+web-teach-no-codes = Keine Abgabecodes gefunden. Ein Code beginnt mit „handin:“.
+web-teach-solved = { $solved } von { $total } haben die Lektion abgeschlossen.
+web-teach-stopped = { $count } { $count ->
+    [one] kam
+   *[other] kamen
+} bis Schritt { $step } von { $lesson }
+web-teach-steps = Schritte
+web-teach-commands = Befehle
+web-teach-missing = Offene Prüfungen
+web-teach-cluster = Cluster
+web-teach-save = Als CSV speichern
+web-teach-rejected = abgelehnt
+web-teach-steps-done = { $done } von { $steps }
+web-teach-view-hint = Cluster im abgegebenen Zustand öffnen
+web-teach-view = Cluster von { $name } ansehen
+web-teach-invite = Klassenlink erstellen
+web-teach-invite-lesson = Alle geben ihren Namen ein, bearbeiten die Lektion in einem eigenen Cluster und erhalten einen Code zum Abgeben.
+web-teach-invite-cluster = Alle erhalten eine eigene Kopie dieses Clusters. Um Abgaben zu sammeln, zeichne zuerst eine Lektion auf.
+web-teach-lesson = Lektion
+web-teach-hints = Hinweise
+web-teach-solutions = Lösungen
+web-teach-lesson-start = Diese Lektion, von Anfang an
+web-teach-lesson-now = Diese Lektion, im aktuellen Zustand
+web-teach-cluster-start = Dieser Cluster, von Anfang an
+web-teach-cluster-now = Dieser Cluster, im aktuellen Zustand
+
+web-visit-label = Cluster einer anderen Person
+web-visit-viewing = Du siehst den Cluster von
+web-visit-paused = Dein eigener Cluster ist angehalten.
+web-visit-back = Zurück zu meinem Cluster
+
+web-course-title = Kurs
+web-course-daily = Incident des Tages
+web-course-incidents = Alle Incidents
+web-course-create = Eigene Lektion erstellen
+web-course-create-note = Führe die Schritte einmal aus. Orrery zeichnet die Befehle, die Prüfungen und das Diagramm auf.
+web-course-record = Lektion aufzeichnen
+web-course-teachers = Für Lehrkräfte
+web-course-teach = Klassenlink erstellen oder Abgaben auswerten
+web-course-language = Sprache:
+web-course-minutes = { $count ->
+    [one] 1 Minute
+   *[other] { $count } Minuten
+}
+web-done = erledigt
+web-course-exam = Übungsprüfung
+web-course-exam-note = Auf Zeit und ohne Hinweise. Anzahl der Incidents:
+web-course-exam-last = Letzter Versuch: { $solved } von { $total } in { $time } gelöst.
+web-course-transfer = Fortschritt übertragen
+web-course-copy = Fortschrittscode kopieren
+web-course-enter = Fortschrittscode eingeben
+web-course-invalid = Dieser Fortschrittscode ist ungültig. Prüfe ihn auf Tippfehler.
+
+web-exam-end = Prüfung beenden
+web-exam-next = Nächster Incident
+web-exam-skip = Incident überspringen
+web-exam-status = { $number } von { $total }, noch { $time }
+
+web-lesson-restart-hint = Lektion ab Schritt 1 neu beginnen
+web-lesson-restart = Neu starten
+web-lesson-position = Schritt { $number } von { $count }
+web-lesson-step = Schritt
+web-lesson-complete = Geschafft.
+web-lesson-next = Nächster Schritt
+web-lesson-all = Alle Lektionen
+web-lesson-submit = Abgeben
+web-lesson-answer = Frage beantworten
+web-lesson-solution = Lösung
+web-lesson-reset-hint = Cluster auf den Anfang dieses Schritts zurücksetzen
+web-lesson-reset = Zurücksetzen
+web-lesson-effort = Mit { $count ->
+    [one] 1 Befehl
+   *[other] { $count } Befehlen
+} gelöst. Die kürzeste Lösung braucht { $shortest }.
+web-lesson-invariant = muss erfüllt bleiben
+web-lesson-checks = Prüfungen
+web-lesson-missing = Markiert ein fehlendes Objekt
+web-lesson-wrong = Markiert ein Objekt, das du ändern musst
+web-lesson-predict-right = { $answer }, wie du vorhergesagt hast.
+web-lesson-predict-wrong = Du hast { $picked } vorhergesagt. Richtig ist { $answer }.
+web-lesson-predict-pending = Du hast { $picked } vorhergesagt. Probiere es jetzt aus.
+web-lesson-predict-answer = Richtig ist { $answer }.
+web-lesson-predict = Auf { $name } tippen
+web-lesson-correct = Richtig.
+web-lesson-incorrect = Nicht ganz. Versuche eine andere Antwort.
+web-lesson-copy-hint = In die Zwischenablage kopieren
+web-lesson-fault-hint = Im Cluster ausführen
+
+web-record-discard = Verwerfen
+web-record-title = Aufzeichnung von Schritt { $step }
+web-record-intro = Tu im Terminal, im Editor oder im Diagramm, was dieser Schritt verlangen soll. Aus den Änderungen werden die Prüfungen des Schritts.
+web-record-text = Anleitung für den Schritt
+web-record-text-hint = Markdown. Bleibt das Feld leer, werden die Befehle aufgelistet.
+web-record-lesson-title = Titel der Lektion
+web-record-title-example = Meine Lektion
+web-record-finish = Lektion erstellen

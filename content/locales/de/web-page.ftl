@@ -1,0 +1,154 @@
+web-undo = Rückgängig
+web-close = Schließen
+web-app-panels = Bereiche
+web-app-tab-inspector = Inspektor
+web-terminal = Terminal
+web-diagrams = Diagramme
+web-app-tab-lessons = Lektionen
+
+web-notice-back = Dorthin zurück
+web-notice-reset = Neu beginnen
+web-notice-report = Bericht anzeigen
+web-notice-view = Ansehen
+web-notice-unclaimed = In diesem Browser liegt ein älterer Arbeitsstand dieser Lektion. Von wem er stammt, ist unbekannt. Du kannst ihn ansehen, aber nicht abgeben.
+web-notice-unknown-student = einer unbekannten Person
+web-notice-language-failed = Die Übersetzung konnte nicht geladen werden, deshalb ist die Seite auf Englisch. Prüfe deine Verbindung und versuche es erneut.
+web-notice-too-long = Dieser Lauf ist zu lang, um ihn im Browser zu speichern. Unter „Teilen“ kannst du ihn als Datei speichern.
+web-notice-too-long-for-lms = Dein Arbeitsstand ist jetzt zu groß für die Lernplattform. Deine Punkte werden weiter gemeldet, alles Weitere wird aber nur in diesem Browser gespeichert.
+web-notice-bad-file = Orrery kann diese Datei nicht öffnen. Verwende ein Szenario, eine Lektion, einen gespeicherten Lauf oder Kubernetes-Objekte in YAML.
+web-notice-build-mismatch = Seite und Simulator haben verschiedene Versionen. Lade die Seite neu.
+web-notice-previous-saved = Dein vorheriger Cluster wurde gespeichert.
+web-notice-restarted = Der Simulator ist abgestürzt und wurde neu gestartet.
+web-notice-bookmarked = Lesezeichen „{ $name }“ bei { $time } gesetzt. Unter „Vorführen“ gehst du deine Lesezeichen durch.
+web-notice-resumed = Dein Cluster ist so, wie du ihn verlassen hast.
+web-notice-opened-same = Bei { $at } geöffnet. Der Zustand stimmt mit dem Original überein.
+web-notice-opened-different = Bei { $at } geöffnet. Der Link stammt aus einer anderen Version von Orrery, und der Zustand weicht vom Original ab.
+web-notice-opened = Bei { $at } geöffnet.
+
+web-worker-unsupported = Dieser Browser konnte den Web Worker des Simulators nicht starten. Versuche es mit einem aktuellen Browser.
+web-worker-bad-message = Die Seite konnte eine Nachricht des Simulators nicht lesen. Lade die Seite neu. Details: { $error }
+web-worker-failed = Der Simulator ist nicht gestartet. { $error }
+
+web-figure-controls = Steuerung der Abbildung
+web-timeline-clock = Cluster-Zeit
+web-figure-open = In Orrery öffnen
+
+web-shortcut-play = Abspielen oder anhalten
+web-shortcut-step = Vorheriges oder nächstes Ereignis
+web-shortcut-undo = Rückgängig machen oder wiederholen
+web-shortcut-seek = Auf der Zeitleiste: zu einem anderen Zeitpunkt
+web-shortcut-range = Auf der Zeitleiste: Zeitraum auswählen
+web-shortcut-object-event = Auf der Zeitleiste: nächstes oder vorheriges Ereignis des ausgewählten Objekts
+web-shortcut-speed = Langsamer oder schneller
+web-shortcut-neighbor = Benachbartes Objekt auswählen
+web-shortcut-parent = Übergeordnetes oder erstes enthaltenes Objekt auswählen
+web-shortcut-inspect = Ausgewähltes Objekt im Inspektor zeigen
+web-shortcut-diagram = Diagramm des ausgewählten Objekts öffnen
+web-shortcut-zoom = Vergrößern, verkleinern oder einpassen
+web-shortcut-break = Störung auslösen
+web-shortcut-traffic = Tab „Traffic“ öffnen
+web-shortcut-follow = Letzte Änderung verfolgen oder zum nächsten Schritt
+web-shortcut-hop = Vorheriger oder nächster Schritt; beim Vorführen vorheriges oder nächstes Lesezeichen
+web-shortcut-bookmark = Lesezeichen setzen
+web-shortcut-terminal = Zum Terminal
+web-shortcut-tree = Zum Objektbaum
+web-shortcut-group = Diagrammgruppe öffnen; erneut drücken für ihr nächstes Diagramm
+web-shortcut-help = Tastenkürzel anzeigen
+web-shortcut-find = Objekt oder Diagramm suchen
+web-shortcut-terminal-global = Zum Terminal, auch aus einem Textfeld
+web-shortcut-apply = Im Editor: Manifest anwenden
+
+web-theme-light = Hell
+web-theme-dark = Dunkel
+web-theme-projector = Beamer
+
+web-header-modes = Modi
+web-header-play = Ausprobieren
+web-header-learn = Lernen
+web-header-present = Vorführen
+web-header-version = Simuliert Kubernetes { $version }
+web-find = Suchen
+web-header-share = Teilen
+web-header-close-tree = Objektbaum schließen
+web-tree = Objektbaum
+web-header-more = Mehr
+web-header-theme = Farbschema
+web-header-language = Sprache
+web-new-cluster = Neuer Cluster
+web-teach = Mit einer Klasse arbeiten
+web-header-find-object = Objekt suchen
+web-shortcuts = Tastenkürzel
+web-fidelity = Was simuliert wird
+web-header-crash-report = Absturzbericht
+
+web-announce-label = Ereignisse im Cluster
+web-announce-more = { $text } { $count ->
+    [one] Eine weitere Änderung.
+   *[other] { $count } weitere Änderungen.
+}
+
+web-crash-unavailable = Der Simulator läuft nicht
+web-crash-retry = Erneut versuchen
+web-crash-again = Der Simulator ist erneut abgestürzt
+web-crash-restart = Neu beginnen
+web-crash-rewind = Vor den Absturz zurückspulen
+web-crash-explanation = Der Simulator hat angehalten, weil eine interne Prüfung fehlgeschlagen ist. Deine Arbeit ist nicht verloren: Der Cluster lässt sich bis kurz vor den Absturz zurückspulen.
+web-crash-seed = Seed:
+web-crash-replay = Um den Absturz nachzustellen, speichere den Bericht als Datei und führe aus:
+web-crash-report = Absturzbericht mit Seed, Szenario und allen Aktionen
+web-crash-copy = Bericht kopieren
+
+web-copied = Kopiert
+web-dialog-share = Diesen Zeitpunkt teilen
+web-dialog-answer = Deine Antwort
+web-dialog-crashed = Der Simulator ist abgestürzt
+web-fidelity-intro = Orrery simuliert Kubernetes { $version }. Es läuft vollständig in diesem Tab und sendet keine Daten an einen Server.
+web-fidelity-simulated = Simuliert
+web-fidelity-simulated-list = Die API mit ihren Standardwerten und Antworten, etcd mit Revisionen und Watches, die Controller, der Scheduler, die kubelets, die iptables-Regeln von kube-proxy und das Cluster-DNS.
+web-fidelity-simplified = Vereinfacht
+web-fidelity-simplified-list = Ein Container-Image ist ein beschriebenes Verhalten: Startzeit, Ports, Logs und Ende. Wie lange etwas dauert, bestimmt ein Zufallsgenerator mit festem Seed.
+web-fidelity-absent = Nicht simuliert
+web-fidelity-absent-list = Es laufen keine echten Container, und kein Netzwerkverkehr verlässt den Tab.
+web-dialog-shortcuts-scope = Kürzel mit einer Taste wirken, wenn das Diagramm oder die Zeitleiste den Fokus hat. Die Taste / wirkt überall außerhalb von Textfeldern.
+web-dialog-shortcuts-enable = Kürzel mit einer Taste aktivieren
+
+web-find-label = Name, Kind, Label oder Status
+web-find-results = Ergebnisse
+web-diagram = Diagramm
+web-find-hint = Gib einen Teil eines Namens, Kinds, Labels oder Status ein.
+web-find-not-ready = Diese Objekte sind nicht bereit.
+web-find-not-ready-more = Diese Objekte und { $more } weitere sind nicht bereit.
+web-find-none = Keine Treffer.
+web-find-more = { $more ->
+    [one] 1 weiterer Treffer.
+   *[other] { $more } weitere Treffer.
+}
+
+web-cluster-dns = DNS: löst Namen von Services auf
+web-cluster-ingress = Ingress-Controller: leitet HTTP-Traffic von außen weiter
+web-cluster-gateway = Gateway API: der Nachfolger von Ingress
+web-cluster-metrics = Metriken: für kubectl top und Autoscaling
+web-cluster-storage = Storage: stellt Volumes dynamisch bereit
+web-cluster-previous = Vorherigen Cluster wiederherstellen
+web-cluster-intro = Der neue Cluster ersetzt den aktuellen. Dieser wird im Browser gespeichert.
+web-nodes = Nodes
+web-cluster-nodes-note = bis zu 5.000
+web-cluster-cpu = CPU pro Node
+web-cluster-cpu-note = Kerne, z. B. 4 oder 500m
+web-cluster-memory = Speicher pro Node
+web-cluster-zones = Zonen
+web-cluster-provider = Cloud-Anbieter
+web-cluster-provider-none = Keiner (Bare Metal)
+web-cluster-provider-note = stellt Load Balancer und Disks bereit
+web-cluster-addons = Add-ons
+web-cluster-control-plane = Control-Plane-Node: Die Komponenten laufen als Pods (nur Bare Metal mit einem etcd-Mitglied)
+web-cluster-etcd = etcd-Mitglieder
+web-cluster-etcd-note = 3 Mitglieder verkraften 1 Ausfall
+web-cluster-proxy-delay = kube-proxy-Verzögerung
+web-cluster-proxy-delay-note = z. B. 2s: verzögert iptables-Updates
+web-cluster-seed = Seed
+web-cluster-seed-note = gleicher Seed, gleicher Lauf
+web-cluster-start-sample = Mit Beispiel-App starten
+web-cluster-start-empty = Leer starten
+web-cluster-open-file = Oder öffne eine Datei: ein Szenario, eine Lektion, einen gespeicherten Lauf oder die Ausgabe von kubectl get -o yaml
+web-cluster-file-too-large = Diese Datei ist zu groß. Die Grenze liegt bei 3 MB.

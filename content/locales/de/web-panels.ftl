@@ -1,0 +1,135 @@
+web-panel-editor = Editor
+web-panel-traffic = Traffic
+web-panel-events = Ereignisse
+web-differences = Unterschiede
+web-panel-label = Unterer Bereich
+web-panel-tabs = Tabs des unteren Bereichs
+web-panel-expand = Unteren Bereich ausklappen
+web-panel-collapse = Unteren Bereich einklappen
+web-panel-resize = Höhe des unteren Bereichs ändern
+web-panel-resize-hint = Ziehen oder Pfeiltasten verwenden
+
+web-editor-apply = Anwenden
+web-editor-save-hint = Text als Datei speichern
+web-editor-save = Speichern
+web-editor-lesson-live = Die Lektion wird beim Tippen aktualisiert.
+web-editor-keys = Tab rückt ein. Um den Editor zu verlassen, drücke Escape und dann Tab.
+web-editor-files = Dateien
+web-editor-new-file = Neue Datei
+web-editor-new = Neu…
+web-editor-open = Öffnen…
+web-editor-close = { $name } schließen
+web-editor-line = Zeile { $line }
+web-editor-line-column = Zeile { $line }, Spalte { $column }
+
+web-events-show = Anzeigen:
+web-events-filter-note = (filtert auch die Zeitleiste)
+web-events-list = Ereignisprotokoll
+web-events-all = Alles
+web-events-warnings = Warnungen
+web-events-actions = Aktionen
+web-events-pods = Pods
+web-events-workloads = Workloads
+web-events-network = Services und Netzwerk
+web-events-storage = Konfiguration und Storage
+web-events-selected = Ausgewähltes Objekt
+
+web-faults-menu = Störung
+web-faults-menu-suffix = auslösen
+web-faults-restore = Wiederherstellen
+web-faults-control-plane = Control Plane
+web-faults-power-on = { $name } einschalten
+web-faults-power-off = { $name } ausschalten
+web-faults-power-off-effect = Der Node wird nach 50 s NotReady. Fünf Minuten später werden seine Pods geräumt und auf anderen Nodes neu erstellt.
+web-faults-reconnect = { $name } wieder verbinden
+web-faults-partition = { $name } vom Netz trennen
+web-faults-partition-effect = Die Pods des Nodes laufen weiter, aber die Control Plane erhält keinen Status mehr von ihm.
+web-faults-plug = { $name } starten
+web-faults-unplug = { $name } stoppen
+web-faults-etcd-unplug-effect = Stoppt dieses Mitglied. etcd arbeitet weiter, solange es ein Quorum hat; ohne Quorum schlägt jedes Schreiben fehl.
+web-faults-etcd-partition-effect = Nur die Seite mit Quorum hat einen Leader. Der API-Server erreicht nur die Mitglieder auf seiner Seite.
+
+web-inspector-label = Inspektor
+web-inspector-expand = Inspektor ausklappen
+web-inspector-collapse = Inspektor einklappen
+web-inspector-component = Kubernetes-Komponente
+web-details = Details
+web-inspector-why = Warum?
+web-inspector-summary = Übersicht
+web-inspector-events = Events { $count }
+web-inspector-logs = Logs
+web-inspector-deleted = gelöscht
+web-inspector-open-diagram = Diagramm öffnen
+web-inspector-tabs = Tabs des Inspektors
+web-inspector-last-known = Das ist der letzte bekannte Zustand des Objekts.
+web-inspector-who = Anzeigen, wer diesen Wert gesetzt hat
+web-inspector-edit = Im Editor öffnen
+web-inspector-event-count = { $count }-mal
+web-inspector-verdicts = Scheduling-Ergebnis für jeden Node
+web-inspector-causes = Ursachen, neueste zuerst
+web-inspector-fixes = Lösungsvorschläge
+web-inspector-written = Wer diesen Wert gesetzt hat, und warum
+web-inspector-go-to-time = Zu diesem Zeitpunkt springen
+web-run-hint = Im Terminal ausführen
+
+web-welcome-title = In diesem Tab läuft ein ganzer Kubernetes-Cluster.
+web-welcome-delete = Lösche einen Pod und sieh zu, wie Kubernetes ihn ersetzt.
+web-welcome-pods = Helle Formen sind deine Pods.
+web-welcome-pods-note = In ihnen läuft deine Anwendung.
+web-welcome-components = Dunkle Formen sind Kubernetes-Komponenten.
+web-welcome-components-note = Sie halten deine Pods am Laufen.
+web-welcome-nodes = Große Kästen sind Nodes.
+web-welcome-nodes-note = Auf diesen Rechnern laufen die Pods.
+web-welcome-start = Weitere Einstiege
+web-welcome-lesson = Lektion starten (6 Minuten)
+web-welcome-broken = Defektes Deployment reparieren
+web-welcome-yaml = Eigenes YAML anwenden
+
+web-tree-label = Objekte im Cluster
+web-tree-more = { $count ->
+    [one] 1 weiteres Objekt wird
+   *[other] { $count } weitere Objekte werden
+} nicht aufgeführt. Verwende kubectl get im Terminal.
+
+web-terminal-later = später
+web-terminal-other-branch = auf einem anderen Zweig
+web-terminal-output = Terminal-Ausgabe
+web-terminal-context = Kontext { $context }, Namespace { $namespace }
+web-terminal-command = Befehlszeile
+web-terminal-stdin = Eingabe für den laufenden Befehl
+web-terminal-stop = Stopp
+web-copy = Kopieren
+web-terminal-clear = Leeren
+web-terminal-tab = Terminal { $number }
+web-terminal-tabs = Terminals
+web-terminal-close = Dieses Terminal schließen
+web-terminal-new = Neues Terminal
+web-terminal-equivalent = entspricht:
+web-terminal-earlier = { $rows ->
+    [one] 1 frühere Zeile
+   *[other] { $rows } frühere Zeilen
+} anzeigen
+web-terminal-dropped = { $rows ->
+    [one] 1 frühere Zeile wurde
+   *[other] { $rows } frühere Zeilen wurden
+} verworfen
+web-terminal-running = Läuft. Mit Strg-C abbrechen.
+web-terminal-history = Befehlsverlauf
+web-terminal-completions = Vervollständigungen
+web-terminal-keys = Tab vervollständigt, Strg-R durchsucht den Verlauf. Um das Feld zu verlassen, drücke Escape und dann Tab.
+
+web-traffic-from = Von
+web-traffic-to = an
+web-traffic-send = Senden
+web-traffic-totals = Pods haben { $all ->
+    [one] 1 Anfrage
+   *[other] { $all } Anfragen
+} gesendet; fehlgeschlagen: { $lost }.
+web-traffic-requests = Anfragen
+web-traffic-path = Weg der Anfrage
+web-traffic-empty = Sende eine Anfrage, um jede ihrer Stationen zu sehen.
+web-traffic-took = in { $duration }
+web-traffic-passed = passiert
+web-traffic-selected = ausgewählt
+web-traffic-skipped = nicht ausgewählt
+web-traffic-dropped = verworfen

@@ -1,0 +1,55 @@
+web-share-fits-anywhere = passt überall
+web-share-fits-mail = E-Mail und Chat
+web-share-truncated = evtl. gekürzt
+web-share-at-now = Zum aktuellen Zeitpunkt
+web-share-at = Bei { $time }
+web-share-intro = Der Link spielt deine Aktionen im Browser des Empfängers erneut ab. Nichts wird an einen Server gesendet.
+web-share-start = Startpunkt des Links
+web-share-from-start = Von Anfang an
+web-share-select = Um nach einem bestimmten Objekt zu fragen, wähle es zuerst im Diagramm aus.
+web-share-about = Die Frage bezieht sich auf { $kind } { $name }.
+web-share-question = Oder stelle eine Frage zu diesem Cluster
+web-share-question-example = Warum hat der Service keine Endpoints?
+web-share-ask = Fragen
+web-share-ask-note = „Fragen“ kopiert einen Link. Der Empfänger kann dir seine Lösung zurückschicken.
+web-share-answer-intro = Schicke diesen Link an die Person, die gefragt hat. Sie sieht deine Aktionen und kann den Cluster vorher und nachher vergleichen.
+web-your-actions = Deine Aktionen
+web-share-comment = Kommentar
+web-share-name = Dein Name
+web-share-add = Hinzufügen
+web-share-creating = Link wird erstellt…
+web-share-link = Link
+web-share-length = Länge des Links
+web-share-limit = von { $limit }: { $note }
+web-share-too-long = Die meisten Programme kürzen so lange Links. Speichere den Lauf als Datei und verschicke diese.
+web-share-checksum = Der Browser des Empfängers prüft, ob er denselben Zustand erreicht wie deiner. Prüfsumme:
+web-share-scan = Zum Öffnen scannen
+web-share-save-qr = QR-Code als SVG speichern
+web-share-other = Weitere Möglichkeiten zum Teilen
+web-share-embed = Code zum Einbetten
+web-class-link = Klassenlink
+web-share-save = Als Datei speichern
+web-share-embed-note = Füge dieses HTML in deine Seite ein, um das aktuelle Diagramm als interaktive Abbildung einzubetten.
+web-copy-code = Code kopieren
+web-share-open-yours = Auf deinem Gerät öffnen
+web-share-enlarge = Auf deinem Gerät öffnen: QR-Code vergrößern
+web-share-qr = QR-Code
+
+web-question-select = Im Diagramm auswählen
+web-question-asked = gefragt bei { $time }
+web-question-answer-label = Antwort
+web-question-label = Frage
+web-question-in-reply = als Antwort auf „{ $question }“
+web-question-answer = Antworten
+web-question-anonymous = Hier ist ein Lösungsvorschlag.
+web-question-by = Das hat { $name } gemacht.
+web-question-commands = { $count ->
+    [one] 1 Befehl
+   *[other] { $count } Befehle
+}
+web-question-state = Zustand des Clusters
+web-question-before = Vorher
+web-question-after = Nachher
+web-question-both = Beide
+web-question-accept-hint = Mit dem Cluster nach der Antwort weiterarbeiten
+web-question-accept = Diese Version übernehmen

@@ -1,0 +1,78 @@
+web-timeline-label = Zeitleiste
+web-timeline-now = jetzt ist { $time }
+web-timeline-paused = Angehalten
+web-timeline-rate = aktuell { $rate }×
+web-timeline-live = live
+web-timeline-back = Schritt zurück
+web-timeline-back-hint = Zum vorherigen Ereignis
+web-timeline-step = Schritt vor
+web-timeline-step-hint = Zum nächsten Ereignis
+web-timeline-timer = Nächster Timer
+web-timeline-timer-hint = Zum nächsten geplanten Ereignis springen
+web-timeline-slower = Langsamer
+web-timeline-speed = Tempo
+web-timeline-faster = Schneller
+web-timeline-pause = Anhalten
+web-timeline-play = Abspielen
+web-time = Zeit
+web-timeline-range-hint = Hier ziehen, um einen Zeitraum auszuwählen
+web-timeline-range-pods = Pod-Zeitverlauf anzeigen
+web-timeline-range-zoom = Auf Zeitraum zoomen
+web-timeline-range-reset = Ganzen Lauf anzeigen
+
+web-history-on-branch = Auf dem Zweig „{ $name }“.
+web-time-moment-ago = Gerade eben.
+web-time-seconds-ago = Vor { $count ->
+    [one] 1 Sekunde
+   *[other] { $count } Sekunden
+}.
+web-time-minutes-ago = Vor { $count } Minuten.
+web-time-hours-ago = Vor { $count } Stunden.
+web-history-label = Verlauf
+web-history-seeking = Springe zu { $time }
+web-history-progress = Fortschritt
+web-history-viewing = Du siehst { $time }
+web-history-read-only = Jede Änderung hier beginnt einen neuen Zweig.
+web-history-switch-here = Zu diesem Zweig wechseln
+web-history-stop-comparing = Vergleich beenden
+web-history-now = Zurück zur Gegenwart
+web-history-undo = Rückgängig: { $action }
+web-history-redo = Wiederholen: { $action }
+web-history-branch-start = ab { $time }
+web-history-branch-name = Name von Zweig { $number }
+web-history-branch-current = aktuell
+web-history-compare = Vergleichen
+web-view = Ansehen
+web-history-switch = Wechseln
+web-history-branches = { $count } Zweige
+
+web-compare-other = Anderer Zweig
+web-compare-since = Seit { $time }
+web-compare-failed = Fehlgeschlagene Anfragen
+web-compare-total = von { $total }
+web-compare-first = Erster Unterschied:
+web-compare-same = Zu diesem Zeitpunkt unterscheiden sich die Zweige nicht.
+
+web-follow-hint = Uhr anhalten und Schritt für Schritt verfolgen
+web-follow = Verfolgen
+web-follow-last = Letzte Änderung verfolgen
+web-next = Weiter
+web-follow-resume = Fortsetzen
+web-follow-hop = Schritt { $number } von { $count }
+web-bookmark-position = Lesezeichen { $number } von { $count }
+web-bookmark-count = { $count } Lesezeichen
+web-back = Zurück
+web-follow-end = Beenden
+web-follow-now = Jetzt
+web-follow-return = Zurück zum Lesezeichen
+web-follow-spotlight = Spotlight
+web-follow-exit = Verlassen
+
+web-bookmark-name = Name des Lesezeichens bei { $time }
+web-bookmark-show = Anzeigen
+web-bookmark-remove = Entfernen
+web-bookmark-menu = Lesezeichen
+web-bookmark-empty = Setze Lesezeichen an den Stellen, die du vorführen willst. Bild ab springt zum nächsten, Escape zurück zum aktuellen.
+web-bookmark-add = Lesezeichen setzen
+web-bookmark-add-all = Lesezeichen für jede Aktion
+web-bookmark-copy = Link zur Vorführung kopieren

@@ -1,0 +1,106 @@
+web-class-title = Enter your name
+web-class-name-note = Your teacher sees this name on your submission. Until you submit, it stays in this browser.
+web-class-start = Start lesson
+web-class-switch = Switch student
+web-class-send = Send this code to your teacher
+web-class-code-note = The code contains your name and your work so far. If you do more, submit again.
+
+web-teach-submissions = Submissions
+web-teach-paste = Paste all submission codes here. You can paste whole emails. Nothing leaves this browser.
+web-teach-grade = Grade submissions
+web-teach-crashed = Submission { $number } crashed the simulator. Remove it and grade the others again. Error: { $message }
+web-teach-starting = Starting the simulator…
+web-teach-grading = Graded { $done } of { $total }…
+web-teach-no-codes = No submission codes were found. A code starts with "handin:".
+web-teach-solved = { $solved } of { $total } completed the lesson.
+web-teach-stopped = { $count } stopped at step { $step } of { $lesson }
+web-teach-steps = Steps
+web-teach-commands = Commands
+web-teach-missing = Unmet checks
+web-teach-cluster = Cluster
+web-teach-save = Save as CSV
+web-teach-rejected = rejected
+web-teach-steps-done = { $done } of { $steps }
+web-teach-view-hint = Open the cluster as it was submitted
+web-teach-view = View the cluster of { $name }
+web-teach-invite = Create a class link
+web-teach-invite-lesson = Each student enters a name, takes the lesson in their own cluster and gets a code to submit.
+web-teach-invite-cluster = Each student gets their own copy of this cluster. To collect submissions, record a lesson first.
+web-teach-lesson = Lesson
+web-teach-hints = Hints
+web-teach-solutions = Solutions
+web-teach-lesson-start = This lesson, from the start
+web-teach-lesson-now = This lesson, as it is now
+web-teach-cluster-start = This cluster, from the start
+web-teach-cluster-now = This cluster, as it is now
+
+web-visit-label = Student's cluster
+web-visit-viewing = Viewing the cluster of
+web-visit-paused = Your own cluster is paused.
+web-visit-back = Back to my cluster
+
+web-course-title = Course
+web-course-daily = Incident of the day
+web-course-incidents = All incidents
+web-course-create = Create your own lesson
+web-course-create-note = Do the steps once, and Orrery records the commands, the checks and the diagram.
+web-course-record = Record a lesson
+web-course-teachers = For teachers
+web-course-teach = Create a class link or grade submissions
+web-course-language = Language:
+web-course-minutes = { $count ->
+    [one] 1 minute
+   *[other] { $count } minutes
+}
+web-done = done
+web-course-exam = Practice exam
+web-course-exam-note = Timed, with no hints. Number of incidents:
+web-course-exam-last = Last attempt: { $solved } of { $total } solved in { $time }.
+web-course-transfer = Transfer your progress
+web-course-copy = Copy progress code
+web-course-enter = Enter a progress code
+web-course-invalid = That progress code isn't valid. Check it for typos.
+
+web-exam-end = End exam
+web-exam-next = Next incident
+web-exam-skip = Skip incident
+web-exam-status = { $number } of { $total }, { $time } left
+
+web-lesson-restart-hint = Restart the lesson from step 1
+web-lesson-restart = Restart
+web-lesson-position = Step { $number } of { $count }
+web-lesson-step = Step
+web-lesson-complete = Done.
+web-lesson-next = Next step
+web-lesson-all = All lessons
+web-lesson-submit = Submit
+web-lesson-answer = Answer the question
+web-lesson-solution = Solution
+web-lesson-reset-hint = Reset the cluster to the start of this step
+web-lesson-reset = Reset step
+web-lesson-effort = Solved in { $count ->
+    [one] 1 command
+   *[other] { $count } commands
+}. The shortest solution takes { $shortest }.
+web-lesson-invariant = must stay true
+web-lesson-checks = Checks
+web-lesson-missing = Marks a missing object
+web-lesson-wrong = Marks an object that needs a change
+web-lesson-predict-right = { $answer }, as you predicted.
+web-lesson-predict-wrong = You predicted { $picked }. The answer is { $answer }.
+web-lesson-predict-pending = You predicted { $picked }. Now try it.
+web-lesson-predict-answer = The answer is { $answer }.
+web-lesson-predict = Predict { $name }
+web-lesson-correct = Correct.
+web-lesson-incorrect = Not quite. Try another answer.
+web-lesson-copy-hint = Copy to clipboard
+web-lesson-fault-hint = Do this in the cluster
+
+web-record-discard = Discard
+web-record-title = Recording step { $step }
+web-record-intro = Do what students should do in this step, using the terminal, the editor or the diagram. The resulting changes become the step's checks.
+web-record-text = Step instructions
+web-record-text-hint = Markdown. Leave empty to list the commands.
+web-record-lesson-title = Lesson title
+web-record-title-example = My lesson
+web-record-finish = Create lesson

@@ -1,0 +1,154 @@
+web-undo = button
+web-close = Close
+web-app-panels = Panels
+web-app-tab-inspector = Inspector
+web-terminal = Terminal
+web-diagrams = Diagrams
+web-app-tab-lessons = Lessons
+
+web-notice-back = Go back to it
+web-notice-reset = Start fresh
+web-notice-report = Show report
+web-notice-view = View it
+web-notice-unclaimed = This browser has older saved work for this lesson. Its student is unknown, so you can view it but not submit it.
+web-notice-unknown-student = an unknown student
+web-notice-language-failed = The translation couldn't be downloaded, so the page is in English. Check your connection and try again.
+web-notice-too-long = This run is too long to save in the browser. Use Share to save it as a file.
+web-notice-too-long-for-lms = Your work is now too large to save on the learning platform. Your score is still reported, but further work is saved only in this browser.
+web-notice-bad-file = Orrery can't open this file. Use a scenario, a lesson, a saved run or Kubernetes objects in YAML.
+web-notice-build-mismatch = The page and the simulator have different versions. Reload the page.
+web-notice-previous-saved = Your previous cluster was saved.
+web-notice-restarted = The simulator crashed and was restarted.
+web-notice-bookmarked = Bookmarked { $time } as "{ $name }". Use Present to step through your bookmarks.
+web-notice-resumed = Your cluster is as you left it.
+web-notice-opened-same = Opened at { $at }. Same state as the author's.
+web-notice-opened-different = Opened at { $at }. The link was created with another version of Orrery, and the state differs from the author's.
+web-notice-opened = Opened at { $at }.
+
+web-worker-unsupported = This browser couldn't start the simulator's Web Worker. Try a current browser.
+web-worker-bad-message = The page couldn't read a message from the simulator. Reload the page. Details: { $error }
+web-worker-failed = The simulator didn't start. { $error }
+
+web-figure-controls = Figure controls
+web-timeline-clock = Cluster time
+web-figure-open = Open in Orrery
+
+web-shortcut-play = Play or pause
+web-shortcut-step = Previous or next event
+web-shortcut-undo = Undo or redo
+web-shortcut-seek = On the timeline: go to another time
+web-shortcut-range = On the timeline: select a time range
+web-shortcut-object-event = On the timeline: next or previous event of the selected object
+web-shortcut-speed = Slow down or speed up
+web-shortcut-neighbor = Select the neighboring object
+web-shortcut-parent = Select the parent or the first child
+web-shortcut-inspect = Inspect the selected object
+web-shortcut-diagram = Open the selected object's diagram
+web-shortcut-zoom = Zoom in, zoom out or fit
+web-shortcut-break = Break something
+web-shortcut-traffic = Open the Traffic tab
+web-shortcut-follow = Follow the last change, or go to its next hop
+web-shortcut-hop = Previous or next hop; while presenting, previous or next bookmark
+web-shortcut-bookmark = Bookmark the current time
+web-shortcut-terminal = Go to the terminal
+web-shortcut-tree = Go to the object tree
+web-shortcut-group = Open a group of diagrams; press again for its next diagram
+web-shortcut-help = Show shortcuts
+web-shortcut-find = Find an object or a diagram
+web-shortcut-terminal-global = Go to the terminal, even from a text field
+web-shortcut-apply = In the editor: apply the manifest
+
+web-theme-light = Light
+web-theme-dark = Dark
+web-theme-projector = Projector
+
+web-header-modes = Modes
+web-header-play = Play
+web-header-learn = Learn
+web-header-present = Present
+web-header-version = Simulates Kubernetes { $version }
+web-find = Find
+web-header-share = Share
+web-header-close-tree = Close object tree
+web-tree = Object tree
+web-header-more = More
+web-header-theme = Theme
+web-header-language = Language
+web-new-cluster = New cluster
+web-teach = Teach a class
+web-header-find-object = Find an object
+web-shortcuts = Shortcuts
+web-fidelity = What is simulated
+web-header-crash-report = Crash report
+
+web-announce-label = Cluster events
+web-announce-more = { $text } { $count ->
+    [one] One more change.
+   *[other] { $count } more changes.
+}
+
+web-crash-unavailable = The simulator isn't running
+web-crash-retry = Try again
+web-crash-again = The simulator crashed again
+web-crash-restart = Start fresh
+web-crash-rewind = Rewind to before the crash
+web-crash-explanation = The simulator stopped because an internal check failed. Your work isn't lost: the cluster can be rewound to just before the crash.
+web-crash-seed = Seed:
+web-crash-replay = To reproduce the crash, save the report below to a file and run:
+web-crash-report = Crash report with the seed, the scenario and all actions
+web-crash-copy = Copy report
+
+web-copied = Copied
+web-dialog-share = Share this moment
+web-dialog-answer = Your answer
+web-dialog-crashed = The simulator crashed
+web-fidelity-intro = Orrery simulates Kubernetes { $version }. It runs entirely in this tab and sends no data to a server.
+web-fidelity-simulated = Simulated
+web-fidelity-simulated-list = The API with its defaults and responses, etcd with revisions and watches, the controllers, the scheduler, the kubelets, kube-proxy's iptables rules and cluster DNS.
+web-fidelity-simplified = Simplified
+web-fidelity-simplified-list = A container image is a scripted behavior: its startup time, ports, logs and exit. Durations come from a seeded random number generator.
+web-fidelity-absent = Not simulated
+web-fidelity-absent-list = No real containers run, and no network traffic leaves the tab.
+web-dialog-shortcuts-scope = Single-key shortcuts work while the diagram or the timeline has focus. The / key works anywhere outside a text field.
+web-dialog-shortcuts-enable = Enable single-key shortcuts
+
+web-find-label = Name, kind, label or status
+web-find-results = Results
+web-diagram = Diagram
+web-find-hint = Type part of a name, kind, label or status.
+web-find-not-ready = These objects aren't ready.
+web-find-not-ready-more = These objects and { $more } more aren't ready.
+web-find-none = No matches.
+web-find-more = { $more ->
+    [one] 1 more match.
+   *[other] { $more } more matches.
+}
+
+web-cluster-dns = DNS: resolves Service names
+web-cluster-ingress = Ingress controller: routes external HTTP traffic
+web-cluster-gateway = Gateway API: the successor to Ingress
+web-cluster-metrics = Metrics: for kubectl top and autoscaling
+web-cluster-storage = Storage: provisions volumes dynamically
+web-cluster-previous = Restore previous cluster
+web-cluster-intro = The new cluster replaces the current one, which is saved in this browser.
+web-nodes = Nodes
+web-cluster-nodes-note = up to 5,000
+web-cluster-cpu = CPU per node
+web-cluster-cpu-note = cores, such as 4 or 500m
+web-cluster-memory = Memory per node
+web-cluster-zones = Zones
+web-cluster-provider = Cloud provider
+web-cluster-provider-none = None (bare metal)
+web-cluster-provider-note = provides load balancers and disks
+web-cluster-addons = Add-ons
+web-cluster-control-plane = Control plane node: runs the components as Pods (bare metal with one etcd member only)
+web-cluster-etcd = etcd members
+web-cluster-etcd-note = 3 members tolerate 1 failure
+web-cluster-proxy-delay = kube-proxy delay
+web-cluster-proxy-delay-note = such as 2s: delays iptables updates
+web-cluster-seed = Seed
+web-cluster-seed-note = the same seed gives the same run
+web-cluster-start-sample = Start with sample app
+web-cluster-start-empty = Start empty
+web-cluster-open-file = Or open a file: a scenario, a lesson, a saved run, or the output of kubectl get -o yaml
+web-cluster-file-too-large = This file is too large to open. The limit is 3 MB.

@@ -1,0 +1,135 @@
+web-panel-editor = Editor
+web-panel-traffic = Traffic
+web-panel-events = Events
+web-differences = Differences
+web-panel-label = Bottom panel
+web-panel-tabs = Bottom panel tabs
+web-panel-expand = Expand bottom panel
+web-panel-collapse = Collapse bottom panel
+web-panel-resize = Resize bottom panel
+web-panel-resize-hint = Drag, or use the arrow keys
+
+web-editor-apply = Apply
+web-editor-save-hint = Save the text as a file
+web-editor-save = Save
+web-editor-lesson-live = The lesson updates as you type.
+web-editor-keys = Tab indents. To leave the editor, press Escape, then Tab.
+web-editor-files = Files
+web-editor-new-file = New file
+web-editor-new = New…
+web-editor-open = Open…
+web-editor-close = Close { $name }
+web-editor-line = Line { $line }
+web-editor-line-column = Line { $line }, column { $column }
+
+web-events-show = Show
+web-events-filter-note = (also filters the timeline)
+web-events-list = Event log
+web-events-all = Everything
+web-events-warnings = Warnings
+web-events-actions = User actions
+web-events-pods = Pods
+web-events-workloads = Workloads
+web-events-network = Services and networking
+web-events-storage = Configuration and storage
+web-events-selected = Selected object
+
+web-faults-menu = Break
+web-faults-menu-suffix = something
+web-faults-restore = Restore
+web-faults-control-plane = Control plane
+web-faults-power-on = Power on { $name }
+web-faults-power-off = Power off { $name }
+web-faults-power-off-effect = The node becomes NotReady after 50 s. Five minutes later, its Pods are evicted and recreated on other nodes.
+web-faults-reconnect = Reconnect { $name }
+web-faults-partition = Partition { $name }
+web-faults-partition-effect = The node's Pods keep running, but the control plane gets no status updates from it.
+web-faults-plug = Plug in { $name }
+web-faults-unplug = Unplug { $name }
+web-faults-etcd-unplug-effect = Stops this member. etcd keeps working while it has quorum; without quorum, all writes fail.
+web-faults-etcd-partition-effect = Only the side with quorum has a leader. The API server can reach only the members on its own side.
+
+web-inspector-label = Inspector
+web-inspector-expand = Expand inspector
+web-inspector-collapse = Collapse inspector
+web-inspector-component = Kubernetes component
+web-details = Details
+web-inspector-why = Why?
+web-inspector-summary = Summary
+web-inspector-events = Events { $count }
+web-inspector-logs = Logs
+web-inspector-deleted = deleted
+web-inspector-open-diagram = Open diagram
+web-inspector-tabs = Inspector tabs
+web-inspector-last-known = This is the object's last known state.
+web-inspector-who = Show who set this value
+web-inspector-edit = Open in editor
+web-inspector-event-count = { $count } times
+web-inspector-verdicts = Scheduling result for each node
+web-inspector-causes = Causes, newest first
+web-inspector-fixes = Suggested fixes
+web-inspector-written = Who set this value, and why
+web-inspector-go-to-time = Go to this time
+web-run-hint = Run in the terminal
+
+web-welcome-title = A whole Kubernetes cluster runs in this tab.
+web-welcome-delete = Delete a Pod and watch Kubernetes replace it.
+web-welcome-pods = Light shapes are your Pods.
+web-welcome-pods-note = They run your application.
+web-welcome-components = Dark shapes are Kubernetes components.
+web-welcome-components-note = They keep your Pods running.
+web-welcome-nodes = Large boxes are nodes.
+web-welcome-nodes-note = Pods run on these machines.
+web-welcome-start = Other ways to start
+web-welcome-lesson = Take a six-minute lesson
+web-welcome-broken = Fix a broken Deployment
+web-welcome-yaml = Apply your own YAML
+
+web-tree-label = Cluster objects
+web-tree-more = { $count ->
+    [one] 1 more object isn't
+   *[other] { $count } more objects aren't
+} listed. Use kubectl get in the terminal.
+
+web-terminal-later = later
+web-terminal-other-branch = on another branch
+web-terminal-output = Terminal output
+web-terminal-context = Context { $context }, namespace { $namespace }
+web-terminal-command = Command line
+web-terminal-stdin = Input for the running command
+web-terminal-stop = Stop
+web-copy = Copy
+web-terminal-clear = Clear
+web-terminal-tab = Terminal { $number }
+web-terminal-tabs = Terminals
+web-terminal-close = Close this terminal
+web-terminal-new = New terminal
+web-terminal-equivalent = equivalent command:
+web-terminal-earlier = Show { $rows ->
+    [one] 1 earlier line
+   *[other] { $rows } earlier lines
+}
+web-terminal-dropped = { $rows ->
+    [one] 1 earlier line was
+   *[other] { $rows } earlier lines were
+} discarded
+web-terminal-running = Running. Press Ctrl-C to stop.
+web-terminal-history = Command history
+web-terminal-completions = Completions
+web-terminal-keys = Tab completes, and Ctrl-R searches the history. To leave the field, press Escape, then Tab.
+
+web-traffic-from = From
+web-traffic-to = to
+web-traffic-send = Send
+web-traffic-totals = Pods have sent { $all ->
+    [one] 1 request
+   *[other] { $all } requests
+}; { $lost } failed.
+web-traffic-requests = Requests
+web-traffic-path = Request path
+web-traffic-empty = Send a request to see every hop it takes.
+web-traffic-took = in { $duration }
+web-traffic-passed = passed
+web-traffic-selected = selected
+web-traffic-skipped = not selected
+web-traffic-dropped = dropped

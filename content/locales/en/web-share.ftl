@@ -1,0 +1,55 @@
+web-share-fits-anywhere = fits anywhere
+web-share-fits-mail = email and chat
+web-share-truncated = may be truncated
+web-share-at-now = At the current time
+web-share-at = At { $time }
+web-share-intro = The link replays your actions in the recipient's browser. Nothing is sent to a server.
+web-share-start = Where the link opens
+web-share-from-start = From the start
+web-share-select = To ask about a specific object, select it in the diagram first.
+web-share-about = The question refers to { $kind } { $name }.
+web-share-question = Or ask a question about this cluster
+web-share-question-example = Why does the Service have no endpoints?
+web-share-ask = Ask
+web-share-ask-note = Ask copies a link. The recipient can send their fix back to you.
+web-share-answer-intro = Send this link to the person who asked. They'll see your actions and can compare the cluster before and after.
+web-your-actions = Your actions
+web-share-comment = Comment
+web-share-name = Your name
+web-share-add = Add
+web-share-creating = Creating the link…
+web-share-link = Link
+web-share-length = Link length
+web-share-limit = of { $limit }: { $note }
+web-share-too-long = Most apps truncate a link this long. Save the run as a file and send that instead.
+web-share-checksum = The recipient's browser checks that it reaches the same state as yours. Checksum:
+web-share-scan = Scan to open
+web-share-save-qr = Save QR code as SVG
+web-share-other = Other ways to share
+web-share-embed = Embed code
+web-class-link = Class link
+web-share-save = Save as file
+web-share-embed-note = Paste this HTML into your page to embed the current diagram as a live figure.
+web-copy-code = Copy code
+web-share-open-yours = Open on your device
+web-share-enlarge = Open on your device: enlarge the QR code
+web-share-qr = QR code
+
+web-question-select = Select in the diagram
+web-question-asked = asked at { $time }
+web-question-answer-label = Answer
+web-question-label = Question
+web-question-in-reply = in reply to “{ $question }”
+web-question-answer = Answer
+web-question-anonymous = Here is a suggested fix.
+web-question-by = Here is what { $name } did.
+web-question-commands = { $count ->
+    [one] 1 command
+   *[other] { $count } commands
+}
+web-question-state = Cluster state
+web-question-before = Before
+web-question-after = After
+web-question-both = Both
+web-question-accept-hint = Continue with the cluster as the answer left it
+web-question-accept = Use this version

@@ -1,0 +1,81 @@
+web-timeline-label = Timeline
+web-timeline-now = now is { $time }
+web-timeline-paused = Paused
+web-timeline-rate = { $rate }× now
+web-timeline-live = live
+web-timeline-back = Step back
+web-timeline-back-hint = Go to the previous event
+web-timeline-step = Step
+web-timeline-step-hint = Go to the next event
+web-timeline-timer = Next timer
+web-timeline-timer-hint = Skip to the next scheduled event
+web-timeline-slower = Slower
+web-timeline-speed = Speed
+web-timeline-faster = Faster
+web-timeline-pause = Pause
+web-timeline-play = Play
+web-time = Time
+web-timeline-range-hint = Drag here to select a time range
+web-timeline-range-pods = Show Pod timeline
+web-timeline-range-zoom = Zoom to range
+web-timeline-range-reset = Show whole run
+
+web-history-on-branch = On the branch "{ $name }".
+web-time-moment-ago = A moment ago.
+web-time-seconds-ago = { $count ->
+    [one] 1 second
+   *[other] { $count } seconds
+} ago.
+web-time-minutes-ago = { $count } minutes ago.
+web-time-hours-ago = { $count } hours ago.
+web-history-label = History
+web-history-seeking = Seeking to { $time }
+web-history-progress = Progress
+web-history-viewing = Viewing { $time }
+web-history-read-only = Any change you make here starts a new branch.
+web-history-switch-here = Switch to this branch
+web-history-stop-comparing = Stop comparing
+web-history-now = Back to now
+web-history-undo = Undo { $action }
+web-history-redo = Redo { $action }
+web-history-branch-start = from { $time }
+web-history-branch-name = Name of branch { $number }
+web-history-branch-current = current
+web-history-compare = Compare
+web-view = View
+web-history-switch = Switch
+web-history-branches = { $count } branches
+
+web-compare-other = Other branch
+web-compare-since = Since { $time }
+web-compare-failed = Failed requests
+web-compare-total = of { $total }
+web-compare-first = First difference:
+web-compare-same = The branches don't differ at this time.
+
+web-follow-hint = Pause the clock and step through each hop
+web-follow = Follow
+web-follow-last = Follow the last change
+web-next = Next
+web-follow-resume = Resume
+web-follow-hop = Hop { $number } of { $count }
+web-bookmark-position = Bookmark { $number } of { $count }
+web-bookmark-count = { $count ->
+    [one] 1 bookmark
+   *[other] { $count } bookmarks
+}
+web-back = Back
+web-follow-end = End
+web-follow-now = Now
+web-follow-return = Return to bookmark
+web-follow-spotlight = Spotlight
+web-follow-exit = Exit
+
+web-bookmark-name = Name of the bookmark at { $time }
+web-bookmark-show = Show
+web-bookmark-remove = Remove
+web-bookmark-menu = Bookmarks
+web-bookmark-empty = Bookmark the times that you want to present. Page Down goes to the next bookmark, and Escape returns to the current one.
+web-bookmark-add = Add bookmark
+web-bookmark-add-all = Bookmark every action
+web-bookmark-copy = Copy presentation link

@@ -1,0 +1,40 @@
+//! Identifies the student on a class link: by LMS account in a SCORM package, otherwise by the name
+//! that they entered.
+
+use crate::{kept, lms, session};
+
+/// Storage key of the last name entered, saved after the class link that it was entered for.
+const STORAGE_KEY: &str = "pupil";
+
+/// Returns the student's name for the open class link, or `None` if the page has to ask for it.
+pub fn name() -> Option<String> {
+    match lms::student() {
+        Some(student) => Some(student.name),
+        None => session::of(&session::hash(), &kept::get(STORAGE_KEY)?),
+    }
+}
+
+/// Saves the name for the open class link. An empty name signs the student out.
+pub fn set_name(name: &str) {
+    kept::set(STORAGE_KEY, &format!("{}\n{name}", session::hash()));
+}
+
+/// Returns the class link for which a name was last entered, and that name.
+pub fn last_entered() -> Option<(String, String)> {
+    let entry = kept::get(STORAGE_KEY)?;
+    let (hash, name) = entry.split_once('\n').filter(|(_, name)| !name.is_empty())?;
+    Some((hash.to_owned(), name.to_owned()))
+}
+
+/// Returns the identity under which the student's work is saved.
+pub fn owner() -> String {
+    match lms::student() {
+        Some(student) => format!("id:{}", student.id),
+        None => owner_named(&name().unwrap_or_default()),
+    }
+}
+
+/// Returns the identity of a student who is known only by name.
+pub fn owner_named(name: &str) -> String {
+    format!("name:{name}")
+}
