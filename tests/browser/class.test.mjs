@@ -34,29 +34,29 @@ async function solve(page) {
 test("a pupil hands in by mouse, and the teacher sees who solved what", async () => {
   const pupil = await sitDown("#class/no-hints/lesson/does-not-start", NAME);
   await solve(pupil.page);
-  await press(pupil.page, "Hand in");
+  await press(pupil.page, "Submit");
   const handedIn = await code(pupil.page).inputValue();
   assertQuiet(pupil);
   await pupil.context.close();
 
   const teacher = await play();
   const { page } = teacher;
-  await more(page, "For a class");
+  await more(page, "Teach a class");
   // Hers is quoted again in an answer, and that of somebody else has lost its end.
   const bens = `Handin:150.${Buffer.from("Ben\n\ndev\n").toString("base64url")}.190.pdSxDQAQFADR\n\nRegards, Ben`;
-  await page.getByLabel("Paste all codes here").fill(`From: Anna\n${handedIn}\n\n${bens}\n\nAnna wrote:\n> ${handedIn}`);
-  await press(page, "Repeat and check");
-  await page.getByText("1 of 2 have solved it.").waitFor();
+  await page.getByLabel("Paste all submission codes here").fill(`From: Anna\n${handedIn}\n\n${bens}\n\nAnna wrote:\n> ${handedIn}`);
+  await press(page, "Grade submissions");
+  await page.getByText("1 of 2 completed the lesson.").waitFor();
   const [solved, cut] = await page.locator(".handins tbody tr").allInnerTexts();
   assert.ok(solved.startsWith(NAME) && solved.includes("1 of 1"), solved);
   assert.ok(cut.startsWith("Ben") && cut.includes("It was cut"), cut);
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(await faults(page), []);
   const download = page.waitForEvent("download");
-  await press(page, "Save as a table (CSV)");
+  await press(page, "Save as CSV");
   const table = readFileSync(await (await download).path(), "utf8");
   assert.ok(table.includes(`"${NAME}","The new pod does not start`), table);
-  await page.getByRole("button", { name: "Look at the cluster of" }).first().click();
+  await page.getByRole("button", { name: "View the cluster of" }).first().click();
   await page.getByText(/^Opened at .* Same state as the author's/).waitFor();
   assertQuiet(teacher);
 });
@@ -71,16 +71,16 @@ test("a reload takes no pass away", async () => {
     if (answer) await page.getByRole("button", { name: answer }).click();
     if (heading !== "Take the guard away") await press(page, "Next step");
   }
-  const solved = page.getByText("Solved in 3 commands, shortest 3.");
+  const solved = page.getByText("Solved in 3 commands. The shortest solution takes 3.");
   await solved.waitFor();
   await page.reload();
   await solved.waitFor();
-  await press(page, "Hand in");
+  await press(page, "Submit");
   const handedIn = await code(page).inputValue();
-  await more(page, "For a class");
-  await page.getByLabel("Paste all codes here").fill(handedIn);
-  await press(page, "Repeat and check");
-  await page.getByText("1 of 1 have solved it.").waitFor();
+  await more(page, "Teach a class");
+  await page.getByLabel("Paste all submission codes here").fill(handedIn);
+  await press(page, "Grade submissions");
+  await page.getByText("1 of 1 completed the lesson.").waitFor();
   await page.context().close();
 });
 
@@ -88,11 +88,11 @@ test("a class link is made and a lesson begins by keyboard, and what is locked s
   const teacher = await play();
   await teacher.page.locator("#more > summary").focus();
   await keys(teacher.page, "Enter");
-  await tabTo(teacher.page, "For a class");
+  await tabTo(teacher.page, "Teach a class");
   await keys(teacher.page, "Enter");
   await tabTo(teacher.page, "Lesson");
   await keys(teacher.page, "End", "Tab", "Space", "Tab", "Space");
-  const link = await teacher.page.getByLabel("Link for the class").inputValue();
+  const link = await teacher.page.locator("#class-link").inputValue();
   assert.match(link, /#class\/no-hints\/no-solution\/lesson\/never-the-same$/);
   await teacher.context.close();
 
@@ -100,31 +100,99 @@ test("a class link is made and a lesson begins by keyboard, and what is locked s
   await page.waitForFunction(() => document.activeElement?.id === "pupil");
   await page.keyboard.type("Ben\n");
   await page.getByText("Ben", { exact: true }).waitFor();
-  await page.getByRole("button", { name: "Start over" }).waitFor();
+  await page.getByRole("button", { name: "Reset step" }).waitFor();
   assert.equal(await page.getByRole("button", { name: /Solution|All lessons/ }).count(), 0);
-  await tabTo(page, "Hand in");
+  await tabTo(page, "Submit");
   await keys(page, "Enter");
   await page.waitForFunction(() => document.activeElement?.id === "hand-in");
   assert.match(await code(page).inputValue(), /^handin:\d+\./);
 });
 
-/** A platform as SCORM 1.2 asks for, with the page in a frame, as the package of `orrery lesson scorm` has it. */
-async function platform(lesson) {
-  const page = await (await launch()).newPage({ viewport: { width: 1366, height: 768 } });
+const LESSON = "#class/lesson/does-not-start";
+
+/** Waits until the lesson shows its first step, unsolved. */
+async function assertUnsolved(page) {
+  await page.getByRole("button", { name: "Solution" }).waitFor();
+  assert.equal(await page.getByText("Done.", { exact: true }).count(), 0);
+}
+
+/** Waits until local storage has a run under `key`, and returns its share link. */
+async function savedRun(page, key) {
+  const find = (key) => Object.entries(localStorage).find(([name, entry]) => name.startsWith("run-of-link") && entry.startsWith(`${key}\n`))?.[1];
+  return (await (await page.waitForFunction(find, key)).jsonValue()).split("\n")[1];
+}
+
+/** Switches to another student on an open class link. */
+async function switchStudent(page, name) {
+  await press(page, "Switch student");
+  await page.getByLabel("Name", { exact: true }).fill(name);
+  await page.keyboard.press("Enter");
+  await page.getByText(name, { exact: true }).waitFor();
+}
+
+test("students who share a browser each resume their own work", async () => {
+  const { page, context } = await sitDown(LESSON, "Anna");
+  await solve(page);
+  await savedRun(page, `${LESSON}\tname:Anna`);
+  await switchStudent(page, "Ben");
+  await assertUnsolved(page);
+  await page.reload();
+  await assertUnsolved(page);
+  await switchStudent(page, "Anna");
+  await page.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
+  await context.close();
+});
+
+test("copy buttons work without navigator.clipboard, as on plain HTTP", async () => {
+  const init = () => {
+    delete Navigator.prototype.clipboard;
+    addEventListener("copy", () => {
+      const { value, selectionStart, selectionEnd } = document.activeElement;
+      globalThis.copied = value.slice(selectionStart, selectionEnd);
+    });
+  };
+  const opened = await play("", { init });
+  const { page } = opened;
+  await press(page, "Share");
+  const link = await page.locator("#share-link").inputValue();
+  await page.getByRole("dialog").getByRole("button", { name: "Copy", exact: true }).click();
+  await page.getByText("Copied", { exact: true }).waitFor();
+  assert.equal(await page.evaluate(() => globalThis.copied), link);
+  assertQuiet(opened);
+  await opened.context.close();
+});
+
+/** Creates a browser profile that serves the page as `orrery lesson scorm` packages it. */
+async function profile() {
+  const context = await (await launch()).newContext({ viewport: { width: 1366, height: 768 }, serviceWorkers: "block" });
   const base = await baseUrl();
   const script = readFileSync(new URL("../../crates/orrery/src/lesson/scorm.js", import.meta.url), "utf8");
-  await page.route(`${base}scorm.js`, (route) =>
-    route.fulfill({ contentType: "text/javascript", body: script.replace('"LESSON"', JSON.stringify(lesson)) }));
-  await page.route(`${base}index.html`, async (route) => {
+  await context.route(`${base}scorm.js`, (route) =>
+    route.fulfill({ contentType: "text/javascript", body: script.replace('"LESSON"', JSON.stringify(LESSON)) }));
+  await context.route(`${base}index.html`, async (route) => {
     const response = await route.fetch({ url: base });
     const start = '<script type="module"';
     const body = (await response.text()).replace(start, `<script src="./scorm.js"></script>${start}`);
     await route.fulfill({ response, body });
   });
+  return context;
+}
+
+/** Returns the LMS record of a student who hasn't opened the lesson yet. */
+const enrolled = (id, name) => ({ "cmi.core.student_id": id, "cmi.core.student_name": name, "cmi.core.lesson_status": "not attempted" });
+
+/**
+ * Launches the lesson in a frame of a mock SCORM 1.2 LMS that holds `record`. `storage` is written to local storage first.
+ * `exit` closes the lesson and returns the record and the API calls.
+ */
+async function launchLesson(context, record, storage = {}) {
+  const page = await context.newPage();
+  const url = `${await baseUrl()}lms.html`;
   const mock = `<script>
-    const data = { "cmi.core.student_name": "Muster, Anna", "cmi.core.lesson_status": "not attempted" };
+    for (const entry of ${JSON.stringify(Object.entries(storage))}) localStorage.setItem(...entry);
+    const data = ${JSON.stringify(record)};
     const calls = [];
-    const call = (name, does = () => "true") => (...given) => (calls.push(name), does(...given));
+    const call = (name) => () => (calls.push(name), "true");
     window.API = {
       LMSInitialize: call("LMSInitialize"),
       LMSGetValue: (name) => data[name] ?? "",
@@ -133,27 +201,89 @@ async function platform(lesson) {
       LMSFinish: call("LMSFinish"),
     };
   </script><iframe src="index.html" width="1300" height="740"></iframe>`;
-  await page.route(`${base}platform.html`, (route) => route.fulfill({ contentType: "text/html", body: mock }));
-  await page.goto(`${base}platform.html`);
-  return page;
+  await page.route(url, (route) => route.fulfill({ contentType: "text/html", body: mock }));
+  await page.goto(url);
+  const frame = page.frameLocator("iframe");
+  await frame.getByText(record["cmi.core.student_name"], { exact: true }).waitFor();
+  const exit = async () => {
+    const result = await page.evaluate(() => (document.querySelector("iframe").remove(), { data, calls }));
+    await page.close();
+    return result;
+  };
+  return { page, frame, exit };
 }
 
-test("a school's platform hears of the score and that the lesson is passed", async () => {
-  const page = await platform("#class/lesson/does-not-start");
-  const frame = page.frameLocator("iframe");
-  await frame.getByText("Muster, Anna").waitFor();
-  const value = (name) => page.evaluate((name) => data[`cmi.core.${name}`], name);
-  assert.equal(await value("lesson_status"), "incomplete");
-  await frame.getByRole("button", { name: "Solution" }).click();
-  await frame.locator(".lesson .run").last().click();
-  await frame.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
-  await page.waitForFunction(() => data["cmi.core.lesson_status"] === "passed");
-  assert.deepEqual([await value("score.raw"), await value("score.max")], ["100", "100"]);
-  await page.evaluate(() => document.querySelector("iframe").remove());
-  assert.match(await value("session_time"), /^\d\d:\d\d:\d\d$/);
-  const calls = await page.evaluate(() => calls);
+/** Solves the lesson, waits until the LMS has the result and the run, and exits. */
+async function pass({ page, frame, exit }) {
+  await solve(frame);
+  await page.waitForFunction(() => data["cmi.core.lesson_status"] === "passed" && data["cmi.suspend_data"]);
+  return exit();
+}
+
+const solved = (frame) => frame.getByText("Done.", { exact: true }).waitFor({ timeout: SOLVED_MS_MAX });
+
+/** The lesson is unsolved and the LMS has no credit for it. Exits the lesson. */
+async function assertFresh({ frame, exit }) {
+  await assertUnsolved(frame);
+  const { data } = await exit();
+  assert.deepEqual([data["cmi.core.lesson_status"], data["cmi.core.exit"]], ["incomplete", "suspend"]);
+  assert.equal(Number(data["cmi.core.score.raw"] ?? 0), 0);
+}
+
+test("the LMS gets the score, and the next student in the same profile starts fresh", async () => {
+  const context = await profile();
+  const anna = await launchLesson(context, enrolled("1", "Muster, Anna"));
+  assert.equal(await anna.page.evaluate(() => data["cmi.core.lesson_status"]), "incomplete");
+  const { data, calls } = await pass(anna);
+  assert.deepEqual(["score.raw", "score.max", "exit"].map((name) => data[`cmi.core.${name}`]), ["100", "100", ""]);
+  assert.match(data["cmi.core.session_time"], /^\d\d:\d\d:\d\d$/);
   assert.deepEqual([calls[0], calls.at(-1)], ["LMSInitialize", "LMSFinish"]);
-  await page.close();
+
+  // Only the ID tells these two students apart.
+  await assertFresh(await launchLesson(context, enrolled("2", "Muster, Anna")));
+  await solved((await launchLesson(context, data)).frame);
+  await context.close();
+});
+
+test("a student resumes from cmi.suspend_data on another computer", async () => {
+  const school = await profile();
+  const { data } = await pass(await launchLesson(school, enrolled("1", "Anna")));
+  await school.close();
+  const home = await profile();
+  const { page, frame } = await launchLesson(home, data);
+  await solved(frame);
+
+  // A run that exceeds the limit leaves the last one that fit.
+  const result = await page.evaluate(() => {
+    const before = data["cmi.suspend_data"];
+    const fits = frames[0].orreryStudent.save("x".repeat(4096));
+    return { fits, unchanged: data["cmi.suspend_data"] === before };
+  });
+  assert.deepEqual(result, { fits: false, unchanged: true });
+  await home.close();
+});
+
+test("work saved by the previous release goes only to the student who did it", async () => {
+  const first = await profile();
+  const { data } = await pass(await launchLesson(first, enrolled("1", "Anna")));
+  await first.close();
+  const run = `${LESSON}\n${data["cmi.suspend_data"].split(" ")[1]}`;
+
+  const named = await profile();
+  await assertFresh(await launchLesson(named, enrolled("2", "Ben"), { "run-of-link": run, pupil: `${LESSON}\nAnna` }));
+  await assertFresh(await launchLesson(named, enrolled("3", "Anna")));
+  await solved((await launchLesson(named, { ...enrolled("1", "Anna"), "cmi.core.lesson_status": "incomplete" })).frame);
+  await named.close();
+
+  // Without a stored name, the run can be viewed but earns no credit.
+  const unnamed = await profile();
+  const ben = await launchLesson(unnamed, enrolled("2", "Ben"), { "run-of-link": run });
+  await press(ben.frame, "View it");
+  await solved(ben.frame);
+  assert.equal(await ben.frame.getByRole("button", { name: "Submit" }).count(), 0);
+  await press(ben.frame, "Back to my cluster");
+  await assertFresh(ben);
+  await unnamed.close();
 });
 
 test("a talk goes from one named moment to the next, and one key leads back from anywhere", async () => {
@@ -165,13 +295,13 @@ test("a talk goes from one named moment to the next, and one key leads back from
   await page.locator(".typed .follow").nth(1).waitFor();
   await press(page, "Present");
   await page.locator("#moments > summary").click();
-  await press(page, "Take all that was done");
+  await press(page, "Bookmark every action");
   await page.getByLabel(/^Name of /).first().fill("More are asked for");
   await keys(page, "Enter", "Escape");
   await toStage(page);
   await keys(page, "PageDown");
   await told.getByText("More are asked for").waitFor();
-  await page.getByRole("img", { name: "Moment 1 of 2" }).waitFor();
+  await page.getByRole("img", { name: "Bookmark 1 of 2" }).waitFor();
   // The clock may still be on its way there.
   const time = () => page.getByLabel("Cluster time").textContent();
   let there = await time();

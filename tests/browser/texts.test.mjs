@@ -1,78 +1,112 @@
-// The page in another language: which sentences the catalogue lacks, and how the page speaks once somebody has chosen it.
+// Switching the interface language: the page, the diagram and the worker all use the Fluent catalogs in content/locales.
+// `cargo test -p i18n` checks that the catalogs are complete.
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, test } from "node:test";
-import { catalogue } from "../../web/texts/speak.js";
 import { more } from "./hands.mjs";
-import { assertQuiet, close, play, press } from "./harness.mjs";
+import { assertQuiet, close, open, play, press } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
 after(close);
 
 const root = new URL("../../", import.meta.url);
-const read = (name) => readFileSync(new URL(name, root), "utf8");
-const german = catalogue(read("web/texts/de.txt"));
 
-/** What the diagrams say in the situations of the tests, as the heads of their files have it. */
-function sentences() {
-  const files = readdirSync(new URL("content/examples/", root)).filter((name) => name.endsWith(".yaml"));
-  const found = files.flatMap((name) => [...read(`content/examples/${name}`).matchAll(/^# (?:says|then): (.*)$/gm)]);
-  return [...new Set(found.map(([, sentence]) => sentence))];
+/**
+ * Returns the one-line messages without variables of a language, by ID.
+ * @param {string} language
+ * @returns {Record<string, string>}
+ */
+function messages(language) {
+  const folder = new URL(`content/locales/${language}/`, root);
+  const text = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), "utf8")).join("\n");
+  return Object.fromEntries([...text.matchAll(/^([\w-]+) = ([^{\n]+)$/gm)].map(([, id, value]) => [id, value]));
 }
 
-test("what diagrams say has a translation, and what has none is told", (t) => {
-  // Some heads have only the beginning of a sentence.
-  const all = sentences().filter((sentence) => !sentence.includes("…"));
-  const missing = all.filter((sentence) => german(sentence) === undefined);
-  missing.forEach((sentence) => t.diagnostic(`not in German: ${sentence}`));
-  assert.ok(missing.length < all.length / 20, `${missing.length} of ${all.length} are missing`);
-});
+const [english, german] = [messages("en"), messages("de")];
+const inGerman = () => localStorage.setItem("language", "de");
+const lang = (page) => page.locator("html").getAttribute("lang");
+const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
 
-test("names stay as they are, in the order that the language wants", () => {
-  const text = "train wanted more than its 128Mi 3 times. It starts again in 20 s.";
-  assert.equal(german(text), "train wollte 3-mal mehr als seine 128Mi. Es startet wieder in 20 s.");
-  assert.equal(german("$& of <b>"), undefined);
-  assert.equal(german("All 3 pods answer at $&."), "Alle 3 Pods antworten unter $&.");
-  assert.equal(german("web"), undefined);
-});
+/** The sentence below the diagram, which the worker writes. */
+const summary = (page) => page.locator(".says > p");
 
-test("German stands inside drawings, too, and stays in its boxes", async () => {
-  const opened = await play("", { reducedMotion: "reduce", init: () => localStorage.setItem("language", "de") });
-  const { page } = opened;
-  // The race tells of a pod that leaves or of one that starts, whichever was last: both are looked at.
-  const SAID = { storage: "wartet auf einen Pod", race: "bittet ihn zu enden", "slow-start": "trägt ihn ein", shelf: "verlangt" };
-  for (const [situation, words] of Object.entries(SAID)) {
-    await more(page, "Ein neuer Cluster");
-    await page.locator("input[type=file]").first().setInputFiles(new URL(`content/examples/${situation}.yaml`, root).pathname);
-    await page.getByLabel("Speed").selectOption("64×");
-    await page.locator(".stage .drawing text").getByText(words, { exact: true }).first().waitFor();
-    await page.getByLabel("Speed").selectOption("1×");
-    assert.deepEqual(await faults(page), [], situation);
-    // Letters that are set closer than this look pressed.
-    const pressed = await page.locator(".stage text[textLength]").evaluateAll((texts) =>
-      texts.filter((text) => {
-        const room = Number(text.getAttribute("textLength"));
-        text.removeAttribute("textLength");
-        return room < 0.85 * text.getComputedTextLength();
-      }).map((text) => text.textContent));
-    assert.deepEqual(pressed, [], situation);
-  }
-  assertQuiet(opened);
-});
-
-test("who chooses German has the page in German, and English again", async () => {
+test("the More menu switches the page and the worker to German and back", async () => {
   const opened = await play();
   const { page } = opened;
-  const loaded = [];
-  page.on("request", (request) => loaded.push(request.url()));
-  await press(page, "Learn");
-  await press(page, "de");
-  await page.getByRole("button", { name: "Vorführen" }).waitFor();
-  await page.getByText("Alles ist so, wie du es wolltest.").first().waitFor();
-  assert.equal(await page.locator("html").getAttribute("lang"), "de");
-  assert.equal(loaded.filter((url) => /\/de-[^/]*\.txt$/.test(url)).length, 1);
-  await press(page, "en");
-  await page.getByRole("button", { name: "Present" }).waitFor();
+  // A paused cluster sends nothing by itself, so a new summary shows that the worker sent it again.
+  await press(page, english["web-timeline-pause"]);
+  await page.getByText(english["web-timeline-paused"], { exact: true }).waitFor();
+  const before = await summary(page).innerText();
+
+  await more(page, "Deutsch");
+  await button(page, german["web-header-present"]).waitFor();
+  await summary(page).filter({ hasNotText: before }).waitFor();
+  await page.getByRole("complementary", { name: german["web-inspector-label"] }).waitFor();
+  assert.equal(await lang(page), "de");
+
+  await press(page, "English");
+  await button(page, english["web-header-present"]).waitFor();
+  await summary(page).filter({ hasText: before }).waitFor();
+  assert.equal(await lang(page), "en");
   assertQuiet(opened);
+  await opened.context.close();
+});
+
+test("the language chosen in the lesson list survives a reload and reaches the editor", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await press(page, english["web-header-learn"]);
+  await press(page, "de");
+  await button(page, german["web-header-present"]).waitFor();
+  await page.reload();
+  await button(page, german["web-header-present"]).waitFor();
+  assert.equal(await lang(page), "de");
+  await press(page, german["web-panel-editor"]);
+  await page.locator(".editor textarea").focus();
+  await button(page, german["web-editor-open"]).waitFor();
+  await opened.context.close();
+});
+
+test("a failed download shows a notice and leaves the page in English", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await page.evaluate(() => {
+    globalThis.orreryLoadLanguage = () => Promise.reject(new Error("offline"));
+  });
+  await more(page, "Deutsch");
+  await page.getByRole("alert").getByText(english["web-notice-language-failed"]).waitFor();
+  await button(page, english["web-header-present"]).waitFor();
+  assert.equal(await lang(page), "en");
+  assert.equal(await page.evaluate(() => localStorage.getItem("language")), null);
+  assertQuiet(opened);
+  await opened.context.close();
+});
+
+test("diagrams have German labels that stay in their boxes", async () => {
+  const opened = await open("", { reducedMotion: "reduce", init: inGerman });
+  const { page } = opened;
+  const translations = new Set(Object.values(german));
+  const onlyEnglish = new Set(Object.values(english).filter((text) => text.includes(" ") && !translations.has(text)));
+  const speed = page.getByLabel(german["web-timeline-speed"], { exact: true });
+  for (const example of ["storage", "race", "slow-start", "shelf"]) {
+    await speed.waitFor();
+    const before = await page.locator(".stage [role=application]").getAttribute("aria-label");
+    await more(page, german["web-new-cluster"]);
+    await page.locator("input[type=file]").first().setInputFiles(new URL(`content/examples/${example}.yaml`, root).pathname);
+    // Two examples in a row can use the same diagram, so a restarted clock also counts as loaded.
+    await page.waitForFunction(
+      (before) => document.querySelector(".stage [role=application]").ariaLabel !== before || /^0:[0-2]/.test(document.querySelector(".time").textContent),
+      before,
+    );
+    await speed.selectOption("64×");
+    await page.waitForFunction(() => !document.querySelector(".time").textContent.startsWith("0:"));
+    await speed.selectOption("1×");
+    const labels = await page.locator(".stage .drawing text").allTextContents();
+    assert.ok(labels.length > 0, example);
+    assert.deepEqual(labels.filter((label) => onlyEnglish.has(label)), [], example);
+    assert.deepEqual(await faults(page), [], example);
+  }
+  assertQuiet(opened);
+  await opened.context.close();
 });

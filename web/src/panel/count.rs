@@ -22,7 +22,12 @@ fn canonical_count(text: &str) -> Option<String> {
     let is_number = |word: &str| word.trim_end_matches([',', '.']).parse::<u32>().is_ok();
     let text = text.replace('/', " of ");
     let mut words: Vec<&str> = text.split_whitespace().collect();
-    let is_count = |w: &[&str]| is_number(w[0]) && w[1].chars().all(char::is_alphabetic) && !TIME_UNITS.contains(&w[1]) && is_number(w[2]);
+    let is_count = |w: &[&str]| {
+        is_number(w[0])
+            && w[1].chars().all(char::is_alphabetic)
+            && !TIME_UNITS.contains(&w[1])
+            && is_number(w[2])
+    };
     let start = words.windows(3).position(is_count)?;
     words[start + 1] = "of";
     Some(words.join(" "))
@@ -42,6 +47,6 @@ mod tests {
         check("2 von 3 bereit", Some("2 of 3 bereit"));
         check("2/3 ready", Some("2 of 3 ready"));
         check("4 min 20 s", None);
-check("kubelet of node-1", None);
+        check("kubelet of node-1", None);
     }
 }
