@@ -1,9 +1,9 @@
-//! What the parts of Kubernetes do, and what one sees when one of them is gone.
+//! Descriptions of the Kubernetes components and of what happens when each one is down.
 
 use i18n::t;
 use protocol::Kind;
 
-/// What a part does, as a sentence about it.
+/// Returns a description of a component or diagram element, or an empty string if `kind` has none.
 pub fn does(kind: Kind) -> &'static str {
     match kind {
         Kind::Client => {
@@ -35,7 +35,7 @@ pub fn does(kind: Kind) -> &'static str {
     }
 }
 
-/// What one sees once a part is unplugged.
+/// Returns what happens while a component is down, or an empty string if it can't be unplugged.
 pub fn without(kind: Kind) -> &'static str {
     match kind {
         Kind::ApiServer => {

@@ -1,17 +1,17 @@
-//! What the address of the page asks for in its query: `?show=service&embed`.
+//! Reads query parameters from the page's URL, such as `?show=service&embed`.
 
-/// The value of a name in the page's own address; empty for a name without one.
+/// Returns a query parameter of the page's URL. A parameter without a value gives an empty string.
 pub fn asks(name: &str) -> Option<String> {
     let location = web_sys::window()?.location();
     value(&location.search().ok()?, name).map(str::to_owned)
 }
 
-/// Whether the page is a figure in somebody's article.
+/// Returns whether the page is embedded in another site as a figure.
 pub fn is_figure() -> bool {
     asks("embed").is_some()
 }
 
-/// The value of a name in a query.
+/// Returns the value of the parameter `name` in a query string.
 pub fn value<'a>(query: &'a str, name: &str) -> Option<&'a str> {
     let pairs = query.trim_start_matches('?').split('&');
     let mut pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));

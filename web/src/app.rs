@@ -1,4 +1,4 @@
-//! The page: hands the state to the panels.
+//! The root component, which owns the page state and passes it to the panels.
 
 use std::rc::Rc;
 
@@ -39,7 +39,7 @@ use crate::timeline::Timeline;
 use crate::tour::Tour;
 use crate::wire::{use_bus, use_commands, wanted};
 
-/// The whole page.
+/// Renders the full application.
 #[component]
 pub fn App() -> Html {
     let page = use_reducer(|| {
@@ -62,13 +62,13 @@ pub fn App() -> Html {
     let crashed = matches!(page.phase, Phase::Crashed(_) | Phase::Lost(_));
     let selected = page.selected.as_deref();
     let groups = faults::groups(&cluster, selected, page.inspection.as_deref());
-    // As long as they are the same, so is what the header gets.
+    // Memoized, so that the header renders again only when the groups change.
     let groups = use_memo(groups, Vec::clone);
     let onkeydown = {
         let act = bus.act.clone();
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Escape" {
-                // Who closes a menu wants to stay where it was open.
+                // If Escape closes a menu, it must not also trigger other shortcuts.
                 if close_all_menus(None) {
                     event.prevent_default();
                 }
@@ -165,12 +165,12 @@ pub fn close_menus() {
     close_all_menus(None);
 }
 
-/// A click beside an open menu closes it.
+/// Closes every menu except the one that was clicked.
 fn close_others(event: MouseEvent) {
     close_all_menus(event.target().and_then(|target| target.dyn_into().ok()).as_ref());
 }
 
-/// Closes them, but for the one around an element; tells whether any was open.
+/// Closes every menu except the one that contains `but_around`. Returns whether any menu was open.
 fn close_all_menus(but_around: Option<&web_sys::Element>) -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     let own = but_around.and_then(|element| element.closest("details.menu").ok().flatten());
@@ -179,14 +179,14 @@ fn close_all_menus(but_around: Option<&web_sys::Element>) -> bool {
     for i in 0..open.length() {
         let menu = open.get(i).and_then(|node| node.dyn_into::<web_sys::Element>().ok());
         if let Some(menu) = menu.filter(|menu| own.as_ref() != Some(menu)) {
-            // The name of the attribute is valid.
+            // Fails only for an invalid attribute name.
             let _ = menu.remove_attribute("open");
         }
     }
     open.length() > 0
 }
 
-/// Something to read, with the way back where there is one.
+/// Renders the current notice as a toast, with its Undo or navigation button if it has one.
 pub fn notice(page: &Page, bus: &Bus) -> Html {
     let Some(Notice { bad, text, undo, back }) = page.notice.clone() else {
         return Html::default();
@@ -236,7 +236,7 @@ struct SheetsProps {
     learning: bool,
 }
 
-/// What a telephone can show below the stage.
+/// Renders the tabs that choose the panel below the diagram on a phone.
 #[component]
 fn Sheets(props: &SheetsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -259,7 +259,7 @@ fn Sheets(props: &SheetsProps) -> Html {
     }
 }
 
-/// The Present screen is drawn large and strong, whatever somebody chose for the others.
+/// Uses the projector theme in Present mode, and the user's theme otherwise.
 #[hook]
 fn use_palette(screen: Screen) {
     use_effect_with(screen, |screen| match screen {
@@ -268,14 +268,14 @@ fn use_palette(screen: Screen) {
     });
 }
 
-/// Who presents works the stage by keyboard, and the others get a link to the same cluster.
+/// On entering Present mode, focuses the diagram and requests a share link for the audience.
 #[hook]
 fn use_wall(page: &UseReducerHandle<Page>, bus: &Bus) {
     let (bus, tour) = (bus.clone(), page.tour.clone());
     use_effect_with(page.screen, move |screen| {
         if *screen == Screen::Present {
             bus.send.emit(Command::Share { from_start: false });
-            // Whatever was done meanwhile, a talk goes on where it was.
+            // Resume the presentation at its current bookmark.
             if tour.at.is_some() {
                 moments::go(&bus, &tour, tour.at);
             }
@@ -284,7 +284,7 @@ fn use_wall(page: &UseReducerHandle<Page>, bus: &Bus) {
     });
 }
 
-/// Keeps the named moments for a reload.
+/// Saves the bookmarks so that they survive a reload.
 #[hook]
 fn use_tour(page: &UseReducerHandle<Page>) {
     let page = page.clone();
@@ -295,20 +295,20 @@ fn use_tour(page: &UseReducerHandle<Page>) {
     });
 }
 
-/// Listens to the window for as long as the page is there.
+/// Listens for a window event while the component is mounted.
 #[hook]
 pub fn use_heard(name: &'static str, hear: impl Fn(Event) + 'static) {
     use_heard_while(true, name, hear);
 }
 
-/// Listens to it only while something is so.
+/// Listens for a window event while `on` is true.
 #[hook]
 pub fn use_heard_while(on: bool, name: &'static str, hear: impl Fn(Event) + 'static) {
     use_effect_with(on, move |on| {
         let closure = Closure::<dyn Fn(Event)>::new(hear);
         let window = web_sys::window().filter(|_| *on);
         if let Some(window) = &window {
-            // A window always takes listeners, and lets them go.
+            // Adding or removing a window listener can't fail.
             let listener = closure.as_ref().unchecked_ref();
             let _ = window.add_event_listener_with_callback(name, listener);
         }
@@ -321,7 +321,7 @@ pub fn use_heard_while(on: bool, name: &'static str, hear: impl Fn(Event) + 'sta
     });
 }
 
-/// A slash opens the terminal, also while nothing has the focus; a link pasted into the address opens.
+/// Installs the window-wide handlers: shortcuts, clicks on counts, URL changes, paste and drop.
 #[hook]
 fn use_everywhere(bus: &Bus) {
     let own = bus.clone();
@@ -356,14 +356,14 @@ fn use_everywhere(bus: &Bus) {
     handed::use_handed(bus);
 }
 
-/// Hands a benchmark's result to whoever drives the browser, as `window.__bench`.
+/// Exposes the benchmark result to browser automation as `window.__bench`.
 #[hook]
 fn use_bench(page: &UseReducerHandle<Page>) {
     use_effect_with(page.bench.clone(), |bench| {
         let Some(json) = bench else { return };
         let Some(window) = web_sys::window() else { return };
         if let Ok(value) = js_sys::JSON::parse(json) {
-            // A property of the window can always be set.
+            // Setting a window property can't fail.
             let _ = js_sys::Reflect::set(&window, &"__bench".into(), &value);
         }
     });

@@ -1,4 +1,4 @@
-//! The way back to a cluster that another one has replaced, and to what a link shows at first.
+//! The navigation buttons of notices, such as the one that returns to a replaced cluster.
 
 use i18n::t;
 use protocol::{Command, Start};
@@ -8,21 +8,21 @@ use crate::panel::visit::Guest;
 use crate::session::{self, Left};
 use crate::wire::wanted;
 
-/// Where a notice leads.
+/// What the navigation button of a notice does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Back {
-    /// To the run that was left.
+    /// Returns to a saved run.
     To(Left),
-    /// To what the address shows whoever was never there.
+    /// Opens the current URL from the start, ignoring saved work.
     Anew,
-    /// To what the model said when it stopped.
+    /// Shows the crash report.
     Report,
     /// Views a saved class run whose student is unknown. Holds its share link.
     Unclaimed(String),
 }
 
 impl Back {
-    /// The words of its button.
+    /// Returns the button's label.
     pub fn words(&self) -> &'static str {
         match self {
             Back::To(_) => t!("web-notice-back"),
@@ -32,7 +32,7 @@ impl Back {
         }
     }
 
-    /// Goes there.
+    /// Performs the navigation.
     pub fn go(&self, bus: &Bus) {
         match self {
             Back::To(Left::Address(hash)) => session::go(hash),

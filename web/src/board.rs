@@ -1,4 +1,4 @@
-//! One view as the page holds it: see [`diagram::Board`].
+//! Re-exports [`diagram::Board`], the page's copy of the items in one view.
 
 pub use diagram::Board;
 #[cfg(test)]

@@ -1,5 +1,4 @@
-//! When the next frame may come: a page that is busy drawing still answers its keyboard, and one on which nothing
-//! happens rests.
+//! Throttles frame requests to keep input responsive and idle CPU usage low.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -10,22 +9,23 @@ use protocol::{Frame, Speed};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-/// A frame that took longer is felt. It is followed by a rest of five times its length, and by at least twenty pictures, so
-/// that nineteen of twenty are in time however slow the machine is: what travels goes on travelling meanwhile.
+/// A frame that takes longer than this is slow. It's followed by a pause of five times its
+/// duration, and of at least 20 display refreshes, so that 19 of 20 refreshes are on time on any
+/// machine. Animations keep running during the pause.
 const QUICK_MS: f64 = 30.0;
 const REST_MIN_MS: f64 = 350.0;
-/// A slow frame of a crowd makes two pictures late, one while it is laid out and one while it is painted. Nobody follows
-/// each of so many changes, so the page rests for both.
+/// Pause multiplier for large diagrams, where a slow frame delays two refreshes: one for layout and
+/// one for painting.
 const CROWD_RESTS: f64 = 2.0;
 const REST_MAX_MS: f64 = 1_500.0;
-/// While somebody types, frames come no faster than this.
+/// The minimum interval between frames while the user is typing.
 const TYPING_MS: f64 = 160.0;
-/// Somebody types who pressed a key so long ago.
+/// How long after a key press the user still counts as typing.
 const TYPED_MS: f64 = 600.0;
-/// A frame that only moved the clock is followed by the next after so long, at the speed of a real cluster. That is most of
-/// what a page costs on which nothing happens.
+/// The pause after a frame that only advanced the clock, at real-time speed or slower. These frames
+/// are most of an idle page's CPU usage.
 const CALM_MS: f64 = 315.0;
-/// The same while time passes faster, and the hand of the timeline with it.
+/// The pause after a frame that only advanced the clock, at higher speeds.
 const STILL_MS: f64 = 85.0;
 
 /// Decides when to ask the worker for the next frame.
@@ -33,19 +33,19 @@ const STILL_MS: f64 = 85.0;
 pub struct FramePacer(Rc<State>);
 
 struct State {
-    /// Tells the worker that a frame was drawn.
+    /// Acknowledges a frame, which allows the worker to send the next one.
     ask: Box<dyn Fn(u32)>,
-    /// The frame that was drawn and not yet told of.
+    /// The frame that was drawn but not yet acknowledged, and the timer that will acknowledge it.
     waiting: RefCell<Option<(u32, Timeout)>>,
-    /// How long the last frame took, from its arrival to its sight.
+    /// How long the last frame took from arrival to paint, in milliseconds.
     took: Cell<f64>,
     typed: Cell<f64>,
-    /// The diagram has shown a crowd since it was opened.
+    /// Whether the diagram has had a large batch of changes since it was opened.
     crowd: Cell<bool>,
 }
 
 impl FramePacer {
-    /// Asks through this function.
+    /// Creates a pacer that acknowledges frames by calling `ask` with their sequence number.
     pub fn new(ask: impl Fn(u32) + 'static) -> FramePacer {
         let ask = Box::new(ask);
         let (took, typed) = (Cell::new(0.0), Cell::new(f64::NEG_INFINITY));
@@ -58,12 +58,12 @@ impl FramePacer {
         }))
     }
 
-    /// Somebody pressed a key.
+    /// Records a key press.
     pub fn typed(&self) {
         self.0.typed.set(now_ms());
     }
 
-    /// Somebody did something and wants to see it: the rest ends.
+    /// Ends the current pause, so that the result of a user action appears immediately.
     pub fn wake(&self) {
         let waiting = self.0.waiting.take();
         if let Some((seq, timer)) = waiting {
@@ -72,7 +72,8 @@ impl FramePacer {
         }
     }
 
-    /// A frame arrived and is about to be drawn. A hidden tab draws nothing and asks for nothing.
+    /// Schedules the acknowledgment of a frame that is about to be drawn. A hidden tab gets no
+    /// animation frames, so it requests no more.
     pub fn drawing(&self, frame: &Frame) {
         let Some(window) = web_sys::window() else { return };
         let (seq, begun) = (frame.seq, now_ms());
@@ -85,12 +86,12 @@ impl FramePacer {
         let breath = self.clone();
         let drawn = Closure::once_into_js(move || {
             let state = breath.0.clone();
-            // How long it takes to paint is known later; until then the frame before tells.
+            // The paint time isn't known yet, so use the previous frame's duration as an estimate.
             state.took.set(state.took.get().max(now_ms() - begun));
             Timeout::new(0, move || state.took.set(now_ms() - begun)).forget();
             breath.rest(seq, idle);
         });
-        // A window always gives animation frames.
+        // Requesting an animation frame can't fail.
         let _ = window.request_animation_frame(drawn.unchecked_ref());
     }
 
@@ -110,12 +111,12 @@ impl FramePacer {
     }
 }
 
-/// How long the clock may stand still that moves alone.
+/// Returns the pause after a frame that only advanced the clock.
 fn idle_ms(speed: Speed) -> f64 {
     if matches!(speed, Speed::Times(times) if times <= 1.0) { CALM_MS } else { STILL_MS }
 }
 
-/// How long to rest after a frame: at least `idle`.
+/// Returns the pause after a frame that took `took` milliseconds. The result is at least `idle`.
 fn rest_ms(took: f64, typing: bool, idle: f64, crowd: bool) -> f64 {
     let rest = (5.0 * took).max(REST_MIN_MS) * if crowd { CROWD_RESTS } else { 1.0 };
     let busy = if took <= QUICK_MS { 0.0 } else { rest.min(REST_MAX_MS) };
@@ -123,7 +124,7 @@ fn rest_ms(took: f64, typing: bool, idle: f64, crowd: bool) -> f64 {
     busy.max(hands).max(idle)
 }
 
-/// The time of the page, in milliseconds.
+/// Returns `performance.now()`, in milliseconds.
 pub fn now_ms() -> f64 {
     let performance = web_sys::window().and_then(|window| window.performance());
     performance.map_or(0.0, |performance| performance.now())

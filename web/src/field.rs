@@ -1,4 +1,4 @@
-//! A line to type in.
+//! A single-line input that keeps what the user typed when the page renders again.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -6,28 +6,27 @@ use yew::prelude::*;
 /// Properties of [`Field`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct FieldProps {
-    /// What is in it at first, and whenever this becomes another text. The page around it may be drawn anew meanwhile:
-    /// what somebody has typed stays.
+    /// The initial value. The input is reset only when this property changes.
     pub value: AttrValue,
-    /// The element, for those who read it when they need it.
+    /// A reference to the `<input>`, for callers that read its value on demand.
     #[prop_or_default]
     pub field: Option<NodeRef>,
-    /// What it is for those who hear it; none where a label stands around.
+    /// The `aria-label`. Omit it inside a `<label>`.
     #[prop_or_default]
     pub label: Option<AttrValue>,
-    /// Its name in a form.
+    /// The `name` attribute.
     #[prop_or_default]
     pub name: Option<AttrValue>,
-    /// So many letters wide.
+    /// The width in characters.
     #[prop_or_default]
     pub size: Option<AttrValue>,
-    /// So many letters at most.
+    /// The maximum length in characters.
     #[prop_or_default]
     pub maxlength: Option<AttrValue>,
-    /// It takes a whole number from the one to the other.
+    /// The minimum and maximum. If set, the input accepts only integers.
     #[prop_or_default]
     pub within: Option<(u32, u32)>,
-    /// Called with what was typed, once that is another text.
+    /// Called with the new value on each `change` event.
     #[prop_or_default]
     pub typed: Callback<String>,
     /// Called when Enter is pressed.
@@ -35,13 +34,13 @@ pub struct FieldProps {
     pub enter: Callback<()>,
 }
 
-/// The line.
+/// Renders the input.
 #[component]
 pub fn Field(props: &FieldProps) -> Html {
     let own = use_node_ref();
     let field = props.field.clone().unwrap_or(own);
     {
-        // Yew would put the value of an attribute back with every picture.
+        // Set the value in an effect, because Yew would reset a `value` attribute on every render.
         let field = field.clone();
         use_effect_with(props.value.clone(), move |value| {
             if let Some(field) = field.cast::<HtmlInputElement>() {

@@ -1,5 +1,6 @@
-//! A figure in somebody's article: the stage alone, on a plinth with the clock and what one can do. `?embed` in the
-//! address asks for it; `web/embed/frame.js` talks to the article.
+//! The embedded figure: one diagram above a bar with the clock and up to two actions.
+//!
+//! The `?embed` query parameter selects it. `web/embed/frame.js` talks to the host page.
 
 use i18n::t;
 use protocol::{Action, Command, Stop, UserAction};
@@ -16,10 +17,10 @@ use crate::timeline::play;
 use crate::wire::{use_bus, use_commands, wanted};
 use crate::words::moment;
 
-/// What a command line begins with that only prints something: a figure has no place for it.
+/// Read-only kubectl commands. A figure has no terminal to show their output.
 const ASKS: [&str; 6] = ["logs", "describe", "get", "events", "auth", "top"];
 
-/// The whole of it.
+/// Renders the embedded figure.
 #[component]
 pub fn Figure() -> Html {
     let page = use_reducer(Page::default);
@@ -51,7 +52,7 @@ pub fn Figure() -> Html {
     }
 }
 
-/// The link to the whole page. When it is followed, the frame's script puts the exact moment in.
+/// Renders the link to the full application. On click, `frame.js` updates it to the current state.
 fn way_out(name: &str) -> Html {
     let hash = web_sys::window().and_then(|window| window.location().hash().ok());
     let href = format!("./?show={name}{}", hash.unwrap_or_default());
@@ -63,8 +64,8 @@ fn way_out(name: &str) -> Html {
     }
 }
 
-/// What one can do: something to the selected object, else what would help. At most two: the first, which is the most
-/// useful, and the last, which ends it.
+/// Returns the actions for the selected object, or the suggested fixes if nothing is selected.
+/// Keeps at most two: the first (the most useful) and the last (the most destructive).
 fn deeds(page: &Page) -> Vec<Action> {
     let Some(key) = page.selected.as_deref() else {
         let help = page.board(page.view).answer.help.clone().into_iter().map(|help| Action {
@@ -88,7 +89,7 @@ fn ends(mut actions: Vec<Action>) -> Vec<Action> {
     actions
 }
 
-/// Whether a command line is there to print something, and changes nothing.
+/// Returns whether `line` is a read-only kubectl command.
 pub fn only_asks(line: &str) -> bool {
     let mut words = line.split_whitespace();
     words.next() == Some("kubectl") && words.next().is_some_and(|verb| ASKS.contains(&verb))
@@ -98,7 +99,7 @@ pub fn only_asks(line: &str) -> bool {
 mod tests {
     use super::*;
 
-    /// The labels of the buttons for commands that are labelled with themselves.
+    /// Checks which of the commands in `lines` get a button.
     fn check(lines: &[&str], want: &[&str]) {
         let action = |line: &&str| Action {
             label: (*line).into(),

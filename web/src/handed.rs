@@ -1,4 +1,5 @@
-//! What somebody drops onto the page or pastes there: a link, a file, objects of a real cluster, or a manifest.
+//! Opens text that is pasted or dropped onto the page: a link, an Orrery file, a cluster export or
+//! a manifest.
 
 use i18n::t;
 use js_sys::{Function, Reflect};
@@ -13,7 +14,7 @@ use crate::keys::is_typing;
 use crate::page::{Act, Bus, Notice};
 use crate::panel::settings;
 
-/// What stands in our own files and in what a cluster prints, and in no manifest that somebody writes.
+/// Substrings that occur in Orrery files and cluster exports, but not in handwritten manifests.
 const OF_A_CLUSTER: [&str; 6] = [
     "apiVersion: orrery.dev/",
     "\"orrery.dev/v1\"",
@@ -23,18 +24,18 @@ const OF_A_CLUSTER: [&str; 6] = [
     "\"List\"",
 ];
 
-/// What a text is.
+/// The kind of text that was pasted or dropped.
 #[derive(Debug, PartialEq, Eq)]
 enum Handed<'a> {
-    /// The fragment of a link.
+    /// The fragment of an Orrery link.
     Link(&'a str),
-    /// A file, or what `kubectl get -o yaml` prints.
+    /// An Orrery file, or the output of `kubectl get -o yaml`. Starts a new cluster.
     File,
-    /// Objects as somebody writes them, for the cluster that runs.
+    /// A handwritten manifest, which opens in the editor.
     Manifest,
 }
 
-/// What a text is that nobody wrote into a field; none for what means nothing here.
+/// Classifies pasted or dropped text. Returns `None` if Orrery can't open it.
 fn meaning(text: &str) -> Option<Handed<'_>> {
     let text = text.trim();
     let is_address = text.starts_with("http") || text.starts_with('#');
@@ -48,7 +49,7 @@ fn meaning(text: &str) -> Option<Handed<'_>> {
     text.contains("apiVersion").then_some(if is_cluster { Handed::File } else { Handed::Manifest })
 }
 
-/// Opens what is dropped or pasted anywhere but into a field.
+/// Opens text or files that are pasted or dropped outside a text field.
 #[hook]
 pub fn use_handed(bus: &Bus) {
     let own = bus.clone();
@@ -59,7 +60,7 @@ pub fn use_handed(bus: &Bus) {
             event.prevent_default();
         }
     });
-    // A browser drops nothing where nobody wants it.
+    // Browsers allow a drop only if `dragover` is canceled.
     use_heard("dragover", |event: Event| {
         if !is_typing(&event) {
             event.prevent_default();
@@ -95,12 +96,12 @@ pub fn use_handed(bus: &Bus) {
     });
 }
 
-/// Opens a text; false if it means nothing.
+/// Opens `text`. Returns false if it isn't recognized.
 fn open(bus: &Bus, text: String) -> bool {
     match meaning(&text) {
         Some(Handed::Link(fragment)) => {
             let location = web_sys::window().map(|window| window.location());
-            // The page hears that its address is another one. A location takes every fragment.
+            // The `hashchange` handler opens the link. Setting the fragment can't fail.
             let _ = location.map(|location| location.set_hash(fragment));
         }
         Some(Handed::File) => bus.send.emit(Command::Boot { start: Start::File(text) }),
@@ -110,12 +111,12 @@ fn open(bus: &Bus, text: String) -> bool {
     true
 }
 
-/// What an event carries.
+/// Returns the event's `DataTransfer` property called `name`.
 fn given(event: &Event, name: &str) -> Option<JsValue> {
     Reflect::get(event, &name.into()).ok().filter(|data| data.is_object())
 }
 
-/// The text that an event carries.
+/// Returns the plain text in the event's `DataTransfer` property called `name`.
 fn text_of(event: &Event, name: &str) -> Option<String> {
     let data = given(event, name)?;
     let get: Function = Reflect::get(&data, &"getData".into()).ok()?.dyn_into().ok()?;

@@ -1,20 +1,20 @@
-//! What the browser keeps between visits: the theme, the keys, which panels are folded.
+//! Reads and writes `localStorage`, which holds settings and saved work between visits.
 
 use crate::address;
 
-/// What was kept under a name; nothing in a browser that keeps nothing.
+/// Returns the value stored under `name`, or `None` if there is none or storage is unavailable.
 pub fn get(name: &str) -> Option<String> {
     storage()?.get_item(name).ok().flatten()
 }
 
-/// Keeps a value. A full or forbidden store only forgets it.
+/// Stores a value. Does nothing if storage is full or unavailable.
 pub fn set(name: &str, value: &str) {
     if let Some(storage) = storage() {
         let _ = storage.set_item(name, value);
     }
 }
 
-/// A figure in an article keeps nothing, and knows nothing of what somebody does on the page itself.
+/// Returns `None` in an embedded figure, which must not share state with the full application.
 fn storage() -> Option<web_sys::Storage> {
     if address::is_figure() {
         return None;

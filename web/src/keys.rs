@@ -1,4 +1,4 @@
-//! The keys of the stage and the timeline. They work only while one of the two has the focus.
+//! Keyboard shortcuts. Most work only while the diagram or the timeline has focus.
 
 use i18n::{Message, msg};
 use protocol::{Clock, Command, TimeCommand};
@@ -7,32 +7,32 @@ use web_sys::{Element, Event, KeyboardEvent};
 
 use crate::kept;
 
-/// A direction.
+/// The direction of an arrow key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Move {
-    /// To the left.
+    /// The left arrow.
     Left,
-    /// To the right.
+    /// The right arrow.
     Right,
-    /// Up.
+    /// The up arrow.
     Up,
-    /// Down.
+    /// The down arrow.
     Down,
 }
 
-/// A hand on the clock.
+/// A playback shortcut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hand {
-    /// Play, or pause.
+    /// Plays or pauses.
     Toggle,
-    /// One event.
+    /// Steps to the next event.
     Step,
-    /// The event before.
+    /// Steps to the previous event.
     Back,
 }
 
 impl Hand {
-    /// The command it means.
+    /// Returns the worker command for this shortcut.
     pub fn command(self, playing: bool) -> Command {
         Command::Clock(match self {
             Hand::Toggle if playing => Clock::Pause,
@@ -43,51 +43,52 @@ impl Hand {
     }
 }
 
-/// What a key means on the stage.
+/// A shortcut that works while the diagram has focus.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageKey {
-    /// To the neighbour.
+    /// Selects the neighboring item.
     Go(Move),
-    /// To what it sits in.
+    /// Selects the parent item.
     Owner,
-    /// To the first that sits in it.
+    /// Selects the first child item.
     Child,
-    /// Read about it.
+    /// Focuses the inspector.
     Inspect,
-    /// Read no more.
+    /// Clears the selection.
     Close,
-    /// The menu of faults.
+    /// Focuses the fault menu.
     Break,
-    /// The last change hop by hop, and its next hop.
+    /// Follows the last change, or advances to its next hop.
     Follow,
-    /// The stage alone.
+    /// Enters Present mode.
     Present,
-    /// The moment gets a name.
+    /// Bookmarks the current time.
     Name,
-    /// Requests.
+    /// Opens the Traffic tab.
     Trace,
-    /// The outline.
+    /// Focuses the object tree.
     Outline,
-    /// The diagram of the selected object.
+    /// Opens the selected object's diagram.
     Closer,
-    /// Larger (1), smaller (-1), or as it fits (0).
+    /// Zooms in (1), out (-1) or to fit (0).
     Zoom(i32),
-    /// The keys.
+    /// Shows the list of shortcuts.
     Help,
-    /// A diagram, from 0.
+    /// Opens the diagram group with this zero-based index.
     Diagram(usize),
-    /// Time.
+    /// Controls playback.
     Time(Hand),
-    /// Faster (1) or slower (-1).
+    /// Speeds the clock up (1) or slows it down (-1).
     Speed(i32),
 }
 
-/// What a key press means; none for keys that belong to the browser.
+/// Returns the shortcut for a key press, or `None` if the browser should handle it.
 pub fn stage_key(event: &KeyboardEvent) -> Option<StageKey> {
     meaning(&plain_key(event)?)
 }
 
-/// The key that was pressed, unless it belongs to the browser or is turned off.
+/// Returns the pressed key, unless Ctrl, Meta or Alt is held or it's a disabled single-key
+/// shortcut.
 pub fn plain_key(event: &KeyboardEvent) -> Option<String> {
     let key = event.key();
     let single = key.chars().count() == 1 && key != " ";
@@ -95,16 +96,16 @@ pub fn plain_key(event: &KeyboardEvent) -> Option<String> {
     (!own).then_some(key)
 }
 
-/// What a key press takes back or does again, wherever no text is typed.
+/// Returns the undo or redo command for Ctrl-Z or Ctrl-Shift-Z outside a text field.
 pub fn undoes(event: &KeyboardEvent) -> Option<TimeCommand> {
     let pressed = (event.ctrl_key() || event.meta_key()) && event.key().eq_ignore_ascii_case("z");
     let undo = if event.shift_key() { TimeCommand::Redo } else { TimeCommand::Undo };
     (pressed && !is_typing(event)).then_some(undo)
 }
 
-/// Whether an event belongs to a field or to a window over the page.
+/// Returns whether an event comes from a form field, the editor or a dialog.
 pub fn is_typing(event: &Event) -> bool {
-    // The editor has a tree of its own, of which the target of an event tells nothing.
+    // The editor is in a shadow DOM, so `event.target` would show only its host element.
     event.composed_path().iter().filter_map(|step| step.dyn_into::<Element>().ok()).any(|element| {
         element
             .matches("input, textarea, select, dialog, [contenteditable], .editor .code")
@@ -112,24 +113,24 @@ pub fn is_typing(event: &Event) -> bool {
     })
 }
 
-/// Whether a key press asks for the terminal: a slash, wherever no text is typed.
+/// Returns whether a key press is the terminal shortcut: `/` outside a text field.
 pub fn wants_terminal(event: &KeyboardEvent) -> bool {
     plain_key(event).as_deref() == Some("/") && !is_typing(event)
 }
 
-/// Whether a key press asks to find something: Ctrl-K, unless a field has taken it for itself.
+/// Returns whether a key press is Ctrl-K and no field has already handled it.
 pub fn wants_to_find(event: &KeyboardEvent) -> bool {
     (event.ctrl_key() || event.meta_key()) && event.key() == "k" && !event.default_prevented()
 }
 
 const SETTING: &str = "single-keys";
 
-/// Whether keys without Ctrl or Alt mean something. Who speaks to the computer may not want that.
+/// Returns whether single-key shortcuts are enabled. They can interfere with speech input.
 pub fn enabled() -> bool {
     kept::get(SETTING).as_deref() != Some("off")
 }
 
-/// Turns them on or off, and keeps the choice in the browser.
+/// Enables or disables single-key shortcuts, and saves the choice.
 pub fn set_enabled(on: bool) {
     kept::set(SETTING, if on { "on" } else { "off" });
 }
@@ -167,7 +168,7 @@ fn meaning(key: &str) -> Option<StageKey> {
     })
 }
 
-/// The keys and what they do, for the help.
+/// The keys and descriptions in the Shortcuts dialog.
 pub const HELP: [(&str, Message); 26] = [
     ("Space", msg!("web-shortcut-play")),
     (",  .", msg!("web-shortcut-step")),

@@ -1,4 +1,4 @@
-//! The wire to the worker: starts it, sends commands, hears messages.
+//! Starts the simulator's Web Worker and exchanges commands and messages with it.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -14,10 +14,10 @@ use yew::Callback;
 
 use crate::language;
 
-/// A worker that runs. Dropped, it stops.
+/// A handle to a running worker. Dropping it terminates the worker.
 pub struct Link {
     worker: Worker,
-    /// Commands wait here until the worker has said that it listens.
+    /// Commands queued until the worker sends `Loaded`. `None` afterward.
     waiting: Rc<RefCell<Option<Vec<Command>>>>,
     heard: Callback<Message>,
     away: Rc<Away>,
@@ -27,19 +27,19 @@ pub struct Link {
     _onerror: Closure<dyn FnMut(ErrorEvent)>,
 }
 
-/// What a worker needs that the page leaves for another one and comes back to.
+/// The state needed to suspend a worker while the page shows another one, and to resume it later.
 #[derive(Default)]
 struct Away {
-    /// What it has said meanwhile; none while the page hears it.
+    /// Messages buffered while the worker is suspended. `None` while it's active.
     unheard: RefCell<Option<Vec<Message>>>,
-    /// The last frame that was heard, and whether time passed in it.
+    /// The sequence number of the last delivered frame, and whether the clock was running.
     frame: Cell<(u32, bool)>,
 }
 
 impl Away {
-    /// Keeps a message for later. Gives it back where the page is to hear it now.
+    /// Buffers a message while suspended. Returns it if it should be delivered now.
     fn sort(&self, message: Message) -> Option<Message> {
-        // What keeps the run for a reload is for now.
+        // The link that saves the run is always delivered immediately.
         let keeps = matches!(message, Message::Time(TimeMessage::Kept { .. }));
         if let Some(unheard) = self.unheard.borrow_mut().as_mut().filter(|_| !keeps) {
             unheard.push(message);
@@ -53,7 +53,8 @@ impl Away {
 }
 
 impl Link {
-    /// Starts a worker. One that works aside has no cluster that the page shows.
+    /// Starts a worker. Set `aside` for a secondary worker, which grades submissions or shows a
+    /// student's cluster.
     pub fn start(
         heard: Callback<Message>,
         lost: Callback<String>,
@@ -67,7 +68,7 @@ impl Link {
             let (heard, away) = (heard.clone(), away.clone());
             let lost = lost.clone();
             Closure::new(move |event: MessageEvent| match read(&event) {
-                // The editor's own script hears it, and the page is not drawn again.
+                // The editor script handles these messages, so the page doesn't need to render.
                 Ok(Message::Editor(_)) => {}
                 Ok(message) => {
                     if matches!(message, Message::Loaded { .. }) {
@@ -109,13 +110,13 @@ impl Link {
         }
     }
 
-    /// The page turns to another worker. This one stands still meanwhile.
+    /// Pauses this worker and buffers its messages while the page shows another one.
     pub fn leave(&self) {
         *self.away.unheard.borrow_mut() = Some(Vec::new());
         self.send(Command::Clock(Clock::Pause));
     }
 
-    /// The page is back, as it was: this worker goes on from there.
+    /// Delivers the buffered messages, and restarts the clock if it was running.
     pub fn come_back(&self) {
         let ((seq, played), unheard) = (self.away.frame.get(), self.away.unheard.take());
         unheard.into_iter().flatten().for_each(|message| self.heard.emit(message));
@@ -123,11 +124,11 @@ impl Link {
         if played {
             self.send(Command::Clock(Clock::Play));
         }
-        // Whoever was to tell it that this frame was drawn may have told the other one.
+        // The acknowledgment of the last frame may have gone to the other worker.
         self.send(Command::Ack { seq });
     }
 
-    /// Sends a command, now or as soon as the worker listens.
+    /// Sends a command, or queues it until the worker has loaded.
     pub fn send(&self, command: Command) {
         match &mut *self.waiting.borrow_mut() {
             Some(waiting) => waiting.push(command),
@@ -144,7 +145,8 @@ impl Drop for Link {
     }
 }
 
-/// The worker that the page's start script has loaded; Trunk's knows of none and leaves `worker_loader.js`.
+/// Gets a worker from the start script's `orreryWorker`, or falls back to Trunk's
+/// `worker_loader.js`.
 fn worker(aside: bool) -> Result<Worker, JsValue> {
     let start = js_sys::Reflect::get(&js_sys::global(), &"orreryWorker".into())?;
     if let Some(start) = start.dyn_ref::<Function>() {
@@ -161,7 +163,7 @@ fn read(event: &MessageEvent) -> Result<Message, serde_wasm_bindgen::Error> {
 
 fn post(worker: &Worker, command: &Command) {
     if let Ok(value) = command.serialize(&serde_wasm_bindgen::Serializer::new()) {
-        // Refused only for data that cannot be cloned; a command is plain data.
+        // Fails only for values that can't be cloned, and commands are plain data.
         let _ = worker.post_message(&value);
     }
 }

@@ -1,8 +1,8 @@
-//! The page: draws what the worker sends, and asks the worker for what a person does.
+//! The Yew front end. It renders what the simulator worker sends, and turns user input into worker
+//! commands.
 //!
-//! It holds no Kubernetes logic. State is in [`page`], one view's items in [`board`], their places
-//! in
-//! the crate `drawing` (pure, tested natively), and everything a person sees in [`stage`] and [`panel`].
+//! It has no Kubernetes logic. [`page`] holds the state, the `diagram` crate computes the layout,
+//! and [`stage`] and [`panel`] render the interface.
 
 mod about;
 mod address;
@@ -46,7 +46,7 @@ i18n::catalog!(
 
 fn main() {
     if address::is_figure() {
-        // The article has chosen the palette.
+        // The host page chooses the theme.
         yew::Renderer::<figure::Figure>::new().render();
         return;
     }

@@ -1,9 +1,9 @@
-//! The status marks: one shape per status, told apart without colour.
+//! Status icons. Each status has its own shape, so that color isn't needed to tell them apart.
 
 use protocol::StatusIcon;
 use yew::prelude::*;
 
-/// The class that colours a mark and whatever it stands in.
+/// Returns the CSS class that colors a status icon and its container.
 pub fn class(mark: StatusIcon) -> &'static str {
     match mark {
         StatusIcon::Ready => "is-ready",
@@ -20,9 +20,8 @@ pub fn class(mark: StatusIcon) -> &'static str {
     }
 }
 
-/// The shape, drawn around (0, 0) with a radius of 6: one path, so that a change of status changes
-/// two
-/// attributes and no element.
+/// Renders an icon of radius 6 centered on (0, 0). It's a single path, so a status change only
+/// updates two attributes.
 pub fn shape(mark: StatusIcon) -> Html {
     if mark == StatusIcon::Plain {
         return Html::default();
@@ -30,7 +29,7 @@ pub fn shape(mark: StatusIcon) -> Html {
     html! { <path class={classes!("mark", class(mark))} d={outline(mark)} /> }
 }
 
-/// The path of a mark. Filled ones count overlaps (even-odd); the others are strokes.
+/// Returns an icon's SVG path. Filled icons use the even-odd rule; the others are stroked.
 fn outline(mark: StatusIcon) -> &'static str {
     match mark {
         StatusIcon::Ready => "M-5.5 0A5.5 5.5 0 1 0 5.5 0 5.5 5.5 0 1 0-5.5 0Z",
@@ -58,11 +57,11 @@ fn outline(mark: StatusIcon) -> &'static str {
 /// Properties of [`Symbol`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SymbolProps {
-    /// Which mark.
+    /// The status to show.
     pub mark: StatusIcon,
 }
 
-/// A mark in a line of text.
+/// Renders a status icon inline with text.
 #[component]
 pub fn Symbol(props: &SymbolProps) -> Html {
     if props.mark == StatusIcon::Plain {

@@ -1,4 +1,4 @@
-//! Everything the page knows.
+//! The page state and the actions that change it.
 
 mod change;
 
@@ -22,66 +22,66 @@ use crate::session::Left;
 use crate::tour::Tour;
 use crate::track::{Filter, Track};
 
-/// How the page stands with its worker.
+/// The state of the simulator worker.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Phase {
-    /// The worker starts.
+    /// The worker is starting.
     Starting,
-    /// The cluster runs.
+    /// The cluster is running.
     Running,
-    /// The model broke one of its rules.
+    /// The simulator panicked.
     Crashed(Rc<Report>),
-    /// There is no worker to talk to.
+    /// The worker is unavailable. Holds the reason.
     Lost(String),
 }
 
-/// What the dock shows.
+/// A tab of the bottom panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dock {
-    /// Command lines.
+    /// The terminal.
     Terminal,
-    /// YAML.
+    /// The YAML editor.
     Editor,
-    /// Requests.
+    /// Traced HTTP requests.
     Traffic,
-    /// What happened.
+    /// The event log.
     Events,
-    /// What two branches do not have alike.
+    /// The differences between two branches.
     Differences,
 }
 
-/// What the page is for just now.
+/// The page's mode, chosen in the header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Screen {
-    /// The cluster with everything around it.
+    /// The cluster with all panels.
     Play,
-    /// Lessons, or the one that runs, beside the cluster.
+    /// The lesson list or the current lesson, next to the cluster.
     Learn,
-    /// The stage alone, to be read from the last row.
+    /// Only the diagram, enlarged for a projector.
     Present,
 }
 
-/// What a telephone shows below the stage; a larger screen shows all of it at once.
+/// The panel shown below the diagram on a phone. Larger screens show all of them at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sheet {
     /// The inspector.
     Why,
-    /// The dock.
+    /// The bottom panel.
     Dock,
-    /// The rail.
+    /// The diagram sidebar.
     Diagrams,
-    /// Lessons.
+    /// The lesson panel.
     Lessons,
 }
 
-/// Which panels are folded away.
+/// Which panels are collapsed, and the height of the bottom panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Folds {
-    /// The dock is one prompt line.
+    /// Whether the bottom panel is collapsed to a single prompt line.
     pub dock: bool,
-    /// The inspector is away.
+    /// Whether the inspector is collapsed.
     pub side: bool,
-    /// How high somebody has made the open dock, in pixels.
+    /// The height of the bottom panel in pixels, if the user resized it.
     pub height: Option<u16>,
 }
 
@@ -92,7 +92,7 @@ impl Default for Folds {
 }
 
 impl Folds {
-    /// As they were left.
+    /// Loads the layout from local storage.
     pub fn kept() -> Folds {
         let is = |name: &str| kept::get(name).map(|value| value == "folded");
         let usual = Folds::default();
@@ -103,7 +103,7 @@ impl Folds {
         }
     }
 
-    /// Remembers them.
+    /// Saves the layout in local storage.
     pub fn keep(self) {
         for (name, folded) in [("dock", self.dock), ("inspector", self.side)] {
             kept::set(name, if folded { "folded" } else { "open" });
@@ -112,190 +112,191 @@ impl Folds {
     }
 }
 
-/// A window over the page.
+/// A modal dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
-    /// The link.
+    /// Creates a share link.
     Share,
-    /// The link with an answer.
+    /// Creates a link that answers a question.
     Answer,
-    /// What is modelled and what is not.
+    /// Explains what is simulated.
     Fidelity,
-    /// The keys.
+    /// Lists the keyboard shortcuts.
     Help,
-    /// Another cluster.
+    /// Configures a new cluster.
     Settings,
-    /// A link for a class, and what it hands in.
+    /// Creates class links and grades submissions.
     Teach,
-    /// Objects and diagrams by their names.
+    /// Searches for objects and diagrams.
     Find,
-    /// What the model said when it stopped last.
+    /// Shows the latest crash report.
     Report,
 }
 
-/// A sentence that stays until it was read.
+/// A toast message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Notice {
-    /// Something went wrong.
+    /// Whether it reports an error.
     pub bad: bool,
-    /// The sentence.
+    /// The message text.
     pub text: String,
-    /// What takes back that which it tells.
+    /// The action behind the Undo button, if there is one.
     pub undo: Option<UserAction>,
-    /// The way to another cluster.
+    /// The navigation button, if there is one.
     pub back: Option<Back>,
 }
 
 impl Notice {
-    /// Something went wrong.
+    /// Creates an error notice.
     pub fn bad(text: impl Into<String>) -> Notice {
         Notice { bad: true, ..Notice::of(text) }
     }
 
-    /// Something to know.
+    /// Creates an informational notice.
     pub fn of(text: impl Into<String>) -> Notice {
         Notice { bad: false, text: text.into(), undo: None, back: None }
     }
 }
 
-/// A link, as far as it is made.
+/// The state of the share link that a dialog requested.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Shared {
-    /// It opens at the start, not at this moment.
+    /// Whether the link opens at the start of the run instead of the current time.
     pub from_start: bool,
-    /// The fragment, once it is made.
+    /// The URL fragment, once the worker has created it.
     pub fragment: Option<Rc<str>>,
-    /// The moment it opens at.
+    /// The time and state checksum at which the link opens.
     pub moment: Option<Moment>,
-    /// It is copied as soon as it is made.
+    /// Whether to copy the link as soon as it's ready.
     pub copies: bool,
-    /// What was on the stage when it was asked for.
+    /// The diagram's items when the link was requested.
     pub board: Rc<Board>,
 }
 
-/// A text that is handed to the editor.
+/// Text to load into the editor.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Draft {
-    /// Grows with each.
+    /// Incremented for each new draft.
     pub number: u32,
-    /// The file that it is, if it is one.
+    /// The file name, or empty if the text isn't a file.
     pub name: AttrValue,
-    /// The text.
+    /// The content to edit.
     pub text: Rc<str>,
 }
 
-/// What the last apply did.
+/// The result of the editor's last apply.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Applied {
-    /// What was done.
+    /// The output lines for the objects that were applied.
     pub lines: Vec<AppliedLine>,
-    /// What was wrong.
+    /// The errors in the manifest.
     pub problems: Vec<Problem>,
 }
 
 /// The state of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Page {
-    /// The worker.
+    /// The state of the worker.
     pub phase: Phase,
-    /// The version of Kubernetes.
+    /// The simulated Kubernetes version.
     pub version: String,
-    /// A sentence to show above the outline, such as why a link was refused.
+    /// The current toast, such as the reason why a link was rejected.
     pub notice: Option<Notice>,
-    /// Virtual time.
+    /// The simulated time being shown.
     pub at: Micros,
-    /// The timeline.
+    /// Whether the clock is running, and its speed.
     pub clock: ClockState,
-    /// The views that arrive.
+    /// The items of each view that the worker has sent.
     pub boards: BTreeMap<View, Rc<Board>>,
-    /// The view on the stage.
+    /// The current diagram.
     pub view: View,
-    /// What each view was asked to be about.
+    /// The object that each view was asked to focus on.
     pub focus: BTreeMap<View, Key>,
     /// The selected object.
     pub selected: Option<Key>,
-    /// It was chosen elsewhere than on the stage, which shows it as soon as it is known to exist.
+    /// Whether the selected object is missing from the current diagram. The page switches diagrams
+    /// once the worker confirms that the object exists.
     pub sought: bool,
-    /// How cells are shown.
+    /// The grouping and coloring of the grid view.
     pub sight: GridOptions,
-    /// What fits the words that somebody looks for.
+    /// The latest search results.
     pub found: Option<Rc<Found>>,
-    /// The stops of the model that it was started anew after, oldest first.
+    /// Reports of the crashes that the simulator was restarted after, oldest first.
     pub reports: Vec<Rc<Report>>,
-    /// What is known of the selected object.
+    /// The inspector's data for the selected object.
     pub inspection: Option<Rc<Inspection>>,
-    /// The dock's tab.
+    /// The open tab of the bottom panel.
     pub dock: Dock,
-    /// What the page is for.
+    /// The current mode.
     pub screen: Screen,
-    /// What a telephone shows below the stage.
+    /// The panel shown below the diagram on a phone.
     pub sheet: Sheet,
-    /// What is folded away.
+    /// Which panels are collapsed.
     pub folds: Folds,
-    /// Whether the inspector was folded before two branches took its room.
+    /// Whether the inspector was collapsed before a branch comparison hid it.
     pub side_before: Option<bool>,
-    /// The outline is open as a panel.
+    /// Whether the object tree is open.
     pub outline: bool,
-    /// The open window.
+    /// The open dialog.
     pub dialog: Option<Dialog>,
-    /// The terminal.
+    /// The terminal's tabs and output.
     pub terminal: Rc<terminal::Screen>,
-    /// The text to put into the editor.
+    /// The text to load into the editor.
     pub draft: Draft,
-    /// The last apply.
+    /// The result of the editor's last apply.
     pub applied: Option<Rc<Applied>>,
-    /// Requests, newest first.
+    /// Traced requests, newest first.
     pub traces: Rc<VecDeque<Rc<Trace>>>,
-    /// What happened, oldest first.
+    /// Recent events, oldest first.
     pub log: Rc<VecDeque<LogLine>>,
-    /// How many lines the log ever had.
+    /// The total number of events received, including those dropped from `log`.
     pub logged: u32,
-    /// The branches of the run, with everything that happened.
+    /// The run's branches and their events.
     pub track: Rc<Track>,
-    /// What of it is shown.
+    /// The event filter for the log and the timeline.
     pub filter: Filter,
-    /// What one looks at in place of the present.
+    /// The point in history being viewed, or `None` for the present.
     pub look: Option<Look>,
-    /// What differs from the branch that is compared.
+    /// The differences from the compared branch.
     pub compared: Option<Rc<Compared>>,
-    /// The diagram of that branch.
+    /// The diagram items of the compared branch.
     pub beside: Rc<Board>,
-    /// Who wrote the value that was asked about.
+    /// The origin of the value that the user clicked.
     pub written: Option<Rc<Written>>,
-    /// What pods asked of others since the start.
+    /// Counts of the requests that Pods have sent since the start.
     pub requests: Requests,
-    /// The lessons there are.
+    /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
-    /// The lesson that runs.
+    /// The current lesson.
     pub lesson: Option<Rc<LessonState>>,
-    /// The lesson that is being written.
+    /// The lesson being recorded.
     pub recording: Option<Recording>,
-    /// The code to hand in, once it is made.
+    /// The submission code, once the worker has created it.
     pub handed: Option<Rc<str>>,
-    /// The link.
+    /// The share link that a dialog requested.
     pub share: Shared,
-    /// The last link that was made, to be scanned from a wall.
+    /// The most recent share link, shown as a QR code in Present mode.
     pub link: Option<Rc<str>>,
-    /// The named moments.
+    /// The presentation's bookmarks.
     pub tour: Rc<Tour>,
-    /// Somebody has moved time or acted since the talk went to its moment. What the model shows is no sign of that: it may
-    /// still be on its way there.
+    /// Whether the user moved the clock or acted since jumping to the current bookmark. Comparing
+    /// times wouldn't work, because the simulator may still be seeking.
     pub moved: bool,
-    /// What is followed, while the clock holds.
+    /// The change or request being followed while the clock is paused.
     pub story: Option<Rc<Story>>,
-    /// What the editor applied last, to be followed.
+    /// The ID of the editor's last change, for its Follow button.
     pub edited: Option<u32>,
-    /// A light falls on one item, and the others are dark.
+    /// Whether the spotlight is on.
     pub spot: bool,
-    /// What opens is what was left here.
+    /// Whether the run being opened was restored from storage.
     pub resumed: bool,
-    /// Where the run is that the one that opens replaces.
+    /// Where the run that is being replaced was saved.
     pub left: Option<Left>,
-    /// The question or answer that a link has brought.
+    /// The question or answer from the opened link.
     pub talk: Option<Rc<Talk>>,
-    /// The cluster of somebody else has the place of the own one.
+    /// Set while viewing another user's cluster.
     pub guest: Option<Visit>,
-    /// A benchmark's result.
+    /// The benchmark result, as JSON.
     pub bench: Option<Rc<str>>,
 }
 
@@ -356,86 +357,86 @@ impl Default for Page {
     }
 }
 
-/// Something that changes the page.
+/// An action for the page's reducer.
 #[derive(Clone, Debug)]
 pub enum Act {
-    /// The worker said something.
+    /// The worker sent a message.
     Worker(Box<Message>),
-    /// The worker cannot be reached.
+    /// The worker is unavailable. Holds the reason.
     Lost(String),
-    /// A new worker starts.
+    /// A new worker is starting.
     Restarted,
-    /// What was left here opens again, with what its terminal showed.
+    /// A saved run is being restored, with its terminal output if there is any.
     Resumed(Option<terminal::Screen>),
-    /// Another cluster replaces the one that runs, which is kept there.
+    /// The current run is being replaced. Holds where it was saved.
     Left(Left),
-    /// The cluster of somebody of this name takes the place of the own one; without a name that one is back.
+    /// Shows the named user's cluster, or returns to the user's own for `None`.
     Guest(Option<AttrValue>),
-    /// Another diagram.
+    /// Switches to a diagram.
     Show(View),
-    /// Another object for a diagram.
+    /// Sets the object that a diagram focuses on.
     Focus(View, Key),
-    /// Another object for the inspector.
+    /// Selects an object, or clears the selection.
     Select(Option<Key>),
-    /// The diagram that shows the selected object best.
+    /// Opens the diagram that best shows the selected object.
     Closer,
-    /// Cells are shown in another way.
+    /// Changes the grouping or coloring of the grid view.
     GridOptions(GridOptions),
-    /// Another tab of the dock.
+    /// Opens a tab of the bottom panel.
     Dock(Dock),
-    /// Another screen.
+    /// Switches modes.
     Screen(Screen),
-    /// Something else below the stage of a telephone.
+    /// Chooses the panel below the diagram on a phone.
     Sheet(Sheet),
-    /// Panels are folded or opened.
+    /// Collapses, expands or resizes panels.
     Fold(Folds),
-    /// The outline opens or closes.
+    /// Opens or closes the object tree.
     Outline(bool),
-    /// A window opens or closes.
+    /// Opens or closes a dialog.
     Dialog(Option<Dialog>),
-    /// A link is asked for.
+    /// Opens the Share dialog.
     Share {
-        /// It opens at the start, not at this moment.
+        /// Whether the link opens at the start of the run instead of the current time.
         from_start: bool,
     },
-    /// A link is made that says something, and is copied at once.
+    /// Opens a dialog for a question or answer link, which is copied as soon as it's ready.
     Say(Dialog),
-    /// The terminal changes.
+    /// Updates the terminal.
     Terminal(TerminalAct),
-    /// A text goes to the editor.
+    /// Loads text into the editor.
     Edit(String),
-    /// Something to read.
+    /// Shows a notice.
     Tell(Notice),
-    /// The notice was read.
+    /// Dismisses the notice.
     Dismiss,
-    /// A light falls on one item, or on all.
+    /// Turns the spotlight on or off.
     Spot(bool),
-    /// Other things that happened are shown.
+    /// Changes the event filter.
     Filter(Filter),
-    /// Another talk: its moments have other names, or are others.
+    /// Replaces the presentation's bookmarks.
     Tour(Tour),
-    /// The talk goes to one of its moments; none is the present.
+    /// Goes to the bookmark with this index, or to the present for `None`.
     Visit(Option<usize>),
-    /// The model was asked for something that leaves the moment.
+    /// Records that a command moved away from the time being shown.
     Moved,
-    /// The moment on the stage gets a name.
+    /// Bookmarks the time being shown.
     Name,
-    /// So do all moments at which something was done.
+    /// Bookmarks every milestone of the current branch.
     NameDeeds,
 }
 
-/// How components reach the worker and the page.
+/// The context through which components send worker commands and page actions.
 #[derive(Clone, PartialEq)]
 pub struct Bus {
     /// Sends a command to the worker.
     pub send: Callback<protocol::Command>,
-    /// Changes the page.
+    /// Dispatches an action to the page's reducer.
     pub act: Callback<Act>,
-    /// Runs a line in the terminal.
+    /// Runs a command in the terminal.
     pub run: Callback<String>,
-    /// Starts a new worker; with the report of a crash it goes back to just before that.
+    /// Starts a new worker. Given a crash log, it replays the run up to just before the crash.
     pub restart: Callback<Option<String>>,
-    /// Shows somebody else's cluster while the own one waits, or goes back to that.
+    /// Pauses the user's cluster and shows another user's, or returns for `None`.
     pub visit: Callback<Option<Guest>>,
     /// The code of the interface language, empty for English. Components that use this context
     /// render again when it changes.
@@ -445,14 +446,14 @@ pub struct Bus {
 }
 
 impl Bus {
-    /// Asks who wrote a value of an object.
+    /// Selects an object and asks the worker who set one of its values.
     pub fn who(&self, key: &Key, value: &Value) {
         self.act.emit(Act::Select(Some(key.clone())));
         let (key, value) = (key.clone(), value.clone());
         self.send.emit(protocol::Command::Time(TimeCommand::Who { key, value }));
     }
 
-    /// Does something.
+    /// Runs a command or injects a fault.
     pub fn perform(&self, deed: &UserAction) {
         match deed {
             UserAction::Run(line) => self.run.emit(line.clone()),
@@ -460,7 +461,8 @@ impl Bus {
         }
     }
 
-    /// Does something and, if it breaks anything, says what one will see and how to take it back.
+    /// Performs an action. If it's destructive, shows a notice with its expected effect and how to
+    /// undo it.
     pub fn act_on(&self, action: &Action) {
         self.perform(&action.deed);
         if !action.expect.is_empty() {
@@ -471,23 +473,23 @@ impl Bus {
 }
 
 impl Page {
-    /// An item by its key, as the stage or the outline has it.
+    /// Looks up an item in the current diagram, then in the cluster view.
     pub fn item(&self, key: &str) -> Option<Rc<Item>> {
         let stage = self.boards.get(&self.view).and_then(|board| board.item(key));
         stage.or_else(|| self.boards.get(&View::Cluster)?.item(key)).cloned()
     }
 
-    /// The board of a view, empty if none arrived.
+    /// Returns a view's items, which are empty until the worker sends them.
     pub fn board(&self, view: View) -> Rc<Board> {
         self.boards.get(&view).cloned().unwrap_or_default()
     }
 
-    /// The branch and the moment on the stage.
+    /// Returns the branch and time being shown.
     pub fn shown(&self) -> (u32, Micros) {
         (self.look.as_ref().map_or(self.track.runs, |look| look.branch), self.at)
     }
 
-    /// What the branches are called that are compared: the one that is shown, and the one beside it.
+    /// Returns the names of the shown branch and the compared branch.
     pub fn names(&self) -> [AttrValue; 2] {
         let (shown, _) = self.shown();
         let other = self.compared.as_ref().map_or(shown, |compared| compared.branch);
@@ -495,7 +497,8 @@ impl Page {
         [shown, other].map(|id| name(id).unwrap_or_default())
     }
 
-    /// What to subscribe to. The outline needs the architecture whatever is on the stage.
+    /// Returns the views to subscribe to. The cluster view is always included, because the object
+    /// tree needs it.
     pub fn subscriptions(&self) -> Vec<Subscription> {
         let mut views = vec![View::Cluster];
         if self.view != View::Cluster {
@@ -511,7 +514,7 @@ impl Page {
             .collect()
     }
 
-    /// Whether the stage shows something else than the moment at which the talk is.
+    /// Returns whether the user has navigated away from the current bookmark.
     pub fn strays(&self) -> bool {
         let Some(named) = self.tour.now() else { return false };
         self.moved || self.view != named.view || self.selected.is_some() || self.story.is_some()

@@ -1,4 +1,4 @@
-//! The panels around the stage, one per file.
+//! The panels, bars and dialogs around the diagram, one per module.
 
 pub mod announce;
 pub mod class;

@@ -1,42 +1,43 @@
-//! A list to choose from whose choice always is what the page says it is.
+//! A controlled `<select>`, whose selection always follows its `value` property.
 
 use gloo_timers::callback::Timeout;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// A choice that the page does not say after so long was not taken, as a speed is that is chosen while another cluster starts.
+/// How long to wait for `value` to confirm a choice before reverting it. For example, a speed
+/// chosen while a cluster is starting is ignored.
 const TAKEN_MS: u32 = 1_000;
 
 /// Properties of [`Pick`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PickProps {
-    /// What is chosen for those who hear it; none where a label stands around.
+    /// The `aria-label`. Omit it inside a `<label>`.
     #[prop_or_default]
     pub label: Option<AttrValue>,
-    /// An id, where other parts look for the list.
+    /// The element ID.
     #[prop_or_default]
     pub id: Option<AttrValue>,
-    /// A class.
+    /// The CSS classes.
     #[prop_or_default]
     pub class: Classes,
-    /// Values and the words for them.
+    /// The value and label of each option.
     pub options: Vec<(AttrValue, AttrValue)>,
-    /// The chosen value.
+    /// The selected value.
     pub value: AttrValue,
-    /// Called with another value.
+    /// Called with the value that the user chose.
     pub onpick: Callback<String>,
-    /// Nothing can be chosen now.
+    /// Whether the control is disabled.
     #[prop_or_default]
     pub disabled: bool,
 }
 
-/// The list.
+/// Renders the `<select>`.
 #[component]
 pub fn Pick(props: &PickProps) -> Html {
     let list = use_node_ref();
     {
-        // The attribute of an option only counts until somebody has chosen; the list's value
-        // always does.
+        // Set the `value` property, because browsers ignore the `selected` attribute once the user
+        // has made a choice.
         let list = list.clone();
         use_effect_with((props.value.clone(), props.options.clone()), move |(value, _)| {
             if let Some(list) = list.cast::<HtmlSelectElement>() {

@@ -1,10 +1,10 @@
-//! Lists in which only one button is a stop of the tabulator: the arrow keys lead to the others.
+//! Arrow-key navigation for lists in which only one button is a tab stop (roving tabindex).
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Moves the focus to the button before or after the one where a key was pressed.
+/// Moves focus to the previous or next button in the list when an arrow key is pressed.
 pub fn rove(event: KeyboardEvent) {
     let back = match event.key().as_str() {
         "ArrowUp" | "ArrowLeft" => true,
@@ -18,7 +18,7 @@ pub fn rove(event: KeyboardEvent) {
     let next = at.and_then(|at| if back { at.checked_sub(1) } else { Some(at + 1) });
     if let Some(next) = next.and_then(|at| all.item(at)?.dyn_into::<HtmlElement>().ok()) {
         event.prevent_default();
-        // A button can always take the focus.
+        // Focusing a button can't fail.
         let _ = next.focus();
     }
 }

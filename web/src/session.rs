@@ -1,8 +1,8 @@
-//! What was left is found again: after a reload, and by whoever comes back from a link. The browser keeps a link to the
-//! run of the page itself, to those of the lessons and links that were opened last, and to the one that a new cluster has
-//! replaced.
+//! Saves runs in local storage as share links, and restores them after a reload or navigation.
 //!
-//! The address of a lesson holds the run of that lesson alone: whatever else is opened there gets an address of its own.
+//! It stores the main page's run, the runs of the most recently opened lessons and links, and the
+//! run that a new cluster last replaced. A lesson's URL only ever holds that lesson's run: any
+//! other cluster opened there gets a new `#own/` URL.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -18,23 +18,25 @@ use crate::panel::class;
 use crate::wire::wanted;
 use crate::{kept, lms, student};
 
-/// A link is made so long after the last thing that was done.
+/// The debounce delay between the last user action and saving.
 const AFTER_MS: u32 = 1_200;
-/// Longer ones are not kept: browsers give a page some megabytes, and nobody could open them.
+/// The longest link that is saved. Local storage holds only a few megabytes, and longer links
+/// couldn't be opened.
 const LENGTH_MAX: usize = 200_000;
-/// Where the newest run of a lesson or a link is. Older ones have a number behind it, from 2.
+/// Storage key of the newest run of a lesson or link. Older runs have the suffix `-2`, `-3` and so
+/// on.
 const OF_LINK: &str = "run-of-link";
 /// Storage key of the terminal output that belongs to the most recent lesson or link.
 pub const TERMINAL_OF_LINK: &str = "terminal-of-link";
-/// So many of them are kept: more than there are lessons.
+/// The maximum number of saved lesson and link runs. It exceeds the number of lessons.
 const LINKS_MAX: usize = 80;
-/// As long as they are not longer together.
+/// The maximum total length of those runs.
 const ALL_LENGTH_MAX: usize = 1_000_000;
-/// What the address of a lesson begins with.
+/// The URL fragment prefix of a lesson.
 pub const LESSON: &str = "#lesson/";
-/// And that of a cluster that was opened at such an address. A number follows.
+/// The URL fragment prefix, followed by a number, of a cluster that was opened from a lesson's URL.
 pub const OWN: &str = "#own/";
-/// Where the run is that another one has replaced at the same address.
+/// Storage key of the run that another one replaced at the same URL.
 const BEFORE: &str = "run-before";
 /// Storage key of the replaced run on a class link, saved together with its [`key`].
 const BEFORE_OF_STUDENT: &str = "run-before-of-student";
@@ -43,44 +45,44 @@ const MIGRATED: &str = "runs-by-student";
 /// Separates the URL fragment from the student in a [`key`]. URLs never contain a tab.
 const OWNER_SEPARATOR: char = '\t';
 
-/// Where a run is kept that somebody has left.
+/// Where a run is saved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Left {
-    /// At another address of the page: its fragment, with the `#`.
+    /// Under this [`key`], which starts with the run's URL fragment.
     Address(String),
-    /// It was replaced at the same address.
+    /// In the slot for a run that was replaced at the same URL.
     Before,
 }
 
-/// Keeps the run whenever something was done to it.
+/// Saves the current run whenever the user changes it.
 #[derive(Clone, Default)]
 pub struct Session(Rc<RefCell<State>>);
 
 #[derive(Default)]
 struct State {
     timer: Option<Timeout>,
-    /// The address of the run.
+    /// The [`key`] of the current run.
     address: String,
-    /// Something was done to it that is worth keeping.
+    /// Whether the run has changes worth saving.
     worked: bool,
-    /// It is an incident of an exam.
+    /// Whether the run is an exam incident.
     is_exam: bool,
-    /// What is about to replace the run gets an address of its own.
+    /// Whether the next run needs a new `#own/` URL.
     moves: bool,
-    /// Whose links the worker was asked for, in the order of its answers.
+    /// Where to save each link that was requested from the worker, in request order.
     asked: VecDeque<Left>,
-    /// The address of the run that is about to be replaced, if it was worked on.
+    /// The key of the run that is being replaced, if it has changes.
     replaced: Option<String>,
-    /// The cluster of somebody else is looked at, of which nothing is kept.
+    /// Whether saving is suspended because another user's cluster is being viewed.
     rests: bool,
-    /// The model has stopped.
+    /// Whether the simulator crashed.
     stopped: bool,
     /// The student was already told that the run no longer fits in the LMS.
     lms_warned: bool,
 }
 
 impl Session {
-    /// A cluster begins in a new worker. `resumed` says that it is one that was left.
+    /// Resets the state for a new worker. Set `resumed` if it restores a saved run.
     pub fn begin(&self, resumed: bool) {
         if self.rests() {
             return;
@@ -89,8 +91,8 @@ impl Session {
         *self.0.borrow_mut() = State { address, worked: resumed, ..State::default() };
     }
 
-    /// Somebody else's cluster is looked at for a while, and nothing of it is kept. What was just done to the own one is kept
-    /// now and not later.
+    /// Suspends saving while another user's cluster is viewed. A pending save is requested
+    /// immediately.
     pub fn rest(&self, ask: impl FnOnce()) {
         let mut state = self.0.borrow_mut();
         if state.timer.take().is_some() {
@@ -101,18 +103,19 @@ impl Session {
         state.rests = true;
     }
 
-    /// The own cluster is back.
+    /// Resumes saving after returning to the user's own cluster.
     pub fn wake(&self) {
         self.0.borrow_mut().rests = false;
     }
 
-    /// Whether somebody else's cluster is looked at.
+    /// Returns whether saving is suspended.
     pub fn rests(&self) -> bool {
         self.0.borrow().rests
     }
 
-    /// Hears a command, before the worker does. After one that changed the cluster, `ask` is called for a link to it; where
-    /// another cluster is about to replace it, at once. Returns where it is found then.
+    /// Inspects a command before it goes to the worker, and calls `ask` to request a link when the
+    /// run needs saving: after a delay if the command changes the cluster, or immediately if it
+    /// replaces it. Returns where a replaced run is saved.
     pub fn heard(&self, command: &Command, ask: impl Fn() + 'static) -> Option<Left> {
         if self.rests() {
             return None;
@@ -121,7 +124,8 @@ impl Session {
         let left = match command {
             Command::Boot { start } => {
                 let resumes = left().map(Start::Share).as_ref() == Some(start);
-                // Who goes back quickly makes the page hear of the last address several times.
+                // Pressing Back quickly fires several `hashchange` events that all see the final
+                // URL.
                 if resumes && self.0.borrow().address == key() {
                     return None;
                 }
@@ -140,7 +144,7 @@ impl Session {
                 self.went_on(ask);
                 return None;
             }
-            // An answer is one click, and so is a reload.
+            // Save immediately, because the user could reload right after answering.
             Command::Lesson(_) | Command::Record(_) => {
                 self.keep_in(0, ask);
                 return None;
@@ -155,12 +159,12 @@ impl Session {
         left
     }
 
-    /// The run is another than the one that is kept: `ask` is called for a link to it, once nothing more is done.
+    /// Marks the run as changed, and calls `ask` to request a link once the user is idle.
     pub fn changed(&self, ask: impl FnOnce() + 'static) {
         self.keep_in(AFTER_MS, ask);
     }
 
-    /// The run has come further: one that was worked on is kept as it is now.
+    /// Saves the run immediately after it has progressed, if the user has worked on it.
     pub fn went_on(&self, ask: impl FnOnce() + 'static) {
         if self.0.borrow().worked && !self.rests() {
             self.keep_in(0, ask);
@@ -171,10 +175,10 @@ impl Session {
         let own = self.0.clone();
         let mut state = self.0.borrow_mut();
         state.worked = true;
-        // A timer that still runs is taken back.
+        // Replacing the timer cancels any pending save.
         state.timer = Some(Timeout::new(ms, move || {
             let mut state = own.borrow_mut();
-            // A run that waits for its address is kept once it has it.
+            // A run that is waiting for its new URL is saved once it has it.
             if !state.moves {
                 let address = Left::Address(state.address.clone());
                 state.asked.push_back(address);
@@ -183,8 +187,8 @@ impl Session {
         }));
     }
 
-    /// Another run comes, which `is_other` than what the address names. Of the incidents of an exam only what was there
-    /// before them is worth coming back to.
+    /// Saves the current run before it's replaced. `is_other` means that the next run isn't the one
+    /// that the URL names. Exam incidents aren't saved; only the run before the exam is.
     fn leave(&self, ask: &impl Fn(), is_other: bool) -> Option<Left> {
         let mut state = self.0.borrow_mut();
         let (before, now) = (std::mem::replace(&mut state.address, key()), key());
@@ -203,12 +207,13 @@ impl Session {
         if left == Left::Before {
             forget();
         }
-        // Whoever comes back to an address finds what they did there.
+        // A run restored from storage already counts as changed.
         state.worked = self::left().is_some();
         (worked && !is_other_student).then_some(left)
     }
 
-    /// Another cluster runs. `ask` is called for a link to one that no address opens.
+    /// Handles the start of a new cluster. If it needs its own URL, assigns one and calls `ask` to
+    /// save it there.
     pub fn ready(&self, ask: impl FnOnce() + 'static) {
         self.0.borrow_mut().replaced = None;
         if std::mem::take(&mut self.0.borrow_mut().moves) {
@@ -217,14 +222,15 @@ impl Session {
             kept::set("own", &number);
             let history = web_sys::window().and_then(|window| window.history().ok());
             let address = format!("{OWN}{number}");
-            // The page does not hear of this address. Where a browser refuses it, the one before stays.
+            // `pushState` fires no `hashchange` event. If the browser rejects it, the old URL
+            // stays.
             let _ = history.map(|all| all.push_state_with_url(&JsValue::NULL, "", Some(&address)));
             self.0.borrow_mut().address = key();
             self.changed(ask);
         }
     }
 
-    /// What should have replaced the run cannot be opened: it goes on, at the address that the page has now.
+    /// Handles a replacement that failed to open: the current run continues and is saved again.
     pub fn refused(&self, ask: impl FnOnce()) {
         let mut state = self.0.borrow_mut();
         state.moves = false;
@@ -235,13 +241,13 @@ impl Session {
         }
     }
 
-    /// The model has stopped. What is kept is from before that, and stays.
+    /// Records a crash. The run saved before the crash is left intact.
     pub fn stopped(&self) {
         let mut state = self.0.borrow_mut();
         state.stopped = !state.rests;
     }
 
-    /// Somebody begins again: a run that stopped the model is given up.
+    /// Deletes the saved run if it crashed the simulator and the user chose to start fresh.
     pub fn give_up(&self) {
         if self.0.borrow().stopped {
             forget();
@@ -277,7 +283,7 @@ impl Session {
     }
 }
 
-/// The run that was left at the address that the page has now.
+/// Returns the saved run for the current URL and student, from the LMS if its copy is newer.
 pub fn left() -> Option<String> {
     let local = find(&key());
     match class::link().and_then(|_| lms::saved_run()) {
@@ -344,7 +350,7 @@ pub fn unclaimed() -> Option<String> {
     class::link().and_then(|_| find(&hash()))
 }
 
-/// The run that another one has replaced.
+/// Returns the run that was last replaced by another one.
 pub fn before() -> Option<String> {
     if class::link().is_some() {
         return of(&key(), &kept::get(BEFORE_OF_STUDENT)?);
@@ -352,7 +358,7 @@ pub fn before() -> Option<String> {
     kept::get(BEFORE).filter(|fragment| !fragment.is_empty())
 }
 
-/// Forgets the run of this address.
+/// Deletes the saved run for the current URL and student.
 pub fn forget() {
     if class::link().is_some() {
         lms::save_run("");
@@ -362,26 +368,27 @@ pub fn forget() {
     names(&hash).filter(own).for_each(|name| kept::set(&name, ""));
 }
 
-/// Goes to another address of the page, which opens what was left there.
+/// Navigates to a URL fragment or [`key`], which restores the run saved there.
 pub fn go(hash: &str) {
     let location = web_sys::window().map(|window| window.location());
-    // The page hears that its address is another one. A location takes every fragment.
+    // The `hashchange` handler opens the run. Setting the fragment can't fail.
     let _ = location.map(|location| location.set_hash(fragment_of(hash)));
 }
 
-/// Where the run of an address may be.
+/// Returns the storage keys that can hold the run of a URL fragment.
 fn names(hash: &str) -> impl Iterator<Item = String> {
     let (first, count) = if hash.is_empty() { ("run", 1) } else { (OF_LINK, LINKS_MAX) };
     std::iter::once(first.to_owned()).chain((2..=count).map(move |at| format!("{first}-{at}")))
 }
 
-/// What was kept for an address, if it is this one.
+/// Returns the value of a stored `key\nvalue` entry if its key is `hash` and the value isn't empty.
 pub fn of(hash: &str, kept: &str) -> Option<String> {
     let (of, fragment) = kept.split_once('\n')?;
     (of == hash && !fragment.is_empty()).then(|| fragment.to_owned())
 }
 
-/// The runs of links with a new one, which takes the place of the one at the same address. The oldest make room.
+/// Puts a run first in the list, replacing the one with the same key. Drops the oldest runs that
+/// exceed the size limit.
 fn with(all: Vec<String>, hash: &str, fragment: &str) -> Vec<String> {
     let others = all.into_iter().filter(|kept| !kept.is_empty() && of(hash, kept).is_none());
     let mut length = 0;
@@ -392,7 +399,7 @@ fn with(all: Vec<String>, hash: &str, fragment: &str) -> Vec<String> {
     std::iter::once(format!("{hash}\n{fragment}")).chain(others).take_while(fits).collect()
 }
 
-/// The fragment of the page's address.
+/// Returns the URL fragment including `#`, or an empty string if there is none.
 pub fn hash() -> String {
     let location = web_sys::window().map(|window| window.location());
     let hash = location.and_then(|location| location.hash().ok()).unwrap_or_default();

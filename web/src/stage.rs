@@ -1,4 +1,5 @@
-//! The stage: a diagram of the live cluster, with the sentence that it says and the commands that would help.
+//! The canvas: the live diagram of the cluster, with its summary, keyboard navigation and suggested
+//! commands.
 
 mod draw;
 mod export;
@@ -35,39 +36,39 @@ use table::{Table, summary};
 use travel::Travel;
 use zoom::{Zoom, use_zoom};
 
-/// The size for which the drawings were made: a larger stage shows them larger.
+/// The size that diagrams are designed for. A larger canvas scales them up.
 const DRAWN: (f64, f64) = (900.0, 480.0);
-/// And no larger than this.
+/// The maximum automatic scale.
 const ZOOM_MAX: f64 = 1.75;
-/// On a wall it is as large as fits of these, the largest first.
+/// The scales to try in Present mode, largest first.
 const PRESENTED: [f64; 3] = [1.5, 1.35, 1.2];
 
 /// Properties of [`Stage`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
-    /// Which diagram.
+    /// The diagram to show.
     pub view: View,
-    /// Its items.
+    /// The diagram's items.
     pub board: Rc<Board>,
     /// The selected object.
     pub selected: Option<Key>,
-    /// Time passes.
+    /// Whether the clock is running.
     pub playing: bool,
-    /// The hop at which the clock holds.
+    /// The current hop, while following a change or request.
     pub stop: Option<Stop>,
-    /// The page presents: everything is larger.
+    /// Whether the page is in Present mode, which enlarges the diagram.
     pub presenting: bool,
-    /// A light falls on one item.
+    /// Whether the spotlight is on.
     pub spot: bool,
-    /// All of the drawing is seen, however small that makes it.
+    /// Whether to shrink the diagram until all of it fits.
     #[prop_or_default]
     pub whole: bool,
-    /// How cells are shown.
+    /// The grouping and coloring of the grid view.
     #[prop_or_default]
     pub sight: GridOptions,
 }
 
-/// The stage.
+/// Renders the diagram, or its table view, above the status bar.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -93,7 +94,7 @@ pub fn Stage(props: &StageProps) -> Html {
     );
     let larger = use_zoom(frame.clone(), props.view);
     let (scene, zoom) = (drawn.0.clone(), drawn.1 * larger.times);
-    // In an article the wheel is the article's.
+    // In an embedded figure, the wheel scrolls the host page.
     let onwheel = (!props.whole).then(|| larger.wheel());
     let select = {
         let bus = bus.clone();
@@ -129,13 +130,14 @@ pub fn Stage(props: &StageProps) -> Html {
                             }
                         </div>
                     }
-                    // Of a crowd none fades in: where that many change, it would be a blur, and a layer for each.
+                    // Large diagrams skip fade-ins, which would blur together and need a compositor
+                    // layer each.
                     <svg class={classes!("drawing", (scene.parts.len() >= CROWD_FROM).then_some("crowd"))}
                         aria-hidden="true" width={&w} height={&h} viewBox={&view_box}>
                         <Drawing scene={scene.clone()} selected={props.selected.clone()} {select}
                             run={bus.run.clone()} closer={(!props.whole).then(|| bus.act.reform(|()| Act::Closer))} />
                     </svg>
-                    // What moves lies above, so that the drawing stays as it was painted.
+                    // The highlight has its own layer, so that the diagram isn't repainted.
                     if props.stop.is_some() {
                         <svg class="drawing moves" aria-hidden="true" width={w} height={h} viewBox={view_box}>
                             <Hold scene={scene.clone()} stop={props.stop.clone()} />
@@ -152,13 +154,14 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// How much larger than drawn: as far as the whole drawing fits, in steps, so that it changes rarely.
+/// Returns the largest scale at which the design size fits, rounded down to a step so that it
+/// rarely changes.
 fn zoom(size: Size) -> f64 {
     let fits = (size.w / DRAWN.0).min(size.h / (DRAWN.1 - TOP));
     ((fits * 20.0).floor() / 20.0).clamp(1.0, ZOOM_MAX)
 }
 
-/// The drawing, and how much larger than drawn it is shown.
+/// Lays out a diagram, and returns the scene and its display scale.
 pub fn drawn(view: View, board: &Board, size: Size, presenting: bool) -> (Rc<Scene>, f64) {
     let at = |zoom: f64| layout(view, board, Size { w: size.w / zoom, h: size.h / zoom + TOP });
     let usual = zoom(size);
@@ -172,12 +175,12 @@ pub fn drawn(view: View, board: &Board, size: Size, presenting: bool) -> (Rc<Sce
     (Rc::new(scene), zoom)
 }
 
-/// A length as an attribute.
+/// Formats a length in whole pixels for an attribute.
 pub fn px(length: f64) -> AttrValue {
     format!("{}", length.floor()).into()
 }
 
-/// The room the diagram has, measured whenever it changes; the last one while a table is in its place.
+/// Tracks the size available to the diagram. Keeps the last size while the table view is shown.
 #[hook]
 pub fn use_size(frame: NodeRef, as_table: bool) -> UseStateHandle<Size> {
     let size = use_state(|| Size { w: 900.0, h: 440.0 });
@@ -209,7 +212,7 @@ pub fn use_size(frame: NodeRef, as_table: bool) -> UseStateHandle<Size> {
 
 fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &StageProps, zoom: &Zoom) {
     let Some(key) = stage_key(event) else { return };
-    // Who presents goes back by it, or leaves.
+    // Leave Escape to the global handler, which returns to the bookmark or exits Present mode.
     if matches!(key, StageKey::Close) && (props.presenting || props.selected.is_none()) {
         return;
     }
@@ -269,21 +272,22 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &StageProps, z
     }
 }
 
-/// What the key of a group opens: its first diagram, or the next one where one of it is open.
+/// Returns the diagram for a group's shortcut: its first, or the next one if the group is already
+/// open.
 fn of_group(group: usize, now: View) -> Option<View> {
     let views: Vec<View> = View::of_group(View::groups().nth(group)?).map(|row| row.view).collect();
     let at = views.iter().position(|view| *view == now);
     Some(views[at.map_or(0, |at| (at + 1) % views.len())])
 }
 
-/// Moves the keyboard to the first element a selector finds, once what was asked for before is drawn.
+/// Focuses the first element that matches `selector`, after pending renders have finished.
 pub fn focus(selector: &'static str) {
     focus_soon(selector, 20);
 }
 
 fn focus_soon(selector: &'static str, tries: u32) {
     let look = move || {
-        // What is not shown yet does not take the focus.
+        // Retry, because an element can't take focus until it's visible.
         if !focus_now(selector) && tries > 0 {
             Timeout::new(25, move || focus_soon(selector, tries - 1)).forget();
         }
@@ -291,7 +295,7 @@ fn focus_soon(selector: &'static str, tries: u32) {
     Timeout::new(0, look).forget();
 }
 
-/// Does what a click on the first element would that a selector finds.
+/// Clicks the first element that matches `selector`.
 fn press(selector: &str) {
     found(selector).iter().for_each(HtmlElement::click);
 }
@@ -301,10 +305,10 @@ fn found(selector: &str) -> Option<HtmlElement> {
     document.and_then(|d| d.query_selector(selector).ok().flatten())?.dyn_into().ok()
 }
 
-/// True if the element has the focus now.
+/// Tries to focus an element, and returns whether it now has focus.
 fn focus_now(selector: &str) -> bool {
     let Some(element) = found(selector) else { return false };
-    // An element that cannot take the focus leaves it where it is.
+    // Success is checked below.
     let _ = element.focus();
     element.owner_document().and_then(|document| document.active_element()).as_ref()
         == Some(element.as_ref())

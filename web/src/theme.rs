@@ -1,21 +1,22 @@
-//! The palettes. The browser's wish counts until somebody chooses; the choice is kept in the browser.
+//! Color themes. The page follows `prefers-color-scheme` until the user picks a theme, which is
+//! then saved.
 
 use crate::kept;
 use i18n::{Message, msg};
 
-/// A palette of `tokens.css`.
+/// A theme defined in `tokens.css`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
-    /// Dark words on light ground.
+    /// Dark text on a light background.
     Light,
-    /// Light words on dark ground.
+    /// Light text on a dark background.
     Dark,
-    /// Large and strong, to be read from the last row.
+    /// Large, high-contrast text for presentations.
     Projector,
 }
 
 impl Theme {
-    /// Every palette with its name and its words.
+    /// Every theme with its stored name and its label.
     pub const ALL: [(Theme, &'static str, Message); 3] = [
         (Theme::Light, "light", msg!("web-theme-light")),
         (Theme::Dark, "dark", msg!("web-theme-dark")),
@@ -27,7 +28,7 @@ impl Theme {
     }
 }
 
-/// The theme that was chosen, else the one the browser asks for.
+/// Returns the saved theme, or the browser's preferred one.
 pub fn current() -> Theme {
     let kept = kept::get("theme");
     let chosen = Theme::ALL.iter().find(|(_, name, _)| Some(*name) == kept.as_deref());
@@ -39,16 +40,16 @@ pub fn current() -> Theme {
     if dark.is_some_and(|query| query.matches()) { Theme::Dark } else { Theme::Light }
 }
 
-/// Shows a theme.
+/// Applies a theme without saving it.
 pub fn show(theme: Theme) {
     let document = web_sys::window().and_then(|window| window.document());
     if let Some(root) = document.and_then(|document| document.document_element()) {
-        // The attribute's name and value are always valid.
+        // Fails only for an invalid attribute name.
         let _ = root.set_attribute("data-theme", theme.name());
     }
 }
 
-/// Shows a theme and keeps it.
+/// Applies a theme and saves it.
 pub fn set(theme: Theme) {
     show(theme);
     kept::set("theme", theme.name());

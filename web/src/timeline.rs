@@ -1,4 +1,4 @@
-//! The timeline: the dark plinth that the model stands on. Hands, what happened, and what time it is.
+//! The timeline bar: playback controls, event markers and the simulated clock.
 
 mod line;
 
@@ -25,35 +25,35 @@ use line::Line;
 /// Properties of [`Timeline`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TimelineProps {
-    /// Virtual time.
+    /// The simulated time being shown.
     pub at: Micros,
-    /// The clock.
+    /// Whether the clock is running, and its speed.
     pub clock: ClockState,
-    /// What one looks at in place of the present.
+    /// The point in history being viewed, or `None` for the present.
     pub look: Option<Look>,
-    /// What happened.
+    /// The run's branches and their events.
     pub track: Rc<Track>,
-    /// What of it is shown.
+    /// Which events get a marker.
     pub filter: Filter,
     /// The selected object.
     pub selected: Option<Key>,
-    /// The cluster runs.
+    /// Whether the controls are enabled.
     pub enabled: bool,
-    /// What is followed.
+    /// The change or request being followed.
     pub story: Option<Rc<Story>>,
-    /// What the diagram says, while the page presents.
+    /// The diagram's summary. Set only in Present mode.
     pub headline: Option<AttrValue>,
-    /// A light falls on one item.
+    /// Whether the spotlight is on.
     pub spot: bool,
-    /// The link to this cluster, for those who sit before a wall.
+    /// The share link that Present mode shows as a QR code.
     pub link: Option<Rc<str>>,
-    /// The named moments, and whether the stage shows something else.
+    /// The presentation's bookmarks.
     pub tour: Rc<Tour>,
-    /// See there.
+    /// Whether the user has navigated away from the current bookmark.
     pub strays: bool,
 }
 
-/// The timeline.
+/// Renders the timeline bar.
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -95,7 +95,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
 fn pace(clock: &ClockState) -> String {
     match clock.speed {
         _ if !clock.playing => t!("web-timeline-paused").into(),
-        // A model that cannot keep up says how fast it is.
+        // Show the actual speed when the simulator can't keep up.
         Speed::Times(times) if clock.rate > 0.0 && clock.rate < times * 0.8 => {
             t!("web-timeline-rate", rate = format!("{:.1}", clock.rate))
         }
@@ -111,7 +111,7 @@ struct HandsProps {
     enabled: bool,
 }
 
-/// Play, step, and how fast.
+/// Renders the play, step and speed controls.
 #[component]
 fn Hands(props: &HandsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -159,7 +159,7 @@ fn Hands(props: &HandsProps) -> Html {
     }
 }
 
-/// The hand that holds time, or lets it pass.
+/// Renders the play/pause button.
 pub fn play(playing: bool, disabled: bool, bus: &Bus) -> Html {
     let send = bus.send.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -174,7 +174,7 @@ pub fn play(playing: bool, disabled: bool, bus: &Bus) -> Html {
 }
 
 fn on_key(event: &KeyboardEvent, send: &Callback<Command>, playing: bool) {
-    // A button or a list has its own meaning for these.
+    // A `<select>` handles these keys itself.
     let own = event.target().and_then(|t| t.dyn_into::<web_sys::Element>().ok());
     if own.is_some_and(|element| element.tag_name() == "SELECT") {
         return;
@@ -189,7 +189,7 @@ fn on_key(event: &KeyboardEvent, send: &Callback<Command>, playing: bool) {
     event.prevent_default();
 }
 
-/// One speed up or down, by way of the list, so that both always agree.
+/// Changes the speed by `by` steps. Goes through the `<select>`, so that it stays in sync.
 pub fn nudge_speed(by: i32) {
     let document = web_sys::window().and_then(|window| window.document());
     let list = document
@@ -199,7 +199,7 @@ pub fn nudge_speed(by: i32) {
         let to = (list.selected_index() + by).clamp(0, SPEEDS.len() as i32 - 1);
         list.set_selected_index(to);
         if let Ok(event) = Event::new_with_event_init_dict("change", &bubbling()) {
-            // Nobody cancels a change.
+            // Nothing cancels this event, so the result doesn't matter.
             let _ = list.dispatch_event(&event);
         }
     }

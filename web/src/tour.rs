@@ -1,50 +1,50 @@
-//! A talk: moments of the run that have a name, shown one after the other.
+//! A presentation: bookmarks in a run that are shown one after another.
 
 use protocol::{Key, Micros, View};
 
 use crate::kept;
 use crate::session;
 
-/// More are not kept.
+/// The maximum number of bookmarks.
 const MOMENTS_MAX: usize = 60;
-/// Letters of a name.
+/// The maximum length of a bookmark's name, in characters.
 const NAME_MAX: usize = 80;
-/// Where the browser keeps it, with the address that it belongs to.
+/// Storage key of the bookmarks, saved together with the URL fragment that they belong to.
 const KEPT: &str = "tour";
-/// What the address of one begins with.
+/// The URL fragment prefix of a presentation link.
 const MARK: &str = "#tour/";
 
-/// A moment with a name, and what is on the stage there.
+/// A named point in the run, and the diagram to show there.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Named {
-    /// The branch.
+    /// The branch ID.
     pub branch: u32,
-    /// When.
+    /// The simulated time.
     pub at: Micros,
-    /// The diagram.
+    /// The diagram to show.
     pub view: View,
-    /// The object that it is about.
+    /// The object that the diagram focuses on.
     pub focus: Option<Key>,
-    /// The name.
+    /// The name shown to the audience.
     pub name: String,
 }
 
-/// The named moments, in the order of time.
+/// The bookmarks of a presentation and the current position in them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tour {
-    /// All of them.
+    /// The bookmarks, in chronological order.
     pub moments: Vec<Named>,
-    /// The one that is shown; none before the first and after the last.
+    /// The index of the current bookmark. `None` before the first and after the last.
     pub at: Option<usize>,
 }
 
 impl Tour {
-    /// The one that is shown.
+    /// Returns the current bookmark.
     pub fn now(&self) -> Option<&Named> {
         self.moments.get(self.at?)
     }
 
-    /// Adds a moment, in place of one at the same time.
+    /// Adds a bookmark, replacing any at the same branch and time.
     pub fn add(&mut self, named: Named) {
         self.moments.retain(|other| (other.branch, other.at) != (named.branch, named.at));
         if self.moments.len() < MOMENTS_MAX {
@@ -54,7 +54,8 @@ impl Tour {
         self.at = None;
     }
 
-    /// The next one, or the one before; none leads to the present.
+    /// Returns the index of the next bookmark, or the previous one if `back`. `None` means the
+    /// present.
     pub fn next(&self, back: bool) -> Option<usize> {
         let next = match (self.at, back) {
             (None, true) => self.moments.len().checked_sub(1),
@@ -65,7 +66,8 @@ impl Tour {
         next.filter(|at| *at < self.moments.len())
     }
 
-    /// As an address holds it. `is_there` tells whether a moment is on the branch that a link repeats.
+    /// Encodes the bookmarks for a URL. `is_there` selects those on the branch that the link
+    /// replays.
     pub fn write(&self, is_there: impl Fn(&Named) -> bool) -> String {
         let moment = |named: &Named| {
             let focus = escape(named.focus.as_deref().unwrap_or_default());
@@ -75,7 +77,7 @@ impl Tour {
         moments.map(moment).collect::<Vec<_>>().join(",")
     }
 
-    /// Reads that. What is no moment is left out.
+    /// Parses the output of [`Tour::write`], skipping invalid bookmarks.
     pub fn read(text: &str) -> Tour {
         let mut tour = Tour::default();
         let moment = |text: &str| {
@@ -92,12 +94,12 @@ impl Tour {
         tour
     }
 
-    /// Keeps it for a reload.
+    /// Saves the bookmarks so that they survive a reload.
     pub fn keep(&self, is_there: impl Fn(&Named) -> bool) {
         kept::set(KEPT, &format!("{}\n{}", session::hash(), self.write(is_there)));
     }
 
-    /// The one that was left at this address, or that the address holds.
+    /// Loads the bookmarks saved for the current URL, or else those encoded in it.
     pub fn left() -> Tour {
         let hash = session::hash();
         let left = kept::get(KEPT).and_then(|kept| session::of(&hash, &kept));
@@ -106,17 +108,18 @@ impl Tour {
     }
 }
 
-/// The tour in the fragment of an address, and the link to its run.
+/// Splits a presentation link's fragment into the encoded bookmarks and the run's share link.
 pub fn split(hash: &str) -> Option<(&str, &str)> {
     hash.strip_prefix(MARK)?.split_once('/')
 }
 
-/// The fragment of a link to a run, with a talk about it.
+/// Builds a presentation link's fragment from encoded bookmarks and a share link.
 pub fn join(tour: &str, fragment: &str) -> String {
     format!("{MARK}{tour}/{}", fragment.trim_start_matches('#'))
 }
 
-/// A text of letters, digits and signs that stay as they are in an address.
+/// Encodes text for a URL: spaces become `_`, and anything but letters, digits and `-` is
+/// percent-encoded.
 fn escape(text: &str) -> String {
     let byte = |byte: u8| match byte {
         b' ' => "_".to_owned(),

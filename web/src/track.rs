@@ -1,4 +1,4 @@
-//! What the timeline shows: the branches of the run, and everything that happened on each.
+//! The timeline's data: the run's branches, their events, event filters and the time scale.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -6,21 +6,21 @@ use std::rc::Rc;
 use i18n::{Message, msg};
 use protocol::{Branch, LogLine, Micros, Milestone};
 
-/// Lines that are kept of a branch.
+/// The maximum number of events stored per branch.
 const LINES_MAX: usize = 2_000;
-/// The scale shows so many equal steps at most.
+/// The maximum number of tick intervals on the scale.
 const STEPS: u64 = 7;
-/// The steps that a scale may have, in seconds.
+/// The allowed tick intervals, in seconds.
 const STEP: [u64; 18] = [
     1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_200, 1_800, 3_600, 7_200, 14_400, 28_800, 43_200,
     86_400,
 ];
-/// The whole run is never shown with smaller ones.
+/// The smallest tick interval when the whole run is shown, in seconds.
 const WHOLE_STEP: u64 = 20;
-/// Deeds nearer than this share of the scale to a later one have no label.
+/// A milestone gets no label if a later label is closer than this fraction of the scale.
 const LABEL_SHARE: f64 = 0.14;
 
-/// The kinds that filters put together.
+/// The kinds that the Workloads filter matches. The next two lists are for Network and Data.
 const WORKLOADS: [&str; 7] = [
     "deployment",
     "replicaset",
@@ -33,32 +33,32 @@ const WORKLOADS: [&str; 7] = [
 const NETWORK: [&str; 3] = ["service", "ingress", "networkpolicy"];
 const DATA: [&str; 4] = ["configmap", "secret", "persistentvolumeclaim", "persistentvolume"];
 
-/// Which of the things that happened are shown.
+/// A filter for the event log and the timeline markers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Filter {
-    /// All of them.
+    /// All events.
     #[default]
     Everything,
-    /// What went wrong.
+    /// Warnings only.
     Warnings,
-    /// What somebody did or broke.
+    /// User actions and injected faults.
     Done,
-    /// What happened to pods.
+    /// Events about Pods.
     Pods,
-    /// What happened to that which makes pods.
+    /// Events about workload objects, such as Deployments and Jobs.
     Workloads,
-    /// What happened to that which leads to pods.
+    /// Events about Services, Ingresses and NetworkPolicies.
     Network,
-    /// What happened to that which pods read and keep.
+    /// Events about ConfigMaps, Secrets, PersistentVolumes and PersistentVolumeClaims.
     Data,
-    /// What happened to nodes.
+    /// Events about nodes.
     Nodes,
-    /// What happened to the selected object.
+    /// Events about the selected object.
     Selected,
 }
 
 impl Filter {
-    /// Every filter with its words.
+    /// Every filter with its label, in declaration order.
     pub const ALL: [(Filter, Message); 9] = [
         (Filter::Everything, msg!("web-events-all")),
         (Filter::Warnings, msg!("web-events-warnings")),
@@ -71,7 +71,7 @@ impl Filter {
         (Filter::Selected, msg!("web-events-selected")),
     ];
 
-    /// Whether a line is shown.
+    /// Returns whether an event passes this filter.
     pub fn takes(self, line: &LogLine, selected: Option<&str>) -> bool {
         let about = line.about.as_deref();
         let kind = about.and_then(|about| about.split('/').next());
@@ -90,20 +90,20 @@ impl Filter {
     }
 }
 
-/// The branches with everything that happened.
+/// The run's branches and the events on each.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Track {
-    /// The branch that runs.
+    /// The ID of the running branch.
     pub runs: u32,
     /// All branches, oldest first.
     pub branches: Vec<Branch>,
-    /// What can be taken back, and what can be done again.
+    /// Descriptions of the action to undo and the action to redo.
     pub undo: [Option<String>; 2],
     lines: BTreeMap<u32, VecDeque<Rc<LogLine>>>,
 }
 
 impl Track {
-    /// Notes what happened on the branch that runs.
+    /// Appends an event to the running branch.
     pub fn note(&mut self, line: &LogLine) {
         let lines = self.lines.entry(self.runs).or_default();
         lines.push_back(Rc::new(line.clone()));
@@ -112,7 +112,7 @@ impl Track {
         }
     }
 
-    /// Takes the branches as they are now. One that is new shares what happened before it left another.
+    /// Updates the branches. A new branch inherits its parent's events up to the fork.
     pub fn set(&mut self, runs: u32, all: Vec<Branch>) {
         for branch in &all {
             if let Some((of, at)) = branch.from.filter(|_| !self.lines.contains_key(&branch.id)) {
@@ -123,60 +123,60 @@ impl Track {
         (self.runs, self.branches) = (runs, all);
     }
 
-    /// Everything that happened on a branch, oldest first.
+    /// Returns a branch's events, oldest first.
     pub fn lines(&self, branch: u32) -> impl DoubleEndedIterator<Item = &Rc<LogLine>> {
         self.lines.get(&branch).into_iter().flatten()
     }
 
-    /// A branch by its number.
+    /// Looks up a branch by ID.
     pub fn branch(&self, id: u32) -> Option<&Branch> {
         self.branches.iter().find(|branch| branch.id == id)
     }
 
-    /// Whether a moment of a branch belongs to what another one has gone through.
+    /// Returns whether time `at` on branch `of` is part of the history of `branch`.
     pub fn is_on(&self, branch: u32, of: u32, at: Micros) -> bool {
         branch == of || at <= self.parted(branch, of)
     }
 
-    /// When two branches parted.
+    /// Returns the time at which two branches diverged.
     pub fn parted(&self, one: u32, other: u32) -> Micros {
         protocol::parted(|id| self.branch(id)?.from, one, other)
     }
 }
 
-/// The part of the run that is shown.
+/// The time range that the timeline shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Scale {
-    /// Its first moment.
+    /// The start of the range.
     pub from: Micros,
-    /// Its last one.
+    /// The end of the range.
     pub to: Micros,
 }
 
 impl Scale {
-    /// The whole run up to a moment, which is never at the very end.
+    /// Returns a scale from the start of the run to somewhat past `now`.
     pub fn whole(now: Micros) -> Scale {
         let fits = |step: &u64| *step >= WHOLE_STEP && now <= *step * STEPS * 900_000;
         let last = STEP[STEP.len() - 1];
         let step = STEP.into_iter().find(fits).unwrap_or_else(|| {
-            // Beyond a week a step is so many whole days.
+            // Beyond about a week, the interval is a whole number of days.
             (now / (STEPS * 900_000) / last + 1) * last
         });
         Scale { from: 0, to: step * STEPS * 1_000_000 }
     }
 
-    /// Where a moment stands: from 0 to 1 if it is shown.
+    /// Returns the position of a time: from 0 to 1 if it's within the range.
     pub fn share(self, at: Micros) -> f64 {
         (at as f64 - self.from as f64) / (self.to - self.from).max(1) as f64
     }
 
-    /// The moment at a place.
+    /// Returns the time at a position from 0 to 1.
     pub fn at(self, share: f64) -> Micros {
         let span = (self.to - self.from) as f64;
         self.from + (span * share.clamp(0.0, 1.0)) as Micros
     }
 
-    /// The times below the track, with where they stand.
+    /// Returns the position and time of each tick.
     pub fn times(self) -> impl Iterator<Item = (f64, Micros)> {
         let span = self.to - self.from;
         let fits = |step: &u64| span <= *step * STEPS * 1_000_000;
@@ -185,7 +185,7 @@ impl Scale {
         (first..=self.to / step).map(move |at| (self.share(at * step), at * step))
     }
 
-    /// Which milestones have room for their words: of those that stand close the latest.
+    /// Returns which milestones have room for a label. Among close milestones, the latest wins.
     pub fn labelled(self, milestones: &[Milestone]) -> Vec<bool> {
         let mut next = f64::INFINITY;
         let mut out: Vec<bool> = Vec::with_capacity(milestones.len());

@@ -1,4 +1,4 @@
-//! The wire between the page and its worker: which cluster it starts with, and what passes in both directions.
+//! Connects the page to its worker: chooses the initial cluster, and routes commands and messages.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -26,7 +26,7 @@ use crate::tour;
 
 type Wire = Rc<RefCell<Option<Link>>>;
 
-/// Starts the worker and gives the ways to reach it.
+/// Starts the worker, and returns the [`Bus`] that components use to reach it.
 #[hook]
 pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
     let dispatch = page.dispatcher();
@@ -90,7 +90,7 @@ pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
             let (act, wire, breath) = (act.clone(), wire.clone(), breath.clone());
             let (session, visit) = (session.clone(), visit.clone());
             Callback::from(move |report: Option<String>| {
-                // Whoever begins anew while looking at somebody else's cluster begins with the own one.
+                // Starting fresh while viewing another user's cluster returns to the user's own.
                 if report.is_none() && session.rests() {
                     return visit.emit(None);
                 }
@@ -148,7 +148,8 @@ fn tell(wire: &Wire, command: Command) {
     }
 }
 
-/// Starts a worker and asks for a cluster: that one, or the one that was left, or the one the address names.
+/// Starts a worker and boots `wish` if given, else the saved run, else the cluster that the URL
+/// names.
 fn start(
     wire: &Wire,
     act: &Callback<Act>,
@@ -170,11 +171,11 @@ fn start(
                     prefer(show);
                     session.ready(keep());
                 }
-                // Whoever reads an article has not opened a link.
+                // An embedded figure doesn't show the "Opened at" notice.
                 Message::Repeated { same: Some(true) | None, .. } if is_figure() => return,
                 Message::Frame(frame) => {
                     breath.drawing(frame);
-                    // The clock holds once everything before a stop is back.
+                    // The clock pauses once the replay after a crash has finished.
                     if !frame.clock.playing && recovers.take() {
                         session.changed(keep());
                     }
@@ -189,16 +190,16 @@ fn start(
                     session.refused(keep())
                 }
                 Message::Saved { text } => {
-                    // A browser that allows no downloads has said so itself.
+                    // The browser reports a blocked download itself.
                     let _ = save_text("orrery-run.txt", "text/plain", text);
                 }
                 Message::Crashed { .. } => session.stopped(),
                 Message::Lesson(Some(lesson)) => {
-                    // A mark on what is wrong is a hint, too.
+                    // Goal markers count as hints.
                     if is_without_hints(&lesson.card.name) {
                         lesson.aims.clear();
                     }
-                    // Checks are passed long after the last command.
+                    // Checks can pass long after the last command, so save again when they do.
                     let mut checks = lesson.steps.last().into_iter().flat_map(|step| &step.checks);
                     let passes = checks.all(|check| check.done);
                     if !passed.replace(passes) && passes {
@@ -232,7 +233,7 @@ fn start(
     }
 }
 
-/// The diagram that the address asks for comes before that of the scenario.
+/// Lets the `show` query parameter override the scenario's initial diagram.
 fn prefer(show: &mut Option<Subscription>) {
     let asked = address::asks("show").and_then(|name| View::named(&name));
     let other = asked.filter(|view| show.as_ref().is_none_or(|show| show.view != *view));
@@ -241,7 +242,7 @@ fn prefer(show: &mut Option<Subscription>) {
     }
 }
 
-/// The cluster that the address of the page asks for.
+/// Returns the cluster that the page's URL names.
 pub fn wanted() -> Start {
     let Some(location) = web_sys::window().map(|window| window.location()) else {
         return Start::Default;
@@ -263,13 +264,13 @@ fn start_of(search: &str, hash: &str) -> Start {
         return Start::Default;
     }
     let hash = tour::split(hash).map_or(hash, |(_, link)| link);
-    // Mail and chat put spaces around what they carry, and a browser writes them as %20.
+    // Email and chat apps add spaces around links, which browsers encode as %20.
     let hash = hash.trim_start_matches('#').replace("%20", "");
     let hash = hash.trim();
     if hash.is_empty() { Start::Default } else { Start::Share(format!("#{hash}")) }
 }
 
-/// Keeps the worker up to date about what is looked at.
+/// Tells the worker which views are open and which object is selected.
 #[hook]
 pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
     let running = page.phase == Phase::Running;

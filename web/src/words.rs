@@ -1,9 +1,9 @@
-//! Times, numbers and texts as people read them.
+//! Formats times, speeds, statuses and kind names for display.
 
 use i18n::t;
 use protocol::{Kind, Micros, Speed, State};
 
-/// The speeds of the timeline, slowest first.
+/// The clock speeds, slowest first.
 pub const SPEEDS: [Speed; 10] = [
     Speed::Times(0.25),
     Speed::Times(0.5),
@@ -17,7 +17,7 @@ pub const SPEEDS: [Speed; 10] = [
     Speed::Max,
 ];
 
-/// A speed in words.
+/// Formats a speed: `4×` or `max`.
 pub fn speed(speed: Speed) -> String {
     match speed {
         Speed::Times(times) => format!("{times}×"),
@@ -25,7 +25,7 @@ pub fn speed(speed: Speed) -> String {
     }
 }
 
-/// A moment: `0:04.2`, `12:34.5`, `3:02:01`.
+/// Formats a simulated time: `0:04.2`, `12:34.5`, `3:02:01`.
 pub fn moment(at: Micros) -> String {
     let tenths = at / 100_000;
     let (s, tenth) = (tenths / 10, tenths % 10);
@@ -36,13 +36,13 @@ pub fn moment(at: Micros) -> String {
     }
 }
 
-/// A moment without its fraction: `0:04`, `3:02:01`.
+/// Formats a simulated time in whole seconds: `0:04`, `3:02:01`.
 pub fn minutes(at: Micros) -> String {
     let whole = moment(at);
     whole.split_once('.').map_or(whole.as_str(), |(whole, _)| whole).to_owned()
 }
 
-/// How long ago something was: `28 seconds`, `3 minutes`.
+/// Formats elapsed time as a sentence: `28 seconds ago.`
 pub fn span(took: Micros) -> String {
     let seconds = took / 1_000_000;
     match seconds {
@@ -52,7 +52,7 @@ pub fn span(took: Micros) -> String {
     }
 }
 
-/// A short time: `0.4 ms`, `12 ms`, `1.5 s`.
+/// Formats a short duration: `0.4 ms`, `12 ms`, `1.5 s`.
 pub fn duration(took: Micros) -> String {
     match took {
         0..10_000 => format!("{:.1} ms", took as f64 / 1e3),
@@ -61,7 +61,7 @@ pub fn duration(took: Micros) -> String {
     }
 }
 
-/// A status in words: `Running, not ready`.
+/// Formats a status with its note: `Running, not ready`.
 pub fn status(state: &State) -> String {
     match (state.word.as_str(), state.note.as_str()) {
         (word, "") => word.into(),
@@ -70,7 +70,7 @@ pub fn status(state: &State) -> String {
     }
 }
 
-/// What an item is, in a word.
+/// Returns the singular name of a kind.
 pub fn kind(kind: Kind) -> &'static str {
     kinds(kind).0
 }

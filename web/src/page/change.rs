@@ -1,4 +1,4 @@
-//! How what the page knows changes: what the worker says, and what people do.
+//! The page's reducer, which applies worker messages and user actions to the state.
 
 use std::rc::Rc;
 
@@ -33,7 +33,8 @@ impl Page {
             Message::Ready { version, lessons, show, .. } => {
                 if self.phase == Phase::Running {
                     self.tour = Rc::default();
-                    // Of two clusters in quick succession the first has told of the way back.
+                    // Keep a notice that leads to a saved run when two clusters open in quick
+                    // succession.
                     self.notice.take_if(|notice| {
                         !matches!(notice.back, Some(Back::To(_) | Back::Unclaimed(_)))
                     });
@@ -46,7 +47,7 @@ impl Page {
                 }
                 self.version = version;
                 self.lessons = Rc::new(lessons);
-                // Another cluster: what was selected or asked for belonged to the one before.
+                // Clear all state that belonged to the previous cluster.
                 self.boards.clear();
                 self.focus.clear();
                 self.selected = None;
@@ -73,7 +74,7 @@ impl Page {
                 self.notice = Some(self.with_way_back(repeated(&moment, same, resumed)));
             }
             Message::Talk(talk) => self.talk(talk.map(|talk| *talk)),
-            // Whoever hears the worker saves it.
+            // The connection's message handler downloads the file.
             Message::Saved { .. } => {}
             Message::Frame(frame) => self.frame(*frame),
             Message::Terminal(TerminalMessage::Edit { name, text }) => self.edit(&name, &text),
@@ -107,7 +108,7 @@ impl Page {
             }
             Message::Changed { line: None, number } => self.edited = Some(number),
             Message::Follow(story) => {
-                // Its tickets travel between the parts of the cluster.
+                // Hops are animated between components, which only the cluster view shows.
                 if story.is_some() && self.story.is_none() && self.view != View::Cluster {
                     self.show(View::Cluster);
                 }
@@ -129,7 +130,8 @@ impl Page {
             }
             Message::Recording(recording) => self.recording = recording,
             Message::HandIn { code } => self.handed = Some(Rc::from(code)),
-            // The editor's own script hears the one, and who teaches the other, from another worker.
+            // The editor script handles `Editor`. The Teach dialog gets `Graded` from its own
+            // worker.
             Message::Editor(_) | Message::Graded { .. } => {}
             Message::Bench { json } => self.bench = Some(Rc::from(json)),
             Message::Crashed { message, seed, log } => {
@@ -138,20 +140,20 @@ impl Page {
         }
     }
 
-    /// Every diagram shows what the lesson still misses.
+    /// Copies the lesson's goal markers to every diagram.
     fn aim(&mut self) {
         let aims = self.lesson.as_ref().map(|lesson| lesson.aims.clone()).unwrap_or_default();
         let differ = self.boards.values_mut().filter(|board| *board.aims != aims);
         differ.for_each(|board| Rc::make_mut(board).aims = Rc::new(aims.clone()));
     }
 
-    /// What is told of a cluster that has just opened leaves the way back to the one before.
+    /// Carries the current notice's navigation button over to `notice`, unless it has its own.
     fn with_way_back(&self, notice: Notice) -> Notice {
         let before = self.notice.as_ref().and_then(|notice| notice.back.clone());
         Notice { back: notice.back.clone().or(before), ..notice }
     }
 
-    /// The question or answer of a link; what it is about is selected.
+    /// Stores a link's question or answer. A new question selects the object that it refers to.
     fn talk(&mut self, talk: Option<Talk>) {
         let is_new = talk.as_ref().map(|talk| &talk.asks) != self.talk.as_ref().map(|t| &t.asks);
         if let Some(about) = talk.as_ref().filter(|_| is_new).and_then(|talk| talk.about.clone()) {
@@ -163,7 +165,7 @@ impl Page {
     fn time(&mut self, message: TimeMessage) {
         match message {
             TimeMessage::Branches { runs, all, undo } => {
-                // What it offers to take back was done on another branch.
+                // Drop an Undo notice whose action happened on another branch.
                 self.notice.take_if(|notice| {
                     notice.undo.is_some()
                         && self.track.branch(runs).is_some()
@@ -191,11 +193,11 @@ impl Page {
                     self.folds.side = self.side_before.take().unwrap_or(self.folds.side);
                 }
                 self.compared = compared.map(|compared| Rc::new(*compared));
-                // The first difference is marked on both stages.
+                // Highlight the first difference in both diagrams.
                 let first = self.compared.as_ref().and_then(|compared| compared.first.as_ref());
                 self.selected = self.selected.take().or_else(|| Some(first?.1.clone()));
             }
-            // The browser keeps it.
+            // The connection's message handler saves the run.
             TimeMessage::Kept { .. } => {}
         }
     }
@@ -241,8 +243,8 @@ impl Page {
         }
     }
 
-    /// Opens the diagram of the selected object. A lesson, a talk, a comparison and what is followed keep theirs, which
-    /// turns to the object if it is of its kind.
+    /// Opens the selected object's diagram. During a lesson, presentation, comparison or Follow,
+    /// the diagram stays, and only refocuses if it suits the object.
     fn closer(&mut self) {
         let free = self.screen == Screen::Play && self.story.is_none() && self.compared.is_none();
         if let Some(view) = self
@@ -255,7 +257,7 @@ impl Page {
         }
     }
 
-    /// The page for a new worker: what is the person's own stays.
+    /// Resets the state for a new worker, keeping the user's terminal, draft, layout and bookmarks.
     fn restarted(self) -> Page {
         let Page { phase, mut terminal, mut reports, draft, folds, tour, guest, view, .. } = self;
         Rc::make_mut(&mut terminal).end_all();
@@ -271,14 +273,14 @@ impl Page {
 
     fn show(&mut self, view: View) {
         (self.view, self.sought) = (view, false);
-        // The worker finds what the diagram can show of the selected object.
+        // The worker resolves the selection to an object that this diagram can show.
         self.focus.extend(self.selected.clone().map(|key| (view, key)));
         if let Some(board) = self.boards.get_mut(&view) {
             Rc::make_mut(board).fit();
         }
     }
 
-    /// The talk goes to a moment, and the stage shows what belongs to it.
+    /// Goes to a bookmark and restores its diagram and focus.
     fn visit(&mut self, at: Option<usize>) {
         Rc::make_mut(&mut self.tour).at = at;
         let Some(named) = self.tour.now().cloned() else { return };
@@ -288,7 +290,7 @@ impl Page {
         (self.selected, self.inspection, self.spot) = (None, None, false);
     }
 
-    /// The moment on the stage becomes one of the talk.
+    /// Bookmarks the time being shown.
     fn name(&mut self) {
         let named = self.named(self.shown().0, self.at);
         let text = t!("web-notice-bookmarked", time = words::minutes(named.at), name = named.name);
@@ -327,7 +329,7 @@ impl Page {
     }
 }
 
-/// Of an object that is gone, what was known last stays.
+/// Fills in the last known details if the inspected object has been deleted.
 fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
     match before.filter(|before| seen.gone && before.key == seen.key) {
         Some(before) => Inspection {
@@ -343,7 +345,7 @@ fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
     }
 }
 
-/// What to say of a link that was opened.
+/// Builds the notice shown after a link has been replayed.
 fn repeated(moment: &Moment, same: Option<bool>, resumed: bool) -> Notice {
     let at = words::moment(moment.at);
     let text = match same {
@@ -363,7 +365,7 @@ impl Reducible for Page {
         let mut page = Rc::unwrap_or_clone(self);
         match act {
             Act::Worker(message) => page.worker(*message),
-            // A crash ends the worker as well; what it said of it counts.
+            // A crash also terminates the worker. Keep the crash report, which says more.
             Act::Lost(_) if matches!(page.phase, Phase::Crashed(_)) => {}
             Act::Lost(why) => page.phase = Phase::Lost(why),
             Act::Restarted => page = page.restarted(),
@@ -391,7 +393,7 @@ impl Reducible for Page {
             Act::Fold(folds) => page.folds = folds,
             Act::Outline(open) => page.outline = open,
             Act::Dialog(dialog) => {
-                // The link that was made goes along into the window for a class.
+                // Keep the share link when going from the Share dialog to the Teach dialog.
                 if (page.dialog, dialog) != (Some(Dialog::Share), Some(Dialog::Teach)) {
                     page.share = Shared::default();
                 }
@@ -411,7 +413,8 @@ impl Reducible for Page {
                 if let TerminalAct::Run { line, .. } = &act {
                     let sheet = page.sheet;
                     page.open_dock(Dock::Terminal);
-                    // On a telephone the lesson stays in sight where the stage shows what the line does.
+                    // On a phone, keep the lesson visible if the command's effect shows in the
+                    // diagram.
                     let prints = !line.starts_with("kubectl ") || line.contains(" -- ");
                     if sheet == Sheet::Lessons && !prints && !only_asks(line) {
                         page.sheet = sheet;
@@ -429,7 +432,7 @@ impl Reducible for Page {
             Act::Visit(at) => page.visit(at),
             Act::Moved => {
                 page.moved = true;
-                // It spoke of the moment that is left. The way back to another cluster holds.
+                // A plain notice was about the previous time. Keep notices that have a button.
                 page.notice.take_if(|notice| notice.back.is_none() && notice.undo.is_none());
             }
             Act::Name => page.name(),

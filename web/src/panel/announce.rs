@@ -1,4 +1,5 @@
-//! Tells a screen reader what happens, politely: at most one message in a second and a half.
+//! Announces cluster events to screen readers in a polite live region, at most once every 1.5
+//! seconds.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -10,38 +11,39 @@ use yew::prelude::*;
 
 use crate::breath::now_ms;
 
-/// No message comes sooner after the one before.
+/// The minimum interval between announcements.
 const PAUSE_MS: f64 = 1_550.0;
 const LINES_MAX: usize = 20;
 
 /// Properties of [`Announce`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct AnnounceProps {
-    /// What happened, oldest first.
+    /// Recent events, oldest first.
     pub log: Rc<VecDeque<LogLine>>,
-    /// How many lines there ever were.
+    /// The total number of events received.
     pub logged: u32,
 }
 
-/// What was told, and what is to be told next.
+/// Past announcements and the events waiting to be announced.
 #[derive(Default)]
 struct Telling {
     lines: Vec<(u32, String)>,
-    /// How many lines of the log were told.
+    /// The number of events announced so far.
     upto: u32,
-    /// When the last message stood on the page.
+    /// When the last announcement was rendered, in page milliseconds.
     at: f64,
     newest: Option<AnnounceProps>,
-    /// Runs while something waits to be told, and at no other time.
+    /// Set only while an announcement is pending.
     timer: Option<Timeout>,
 }
 
 impl Telling {
-    /// Puts everything new into one message. Returns what is to stand on the page, if that is more than before.
+    /// Combines all new events into one announcement. Returns the live region's new content, or
+    /// `None` if nothing is new.
     fn next(&mut self) -> Option<Vec<(u32, String)>> {
         self.timer = None;
         let newest = self.newest.take()?;
-        // A new worker counts from the start.
+        // A new worker restarts the count at zero.
         let new = newest.logged.checked_sub(self.upto).unwrap_or(newest.logged);
         self.upto = newest.logged;
         let text = message(&newest.log, new)?;
@@ -49,20 +51,20 @@ impl Telling {
         if self.lines.len() > LINES_MAX {
             self.lines.remove(0);
         }
-        // Counted from now at the least, until it stands on the page.
+        // A provisional time, updated once the announcement is rendered.
         self.at = now_ms();
         Some(self.lines.clone())
     }
 }
 
-/// The live region.
+/// Renders the live region.
 #[component]
 pub fn Announce(props: &AnnounceProps) -> Html {
     let said = use_state(Vec::<(u32, String)>::new);
     crate::language::use_language();
     let telling = use_mut_ref(Telling::default);
     {
-        // Counted from when it stands on the page, which on a busy one is later than when it was made.
+        // Measure the interval from the render, which can be much later on a busy page.
         let telling = telling.clone();
         let newest = said.last().map(|(id, _)| *id);
         use_effect_with(newest, move |newest| {
@@ -94,7 +96,8 @@ pub fn Announce(props: &AnnounceProps) -> Html {
     }
 }
 
-/// One message for the newest lines: a warning first, else the last; the others are counted.
+/// Summarizes the last `new` events: the latest warning or else the latest event, plus a count of
+/// the rest.
 fn message(log: &VecDeque<LogLine>, new: u32) -> Option<String> {
     if new == 0 {
         return None;

@@ -1,5 +1,4 @@
-//! A lesson that a class link opens: the page asks who it is, shows what the link leaves open, and makes the code to
-//! hand in.
+//! The student's side of a class link: the name form, the current student and the submission code.
 
 use std::rc::Rc;
 
@@ -15,12 +14,13 @@ use crate::panel::terminal::{self, TerminalAct};
 use crate::stage::focus;
 use crate::{lms, session, student};
 
-/// The class link that the address holds, if it is one.
+/// Parses the page's URL as a class link.
 pub fn link() -> Option<ClassLink> {
     ClassLink::parse(&session::hash())
 }
 
-/// The lesson that a class link opens. Until there is a name, it is the one that all have.
+/// Returns how to start a class link's lesson: the student's variant, or the default one until a
+/// name is known.
 pub fn start(link: ClassLink) -> Start {
     match student::name() {
         Some(name) => Start::Pupil { lesson: link.lesson, name },
@@ -47,15 +47,15 @@ fn sign_in(bus: &Bus, link: &ClassLink, name: &str) {
 /// Properties of [`Door`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct DoorProps {
-    /// What the class link says.
+    /// The class link to start.
     pub link: ClassLink,
-    /// It is seen.
+    /// Whether the form is visible.
     pub open: bool,
-    /// The lesson begins.
+    /// Called when the lesson starts.
     pub onbegin: Callback<()>,
 }
 
-/// Asks for a name. The lesson begins with it.
+/// Asks for the student's name, then starts or resumes the lesson.
 #[component]
 pub fn Door(props: &DoorProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -87,13 +87,13 @@ pub fn Door(props: &DoorProps) -> Html {
 /// Properties of [`Pupil`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PupilProps {
-    /// Who it is.
+    /// The student's name.
     pub name: AttrValue,
-    /// Somebody else sits here.
+    /// Called when the user switches to another student.
     pub onleave: Callback<()>,
 }
 
-/// The name above the lesson.
+/// Shows the student's name above the lesson.
 #[component]
 pub fn Pupil(props: &PupilProps) -> Html {
     crate::language::use_language();
@@ -111,7 +111,7 @@ pub fn Pupil(props: &PupilProps) -> Html {
     }
 }
 
-/// Asks the worker for the code of a hand-in.
+/// Returns a click handler that requests a submission code from the worker.
 pub fn hand_in(bus: &Bus, link: &ClassLink) -> Callback<MouseEvent> {
     let (send, locks) = (bus.send.clone(), link.locks);
     Callback::from(move |_| {
@@ -123,11 +123,11 @@ pub fn hand_in(bus: &Bus, link: &ClassLink) -> Callback<MouseEvent> {
 /// Properties of [`HandedIn`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct HandedInProps {
-    /// The code.
+    /// The submission code.
     pub code: Rc<str>,
 }
 
-/// The code, to be sent by whatever way there is.
+/// Shows the submission code for the student to copy and send.
 #[component]
 pub fn HandedIn(props: &HandedInProps) -> Html {
     crate::language::use_language();

@@ -1,4 +1,4 @@
-//! Two branches beside each other: the second stage, and what differs.
+//! Compares two branches side by side: the second diagram and the table of differences.
 
 use std::rc::Rc;
 
@@ -14,17 +14,17 @@ use crate::words::moment;
 /// Properties of [`Twin`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TwinProps {
-    /// Which diagram.
+    /// The diagram to show.
     pub view: View,
-    /// Its items on the other branch.
+    /// The diagram's items on the compared branch.
     pub board: Rc<Board>,
-    /// What both branches are called.
+    /// The names of the shown branch and the compared branch.
     pub names: [AttrValue; 2],
     /// The selected object.
     pub selected: Option<Key>,
 }
 
-/// The second stage, and a name above each of the two.
+/// Renders the compared branch's diagram, and the branch name above each diagram.
 #[component]
 pub fn Twin(props: &TwinProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -55,13 +55,14 @@ pub fn Twin(props: &TwinProps) -> Html {
 /// Properties of [`Differences`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct DifferencesProps {
-    /// What differs.
+    /// The result of the comparison.
     pub compared: Rc<Compared>,
-    /// What both branches are called.
+    /// The names of the shown branch and the compared branch.
     pub names: [AttrValue; 2],
 }
 
-/// The counts of both branches, the first difference, and everything that differs.
+/// Renders both branches' failed request counts, their first difference and all current
+/// differences.
 #[component]
 pub fn Differences(props: &DifferencesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");

@@ -1,4 +1,5 @@
-//! A count on the stage that tells who wrote it: "2 of 3" pods of a Deployment.
+//! Detects clicks on a count in the diagram, such as a Deployment's "2 of 3" Pods, to show who set
+//! it.
 
 use protocol::Key;
 use wasm_bindgen::JsCast;
@@ -7,7 +8,7 @@ use web_sys::{Element, Event};
 /// Words between two numbers that make a duration, not a count.
 const TIME_UNITS: [&str; 4] = ["d", "h", "min", "s"];
 
-/// The object whose count somebody points at, and the text that holds it.
+/// Returns the object's key and the count's text if the event's target is a count.
 pub fn counted(event: &Event) -> Option<(Key, String)> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let figure = target.closest(".stage .figure[data-key]").ok()??;

@@ -1,4 +1,5 @@
-//! A model that stopped: it goes back to just before by itself. If it stops in the same way again, the person decides.
+//! Crash recovery. The simulator rewinds to just before a crash automatically, and asks the user if
+//! the same crash repeats.
 
 use std::rc::Rc;
 
@@ -8,30 +9,30 @@ use yew::prelude::*;
 use crate::page::{Bus, Phase};
 use crate::panel::dialogs::Copy;
 
-/// So often the model is started anew without a question.
+/// The maximum number of automatic restarts.
 pub const REPORTS_MAX: usize = 8;
 
-/// What is known of a stop.
+/// The details of a simulator crash.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// What the model said.
+    /// The panic message.
     pub message: String,
-    /// The seed.
+    /// The run's random seed.
     pub seed: String,
-    /// What was done.
+    /// The replay log of the run.
     pub log: String,
 }
 
 /// Properties of [`Crash`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct CrashProps {
-    /// How the page stands with its worker.
+    /// The state of the worker.
     pub phase: Phase,
-    /// The stops before.
+    /// Reports of earlier crashes.
     pub reports: Vec<Rc<Report>>,
 }
 
-/// Covers the page while there is no model to show.
+/// Restarts a crashed simulator, or replaces the page with an error if it can't recover.
 #[component]
 pub fn Crash(props: &CrashProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -78,7 +79,7 @@ pub fn Crash(props: &CrashProps) -> Html {
     }
 }
 
-/// What the model said, and the report to copy.
+/// Renders the panic message and the copyable report.
 pub fn told(Report { message, seed, log }: &Report) -> Html {
     html! {
         <>

@@ -1,4 +1,5 @@
-//! The windows over the page: the link, what is modelled, the keys.
+//! The modal dialog that hosts Share, Find, Shortcuts and the other dialogs, and the shared copy
+//! button.
 
 use std::rc::Rc;
 
@@ -19,19 +20,19 @@ use crate::panel::teach::Teach;
 /// Properties of [`Copy`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct CopyProps {
-    /// What is copied.
+    /// The text to copy.
     pub text: AttrValue,
-    /// The words of the button.
+    /// The button's label.
     pub label: AttrValue,
-    /// It is what the reader came for.
+    /// Whether to style it as the primary button.
     #[prop_or_default]
     pub primary: bool,
-    /// Somebody has copied it already.
+    /// Whether the text was already copied automatically.
     #[prop_or_default]
     pub copied: bool,
 }
 
-/// A button that copies a text and says that it did.
+/// Renders a button that copies text and confirms it.
 #[component]
 pub fn Copy(props: &CopyProps) -> Html {
     crate::language::use_language();
@@ -54,30 +55,30 @@ pub fn Copy(props: &CopyProps) -> Html {
 /// Properties of [`Dialogs`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct DialogsProps {
-    /// Which window is open.
+    /// The open dialog.
     pub dialog: Option<Dialog>,
-    /// The link.
+    /// The state of the requested share link.
     pub share: Shared,
-    /// The version that is modelled.
+    /// The simulated Kubernetes version.
     pub version: AttrValue,
-    /// What is selected on the stage.
+    /// The selected item.
     pub about: Option<Rc<Item>>,
-    /// The question that a link has brought.
+    /// The question from the opened link.
     pub talk: Option<Rc<Talk>>,
-    /// The lessons there are.
+    /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
-    /// The diagram on the stage.
+    /// The current diagram.
     pub view: View,
-    /// A lesson runs.
+    /// Whether a lesson is running.
     pub teaches: bool,
-    /// What fits the words that somebody looks for.
+    /// The latest search results.
     pub found: Option<Rc<Found>>,
-    /// The last stop of the model.
+    /// The latest crash report.
     pub report: Option<Rc<Report>>,
 }
 
-/// The open window, if there is one. The browser's own dialog keeps the keyboard inside, closes with Escape
-/// and gives the focus back to where it was.
+/// Renders the open dialog. The native `<dialog>` element traps focus, closes on Escape and
+/// restores focus afterward.
 #[component]
 pub fn Dialogs(props: &DialogsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -87,7 +88,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         use_effect_with(props.dialog, move |dialog| {
             let Some(window) = window.cast::<HtmlDialogElement>() else { return };
             match dialog {
-                // Shown already, when one window follows another.
+                // The element is already open when one dialog replaces another.
                 Some(_) if window.open() => {}
                 Some(_) => {
                     let _ = window.show_modal();
@@ -132,7 +133,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
                 <h2 id="dialog-title">{ title }</h2>
                 { body }
             }
-            // What a class has handed in stays while one looks at the cluster of a pupil.
+            // Always mounted, so that grading results survive viewing a student's cluster.
             <div class="teach" hidden={!teaches}><Teach open={teaches} lessons={props.lessons.clone()}
                 share={props.share.clone()} teaches={props.teaches} /></div>
             if props.dialog.is_some() {
@@ -158,7 +159,7 @@ fn fidelity(version: &str) -> Html {
     }
 }
 
-/// The keys, and the switch that turns the single ones off.
+/// Renders the list of shortcuts and the switch for single-key shortcuts.
 #[component]
 fn Help() -> Html {
     crate::language::use_language();

@@ -1,4 +1,5 @@
-//! The dock below the stage: terminal, editor, traffic, events. Folded it is one prompt line.
+//! The bottom panel, with tabs for the terminal, editor, traffic and events. It collapses to a
+//! single prompt line.
 
 use i18n::t;
 use web_sys::Element;
@@ -11,15 +12,15 @@ use crate::page::{Act, Bus, Dock, Folds};
 pub struct DockProps {
     /// The open tab.
     pub dock: Dock,
-    /// What is folded away.
+    /// Which panels are collapsed.
     pub folds: Folds,
-    /// Two branches are compared.
+    /// Whether two branches are being compared.
     pub compares: bool,
     /// The terminal, the editor, the traffic panel, the events and the differences, in this order.
     pub children: Children,
 }
 
-/// Its tabs. A closed panel stays in the page, so that no text in it is lost.
+/// Renders the tabs. Inactive tabs stay mounted, so that their text isn't lost.
 #[component]
 pub fn DockPanel(props: &DockProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -68,10 +69,10 @@ pub fn DockPanel(props: &DockProps) -> Html {
     }
 }
 
-/// The dock is at least so high, in pixels; the style sheet leaves the stage its room.
+/// The minimum height in pixels. The style sheet also reserves space for the diagram.
 const HEIGHT_MIN: i32 = 96;
 const HEIGHT_MAX: i32 = 1_200;
-/// What a key adds: three lines.
+/// The height change per arrow key press, in pixels: three lines of text.
 const STEP: i32 = 54;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -79,7 +80,7 @@ struct GripProps {
     folds: Folds,
 }
 
-/// The upper edge of the dock, by which it is made higher. A double click gives it its usual height.
+/// Renders the resize handle on the panel's top edge. A double click restores the default height.
 #[component]
 fn Grip(props: &GripProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -96,7 +97,7 @@ fn Grip(props: &GripProps) -> Html {
         move || Some(own.cast::<Element>()?.parent_element()?.get_bounding_client_rect())
     };
     let onpointerdown = Callback::from(|event: PointerEvent| {
-        // Without the pointer's capture a drag ends at the edge of the grip.
+        // Capture the pointer, so that the drag continues outside the handle.
         let _ = event.target_unchecked_into::<Element>().set_pointer_capture(event.pointer_id());
     });
     let onpointermove = {

@@ -1,7 +1,7 @@
-//! The editor: YAML with line numbers, applied with a button or Ctrl-Enter.
+//! The YAML editor: a textarea with line numbers, applied with a button or Ctrl-Enter.
 //!
-//! `web/editor/` puts more over this text field when somebody first goes into it: completion, marks, files. It reads
-//! and writes the field, so nothing here knows of it, and without it the field is enough.
+//! On first focus, `web/editor/` overlays CodeMirror, which adds completion, diagnostics and file
+//! tabs. It reads and writes the textarea, so this module also works without it.
 
 use std::rc::Rc;
 
@@ -15,31 +15,31 @@ use crate::page::{Act, Applied, Bus, Draft};
 use crate::panel::follow::Follow;
 use crate::stage::{focus, save_text};
 
-/// The height of a line, as the style sheet has it.
+/// The line height in pixels. Must match the style sheet.
 const LINE_PX: i32 = 18;
 
-/// What a text is that a running lesson follows.
+/// Marks the text as a lesson file, whose edits update the running lesson.
 const LESSON: &str = "kind: Lesson";
-/// Somebody has stopped typing for so long.
+/// The debounce delay before an edited lesson is sent to the worker.
 const REVISE_MS: u32 = 400;
 
 /// Properties of [`Editor`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct EditorProps {
-    /// A text to take over.
+    /// The text to load.
     pub draft: Draft,
-    /// What the last apply did.
+    /// The result of the last apply.
     pub applied: Option<Rc<Applied>>,
-    /// The number by which it can be followed.
+    /// The ID of the last applied change, for the Follow button.
     pub change: Option<u32>,
 }
 
-/// The editor.
+/// Renders the editor and the result of the last apply.
 #[component]
 pub fn Editor(props: &EditorProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let text = use_state(|| AttrValue::from(STARTER));
-    // Tells the script that the field holds another text than the one that it wrote.
+    // Signals to the editor script that the page has loaded new text into the textarea.
     let drafts = use_state(|| 0);
     let area = use_node_ref();
     let gutter = use_node_ref();
@@ -51,7 +51,7 @@ pub fn Editor(props: &EditorProps) -> Html {
                 drafts.set(*number);
                 focus(".editor textarea");
             }
-            // Whoever has recorded a lesson wants to write its steps.
+            // Scroll a recorded lesson to its steps, which the author edits next.
             let steps = draft.lines().position(|line| line == "steps:");
             Timeout::new(0, move || {
                 let area = area.cast::<web_sys::Element>();
@@ -68,7 +68,8 @@ pub fn Editor(props: &EditorProps) -> Html {
         Callback::from(move |event: InputEvent| {
             let Some(area) = event.target_dyn_into::<HtmlTextAreaElement>() else { return };
             let value = area.value();
-            // A lesson that runs goes on with what is written here. A timer that still runs is taken back.
+            // Update the running lesson after a pause. Replacing the timer cancels the pending
+            // update.
             *revises.borrow_mut() = value.contains(LESSON).then(|| {
                 let (send, value) = (send.clone(), value.clone());
                 let revise = move || send.emit(Command::Record(RecordCommand::Revise(value)));
@@ -103,12 +104,12 @@ pub fn Editor(props: &EditorProps) -> Html {
     let save = {
         let text = text.clone();
         Callback::from(move |_: MouseEvent| {
-            // Who declines to save it has no file.
+            // The browser reports a blocked download itself.
             let _ = save_text(&file_name(&text), "application/yaml", &text);
         })
     };
     {
-        // The first wrong line comes into sight.
+        // Scroll to the first line with an error.
         let area = area.clone();
         use_effect_with(props.applied.clone(), move |applied| {
             let first =
@@ -186,7 +187,7 @@ fn result(applied: &Applied, bus: &Bus, area: &NodeRef) -> Html {
     }
 }
 
-/// The place of a problem; a click puts the cursor there.
+/// Renders an error's position as a button that moves the cursor there.
 fn place(problem: &Problem, area: &NodeRef) -> Html {
     if problem.line == 0 {
         return Html::default();
@@ -199,7 +200,8 @@ fn place(problem: &Problem, area: &NodeRef) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         if let Some(area) = area.cast::<HtmlTextAreaElement>() {
             let at = offset(&area.value(), line, column);
-            // Both fail only on an element that is not shown; the button is beside it.
+            // Both calls fail only on a hidden element, and the textarea is visible next to this
+            // button.
             let _ = area.focus();
             let _ = area.set_selection_range(at, at + 1);
         }
@@ -207,7 +209,7 @@ fn place(problem: &Problem, area: &NodeRef) -> Html {
     html! { <><button type="button" class="link" {onclick}>{ words }</button>{ ": " }</> }
 }
 
-/// What a text is called as a file: by the name of its first object.
+/// Derives a file name from the name of the first object in `text`.
 fn file_name(text: &str) -> String {
     let mut own = text.lines().skip_while(|line| !line.starts_with("metadata:"));
     let name = own.find_map(|line| line.strip_prefix("  name:"));
@@ -219,14 +221,14 @@ fn file_name(text: &str) -> String {
     format!("{name}.yaml")
 }
 
-/// Counts from line and column to the place in the text, in UTF-16 units as the browser does.
+/// Converts a one-based line and column to an offset in UTF-16 code units, as the DOM expects.
 fn offset(text: &str, line: u32, column: u32) -> u32 {
     let before = text.split('\n').take(line.saturating_sub(1) as usize);
     let start: usize = before.map(|line| line.encode_utf16().count() + 1).sum();
     start as u32 + column.saturating_sub(1)
 }
 
-/// What the editor holds at first.
+/// The editor's initial content.
 const STARTER: &str = "\
 apiVersion: apps/v1
 kind: Deployment

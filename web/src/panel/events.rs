@@ -1,4 +1,4 @@
-//! What happened, as a list that follows the timeline: what came later stays in sight, and is grey.
+//! The event log. It follows the timeline, and shows events after the current time in gray.
 
 use std::rc::Rc;
 
@@ -13,28 +13,28 @@ use crate::rove::rove;
 use crate::track::{Filter, Track};
 use crate::words::moment;
 
-/// Rows that are in the document: before the moment that is shown, and after it.
+/// How many rows are rendered before the current time. `AFTER` is the number after it.
 const BEFORE: usize = 150;
 const AFTER: usize = 50;
 
 /// Properties of [`Events`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct EventsProps {
-    /// What happened.
+    /// The run's branches and their events.
     pub track: Rc<Track>,
-    /// The branch that is looked at; none for the one that runs.
+    /// The branch being viewed, or `None` for the running branch.
     pub branch: Option<u32>,
-    /// The time that is shown.
+    /// The simulated time being shown.
     pub at: Micros,
-    /// What is listed.
+    /// Which events to list.
     pub filter: Filter,
     /// The selected object.
     pub selected: Option<Key>,
-    /// Somebody sees it.
+    /// Whether the tab is visible.
     pub open: bool,
 }
 
-/// The list.
+/// Renders the filter and the event list.
 #[component]
 pub fn Events(props: &EventsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -72,11 +72,11 @@ pub fn Events(props: &EventsProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct RowsProps {
     rows: Vec<Rc<LogLine>>,
-    /// So many of them have happened.
+    /// The number of rows at or before the current time.
     here: usize,
 }
 
-/// The rows. The last that has happened stays in sight.
+/// Renders the rows, and scrolls to the last one at or before the current time.
 #[component]
 fn Rows(props: &RowsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");

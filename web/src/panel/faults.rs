@@ -1,4 +1,5 @@
-//! Break something: on the selected object, its node, and every part of Kubernetes; what is broken comes first.
+//! The fault injection menu for the selected object, nodes and the control plane. Actions that undo
+//! active faults come first.
 
 use std::rc::Rc;
 
@@ -10,26 +11,26 @@ use crate::about;
 use crate::board::Board;
 use crate::page::Bus;
 
-/// Nodes that the menu names while none is selected.
+/// How many nodes the menu lists when none is selected.
 const NODES_MAX: usize = 3;
 
-/// What can be broken of one thing.
+/// A section of the fault menu.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Group {
-    /// The thing.
+    /// The section's heading.
     pub title: String,
-    /// What can be done to it.
+    /// The faults to inject or undo.
     pub actions: Vec<Action>,
 }
 
 /// Properties of [`Faults`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct FaultsProps {
-    /// What can be broken.
+    /// The menu's sections.
     pub groups: Rc<Vec<Group>>,
 }
 
-/// The menu.
+/// Renders the fault menu.
 #[component]
 pub fn Faults(props: &FaultsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -64,7 +65,8 @@ pub fn Faults(props: &FaultsProps) -> Html {
     }
 }
 
-/// The groups of the menu: what is broken, the selected object, its node or some, and the control plane.
+/// Builds the menu's sections: active faults, the selected object, its node or the first few nodes,
+/// and the control plane.
 pub fn groups(board: &Board, selected: Option<&str>, seen: Option<&Inspection>) -> Vec<Group> {
     let chosen = selected.and_then(|key| board.item(key));
     let node = chosen.and_then(|item| match item.kind {
@@ -126,7 +128,8 @@ fn is_cut(node: &Item) -> bool {
     node.ties.iter().any(|tie| tie.to == "part/kube-apiserver" && !tie.live)
 }
 
-/// What can be done to a machine or a part of Kubernetes: what works can be broken, what is off put right.
+/// Returns the fault actions for a node or component. Each injects its fault, or undoes it if it's
+/// active.
 pub fn of(item: &Item) -> Vec<Action> {
     let key = item.key.clone();
     let pair = |off: bool, [mend, harm]: [String; 2], [on, away]: [Fault; 2], expect: &str| {
@@ -155,7 +158,7 @@ pub fn of(item: &Item) -> Vec<Action> {
             );
             vec![power, link]
         }
-        // A single one is a part of the API server, and has no number.
+        // A single-member etcd, whose name has no number, is simulated as part of the API server.
         Kind::Etcd if item.name == "etcd" => Vec::new(),
         Kind::Etcd => {
             let name = &item.name;
@@ -194,7 +197,7 @@ mod tests {
     use crate::board::tests::{board, item};
     use protocol::{Op, State};
 
-    /// The labels of the menu for a node and a scheduler with the given marks.
+    /// Checks the menu's labels for a node and a scheduler with the given statuses.
     fn check(node: StatusIcon, scheduler: StatusIcon, selected: Option<&str>, want: &[&str]) {
         let state = |mark| State { mark, ..State::default() };
         let board = board(vec![

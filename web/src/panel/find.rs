@@ -1,4 +1,4 @@
-//! Finding an object or a diagram by typing. The worker looks through the objects.
+//! The Find dialog, which searches objects (in the worker) and diagram titles.
 
 use std::rc::Rc;
 
@@ -12,19 +12,19 @@ use crate::mark::Symbol;
 use crate::page::{Act, Bus};
 use crate::words::status;
 
-/// The worker is asked so long after the last key: a large cluster takes it longer than a key takes.
+/// The debounce delay for searches, which can take longer than a keystroke in a large cluster.
 const AFTER_MS: u32 = 80;
-/// Diagrams that are offered.
+/// The maximum number of diagrams in the results.
 const DIAGRAMS_MAX: usize = 2;
 
 /// Properties of [`Find`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct FindProps {
-    /// The last answer.
+    /// The latest search results.
     pub found: Option<Rc<Found>>,
 }
 
-/// Something to go to.
+/// A search result and the action that opens it.
 struct Offer {
     mark: StatusIcon,
     name: String,
@@ -32,7 +32,7 @@ struct Offer {
     act: Act,
 }
 
-/// The body of the window.
+/// Renders the search field and its results.
 #[component]
 pub fn Find(props: &FindProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -49,7 +49,7 @@ pub fn Find(props: &FindProps) -> Html {
         bus.act.emit(Act::Dialog(None));
         bus.act.emit(act);
     });
-    // Enter may be quicker than the answer to the last letter.
+    // Enter can arrive before the results for the last keystroke, so wait for them.
     let due = *entered && found.is_some_and(|found| found.text == *text);
     let (chosen, take) = (offers.get(*at).map(|offer| offer.act.clone()), go.clone());
     use_effect_with(due, move |due| {
@@ -115,7 +115,7 @@ fn offers(found: &Found) -> Vec<Offer> {
     objects.chain(diagrams).collect()
 }
 
-/// What the list does not say.
+/// Returns the status line below the results.
 fn rest(found: &Found, any: bool) -> String {
     match (found.text.trim().is_empty(), any, found.more) {
         (true, false, _) => t!("web-find-hint").into(),

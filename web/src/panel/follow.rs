@@ -1,5 +1,5 @@
-//! What is followed: the caption of the hop at which the clock holds, and the way on. It stands where the track of the
-//! timeline is at other times, so that nothing on the stage moves for it.
+//! Follow mode: the caption and navigation for the current hop or bookmark. They replace the
+//! timeline's slider, so the diagram doesn't shift.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::panel::moments;
 use crate::stage::focus;
 use crate::tour::Tour;
 
-/// Asks the worker for something that has to do with following.
+/// Sends a Follow command to the worker.
 pub fn ask(bus: &Bus, command: FollowCommand) {
     bus.send.emit(Command::Follow(command));
 }
@@ -26,7 +26,7 @@ pub struct FollowProps {
     pub what: FollowCommand,
 }
 
-/// The button that begins it.
+/// Renders the button that starts following.
 #[component]
 pub fn Follow(props: &FollowProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -43,28 +43,28 @@ pub fn Follow(props: &FollowProps) -> Html {
 /// Properties of [`EditorReply`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToldProps {
-    /// What is followed.
+    /// The change or request being followed.
     pub story: Option<Rc<Story>>,
-    /// What is said while nothing is.
+    /// The caption to show when nothing is being followed.
     pub headline: AttrValue,
-    /// The page presents.
+    /// Whether the page is in Present mode.
     pub presenting: bool,
-    /// A light falls on one item.
+    /// Whether the spotlight is on.
     pub spot: bool,
-    /// The named moments, while the page presents.
+    /// The presentation's bookmarks.
     pub tour: Rc<Tour>,
-    /// The stage shows something else than the one at which the talk is.
+    /// Whether the user has navigated away from the current bookmark.
     pub strays: bool,
-    /// The list of the moments.
+    /// The bookmarks menu.
     pub list: Html,
 }
 
-/// The caption with its beads and its buttons.
+/// Renders the caption with its progress dots and navigation buttons.
 #[component]
 pub fn EditorReply(props: &ToldProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     {
-        // The keyboard goes to the way on, and back to the stage.
+        // Focus the Next button when following starts, and the diagram when it ends.
         let follows = props.story.is_some();
         let presenting = props.presenting;
         use_effect_with(follows, move |_| {
@@ -138,7 +138,8 @@ pub fn EditorReply(props: &ToldProps) -> Html {
     }
 }
 
-/// The way to the next moment of a talk, or to the one before, by the keys of a clicker.
+/// Renders the button for the next or previous bookmark. A presentation remote triggers it by its
+/// ID.
 fn to_moment(bus: &Bus, tour: &Rc<Tour>, back: bool) -> Html {
     let next = tour.next(back);
     let onclick = {
@@ -154,7 +155,7 @@ fn to_moment(bus: &Bus, tour: &Rc<Tour>, back: bool) -> Html {
     html! { <button type="button" {id} {class} aria-describedby="told" {onclick}>{ words }</button> }
 }
 
-/// The one way back to the moment of a talk, whatever was looked at since.
+/// Renders the button that returns to the current bookmark.
 fn back(bus: &Bus, tour: &Rc<Tour>) -> Html {
     let (bus, tour) = (bus.clone(), tour.clone());
     let onclick = Callback::from(move |_: MouseEvent| moments::go(&bus, &tour, tour.at));
@@ -170,7 +171,7 @@ fn bookmark_position(tour: &Tour) -> String {
     }
 }
 
-/// One bead for each of `count`; the long one is the one that is shown.
+/// Renders `count` progress dots, highlighting the one at index `here`.
 fn beads(here: usize, count: usize, label: String, title: &str) -> Html {
     let place = |at: usize| match at.cmp(&here) {
         std::cmp::Ordering::Less => "done",
@@ -189,7 +190,7 @@ struct PlateProps {
     spot: bool,
 }
 
-/// What one needs while one presents.
+/// Renders the Spotlight and Exit buttons of Present mode.
 #[component]
 fn Plate(props: &PlateProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -206,7 +207,8 @@ fn Plate(props: &PlateProps) -> Html {
     }
 }
 
-/// A clicker sends these two keys, and Escape leaves; wherever the focus is, but where text is typed.
+/// Handles Page Up, Page Down (which presentation remotes send) and Escape outside form fields, by
+/// clicking the matching button. Returns whether there was one.
 pub fn clicked(event: &KeyboardEvent) -> bool {
     let buttons: &[&str] = match event.key().as_str() {
         "PageDown" => &["next-hop"],

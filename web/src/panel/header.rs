@@ -1,4 +1,4 @@
-//! The header: what this is, where to go, break, share, and the rest behind three dots.
+//! The header: the logo, mode tabs, Find, the fault menu, Share and the More menu.
 
 use std::rc::Rc;
 
@@ -14,19 +14,19 @@ use crate::theme::{self, Theme};
 /// Properties of [`Header`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct HeaderProps {
-    /// The version that is modelled.
+    /// The simulated Kubernetes version.
     pub version: AttrValue,
-    /// The open screen.
+    /// The current mode.
     pub screen: Screen,
-    /// The outline is open.
+    /// Whether the object tree is open.
     pub outline: bool,
-    /// The model has stopped before.
+    /// Whether the simulator has crashed before.
     pub stopped: bool,
-    /// What can be broken.
+    /// The sections of the fault menu.
     pub faults: Rc<Vec<Group>>,
 }
 
-/// The header.
+/// Renders the header.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -78,7 +78,7 @@ struct MoreProps {
     outline: bool,
 }
 
-/// Palette, keys, outline, and what is modelled.
+/// Renders the More menu: theme, language, the object tree and links to dialogs.
 #[component]
 fn More(props: &MoreProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");

@@ -1,4 +1,5 @@
-//! The inspector: why the selected object is as it is, and then everything else about it.
+//! The inspector: an explanation of the selected object's status, and its summary, YAML, events and
+//! logs.
 
 mod hello;
 mod why;
@@ -19,7 +20,8 @@ use crate::words::{kind, moment};
 pub use hello::{Hello, deletable};
 pub use why::Run;
 
-/// Buttons at the foot of the inspector; "Break something" has the others.
+/// The maximum number of action buttons in the footer. The fault menu has the other destructive
+/// ones.
 const ACTIONS_MAX: usize = 3;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -36,21 +38,21 @@ enum Tab {
 pub struct InspectorProps {
     /// The selected object.
     pub selected: Option<Key>,
-    /// As the stage has it.
+    /// The selected object's diagram item.
     pub item: Option<Rc<Item>>,
-    /// What is known of it.
+    /// The worker's details for the selected object.
     pub inspection: Option<Rc<Inspection>>,
-    /// Who wrote the value of it that was asked about.
+    /// The origin of the value that the user clicked.
     pub written: Option<Rc<Written>>,
-    /// Another diagram than the open one shows it best.
+    /// Whether another diagram shows the selected object better.
     pub closer: bool,
-    /// A pod to delete first, while nothing is selected.
+    /// The Pod that the welcome panel suggests deleting.
     pub victim: Option<AttrValue>,
-    /// What is folded away.
+    /// Which panels are collapsed.
     pub folds: Folds,
 }
 
-/// The inspector.
+/// Renders the inspector, or the welcome panel if nothing is selected.
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
     crate::language::use_language();
@@ -79,7 +81,7 @@ struct HandleProps {
     folds: Folds,
 }
 
-/// The line between stage and inspector folds the inspector away and brings it back.
+/// Renders the divider that collapses and expands the inspector.
 #[component]
 fn Handle(props: &HandleProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -95,7 +97,7 @@ fn Handle(props: &HandleProps) -> Html {
     }
 }
 
-/// What it is, its name with the id paler, and its status in words.
+/// Renders the heading: the kind, the name with its generated suffix dimmed, and the status.
 fn head(place: &str, title: &str, state: Option<&State>) -> Html {
     let (name, id) = title.split_once(" ·").map_or((title, None), |(name, id)| (name, Some(id)));
     html! {
@@ -116,7 +118,8 @@ struct PartProps {
     item: Rc<Item>,
 }
 
-/// A part of Kubernetes, which no object of the API describes: what it does, and what happens without it.
+/// Describes a Kubernetes component, which has no API object: what it does, and what happens while
+/// it's down.
 #[component]
 fn Part(props: &PartProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -147,7 +150,7 @@ struct SeenProps {
     written: Option<Rc<Written>>,
 }
 
-/// An object from all sides.
+/// Renders the tabs and actions for an API object.
 #[component]
 fn Seen(props: &SeenProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -214,13 +217,13 @@ fn Seen(props: &SeenProps) -> Html {
     }
 }
 
-/// The most useful things to do: what is harmless first, and what ends it last.
+/// Renders the main actions: harmless ones first, the most destructive one last.
 fn foot(actions: &[Action], bus: &Bus) -> Html {
     let harmless = actions.iter().filter(|action| action.expect.is_empty()).take(ACTIONS_MAX - 1);
     let mut shown: Vec<&Action> = harmless.collect();
     let harms: Vec<&Action> = actions.iter().filter(|action| !action.expect.is_empty()).collect();
     if let Some((last, others)) = harms.split_last() {
-        // Longer words are for the menu.
+        // Actions with long labels appear only in the fault menu.
         let short = others.iter().copied().filter(|action| action.label.len() <= 12);
         shown.extend(short.take(ACTIONS_MAX - 1 - shown.len().min(ACTIONS_MAX - 1)));
         shown.push(last);
@@ -231,7 +234,7 @@ fn foot(actions: &[Action], bus: &Bus) -> Html {
     html! { <div class="actions">{ for shown.into_iter().enumerate().map(|(at, action)| button(action, at == 0, bus)) }</div> }
 }
 
-/// What does something to the object; the first of several may be what one comes for.
+/// Renders an action's button. A harmless action in `first` position is the primary button.
 pub fn button(action: &Action, first: bool, bus: &Bus) -> Html {
     let harm = !action.expect.is_empty();
     let class = classes!("button", (first && !harm).then_some("primary"), harm.then_some("harm"));
@@ -245,7 +248,7 @@ pub fn button(action: &Action, first: bool, bus: &Bus) -> Html {
     html! { <button type="button" {class} {title} {onclick}>{ label }</button> }
 }
 
-/// A name that selects its object.
+/// Renders `text` as a link that selects `key`, or as plain text if there is no key.
 fn link(text: &str, key: &Option<Key>, bus: &Bus) -> Html {
     match key.clone() {
         Some(key) => {
@@ -262,7 +265,7 @@ fn row(fact: &Fact, bus: &Bus) -> Html {
     html! { <><dt>{ &fact.name }</dt><dd>{ link(&fact.value, &fact.link, bus) }</dd></> }
 }
 
-/// A value that tells who wrote it. Of many beside each other one is a `stop` of the tabulator.
+/// Renders a value as a button that shows who set it. `stop` makes it the tab stop of its list.
 pub fn value(text: &str, key: &Key, value: Value, stop: bool, bus: &Bus) -> Html {
     let (bus, key) = (bus.clone(), key.clone());
     let onclick = Callback::from(move |_: MouseEvent| bus.who(&key, &value));
@@ -309,7 +312,7 @@ fn yaml(seen: &Inspection, bus: &Bus) -> Html {
     }
 }
 
-/// A line of YAML, whose value tells who wrote it.
+/// Renders a line of YAML whose value can be clicked to show who set it.
 fn written_line(at: usize, text: &str, seen: &Inspection, bus: &Bus) -> Html {
     match text.split_once(": ") {
         Some((name, held)) => html! {

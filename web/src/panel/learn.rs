@@ -1,4 +1,4 @@
-//! Learn: the lessons there are, and the one that runs.
+//! The Learn panel, which shows the lesson list, the current lesson or the recorder.
 
 mod course;
 mod exam;
@@ -22,21 +22,21 @@ use record::Record;
 /// Properties of [`Learn`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LearnProps {
-    /// The lessons there are.
+    /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
-    /// The one that runs.
+    /// The current lesson.
     pub lesson: Option<Rc<LessonState>>,
-    /// What is selected on the stage.
+    /// The selected object.
     pub selected: Option<Key>,
-    /// The one that is being written.
+    /// The lesson being recorded.
     pub recording: Option<Recording>,
-    /// The code to hand in, once it is made.
+    /// The submission code, once the worker has created it.
     pub handed: Option<Rc<str>>,
-    /// It is the lesson of somebody else, at which one only looks.
+    /// Whether another user's lesson is being viewed.
     pub visits: bool,
 }
 
-/// The panel.
+/// Renders the Learn panel.
 #[component]
 pub fn Learn(props: &LearnProps) -> Html {
     let lessons = props.lessons.clone();
@@ -48,7 +48,7 @@ pub fn Learn(props: &LearnProps) -> Html {
     // A run that is only being viewed can't be submitted or reported to an LMS.
     let class = class::link().filter(|_| !props.visits);
     match (&props.lesson, class) {
-        // Who has left the lesson of a class comes back to it by the same door.
+        // A class link shows the name form until there is both a student and a lesson.
         (lesson, Some(link)) if lesson.is_none() || crate::student::name().is_none() => {
             html! { <Door {link} open={lesson.is_some()} onbegin={turn} /> }
         }
@@ -59,14 +59,14 @@ pub fn Learn(props: &LearnProps) -> Html {
     }
 }
 
-/// Whether a lesson is to be solved without hints: in an exam, or where the class link has locked them.
+/// Returns whether hints are disabled for a lesson, by an exam or by the class link.
 pub fn is_without_hints(name: &str) -> bool {
     let exam = exam::Exam::kept();
     exam.is_some_and(|exam| exam.now() == Some(name))
         || class::link().is_some_and(|link| link.locks.hints)
 }
 
-/// What a click tells the worker.
+/// Returns a click handler that sends a lesson command.
 fn tell(bus: &Bus, command: LessonCommand) -> Callback<MouseEvent> {
     let send = bus.send.clone();
     Callback::from(move |_| send.emit(Command::Lesson(command.clone())))

@@ -1,4 +1,4 @@
-//! The named moments of a talk: the way from one to the next, and the list of them.
+//! The bookmarks menu, and navigation between bookmarks.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::tour::{Tour, join};
 use crate::track::Track;
 use crate::words::minutes;
 
-/// Shows a moment of a talk; none is the present.
+/// Goes to the bookmark with index `at`, or to the present for `None`.
 pub fn go(bus: &Bus, tour: &Tour, at: Option<usize>) {
     let named = at.and_then(|at| tour.moments.get(at));
     let command = named.map_or(TimeCommand::Now, |named| TimeCommand::Go {
@@ -25,7 +25,7 @@ pub fn go(bus: &Bus, tour: &Tour, at: Option<usize>) {
     bus.act.emit(Act::Visit(at));
 }
 
-/// Whether a command leads away from the moment that is shown.
+/// Returns whether a command moves away from the time being shown.
 pub fn leaves(command: &Command) -> bool {
     match command {
         Command::Time(TimeCommand::Keep | TimeCommand::Who { .. } | TimeCommand::Rename { .. }) => {
@@ -43,15 +43,15 @@ pub fn leaves(command: &Command) -> bool {
 /// Properties of [`Moments`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct MomentsProps {
-    /// The tour.
+    /// The presentation's bookmarks.
     pub tour: Rc<Tour>,
-    /// The branches.
+    /// The run's branches.
     pub track: Rc<Track>,
-    /// The link to the run.
+    /// The run's share link.
     pub link: Option<Rc<str>>,
 }
 
-/// The list, in a menu.
+/// Renders the bookmarks menu.
 #[component]
 pub fn Moments(props: &MomentsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -109,7 +109,7 @@ pub fn Moments(props: &MomentsProps) -> Html {
     }
 }
 
-/// What a moment is called until somebody gives it another name: what was done last.
+/// Returns a bookmark's default name: the last milestone up to `at`, or else the time.
 pub fn name_of(track: &Track, branch: u32, at: Micros) -> String {
     let milestones = track.branch(branch).map(|branch| &branch.milestones[..]).unwrap_or_default();
     let last = milestones.iter().rfind(|milestone| milestone.at <= at);

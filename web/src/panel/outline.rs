@@ -1,7 +1,6 @@
-//! The outline: every node and pod by name with its status in words, as a tree.
+//! The object tree, which lists every node, Pod and component with its status.
 //!
-//! It is always in the document, for those who hear the page. It is seen as a panel when somebody opens it, or while
-//! the keyboard is in it.
+//! It's always in the DOM for screen readers, and is visible while it's open or has focus.
 
 use std::rc::Rc;
 
@@ -15,22 +14,23 @@ use crate::mark::Symbol;
 use crate::page::{Act, Bus};
 use crate::words::status;
 
-/// A tree longer than this is cut, and says so.
+/// The maximum number of rows. A note says how many were left out.
 const ROWS_MAX: usize = 600;
-/// From so many items on the tree is drawn anew only so often, in milliseconds, and shows the pods of one node.
+/// Above this many items, the tree updates only every `CALM_MS` and expands one node at a time.
 const CALM_FROM: usize = 150;
 const CALM_MS: u32 = 1_000;
-/// And so often while nobody sees it: whoever hears the page is told of changes, and reads the tree at leisure.
+/// The update interval of a large tree while it's hidden. The live region announces changes in
+/// between.
 const UNSEEN_MS: u32 = 3_000;
 
 /// Properties of [`Outline`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct OutlineProps {
-    /// The cluster.
+    /// The items of the cluster view.
     pub board: Rc<Board>,
     /// The selected object.
     pub selected: Option<Key>,
-    /// It is open as a panel.
+    /// Whether the tree is open as a panel.
     pub open: bool,
 }
 
@@ -39,13 +39,13 @@ pub struct OutlineProps {
 struct Row {
     item: Rc<Item>,
     level: u32,
-    /// What sits in it, in rows.
+    /// The number of child rows.
     inside: usize,
-    /// What sits in it is listed below.
+    /// Whether the child rows are shown.
     unfolded: bool,
 }
 
-/// The tree.
+/// Renders the object tree.
 #[component]
 pub fn Outline(props: &OutlineProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -81,7 +81,7 @@ pub fn Outline(props: &OutlineProps) -> Html {
             if let Some(row) =
                 row.and_then(|r| wasm_bindgen::JsCast::dyn_into::<web_sys::HtmlElement>(r).ok())
             {
-                // A row of the tree can always take the focus.
+                // Focusing a row can't fail.
                 let _ = row.focus();
             }
         })
@@ -112,7 +112,8 @@ pub fn Outline(props: &OutlineProps) -> Html {
     }
 }
 
-/// The board itself while it is small; of a large one, the newest a few times a second.
+/// Returns `board` unchanged if it's small, and otherwise a snapshot that updates every `pause`
+/// milliseconds.
 #[hook]
 fn use_calm(board: Rc<Board>, pause: u32) -> Rc<Board> {
     let shown = use_state(|| board.clone());
@@ -140,7 +141,7 @@ struct LineProps {
     selected: bool,
 }
 
-/// One row. Its words are drawn by the style sheet, for what is heard is the row's own name.
+/// Renders one row. CSS draws its visible text, so that screen readers get only the `aria-label`.
 #[component]
 fn Line(props: &LineProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -163,14 +164,14 @@ fn Line(props: &LineProps) -> Html {
     }
 }
 
-/// The name of a row for those who hear it: `pod default/web-1, Running`.
+/// Returns a row's accessible name: `pod default/web-1, Running`.
 fn name(item: &Item) -> String {
     let words = status(&item.state);
     if words.is_empty() { item.spoken.clone() } else { format!("{}, {words}", item.spoken) }
 }
 
-/// The tree as rows: nodes with their pods, pods that wait, then the control plane. Of a large cluster only the pods
-/// of one node are listed.
+/// Flattens the tree into rows: nodes with their Pods, unscheduled Pods, then the control plane. If
+/// `of_one` is set, only that node is expanded.
 fn rows(board: &Board, of_one: Option<&str>) -> Vec<Row> {
     let mut out = Vec::new();
     let row =
@@ -202,7 +203,7 @@ fn rows(board: &Board, of_one: Option<&str>) -> Vec<Row> {
     out
 }
 
-/// Where a key leads from a row.
+/// Returns the row that a key press moves to from row `at`.
 fn step(rows: &[Row], at: usize, key: &str) -> Option<usize> {
     let row = rows.get(at)?;
     let to = match key {

@@ -1,4 +1,4 @@
-//! The past on the stage: what one looks at, and the way back; and the branches that the run took.
+//! History controls: the banner shown while viewing the past, undo and redo, and the branch menu.
 
 use std::rc::Rc;
 
@@ -15,17 +15,17 @@ use crate::words::{minutes, moment, span};
 /// Properties of [`Past`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PastProps {
-    /// What one looks at.
+    /// The point in history being viewed.
     pub look: Look,
-    /// The moment that is shown.
+    /// The simulated time being shown.
     pub at: Micros,
-    /// The branches.
+    /// The run's branches.
     pub track: Rc<Track>,
-    /// Another branch stands beside it.
+    /// Whether two branches are being compared.
     pub compares: bool,
 }
 
-/// A button that does something with time.
+/// Renders a button that sends a time command and closes any open menu.
 fn button(bus: &Bus, words: &'static str, class: &'static str, command: TimeCommand) -> Html {
     let send = bus.send.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -35,7 +35,7 @@ fn button(bus: &Bus, words: &'static str, class: &'static str, command: TimeComm
     html! { <button type="button" class={classes!("button", class)} {onclick}>{ words }</button> }
 }
 
-/// The words above the stage while it shows another moment.
+/// Renders the banner above the diagram while it shows the past or another branch.
 #[component]
 pub fn Past(props: &PastProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -72,11 +72,11 @@ pub fn Past(props: &PastProps) -> Html {
 /// Properties of [`Undo`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct UndoProps {
-    /// What can be taken back, and what can be done again.
+    /// Descriptions of the action to undo and the action to redo.
     pub undo: [Option<String>; 2],
 }
 
-/// The last thing that was done, to be taken back; and what was taken back, to be done again.
+/// Renders the Undo and Redo buttons.
 #[component]
 pub fn Undo(props: &UndoProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -113,13 +113,14 @@ pub fn Undo(props: &UndoProps) -> Html {
 /// Properties of [`Branches`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct BranchesProps {
-    /// The branches.
+    /// The run's branches.
     pub track: Rc<Track>,
-    /// The one that is looked at.
+    /// The branch being viewed, or `None` for the present.
     pub look: Option<u32>,
 }
 
-/// The list of all branches, once there are two: their names, and the ways to them.
+/// Renders the menu for renaming, comparing, viewing and switching branches, if there are at least
+/// two.
 #[component]
 pub fn Branches(props: &BranchesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");

@@ -1,4 +1,4 @@
-//! The rail: the diagrams in the order of the course, in groups that are known by the silhouette of what they show.
+//! The sidebar, which lists the diagrams in course order, in groups with an icon each.
 
 use i18n::t;
 use protocol::View;
@@ -9,11 +9,11 @@ use crate::page::{Act, Bus};
 /// Properties of [`Rail`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct RailProps {
-    /// The diagram on the stage.
+    /// The current diagram.
     pub view: View,
 }
 
-/// The rail. The open group shows all its diagrams.
+/// Renders the sidebar. Only the current group lists its diagrams.
 #[component]
 pub fn Rail(props: &RailProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -47,7 +47,7 @@ pub fn Rail(props: &RailProps) -> Html {
     }
 }
 
-/// What a group shows, in a few strokes.
+/// Renders a group's icon.
 fn silhouette(group: &str) -> Html {
     let strokes = match group {
         "Cluster" => {

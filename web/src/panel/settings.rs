@@ -1,4 +1,4 @@
-//! A new cluster: its machines, whose they are, and what it starts with.
+//! The New cluster dialog: nodes, cloud provider, add-ons and opening a file.
 
 use gloo_timers::callback::Timeout;
 use i18n::{Message, msg, t};
@@ -12,10 +12,10 @@ use crate::field::Field;
 use crate::page::{Act, Bus, Notice};
 use crate::session;
 
-/// Nobody can open a larger one.
+/// The largest file that can be opened, in bytes.
 const FILE_MAX: f64 = 3_000_000.0;
 
-/// Add-ons as scenario files name them, what each is good for, and whether the page's first cluster has it.
+/// Each add-on's name in scenario files, its label, and whether it's enabled by default.
 const ADDONS: [(&str, Message, bool); 5] = [
     ("dns", msg!("web-cluster-dns"), true),
     ("ingress", msg!("web-cluster-ingress"), true),
@@ -24,10 +24,10 @@ const ADDONS: [(&str, Message, bool); 5] = [
     ("storage", msg!("web-cluster-storage"), true),
 ];
 
-/// The fields that take a number, with the least and the most.
+/// The numeric fields, with their minimum and maximum.
 const BOUNDS: [(&str, (u32, u32)); 2] = [("nodes", (0, 5_000)), ("etcd", (1, 7))];
 
-/// What the cluster is made of, as the form has it.
+/// The values entered in the form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Wish {
     nodes: String,
@@ -42,7 +42,7 @@ struct Wish {
     seed: String,
 }
 
-/// The form.
+/// Renders the form.
 #[component]
 pub fn Settings() -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -162,12 +162,12 @@ fn filled(form: &HtmlFormElement) -> Wish {
     }
 }
 
-/// The scenario file of a wish. What is wrong in it is told by who reads it, at its place.
+/// Builds a scenario file from the form's values. The scenario parser reports invalid ones.
 fn file_of(wish: &Wish) -> String {
     let quoted = |text: &str| format!("'{}'", text.replace('\'', "''"));
     let plain = |text: &str, usual: &str| {
         let text = if text.is_empty() { usual } else { text };
-        // A number stays one; anything else is for the reader to refuse.
+        // Leave numbers bare. Quote anything else, so that it stays a single YAML value.
         if text.bytes().all(|byte| byte.is_ascii_digit()) { text.to_owned() } else { quoted(text) }
     };
     let zones: Vec<String> =
@@ -181,7 +181,8 @@ fn file_of(wish: &Wish) -> String {
         wish.addons.join(", "),
     );
     let is_single = matches!(&*wish.etcd, "" | "1");
-    // A cloud keeps the control plane to itself, and one node has one etcd.
+    // A cloud provider manages the control plane itself, and a single control plane node runs only
+    // one etcd member.
     if wish.control_plane && wish.provider == "none" && is_single {
         file += "  controlPlane: node\n";
     }
@@ -201,7 +202,7 @@ fn file_of(wish: &Wish) -> String {
     file
 }
 
-/// Reads a file for somebody who takes its text, or says that it is too large.
+/// Reads a file and passes its text to `taken`, or shows an error if it's too large.
 pub fn read(bus: &Bus, file: &web_sys::File, taken: Callback<String>) {
     if file.size() > FILE_MAX {
         bus.act.emit(Act::Dialog(None));
@@ -210,7 +211,8 @@ pub fn read(bus: &Bus, file: &web_sys::File, taken: Callback<String>) {
     read_as(file, "utf-8", taken);
 }
 
-/// A byte-order mark goes before the encoding; what is no UTF-8 is read again as Windows writes it.
+/// Reads a file as `encoding`, unless it has a byte order mark. Invalid UTF-8 is read again as
+/// Windows-1252.
 fn read_as(file: &web_sys::File, encoding: &'static str, taken: Callback<String>) {
     let Ok(reader) = FileReader::new() else { return };
     let done = {
@@ -222,12 +224,12 @@ fn read_as(file: &web_sys::File, encoding: &'static str, taken: Callback<String>
             {
                 return read_as(&own, "windows-1252", taken);
             }
-            // Once the browser is through with its own event.
+            // Defer until the browser has finished dispatching the `load` event.
             Timeout::new(0, move || text.into_iter().for_each(|text| taken.emit(text))).forget();
         })
     };
     reader.set_onload(Some(done.unchecked_ref()));
-    // A file that cannot be read leaves everything as it is.
+    // An unreadable file is ignored.
     let _ = reader.read_as_text_with_label(file, encoding);
 }
 

@@ -1,4 +1,4 @@
-//! The link: from where it opens, how far it gets, as a picture to scan, and what one says with it.
+//! The Share dialog: the link and its length, QR code, embed code, and question and answer forms.
 
 use std::rc::Rc;
 
@@ -16,27 +16,27 @@ use crate::panel::learn::remedy;
 use crate::stage::{save_text, still};
 use crate::words::{kind, moment};
 
-/// How long a link may be: to fit anywhere, into mail and chat, and at all.
+/// The link length thresholds, each with a note on where such a link fits.
 const LENGTHS: [(usize, Message); 3] = [
     (300, msg!("web-share-fits-anywhere")),
     (1_900, msg!("web-share-fits-mail")),
     (8_000, msg!("web-share-truncated")),
 ];
-/// Cameras do not read finer pictures.
+/// The longest link that gets a QR code. Cameras can't read denser codes.
 const SCANNED_MAX: usize = 1_300;
 
 /// Properties of [`ShareForm`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ShareProps {
-    /// The link, as far as it is made.
+    /// The state of the requested share link.
     pub share: Shared,
-    /// What is selected on the stage.
+    /// The selected item.
     pub about: Option<Rc<Item>>,
-    /// The diagram there.
+    /// The current diagram.
     pub view: View,
 }
 
-/// The body of the dialog.
+/// Renders the content of the Share dialog.
 #[component]
 pub fn ShareForm(props: &ShareProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -67,13 +67,13 @@ pub fn ShareForm(props: &ShareProps) -> Html {
     }
 }
 
-/// Opens the dialog and asks for a link.
+/// Opens the Share dialog and requests a link from the worker.
 pub fn ask(bus: &Bus, from_start: bool) {
     bus.act.emit(Act::Share { from_start });
     bus.send.emit(Command::Share { from_start });
 }
 
-/// Opens the dialog and asks for a link with an answer.
+/// Opens the answer dialog and requests a link that contains the answer.
 pub fn answer(bus: &Bus, says: String, by: String) {
     bus.act.emit(Act::Say(Dialog::Answer));
     bus.send.emit(Command::Link(LinkCommand::Answer { says, by }));
@@ -84,7 +84,7 @@ struct QuestionProps {
     about: Option<Rc<Item>>,
 }
 
-/// A question about this moment, which goes into the link.
+/// Renders the form that adds a question to the link.
 #[component]
 fn Question(props: &QuestionProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -122,13 +122,13 @@ fn Question(props: &QuestionProps) -> Html {
 /// Properties of [`AnswerForm`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct AnswerProps {
-    /// The link, as far as it is made.
+    /// The state of the requested share link.
     pub share: Shared,
-    /// The question, and what was done since.
+    /// The question and the actions taken since it was asked.
     pub talk: Option<Rc<Talk>>,
 }
 
-/// The link with what was done since a question.
+/// Renders the answer dialog: the actions taken since the question, a comment form and the link.
 #[component]
 pub fn AnswerForm(props: &AnswerProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -160,7 +160,7 @@ pub fn AnswerForm(props: &AnswerProps) -> Html {
     }
 }
 
-/// What was typed into a field of a form.
+/// Returns the trimmed value of a form's input.
 fn field(form: &HtmlFormElement, name: &str) -> String {
     let found = form.query_selector(&format!("[name={name}]")).ok().flatten();
     let input =
@@ -171,12 +171,12 @@ fn field(form: &HtmlFormElement, name: &str) -> String {
 #[derive(Clone, PartialEq, Properties)]
 struct MadeProps {
     share: Shared,
-    /// The diagram that an article would show. An answer is for one person alone.
+    /// The diagram for the embed code. `None` for an answer, which is meant for one person.
     #[prop_or_default]
     view: Option<View>,
 }
 
-/// The link with its length, as a picture, and the other ways to hand the cluster on.
+/// Renders the link with its length meter, its QR code and the other sharing options.
 #[component]
 fn Made(props: &MadeProps) -> Html {
     crate::language::use_language();
@@ -228,7 +228,7 @@ struct ScanProps {
     link: AttrValue,
 }
 
-/// The link for a camera, and for slides and paper.
+/// Renders the link's QR code with a button to download it.
 #[component]
 fn Scan(props: &ScanProps) -> Html {
     crate::language::use_language();
@@ -236,7 +236,7 @@ fn Scan(props: &ScanProps) -> Html {
         let link = props.link.clone();
         Callback::from(move |_: MouseEvent| {
             if let Some(code) = Code::of(&link) {
-                // A browser that allows no downloads has said so itself.
+                // The browser reports a blocked download itself.
                 let _ = save_text("orrery-link.svg", "image/svg+xml", &code.file());
             }
         })
@@ -260,7 +260,7 @@ struct WaysProps {
     board: Rc<Board>,
 }
 
-/// Other ways to hand the cluster on than to copy its link.
+/// Renders the other sharing options: embed code, class link and file.
 #[component]
 fn Ways(props: &WaysProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -302,7 +302,7 @@ fn Ways(props: &WaysProps) -> Html {
     }
 }
 
-/// What an article needs for a live figure of a link's cluster: see docs/embedding.md.
+/// Returns the HTML that embeds a link's cluster as a live figure. See docs/embedding.md.
 fn element(link: &str, view: View, still: &str) -> String {
     let (page, fragment) = link.split_once('#').unwrap_or((link, ""));
     let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
@@ -317,11 +317,11 @@ fn element(link: &str, view: View, still: &str) -> String {
 /// Properties of [`Wall`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct WallProps {
-    /// The fragment of the link.
+    /// The share link's URL fragment.
     pub link: Rc<str>,
 }
 
-/// The link for those who sit before a wall; a click makes it as large as the wall.
+/// Renders the QR code for the audience. A click enlarges it to fill the screen.
 #[component]
 pub fn Wall(props: &WallProps) -> Html {
     crate::language::use_language();
@@ -340,14 +340,14 @@ pub fn Wall(props: &WallProps) -> Html {
     }
 }
 
-/// A link as a picture for cameras.
+/// A QR code as an SVG path.
 struct Code {
     size: i32,
     d: String,
 }
 
 impl Code {
-    /// None where no camera would read it.
+    /// Encodes a link. Returns `None` if it's too long to scan.
     fn of(link: &str) -> Option<Code> {
         let code =
             QrCode::encode_text(link, QrCodeEcc::Low).ok().filter(|_| link.len() <= SCANNED_MAX)?;
@@ -357,12 +357,12 @@ impl Code {
         Some(Code { size, d: dark.map(|(x, y)| format!("M{x} {y}h1v1h-1z")).collect() })
     }
 
-    /// With the margin that cameras need.
+    /// Returns the `viewBox`, including the quiet zone that scanners need.
     fn view_box(&self) -> String {
         format!("-2 -2 {0} {0}", self.size + 4)
     }
 
-    /// As a file, with a ground of its own.
+    /// Returns a standalone SVG file with a white background.
     fn file(&self) -> String {
         let (side, view_box) = (self.size + 4, self.view_box());
         format!(
@@ -374,7 +374,7 @@ impl Code {
     }
 }
 
-/// The link for a camera; nothing where no camera would read it.
+/// Renders a link's QR code with a caption, or nothing if the link is too long to scan.
 pub fn scanned(link: &str, words: &str) -> Html {
     let Some(code) = Code::of(link) else { return Html::default() };
     html! {
@@ -387,7 +387,7 @@ pub fn scanned(link: &str, words: &str) -> Html {
     }
 }
 
-/// The address of the page without its fragment and its query.
+/// Returns the page's URL without its query and fragment.
 pub fn here() -> String {
     let Some(window) = web_sys::window() else { return String::new() };
     let location = window.location();

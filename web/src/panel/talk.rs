@@ -1,4 +1,4 @@
-//! The question or answer that a link has brought, in a row above the desk, with what comes next.
+//! The bar below the header that shows the question or answer from a link.
 
 use std::rc::Rc;
 
@@ -16,17 +16,17 @@ use crate::words::moment;
 /// Properties of [`TalkBar`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TalkProps {
-    /// What was said, and what was done.
+    /// The question, the answer and the actions taken.
     pub talk: Rc<Talk>,
-    /// What one looks at in place of the present.
+    /// The point in history being viewed, or `None` for the present.
     pub look: Option<Look>,
-    /// The branches.
+    /// The run's branches.
     pub track: Rc<Track>,
-    /// Two branches stand beside each other.
+    /// Whether two branches are being compared.
     pub compares: bool,
 }
 
-/// The row.
+/// Renders the question or answer bar.
 #[component]
 pub fn TalkBar(props: &TalkProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -68,7 +68,7 @@ pub fn TalkBar(props: &TalkProps) -> Html {
     }
 }
 
-/// What somebody says with an answer.
+/// Formats an answer's comment and author.
 fn said(reply: &Reply) -> String {
     match (&*reply.says, &*reply.by) {
         ("", "") => t!("web-question-anonymous").into(),
@@ -78,7 +78,7 @@ fn said(reply: &Reply) -> String {
     }
 }
 
-/// What was done since the question; each can be done again.
+/// Renders the menu of actions taken since the question. Each can be run again.
 fn done(talk: &Talk) -> Html {
     let words = match talk.done.len() {
         0 => return Html::default(),
@@ -94,7 +94,7 @@ fn done(talk: &Talk) -> Html {
     }
 }
 
-/// The cluster without the answer, with it, and both; and the way to go on with it.
+/// Renders the Before, After and Both switch, and the button that accepts the answer.
 fn sides(reply: &Reply, props: &TalkProps, bus: &Bus) -> Html {
     let Some(branch) = reply.branch else { return Html::default() };
     let end = props.track.branch(branch).map_or(0, |branch| branch.end);

@@ -1,4 +1,4 @@
-//! For who teaches: a link to a lesson for a class, and what came of the codes that it hands in.
+//! The teacher's dialog, which creates class links and grades submission codes.
 
 use std::rc::Rc;
 
@@ -20,35 +20,35 @@ use crate::pick::Pick;
 use crate::stage::save_text;
 use crate::words::minutes;
 
-/// A spreadsheet takes a text for UTF-8 that begins with it.
+/// The byte order mark that makes spreadsheets read a CSV file as UTF-8.
 const UTF8: char = '\u{feff}';
 
 /// Properties of [`Teach`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TeachProps {
-    /// It is seen. What it knows stays while it is not.
+    /// Whether the dialog is visible. Its state is preserved while it's hidden.
     pub open: bool,
-    /// The lessons there are.
+    /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
-    /// A link to the cluster that runs, if somebody came with one.
+    /// The current cluster's share link, if the user came from the Share dialog.
     pub share: Shared,
-    /// That cluster has a lesson.
+    /// Whether the current cluster has a lesson.
     pub teaches: bool,
 }
 
-/// How far the hand-ins are.
+/// The progress of grading.
 #[derive(Clone, Debug, Default, PartialEq)]
 enum Work {
     #[default]
     Nothing,
-    /// So many of so many are repeated.
+    /// The number of submissions graded so far, and the total.
     Runs(u32, u32),
-    /// They could not be repeated.
+    /// Grading failed. Holds the reason.
     Failed(String),
     Done(Rc<ClassReport>),
 }
 
-/// The body of the window.
+/// Renders the content of the teacher's dialog.
 #[component]
 pub fn Teach(props: &TeachProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -68,7 +68,8 @@ pub fn Teach(props: &TeachProps) -> Html {
                 let known = std::cell::Cell::new((0, 0));
                 Callback::from(move |message: Message| {
                     if let Some(next) = hear(message, &known) {
-                        // A worker that has told everything is let go, once it is through with telling.
+                        // Terminate the finished worker, but only after its message handler has
+                        // returned.
                         if !matches!(next, Work::Runs(..)) {
                             let worker = worker.clone();
                             let end = move || drop(worker.borrow_mut().take());
@@ -114,7 +115,8 @@ pub fn Teach(props: &TeachProps) -> Html {
     }
 }
 
-/// What a message of the other worker means. `known` is how far it was.
+/// Converts a message from the grading worker to a new state. `known` holds the last progress, to
+/// identify a submission that crashes.
 fn hear(message: Message, known: &std::cell::Cell<(u32, u32)>) -> Option<Work> {
     Some(match message {
         Message::Graded { report: Some(report), .. } => Work::Done(Rc::new(*report)),
@@ -147,7 +149,7 @@ fn is_solved(graded: &Graded) -> bool {
     graded.steps > 0 && graded.done == graded.steps
 }
 
-/// Who solved what, and where others stopped.
+/// Renders the grading results, and the steps at which students got stuck.
 fn outcome(report: &Rc<ClassReport>, bus: &Bus) -> Html {
     if report.all.is_empty() {
         return Html::default();
@@ -155,7 +157,7 @@ fn outcome(report: &Rc<ClassReport>, bus: &Bus) -> Html {
     let save = {
         let report = report.clone();
         Callback::from(move |_: MouseEvent| {
-            // Who declines to save it has no file.
+            // The browser reports a blocked download itself.
             let _ = save_text("class.csv", "text/csv", &format!("{UTF8}{}", report.csv));
         })
     };
@@ -228,10 +230,10 @@ struct InviteProps {
     teaches: bool,
 }
 
-/// Stands for the cluster that runs where others are names of lessons.
+/// The option value for the current cluster in the lesson list.
 const OWN: &str = "";
 
-/// The link for the class: which lesson, and what is locked.
+/// Renders the class link form: the lesson, and whether hints and solutions are allowed.
 #[component]
 fn Invite(props: &InviteProps) -> Html {
     crate::language::use_language();
@@ -261,7 +263,7 @@ fn Invite(props: &InviteProps) -> Html {
         });
         html! { <label class="check"><input type="checkbox" checked={!locked} {onchange} />{ words }</label> }
     };
-    // Of a cluster without a lesson there is nothing to hand in.
+    // A cluster without a lesson has nothing to submit, so it gets a plain share link.
     let (is_own, is_lesson) = (name == OWN, name != OWN || props.teaches);
     let lesson = own.filter(|_| is_own).map_or_else(|| format!("lesson/{name}"), str::to_owned);
     let link = match is_lesson {
@@ -295,7 +297,7 @@ fn Invite(props: &InviteProps) -> Html {
     }
 }
 
-/// What the cluster that runs is called among the lessons.
+/// Returns the label of the current cluster in the lesson list.
 fn own_words(props: &InviteProps) -> &'static str {
     match (props.teaches, props.share.from_start) {
         (true, true) => t!("web-teach-lesson-start"),

@@ -1,4 +1,4 @@
-//! The terminal: command lines in, text out. Names in the text select their objects.
+//! The terminal. Object names in its output are links that select the object.
 
 mod history;
 mod keep;
@@ -26,13 +26,14 @@ pub use screen::{Screen, TerminalAct};
 /// Properties of [`Terminal`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TerminalProps {
-    /// What it shows.
+    /// The terminal's tabs and output.
     pub screen: Rc<Screen>,
-    /// See [`elsewhere`].
+    /// The result of [`elsewhere`].
     pub elsewhere: Vec<Option<&'static str>>,
 }
 
-/// For each line of the open tab a word if it has not led to the moment that is shown.
+/// Returns a label for each command in the open tab that isn't in the history being shown, because
+/// it ran later or on another branch.
 pub fn elsewhere(page: &Page) -> Vec<Option<&'static str>> {
     let (branch, now) = page.shown();
     let word = |(of, at): When| match page.track.is_on(branch, of, at) {
@@ -42,10 +43,10 @@ pub fn elsewhere(page: &Page) -> Vec<Option<&'static str>> {
     page.terminal.tab().entries.iter().map(|entry| entry.when.and_then(word)).collect()
 }
 
-/// How far from its end a reader may have scrolled and still be taken along, in pixels.
+/// Output auto-scrolls while the user is within this many pixels of the bottom.
 const NEAR: i32 = 12;
 
-/// The terminal.
+/// Renders the terminal's output, prompt and tabs.
 #[component]
 pub fn Terminal(props: &TerminalProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -69,7 +70,7 @@ pub fn Terminal(props: &TerminalProps) -> Html {
             }
         })
     };
-    // Whoever asks wants to see the answer, on a phone too, where the terminal may lie below the fold.
+    // Scroll to the output when a command is sent. On a phone, it may be off screen.
     let sends = {
         let scroll = scroll.clone();
         Callback::from(move |()| {
@@ -163,10 +164,10 @@ struct AnswerProps {
     elsewhere: Option<&'static str>,
 }
 
-/// Blocks of an answer that are in the document at first, and that come with each request for more.
+/// How many output blocks are rendered at first, and how many each click on "earlier lines" adds.
 const SHOWN: usize = 6;
 
-/// A line with its answer.
+/// Renders a command and its output.
 #[component]
 fn Answer(props: &AnswerProps) -> Html {
     crate::language::use_language();
@@ -213,7 +214,7 @@ struct RowsProps {
     block: Rc<Block>,
 }
 
-/// Some rows of an answer, which are drawn once.
+/// Renders one block of output. A full block never renders again.
 #[component]
 fn Rows(props: &RowsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -232,7 +233,7 @@ fn Rows(props: &RowsProps) -> Html {
     props.block.pieces.iter().map(piece).collect()
 }
 
-/// A double click picks a whole name, also where the browser sees several words in it.
+/// Makes a double click select a whole name, including hyphens, dots and slashes.
 fn whole_name(event: MouseEvent) {
     let selection = web_sys::window().and_then(|window| window.get_selection().ok().flatten());
     let (Some(selection), Some(target)) = (selection, event.target_dyn_into::<HtmlElement>())
@@ -240,7 +241,7 @@ fn whole_name(event: MouseEvent) {
         return;
     };
     if target.tag_name() == "BUTTON" {
-        // A node of the document can always be selected.
+        // Selecting a node in the document can't fail.
         let _ = selection.select_all_children(&target);
         return;
     }
@@ -253,7 +254,7 @@ fn whole_name(event: MouseEvent) {
     let start = at - text[..at].iter().rev().take_while(|unit| in_name(unit)).count();
     let end = at + text[at..].iter().take_while(|unit| in_name(unit)).count();
     if end > start {
-        // Both places lie within the node.
+        // Both offsets are within the node, so this can't fail.
         let _ = selection.set_base_and_extent(&node, start as u32, &node, end as u32);
     }
 }

@@ -1,4 +1,4 @@
-//! Traffic: send one request and read every hop it took.
+//! The Traffic tab, which sends an HTTP request and shows each hop that it takes.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -16,21 +16,21 @@ use crate::panel::follow::Follow;
 use crate::pick::Pick;
 use crate::words::{duration, moment};
 
-/// Senders beyond this many are not listed; the terminal's `kubectl exec` reaches them all.
+/// The maximum number of senders listed. Use `kubectl exec` to send from any other Pod.
 const SENDERS_MAX: usize = 60;
 
 /// Properties of [`Traffic`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TrafficProps {
-    /// The cluster.
+    /// The items of the cluster view.
     pub board: Rc<Board>,
-    /// Requests, newest first.
+    /// Traced requests, newest first.
     pub traces: Rc<VecDeque<Rc<Trace>>>,
-    /// What pods asked of others since the start.
+    /// Counts of the requests that Pods have sent since the start.
     pub requests: Requests,
 }
 
-/// The panel.
+/// Renders the request form, the request list and the selected trace.
 #[component]
 pub fn Traffic(props: &TrafficProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -103,7 +103,7 @@ struct WayProps {
     trace: Rc<Trace>,
 }
 
-/// Every hop of a request.
+/// Renders a request's result and hops.
 #[component]
 fn Way(props: &WayProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");

@@ -1,5 +1,5 @@
-//! Somebody else's cluster in the place of the own one: a teacher looks at what a pupil has handed in. The own one stands
-//! still meanwhile, with its worker and everything that the page knew of it, and one button leads back.
+//! Lets a teacher view a student's submitted cluster. The teacher's own worker and page state are
+//! suspended until they return.
 
 use std::rc::Rc;
 
@@ -8,34 +8,34 @@ use yew::prelude::*;
 
 use crate::page::{Bus, Page};
 
-/// Whose cluster is to be looked at.
+/// A request to view another user's cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Guest {
-    /// The name.
+    /// The user's name.
     pub name: AttrValue,
-    /// The link to the cluster.
+    /// The cluster's share link.
     pub link: String,
 }
 
-/// A look at somebody else's cluster.
+/// The state of viewing another user's cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Visit {
-    /// Whose it is.
+    /// The user's name.
     pub name: AttrValue,
-    /// The page as it was left.
+    /// The page state to restore afterward.
     home: Rc<Page>,
 }
 
-/// The page for the cluster of somebody of this name, or without one that of the own cluster.
+/// Returns the page state for viewing the named user's cluster, or the original state for `None`.
 pub fn turn(page: Page, name: Option<AttrValue>) -> Page {
     let home = page.guest.as_ref().map(|visit| visit.home.clone());
-    // The editor keeps what is written in it.
+    // The editor's content is preserved in both directions.
     let draft = page.draft.clone();
     match name {
         Some(name) => {
             let (version, lessons, folds) =
                 (page.version.clone(), page.lessons.clone(), page.folds);
-            // Whoever goes on to the next one comes back to the same place.
+            // Going straight to another student keeps the original state to return to.
             let home = home.unwrap_or_else(|| Rc::new(page));
             let guest = Some(Visit { name, home });
             Page { version, lessons, folds, draft, guest, ..Page::default() }
@@ -47,11 +47,11 @@ pub fn turn(page: Page, name: Option<AttrValue>) -> Page {
 /// Properties of [`VisitBar`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct VisitProps {
-    /// Whose cluster it is.
+    /// The name of the user whose cluster is shown.
     pub name: AttrValue,
 }
 
-/// The row above the desk, with the way back.
+/// Renders the bar that names the user and has the button to return.
 #[component]
 pub fn VisitBar(props: &VisitProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");

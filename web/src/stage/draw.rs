@@ -1,7 +1,7 @@
-//! Puts a scene on the page.
+//! Renders a scene as SVG.
 //!
-//! Its parts are no components: hundreds of them are looked at for every picture while a cluster is busy, and few
-//! differ. Those are written straight into the document, all others are left as the browser has painted them.
+//! The shapes aren't Yew components, because a busy cluster has hundreds per frame and few of them
+//! change. Only the changed ones are written to the DOM, so the browser doesn't repaint the rest.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -20,20 +20,20 @@ const SVG: Option<&str> = Some("http://www.w3.org/2000/svg");
 /// Properties of [`Drawing`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct DrawingProps {
-    /// What to draw.
+    /// The scene to render.
     pub scene: Rc<Scene>,
     /// The selected object.
     pub selected: Option<Key>,
     /// Called when an item is clicked.
     pub select: Callback<Key>,
-    /// Called with the line of a button.
+    /// Called with a button's command when it's clicked.
     pub run: Callback<String>,
-    /// Called when an item is clicked twice.
+    /// Called when an item is double-clicked.
     #[prop_or_default]
     pub closer: Option<Callback<()>>,
 }
 
-/// All parts of a scene, and a ring around the selected item.
+/// Renders a scene, with outlines around the selected item and those connected to it.
 #[component]
 pub fn Drawing(props: &DrawingProps) -> Html {
     let scene = &props.scene;
@@ -43,7 +43,7 @@ pub fn Drawing(props: &DrawingProps) -> Html {
         let layer = layer.clone();
         use_effect_with(scene.clone(), move |scene| {
             if let Some(layer) = layer.cast::<Element>() {
-                // A browser that makes no element shows an old picture, and the outline tells the new one.
+                // If a DOM call fails, the diagram goes stale, but the object tree stays current.
                 let _ = sheet.borrow_mut().draw(&layer, &scene.merged());
             }
         });
@@ -54,7 +54,7 @@ pub fn Drawing(props: &DrawingProps) -> Html {
             let Some(hit) = hit(&event) else { return };
             let figure = hit.get_attribute("data-key").and_then(|key| scene.figure(&key).cloned());
             if let Some(item) = figure.and_then(|figure| figure.item.clone()) {
-                // Without it a pointer that rests there reads nothing.
+                // A failure only means that there is no tooltip.
                 let _ = explain(&hit, &hover(&item));
             }
         })
@@ -87,7 +87,8 @@ pub fn Drawing(props: &DrawingProps) -> Html {
     html! {
         <>
             <g ref={layer} {onclick} {onpointerover} {onpointermove}></g>
-            // However many rings there are, Yew has to take the layer for the same element: it knows nothing of what is in it.
+            // The outlines have their own group, so that Yew never recreates the layer above, whose
+            // content it doesn't manage.
             <g>
                 { selected.and_then(|key| ring_of_cell(scene, key)).unwrap_or_default() }
                 { for ties.map(|figure| ring(figure, "tied")) }
@@ -97,7 +98,7 @@ pub fn Drawing(props: &DrawingProps) -> Html {
     }
 }
 
-/// Scrolls a drawing that is larger than the stage to what is selected; the page around it stays.
+/// Scrolls the selected item into view within the canvas, without scrolling the page.
 #[hook]
 fn use_in_sight(layer: NodeRef, selected: Option<Key>) {
     use_effect_with(selected, move |selected| {
@@ -114,7 +115,8 @@ fn use_in_sight(layer: NodeRef, selected: Option<Key>) {
     });
 }
 
-/// The key of what a pointer is at that has no element of its own, a cell or a chip of a crowd, and what is read there.
+/// Hit-tests items that have no element of their own (grid cells and batched chips). Returns the
+/// item's key and tooltip.
 fn small_at(scene: &Scene, event: &MouseEvent) -> Option<(Key, String)> {
     let target = event.target_dyn_into::<Element>()?;
     let point = || {
@@ -133,11 +135,11 @@ fn small_at(scene: &Scene, event: &MouseEvent) -> Option<(Key, String)> {
     cells.at(x, y).map(|cell| (cell.key.into(), cell.name().into()))
 }
 
-/// Lets a pointer that rests on one of those read what it is.
+/// Returns a pointer handler that sets the tooltip for grid cells and batched chips.
 fn name_small(scene: Rc<Scene>) -> Callback<PointerEvent> {
     Callback::from(move |event: PointerEvent| {
         if let Some((_, words)) = small_at(&scene, &event) {
-            // Without it that pointer reads nothing.
+            // A failure only means that there is no tooltip.
             let _ = explain(&event.target_unchecked_into(), &words);
         }
     })
@@ -151,13 +153,13 @@ fn ring_of_cell(scene: &Scene, key: &str) -> Option<Html> {
     )
 }
 
-/// The element of the item or button that a pointer is at.
+/// Returns the element of the item or button under the pointer.
 fn hit(event: &Event) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(".figure").ok()?
 }
 
-/// Gives an element what is read by a pointer that rests on it. Written only then: it changes more often than the
-/// drawing.
+/// Sets an element's `<title>` tooltip. Called only on hover, because tooltips change more often
+/// than the diagram.
 fn explain(element: &Element, text: &str) -> Result<(), JsValue> {
     let title = match element.query_selector(":scope > title")? {
         Some(title) => title,
@@ -174,13 +176,13 @@ fn explain(element: &Element, text: &str) -> Result<(), JsValue> {
     Ok(())
 }
 
-/// The parts as they stand in the document, the hindmost first.
+/// The scene parts currently in the DOM, from back to front.
 #[derive(Default)]
 struct Sheet {
     drawn: Vec<Drawn>,
 }
 
-/// A part, the element that shows it, and what was written into that, if anything.
+/// A scene part, its element and the markup last written to it.
 struct Drawn {
     part: Part,
     element: Element,
@@ -188,7 +190,7 @@ struct Drawn {
 }
 
 impl Sheet {
-    /// Makes the layer show these parts.
+    /// Updates the layer to show `parts`.
     fn draw(&mut self, layer: &Element, parts: &[Part]) -> Result<(), JsValue> {
         if !self.drawn.iter().map(|drawn| name(&drawn.part)).eq(parts.iter().map(name)) {
             self.arrange(layer, parts)?;
@@ -196,7 +198,7 @@ impl Sheet {
         self.drawn.iter_mut().zip(parts).try_for_each(|(drawn, part)| drawn.show(part))
     }
 
-    /// Lets elements come and go until there is one for each part, in their order.
+    /// Adds, removes and reorders elements until there is one for each part, in order.
     fn arrange(&mut self, layer: &Element, parts: &[Part]) -> Result<(), JsValue> {
         let (mut loose, mut figures) = (VecDeque::new(), BTreeMap::new());
         for drawn in self.drawn.drain(..) {
@@ -229,7 +231,7 @@ impl Sheet {
     }
 }
 
-/// What a part is known by from picture to picture; nothing for ink that stands for no item.
+/// Returns the key that identifies a part across frames, or `None` for decoration.
 fn name(part: &Part) -> Option<&str> {
     match part {
         Part::Loose(_) => None,
@@ -238,7 +240,7 @@ fn name(part: &Part) -> Option<&str> {
 }
 
 impl Drawn {
-    /// Has its place, and nothing is in it.
+    /// Creates an empty, positioned element for a part.
     fn new(layer: &Element, part: &Part) -> Result<Drawn, JsValue> {
         let document = layer.owner_document().ok_or("no document")?;
         let element = document.create_element_ns(SVG, "g")?;
@@ -251,7 +253,7 @@ impl Drawn {
         Ok(Drawn { part: part.clone(), element, content: None })
     }
 
-    /// Shows the part as it is now.
+    /// Updates the element if the part has changed.
     fn show(&mut self, part: &Part) -> Result<(), JsValue> {
         if self.content.is_some() && self.part == *part {
             return Ok(());
@@ -276,7 +278,7 @@ fn place(element: &Element, figure: &Figure) -> Result<(), JsValue> {
     element.set_attribute("transform", &format!("translate({} {})", n(figure.x), n(figure.y)))
 }
 
-/// What is in the element of a part.
+/// Returns a part's SVG markup.
 fn content(part: &Part) -> String {
     match part {
         Part::Loose(ink) => markup("", ink),
@@ -284,7 +286,7 @@ fn content(part: &Part) -> String {
     }
 }
 
-/// Whether a line joins an item with the selected one.
+/// Returns whether an edge connects `figure` to the selected item.
 fn tied(scene: &Scene, selected: Option<&str>, figure: &Figure) -> bool {
     let (Some(key), Some(item)) = (selected, &figure.item) else { return false };
     let to = |from: &Item, to: &str| from.ties.iter().any(|tie| tie.to == to);
@@ -293,7 +295,7 @@ fn tied(scene: &Scene, selected: Option<&str>, figure: &Figure) -> bool {
             || scene.figure(key).is_some_and(|f| f.item.as_ref().is_some_and(|i| to(i, &item.key))))
 }
 
-/// A line around an item, following its corners.
+/// Renders an outline around an item that matches its corner radius.
 fn ring(figure: &Figure, class: &'static str) -> Html {
     const OUT: f64 = 3.5;
     html! {
@@ -319,7 +321,7 @@ fn hover(item: &Item) -> String {
     text
 }
 
-/// The family of symbols, once in the document.
+/// Renders the shared SVG `<defs>`. The document needs them only once.
 #[component]
 pub fn Family() -> Html {
     let svg = format!(

@@ -1,4 +1,4 @@
-//! The drawing as a file: SVG as it is, or PNG at twice its size.
+//! Exports the diagram as an SVG file, or as a PNG file at twice its size.
 
 use diagram::{Board, Scene, Size, layout, svg};
 use protocol::{Answer, View};
@@ -6,36 +6,36 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Url};
 
-/// The rules that the drawing's classes need: those of the page itself.
+/// The page's CSS for diagrams, embedded in exported files.
 const STYLE: &str =
     concat!(include_str!("../../styles/tokens.css"), include_str!("../../styles/stage.css"));
-/// A picture has so many points for each pixel of the drawing.
+/// PNG pixels per CSS pixel.
 const SCALE: f64 = 2.0;
 
-/// The drawing as the text of an SVG file, in the palette that the page has now.
+/// Returns the diagram as an SVG document in the current theme.
 pub fn text(scene: &Scene, answer: &Answer) -> String {
     let root = web_sys::window().and_then(|w| w.document()).and_then(|d| d.document_element());
     let theme = root.and_then(|root| root.get_attribute("data-theme")).unwrap_or_default();
     svg(scene, answer, STYLE).replacen("<svg ", &format!("<svg data-theme=\"{theme}\" "), 1)
 }
 
-/// The same as an address that holds it.
+/// Returns the diagram as an SVG `data:` URL.
 fn address(scene: &Scene, answer: &Answer) -> String {
     let data = js_sys::encode_uri_component(&text(scene, answer));
     format!("data:image/svg+xml;charset=utf-8,{}", String::from(data))
 }
 
-/// The address of a diagram's picture, for a figure in an article before it is live.
+/// Returns a `data:` URL of a diagram, which an embedded figure shows until it's live.
 pub fn still(view: View, board: &Board) -> String {
     address(&layout(view, board, Size { w: super::DRAWN.0, h: super::DRAWN.1 }), &board.answer)
 }
 
-/// Saves the drawing as an SVG file. The error is the browser's.
+/// Downloads the diagram as an SVG file. Errors come from the DOM.
 pub fn save_svg(name: &str, scene: &Scene, answer: &Answer) -> Result<(), JsValue> {
     save_text(&format!("{name}.svg"), "image/svg+xml", &text(scene, answer))
 }
 
-/// Saves a text as a file of some media type. The error is the browser's.
+/// Downloads `text` as a file with the given media type. Errors come from the DOM.
 pub fn save_text(name: &str, media: &str, text: &str) -> Result<(), JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type(media);
@@ -53,14 +53,15 @@ fn save(name: &str, blob: &Blob) -> Result<(), JsValue> {
     Url::revoke_object_url(&address)
 }
 
-/// Saves the drawing as a PNG file, once the browser has drawn it. The error is the browser's.
+/// Downloads the diagram as a PNG file once the browser has rasterized it. Errors come from the
+/// DOM.
 pub fn save_png(name: &str, scene: &Scene, answer: &Answer) -> Result<(), JsValue> {
     let document = web_sys::window().and_then(|window| window.document()).ok_or("no document")?;
     let image = HtmlImageElement::new()?;
     let canvas: HtmlCanvasElement = document.create_element("canvas")?.unchecked_into();
     let (name, drawn) = (format!("{name}.png"), image.clone());
     let ready = Closure::once_into_js(move || {
-        // What fails here leaves no file, as when somebody declines to save it.
+        // There is no caller left to report to, so a failure just produces no file.
         let _ = paint(&canvas, &drawn, name);
     });
     image.set_onload(Some(ready.unchecked_ref()));

@@ -1,4 +1,4 @@
-//! The hop at which the clock holds: its way is lit, its ticket stands on it, and what it is about has a ring.
+//! Highlights the current hop in Follow mode: its path, its label and the object that it affects.
 
 use std::rc::Rc;
 
@@ -6,20 +6,20 @@ use diagram::{Scene, along, width_of};
 use protocol::{Stop, Tone};
 use yew::prelude::*;
 
-/// The height of a ticket, and the room beside its words.
+/// The height of a hop's label. `PAD` is its horizontal padding.
 pub const TICKET_H: f64 = 24.0;
 const PAD: f64 = 10.0;
 
 /// Properties of [`Hold`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct HoldProps {
-    /// Where the ways are.
+    /// The scene that provides the paths.
     pub scene: Rc<Scene>,
-    /// The hop.
+    /// The hop to highlight.
     pub stop: Option<Stop>,
 }
 
-/// The layer of the hop.
+/// Renders the highlight layer.
 #[component]
 pub fn Hold(props: &HoldProps) -> Html {
     let Some(stop) = &props.stop else { return Html::default() };
@@ -67,17 +67,17 @@ fn ticket(scene: &Scene, word: &str, (x, y): (f64, f64)) -> Html {
     }
 }
 
-/// Half of the width that the words need.
+/// Returns half the width of the label for `word`.
 pub fn half_width(word: &str) -> f64 {
     width_of(word, "t13 b") / 2.0 + PAD
 }
 
-/// The place nearest to `x` at which nothing leaves the drawing.
+/// Clamps `x` so that a label of half-width `half` stays inside the diagram.
 pub fn within(scene: &Scene, x: f64, half: f64) -> f64 {
     x.min(scene.w - half - 2.0).max(half + 2.0)
 }
 
-/// The middle of a way.
+/// Returns the midpoint of a path.
 pub fn middle(way: &[(f64, f64)]) -> (f64, f64) {
     along(way, 0.5).unwrap_or_default()
 }

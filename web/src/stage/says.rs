@@ -1,4 +1,4 @@
-//! The strip below the drawing: its sentence, what it is about, how it is shown, and its legend.
+//! The status bar below the diagram: object chooser, summary, counts, display options and legend.
 
 use std::rc::Rc;
 
@@ -29,21 +29,21 @@ const GROUPS: [(Grouping, Message); 3] = [
 /// Properties of [`Says`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SaysProps {
-    /// Which diagram.
+    /// The current diagram.
     pub view: View,
-    /// Its items.
+    /// The diagram's items.
     pub board: Rc<Board>,
-    /// As they are drawn.
+    /// The diagram's layout.
     pub scene: Rc<Scene>,
-    /// A table stands in its place.
+    /// Whether the table view replaces the diagram.
     pub as_table: UseStateHandle<bool>,
-    /// How cells are shown.
+    /// The grouping and coloring of the grid view.
     pub sight: GridOptions,
-    /// How large it is.
+    /// The diagram's zoom state.
     pub zoom: Zoom,
 }
 
-/// The strip below the drawing: what it is about, what it says, and how much there is of what.
+/// Renders the status bar.
 #[component]
 pub fn Says(props: &SaysProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -84,7 +84,7 @@ pub fn Says(props: &SaysProps) -> Html {
     }
 }
 
-/// What cells stand for, and what their colours tell.
+/// Renders the grid view's grouping and coloring options.
 fn sights(sight: GridOptions, bus: &Bus) -> Html {
     html! {
         <>
@@ -114,7 +114,7 @@ fn one_of<T: Copy + PartialEq>(
     html! { <label class="sight">{ label }<Pick {label} {options} {value} {onpick} /></label> }
 }
 
-/// Which object the diagram is about.
+/// Renders the list that chooses which object the diagram focuses on.
 #[component]
 fn Chooser(props: &ChooserProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -140,7 +140,8 @@ struct ChooserProps {
     board: Rc<Board>,
 }
 
-/// What the silhouettes, the marks and the moving dots mean, the table, and the drawing as a file.
+/// Renders the legend popup: kind icons, status icons, dot colors, the table toggle and the export
+/// buttons.
 fn more(props: &SaysProps) -> Html {
     use StatusIcon::*;
     let marks = [
@@ -163,7 +164,7 @@ fn more(props: &SaysProps) -> Html {
         let props = props.clone();
         Callback::from(move |_: MouseEvent| {
             let save = if picture { export::save_png } else { export::save_svg };
-            // A browser that allows no downloads has said so itself.
+            // The browser reports a blocked download itself.
             let still = props.scene.still(&props.board.pulses);
             let _ = save(props.view.row().name, &still, &props.board.answer);
         })

@@ -1,4 +1,4 @@
-//! A light on the stage: what it does not fall on is dark. It goes with the pointer, and to what is selected.
+//! The spotlight, which dims the diagram except around the pointer or the selected item.
 
 use std::rc::Rc;
 
@@ -6,21 +6,21 @@ use diagram::{Scene, diagrams::TOP};
 use protocol::Key;
 use yew::prelude::*;
 
-/// How far the light reaches, in pixels.
+/// The spotlight's radius in pixels.
 const REACH: f64 = 130.0;
 
 /// Properties of [`Spot`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SpotProps {
-    /// Where the items are.
+    /// The scene that provides the item positions.
     pub scene: Rc<Scene>,
-    /// How much larger than drawn it is shown.
+    /// The diagram's display scale.
     pub zoom: f64,
     /// The selected object.
     pub selected: Option<Key>,
 }
 
-/// The darkness with the light in it.
+/// Renders the dimming overlay.
 #[component]
 pub fn Spot(props: &SpotProps) -> Html {
     let at = use_state(|| None::<(f64, f64)>);
@@ -28,7 +28,7 @@ pub fn Spot(props: &SpotProps) -> Html {
     let chosen =
         figure.map(|figure| figure.centre()).map(|(x, y)| (x * props.zoom, (y - TOP) * props.zoom));
     {
-        // What is selected by keyboard takes the light from the pointer.
+        // A new selection moves the spotlight away from the pointer.
         let at = at.setter();
         use_effect_with(props.selected.clone(), move |_| at.set(None));
     }

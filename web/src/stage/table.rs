@@ -1,5 +1,5 @@
-//! The diagram in words: one sentence that sums it up, and a table with a row for each item. Both are made from
-//! what is drawn, so they never tell anything else.
+//! Text alternatives to the diagram: a summary and a table with one row per item. Both are built
+//! from the scene, so they always match it.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -15,9 +15,9 @@ use crate::words::{kind, kind_count, status};
 /// Properties of [`Table`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TableProps {
-    /// What would be drawn.
+    /// The scene to list.
     pub scene: Rc<Scene>,
-    /// The name of the diagram.
+    /// The diagram's title.
     pub title: AttrValue,
     /// The selected object.
     pub selected: Option<Key>,
@@ -25,7 +25,7 @@ pub struct TableProps {
     pub select: Callback<Key>,
 }
 
-/// The table.
+/// Renders the diagram as a table.
 #[component]
 pub fn Table(props: &TableProps) -> Html {
     crate::language::use_language();
@@ -50,7 +50,7 @@ pub fn Table(props: &TableProps) -> Html {
     }
 }
 
-/// A block of cells, counted by shade.
+/// Renders a row for a block of grid cells, with a count for each color.
 fn of_block(grid: &Grid, block: &GridBlock) -> Html {
     let counted = (0..).zip(&grid.shades).filter_map(|(at, shade)| {
         let number = block.shades.iter().filter(|own| **own == at).count();
@@ -93,7 +93,7 @@ fn row(item: &Rc<Item>, props: &TableProps) -> Html {
     }
 }
 
-/// What is on the stage, in a sentence for each kind of which there are several.
+/// Summarizes items with one sentence per kind, giving their count and statuses.
 pub fn summary<'a>(items: impl Iterator<Item = &'a Rc<Item>>) -> String {
     let mut order: Vec<Kind> = Vec::new();
     let mut groups: BTreeMap<Kind, BTreeMap<String, usize>> = BTreeMap::new();
@@ -121,7 +121,8 @@ pub fn summary<'a>(items: impl Iterator<Item = &'a Rc<Item>>) -> String {
     sentences.filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
-/// Lanes and rules are not things of which there are some.
+/// Returns whether the summary counts an item. Scheduling queues, iptables rules and placeholders
+/// are skipped.
 fn counts(item: &Item) -> bool {
     !matches!(item.kind, Kind::Waiting | Kind::Rule | Kind::More)
 }

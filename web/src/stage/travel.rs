@@ -1,7 +1,7 @@
-//! What travels on the stage: tickets on the lines and request dots.
+//! Animates API writes and requests as labels and dots that move along the diagram's edges.
 //!
-//! They live outside the virtual DOM, and each is told its whole way at once: the browser moves it without asking the
-//! page for every picture. Where a person asked for less motion nothing moves, and the end of the way is marked instead.
+//! They bypass the virtual DOM, and each gets its whole path as one Web Animation, so no code runs
+//! per frame. With `prefers-reduced-motion`, they appear at the end of the path instead of moving.
 
 use std::rc::Rc;
 
@@ -17,29 +17,30 @@ use yew::prelude::*;
 use super::hold::{TICKET_H, half_width, middle};
 use crate::breath::now_ms;
 
-/// More than this would be a blur, and each costs the browser a layer; the rest is left out.
+/// The maximum number of simultaneous animations. More would blur together, and each needs a
+/// compositor layer.
 const DOTS_MAX: usize = 24;
 const LEG_MS: f64 = 420.0;
-/// A ticket is read on its way.
+/// How long a label travels: slowly enough to be read.
 const TICKET_MS: f64 = 1300.0;
 const STILL_MS: f64 = 1200.0;
-/// What passes behind something is looked at so often on its way.
+/// The distance between checks of whether a path is behind another shape.
 const STRIDE: f64 = 8.0;
 
 /// Properties of [`Travel`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TravelProps {
-    /// Where the ways are.
+    /// The scene that provides the paths.
     pub scene: Rc<Scene>,
-    /// How much larger than drawn it is shown.
+    /// The diagram's display scale.
     pub zoom: f64,
-    /// Changes with the pulses.
+    /// Changes whenever `pulses` does.
     pub beat: u32,
-    /// What starts now.
+    /// The animations to start.
     pub pulses: Rc<Vec<Pulse>>,
 }
 
-/// The layer of everything that travels.
+/// Renders the animation layer.
 #[component]
 pub fn Travel(props: &TravelProps) -> Html {
     let layer = use_node_ref();
@@ -52,16 +53,17 @@ pub fn Travel(props: &TravelProps) -> Html {
             }
         });
     }
-    // What is in it is measured in its letters: a scaled layer would be painted anew for each picture.
+    // Children are sized in `em`, because a layer scaled by a transform would be repainted on every
+    // frame.
     let (w, h) = (props.scene.w * props.zoom, (props.scene.h - TOP).max(0.0) * props.zoom);
     let style = format!("width: {w:.0}px; height: {h:.0}px; font-size: {:.1}px", 10.0 * props.zoom);
     html! { <div class="travel" aria-hidden="true" {style} ref={layer}></div> }
 }
 
-/// Something that is under way until a moment of the page.
+/// A running animation and its end time, in page milliseconds.
 struct Mover {
     until: f64,
-    /// None of a dot.
+    /// The label's position, or `None` for a dot.
     ticket: Option<Ticket>,
 }
 
@@ -78,7 +80,8 @@ fn start(crew: &mut Vec<Mover>, layer: &Element, props: &TravelProps) {
         if way.len() < 2 {
             continue;
         }
-        // A ticket is handed in at the end of its first leg. Where another one would cover it, a dot travels.
+        // A label travels only the first leg of the path. If it would overlap another label, use a
+        // dot.
         let leg = props.scene.route(&pulse.path[..2]);
         let ticket = (!pulse.word.is_empty() && leg.len() > 1).then(|| {
             let half = half_width(&pulse.word);
@@ -101,7 +104,7 @@ fn start(crew: &mut Vec<Mover>, layer: &Element, props: &TravelProps) {
         let end = places.last().map_or("none", String::as_str);
         let Ok(element) = mover(layer, pulse, ticket.as_ref(), end) else { continue };
         if !still {
-            // A browser that cannot move it shows where it ends.
+            // If animating fails, the element just appears at the end of its path.
             let _ = travel(&element, &steps, &places, span);
         }
         Timeout::new(span as u32, move || element.remove()).forget();
@@ -114,7 +117,7 @@ fn prefers_less_motion(window: &web_sys::Window) -> bool {
     query.ok().flatten().is_some_and(|query| query.matches())
 }
 
-/// Where a ticket with words is read: the middle of its way, and half of its width.
+/// A moving label's position at the middle of its path, and half its width.
 struct Ticket {
     half: f64,
     x: f64,
@@ -128,7 +131,7 @@ impl Ticket {
     }
 }
 
-/// What travels, standing at the end of its way: a ticket with its words, or a dot.
+/// Creates the element for a label or dot, positioned at the end of its path.
 fn mover(
     layer: &Element,
     pulse: &Pulse,
@@ -156,17 +159,18 @@ fn mover(
     Ok(element)
 }
 
-/// A moment of a way.
+/// A keyframe on a path.
 #[derive(Debug, PartialEq)]
 struct Step {
-    /// The share of the way that is done.
+    /// The fraction of the path completed.
     share: f64,
     at: (f64, f64),
-    /// It is behind something.
+    /// Whether this point is behind another shape.
     covered: bool,
 }
 
-/// The moments between which a way is straight, and in sight or not.
+/// Returns a path's keyframes. Between two keyframes, the path is straight and its visibility
+/// doesn't change.
 fn steps(way: &[(f64, f64)], covered: impl Fn((f64, f64)) -> bool) -> Vec<Step> {
     let length = |pair: &[(f64, f64)]| (pair[0].0 - pair[1].0).hypot(pair[0].1 - pair[1].1);
     let whole: f64 = way.windows(2).map(length).sum();
@@ -181,7 +185,7 @@ fn steps(way: &[(f64, f64)], covered: impl Fn((f64, f64)) -> bool) -> Vec<Step> 
             let part = f64::from(stride) / strides;
             let at = along(pair, part).unwrap_or(pair[1]);
             let next = step(((done + leg * part) / whole).min(1.0), at);
-            // Only where it comes into sight or leaves it, or turns.
+            // Add keyframes only where the visibility changes or the path turns.
             if steps.last().is_some_and(|last| last.covered != next.covered) {
                 steps.extend(last.take());
                 steps.push(next);
@@ -195,7 +199,7 @@ fn steps(way: &[(f64, f64)], covered: impl Fn((f64, f64)) -> bool) -> Vec<Step> 
     steps
 }
 
-/// Hands the browser the whole way; web-sys has this behind a flag only.
+/// Calls `Element.animate` by reflection, because web-sys has it only behind an unstable flag.
 fn travel(element: &Element, steps: &[Step], places: &[String], span: f64) -> Result<(), JsValue> {
     let list = |value: fn(&Step) -> f64| -> Array {
         steps.iter().map(|step| JsValue::from(value(step))).collect()
@@ -215,7 +219,7 @@ fn travel(element: &Element, steps: &[Step], places: &[String], span: f64) -> Re
     animate.call2(element, &frames, &span.into()).map(|_| ())
 }
 
-/// A place of the drawing as the layer has it.
+/// Converts a diagram position to a CSS transform in the animation layer.
 fn place((x, y): (f64, f64), zoom: f64) -> String {
     format!("translate({:.1}px, {:.1}px)", x * zoom, (y - TOP) * zoom)
 }

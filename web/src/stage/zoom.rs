@@ -1,4 +1,5 @@
-//! A drawing larger or smaller than it fits, and moving it by hand. The browser scrolls it, so fingers and bars work too.
+//! Zooming and panning of the diagram. Panning uses native scrolling, so touch and scroll bars work
+//! too.
 
 use i18n::t;
 use protocol::View;
@@ -7,20 +8,20 @@ use yew::prelude::*;
 
 const LEAST: f64 = 0.5;
 const MOST: f64 = 8.0;
-/// Of a key or a button.
+/// The zoom factor per key press or click.
 const STEP: f64 = std::f64::consts::SQRT_2;
 
-/// How much larger somebody has made the drawing.
+/// The user's zoom level for the diagram.
 #[derive(Clone, PartialEq)]
 pub struct Zoom {
-    /// 1 is as it fits.
+    /// The zoom factor, where 1 fits the canvas.
     pub times: f64,
     view: View,
     frame: NodeRef,
     set: UseStateSetter<Option<Wish>>,
 }
 
-/// A size for a diagram, and where to scroll once it has it.
+/// A requested zoom level, and the scroll position to apply after rendering.
 #[derive(Clone, Copy, PartialEq)]
 struct Wish {
     view: View,
@@ -28,7 +29,7 @@ struct Wish {
     scroll: (f64, f64),
 }
 
-/// The zoom of the diagram in a frame; another diagram opens as it fits.
+/// Tracks the zoom of the diagram in `frame`. Any other diagram opens zoomed to fit.
 #[hook]
 pub fn use_zoom(frame: NodeRef, view: View) -> Zoom {
     let last = use_state(|| None::<Wish>);
@@ -42,7 +43,7 @@ pub fn use_zoom(frame: NodeRef, view: View) -> Zoom {
 }
 
 impl Zoom {
-    /// A step larger (1), smaller (-1), or as it fits (0). What is selected stays where it is, or else the middle.
+    /// Zooms in (1), out (-1) or to fit (0), anchored on the selected item or else the center.
     pub fn step(&self, by: i32) {
         let Some(frame) = self.frame.cast::<Element>() else { return };
         let stays = frame
@@ -55,7 +56,7 @@ impl Zoom {
         self.to(if by == 0 { 1.0 } else { self.times * STEP.powi(by) }, middle);
     }
 
-    /// What is at a point of the window stays there.
+    /// Sets the zoom, keeping the content at the given viewport point in place.
     fn to(&self, times: f64, (x, y): (f64, f64)) {
         let Some(frame) = self.frame.cast::<Element>() else { return };
         let times = (times.clamp(LEAST, MOST) * 1e6).round() / 1e6;
@@ -68,7 +69,7 @@ impl Zoom {
         self.set.set(Some(Wish { view: self.view, times, scroll }));
     }
 
-    /// The wheel with Ctrl, which is also how browsers tell of two fingers on a pad.
+    /// Returns the handler for Ctrl+wheel, which browsers also send for a trackpad pinch.
     pub fn wheel(&self) -> Callback<WheelEvent> {
         let zoom = self.clone();
         Callback::from(move |event: WheelEvent| {
@@ -80,7 +81,7 @@ impl Zoom {
         })
     }
 
-    /// A mouse drags a drawing that was made larger.
+    /// Returns the handler for panning by mouse drag, or `None` unless zoomed in.
     pub fn pan(&self) -> Option<Callback<PointerEvent>> {
         let frame = self.frame.cast::<Element>().filter(|_| self.times > 1.0)?;
         Some(Callback::from(move |event: PointerEvent| {
@@ -89,14 +90,15 @@ impl Zoom {
             }
             let (dx, dy) = (event.movement_x(), event.movement_y());
             frame.scroll_by_with_x_and_y((-dx).into(), (-dy).into());
-            // More than a tremble is no click on what lies there. Refused only for a pointer that has left already.
+            // Capture the pointer after a real drag, so that releasing it isn't a click. Fails only
+            // if the pointer is gone.
             if dx.abs() + dy.abs() > 2 {
                 let _ = frame.set_pointer_capture(event.pointer_id());
             }
         }))
     }
 
-    /// Smaller, as it fits, larger.
+    /// Renders the zoom out, fit and zoom in buttons.
     pub fn buttons(&self) -> Html {
         let button = |by: i32, label: &'static str, text: String| {
             let zoom = self.clone();

@@ -1,4 +1,4 @@
-//! The line of the timeline: a slider over everything that happened, with the other branches below it.
+//! The timeline's slider, with event markers and the other branches below it.
 
 use std::rc::Rc;
 
@@ -12,39 +12,40 @@ use crate::page::{Act, Bus};
 use crate::track::{Filter, Scale, Track};
 use crate::words::{minutes, moment};
 
-/// The line is walked in so many steps by the arrow keys.
+/// The number of arrow key steps across the whole slider.
 const STEPS: u64 = 140;
-/// A page is so many steps.
+/// The number of steps for Page Up and Page Down.
 const PAGE: i64 = 10;
-/// Other branches that are drawn: those that began last.
+/// How many other branches are drawn. The newest are chosen.
 const BRANCHES_MAX: usize = 2;
-/// Where the first of them lies, and how far the next one is below it.
+/// The y position of the first other branch, and the spacing between branches, in pixels.
 const ROWS: (usize, usize) = (42, 8);
-/// From here down stand the times: a drag along them chooses a stretch, also for a finger, which has no Shift.
+/// The y position where the tick labels start. Dragging there selects a range without Shift, which
+/// touch screens lack.
 const TIMES: f64 = 54.0;
-/// What is nearer to the pointer than this share of the line is told.
+/// The tooltip shows an event within this fraction of the slider's width from the pointer.
 const NEAR: f64 = 0.006;
-/// The shortest stretch that is shown large.
+/// The shortest range that can be zoomed to.
 const ZOOM_MIN: Micros = 2_000_000;
 
 /// Properties of [`Line`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LineProps {
-    /// The time that is shown.
+    /// The simulated time being shown.
     pub at: Micros,
-    /// What one looks at in place of the present.
+    /// The point in history being viewed, or `None` for the present.
     pub look: Option<Look>,
-    /// What happened.
+    /// The run's branches and their events.
     pub track: Rc<Track>,
-    /// What of it is shown.
+    /// Which events get a marker.
     pub filter: Filter,
     /// The selected object.
     pub selected: Option<Key>,
-    /// Time passes.
+    /// Whether the clock is running.
     pub playing: bool,
 }
 
-/// The line.
+/// Renders the slider.
 #[component]
 pub fn Line(props: &LineProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -77,7 +78,7 @@ pub fn Line(props: &LineProps) -> Html {
             let at = scale.at((f64::from(event.client_x()) - room.left()) / room.width());
             hover.set(Some(at));
             if begins {
-                // Refused only for a pointer that has left already.
+                // Fails only if the pointer is already gone.
                 let _ = element.set_pointer_capture(event.pointer_id());
             } else if event.buttons() & 1 == 0 {
                 return;
@@ -111,7 +112,8 @@ pub fn Line(props: &LineProps) -> Html {
                     let (from, to) = chosen.unwrap_or((at, at));
                     chosen.set(Some((from, to.saturating_add_signed(by).min(end))));
                 }
-                // From where one will be: many keys are pressed before the first moment is shown.
+                // Seek relative to the pending target, because key repeats arrive before a seek
+                // finishes.
                 _ if by != 0 => time.emit(TimeCommand::Walk(by)),
                 "Home" => time.emit(TimeCommand::Go { branch: None, at: 0 }),
                 "End" => time.emit(TimeCommand::Now),
@@ -163,13 +165,13 @@ pub fn Line(props: &LineProps) -> Html {
     }
 }
 
-/// The branch that lies at a height below the line.
+/// Returns the branch drawn at vertical position `y`.
 fn below(track: &Track, shown: u32, y: f64) -> Option<u32> {
     let near = |(row, _): &(usize, u32)| (*row as f64 - y).abs() < ROWS.1 as f64 / 2.0;
     others(track, shown).find(near).map(|(_, id)| id)
 }
 
-/// The branches below the line, with their heights.
+/// Returns the y position and ID of each other branch that is drawn.
 fn others(track: &Track, shown: u32) -> impl Iterator<Item = (usize, u32)> {
     let others = track.branches.iter().rev().filter(move |branch| branch.id != shown);
     others.take(BRANCHES_MAX).enumerate().map(|(row, branch)| (ROWS.0 + row * ROWS.1, branch.id))
@@ -181,7 +183,7 @@ struct StretchProps {
     zoom: UseStateHandle<Option<Scale>>,
 }
 
-/// What can be done with a stretch that was chosen, and the way back from one that is shown large.
+/// Renders the buttons for a selected time range, and the one that resets the zoom.
 #[component]
 fn TimeRange(props: &StretchProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -226,13 +228,13 @@ struct MarksProps {
     selected: Option<Key>,
 }
 
-/// Everything on the line that stays where it is.
+/// Renders the slider's static content: event markers, ticks, milestones and branches.
 #[component]
 fn Marks(props: &MarksProps) -> Html {
     let MarksProps { track, shown, scale, filter, selected } = props;
     let place = |at: Micros| format!("left:{:.2}%", scale.share(at) * 100.0);
     let has = |at: Micros| (0.0..=1.0).contains(&scale.share(at));
-    // What happened to pods stands above the line, the rest below; longer is what the selected object did.
+    // Pod events go above the line and others below. The selected object's markers are longer.
     let mut marks: [(String, f64); 3] = Default::default();
     for line in track.lines(*shown).filter(|line| has(line.at)) {
         if !filter.takes(line, selected.as_deref()) {
@@ -247,7 +249,7 @@ fn Marks(props: &MarksProps) -> Html {
         };
         let (d, last) = &mut marks[if own { 1 } else { 2 * usize::from(line.warning) }];
         let x = scale.share(line.at) * 1_000.0;
-        // Nobody tells apart what stands closer.
+        // Skip markers that are too close to tell apart.
         if x - *last >= 1.0 || d.is_empty() {
             d.push_str(&format!("M{x:.1} {from}v{long}"));
             *last = x;

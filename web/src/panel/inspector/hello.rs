@@ -1,4 +1,4 @@
-//! What there is to do, for somebody who has done nothing yet.
+//! The welcome panel, shown in the inspector while nothing is selected.
 
 use i18n::t;
 use protocol::{Kind, StatusIcon};
@@ -12,11 +12,11 @@ use crate::stage::focus;
 /// Properties of [`Hello`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct HelloProps {
-    /// A pod that somebody brings back.
+    /// The Pod to suggest deleting.
     pub victim: Option<AttrValue>,
 }
 
-/// The invitation.
+/// Renders the introduction and the suggested first steps.
 #[component]
 pub fn Hello(props: &HelloProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -64,7 +64,7 @@ pub fn Hello(props: &HelloProps) -> Html {
     }
 }
 
-/// The name of a pod that runs, is the user's, and has an owner that replaces it.
+/// Returns the name of a ready Pod in the default namespace that a controller would replace.
 pub fn deletable(board: &Board) -> Option<AttrValue> {
     let pods = board
         .children(None, Kind::Node)
@@ -76,7 +76,7 @@ pub fn deletable(board: &Board) -> Option<AttrValue> {
     };
     pods.map(|seat| &seat.item)
         .filter(|item| good(item))
-        // A client that asks the others is the worst to begin with.
+        // Prefer any other Pod to one that generates traffic.
         .min_by_key(|item| item.label.starts_with("client"))
         .map(|item| item.name.clone().into())
 }

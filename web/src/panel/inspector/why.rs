@@ -1,4 +1,4 @@
-//! "Why?": the sentence, what led to it, and what would help.
+//! The inspector's "Why?" tab: an explanation of the status, its causes and suggested fixes.
 
 use i18n::t;
 use protocol::{Cause, Command, FollowCommand, Help, Inspection, TimeCommand, Verdict, Written};
@@ -9,7 +9,7 @@ use crate::page::Bus;
 use crate::panel::follow::Follow;
 use crate::words::minutes;
 
-/// The first tab.
+/// Renders the "Why?" tab.
 pub fn why(seen: &Inspection, bus: &Bus) -> Html {
     let answer = &seen.answer;
     html! {
@@ -40,7 +40,7 @@ pub fn why(seen: &Inspection, bus: &Bus) -> Html {
     }
 }
 
-/// Who wrote the value that was asked about.
+/// Renders the origin of the value that the user clicked.
 pub fn written(written: &Written, bus: &Bus) -> Html {
     html! {
         <section class="written" role="status">
@@ -50,7 +50,7 @@ pub fn written(written: &Written, bus: &Bus) -> Html {
     }
 }
 
-/// What led to something; each time leads to its moment.
+/// Renders a chain of causes. Each timestamp is a link to that time.
 fn chain(causes: &[Cause], label: &'static str, bus: &Bus) -> Html {
     html! {
         <ol class="causes" aria-label={label}>{ for causes.iter().map(|cause| html! { <li>{ told(cause, bus) }</li> }) }</ol>
@@ -58,7 +58,7 @@ fn chain(causes: &[Cause], label: &'static str, bus: &Bus) -> Html {
 }
 
 fn refused(verdict: &Verdict, bus: &Bus) -> Html {
-    // "2 nodes" is no name.
+    // A summary such as "2 nodes" isn't a node name, so it gets no link.
     let key = (!verdict.node.contains(' ')).then(|| format!("node/{}", verdict.node));
     html! {
         <tr title={verdict.plugin.clone()}>
@@ -101,13 +101,13 @@ fn cure(help: &Help, bus: &Bus) -> Html {
 /// Properties of [`Run`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct RunProps {
-    /// The command line.
+    /// The command to show and run.
     pub line: AttrValue,
-    /// Runs it.
+    /// Called with the command on click.
     pub run: Callback<String>,
 }
 
-/// A command that a click runs in the terminal.
+/// Renders a command as a button that runs it in the terminal.
 #[component]
 pub fn Run(props: &RunProps) -> Html {
     let (run, line) = (props.run.clone(), props.line.clone());

@@ -1,4 +1,4 @@
-//! All lessons: the course in its order, the incidents, and what was done of them.
+//! The lesson list: the course, the incidents, practice exams and the user's progress.
 
 use std::rc::Rc;
 
@@ -15,20 +15,20 @@ use crate::panel::dialogs::Copy;
 use crate::rove::rove;
 use crate::{language, session};
 
-/// How many incidents an exam can have.
+/// The available exam lengths, in incidents.
 const EXAMS: [usize; 3] = [3, 5, 10];
 
 /// Properties of [`Course`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct CourseProps {
-    /// The lessons there are.
+    /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
-    /// The cluster of somebody else is looked at, of which nothing is kept.
+    /// Whether another user's cluster is being viewed, in which case nothing is saved.
     #[prop_or_default]
     pub visits: bool,
 }
 
-/// The list.
+/// Renders the lesson list.
 #[component]
 pub fn Course(props: &CourseProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -66,7 +66,7 @@ pub fn Course(props: &CourseProps) -> Html {
     }
 }
 
-/// The number of the day where the reader is, counted from 1970.
+/// Returns the number of days since 1970 in the user's time zone.
 fn today() -> usize {
     let now = js_sys::Date::new_0();
     ((now.get_time() / 6e4 - now.get_timezone_offset()) / 1_440.0) as usize
@@ -77,7 +77,8 @@ struct LanguagesProps {
     lessons: Rc<Vec<LessonCard>>,
 }
 
-/// The languages that some lesson speaks; the others stay as they are.
+/// Renders a button for each language that any lesson is translated into. Untranslated lessons stay
+/// in English.
 #[component]
 fn Languages(props: &LanguagesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -106,7 +107,7 @@ fn card_row(card: &LessonCard, done: bool, language: &str, (bus, visits): (&Bus,
     };
     let onclick =
         if visits { tell(bus, LessonCommand::Start(address)) } else { open(bus, &address) };
-    // What an incident is about is for the reader to find out.
+    // Hide an incident's concepts, which would give away the cause.
     let about =
         if card.incident { String::new() } else { format!(", {}", card.concepts.join(", ")) };
     html! {
@@ -122,7 +123,8 @@ fn card_row(card: &LessonCard, done: bool, language: &str, (bus, visits): (&Bus,
     }
 }
 
-/// Opens a lesson at its own address: there it is found as it was left, and the browser's Back button leads on from there.
+/// Returns a click handler that navigates to a lesson's URL, so that saved work is restored and the
+/// browser's Back button works.
 fn open(bus: &Bus, address: &str) -> Callback<MouseEvent> {
     let (hash, back) = (format!("{}{address}", session::LESSON), tell(bus, LessonCommand::Return));
     Callback::from(
@@ -130,7 +132,7 @@ fn open(bus: &Bus, address: &str) -> Callback<MouseEvent> {
     )
 }
 
-/// An exam to begin, and how the last one went.
+/// Renders the buttons that start an exam, and the result of the last one.
 #[component]
 fn Exams(props: &CourseProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -164,7 +166,7 @@ struct CarryProps {
     done: UseStateHandle<Vec<String>>,
 }
 
-/// The code that carries the marks to another computer.
+/// Renders the progress code, and the field for importing one from another computer.
 #[component]
 fn Carry(props: &CarryProps) -> Html {
     crate::language::use_language();

@@ -1,4 +1,5 @@
-//! An exam: some incidents one after the other, and a clock. The browser keeps it, so a reload is no way out.
+//! Practice exams: a timed series of incidents. The state is saved, so reloading doesn't reset the
+//! timer.
 
 use gloo_timers::callback::Interval;
 use i18n::t;
@@ -10,23 +11,24 @@ use crate::page::Bus;
 
 const KEPT: &str = "exam";
 
-/// An exam that runs or is over.
+/// A running or finished exam.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Exam {
-    /// When it began, and how long it may take, in seconds.
+    /// The start time in Unix seconds. `most` is the time limit in seconds.
     began: u64,
     most: u64,
-    /// How many were solved, and how many were left behind.
+    /// The number of incidents solved. `at` is the index of the current one.
     pub solved: usize,
     at: usize,
-    /// The incidents.
+    /// The names of the incidents, in order.
     pub names: Vec<String>,
-    /// How long it took, once it is over.
+    /// The seconds from the start until the last incident was finished or skipped.
     pub took: u64,
 }
 
 impl Exam {
-    /// Draws `count` incidents by a number.
+    /// Creates an exam of `count` random incidents. `number` is both the start time and the random
+    /// seed.
     pub fn draw(lessons: &[LessonCard], count: usize, number: u64) -> Exam {
         let mut left: Vec<&LessonCard> = lessons.iter().filter(|card| card.incident).collect();
         let mut chance = number;
@@ -43,7 +45,7 @@ impl Exam {
         exam
     }
 
-    /// The one that was left here.
+    /// Loads the saved exam.
     pub fn kept() -> Option<Exam> {
         Exam::read(&kept::get(KEPT)?)
     }
@@ -62,12 +64,12 @@ impl Exam {
         (at <= names.len()).then_some(Exam { began, most, solved, at, names, took })
     }
 
-    /// The incident that is to be solved now; none once it is over.
+    /// Returns the current incident, or `None` if the exam is over.
     pub fn now(&self) -> Option<&str> {
         self.names.get(self.at).map(String::as_str)
     }
 
-    /// Goes on to the next one.
+    /// Advances to the next incident, or ends the exam if time is up.
     fn go_on(&mut self, solved: bool, now: u64) {
         self.solved += usize::from(solved);
         self.took = now.saturating_sub(self.began);
@@ -75,12 +77,12 @@ impl Exam {
     }
 }
 
-/// The time of the computer in seconds.
+/// Returns the wall-clock time in Unix seconds.
 pub fn seconds() -> u64 {
     (js_sys::Date::now() / 1e3) as u64
 }
 
-/// Minutes and seconds.
+/// Formats seconds as `m:ss`.
 pub fn span(seconds: u64) -> String {
     format!("{}:{:02}", seconds / 60, seconds % 60)
 }
@@ -88,13 +90,13 @@ pub fn span(seconds: u64) -> String {
 /// Properties of [`Papers`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PapersProps {
-    /// The exam.
+    /// The running exam.
     pub exam: Exam,
-    /// The incident is repaired.
+    /// Whether the current incident is solved.
     pub solved: bool,
 }
 
-/// The foot of the panel during an exam: what is left of the time, and the way on.
+/// Renders the exam footer: the remaining time and the button to continue.
 #[component]
 pub fn Papers(props: &PapersProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");

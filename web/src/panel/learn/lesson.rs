@@ -1,4 +1,4 @@
-//! The lesson that runs: the open step, and at the foot of the panel the way on.
+//! The current lesson: the open step, with its navigation buttons in the footer.
 
 use std::rc::Rc;
 
@@ -18,21 +18,21 @@ use crate::stage::focus;
 /// Properties of [`Lesson`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonProps {
-    /// The lesson.
+    /// The lesson's state.
     pub lesson: Rc<LessonState>,
-    /// What is selected on the stage.
+    /// The selected object.
     pub selected: Option<Key>,
-    /// The class link that opened it.
+    /// The class link that opened the lesson.
     pub class: Option<ClassLink>,
-    /// The code to hand in, once it is made.
+    /// The submission code, once the worker has created it.
     pub handed: Option<Rc<str>>,
-    /// It is the lesson of somebody else, at which one only looks.
+    /// Whether another user's lesson is being viewed.
     pub visits: bool,
-    /// Somebody else of the class sits here.
+    /// Called when the user switches to another student.
     pub onleave: Callback<()>,
 }
 
-/// The lesson.
+/// Renders the current step and the lesson's controls.
 #[component]
 pub fn Lesson(props: &LessonProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -51,7 +51,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
             crate::lms::report_progress(*solved, *count);
         }
     });
-    // The button that led here is gone or means something else: the reader goes on at the new text.
+    // Move focus to the new step's text, because the button that was clicked is gone or has
+    // changed.
     use_effect_with((name.clone(), at), |_| focus(".lesson .prose"));
     let Some(step) = lesson.steps.get(at as usize) else { return Html::default() };
     let place = |at: u32| match at {
@@ -61,9 +62,9 @@ pub fn Lesson(props: &LessonProps) -> Html {
     };
     let exam = Exam::kept().filter(|exam| exam.now() == Some(&name));
     let locks = props.class.as_ref().map(|link| link.locks).unwrap_or_default();
-    // Everything is done but the question, which may stand below what is seen.
+    // Only the quiz is left, and it may be scrolled out of view.
     let asked = !step.done && step.quiz.is_some() && step.checks.iter().all(|check| check.done);
-    // Once there is a code, copying it is what one came for.
+    // Once there is a code, its Copy button becomes the primary one.
     let asks = lesson.done && props.handed.is_none();
     let shown = *helped == Some(at);
     let help = {
@@ -141,7 +142,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
     }
 }
 
-/// How somebody solved it, beside the shortest way.
+/// Compares the user's command count with the shortest solution. Returns `None` if they ran no
+/// commands.
 fn effort((own, shortest): (u32, u32)) -> Option<String> {
     (own > 0).then(|| t!("web-lesson-effort", count = own, shortest))
 }
@@ -158,8 +160,8 @@ fn checks(step: &StepState) -> Html {
     html! { <ul class="checks" aria-label={t!("web-lesson-checks")}>{ for step.checks.iter().map(check) }</ul> }
 }
 
-/// What the stage marks for the step, as far as it marks anything. The style sheet hides the signs that the diagram
-/// on the stage has no place for.
+/// Renders the legend for the step's goal markers. The style sheet hides entries that the current
+/// diagram doesn't show.
 fn signs(aims: &[GoalMarker]) -> Html {
     let missing = aims.iter().any(|aim| matches!(aim, GoalMarker::Missing { .. }));
     let wrong = aims.iter().any(|aim| matches!(aim, GoalMarker::Wrong(_)));
@@ -182,7 +184,8 @@ fn signs(aims: &[GoalMarker]) -> Html {
     }
 }
 
-/// A question that is answered here or on the stage, and what came of it.
+/// Renders a prediction, which is answered with a button or by selecting an object, and its
+/// outcome.
 fn prediction(predict: &Prediction, selected: Option<&Key>, bus: &Bus) -> Html {
     let is_open = predict.came.is_none() && predict.picked.is_none();
     let kind = format!("{}/", predict.pick);
@@ -198,7 +201,7 @@ fn prediction(predict: &Prediction, selected: Option<&Key>, bus: &Bus) -> Html {
         let say = tell(bus, LessonCommand::Predict(key.clone()));
         let onclick = Callback::from(move |event| {
             say.emit(event);
-            // The button goes, and the reader stays at the question.
+            // The clicked button disappears, so keep focus on the question.
             focus(".predict");
         });
         html! { <button key={key.clone()} type="button" {class} {onclick}>{ words }</button> }

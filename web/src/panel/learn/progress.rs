@@ -1,19 +1,20 @@
-//! Which lessons were done: the browser keeps their names, and a short code carries them to another computer.
+//! Tracks completed lessons in local storage, and encodes them as a short code for use on another
+//! computer.
 
 use protocol::LessonCard;
 
 use crate::kept;
 
-/// Digits that nobody takes for another one.
+/// Crockford's Base32 alphabet, which avoids look-alike characters.
 const DIGITS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 const KEPT: &str = "lessons";
 
-/// The names of the lessons that were done.
+/// Returns the names of the completed lessons.
 pub fn done() -> Vec<String> {
     kept::get(KEPT).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
 }
 
-/// Remembers more of them.
+/// Marks lessons as completed.
 pub fn add(names: impl IntoIterator<Item = String>) {
     let mut all = done();
     for name in names {
@@ -24,7 +25,7 @@ pub fn add(names: impl IntoIterator<Item = String>) {
     kept::set(KEPT, &all.join(" "));
 }
 
-/// The code of what was done: a bit for each number of a lesson, and a check digit.
+/// Encodes the completed lessons as one bit per lesson number, followed by a check digit.
 pub fn code(lessons: &[LessonCard], done: &[String]) -> String {
     let mut digits = Vec::new();
     for card in lessons.iter().filter(|card| done.contains(&card.name)) {
@@ -36,7 +37,7 @@ pub fn code(lessons: &[LessonCard], done: &[String]) -> String {
     digits.iter().map(|digit| char::from(DIGITS[*digit as usize])).collect()
 }
 
-/// The lessons that a code names; none if it was not copied as it is.
+/// Decodes a progress code into lesson names. Returns `None` if it has a typo.
 pub fn read(lessons: &[LessonCard], code: &str) -> Option<Vec<String>> {
     let letters = code.bytes().filter(u8::is_ascii_alphanumeric);
     let digit = |letter: u8| {
@@ -57,7 +58,7 @@ pub fn read(lessons: &[LessonCard], code: &str) -> Option<Vec<String>> {
     (*last == check_digit(digits)).then(|| names.collect())
 }
 
-/// Another one when a digit is wrong, or two are swapped.
+/// Computes a check digit that detects most wrong or swapped digits.
 fn check_digit(digits: &[u8]) -> u8 {
     let sum = digits.iter().fold(7_u32, |sum, digit| (sum * 3 + u32::from(*digit)) % 31);
     sum as u8

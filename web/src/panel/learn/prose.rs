@@ -1,4 +1,4 @@
-//! The texts of lessons on the page, with buttons for what they say can be done.
+//! Renders lesson text, including buttons for the commands and faults in it.
 
 use i18n::t;
 use protocol::{Block, Remedy, Span, UserAction};
@@ -7,13 +7,13 @@ use yew::prelude::*;
 use crate::clipboard::copy;
 use crate::page::Bus;
 
-/// A piece of prose.
+/// Renders a heading, paragraph, list or code block.
 pub fn block(block: &Block) -> Html {
     match block {
         Block::Heading(text) => html! { <h3>{ text }</h3> },
         Block::Paragraph(spans) => html! { <p>{ line(spans) }</p> },
         Block::List(items) => {
-            // A button that is all of its line needs no bullet.
+            // A list item that is only a button needs no bullet.
             let alone =
                 |item: &[Span]| matches!(item, [Span::Run(_) | Span::Do(..)]).then_some("alone");
             html! { <ul>{ for items.iter().map(|item| html! { <li class={alone(item)}>{ line(item) }</li> }) }</ul> }
@@ -25,7 +25,7 @@ pub fn block(block: &Block) -> Html {
     }
 }
 
-/// The pieces of a line.
+/// Renders inline spans.
 pub fn line(spans: &[Span]) -> Html {
     spans.iter().map(span).collect()
 }
@@ -51,7 +51,7 @@ fn span(span: &Span) -> Html {
     }
 }
 
-/// One thing of a solution: a button, or words alone where the page cannot do it.
+/// Renders one step of a solution as a button, or as text if the page can't perform it.
 pub fn remedy(remedy: &Remedy) -> Html {
     match &remedy.deed {
         Some(deed) => does(&remedy.text, deed.clone()),
@@ -69,7 +69,7 @@ struct DoesProps {
     deed: UserAction,
 }
 
-/// A button that does something, and has a tick once it was pressed.
+/// Renders a button that performs an action, and shows a check mark afterward.
 #[component]
 fn Does(props: &DoesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");

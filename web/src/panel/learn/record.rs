@@ -1,4 +1,5 @@
-//! A lesson that somebody writes by doing it: what was done in the open step, and its text.
+//! The lesson recorder, which shows the current step's recorded actions and a field for its
+//! instructions.
 
 use i18n::t;
 use protocol::{Command, RecordCommand, Recording};
@@ -10,18 +11,19 @@ use crate::page::{Act, Bus, Screen};
 use crate::stage::focus;
 use crate::{kept, session};
 
-/// Where the browser keeps what is typed into the two fields: the text with the number of its step, and the title.
+/// Storage key of the step's instructions, saved with the step number. `TITLE` holds the lesson
+/// title.
 const TEXT: &str = "step-text";
 const TITLE: &str = "lesson-title";
 
 /// Properties of [`Record`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct RecordProps {
-    /// How far it is.
+    /// The state of the recording.
     pub recording: Recording,
 }
 
-/// Begins a recording, with empty fields.
+/// Returns a click handler that clears the saved fields and starts recording.
 pub fn begin(bus: &Bus) -> Callback<MouseEvent> {
     let send = bus.send.clone();
     Callback::from(move |_| {
@@ -30,7 +32,7 @@ pub fn begin(bus: &Bus) -> Callback<MouseEvent> {
     })
 }
 
-/// The panel.
+/// Renders the recorder.
 #[component]
 pub fn Record(props: &RecordProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -39,7 +41,7 @@ pub fn Record(props: &RecordProps) -> Html {
     {
         let (title, act) = (title.clone(), bus.act.clone());
         use_effect_with((), move |()| {
-            // After a reload the page is at another screen.
+            // After a reload, the page starts in another mode.
             act.emit(Act::Screen(Screen::Learn));
             let typed = kept::get(TITLE).unwrap_or_default();
             title.cast::<HtmlInputElement>().into_iter().for_each(|field| field.set_value(&typed));

@@ -1,12 +1,12 @@
-//! What was typed before. The browser keeps it.
+//! The terminal's command history, saved in local storage.
 
-/// Lines that are kept.
+/// The maximum number of commands saved.
 const LINES_MAX: usize = 500;
 const STORE: &str = "orrery.history";
-/// Stands between lines in the browser's store, for a line may have several rows.
+/// Separates saved commands, which can contain newlines.
 const BETWEEN: char = '\u{1e}';
 
-/// What was typed before, and where one stands in it.
+/// The command history and the current position in it.
 #[derive(Default)]
 pub struct History {
     lines: Vec<String>,
@@ -15,7 +15,7 @@ pub struct History {
 }
 
 impl History {
-    /// What the browser has kept.
+    /// Loads the history from local storage.
     pub fn load() -> History {
         let text = storage().and_then(|storage| storage.get_item(STORE).ok().flatten());
         let text = text.unwrap_or_default();
@@ -24,14 +24,14 @@ impl History {
         History { at: lines.len(), lines, unfinished: String::new() }
     }
 
-    /// Has the browser keep it. Where it keeps nothing, the page does until it is closed.
+    /// Saves the history. If storage is unavailable, it lasts only until the page is closed.
     pub fn save(&self) {
         if let Some(storage) = storage() {
             let _ = storage.set_item(STORE, &self.lines.join(&BETWEEN.to_string()));
         }
     }
 
-    /// Adds a line; one that was typed before moves to the end.
+    /// Appends a command, removing any earlier duplicate.
     pub fn push(&mut self, line: &str) {
         if !line.is_empty() {
             self.lines.retain(|known| known != line);
@@ -43,7 +43,8 @@ impl History {
         self.unfinished.clear();
     }
 
-    /// The line before; `now` is what stands there and comes back at the end.
+    /// Returns the previous command. `now` is the unsent input, which is restored at the end of the
+    /// history.
     pub fn older(&mut self, now: &str) -> String {
         if self.at == self.lines.len() {
             self.unfinished = now.into();
@@ -52,13 +53,13 @@ impl History {
         self.here()
     }
 
-    /// The line after.
+    /// Returns the next command.
     pub fn newer(&mut self) -> String {
         self.at = (self.at + 1).min(self.lines.len());
         self.here()
     }
 
-    /// Lines that have all words of a text, the newest first.
+    /// Returns up to 50 commands that contain every word of `text`, newest first.
     pub fn search(&self, text: &str) -> Vec<String> {
         let words: Vec<String> = text.split_whitespace().map(str::to_lowercase).collect();
         let has = |line: &&String| words.iter().all(|word| line.to_lowercase().contains(word));

@@ -1,8 +1,12 @@
-//! What the terminal showed is there again after a reload.
+//! Saves the terminal's output and restores it after a reload.
 //!
-//! It is kept as records between U+001E, each a letter and its fields between U+001F: `t` begins the next tab, `$`, `!` and
-//! `#` a line that ended well, badly, or is an echo, `p` is a piece of its answer, `o` names the open tab. Other letters
-//! are passed over.
+//! Records are separated by U+001E and their fields by U+001F. The first field is a tag:
+//! - `t` starts the next tab.
+//! - `$`, `!` and `#` start a successful, failed or echoed command.
+//! - `p` is a piece of that command's output.
+//! - `o` gives the open tab.
+//!
+//! Unknown tags are ignored.
 
 use std::rc::Rc;
 
@@ -14,17 +18,18 @@ use crate::{kept, session};
 
 const RECORD: char = '\u{1e}';
 const FIELD: char = '\u{1f}';
-/// Bytes that are kept, the newest of each tab.
+/// The size limit in bytes, shared equally by the tabs. Each keeps its newest output.
 const BYTES_MAX: usize = 200_000;
 
-/// Keeps a terminal whenever the page goes out of sight, as it does before it is closed or loaded anew.
+/// Saves the terminal on `visibilitychange`, which also fires before the page is closed or
+/// reloaded.
 #[hook]
 pub fn use_kept(screen: Option<Rc<Screen>>) {
     let last = use_mut_ref(Rc::<Screen>::default);
     if let Some(screen) = screen {
         last.replace(screen);
     }
-    // A page on which nobody has typed leaves what another one has kept.
+    // An unused terminal must not overwrite what another browser tab saved.
     let used = use_mut_ref(|| false);
     *used.borrow_mut() |= !last.borrow().tab().entries.is_empty();
     let used = *used.borrow();
@@ -34,7 +39,7 @@ pub fn use_kept(screen: Option<Rc<Screen>>) {
     });
 }
 
-/// The terminal that was left at the address that the page has now.
+/// Loads the terminal output saved for the current URL and student.
 pub fn left() -> Option<Screen> {
     let hash = session::key();
     session::of(&hash, &kept::get(name(&hash))?).map(|text| read(&text))

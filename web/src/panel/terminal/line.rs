@@ -1,4 +1,4 @@
-//! The line that is typed: history, completion, search, and text for a program that reads.
+//! The terminal's input field: history, completion, search and stdin for running commands.
 
 use std::rc::Rc;
 
@@ -11,36 +11,36 @@ use super::history::History;
 use super::screen::{Choices, TerminalAct};
 use crate::page::{Act, Bus};
 
-/// Rows that the field grows to.
+/// The maximum height of the field, in rows.
 const ROWS_MAX: u32 = 8;
 
 /// Properties of [`Line`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LineProps {
-    /// The last answer to Tab.
+    /// The latest tab completions.
     pub choices: Rc<Choices>,
-    /// The line that waits for something to be typed, if there is one.
+    /// The ID of the command that is waiting for input, if any.
     pub reads: Option<u32>,
-    /// The lines that run.
+    /// The IDs of the running commands.
     pub running: Rc<[u32]>,
-    /// A line is about to be sent.
+    /// Called just before the input is sent.
     pub sends: Callback<()>,
 }
 
-/// What is offered above the line.
+/// The suggestion list above the input field.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Offer {
-    /// The text and a few words on it.
+    /// Each suggestion's text and description.
     all: Vec<(String, String)>,
-    /// Which one is marked.
+    /// The index of the highlighted suggestion.
     at: usize,
-    /// The byte from which on it takes the place of the line.
+    /// The byte offset from which a suggestion replaces the input.
     from: usize,
-    /// Past lines, not the answer to Tab.
+    /// Whether these are history matches instead of completions.
     past: bool,
 }
 
-/// The field and what it offers.
+/// Renders the input field and its suggestions.
 #[component]
 pub fn Line(props: &LineProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -80,7 +80,7 @@ pub fn Line(props: &LineProps) -> Html {
     let pick = |at: usize| {
         let (offer, field) = (offer.clone(), field.clone());
         Callback::from(move |event: MouseEvent| {
-            // The field keeps the focus.
+            // Keep focus in the field.
             event.prevent_default();
             if let Some(field) = field.cast::<HtmlTextAreaElement>() {
                 take(&field, &offer, at);
@@ -119,7 +119,7 @@ struct Keys<'a> {
 }
 
 impl Keys<'_> {
-    /// What a key does; none where it is the field's own.
+    /// Handles a key press and returns the new suggestions, or `None` to let the browser handle it.
     fn pressed(&self, event: &KeyboardEvent, offer: &Offer) -> Option<Offer> {
         let (key, text) = (event.key(), self.field.value());
         let open = !offer.all.is_empty();
@@ -180,7 +180,7 @@ impl Keys<'_> {
                 let all = found.map(|line| (line, String::new())).collect();
                 Some(Offer { all, past: true, ..Offer::default() })
             }
-            // With something marked it copies.
+            // With a selection, Ctrl-C copies instead.
             "c" if self.field.selection_start() == self.field.selection_end() => {
                 if text.is_empty() {
                     self.props
@@ -229,7 +229,7 @@ impl Keys<'_> {
         past.save();
     }
 
-    /// Asks the worker what could stand at the cursor.
+    /// Requests completions for the text before the cursor.
     fn ask(&self, text: &str) {
         let id = *self.asked.borrow() + 1;
         *self.asked.borrow_mut() = id;
@@ -238,7 +238,7 @@ impl Keys<'_> {
     }
 }
 
-/// What to offer of an answer to Tab: what all choices share is written at once.
+/// Inserts the completions' common prefix, and returns them as suggestions if there are several.
 fn answered(field: &HtmlTextAreaElement, choices: &Choices) -> Offer {
     let now = before(field);
     let Some(typed) = now.get(choices.from..) else { return Offer::default() };
@@ -255,14 +255,14 @@ fn answered(field: &HtmlTextAreaElement, choices: &Choices) -> Offer {
     Offer { all, from: choices.from, ..Offer::default() }
 }
 
-/// How all words begin.
+/// Returns the longest common prefix of `words`.
 fn common(words: &[&str]) -> String {
     let Some((first, rest)) = words.split_first() else { return String::new() };
     let shared = |(at, c): &(usize, char)| rest.iter().all(|word| word[*at..].starts_with(*c));
     first.char_indices().take_while(shared).map(|(_, c)| c).collect()
 }
 
-/// Puts an offered text where it belongs.
+/// Inserts the suggestion at index `at` into the field.
 fn take(field: &HtmlTextAreaElement, offer: &Offer, at: usize) {
     let Some((text, _)) = offer.all.get(at) else { return };
     if offer.past {
@@ -272,13 +272,13 @@ fn take(field: &HtmlTextAreaElement, offer: &Offer, at: usize) {
     insert(field, offer.from, &format!("{text}{end}"));
 }
 
-/// The text before the cursor.
+/// Returns the text before the cursor.
 fn before(field: &HtmlTextAreaElement) -> String {
     let place = field.selection_start().ok().flatten().unwrap_or(u32::MAX);
     up_to(&field.value(), place)
 }
 
-/// So many UTF-16 units of a text: the browser counts in them.
+/// Returns the first `units` UTF-16 code units of `text`. DOM offsets use these units.
 fn up_to(text: &str, units: u32) -> String {
     let mut left = units as usize;
     let fits = |c: &char| {
@@ -289,14 +289,14 @@ fn up_to(text: &str, units: u32) -> String {
     text.chars().take_while(fits).collect()
 }
 
-/// Replaces what stands between a byte and the cursor.
+/// Replaces the text between byte offset `from` and the cursor.
 fn insert(field: &HtmlTextAreaElement, from: usize, new: &str) {
     let (text, now) = (field.value(), before(field));
     let Some(kept) = now.get(..from) else { return };
     let head = format!("{kept}{new}");
     let place = head.encode_utf16().count() as u32;
     field.set_value(&format!("{head}{}", &text[now.len()..]));
-    // The place lies within the text.
+    // The offset is within the text, so this can't fail.
     let _ = field.set_selection_range(place, place);
     grow(field);
 }
@@ -306,13 +306,14 @@ fn write(field: &HtmlTextAreaElement, text: &str) {
     grow(field);
 }
 
-/// Gives the field as many rows as its text has.
+/// Resizes the field to fit its text, up to `ROWS_MAX`.
 fn grow(field: &HtmlTextAreaElement) {
     let rows = field.value().split('\n').count() as u32;
     field.set_rows(rows.min(ROWS_MAX));
 }
 
-/// Whether a shell would wait for more: an open quote, a here-document without its end, a backslash at the end.
+/// Returns whether a shell would wait for more input: an open quote, an unterminated here-document
+/// or a trailing backslash.
 fn is_unfinished(text: &str) -> bool {
     let (mut quote, mut escaped) = (None, false);
     let mut ends: Vec<String> = Vec::new();
@@ -350,7 +351,7 @@ fn is_unfinished(text: &str) -> bool {
     quote.is_some() || escaped || !ends.is_empty()
 }
 
-/// After Escape the next Tab leaves the field, so that nobody is caught in it.
+/// Tracks whether the next Tab leaves the field. Escape enables this, to avoid a keyboard trap.
 trait Leave {
     fn leaves(&self) -> bool;
     fn set_leaves(&self, leaves: bool);
@@ -362,7 +363,7 @@ impl Leave for HtmlTextAreaElement {
     }
 
     fn set_leaves(&self, leaves: bool) {
-        // The name of the attribute is valid.
+        // Fails only for an invalid attribute name.
         let _ = if leaves {
             self.set_attribute("data-leaves", "")
         } else {

@@ -1,92 +1,92 @@
-//! What the terminal shows: tabs of lines with their answers, and the one function that changes them.
+//! The terminal's state: tabs of commands and their output.
 
 use std::rc::Rc;
 
 use protocol::{Completion, FollowCommand, Key, Mention, Micros, TerminalMessage};
 
-/// Lines that a tab keeps.
+/// The maximum number of commands per tab.
 const LINES_MAX: usize = 200;
-/// Rows of an answer in one block. A block that is full never changes again, so it is drawn once.
+/// The number of output lines per block. A full block never changes, so it's rendered only once.
 pub const BLOCK_ROWS: usize = 100;
-/// Blocks that are kept of one answer, as of a watch that runs for long.
+/// The maximum number of blocks per command, which bounds long-running watches.
 const BLOCKS_MAX: usize = 50;
 
-/// A branch, and a moment of it.
+/// A branch ID and a simulated time on it.
 pub type When = (u32, Micros);
 
-/// A piece of an answer: text, or a name that selects its object.
+/// A span of command output.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Piece {
-    /// Text.
+    /// Plain text.
     Text(String),
-    /// A name.
+    /// An object's name and key. Clicking it selects the object.
     Name(String, Key),
-    /// The value of a field of an object.
+    /// A field's value, its object's key and the field's path.
     Value(String, Key, String),
 }
 
-/// Some rows of an answer.
+/// Up to [`BLOCK_ROWS`] lines of output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Block {
-    /// What stands in it.
+    /// The block's content.
     pub pieces: Vec<Piece>,
-    /// How many rows that is.
+    /// The number of complete lines.
     pub rows: usize,
 }
 
-/// A line with its answer.
+/// A command and its output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
-    /// Its number; 0 for an echo.
+    /// The command's ID, or 0 for an echo.
     pub id: u32,
-    /// What was typed, or the line that does the same as a click.
+    /// The command as typed, or the equivalent of a click.
     pub line: String,
-    /// Printed as an echo only.
+    /// Whether the command is only displayed, as the equivalent of a click.
     pub echo: bool,
-    /// The answer so far.
+    /// The output so far.
     pub blocks: Vec<Rc<Block>>,
-    /// Rows at its beginning that are no longer kept.
+    /// The number of lines discarded from the start of the output.
     pub dropped: usize,
-    /// It waits for something to be typed.
+    /// Whether the command is waiting for input.
     pub reads: bool,
-    /// Its exit code; none while it runs.
+    /// The exit code, or `None` while the command is running.
     pub code: Option<i32>,
-    /// What of it can be followed: a change, or else the last request that it sent.
+    /// What its Follow button follows: its change, or else its last request.
     pub follow: Option<FollowCommand>,
-    /// The branch and the moment at which it was typed; none if that was in another run.
+    /// When the command was entered, or `None` if that was in another run.
     pub when: Option<When>,
 }
 
-/// One of several terminals beside each other.
+/// A terminal tab.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tab {
-    /// What it is called; a number is used once.
+    /// The number on the tab. Numbers aren't reused.
     pub number: u32,
-    /// Lines and answers, oldest first.
+    /// The commands and their output, oldest first.
     pub entries: Vec<Rc<Entry>>,
 }
 
-/// What could take the place of the end of a line.
+/// The worker's response to a tab completion request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Choices {
-    /// The question's number.
+    /// The request's ID.
     pub id: u32,
-    /// The byte from which on the line is replaced.
+    /// The byte offset from which a completion replaces the input.
     pub from: usize,
-    /// The possible words.
+    /// The candidates.
     pub all: Vec<Completion>,
 }
 
-/// Everything that the terminal shows.
+/// The state of all terminal tabs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Screen {
-    /// The terminals; there is one at least.
+    /// The tabs. There is always at least one.
     pub tabs: Vec<Rc<Tab>>,
-    /// The place of the one that is shown.
+    /// The index of the open tab.
     pub open: usize,
-    /// The context and the namespace of the next line.
+    /// The kubectl context and namespace shown in the prompt.
     pub place: (String, String),
-    /// The last answer to Tab.
+    /// The latest tab completions.
     pub choices: Rc<Choices>,
     tabs_made: u32,
 }
@@ -104,33 +104,33 @@ impl Default for Screen {
     }
 }
 
-/// Something that changes what the terminal shows.
+/// A user action that changes the terminal.
 #[derive(Clone, Debug)]
 pub enum TerminalAct {
-    /// A line was sent.
+    /// Adds a command that was sent to the worker.
     Run {
-        /// Its number.
+        /// The command's ID.
         id: u32,
-        /// The line.
+        /// The command's text.
         line: String,
     },
-    /// The open tab is emptied.
+    /// Clears the open tab.
     Clear,
-    /// One more tab.
+    /// Opens a new tab.
     Add,
-    /// Another tab.
+    /// Switches to the tab at this index.
     Open(usize),
-    /// A tab goes, unless it is the only one.
+    /// Closes the tab at this index, unless it's the only one.
     Close(usize),
 }
 
 impl Screen {
-    /// The tab that is shown.
+    /// Returns the open tab.
     pub fn tab(&self) -> &Rc<Tab> {
         &self.tabs[self.open]
     }
 
-    /// Takes a message from the worker.
+    /// Applies a message from the worker.
     pub fn hear(&mut self, message: TerminalMessage, now: When) {
         match message {
             TerminalMessage::Printed { id, text, mentions, fresh, reads, code } => {
@@ -145,7 +145,7 @@ impl Screen {
                     }
                     entry.print(&text, &mentions);
                     entry.reads = reads;
-                    // Jobs in the background may still print after the line has ended.
+                    // Background jobs can still print after the command has exited.
                     entry.code = code.or(entry.code);
                 }
             }
@@ -162,12 +162,12 @@ impl Screen {
                     ..Entry::default()
                 });
             }
-            // The editor's.
+            // Handled by the editor.
             TerminalMessage::Edit { .. } => {}
         }
     }
 
-    /// A line did something that can be followed.
+    /// Sets what a command's Follow button follows. A change takes precedence over a request.
     pub fn leads(&mut self, id: u32, what: FollowCommand) {
         for tab in &mut self.tabs {
             let Some(at) = tab.entries.iter().position(|entry| entry.id == id) else { continue };
@@ -181,7 +181,7 @@ impl Screen {
         }
     }
 
-    /// Carries out what the person did.
+    /// Applies a user action.
     pub fn act(&mut self, act: TerminalAct, now: When) {
         match act {
             TerminalAct::Run { id, line } => {
@@ -207,7 +207,7 @@ impl Screen {
         }
     }
 
-    /// Nothing runs any more: the model is another one.
+    /// Marks all commands as finished, after the worker has been replaced.
     pub fn end_all(&mut self) {
         for entry in self.tabs.iter_mut().flat_map(|tab| &mut Rc::make_mut(tab).entries) {
             let entry = Rc::make_mut(entry);
@@ -216,14 +216,14 @@ impl Screen {
         }
     }
 
-    /// Another run begins, to which the moments of the lines mean nothing.
+    /// Clears the commands' timestamps, which are meaningless in a new run.
     pub fn forget_moments(&mut self) {
         for entry in self.tabs.iter_mut().flat_map(|tab| &mut Rc::make_mut(tab).entries) {
             Rc::make_mut(entry).when = None;
         }
     }
 
-    /// Adds a line to the open tab.
+    /// Appends a command to the open tab.
     pub(super) fn push(&mut self, entry: Entry) {
         let entries = &mut Rc::make_mut(&mut self.tabs[self.open]).entries;
         entries.push(Rc::new(entry));
@@ -233,12 +233,12 @@ impl Screen {
 }
 
 impl Entry {
-    /// Adds what was printed.
+    /// Appends output, turning each mention into a link.
     fn print(&mut self, text: &str, mentions: &[Mention]) {
         let mut at = 0;
         for mention in mentions {
             let (start, end) = (mention.start as usize, mention.end as usize);
-            // A place that does not fit the text is passed over: the text itself is never lost.
+            // Skip a mention with an invalid range. Its text is still printed.
             let (Some(before), Some(name)) = (text.get(at..start), text.get(start..end)) else {
                 continue;
             };
@@ -255,7 +255,7 @@ impl Entry {
         self.dropped += self.blocks.drain(..surplus).map(|block| block.rows).sum::<usize>();
     }
 
-    /// Adds a piece of what was printed.
+    /// Appends one span of output.
     pub(super) fn add(&mut self, piece: Piece) {
         match piece {
             Piece::Text(text) => self.text(&text),
@@ -279,7 +279,7 @@ impl Entry {
         }
     }
 
-    /// The block that is not full yet.
+    /// Returns the last block, starting a new one if it's full.
     fn block(&mut self) -> &mut Block {
         if self.blocks.last().is_none_or(|block| block.rows == BLOCK_ROWS) {
             self.blocks.push(Rc::default());
@@ -288,7 +288,7 @@ impl Entry {
     }
 }
 
-/// Everything that a tab shows, as text to copy.
+/// Returns commands and their output as plain text for copying.
 pub fn transcript(entries: &[Rc<Entry>]) -> String {
     let mut text = String::new();
     for entry in entries {
