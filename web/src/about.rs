@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::Kind;
 
 /// Returns a description of a component or diagram element, or an empty string if `kind` has none.
-pub fn does(kind: Kind) -> &'static str {
+pub fn description(kind: Kind) -> &'static str {
     match kind {
         Kind::Client => {
             t!("web-about-client")
@@ -36,7 +36,7 @@ pub fn does(kind: Kind) -> &'static str {
 }
 
 /// Returns what happens while a component is down, or an empty string if it can't be unplugged.
-pub fn without(kind: Kind) -> &'static str {
+pub fn outage_effect(kind: Kind) -> &'static str {
     match kind {
         Kind::ApiServer => {
             t!("web-about-api-server-down")

@@ -8,52 +8,54 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
-use crate::handed;
+use crate::autosave;
+use crate::canvas::{Canvas, focus};
+use crate::connection::{start_from_url, use_bus, use_commands};
+use crate::import;
 use crate::keys::{undoes, wants_terminal, wants_to_find};
-use crate::page::{Act, Bus, Dialog, Dock, Folds, Notice, Page, Phase, Screen, Sheet};
+use crate::page::{
+    Action, BottomTab, Bus, Dialog, MobilePanel, Notice, Page, PanelLayout, Phase, Screen,
+};
 use crate::panel::announce::Announce;
-use crate::panel::compare::{Differences, Twin};
+use crate::panel::bookmarks;
+use crate::panel::bottom_panel::BottomPanel;
+use crate::panel::compare::{ComparedCanvas, Differences};
 use crate::panel::count::counted;
 use crate::panel::crash::Crash;
 use crate::panel::dialogs::Dialogs;
-use crate::panel::dock::DockPanel;
 use crate::panel::editor::Editor;
 use crate::panel::events::Events;
 use crate::panel::faults;
-use crate::panel::follow::clicked;
+use crate::panel::follow::handle_remote_key;
 use crate::panel::header::Header;
+use crate::panel::history::HistoryBanner;
 use crate::panel::inspector::{Inspector, deletable};
 use crate::panel::learn::Learn;
-use crate::panel::moments;
-use crate::panel::outline::Outline;
-use crate::panel::past::Past;
-use crate::panel::rail::Rail;
-use crate::panel::talk::TalkBar;
+use crate::panel::object_tree::ObjectTree;
+use crate::panel::question::QuestionBar;
+use crate::panel::sidebar::Sidebar;
 use crate::panel::terminal::{self, Terminal};
 use crate::panel::traffic::Traffic;
 use crate::panel::visit::VisitBar;
-use crate::session;
-use crate::stage::{Stage, focus};
+use crate::presentation::Presentation;
 use crate::theme::{self, Theme};
 use crate::timeline::Timeline;
-use crate::tour::Tour;
-use crate::wire::{use_bus, use_commands, wanted};
 
 /// Renders the full application.
 #[component]
 pub fn App() -> Html {
     let page = use_reducer(|| {
-        let tour = Rc::new(Tour::left());
-        Page { folds: Folds::kept(), tour, ..Page::default() }
+        let presentation = Rc::new(Presentation::load());
+        Page { panels: PanelLayout::load(), presentation, ..Page::default() }
     });
     let bus = use_bus(&page);
     use_commands(&page, &bus);
     use_bench(&page);
-    use_everywhere(&bus);
-    use_palette(page.screen);
-    use_wall(&page, &bus);
-    use_tour(&page);
-    terminal::use_kept(page.guest.is_none().then(|| page.terminal.clone()));
+    use_global_handlers(&bus);
+    use_theme(page.screen);
+    use_present_mode(&page, &bus);
+    use_saved_bookmarks(&page);
+    terminal::use_saved_output(page.guest.is_none().then(|| page.terminal.clone()));
     let cluster = page.board(View::Cluster);
     let running = page.phase == Phase::Running;
     let presenting = page.screen == Screen::Present;
@@ -73,13 +75,13 @@ pub fn App() -> Html {
                     event.prevent_default();
                 }
             } else if event.ctrl_key() && event.key() == "`" {
-                act.emit(Act::Dock(Dock::Terminal));
+                act.emit(Action::BottomTab(BottomTab::Terminal));
                 focus("#command");
                 event.prevent_default();
             }
         })
     };
-    let Folds { dock, side, height } = page.folds;
+    let PanelLayout { bottom_collapsed, inspector_collapsed, height } = page.panels;
     let style = height.map(|height| format!("--dock-wish: {height}px"));
     let (screen, sheet) = match page.screen {
         Screen::Play => ("playing", page.sheet),
@@ -89,10 +91,10 @@ pub fn App() -> Html {
     let class = classes!(
         "desk",
         screen,
-        dock.then_some("dock-folded"),
-        side.then_some("side-folded"),
-        (page.dock == Dock::Editor).then_some("edits"),
-        sheet_class(sheet),
+        bottom_collapsed.then_some("dock-folded"),
+        inspector_collapsed.then_some("side-folded"),
+        (page.bottom_tab == BottomTab::Editor).then_some("edits"),
+        mobile_panel_class(sheet),
         page.look.is_some().then_some("past"),
         page.compared.is_some().then_some("compares")
     );
@@ -102,58 +104,58 @@ pub fn App() -> Html {
         <ContextProvider<Bus> context={bus.clone()}>
             <div class={classes!("app", presenting.then_some("present"), page.story.is_some().then_some("follows"),
                 ((page.talk.is_some() || page.guest.is_some()) && !presenting).then_some("talks"))} hidden={crashed}
-                {onkeydown} onclick={Callback::from(close_others)}>
+                {onkeydown} onclick={Callback::from(close_other_menus)}>
                 <Header version={page.version.clone()} screen={page.screen} outline={page.outline} faults={groups}
                     stopped={!page.reports.is_empty()} />
                 if let Some(visit) = page.guest.as_ref().filter(|_| !presenting) {
                     <VisitBar name={visit.name.clone()} />
                 } else if let Some(talk) = page.talk.clone().filter(|_| !presenting) {
-                    <TalkBar {talk} look={page.look.clone()} track={page.track.clone()} compares={page.compared.is_some()} />
+                    <QuestionBar {talk} look={page.look.clone()} track={page.track.clone()} is_comparing={page.compared.is_some()} />
                 }
                 <main {class} {style}>
                     if presenting {
                         <h1 class="unseen">{ page.view.row().title.text() }</h1>
                     }
-                    <Rail view={page.view} />
-                    <Outline board={cluster.clone()} selected={page.selected.clone()} open={page.outline} />
+                    <Sidebar view={page.view} />
+                    <ObjectTree board={cluster.clone()} selected={page.selected.clone()} open={page.outline} />
                     <section class="lesson" aria-label={t!("web-header-learn")} hidden={page.screen != Screen::Learn}>
                         <Learn lessons={page.lessons.clone()} lesson={page.lesson.clone()} selected={page.selected.clone()}
-                            recording={page.recording.clone()} handed={page.handed.clone()} visits={page.guest.is_some()} />
+                            recording={page.recording.clone()} submission={page.submission.clone()} is_viewing={page.guest.is_some()} />
                     </section>
                     if let Some(look) = page.look.clone() {
-                        <Past {look} at={page.at} track={page.track.clone()} compares={page.compared.is_some()} />
+                        <HistoryBanner {look} at={page.at} track={page.track.clone()} is_comparing={page.compared.is_some()} />
                     }
-                    <Stage view={page.view} board={page.board(page.view)} selected={page.selected.clone()}
-                        playing={page.clock.playing} {stop} {presenting} spot={page.spot} sight={page.sight} />
+                    <Canvas view={page.view} board={page.board(page.view)} selected={page.selected.clone()}
+                        playing={page.clock.playing} {stop} {presenting} spotlight={page.spotlight} sight={page.sight} />
                     if page.compared.is_some() {
-                        <Twin view={page.view} board={page.beside.clone()} names={names.clone()} selected={page.selected.clone()} />
+                        <ComparedCanvas view={page.view} board={page.beside.clone()} names={names.clone()} selected={page.selected.clone()} />
                     }
                     { notice(&page, &bus) }
-                    <Sheets {sheet} learning={page.screen == Screen::Learn} />
+                    <MobileTabs {sheet} learning={page.screen == Screen::Learn} />
                     <Inspector selected={page.selected.clone()} item={selected.and_then(|key| page.item(key))}
-                        inspection={page.inspection.clone()} written={page.written.clone()} folds={page.folds}
+                        inspection={page.inspection.clone()} written={page.written.clone()} panels={page.panels}
                         closer={selected.and_then(View::fitting).is_some_and(|view| view != page.view)}
-                        victim={if page.selected.is_none() { deletable(&cluster) } else { None }} />
-                    <DockPanel dock={page.dock} folds={page.folds} compares={page.compared.is_some()}>
+                        suggested_pod={if page.selected.is_none() { deletable(&cluster) } else { None }} />
+                    <BottomPanel bottom_tab={page.bottom_tab} panels={page.panels} is_comparing={page.compared.is_some()}>
                         <Terminal screen={page.terminal.clone()} {elsewhere} />
                         <Editor draft={page.draft.clone()} applied={page.applied.clone()} change={page.edited} />
                         <Traffic board={cluster} traces={page.traces.clone()} requests={page.requests} />
                         <Events track={page.track.clone()} at={page.at} branch={page.look.as_ref().map(|look| look.branch)}
                             filter={page.filter} selected={page.selected.clone()}
-                            open={page.dock == Dock::Events && !page.folds.dock} />
+                            open={page.bottom_tab == BottomTab::Events && !page.panels.bottom_collapsed} />
                         if let Some(compared) = page.compared.clone() {
                             <Differences {compared} {names} />
                         }
-                    </DockPanel>
+                    </BottomPanel>
                 </main>
                 <Timeline at={page.at} clock={page.clock} look={page.look.clone()} track={page.track.clone()} filter={page.filter} selected={page.selected.clone()}
-                    enabled={running} story={page.story.clone()} {headline} spot={page.spot} link={page.link.clone()}
-                    tour={page.tour.clone()} strays={page.strays()} />
+                    enabled={running} story={page.story.clone()} {headline} spotlight={page.spotlight} link={page.link.clone()}
+                    presentation={page.presentation.clone()} off_bookmark={page.off_bookmark()} />
             </div>
             <Announce log={page.log.clone()} logged={page.logged} />
             <Dialogs dialog={page.dialog} share={page.share.clone()} version={page.version.clone()}
                 about={selected.and_then(|key| page.item(key))} talk={page.talk.clone()} lessons={page.lessons.clone()}
-                view={page.view} teaches={page.lesson.is_some()} found={page.found.clone()}
+                view={page.view} has_lesson={page.lesson.is_some()} found={page.found.clone()}
                 report={page.reports.last().cloned()} />
             <Crash phase={page.phase.clone()} reports={page.reports.clone()} />
         </ContextProvider<Bus>>
@@ -166,19 +168,19 @@ pub fn close_menus() {
 }
 
 /// Closes every menu except the one that was clicked.
-fn close_others(event: MouseEvent) {
+fn close_other_menus(event: MouseEvent) {
     close_all_menus(event.target().and_then(|target| target.dyn_into().ok()).as_ref());
 }
 
-/// Closes every menu except the one that contains `but_around`. Returns whether any menu was open.
-fn close_all_menus(but_around: Option<&web_sys::Element>) -> bool {
+/// Closes every menu except the one that contains `except`. Returns whether any menu was open.
+fn close_all_menus(except: Option<&web_sys::Element>) -> bool {
     let document = web_sys::window().and_then(|window| window.document());
-    let own = but_around.and_then(|element| element.closest("details.menu").ok().flatten());
+    let kept_open = except.and_then(|element| element.closest("details.menu").ok().flatten());
     let open = document.and_then(|d| d.query_selector_all("details.menu[open]").ok());
     let Some(open) = open else { return false };
     for i in 0..open.length() {
         let menu = open.get(i).and_then(|node| node.dyn_into::<web_sys::Element>().ok());
-        if let Some(menu) = menu.filter(|menu| own.as_ref() != Some(menu)) {
+        if let Some(menu) = menu.filter(|menu| kept_open.as_ref() != Some(menu)) {
             // Fails only for an invalid attribute name.
             let _ = menu.remove_attribute("open");
         }
@@ -193,20 +195,20 @@ pub fn notice(page: &Page, bus: &Bus) -> Html {
     };
     let dismiss = {
         let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| act.emit(Act::Dismiss))
+        Callback::from(move |_: MouseEvent| act.emit(Action::Dismiss))
     };
     let undo = undo.map(|deed| {
         let bus = bus.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             bus.perform(&deed);
-            bus.act.emit(Act::Dismiss);
+            bus.act.emit(Action::Dismiss);
         });
         html! { <button type={t!("web-undo")} class="button" {onclick}>{ "Undo" }</button> }
     });
     let back = back.map(|back| {
         let (bus, words) = (bus.clone(), back.words());
         let onclick = Callback::from(move |_: MouseEvent| {
-            bus.act.emit(Act::Dismiss);
+            bus.act.emit(Action::Dismiss);
             back.go(&bus);
         });
         html! { <button type="button" class="button" {onclick}>{ words }</button> }
@@ -221,26 +223,26 @@ pub fn notice(page: &Page, bus: &Bus) -> Html {
     }
 }
 
-fn sheet_class(sheet: Sheet) -> &'static str {
+fn mobile_panel_class(sheet: MobilePanel) -> &'static str {
     match sheet {
-        Sheet::Why => "sheet-why",
-        Sheet::Dock => "sheet-dock",
-        Sheet::Diagrams => "sheet-diagrams",
-        Sheet::Lessons => "sheet-lessons",
+        MobilePanel::Why => "sheet-why",
+        MobilePanel::BottomTab => "sheet-dock",
+        MobilePanel::Diagrams => "sheet-diagrams",
+        MobilePanel::Lessons => "sheet-lessons",
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct SheetsProps {
-    sheet: Sheet,
+struct MobileTabsProps {
+    sheet: MobilePanel,
     learning: bool,
 }
 
 /// Renders the tabs that choose the panel below the diagram on a phone.
 #[component]
-fn Sheets(props: &SheetsProps) -> Html {
+fn MobileTabs(props: &MobileTabsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let tab = |sheet: Sheet, words: &'static str, does: Act| {
+    let tab = |sheet: MobilePanel, words: &'static str, does: Action| {
         let act = bus.act.clone();
         let onclick = Callback::from(move |_: MouseEvent| act.emit(does.clone()));
         let open = sheet == props.sheet;
@@ -251,17 +253,17 @@ fn Sheets(props: &SheetsProps) -> Html {
     };
     html! {
         <div class="sheets tabs" role="group" aria-label={t!("web-app-panels")}>
-            { tab(Sheet::Why, t!("web-app-tab-inspector"), Act::Sheet(Sheet::Why)) }
-            { tab(Sheet::Dock, t!("web-terminal"), Act::Sheet(Sheet::Dock)) }
-            { tab(Sheet::Diagrams, t!("web-diagrams"), Act::Sheet(Sheet::Diagrams)) }
-            { tab(Sheet::Lessons, t!("web-app-tab-lessons"), Act::Screen(Screen::Learn)) }
+            { tab(MobilePanel::Why, t!("web-app-tab-inspector"), Action::MobilePanel(MobilePanel::Why)) }
+            { tab(MobilePanel::BottomTab, t!("web-terminal"), Action::MobilePanel(MobilePanel::BottomTab)) }
+            { tab(MobilePanel::Diagrams, t!("web-diagrams"), Action::MobilePanel(MobilePanel::Diagrams)) }
+            { tab(MobilePanel::Lessons, t!("web-app-tab-lessons"), Action::Screen(Screen::Learn)) }
         </div>
     }
 }
 
 /// Uses the projector theme in Present mode, and the user's theme otherwise.
 #[hook]
-fn use_palette(screen: Screen) {
+fn use_theme(screen: Screen) {
     use_effect_with(screen, |screen| match screen {
         Screen::Present => theme::show(Theme::Projector),
         _ => theme::show(theme::current()),
@@ -270,14 +272,14 @@ fn use_palette(screen: Screen) {
 
 /// On entering Present mode, focuses the diagram and requests a share link for the audience.
 #[hook]
-fn use_wall(page: &UseReducerHandle<Page>, bus: &Bus) {
-    let (bus, tour) = (bus.clone(), page.tour.clone());
+fn use_present_mode(page: &UseReducerHandle<Page>, bus: &Bus) {
+    let (bus, presentation) = (bus.clone(), page.presentation.clone());
     use_effect_with(page.screen, move |screen| {
         if *screen == Screen::Present {
             bus.send.emit(Command::Share { from_start: false });
             // Resume the presentation at its current bookmark.
-            if tour.at.is_some() {
-                moments::go(&bus, &tour, tour.at);
+            if presentation.at.is_some() {
+                bookmarks::go(&bus, &presentation, presentation.at);
             }
             focus(".stage [role=application]");
         }
@@ -286,24 +288,28 @@ fn use_wall(page: &UseReducerHandle<Page>, bus: &Bus) {
 
 /// Saves the bookmarks so that they survive a reload.
 #[hook]
-fn use_tour(page: &UseReducerHandle<Page>) {
+fn use_saved_bookmarks(page: &UseReducerHandle<Page>) {
     let page = page.clone();
-    use_effect_with((page.phase == Phase::Running, page.tour.clone()), move |(running, tour)| {
-        if *running && page.guest.is_none() {
-            tour.keep(|named| page.track.is_on(page.track.runs, named.branch, named.at));
-        }
-    });
+    use_effect_with(
+        (page.phase == Phase::Running, page.presentation.clone()),
+        move |(running, presentation)| {
+            if *running && page.guest.is_none() {
+                presentation
+                    .keep(|named| page.track.is_on(page.track.runs, named.branch, named.at));
+            }
+        },
+    );
 }
 
 /// Listens for a window event while the component is mounted.
 #[hook]
-pub fn use_heard(name: &'static str, hear: impl Fn(Event) + 'static) {
-    use_heard_while(true, name, hear);
+pub fn use_window_event(name: &'static str, hear: impl Fn(Event) + 'static) {
+    use_window_event_while(true, name, hear);
 }
 
 /// Listens for a window event while `on` is true.
 #[hook]
-pub fn use_heard_while(on: bool, name: &'static str, hear: impl Fn(Event) + 'static) {
+pub fn use_window_event_while(on: bool, name: &'static str, hear: impl Fn(Event) + 'static) {
     use_effect_with(on, move |on| {
         let closure = Closure::<dyn Fn(Event)>::new(hear);
         let window = web_sys::window().filter(|_| *on);
@@ -323,37 +329,39 @@ pub fn use_heard_while(on: bool, name: &'static str, hear: impl Fn(Event) + 'sta
 
 /// Installs the window-wide handlers: shortcuts, clicks on counts, URL changes, paste and drop.
 #[hook]
-fn use_everywhere(bus: &Bus) {
-    let own = bus.clone();
-    use_heard("pointerdown", move |event: Event| {
+fn use_global_handlers(bus: &Bus) {
+    let handler_bus = bus.clone();
+    use_window_event("pointerdown", move |event: Event| {
         if let Some((key, count)) = counted(&event) {
-            own.who(&key, &Value::Named(count));
+            handler_bus.who(&key, &Value::Named(count));
         }
     });
     let (act, send) = (bus.act.clone(), bus.send.clone());
-    use_heard("keydown", move |event: Event| {
+    use_window_event("keydown", move |event: Event| {
         let Some(key) = event.dyn_ref::<KeyboardEvent>() else { return };
         if wants_terminal(key) {
-            act.emit(Act::Dock(Dock::Terminal));
+            act.emit(Action::BottomTab(BottomTab::Terminal));
             focus("#command");
         } else if wants_to_find(key) {
-            act.emit(Act::Dialog(Some(Dialog::Find)));
+            act.emit(Action::Dialog(Some(Dialog::Find)));
         } else if let Some(command) = undoes(key) {
             send.emit(Command::Time(command));
-        } else if !clicked(key) {
+        } else if !handle_remote_key(key) {
             return;
         }
         event.prevent_default();
     });
-    let own = bus.clone();
-    use_heard("hashchange", move |_| {
-        let left = session::left();
+    let handler_bus = bus.clone();
+    use_window_event("hashchange", move |_| {
+        let left = autosave::saved_run();
         if left.is_some() {
-            own.act.emit(Act::Resumed(None));
+            handler_bus.act.emit(Action::Resumed(None));
         }
-        own.send.emit(Command::Boot { start: left.map_or_else(wanted, Start::Share) });
+        handler_bus
+            .send
+            .emit(Command::Boot { start: left.map_or_else(start_from_url, Start::Share) });
     });
-    handed::use_handed(bus);
+    import::use_import(bus);
 }
 
 /// Exposes the benchmark result to browser automation as `window.__bench`.

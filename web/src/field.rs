@@ -37,8 +37,8 @@ pub struct FieldProps {
 /// Renders the input.
 #[component]
 pub fn Field(props: &FieldProps) -> Html {
-    let own = use_node_ref();
-    let field = props.field.clone().unwrap_or(own);
+    let fallback_ref = use_node_ref();
+    let field = props.field.clone().unwrap_or(fallback_ref);
     {
         // Set the value in an effect, because Yew would reset a `value` attribute on every render.
         let field = field.clone();

@@ -6,19 +6,19 @@ use i18n::t;
 use protocol::{Action, Command, Stop, UserAction};
 use yew::prelude::*;
 
-use crate::app::{notice, use_heard};
-use crate::mark::Symbol;
+use crate::app::{notice, use_window_event};
+use crate::canvas::Canvas;
+use crate::connection::{start_from_url, use_bus, use_commands};
+use crate::display::moment;
 use crate::page::{Bus, Page, Phase};
 use crate::panel::crash::Crash;
 use crate::panel::faults;
 use crate::panel::inspector::button;
-use crate::stage::Stage;
+use crate::status_icon::Symbol;
 use crate::timeline::play;
-use crate::wire::{use_bus, use_commands, wanted};
-use crate::words::moment;
 
 /// Read-only kubectl commands. A figure has no terminal to show their output.
-const ASKS: [&str; 6] = ["logs", "describe", "get", "events", "auth", "top"];
+const READ_ONLY_VERBS: [&str; 6] = ["logs", "describe", "get", "events", "auth", "top"];
 
 /// Renders the embedded figure.
 #[component]
@@ -27,23 +27,23 @@ pub fn Figure() -> Html {
     let bus = use_bus(&page);
     use_commands(&page, &bus);
     let send = bus.send.clone();
-    use_heard("hashchange", move |_| send.emit(Command::Boot { start: wanted() }));
+    use_window_event("hashchange", move |_| send.emit(Command::Boot { start: start_from_url() }));
     let (view, board) = (page.view, page.board(page.view));
     let answer = board.answer.clone();
     html! {
         <ContextProvider<Bus> context={bus.clone()}>
             <main class="embedded" data-view={view.row().name} hidden={matches!(page.phase, Phase::Crashed(_) | Phase::Lost(_))}>
                 <h1 class="headline"><Symbol mark={answer.mark} /><span>{ &answer.text }</span></h1>
-                <Stage {view} {board} selected={page.selected.clone()} playing={page.clock.playing} stop={None::<Stop>}
-                    presenting=false spot=false whole=true />
+                <Canvas {view} {board} selected={page.selected.clone()} playing={page.clock.playing} stop={None::<Stop>}
+                    presenting=false spotlight=false whole=true />
                 <div class="plinth" role="group" aria-label={t!("web-figure-controls")}>
                     { play(page.clock.playing, page.phase != Phase::Running, &bus) }
                     <output class="time" aria-label={t!("web-timeline-clock")}>{ moment(page.at) }</output>
                     <span class={classes!("deeds", page.selected.is_none().then_some("help"))}>
-                        { for deeds(&page).iter().map(|action| button(action, false, &bus)) }
+                        { for actions(&page).iter().map(|action| button(action, false, &bus)) }
                     </span>
                     <span class="space"></span>
-                    { way_out(view.row().name) }
+                    { full_app_link(view.row().name) }
                 </div>
                 { notice(&page, &bus) }
             </main>
@@ -53,7 +53,7 @@ pub fn Figure() -> Html {
 }
 
 /// Renders the link to the full application. On click, `frame.js` updates it to the current state.
-fn way_out(name: &str) -> Html {
+fn full_app_link(name: &str) -> Html {
     let hash = web_sys::window().and_then(|window| window.location().hash().ok());
     let href = format!("./?show={name}{}", hash.unwrap_or_default());
     html! {
@@ -66,7 +66,7 @@ fn way_out(name: &str) -> Html {
 
 /// Returns the actions for the selected object, or the suggested fixes if nothing is selected.
 /// Keeps at most two: the first (the most useful) and the last (the most destructive).
-fn deeds(page: &Page) -> Vec<Action> {
+fn actions(page: &Page) -> Vec<Action> {
     let Some(key) = page.selected.as_deref() else {
         let help = page.board(page.view).answer.help.clone().into_iter().map(|help| Action {
             label: help.label,
@@ -74,15 +74,15 @@ fn deeds(page: &Page) -> Vec<Action> {
             expect: String::new(),
             undo: None,
         });
-        return ends(help.collect());
+        return first_and_last(help.collect());
     };
     let seen = page.inspection.as_ref().filter(|seen| !seen.gone);
     let of_part = || page.item(key).map(|item| faults::of(&item)).unwrap_or_default();
-    ends(seen.map_or_else(of_part, |seen| seen.actions.clone()))
+    first_and_last(seen.map_or_else(of_part, |seen| seen.actions.clone()))
 }
 
-fn ends(mut actions: Vec<Action>) -> Vec<Action> {
-    actions.retain(|action| !matches!(&action.deed, UserAction::Run(line) if only_asks(line)));
+fn first_and_last(mut actions: Vec<Action>) -> Vec<Action> {
+    actions.retain(|action| !matches!(&action.deed, UserAction::Run(line) if is_read_only(line)));
     if actions.len() > 2 {
         actions.drain(1..actions.len() - 1);
     }
@@ -90,9 +90,10 @@ fn ends(mut actions: Vec<Action>) -> Vec<Action> {
 }
 
 /// Returns whether `line` is a read-only kubectl command.
-pub fn only_asks(line: &str) -> bool {
+pub fn is_read_only(line: &str) -> bool {
     let mut words = line.split_whitespace();
-    words.next() == Some("kubectl") && words.next().is_some_and(|verb| ASKS.contains(&verb))
+    words.next() == Some("kubectl")
+        && words.next().is_some_and(|verb| READ_ONLY_VERBS.contains(&verb))
 }
 
 #[cfg(test)]
@@ -107,17 +108,17 @@ mod tests {
             expect: String::new(),
             undo: None,
         };
-        let shown = ends(lines.iter().map(action).collect());
+        let shown = first_and_last(lines.iter().map(action).collect());
         assert_eq!(shown.iter().map(|action| action.label.as_str()).collect::<Vec<_>>(), want);
     }
 
     #[test]
-    fn what_only_prints_has_no_button() {
+    fn read_only_commands_get_no_button() {
         check(&["kubectl logs web", "kubectl delete pod web"], &["kubectl delete pod web"]);
         check(&["kubectl get pods"], &[]);
     }
     #[test]
-    fn of_many_the_first_and_the_last_are_there() {
+    fn keeps_the_first_and_last_action() {
         let scale = "kubectl scale deployment web --replicas=4";
         check(
             &[scale, "kubectl label pod web a=b", "kubectl delete pod web"],

@@ -5,7 +5,7 @@ use protocol::{Clock, Command, TimeCommand};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent};
 
-use crate::kept;
+use crate::storage;
 
 /// The direction of an arrow key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub enum Move {
 
 /// A playback shortcut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Hand {
+pub enum Playback {
     /// Plays or pauses.
     Toggle,
     /// Steps to the next event.
@@ -31,21 +31,21 @@ pub enum Hand {
     Back,
 }
 
-impl Hand {
+impl Playback {
     /// Returns the worker command for this shortcut.
     pub fn command(self, playing: bool) -> Command {
         Command::Clock(match self {
-            Hand::Toggle if playing => Clock::Pause,
-            Hand::Toggle => Clock::Play,
-            Hand::Step => Clock::Step,
-            Hand::Back => return Command::Time(TimeCommand::Event { back: true, about: None }),
+            Playback::Toggle if playing => Clock::Pause,
+            Playback::Toggle => Clock::Play,
+            Playback::Step => Clock::Step,
+            Playback::Back => return Command::Time(TimeCommand::Event { back: true, about: None }),
         })
     }
 }
 
 /// A shortcut that works while the diagram has focus.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StageKey {
+pub enum Shortcut {
     /// Selects the neighboring item.
     Go(Move),
     /// Selects the parent item.
@@ -67,9 +67,9 @@ pub enum StageKey {
     /// Opens the Traffic tab.
     Trace,
     /// Focuses the object tree.
-    Outline,
+    ObjectTree,
     /// Opens the selected object's diagram.
-    Closer,
+    OpenDiagram,
     /// Zooms in (1), out (-1) or to fit (0).
     Zoom(i32),
     /// Shows the list of shortcuts.
@@ -77,14 +77,14 @@ pub enum StageKey {
     /// Opens the diagram group with this zero-based index.
     Diagram(usize),
     /// Controls playback.
-    Time(Hand),
+    Time(Playback),
     /// Speeds the clock up (1) or slows it down (-1).
     Speed(i32),
 }
 
 /// Returns the shortcut for a key press, or `None` if the browser should handle it.
-pub fn stage_key(event: &KeyboardEvent) -> Option<StageKey> {
-    meaning(&plain_key(event)?)
+pub fn shortcut_for(event: &KeyboardEvent) -> Option<Shortcut> {
+    parse_key(&plain_key(event)?)
 }
 
 /// Returns the pressed key, unless Ctrl, Meta or Alt is held or it's a disabled single-key
@@ -92,8 +92,8 @@ pub fn stage_key(event: &KeyboardEvent) -> Option<StageKey> {
 pub fn plain_key(event: &KeyboardEvent) -> Option<String> {
     let key = event.key();
     let single = key.chars().count() == 1 && key != " ";
-    let own = event.ctrl_key() || event.meta_key() || event.alt_key() || (single && !enabled());
-    (!own).then_some(key)
+    let ignored = event.ctrl_key() || event.meta_key() || event.alt_key() || (single && !enabled());
+    (!ignored).then_some(key)
 }
 
 /// Returns the undo or redo command for Ctrl-Z or Ctrl-Shift-Z outside a text field.
@@ -127,43 +127,43 @@ const SETTING: &str = "single-keys";
 
 /// Returns whether single-key shortcuts are enabled. They can interfere with speech input.
 pub fn enabled() -> bool {
-    kept::get(SETTING).as_deref() != Some("off")
+    storage::get(SETTING).as_deref() != Some("off")
 }
 
 /// Enables or disables single-key shortcuts, and saves the choice.
 pub fn set_enabled(on: bool) {
-    kept::set(SETTING, if on { "on" } else { "off" });
+    storage::set(SETTING, if on { "on" } else { "off" });
 }
 
-fn meaning(key: &str) -> Option<StageKey> {
+fn parse_key(key: &str) -> Option<Shortcut> {
     Some(match key {
-        "ArrowLeft" => StageKey::Go(Move::Left),
-        "ArrowRight" => StageKey::Go(Move::Right),
-        "ArrowUp" => StageKey::Go(Move::Up),
-        "ArrowDown" => StageKey::Go(Move::Down),
-        "o" => StageKey::Owner,
-        "i" => StageKey::Child,
-        "Enter" => StageKey::Inspect,
-        "Escape" => StageKey::Close,
-        "b" => StageKey::Break,
-        "t" => StageKey::Trace,
-        "n" => StageKey::Follow,
-        "p" => StageKey::Present,
-        "m" => StageKey::Name,
-        "f" => StageKey::Outline,
-        "d" => StageKey::Closer,
-        "+" | "=" => StageKey::Zoom(1),
-        "-" => StageKey::Zoom(-1),
-        "0" => StageKey::Zoom(0),
-        "?" => StageKey::Help,
-        " " => StageKey::Time(Hand::Toggle),
-        "." => StageKey::Time(Hand::Step),
-        "," => StageKey::Time(Hand::Back),
-        "[" => StageKey::Speed(-1),
-        "]" => StageKey::Speed(1),
+        "ArrowLeft" => Shortcut::Go(Move::Left),
+        "ArrowRight" => Shortcut::Go(Move::Right),
+        "ArrowUp" => Shortcut::Go(Move::Up),
+        "ArrowDown" => Shortcut::Go(Move::Down),
+        "o" => Shortcut::Owner,
+        "i" => Shortcut::Child,
+        "Enter" => Shortcut::Inspect,
+        "Escape" => Shortcut::Close,
+        "b" => Shortcut::Break,
+        "t" => Shortcut::Trace,
+        "n" => Shortcut::Follow,
+        "p" => Shortcut::Present,
+        "m" => Shortcut::Name,
+        "f" => Shortcut::ObjectTree,
+        "d" => Shortcut::OpenDiagram,
+        "+" | "=" => Shortcut::Zoom(1),
+        "-" => Shortcut::Zoom(-1),
+        "0" => Shortcut::Zoom(0),
+        "?" => Shortcut::Help,
+        " " => Shortcut::Time(Playback::Toggle),
+        "." => Shortcut::Time(Playback::Step),
+        "," => Shortcut::Time(Playback::Back),
+        "[" => Shortcut::Speed(-1),
+        "]" => Shortcut::Speed(1),
         _ => {
             let digit = key.parse::<usize>().ok().filter(|n| (1..=9).contains(n))?;
-            StageKey::Diagram(digit - 1)
+            Shortcut::Diagram(digit - 1)
         }
     })
 }
@@ -202,26 +202,26 @@ pub const HELP: [(&str, Message); 26] = [
 mod tests {
     use super::*;
 
-    fn check(key: &str, want: Option<StageKey>) {
-        assert_eq!(meaning(key), want, "{key}");
+    fn check(key: &str, want: Option<Shortcut>) {
+        assert_eq!(parse_key(key), want, "{key}");
     }
 
     #[test]
     fn digits_choose_diagrams() {
-        check("1", Some(StageKey::Diagram(0)));
-        check("9", Some(StageKey::Diagram(8)));
-        check("0", Some(StageKey::Zoom(0)));
+        check("1", Some(Shortcut::Diagram(0)));
+        check("9", Some(Shortcut::Diagram(8)));
+        check("0", Some(Shortcut::Zoom(0)));
     }
     #[test]
     fn space_comma_and_dot_move_time() {
-        check(" ", Some(StageKey::Time(Hand::Toggle)));
-        check(".", Some(StageKey::Time(Hand::Step)));
-        check(",", Some(StageKey::Time(Hand::Back)));
-        assert_eq!(Hand::Toggle.command(true), Command::Clock(Clock::Pause));
-        assert_eq!(Hand::Toggle.command(false), Command::Clock(Clock::Play));
+        check(" ", Some(Shortcut::Time(Playback::Toggle)));
+        check(".", Some(Shortcut::Time(Playback::Step)));
+        check(",", Some(Shortcut::Time(Playback::Back)));
+        assert_eq!(Playback::Toggle.command(true), Command::Clock(Clock::Pause));
+        assert_eq!(Playback::Toggle.command(false), Command::Clock(Clock::Play));
     }
     #[test]
-    fn tab_stays_with_the_browser() {
+    fn ignores_browser_keys() {
         check("Tab", None);
         check("F5", None);
     }

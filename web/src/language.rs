@@ -8,8 +8,8 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
-use crate::kept;
 use crate::page::Bus;
+use crate::storage;
 
 /// Each language's code and its name in that language. English, which is compiled in, has no code.
 pub const LANGUAGES: [(&str, &str); 2] = [("", "English"), ("de", "Deutsch")];
@@ -24,7 +24,7 @@ thread_local! {
 
 /// Returns the code of the language that the user chose earlier, unless it's English.
 pub fn saved() -> Option<String> {
-    kept::get(STORAGE_KEY).filter(|code| !code.is_empty())
+    storage::get(STORAGE_KEY).filter(|code| !code.is_empty())
 }
 
 /// Returns the concatenated catalogs of the current language. Empty for English.
@@ -46,7 +46,7 @@ pub fn switch(code: AttrValue, done: Callback<Option<AttrValue>>) {
         }
         match &catalogs {
             Some(catalogs) => {
-                kept::set(STORAGE_KEY, &code);
+                storage::set(STORAGE_KEY, &code);
                 activate(&code, catalogs);
             }
             None => activate("", ""),

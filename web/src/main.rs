@@ -2,37 +2,37 @@
 //! commands.
 //!
 //! It has no Kubernetes logic. [`page`] holds the state, the `diagram` crate computes the layout,
-//! and [`stage`] and [`panel`] render the interface.
+//! and [`canvas`] and [`panel`] render the interface.
 
 mod about;
-mod address;
 mod app;
-mod back;
+mod autosave;
 mod board;
-mod breath;
+mod canvas;
 mod clipboard;
+mod connection;
+mod display;
 mod field;
 mod figure;
-mod handed;
-mod kept;
+mod frame_pacing;
+mod import;
 mod keys;
 mod language;
-mod link;
 mod lms;
-mod mark;
+mod notice_action;
 mod page;
 mod panel;
-mod pick;
-mod rove;
-mod session;
-mod stage;
+mod presentation;
+mod query;
+mod roving_tabindex;
+mod select;
+mod status_icon;
+mod storage;
 mod student;
 mod theme;
 mod timeline;
-mod tour;
 mod track;
-mod wire;
-mod words;
+mod worker_handle;
 
 i18n::catalog!(
     "..",
@@ -45,12 +45,12 @@ i18n::catalog!(
 );
 
 fn main() {
-    if address::is_figure() {
+    if query::is_figure() {
         // The host page chooses the theme.
         yew::Renderer::<figure::Figure>::new().render();
         return;
     }
-    session::migrate();
+    autosave::migrate();
     theme::show(theme::current());
     yew::Renderer::<app::App>::new().render();
 }

@@ -6,20 +6,20 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use protocol::{
-    Action, AppliedLine, ClockState, Compared, Found, GridOptions, Inspection, Item, Key,
-    LessonCard, LessonState, LogLine, Look, Message, Micros, Moment, Problem, Recording, Requests,
-    Speed, Story, Subscription, Talk, TimeCommand, Trace, UserAction, Value, View, Written,
+    AppliedLine, ClockState, Compared, Found, GridOptions, Inspection, Item, Key, LessonCard,
+    LessonState, LogLine, Look, Message, Micros, Moment, Problem, Recording, Requests, Speed,
+    Story, Subscription, Talk, TimeCommand, Trace, UserAction, Value, View, Written,
 };
 use yew::{AttrValue, Callback};
 
-use crate::back::Back;
+use crate::autosave::SaveSlot;
 use crate::board::Board;
-use crate::kept;
+use crate::notice_action::NoticeAction;
 use crate::panel::crash::Report;
-use crate::panel::terminal::{self, TerminalAct};
+use crate::panel::terminal::{self, TerminalAction};
 use crate::panel::visit::{Guest, Visit};
-use crate::session::Left;
-use crate::tour::Tour;
+use crate::presentation::Presentation;
+use crate::storage;
 use crate::track::{Filter, Track};
 
 /// The state of the simulator worker.
@@ -37,7 +37,7 @@ pub enum Phase {
 
 /// A tab of the bottom panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Dock {
+pub enum BottomTab {
     /// The terminal.
     Terminal,
     /// The YAML editor.
@@ -63,11 +63,11 @@ pub enum Screen {
 
 /// The panel shown below the diagram on a phone. Larger screens show all of them at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sheet {
+pub enum MobilePanel {
     /// The inspector.
     Why,
     /// The bottom panel.
-    Dock,
+    BottomTab,
     /// The diagram sidebar.
     Diagrams,
     /// The lesson panel.
@@ -76,39 +76,44 @@ pub enum Sheet {
 
 /// Which panels are collapsed, and the height of the bottom panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Folds {
+pub struct PanelLayout {
     /// Whether the bottom panel is collapsed to a single prompt line.
-    pub dock: bool,
+    pub bottom_collapsed: bool,
     /// Whether the inspector is collapsed.
-    pub side: bool,
+    pub inspector_collapsed: bool,
     /// The height of the bottom panel in pixels, if the user resized it.
     pub height: Option<u16>,
 }
 
-impl Default for Folds {
-    fn default() -> Folds {
-        Folds { dock: true, side: false, height: None }
+impl Default for PanelLayout {
+    fn default() -> PanelLayout {
+        PanelLayout { bottom_collapsed: true, inspector_collapsed: false, height: None }
     }
 }
 
-impl Folds {
+impl PanelLayout {
     /// Loads the layout from local storage.
-    pub fn kept() -> Folds {
-        let is = |name: &str| kept::get(name).map(|value| value == "folded");
-        let usual = Folds::default();
-        Folds {
-            dock: is("dock").unwrap_or(usual.dock),
-            side: is("inspector").unwrap_or(usual.side),
-            height: kept::get("dock-height").and_then(|height| height.parse().ok()),
+    pub fn load() -> PanelLayout {
+        let is = |name: &str| storage::get(name).map(|value| value == "folded");
+        let usual = PanelLayout::default();
+        PanelLayout {
+            bottom_collapsed: is("dock").unwrap_or(usual.bottom_collapsed),
+            inspector_collapsed: is("inspector").unwrap_or(usual.inspector_collapsed),
+            height: storage::get("dock-height").and_then(|height| height.parse().ok()),
         }
     }
 
     /// Saves the layout in local storage.
-    pub fn keep(self) {
-        for (name, folded) in [("dock", self.dock), ("inspector", self.side)] {
-            kept::set(name, if folded { "folded" } else { "open" });
+    pub fn save(self) {
+        for (name, folded) in
+            [("dock", self.bottom_collapsed), ("inspector", self.inspector_collapsed)]
+        {
+            storage::set(name, if folded { "folded" } else { "open" });
         }
-        kept::set("dock-height", &self.height.map(|height| height.to_string()).unwrap_or_default());
+        storage::set(
+            "dock-height",
+            &self.height.map(|height| height.to_string()).unwrap_or_default(),
+        );
     }
 }
 
@@ -124,7 +129,7 @@ pub enum Dialog {
     /// Lists the keyboard shortcuts.
     Help,
     /// Configures a new cluster.
-    Settings,
+    NewCluster,
     /// Creates class links and grades submissions.
     Teach,
     /// Searches for objects and diagrams.
@@ -143,7 +148,7 @@ pub struct Notice {
     /// The action behind the Undo button, if there is one.
     pub undo: Option<UserAction>,
     /// The navigation button, if there is one.
-    pub back: Option<Back>,
+    pub back: Option<NoticeAction>,
 }
 
 impl Notice {
@@ -160,7 +165,7 @@ impl Notice {
 
 /// The state of the share link that a dialog requested.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Shared {
+pub struct ShareState {
     /// Whether the link opens at the start of the run instead of the current time.
     pub from_start: bool,
     /// The URL fragment, once the worker has created it.
@@ -216,7 +221,7 @@ pub struct Page {
     pub selected: Option<Key>,
     /// Whether the selected object is missing from the current diagram. The page switches diagrams
     /// once the worker confirms that the object exists.
-    pub sought: bool,
+    pub awaiting_selection: bool,
     /// The grouping and coloring of the grid view.
     pub sight: GridOptions,
     /// The latest search results.
@@ -226,15 +231,15 @@ pub struct Page {
     /// The inspector's data for the selected object.
     pub inspection: Option<Rc<Inspection>>,
     /// The open tab of the bottom panel.
-    pub dock: Dock,
+    pub bottom_tab: BottomTab,
     /// The current mode.
     pub screen: Screen,
     /// The panel shown below the diagram on a phone.
-    pub sheet: Sheet,
+    pub sheet: MobilePanel,
     /// Which panels are collapsed.
-    pub folds: Folds,
+    pub panels: PanelLayout,
     /// Whether the inspector was collapsed before a branch comparison hid it.
-    pub side_before: Option<bool>,
+    pub inspector_was_collapsed: Option<bool>,
     /// Whether the object tree is open.
     pub outline: bool,
     /// The open dialog.
@@ -272,13 +277,13 @@ pub struct Page {
     /// The lesson being recorded.
     pub recording: Option<Recording>,
     /// The submission code, once the worker has created it.
-    pub handed: Option<Rc<str>>,
+    pub submission: Option<Rc<str>>,
     /// The share link that a dialog requested.
-    pub share: Shared,
+    pub share: ShareState,
     /// The most recent share link, shown as a QR code in Present mode.
     pub link: Option<Rc<str>>,
     /// The presentation's bookmarks.
-    pub tour: Rc<Tour>,
+    pub presentation: Rc<Presentation>,
     /// Whether the user moved the clock or acted since jumping to the current bookmark. Comparing
     /// times wouldn't work, because the simulator may still be seeking.
     pub moved: bool,
@@ -287,11 +292,11 @@ pub struct Page {
     /// The ID of the editor's last change, for its Follow button.
     pub edited: Option<u32>,
     /// Whether the spotlight is on.
-    pub spot: bool,
+    pub spotlight: bool,
     /// Whether the run being opened was restored from storage.
     pub resumed: bool,
     /// Where the run that is being replaced was saved.
-    pub left: Option<Left>,
+    pub left: Option<SaveSlot>,
     /// The question or answer from the opened link.
     pub talk: Option<Rc<Talk>>,
     /// Set while viewing another user's cluster.
@@ -312,16 +317,16 @@ impl Default for Page {
             view: View::Cluster,
             focus: BTreeMap::new(),
             selected: None,
-            sought: false,
+            awaiting_selection: false,
             sight: GridOptions::default(),
             found: None,
             reports: Vec::new(),
             inspection: None,
-            dock: Dock::Terminal,
+            bottom_tab: BottomTab::Terminal,
             screen: Screen::Play,
-            sheet: Sheet::Why,
-            folds: Folds::default(),
-            side_before: None,
+            sheet: MobilePanel::Why,
+            panels: PanelLayout::default(),
+            inspector_was_collapsed: None,
             outline: false,
             dialog: None,
             terminal: Rc::default(),
@@ -340,14 +345,14 @@ impl Default for Page {
             lessons: Rc::default(),
             lesson: None,
             recording: None,
-            handed: None,
-            share: Shared::default(),
+            submission: None,
+            share: ShareState::default(),
             link: None,
-            tour: Rc::default(),
+            presentation: Rc::default(),
             moved: false,
             story: None,
             edited: None,
-            spot: false,
+            spotlight: false,
             resumed: false,
             left: None,
             talk: None,
@@ -359,7 +364,7 @@ impl Default for Page {
 
 /// An action for the page's reducer.
 #[derive(Clone, Debug)]
-pub enum Act {
+pub enum Action {
     /// The worker sent a message.
     Worker(Box<Message>),
     /// The worker is unavailable. Holds the reason.
@@ -369,7 +374,7 @@ pub enum Act {
     /// A saved run is being restored, with its terminal output if there is any.
     Resumed(Option<terminal::Screen>),
     /// The current run is being replaced. Holds where it was saved.
-    Left(Left),
+    Replaced(SaveSlot),
     /// Shows the named user's cluster, or returns to the user's own for `None`.
     Guest(Option<AttrValue>),
     /// Switches to a diagram.
@@ -379,19 +384,19 @@ pub enum Act {
     /// Selects an object, or clears the selection.
     Select(Option<Key>),
     /// Opens the diagram that best shows the selected object.
-    Closer,
+    OpenDiagram,
     /// Changes the grouping or coloring of the grid view.
     GridOptions(GridOptions),
     /// Opens a tab of the bottom panel.
-    Dock(Dock),
+    BottomTab(BottomTab),
     /// Switches modes.
     Screen(Screen),
     /// Chooses the panel below the diagram on a phone.
-    Sheet(Sheet),
+    MobilePanel(MobilePanel),
     /// Collapses, expands or resizes panels.
-    Fold(Folds),
+    SetLayout(PanelLayout),
     /// Opens or closes the object tree.
-    Outline(bool),
+    ObjectTree(bool),
     /// Opens or closes a dialog.
     Dialog(Option<Dialog>),
     /// Opens the Share dialog.
@@ -400,21 +405,21 @@ pub enum Act {
         from_start: bool,
     },
     /// Opens a dialog for a question or answer link, which is copied as soon as it's ready.
-    Say(Dialog),
+    ShareAndCopy(Dialog),
     /// Updates the terminal.
-    Terminal(TerminalAct),
+    Terminal(TerminalAction),
     /// Loads text into the editor.
     Edit(String),
     /// Shows a notice.
-    Tell(Notice),
+    Notify(Notice),
     /// Dismisses the notice.
     Dismiss,
     /// Turns the spotlight on or off.
-    Spot(bool),
+    Spotlight(bool),
     /// Changes the event filter.
     Filter(Filter),
     /// Replaces the presentation's bookmarks.
-    Tour(Tour),
+    Presentation(Presentation),
     /// Goes to the bookmark with this index, or to the present for `None`.
     Visit(Option<usize>),
     /// Records that a command moved away from the time being shown.
@@ -422,7 +427,7 @@ pub enum Act {
     /// Bookmarks the time being shown.
     Name,
     /// Bookmarks every milestone of the current branch.
-    NameDeeds,
+    BookmarkAll,
 }
 
 /// The context through which components send worker commands and page actions.
@@ -431,7 +436,7 @@ pub struct Bus {
     /// Sends a command to the worker.
     pub send: Callback<protocol::Command>,
     /// Dispatches an action to the page's reducer.
-    pub act: Callback<Act>,
+    pub act: Callback<Action>,
     /// Runs a command in the terminal.
     pub run: Callback<String>,
     /// Starts a new worker. Given a crash log, it replays the run up to just before the crash.
@@ -448,7 +453,7 @@ pub struct Bus {
 impl Bus {
     /// Selects an object and asks the worker who set one of its values.
     pub fn who(&self, key: &Key, value: &Value) {
-        self.act.emit(Act::Select(Some(key.clone())));
+        self.act.emit(Action::Select(Some(key.clone())));
         let (key, value) = (key.clone(), value.clone());
         self.send.emit(protocol::Command::Time(TimeCommand::Who { key, value }));
     }
@@ -463,11 +468,11 @@ impl Bus {
 
     /// Performs an action. If it's destructive, shows a notice with its expected effect and how to
     /// undo it.
-    pub fn act_on(&self, action: &Action) {
+    pub fn act_on(&self, action: &protocol::Action) {
         self.perform(&action.deed);
         if !action.expect.is_empty() {
             let text = action.expect.clone();
-            self.act.emit(Act::Tell(Notice { undo: action.undo.clone(), ..Notice::of(text) }));
+            self.act.emit(Action::Notify(Notice { undo: action.undo.clone(), ..Notice::of(text) }));
         }
     }
 }
@@ -515,8 +520,8 @@ impl Page {
     }
 
     /// Returns whether the user has navigated away from the current bookmark.
-    pub fn strays(&self) -> bool {
-        let Some(named) = self.tour.now() else { return false };
+    pub fn off_bookmark(&self) -> bool {
+        let Some(named) = self.presentation.now() else { return false };
         self.moved || self.view != named.view || self.selected.is_some() || self.story.is_some()
     }
 }

@@ -1,7 +1,7 @@
 //! Identifies the student on a class link: by LMS account in a SCORM package, otherwise by the name
 //! that they entered.
 
-use crate::{kept, lms, session};
+use crate::{autosave, lms, storage};
 
 /// Storage key of the last name entered, saved after the class link that it was entered for.
 const STORAGE_KEY: &str = "pupil";
@@ -10,18 +10,18 @@ const STORAGE_KEY: &str = "pupil";
 pub fn name() -> Option<String> {
     match lms::student() {
         Some(student) => Some(student.name),
-        None => session::of(&session::hash(), &kept::get(STORAGE_KEY)?),
+        None => autosave::of(&autosave::hash(), &storage::get(STORAGE_KEY)?),
     }
 }
 
 /// Saves the name for the open class link. An empty name signs the student out.
 pub fn set_name(name: &str) {
-    kept::set(STORAGE_KEY, &format!("{}\n{name}", session::hash()));
+    storage::set(STORAGE_KEY, &format!("{}\n{name}", autosave::hash()));
 }
 
 /// Returns the class link for which a name was last entered, and that name.
 pub fn last_entered() -> Option<(String, String)> {
-    let entry = kept::get(STORAGE_KEY)?;
+    let entry = storage::get(STORAGE_KEY)?;
     let (hash, name) = entry.split_once('\n').filter(|(_, name)| !name.is_empty())?;
     Some((hash.to_owned(), name.to_owned()))
 }

@@ -1,7 +1,7 @@
 //! Color themes. The page follows `prefers-color-scheme` until the user picks a theme, which is
 //! then saved.
 
-use crate::kept;
+use crate::storage;
 use i18n::{Message, msg};
 
 /// A theme defined in `tokens.css`.
@@ -30,7 +30,7 @@ impl Theme {
 
 /// Returns the saved theme, or the browser's preferred one.
 pub fn current() -> Theme {
-    let kept = kept::get("theme");
+    let kept = storage::get("theme");
     let chosen = Theme::ALL.iter().find(|(_, name, _)| Some(*name) == kept.as_deref());
     if let Some((theme, ..)) = chosen {
         return *theme;
@@ -52,5 +52,5 @@ pub fn show(theme: Theme) {
 /// Applies a theme and saves it.
 pub fn set(theme: Theme) {
     show(theme);
-    kept::set("theme", theme.name());
+    storage::set("theme", theme.name());
 }

@@ -1,6 +1,6 @@
 //! The timeline bar: playback controls, event markers and the simulated clock.
 
-mod line;
+mod slider;
 
 use std::rc::Rc;
 
@@ -10,17 +10,17 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::keys::{StageKey, stage_key};
+use crate::display::{SPEEDS, minutes, moment, speed as speed_words};
+use crate::keys::{Shortcut, shortcut_for};
 use crate::page::Bus;
-use crate::panel::follow::EditorReply;
-use crate::panel::moments::Moments;
-use crate::panel::past::{Branches, Undo};
-use crate::panel::share::Wall;
-use crate::pick::Pick;
-use crate::tour::Tour;
+use crate::panel::bookmarks::BookmarksMenu;
+use crate::panel::follow::Caption;
+use crate::panel::history::{Branches, Undo};
+use crate::panel::share::AudienceQrCode;
+use crate::presentation::Presentation;
+use crate::select::Select;
 use crate::track::{Filter, Track};
-use crate::words::{SPEEDS, minutes, moment, speed as speed_words};
-use line::Line;
+use slider::Slider;
 
 /// Properties of [`Timeline`].
 #[derive(Clone, PartialEq, Properties)]
@@ -44,13 +44,13 @@ pub struct TimelineProps {
     /// The diagram's summary. Set only in Present mode.
     pub headline: Option<AttrValue>,
     /// Whether the spotlight is on.
-    pub spot: bool,
+    pub spotlight: bool,
     /// The share link that Present mode shows as a QR code.
     pub link: Option<Rc<str>>,
     /// The presentation's bookmarks.
-    pub tour: Rc<Tour>,
+    pub presentation: Rc<Presentation>,
     /// Whether the user has navigated away from the current bookmark.
-    pub strays: bool,
+    pub off_bookmark: bool,
 }
 
 /// Renders the timeline bar.
@@ -63,16 +63,16 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     };
     let presenting = props.headline.is_some();
     let list = html! {
-        <Moments tour={props.tour.clone()} track={props.track.clone()} link={props.link.clone()} />
+        <BookmarksMenu presentation={props.presentation.clone()} track={props.track.clone()} link={props.link.clone()} />
     };
     html! {
         <section class="timeline" aria-label={t!("web-timeline-label")} {onkeydown}>
-            <Hands playing={props.clock.playing} speed={props.clock.speed} enabled={props.enabled} />
+            <PlaybackControls playing={props.clock.playing} speed={props.clock.speed} enabled={props.enabled} />
             if presenting || props.story.is_some() {
-                <EditorReply story={props.story.clone()} headline={props.headline.clone().unwrap_or_default()} {presenting}
-                    spot={props.spot} tour={props.tour.clone()} strays={props.strays} {list} />
+                <Caption story={props.story.clone()} headline={props.headline.clone().unwrap_or_default()} {presenting}
+                    spotlight={props.spotlight} presentation={props.presentation.clone()} off_bookmark={props.off_bookmark} {list} />
             } else {
-                <Line at={props.at} look={props.look.clone()} track={props.track.clone()} filter={props.filter}
+                <Slider at={props.at} look={props.look.clone()} track={props.track.clone()} filter={props.filter}
                     selected={props.selected.clone()} playing={props.clock.playing} />
             }
             <div class="clock">
@@ -86,7 +86,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 <Undo undo={props.track.undo.clone()} />
             </div>
             if let Some(link) = props.link.as_ref().filter(|_| presenting) {
-                <Wall link={link.clone()} />
+                <AudienceQrCode link={link.clone()} />
             }
         </section>
     }
@@ -105,7 +105,7 @@ fn pace(clock: &ClockState) -> String {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct HandsProps {
+struct PlaybackControlsProps {
     playing: bool,
     speed: Speed,
     enabled: bool,
@@ -113,13 +113,13 @@ struct HandsProps {
 
 /// Renders the play, step and speed controls.
 #[component]
-fn Hands(props: &HandsProps) -> Html {
+fn PlaybackControls(props: &PlaybackControlsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let does = |command: Command| {
         let send = bus.send.clone();
         Callback::from(move |_: MouseEvent| send.emit(command.clone()))
     };
-    let onpick = {
+    let onchoose = {
         let send = bus.send.clone();
         Callback::from(move |words: String| {
             if let Some(&speed) = SPEEDS.iter().find(|&&speed| speed_words(speed) == words) {
@@ -151,8 +151,8 @@ fn Hands(props: &HandsProps) -> Html {
             </button>
             <span class="speed">
                 <button type="button" class="hand" onclick={nudge(-1)} {disabled} aria-label={t!("web-timeline-slower")}>{ "−" }</button>
-                <Pick id="speed" label={t!("web-timeline-speed")} options={speeds.collect::<Vec<_>>()} value={speed_words(props.speed)}
-                    {onpick} {disabled} />
+                <Select id="speed" label={t!("web-timeline-speed")} options={speeds.collect::<Vec<_>>()} value={speed_words(props.speed)}
+                    {onchoose} {disabled} />
                 <button type="button" class="hand" onclick={nudge(1)} {disabled} aria-label={t!("web-timeline-faster")}>{ "+" }</button>
             </span>
         </div>
@@ -175,15 +175,15 @@ pub fn play(playing: bool, disabled: bool, bus: &Bus) -> Html {
 
 fn on_key(event: &KeyboardEvent, send: &Callback<Command>, playing: bool) {
     // A `<select>` handles these keys itself.
-    let own = event.target().and_then(|t| t.dyn_into::<web_sys::Element>().ok());
-    if own.is_some_and(|element| element.tag_name() == "SELECT") {
+    let target = event.target().and_then(|t| t.dyn_into::<web_sys::Element>().ok());
+    if target.is_some_and(|element| element.tag_name() == "SELECT") {
         return;
     }
-    match stage_key(event) {
-        Some(StageKey::Time(hand)) if event.key() != " " => {
-            send.emit(hand.command(playing));
+    match shortcut_for(event) {
+        Some(Shortcut::Time(playback)) if event.key() != " " => {
+            send.emit(playback.command(playing));
         }
-        Some(StageKey::Speed(by)) => nudge_speed(by),
+        Some(Shortcut::Speed(by)) => nudge_speed(by),
         _ => return,
     }
     event.prevent_default();

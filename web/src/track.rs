@@ -186,7 +186,7 @@ impl Scale {
     }
 
     /// Returns which milestones have room for a label. Among close milestones, the latest wins.
-    pub fn labelled(self, milestones: &[Milestone]) -> Vec<bool> {
+    pub fn labeled(self, milestones: &[Milestone]) -> Vec<bool> {
         let mut next = f64::INFINITY;
         let mut out: Vec<bool> = Vec::with_capacity(milestones.len());
         for milestone in milestones.iter().rev() {
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn the_scale_grows_in_steps_that_people_read() {
+    fn scale_uses_round_intervals() {
         let seconds = |at: u64| Scale::whole(at * 1_000_000).to / 1_000_000;
         assert_eq!([5, 126, 127, 900].map(seconds), [140, 140, 210, 2_100]);
         assert!(seconds(40 * 86_400) > 40 * 86_400);
@@ -229,14 +229,14 @@ mod tests {
     }
 
     #[test]
-    fn labels_that_would_touch_give_way_to_the_latest() {
+    fn latest_of_overlapping_labels_wins() {
         let milestone = |at| Milestone { at, text: "a".into(), sort: Sort::UserAction };
         let all = [0, 50, 55, 90].map(milestone);
-        assert_eq!(Scale { from: 0, to: 100 }.labelled(&all), [true, false, true, true]);
+        assert_eq!(Scale { from: 0, to: 100 }.labeled(&all), [true, false, true, true]);
     }
 
     #[test]
-    fn a_branch_shares_what_happened_before_it_left() {
+    fn branch_inherits_events_up_to_the_fork() {
         let mut track = Track::default();
         track.set(0, vec![branch(0, None)]);
         [10, 30].iter().for_each(|at| track.note(&line(*at, "pod/a", false)));
@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn filters_take_what_their_words_say() {
+    fn filters_match_their_labels() {
         let taken = |line: &LogLine| {
             let all =
                 Filter::ALL.into_iter().filter(|(filter, _)| filter.takes(line, Some("pod/a")));

@@ -9,15 +9,17 @@ use protocol::{
 };
 use yew::Reducible;
 
-use super::{Act, Applied, Dialog, Dock, Draft, Notice, Page, Phase, Screen, Shared, Sheet};
-use crate::back::Back;
-use crate::figure::only_asks;
+use super::{
+    Action, Applied, BottomTab, Dialog, Draft, MobilePanel, Notice, Page, Phase, Screen, ShareState,
+};
+use crate::display;
+use crate::figure::is_read_only;
+use crate::notice_action::NoticeAction;
+use crate::panel::bookmarks::name_of;
 use crate::panel::crash::{REPORTS_MAX, Report};
-use crate::panel::moments::name_of;
-use crate::panel::terminal::TerminalAct;
+use crate::panel::terminal::TerminalAction;
 use crate::panel::visit;
-use crate::tour::Named;
-use crate::words;
+use crate::presentation::Bookmark;
 
 const LOG_MAX: usize = 200;
 const TRACES_MAX: usize = 30;
@@ -32,18 +34,21 @@ impl Page {
             }
             Message::Ready { version, lessons, show, .. } => {
                 if self.phase == Phase::Running {
-                    self.tour = Rc::default();
+                    self.presentation = Rc::default();
                     // Keep a notice that leads to a saved run when two clusters open in quick
                     // succession.
                     self.notice.take_if(|notice| {
-                        !matches!(notice.back, Some(Back::To(_) | Back::Unclaimed(_)))
+                        !matches!(
+                            notice.back,
+                            Some(NoticeAction::To(_) | NoticeAction::Unclaimed(_))
+                        )
                     });
                     Rc::make_mut(&mut self.terminal).forget_moments();
                 }
                 self.phase = Phase::Running;
                 if let Some(left) = self.left.take() {
                     let kept = Notice::of(t!("web-notice-previous-saved"));
-                    self.notice = Some(Notice { back: Some(Back::To(left)), ..kept });
+                    self.notice = Some(Notice { back: Some(NoticeAction::To(left)), ..kept });
                 }
                 self.version = version;
                 self.lessons = Rc::new(lessons);
@@ -55,10 +60,10 @@ impl Page {
                 self.applied = None;
                 self.traces = Rc::default();
                 self.log = Rc::default();
-                (self.track, self.look, self.handed) = (Rc::default(), None, None);
+                (self.track, self.look, self.submission) = (Rc::default(), None, None);
                 (self.story, self.edited, self.written) = (None, None, None);
                 self.time(TimeMessage::Compared(None));
-                self.sought = false;
+                self.awaiting_selection = false;
                 if let Some(Subscription { view, focus, .. }) = show {
                     self.view = view;
                     self.focus.extend(focus.map(|focus| (view, focus)));
@@ -68,10 +73,10 @@ impl Page {
                 self.notice = Some(Notice::bad(reason));
                 self.left = None;
             }
-            Message::Notice { text } => self.notice = Some(self.with_way_back(Notice::of(text))),
+            Message::Notice { text } => self.notice = Some(self.with_navigation(Notice::of(text))),
             Message::Repeated { moment, same } => {
                 let resumed = std::mem::take(&mut self.resumed);
-                self.notice = Some(self.with_way_back(repeated(&moment, same, resumed)));
+                self.notice = Some(self.with_navigation(repeated(&moment, same, resumed)));
             }
             Message::Talk(talk) => self.talk(talk.map(|talk| *talk)),
             // The connection's message handler downloads the file.
@@ -87,7 +92,7 @@ impl Page {
             }
             Message::Inspection(inspection) => {
                 if self.selected.as_ref() == Some(&inspection.key) {
-                    if std::mem::take(&mut self.sought) && !inspection.gone {
+                    if std::mem::take(&mut self.awaiting_selection) && !inspection.gone {
                         self.closer();
                     }
                     let before = self.inspection.take();
@@ -123,13 +128,13 @@ impl Page {
             Message::Time(message) => self.time(message),
             Message::Lesson(lesson) => {
                 if lesson.is_some() && self.lesson.is_none() {
-                    (self.screen, self.sheet) = (Screen::Learn, Sheet::Lessons);
+                    (self.screen, self.sheet) = (Screen::Learn, MobilePanel::Lessons);
                 }
                 self.lesson = lesson.map(|lesson| Rc::new(*lesson));
                 self.aim();
             }
             Message::Recording(recording) => self.recording = recording,
-            Message::HandIn { code } => self.handed = Some(Rc::from(code)),
+            Message::HandIn { code } => self.submission = Some(Rc::from(code)),
             // The editor script handles `Editor`. The Teach dialog gets `Graded` from its own
             // worker.
             Message::Editor(_) | Message::Graded { .. } => {}
@@ -148,7 +153,7 @@ impl Page {
     }
 
     /// Carries the current notice's navigation button over to `notice`, unless it has its own.
-    fn with_way_back(&self, notice: Notice) -> Notice {
+    fn with_navigation(&self, notice: Notice) -> Notice {
         let before = self.notice.as_ref().and_then(|notice| notice.back.clone());
         Notice { back: notice.back.clone().or(before), ..notice }
     }
@@ -177,20 +182,24 @@ impl Page {
             }
             TimeMessage::Look(look) => self.look = look,
             TimeMessage::Written(written) => {
-                self.folds.side = false;
+                self.panels.inspector_collapsed = false;
                 self.written =
                     Some(Rc::new(written)).filter(|new| self.selected.as_ref() == Some(&new.key));
             }
             TimeMessage::Compared(compared) => {
                 if compared.is_some() && self.compared.is_none() {
-                    self.open_dock(Dock::Differences);
-                    self.side_before = Some(std::mem::replace(&mut self.folds.side, true));
-                } else if compared.is_none() && self.dock == Dock::Differences {
-                    self.dock = Dock::Terminal;
+                    self.open_bottom_tab(BottomTab::Differences);
+                    self.inspector_was_collapsed =
+                        Some(std::mem::replace(&mut self.panels.inspector_collapsed, true));
+                } else if compared.is_none() && self.bottom_tab == BottomTab::Differences {
+                    self.bottom_tab = BottomTab::Terminal;
                 }
                 if compared.is_none() {
                     self.beside = Rc::default();
-                    self.folds.side = self.side_before.take().unwrap_or(self.folds.side);
+                    self.panels.inspector_collapsed = self
+                        .inspector_was_collapsed
+                        .take()
+                        .unwrap_or(self.panels.inspector_collapsed);
                 }
                 self.compared = compared.map(|compared| Rc::new(*compared));
                 // Highlight the first difference in both diagrams.
@@ -229,14 +238,14 @@ impl Page {
         if self.selected != key {
             (self.inspection, self.written) = (None, None);
         }
-        (self.selected, self.sought) = (key.clone(), false);
+        (self.selected, self.awaiting_selection) = (key.clone(), false);
         let Some(key) = key else { return };
-        self.sheet = Sheet::Why;
+        self.sheet = MobilePanel::Why;
         let has_cell = matches!(View::fitting(&key), Some(View::Shelf | View::Pod));
         if has_cell && self.view == View::Dense {
             self.focus.insert(self.view, key);
         } else if self.board(self.view).item(&key).is_none() {
-            self.sought = self.inspection.is_none();
+            self.awaiting_selection = self.inspection.is_none();
             if self.inspection.as_ref().is_some_and(|seen| !seen.gone) {
                 self.closer();
             }
@@ -259,20 +268,32 @@ impl Page {
 
     /// Resets the state for a new worker, keeping the user's terminal, draft, layout and bookmarks.
     fn restarted(self) -> Page {
-        let Page { phase, mut terminal, mut reports, draft, folds, tour, guest, view, .. } = self;
+        let Page {
+            phase, mut terminal, mut reports, draft, panels, presentation, guest, view, ..
+        } = self;
         Rc::make_mut(&mut terminal).end_all();
         let mut notice = None;
         if let Phase::Crashed(report) = phase {
             reports.truncate(REPORTS_MAX - 1);
             reports.push(report);
             let text = t!("web-notice-restarted");
-            notice = Some(Notice { back: Some(Back::Report), ..Notice::of(text) });
+            notice = Some(Notice { back: Some(NoticeAction::Report), ..Notice::of(text) });
         }
-        Page { terminal, reports, notice, draft, folds, tour, guest, view, ..Page::default() }
+        Page {
+            terminal,
+            reports,
+            notice,
+            draft,
+            panels,
+            presentation,
+            guest,
+            view,
+            ..Page::default()
+        }
     }
 
     fn show(&mut self, view: View) {
-        (self.view, self.sought) = (view, false);
+        (self.view, self.awaiting_selection) = (view, false);
         // The worker resolves the selection to an object that this diagram can show.
         self.focus.extend(self.selected.clone().map(|key| (view, key)));
         if let Some(board) = self.boards.get_mut(&view) {
@@ -282,40 +303,41 @@ impl Page {
 
     /// Goes to a bookmark and restores its diagram and focus.
     fn visit(&mut self, at: Option<usize>) {
-        Rc::make_mut(&mut self.tour).at = at;
-        let Some(named) = self.tour.now().cloned() else { return };
+        Rc::make_mut(&mut self.presentation).at = at;
+        let Some(named) = self.presentation.now().cloned() else { return };
         self.moved = false;
         self.focus.extend(named.focus.map(|focus| (named.view, focus)));
         self.view = named.view;
-        (self.selected, self.inspection, self.spot) = (None, None, false);
+        (self.selected, self.inspection, self.spotlight) = (None, None, false);
     }
 
     /// Bookmarks the time being shown.
     fn name(&mut self) {
         let named = self.named(self.shown().0, self.at);
-        let text = t!("web-notice-bookmarked", time = words::minutes(named.at), name = named.name);
+        let text =
+            t!("web-notice-bookmarked", time = display::minutes(named.at), name = named.name);
         self.notice = Some(Notice::of(text));
-        Rc::make_mut(&mut self.tour).add(named);
+        Rc::make_mut(&mut self.presentation).add(named);
     }
 
-    fn name_deeds(&mut self) {
+    fn bookmark_all(&mut self) {
         let runs = self.track.runs;
         let milestones = self.track.branch(runs).map(|branch| branch.milestones.clone());
         for milestone in milestones.unwrap_or_default() {
             let named = self.named(runs, milestone.at);
-            Rc::make_mut(&mut self.tour).add(named);
+            Rc::make_mut(&mut self.presentation).add(named);
         }
     }
 
-    fn named(&self, branch: u32, at: Micros) -> Named {
+    fn named(&self, branch: u32, at: Micros) -> Bookmark {
         let (view, name) = (self.view, name_of(&self.track, branch, at));
-        Named { branch, at, view, focus: self.focus.get(&view).cloned(), name }
+        Bookmark { branch, at, view, focus: self.focus.get(&view).cloned(), name }
     }
 
-    fn open_dock(&mut self, dock: Dock) {
-        self.dock = dock;
-        self.folds.dock = false;
-        self.sheet = Sheet::Dock;
+    fn open_bottom_tab(&mut self, bottom_tab: BottomTab) {
+        self.bottom_tab = bottom_tab;
+        self.panels.bottom_collapsed = false;
+        self.sheet = MobilePanel::BottomTab;
     }
 
     fn edit(&mut self, name: &str, text: &str) {
@@ -325,7 +347,7 @@ impl Page {
             text: text.into(),
         };
         self.applied = None;
-        self.open_dock(Dock::Editor);
+        self.open_bottom_tab(BottomTab::Editor);
     }
 }
 
@@ -347,96 +369,102 @@ fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
 
 /// Builds the notice shown after a link has been replayed.
 fn repeated(moment: &Moment, same: Option<bool>, resumed: bool) -> Notice {
-    let at = words::moment(moment.at);
+    let at = display::moment(moment.at);
     let text = match same {
         Some(true) if resumed => t!("web-notice-resumed").into(),
         Some(true) => t!("web-notice-opened-same", at),
         Some(false) => t!("web-notice-opened-different", at),
         None => t!("web-notice-opened", at),
     };
-    let back = resumed.then_some(Back::Anew);
+    let back = resumed.then_some(NoticeAction::Anew);
     Notice { bad: same == Some(false), back, ..Notice::of(text) }
 }
 
 impl Reducible for Page {
-    type Action = Act;
+    type Action = Action;
 
-    fn reduce(self: Rc<Self>, act: Act) -> Rc<Self> {
+    fn reduce(self: Rc<Self>, act: Action) -> Rc<Self> {
         let mut page = Rc::unwrap_or_clone(self);
         match act {
-            Act::Worker(message) => page.worker(*message),
+            Action::Worker(message) => page.worker(*message),
             // A crash also terminates the worker. Keep the crash report, which says more.
-            Act::Lost(_) if matches!(page.phase, Phase::Crashed(_)) => {}
-            Act::Lost(why) => page.phase = Phase::Lost(why),
-            Act::Restarted => page = page.restarted(),
-            Act::Resumed(terminal) => {
+            Action::Lost(_) if matches!(page.phase, Phase::Crashed(_)) => {}
+            Action::Lost(why) => page.phase = Phase::Lost(why),
+            Action::Restarted => page = page.restarted(),
+            Action::Resumed(terminal) => {
                 page.resumed = true;
                 page.terminal = terminal.map_or(page.terminal, Rc::new);
             }
-            Act::Left(left) => page.left = Some(left),
-            Act::Guest(name) => page = visit::turn(page, name),
-            Act::Show(view) => page.show(view),
-            Act::Focus(view, key) => {
+            Action::Replaced(left) => page.left = Some(left),
+            Action::Guest(name) => page = visit::turn(page, name),
+            Action::Show(view) => page.show(view),
+            Action::Focus(view, key) => {
                 page.focus.insert(view, key);
             }
-            Act::Select(key) => page.select(key),
-            Act::Closer => page.closer(),
-            Act::GridOptions(sight) => page.sight = sight,
-            Act::Dock(dock) => page.open_dock(dock),
-            Act::Screen(screen) => {
-                (page.screen, page.spot) = (screen, false);
+            Action::Select(key) => page.select(key),
+            Action::OpenDiagram => page.closer(),
+            Action::GridOptions(sight) => page.sight = sight,
+            Action::BottomTab(bottom_tab) => page.open_bottom_tab(bottom_tab),
+            Action::Screen(screen) => {
+                (page.screen, page.spotlight) = (screen, false);
                 if screen == Screen::Learn {
-                    page.sheet = Sheet::Lessons;
+                    page.sheet = MobilePanel::Lessons;
                 }
             }
-            Act::Sheet(sheet) => page.sheet = sheet,
-            Act::Fold(folds) => page.folds = folds,
-            Act::Outline(open) => page.outline = open,
-            Act::Dialog(dialog) => {
+            Action::MobilePanel(sheet) => page.sheet = sheet,
+            Action::SetLayout(panels) => page.panels = panels,
+            Action::ObjectTree(open) => page.outline = open,
+            Action::Dialog(dialog) => {
                 // Keep the share link when going from the Share dialog to the Teach dialog.
                 if (page.dialog, dialog) != (Some(Dialog::Share), Some(Dialog::Teach)) {
-                    page.share = Shared::default();
+                    page.share = ShareState::default();
                 }
                 (page.dialog, page.found) = (dialog, None);
             }
-            Act::Share { from_start } => {
-                page.share =
-                    Shared { from_start, board: page.board(page.view), ..Shared::default() };
+            Action::Share { from_start } => {
+                page.share = ShareState {
+                    from_start,
+                    board: page.board(page.view),
+                    ..ShareState::default()
+                };
                 page.dialog = Some(Dialog::Share);
             }
-            Act::Say(dialog) => {
-                page.share =
-                    Shared { copies: true, board: page.board(page.view), ..Shared::default() };
+            Action::ShareAndCopy(dialog) => {
+                page.share = ShareState {
+                    copies: true,
+                    board: page.board(page.view),
+                    ..ShareState::default()
+                };
                 page.dialog = Some(dialog);
             }
-            Act::Terminal(act) => {
-                if let TerminalAct::Run { line, .. } = &act {
+            Action::Terminal(act) => {
+                if let TerminalAction::Run { line, .. } = &act {
                     let sheet = page.sheet;
-                    page.open_dock(Dock::Terminal);
+                    page.open_bottom_tab(BottomTab::Terminal);
                     // On a phone, keep the lesson visible if the command's effect shows in the
                     // diagram.
                     let prints = !line.starts_with("kubectl ") || line.contains(" -- ");
-                    if sheet == Sheet::Lessons && !prints && !only_asks(line) {
+                    if sheet == MobilePanel::Lessons && !prints && !is_read_only(line) {
                         page.sheet = sheet;
                     }
                 }
                 let shown = page.shown();
                 Rc::make_mut(&mut page.terminal).act(act, shown);
             }
-            Act::Edit(text) => page.edit("", &text),
-            Act::Tell(notice) => page.notice = Some(notice),
-            Act::Dismiss => page.notice = None,
-            Act::Spot(on) => page.spot = on,
-            Act::Filter(filter) => page.filter = filter,
-            Act::Tour(tour) => page.tour = Rc::new(tour),
-            Act::Visit(at) => page.visit(at),
-            Act::Moved => {
+            Action::Edit(text) => page.edit("", &text),
+            Action::Notify(notice) => page.notice = Some(notice),
+            Action::Dismiss => page.notice = None,
+            Action::Spotlight(on) => page.spotlight = on,
+            Action::Filter(filter) => page.filter = filter,
+            Action::Presentation(presentation) => page.presentation = Rc::new(presentation),
+            Action::Visit(at) => page.visit(at),
+            Action::Moved => {
                 page.moved = true;
                 // A plain notice was about the previous time. Keep notices that have a button.
                 page.notice.take_if(|notice| notice.back.is_none() && notice.undo.is_none());
             }
-            Act::Name => page.name(),
-            Act::NameDeeds => page.name_deeds(),
+            Action::Name => page.name(),
+            Action::BookmarkAll => page.bookmark_all(),
         }
         Rc::new(page)
     }

@@ -9,7 +9,7 @@ use i18n::t;
 use protocol::LogLine;
 use yew::prelude::*;
 
-use crate::breath::now_ms;
+use crate::frame_pacing::now_ms;
 
 /// The minimum interval between announcements.
 const PAUSE_MS: f64 = 1_550.0;
@@ -26,7 +26,7 @@ pub struct AnnounceProps {
 
 /// Past announcements and the events waiting to be announced.
 #[derive(Default)]
-struct Telling {
+struct Announcements {
     lines: Vec<(u32, String)>,
     /// The number of events announced so far.
     upto: u32,
@@ -37,7 +37,7 @@ struct Telling {
     timer: Option<Timeout>,
 }
 
-impl Telling {
+impl Announcements {
     /// Combines all new events into one announcement. Returns the live region's new content, or
     /// `None` if nothing is new.
     fn next(&mut self) -> Option<Vec<(u32, String)>> {
@@ -62,29 +62,29 @@ impl Telling {
 pub fn Announce(props: &AnnounceProps) -> Html {
     let said = use_state(Vec::<(u32, String)>::new);
     crate::language::use_language();
-    let telling = use_mut_ref(Telling::default);
+    let announcements = use_mut_ref(Announcements::default);
     {
         // Measure the interval from the render, which can be much later on a busy page.
-        let telling = telling.clone();
+        let announcements = announcements.clone();
         let newest = said.last().map(|(id, _)| *id);
         use_effect_with(newest, move |newest| {
             if newest.is_some() {
-                telling.borrow_mut().at = now_ms();
+                announcements.borrow_mut().at = now_ms();
             }
         });
     }
     {
         let said = said.setter();
         use_effect_with(props.clone(), move |props| {
-            let mut now = telling.borrow_mut();
+            let mut now = announcements.borrow_mut();
             now.newest = Some(props.clone());
             if now.timer.is_some() || props.logged == now.upto {
                 return;
             }
             let pause = if now.at == 0.0 { 0.0 } else { (now.at + PAUSE_MS - now_ms()).max(0.0) };
-            let telling = telling.clone();
+            let announcements = announcements.clone();
             now.timer = Some(Timeout::new(pause as u32, move || {
-                let next = telling.borrow_mut().next();
+                let next = announcements.borrow_mut().next();
                 next.into_iter().for_each(|lines| said.set(lines));
             }));
         });
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_new_is_nothing_said() {
+    fn announces_nothing_without_new_events() {
         check(&["a"], 0, None);
     }
     #[test]

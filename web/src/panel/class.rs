@@ -8,15 +8,15 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::page::{Act, Bus};
+use crate::canvas::focus;
+use crate::page::{Action, Bus};
 use crate::panel::dialogs::Copy;
-use crate::panel::terminal::{self, TerminalAct};
-use crate::stage::focus;
-use crate::{lms, session, student};
+use crate::panel::terminal::{self, TerminalAction};
+use crate::{autosave, lms, student};
 
 /// Parses the page's URL as a class link.
 pub fn link() -> Option<ClassLink> {
-    ClassLink::parse(&session::hash())
+    ClassLink::parse(&autosave::hash())
 }
 
 /// Returns how to start a class link's lesson: the student's variant, or the default one until a
@@ -30,23 +30,23 @@ pub fn start(link: ClassLink) -> Start {
 
 /// Starts the lesson for the student called `name`, or resumes the run saved under that name.
 fn sign_in(bus: &Bus, link: &ClassLink, name: &str) {
-    let previous = session::key();
+    let previous = autosave::key();
     student::set_name(name);
     // The same student sees the form again only if their run no longer has a lesson.
-    let switched = session::key() != previous;
-    let saved = session::left().filter(|_| switched);
+    let switched = autosave::key() != previous;
+    let saved = autosave::saved_run().filter(|_| switched);
     if saved.is_some() {
-        bus.act.emit(Act::Resumed(Some(terminal::left().unwrap_or_default())));
+        bus.act.emit(Action::Resumed(Some(terminal::load_saved().unwrap_or_default())));
     } else if switched {
-        bus.act.emit(Act::Terminal(TerminalAct::Clear));
+        bus.act.emit(Action::Terminal(TerminalAction::Clear));
     }
     let start = saved.map_or_else(|| start(link.clone()), Start::Share);
     bus.send.emit(Command::Boot { start });
 }
 
-/// Properties of [`Door`].
+/// Properties of [`NameForm`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct DoorProps {
+pub struct NameFormProps {
     /// The class link to start.
     pub link: ClassLink,
     /// Whether the form is visible.
@@ -57,7 +57,7 @@ pub struct DoorProps {
 
 /// Asks for the student's name, then starts or resumes the lesson.
 #[component]
-pub fn Door(props: &DoorProps) -> Html {
+pub fn NameForm(props: &NameFormProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     use_effect_with(props.open, |_| focus("#pupil"));
     let onsubmit = {
@@ -84,9 +84,9 @@ pub fn Door(props: &DoorProps) -> Html {
     }
 }
 
-/// Properties of [`Pupil`].
+/// Properties of [`StudentBadge`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct PupilProps {
+pub struct StudentBadgeProps {
     /// The student's name.
     pub name: AttrValue,
     /// Called when the user switches to another student.
@@ -95,7 +95,7 @@ pub struct PupilProps {
 
 /// Shows the student's name above the lesson.
 #[component]
-pub fn Pupil(props: &PupilProps) -> Html {
+pub fn StudentBadge(props: &StudentBadgeProps) -> Html {
     crate::language::use_language();
     let onleave = props.onleave.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -120,16 +120,16 @@ pub fn hand_in(bus: &Bus, link: &ClassLink) -> Callback<MouseEvent> {
     })
 }
 
-/// Properties of [`HandedIn`].
+/// Properties of [`SubmissionCode`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct HandedInProps {
+pub struct SubmissionCodeProps {
     /// The submission code.
     pub code: Rc<str>,
 }
 
 /// Shows the submission code for the student to copy and send.
 #[component]
-pub fn HandedIn(props: &HandedInProps) -> Html {
+pub fn SubmissionCode(props: &SubmissionCodeProps) -> Html {
     crate::language::use_language();
     let code = AttrValue::from(props.code.clone());
     use_effect_with(code.clone(), |_| focus("#hand-in"));

@@ -7,13 +7,13 @@ use i18n::t;
 use protocol::{Compared, Differs, Key, TimeCommand, View};
 use yew::prelude::*;
 
-use crate::page::{Act, Bus};
-use crate::stage::{Drawing, drawn, px, use_size};
-use crate::words::moment;
+use crate::canvas::{Drawing, drawn, px, use_size};
+use crate::display::moment;
+use crate::page::{Action, Bus};
 
-/// Properties of [`Twin`].
+/// Properties of [`ComparedCanvas`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct TwinProps {
+pub struct ComparedCanvasProps {
     /// The diagram to show.
     pub view: View,
     /// The diagram's items on the compared branch.
@@ -26,14 +26,14 @@ pub struct TwinProps {
 
 /// Renders the compared branch's diagram, and the branch name above each diagram.
 #[component]
-pub fn Twin(props: &TwinProps) -> Html {
+pub fn ComparedCanvas(props: &ComparedCanvasProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let frame = use_node_ref();
     let size = use_size(frame.clone(), false);
     let (scene, zoom) = drawn(props.view, &props.board, *size, false);
     let select = {
         let act = bus.act.clone();
-        Callback::from(move |key: Key| act.emit(Act::Select(Some(key))))
+        Callback::from(move |key: Key| act.emit(Action::Select(Some(key))))
     };
     let [shown, other] = &props.names;
     html! {
@@ -74,7 +74,7 @@ pub fn Differences(props: &DifferencesProps) -> Html {
     };
     let select = |key: &Key| {
         let (act, key) = (bus.act.clone(), key.clone());
-        Callback::from(move |_: MouseEvent| act.emit(Act::Select(Some(key.clone()))))
+        Callback::from(move |_: MouseEvent| act.emit(Action::Select(Some(key.clone()))))
     };
     let row = |one: &Differs| {
         html! {

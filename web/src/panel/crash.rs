@@ -67,7 +67,7 @@ pub fn Crash(props: &CrashProps) -> Html {
         Phase::Crashed(report) => html! {
             <main><section class="window crash" role="alertdialog" aria-labelledby="crash-title">
                 <h1 id="crash-title">{ t!("web-crash-again") }</h1>
-                { told(report) }
+                { crash_report(report) }
                 <p class="end">
                     <button type="button" class="button" onclick={start(None)}>{ t!("web-crash-restart") }</button>
                     <button type="button" class="button primary" onclick={start(Some(report.log.clone()))}>
@@ -80,7 +80,7 @@ pub fn Crash(props: &CrashProps) -> Html {
 }
 
 /// Renders the panic message and the copyable report.
-pub fn told(Report { message, seed, log }: &Report) -> Html {
+pub fn crash_report(Report { message, seed, log }: &Report) -> Html {
     html! {
         <>
             <p>{ t!("web-crash-explanation") }</p>

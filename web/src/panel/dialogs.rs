@@ -10,10 +10,10 @@ use yew::prelude::*;
 
 use crate::clipboard::copy;
 use crate::keys::{self, HELP};
-use crate::page::{Act, Bus, Dialog, Shared};
-use crate::panel::crash::{Report, told};
+use crate::page::{Action, Bus, Dialog, ShareState};
+use crate::panel::crash::{Report, crash_report};
 use crate::panel::find::Find;
-use crate::panel::settings::Settings;
+use crate::panel::new_cluster::NewCluster;
 use crate::panel::share::{AnswerForm, ShareForm};
 use crate::panel::teach::Teach;
 
@@ -58,7 +58,7 @@ pub struct DialogsProps {
     /// The open dialog.
     pub dialog: Option<Dialog>,
     /// The state of the requested share link.
-    pub share: Shared,
+    pub share: ShareState,
     /// The simulated Kubernetes version.
     pub version: AttrValue,
     /// The selected item.
@@ -70,7 +70,7 @@ pub struct DialogsProps {
     /// The current diagram.
     pub view: View,
     /// Whether a lesson is running.
-    pub teaches: bool,
+    pub has_lesson: bool,
     /// The latest search results.
     pub found: Option<Rc<Found>>,
     /// The latest crash report.
@@ -99,13 +99,13 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
     }
     let onclose = {
         let act = bus.act.clone();
-        Callback::from(move |_: Event| act.emit(Act::Dialog(None)))
+        Callback::from(move |_: Event| act.emit(Action::Dialog(None)))
     };
     let close = {
         let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| act.emit(Act::Dialog(None)))
+        Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(None)))
     };
-    let teaches = props.dialog == Some(Dialog::Teach);
+    let has_lesson = props.dialog == Some(Dialog::Teach);
     let (title, body) = match props.dialog {
         None => ("", Html::default()),
         Some(Dialog::Share) => {
@@ -120,22 +120,23 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         }
         Some(Dialog::Fidelity) => (t!("web-fidelity"), fidelity(&props.version)),
         Some(Dialog::Find) => (t!("web-find"), html! { <Find found={props.found.clone()} /> }),
-        Some(Dialog::Report) => {
-            (t!("web-dialog-crashed"), props.report.as_deref().map(told).unwrap_or_default())
-        }
+        Some(Dialog::Report) => (
+            t!("web-dialog-crashed"),
+            props.report.as_deref().map(crash_report).unwrap_or_default(),
+        ),
         Some(Dialog::Help) => (t!("web-shortcuts"), html! { <Help /> }),
-        Some(Dialog::Settings) => (t!("web-new-cluster"), html! { <Settings /> }),
+        Some(Dialog::NewCluster) => (t!("web-new-cluster"), html! { <NewCluster /> }),
         Some(Dialog::Teach) => (t!("web-teach"), Html::default()),
     };
     html! {
-        <dialog ref={window} class={classes!("window", teaches.then_some("wide"))} aria-labelledby="dialog-title" {onclose}>
+        <dialog ref={window} class={classes!("window", has_lesson.then_some("wide"))} aria-labelledby="dialog-title" {onclose}>
             if props.dialog.is_some() {
                 <h2 id="dialog-title">{ title }</h2>
                 { body }
             }
             // Always mounted, so that grading results survive viewing a student's cluster.
-            <div class="teach" hidden={!teaches}><Teach open={teaches} lessons={props.lessons.clone()}
-                share={props.share.clone()} teaches={props.teaches} /></div>
+            <div class="teach" hidden={!has_lesson}><Teach open={has_lesson} lessons={props.lessons.clone()}
+                share={props.share.clone()} has_lesson={props.has_lesson} /></div>
             if props.dialog.is_some() {
                 <p class="end"><button type="button" class="button" onclick={close}>{ t!("web-close") }</button></p>
             }

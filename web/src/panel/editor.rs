@@ -11,9 +11,9 @@ use protocol::{Command, FollowCommand, Problem, RecordCommand};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::page::{Act, Applied, Bus, Draft};
+use crate::canvas::{focus, save_text};
+use crate::page::{Action, Applied, Bus, Draft};
 use crate::panel::follow::Follow;
-use crate::stage::{focus, save_text};
 
 /// The line height in pixels. Must match the style sheet.
 const LINE_PX: i32 = 18;
@@ -177,7 +177,7 @@ fn result(applied: &Applied, bus: &Bus, area: &NodeRef) -> Html {
                 <li>{ match line.key.clone() {
                     Some(key) => {
                         let act = bus.act.clone();
-                        let onclick = Callback::from(move |_: MouseEvent| act.emit(Act::Select(Some(key.clone()))));
+                        let onclick = Callback::from(move |_: MouseEvent| act.emit(Action::Select(Some(key.clone()))));
                         html! { <button type="button" class="link" {onclick}>{ &line.text }</button> }
                     }
                     None => html! { &line.text },
@@ -211,8 +211,8 @@ fn place(problem: &Problem, area: &NodeRef) -> Html {
 
 /// Derives a file name from the name of the first object in `text`.
 fn file_name(text: &str) -> String {
-    let mut own = text.lines().skip_while(|line| !line.starts_with("metadata:"));
-    let name = own.find_map(|line| line.strip_prefix("  name:"));
+    let mut metadata = text.lines().skip_while(|line| !line.starts_with("metadata:"));
+    let name = metadata.find_map(|line| line.strip_prefix("  name:"));
     let name = name.unwrap_or_default().trim().trim_matches(['"', '\'']);
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-.".contains(c);
     if name.is_empty() || !name.chars().all(is_plain) {
@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_has_the_name_of_what_it_holds() {
+    fn file_is_named_after_its_first_object() {
         assert_eq!(file_name(STARTER), "hello.yaml");
         let lesson = "manifests: |\n  metadata:\n    name: web\nmetadata:\n  name: more\n";
         assert_eq!(file_name(lesson), "more.yaml");
@@ -268,12 +268,12 @@ mod tests {
         assert_eq!(file_name("metadata:\n  name: ../x"), "cluster.yaml");
     }
     #[test]
-    fn places_are_counted_from_one() {
+    fn positions_are_one_based() {
         check("ab\ncd", 1, 1, 0);
         check("ab\ncd", 2, 2, 4);
     }
     #[test]
-    fn places_are_counted_as_the_browser_counts() {
+    fn offsets_use_utf16() {
         check("😀\nx", 2, 1, 3);
     }
     #[test]

@@ -7,11 +7,11 @@ use protocol::{Command, Key, LogLine, Micros, TimeCommand};
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::{Act, Bus};
-use crate::pick::Pick;
-use crate::rove::rove;
+use crate::display::moment;
+use crate::page::{Action, Bus};
+use crate::roving_tabindex::move_focus;
+use crate::select::Select;
 use crate::track::{Filter, Track};
-use crate::words::moment;
 
 /// How many rows are rendered before the current time. `AFTER` is the number after it.
 const BEFORE: usize = 150;
@@ -47,13 +47,13 @@ pub fn Events(props: &EventsProps) -> Html {
     let here = all.partition_point(|line| line.at <= props.at);
     let from = here.saturating_sub(BEFORE);
     let rows = all[from..(here + AFTER).min(all.len())].iter().map(|line| (*line).clone());
-    let onpick = {
+    let onchoose = {
         let act = bus.act.clone();
         Callback::from(move |index: String| {
             if let Some((filter, _)) =
                 index.parse().ok().and_then(|index: usize| Filter::ALL.get(index))
             {
-                act.emit(Act::Filter(*filter));
+                act.emit(Action::Filter(*filter));
             }
         })
     };
@@ -62,7 +62,7 @@ pub fn Events(props: &EventsProps) -> Html {
     });
     html! {
         <div class="happened">
-            <p><label>{ t!("web-events-show") }{ " " }<Pick options={options.to_vec()} value={(props.filter as usize).to_string()} {onpick} /></label>
+            <p><label>{ t!("web-events-show") }{ " " }<Select options={options.to_vec()} value={(props.filter as usize).to_string()} {onchoose} /></label>
                 <span class="quiet">{ " " }{ t!("web-events-filter-note") }</span></p>
             <Rows rows={rows.collect::<Vec<_>>()} here={here - from} />
         </div>
@@ -100,7 +100,7 @@ fn Rows(props: &RowsProps) -> Html {
         let (bus, line_) = (bus.clone(), line.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             bus.send.emit(Command::Time(TimeCommand::Go { branch: None, at: line_.at }));
-            bus.act.emit(Act::Select(line_.about.clone()));
+            bus.act.emit(Action::Select(line_.about.clone()));
         });
         let later = (i >= props.here).then_some("later");
         html! {
@@ -112,7 +112,7 @@ fn Rows(props: &RowsProps) -> Html {
         }
     };
     html! {
-        <ol class="scroll" ref={list} aria-label={t!("web-events-list")} onkeydown={Callback::from(rove)}>
+        <ol class="scroll" ref={list} aria-label={t!("web-events-list")} onkeydown={Callback::from(move_focus)}>
             { for props.rows.iter().enumerate().map(row) }
         </ol>
     }

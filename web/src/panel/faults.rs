@@ -40,11 +40,11 @@ pub fn Faults(props: &FaultsProps) -> Html {
             bus.act_on(&done);
             crate::app::close_menus();
         });
-        let mends = action.expect.is_empty();
+        let restores = action.expect.is_empty();
         html! {
-            <li><button type="button" class={classes!((!mends).then_some("harm"))} {onclick}>
+            <li><button type="button" class={classes!((!restores).then_some("harm"))} {onclick}>
                 <span>{ &action.label }</span>
-                if !mends {
+                if !restores {
                     <small>{ &action.expect }</small>
                 }
             </button></li>
@@ -67,7 +67,11 @@ pub fn Faults(props: &FaultsProps) -> Html {
 
 /// Builds the menu's sections: active faults, the selected object, its node or the first few nodes,
 /// and the control plane.
-pub fn groups(board: &Board, selected: Option<&str>, seen: Option<&Inspection>) -> Vec<Group> {
+pub fn groups(
+    board: &Board,
+    selected: Option<&str>,
+    inspection: Option<&Inspection>,
+) -> Vec<Group> {
     let chosen = selected.and_then(|key| board.item(key));
     let node = chosen.and_then(|item| match item.kind {
         Kind::Node => Some(item),
@@ -99,22 +103,23 @@ pub fn groups(board: &Board, selected: Option<&str>, seen: Option<&Inspection>) 
         broken.extend(of(node).into_iter().filter(|action| action.expect.is_empty()));
     }
     out.push(Group { title: t!("web-faults-restore").into(), actions: broken });
-    if let Some(seen) = seen.filter(|seen| !seen.gone) {
-        let harms = seen.actions.iter().filter(|action| !action.expect.is_empty()).cloned();
-        out.push(Group { title: seen.title.clone(), actions: harms.collect() });
+    if let Some(inspection) = inspection.filter(|inspection| !inspection.gone) {
+        let destructive =
+            inspection.actions.iter().filter(|action| !action.expect.is_empty()).cloned();
+        out.push(Group { title: inspection.title.clone(), actions: destructive.collect() });
     }
     if let Some(item) = chosen.filter(|item| matches!(item.kind, Kind::Kubelet | Kind::KubeProxy)) {
         out.push(Group { title: item.name.clone(), actions: of(item) });
     }
-    let harms = |item: &Item| {
+    let destructive = |item: &Item| {
         of(item).into_iter().filter(|action| !action.expect.is_empty()).collect::<Vec<_>>()
     };
     let most = if node.is_some() { 2 } else { 1 };
-    let machines = nodes.iter().flat_map(|node| harms(node).into_iter().take(most));
-    out.push(Group { title: t!("web-nodes").into(), actions: machines.collect() });
+    let node_faults = nodes.iter().flat_map(|node| destructive(node).into_iter().take(most));
+    out.push(Group { title: t!("web-nodes").into(), actions: node_faults.collect() });
     out.push(Group {
         title: t!("web-faults-control-plane").into(),
-        actions: plane.into_iter().flat_map(harms).collect(),
+        actions: plane.into_iter().flat_map(destructive).collect(),
     });
     out.retain(|group| !group.actions.is_empty());
     out
@@ -132,12 +137,17 @@ fn is_cut(node: &Item) -> bool {
 /// active.
 pub fn of(item: &Item) -> Vec<Action> {
     let key = item.key.clone();
-    let pair = |off: bool, [mend, harm]: [String; 2], [on, away]: [Fault; 2], expect: &str| {
+    let pair = |off: bool, [restore, inject]: [String; 2], [on, away]: [Fault; 2], expect: &str| {
         if off {
-            Action { label: mend, deed: UserAction::Fault(on), expect: String::new(), undo: None }
+            Action {
+                label: restore,
+                deed: UserAction::Fault(on),
+                expect: String::new(),
+                undo: None,
+            }
         } else {
             let undo = Some(UserAction::Fault(on));
-            Action { label: harm, deed: UserAction::Fault(away), expect: expect.into(), undo }
+            Action { label: inject, deed: UserAction::Fault(away), expect: expect.into(), undo }
         }
     };
     match item.kind {
@@ -185,7 +195,7 @@ pub fn of(item: &Item) -> Vec<Action> {
                 off,
                 names,
                 [Fault::Plug(key.clone()), Fault::Unplug(key)],
-                about::without(kind),
+                about::outage_effect(kind),
             )]
         }
     }
@@ -215,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn what_works_can_be_broken() {
+    fn offers_faults_for_healthy_components() {
         check(
             StatusIcon::Ready,
             StatusIcon::Ready,
@@ -224,7 +234,7 @@ mod tests {
         );
     }
     #[test]
-    fn a_member_of_etcd_can_be_broken_where_there_are_several() {
+    fn offers_etcd_faults_only_with_several_members() {
         let labels = |name: &str, live| {
             let ties = vec![protocol::Edge {
                 to: "part/kube-apiserver".into(),
@@ -239,7 +249,7 @@ mod tests {
         assert_eq!(labels("etcd-2", false), ["Unplug etcd-2", "Reconnect etcd-2"]);
     }
     #[test]
-    fn what_is_off_comes_first_and_can_be_put_right() {
+    fn restore_actions_come_first() {
         check(
             StatusIcon::Off,
             StatusIcon::Off,
@@ -248,7 +258,7 @@ mod tests {
         );
     }
     #[test]
-    fn the_node_of_a_selected_pod_can_be_cut_off_too() {
+    fn selected_pods_node_can_be_partitioned() {
         let want = ["Power off n1", "Partition n1", "Unplug the scheduler"];
         check(StatusIcon::Ready, StatusIcon::Ready, Some("pod/default/p"), &want);
     }

@@ -8,12 +8,12 @@ use protocol::{Command, Found, ROWS, StatusIcon};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::mark::Symbol;
-use crate::page::{Act, Bus};
-use crate::words::status;
+use crate::display::status;
+use crate::page::{Action, Bus};
+use crate::status_icon::Symbol;
 
 /// The debounce delay for searches, which can take longer than a keystroke in a large cluster.
-const AFTER_MS: u32 = 80;
+const DEBOUNCE_MS: u32 = 80;
 /// The maximum number of diagrams in the results.
 const DIAGRAMS_MAX: usize = 2;
 
@@ -25,11 +25,11 @@ pub struct FindProps {
 }
 
 /// A search result and the action that opens it.
-struct Offer {
+struct SearchResult {
     mark: StatusIcon,
     name: String,
     note: String,
-    act: Act,
+    act: Action,
 }
 
 /// Renders the search field and its results.
@@ -40,18 +40,18 @@ pub fn Find(props: &FindProps) -> Html {
     let send = bus.send.clone();
     use_effect_with((*text).clone(), move |text| {
         let text = text.clone();
-        let timer = Timeout::new(AFTER_MS, move || send.emit(Command::Find(text)));
+        let timer = Timeout::new(DEBOUNCE_MS, move || send.emit(Command::Find(text)));
         move || drop(timer)
     });
     let found = props.found.as_deref();
-    let offers = found.map(offers).unwrap_or_default();
-    let go = Callback::from(move |act: Act| {
-        bus.act.emit(Act::Dialog(None));
+    let results = found.map(results).unwrap_or_default();
+    let go = Callback::from(move |act: Action| {
+        bus.act.emit(Action::Dialog(None));
         bus.act.emit(act);
     });
     // Enter can arrive before the results for the last keystroke, so wait for them.
     let due = *entered && found.is_some_and(|found| found.text == *text);
-    let (chosen, take) = (offers.get(*at).map(|offer| offer.act.clone()), go.clone());
+    let (chosen, take) = (results.get(*at).map(|result| result.act.clone()), go.clone());
     use_effect_with(due, move |due| {
         chosen.into_iter().filter(|_| *due).for_each(|act| take.emit(act))
     });
@@ -64,7 +64,7 @@ pub fn Find(props: &FindProps) -> Html {
         })
     };
     let onkeydown = {
-        let (at, count) = (at.clone(), offers.len().max(1));
+        let (at, count) = (at.clone(), results.len().max(1));
         Callback::from(move |event: KeyboardEvent| {
             match event.key().as_str() {
                 "ArrowDown" => at.set((*at + 1) % count),
@@ -75,7 +75,7 @@ pub fn Find(props: &FindProps) -> Html {
             event.prevent_default();
         })
     };
-    let any = !offers.is_empty();
+    let any = !results.is_empty();
     html! {
         <div class="find">
             <input type="text" role="combobox" aria-label={t!("web-find-label")} aria-controls="hits"
@@ -83,40 +83,40 @@ pub fn Find(props: &FindProps) -> Html {
                 placeholder="web, node-2, svc, app=web, pending" autocomplete="off" autocapitalize="off"
                 spellcheck="false" maxlength="300" {oninput} {onkeydown} />
             <ul id="hits" role="listbox" aria-label={t!("web-find-results")} hidden={!any}>
-                { for offers.into_iter().enumerate().map(|(i, Offer { mark, name, note, act })| html! {
+                { for results.into_iter().enumerate().map(|(i, SearchResult { mark, name, note, act })| html! {
                     <li id={format!("hit-{i}")} role="option" aria-selected={(i == *at).to_string()}
                         onclick={go.reform(move |_| act.clone())}>
                         <Symbol {mark} /><b translate="no">{ name }</b><span class="quiet">{ note }</span>
                     </li>
                 }) }
             </ul>
-            <p class="quiet" role="status">{ found.map(|found| rest(found, any)).unwrap_or_default() }</p>
+            <p class="quiet" role="status">{ found.map(|found| status_text(found, any)).unwrap_or_default() }</p>
         </div>
     }
 }
 
-fn offers(found: &Found) -> Vec<Offer> {
+fn results(found: &Found) -> Vec<SearchResult> {
     let text = found.text.trim().to_ascii_lowercase();
-    let objects = found.hits.iter().map(|hit| Offer {
+    let objects = found.hits.iter().map(|hit| SearchResult {
         mark: hit.state.mark,
         name: hit.name.clone(),
         note: format!("{}, {}", hit.place, status(&hit.state)).trim_end_matches(", ").into(),
-        act: Act::Select(Some(hit.key.clone())),
+        act: Action::Select(Some(hit.key.clone())),
     });
     let rows = ROWS
         .iter()
         .filter(|row| !text.is_empty() && row.title.text().to_ascii_lowercase().contains(&text));
-    let diagrams = rows.take(DIAGRAMS_MAX).map(|row| Offer {
+    let diagrams = rows.take(DIAGRAMS_MAX).map(|row| SearchResult {
         mark: StatusIcon::Plain,
         name: row.title.text().into(),
         note: t!("web-diagram").into(),
-        act: Act::Show(row.view),
+        act: Action::Show(row.view),
     });
     objects.chain(diagrams).collect()
 }
 
 /// Returns the status line below the results.
-fn rest(found: &Found, any: bool) -> String {
+fn status_text(found: &Found, any: bool) -> String {
     match (found.text.trim().is_empty(), any, found.more) {
         (true, false, _) => t!("web-find-hint").into(),
         (true, true, 0) => t!("web-find-not-ready").into(),

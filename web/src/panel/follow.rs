@@ -9,10 +9,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::page::{Act, Bus, Screen};
-use crate::panel::moments;
-use crate::stage::focus;
-use crate::tour::Tour;
+use crate::canvas::focus;
+use crate::page::{Action, Bus, Screen};
+use crate::panel::bookmarks;
+use crate::presentation::Presentation;
 
 /// Sends a Follow command to the worker.
 pub fn ask(bus: &Bus, command: FollowCommand) {
@@ -40,9 +40,9 @@ pub fn Follow(props: &FollowProps) -> Html {
     }
 }
 
-/// Properties of [`EditorReply`].
+/// Properties of [`Caption`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct ToldProps {
+pub struct CaptionProps {
     /// The change or request being followed.
     pub story: Option<Rc<Story>>,
     /// The caption to show when nothing is being followed.
@@ -50,18 +50,18 @@ pub struct ToldProps {
     /// Whether the page is in Present mode.
     pub presenting: bool,
     /// Whether the spotlight is on.
-    pub spot: bool,
+    pub spotlight: bool,
     /// The presentation's bookmarks.
-    pub tour: Rc<Tour>,
+    pub presentation: Rc<Presentation>,
     /// Whether the user has navigated away from the current bookmark.
-    pub strays: bool,
+    pub off_bookmark: bool,
     /// The bookmarks menu.
     pub list: Html,
 }
 
 /// Renders the caption with its progress dots and navigation buttons.
 #[component]
-pub fn EditorReply(props: &ToldProps) -> Html {
+pub fn Caption(props: &CaptionProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     {
         // Focus the Next button when following starts, and the diagram when it ends.
@@ -82,13 +82,14 @@ pub fn EditorReply(props: &ToldProps) -> Html {
         let bus = bus.clone();
         Callback::from(move |_: MouseEvent| ask(&bus, command))
     };
-    let tour = &props.tour;
-    let speaks = props.presenting && props.story.is_none() && !tour.moments.is_empty();
+    let presentation = &props.presentation;
+    let shows_bookmarks =
+        props.presenting && props.story.is_none() && !presentation.bookmarks.is_empty();
     let text = match &props.story {
         Some(story) => html! { &story.stops[story.at as usize].text },
         None => html! {
             <>
-                if let Some(named) = tour.now().filter(|_| speaks) {
+                if let Some(named) = presentation.now().filter(|_| shows_bookmarks) {
                     <strong>{ &named.name }</strong>{ ". " }
                 }
                 { &props.headline }
@@ -109,20 +110,20 @@ pub fn EditorReply(props: &ToldProps) -> Html {
             <p id="told" role="status">{ text }</p>
             <div class="way-on">
                 if let Some(story) = &props.story {
-                    { beads(story.at as usize, story.stops.len(), t!("web-follow-hop", number = at + 1, count = story.stops.len()), &story.title) }
-                } else if speaks {
-                    { beads(tour.at.unwrap_or(tour.moments.len()), tour.moments.len(), bookmark_position(tour), "") }
-                    { to_moment(&bus, tour, true) }
-                    { to_moment(&bus, tour, false) }
+                    { progress_dots(story.at as usize, story.stops.len(), t!("web-follow-hop", number = at + 1, count = story.stops.len()), &story.title) }
+                } else if shows_bookmarks {
+                    { progress_dots(presentation.at.unwrap_or(presentation.bookmarks.len()), presentation.bookmarks.len(), bookmark_position(presentation), "") }
+                    { bookmark_button(&bus, presentation, true) }
+                    { bookmark_button(&bus, presentation, false) }
                 }
-                if props.strays && props.presenting {
-                    { back(&bus, tour) }
+                if props.off_bookmark && props.presenting {
+                    { back(&bus, presentation) }
                 }
                 if props.story.is_some() {
                     <button type="button" id="last-hop" class="button" disabled={at == 0}
                         onclick={go(FollowCommand::Go(at.saturating_sub(1)))}>{ t!("web-back") }</button>
                 }
-                if !speaks {
+                if !shows_bookmarks {
                     <button type="button" id="next-hop" class="button next" aria-describedby="told" onclick={go(next.1)}>{ next.0 }</button>
                 }
                 if props.story.is_some() {
@@ -131,7 +132,7 @@ pub fn EditorReply(props: &ToldProps) -> Html {
                 }
                 if props.presenting {
                     { props.list.clone() }
-                    <Plate spot={props.spot} />
+                    <PresentControls spotlight={props.spotlight} />
                 }
             </div>
         </div>
@@ -140,11 +141,11 @@ pub fn EditorReply(props: &ToldProps) -> Html {
 
 /// Renders the button for the next or previous bookmark. A presentation remote triggers it by its
 /// ID.
-fn to_moment(bus: &Bus, tour: &Rc<Tour>, back: bool) -> Html {
-    let next = tour.next(back);
+fn bookmark_button(bus: &Bus, presentation: &Rc<Presentation>, back: bool) -> Html {
+    let next = presentation.next(back);
     let onclick = {
-        let (bus, tour) = (bus.clone(), tour.clone());
-        Callback::from(move |_: MouseEvent| moments::go(&bus, &tour, next))
+        let (bus, presentation) = (bus.clone(), presentation.clone());
+        Callback::from(move |_: MouseEvent| bookmarks::go(&bus, &presentation, next))
     };
     let (id, class) = if back { ("last-hop", "button") } else { ("next-hop", "button next") };
     let words = match next {
@@ -156,23 +157,24 @@ fn to_moment(bus: &Bus, tour: &Rc<Tour>, back: bool) -> Html {
 }
 
 /// Renders the button that returns to the current bookmark.
-fn back(bus: &Bus, tour: &Rc<Tour>) -> Html {
-    let (bus, tour) = (bus.clone(), tour.clone());
-    let onclick = Callback::from(move |_: MouseEvent| moments::go(&bus, &tour, tour.at));
+fn back(bus: &Bus, presentation: &Rc<Presentation>) -> Html {
+    let (bus, presentation) = (bus.clone(), presentation.clone());
+    let onclick =
+        Callback::from(move |_: MouseEvent| bookmarks::go(&bus, &presentation, presentation.at));
     html! { <button type="button" id="return" class="button" title="Escape" {onclick}>{ t!("web-follow-return") }</button> }
 }
 
 /// Returns the accessible label for the position among the bookmarks.
-fn bookmark_position(tour: &Tour) -> String {
-    let count = tour.moments.len();
-    match tour.at {
+fn bookmark_position(presentation: &Presentation) -> String {
+    let count = presentation.bookmarks.len();
+    match presentation.at {
         Some(at) => t!("web-bookmark-position", number = at + 1, count),
         None => t!("web-bookmark-count", count),
     }
 }
 
 /// Renders `count` progress dots, highlighting the one at index `here`.
-fn beads(here: usize, count: usize, label: String, title: &str) -> Html {
+fn progress_dots(here: usize, count: usize, label: String, title: &str) -> Html {
     let place = |at: usize| match at.cmp(&here) {
         std::cmp::Ordering::Less => "done",
         std::cmp::Ordering::Equal => "here",
@@ -186,30 +188,30 @@ fn beads(here: usize, count: usize, label: String, title: &str) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct PlateProps {
-    spot: bool,
+struct PresentControlsProps {
+    spotlight: bool,
 }
 
 /// Renders the Spotlight and Exit buttons of Present mode.
 #[component]
-fn Plate(props: &PlateProps) -> Html {
+fn PresentControls(props: &PresentControlsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let does = |act: Act| {
+    let does = |act: Action| {
         let act_on = bus.act.clone();
         Callback::from(move |_: MouseEvent| act_on.emit(act.clone()))
     };
     html! {
         <>
-            <button type="button" id="spotlight" class="button" aria-pressed={props.spot.to_string()}
-                onclick={does(Act::Spot(!props.spot))}>{ t!("web-follow-spotlight") }</button>
-            <button type="button" id="leave" class="button" onclick={does(Act::Screen(Screen::Play))}>{ t!("web-follow-exit") }</button>
+            <button type="button" id="spotlight" class="button" aria-pressed={props.spotlight.to_string()}
+                onclick={does(Action::Spotlight(!props.spotlight))}>{ t!("web-follow-spotlight") }</button>
+            <button type="button" id="leave" class="button" onclick={does(Action::Screen(Screen::Play))}>{ t!("web-follow-exit") }</button>
         </>
     }
 }
 
 /// Handles Page Up, Page Down (which presentation remotes send) and Escape outside form fields, by
 /// clicking the matching button. Returns whether there was one.
-pub fn clicked(event: &KeyboardEvent) -> bool {
+pub fn handle_remote_key(event: &KeyboardEvent) -> bool {
     let buttons: &[&str] = match event.key().as_str() {
         "PageDown" => &["next-hop"],
         "PageUp" => &["last-hop"],

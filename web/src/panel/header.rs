@@ -6,7 +6,7 @@ use i18n::t;
 use yew::prelude::*;
 
 use crate::language::{self, LANGUAGES};
-use crate::page::{Act, Bus, Dialog, Screen};
+use crate::page::{Action, Bus, Dialog, Screen};
 use crate::panel::faults::{Faults, Group};
 use crate::panel::share::ask;
 use crate::theme::{self, Theme};
@@ -32,7 +32,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let tab = |screen: Screen, title: &'static str| {
         let act = bus.act.clone();
-        let onclick = Callback::from(move |_: MouseEvent| act.emit(Act::Screen(screen)));
+        let onclick = Callback::from(move |_: MouseEvent| act.emit(Action::Screen(screen)));
         let open = screen == props.screen;
         html! {
             <button type="button" class={classes!("tab", open.then_some("open"))} {onclick}
@@ -41,7 +41,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     };
     let dialog = |dialog: Dialog| {
         let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| act.emit(Act::Dialog(Some(dialog))))
+        Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(Some(dialog))))
     };
     let share = {
         let bus = bus.clone();
@@ -96,7 +96,7 @@ fn More(props: &MoreProps) -> Html {
             </button>
         }
     };
-    let row = |words: &'static str, key: &'static str, act: Act| {
+    let row = |words: &'static str, key: &'static str, act: Action| {
         let bus = bus.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             crate::app::close_menus();
@@ -120,14 +120,14 @@ fn More(props: &MoreProps) -> Html {
                     { for LANGUAGES.into_iter().map(|(code, name)| language::button(code, name, &bus)) }
                 </div>
                 <ul>
-                    { row(t!("web-new-cluster"), "", Act::Dialog(Some(Dialog::Settings))) }
-                    { row(t!("web-teach"), "", Act::Dialog(Some(Dialog::Teach))) }
-                    { row(t!("web-header-find-object"), "Ctrl-K", Act::Dialog(Some(Dialog::Find))) }
-                    { row(outline, "f", Act::Outline(!props.outline)) }
-                    { row(t!("web-shortcuts"), "?", Act::Dialog(Some(Dialog::Help))) }
-                    { row(t!("web-fidelity"), "", Act::Dialog(Some(Dialog::Fidelity))) }
+                    { row(t!("web-new-cluster"), "", Action::Dialog(Some(Dialog::NewCluster))) }
+                    { row(t!("web-teach"), "", Action::Dialog(Some(Dialog::Teach))) }
+                    { row(t!("web-header-find-object"), "Ctrl-K", Action::Dialog(Some(Dialog::Find))) }
+                    { row(outline, "f", Action::ObjectTree(!props.outline)) }
+                    { row(t!("web-shortcuts"), "?", Action::Dialog(Some(Dialog::Help))) }
+                    { row(t!("web-fidelity"), "", Action::Dialog(Some(Dialog::Fidelity))) }
                     if props.stopped {
-                        { row(t!("web-header-crash-report"), "", Act::Dialog(Some(Dialog::Report))) }
+                        { row(t!("web-header-crash-report"), "", Action::Dialog(Some(Dialog::Report))) }
                     }
                 </ul>
             </div>

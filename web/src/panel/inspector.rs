@@ -1,23 +1,23 @@
 //! The inspector: an explanation of the selected object's status, and its summary, YAML, events and
 //! logs.
 
-mod hello;
+mod welcome;
 mod why;
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Action, Fact, Inspection, Item, Key, State, StatusIcon, Value, Written};
+use protocol::{Fact, Inspection, Item, Key, State, StatusIcon, Value, Written};
 use yew::prelude::*;
 
 use crate::about;
-use crate::mark::Symbol;
-use crate::page::{Act, Bus, Folds};
+use crate::display::{kind, moment};
+use crate::page::{Action, Bus, PanelLayout};
 use crate::panel::faults;
-use crate::rove::rove;
-use crate::words::{kind, moment};
+use crate::roving_tabindex::move_focus;
+use crate::status_icon::Symbol;
 
-pub use hello::{Hello, deletable};
+pub use welcome::{Welcome, deletable};
 pub use why::Run;
 
 /// The maximum number of action buttons in the footer. The fault menu has the other destructive
@@ -47,9 +47,9 @@ pub struct InspectorProps {
     /// Whether another diagram shows the selected object better.
     pub closer: bool,
     /// The Pod that the welcome panel suggests deleting.
-    pub victim: Option<AttrValue>,
+    pub suggested_pod: Option<AttrValue>,
     /// Which panels are collapsed.
-    pub folds: Folds,
+    pub panels: PanelLayout,
 }
 
 /// Renders the inspector, or the welcome panel if nothing is selected.
@@ -57,20 +57,20 @@ pub struct InspectorProps {
 pub fn Inspector(props: &InspectorProps) -> Html {
     crate::language::use_language();
     let body = match (&props.inspection, &props.item, &props.selected) {
-        (Some(seen), ..) => {
-            html! { <Seen seen={seen.clone()} written={props.written.clone()} closer={props.closer} /> }
+        (Some(inspection), ..) => {
+            html! { <ObjectDetails inspection={inspection.clone()} written={props.written.clone()} closer={props.closer} /> }
         }
-        (None, Some(item), _) => html! { <Part item={item.clone()} /> },
-        (None, None, Some(key)) => head(
+        (None, Some(item), _) => html! { <ComponentDetails item={item.clone()} /> },
+        (None, None, Some(key)) => heading(
             key.split('/').next().unwrap_or_default(),
             key.rsplit('/').next().unwrap_or_default(),
             None,
         ),
-        (None, None, None) => html! { <Hello victim={props.victim.clone()} /> },
+        (None, None, None) => html! { <Welcome suggested_pod={props.suggested_pod.clone()} /> },
     };
     html! {
         <aside class="inspector" id="inspector" aria-label={t!("web-inspector-label")} tabindex="-1">
-            <Handle folds={props.folds} />
+            <Handle panels={props.panels} />
             { body }
         </aside>
     }
@@ -78,18 +78,18 @@ pub fn Inspector(props: &InspectorProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 struct HandleProps {
-    folds: Folds,
+    panels: PanelLayout,
 }
 
 /// Renders the divider that collapses and expands the inspector.
 #[component]
 fn Handle(props: &HandleProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let folded = props.folds.side;
-    let folds = Folds { side: !folded, ..props.folds };
+    let folded = props.panels.inspector_collapsed;
+    let panels = PanelLayout { inspector_collapsed: !folded, ..props.panels };
     let onclick = Callback::from(move |_: MouseEvent| {
-        folds.keep();
-        bus.act.emit(Act::Fold(folds));
+        panels.save();
+        bus.act.emit(Action::SetLayout(panels));
     });
     html! {
         <button type="button" class="handle" {onclick} aria-expanded={(!folded).to_string()}
@@ -98,7 +98,7 @@ fn Handle(props: &HandleProps) -> Html {
 }
 
 /// Renders the heading: the kind, the name with its generated suffix dimmed, and the status.
-fn head(place: &str, title: &str, state: Option<&State>) -> Html {
+fn heading(place: &str, title: &str, state: Option<&State>) -> Html {
     let (name, id) = title.split_once(" ·").map_or((title, None), |(name, id)| (name, Some(id)));
     html! {
         <div class="subject">
@@ -114,23 +114,23 @@ fn head(place: &str, title: &str, state: Option<&State>) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct PartProps {
+struct ComponentDetailsProps {
     item: Rc<Item>,
 }
 
 /// Describes a Kubernetes component, which has no API object: what it does, and what happens while
 /// it's down.
 #[component]
-fn Part(props: &PartProps) -> Html {
+fn ComponentDetails(props: &ComponentDetailsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let item = &props.item;
-    let (does, without) = (about::does(item.kind), about::without(item.kind));
+    let (does, without) = (about::description(item.kind), about::outage_effect(item.kind));
     let off = item.state.mark == StatusIcon::Off;
     let actions = faults::of(item);
     let place = if without.is_empty() { kind(item.kind) } else { t!("web-inspector-component") };
     html! {
         <>
-            { head(place, &item.label, Some(&item.state)) }
+            { heading(place, &item.label, Some(&item.state)) }
             <div class="body" tabindex="0" role="region" aria-label={t!("web-details")}>
                 <p class="lead">{ if off { without } else { does } }</p>
                 if off {
@@ -138,45 +138,45 @@ fn Part(props: &PartProps) -> Html {
                 }
                 <dl class="facts">{ for item.facts.iter().map(|fact| row(fact, &bus)) }</dl>
             </div>
-            { foot(&actions, &bus) }
+            { footer(&actions, &bus) }
         </>
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct SeenProps {
-    seen: Rc<Inspection>,
+struct ObjectDetailsProps {
+    inspection: Rc<Inspection>,
     closer: bool,
     written: Option<Rc<Written>>,
 }
 
 /// Renders the tabs and actions for an API object.
 #[component]
-fn Seen(props: &SeenProps) -> Html {
+fn ObjectDetails(props: &ObjectDetailsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let tab = use_state(|| Tab::Why);
-    let seen = &props.seen;
+    let inspection = &props.inspection;
     let mut tabs = vec![(Tab::Why, t!("web-inspector-why").to_owned())];
-    if !seen.summary.is_empty() {
+    if !inspection.summary.is_empty() {
         tabs.push((Tab::Summary, t!("web-inspector-summary").into()));
     }
-    if !seen.yaml.is_empty() {
+    if !inspection.yaml.is_empty() {
         tabs.push((Tab::Yaml, "YAML".into()));
     }
-    if !seen.events.is_empty() {
-        tabs.push((Tab::Events, t!("web-inspector-events", count = seen.events.len())));
+    if !inspection.events.is_empty() {
+        tabs.push((Tab::Events, t!("web-inspector-events", count = inspection.events.len())));
     }
-    if !seen.logs.is_empty() {
+    if !inspection.logs.is_empty() {
         tabs.push((Tab::Log, t!("web-inspector-logs").into()));
     }
     let open = if tabs.iter().any(|(has, _)| *has == *tab) { *tab } else { Tab::Why };
     let part = match open {
-        Tab::Why => why::why(seen, &bus),
-        Tab::Summary => summary(seen, &bus),
-        Tab::Yaml => yaml(seen, &bus),
-        Tab::Events => events(seen),
+        Tab::Why => why::why(inspection, &bus),
+        Tab::Summary => summary(inspection, &bus),
+        Tab::Yaml => yaml(inspection, &bus),
+        Tab::Events => events(inspection),
         Tab::Log => html! {
-            { for seen.logs.iter().map(|log| html! {
+            { for inspection.logs.iter().map(|log| html! {
                 <section><h3>{ &log.container }</h3><pre class="said">{ &log.text }</pre></section>
             }) }
         },
@@ -186,12 +186,12 @@ fn Seen(props: &SeenProps) -> Html {
         word: t!("web-inspector-deleted").into(),
         note: String::new(),
     };
-    let state = if seen.gone { &gone } else { &seen.state };
+    let state = if inspection.gone { &gone } else { &inspection.state };
     html! {
         <>
-            { head(&seen.place, &seen.title, Some(state)) }
-            if props.closer && !seen.gone {
-                <button type="button" class="button closer" onclick={bus.act.reform(|_| Act::Closer)}>{ t!("web-inspector-open-diagram") }</button>
+            { heading(&inspection.place, &inspection.title, Some(state)) }
+            if props.closer && !inspection.gone {
+                <button type="button" class="button closer" onclick={bus.act.reform(|_| Action::OpenDiagram)}>{ t!("web-inspector-open-diagram") }</button>
             }
             <div class="tabs" role="group" aria-label={t!("web-inspector-tabs")}>
                 { for tabs.into_iter().map(|(of, words)| {
@@ -205,23 +205,24 @@ fn Seen(props: &SeenProps) -> Html {
             </div>
             <div class="body" tabindex="0" role="region" aria-label={t!("web-details")}>
                 { props.written.as_ref().map(|written| why::written(written, &bus)).unwrap_or_default() }
-                if seen.gone && open != Tab::Why {
+                if inspection.gone && open != Tab::Why {
                     <p class="quiet">{ t!("web-inspector-last-known") }</p>
                 }
                 { part }
             </div>
-            if !seen.gone {
-                { foot(&seen.actions, &bus) }
+            if !inspection.gone {
+                { footer(&inspection.actions, &bus) }
             }
         </>
     }
 }
 
 /// Renders the main actions: harmless ones first, the most destructive one last.
-fn foot(actions: &[Action], bus: &Bus) -> Html {
+fn footer(actions: &[protocol::Action], bus: &Bus) -> Html {
     let harmless = actions.iter().filter(|action| action.expect.is_empty()).take(ACTIONS_MAX - 1);
-    let mut shown: Vec<&Action> = harmless.collect();
-    let harms: Vec<&Action> = actions.iter().filter(|action| !action.expect.is_empty()).collect();
+    let mut shown: Vec<&protocol::Action> = harmless.collect();
+    let harms: Vec<&protocol::Action> =
+        actions.iter().filter(|action| !action.expect.is_empty()).collect();
     if let Some((last, others)) = harms.split_last() {
         // Actions with long labels appear only in the fault menu.
         let short = others.iter().copied().filter(|action| action.label.len() <= 12);
@@ -235,7 +236,7 @@ fn foot(actions: &[Action], bus: &Bus) -> Html {
 }
 
 /// Renders an action's button. A harmless action in `first` position is the primary button.
-pub fn button(action: &Action, first: bool, bus: &Bus) -> Html {
+pub fn button(action: &protocol::Action, first: bool, bus: &Bus) -> Html {
     let harm = !action.expect.is_empty();
     let class = classes!("button", (first && !harm).then_some("primary"), harm.then_some("harm"));
     let title = match &action.deed {
@@ -254,7 +255,7 @@ fn link(text: &str, key: &Option<Key>, bus: &Bus) -> Html {
         Some(key) => {
             let act = bus.act.clone();
             let onclick =
-                Callback::from(move |_: MouseEvent| act.emit(Act::Select(Some(key.clone()))));
+                Callback::from(move |_: MouseEvent| act.emit(Action::Select(Some(key.clone()))));
             html! { <button type="button" class="link" {onclick}>{ text }</button> }
         }
         None => html! { text },
@@ -276,19 +277,19 @@ pub fn value(text: &str, key: &Key, value: Value, stop: bool, bus: &Bus) -> Html
     }
 }
 
-fn summary(seen: &Inspection, bus: &Bus) -> Html {
+fn summary(inspection: &Inspection, bus: &Bus) -> Html {
     let fact = |at: usize, fact: &Fact| match fact.link {
         Some(_) => row(fact, bus),
         None => {
             let asked = Value::Named(fact.name.clone());
-            html! { <><dt>{ fact.label() }</dt><dd>{ value(&fact.value, &seen.key, asked, at == 0, bus) }</dd></> }
+            html! { <><dt>{ fact.label() }</dt><dd>{ value(&fact.value, &inspection.key, asked, at == 0, bus) }</dd></> }
         }
     };
     html! {
-        { for seen.summary.iter().map(|section| html! {
+        { for inspection.summary.iter().map(|section| html! {
             <section>
                 <h3>{ &section.title }</h3>
-                <dl class="facts" onkeydown={Callback::from(rove)}>
+                <dl class="facts" onkeydown={Callback::from(move_focus)}>
                     { for section.facts.iter().enumerate().map(|(at, one)| fact(at, one)) }
                 </dl>
             </section>
@@ -296,36 +297,36 @@ fn summary(seen: &Inspection, bus: &Bus) -> Html {
     }
 }
 
-fn yaml(seen: &Inspection, bus: &Bus) -> Html {
-    let (act, text) = (bus.act.clone(), seen.yaml.clone());
-    let onclick = Callback::from(move |_: MouseEvent| act.emit(Act::Edit(text.clone())));
+fn yaml(inspection: &Inspection, bus: &Bus) -> Html {
+    let (act, text) = (bus.act.clone(), inspection.yaml.clone());
+    let onclick = Callback::from(move |_: MouseEvent| act.emit(Action::Edit(text.clone())));
     html! {
         <>
             <p><button type="button" class="button soft" {onclick}>{ t!("web-inspector-edit") }</button></p>
-            <pre class="yaml" onkeydown={Callback::from(rove)}>
-                { for seen.yaml.lines().enumerate().map(|(at, text)| written_line(at, text, seen, bus)) }
+            <pre class="yaml" onkeydown={Callback::from(move_focus)}>
+                { for inspection.yaml.lines().enumerate().map(|(at, text)| written_line(at, text, inspection, bus)) }
             </pre>
-            if !seen.managed.is_empty() {
-                <details><summary class="more">{ "managedFields" }</summary><pre class="said">{ &seen.managed }</pre></details>
+            if !inspection.managed.is_empty() {
+                <details><summary class="more">{ "managedFields" }</summary><pre class="said">{ &inspection.managed }</pre></details>
             }
         </>
     }
 }
 
 /// Renders a line of YAML whose value can be clicked to show who set it.
-fn written_line(at: usize, text: &str, seen: &Inspection, bus: &Bus) -> Html {
+fn written_line(at: usize, text: &str, inspection: &Inspection, bus: &Bus) -> Html {
     match text.split_once(": ") {
         Some((name, held)) => html! {
-            <>{ name }{ ": " }{ value(held, &seen.key, Value::Line(at as u32), at == 0, bus) }{ "\n" }</>
+            <>{ name }{ ": " }{ value(held, &inspection.key, Value::Line(at as u32), at == 0, bus) }{ "\n" }</>
         },
         None => html! { <>{ text }{ "\n" }</> },
     }
 }
 
-fn events(seen: &Inspection) -> Html {
+fn events(inspection: &Inspection) -> Html {
     html! {
         <ol class="events">
-            { for seen.events.iter().map(|event| html! {
+            { for inspection.events.iter().map(|event| html! {
                 <li class={classes!(event.warning.then_some("warning"))}>
                     <p>
                         <b class="when">{ moment(event.at) }</b>

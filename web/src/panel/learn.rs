@@ -13,7 +13,7 @@ use protocol::{Command, Key, LessonCard, LessonCommand, LessonState, Recording};
 use yew::prelude::*;
 
 use crate::page::Bus;
-use crate::panel::class::{self, Door};
+use crate::panel::class::{self, NameForm};
 use course::Course;
 use lesson::Lesson;
 pub use prose::remedy;
@@ -31,9 +31,9 @@ pub struct LearnProps {
     /// The lesson being recorded.
     pub recording: Option<Recording>,
     /// The submission code, once the worker has created it.
-    pub handed: Option<Rc<str>>,
+    pub submission: Option<Rc<str>>,
     /// Whether another user's lesson is being viewed.
-    pub visits: bool,
+    pub is_viewing: bool,
 }
 
 /// Renders the Learn panel.
@@ -46,22 +46,22 @@ pub fn Learn(props: &LearnProps) -> Html {
         return html! { <Record {recording} /> };
     }
     // A run that is only being viewed can't be submitted or reported to an LMS.
-    let class = class::link().filter(|_| !props.visits);
+    let class = class::link().filter(|_| !props.is_viewing);
     match (&props.lesson, class) {
         // A class link shows the name form until there is both a student and a lesson.
         (lesson, Some(link)) if lesson.is_none() || crate::student::name().is_none() => {
-            html! { <Door {link} open={lesson.is_some()} onbegin={turn} /> }
+            html! { <NameForm {link} open={lesson.is_some()} onbegin={turn} /> }
         }
         (Some(lesson), class) => html! {
-            <Lesson lesson={lesson.clone()} selected={props.selected.clone()} {class} handed={props.handed.clone()} visits={props.visits} onleave={turn} />
+            <Lesson lesson={lesson.clone()} selected={props.selected.clone()} {class} submission={props.submission.clone()} is_viewing={props.is_viewing} onleave={turn} />
         },
-        (None, _) => html! { <Course {lessons} visits={props.visits} /> },
+        (None, _) => html! { <Course {lessons} is_viewing={props.is_viewing} /> },
     }
 }
 
 /// Returns whether hints are disabled for a lesson, by an exam or by the class link.
-pub fn is_without_hints(name: &str) -> bool {
-    let exam = exam::Exam::kept();
+pub fn hints_disabled(name: &str) -> bool {
+    let exam = exam::Exam::load();
     exam.is_some_and(|exam| exam.now() == Some(name))
         || class::link().is_some_and(|link| link.locks.hints)
 }

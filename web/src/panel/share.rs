@@ -9,12 +9,12 @@ use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::board::Board;
+use crate::canvas::{save_text, still};
 use crate::clipboard::copy;
-use crate::page::{Act, Bus, Dialog, Shared};
+use crate::display::{kind, moment};
+use crate::page::{Action, Bus, Dialog, ShareState};
 use crate::panel::dialogs::Copy;
 use crate::panel::learn::remedy;
-use crate::stage::{save_text, still};
-use crate::words::{kind, moment};
 
 /// The link length thresholds, each with a note on where such a link fits.
 const LENGTHS: [(usize, Message); 3] = [
@@ -23,13 +23,13 @@ const LENGTHS: [(usize, Message); 3] = [
     (8_000, msg!("web-share-truncated")),
 ];
 /// The longest link that gets a QR code. Cameras can't read denser codes.
-const SCANNED_MAX: usize = 1_300;
+const QR_LENGTH_MAX: usize = 1_300;
 
 /// Properties of [`ShareForm`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ShareProps {
     /// The state of the requested share link.
-    pub share: Shared,
+    pub share: ShareState,
     /// The selected item.
     pub about: Option<Rc<Item>>,
     /// The current diagram.
@@ -61,7 +61,7 @@ pub fn ShareForm(props: &ShareProps) -> Html {
             <p class="choice" role="group" aria-label={t!("web-share-start")}>
                 { choice(false, here) }{ choice(true, t!("web-share-from-start").into()) }
             </p>
-            <Made share={share.clone()} view={props.view} />
+            <LinkDetails share={share.clone()} view={props.view} />
             <Question about={props.about.clone()} />
         </>
     }
@@ -69,13 +69,13 @@ pub fn ShareForm(props: &ShareProps) -> Html {
 
 /// Opens the Share dialog and requests a link from the worker.
 pub fn ask(bus: &Bus, from_start: bool) {
-    bus.act.emit(Act::Share { from_start });
+    bus.act.emit(Action::Share { from_start });
     bus.send.emit(Command::Share { from_start });
 }
 
 /// Opens the answer dialog and requests a link that contains the answer.
 pub fn answer(bus: &Bus, says: String, by: String) {
-    bus.act.emit(Act::Say(Dialog::Answer));
+    bus.act.emit(Action::ShareAndCopy(Dialog::Answer));
     bus.send.emit(Command::Link(LinkCommand::Answer { says, by }));
 }
 
@@ -98,7 +98,7 @@ fn Question(props: &QuestionProps) -> Html {
             if asks.is_empty() {
                 return;
             }
-            bus.act.emit(Act::Say(Dialog::Share));
+            bus.act.emit(Action::ShareAndCopy(Dialog::Share));
             let about = about.as_ref().map(|item| item.key.clone());
             bus.send.emit(Command::Link(LinkCommand::Ask { asks, about }));
         })
@@ -123,7 +123,7 @@ fn Question(props: &QuestionProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 pub struct AnswerProps {
     /// The state of the requested share link.
-    pub share: Shared,
+    pub share: ShareState,
     /// The question and the actions taken since it was asked.
     pub talk: Option<Rc<Talk>>,
 }
@@ -155,7 +155,7 @@ pub fn AnswerForm(props: &AnswerProps) -> Html {
                     <button type="submit" class="button soft">{ t!("web-share-add") }</button>
                 </div>
             </form>
-            <Made share={props.share.clone()} />
+            <LinkDetails share={props.share.clone()} />
         </>
     }
 }
@@ -169,8 +169,8 @@ fn field(form: &HtmlFormElement, name: &str) -> String {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct MadeProps {
-    share: Shared,
+struct LinkDetailsProps {
+    share: ShareState,
     /// The diagram for the embed code. `None` for an answer, which is meant for one person.
     #[prop_or_default]
     view: Option<View>,
@@ -178,9 +178,9 @@ struct MadeProps {
 
 /// Renders the link with its length meter, its QR code and the other sharing options.
 #[component]
-fn Made(props: &MadeProps) -> Html {
+fn LinkDetails(props: &LinkDetailsProps) -> Html {
     crate::language::use_language();
-    let Shared { fragment, moment, copies, .. } = &props.share;
+    let ShareState { fragment, moment, copies, .. } = &props.share;
     let link = fragment.as_ref().map(|fragment| AttrValue::from(format!("{}{fragment}", here())));
     use_effect_with((link.clone(), *copies), |(link, copies)| {
         if let Some(link) = link.as_ref().filter(|_| *copies) {
@@ -213,8 +213,8 @@ fn Made(props: &MadeProps) -> Html {
             if level == LENGTHS.len() {
                 <p>{ t!("web-share-too-long") }</p>
             }
-            <Scan link={link.clone()} />
-            <Ways link={link.clone()} view={props.view} board={props.share.board.clone()} />
+            <QrCodePanel link={link.clone()} />
+            <ShareOptions link={link.clone()} view={props.view} board={props.share.board.clone()} />
             if let Some(Moment { trace, .. }) = moment {
                 <p class="note quiet">{ t!("web-share-checksum") }{ " " }
                     <code id="share-trace">{ trace }</code></p>
@@ -224,24 +224,24 @@ fn Made(props: &MadeProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct ScanProps {
+struct QrCodePanelProps {
     link: AttrValue,
 }
 
 /// Renders the link's QR code with a button to download it.
 #[component]
-fn Scan(props: &ScanProps) -> Html {
+fn QrCodePanel(props: &QrCodePanelProps) -> Html {
     crate::language::use_language();
     let picture = {
         let link = props.link.clone();
         Callback::from(move |_: MouseEvent| {
-            if let Some(code) = Code::of(&link) {
+            if let Some(code) = QrPath::of(&link) {
                 // The browser reports a blocked download itself.
                 let _ = save_text("orrery-link.svg", "image/svg+xml", &code.file());
             }
         })
     };
-    let code = scanned(&props.link, t!("web-share-scan"));
+    let code = qr_code(&props.link, t!("web-share-scan"));
     if code == Html::default() {
         return code;
     }
@@ -254,7 +254,7 @@ fn Scan(props: &ScanProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct WaysProps {
+struct ShareOptionsProps {
     link: AttrValue,
     view: Option<View>,
     board: Rc<Board>,
@@ -262,7 +262,7 @@ struct WaysProps {
 
 /// Renders the other sharing options: embed code, class link and file.
 #[component]
-fn Ways(props: &WaysProps) -> Html {
+fn ShareOptions(props: &ShareOptionsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let embeds = use_state(|| false);
     let file = {
@@ -270,7 +270,7 @@ fn Ways(props: &WaysProps) -> Html {
         Callback::from(move |_: MouseEvent| send.emit(Command::Link(LinkCommand::Save)))
     };
     let teach = Callback::from(move |_: MouseEvent| {
-        bus.act.emit(Act::Dialog(Some(Dialog::Teach)));
+        bus.act.emit(Action::Dialog(Some(Dialog::Teach)));
     });
     let embed = {
         let embeds = embeds.clone();
@@ -279,7 +279,7 @@ fn Ways(props: &WaysProps) -> Html {
     let code = props
         .view
         .filter(|_| *embeds)
-        .map(|view| AttrValue::from(element(&props.link, view, &still(view, &props.board))));
+        .map(|view| AttrValue::from(embed_code(&props.link, view, &still(view, &props.board))));
     html! {
         <>
             <ul class="ways" aria-label={t!("web-share-other")}>
@@ -303,7 +303,7 @@ fn Ways(props: &WaysProps) -> Html {
 }
 
 /// Returns the HTML that embeds a link's cluster as a live figure. See docs/embedding.md.
-fn element(link: &str, view: View, still: &str) -> String {
+fn embed_code(link: &str, view: View, still: &str) -> String {
     let (page, fragment) = link.split_once('#').unwrap_or((link, ""));
     let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
     let (show, asks) = (view.row().name, view.row().asks.text());
@@ -314,23 +314,23 @@ fn element(link: &str, view: View, still: &str) -> String {
     )
 }
 
-/// Properties of [`Wall`].
+/// Properties of [`AudienceQrCode`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct WallProps {
+pub struct AudienceQrCodeProps {
     /// The share link's URL fragment.
     pub link: Rc<str>,
 }
 
 /// Renders the QR code for the audience. A click enlarges it to fill the screen.
 #[component]
-pub fn Wall(props: &WallProps) -> Html {
+pub fn AudienceQrCode(props: &AudienceQrCodeProps) -> Html {
     crate::language::use_language();
     let large = use_state(|| false);
     let onclick = {
         let large = large.clone();
         Callback::from(move |_: MouseEvent| large.set(!*large))
     };
-    let code = scanned(&format!("{}{}", here(), props.link), t!("web-share-open-yours"));
+    let code = qr_code(&format!("{}{}", here(), props.link), t!("web-share-open-yours"));
     if code == Html::default() {
         return code;
     }
@@ -341,20 +341,21 @@ pub fn Wall(props: &WallProps) -> Html {
 }
 
 /// A QR code as an SVG path.
-struct Code {
+struct QrPath {
     size: i32,
     d: String,
 }
 
-impl Code {
+impl QrPath {
     /// Encodes a link. Returns `None` if it's too long to scan.
-    fn of(link: &str) -> Option<Code> {
-        let code =
-            QrCode::encode_text(link, QrCodeEcc::Low).ok().filter(|_| link.len() <= SCANNED_MAX)?;
+    fn of(link: &str) -> Option<QrPath> {
+        let code = QrCode::encode_text(link, QrCodeEcc::Low)
+            .ok()
+            .filter(|_| link.len() <= QR_LENGTH_MAX)?;
         let size = code.size();
         let dark = (0..size).flat_map(|y| (0..size).map(move |x| (x, y)));
         let dark = dark.filter(|(x, y)| code.get_module(*x, *y));
-        Some(Code { size, d: dark.map(|(x, y)| format!("M{x} {y}h1v1h-1z")).collect() })
+        Some(QrPath { size, d: dark.map(|(x, y)| format!("M{x} {y}h1v1h-1z")).collect() })
     }
 
     /// Returns the `viewBox`, including the quiet zone that scanners need.
@@ -375,8 +376,8 @@ impl Code {
 }
 
 /// Renders a link's QR code with a caption, or nothing if the link is too long to scan.
-pub fn scanned(link: &str, words: &str) -> Html {
-    let Some(code) = Code::of(link) else { return Html::default() };
+pub fn qr_code(link: &str, words: &str) -> Html {
+    let Some(code) = QrPath::of(link) else { return Html::default() };
     html! {
         <figure class="scan">
             <svg viewBox={code.view_box()} shape-rendering="crispEdges" role="img" aria-label={t!("web-share-qr")}>
@@ -400,17 +401,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_article_gets_the_element_with_the_link_and_the_open_diagram() {
-        let code = element("https://orrery.example/sub/index.html#13.abc.x", View::Service, "");
+    fn embed_code_has_the_link_and_diagram() {
+        let code = embed_code("https://orrery.example/sub/index.html#13.abc.x", View::Service, "");
         assert!(code.contains(" src=\"https://orrery.example/sub/embed/orrery.js\""), "{code}");
         assert!(code.contains(" show=\"service\" src=\"#13.abc.x\">"), "{code}");
     }
 
     #[test]
-    fn a_short_link_has_a_code_and_a_long_one_has_none() {
-        let code = Code::of("https://orrery.example/#lesson/labels").expect("it is short");
+    fn only_short_links_get_a_qr_code() {
+        let code = QrPath::of("https://orrery.example/#lesson/labels").expect("it is short");
         let file = code.file();
         assert!(file.starts_with("<svg ") && file.contains("M0 0h1v1h-1z"), "{file}");
-        assert!(Code::of(&"x".repeat(SCANNED_MAX + 1)).is_none());
+        assert!(QrPath::of(&"x".repeat(QR_LENGTH_MAX + 1)).is_none());
     }
 }

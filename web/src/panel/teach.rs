@@ -10,18 +10,18 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use crate::link::Link;
-use crate::mark::Symbol;
-use crate::page::{Bus, Shared};
+use crate::canvas::save_text;
+use crate::display::minutes;
+use crate::page::{Bus, ShareState};
 use crate::panel::dialogs::Copy;
-use crate::panel::share::{here, scanned};
+use crate::panel::share::{here, qr_code};
 use crate::panel::visit::Guest;
-use crate::pick::Pick;
-use crate::stage::save_text;
-use crate::words::minutes;
+use crate::select::Select;
+use crate::status_icon::Symbol;
+use crate::worker_handle::WorkerHandle;
 
 /// The byte order mark that makes spreadsheets read a CSV file as UTF-8.
-const UTF8: char = '\u{feff}';
+const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// Properties of [`Teach`].
 #[derive(Clone, PartialEq, Properties)]
@@ -31,14 +31,14 @@ pub struct TeachProps {
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
     /// The current cluster's share link, if the user came from the Share dialog.
-    pub share: Shared,
+    pub share: ShareState,
     /// Whether the current cluster has a lesson.
-    pub teaches: bool,
+    pub has_lesson: bool,
 }
 
 /// The progress of grading.
 #[derive(Clone, Debug, Default, PartialEq)]
-enum Work {
+enum Grading {
     #[default]
     Nothing,
     /// The number of submissions graded so far, and the total.
@@ -52,62 +52,62 @@ enum Work {
 #[component]
 pub fn Teach(props: &TeachProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let work = use_state(Work::default);
-    let worker = use_mut_ref(|| None::<Link>);
+    let grading = use_state(Grading::default);
+    let worker = use_mut_ref(|| None::<WorkerHandle>);
     let text = use_node_ref();
     let codes = use_mut_ref(String::new);
     let check = {
-        let (work, worker, text) = (work.setter(), worker.clone(), text.clone());
+        let (grading, worker, text) = (grading.setter(), worker.clone(), text.clone());
         let codes = codes.clone();
         Callback::from(move |_: MouseEvent| {
             let Some(field) = text.cast::<HtmlTextAreaElement>() else { return };
             *codes.borrow_mut() = field.value();
-            work.set(Work::Runs(0, 0));
+            grading.set(Grading::Runs(0, 0));
             let heard = {
-                let (work, worker) = (work.clone(), worker.clone());
+                let (grading, worker) = (grading.clone(), worker.clone());
                 let known = std::cell::Cell::new((0, 0));
                 Callback::from(move |message: Message| {
-                    if let Some(next) = hear(message, &known) {
+                    if let Some(next) = on_message(message, &known) {
                         // Terminate the finished worker, but only after its message handler has
                         // returned.
-                        if !matches!(next, Work::Runs(..)) {
+                        if !matches!(next, Grading::Runs(..)) {
                             let worker = worker.clone();
                             let end = move || drop(worker.borrow_mut().take());
                             gloo_timers::callback::Timeout::new(0, end).forget();
                         }
-                        work.set(next);
+                        grading.set(next);
                     }
                 })
             };
             let lost = {
-                let work = work.clone();
-                Callback::from(move |why: String| work.set(Work::Failed(why)))
+                let grading = grading.clone();
+                Callback::from(move |why: String| grading.set(Grading::Failed(why)))
             };
-            match Link::start(heard, lost, true) {
+            match WorkerHandle::start(heard, lost, true) {
                 Ok(link) => {
                     link.send(Command::Grade(field.value()));
                     *worker.borrow_mut() = Some(link);
                 }
-                Err(why) => work.set(Work::Failed(why)),
+                Err(why) => grading.set(Grading::Failed(why)),
             }
         })
     };
     if !props.open {
         return Html::default();
     }
-    let running = matches!(*work, Work::Runs(..));
+    let running = matches!(*grading, Grading::Runs(..));
     html! {
         <>
-            <Invite lessons={props.lessons.clone()} share={props.share.clone()} teaches={props.teaches} />
+            <ClassLinkForm lessons={props.lessons.clone()} share={props.share.clone()} has_lesson={props.has_lesson} />
             <section class="handins">
                 <h3>{ t!("web-teach-submissions") }</h3>
                 <label for="codes">{ t!("web-teach-paste") }</label>
                 <textarea ref={text} id="codes" class="field" rows="4" spellcheck="false" defaultvalue={codes.borrow().clone()} />
                 <p class="row">
                     <button type="button" class="button primary" onclick={check} disabled={running}>{ t!("web-teach-grade") }</button>
-                    <span role="status">{ told(&work) }</span>
+                    <span role="status">{ status_text(&grading) }</span>
                 </p>
-                if let Work::Done(report) = &*work {
+                if let Grading::Done(report) = &*grading {
                     { outcome(report, &bus) }
                 }
             </section>
@@ -117,28 +117,28 @@ pub fn Teach(props: &TeachProps) -> Html {
 
 /// Converts a message from the grading worker to a new state. `known` holds the last progress, to
 /// identify a submission that crashes.
-fn hear(message: Message, known: &std::cell::Cell<(u32, u32)>) -> Option<Work> {
+fn on_message(message: Message, known: &std::cell::Cell<(u32, u32)>) -> Option<Grading> {
     Some(match message {
-        Message::Graded { report: Some(report), .. } => Work::Done(Rc::new(*report)),
+        Message::Graded { report: Some(report), .. } => Grading::Done(Rc::new(*report)),
         Message::Graded { done, of, .. } => {
             known.set((done, of));
-            Work::Runs(done, of)
+            Grading::Runs(done, of)
         }
         Message::Crashed { message, .. } => {
-            Work::Failed(t!("web-teach-crashed", number = known.get().0 + 1, message))
+            Grading::Failed(t!("web-teach-crashed", number = known.get().0 + 1, message))
         }
         _ => return None,
     })
 }
 
-fn told(work: &Work) -> String {
-    match work {
-        Work::Nothing => String::new(),
-        Work::Runs(_, 0) => t!("web-teach-starting").into(),
-        Work::Runs(done, of) => t!("web-teach-grading", done, total = of),
-        Work::Failed(why) => why.clone(),
-        Work::Done(report) if report.all.is_empty() => t!("web-teach-no-codes").into(),
-        Work::Done(report) => {
+fn status_text(grading: &Grading) -> String {
+    match grading {
+        Grading::Nothing => String::new(),
+        Grading::Runs(_, 0) => t!("web-teach-starting").into(),
+        Grading::Runs(done, of) => t!("web-teach-grading", done, total = of),
+        Grading::Failed(why) => why.clone(),
+        Grading::Done(report) if report.all.is_empty() => t!("web-teach-no-codes").into(),
+        Grading::Done(report) => {
             let solved = report.all.iter().filter(|one| is_solved(one)).count();
             t!("web-teach-solved", solved, total = report.all.len())
         }
@@ -158,7 +158,7 @@ fn outcome(report: &Rc<ClassReport>, bus: &Bus) -> Html {
         let report = report.clone();
         Callback::from(move |_: MouseEvent| {
             // The browser reports a blocked download itself.
-            let _ = save_text("class.csv", "text/csv", &format!("{UTF8}{}", report.csv));
+            let _ = save_text("class.csv", "text/csv", &format!("{BYTE_ORDER_MARK}{}", report.csv));
         })
     };
     let place = |place: &Stopped| {
@@ -224,32 +224,33 @@ fn row(graded: &Graded, bus: &Bus) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct InviteProps {
+struct ClassLinkFormProps {
     lessons: Rc<Vec<LessonCard>>,
-    share: Shared,
-    teaches: bool,
+    share: ShareState,
+    has_lesson: bool,
 }
 
 /// The option value for the current cluster in the lesson list.
-const OWN: &str = "";
+const CURRENT_CLUSTER: &str = "";
 
 /// Renders the class link form: the lesson, and whether hints and solutions are allowed.
 #[component]
-fn Invite(props: &InviteProps) -> Html {
+fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
     crate::language::use_language();
     let chosen = use_state(|| None::<String>);
     let locks = use_state(Locks::default);
-    let own = props.share.fragment.as_deref().map(|own| own.trim_start_matches('#'));
-    let first = match own {
-        Some(_) => Some(OWN.to_owned()),
+    let current = props.share.fragment.as_deref().map(|current| current.trim_start_matches('#'));
+    let first = match current {
+        Some(_) => Some(CURRENT_CLUSTER.to_owned()),
         None => props.lessons.first().map(|card| card.name.clone()),
     };
     let name = (*chosen).clone().or(first).unwrap_or_default();
     let lessons = props.lessons.iter().map(|card| (&*card.name, &*card.title));
-    let options = own.map(|_| (OWN, own_words(props))).into_iter().chain(lessons);
+    let options =
+        current.map(|_| (CURRENT_CLUSTER, current_cluster_label(props))).into_iter().chain(lessons);
     let options = options
         .map(|(name, title)| (AttrValue::from(name.to_owned()), AttrValue::from(title.to_owned())));
-    let onpick = {
+    let onchoose = {
         let chosen = chosen.setter();
         Callback::from(move |name: String| chosen.set(Some(name)))
     };
@@ -264,8 +265,10 @@ fn Invite(props: &InviteProps) -> Html {
         html! { <label class="check"><input type="checkbox" checked={!locked} {onchange} />{ words }</label> }
     };
     // A cluster without a lesson has nothing to submit, so it gets a plain share link.
-    let (is_own, is_lesson) = (name == OWN, name != OWN || props.teaches);
-    let lesson = own.filter(|_| is_own).map_or_else(|| format!("lesson/{name}"), str::to_owned);
+    let (is_current, is_lesson) =
+        (name == CURRENT_CLUSTER, name != CURRENT_CLUSTER || props.has_lesson);
+    let lesson =
+        current.filter(|_| is_current).map_or_else(|| format!("lesson/{name}"), str::to_owned);
     let link = match is_lesson {
         true => ClassLink { locks: *locks, lesson }.to_string(),
         false => format!("#{lesson}"),
@@ -281,7 +284,7 @@ fn Invite(props: &InviteProps) -> Html {
                     t!("web-teach-invite-cluster")
                 } }</p>
                 <p class="row">
-                    <Pick label={t!("web-teach-lesson")} options={options.collect::<Vec<_>>()} value={name} {onpick} />
+                    <Select label={t!("web-teach-lesson")} options={options.collect::<Vec<_>>()} value={name} {onchoose} />
                     if is_lesson {
                         { lock(t!("web-teach-hints"), locks.hints, |locks, hints| Locks { hints, ..locks }) }
                         { lock(t!("web-teach-solutions"), locks.solution, |locks, solution| Locks { solution, ..locks }) }
@@ -292,14 +295,14 @@ fn Invite(props: &InviteProps) -> Html {
                     <Copy text={link.clone()} label={t!("web-copy")} />
                 </div>
             </div>
-            { scanned(&link, t!("web-share-scan")) }
+            { qr_code(&link, t!("web-share-scan")) }
         </section>
     }
 }
 
 /// Returns the label of the current cluster in the lesson list.
-fn own_words(props: &InviteProps) -> &'static str {
-    match (props.teaches, props.share.from_start) {
+fn current_cluster_label(props: &ClassLinkFormProps) -> &'static str {
+    match (props.has_lesson, props.share.from_start) {
         (true, true) => t!("web-teach-lesson-start"),
         (true, false) => t!("web-teach-lesson-now"),
         (false, true) => t!("web-teach-cluster-start"),
@@ -312,23 +315,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_is_to_blame_for_a_crash_is_told() {
+    fn names_the_submission_that_crashed() {
         let known = std::cell::Cell::default();
         assert_eq!(
-            hear(Message::Graded { done: 2, of: 9, report: None }, &known),
-            Some(Work::Runs(2, 9))
+            on_message(Message::Graded { done: 2, of: 9, report: None }, &known),
+            Some(Grading::Runs(2, 9))
         );
         let crashed =
             Message::Crashed { message: "x".into(), seed: String::new(), log: String::new() };
-        let Some(Work::Failed(why)) = hear(crashed, &known) else { panic!() };
+        let Some(Grading::Failed(why)) = on_message(crashed, &known) else { panic!() };
         assert!(why.starts_with("Submission 3 crashed the simulator."), "{why}");
     }
 
     #[test]
-    fn what_is_solved_is_counted() {
+    fn counts_completed_submissions() {
         let one = |done| Graded { steps: 2, done, ..Graded::default() };
         let all = vec![one(2), one(1), Graded::default()];
         let report = ClassReport { all, ..ClassReport::default() };
-        assert_eq!(told(&Work::Done(Rc::new(report))), "1 of 3 completed the lesson.");
+        assert_eq!(status_text(&Grading::Done(Rc::new(report))), "1 of 3 completed the lesson.");
     }
 }

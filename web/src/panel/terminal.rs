@@ -1,8 +1,8 @@
 //! The terminal. Object names in its output are links that select the object.
 
 mod history;
-mod keep;
-mod line;
+mod input;
+mod persist;
 mod screen;
 
 use std::rc::Rc;
@@ -12,16 +12,16 @@ use protocol::{Command, TerminalCommand, Value};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::page::{Act, Bus, Page};
+use crate::page::{Action, Bus, Page};
 use crate::panel::dialogs::Copy;
 use crate::panel::follow::Follow;
 use crate::panel::inspector::value;
-use crate::rove::rove;
-use line::Line;
+use crate::roving_tabindex::move_focus;
+use input::Input;
 use screen::{BLOCK_ROWS, Block, Entry, Piece, When, transcript};
 
-pub use keep::{left, use_kept};
-pub use screen::{Screen, TerminalAct};
+pub use persist::{load_saved, use_saved_output};
+pub use screen::{Screen, TerminalAction};
 
 /// Properties of [`Terminal`].
 #[derive(Clone, PartialEq, Properties)]
@@ -85,9 +85,9 @@ pub fn Terminal(props: &TerminalProps) -> Html {
     let running: Rc<[u32]> =
         tab.entries.iter().filter(|entry| entry.code.is_none()).map(|entry| entry.id).collect();
     let reads = tab.entries.iter().rev().find(|entry| entry.reads).map(|entry| entry.id);
-    let act = |act: TerminalAct| {
+    let act = |act: TerminalAction| {
         let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| bus.act.emit(Act::Terminal(act.clone())))
+        Callback::from(move |_: MouseEvent| bus.act.emit(Action::Terminal(act.clone())))
     };
     let stop = {
         let (send, running) = (bus.send.clone(), running.clone());
@@ -103,7 +103,7 @@ pub fn Terminal(props: &TerminalProps) -> Html {
             <div class="scroll" ref={scroll} {onscroll} ondblclick={Callback::from(whole_name)} tabindex="0"
                 role="region" aria-label={t!("web-terminal-output")}>
                 { for tab.entries.iter().enumerate().map(|(i, entry)| html! {
-                    <Answer key={i} entry={entry.clone()} elsewhere={props.elsewhere.get(i).copied().flatten()} />
+                    <CommandOutput key={i} entry={entry.clone()} elsewhere={props.elsewhere.get(i).copied().flatten()} />
                 }) }
             </div>
             <div class="prompt">
@@ -121,13 +121,13 @@ pub fn Terminal(props: &TerminalProps) -> Html {
                 } else {
                     <label class="unseen" for="command">{ t!("web-terminal-stdin") }</label>
                 }
-                <Line choices={props.screen.choices.clone()} {reads} running={running.clone()} {sends} />
+                <Input choices={props.screen.choices.clone()} {reads} running={running.clone()} {sends} />
                 if !running.is_empty() {
                     <button type="button" onclick={stop}>{ t!("web-terminal-stop") }</button>
                 }
                 if !tab.entries.is_empty() {
                     <Copy text={transcript(&tab.entries)} label={t!("web-copy")} />
-                    <button type="button" onclick={act(TerminalAct::Clear)}>{ t!("web-terminal-clear") }</button>
+                    <button type="button" onclick={act(TerminalAction::Clear)}>{ t!("web-terminal-clear") }</button>
                 }
                 { tabs(&props.screen, &act) }
             </div>
@@ -135,14 +135,14 @@ pub fn Terminal(props: &TerminalProps) -> Html {
     }
 }
 
-fn tabs(screen: &Screen, act: &dyn Fn(TerminalAct) -> Callback<MouseEvent>) -> Html {
+fn tabs(screen: &Screen, act: &dyn Fn(TerminalAction) -> Callback<MouseEvent>) -> Html {
     let several = screen.tabs.len() > 1;
     let button = |(i, tab): (usize, &Rc<screen::Tab>)| {
         let open = i == screen.open;
         html! {
             <button key={tab.number} type="button" class={classes!(open.then_some("open"))}
                 aria-pressed={open.to_string()} aria-label={t!("web-terminal-tab", number = tab.number)}
-                onclick={act(TerminalAct::Open(i))}>{ tab.number }</button>
+                onclick={act(TerminalAction::Open(i))}>{ tab.number }</button>
         }
     };
     html! {
@@ -150,16 +150,16 @@ fn tabs(screen: &Screen, act: &dyn Fn(TerminalAct) -> Callback<MouseEvent>) -> H
             if several {
                 { for screen.tabs.iter().enumerate().map(button) }
                 <button type="button" aria-label={t!("web-terminal-close")} title={t!("web-terminal-close")}
-                    onclick={act(TerminalAct::Close(screen.open))}>{ "×" }</button>
+                    onclick={act(TerminalAction::Close(screen.open))}>{ "×" }</button>
             }
             <button type="button" aria-label={t!("web-terminal-new")} title={t!("web-terminal-new")}
-                onclick={act(TerminalAct::Add)}>{ "+" }</button>
+                onclick={act(TerminalAction::Add)}>{ "+" }</button>
         </div>
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct AnswerProps {
+struct CommandOutputProps {
     entry: Rc<Entry>,
     elsewhere: Option<&'static str>,
 }
@@ -169,7 +169,7 @@ const SHOWN: usize = 6;
 
 /// Renders a command and its output.
 #[component]
-fn Answer(props: &AnswerProps) -> Html {
+fn CommandOutput(props: &CommandOutputProps) -> Html {
     crate::language::use_language();
     let more = use_state(|| SHOWN);
     let entry = &props.entry;
@@ -196,7 +196,7 @@ fn Answer(props: &AnswerProps) -> Html {
                 <div class="quiet">{ t!("web-terminal-dropped", rows = entry.dropped) }</div>
             }
             if !entry.blocks.is_empty() {
-                <pre onkeydown={Callback::from(rove)} class={classes!(entry.code.is_some_and(|code| code != 0).then_some("failed"))}>
+                <pre onkeydown={Callback::from(move_focus)} class={classes!(entry.code.is_some_and(|code| code != 0).then_some("failed"))}>
                     { for entry.blocks.iter().enumerate().skip(hidden).map(|(i, block)| html! {
                         <Rows key={entry.dropped / BLOCK_ROWS + i} block={block.clone()} />
                     }) }
@@ -223,7 +223,7 @@ fn Rows(props: &RowsProps) -> Html {
         Piece::Name(name, key) => {
             let (act, key) = (bus.act.clone(), key.clone());
             let onclick =
-                Callback::from(move |_: MouseEvent| act.emit(Act::Select(Some(key.clone()))));
+                Callback::from(move |_: MouseEvent| act.emit(Action::Select(Some(key.clone()))));
             html! { <button type="button" class="link" {onclick}>{ name }</button> }
         }
         Piece::Value(text, key, field) => {

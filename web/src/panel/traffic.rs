@@ -9,12 +9,12 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::board::Board;
+use crate::display::{duration, moment};
 use crate::field::Field;
-use crate::mark::Symbol;
-use crate::page::{Act, Bus};
+use crate::page::{Action, Bus};
 use crate::panel::follow::Follow;
-use crate::pick::Pick;
-use crate::words::{duration, moment};
+use crate::select::Select;
+use crate::status_icon::Symbol;
 
 /// The maximum number of senders listed. Use `kubectl exec` to send from any other Pod.
 const SENDERS_MAX: usize = 60;
@@ -38,8 +38,8 @@ pub fn Traffic(props: &TrafficProps) -> Html {
     let from = use_state(|| None::<String>);
     let open = use_state(|| None::<u32>);
     let of = |kind: Kind| props.board.items().filter(move |item| item.kind == kind);
-    let visitors = of(Kind::Client).filter(|item| item.key != "client/kubectl");
-    let senders: Vec<_> = visitors.chain(of(Kind::Pod)).take(SENDERS_MAX).collect();
+    let clients = of(Kind::Client).filter(|item| item.key != "client/kubectl");
+    let senders: Vec<_> = clients.chain(of(Kind::Pod)).take(SENDERS_MAX).collect();
     let sender = from
         .as_ref()
         .filter(|key| senders.iter().any(|item| item.key == **key))
@@ -55,7 +55,7 @@ pub fn Traffic(props: &TrafficProps) -> Html {
             }
         })
     };
-    let onpick = {
+    let onchoose = {
         let from = from.setter();
         Callback::from(move |key: String| from.set(Some(key)))
     };
@@ -70,7 +70,7 @@ pub fn Traffic(props: &TrafficProps) -> Html {
         <div class="traffic">
             <div class="side">
                 <p class="row wrap">
-                    <label>{ t!("web-traffic-from") }{ " " }<Pick options={options.collect::<Vec<_>>()} value={sender} {onpick} /></label>
+                    <label>{ t!("web-traffic-from") }{ " " }<Select options={options.collect::<Vec<_>>()} value={sender} {onchoose} /></label>
                     <label class="grow">{ t!("web-traffic-to") }{ " " }<Field field={url} value="http://web/" enter={send.clone()} /></label>
                     <button type="button" class="button primary" onclick={move |_: MouseEvent| send.emit(())}>{ t!("web-traffic-send") }</button>
                 </p>
@@ -90,7 +90,7 @@ pub fn Traffic(props: &TrafficProps) -> Html {
             </div>
             <div class="scroll" tabindex="0" role="region" aria-label={t!("web-traffic-path")}>
                 { match chosen {
-                    Some(trace) => html! { <Way trace={trace.clone()} /> },
+                    Some(trace) => html! { <TraceDetails trace={trace.clone()} /> },
                     None => html! { <p class="quiet">{ t!("web-traffic-empty") }</p> },
                 } }
             </div>
@@ -99,13 +99,13 @@ pub fn Traffic(props: &TrafficProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct WayProps {
+struct TraceDetailsProps {
     trace: Rc<Trace>,
 }
 
 /// Renders a request's result and hops.
 #[component]
-fn Way(props: &WayProps) -> Html {
+fn TraceDetails(props: &TraceDetailsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let trace = &props.trace;
     html! {
@@ -117,7 +117,7 @@ fn Way(props: &WayProps) -> Html {
                     <Follow what={FollowCommand::Request(trace.id)} />
                 }
             </p>
-            <ol class="hops">{ for trace.hops.iter().map(|hop| stop(hop, &bus)) }</ol>
+            <ol class="hops">{ for trace.hops.iter().map(|hop| hop_row(hop, &bus)) }</ol>
             if !trace.body.is_empty() {
                 <pre>{ &trace.body }</pre>
             }
@@ -125,7 +125,7 @@ fn Way(props: &WayProps) -> Html {
     }
 }
 
-fn stop(hop: &Hop, bus: &Bus) -> Html {
+fn hop_row(hop: &Hop, bus: &Bus) -> Html {
     let (mark, word) = match hop.outcome {
         Outcome::Passed => (StatusIcon::Succeeded, t!("web-traffic-passed")),
         Outcome::Chosen => (StatusIcon::Ready, t!("web-traffic-selected")),
@@ -136,7 +136,7 @@ fn stop(hop: &Hop, bus: &Bus) -> Html {
         Some(key) => {
             let act = bus.act.clone();
             let onclick =
-                Callback::from(move |_: MouseEvent| act.emit(Act::Select(Some(key.clone()))));
+                Callback::from(move |_: MouseEvent| act.emit(Action::Select(Some(key.clone()))));
             html! { <button type="button" class="link" {onclick}>{ &hop.place }</button> }
         }
         None => html! { <strong>{ &hop.place }</strong> },

@@ -33,12 +33,12 @@ pub fn turn(page: Page, name: Option<AttrValue>) -> Page {
     let draft = page.draft.clone();
     match name {
         Some(name) => {
-            let (version, lessons, folds) =
-                (page.version.clone(), page.lessons.clone(), page.folds);
+            let (version, lessons, panels) =
+                (page.version.clone(), page.lessons.clone(), page.panels);
             // Going straight to another student keeps the original state to return to.
             let home = home.unwrap_or_else(|| Rc::new(page));
             let guest = Some(Visit { name, home });
-            Page { version, lessons, folds, draft, guest, ..Page::default() }
+            Page { version, lessons, panels, draft, guest, ..Page::default() }
         }
         None => Page { draft, ..home.map_or(page, Rc::unwrap_or_clone) },
     }
@@ -71,12 +71,12 @@ mod tests {
     use crate::page::Dialog;
 
     #[test]
-    fn whoever_looks_at_two_clusters_comes_back_to_the_own_one() {
-        let own = Page { at: 7, dialog: Some(Dialog::Teach), ..Page::default() };
-        let ben = turn(turn(own.clone(), Some("Anna".into())), Some("Ben".into()));
+    fn restores_the_page_after_viewing_two_clusters() {
+        let original = Page { at: 7, dialog: Some(Dialog::Teach), ..Page::default() };
+        let ben = turn(turn(original.clone(), Some("Anna".into())), Some("Ben".into()));
         assert_eq!((ben.at, ben.dialog), (0, None));
         assert_eq!(ben.guest.as_ref().map(|visit| &*visit.name), Some("Ben"));
-        assert_eq!(turn(ben, None), own);
-        assert_eq!(turn(own.clone(), None), own);
+        assert_eq!(turn(ben, None), original);
+        assert_eq!(turn(original.clone(), None), original);
     }
 }

@@ -5,35 +5,35 @@ use protocol::{Cause, Command, FollowCommand, Help, Inspection, TimeCommand, Ver
 use yew::prelude::*;
 
 use super::link;
+use crate::display::minutes;
 use crate::page::Bus;
 use crate::panel::follow::Follow;
-use crate::words::minutes;
 
 /// Renders the "Why?" tab.
-pub fn why(seen: &Inspection, bus: &Bus) -> Html {
-    let answer = &seen.answer;
+pub fn why(inspection: &Inspection, bus: &Bus) -> Html {
+    let answer = &inspection.answer;
     html! {
         <>
             <p class="lead">{ &answer.text }</p>
             if !answer.why.is_empty() {
                 <p class="because">{ &answer.why }</p>
             }
-            if !seen.verdicts.is_empty() {
+            if !inspection.verdicts.is_empty() {
                 <table class="verdicts">
                     <caption class="unseen">{ t!("web-inspector-verdicts") }</caption>
-                    <tbody>{ for seen.verdicts.iter().map(|verdict| refused(verdict, bus)) }</tbody>
+                    <tbody>{ for inspection.verdicts.iter().map(|verdict| verdict_row(verdict, bus)) }</tbody>
                 </table>
             }
-            if !seen.causes.is_empty() {
-                { chain(&seen.causes, t!("web-inspector-causes"), bus) }
+            if !inspection.causes.is_empty() {
+                { chain(&inspection.causes, t!("web-inspector-causes"), bus) }
             }
-            if let Some(number) = seen.change {
+            if let Some(number) = inspection.change {
                 <p><Follow what={FollowCommand::Change(Some(number))} /></p>
             }
             if !answer.help.is_empty() {
                 <section class="try">
                     <h3>{ t!("web-inspector-fixes") }</h3>
-                    { for answer.help.iter().map(|help| cure(help, bus)) }
+                    { for answer.help.iter().map(|help| suggested_fix(help, bus)) }
                 </section>
             }
         </>
@@ -53,11 +53,11 @@ pub fn written(written: &Written, bus: &Bus) -> Html {
 /// Renders a chain of causes. Each timestamp is a link to that time.
 fn chain(causes: &[Cause], label: &'static str, bus: &Bus) -> Html {
     html! {
-        <ol class="causes" aria-label={label}>{ for causes.iter().map(|cause| html! { <li>{ told(cause, bus) }</li> }) }</ol>
+        <ol class="causes" aria-label={label}>{ for causes.iter().map(|cause| html! { <li>{ cause_row(cause, bus) }</li> }) }</ol>
     }
 }
 
-fn refused(verdict: &Verdict, bus: &Bus) -> Html {
+fn verdict_row(verdict: &Verdict, bus: &Bus) -> Html {
     // A summary such as "2 nodes" isn't a node name, so it gets no link.
     let key = (!verdict.node.contains(' ')).then(|| format!("node/{}", verdict.node));
     html! {
@@ -68,7 +68,7 @@ fn refused(verdict: &Verdict, bus: &Bus) -> Html {
     }
 }
 
-fn told(cause: &Cause, bus: &Bus) -> Html {
+fn cause_row(cause: &Cause, bus: &Bus) -> Html {
     let name = cause.about.as_deref().and_then(|key| key.rsplit('/').next());
     let text = match name.and_then(|name| Some((name, cause.text.split_once(name)?))) {
         Some((name, (before, after))) => {
@@ -94,7 +94,7 @@ fn told(cause: &Cause, bus: &Bus) -> Html {
     }
 }
 
-fn cure(help: &Help, bus: &Bus) -> Html {
+fn suggested_fix(help: &Help, bus: &Bus) -> Html {
     html! { <><p>{ &help.label }</p><Run line={help.line.clone()} run={bus.run.clone()} /></> }
 }
 

@@ -9,11 +9,11 @@ use yew::prelude::*;
 
 use super::exam::{self, Exam};
 use super::{progress, record, tell};
-use crate::mark::Symbol;
-use crate::page::{Act, Bus, Dialog};
+use crate::page::{Action, Bus, Dialog};
 use crate::panel::dialogs::Copy;
-use crate::rove::rove;
-use crate::{language, session};
+use crate::roving_tabindex::move_focus;
+use crate::status_icon::Symbol;
+use crate::{autosave, language};
 
 /// The available exam lengths, in incidents.
 const EXAMS: [usize; 3] = [3, 5, 10];
@@ -25,7 +25,7 @@ pub struct CourseProps {
     pub lessons: Rc<Vec<LessonCard>>,
     /// Whether another user's cluster is being viewed, in which case nothing is saved.
     #[prop_or_default]
-    pub visits: bool,
+    pub is_viewing: bool,
 }
 
 /// Renders the lesson list.
@@ -36,27 +36,27 @@ pub fn Course(props: &CourseProps) -> Html {
     let (incidents, course): (Vec<_>, Vec<_>) =
         props.lessons.iter().partition(|card| card.incident);
     let row = |card: &&LessonCard| {
-        card_row(card, done.contains(&card.name), &bus.language, (&bus, props.visits))
+        card_row(card, done.contains(&card.name), &bus.language, (&bus, props.is_viewing))
     };
     let record = record::begin(&bus);
     let teach = {
         let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| act.emit(Act::Dialog(Some(Dialog::Teach))))
+        Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(Some(Dialog::Teach))))
     };
     let today = incidents.get(today() % incidents.len().max(1));
     html! {
         <div class="body">
             <h2>{ t!("web-course-title") }</h2>
             <Languages lessons={props.lessons.clone()} />
-            <ol class="cards" onkeydown={Callback::from(rove)}>{ for course.iter().map(row) }</ol>
+            <ol class="cards" onkeydown={Callback::from(move_focus)}>{ for course.iter().map(row) }</ol>
             if let Some(card) = today {
                 <h2>{ t!("web-course-daily") }</h2>
                 <ul class="cards">{ row(card) }</ul>
                 <Exams lessons={props.lessons.clone()} />
                 <h2>{ t!("web-course-incidents") }</h2>
-                <ol class="cards" onkeydown={Callback::from(rove)}>{ for incidents.iter().map(row) }</ol>
+                <ol class="cards" onkeydown={Callback::from(move_focus)}>{ for incidents.iter().map(row) }</ol>
             }
-            <Carry lessons={props.lessons.clone()} {done} />
+            <ProgressTransfer lessons={props.lessons.clone()} {done} />
             <h2>{ t!("web-course-create") }</h2>
             <p>{ t!("web-course-create-note") }</p>
             <p><button type="button" class="button soft" onclick={record}>{ t!("web-course-record") }</button></p>
@@ -98,15 +98,20 @@ fn Languages(props: &LanguagesProps) -> Html {
     }
 }
 
-fn card_row(card: &LessonCard, done: bool, language: &str, (bus, visits): (&Bus, bool)) -> Html {
-    let said = card.languages.iter().find(|(own, _)| own == language);
+fn card_row(
+    card: &LessonCard,
+    done: bool,
+    language: &str,
+    (bus, is_viewing): (&Bus, bool),
+) -> Html {
+    let said = card.languages.iter().find(|(code, _)| code == language);
     let title = said.map_or(&card.title, |(_, title)| title);
     let address = match said {
         Some((language, _)) => format!("{}.{language}", card.name),
         None => card.name.clone(),
     };
     let onclick =
-        if visits { tell(bus, LessonCommand::Start(address)) } else { open(bus, &address) };
+        if is_viewing { tell(bus, LessonCommand::Start(address)) } else { open(bus, &address) };
     // Hide an incident's concepts, which would give away the cause.
     let about =
         if card.incident { String::new() } else { format!(", {}", card.concepts.join(", ")) };
@@ -126,9 +131,9 @@ fn card_row(card: &LessonCard, done: bool, language: &str, (bus, visits): (&Bus,
 /// Returns a click handler that navigates to a lesson's URL, so that saved work is restored and the
 /// browser's Back button works.
 fn open(bus: &Bus, address: &str) -> Callback<MouseEvent> {
-    let (hash, back) = (format!("{}{address}", session::LESSON), tell(bus, LessonCommand::Return));
+    let (hash, back) = (format!("{}{address}", autosave::LESSON), tell(bus, LessonCommand::Return));
     Callback::from(
-        move |event| if session::hash() == hash { back.emit(event) } else { session::go(&hash) },
+        move |event| if autosave::hash() == hash { back.emit(event) } else { autosave::go(&hash) },
     )
 }
 
@@ -136,12 +141,12 @@ fn open(bus: &Bus, address: &str) -> Callback<MouseEvent> {
 #[component]
 fn Exams(props: &CourseProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let last = Exam::kept().filter(|exam| exam.now().is_none());
+    let last = Exam::load().filter(|exam| exam.now().is_none());
     let begin = |count: usize| {
         let (send, lessons) = (bus.send.clone(), props.lessons.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             let exam = Exam::draw(&lessons, count, exam::seconds());
-            exam.keep();
+            exam.save();
             let first =
                 exam.now().map(|name| Command::Lesson(LessonCommand::Start(name.to_owned())));
             first.into_iter().for_each(|first| send.emit(first));
@@ -161,14 +166,14 @@ fn Exams(props: &CourseProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct CarryProps {
+struct ProgressTransferProps {
     lessons: Rc<Vec<LessonCard>>,
     done: UseStateHandle<Vec<String>>,
 }
 
 /// Renders the progress code, and the field for importing one from another computer.
 #[component]
-fn Carry(props: &CarryProps) -> Html {
+fn ProgressTransfer(props: &ProgressTransferProps) -> Html {
     crate::language::use_language();
     let wrong = use_state(|| false);
     let onchange = {

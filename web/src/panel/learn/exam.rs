@@ -6,10 +6,10 @@ use i18n::t;
 use protocol::{Command, LessonCard, LessonCommand};
 use yew::prelude::*;
 
-use crate::kept;
 use crate::page::Bus;
+use crate::storage;
 
-const KEPT: &str = "exam";
+const STORAGE_KEY: &str = "exam";
 
 /// A running or finished exam.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,14 +31,13 @@ impl Exam {
     /// seed.
     pub fn draw(lessons: &[LessonCard], count: usize, number: u64) -> Exam {
         let mut left: Vec<&LessonCard> = lessons.iter().filter(|card| card.incident).collect();
-        let mut chance = number;
+        let mut rng = number;
         let mut exam =
             Exam { began: number, most: 0, solved: 0, at: 0, names: Vec::new(), took: 0 };
         while exam.names.len() < count && !left.is_empty() {
-            chance = chance
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
-            let card = left.swap_remove((chance >> 33) as usize % left.len());
+            rng =
+                rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            let card = left.swap_remove((rng >> 33) as usize % left.len());
             exam.names.push(card.name.clone());
             exam.most += u64::from(card.minutes) * 60;
         }
@@ -46,13 +45,16 @@ impl Exam {
     }
 
     /// Loads the saved exam.
-    pub fn kept() -> Option<Exam> {
-        Exam::read(&kept::get(KEPT)?)
+    pub fn load() -> Option<Exam> {
+        Exam::read(&storage::get(STORAGE_KEY)?)
     }
 
-    pub fn keep(&self) {
+    pub fn save(&self) {
         let Exam { began, most, solved, at, names, took } = self;
-        kept::set(KEPT, &format!("{began} {most} {solved} {at} {took} {}", names.join(" ")));
+        storage::set(
+            STORAGE_KEY,
+            &format!("{began} {most} {solved} {at} {took} {}", names.join(" ")),
+        );
     }
 
     fn read(text: &str) -> Option<Exam> {
@@ -87,9 +89,9 @@ pub fn span(seconds: u64) -> String {
     format!("{}:{:02}", seconds / 60, seconds % 60)
 }
 
-/// Properties of [`Papers`].
+/// Properties of [`ExamFooter`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct PapersProps {
+pub struct ExamFooterProps {
     /// The running exam.
     pub exam: Exam,
     /// Whether the current incident is solved.
@@ -98,7 +100,7 @@ pub struct PapersProps {
 
 /// Renders the exam footer: the remaining time and the button to continue.
 #[component]
-pub fn Papers(props: &PapersProps) -> Html {
+pub fn ExamFooter(props: &ExamFooterProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let now = use_state(seconds);
     {
@@ -115,7 +117,7 @@ pub fn Papers(props: &PapersProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             let mut exam = exam.clone();
             exam.go_on(solved, seconds());
-            exam.keep();
+            exam.save();
             let next = exam.now().map(|name| LessonCommand::Start(name.to_owned()));
             send.emit(Command::Lesson(next.unwrap_or(LessonCommand::Leave)));
         })
@@ -162,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn it_goes_on_until_its_end_or_that_of_the_time() {
+    fn exam_advances_until_time_is_up() {
         let mut exam = exam(1_000);
         exam.go_on(true, 1_060);
         assert_eq!((exam.solved, exam.took, exam.now()), (1, 60, Some(&*exam.names[1])));

@@ -8,12 +8,12 @@ use protocol::{
 };
 use yew::prelude::*;
 
-use super::exam::{Exam, Papers};
+use super::exam::{Exam, ExamFooter};
 use super::{progress, prose, tell};
-use crate::mark::Symbol;
+use crate::canvas::focus;
 use crate::page::Bus;
-use crate::panel::class::{self, HandedIn, Pupil};
-use crate::stage::focus;
+use crate::panel::class::{self, StudentBadge, SubmissionCode};
+use crate::status_icon::Symbol;
 
 /// Properties of [`Lesson`].
 #[derive(Clone, PartialEq, Properties)]
@@ -25,9 +25,9 @@ pub struct LessonProps {
     /// The class link that opened the lesson.
     pub class: Option<ClassLink>,
     /// The submission code, once the worker has created it.
-    pub handed: Option<Rc<str>>,
+    pub submission: Option<Rc<str>>,
     /// Whether another user's lesson is being viewed.
-    pub visits: bool,
+    pub is_viewing: bool,
     /// Called when the user switches to another student.
     pub onleave: Callback<()>,
 }
@@ -39,7 +39,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let lesson = &props.lesson;
     let helped = use_state(|| None);
     let (name, at) = (lesson.card.name.clone(), lesson.at);
-    use_effect_with((name.clone(), lesson.done && !props.visits), |(name, done)| {
+    use_effect_with((name.clone(), lesson.done && !props.is_viewing), |(name, done)| {
         if *done {
             progress::add([name.clone()]);
         }
@@ -60,12 +60,12 @@ pub fn Lesson(props: &LessonProps) -> Html {
         at if at == lesson.at => "here",
         _ => "",
     };
-    let exam = Exam::kept().filter(|exam| exam.now() == Some(&name));
+    let exam = Exam::load().filter(|exam| exam.now() == Some(&name));
     let locks = props.class.as_ref().map(|link| link.locks).unwrap_or_default();
     // Only the quiz is left, and it may be scrolled out of view.
     let asked = !step.done && step.quiz.is_some() && step.checks.iter().all(|check| check.done);
     // Once there is a code, its Copy button becomes the primary one.
-    let asks = lesson.done && props.handed.is_none();
+    let asks = lesson.done && props.submission.is_none();
     let shown = *helped == Some(at);
     let help = {
         let helped = helped.setter();
@@ -76,7 +76,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
         <>
             <div class="head">
                 if props.class.is_some() {
-                    <Pupil name={crate::student::name().unwrap_or_default()} onleave={props.onleave.clone()} />
+                    <StudentBadge name={crate::student::name().unwrap_or_default()} onleave={props.onleave.clone()} />
                 } else {
                     <button type="button" class="button back" onclick={tell(&bus, LessonCommand::Leave)}>{ format!("‹ {}", t!("web-lesson-all")) }</button>
                 }
@@ -95,7 +95,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 { for step.text.iter().map(prose::block) }
                 { step.predict.as_ref().map(|p| prediction(p, props.selected.as_ref(), &bus)).unwrap_or_default() }
                 { checks(step) }
-                { signs(&lesson.aims) }
+                { goal_legend(&lesson.aims) }
                 if let Some(why) = &step.failed {
                     <p class="hint failed" role="alert">{ prose::line(why) }</p>
                 }
@@ -111,13 +111,13 @@ pub fn Lesson(props: &LessonProps) -> Html {
                     if let Some(words) = effort(lesson.effort) { <p class="quiet">{ words }</p> }
                     { for lesson.next.iter().map(prose::block) }
                 }
-                if let Some(code) = props.handed.clone().filter(|_| props.class.is_some()) {
-                    <HandedIn {code} />
+                if let Some(code) = props.submission.clone().filter(|_| props.class.is_some()) {
+                    <SubmissionCode {code} />
                 }
             </div>
             <div class="actions">
                 if let Some(exam) = exam {
-                    <Papers {exam} solved={lesson.done} />
+                    <ExamFooter {exam} solved={lesson.done} />
                 } else {
                     if at + 1 < lesson.count {
                         <button type="button" class="button primary" disabled={!step.done}
@@ -144,8 +144,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
 
 /// Compares the user's command count with the shortest solution. Returns `None` if they ran no
 /// commands.
-fn effort((own, shortest): (u32, u32)) -> Option<String> {
-    (own > 0).then(|| t!("web-lesson-effort", count = own, shortest))
+fn effort((count, shortest): (u32, u32)) -> Option<String> {
+    (count > 0).then(|| t!("web-lesson-effort", count, shortest))
 }
 
 fn checks(step: &StepState) -> Html {
@@ -162,7 +162,7 @@ fn checks(step: &StepState) -> Html {
 
 /// Renders the legend for the step's goal markers. The style sheet hides entries that the current
 /// diagram doesn't show.
-fn signs(aims: &[GoalMarker]) -> Html {
+fn goal_legend(aims: &[GoalMarker]) -> Html {
     let missing = aims.iter().any(|aim| matches!(aim, GoalMarker::Missing { .. }));
     let wrong = aims.iter().any(|aim| matches!(aim, GoalMarker::Wrong(_)));
     if !missing && !wrong {
@@ -222,7 +222,7 @@ fn prediction(predict: &Prediction, selected: Option<&Key>, bus: &Bus) -> Html {
 
 fn question(quiz: &Quiz, bus: &Bus) -> Html {
     let option = |(at, option): (usize, &String)| {
-        let chosen = quiz.answered.filter(|(own, _)| *own as usize == at);
+        let chosen = quiz.answered.filter(|(index, _)| *index as usize == at);
         let mark =
             chosen.map(|(_, right)| if right { StatusIcon::Ready } else { StatusIcon::Failed });
         html! {

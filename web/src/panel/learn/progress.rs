@@ -3,15 +3,15 @@
 
 use protocol::LessonCard;
 
-use crate::kept;
+use crate::storage;
 
 /// Crockford's Base32 alphabet, which avoids look-alike characters.
 const DIGITS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-const KEPT: &str = "lessons";
+const STORAGE_KEY: &str = "lessons";
 
 /// Returns the names of the completed lessons.
 pub fn done() -> Vec<String> {
-    kept::get(KEPT).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
+    storage::get(STORAGE_KEY).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
 }
 
 /// Marks lessons as completed.
@@ -22,7 +22,7 @@ pub fn add(names: impl IntoIterator<Item = String>) {
             all.push(name);
         }
     }
-    kept::set(KEPT, &all.join(" "));
+    storage::set(STORAGE_KEY, &all.join(" "));
 }
 
 /// Encodes the completed lessons as one bit per lesson number, followed by a check digit.
@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn a_code_brings_back_what_was_done() {
+    fn progress_code_round_trips() {
         let all: Vec<String> = lessons().into_iter().map(|card| card.name).collect();
         for done in [&[][..], &all[..1], &all[3..9], &all[45..], &all] {
             let code = code(&lessons(), done);
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_code_with_a_slip_is_refused() {
+    fn rejects_a_code_with_a_typo() {
         let all: Vec<String> = lessons().into_iter().map(|card| card.name).collect();
         let code = code(&lessons(), &all[3..9]);
         assert_eq!(read(&lessons(), ""), None);

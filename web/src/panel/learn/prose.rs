@@ -60,18 +60,18 @@ pub fn remedy(remedy: &Remedy) -> Html {
 }
 
 fn does(words: &str, deed: UserAction) -> Html {
-    html! { <Does words={words.to_owned()} {deed} /> }
+    html! { <ActionButton words={words.to_owned()} {deed} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct DoesProps {
+struct ActionButtonProps {
     words: AttrValue,
     deed: UserAction,
 }
 
 /// Renders a button that performs an action, and shows a check mark afterward.
 #[component]
-fn Does(props: &DoesProps) -> Html {
+fn ActionButton(props: &ActionButtonProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let did = use_state(|| None::<UserAction>);
     let title = match props.deed {

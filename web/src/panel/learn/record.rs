@@ -7,9 +7,9 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::prose;
-use crate::page::{Act, Bus, Screen};
-use crate::stage::focus;
-use crate::{kept, session};
+use crate::canvas::focus;
+use crate::page::{Action, Bus, Screen};
+use crate::{autosave, storage};
 
 /// Storage key of the step's instructions, saved with the step number. `TITLE` holds the lesson
 /// title.
@@ -27,7 +27,7 @@ pub struct RecordProps {
 pub fn begin(bus: &Bus) -> Callback<MouseEvent> {
     let send = bus.send.clone();
     Callback::from(move |_| {
-        [TEXT, TITLE].into_iter().for_each(|name| kept::set(name, ""));
+        [TEXT, TITLE].into_iter().for_each(|name| storage::set(name, ""));
         send.emit(Command::Record(RecordCommand::Begin));
     })
 }
@@ -42,15 +42,15 @@ pub fn Record(props: &RecordProps) -> Html {
         let (title, act) = (title.clone(), bus.act.clone());
         use_effect_with((), move |()| {
             // After a reload, the page starts in another mode.
-            act.emit(Act::Screen(Screen::Learn));
-            let typed = kept::get(TITLE).unwrap_or_default();
+            act.emit(Action::Screen(Screen::Learn));
+            let typed = storage::get(TITLE).unwrap_or_default();
             title.cast::<HtmlInputElement>().into_iter().for_each(|field| field.set_value(&typed));
         });
     }
     {
         let text = text.clone();
         use_effect_with(*step, move |step| {
-            let typed = kept::get(TEXT).and_then(|kept| session::of(&step.to_string(), &kept));
+            let typed = storage::get(TEXT).and_then(|kept| autosave::of(&step.to_string(), &kept));
             let typed = typed.unwrap_or_default();
             text.cast::<HtmlTextAreaElement>().into_iter().for_each(|area| area.set_value(&typed));
             focus("#step-text");
@@ -63,11 +63,11 @@ pub fn Record(props: &RecordProps) -> Html {
     let oninput = {
         let (told, title, step) = (told.clone(), title.clone(), *step);
         Callback::from(move |_: InputEvent| {
-            kept::set(TEXT, &format!("{step}\n{}", told()));
+            storage::set(TEXT, &format!("{step}\n{}", told()));
             title
                 .cast::<HtmlInputElement>()
                 .iter()
-                .for_each(|field| kept::set(TITLE, &field.value()));
+                .for_each(|field| storage::set(TITLE, &field.value()));
         })
     };
     let tell = |command: Box<dyn Fn() -> RecordCommand>| {

@@ -2,9 +2,9 @@
 
 /// The maximum number of commands saved.
 const LINES_MAX: usize = 500;
-const STORE: &str = "orrery.history";
+const STORAGE_KEY: &str = "orrery.history";
 /// Separates saved commands, which can contain newlines.
-const BETWEEN: char = '\u{1e}';
+const SEPARATOR: char = '\u{1e}';
 
 /// The command history and the current position in it.
 #[derive(Default)]
@@ -17,17 +17,17 @@ pub struct History {
 impl History {
     /// Loads the history from local storage.
     pub fn load() -> History {
-        let text = storage().and_then(|storage| storage.get_item(STORE).ok().flatten());
+        let text = storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok().flatten());
         let text = text.unwrap_or_default();
         let lines: Vec<String> =
-            text.split(BETWEEN).filter(|line| !line.is_empty()).map(String::from).collect();
+            text.split(SEPARATOR).filter(|line| !line.is_empty()).map(String::from).collect();
         History { at: lines.len(), lines, unfinished: String::new() }
     }
 
     /// Saves the history. If storage is unavailable, it lasts only until the page is closed.
     pub fn save(&self) {
         if let Some(storage) = storage() {
-            let _ = storage.set_item(STORE, &self.lines.join(&BETWEEN.to_string()));
+            let _ = storage.set_item(STORAGE_KEY, &self.lines.join(&SEPARATOR.to_string()));
         }
     }
 

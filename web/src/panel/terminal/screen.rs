@@ -106,7 +106,7 @@ impl Default for Screen {
 
 /// A user action that changes the terminal.
 #[derive(Clone, Debug)]
-pub enum TerminalAct {
+pub enum TerminalAction {
     /// Adds a command that was sent to the worker.
     Run {
         /// The command's ID.
@@ -182,19 +182,19 @@ impl Screen {
     }
 
     /// Applies a user action.
-    pub fn act(&mut self, act: TerminalAct, now: When) {
+    pub fn act(&mut self, act: TerminalAction, now: When) {
         match act {
-            TerminalAct::Run { id, line } => {
+            TerminalAction::Run { id, line } => {
                 self.push(Entry { id, line, when: Some(now), ..Entry::default() })
             }
-            TerminalAct::Clear => Rc::make_mut(&mut self.tabs[self.open]).entries.clear(),
-            TerminalAct::Add => {
+            TerminalAction::Clear => Rc::make_mut(&mut self.tabs[self.open]).entries.clear(),
+            TerminalAction::Add => {
                 self.tabs_made += 1;
                 self.tabs.push(Rc::new(Tab { number: self.tabs_made, ..Tab::default() }));
                 self.open = self.tabs.len() - 1;
             }
-            TerminalAct::Open(at) => self.open = at.min(self.tabs.len() - 1),
-            TerminalAct::Close(at) => {
+            TerminalAction::Open(at) => self.open = at.min(self.tabs.len() - 1),
+            TerminalAction::Close(at) => {
                 if self.tabs.len() > 1 && at < self.tabs.len() {
                     self.tabs.remove(at);
                     self.open = if self.open > at {
@@ -319,7 +319,7 @@ mod tests {
     }
 
     fn run(screen: &mut Screen, id: u32, line: &str) {
-        screen.act(TerminalAct::Run { id, line: line.into() }, START);
+        screen.act(TerminalAction::Run { id, line: line.into() }, START);
     }
 
     #[test]
@@ -338,7 +338,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mention_outside_the_text_loses_nothing_of_it() {
+    fn invalid_mention_keeps_the_text() {
         let mut screen = Screen::default();
         run(&mut screen, 1, "x");
         let mention = Mention { start: 1, end: 90, key: "pod/a/b".into(), field: String::new() };
@@ -347,7 +347,7 @@ mod tests {
     }
 
     #[test]
-    fn long_answers_come_in_blocks_of_which_the_last_are_kept() {
+    fn long_output_keeps_the_last_blocks() {
         let mut screen = Screen::default();
         run(&mut screen, 1, "seq");
         for _ in 0..60 {
@@ -361,16 +361,16 @@ mod tests {
     }
 
     #[test]
-    fn tabs_have_their_own_lines_and_one_stays() {
+    fn tabs_are_independent_and_the_last_stays_open() {
         let mut screen = Screen::default();
         run(&mut screen, 1, "a");
-        screen.act(TerminalAct::Add, START);
+        screen.act(TerminalAction::Add, START);
         run(&mut screen, 2, "b");
         screen.hear(printed(1, "late\n", vec![]), START);
         assert_eq!(transcript(&screen.tabs[0].entries), "$ a\nlate\n");
         assert_eq!(transcript(&screen.tab().entries), "$ b\n");
-        screen.act(TerminalAct::Close(0), START);
-        screen.act(TerminalAct::Close(0), START);
+        screen.act(TerminalAction::Close(0), START);
+        screen.act(TerminalAction::Close(0), START);
         assert_eq!((screen.tabs.len(), screen.open, screen.tab().number), (1, 0, 2));
     }
 }

@@ -1,0 +1,92 @@
+//! Exports the diagram as an SVG file, or as a PNG file at twice its size.
+
+use diagram::{Board, Scene, Size, layout, svg};
+use protocol::{Answer, View};
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Url};
+
+/// The page's CSS for diagrams, embedded in exported files.
+const STYLE: &str =
+    concat!(include_str!("../../styles/tokens.css"), include_str!("../../styles/stage.css"));
+/// PNG pixels per CSS pixel.
+const SCALE: f64 = 2.0;
+
+/// Returns the diagram as an SVG document in the current theme.
+pub fn text(scene: &Scene, answer: &Answer) -> String {
+    let root = web_sys::window().and_then(|w| w.document()).and_then(|d| d.document_element());
+    let theme = root.and_then(|root| root.get_attribute("data-theme")).unwrap_or_default();
+    svg(scene, answer, STYLE).replacen("<svg ", &format!("<svg data-theme=\"{theme}\" "), 1)
+}
+
+/// Returns the diagram as an SVG `data:` URL.
+fn data_url(scene: &Scene, answer: &Answer) -> String {
+    let data = js_sys::encode_uri_component(&text(scene, answer));
+    format!("data:image/svg+xml;charset=utf-8,{}", String::from(data))
+}
+
+/// Returns a `data:` URL of a diagram, which an embedded figure shows until it's live.
+pub fn still(view: View, board: &Board) -> String {
+    data_url(
+        &layout(view, board, Size { w: super::DESIGN_SIZE.0, h: super::DESIGN_SIZE.1 }),
+        &board.answer,
+    )
+}
+
+/// Downloads the diagram as an SVG file. Errors come from the DOM.
+pub fn save_svg(name: &str, scene: &Scene, answer: &Answer) -> Result<(), JsValue> {
+    save_text(&format!("{name}.svg"), "image/svg+xml", &text(scene, answer))
+}
+
+/// Downloads `text` as a file with the given media type. Errors come from the DOM.
+pub fn save_text(name: &str, media: &str, text: &str) -> Result<(), JsValue> {
+    let options = BlobPropertyBag::new();
+    options.set_type(media);
+    let parts = js_sys::Array::of1(&text.into());
+    save(name, &Blob::new_with_str_sequence_and_options(&parts, &options)?)
+}
+
+fn save(name: &str, blob: &Blob) -> Result<(), JsValue> {
+    let document = web_sys::window().and_then(|window| window.document()).ok_or("no document")?;
+    let data_url = Url::create_object_url_with_blob(blob)?;
+    let link: HtmlAnchorElement = document.create_element("a")?.unchecked_into();
+    link.set_href(&data_url);
+    link.set_download(name);
+    link.click();
+    Url::revoke_object_url(&data_url)
+}
+
+/// Downloads the diagram as a PNG file once the browser has rasterized it. Errors come from the
+/// DOM.
+pub fn save_png(name: &str, scene: &Scene, answer: &Answer) -> Result<(), JsValue> {
+    let document = web_sys::window().and_then(|window| window.document()).ok_or("no document")?;
+    let image = HtmlImageElement::new()?;
+    let canvas: HtmlCanvasElement = document.create_element("canvas")?.unchecked_into();
+    let (name, drawn) = (format!("{name}.png"), image.clone());
+    let ready = Closure::once_into_js(move || {
+        // There is no caller left to report to, so a failure just produces no file.
+        let _ = paint(&canvas, &drawn, name);
+    });
+    image.set_onload(Some(ready.unchecked_ref()));
+    image.set_src(&data_url(scene, answer));
+    Ok(())
+}
+
+fn paint(
+    canvas: &HtmlCanvasElement,
+    image: &HtmlImageElement,
+    name: String,
+) -> Result<(), JsValue> {
+    let (w, h) = (f64::from(image.width()) * SCALE, f64::from(image.height()) * SCALE);
+    canvas.set_width(w as u32);
+    canvas.set_height(h as u32);
+    let context = canvas.get_context("2d")?.ok_or("no canvas")?;
+    let context: web_sys::CanvasRenderingContext2d = context.unchecked_into();
+    context.draw_image_with_html_image_element_and_dw_and_dh(image, 0.0, 0.0, w, h)?;
+    let done = Closure::once_into_js(move |blob: Option<Blob>| {
+        if let Some(blob) = blob {
+            let _ = save(&name, &blob);
+        }
+    });
+    canvas.to_blob(done.unchecked_ref())
+}

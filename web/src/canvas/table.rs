@@ -1,0 +1,164 @@
+//! Text alternatives to the diagram: a summary and a table with one row per item. Both are built
+//! from the scene, so they always match it.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use diagram::Scene;
+use i18n::t;
+use protocol::{Grid, GridBlock, Item, Key, Kind};
+use yew::prelude::*;
+
+use crate::display::{kind, kind_count, status};
+use crate::status_icon::Symbol;
+
+/// Properties of [`Table`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct TableProps {
+    /// The scene to list.
+    pub scene: Rc<Scene>,
+    /// The diagram's title.
+    pub title: AttrValue,
+    /// The selected object.
+    pub selected: Option<Key>,
+    /// Called when an item is clicked.
+    pub select: Callback<Key>,
+}
+
+/// Renders the diagram as a table.
+#[component]
+pub fn Table(props: &TableProps) -> Html {
+    crate::language::use_language();
+    let head = [
+        t!("web-table-kind"),
+        t!("web-name"),
+        t!("web-table-status"),
+        t!("web-table-parent"),
+        t!("web-details"),
+    ];
+    let rows = props.scene.items().map(|item| row(item, props));
+    let grids = props.scene.cells.iter().map(|cells| &cells.grid);
+    let blocks = grids.flat_map(|grid| grid.blocks.iter().map(|block| of_block(grid, block)));
+    html! {
+        <div class="scroll astable" tabindex="0" role="region" aria-label={t!("web-table-label")}>
+            <table>
+                <caption>{ format!("{}. {}", props.title, summary(props.scene.items())) }</caption>
+                <thead><tr>{ for head.iter().map(|word| html! { <th scope="col">{ *word }</th> }) }</tr></thead>
+                <tbody>{ for rows }{ for blocks }</tbody>
+            </table>
+        </div>
+    }
+}
+
+/// Renders a row for a block of grid cells, with a count for each color.
+fn of_block(grid: &Grid, block: &GridBlock) -> Html {
+    let counted = (0..).zip(&grid.shades).filter_map(|(at, shade)| {
+        let number = block.shades.iter().filter(|index| **index == at).count();
+        (number > 0).then(|| format!("{number} {}", shade.word))
+    });
+    let name = if block.name.is_empty() { t!("web-table-all") } else { &block.name };
+    html! {
+        <tr>
+            <td>{ t!("web-table-cells") }</td><th scope="row">{ name }</th><td>{ counted.collect::<Vec<_>>().join(", ") }</td>
+            <td></td><td>{ &grid.note }</td>
+        </tr>
+    }
+}
+
+fn row(item: &Rc<Item>, props: &TableProps) -> Html {
+    let onclick = {
+        let (select, key) = (props.select.clone(), item.key.clone());
+        Callback::from(move |_: MouseEvent| select.emit(key.clone()))
+    };
+    let holder = item.parent.as_deref().and_then(|key| props.scene.figure(key));
+    let holder = holder.and_then(|figure| figure.item.as_ref()).map(|item| item.name.clone());
+    let facts = item.facts.iter().map(|fact| format!("{} {}", fact.name, fact.value));
+    let tags = item.tags.iter().map(|tag| format!("{}={}", tag.key, tag.value));
+    let gauges = item.gauges.iter().filter(|gauge| !gauge.text.is_empty());
+    let gauges = gauges.map(|gauge| format!("{} {}", gauge.name, gauge.text));
+    let facts: Vec<String> = facts.chain(tags).chain(gauges).collect();
+    let chosen = props.selected.as_deref() == Some(item.key.as_str());
+    let name = match item.kind {
+        Kind::Rule => html! { <code>{ &item.label }</code> },
+        _ => html! { <button type="button" class="link" {onclick}>{ &item.name }</button> },
+    };
+    html! {
+        <tr key={item.key.clone()} class={classes!(chosen.then_some("chosen"))}>
+            <td>{ kind(item.kind) }</td>
+            <th scope="row">{ name }</th>
+            <td><Symbol mark={item.state.mark} />{ " " }{ status(&item.state) }</td>
+            <td>{ holder.unwrap_or_default() }</td>
+            <td>{ facts.join(", ") }</td>
+        </tr>
+    }
+}
+
+/// Summarizes items with one sentence per kind, giving their count and statuses.
+pub fn summary<'a>(items: impl Iterator<Item = &'a Rc<Item>>) -> String {
+    let mut order: Vec<Kind> = Vec::new();
+    let mut groups: BTreeMap<Kind, BTreeMap<String, usize>> = BTreeMap::new();
+    for item in items.filter(|item| counts(item)) {
+        if !order.contains(&item.kind) {
+            order.push(item.kind);
+        }
+        *groups.entry(item.kind).or_default().entry(status(&item.state)).or_default() += 1;
+    }
+    let sentences = order.iter().map(|kind| {
+        let statuses = &groups[kind];
+        let all = statuses.values().sum::<usize>();
+        let words: Vec<String> = match statuses.len() {
+            1 => statuses.keys().filter(|word| !word.is_empty()).cloned().collect(),
+            _ => statuses.iter().map(|(word, n)| format!("{n} {word}")).collect(),
+        };
+        if all == 1 && words.is_empty() {
+            return String::new();
+        }
+        let number =
+            if all == 1 { crate::display::kind(*kind).to_owned() } else { kind_count(*kind, all) };
+        let colon = if words.is_empty() { "" } else { ": " };
+        format!("{number}{colon}{}.", words.join(", "))
+    });
+    sentences.filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+/// Returns whether the summary counts an item. Scheduling queues, iptables rules and placeholders
+/// are skipped.
+fn counts(item: &Item) -> bool {
+    !matches!(item.kind, Kind::Waiting | Kind::Rule | Kind::More)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::board::tests::item;
+    use protocol::{State, StatusIcon};
+
+    fn check(items: &[(&str, Kind, &str)], want: &str) {
+        let item = |(key, kind, word): &(&str, Kind, &str)| {
+            let state =
+                State { mark: StatusIcon::Ready, word: (*word).into(), note: String::new() };
+            Rc::new(Item { state, ..item(key, *kind, None) })
+        };
+        let items: Vec<Rc<Item>> = items.iter().map(item).collect();
+        assert_eq!(summary(items.iter()), want);
+    }
+
+    #[test]
+    fn summary_groups_by_kind_and_status() {
+        check(
+            &[
+                ("part/etcd", Kind::Etcd, "running"),
+                ("node/a", Kind::Node, "Ready"),
+                ("node/b", Kind::Node, "Ready"),
+                ("pod/a/p", Kind::Pod, "Running"),
+                ("pod/a/q", Kind::Pod, "Pending"),
+            ],
+            "etcd: running. 2 nodes: Ready. 2 Pods: 1 Pending, 1 Running.",
+        );
+    }
+    #[test]
+    fn empty_diagram_has_no_summary() {
+        check(&[], "");
+        check(&[("lane/waiting", Kind::Waiting, "none")], "");
+    }
+}

@@ -1,0 +1,335 @@
+//! Connects the page to its worker: chooses the initial cluster, and routes commands and messages.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{
+    Command, Message, Start, Subscription, TerminalCommand, TimeCommand, TimeMessage, View,
+};
+use yew::prelude::*;
+
+use crate::app::use_window_event;
+use crate::autosave::{self, Autosave};
+use crate::canvas::save_text;
+use crate::frame_pacing::FramePacer;
+use crate::language;
+use crate::notice_action::NoticeAction;
+use crate::page::{Action, Bus, Notice, Page, Phase};
+use crate::panel::learn::hints_disabled;
+use crate::panel::terminal::{self, TerminalAction};
+use crate::panel::visit::Guest;
+use crate::panel::{bookmarks, class};
+use crate::presentation;
+use crate::query::{self, is_figure};
+use crate::worker_handle::WorkerHandle;
+
+type WorkerSlot = Rc<RefCell<Option<WorkerHandle>>>;
+
+/// Starts the worker, and returns the [`Bus`] that components use to reach it.
+#[hook]
+pub fn use_bus(page: &UseReducerHandle<Page>) -> Bus {
+    let dispatch = page.dispatcher();
+    let current_language = use_state_eq(AttrValue::default);
+    let shared = use_memo((), |()| {
+        let worker = WorkerSlot::default();
+        let count = Rc::new(Cell::new(0_u32));
+        let act = Callback::from(move |act: Action| dispatch.dispatch(act));
+        let pacer = {
+            let worker = worker.clone();
+            FramePacer::new(move |seq| send_to(&worker, Command::Ack { seq }))
+        };
+        let autosave = Autosave::default();
+        let send = {
+            let (worker, pacer, autosave) = (worker.clone(), pacer.clone(), autosave.clone());
+            let act = act.clone();
+            Callback::from(move |command: Command| {
+                let to = worker.clone();
+                let ask = move || send_to(&to, Command::Time(TimeCommand::Keep));
+                if let Some(left) = autosave.heard(&command, ask) {
+                    act.emit(Action::Replaced(left));
+                }
+                if bookmarks::leaves(&command) {
+                    act.emit(Action::Moved);
+                }
+                send_to(&worker, command);
+                pacer.wake();
+            })
+        };
+        let run = {
+            let (act, send) = (act.clone(), send.clone());
+            Callback::from(move |line: String| {
+                count.set(count.get() + 1);
+                act.emit(Action::Terminal(TerminalAction::Run {
+                    id: count.get(),
+                    line: line.clone(),
+                }));
+                send.emit(Command::Terminal(TerminalCommand::Run { id: count.get(), line }));
+            })
+        };
+        let visit = {
+            let (act, worker, pacer) = (act.clone(), worker.clone(), pacer.clone());
+            let (autosave, suspended_worker) = (autosave.clone(), WorkerSlot::default());
+            Callback::from(move |to: Option<Guest>| match to {
+                Some(Guest { name, link }) => {
+                    if !autosave.is_suspended() {
+                        autosave.suspend(|| send_to(&worker, Command::Time(TimeCommand::Keep)));
+                        *suspended_worker.borrow_mut() = worker.take();
+                        suspended_worker.borrow().iter().for_each(WorkerHandle::leave);
+                    }
+                    act.emit(Action::Guest(Some(name)));
+                    start(&worker, &act, (&pacer, &autosave), Some(Start::Share(link)));
+                }
+                None if suspended_worker.borrow().is_none() => {}
+                None => {
+                    *worker.borrow_mut() = suspended_worker.take();
+                    autosave.wake();
+                    act.emit(Action::Guest(None));
+                    worker.borrow().iter().for_each(WorkerHandle::resume);
+                }
+            })
+        };
+        let restart = {
+            let (act, worker, pacer) = (act.clone(), worker.clone(), pacer.clone());
+            let (autosave, visit) = (autosave.clone(), visit.clone());
+            Callback::from(move |report: Option<String>| {
+                // Starting fresh while viewing another user's cluster returns to the user's own.
+                if report.is_none() && autosave.is_suspended() {
+                    return visit.emit(None);
+                }
+                if report.is_none() {
+                    autosave.discard_crashed();
+                }
+                worker.take();
+                act.emit(Action::Restarted);
+                start(&worker, &act, (&pacer, &autosave), report.map(Start::Report));
+            })
+        };
+        let set_language = language_switch(current_language.setter(), &worker, &act, &pacer);
+        let language = AttrValue::default();
+        (Bus { send, act, run, restart, visit, language, set_language }, worker, pacer, autosave)
+    });
+    {
+        let shared = shared.clone();
+        use_effect_with((), move |()| {
+            let (bus, worker, pacer, autosave) = &*shared;
+            start(worker, &bus.act, (pacer, autosave), None);
+            if let Some(code) = language::saved() {
+                bus.set_language.emit(code.into());
+            }
+        });
+    }
+    {
+        let pacer = shared.2.clone();
+        use_window_event("keydown", move |_| pacer.typed());
+    }
+    Bus { language: (*current_language).clone(), ..shared.0.clone() }
+}
+
+/// Creates the callback that switches the page and the running worker to another language.
+fn language_switch(
+    current: UseStateSetter<AttrValue>,
+    worker: &WorkerSlot,
+    act: &Callback<Action>,
+    pacer: &FramePacer,
+) -> Callback<AttrValue> {
+    let (worker, act, pacer) = (worker.clone(), act.clone(), pacer.clone());
+    let done = Callback::from(move |loaded: Option<AttrValue>| {
+        if loaded.is_none() {
+            act.emit(Action::Notify(Notice::bad(t!("web-notice-language-failed"))));
+        }
+        worker.borrow().iter().for_each(WorkerHandle::sync_language);
+        pacer.wake();
+        current.set(loaded.unwrap_or_default());
+    });
+    Callback::from(move |code| language::switch(code, done.clone()))
+}
+
+fn send_to(worker: &WorkerSlot, command: Command) {
+    if let Some(link) = &*worker.borrow() {
+        link.send(command);
+    }
+}
+
+/// Starts a worker and boots `wish` if given, else the saved run, else the cluster that the URL
+/// names.
+fn start(
+    worker: &WorkerSlot,
+    act: &Callback<Action>,
+    (pacer, autosave): (&FramePacer, &Autosave),
+    requested: Option<Start>,
+) {
+    let heard = {
+        let (act, pacer, autosave) = (act.clone(), pacer.clone(), autosave.clone());
+        let to = worker.clone();
+        let recovers =
+            Cell::new(matches!(requested, Some(Start::Report(_))) && !autosave.is_suspended());
+        let passed = Cell::new(false);
+        Callback::from(move |mut message: Message| {
+            let keep = || {
+                let to = to.clone();
+                move || send_to(&to, Command::Time(TimeCommand::Keep))
+            };
+            match &mut message {
+                Message::Ready { show, .. } => {
+                    apply_show_param(show);
+                    autosave.ready(keep());
+                }
+                // An embedded figure doesn't show the "Opened at" notice.
+                Message::Repeated { same: Some(true) | None, .. } if is_figure() => return,
+                Message::Frame(frame) => {
+                    pacer.drawing(frame);
+                    // The clock pauses once the replay after a crash has finished.
+                    if !frame.clock.playing && recovers.take() {
+                        autosave.changed(keep());
+                    }
+                }
+                Message::Time(TimeMessage::Kept { fragment }) => {
+                    if let Err(warning) = autosave.keep(fragment) {
+                        act.emit(Action::Notify(Notice::bad(warning)));
+                    }
+                }
+                Message::Refused { .. } => autosave.refused(keep()),
+                Message::Applied { problems, .. } if !problems.is_empty() => {
+                    autosave.refused(keep())
+                }
+                Message::Saved { text } => {
+                    // The browser reports a blocked download itself.
+                    let _ = save_text("orrery-run.txt", "text/plain", text);
+                }
+                Message::Crashed { .. } => autosave.stopped(),
+                Message::Lesson(Some(lesson)) => {
+                    // Goal markers count as hints.
+                    if hints_disabled(&lesson.card.name) {
+                        lesson.aims.clear();
+                    }
+                    // Checks can pass long after the last command, so save again when they do.
+                    let mut checks = lesson.steps.last().into_iter().flat_map(|step| &step.checks);
+                    let passes = checks.all(|check| check.done);
+                    if !passed.replace(passes) && passes {
+                        autosave.progressed(keep());
+                    }
+                }
+                _ => {}
+            }
+            act.emit(Action::Worker(Box::new(message)));
+        })
+    };
+    let lost = {
+        let act = act.clone();
+        Callback::from(move |why: String| act.emit(Action::Lost(why)))
+    };
+    match WorkerHandle::start(heard, lost, autosave.is_suspended()) {
+        Ok(link) => {
+            let left = autosave::saved_run().filter(|_| requested.is_none());
+            autosave.begin(left.is_some());
+            if left.is_some() {
+                act.emit(Action::Resumed(terminal::load_saved()));
+            } else if let Some(link) = autosave::unclaimed().filter(|_| requested.is_none()) {
+                let notice = Notice::of(t!("web-notice-unclaimed"));
+                act.emit(Action::Notify(Notice {
+                    back: Some(NoticeAction::Unclaimed(link)),
+                    ..notice
+                }));
+            }
+            let start = requested.or(left.map(Start::Share)).unwrap_or_else(start_from_url);
+            link.send(Command::Boot { start });
+            *worker.borrow_mut() = Some(link);
+        }
+        Err(why) => act.emit(Action::Lost(why)),
+    }
+}
+
+/// Lets the `show` query parameter override the scenario's initial diagram.
+fn apply_show_param(show: &mut Option<Subscription>) {
+    let asked = query::param("show").and_then(|name| View::named(&name));
+    let other = asked.filter(|view| show.as_ref().is_none_or(|show| show.view != *view));
+    if let Some(view) = other {
+        *show = Some(Subscription::new(view, None));
+    }
+}
+
+/// Returns the cluster that the page's URL names.
+pub fn start_from_url() -> Start {
+    let Some(location) = web_sys::window().map(|window| window.location()) else {
+        return Start::Default;
+    };
+    if let Some(link) = class::link() {
+        return class::start(link);
+    }
+    start_of(&location.search().unwrap_or_default(), &location.hash().unwrap_or_default())
+}
+
+fn start_of(search: &str, hash: &str) -> Start {
+    let bench = query::value(search, "bench");
+    if let Some((nodes, pods)) = bench.and_then(|size| size.split_once(['/', 'x']))
+        && let (Ok(nodes), Ok(pods)) = (nodes.parse(), pods.parse())
+    {
+        return Start::Bench { nodes, pods };
+    }
+    if hash.starts_with(autosave::OWN) {
+        return Start::Default;
+    }
+    let hash = presentation::split(hash).map_or(hash, |(_, link)| link);
+    // Email and chat apps add spaces around links, which browsers encode as %20.
+    let hash = hash.trim_start_matches('#').replace("%20", "");
+    let hash = hash.trim();
+    if hash.is_empty() { Start::Default } else { Start::Share(format!("#{hash}")) }
+}
+
+/// Tells the worker which views are open and which object is selected.
+#[hook]
+pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
+    let running = page.phase == Phase::Running;
+    {
+        let (send, views) = (bus.send.clone(), page.subscriptions());
+        use_effect_with((running, views), move |(running, views)| {
+            if *running {
+                send.emit(Command::Subscribe(views.clone()));
+            }
+        });
+    }
+    let send = bus.send.clone();
+    use_effect_with((running, page.selected.clone()), move |(running, selected)| {
+        if *running {
+            send.emit(Command::Inspect(selected.clone()));
+        }
+    });
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn check(search: &str, hash: &str, want: Start) {
+        assert_eq!(start_of(search, hash), want);
+    }
+
+    #[test]
+    fn empty_url_opens_the_default_cluster() {
+        check("", "", Start::Default);
+        check("?embed=1", "#", Start::Default);
+        check("", "#own/3", Start::Default);
+    }
+    #[test]
+    fn a_fragment_is_a_share_link() {
+        check("", "#13.abc.x", Start::Share("#13.abc.x".into()));
+    }
+    #[test]
+    fn trims_spaces_around_a_link() {
+        check("", "#13.abc.x%20", Start::Share("#13.abc.x".into()));
+    }
+    #[test]
+    fn a_lesson_has_a_short_link_with_its_step() {
+        check("", "#lesson/self-heal/2", Start::Share("#lesson/self-heal/2".into()));
+    }
+    #[test]
+    fn presentation_link_opens_its_run() {
+        check("", "#tour/5.pod..a/13.abc.x", Start::Share("#13.abc.x".into()));
+    }
+    #[test]
+    fn query_starts_a_benchmark() {
+        check("?bench=100/1000", "", Start::Bench { nodes: 100, pods: 1000 });
+        check("?bench=many", "", Start::Default);
+    }
+}

@@ -1,0 +1,117 @@
+//! The bookmarks menu, and navigation between bookmarks.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Clock, Command, Micros, TerminalCommand, TimeCommand};
+use yew::prelude::*;
+
+use crate::display::minutes;
+use crate::field::Field;
+use crate::page::{Action, Bus};
+use crate::panel::dialogs::Copy;
+use crate::panel::share::here;
+use crate::presentation::{Presentation, join};
+use crate::track::Track;
+
+/// Goes to the bookmark with index `at`, or to the present for `None`.
+pub fn go(bus: &Bus, presentation: &Presentation, at: Option<usize>) {
+    let named = at.and_then(|at| presentation.bookmarks.get(at));
+    let command = named.map_or(TimeCommand::Now, |named| TimeCommand::Go {
+        branch: Some(named.branch),
+        at: named.at,
+    });
+    bus.send.emit(Command::Time(command));
+    bus.act.emit(Action::Visit(at));
+}
+
+/// Returns whether a command moves away from the time being shown.
+pub fn leaves(command: &Command) -> bool {
+    match command {
+        Command::Time(TimeCommand::Keep | TimeCommand::Who { .. } | TimeCommand::Rename { .. }) => {
+            false
+        }
+        Command::Time(_)
+        | Command::Clock(Clock::Play | Clock::Step)
+        | Command::Terminal(TerminalCommand::Run { .. })
+        | Command::Follow(_)
+        | Command::Fault(_) => true,
+        _ => false,
+    }
+}
+
+/// Properties of [`BookmarksMenu`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct BookmarksMenuProps {
+    /// The presentation's bookmarks.
+    pub presentation: Rc<Presentation>,
+    /// The run's branches.
+    pub track: Rc<Track>,
+    /// The run's share link.
+    pub link: Option<Rc<str>>,
+}
+
+/// Renders the bookmarks menu.
+#[component]
+pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let BookmarksMenuProps { presentation, track, link } = props;
+    let act = |act: Action| {
+        let bus = bus.clone();
+        Callback::from(move |_: MouseEvent| bus.act.emit(act.clone()))
+    };
+    let row = |at: usize| {
+        let named = &presentation.bookmarks[at];
+        let typed = {
+            let (bus, presentation) = (bus.clone(), presentation.clone());
+            Callback::from(move |name: String| {
+                let mut presentation = (*presentation).clone();
+                presentation.bookmarks[at].name = name;
+                bus.act.emit(Action::Presentation(presentation));
+            })
+        };
+        let show = {
+            let (bus, presentation) = (bus.clone(), presentation.clone());
+            Callback::from(move |_: MouseEvent| go(&bus, &presentation, Some(at)))
+        };
+        let mut without = Presentation { at: None, ..(**presentation).clone() };
+        without.bookmarks.remove(at);
+        html! {
+            <li key={format!("{} {}", named.branch, named.at)}>
+                <Field value={named.name.clone()} {typed} maxlength="80" label={t!("web-bookmark-name", time = minutes(named.at))} />
+                <span class="quiet">{ minutes(named.at) }</span>
+                <button type="button" class="button" onclick={show}>{ t!("web-bookmark-show") }</button>
+                <button type="button" class="button" onclick={act(Action::Presentation(without))}>{ t!("web-bookmark-remove") }</button>
+            </li>
+        }
+    };
+    let link = link.as_ref().filter(|_| !presentation.bookmarks.is_empty()).map(|link| {
+        let text = presentation.write(|named| track.is_on(track.runs, named.branch, named.at));
+        format!("{}{}", here(), join(&text, link))
+    });
+    html! {
+        <details class="menu branches" id="moments">
+            <summary class="button">{ t!("web-bookmark-menu") }</summary>
+            <div class="popup up">
+                if presentation.bookmarks.is_empty() {
+                    <p>{ t!("web-bookmark-empty") }</p>
+                }
+                <ul>{ for (0..presentation.bookmarks.len()).map(row) }</ul>
+                <p class="row">
+                    <button type="button" class="button" onclick={act(Action::Name)}>{ t!("web-bookmark-add") }</button>
+                    <button type="button" class="button" onclick={act(Action::BookmarkAll)}>{ t!("web-bookmark-add-all") }</button>
+                    if let Some(link) = link {
+                        <Copy text={link} label={t!("web-bookmark-copy")} />
+                    }
+                </p>
+            </div>
+        </details>
+    }
+}
+
+/// Returns a bookmark's default name: the last milestone up to `at`, or else the time.
+pub fn name_of(track: &Track, branch: u32, at: Micros) -> String {
+    let milestones = track.branch(branch).map(|branch| &branch.milestones[..]).unwrap_or_default();
+    let last = milestones.iter().rfind(|milestone| milestone.at <= at);
+    last.map_or_else(|| minutes(at), |milestone| milestone.text.clone())
+}

@@ -1,0 +1,277 @@
+//! The New cluster dialog: nodes, cloud provider, add-ons and opening a file.
+
+use gloo_timers::callback::Timeout;
+use i18n::{Message, msg, t};
+use protocol::{Command, Start};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::{Element, FileReader, HtmlFormElement, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::autosave;
+use crate::field::Field;
+use crate::page::{Action, Bus, Notice};
+
+/// The largest file that can be opened, in bytes.
+const FILE_MAX: f64 = 3_000_000.0;
+
+/// Each add-on's name in scenario files, its label, and whether it's enabled by default.
+const ADDONS: [(&str, Message, bool); 5] = [
+    ("dns", msg!("web-cluster-dns"), true),
+    ("ingress", msg!("web-cluster-ingress"), true),
+    ("gateway", msg!("web-cluster-gateway"), false),
+    ("metrics", msg!("web-cluster-metrics"), true),
+    ("storage", msg!("web-cluster-storage"), true),
+];
+
+/// The numeric fields, with their minimum and maximum.
+const BOUNDS: [(&str, (u32, u32)); 2] = [("nodes", (0, 5_000)), ("etcd", (1, 7))];
+
+/// The values entered in the form.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct ClusterForm {
+    nodes: String,
+    cpu: String,
+    memory: String,
+    zones: String,
+    provider: String,
+    addons: Vec<&'static str>,
+    control_plane: bool,
+    etcd: String,
+    proxy_delay: String,
+    seed: String,
+}
+
+/// Renders the form.
+#[component]
+pub fn NewCluster() -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let start = {
+        let bus = bus.clone();
+        Callback::from(move |start: Start| {
+            bus.send.emit(Command::Boot { start });
+            bus.act.emit(Action::Dialog(None));
+        })
+    };
+    let onsubmit = {
+        let start = start.clone();
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            if let Some(form) = event.target_dyn_into::<HtmlFormElement>() {
+                start.emit(Start::File(scenario_file(&read_form(&form))));
+            }
+        })
+    };
+    let sample = {
+        let start = start.clone();
+        Callback::from(move |event: MouseEvent| {
+            let form = event.target_unchecked_into::<Element>().closest("form").ok().flatten();
+            let form = form.and_then(|form| form.dyn_into::<HtmlFormElement>().ok());
+            if let Some(form) = form.filter(HtmlFormElement::report_validity) {
+                start.emit(Start::Sample(scenario_file(&read_form(&form))));
+            }
+        })
+    };
+    let before = autosave::before().map(|before| {
+        let start = start.clone();
+        let onclick = Callback::from(move |_: MouseEvent| start.emit(Start::Share(before.clone())));
+        html! { <button type="button" class="button" {onclick}>{ t!("web-cluster-previous") }</button> }
+    });
+    let onchange = Callback::from(move |event: Event| {
+        let input = event.target_dyn_into::<HtmlInputElement>();
+        let file = input.and_then(|input| input.files()).and_then(|files| files.get(0));
+        let start = start.clone();
+        let on_text = Callback::from(move |text: String| start.emit(Start::File(text)));
+        file.into_iter().for_each(|file| read(&bus, &file, on_text.clone()));
+    });
+    let field = |name: &'static str,
+                 words: &'static str,
+                 value: &'static str,
+                 note: &'static str| {
+        html! {
+            <label>
+                <span>{ words }</span>
+                <Field {name} {value} size="8" within={BOUNDS.iter().find(|bound| bound.0 == name).map(|bound| bound.1)} />
+                <span class="quiet">{ note }</span>
+            </label>
+        }
+    };
+    let check = |name: &'static str, words: &'static str, checked: bool| {
+        html! { <label class="check"><input type="checkbox" {name} {checked} />{ words }</label> }
+    };
+    html! {
+        <>
+            <p>{ t!("web-cluster-intro") }</p>
+            <form class="form" {onsubmit}>
+                { field("nodes", t!("web-nodes"), "3", t!("web-cluster-nodes-note")) }
+                { field("cpu", t!("web-cluster-cpu"), "4", t!("web-cluster-cpu-note")) }
+                { field("memory", t!("web-cluster-memory"), "8Gi", "") }
+                { field("zones", t!("web-cluster-zones"), "", "a, b, c") }
+                <label>
+                    <span>{ t!("web-cluster-provider") }</span>
+                    <select name="provider">
+                        <option value="none" selected=true>{ t!("web-cluster-provider-none") }</option>
+                        <option value="aws">{ "AWS" }</option>
+                        <option value="digitalocean">{ "DigitalOcean" }</option>
+                    </select>
+                    <span class="quiet">{ t!("web-cluster-provider-note") }</span>
+                </label>
+                <fieldset>
+                    <legend>{ t!("web-cluster-addons") }</legend>
+                    { for ADDONS.iter().map(|(name, words, usual)| check(name, words.text(), *usual)) }
+                    { check("control-plane", t!("web-cluster-control-plane"), true) }
+                </fieldset>
+                { field("etcd", t!("web-cluster-etcd"), "1", t!("web-cluster-etcd-note")) }
+                { field("proxy-delay", t!("web-cluster-proxy-delay"), "", t!("web-cluster-proxy-delay-note")) }
+                { field("seed", t!("web-cluster-seed"), "1", t!("web-cluster-seed-note")) }
+                <p class="end">
+                    { before.unwrap_or_default() }
+                    <button type="button" class="button" onclick={sample}>{ t!("web-cluster-start-sample") }</button>
+                    <button type="submit" class="button primary">{ t!("web-cluster-start-empty") }</button>
+                </p>
+            </form>
+            <label class="fileline">{ t!("web-cluster-open-file") }{ " " }
+                <input type="file" accept=".yaml,.yml,.json,.txt,text/yaml,text/plain" {onchange} />
+            </label>
+        </>
+    }
+}
+
+fn read_form(form: &HtmlFormElement) -> ClusterForm {
+    let field = |name: &str| form.query_selector(&format!("[name={name}]")).ok().flatten();
+    let text = |name: &str| {
+        let value =
+            field(name).and_then(|field| js_sys::Reflect::get(&field, &"value".into()).ok());
+        value.and_then(|value| value.as_string()).unwrap_or_default().trim().to_owned()
+    };
+    let checked = |name: &str| {
+        let input = field(name).and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
+        input.is_some_and(|input| input.checked())
+    };
+    ClusterForm {
+        nodes: text("nodes"),
+        cpu: text("cpu"),
+        memory: text("memory"),
+        zones: text("zones"),
+        provider: text("provider"),
+        addons: ADDONS.iter().map(|(name, ..)| *name).filter(|name| checked(name)).collect(),
+        control_plane: checked("control-plane"),
+        etcd: text("etcd"),
+        proxy_delay: text("proxy-delay"),
+        seed: text("seed"),
+    }
+}
+
+/// Builds a scenario file from the form's values. The scenario parser reports invalid ones.
+fn scenario_file(values: &ClusterForm) -> String {
+    let quoted = |text: &str| format!("'{}'", text.replace('\'', "''"));
+    let plain = |text: &str, usual: &str| {
+        let text = if text.is_empty() { usual } else { text };
+        // Leave numbers bare. Quote anything else, so that it stays a single YAML value.
+        if text.bytes().all(|byte| byte.is_ascii_digit()) { text.to_owned() } else { quoted(text) }
+    };
+    let zones: Vec<String> =
+        values.zones.split([',', ' ']).filter(|zone| !zone.is_empty()).map(quoted).collect();
+    let mut file = format!(
+        "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {{name: mine, title: My cluster}}\nseed: {}\ncluster:\n  \
+         nodes: {}\n  provider: {}\n  addons: [{}]\n",
+        plain(&values.seed, "1"),
+        plain(&values.nodes, "3"),
+        plain(&values.provider, "none"),
+        values.addons.join(", "),
+    );
+    let is_single = matches!(&*values.etcd, "" | "1");
+    // A cloud provider manages the control plane itself, and a single control plane node runs only
+    // one etcd member.
+    if values.control_plane && values.provider == "none" && is_single {
+        file += "  controlPlane: node\n";
+    }
+    if !is_single {
+        file += &format!("  etcd: {}\n", plain(&values.etcd, "1"));
+    }
+    for (name, value) in
+        [("cpu", &values.cpu), ("memory", &values.memory), ("proxyDelay", &values.proxy_delay)]
+    {
+        if !value.is_empty() {
+            file += &format!("  {name}: {}\n", quoted(value));
+        }
+    }
+    if !zones.is_empty() {
+        file += &format!("  zones: [{}]\n", zones.join(", "));
+    }
+    file
+}
+
+/// Reads a file and passes its text to `taken`, or shows an error if it's too large.
+pub fn read(bus: &Bus, file: &web_sys::File, on_text: Callback<String>) {
+    if file.size() > FILE_MAX {
+        bus.act.emit(Action::Dialog(None));
+        return bus.act.emit(Action::Notify(Notice::bad(t!("web-cluster-file-too-large"))));
+    }
+    read_as(file, "utf-8", on_text);
+}
+
+/// Reads a file as `encoding`, unless it has a byte order mark. Invalid UTF-8 is read again as
+/// Windows-1252.
+fn read_as(file: &web_sys::File, encoding: &'static str, on_text: Callback<String>) {
+    let Ok(reader) = FileReader::new() else { return };
+    let done = {
+        let (reader, retry_file) = (reader.clone(), file.clone());
+        Closure::once_into_js(move || {
+            let text = reader.result().ok().and_then(|text| text.as_string());
+            if text.as_ref().is_some_and(|text| text.contains(char::REPLACEMENT_CHARACTER))
+                && encoding == "utf-8"
+            {
+                return read_as(&retry_file, "windows-1252", on_text);
+            }
+            // Defer until the browser has finished dispatching the `load` event.
+            Timeout::new(0, move || text.into_iter().for_each(|text| on_text.emit(text))).forget();
+        })
+    };
+    reader.set_onload(Some(done.unchecked_ref()));
+    // An unreadable file is ignored.
+    let _ = reader.read_as_text_with_label(file, encoding);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn values(nodes: &str, zones: &str) -> ClusterForm {
+        let text = |text: &str| text.to_owned();
+        ClusterForm {
+            nodes: text(nodes),
+            cpu: text("2"),
+            memory: text(""),
+            zones: text(zones),
+            provider: text("none"),
+            addons: vec!["dns", "storage"],
+            control_plane: true,
+            etcd: text("1"),
+            proxy_delay: text(""),
+            seed: text("7"),
+        }
+    }
+
+    #[test]
+    fn form_becomes_a_scenario_file() {
+        let want = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: mine, title: My cluster}\nseed: 7\ncluster:\n  \
+                    nodes: 5\n  provider: 'none'\n  addons: [dns, storage]\n  controlPlane: node\n  cpu: '2'\n  zones: ['a', 'b']\n";
+        assert_eq!(scenario_file(&values("5", "a, b")), want);
+    }
+    #[test]
+    fn no_control_plane_node_with_a_cloud_or_several_etcd_members() {
+        let cloud = scenario_file(&ClusterForm { provider: "aws".into(), ..values("3", "") });
+        let members = scenario_file(&ClusterForm { etcd: "3".into(), ..values("3", "") });
+        assert!(!cloud.contains("controlPlane") && !members.contains("controlPlane"));
+        assert!(members.contains("\n  etcd: 3\n"), "{members}");
+    }
+    #[test]
+    fn quotes_user_input() {
+        let file = scenario_file(&values("3\nprovider: x", "it's"));
+        assert!(
+            file.contains("nodes: '3\nprovider: x'") && file.contains("zones: ['it''s']"),
+            "{file}"
+        );
+    }
+}

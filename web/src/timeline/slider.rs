@@ -1,0 +1,293 @@
+//! The timeline's slider, with event markers and the other branches below it.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Clock, Command, Key, Look, Micros, Sort, TimeCommand, View};
+use web_sys::{Element, PointerEvent};
+use yew::prelude::*;
+
+use crate::display::{minutes, moment};
+use crate::keys::plain_key;
+use crate::page::{Action, Bus};
+use crate::track::{Filter, Scale, Track};
+
+/// The number of arrow key steps across the whole slider.
+const STEPS: u64 = 140;
+/// The number of steps for Page Up and Page Down.
+const PAGE: i64 = 10;
+/// How many other branches are drawn. The newest are chosen.
+const BRANCHES_MAX: usize = 2;
+/// The y position of the first other branch, and the spacing between branches, in pixels.
+const ROWS: (usize, usize) = (42, 8);
+/// The y position where the tick labels start. Dragging there selects a range without Shift, which
+/// touch screens lack.
+const TIMES: f64 = 54.0;
+/// The tooltip shows an event within this fraction of the slider's width from the pointer.
+const NEAR: f64 = 0.006;
+/// The shortest range that can be zoomed to.
+const ZOOM_MIN: Micros = 2_000_000;
+
+/// Properties of [`Slider`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct SliderProps {
+    /// The simulated time being shown.
+    pub at: Micros,
+    /// The point in history being viewed, or `None` for the present.
+    pub look: Option<Look>,
+    /// The run's branches and their events.
+    pub track: Rc<Track>,
+    /// Which events get a marker.
+    pub filter: Filter,
+    /// The selected object.
+    pub selected: Option<Key>,
+    /// Whether the clock is running.
+    pub playing: bool,
+}
+
+/// Renders the slider.
+#[component]
+pub fn Slider(props: &SliderProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let frame = use_node_ref();
+    let zoom = use_state_eq(|| None::<Scale>);
+    let chosen = use_state_eq(|| None::<(Micros, Micros)>);
+    let hover = use_state_eq(|| None::<Micros>);
+    let track = &props.track;
+    let shown = props.look.as_ref().map_or(track.runs, |look| look.branch);
+    let (at, now) = match &props.look {
+        Some(look) if look.progress.is_some() => (look.at, look.now),
+        Some(look) => (props.at, look.now),
+        None => (props.at, props.at),
+    };
+    let ends = track.branches.iter().filter(|branch| branch.id != track.runs).map(|one| one.end);
+    let scale = zoom.unwrap_or_else(|| Scale::whole(ends.max().unwrap_or(0).max(now)));
+    let end =
+        if shown == track.runs { now } else { track.branch(shown).map_or(now, |one| one.end) };
+
+    let time = {
+        let send = bus.send.clone();
+        Callback::from(move |command: TimeCommand| send.emit(Command::Time(command)))
+    };
+    let point = |begins: bool| {
+        let (frame, time, track) = (frame.clone(), time.clone(), track.clone());
+        let (chosen, hover) = (chosen.clone(), hover.setter());
+        Callback::from(move |event: PointerEvent| {
+            let Some(element) = frame.cast::<Element>() else { return };
+            let room = element.get_bounding_client_rect();
+            let at = scale.at((f64::from(event.client_x()) - room.left()) / room.width());
+            hover.set(Some(at));
+            if begins {
+                // Fails only if the pointer is already gone.
+                let _ = element.set_pointer_capture(event.pointer_id());
+            } else if event.buttons() & 1 == 0 {
+                return;
+            }
+            let row = f64::from(event.client_y()) - room.top();
+            if event.shift_key() || if begins { row >= TIMES } else { chosen.is_some() } {
+                let from = chosen.filter(|_| !begins).map_or(at, |(from, _)| from);
+                return chosen.set(Some((from, at)));
+            }
+            chosen.set(None);
+            let branch = if begins { below(&track, shown, row) } else { None };
+            time.emit(TimeCommand::Go { branch, at });
+        })
+    };
+    let onkeydown = {
+        let (time, send, selected) = (time.clone(), bus.send.clone(), props.selected.clone());
+        let (chosen, playing) = (chosen.clone(), props.playing);
+        Callback::from(move |event: KeyboardEvent| {
+            let Some(key) = plain_key(&event) else { return };
+            let step = ((scale.to - scale.from) / STEPS) as i64;
+            let by = match key.as_str() {
+                "ArrowLeft" | "ArrowDown" => -step,
+                "ArrowRight" | "ArrowUp" => step,
+                "PageDown" => -step * PAGE,
+                "PageUp" => step * PAGE,
+                _ => 0,
+            };
+            let event_of = |back, about| time.emit(TimeCommand::Event { back, about });
+            match key.as_str() {
+                _ if by != 0 && event.shift_key() => {
+                    let (from, to) = chosen.unwrap_or((at, at));
+                    chosen.set(Some((from, to.saturating_add_signed(by).min(end))));
+                }
+                // Seek relative to the pending target, because key repeats arrive before a seek
+                // finishes.
+                _ if by != 0 => time.emit(TimeCommand::Walk(by)),
+                "Home" => time.emit(TimeCommand::Go { branch: None, at: 0 }),
+                "End" => time.emit(TimeCommand::Now),
+                "Escape" if chosen.is_some() => chosen.set(None),
+                "Escape" => time.emit(TimeCommand::Now),
+                "o" | "O" if selected.is_some() => event_of(key == "O", selected.clone()),
+                " " => send.emit(Command::Clock(if playing { Clock::Pause } else { Clock::Play })),
+                _ => return,
+            }
+            event.prevent_default();
+            event.stop_propagation();
+        })
+    };
+    let leave = {
+        let hover = hover.setter();
+        Callback::from(move |_: PointerEvent| hover.set(None))
+    };
+    let percent = |at: Micros| format!("{:.2}%", scale.share(at).clamp(0.0, 1.0) * 100.0);
+    let describe = |at: Micros| {
+        let near =
+            |line: &&Rc<protocol::LogLine>| (scale.share(line.at) - scale.share(at)).abs() < NEAR;
+        let line = track.lines(shown).filter(near).min_by_key(|line| line.at.abs_diff(at));
+        line.map_or_else(|| moment(at), |line| format!("{} {}", moment(line.at), line.text))
+    };
+    html! {
+        <div class="track">
+            <div class="slide" ref={frame.clone()} role="slider" tabindex="0" aria-label={t!("web-time")} aria-valuemin="0"
+                aria-valuemax={(end / 1_000_000).to_string()} aria-valuenow={(at / 1_000_000).to_string()}
+                aria-valuetext={describe(at)} {onkeydown} onpointerdown={point(true)} onpointermove={point(false)}
+                onpointerleave={leave}>
+                <Marks track={track.clone()} {shown} {scale} filter={props.filter} selected={props.selected.clone()} />
+                if props.look.is_some() {
+                    <i class="later" style={format!("left:{}", percent(at))}></i>
+                    <i class="known" style={format!("width:{}", percent(end))}></i>
+                }
+                <i class="hours" title={t!("web-timeline-range-hint")}></i>
+                <i class="gone" style={format!("width:{}", percent(at))}></i>
+                if let Some((from, to)) = *chosen {
+                    <i class="chosen" style={format!("left:{};right:calc(100% - {})", percent(from.min(to)), percent(from.max(to)))}></i>
+                }
+                if let Some(at) = *hover {
+                    <b class="hint" style={format!("left:{0};translate:-{0} 0", percent(at))}>{ describe(at) }</b>
+                }
+            </div>
+            if zoom.is_some() || chosen.is_some() {
+                <TimeRange {chosen} {zoom} />
+            }
+        </div>
+    }
+}
+
+/// Returns the branch drawn at vertical position `y`.
+fn below(track: &Track, shown: u32, y: f64) -> Option<u32> {
+    let near = |(row, _): &(usize, u32)| (*row as f64 - y).abs() < ROWS.1 as f64 / 2.0;
+    others(track, shown).find(near).map(|(_, id)| id)
+}
+
+/// Returns the y position and ID of each other branch that is drawn.
+fn others(track: &Track, shown: u32) -> impl Iterator<Item = (usize, u32)> {
+    let others = track.branches.iter().rev().filter(move |branch| branch.id != shown);
+    others.take(BRANCHES_MAX).enumerate().map(|(row, branch)| (ROWS.0 + row * ROWS.1, branch.id))
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct TimeRangeProps {
+    chosen: UseStateHandle<Option<(Micros, Micros)>>,
+    zoom: UseStateHandle<Option<Scale>>,
+}
+
+/// Renders the buttons for a selected time range, and the one that resets the zoom.
+#[component]
+fn TimeRange(props: &TimeRangeProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let TimeRangeProps { chosen, zoom } = props;
+    let lanes = |from: Micros, to: Micros| {
+        let (bus, chosen) = (bus.clone(), chosen.setter());
+        Callback::from(move |_: MouseEvent| {
+            bus.act.emit(Action::Show(View::Race));
+            bus.send.emit(Command::Time(TimeCommand::TimeRange(Some((from, to)))));
+            chosen.set(None);
+        })
+    };
+    let set = |to: Option<Scale>| {
+        let (chosen, zoom) = (chosen.setter(), zoom.setter());
+        Callback::from(move |_: MouseEvent| {
+            zoom.set(to);
+            chosen.set(None);
+        })
+    };
+    html! {
+        <div class="stretch">
+            if let Some((one, other)) = **chosen {
+                <button type="button" class="button" onclick={lanes(one.min(other), one.max(other))}>{ t!("web-timeline-range-pods") }</button>
+                <button type="button" class="button"
+                    onclick={set(Some(Scale { from: one.min(other), to: one.max(other).max(one.min(other) + ZOOM_MIN) }))}>
+                    { t!("web-timeline-range-zoom") }
+                </button>
+            }
+            if zoom.is_some() {
+                <button type="button" class="button" onclick={set(None)}>{ t!("web-timeline-range-reset") }</button>
+            }
+        </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct MarksProps {
+    track: Rc<Track>,
+    shown: u32,
+    scale: Scale,
+    filter: Filter,
+    selected: Option<Key>,
+}
+
+/// Renders the slider's static content: event markers, ticks, milestones and branches.
+#[component]
+fn Marks(props: &MarksProps) -> Html {
+    let MarksProps { track, shown, scale, filter, selected } = props;
+    let place = |at: Micros| format!("left:{:.2}%", scale.share(at) * 100.0);
+    let has = |at: Micros| (0.0..=1.0).contains(&scale.share(at));
+    // Pod events go above the line and others below. The selected object's markers are longer.
+    let mut marks: [(String, f64); 3] = Default::default();
+    for line in track.lines(*shown).filter(|line| has(line.at)) {
+        if !filter.takes(line, selected.as_deref()) {
+            continue;
+        }
+        let selected_event = line.about.is_some() && line.about == *selected;
+        let pod = line.about.as_deref().is_some_and(|about| about.starts_with("pod/"));
+        let (from, long) = match (selected_event, pod) {
+            (true, _) => (20, 8),
+            (_, true) => (24, 4),
+            _ => (32, 4),
+        };
+        let (d, last) = &mut marks[if selected_event { 1 } else { 2 * usize::from(line.warning) }];
+        let x = scale.share(line.at) * 1_000.0;
+        // Skip markers that are too close to tell apart.
+        if x - *last >= 1.0 || d.is_empty() {
+            d.push_str(&format!("M{x:.1} {from}v{long}"));
+            *last = x;
+        }
+    }
+    let [quiet, selected_event, bad] = marks.map(|(d, _)| d);
+    let milestones = track.branch(*shown).map_or(&[][..], |branch| &branch.milestones);
+    let labels = scale.labeled(milestones);
+    let milestones = milestones.iter().zip(labels).filter(|(milestone, _)| has(milestone.at));
+    let sort = |sort| match sort {
+        Sort::UserAction => "deed",
+        Sort::Fault => "deed fault",
+        Sort::Step => "deed step",
+    };
+    let fork = |(row, id): (usize, u32)| {
+        let (from, branch) = (track.parted(*shown, id), track.branch(id)?);
+        let x = |at| scale.share(at).clamp(0.0, 1.0) * 1_000.0;
+        let d = format!("M{:.1} 30L{:.1} {row}H{:.1}", x(from), x(from) + 4.0, x(branch.end));
+        Some((d, row, branch))
+    };
+    let forks: Vec<_> = others(track, *shown).filter_map(fork).collect();
+    html! {
+        <>
+            <svg viewBox="0 0 1000 72" preserveAspectRatio="none" aria-hidden="true">
+                <path d={quiet} /><path class="own" d={selected_event} /><path class="bad" d={bad} />
+                { for forks.iter().map(|(d, ..)| html! { <path class="fork" d={d.clone()} /> }) }
+            </svg>
+            { for scale.times().map(|(_, at)| html! { <span class="hour" style={place(at)}>{ minutes(at) }</span> }) }
+            { for forks.iter().take(1).filter(|(.., branch)| has(branch.end)).map(|(_, row, branch)| html! {
+                <span class="fork" style={format!("{};top:{}px", place(branch.end), row - 9)}>{ &branch.name }</span>
+            }) }
+            { for milestones.map(|(milestone, label)| html! {
+                <span class={sort(milestone.sort)} style={place(milestone.at)}>
+                    if label {
+                        <b>{ &milestone.text }</b>
+                    }
+                </span>
+            }) }
+        </>
+    }
+}
