@@ -196,7 +196,7 @@ shared-view-show-logs = Show logs
 shared-view-ratio = { $count } of { $total }
 shared-view-scaled-to-zero = { $name } is scaled to 0 replicas.
 shared-view-more = +{ $count } more
-shared-view-completed = completed
+shared-view-completed = done
 shared-view-describe-pod = Describe the Pod
 
 ## statefulset

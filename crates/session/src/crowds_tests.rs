@@ -109,7 +109,7 @@ fn a_service_with_twenty_thousand_pods_that_then_vanishes() {
         stage.tell(Change::Added, "EndpointSlice", &text);
     }
     stage.check(300);
-    assert!(stage.board.answer.text.contains("20000 pods answer"), "{}", stage.board.answer.text);
+    assert!(stage.board.answer.text.contains("all 20000 Pods"), "{}", stage.board.answer.text);
     stage.tell(Change::Deleted, "Service", service);
     stage.check(0);
 }

@@ -16,9 +16,10 @@ use crate::text::{fit, width_of};
 
 const ROW: f64 = 100.0;
 const EMPTY_ROW: f64 = 74.0;
-const PITCH: f64 = 122.0;
-const POD_W: f64 = 110.0;
-const FIRST: f64 = 236.0;
+const PITCH: f64 = 126.0;
+/// Wide enough for the status `ErrImagePull`.
+const POD_W: f64 = 120.0;
+const FIRST: f64 = 224.0;
 /// The maximum extra height of a row on a tall canvas.
 const EXTRA_HEIGHT_MAX: f64 = 36.0;
 /// The maximum number of ReplicaSet rows. Older revisions are only counted.
@@ -195,7 +196,7 @@ fn limit_lines(
         return;
     }
     let low: f64 = rows.iter().filter(|row| row.h - row.padding >= ROW).map(|row| row.h).sum();
-    let x = |slot: usize| FIRST + slot as f64 * PITCH - 6.0;
+    let x = |slot: usize| FIRST + slot as f64 * PITCH - 3.0;
     let words = [
         (least, t!("deployment-label-min-ready", count = least)),
         (most, t!("deployment-label-max-pods", count = most, strategy)),
@@ -231,7 +232,7 @@ fn folder(scene: &mut Scene, row: &Row, (x, y, w): (f64, f64, f64)) {
             t!("deployment-label-replicaset", revision = fact("revision")),
             "t13 b",
         );
-        pen.text(16.0, 51.0 + padding, fit(fact("image"), 168.0, "t15 mono b"), "t15 mono b");
+        pen.text(16.0, 51.0 + padding, fit(fact("image"), 160.0, "t15 mono b"), "t15 mono b");
         if !row.pods.is_empty() || h - row.padding > 70.0 {
             let ready = item.gauges.first().map_or("", |gauge| gauge.text.as_str());
             let text = t!("deployment-label-ready", age = row.age, ready);

@@ -20,7 +20,7 @@ const FIRST: f64 = TOP + 112.0;
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let rows: Vec<&Slot> = board.children(None, Kind::Binding).collect();
-    let asked = |seat: &&&Slot| seat.item.facts.iter().any(|fact| fact.name == "asked");
+    let asked = |seat: &&&Slot| seat.item.facts.iter().any(|fact| fact.name == "denied request");
     let Some(first) = rows.iter().find(asked).or(rows.first()) else { return scene };
     let slots = board.capacity(None, Kind::Binding);
     let free = (size.h - FIRST - 30.0) / slots.max(1) as f64;
@@ -69,8 +69,8 @@ fn example_request(pen: &mut Painter, first: &Item, w: f64) {
     let fact = |name: &str| first.facts.iter().find(|fact| fact.name == name);
     pen.rect(MARGIN, TOP + 12.0, w, 48.0, 8.0, "card");
     pen.glyph("k-client", MARGIN + 12.0, TOP + 24.0, 24.0);
-    let Some(asked) = fact("asked") else {
-        let who = fact("who").map_or("", |fact| fact.value.as_str());
+    let Some(asked) = fact("denied request") else {
+        let who = fact("subject").map_or("", |fact| fact.value.as_str());
         let text = t!("rbac-label-anywhere", access = access_label(&first.state.word), who);
         pen.text(MARGIN + 50.0, TOP + 41.5, fit(&text, w - 180.0, "t15 mono b"), "t15 mono b");
         return pen.text(MARGIN + w - 16.0, TOP + 41.5, t!("rbac-label-allowed"), "t15 b okt e");
@@ -94,12 +94,12 @@ fn ends(rows: &[&Slot], left: f64) -> [f64; 3] {
     };
     let wide = |item: &Item, name: &str, class: &str| width_of(fact(item, name), class);
     [
-        longest(38.0, binding - 70.0, &|item| wide(item, "who", "t15 b")),
+        longest(38.0, binding - 70.0, &|item| wide(item, "subject", "t15 b")),
         longest(binding + 36.0, role - binding - 66.0, &|item| {
-            wide(item, "counts", "t13 b").max(wide(item, "binding", "t12"))
+            wide(item, "scope", "t13 b").max(wide(item, "binding", "t12"))
         }),
         longest(role + 36.0, w - role - 62.0, &|item| {
-            wide(item, "role", "t13 b").max(wide(item, "allows", "t12"))
+            wide(item, "role", "t13 b").max(wide(item, "verbs", "t12"))
         }),
     ]
 }
@@ -111,20 +111,20 @@ fn row(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), (left, ends): (f6
     let two = h > 60.0;
     scene.item(item, [MARGIN, y, w, h - 12.0, 4.0], "binding", |pen| {
         pen.rect(0.0, 0.0, w, h - 12.0, 4.0, "hit");
-        let person = if fact("what") == "ServiceAccount" { "k-account" } else { "k-client" };
+        let person = if fact("kind") == "ServiceAccount" { "k-account" } else { "k-client" };
         pen.glyph(person, 0.0, mid - 14.0, 28.0);
-        pen.fitted(38.0, mid + 5.0, binding - 70.0, fact("who"), "t15 b");
+        pen.fitted(38.0, mid + 5.0, binding - 70.0, fact("subject"), "t15 b");
         pen.across(ends[0], binding - 8.0, mid, "edge");
         pen.glyph("k-binding", binding, mid - 14.0, 28.0);
         let shift = if two { -2.0 } else { 4.5 };
-        pen.fitted(binding + 36.0, mid + shift, role - binding - 66.0, fact("counts"), "t13 b");
+        pen.fitted(binding + 36.0, mid + shift, role - binding - 66.0, fact("scope"), "t13 b");
         pen.across(ends[1], role - 8.0, mid, "edge");
         pen.glyph("k-role", role, mid - 14.0, 28.0);
         pen.fitted(role + 36.0, mid + shift, w - role - 62.0, fact("role"), "t13 b");
         if two {
             pen.text(binding + 36.0, mid + 15.0, fact("binding"), "t12 q");
             let bad = item.state.mark == StatusIcon::Failed;
-            let text = fit(fact("allows"), w - role - 62.0, "t12");
+            let text = fit(fact("verbs"), w - role - 62.0, "t12");
             pen.text(role + 36.0, mid + 15.0, text, if bad { "t12 badt" } else { "t12 q" });
         }
         pen.across(ends[2], w, mid, "edge");

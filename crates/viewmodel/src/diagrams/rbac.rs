@@ -34,7 +34,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     // Hide the cluster's many built-in bindings.
     rows.retain(|row| row.rank == 0);
     // Group the rows by subject.
-    base::sort::by_cached_key(&mut rows, |row| fact_of(row, "who").to_owned());
+    base::sort::by_cached_key(&mut rows, |row| fact_of(row, "subject").to_owned());
     rows.truncate(ROWS_MAX);
     let shown = columns(world, &rows);
     for row in &mut rows {
@@ -69,9 +69,9 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     if let Some((at, space)) = refused {
         let row = &mut rows[at];
         row.tags[space].fit = Fit::Differs;
-        let (who, what) = (fact_of(row, "who"), fact_of(row, "what for"));
+        let (who, what) = (fact_of(row, "subject"), fact_of(row, "resource"));
         let asked = format!("{who}: {} {what} in {}", row.state.word, shown[space]);
-        row.facts.push(fact("asked", asked));
+        row.facts.push(fact("denied request", asked));
     }
     Picture { items: rows, answer: shortened(answer), ..Picture::default() }
 }
@@ -104,9 +104,9 @@ fn stage_order(name: &str) -> usize {
 
 /// Returns the rows that grant `row`'s subject the same access level.
 fn equivalent_rows<'a>(rows: &'a [Item], row: &'a Item) -> impl Iterator<Item = &'a Item> {
-    let who = fact_of(row, "who");
+    let who = fact_of(row, "subject");
     rows.iter()
-        .filter(move |other| fact_of(other, "who") == who && other.state.word == row.state.word)
+        .filter(move |other| fact_of(other, "subject") == who && other.state.word == row.state.word)
 }
 
 /// Returns the index of a namespace where the subject of row `at` lacks that row's access level.
@@ -125,7 +125,8 @@ fn denied_namespace(rows: &[Item], at: usize, spaces: &[Str]) -> Option<usize> {
 /// Summarizes that the subject lacks the row's access in `space`, and says where it has that
 /// access.
 fn denied_summary(rows: &[Item], row: &Item, space: &str) -> Answer {
-    let (who, what, role) = (fact_of(row, "who"), fact_of(row, "what for"), fact_of(row, "role"));
+    let (who, what, role) =
+        (fact_of(row, "subject"), fact_of(row, "resource"), fact_of(row, "role"));
     let verb = &row.state.word;
     let mut given: Vec<&str> =
         equivalent_rows(rows, row).map(|row| row.namespace.as_str()).collect();
@@ -140,7 +141,7 @@ fn denied_summary(rows: &[Item], row: &Item, space: &str) -> Answer {
 
 /// Summarizes what a row grants. Used when no namespace shown denies it.
 fn allowed_summary(row: &Item) -> Answer {
-    let (who, word, space) = (fact_of(row, "who"), &row.state.word, &row.namespace);
+    let (who, word, space) = (fact_of(row, "subject"), &row.state.word, &row.namespace);
     says(match space.as_str() {
         _ if row.state.mark == StatusIcon::Failed => {
             t!("rbac-view-missing-role", role = fact_of(row, "role"), who)
@@ -180,22 +181,19 @@ fn row(
         row.rank = i64::from(built_in || subject.name.starts_with("system:"));
         row.state = state(mark, word);
         row.facts = vec![
-            fact("who", subject.name.as_str()),
-            fact("what", subject.kind.as_str()),
+            fact("subject", subject.name.as_str()),
+            fact("kind", subject.kind.as_str()),
             fact("role", role.name.as_str()),
-            fact(
-                "allows",
-                rules.map_or_else(|| t!("rbac-view-no-role").to_owned(), describe_verbs),
-            ),
+            fact("verbs", rules.map_or_else(|| t!("rbac-view-no-role").to_owned(), describe_verbs)),
             fact("binding", if space.is_some() { "RoleBinding" } else { "ClusterRoleBinding" }),
             fact(
-                "counts",
+                "scope",
                 space.map_or(t!("rbac-view-all-namespaces").into(), |space| {
                     t!("rbac-view-in-namespace", space)
                 }),
             ),
             fact("cluster-wide", rules.map_or("", |rules| cluster_access(rules))),
-            fact("what for", rules.map_or("", |rules| example_resource(rules, word))),
+            fact("resource", rules.map_or("", |rules| example_resource(rules, word))),
         ];
         row
     });

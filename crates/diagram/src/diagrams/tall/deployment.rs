@@ -14,7 +14,7 @@ use crate::text::{fit, width_of};
 
 const ROWS_MAX: usize = 4;
 /// The minimum width and the height of a Pod's cell, including gaps.
-const POD: (f64, f64) = (106.0, 52.0);
+const POD: (f64, f64) = (128.0, 52.0);
 const HEAD: f64 = 58.0;
 /// The height of the text above a ReplicaSet's Pods.
 const WORDS: f64 = 70.0;

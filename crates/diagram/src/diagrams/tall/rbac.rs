@@ -26,7 +26,7 @@ struct Columns {
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let rows: Vec<&Slot> = board.children(None, Kind::Binding).collect();
-    let asked = |seat: &&&Slot| seat.item.facts.iter().any(|fact| fact.name == "asked");
+    let asked = |seat: &&&Slot| seat.item.facts.iter().any(|fact| fact.name == "denied request");
     let Some(first) = rows.iter().find(asked).or(rows.first()) else { return scene };
     let slots = board.capacity(None, Kind::Binding) as f64;
     let w = size.w - 2.0 * EDGE;
@@ -55,11 +55,11 @@ fn example_request(scene: &mut Scene, first: &Item, w: f64) {
     let pen = scene.pen();
     pen.rect(EDGE, START, w, 56.0, 8.0, "card");
     pen.glyph("k-client", EDGE + 10.0, START + 16.0, 24.0);
-    let (text, says, class) = match fact(first, "asked") {
+    let (text, says, class) = match fact(first, "denied request") {
         "" => {
             let text = t!(
                 "rbac-label-anywhere",
-                who = fact(first, "who"),
+                who = fact(first, "subject"),
                 access = access_label(&first.state.word)
             );
             (text, t!("rbac-label-allowed"), "t13 b okt")
@@ -74,9 +74,9 @@ fn binding(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), columns: Colu
     let (w, mid) = (columns.left - EDGE - 6.0, h / 2.0);
     scene.item(item, [EDGE, y + 2.0, w, h - 4.0, 4.0], "binding", |pen| {
         pen.rect(0.0, 0.0, w, h - 4.0, 4.0, "hit");
-        let person = if fact(item, "what") == "ServiceAccount" { "k-account" } else { "k-client" };
+        let person = if fact(item, "kind") == "ServiceAccount" { "k-account" } else { "k-client" };
         pen.glyph(person, 0.0, mid - 22.0, 20.0);
-        pen.fitted(26.0, mid - 7.0, w - 28.0, fact(item, "who"), "t13 b");
+        pen.fitted(26.0, mid - 7.0, w - 28.0, fact(item, "subject"), "t13 b");
         pen.glyph("k-role", 0.0, mid - 1.0, 20.0);
         pen.fitted(26.0, mid + 13.5, w - 28.0, fact(item, "role"), "t12");
     });
