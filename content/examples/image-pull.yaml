@@ -1,5 +1,5 @@
 # after: 40s
-# says: Its image ngnix:1.27 cannot be pulled.
+# says: The image ngnix:1.27 can't be pulled.
 # symptom: pod/web status.containerStatuses[0].state.waiting.reason
 # cause: the image name is misspelled
 # act: pod/default/web spec.containers[…].image

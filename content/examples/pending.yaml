@@ -1,5 +1,5 @@
 # after: 30s
-# says: No node takes it…
+# says: The Pod fits no node…
 # symptom: pod/train PodScheduled
 # cause: kubectl taint node node-3 gpu=true:NoSchedule
 # repair: kubectl taint node node-3 gpu-

@@ -1,5 +1,5 @@
 # after: 30s
-# says: It sends requests to port 8080 of its pods, but they listen at 80.
+# says: The Service's targetPort is 8080, but its Pods listen on 80.
 # symptom: endpointslice/web-* ports
 # cause: the Service has targetPort 8080
 # act: service/default/web spec.ports[0].targetPort

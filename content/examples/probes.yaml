@@ -1,5 +1,5 @@
 # after: 30s
-# says: It runs, but…
+# says: The Pod's readiness probe fails…
 # symptom: pod/web Ready
 # cause: the readiness probe checks a file from a ConfigMap that doesn't exist
 # act: pod/default/web spec…readinessProbe

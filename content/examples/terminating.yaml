@@ -1,5 +1,5 @@
 # after: 40s
-# says: It was deleted, but stays until shop.example/invoice is taken off.
+# says: Deletion is blocked until the finalizer shop.example/invoice is removed.
 # symptom: pod/web metadata.deletionTimestamp
 # cause: kubectl delete pod web
 # repair: kubectl patch pod web --type=json -p '[{"op":"remove","path":"/metadata/finalizers"}]'

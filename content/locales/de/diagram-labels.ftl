@@ -75,7 +75,7 @@ ingress-label-no-listener = Kein HTTPS-Listener,
 ingress-label-no-listener-2 = der Port ist geschlossen.
 ingress-label-no-tls = Kein TLS-Zertifikat,
 ingress-label-no-tls-2 = Browser zeigen eine Warnung.
-ingress-label-no-response = keine Antwort
+ingress-label-no-response = offline
 ingress-label-certificate = TLS-Zertifikat
 ingress-label-no-rule = keine Regel
 ingress-label-default = Standard
@@ -92,7 +92,7 @@ ingress-label-no-certificate = kein Zertifikat
 
 ## job
 
-job-label-retry = neuer Versuch
+job-label-retry = erneut
 job-label-backoff = Backoff-Zeit
 job-label-failures = Fehlversuche
 job-label-limit = Job scheitert über backoffLimit: { $limit }
@@ -137,7 +137,7 @@ node-resources-label-free = frei
 node-resources-label-requested = Request
 node-resources-label-in-use = genutzt
 node-resources-label-limit = Limit
-node-resources-label-requests = Request: { $amount }
+node-resources-label-requests = braucht { $amount }
 node-resources-label-amount-free = { $amount } frei
 
 ## pod

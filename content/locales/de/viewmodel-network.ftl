@@ -5,7 +5,7 @@
 ingress-view-client-spoken = ein Client, der { $url } anfragt
 ingress-view-client = Client
 ingress-view-client-caption = Client-Anfrage: { $outcome }
-ingress-view-redirects = { $host }: Redirect auf 443
+ingress-view-redirects = { $host }: weiter zu 443
 ingress-view-also-http = bedient auch ohne TLS
 ingress-view-http = bedient ohne TLS
 ingress-view-path-spoken = Pfad { $path }

@@ -72,7 +72,7 @@ deployment-view-scaling-down = skaliert herunter
 
 ## hpa
 
-hpa-view-no-metrics = keine Metriken
+hpa-view-no-metrics = keine Daten
 hpa-view-line-current = aktuelle Replicas
 hpa-view-line-recommended = empfohlene Replicas
 hpa-view-recommendation = Empfohlen: { $count ->
