@@ -1,9 +1,9 @@
-//! How objects become text: aligned columns, humanised times, server tables and the formats of `-o`.
+//! Output formatting: aligned columns, human-readable times, server-side tables and the `-o`
+//! formats.
 
 pub(crate) mod columns;
 pub(crate) mod gotemplate;
 pub(crate) mod human;
-pub(crate) mod jsonpath;
 pub(crate) mod kyaml;
 pub(crate) mod output;
 pub(crate) mod sort;

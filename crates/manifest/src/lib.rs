@@ -14,6 +14,7 @@ mod document;
 mod emit;
 mod error;
 mod guard;
+pub mod jsonpath;
 mod locate;
 mod scalar;
 mod tree;

@@ -65,9 +65,11 @@ impl CustomKind {
         };
         let selector = match selector.as_str() {
             "" => None,
-            path => path::find(&json, path).first().and_then(|value| value.as_str()),
+            path => {
+                path::find(&json, path).first().and_then(|value| value.as_str().map(String::from))
+            }
         };
-        Some((number(wanted), number(present), selector.unwrap_or_default().to_string()))
+        Some((number(wanted), number(present), selector.unwrap_or_default()))
     }
 
     /// Sets the wanted replicas.

@@ -1,7 +1,7 @@
 //! `kubectl wait`.
 //!
 //! Known deviations:
-//! - Objects are asked for every quarter second instead of watched.
+//! - It polls every quarter second instead of watching.
 
 use api::Json;
 use base::{Duration, Instant};
@@ -12,7 +12,7 @@ use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag, switch, text};
 use crate::look::{Look, scalar};
 use crate::resource::Target;
-use crate::text::jsonpath::Template;
+use manifest::jsonpath::Template;
 
 pub(crate) const COMMAND: Command = Command {
     name: "wait",
@@ -33,7 +33,7 @@ const FLAGS: &[Flag] = &[
     text("output").short('o'),
 ];
 
-/// What is waited for.
+/// The condition given by `--for`.
 #[derive(Clone, Debug)]
 enum Goal {
     Delete,
@@ -76,7 +76,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         return fail("no matching resources found");
     }
     if matches!(goal, Goal::Delete) {
-        // Of what is not there any more nothing is said.
+        // Objects that are already gone aren't reported.
         let namespace = cx.place.namespace.clone();
         targets.retain(|target| {
             let name = target.name.as_deref().unwrap_or("");
@@ -93,7 +93,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 
 const LOOK_AGAIN: Duration = Duration::millis(250);
 
-/// Waits for objects one after the other, the last of the list first.
+/// Waits for objects one at a time, starting from the end of the list.
 #[derive(Clone, Debug)]
 struct Waiting {
     targets: Vec<Target>,

@@ -1,18 +1,18 @@
-//! `-o custom-columns`.
+//! The `-o custom-columns` format.
 
 use api::Json;
 
-use super::jsonpath::Template;
 use super::tab::Tabs;
 use crate::failure::{Result, fail};
 use crate::look::scalar;
+use manifest::jsonpath::Template;
 
-/// Columns by header and path.
+/// Custom columns, each with a header and a JSONPath.
 #[derive(Clone, Debug)]
 pub(crate) struct Columns(Vec<(String, Template)>);
 
 impl Columns {
-    /// Reads `NAME:.metadata.name,IMAGE:.spec.containers[*].image`.
+    /// Parses a spec such as `NAME:.metadata.name,IMAGE:.spec.containers[*].image`.
     pub fn parse(text: &str) -> Result<Columns> {
         let mut columns = Vec::new();
         for part in outside_brackets(text) {
@@ -29,7 +29,7 @@ impl Columns {
         Ok(Columns(columns))
     }
 
-    /// The lines for some objects.
+    /// Formats objects as a table.
     pub fn print(&self, objects: &[Json], headers: bool) -> Result<String> {
         let mut text = String::new();
         if headers {
@@ -62,7 +62,7 @@ fn cell(template: &Template, object: &Json) -> Result<String> {
     Ok(values.collect::<Vec<String>>().join(","))
 }
 
-/// Splits at commas that stand outside brackets.
+/// Splits at commas outside brackets.
 fn outside_brackets(text: &str) -> Vec<&str> {
     let (mut parts, mut start, mut depth) = (Vec::new(), 0, 0i32);
     for (at, c) in text.char_indices() {

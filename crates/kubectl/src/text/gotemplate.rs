@@ -1,22 +1,22 @@
-//! Go templates, as `-o go-template` and `--template` take them.
+//! Go templates for `-o go-template` and `--template`.
 //!
-//! Models `text/template` with the functions that kubectl adds.
+//! Follows Go's `text/template`, with the functions that kubectl adds.
 //!
 //! Known deviations:
-//! - No `define`, `template` and `block`, and none of the functions `call`, `js` and `urlquery`.
+//! - No `define`, `template` or `block` actions, and no `call`, `js` or `urlquery` functions.
 
 mod evaluate;
 mod parse;
 
 use api::Json;
 
-/// A template that was read.
+/// A parsed Go template.
 #[derive(Clone, Debug)]
 pub(crate) struct GoTemplate {
     nodes: Vec<Node>,
 }
 
-/// What lasts between `{{` and `}}`, or the text outside.
+/// A template node: an action in `{{ }}`, or literal text.
 #[derive(Clone, Debug)]
 enum Node {
     Text(String),
@@ -28,16 +28,16 @@ enum Node {
     Continue,
 }
 
-/// Commands of which each gets what the one before gave.
+/// A pipeline, in which each command receives the previous one's result.
 #[derive(Clone, Debug, Default)]
 struct Pipe {
-    /// Variables that keep its value, and whether they are new.
+    /// The variables that the result is assigned to.
     sets: Vec<String>,
     declares: bool,
     commands: Vec<Vec<Term>>,
 }
 
-/// One word of a command, with the fields that are taken of it.
+/// An operand with its chain of field accesses.
 #[derive(Clone, Debug)]
 struct Term {
     base: Base,
@@ -54,12 +54,12 @@ enum Base {
 }
 
 impl GoTemplate {
-    /// Reads a template such as `{{range .items}}{{.metadata.name}}{{"\n"}}{{end}}`.
+    /// Parses a template such as `{{range .items}}{{.metadata.name}}{{"\n"}}{{end}}`.
     pub fn parse(text: &str) -> Result<GoTemplate, String> {
         Ok(GoTemplate { nodes: parse::template(text)? })
     }
 
-    /// The text that the template makes of a document.
+    /// Renders the template for a document.
     pub fn print(&self, document: &Json) -> Result<String, String> {
         evaluate::print(&self.nodes, document)
     }

@@ -1,6 +1,6 @@
-//! Times and spans as people read them.
+//! Formats and parses times and durations.
 //!
-//! Models `apimachinery/pkg/util/duration` and how Go reads durations.
+//! Follows `apimachinery/pkg/util/duration` and Go's `time.ParseDuration`.
 //!
 //! Known deviations: none.
 
@@ -8,7 +8,7 @@ use api::Json;
 use api::time::{Civil, MicroTime, Time};
 use base::{Duration, Instant};
 
-/// A span in at most two units: `59s`, `2m5s`, `3h`, `2d4h`, `5y`.
+/// Formats a duration with at most two units: `59s`, `2m5s`, `3h`, `2d4h`, `5y`.
 pub(crate) fn duration(span: Duration) -> String {
     let seconds = span.as_micros() / 1_000_000;
     if seconds < -1 {
@@ -36,7 +36,7 @@ pub(crate) fn duration(span: Duration) -> String {
     }
 }
 
-/// The instant of a `Time` or `MicroTime` in JSON.
+/// Parses a JSON `Time` or `MicroTime`.
 pub(crate) fn instant(value: &Json) -> Option<Instant> {
     let text = value.as_str().filter(|text| !text.is_empty())?;
     match Time::parse(text) {
@@ -45,7 +45,7 @@ pub(crate) fn instant(value: &Json) -> Option<Instant> {
     }
 }
 
-/// How long ago a time was: `5m`, or `<unknown>` where there is none.
+/// Formats the age of a timestamp, such as `5m`, or `<unknown>` if there is none.
 pub(crate) fn since(now: Instant, value: &Json) -> String {
     match instant(value) {
         Some(at) => duration(Duration(now.0 - at.0)),
@@ -53,7 +53,7 @@ pub(crate) fn since(now: Instant, value: &Json) -> String {
     }
 }
 
-/// A time as `describe` writes it: `Sun, 22 Nov 2026 14:13:05 +0000`.
+/// Formats a timestamp as `describe` does: `Sun, 22 Nov 2026 14:13:05 +0000`.
 pub(crate) fn rfc1123(value: &Json) -> String {
     let Some(at) = instant(value) else { return "Mon, 01 Jan 0001 00:00:00 +0000".into() };
     let civil = Civil::from(at);
@@ -67,7 +67,7 @@ pub(crate) fn rfc1123(value: &Json) -> String {
     )
 }
 
-/// A span as Go writes it, in whole seconds: `12s`, `1m30s`.
+/// Formats a duration in whole seconds as Go does: `12s`, `1m30s`.
 pub(crate) fn go_duration(span: Duration) -> String {
     let seconds = span.as_secs();
     let (hours, minutes, seconds) = (seconds / 3_600, seconds / 60 % 60, seconds % 60);
@@ -78,7 +78,7 @@ pub(crate) fn go_duration(span: Duration) -> String {
     }
 }
 
-/// Reads a span as Go writes it: `60s`, `1m30s`, `1.5h`, `0`.
+/// Parses a Go duration such as `60s`, `1m30s`, `1.5h` or `0`.
 pub(crate) fn parse_duration(text: &str) -> Option<Duration> {
     let (negative, mut rest) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),

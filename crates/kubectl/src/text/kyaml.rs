@@ -1,11 +1,11 @@
-//! KYAML: YAML in braces and brackets, with every text in quotes.
+//! KYAML output: flow-style YAML in which every string value is quoted.
 
 use api::Json;
 
-/// Keys that YAML would read as something else than a text.
+/// Keys that need quotes, because YAML wouldn't parse them as strings.
 const AMBIGUOUS: [&str; 9] = ["null", "true", "false", "yes", "no", "on", "off", "y", "n"];
 
-/// A document, sorted as kubectl sorts it.
+/// Formats a document with its keys sorted, as kubectl does.
 pub(crate) fn document(value: &Json) -> String {
     let mut out = String::from("---\n");
     write(&value.clone().sorted(), 0, &mut out);
@@ -26,7 +26,7 @@ fn write(value: &Json, depth: usize, out: &mut String) {
             line(depth, out);
             out.push('}');
         }
-        // Braces and brackets lean on the brackets around them.
+        // Nested braces and brackets go on the same line as the enclosing brackets.
         Json::Array(items)
             if items.iter().all(|item| item.is_object() || item.as_array().is_some()) =>
         {
@@ -52,7 +52,7 @@ fn write(value: &Json, depth: usize, out: &mut String) {
             for row in text.split_inclusive('\n') {
                 line(depth + 1, out);
                 let quoted = quoted(row);
-                // Spaces at the start of a row would be lost.
+                // Escape a leading space, which YAML would otherwise strip.
                 out.push(if row.starts_with(' ') { '\\' } else { ' ' });
                 out.extend([&quoted[1..quoted.len() - 1], "\\"]);
             }

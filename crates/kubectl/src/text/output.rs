@@ -1,21 +1,21 @@
-//! The formats of `-o` that print whole objects.
+//! The `-o` formats that print full objects.
 
 use api::object::Object;
 use api::{Decode, Json};
 
 use super::columns::Columns;
 use super::gotemplate::GoTemplate;
-use super::jsonpath::Template;
 use crate::custom;
 use crate::failure::{Result, fail};
 use crate::flags::Args;
 use crate::look::{Look, object};
 use crate::resource::{self, Kind};
+use manifest::jsonpath::Template;
 
-/// A format of `-o`.
+/// An output format selected by `-o`.
 #[derive(Clone, Debug)]
 pub(crate) enum Format {
-    /// The table of people; the flag says whether it is wide.
+    /// The human-readable table, optionally with the `-o wide` columns.
     Table {
         wide: bool,
     },
@@ -32,7 +32,7 @@ const ALLOWED: &str = "custom-columns,custom-columns-file,go-template,go-templat
     jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,wide,yaml";
 
 impl Format {
-    /// What `-o` and `--template` ask for together; a template alone is one of Go.
+    /// Determines the format from `-o` and `--template`. `--template` alone means a Go template.
     pub fn of(args: &Args) -> Result<Format> {
         let (name, template) = match (args.text("output"), args.text("template")) {
             (None, Some(template)) => ("go-template", template),
@@ -88,20 +88,21 @@ impl Format {
         })
     }
 
-    /// Whether the server makes a table for it.
+    /// Returns whether the format uses a server-side table.
     pub fn is_table(&self) -> bool {
         matches!(self, Format::Table { .. })
     }
 }
 
-/// An object without its managed fields, unless they are asked for.
+/// Removes `metadata.managedFields`.
 pub(crate) fn without_managed_fields(object: &mut Json) {
     if let Some(meta) = object.get_mut("metadata") {
         meta.remove("managedFields");
     }
 }
 
-/// An object as Go writes one of its kind, with the fields that it always has; custom kinds stay as they are.
+/// Adds the empty fields that Go always serializes for a built-in kind. Custom resources are
+/// unchanged.
 pub(crate) fn typed(kind: Kind, object: &Json) -> Json {
     if custom::is_custom(kind) {
         return object.clone();
@@ -109,7 +110,7 @@ pub(crate) fn typed(kind: Kind, object: &Json) -> Json {
     Object::decode(kind.0, object.clone(), &mut Decode::new()).to_json()
 }
 
-/// Several objects as one list; one alone stays itself.
+/// Wraps objects in a `List`, unless a single object was requested.
 pub(crate) fn gather(mut objects: Vec<Json>, one: bool) -> Json {
     if one && objects.len() == 1 {
         return objects.remove(0);
@@ -122,7 +123,7 @@ pub(crate) fn gather(mut objects: Vec<Json>, one: bool) -> Json {
     ])
 }
 
-/// `deployment.apps/web`
+/// Returns an object's `-o name` form, such as `deployment.apps/web`.
 pub(crate) fn name_of(object: &Json) -> String {
     let name = object.text("metadata.name");
     let (version, kind) = (object.text("apiVersion"), object.text("kind"));
@@ -135,7 +136,7 @@ pub(crate) fn name_of(object: &Json) -> String {
     }
 }
 
-/// A document in JSON or YAML, sorted as kubectl sorts it.
+/// Formats a document as JSON or YAML with its keys sorted, as kubectl does.
 pub(crate) fn document(value: &Json, yaml: bool) -> String {
     if yaml {
         return manifest::to_yaml(value);
@@ -145,7 +146,8 @@ pub(crate) fn document(value: &Json, yaml: bool) -> String {
     text
 }
 
-/// What a change prints: a line such as `pod/a created`, or the object in the format of `-o`.
+/// Formats the result of a change: a line such as `pod/a created`, or the object in the `-o`
+/// format.
 pub(crate) fn changed(format: &Format, object: &Json, what: &str) -> Result<String> {
     let mut object = object.clone();
     without_managed_fields(&mut object);
@@ -164,7 +166,7 @@ pub(crate) fn changed(format: &Format, object: &Json, what: &str) -> Result<Stri
     })
 }
 
-/// What a Go template makes of a document.
+/// Renders a Go template, converting any error to kubectl's message.
 pub(crate) fn templated(template: &GoTemplate, document: &Json) -> Result<String> {
     match template.print(document) {
         Ok(text) => Ok(text),

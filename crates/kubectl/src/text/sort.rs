@@ -1,4 +1,4 @@
-//! `--sort-by`.
+//! Sorting for `--sort-by`.
 
 use std::cmp::Ordering;
 
@@ -6,11 +6,11 @@ use api::{Json, Quantity};
 use base::Str;
 use shell::tools::natural;
 
-use super::jsonpath::Template;
 use crate::failure::{Result, fail};
+use manifest::jsonpath::Template;
 
-/// The order of objects by the value at a path: numbers and quantities by size, texts in natural order, and what
-/// is missing or null first.
+/// Sorts objects by the value at a JSONPath. Numbers and quantities sort by size and strings in
+/// natural order. Missing and null values come first.
 pub(crate) fn sort<T>(items: &mut [T], path: &str, object: impl Fn(&T) -> &Json) -> Result<()> {
     let template = match Template::relaxed(path) {
         Ok(template) => template,
@@ -23,7 +23,8 @@ pub(crate) fn sort<T>(items: &mut [T], path: &str, object: impl Fn(&T) -> &Json)
             "couldn't find any field with path \"{path}\" in the list of objects"
         ));
     }
-    // Were some texts of a column compared as quantities and others not, there would be no order among them.
+    // Compare strings as quantities only if all of them are quantities. A mix wouldn't be a total
+    // order.
     let texts = found.iter().flatten().filter_map(Json::as_str).filter(|text| !text.is_empty());
     let quantities = texts.into_iter().all(|text| Quantity::parse(text).is_ok());
     let mut keys = found.into_iter().map(|value| Key::of(value.unwrap_or_default(), quantities));
@@ -31,14 +32,14 @@ pub(crate) fn sort<T>(items: &mut [T], path: &str, object: impl Fn(&T) -> &Json)
     Ok(())
 }
 
-/// What a value counts for. The order is total: values of different types have theirs by type.
+/// A sort key. Keys of different types are ordered by type, so the order is total.
 enum Key {
     Nothing,
     Truth(bool),
     Number(f64),
     Amount(Quantity),
     Text(Str),
-    /// Lists and objects, which keep the order that they have.
+    /// An array or object. These keep their original order.
     Other,
 }
 

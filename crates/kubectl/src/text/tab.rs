@@ -1,10 +1,10 @@
-//! Elastic tab stops: columns as wide as their widest cell.
+//! Aligns tab-separated text into columns.
 //!
-//! Models Go's `text/tabwriter` as kubectl uses it.
+//! Follows Go's `text/tabwriter` as kubectl configures it.
 //!
 //! Known deviations: none.
 
-/// How cells are aligned, and the widths seen so far where they are to be kept.
+/// A tab writer: its padding settings and, optionally, remembered column widths.
 #[derive(Clone, Debug)]
 pub(crate) struct Tabs {
     width_min: usize,
@@ -14,12 +14,12 @@ pub(crate) struct Tabs {
 }
 
 impl Tabs {
-    /// The layout of `describe`.
+    /// Returns the settings that `kubectl describe` uses.
     pub const fn describe() -> Tabs {
         Tabs { width_min: 0, padding: 2, remembered: None }
     }
 
-    /// The layout of `get`.
+    /// Returns the settings that `kubectl get` uses.
     pub const fn get() -> Tabs {
         Tabs { width_min: 6, padding: 3, remembered: Some(Vec::new()) }
     }
@@ -43,7 +43,7 @@ struct Layout<'a> {
 }
 
 impl Layout<'_> {
-    /// Formats lines with the columns left of the current one settled.
+    /// Formats a range of lines, given the widths of the columns to the left.
     fn format(&mut self, mut from: usize, to: usize) {
         let column = self.widths.len();
         let mut at = from;

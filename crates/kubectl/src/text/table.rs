@@ -1,6 +1,6 @@
-//! Tables that the server makes, as lines.
+//! Prints server-side tables (`meta.k8s.io/v1` `Table`).
 //!
-//! Models the table printer of cli-runtime.
+//! Follows the table printer in `k8s.io/cli-runtime`.
 //!
 //! Known deviations: none.
 
@@ -11,22 +11,22 @@ use api::Json;
 use super::tab::Tabs;
 use crate::look::Look;
 
-/// What is added to a table, and what is left out.
+/// Options that add or hide columns and headers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Options {
     pub wide: bool,
     pub no_headers: bool,
     pub namespaces: bool,
     pub show_labels: bool,
-    /// Labels that have a column of their own.
+    /// Labels to show as columns (`-L`).
     pub label_columns: Vec<String>,
-    /// What goes before each name: `pod`.
+    /// The kind to prefix each name with, such as `pod`.
     pub prefix: Option<String>,
-    /// Prints a column with the type of the watch event.
+    /// Whether to add a column for the watch event type.
     pub events: bool,
 }
 
-/// Prints tables of one kind, one after the other.
+/// Prints successive tables of one kind.
 #[derive(Clone, Debug)]
 pub(crate) struct Printer {
     pub options: Options,
@@ -40,7 +40,8 @@ impl Printer {
         Printer { options, tabs: Tabs::get(), columns: Vec::new(), has_header: false }
     }
 
-    /// The lines of a table; the header only once. `event` is the type of the watch event it came with.
+    /// Formats a table's rows, with the header only on the first call. `event` is the type of the
+    /// watch event that delivered it.
     pub fn print(&mut self, table: &Json, event: &str) -> String {
         self.columns_of(table);
         let mut text = String::new();
@@ -54,7 +55,7 @@ impl Printer {
         self.tabs.align(&text)
     }
 
-    /// Takes the columns of a table without printing its rows.
+    /// Records a table's column definitions without printing its rows.
     pub fn columns_of(&mut self, table: &Json) {
         let column = |c: &Json| (c.text("name").to_string(), c.int("priority") == 0);
         let columns: Vec<_> = table.list("columnDefinitions").iter().map(column).collect();
@@ -63,7 +64,7 @@ impl Printer {
         }
     }
 
-    /// Whether something was printed.
+    /// Returns whether anything has been printed.
     pub fn is_started(&self) -> bool {
         self.has_header
     }
@@ -133,7 +134,7 @@ fn cell_text(cell: &Json) -> String {
     }
 }
 
-/// Labels in one line: `a=b,c=d`, or `<none>`.
+/// Formats labels on one line: `a=b,c=d`, or `<none>`.
 pub(crate) fn labels(labels: &Json) -> String {
     let mut pairs: Vec<String> = labels
         .fields()

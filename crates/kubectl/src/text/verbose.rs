@@ -1,20 +1,22 @@
-//! What `-v=6` and more tell of each request: that kubectl is a client of HTTP like any other.
+//! HTTP request logging for `-v=6` and above.
 //!
 //! Known deviations:
-//! - Kinds are not discovered by requests, watches and streams are not told of, and no answer takes time.
+//! - There are no discovery requests, watches and streams aren't logged, and responses take no
+//!   time.
 
 use base::Instant;
 
 use crate::commands::reason;
 use crate::server::{Headers, Response};
 
-/// From this level on answers are told, from the next requests with their headers, and then bodies.
+/// The lowest level that logs responses. The next level adds requests and headers, and the one
+/// after that adds bodies.
 pub(crate) const FROM: i64 = 6;
 const SERVER: &str = "https://kubernetes.default:6443";
-/// So much of a body is shown.
+/// The maximum number of body bytes to log.
 const BODY_MAX: usize = 1_024;
 
-/// A request.
+/// A request to log.
 pub(crate) struct Asked<'a> {
     pub method: &'a str,
     pub path: &'a str,
@@ -22,7 +24,7 @@ pub(crate) struct Asked<'a> {
     pub body: &'a [u8],
 }
 
-/// The lines about a request and its answer.
+/// Formats the log lines for a request and its response.
 pub(crate) fn told(level: i64, now: Instant, asked: &Asked<'_>, answer: &Response) -> String {
     let head = format!("I{} 1 round_trippers.go]", shell::commands::date(now, "%m%d %T.%6N"));
     let about = format!("verb=\"{}\" url=\"{SERVER}{}\"", asked.method, asked.path);

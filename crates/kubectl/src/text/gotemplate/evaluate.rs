@@ -1,4 +1,4 @@
-//! From nodes and a document to text.
+//! Executes a parsed Go template.
 
 use std::cmp::Ordering;
 
@@ -6,14 +6,14 @@ use api::Json;
 
 use super::{Base, Node, Pipe, Term};
 
-/// How many nodes a template may come to, and how much it may print.
+/// The maximum number of nodes that a template may evaluate.
 const WORK_MAX: usize = 1_000_000;
 const TEXT_MAX: usize = 4 << 20;
 
-/// A value; none where a field is missing.
+/// A template value. `None` for a missing field.
 type Value = Option<Json>;
 
-/// How a list of nodes ended.
+/// How control left a list of nodes.
 #[derive(PartialEq)]
 enum Flow {
     On,
@@ -170,7 +170,7 @@ impl Run {
         let mut args = Vec::new();
         for word in rest {
             args.push(self.term(word, dot)?);
-            // These two look no further than they have to.
+            // `and` and `or` short-circuit.
             let known = args.last().is_some_and(truth);
             if name == "and" && !known || name == "or" && known {
                 return Ok(args.pop().flatten());
@@ -220,7 +220,7 @@ fn truth(value: &Value) -> bool {
     }
 }
 
-/// As Go prints a value.
+/// Formats a value as Go's `%v` does.
 fn shown(value: &Value) -> String {
     let all = |items: Vec<String>| items.join(" ");
     match value {
@@ -238,7 +238,7 @@ fn shown(value: &Value) -> String {
             format!("map[{}]", all(fields.collect()))
         }
         Some(other) => match other.as_f64() {
-            // Numbers of a document are floating ones there.
+            // Go decodes JSON numbers as floats, so large ones print with an exponent.
             Some(number) if number.abs() >= 1e6 => {
                 let text = format!("{number:e}");
                 let (digits, power) = text.split_once('e').unwrap_or((&text, "0"));
@@ -304,7 +304,7 @@ fn call(name: &str, args: &[Value]) -> Result<Value, String> {
             .into(),
         "println" => (args.iter().map(text).collect::<Vec<_>>().join(" ") + "\n").into(),
         "print" => {
-            // A space stands between two of which none is a text.
+            // `print` adds a space between two operands if neither is a string.
             let is_text = |value: &Value| matches!(value, Some(Json::Str(_)));
             let mut out = text(first);
             for pair in args.windows(2) {

@@ -1,10 +1,10 @@
-//! From text to nodes.
+//! Parses Go templates.
 
 use api::Json;
 
 use super::{Base, Node, Pipe, Term};
 
-/// Actions within actions.
+/// The maximum nesting depth of actions.
 const DEPTH_MAX: usize = 100;
 
 const FUNCTIONS: &[&str] = &[
@@ -30,13 +30,13 @@ const FUNCTIONS: &[&str] = &[
 
 #[derive(Clone, Debug, PartialEq)]
 enum Token {
-    /// A name, `.field`, `$variable`, or a sign.
+    /// An identifier, `.field`, `$variable` or operator.
     Word(String),
     Value(Json),
     Space,
 }
 
-/// A text or the words of an action.
+/// Literal text, or the tokens of an action.
 enum Part {
     Text(String),
     Action(Vec<Token>),
@@ -75,7 +75,7 @@ fn parts(text: &str) -> Result<Vec<Part>, String> {
     Ok(parts)
 }
 
-/// The words of an action, and what stands behind them.
+/// Tokenizes an action. Also returns the text after it.
 fn tokens(text: &str) -> Result<(Vec<Token>, &str), String> {
     let (mut all, mut rest) = (Vec::new(), text);
     loop {
@@ -122,7 +122,7 @@ fn tokens(text: &str) -> Result<(Vec<Token>, &str), String> {
     }
 }
 
-/// A quoted text at the start: how long it is, and what it says.
+/// Parses the quoted string at the start of `text`. Returns its length in the source and its value.
 fn quoted(text: &str, quote: char) -> Result<(usize, String), String> {
     let (mut out, mut chars) = (String::new(), text.char_indices().skip(1));
     while let Some((at, c)) = chars.next() {
@@ -143,11 +143,11 @@ fn quoted(text: &str, quote: char) -> Result<(usize, String), String> {
     Err("unterminated quoted string".into())
 }
 
-/// What ended a list of nodes.
+/// The token that ended a list of nodes.
 enum Close {
     Text,
     End,
-    /// `else`, with what follows it.
+    /// `else`, with the rest of its action.
     Else(Vec<Token>),
 }
 
@@ -274,7 +274,7 @@ fn commands(tokens: &[Token], at: &mut usize, depth: usize) -> Result<Pipe, Stri
         *at = end + 1;
     }
     let mut command: Vec<Term> = Vec::new();
-    // A field that follows at once belongs to the term before.
+    // A field with no space before it chains onto the previous operand.
     let mut joins = false;
     while let Some(token) = tokens.get(*at) {
         *at += 1;

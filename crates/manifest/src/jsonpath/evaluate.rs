@@ -1,4 +1,4 @@
-//! What a JSONPath template finds in a document.
+//! Evaluates JSONPath templates.
 
 use std::cmp::Ordering;
 
@@ -6,8 +6,10 @@ use api::Json;
 
 use super::{Comparison, Node, Operand, Step};
 
-/// The most values that one path may find.
+/// The maximum number of results for one path.
 const VALUES_MAX: usize = 1_000_000;
+/// Printing stops once the output is longer than this.
+const OUTPUT_BYTES_MAX: usize = 1 << 20;
 
 pub(super) fn nodes(
     nodes: &[Node],
@@ -29,14 +31,14 @@ pub(super) fn nodes(
                 }
             }
         }
-        if out.len() > crate::cx::OUTPUT_BYTES_MAX {
+        if out.len() > OUTPUT_BYTES_MAX {
             break;
         }
     }
     Ok(())
 }
 
-/// A value as the template prints it: texts bare, everything else as JSON.
+/// Formats a result: strings without quotes, null as nothing, and everything else as JSON.
 pub(super) fn text_of(value: &Json) -> String {
     match value {
         Json::Str(text) => text.to_string(),
@@ -133,7 +135,7 @@ fn sorted(value: &Json) -> Vec<&Json> {
     fields.into_iter().map(|(_, value)| value).collect()
 }
 
-/// The value and everything below it; the next step picks the fields it names from each object.
+/// Collects every object at or below `value`, for the `..` operator.
 fn recurse<'a>(value: &'a Json, depth: usize, out: &mut Vec<&'a Json>) {
     if depth > 200 || out.len() > VALUES_MAX {
         return;

@@ -1,4 +1,4 @@
-//! Reading JSONPath templates.
+//! Parses JSONPath templates.
 
 use api::Json;
 
@@ -6,7 +6,7 @@ use super::{Comparison, Node, Operand, Step};
 
 type Parsed<T> = Result<T, String>;
 
-/// The deepest nesting of ranges, filters and unions.
+/// The maximum nesting depth of ranges, filters and unions.
 const DEPTH_MAX: usize = 32;
 
 pub(super) fn template(text: &str) -> Parsed<Vec<Node>> {
@@ -50,7 +50,7 @@ fn push(stack: &mut [(Vec<Step>, Vec<Node>)], node: Node) {
     }
 }
 
-/// Where the brace closes, past quoted texts.
+/// Returns the offset of the closing brace, skipping quoted strings.
 fn closing(text: &str) -> Parsed<usize> {
     let mut quote: Option<char> = None;
     let mut escaped = false;
@@ -73,7 +73,7 @@ fn closing(text: &str) -> Parsed<usize> {
     })
 }
 
-/// The steps of one path.
+/// Parses a path into its steps.
 fn steps(text: &str, depth: usize) -> Parsed<Vec<Step>> {
     if depth > DEPTH_MAX {
         return Err("the path is nested too deeply".into());
@@ -133,7 +133,7 @@ fn push_field(steps: &mut Vec<Step>, name: String) {
     }
 }
 
-/// A field's name up to the next dot, bracket or space; a backslash takes the next character as it is.
+/// Reads a field name up to the next dot, bracket or space. A backslash escapes the next character.
 fn field(text: &str) -> (String, &str) {
     let mut name = String::new();
     let mut chars = text.char_indices();
@@ -170,7 +170,7 @@ fn quoted(text: &str) -> Parsed<(String, &str)> {
     Err("unterminated quoted string".into())
 }
 
-/// Where the bracket at the start of `text` closes.
+/// Returns the offset of the `]` that matches the `[` at the start of `text`.
 fn bracket_end(text: &str) -> Parsed<usize> {
     let (mut depth, mut quote) = (0usize, None);
     for (at, c) in text.char_indices() {

@@ -1,4 +1,4 @@
-//! Templates against one small document.
+//! Evaluates templates against a small sample document.
 
 use api::Json;
 

@@ -1,20 +1,21 @@
-//! JSONPath templates, as `-o jsonpath`, `--sort-by` and custom columns use them.
+//! Kubernetes JSONPath, for kubectl (`-o jsonpath`, `--sort-by`, custom columns) and for the paths
+//! in CRDs.
 //!
-//! Models `client-go/util/jsonpath`.
+//! Follows `client-go/util/jsonpath`.
 //!
 //! Known deviations:
-//! - No regular expressions (upstream has none either); unions of filters are not read.
+//! - Unions of filters aren't supported. As upstream, neither are regular expressions.
 
 mod evaluate;
 mod parse;
 
 use api::Json;
 
-/// A template: text, paths, and ranges.
+/// A parsed JSONPath template: literal text, paths and ranges.
 #[derive(Clone, Debug)]
-pub(crate) struct Template {
+pub struct Template {
     nodes: Vec<Node>,
-    /// Missing fields give nothing instead of an error.
+    /// Whether a missing field gives no result instead of an error.
     pub allow_missing: bool,
 }
 
@@ -42,9 +43,9 @@ enum Step {
     },
     Index(i64),
     Union(Vec<Vec<Step>>),
-    /// `[?(left op right)]`; no right side asks whether left is there.
+    /// `[?(left op right)]`. Without a comparison, tests whether `left` exists.
     Filter(Operand, Option<(Comparison, Operand)>),
-    /// A quoted text in braces.
+    /// A literal in braces, such as a quoted string.
     Literal(Json),
 }
 
@@ -65,12 +66,13 @@ enum Comparison {
 }
 
 impl Template {
-    /// Reads a template such as `{.items[*].metadata.name}`.
+    /// Parses a template such as `{.items[*].metadata.name}`.
     pub fn parse(text: &str) -> Result<Template, String> {
         Ok(Template { nodes: parse::template(text)?, allow_missing: false })
     }
 
-    /// Reads one path with or without braces and a leading dot, as custom columns and `--sort-by` take it.
+    /// Parses a single path whose braces and leading dot are optional, as custom columns and
+    /// `--sort-by` do. Missing fields are allowed.
     pub fn relaxed(text: &str) -> Result<Template, String> {
         let trimmed = text.trim();
         let inner = match trimmed.strip_prefix('{') {
@@ -85,14 +87,15 @@ impl Template {
         Ok(template)
     }
 
-    /// The text that the template makes of a document.
+    /// Renders the template for a document.
     pub fn print(&self, document: &Json) -> Result<String, String> {
         let mut out = String::new();
         evaluate::nodes(&self.nodes, document, self.allow_missing, &mut out)?;
         Ok(out)
     }
 
-    /// The values that the template's only path finds.
+    /// Returns the values that the template's path selects. Fails unless the template is a single
+    /// path.
     pub fn find(&self, document: &Json) -> Result<Vec<Json>, String> {
         match self.nodes.as_slice() {
             [Node::Path(steps)] => evaluate::path(steps, document, self.allow_missing),
