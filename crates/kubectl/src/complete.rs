@@ -1,4 +1,4 @@
-//! What could stand at the end of a command line: commands, kinds, names, flags and their values, fields.
+//! Tab completion for commands, kinds, object names, flags, flag values and field paths.
 
 use api::schema::{Schema, Ty};
 use base::Instant;
@@ -11,21 +11,21 @@ use crate::look::{Look, scalar};
 use crate::resource::{self, Kind};
 use crate::server::Server;
 
-/// What could take the place of the last word.
+/// The completions for the last word of a command line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Completion {
-    /// The byte at which that word begins.
+    /// The byte offset at which the word starts.
     pub from: usize,
-    /// What it could be, each with a few words on it.
+    /// The candidates, each with a short description.
     pub choices: Vec<(String, String)>,
 }
 
-/// More choices than a person looks through.
+/// The maximum number of candidates.
 const CHOICES_MAX: usize = 200;
-/// Pages of a list that are read for names.
+/// The maximum number of list pages to read when completing names.
 const PAGES_MAX: usize = 12;
 
-/// What a command names after its flags.
+/// The positional arguments that a command expects.
 #[derive(Clone, Copy, PartialEq)]
 enum Wants {
     /// `TYPE NAME…` or `TYPE/NAME`
@@ -47,7 +47,7 @@ const WANTS: &[(&str, Wants)] = &[
     ("explain", Wants::Fields),
 ];
 
-/// The words that come first after some commands.
+/// The subcommands of each command that has any.
 const SUBCOMMANDS: &[(&str, &str)] = &[
     (
         "create",
@@ -69,7 +69,7 @@ const SUBCOMMANDS: &[(&str, &str)] = &[
     ("create service", "clusterip externalname loadbalancer nodeport"),
 ];
 
-/// What some flags take.
+/// The allowed values of some flags.
 const VALUES: &[(&str, &str)] = &[
     ("output", "yaml json wide name jsonpath= custom-columns="),
     ("dry-run", "client server none"),
@@ -81,7 +81,7 @@ const VALUES: &[(&str, &str)] = &[
     ("image", "nginx busybox redis httpd"),
 ];
 
-/// What could complete the last word of `line`.
+/// Returns the completions for the last word of `line`.
 pub fn complete(line: &str, now: Instant, server: &mut dyn Server, home: &Home) -> Completion {
     let (mut home, mut out) = (home.clone(), Out::default());
     let place = Place { namespace: home.namespace(), ..Place::default() };
@@ -102,7 +102,7 @@ pub fn complete(line: &str, now: Instant, server: &mut dyn Server, home: &Home) 
     Completion { from: line.len() - typed.len(), choices }
 }
 
-/// Where the last command of a line begins: behind the last `|`, `;`, `&&` or `$(` outside of quotes.
+/// Returns where a line's last command starts: after the last unquoted `|`, `;`, `&&` or `$(`.
 fn command_start(line: &str) -> usize {
     let (mut start, mut quote) = (0, None);
     for (at, c) in line.char_indices() {
@@ -122,7 +122,7 @@ fn plain(words: &str) -> Choices {
     words.split_whitespace().map(|word| (word.to_string(), String::new())).collect()
 }
 
-/// The choices for the last word, and how much of it stays as it is.
+/// Returns the length of the last word's prefix to keep, and the candidates for the rest.
 fn choices(cx: &mut Cx<'_>, before: &[&str], last: &str) -> (usize, Choices) {
     let commands =
         || COMMANDS.iter().map(|command| (command.name.to_string(), command.brief.to_string()));
@@ -138,7 +138,7 @@ fn choices(cx: &mut Cx<'_>, before: &[&str], last: &str) -> (usize, Choices) {
             None => (0, plain("kubectl")),
         };
     }
-    // Flags before the command count as well.
+    // Flags may also come before the subcommand.
     let mut plain_words = Vec::new();
     let mut open: Option<&'static Flag> = None;
     let mut command: Option<&'static Command> = None;
@@ -204,14 +204,14 @@ fn flag(command: Option<&'static Command>, word: &str) -> Option<&'static Flag> 
     })
 }
 
-/// What a command takes behind the words that it has.
+/// Completes a command's next positional argument.
 fn named(cx: &mut Cx<'_>, command: &Command, words: &[&str], last: &str) -> (usize, Choices) {
     let so_far = [&[command.name], words].concat().join(" ");
     if let Some((_, subs)) = SUBCOMMANDS.iter().find(|(name, _)| *name == so_far) {
         return (0, plain(subs));
     }
     let wants = WANTS.iter().find(|(names, _)| names.split(' ').any(|name| name == command.name));
-    // `rollout undo deployment/web`, `set image deployment/web`
+    // Skip the subcommand, as in `rollout undo deployment/web` or `set image deployment/web`.
     let (wants, words) = match (wants, words) {
         (Some((_, wants)), words) => (*wants, words),
         (None, [_, rest @ ..]) if matches!(command.name, "rollout" | "set" | "taint" | "apply") => {
@@ -263,7 +263,7 @@ fn kinds(cx: &mut Cx<'_>) -> Choices {
     all
 }
 
-/// The names of a kind's objects that begin so.
+/// Returns the names of a kind's objects that start with `begin`.
 fn names(cx: &mut Cx<'_>, kind: Kind, begin: &str) -> Choices {
     let path = resource::path(&kind, &cx.place.namespace.clone(), "");
     let path = resource::with_query(&path, &[("includeObject", "None"), ("limit", "500")]);
@@ -275,7 +275,7 @@ fn names(cx: &mut Cx<'_>, kind: Kind, begin: &str) -> Choices {
             let cells = row.list("cells");
             let name = cells.first().map(scalar).unwrap_or_default();
             if name.starts_with(begin) {
-                // Of pods the third column says how they are.
+                // For Pods, the third column is the status.
                 let hint = if kind.kind == "Pod" { cells.get(2).map(scalar) } else { None };
                 all.push((name, hint.unwrap_or_default()));
             }
@@ -301,7 +301,7 @@ fn files(cx: &mut Cx<'_>) -> Choices {
     cx.server.folder(".").into_iter().map(|name| (name, String::new())).collect()
 }
 
-/// What a flag takes.
+/// Completes a flag's value.
 fn values(cx: &mut Cx<'_>, flag: &str, words: &[&str]) -> Choices {
     match flag {
         "namespace" => names(cx, resource::known("namespaces"), ""),
@@ -330,7 +330,7 @@ fn values(cx: &mut Cx<'_>, flag: &str, words: &[&str]) -> Choices {
     }
 }
 
-/// The labels that pods of the namespace have.
+/// Returns the labels of the namespace's Pods.
 fn labels(cx: &mut Cx<'_>) -> Choices {
     let path = resource::path(&resource::known("pods"), &cx.place.namespace.clone(), "");
     let path = resource::with_query(&path, &[("limit", "100")]);
@@ -339,7 +339,7 @@ fn labels(cx: &mut Cx<'_>) -> Choices {
     labels.map(|(key, value)| (format!("{key}={}", scalar(value)), String::new())).collect()
 }
 
-/// `explain pod.spec.con`
+/// Completes a field path, as in `explain pod.spec.con`.
 fn fields(cx: &mut Cx<'_>, last: &str) -> (usize, Choices) {
     let Some((path, _)) = last.rsplit_once('.') else { return (0, kinds(cx)) };
     let mut parts = path.split('.');
@@ -355,7 +355,7 @@ fn fields(cx: &mut Cx<'_>, last: &str) -> (usize, Choices) {
     (path.len() + 1, fields.map(|field| (field.name.to_string(), String::new())).collect())
 }
 
-/// The struct within a type.
+/// Returns the struct schema of a type, looking through lists and maps.
 pub(crate) fn inner(ty: &Ty) -> Option<&'static Schema> {
     match ty {
         Ty::Struct(schema) => Some(schema),

@@ -1,7 +1,8 @@
-//! Kinds that CustomResourceDefinitions make, as the server knows them at the moment.
+//! Custom resource kinds, read from the server's current CustomResourceDefinitions.
 //!
 //! Known deviations:
-//! - Their fields are not known to `apply`, which merges their lists as wholes (so does upstream's client-side apply).
+//! - `apply` has no schema for them, so it replaces lists as a whole, as upstream's client-side
+//!   apply does.
 
 use std::sync::{Mutex, OnceLock, PoisonError};
 
@@ -18,7 +19,7 @@ static UNKNOWN: Schema = Schema { go: "", definition: "", fields: &[] };
 
 const DEFINITIONS: &str = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-/// The served versions of every definition, the preferred version of each first.
+/// Returns the served versions of every CRD, each CRD's preferred version first.
 pub(crate) fn fetch(cx: &mut Cx<'_>) -> Vec<Kind> {
     let Ok(list) = cx.get(DEFINITIONS) else { return Vec::new() };
     let mut kinds = Vec::new();
@@ -36,7 +37,8 @@ pub(crate) fn fetch(cx: &mut Cx<'_>) -> Vec<Kind> {
     kinds
 }
 
-/// The order in which clients prefer versions: `v2`, `v1`, `v1beta2`, `v1beta1`, `v1alpha1`, anything else.
+/// Returns the sort key for version priority: `v2`, `v1`, `v1beta2`, `v1beta1`, `v1alpha1`, then
+/// anything else.
 fn rank(version: &str) -> (u8, u32, u32) {
     let number = |text: &str| text.parse::<u32>().ok();
     let Some(rest) = version.strip_prefix('v') else { return (0, 0, 0) };
@@ -51,7 +53,8 @@ fn rank(version: &str) -> (u8, u32, u32) {
     number(rest).map_or((0, 0, 0), |major| (3, major, 0))
 }
 
-/// The kind's record. Kinds are told apart by their addresses, so equal ones share one record, which stays.
+/// Interns a kind's `KindInfo`. Kinds are compared by address, so equal kinds share one entry,
+/// which is never freed.
 fn info(spec: &Json, version: &str) -> &'static KindInfo {
     static ALL: OnceLock<Mutex<BTreeMap<String, &'static KindInfo>>> = OnceLock::new();
     let names = spec.look("names");
@@ -82,7 +85,7 @@ fn info(spec: &Json, version: &str) -> &'static KindInfo {
     })
 }
 
-/// What its definition says of a kind's objects; an empty object where that is gone.
+/// Returns a kind's OpenAPI schema, or an empty object if its CRD is gone.
 pub(crate) fn schema(cx: &mut Cx<'_>, kind: Kind) -> Json {
     let definition = cx.get(&format!("{DEFINITIONS}/{}.{}", kind.plural, kind.group));
     let definition = definition.unwrap_or_default();
@@ -93,12 +96,12 @@ pub(crate) fn schema(cx: &mut Cx<'_>, kind: Kind) -> Json {
         .unwrap_or_else(Json::object)
 }
 
-/// Whether a kind is made by a definition.
+/// Returns whether a kind is defined by a CRD.
 pub(crate) fn is_custom(kind: Kind) -> bool {
     std::ptr::eq(kind.schema, &UNKNOWN)
 }
 
-/// The kind of an object, also of a custom one.
+/// Looks up a built-in or custom kind by `apiVersion` and `kind`.
 pub(crate) fn of_object(cx: &mut Cx<'_>, api_version: &str, kind: &str) -> Option<Kind> {
     let is_it = |k: &&Kind| k.kind == kind && k.api_version() == api_version;
     resource::of_object(api_version, kind).or_else(|| cx.customs().iter().find(is_it).copied())

@@ -1,4 +1,4 @@
-//! The context of a running command: time, the server, and where output goes.
+//! The context of a running command: the time, the API client and the output buffer.
 
 use std::fmt::Write as _;
 
@@ -13,16 +13,16 @@ use crate::resource::{self, Kind};
 use crate::server::{Response, Server};
 use crate::text::verbose;
 
-/// How many objects one request asks for.
+/// The page size for list requests.
 pub(crate) const CHUNK: usize = 500;
 
-/// The most whole objects that a command holds at a time.
+/// The maximum number of full objects that a command holds in memory.
 pub(crate) const OBJECTS_MAX: usize = 10_000;
 
-/// How messages call the API server where it cannot be reached.
+/// The API server's address in connection errors.
 const SERVER: &str = "kubernetes.default:6443";
 
-/// The most a command prints, in bytes; what is beyond is dropped, and that is said once.
+/// The maximum output of a command, in bytes. The rest is dropped with a notice.
 pub(crate) const OUTPUT_BYTES_MAX: usize = 1 << 20;
 
 pub(crate) const JSON: &str = "application/json";
@@ -30,22 +30,22 @@ pub(crate) const STRATEGIC: &str = "application/strategic-merge-patch+json";
 pub(crate) const MERGE: &str = "application/merge-patch+json";
 pub(crate) const JSON_PATCH: &str = "application/json-patch+json";
 pub(crate) const APPLY: &str = "application/apply-patch+yaml";
-/// What `get` accepts, so that the server makes the table.
+/// The `Accept` header that asks the server to render a table.
 pub(crate) const TABLE: &str = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
 
-/// Printed text on its way to the terminal, and what else a command asks of its host.
+/// A command's buffered output, and its other requests to the terminal.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Out {
-    /// What was printed, with the stream: 1 output, 2 errors.
+    /// Output chunks, each with its stream: 1 is stdout, 2 is stderr.
     printed: Vec<(u8, String)>,
     total: usize,
     warned: Vec<String>,
     pub clear: bool,
-    /// A file for the editor: its name and text.
+    /// The name and contents of a file to open in the editor.
     pub edit: Option<(String, String)>,
-    /// What was typed since the last call.
+    /// Terminal input received since the last call.
     pub typed: String,
-    /// The command reads the terminal.
+    /// Whether the command is reading from the terminal.
     pub reads: bool,
 }
 
@@ -75,7 +75,7 @@ impl Out {
         std::mem::take(&mut self.printed)
     }
 
-    /// Forgets what was printed, for a command that shows a new screen again and again.
+    /// Discards the output, for commands that repeatedly redraw the screen.
     pub fn begin_anew(&mut self) {
         self.clear = true;
         self.total = 0;
@@ -83,16 +83,16 @@ impl Out {
     }
 }
 
-/// Where a command works, and as whom.
+/// The namespace, identity and global options that a command runs with.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Place {
-    /// The namespace where no flag names one.
+    /// The default namespace.
     pub namespace: Str,
-    /// Headers that say who asks.
+    /// Authentication and impersonation headers.
     pub who: Vec<(Str, Str)>,
-    /// The command line, where `--record` keeps it on what is changed.
+    /// The command line to store on changed objects, if `--record` is set.
     pub cause: Option<String>,
-    /// How much `-v` wants to be told.
+    /// The log level of `-v`.
     pub level: i64,
 }
 
@@ -106,7 +106,7 @@ pub(crate) struct Cx<'a> {
     customs: Option<Vec<Kind>>,
 }
 
-/// Where `--record` keeps the command line.
+/// The annotation in which `--record` stores the command line.
 const CAUSE: &str = "kubernetes.io/change-cause";
 
 impl<'a> Cx<'a> {
@@ -120,7 +120,7 @@ impl<'a> Cx<'a> {
         Cx { now, server, out, home, place, customs: None }
     }
 
-    /// The custom kinds; asked for once a call.
+    /// Returns the custom kinds, fetching them at most once per step.
     pub fn customs(&mut self) -> &[Kind] {
         if self.customs.is_none() {
             let kinds = custom::fetch(self);
@@ -129,17 +129,17 @@ impl<'a> Cx<'a> {
         self.customs.as_deref().unwrap_or_default()
     }
 
-    /// Prints.
+    /// Writes to stdout.
     pub fn say(&mut self, text: &str) {
         self.out.push(1, text);
     }
 
-    /// Prints to the error output: what is no part of the answer.
+    /// Writes to stderr.
     pub fn tell(&mut self, text: &str) {
         self.out.push(2, text);
     }
 
-    /// Prints `Warning: …`, each text once a command.
+    /// Prints `Warning: …`, unless this command has already printed the same warning.
     pub fn warn(&mut self, text: &str) {
         if !self.out.warned.iter().any(|seen| seen == text) {
             self.out.warned.push(text.to_string());
@@ -147,7 +147,7 @@ impl<'a> Cx<'a> {
         }
     }
 
-    /// One request, with the headers that say who asks.
+    /// Sends one request with the authentication headers.
     fn ask(&mut self, method: &str, path: &str, body: (&str, &[u8]), accept: &str) -> Response {
         let mut headers = headers(accept, &self.place.who);
         if !body.0.is_empty() {
@@ -172,17 +172,17 @@ impl<'a> Cx<'a> {
         opened.map_err(|response| of_response(&response).err().unwrap_or(Failure::Code(1)))
     }
 
-    /// Opens a stream into a container.
+    /// Opens an `exec` or `attach` stream.
     pub fn open(&mut self, path: &str) -> Result<u32> {
         let opened = self.server.open(path, &headers("*/*", &self.place.who));
         opened.map_err(|response| match Json::parse(&response.body) {
-            // What the kubelet refuses ends a stream that the API server has agreed to.
+            // The kubelet can still reject a stream that the API server has accepted.
             Ok(end) if !end.has("kind") => Failure::Plain(end.text("message").into()),
             _ => of_response(&response).err().unwrap_or(Failure::Code(1)),
         })
     }
 
-    /// One request with a JSON answer.
+    /// Sends a request and parses the JSON response.
     pub fn request(
         &mut self,
         method: &str,
@@ -199,7 +199,7 @@ impl<'a> Cx<'a> {
         })
     }
 
-    /// A body with the command line in its annotations, where `--record` asks for it.
+    /// Adds the change-cause annotation to a request body if `--record` is set.
     fn recorded(&self, path: &str, body: &Json) -> Json {
         let mut body = body.clone();
         let path = path.split('?').next().unwrap_or(path);
@@ -211,7 +211,7 @@ impl<'a> Cx<'a> {
         body
     }
 
-    /// One request with a body as it is.
+    /// Sends a request with a raw body.
     pub fn send(
         &mut self,
         method: &str,
@@ -222,7 +222,7 @@ impl<'a> Cx<'a> {
         of_response(&self.ask(method, path, (content_type, body), JSON))
     }
 
-    /// One request with an answer in plain text.
+    /// Sends a GET request and returns the response as plain text.
     pub fn raw(&mut self, path: &str) -> Result<String> {
         let response = self.ask("GET", path, ("", &[]), "*/*");
         if response.code >= 400 || response.code == 0 {
@@ -251,12 +251,12 @@ impl<'a> Cx<'a> {
         self.request("DELETE", path, Some((JSON, options)), JSON)
     }
 
-    /// One object of a kind.
+    /// Gets one object.
     pub fn object(&mut self, kind: &KindInfo, namespace: &str, name: &str) -> Result<Json> {
         self.get(&resource::path(kind, namespace, name))
     }
 
-    /// The objects of a kind, at most [`OBJECTS_MAX`]; an empty namespace stands for all of them.
+    /// Lists at most [`OBJECTS_MAX`] objects of a kind. An empty namespace means all namespaces.
     pub fn list(
         &mut self,
         kind: &KindInfo,
@@ -274,7 +274,7 @@ impl<'a> Cx<'a> {
         Ok(items)
     }
 
-    /// The namespaces and names of all objects of a kind.
+    /// Lists the namespace and name of every object of a kind.
     pub fn names(
         &mut self,
         kind: &KindInfo,
@@ -290,7 +290,7 @@ impl<'a> Cx<'a> {
         Ok(names)
     }
 
-    /// Gives the objects of a kind one after the other, page by page, until the answer is no.
+    /// Pages through a kind's objects, calling the callback for each until it returns false.
     fn each(
         &mut self,
         kind: &KindInfo,
@@ -319,13 +319,13 @@ impl<'a> Cx<'a> {
     }
 }
 
-/// The headers of a request for an answer of this type, by somebody.
+/// Combines the `Accept` header with the authentication headers.
 fn headers<'a>(accept: &'a str, who: &'a [(Str, Str)]) -> Vec<(&'a str, &'a str)> {
     let who = who.iter().map(|(name, value)| (name.as_str(), value.as_str()));
     [("accept", accept)].into_iter().chain(who).collect()
 }
 
-/// The failure of a list, saying what was looked for.
+/// Adds the resource and selectors to the error of a failed list request.
 pub(crate) fn unable(failure: Failure, kind: &KindInfo, path: &str) -> Failure {
     let Failure::Status(mut status) = failure else { return failure };
     if !matches!(status.text("reason"), "BadRequest" | "NotFound") {
@@ -346,7 +346,7 @@ pub(crate) fn unable(failure: Failure, kind: &KindInfo, path: &str) -> Failure {
     Failure::Status(status)
 }
 
-/// Items of a list lack apiVersion and kind; these come first.
+/// Prepends `apiVersion` and `kind`, which list items lack.
 fn with_kind(item: Json, api_version: &str, kind: &str) -> Json {
     if item.get("kind").is_some() {
         return item;
@@ -360,7 +360,7 @@ fn with_kind(item: Json, api_version: &str, kind: &str) -> Json {
     full
 }
 
-/// The text of `299 - "text"`.
+/// Extracts the text from a `Warning` header such as `299 - "text"`.
 fn warning_text(header: &str) -> String {
     let quoted = header.split_once('"').map_or(header, |(_, rest)| rest);
     let quoted = quoted.strip_suffix('"').unwrap_or(quoted);
@@ -372,10 +372,10 @@ fn warning_text(header: &str) -> String {
     text
 }
 
-/// How the message ends where the server gave up.
+/// The end of the message for a server timeout.
 const TIMED_OUT: &str = "in the time allotted, but may still be processing requests";
 
-/// The JSON of an answer, or its failure.
+/// Parses a response as JSON, or converts it to an error.
 pub(crate) fn of_response(response: &Response) -> Result<Json> {
     if response.code == 0 {
         return Err(Failure::Raw(format!(
@@ -393,7 +393,7 @@ pub(crate) fn of_response(response: &Response) -> Result<Json> {
         Some(json) if json.text("kind") == "Status" => Err(Failure::Status(Box::new(json))),
         _ => {
             let (reason, mut text) = match response.code {
-                // What the kubelet refuses, it says in plain words.
+                // The kubelet's errors are plain text, not a `Status`.
                 400 => ("BadRequest", String::from_utf8_lossy(&response.body).trim().to_string()),
                 404 => {
                     ("NotFound", String::from("the server could not find the requested resource"))

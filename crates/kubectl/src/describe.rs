@@ -1,8 +1,8 @@
-//! What `kubectl describe` prints of each kind.
+//! The output of `kubectl describe` for each kind.
 //!
 //! Known deviations:
-//! - Kinds without a file here print their fields generically, as upstream does for kinds it does not know.
-//! - Of volumes, only the common sources have their own lines.
+//! - Kinds without a dedicated describer use the generic one, as unknown kinds do upstream.
+//! - Only the common volume sources are described in detail.
 
 mod certificate;
 mod config;
@@ -34,7 +34,7 @@ pub(crate) use events::interval;
 pub(crate) use policy::rules;
 pub(crate) use sheet::selector;
 
-/// The description of one object; with its events where they are asked for.
+/// Describes one object, with its events if `events` is set.
 pub(crate) fn of(cx: &mut Cx<'_>, kind: Kind, object: &Json, events: bool) -> Result<String> {
     let mut sheet = Sheet::default();
     match (kind.group, kind.kind) {
@@ -90,7 +90,7 @@ pub(crate) fn of(cx: &mut Cx<'_>, kind: Kind, object: &Json, events: bool) -> Re
     Ok(sheet.finish())
 }
 
-/// A pod template with its tabs as they are, as `rollout history` prints it.
+/// Describes a Pod template without aligning its tabs, as `rollout history` does.
 pub(crate) fn template_raw(template: &Json) -> String {
     let mut sheet = Sheet::default();
     template::describe(template, &mut sheet);

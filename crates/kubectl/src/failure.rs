@@ -1,37 +1,37 @@
-//! Why a command ended badly, in the words that kubectl prints.
+//! Command errors, formatted as kubectl prints them.
 
 use api::Json;
 
 use crate::look::Look;
 
-/// Why a command ended badly.
+/// The error that ends a command.
 #[derive(Clone, Debug)]
 pub(crate) enum Failure {
-    /// The API server refused; the `Status` it gave.
+    /// The `Status` with which the API server rejected a request.
     Status(Box<Json>),
-    /// Anything else; printed after `error: `.
+    /// A message that is printed after `error: `.
     Plain(String),
-    /// Printed as it is.
+    /// A message that is printed verbatim.
     Raw(String),
-    /// Everything is said already.
+    /// Only an exit code. The message has already been printed.
     Code(i32),
 }
 
-/// What commands give.
+/// The result type of commands.
 pub(crate) type Result<T> = std::result::Result<T, Failure>;
 
-/// A plain failure as a result.
+/// Returns a [`Failure::Plain`] error.
 pub(crate) fn fail<T>(text: impl Into<String>) -> Result<T> {
     Err(Failure::Plain(text.into()))
 }
 
-/// A failure about how the command is used.
+/// Returns a usage error that points to the command's help.
 pub(crate) fn usage<T>(command: &str, text: &str) -> Result<T> {
     fail(format!("{text}\nSee 'kubectl {command} -h' for help and examples"))
 }
 
 impl Failure {
-    /// The status with a code and reason of our own making.
+    /// Creates a `Status` error on the client side.
     pub fn status(code: i64, reason: &str, message: &str) -> Failure {
         let mut status = Json::object();
         status.set("reason", reason);
@@ -40,17 +40,17 @@ impl Failure {
         Failure::Status(Box::new(status))
     }
 
-    /// Whether the object was not there.
+    /// Returns whether this is a `NotFound` error.
     pub fn is_not_found(&self) -> bool {
         self.is("NotFound")
     }
 
-    /// Whether the server gave this reason.
+    /// Returns whether the server's `Status` has this reason.
     pub fn is(&self, reason: &str) -> bool {
         matches!(self, Failure::Status(status) if status.text("reason") == reason)
     }
 
-    /// The bare message, as other messages quote it.
+    /// Returns the message without a prefix, for quoting in other messages.
     pub fn message(&self) -> String {
         match self {
             Failure::Status(status) => status.text("message").to_string(),
@@ -59,7 +59,7 @@ impl Failure {
         }
     }
 
-    /// The same failure, saying what was tried with which file: `error when creating "a.yaml": …`.
+    /// Adds the action and file to the message: `error when creating "a.yaml": …`.
     pub fn when(mut self, verb: &str, source: &str) -> Failure {
         if let Failure::Status(status) = &mut self {
             let text = format!("error when {verb} \"{source}\": {}", status.text("message"));
@@ -68,7 +68,7 @@ impl Failure {
         self
     }
 
-    /// The same failure, saying what was asked: `… (get pods)`.
+    /// Adds the request to the message: `… (get pods)`.
     pub fn about(mut self, asked: &str) -> Failure {
         if let Failure::Status(status) = &mut self {
             let text = format!("{} ({asked})", status.text("message"));
@@ -77,7 +77,7 @@ impl Failure {
         self
     }
 
-    /// The same failure in one line: `error: failed to create token: …`.
+    /// Converts the error to a single line: `error: failed to create token: …`.
     pub fn plainly(self, what: &str) -> Failure {
         match self {
             Failure::Code(_) => self,
@@ -85,7 +85,7 @@ impl Failure {
         }
     }
 
-    /// The text for the terminal, with a newline at its end unless it is empty.
+    /// Returns the text to print. It ends with a newline unless it is empty.
     pub fn text(&self) -> String {
         let mut text = match self {
             Failure::Status(status) => of_status(status),
@@ -100,7 +100,7 @@ impl Failure {
         text
     }
 
-    /// The exit code.
+    /// Returns the exit code.
     pub fn code(&self) -> i32 {
         match self {
             Failure::Code(code) => *code,

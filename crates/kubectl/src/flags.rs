@@ -1,8 +1,8 @@
-//! Flags of commands: what each command takes, and what a line gives.
+//! Flag definitions and command-line parsing.
 
 use crate::failure::{Result, fail};
 
-/// One flag.
+/// The definition of a flag.
 #[derive(Debug)]
 pub(crate) struct Flag {
     pub long: &'static str,
@@ -10,14 +10,14 @@ pub(crate) struct Flag {
     pub takes: Takes,
 }
 
-/// What follows a flag.
+/// The kind of value that a flag takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Takes {
-    /// Nothing, or `=true` and `=false`.
+    /// A boolean flag, optionally with `=true` or `=false`.
     Switch,
-    /// A value.
+    /// A required value.
     Text,
-    /// A value only after `=`; else this one.
+    /// An optional value after `=`, with this default.
     Optional(&'static str),
 }
 
@@ -40,7 +40,7 @@ impl Flag {
     }
 }
 
-/// The flags of every command.
+/// The flags that every command accepts.
 pub(crate) const GLOBAL: &[Flag] = &[
     text("namespace").short('n'),
     text("context"),
@@ -63,17 +63,17 @@ pub(crate) const GLOBAL: &[Flag] = &[
     switch("help").short('h'),
 ];
 
-/// What every command takes that takes `-f`.
+/// Flags that are accepted wherever `-f` is.
 const WITH_FILES: &[Flag] = &[text("kustomize").short('k')];
 
-/// What a line gives.
+/// A parsed command line.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Args {
     /// The command's name, for messages.
     pub command: String,
-    /// Arguments that are no flags.
+    /// The positional arguments.
     pub words: Vec<String>,
-    /// What follows `--`.
+    /// The arguments after `--`.
     pub after_dashes: Option<Vec<String>>,
     /// Standard input.
     pub stdin: Option<String>,
@@ -81,7 +81,7 @@ pub(crate) struct Args {
 }
 
 impl Args {
-    /// Reads `words` by the flags of a command.
+    /// Parses `words` with a command's flag definitions.
     pub fn parse(command: &str, flags: &'static [Flag], words: &[String]) -> Result<Args> {
         let mut args = Args { command: command.into(), ..Args::default() };
         let cut = words.iter().position(|word| word == "--").unwrap_or(words.len());
@@ -146,12 +146,13 @@ impl Args {
         Ok(args)
     }
 
-    /// The same flags with other words.
+    /// Returns a copy with different positional arguments.
     pub fn with_words(&self, words: Vec<String>) -> Args {
         Args { words, ..self.clone() }
     }
 
-    /// The command line as `--record` keeps it: words, then flags by name.
+    /// Returns the command line as `--record` stores it: arguments first, then flags sorted by
+    /// name.
     pub fn line(&self) -> String {
         let mut flags: Vec<String> =
             self.flags.iter().map(|(name, value)| format!("--{name}={value}")).collect();
@@ -160,38 +161,38 @@ impl Args {
         words.concat().join(" ")
     }
 
-    /// The last value of a flag.
+    /// Returns the last value of a flag.
     pub fn text(&self, long: &str) -> Option<&str> {
         self.flags.iter().rev().find(|(name, _)| *name == long).map(|(_, value)| value.as_str())
     }
 
-    /// All values of a flag that may be given several times.
+    /// Returns all values of a repeatable flag.
     pub fn all(&self, long: &str) -> Vec<&str> {
         let given = self.flags.iter().filter(|(name, _)| *name == long);
         given.map(|(_, value)| value.as_str()).collect()
     }
 
-    /// Whether a switch is on; `default` where it is not given.
+    /// Returns a boolean flag's value, or `default` if it is absent.
     pub fn on(&self, long: &str, default: bool) -> bool {
         self.text(long).map_or(default, |value| value == "true")
     }
 
-    /// Whether a switch is given and on.
+    /// Returns whether a boolean flag is present and true.
     pub fn is(&self, long: &str) -> bool {
         self.on(long, false)
     }
 
-    /// Whether a flag is given at all.
+    /// Returns whether a flag is present.
     pub fn has(&self, long: &str) -> bool {
         self.text(long).is_some()
     }
 
-    /// Whether manifests name the objects: `-f` or `-k`.
+    /// Returns whether `-f` or `-k` is present.
     pub fn has_files(&self) -> bool {
         self.has("filename") || self.has("kustomize")
     }
 
-    /// The value of a flag as a number.
+    /// Parses a flag's value as an integer.
     pub fn int(&self, long: &str) -> Result<Option<i64>> {
         let Some(text) = self.text(long) else { return Ok(None) };
         match text.parse() {
@@ -204,7 +205,7 @@ impl Args {
         }
     }
 
-    /// The value of a flag as a span of time.
+    /// Parses a flag's value as a duration.
     pub fn duration(&self, long: &str) -> Result<Option<base::Duration>> {
         let Some(text) = self.text(long) else { return Ok(None) };
         match crate::text::human::parse_duration(text) {

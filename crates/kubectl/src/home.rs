@@ -1,4 +1,4 @@
-//! What a terminal remembers from one command to the next: its kubeconfig, and the ports that lead into the cluster.
+//! Terminal state that persists between commands: the kubeconfig and forwarded ports.
 
 use api::Json;
 use base::{Str, lit};
@@ -7,29 +7,29 @@ use pki::Certificate;
 use crate::failure::{Failure, Result, fail};
 use crate::look::{Look, object, put};
 
-/// The memory of a terminal. A clone goes on by itself.
+/// A terminal's persistent state. Clones are independent.
 #[derive(Clone, Debug)]
 pub struct Home {
     /// The kubeconfig.
     pub(crate) config: Json,
-    /// Ports of this machine that `port-forward` and `proxy` hold open.
+    /// The local ports that `port-forward` and `proxy` listen on.
     pub(crate) ports: Vec<Port>,
 }
 
-/// A port of this machine that leads into the cluster.
+/// A local port that is forwarded into the cluster.
 #[derive(Clone, Debug)]
 pub(crate) struct Port {
     pub number: u16,
-    /// `namespace/pod` and its port; none for the API server.
+    /// The target `namespace/pod` and port, or `None` for the API server.
     pub to: Option<(String, u16)>,
-    /// How many connections came.
+    /// The number of connections received.
     pub heard: u32,
 }
 
-/// The name of the first context and of its cluster.
+/// The name of the initial context and its cluster.
 pub(crate) const CONTEXT: &str = "orrery";
 const USER: &str = "kubernetes-admin";
-/// Where the cluster is, as a kubeconfig says it.
+/// The API server's URL in the kubeconfig.
 pub(crate) const SERVER: &str = "https://kubernetes.default:6443";
 
 impl Default for Home {
@@ -51,19 +51,19 @@ impl Default for Home {
     }
 }
 
-/// A text that is written in base 64.
+/// Decodes a base64 string.
 pub(crate) fn decoded(text: &str) -> String {
     let read = |_: &str| Some(text.to_string());
     shell::tools::run("base64", &["-d"], &read).map(|done| done.out).unwrap_or_default()
 }
 
 impl Home {
-    /// The name of the current context.
+    /// Returns the name of the current context.
     pub fn context(&self) -> &str {
         self.config.text("current-context")
     }
 
-    /// The namespace that commands use where they name none.
+    /// Returns the current context's namespace.
     pub fn namespace(&self) -> Str {
         self.namespace_of(self.context())
     }
@@ -76,12 +76,12 @@ impl Home {
         }
     }
 
-    /// The entry of a list of the kubeconfig.
+    /// Finds an entry by name in a kubeconfig list such as `users`.
     pub(crate) fn named(&self, list: &str, name: &str) -> Option<&Json> {
         self.config.list(list).iter().find(|entry| entry.text("name") == name)
     }
 
-    /// The entry of a list for change; made where it is not there. The flag says that it was.
+    /// Finds or creates an entry in a kubeconfig list. Also returns whether it already existed.
     pub(crate) fn named_mut(&mut self, list: &str, key: &str, name: &str) -> (&mut Json, bool) {
         let entries = self.config.entry(list);
         if entries.as_array().is_none() {
@@ -96,8 +96,10 @@ impl Home {
         (&mut entries[place], at.is_some())
     }
 
-    /// What tells the server who a user of the kubeconfig is; nothing for the administrator. A certificate that the
-    /// cluster has issued stands for its owner, as it does over TLS.
+    /// Returns the headers that authenticate a kubeconfig user. The administrator needs none.
+    ///
+    /// A client certificate issued by the cluster authenticates as its subject, as it would over
+    /// TLS.
     pub(crate) fn headers_of(
         &self,
         user: &str,
@@ -135,7 +137,7 @@ impl Home {
         Ok(Vec::new())
     }
 
-    /// The kubeconfig without what is secret, as `config view` shows it.
+    /// Returns the kubeconfig as `config view` shows it, with secrets redacted unless `raw` is set.
     pub(crate) fn shown(&self, raw: bool) -> Json {
         let mut config = self.config.clone();
         if raw {

@@ -1,9 +1,10 @@
-//! Kustomizations: `kubectl kustomize DIR`, and `-k DIR` wherever a command takes `-f`.
+//! Kustomize, for `kubectl kustomize DIR` and the `-k DIR` flag.
 //!
 //! Known deviations:
-//! - A kustomization may have the fields of [`FIELDS`]; any other is refused by name. Nothing is fetched but the known
-//!   examples.
-//! - The target of a patch is named exactly, not by a pattern, and labels choose it by equality alone.
+//! - Only the fields in [`FIELDS`] are supported. Any other is an error that names it.
+//! - The only remote resources are the bundled examples.
+//! - A patch target needs an exact name, not a regex, and its label selector only supports
+//!   equality.
 
 mod change;
 mod generate;
@@ -21,22 +22,22 @@ const FILES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomizat
 const FIELDS: &str = "apiVersion kind metadata resources bases configMapGenerator secretGenerator \
     generatorOptions patches patchesStrategicMerge patchesJson6902 namespace namePrefix nameSuffix labels \
     commonLabels commonAnnotations replicas images";
-/// Kinds that others need, in the order in which they are printed; the rest follows by name.
+/// Kinds that others depend on, in output order. The remaining kinds follow alphabetically.
 const FIRST: &str = "Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount Role \
     ClusterRole RoleBinding ClusterRoleBinding ConfigMap Secret Endpoints Service LimitRange PriorityClass \
     PersistentVolume PersistentVolumeClaim Deployment StatefulSet CronJob PodDisruptionBudget";
-/// So many folders and files are read for one command, and so many objects made.
+/// The maximum number of files and directories that one command reads.
 const READ_MAX: usize = 500;
 const OBJECTS_MAX: usize = 1_000;
 const DEPTH_MAX: usize = 20;
 
-/// An object on its way through kustomizations.
+/// An object being transformed by kustomizations.
 #[derive(Debug)]
 struct Resource {
     object: Json,
-    /// What it was called before, the oldest first.
+    /// The object's previous names, oldest first.
     former: Vec<String>,
-    /// Its name ends in a hash of its content.
+    /// Whether the name gets a content hash as its suffix.
     hashed: bool,
 }
 
@@ -57,7 +58,7 @@ impl Resource {
         self.object.text("metadata.namespace")
     }
 
-    /// Whether it has or had this name.
+    /// Returns whether this is the object's current or a previous name.
     fn is_called(&self, name: &str) -> bool {
         self.name() == name || self.former.iter().any(|former| former == name)
     }
@@ -68,16 +69,16 @@ impl Resource {
     }
 }
 
-/// The folder of a kustomization while it is read.
+/// A kustomization directory being built.
 struct Folder<'a, 'b> {
     cx: &'a mut Cx<'b>,
     path: String,
-    /// How many folders have led here.
+    /// How deeply this kustomization is nested in others.
     depth: usize,
     read: &'a mut usize,
 }
 
-/// The objects that the kustomization of a folder stands for.
+/// Builds the kustomization in a directory and returns its objects.
 pub(crate) fn build(cx: &mut Cx<'_>, path: &str) -> Result<Vec<Json>> {
     let mut all = Folder { cx, path: path.into(), depth: 0, read: &mut 0 }.build()?;
     all.iter_mut().filter(|one| one.hashed).for_each(generate::add_hash);
@@ -85,7 +86,7 @@ pub(crate) fn build(cx: &mut Cx<'_>, path: &str) -> Result<Vec<Json>> {
     base::sort::by_key(&mut all, |one| {
         let first = FIRST.split_whitespace().position(|kind| kind == one.kind());
         let is_last = one.kind().ends_with("WebhookConfiguration");
-        // The core group has no name, and comes behind those that have one.
+        // The core group, whose name is empty, sorts after the named groups.
         let version = one.object.text("apiVersion");
         let version = if version.contains('/') { version.into() } else { format!("~{version}") };
         let name = format!("{version} {} {} {}", one.kind(), one.namespace(), one.name());
@@ -130,7 +131,7 @@ impl Folder<'_, '_> {
         }
     }
 
-    /// What an entry of `resources` stands for: a file, or the kustomization of another folder.
+    /// Loads an entry of `resources`: a manifest file or another kustomization directory.
     fn resources(&mut self, entry: &str) -> Result<Vec<Resource>> {
         let path = self.place(entry);
         if self.cx.server.folder(&path).is_empty() {
@@ -151,7 +152,7 @@ impl Folder<'_, '_> {
         if name.starts_with('/') { clean(name) } else { format!("{}/{name}", self.path) }
     }
 
-    /// The text of a file that the kustomization names.
+    /// Reads a file that the kustomization refers to.
     fn text(&mut self, name: &str) -> Result<String> {
         *self.read += 1;
         if *self.read > READ_MAX {
@@ -176,7 +177,7 @@ fn parsed(text: &str, source: &str) -> Result<Vec<Json>> {
     Ok(documents.into_iter().map(|document| document.value).collect())
 }
 
-/// Does something with every field at any depth, the outer ones first.
+/// Visits every field recursively, parents first.
 fn each_field(value: &mut Json, act: &mut impl FnMut(&str, &mut Json)) {
     match value {
         Json::Array(items) => items.iter_mut().for_each(|item| each_field(item, act)),

@@ -1,13 +1,14 @@
-//! Command line to API requests to text, for the page's terminal.
+//! A simulated kubectl v1.36 for the browser's terminal. It turns command lines into API requests
+//! and prints the results.
 //!
-//! Models kubectl v1.36. A [`Session`] is one command: the host calls [`Session::advance`] until it is done, and
-//! answers its requests through [`Server`]. Nothing here reads a clock or a file: time comes with each call, and
-//! files are what [`Server::file`] gives.
+//! A [`Session`] is one command: the host calls [`Session::advance`] until it is done, and serves
+//! its requests through [`Server`]. The crate does no I/O: each call passes in the time, and files
+//! come from [`Server::file`].
 //!
 //! Known deviations:
-//! - Resource names come from the table of kinds and the CustomResourceDefinitions, not from discovery.
+//! - Resource names come from the built-in table of kinds and from CRDs, not from discovery.
 //! - No plugins.
-//! - Log following and waiting for deletion ask again every half second instead of holding a stream open.
+//! - Following logs and waiting for deletion poll every half second instead of streaming.
 
 mod commands;
 mod complete;

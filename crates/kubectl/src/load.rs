@@ -1,7 +1,7 @@
-//! Objects from manifests: `-f FILE`, `-f -`, `-k DIR`.
+//! Loads objects from manifests: `-f FILE`, `-f -` and `-k DIR`.
 //!
 //! Known deviations:
-//! - Of URLs, only those of known examples give something: a manifest of our own that does the same.
+//! - URLs aren't fetched. Those of well-known examples resolve to an equivalent bundled manifest.
 
 use api::Json;
 
@@ -13,7 +13,7 @@ use crate::kustomize;
 use crate::look::{Look, put};
 use crate::resource::{self, Kind};
 
-/// One object of a manifest.
+/// An object loaded from a manifest.
 #[derive(Clone, Debug)]
 pub(crate) struct Loaded {
     pub kind: Kind,
@@ -21,23 +21,23 @@ pub(crate) struct Loaded {
     pub namespace: String,
     pub name: String,
     pub object: Json,
-    /// The file it is from, as messages name it.
+    /// The source file's name, for messages.
     pub source: String,
 }
 
 impl Loaded {
-    /// The path of its collection.
+    /// Returns the API path of the object's collection.
     pub fn collection(&self) -> String {
         resource::path(&self.kind, &self.namespace, "")
     }
 
-    /// Its own path.
+    /// Returns the API path of the object.
     pub fn path(&self) -> String {
         resource::path(&self.kind, &self.namespace, &self.name)
     }
 }
 
-/// All objects that `-f` names, and what could not be read.
+/// Loads all objects that `-f` refers to. Also returns the errors for those that couldn't be read.
 pub(crate) fn load(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Loaded>, Vec<Failure>)> {
     let files: Vec<&str> = args.all("filename").iter().flat_map(|list| list.split(',')).collect();
     let (mut objects, mut failures) = (Vec::new(), Vec::new());
@@ -91,7 +91,7 @@ pub(crate) fn load(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Loaded>, Vec<Fai
     Ok((objects, failures))
 }
 
-/// The manifests of a folder, by name.
+/// Reads the manifests in a directory, sorted by file name.
 fn folder(cx: &mut Cx<'_>, path: &str) -> Result<Vec<(String, String)>> {
     let names = cx.server.folder(path);
     if names.is_empty() {
@@ -107,8 +107,8 @@ fn folder(cx: &mut Cx<'_>, path: &str) -> Result<Vec<(String, String)>> {
     Ok(texts.collect())
 }
 
-/// The manifest that does what the one at an address does: addresses of the documentation's examples, however they
-/// are written, and of what people install.
+/// Returns the bundled equivalent of the manifest at a URL: an example from the Kubernetes
+/// documentation (under any of its URLs) or a popular add-on.
 pub fn example(url: &str) -> Option<&'static str> {
     let bare = url.split(['?', '#']).next()?.trim_end_matches('/');
     let rows = assets::text("examples.txt").split("\n=== ").skip(1);
@@ -131,7 +131,7 @@ fn read(
     failures: &mut Vec<Failure>,
 ) {
     if value.text("kind").ends_with("List") && value.look("items").as_array().is_some() {
-        // Items of a list of one kind need not repeat it.
+        // Items of a typed list such as `PodList` may omit their kind.
         let kind = value.text("kind").trim_end_matches("List");
         for item in value.list("items") {
             let mut item = item.clone();
@@ -196,7 +196,7 @@ fn one(cx: &mut Cx<'_>, args: &Args, mut value: Json, source: &str) -> Result<Lo
     Ok(Loaded { kind, namespace, name, object: value, source: source.into() })
 }
 
-/// What a dry run is to be: not at all, only here, or on the server.
+/// The `--dry-run` mode: none, client or server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DryRun {
     No,
@@ -205,7 +205,7 @@ pub(crate) enum DryRun {
 }
 
 impl DryRun {
-    /// Reads `--dry-run`.
+    /// Parses `--dry-run`.
     pub fn of(args: &Args) -> Result<DryRun> {
         Ok(match args.text("dry-run") {
             None | Some("none" | "false") => DryRun::No,
@@ -219,12 +219,12 @@ impl DryRun {
         })
     }
 
-    /// The query parameter's value.
+    /// Returns the value of the `dryRun` query parameter.
     pub fn query(self) -> &'static str {
         if self == DryRun::Server { "All" } else { "" }
     }
 
-    /// `created`, with a note of the dry run.
+    /// Appends the dry run suffix to a result such as `created`.
     pub fn note(self, what: &str) -> String {
         match self {
             DryRun::No => what.into(),
@@ -234,7 +234,7 @@ impl DryRun {
     }
 }
 
-/// What the server is to do with unknown fields, by `--validate`.
+/// Returns the `fieldValidation` parameter for `--validate`.
 pub(crate) fn validation(args: &Args) -> Result<&'static str> {
     Ok(match args.text("validate") {
         None | Some("true" | "strict" | "") => "Strict",

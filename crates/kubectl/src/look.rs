@@ -1,35 +1,35 @@
-//! Reading JSON trees by dotted paths.
+//! Helpers for accessing JSON by dotted paths.
 
 use api::Json;
 
 static NOTHING: Json = Json::Null;
 
-/// Short ways into a tree; a path of plain field names with dots between them.
+/// JSON accessors that take a dotted path of field names, such as `spec.replicas`.
 pub(crate) trait Look {
-    /// The value there, or null.
+    /// Returns the value at `path`, or null.
     fn look(&self, path: &str) -> &Json;
 
-    /// The text there, or the empty text.
+    /// Returns the string at `path`, or an empty string.
     fn text(&self, path: &str) -> &str {
         self.look(path).as_str().unwrap_or("")
     }
 
-    /// The whole number there, or zero.
+    /// Returns the integer at `path`, or 0.
     fn int(&self, path: &str) -> i64 {
         self.look(path).as_i64().unwrap_or(0)
     }
 
-    /// Whether `true` is there.
+    /// Returns whether the value at `path` is `true`.
     fn is(&self, path: &str) -> bool {
         self.look(path).as_bool().unwrap_or(false)
     }
 
-    /// The list there, or an empty one.
+    /// Returns the array at `path`, or an empty slice.
     fn list(&self, path: &str) -> &[Json] {
         self.look(path).items()
     }
 
-    /// The fields there, sorted by key.
+    /// Returns the fields of the object at `path`, sorted by key.
     fn map(&self, path: &str) -> Vec<(&str, &Json)> {
         let mut fields: Vec<(&str, &Json)> =
             self.look(path).fields().iter().map(|(k, v)| (k.as_str(), v)).collect();
@@ -37,7 +37,7 @@ pub(crate) trait Look {
         fields
     }
 
-    /// Whether something other than null is there.
+    /// Returns whether `path` has a non-null value.
     fn has(&self, path: &str) -> bool {
         !self.look(path).is_null()
     }
@@ -49,7 +49,7 @@ impl Look for Json {
     }
 }
 
-/// A scalar as it reads in a line.
+/// Formats a scalar for output, without quotes.
 pub(crate) fn scalar(value: &Json) -> String {
     match value {
         Json::Str(text) => text.to_string(),
@@ -58,7 +58,7 @@ pub(crate) fn scalar(value: &Json) -> String {
     }
 }
 
-/// Writes a value at a dotted path, making the objects on the way.
+/// Sets the value at a dotted path, creating missing parent objects.
 pub(crate) fn put(tree: &mut Json, path: &str, value: impl Into<Json>) {
     let mut at = tree;
     for key in path.split('.') {
@@ -67,12 +67,12 @@ pub(crate) fn put(tree: &mut Json, path: &str, value: impl Into<Json>) {
     *at = value.into();
 }
 
-/// An object from pairs.
+/// Builds a JSON object from key-value pairs.
 pub(crate) fn object<const N: usize>(fields: [(&str, Json); N]) -> Json {
     fields.into_iter().map(|(key, value)| (base::Str::from(key), value)).collect()
 }
 
-/// A list of texts.
+/// Builds a JSON array of strings.
 pub(crate) fn texts<'a>(items: impl IntoIterator<Item = &'a str>) -> Json {
     Json::Array(items.into_iter().map(Json::from).collect())
 }

@@ -1,7 +1,7 @@
-//! Makes a script of what people paste: blocks with prompts and output, quotes and dashes that a word processor made,
-//! manifests below the command that reads them.
+//! Turns pasted text into a shell script. Handles prompts and copied output, typographic quotes and
+//! dashes, and a manifest pasted below the command that reads it.
 
-/// A script for a shell. The error says why the text is none.
+/// Converts pasted text to a shell script. The error explains why the text isn't one.
 pub fn script(text: &str) -> Result<String, String> {
     let invisible = ['\u{feff}', '\u{200b}', '\u{200c}', '\u{200d}', '\u{2060}', '\r'];
     let text = text.replace(invisible, "").replace(['\u{a0}', '\u{202f}', '\u{2007}'], " ");
@@ -11,7 +11,7 @@ pub fn script(text: &str) -> Result<String, String> {
     }
     let is_command = |line: &str| is_known(line.split_whitespace().next().unwrap_or(""));
     let prompted = text.lines().any(|line| without_prompt(line).is_some());
-    // `# kubectl …` is a remark, unless nothing else in the text is a command: then it is what root typed.
+    // `# kubectl …` is a comment, unless the text has no other command. Then `#` is a root prompt.
     let by_root = !prompted && !text.lines().any(is_command);
     let mut script = String::new();
     let mut open = Open::default();
@@ -31,7 +31,7 @@ pub fn script(text: &str) -> Result<String, String> {
             None if by_root && line.starts_with('#') && is_command(&line[1..]) => {
                 line[1..].trim_start()
             }
-            // What stands between prompts was printed.
+            // Lines between prompts are copied output.
             None if prompted && !is_command(line) => continue,
             None => line,
         };
@@ -53,7 +53,7 @@ pub fn script(text: &str) -> Result<String, String> {
     Ok(script)
 }
 
-/// Ends a manifest that was pasted below its command.
+/// The here-document delimiter for a manifest pasted below its command.
 const END: &str = "END-OF-WHAT-WAS-PASTED";
 
 fn push(script: &mut String, line: &str) {
@@ -68,7 +68,7 @@ fn is_remark(line: &str) -> bool {
     line.is_empty() || line.starts_with('#') || line == "---"
 }
 
-/// Words that commands begin with, beside those that have something to say here.
+/// Words that mark a line as a command, in addition to the programs that this crate handles.
 const WORDS: &[&str] = &[
     "alias", "awk", "cat", "cd", "chmod", "cp", "date", "echo", "env", "export", "for", "grep",
     "if", "jq", "ls", "mkdir", "mv", "printf", "rm", "sed", "seq", "set", "sleep", "sort",
@@ -79,7 +79,8 @@ fn is_known(word: &str) -> bool {
     WORDS.contains(&word) || crate::knows(word) || crate::commands::is_elsewhere(word)
 }
 
-/// The command behind a prompt: `$ `, `user@host:~$ `, `[root@host ~]# `, `controlplane ~ ➜ `, `PS C:\>`, `C:\>`.
+/// Strips a prompt such as `$ `, `user@host:~$ `, `[root@host ~]# `, `controlplane ~ ➜ `, `PS C:\>`
+/// or `C:\>`. Returns `None` if there is none.
 fn without_prompt(line: &str) -> Option<&str> {
     let line = line.trim_start();
     if let Some(command) =
@@ -103,7 +104,7 @@ fn without_prompt(line: &str) -> Option<&str> {
     (is_place && first(command)).then_some(command)
 }
 
-/// Whether a command takes its manifest from the input and none is given.
+/// Returns whether a command reads a manifest from stdin but has no pipe or redirection for it.
 fn reads_input(command: &str) -> bool {
     let mut words = command.split_whitespace().peekable();
     let from_input = |word: &str, next: Option<&&str>| {
@@ -117,12 +118,12 @@ fn reads_input(command: &str) -> bool {
     reads && !command.contains(['|', '<', ';'])
 }
 
-/// What goes on at the end of a line.
+/// The constructs that are still open at the end of a line.
 #[derive(Default)]
 struct Open {
     quote: Option<char>,
     joined: bool,
-    /// The word that ends a here-document.
+    /// The delimiter of the open here-document.
     document: Option<String>,
 }
 
@@ -166,7 +167,7 @@ impl Open {
     }
 }
 
-/// Typographic quotes and dashes as a shell wants them, but for those within plain quotes.
+/// Replaces typographic quotes and dashes with ASCII ones, except inside ASCII quotes.
 fn plain_marks(line: &str) -> String {
     if line.is_ascii() {
         return line.into();
@@ -180,7 +181,7 @@ fn plain_marks(line: &str) -> String {
         let plain = match (quote, c) {
             (Some('"' | '\''), _) => c,
             (_, '“' | '”' | '„' | '«' | '»') => '"',
-            // An apostrophe within a word is none of a pair.
+            // An apostrophe inside a word doesn't open a quote.
             (None, '‘' | '‚' | '’') if starts && chars[at + 1..].contains(&'’') => '\'',
             (Some('‘'), '’') if ends => '\'',
             _ => c,

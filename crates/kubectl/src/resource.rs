@@ -1,9 +1,9 @@
-//! Names of resources as people type them, and the paths they are served at.
+//! Resolves resource names to kinds and API paths.
 //!
-//! Models the REST mapper and the resource builder of kubectl.
+//! Follows kubectl's REST mapper and resource builder.
 //!
 //! Known deviations:
-//! - The names come from the table of kinds and the CustomResourceDefinitions, not from discovery.
+//! - Names come from the built-in table of kinds and from CRDs, not from discovery.
 
 use api::{KINDS, KindInfo};
 use base::Str;
@@ -11,14 +11,14 @@ use base::Str;
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 
-/// What a command is about: all objects of a kind, or one of them.
+/// A command's target: one object, or all objects of a kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Target {
     pub kind: Kind,
     pub name: Option<Str>,
 }
 
-/// A kind, compared by identity.
+/// A kind, compared by address.
 #[derive(Clone, Copy)]
 pub(crate) struct Kind(pub &'static KindInfo);
 
@@ -44,22 +44,22 @@ impl std::fmt::Debug for Kind {
 }
 
 impl Kind {
-    /// `deployment.apps`: how kubectl names the kind in what it did.
+    /// Returns the kind as kubectl prints it in results, such as `deployment.apps`.
     pub fn word(self) -> String {
         let kind = self.kind.to_ascii_lowercase();
         if self.group.is_empty() { kind } else { format!("{kind}.{}", self.group) }
     }
 
-    /// `deployment.apps/web`
+    /// Returns the kind with an object name, such as `deployment.apps/web`.
     pub fn named(self, name: &str) -> String {
         format!("{}/{name}", self.word())
     }
 }
 
-/// Kinds that only exist below others or as bodies of requests.
+/// Kinds that only exist as subresources or request bodies.
 const HIDDEN: &[&str] = &["Scale", "Eviction", "TokenRequest"];
 
-/// The kinds that have resources of their own, preferred versions only, in the order of discovery.
+/// Returns the preferred version of each top-level kind, in discovery order.
 pub(crate) fn kinds() -> impl Iterator<Item = Kind> {
     let preferred = |kind: &KindInfo| {
         KINDS
@@ -75,7 +75,8 @@ pub(crate) fn kinds() -> impl Iterator<Item = Kind> {
         .map(|kind| Kind(kind))
 }
 
-/// The kind that a word names: `po`, `Pod`, `deployments.apps`, `deployments.v1.apps`.
+/// Resolves a built-in resource name such as `po`, `Pod`, `deployments.apps` or
+/// `deployments.v1.apps`.
 pub(crate) fn find(word: &str) -> Option<Kind> {
     let all: Vec<Kind> =
         KINDS.iter().filter(|kind| !HIDDEN.contains(&kind.kind)).map(|kind| Kind(kind)).collect();
@@ -83,7 +84,7 @@ pub(crate) fn find(word: &str) -> Option<Kind> {
     find_among(&preferred, &all, word)
 }
 
-/// The kind that a word names in a command of kubectl, be it one of these custom kinds.
+/// Resolves a resource name as kubectl would, among the built-in kinds and the given custom kinds.
 pub fn kind_named(
     word: &str,
     custom: impl IntoIterator<Item = &'static KindInfo>,
@@ -92,7 +93,7 @@ pub fn kind_named(
     find(word).or_else(|| find_in(&custom, word)).map(|kind| kind.0)
 }
 
-/// Finds a word among kinds of which the preferred versions come first.
+/// Resolves a resource name among `kinds`, which must list preferred versions first.
 fn find_in(kinds: &[Kind], word: &str) -> Option<Kind> {
     find_among(kinds, kinds, word)
 }
@@ -120,24 +121,24 @@ fn find_among(preferred: &[Kind], all: &[Kind], word: &str) -> Option<Kind> {
     of_version().or_else(by_group)
 }
 
-/// The kind of an object.
+/// Looks up a built-in kind by `apiVersion` and `kind`.
 pub(crate) fn of_object(api_version: &str, kind: &str) -> Option<Kind> {
     KindInfo::find(api_version, kind).map(Kind)
 }
 
-/// The kind called so; for kinds that this crate names itself.
+/// Resolves a resource name that is hard-coded in this crate and known to exist.
 pub(crate) fn known(word: &str) -> Kind {
     find(word).expect("the table of kinds has every kind that commands name")
 }
 
-/// The kind that a word names, also a custom one, or the usual complaint.
+/// Resolves a built-in or custom resource name, or fails with kubectl's error.
 pub(crate) fn kind_of(cx: &mut Cx<'_>, word: &str) -> Result<Kind> {
     find(word).or_else(|| find_in(cx.customs(), word)).ok_or_else(|| {
         Failure::Plain(format!("the server doesn't have a resource type \"{word}\""))
     })
 }
 
-/// What the arguments of a command name: `TYPE[,TYPE] [NAME…]` or `TYPE/NAME …`.
+/// Parses resource arguments: `TYPE[,TYPE] [NAME…]` or `TYPE/NAME …`.
 pub(crate) fn targets(cx: &mut Cx<'_>, args: &[String]) -> Result<Vec<Target>> {
     let with_slash = args.iter().filter(|arg| arg.contains('/')).count();
     if with_slash > 0 {
@@ -188,7 +189,7 @@ fn slashed(cx: &mut Cx<'_>, arg: &str) -> Result<Target> {
     Ok(Target { kind: kind_of(cx, kind)?, name: Some(name.into()) })
 }
 
-/// The path of a collection, or of an object where `name` is not empty.
+/// Returns the API path of an object, or of the collection if `name` is empty.
 pub(crate) fn path(kind: &KindInfo, namespace: &str, name: &str) -> String {
     let mut path = if kind.group.is_empty() {
         format!("/api/{}", kind.version)
@@ -208,7 +209,7 @@ pub(crate) fn path(kind: &KindInfo, namespace: &str, name: &str) -> String {
     path
 }
 
-/// What a request asks for, as messages name it: `get pods`, `patch deployments.apps web`.
+/// Describes a request for error messages, such as `get pods` or `patch deployments.apps web`.
 pub(crate) fn asked(method: &str, path: &str) -> String {
     let path = path.split('?').next().unwrap_or(path);
     let segments: Vec<&str> = path.split('/').skip(1).collect();
@@ -227,7 +228,7 @@ pub(crate) fn asked(method: &str, path: &str) -> String {
     format!("{} {kind}{name}", method.to_lowercase())
 }
 
-/// The path with a query; pairs with empty values are left out.
+/// Appends a query string to a path, omitting parameters with empty values.
 pub(crate) fn with_query(path: &str, query: &[(&str, &str)]) -> String {
     let mut whole = path.to_string();
     for (key, value) in query.iter().filter(|(_, value)| !value.is_empty()) {
@@ -239,7 +240,7 @@ pub(crate) fn with_query(path: &str, query: &[(&str, &str)]) -> String {
     whole
 }
 
-/// The value of a query parameter, decoded; empty where it is not there.
+/// Returns a query parameter's decoded value, or an empty string if it is absent.
 pub(crate) fn query_value(path: &str, name: &str) -> String {
     let query = path.split_once('?').map_or("", |(_, query)| query);
     let found = query.split('&').find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='));

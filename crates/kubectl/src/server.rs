@@ -1,24 +1,25 @@
-//! What a session needs from its host.
+//! The interface through which commands reach the API server, the network and files.
 
 use base::Str;
 
-/// The answer to one HTTP request.
+/// An HTTP response from the API server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Response {
-    /// The status code; 0 where the server cannot be reached.
+    /// The status code, or 0 if the server is unreachable.
     pub code: u16,
-    /// Header names and values; `Warning` is read.
+    /// The response headers. Only `Warning` is used.
     pub headers: Vec<(Str, Str)>,
-    /// The body.
+    /// The response body.
     pub body: Vec<u8>,
 }
 
-/// Names and values.
+/// HTTP headers as names and values.
 pub type Headers<'a> = &'a [(&'a str, &'a str)];
 
-/// The world outside the terminal: the API server's HTTP edge, the cluster's network, and named texts.
+/// The host's side of a command: the API server's HTTP interface, the cluster network and the
+/// terminal's files.
 pub trait Server {
-    /// Answers one request.
+    /// Sends one HTTP request to the API server.
     fn http(
         &mut self,
         method: &str,
@@ -27,103 +28,106 @@ pub trait Server {
         body: &[u8],
     ) -> Response;
 
-    /// Opens a watch; the query holds `watch=true`. The number names it in the calls below.
+    /// Opens a watch and returns its ID. The query must include `watch=true`.
     fn watch(&mut self, path_and_query: &str, headers: Headers<'_>) -> Result<u64, Response>;
 
-    /// The events since the last call, each one line of JSON.
+    /// Returns a watch's events since the last call, each as one line of JSON.
     fn poll_watch(&mut self, id: u64) -> Vec<Vec<u8>>;
 
-    /// Ends a watch.
+    /// Closes a watch.
     fn close_watch(&mut self, id: u64);
 
-    /// Opens a stream into a container: the path of a pod's `exec` or `attach`.
+    /// Opens a stream to a Pod's `exec` or `attach` subresource and returns its ID.
     fn open(&mut self, path_and_query: &str, _headers: Headers<'_>) -> Result<u32, Response> {
         let body = format!("there are no containers behind {path_and_query}").into_bytes();
         Err(Response { code: 501, headers: Vec::new(), body })
     }
 
-    /// Bytes for a stream: channel 0 is its input, 255 closes the channel that the byte names.
+    /// Writes to a stream. Channel 0 is stdin. Channel 255 closes the channel whose number is the
+    /// payload.
     fn feed(&mut self, _stream: u32, _channel: u8, _bytes: &[u8]) {}
 
-    /// What came since: 1 output, 2 errors, and at the end 3 with a `v1.Status`.
+    /// Returns a stream's new data by channel: 1 is stdout, 2 is stderr, and 3 is the final
+    /// `v1.Status`.
     fn take(&mut self, _stream: u32) -> Vec<(u8, Vec<u8>)> {
         Vec::new()
     }
 
-    /// Ends a stream.
+    /// Closes a stream.
     fn close(&mut self, _stream: u32) {}
 
-    /// Asks over the cluster's network; `from` is `namespace/pod`, or empty for outside.
+    /// Sends a request over the cluster network. `from` is `namespace/pod`, or empty for outside
+    /// the cluster.
     fn curl(&mut self, from: &str, question: &Question) -> Reply;
 
-    /// The text of a file that a command names.
+    /// Reads a file.
     fn file(&mut self, _path: &str) -> Option<String> {
         None
     }
 
-    /// What is at a path itself: a file, a folder or a link.
+    /// Returns the file, directory or symlink at a path, without following symlinks.
     fn entry(&mut self, path: &str) -> Option<shell::files::Node> {
         self.file(path).map(shell::files::Node::file)
     }
 
-    /// Writes a file; the error says why not.
+    /// Writes a file. The error is a message for the user.
     fn write(&mut self, _path: &str, _text: &str) -> Result<(), String> {
         Err("Read-only file system".into())
     }
 
-    /// Makes a folder, with those that it lies in; one that is there stays.
+    /// Creates a directory and its parents, like `mkdir -p`.
     fn make_folder(&mut self, _path: &str) {}
 
-    /// The names of the files in a folder; none where there is no such folder.
+    /// Lists the files in a directory. The result is empty if the directory doesn't exist.
     fn folder(&mut self, _path: &str) -> Vec<String> {
         Vec::new()
     }
 }
 
-/// A request over the cluster's network.
+/// An HTTP request over the cluster network.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Question {
-    /// Where to: `http://web:80/path`.
+    /// The URL, such as `http://web:80/path`.
     pub url: String,
-    /// `GET`, where it is empty.
+    /// The method. Empty means `GET`.
     pub method: String,
-    /// Names and values.
+    /// The request headers.
     pub headers: Vec<(Str, Str)>,
-    /// What is sent along.
+    /// The request body.
     pub body: String,
-    /// Whose certificates are taken.
+    /// Which server certificates to accept.
     pub trust: Trust,
-    /// The name in the greeting of TLS, where the URL has the address that somebody gave for it.
+    /// The TLS server name (SNI), if `--resolve` has replaced the URL's host with an IP address.
     pub server_name: String,
 }
 
-/// Whose certificates a program takes.
+/// Which server certificates a client accepts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Trust {
-    /// Those that everybody trusts.
+    /// Certificates signed by a public CA.
     #[default]
     Public,
-    /// Those of an authority that the command line names.
+    /// Certificates signed by a CA given on the command line.
     Given,
-    /// Anybody's.
+    /// Any certificate, as with `curl -k`.
     Anybody,
 }
 
-/// What came of a [`Question`].
+/// The response to a [`Question`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reply {
-    /// The status of an HTTP answer; 0 where there is none.
+    /// The HTTP status code, or 0 if there was no response.
     pub status: u16,
-    /// The words of the status.
+    /// The reason phrase, such as `Not Found`.
     pub reason: String,
-    /// Headers of the answer.
+    /// The response headers.
     pub headers: Vec<(Str, Str)>,
-    /// The body.
+    /// The response body.
     pub body: String,
-    /// How long it took.
+    /// How long the request took.
     pub took: base::Duration,
-    /// What `curl -v` tells of the server's certificate.
+    /// The certificate details that `curl -v` prints.
     pub greeting: String,
-    /// Why there is no answer: curl's exit code, and its words.
+    /// curl's exit code and message, if the request failed.
     pub error: Option<(i32, String)>,
 }

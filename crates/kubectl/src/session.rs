@@ -1,4 +1,4 @@
-//! One command in the terminal, from its words to its exit code.
+//! Runs one terminal command from start to exit.
 
 use base::{Duration, Instant, Str};
 
@@ -8,20 +8,20 @@ use crate::failure::Failure;
 use crate::home::Home;
 use crate::server::Server;
 
-/// What a command is started with.
+/// The arguments, input and environment of a command.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Call {
     /// The command and its arguments, unquoted.
     pub words: Vec<String>,
-    /// The whole standard input; none where that is the terminal.
+    /// The whole of stdin, or `None` if stdin is the terminal.
     pub stdin: Option<String>,
-    /// Variables set for it.
+    /// The command's environment variables.
     pub env: Vec<(Str, Str)>,
-    /// Its output is shown to a person at once.
+    /// Whether stdout is a TTY.
     pub tty: bool,
 }
 
-/// A command that runs. A clone goes on independently, but for the watches and streams it has open.
+/// A running command. A clone is independent, except that it shares open watches and streams.
 #[derive(Clone, Debug)]
 pub struct Session {
     place: Place,
@@ -36,37 +36,37 @@ enum State {
     Done(i32),
 }
 
-/// What came of one [`Session::advance`].
+/// The result of one [`Session::advance`] call.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// What is printed, with the stream: 1 output, 2 errors.
+    /// Output chunks, each with its stream: 1 is stdout, 2 is stderr.
     pub printed: Vec<(u8, String)>,
     /// The exit code once the command has ended.
     pub done: Option<i32>,
-    /// When to call again at the latest; calling earlier does no harm.
+    /// The latest time for the next call. Calling earlier is harmless.
     pub next: Option<Instant>,
-    /// What was printed before is to go from the screen.
+    /// Whether to clear the screen first.
     pub clear: bool,
-    /// It reads what is typed.
+    /// Whether the command is reading from the terminal.
     pub reads: bool,
-    /// A file for the editor: its name and text.
+    /// The name and contents of a file to open in the editor.
     pub edit: Option<(String, String)>,
 }
 
 impl Progress {
-    /// Both streams as a terminal shows them.
+    /// Returns stdout and stderr interleaved, as a terminal shows them.
     pub fn text(&self) -> String {
         self.printed.iter().map(|(_, text)| text.as_str()).collect()
     }
 }
 
 impl Session {
-    /// A command that has not begun.
+    /// Creates a session. The command doesn't run until [`Self::advance`].
     pub fn start(call: Call) -> Session {
         Session { place: Place::default(), out: Out::default(), state: State::Fresh(call) }
     }
 
-    /// Goes on as far as it can at `now`.
+    /// Runs the command as far as it can get at `now`.
     pub fn advance(&mut self, now: Instant, server: &mut dyn Server, home: &mut Home) -> Progress {
         let state = std::mem::replace(&mut self.state, State::Done(0));
         let place = match &state {
@@ -89,12 +89,12 @@ impl Session {
         self.progress(next)
     }
 
-    /// Takes what was typed, with its line ends; `\u{4}` ends the input.
+    /// Delivers terminal input, including newlines. `\u{4}` (Ctrl-D) means EOF.
     pub fn input(&mut self, text: &str) {
         self.out.typed.push_str(text);
     }
 
-    /// Ends the command as Ctrl-C does.
+    /// Interrupts the command, as Ctrl-C does.
     pub fn interrupt(
         &mut self,
         now: Instant,
@@ -111,7 +111,7 @@ impl Session {
         self.progress(None)
     }
 
-    /// Whether the command has ended.
+    /// Returns whether the command has ended.
     pub fn is_done(&self) -> bool {
         matches!(self.state, State::Done(_))
     }
@@ -132,7 +132,7 @@ impl Session {
     }
 }
 
-/// How long a command waits at most before it looks again at its watches and streams.
+/// The maximum interval between polls of a command's watches and streams.
 const LOOK_AGAIN: Duration = Duration::millis(100);
 
 fn step(cx: &mut Cx<'_>, mut follow: Box<dyn Follow>) -> (State, Option<Instant>) {

@@ -1,8 +1,9 @@
-//! Descriptions and lists that a real kubectl printed, against ours over the same objects.
+//! Compares our output with recordings of the real kubectl for the same objects.
 //!
-//! Takes the folder of recorded cases (the recorded runs lie beside it, in `golden`) and `--show N`. Of every
-//! recorded `kubectl describe`, `get -o custom-columns`, `rollout history` and the like, our text has to be equal
-//! over one of the snapshots of the run, at some moment close to it.
+//! Takes the directory of recorded cases (the recorded runs are next to it, in `golden`) and
+//! `--show N`. For each recorded `kubectl describe`, `get -o custom-columns`, `rollout history` and
+//! similar command, our output must match for one of the run's snapshots, at a time close to that
+//! snapshot.
 
 #[path = "../../tests/terminal/line.rs"]
 mod line;
@@ -15,14 +16,14 @@ use base::{Duration, Instant};
 use kubectl::{Call, Home, Session};
 use recorded::Recorded;
 
-/// Commands whose text depends on nothing but the objects of a snapshot and the time.
+/// Commands whose output depends only on a snapshot's objects and the time.
 const FORMS: &[&str] = &[
     "kubectl describe ",
     "kubectl rollout history ",
     "kubectl get events --field-selector reason=FailedScheduling -o custom-columns",
 ];
 
-/// Recorded at moments of which there is no snapshot.
+/// Cases that were recorded at a time for which there is no snapshot.
 const UNSEEN: &[(&str, &str)] = &[
     ("02-deployment-rollout", "kubectl rollout history deployment/web"),
     ("06-job", "kubectl describe job suspended"),
@@ -88,7 +89,7 @@ fn check(run: &Path, show: &mut usize) -> (usize, usize) {
     (passed, total)
 }
 
-/// `None` where some snapshot gives the wanted text; else the closest other text.
+/// Returns `None` if some snapshot gives the expected output, and otherwise the closest output.
 fn closest(snapshots: &[Recorded], command: &str, wanted: &str) -> Option<String> {
     let mut best: Option<(usize, String)> = None;
     for snapshot in snapshots {

@@ -1,4 +1,4 @@
-//! A server that only knows the objects of one snapshot.
+//! A fake API server that serves the objects of one recorded snapshot.
 
 use std::path::Path;
 use std::rc::Rc;
@@ -13,12 +13,12 @@ use kubectl::{Headers, Question, Reply, Response, Server};
 #[derive(Clone, Debug)]
 pub struct Recorded {
     objects: Rc<Vec<Json>>,
-    /// The last moment that an object of it tells of.
+    /// The latest timestamp in any of the objects.
     pub last: Instant,
 }
 
 impl Recorded {
-    /// Every snapshot of a run.
+    /// Reads all snapshots of a recorded run.
     pub fn read_all(run: &Path) -> Vec<Recorded> {
         let Ok(entries) = std::fs::read_dir(run) else { return Vec::new() };
         let mut names: Vec<String> = entries
@@ -112,7 +112,7 @@ fn decode(text: &str) -> String {
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
-/// Raises `last` to the latest time that the object holds.
+/// Advances `last` to the latest timestamp in `value`.
 fn latest(value: &Json, last: &mut Instant) {
     match value {
         Json::Str(text) if text.len() >= 20 && text.ends_with('Z') => {

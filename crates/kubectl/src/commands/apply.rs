@@ -1,4 +1,4 @@
-//! `kubectl apply`: brings objects to what a manifest says, remembering what it said before.
+//! `kubectl apply`, client-side and server-side.
 //!
 //! Known deviations:
 //! - No `edit-last-applied`.
@@ -48,7 +48,7 @@ const FLAGS: &[Flag] = &[
     text("selector").short('l'),
 ];
 
-/// Where client-side apply keeps what was applied.
+/// The annotation in which client-side apply stores the applied manifest.
 pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
@@ -98,7 +98,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     get::end(cx, failures)
 }
 
-/// What was applied last, as the objects remember it.
+/// Implements `apply view-last-applied`.
 fn view(cx: &mut Cx<'_>, args: &Args, names: &[String]) -> Result<Outcome> {
     let mut args = args.clone();
     args.words = names.to_vec();
@@ -107,7 +107,7 @@ fn view(cx: &mut Cx<'_>, args: &Args, names: &[String]) -> Result<Outcome> {
         let namespace = cx.place.namespace.clone();
         let object = cx.object(&target.kind, &namespace, &name)?;
         let memory = object.look("metadata.annotations").get(LAST_APPLIED).and_then(Json::as_str);
-        // The real one means to complain of an object without memory, and says nothing.
+        // Upstream intends to report a missing annotation, but prints nothing.
         let Some(memory) = memory.and_then(|text| Json::parse(text.as_bytes()).ok()) else {
             continue;
         };
@@ -116,7 +116,7 @@ fn view(cx: &mut Cx<'_>, args: &Args, names: &[String]) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// Makes objects remember a manifest without applying it.
+/// Implements `apply set-last-applied`, which updates the annotation without applying the manifest.
 fn remember(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let (objects, mut failures) = load::load(cx, args)?;
     for loaded in &objects {
@@ -250,17 +250,17 @@ fn kind_words(loaded: &Loaded) -> String {
     format!("{}, Kind={}", group_version(loaded), loaded.kind.kind)
 }
 
-/// `apps/v1`, or `/v1` for the core group.
+/// Returns the group and version, such as `apps/v1`, or `/v1` for the core group.
 fn group_version(loaded: &Loaded) -> String {
     format!("{}/{}", loaded.kind.group, loaded.kind.version)
 }
 
-/// `deployments/web`
+/// Returns the resource and name, such as `deployments/web`.
 fn slashed(loaded: &Loaded) -> String {
     format!("{}/{}", loaded.kind.plural, loaded.name)
 }
 
-/// The object as it is remembered, and with that memory in its annotation.
+/// Returns the last-applied configuration for an object, and the object with that annotation added.
 pub(crate) fn remembered(object: &Json) -> (Json, Json) {
     let mut bare = object.clone();
     let annotations = bare.entry("metadata").entry("annotations");
@@ -275,12 +275,14 @@ pub(crate) fn remembered(object: &Json) -> (Json, Json) {
     (bare, full)
 }
 
-/// The patch that a kind's objects take: custom ones know no strategic merge.
+/// Returns the patch content type for an object. Custom resources don't support strategic merge
+/// patches.
 pub(crate) fn patch_type(loaded: &Loaded) -> &'static str {
     if custom::is_custom(loaded.kind) { MERGE } else { STRATEGIC }
 }
 
-/// What brings the live object to the manifest, and takes away what was applied before and is gone from it.
+/// Computes the three-way patch that updates the live object to the manifest and removes previously
+/// applied fields that the manifest no longer has.
 pub(crate) fn three_way(
     loaded: &Loaded,
     original: Json,
@@ -298,7 +300,7 @@ pub(crate) fn three_way(
     }
 }
 
-/// Creates an object as other commands do: under a manager's name.
+/// Creates an object with the given field manager.
 pub(crate) fn create(
     cx: &mut Cx<'_>,
     collection: &str,
@@ -314,7 +316,7 @@ pub(crate) fn create(
         collection,
         &[("fieldManager", manager), ("fieldValidation", validation), ("dryRun", dry_run.query())],
     );
-    // What was saved with `get -o yaml` can be made again.
+    // Allow re-creating an object that was saved with `get -o yaml`.
     let mut object = object.clone();
     if let Some(metadata) = object.get_mut("metadata") {
         metadata.remove("resourceVersion");
@@ -322,7 +324,7 @@ pub(crate) fn create(
     cx.request("POST", &path, Some((JSON, &object)), JSON)
 }
 
-/// Puts the last-applied annotation on an object where `--save-config` asks for it.
+/// Adds the last-applied annotation if `--save-config` is set.
 pub(crate) fn save_config(args: &Args, object: &mut Json) {
     if args.is("save-config") {
         *object = remembered(object).1;

@@ -36,7 +36,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
 }
 
-/// Verbs of resources that somebody has a use for.
+/// The known verbs for resource requests.
 pub(super) const VERBS: [&str; 16] = [
     "*",
     "approve",
@@ -130,7 +130,7 @@ fn can_i(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if allowed { Ok(Outcome::Done) } else { Err(Failure::Code(1)) }
 }
 
-/// Everything that one may do in the namespace.
+/// Implements `auth can-i --list`.
 fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let mut review = object([
         ("apiVersion", "authorization.k8s.io/v1".into()),
@@ -146,7 +146,7 @@ fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         text.push_str("Resources\tNon-Resource URLs\tResource Names\tVerbs\n");
     }
     let mut lines = crate::describe::rules(answer.list("status.resourceRules"));
-    // Of the URLs each has a line of its own.
+    // Each non-resource URL gets its own row.
     let mut urls = Vec::new();
     for rule in answer.list("status.nonResourceRules") {
         for url in rule.list("nonResourceURLs") {

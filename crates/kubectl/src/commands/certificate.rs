@@ -1,4 +1,4 @@
-//! `kubectl certificate`: approves or denies requests for certificates.
+//! `kubectl certificate`: approves or denies CertificateSigningRequests.
 
 use api::Json;
 
@@ -57,7 +57,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     get::end(cx, failures)
 }
 
-/// Adds the decision to a request, unless it is there.
+/// Adds the Approved or Denied condition to a request, unless it already has it.
 fn decide(cx: &mut Cx<'_>, args: &Args, path: &str, what: (&str, &str)) -> Result<Json> {
     let (condition, reason) = what;
     let mut request = cx.get(path)?;

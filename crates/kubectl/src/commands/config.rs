@@ -1,7 +1,7 @@
-//! `kubectl config`: the kubeconfig of the terminal.
+//! `kubectl config`: views and edits the terminal's kubeconfig.
 //!
 //! Known deviations:
-//! - There is one cluster; an entry for another one leads to it too.
+//! - There is only one cluster, and every cluster entry connects to it.
 
 use api::Json;
 
@@ -42,7 +42,7 @@ const FLAGS: &[Flag] = &[
     text("template"),
 ];
 
-/// Where kubectl says that its configuration is.
+/// The kubeconfig path that messages show.
 const FILE: &str = "~/.kube/config";
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
@@ -129,7 +129,7 @@ const USER_FIELDS: &[(&str, &str)] = &[
     ("client-key", "client-key"),
 ];
 
-/// Writes what flags give into an entry; whether it was there.
+/// Updates a kubeconfig entry from flags. Returns whether the entry already existed.
 fn change(
     cx: &mut Cx<'_>,
     args: &Args,
@@ -149,7 +149,7 @@ fn change(
     was_there
 }
 
-/// Puts the files of a user's certificate and key into the kubeconfig.
+/// Embeds a user's certificate and key files in the kubeconfig.
 fn embed(cx: &mut Cx<'_>, name: &str) -> Result<()> {
     for field in ["client-certificate", "client-key"] {
         let path =
@@ -238,7 +238,7 @@ fn rename(cx: &mut Cx<'_>, names: &[String]) -> Result<String> {
     Ok(format!("Context \"{old}\" renamed to \"{new}\".\n"))
 }
 
-/// `set` and `unset` of a path such as `contexts.NAME.namespace`.
+/// Implements `config set` and `config unset` for a path such as `contexts.NAME.namespace`.
 fn property(cx: &mut Cx<'_>, sub: &str, names: &[String]) -> Result<String> {
     let (path, value) = match names {
         [path, value] if sub == "set" => (path, Some(value)),
@@ -256,7 +256,7 @@ fn property(cx: &mut Cx<'_>, sub: &str, names: &[String]) -> Result<String> {
         }
         _ => return fail(format!("unable to parse path \"{path}\" at \"{first}\"")),
     };
-    // A name may have dots in it; the field behind it has none.
+    // An entry's name may contain dots, but the field after it can't.
     let (name, field) = match (cx.home.named(first, rest), rest.rsplit_once('.')) {
         (None, Some((name, field))) => (name, field),
         _ => (rest, ""),

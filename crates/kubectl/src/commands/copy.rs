@@ -1,6 +1,7 @@
-//! `kubectl cp`: files and folders into and out of a container, by the `tar` that is in it.
+//! `kubectl cp`: copies files to and from a container, using the container's `tar`.
 //!
-//! As with the real kubectl, links go in and do not come out: one could lead anywhere on this machine.
+//! As upstream, symlinks are copied in but not out, because one could point anywhere on the local
+//! machine.
 
 use shell::commands::archive::{self, Member};
 use shell::files::{Kind, Node, join};
@@ -58,7 +59,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
 }
 
-/// The pod and the path of a word that names both.
+/// Splits a `POD:PATH` argument. Returns `None` for a local path.
 fn remote(word: &str) -> Result<Option<(&str, &str)>> {
     let Some((pod, path)) = word.split_once(':') else { return Ok(None) };
     if path.is_empty() {
@@ -70,7 +71,7 @@ fn remote(word: &str) -> Result<Option<(&str, &str)>> {
     Ok(Some((pod, path)))
 }
 
-/// The files, links and empty folders at a path of the terminal, each named by what follows that path.
+/// Collects the files, symlinks and empty directories under a local path, named relative to it.
 fn local(cx: &mut Cx<'_>, path: &str) -> Vec<Member> {
     let Some(node) = cx.server.entry(path) else { return Vec::new() };
     let names = if node.is_dir() { cx.server.folder(path) } else { Vec::new() };
@@ -94,7 +95,7 @@ fn place(cx: &mut Cx<'_>, args: &Args, pod: &str) -> Result<To> {
         None => pod,
     };
     let pod = exec::pod(cx, pod)?;
-    // Here it is the server that refuses.
+    // For this command, an unknown container is reported as a server error.
     let container = logs::chosen(cx, &pod, args.text("container"), false)
         .map_err(|failure| Failure::status(400, "BadRequest", &failure.message()))?;
     let text = |path: &str| pod.text(path).to_string();
@@ -107,14 +108,15 @@ fn place(cx: &mut Cx<'_>, args: &Args, pod: &str) -> Result<To> {
     })
 }
 
-/// What the stream is there for.
+/// The current phase of a copy.
 #[derive(Clone, Debug)]
 enum What {
-    /// Whether the path is a folder, into which the files go then.
+    /// Testing whether the remote path is a directory to copy into.
     Asks { to: Box<To>, files: Vec<Member>, name: String, path: String },
-    /// The files on their way in.
+    /// Uploading files to the container.
     Brings,
-    /// The files on their way out: what their names begin with, where they go, and what is said at the first link.
+    /// Downloading files: the prefix to strip from their names, the local destination, and the hint
+    /// to print at the first symlink.
     Takes { prefix: String, file: String, advice: String },
 }
 
@@ -131,7 +133,7 @@ impl Follow for Copying {
             let path = match step {
                 Ok(None) => return Ok(Pause::Events),
                 Ok(Some(0)) => format!("{}/{name}", path.trim_end_matches('/')),
-                // Without a `test` there, it is taken for a file.
+                // If the container has no `test`, assume that the path is a file.
                 _ => path.trim_end_matches('/').to_string(),
             };
             self.stream = bring(cx, to, files, &path)?;
@@ -162,7 +164,7 @@ impl Follow for Copying {
     }
 }
 
-/// Sends files to a path in the container.
+/// Uploads files to a path in the container.
 fn bring(cx: &mut Cx<'_>, to: &To, files: &[Member], path: &str) -> Result<Stream> {
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     let member = |Member { name: rest, node }: &Member| {
@@ -181,7 +183,7 @@ fn bring(cx: &mut Cx<'_>, to: &To, files: &[Member], path: &str) -> Result<Strea
     Stream::open(cx, &To { input, ..to.clone() }, &command)
 }
 
-/// Writes what came to a path of the terminal.
+/// Extracts a downloaded archive to a local path.
 fn unpack(cx: &mut Cx<'_>, archive: &[u8], prefix: &str, to: &str, mut advice: &str) -> Result<()> {
     for Member { name, node } in archive::members(archive).0 {
         let Some(rest) = name.strip_prefix(prefix) else {

@@ -1,7 +1,8 @@
-//! `kubectl create`: from manifests, and a generator for each common kind.
+//! `kubectl create`, from manifests or with a generator for each common kind.
 //!
 //! Known deviations:
-//! - No `create token`'s bound objects; `--from-file` and `--from-env-file` read what the host gives as files.
+//! - `create token` doesn't support bound objects.
+//! - `--from-file` and `--from-env-file` read the terminal's simulated files.
 
 pub(super) mod config;
 mod policy;
@@ -172,7 +173,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// Creates an object that a generator made, in the namespace of the command.
+/// Creates a generated object in the command's namespace.
 pub(crate) fn submit(
     cx: &mut Cx<'_>,
     args: &Args,
@@ -195,7 +196,7 @@ pub(crate) fn submit(
     apply::create(cx, &collection, &made, manager, dry_run, validation)
 }
 
-/// An object with nothing but a name.
+/// Builds an object that has only a kind and a name.
 pub(crate) fn plain(api_version: &str, kind: &str, name: &str) -> Json {
     object([
         ("apiVersion", api_version.into()),
@@ -204,7 +205,7 @@ pub(crate) fn plain(api_version: &str, kind: &str, name: &str) -> Json {
     ])
 }
 
-/// `KEY=VALUE`
+/// Parses a `KEY=VALUE` flag value.
 pub(crate) fn pair<'a>(text: &'a str, flag: &str) -> Result<(&'a str, &'a str)> {
     match text.split_once('=') {
         Some((key, value)) if !key.is_empty() => Ok((key, value)),

@@ -1,4 +1,4 @@
-//! `kubectl debug`: a container to look around, in a running pod, in a copy of it, or on a node.
+//! `kubectl debug`: starts a debug container in a running Pod, in a copy of a Pod, or on a node.
 
 use api::Json;
 use base::Rng;
@@ -86,7 +86,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Follow(Box::new(Attached::new(to, false, false))))
 }
 
-/// The name of a container: as given, or `debugger-` with five letters.
+/// Returns the debug container's name: the one given, or `debugger-` with five random characters.
 fn name_of(cx: &mut Cx<'_>, args: &Args) -> String {
     if let Some(name) = args.text("container") {
         return name.into();
@@ -98,10 +98,10 @@ fn name_of(cx: &mut Cx<'_>, args: &Args) -> String {
     name
 }
 
-/// The profile of those who name none.
+/// The default debugging profile.
 const PROFILE: &str = "general";
 
-/// What a profile lets a container do: the fields of its security context. A whole node takes less.
+/// Returns the `securityContext` fields of a debugging profile. Node debugging needs fewer of them.
 fn profile(name: &str, on_node: bool) -> Result<Option<Json>> {
     let added = |names: &[&str]| {
         let names = texts(names.iter().copied());
@@ -123,7 +123,7 @@ fn profile(name: &str, on_node: bool) -> Result<Option<Json>> {
     })
 }
 
-/// Gives a container what `--profile` and the file of `--custom` say.
+/// Applies `--profile` and the `--custom` file to a container.
 fn profiled(cx: &mut Cx<'_>, args: &Args, made: &mut Json, on_node: bool) -> Result<()> {
     if let Some(context) = profile(args.text("profile").unwrap_or(PROFILE), on_node)? {
         made.set("securityContext", context);
@@ -251,7 +251,7 @@ fn in_copy(cx: &mut Cx<'_>, args: &Args, pod: Json) -> Result<(String, String, S
             .for_each(|items| items.push(made.clone()));
         debugger = Some(new);
     }
-    // A copy with other images alone keeps to itself.
+    // A copy that only changes images doesn't share its process namespace.
     if debugger.is_some() || args.has("share-processes") {
         spec.set("shareProcessNamespace", args.on("share-processes", true));
     }

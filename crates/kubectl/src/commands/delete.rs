@@ -1,7 +1,7 @@
-//! `kubectl delete`: deletes, and waits until what was deleted is gone.
+//! `kubectl delete`: deletes objects and waits until they are gone.
 //!
 //! Known deviations:
-//! - Whether an object is gone is asked every half second instead of watched.
+//! - It polls every half second instead of watching.
 
 use api::Json;
 use base::{Duration, Instant};
@@ -43,7 +43,7 @@ const FLAGS: &[Flag] = &[
     switch("interactive").short('i'),
 ];
 
-/// One object that is to go.
+/// An object to delete.
 #[derive(Clone, Debug)]
 struct DeleteTarget {
     kind: Kind,
@@ -111,7 +111,7 @@ fn ignores_missing(args: &Args) -> bool {
     args.on("ignore-not-found", args.is("all") || args.has("selector"))
 }
 
-/// What commands say that are told no object.
+/// The error for a command that names no objects.
 pub(super) const NOTHING_NAMED: &str = "You must provide one or more resources by argument or filename.\n\
     Example resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   \
     '<resource> <name>'\n   '<resource>'";
@@ -188,7 +188,7 @@ fn options(args: &Args) -> Result<Json> {
         grace = Some(1);
     }
     if grace == Some(0) && !args.is("force") {
-        // Without --force the server is asked for the shortest orderly end.
+        // Without --force, a grace period of 0 becomes 1 second, the shortest graceful deletion.
         grace = Some(1);
     }
     if args.is("force") && grace.is_none() {
@@ -209,7 +209,7 @@ fn said(item: &DeleteTarget, is_forced: bool, dry_run: DryRun, name_only: bool) 
     format!("{}\n", dry_run.note(&deleted(item.kind, &item.namespace, &item.name, verb)))
 }
 
-/// `pod "web" deleted from default namespace`
+/// Formats a result such as `pod "web" deleted from default namespace`.
 pub(super) fn deleted(kind: Kind, namespace: &str, name: &str, verb: &str) -> String {
     let place =
         if namespace.is_empty() { String::new() } else { format!(" from {namespace} namespace") };
@@ -218,7 +218,7 @@ pub(super) fn deleted(kind: Kind, namespace: &str, name: &str, verb: &str) -> St
 
 const LOOK_AGAIN: Duration = Duration::millis(500);
 
-/// Waits for objects to go, the last of the list first.
+/// Waits for objects to be deleted, starting from the end of the list.
 #[derive(Clone, Debug)]
 struct Waiting {
     left: Vec<DeleteTarget>,

@@ -59,10 +59,10 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     get::end(cx, failures)
 }
 
-/// How many objects the beginning of a name stands for at most.
+/// The maximum number of objects that a name prefix can match.
 const PREFIX_MAX: usize = 100;
 
-/// The objects of a target; a name that is not there is taken as the beginning of names.
+/// Fetches a target's objects. A name that doesn't exist is treated as a prefix.
 fn of_target(cx: &mut Cx<'_>, args: &Args, target: &Target) -> Result<Vec<api::Json>> {
     let namespace =
         if args.is("all-namespaces") { Default::default() } else { cx.place.namespace.clone() };

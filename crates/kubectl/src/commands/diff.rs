@@ -1,7 +1,7 @@
-//! `kubectl diff`: what applying a manifest would change.
+//! `kubectl diff`: shows what applying a manifest would change.
 //!
 //! Known deviations:
-//! - The difference is our own unified diff of the two YAML texts; texts of more than 4,000 lines are not compared.
+//! - It uses a built-in unified diff, limited to 4,000 lines of YAML per object.
 
 use api::Json;
 use shell::tools::unified;
@@ -73,7 +73,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if differs { Err(Failure::Code(1)) } else { Ok(Outcome::Done) }
 }
 
-/// What the server would make of the object.
+/// Returns the object that would result from applying the manifest.
 fn merged(cx: &mut Cx<'_>, args: &Args, loaded: &Loaded, live: Option<&Json>) -> Result<Json> {
     if args.is("server-side") {
         let force = if args.is("force-conflicts") { "true" } else { "false" };

@@ -47,7 +47,7 @@ pub(crate) const INFO: Command = Command {
 
 const NO_FLAGS: &[Flag] = &[];
 
-/// The group versions that clients prefer, in the order of discovery; the core group first.
+/// Returns the preferred version of each API group in discovery order, the core group first.
 fn preferred(cx: &mut Cx<'_>) -> Result<Vec<String>> {
     let groups = cx.get("/apis")?;
     let mut all = vec!["v1".to_string()];

@@ -1,8 +1,7 @@
-//! `kubectl drain`: cordons a node and evicts its pods.
+//! `kubectl drain`: cordons a node and evicts its Pods.
 //!
 //! Known deviations:
-//! - `--disable-eviction` deletes as upstream does; `--chunk-size` and `--skip-wait-for-delete-timeout` are accepted
-//!   and have no effect.
+//! - `--chunk-size` and `--skip-wait-for-delete-timeout` are accepted but ignored.
 
 use api::Json;
 use base::{Duration, Instant};
@@ -43,13 +42,13 @@ const LOCAL: &str =
     "cannot delete Pods with local storage (use --delete-emptydir-data to override)";
 const ALONE: &str = "cannot delete Pods that declare no controller (use --force to override)";
 
-/// A pod that is to leave.
+/// A Pod to evict.
 #[derive(Clone, Debug)]
 struct Leaving {
     namespace: String,
     name: String,
     uid: String,
-    /// Whether its eviction is granted.
+    /// Whether the API server has accepted the eviction.
     granted: bool,
 }
 
@@ -98,7 +97,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     })))
 }
 
-/// The pods of a node that a drain moves, or why it may not.
+/// Returns the Pods to evict from a node, or the reasons that it can't be drained.
 fn pods(
     cx: &mut Cx<'_>,
     args: &Args,
@@ -166,19 +165,19 @@ fn pods(
 const LOOK_AGAIN: Duration = Duration::secs(1);
 const RETRY: Duration = Duration::secs(5);
 
-/// Nodes that are being emptied, the last of the list first.
+/// Drains nodes one at a time, starting from the end of the list.
 #[derive(Clone, Debug)]
 struct Draining {
     queue: Vec<(String, Vec<Leaving>)>,
     options: Json,
     deletes: bool,
     timeout: Option<Duration>,
-    /// When the time for the node in work is over.
+    /// When the current node's `--timeout` expires.
     deadline: Option<Instant>,
     retry_at: Option<Instant>,
-    /// Why pods of the node in work stay.
+    /// The errors for the current node's remaining Pods.
     whys: Vec<String>,
-    /// Nodes that were not emptied, and why.
+    /// The nodes that couldn't be drained, with their errors.
     pending: Vec<(String, Vec<String>)>,
 }
 
@@ -222,7 +221,7 @@ impl Draining {
         format!("global timeout reached: {span}")
     }
 
-    /// Pods whose eviction was granted and that are still there.
+    /// Checks on evicted Pods and returns the Pods that still exist.
     fn leave(&mut self, cx: &mut Cx<'_>, pods: Vec<Leaving>) -> Result<Vec<Leaving>> {
         let mut left = Vec::new();
         for pod in pods {
@@ -242,7 +241,8 @@ impl Draining {
         Ok(left)
     }
 
-    /// Asks for the evictions that are not granted yet. Pods for which the time is over are left where they are.
+    /// Requests the evictions that haven't been accepted yet. Gives up on Pods once the timeout
+    /// expires.
     fn evict(&mut self, cx: &mut Cx<'_>, pods: &mut Vec<Leaving>) -> Result<()> {
         if self.retry_at.is_some_and(|at| cx.now < at) {
             return Ok(());
@@ -304,7 +304,7 @@ impl Draining {
     }
 }
 
-/// What is said of a node when it could not be emptied.
+/// Formats the error for a node that couldn't be drained.
 fn undrained(node: &str, whys: &[String]) -> String {
     let why = match whys {
         [one] => one.clone(),
@@ -313,7 +313,7 @@ fn undrained(node: &str, whys: &[String]) -> String {
     format!("error: unable to drain node \"{node}\" due to error: {why}, continuing command...\n")
 }
 
-/// What is said at the end, when nodes are left.
+/// Builds the final error that lists the nodes still to be drained.
 fn still_pending(pending: &[(String, Vec<String>)]) -> Failure {
     let mut text = "There are pending nodes to be drained:\n".to_string();
     for (node, _) in pending {

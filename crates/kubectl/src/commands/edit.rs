@@ -1,4 +1,4 @@
-//! `kubectl edit`: opens objects in the editor of the page, where they are applied.
+//! `kubectl edit`: opens objects in the browser's YAML editor, from which the user applies them.
 
 use super::{Command, Outcome};
 use crate::cx::Cx;
@@ -39,7 +39,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     cx.tell(&format!(
         "{name} is open in the editor of this page; apply it there to keep a change.\n"
     ));
-    // It is no file of the terminal, and has no name.
+    // The document isn't a file in the terminal, so it has no name.
     cx.out.edit = Some((String::new(), texts.join("---\n")));
     Ok(Outcome::Done)
 }

@@ -114,7 +114,7 @@ fn row(cx: &Cx<'_>, event: &Json, all: bool, out: &mut String) {
     );
 }
 
-/// `events -w`
+/// A running `kubectl events --watch`.
 #[derive(Clone, Debug)]
 struct Watching {
     watch: Watch,

@@ -56,7 +56,7 @@ fn exec(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     follow(cx, &to, &command)
 }
 
-/// The first object of a manifest, as `TYPE/NAME`.
+/// Returns the first object of the `-f` manifest as `TYPE/NAME`.
 fn named_by_file(cx: &mut Cx<'_>, args: &Args) -> Result<String> {
     let (objects, failures) = load::load(cx, args)?;
     match (objects.first(), failures.into_iter().next()) {
@@ -82,7 +82,7 @@ fn follow(cx: &mut Cx<'_>, to: &To, command: &[String]) -> Result<Outcome> {
     Ok(Outcome::Follow(Box::new(Running { stream, executes: !command.is_empty() })))
 }
 
-/// The container that a command line means.
+/// Resolves the Pod and container that the command line refers to.
 fn to(cx: &mut Cx<'_>, args: &Args, word: &str, what: &str) -> Result<To> {
     let pod = pod(cx, word)?;
     let phase = pod.text("status.phase");
@@ -91,7 +91,7 @@ fn to(cx: &mut Cx<'_>, args: &Args, word: &str, what: &str) -> Result<To> {
             "cannot {what} a container in a completed pod; current phase is {phase}"
         ));
     }
-    // Here it is the server that refuses.
+    // For this command, an unknown container is reported as a server error.
     let container = logs::chosen(cx, &pod, args.text("container"), args.is("quiet"))
         .map_err(|failure| Failure::status(400, "BadRequest", &failure.message()))?;
     let input = Input::of(args.is("stdin"), args.stdin.as_ref());
@@ -112,7 +112,7 @@ fn to(cx: &mut Cx<'_>, args: &Args, word: &str, what: &str) -> Result<To> {
     })
 }
 
-/// The pod that a word names, or the first of those that an object selects.
+/// Returns the named Pod, or the first Pod that the named workload or Service selects.
 pub(super) fn pod(cx: &mut Cx<'_>, word: &str) -> Result<Json> {
     let namespace = cx.place.namespace.clone();
     if !word.contains('/') {
@@ -133,7 +133,7 @@ pub(super) fn pod(cx: &mut Cx<'_>, word: &str) -> Result<Json> {
     }
 }
 
-/// A command that runs in a container, or a container that is attached to.
+/// A running `exec` or `attach`.
 #[derive(Clone, Debug)]
 struct Running {
     stream: Stream,

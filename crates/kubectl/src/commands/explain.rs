@@ -1,7 +1,7 @@
 //! `kubectl explain`.
 //!
 //! Known deviations:
-//! - What kinds and fields are for is told in words of our own.
+//! - The descriptions of kinds and fields are Orrery's, not upstream's.
 
 use std::fmt::Write as _;
 
@@ -27,11 +27,11 @@ pub(crate) const COMMAND: Command = Command {
 
 const FLAGS: &[Flag] = &[switch("recursive"), text("api-version"), text("output").short('o')];
 
-/// The type of a field: one of ours, or what a definition says.
+/// A field's type, from a built-in schema or a CRD.
 #[derive(Clone)]
 enum Type {
     Own(Ty),
-    /// A schema of OpenAPI.
+    /// An OpenAPI schema from a CRD.
     Custom(Json),
 }
 
@@ -39,18 +39,19 @@ struct Field {
     name: String,
     ty: Type,
     required: bool,
-    /// What it is for.
+    /// The field's description.
     text: String,
 }
 
-/// The row of a field or a kind among the texts on them; one of a struct's own comes first.
+/// Looks up a description in `fields.txt`. An entry for `schema.name` wins over one for `name`
+/// alone.
 fn text_of(schema: &str, name: &str) -> String {
     let rows = || assets::text("fields.txt").lines().filter_map(|line| line.split_once(": "));
     let own = rows().find(|(of, _)| of.split_once('.') == Some((schema, name)));
     own.or_else(|| rows().find(|(of, _)| *of == name)).map_or("", |(_, text)| text).into()
 }
 
-/// A text in lines that begin with four spaces and end before the 80th column.
+/// Wraps text to fewer than 80 columns, indented by four spaces.
 fn wrapped(text: &str) -> String {
     let mut lines = vec![String::new()];
     for word in text.split_whitespace() {
@@ -73,7 +74,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     };
     let mut parts = word.split('.');
     let found = resource::kind_of(cx, parts.next().unwrap_or(""));
-    // Of all commands this one says it bare.
+    // Unlike other commands, `explain` prints this error without a prefix.
     let mut kind = found.map_err(|failure| Failure::Raw(failure.message()))?;
     if let Some(version) = args.text("api-version") {
         let Some(found) = custom::of_object(cx, version, kind.kind) else {
@@ -121,7 +122,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// The deepest level that `--recursive` shows.
+/// The maximum depth that `--recursive` shows.
 const DEPTH_MAX: usize = 24;
 
 fn list(fields_of: &[Field], recursive: bool, above: &mut Vec<String>, out: &mut String) {
@@ -145,7 +146,7 @@ fn list(fields_of: &[Field], recursive: bool, above: &mut Vec<String>, out: &mut
     }
 }
 
-/// The fields within a type, by name; those of a whole object begin with its version and kind.
+/// Returns a type's fields, sorted by name. A top-level object also gets `apiVersion` and `kind`.
 fn fields(ty: &Type, is_root: bool) -> Vec<Field> {
     let schema = match ty {
         Type::Own(ty) => inner(ty),
@@ -194,13 +195,13 @@ fn fields(ty: &Type, is_root: bool) -> Vec<Field> {
     all
 }
 
-/// The schema of a list's items or a map's values, else the schema itself.
+/// Returns the schema of a list's items or a map's values, or else the schema itself.
 fn within(schema: &Json) -> &Json {
     let inner = schema.get("items").or(schema.get("additionalProperties"));
     inner.filter(|inner| inner.is_object()).map_or(schema, within)
 }
 
-/// The type as `explain` names it.
+/// Returns a type's name as `explain` prints it.
 fn word_of(ty: &Type) -> String {
     let ty = match ty {
         Type::Own(ty) => ty,

@@ -152,7 +152,7 @@ fn selector(args: &Args, kind: &str, from: &Json) -> Result<Json> {
     }
 }
 
-/// `a=b,c=d`
+/// Parses `a=b,c=d` into a JSON object.
 pub(super) fn pairs(text: &str) -> Result<Json> {
     let mut pairs = Json::object();
     for part in text.split(',').filter(|part| !part.is_empty()) {

@@ -1,4 +1,5 @@
-//! `kubectl port-forward` and `kubectl proxy`: ports of this terminal that lead into the cluster, for `curl`.
+//! `kubectl port-forward` and `kubectl proxy`. The terminal's `curl` can connect to the local ports
+//! that they open.
 
 use api::Json;
 use base::Duration;
@@ -57,9 +58,9 @@ fn forward(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let (local, remote) = text.split_once(':').unwrap_or((text, text));
         let (own, remote) = numbers(remote, &pod, service.as_ref())?;
         let local = match local {
-            // Any port that is free.
+            // Pick any free port.
             "" | "0" => (30_001..).find(|port| !is_taken(cx, *port)).unwrap_or(0),
-            // A name alone is the port that it stands for.
+            // A port name without a local port uses the same number locally.
             local if local == text => own,
             local => parsed("local", local)?,
         };
@@ -79,7 +80,8 @@ fn forward(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Follow(Box::new(Holding { held, pod: Some(to) })))
 }
 
-/// The port that a number or name means, and the one of the pod behind it: a Service leads its own ports to others.
+/// Resolves a port number or name. Returns that port and the Pod's port, which for a Service is the
+/// `targetPort`.
 fn numbers(text: &str, pod: &Json, service: Option<&Json>) -> Result<(u16, u16)> {
     let named = |name: &str| {
         let mut ports = pod.list("spec.containers").iter().flat_map(|one| one.list("ports"));
@@ -115,7 +117,7 @@ fn numbers(text: &str, pod: &Json, service: Option<&Json>) -> Result<(u16, u16)>
     }
 }
 
-/// A port by its number, in the words of Go where it is none.
+/// Parses a port number, with Go's error message if it is invalid.
 fn parsed(which: &str, text: &str) -> Result<u16> {
     text.parse().or_else(|_| {
         let digits = text.bytes().all(|byte| byte.is_ascii_digit()) && !text.is_empty();
@@ -150,10 +152,10 @@ fn release(cx: &mut Cx<'_>, held: &[(u16, u32)]) {
 
 const LOOK_AGAIN: Duration = Duration::secs(1);
 
-/// Ports that are open until Ctrl-C.
+/// Keeps local ports open until Ctrl-C.
 #[derive(Clone, Debug)]
 struct Holding {
-    /// The ports, and how many connections of each were told.
+    /// Each port, with the number of connections already reported.
     held: Vec<(u16, u32)>,
     pod: Option<String>,
 }

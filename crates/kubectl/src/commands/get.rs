@@ -1,8 +1,8 @@
-//! `kubectl get`: one or many resources, as a table or as documents.
+//! `kubectl get`: prints objects as a table or in an `-o` format.
 //!
 //! Known deviations:
-//! - `--raw`, `--chunk-size` other than the default, and `--subresource` are partial: only `--raw`
-//!   of a GET and the subresources `status` and `scale` are answered.
+//! - `--raw` only sends GET requests, `--subresource` only supports `status` and `scale`, and a
+//!   custom `--chunk-size` is only partly supported.
 
 use api::Json;
 
@@ -82,7 +82,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
 }
 
-/// `get -f`: the objects that a manifest names.
+/// Implements `get -f`, which gets the objects that a manifest names.
 fn of_files(cx: &mut Cx<'_>, args: &Args, format: &Format) -> Result<Outcome> {
     let (loaded, failures) = crate::load::load(cx, args)?;
     let named = loaded
@@ -112,7 +112,7 @@ fn check(args: &Args, targets: &[Target]) -> Result<()> {
     Ok(())
 }
 
-/// The namespace of a kind's requests: empty for all of them.
+/// Returns the namespace to query, or an empty string for all namespaces.
 fn scope(cx: &Cx<'_>, args: &Args) -> String {
     if args.is("all-namespaces") { String::new() } else { cx.place.namespace.to_string() }
 }
@@ -150,7 +150,7 @@ fn options(args: &Args, wide: bool) -> Options {
     }
 }
 
-/// All pages of a list; each is given to `page` as it comes.
+/// Fetches a list page by page, calling `page` for each.
 fn pages(
     cx: &mut Cx<'_>,
     kind: Kind,
@@ -198,7 +198,7 @@ fn tables(cx: &mut Cx<'_>, args: &Args, targets: &[Target], wide: bool) -> Resul
         for target in group {
             let is_list = target.name.is_none();
             let sorted = args.has("sort-by");
-            // Objects asked for by name share their columns.
+            // Objects requested by name are aligned in one table.
             let gathered = sorted || group.len() > 1;
             let mut path = path_of(cx, args, target);
             if sorted {
@@ -265,7 +265,7 @@ pub(crate) fn say_empty(cx: &mut Cx<'_>, in_namespace: bool) {
     cx.tell(&text);
 }
 
-/// Prints failures; the command then ends with code 1.
+/// Prints the errors. If there are any, the command exits with code 1.
 pub(crate) fn end(cx: &mut Cx<'_>, failures: Vec<Failure>) -> Result<Outcome> {
     if failures.is_empty() {
         return Ok(Outcome::Done);
@@ -322,7 +322,7 @@ fn documents(cx: &mut Cx<'_>, args: &Args, targets: &[Target], format: &Format) 
     end(cx, failures)
 }
 
-/// Prints whole objects.
+/// Prints full objects in an `-o` format.
 pub(crate) fn print(
     cx: &mut Cx<'_>,
     args: &Args,
@@ -357,7 +357,7 @@ fn watch(cx: &mut Cx<'_>, args: &Args, targets: &[Target], format: Format) -> Re
     let name = all.name.take();
     let mut path = path_of(cx, args, &all);
     if let Some(name) = &name {
-        // The object has to be there; then it is watched by its name.
+        // Check that the object exists, then watch it by name.
         cx.object(&target.kind, &cx.place.namespace.clone(), name)?;
         let field = format!("metadata.name={name}");
         path = resource::with_query(
@@ -392,7 +392,7 @@ fn watch(cx: &mut Cx<'_>, args: &Args, targets: &[Target], format: Format) -> Re
     Ok(Outcome::Follow(Box::new(follow)))
 }
 
-/// `get -w`
+/// A running `kubectl get --watch`.
 #[derive(Clone, Debug)]
 struct Watching {
     watch: Option<Watch>,

@@ -1,4 +1,4 @@
-//! The objects that a command changes: those that the server has, or with `--local` those of its files.
+//! Loads the objects that a command modifies, from the server or, with `--local`, from files.
 
 use api::Json;
 
@@ -9,14 +9,15 @@ use crate::load;
 use crate::look::Look;
 use crate::resource::{self, Kind};
 
-/// An object before it is changed.
+/// An object to modify, in its current state.
 pub(super) struct Held {
     pub kind: Kind,
     pub path: String,
     pub object: Json,
 }
 
-/// Those that the words, the selector or the files of a command line name, and why others are missing.
+/// Loads the objects selected by arguments, a selector or files. Also returns the errors for those
+/// that are missing.
 pub(super) fn held(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Held>, Vec<Failure>)> {
     if args.is("all") && args.has("selector") {
         return fail("cannot set --all and --selector at the same time");

@@ -1,4 +1,4 @@
-//! `help`, `version`, and what `--help` prints, in short words of our own.
+//! `help`, `version`, `completion` and `--help`. The help texts are shorter than upstream's.
 
 use std::fmt::Write as _;
 
@@ -36,7 +36,7 @@ fn help(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
 }
 
-/// What the bare word `help` prints.
+/// Prints the terminal's `help`.
 pub(crate) fn terminal(cx: &mut Cx<'_>) -> Result<Outcome> {
     cx.say(
         "This terminal speaks kubectl to the cluster on this page, and a little more:\n\n\
@@ -48,7 +48,7 @@ pub(crate) fn terminal(cx: &mut Cx<'_>) -> Result<Outcome> {
     overview(cx)
 }
 
-/// The list of commands.
+/// Prints the list of kubectl commands.
 pub(crate) fn overview(cx: &mut Cx<'_>) -> Result<Outcome> {
     let mut text = String::from("kubectl controls the Kubernetes cluster manager.\n\nCommands:\n");
     for command in COMMANDS {
@@ -60,7 +60,7 @@ pub(crate) fn overview(cx: &mut Cx<'_>) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// What one command's `--help` prints.
+/// Prints a command's `--help`.
 pub(crate) fn of(cx: &mut Cx<'_>, command: &Command) -> Result<Outcome> {
     let mut text = format!("{}.\n\nUsage:\n", command.brief);
     for line in command.usage.lines() {
@@ -88,7 +88,7 @@ fn line(flag: &Flag, out: &mut String) {
     let _ = writeln!(out, "  {short}--{}{value}", flag.long);
 }
 
-/// What shells read to complete commands; this terminal does so by itself.
+/// `kubectl completion`. It prints nothing, because the terminal has built-in tab completion.
 pub(crate) const COMPLETION: Command = Command {
     name: "completion",
     brief: "Output shell completion code (Tab completes here by itself)",
@@ -109,7 +109,7 @@ fn completion(_: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
 }
 
-/// The version this client is modelled on.
+/// The kubectl version that this crate simulates.
 const CLIENT: &str = "v1.36.2";
 const KUSTOMIZE: &str = "v5.8.1";
 

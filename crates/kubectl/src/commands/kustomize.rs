@@ -1,4 +1,4 @@
-//! `kubectl kustomize`: prints what a kustomization stands for.
+//! `kubectl kustomize`: builds a kustomization and prints its objects.
 
 use super::{Command, Outcome};
 use crate::cx::Cx;
@@ -15,7 +15,7 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    // The program of its own says `kustomize build DIR`.
+    // Also accept the standalone tool's form, `kustomize build DIR`.
     let folder = match args.words.as_slice() {
         [] => ".",
         [build] if build == "build" && cx.server.folder(build).is_empty() => ".",

@@ -44,12 +44,12 @@ const FLAGS: &[Flag] = &[
     optional("dry-run", "unchanged"),
 ];
 
-/// In what the two commands differ.
+/// The terms in which `label` and `annotate` differ.
 struct Words {
     command: &'static str,
-    /// `label`
+    /// The singular noun for messages, such as `label`.
     one: &'static str,
-    /// The field of the metadata.
+    /// The field under `metadata`.
     field: &'static str,
     set: &'static str,
     removed: &'static str,
@@ -130,7 +130,7 @@ fn one(
         match change.split_once('=') {
             Some((key, value)) => {
                 let old = now.get(key).and_then(Json::as_str);
-                // Why a revision came can always be said anew.
+                // The change-cause annotation can be overwritten without --overwrite.
                 let free = args.is("overwrite") || key == "kubernetes.io/change-cause";
                 if let Some(old) = old.filter(|old| *old != value && !free) {
                     taken.push(format!("'{key}' already has a value ({old})"));

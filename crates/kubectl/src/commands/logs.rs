@@ -1,7 +1,8 @@
 //! `kubectl logs`.
 //!
 //! Known deviations:
-//! - `-f` asks again every half second by the time of the last line, and ends with the container.
+//! - `-f` polls every half second from the last line's timestamp, and stops when the container
+//!   exits.
 
 use api::Json;
 use base::Duration;
@@ -72,7 +73,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let options = Options {
         previous: args.is("previous"),
         timestamps: args.is("timestamps"),
-        // Lines of several pods are told apart, unless that is switched off.
+        // With --all-pods, lines are prefixed by default.
         prefix: args.on("prefix", args.is("all-pods")),
         tail,
         since: args.duration("since")?.map(|span| span.as_secs().max(1)),
@@ -97,7 +98,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// Refuses what does not fit together, before anything is asked.
+/// Rejects conflicting flags before any request is sent.
 fn checked(args: &Args) -> Result<()> {
     if args.words.len() > 2 {
         return usage("logs", USAGE);
@@ -119,7 +120,7 @@ fn checked(args: &Args) -> Result<()> {
     }
 }
 
-/// The pods that are asked for.
+/// Returns the Pods whose logs are requested.
 fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Json>> {
     let namespace = cx.place.namespace.clone();
     let kind = resource::known("pods");
@@ -165,7 +166,8 @@ fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Json>> {
     Ok(pods)
 }
 
-/// The pods that an object selects, those first that are running, ready and old. `what` is what one would do with them.
+/// Returns the Pods that an object selects, with running, ready and older Pods first. `what` names
+/// the action for error messages.
 pub(crate) fn pods_of(
     cx: &mut Cx<'_>,
     target: &Target,
@@ -197,7 +199,7 @@ pub(crate) fn pods_of(
     Ok(pods)
 }
 
-/// The label selector of a workload or Service as text.
+/// Returns the label selector of a workload or Service as a string.
 pub(crate) fn selector_of(object: &Json) -> String {
     let selector = object.look("spec.selector");
     if selector.fields().iter().all(|(_, value)| value.as_str().is_some()) {
@@ -210,7 +212,7 @@ pub(crate) fn selector_of(object: &Json) -> String {
     crate::describe::selector(selector)
 }
 
-/// The containers whose logs are asked for.
+/// Returns the containers whose logs are requested.
 fn containers(cx: &mut Cx<'_>, args: &Args, pod: &Json) -> Result<Vec<String>> {
     let names = |path: &str| -> Vec<String> {
         pod.list(path).iter().map(|c| c.text("name").to_string()).collect()
@@ -224,7 +226,7 @@ fn containers(cx: &mut Cx<'_>, args: &Args, pod: &Json) -> Result<Vec<String>> {
     Ok(vec![chosen(cx, pod, given, false)?])
 }
 
-/// The container of a pod that is named, or the one that commands use by default, which is said.
+/// Returns the named container, or the default container with a notice that it was chosen.
 pub(crate) fn chosen(
     cx: &mut Cx<'_>,
     pod: &Json,
@@ -256,7 +258,7 @@ pub(crate) fn chosen(
     Ok(chosen)
 }
 
-/// What a pod says of one of its containers.
+/// Returns a container's entry in the Pod's status.
 pub(crate) fn status_of(pod: &Json, container: &str) -> Json {
     let lists = ["containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"];
     let mut all = lists.iter().flat_map(|list| pod.look("status").list(list));
@@ -265,7 +267,7 @@ pub(crate) fn status_of(pod: &Json, container: &str) -> Json {
 
 const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 
-/// The container that commands use where none is named.
+/// Returns the container to use when none is named.
 pub(crate) fn default_container(pod: &Json) -> String {
     let annotated = pod.look("metadata.annotations").get(DEFAULT_CONTAINER).and_then(Json::as_str);
     let first = pod.list("spec.containers").first().map_or("", |c| c.text("name"));
@@ -283,15 +285,15 @@ struct Options {
     limit_bytes: String,
 }
 
-/// The log of one container.
+/// The read position in one container's log.
 #[derive(Clone, Debug)]
 struct Stream {
     pod: String,
     namespace: String,
     container: String,
-    /// The time of the last line that was shown.
+    /// The timestamp of the last line printed.
     last: String,
-    /// How many lines of that time were shown.
+    /// The number of lines already printed with that timestamp.
     shown: usize,
     is_over: bool,
 }
@@ -327,7 +329,7 @@ impl Stream {
         }
     }
 
-    /// What came since the last call.
+    /// Returns the log lines added since the last call.
     fn more(&mut self, cx: &mut Cx<'_>, options: &Options, is_first: bool) -> Result<String> {
         let since = if is_first { options.since_time.clone() } else { seconds_of(&self.last) };
         let tail = if is_first { options.tail } else { -1 };
@@ -356,7 +358,7 @@ impl Stream {
         Ok(out)
     }
 
-    /// Whether the container runs, so that more may come.
+    /// Returns whether the container is running, so that its log may still grow.
     fn runs(&self, cx: &mut Cx<'_>) -> bool {
         let kind = resource::known("pods");
         let Ok(pod) = cx.object(&kind, &self.namespace, &self.pod) else { return false };
@@ -364,7 +366,7 @@ impl Stream {
     }
 }
 
-/// The whole second of a time with a fraction.
+/// Truncates a timestamp to whole seconds.
 fn seconds_of(time: &str) -> String {
     match time.split_once('.') {
         Some((whole, _)) => format!("{whole}Z"),
@@ -381,7 +383,7 @@ fn prefixed(text: &str, prefix: &str) -> String {
 
 const LOOK_AGAIN: Duration = Duration::millis(500);
 
-/// `logs -f`
+/// A running `kubectl logs -f`.
 #[derive(Clone, Debug)]
 struct Following {
     streams: Vec<Stream>,

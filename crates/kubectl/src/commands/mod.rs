@@ -1,4 +1,4 @@
-//! The commands: one file each.
+//! The command table and dispatch. Each command has its own module.
 
 pub(crate) mod apply;
 mod auth;
@@ -54,33 +54,33 @@ use crate::session::Call;
 pub(crate) use create::config::encoded;
 pub(crate) use network::reason;
 
-/// What a command did with its first step.
+/// The result of a command's first step.
 #[derive(Debug)]
 pub(crate) enum Outcome {
-    /// It is over.
+    /// The command has finished.
     Done,
-    /// It goes on.
+    /// The command keeps running.
     Follow(Box<dyn Follow>),
 }
 
-/// When a command that goes on is to be called again.
+/// When a long-running command needs its next step.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Pause {
-    /// Then, at the latest.
+    /// At this time, at the latest.
     Until(Instant),
-    /// When its watches have events.
+    /// When one of its watches has events.
     Events,
-    /// Never: it is over.
+    /// Never, because the command has finished.
     Over,
 }
 
-/// A command that goes on over time.
+/// A long-running command, such as `get --watch`.
 pub(crate) trait Follow: Debug + Send {
-    /// Does what can be done now.
+    /// Makes as much progress as possible at the current time.
     fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause>;
-    /// Ends what it has open.
+    /// Closes the command's watches and streams.
     fn close(&mut self, _cx: &mut Cx<'_>) {}
-    /// A copy of its state.
+    /// Clones the command's state.
     fn copy(&self) -> Box<dyn Follow>;
 }
 
@@ -90,13 +90,13 @@ impl Clone for Box<dyn Follow> {
     }
 }
 
-/// A command.
+/// The definition of a kubectl subcommand.
 #[derive(Debug)]
 pub(crate) struct Command {
     pub name: &'static str,
-    /// One line for the list of commands.
+    /// A one-line summary for the list of commands.
     pub brief: &'static str,
-    /// How it is called, one form a line.
+    /// The usage text, with one form per line.
     pub usage: &'static str,
     pub flags: &'static [Flag],
     pub run: fn(&mut Cx<'_>, &Args) -> Result<Outcome>,
@@ -148,7 +148,7 @@ pub(crate) const COMMANDS: &[&Command] = &[
     &help::COMMAND,
 ];
 
-/// Commands that need what a page does not have, with what to do instead.
+/// Unsupported subcommands, each with the reason.
 const REFUSED: &[(&str, &str)] = &[("kuberc", "there is no such file")];
 
 /// Runs a command.
@@ -163,28 +163,29 @@ pub(crate) fn run(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome> {
             Ok(Outcome::Done)
         }
         "help" => help::terminal(cx),
-        // People leave the first word out; that is fine where it is clear what they mean.
+        // Accept a kubectl subcommand without the leading `kubectl`.
         name if find(name).is_some() => kubectl(cx, &call.words, call),
         name => other::run(cx, name, words),
     }
 }
 
-/// Whether a word is a program of this crate, whatever a shell has of that name.
+/// Returns whether this crate implements a program, overriding any shell tool of that name.
 pub fn knows(name: &str) -> bool {
     matches!(name, "kubectl" | "k" | "curl" | "wget" | "yq" | "clear" | "cls" | "help")
 }
 
-/// Whether there is an answer to a word that no shell knows: also to a bare `get`, and to programs of other places.
+/// Returns whether this crate handles a command that the shell doesn't know. This includes a bare
+/// `get`, and unavailable tools such as `helm`.
 pub fn answers(name: &str) -> bool {
     knows(name) || find(name).is_some() || other::knows(name)
 }
 
-/// Whether a word is a program of another place.
+/// Returns whether a program is unavailable in the terminal but has a hint.
 pub(crate) fn is_elsewhere(name: &str) -> bool {
     other::knows(name)
 }
 
-/// Whether a command takes its whole input before it begins.
+/// Returns whether a command needs the whole of stdin before it starts.
 pub fn reads_input(words: &[String]) -> bool {
     if words.first().is_some_and(|name| name == "yq") {
         return yq::reads_input(&words[1..]);
@@ -196,13 +197,13 @@ pub fn reads_input(words: &[String]) -> bool {
     let streams = |word: &String| {
         matches!(word.as_str(), "--stdin" | "-i" | "-it" | "-ti")
             || word == "--from-file=/dev/stdin"
-            // What `curl -d @-` sends.
+            // `curl -d @-` sends stdin.
             || word.ends_with("@-")
     };
     before_dashes.iter().any(|word| joined(word) || streams(word)) || words.windows(2).any(apart)
 }
 
-/// The command called so.
+/// Finds a subcommand by name.
 pub(crate) fn find(name: &str) -> Option<&'static Command> {
     COMMANDS.iter().find(|command| command.name == name).copied()
 }
@@ -226,7 +227,7 @@ fn kubectl(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
     if args.is("help") {
         return help::of(cx, command);
     }
-    // What `create rolebinding --user` and its kin name is no user of the kubeconfig.
+    // In commands such as `create rolebinding`, `--user` isn't a kubeconfig user.
     let names_user = matches!(name, "create" | "set" | "config");
     cx.place = place(cx, &args, !names_user)?;
     if args.is("record") {
@@ -236,7 +237,7 @@ fn kubectl(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
     (command.run)(cx, &args)
 }
 
-/// Where a command works and as whom: by its flags, else by the kubeconfig.
+/// Determines a command's namespace and identity from its flags, falling back to the kubeconfig.
 fn place(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<Place> {
     let name = args.text("context").unwrap_or(cx.home.context());
     let context = cx.home.named("contexts", name);
@@ -265,7 +266,7 @@ fn place(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<Place> {
     Ok(Place { namespace, who, cause: None, level: args.int("v")?.unwrap_or(0) })
 }
 
-/// Where the command's name stands, past global flags.
+/// Returns the index of the subcommand, skipping global flags.
 fn command_at(words: &[String]) -> Option<usize> {
     let mut at = 0;
     while let Some(word) = words.get(at) {

@@ -1,9 +1,10 @@
-//! `curl` and `wget` as they are typed beside the cluster.
+//! `curl` and `wget` in the terminal, which is outside the cluster.
 //!
 //! Known deviations:
-//! - Where the outside finds nobody, a pod of the namespace asks instead, and that is said: names and addresses of the
-//!   cluster answer only there.
-//! - Several URLs are asked at one moment, [`URLS_MAX`] at most, and `-o` is about all of them.
+//! - If a host is unreachable from outside, the request is retried from a Pod in the namespace,
+//!   with a notice. This makes cluster DNS names and IP addresses usable.
+//! - Multiple URLs (at most [`URLS_MAX`]) are requested at the same virtual time, and `-o` applies
+//!   to all of them.
 
 use base::Str;
 use shell::urls::{REDIRECTS_MAX, redirected, written};
@@ -15,39 +16,39 @@ use crate::look::Look;
 use crate::resource;
 use crate::server::{Question, Reply, Trust};
 
-/// So many URLs of one command line are asked.
+/// The maximum number of URLs per command.
 const URLS_MAX: usize = 1_000;
 
-/// What the flags of both programs ask for.
+/// The parsed options of `curl` or `wget`.
 #[derive(Default)]
 struct Wish {
     question: Question,
-    /// The words that name URLs, and whether brackets in them mean nothing.
+    /// The URL arguments, before globbing.
     targets: Vec<String>,
     literal: bool,
-    /// The last host of which it was said that a pod asks.
+    /// The last host for which the notice about retrying from a Pod was printed.
     told: String,
     silent: bool,
-    /// Errors are told in spite of `silent`.
+    /// Whether to print errors despite `silent`.
     errors: bool,
     fail: bool,
-    /// The head of the answer is shown, and whether the body is not.
+    /// Whether to print the response headers.
     head: bool,
     only_head: bool,
-    /// The head is printed, wherever the body goes.
+    /// Whether to print the response headers to stdout even if the body goes to a file.
     dumps: bool,
     verbose: bool,
-    /// It goes where an answer sends it.
+    /// Whether to follow redirects.
     follows: bool,
     file: Option<String>,
     format: String,
-    /// `--resolve NAME:PORT:ADDRESS`
+    /// The values of `--resolve NAME:PORT:ADDRESS`.
     resolve: Vec<String>,
-    /// What is sent, with the flag that names it.
+    /// The request body's parts, each with the flag that gave it.
     data: Vec<(String, String)>,
 }
 
-/// Flags that take a value, by program; those that change nothing here are passed over with it.
+/// The curl flags that take a value. Unsupported ones are skipped together with their value.
 const CURL: &str = "-m --max-time -o --output -H --header -X --request -d --data --data-raw --data-binary --json \
     --connect-timeout --resolve -w --write-out --retry --retry-delay -u --user -A --user-agent --cacert --cert --key -b -e \
     --rate -D --dump-header --max-redirs --limit-rate --noproxy -x --proxy -c --cookie --referer --data-urlencode -F --proto";
@@ -71,7 +72,7 @@ fn read(name: &str, words: &[String]) -> Wish {
             Some((flag, value)) if word.starts_with("--") => (flag, Some(value.to_string())),
             _ => (word.as_str(), None),
         };
-        // `-sSLo FILE` is several flags, of which the last may take a value.
+        // `-sSLo FILE` combines several flags, and the last one may take a value.
         let letters: Vec<String> = match flag.strip_prefix("--") {
             Some(_) => vec![flag.into()],
             None => flag.chars().skip(1).map(|letter| format!("-{letter}")).collect(),
@@ -162,8 +163,8 @@ fn has_type(headers: &[(Str, Str)]) -> bool {
     headers.iter().any(|(name, _)| name.eq_ignore_ascii_case("Content-Type"))
 }
 
-/// What is to be sent: texts, and with an `@` files or (`-`) the standard input. The error is the flag whose file
-/// is not there.
+/// Builds the request body from literals, `@file` and `@-` (stdin). The error is the flag whose
+/// file is missing.
 fn body(
     cx: &mut Cx<'_>,
     data: &[(String, String)],
@@ -181,7 +182,7 @@ fn body(
                     file => cx.server.file(file),
                 };
                 let text = text.ok_or_else(|| flag.clone())?;
-                // A plain `-d` leaves out the ends of lines.
+                // Plain `-d` strips newlines from a file.
                 if matches!(&**flag, "-d" | "--data") {
                     text.replace(['\r', '\n'], "")
                 } else {
@@ -193,7 +194,7 @@ fn body(
     Ok(parts.join("&"))
 }
 
-/// Asks, and prints as the program does.
+/// Runs `curl` or `wget`.
 pub(super) fn curl(
     cx: &mut Cx<'_>,
     name: &str,
@@ -225,7 +226,7 @@ pub(super) fn curl(
         let text = format!("{name}: this terminal asks {URLS_MAX} URLs at most; a pod asks more\n");
         return Err(Failure::Raw(text));
     }
-    // One that fails does not keep the others from being asked.
+    // A failed URL doesn't stop the remaining ones.
     let mut last = Ok(Outcome::Done);
     for url in urls {
         last = fetch(cx, name, &mut wish, url);
@@ -233,7 +234,7 @@ pub(super) fn curl(
     last
 }
 
-/// Asks for one URL and prints the answer.
+/// Requests one URL and prints the response.
 fn fetch(cx: &mut Cx<'_>, name: &str, wish: &mut Wish, url: String) -> Result<Outcome> {
     let mut url = if url.contains("://") { url } else { format!("http://{url}") };
     let (mut asks, mut text, mut redirects) = (wish.question.clone(), String::new(), 0);
@@ -254,7 +255,7 @@ fn fetch(cx: &mut Cx<'_>, name: &str, wish: &mut Wish, url: String) -> Result<Ou
                 if reply.status < 307 && asks.method == "POST" {
                     (asks.method, asks.body) = ("GET".into(), String::new());
                 }
-                // A name that was given for one host is not that of another.
+                // A TLS server name from --resolve doesn't carry over to a different host.
                 if next.split('/').nth(2) != url.split('/').nth(2) {
                     asks.headers.retain(|(name, _)| !name.eq_ignore_ascii_case("host"));
                 }
@@ -296,7 +297,7 @@ fn fetch(cx: &mut Cx<'_>, name: &str, wish: &mut Wish, url: String) -> Result<Ou
     Ok(Outcome::Done)
 }
 
-/// One request; what is wrong with it is told.
+/// Sends one request and reports any error.
 fn one(cx: &mut Cx<'_>, name: &str, wish: &mut Wish, mut question: Question) -> Result<Reply> {
     wish.resolve.iter().for_each(|given| resolve(&mut question, given));
     let reply = ask(cx, &question, &mut wish.told);
@@ -320,13 +321,13 @@ fn one(cx: &mut Cx<'_>, name: &str, wish: &mut Wish, mut question: Question) -> 
     Ok(reply)
 }
 
-/// The head of an answer, with the empty line behind it.
+/// Formats a response's status line and headers, followed by an empty line.
 fn head(reply: &Reply) -> String {
     let fields = reply.headers.iter().map(|(name, value)| format!("{name}: {value}\n"));
     format!("HTTP/1.1 {} {}\n{}\n", reply.status, reply.reason, fields.collect::<String>())
 }
 
-/// Lets a question go to the address that `--resolve` gives for its name.
+/// Redirects a request to the IP address that `--resolve` gives for its host.
 fn resolve(question: &mut Question, given: &str) {
     let mut parts = given.splitn(3, ':');
     let (Some(name), Some(port), Some(address)) = (parts.next(), parts.next(), parts.next()) else {
@@ -346,7 +347,7 @@ fn resolve(question: &mut Question, given: &str) {
     question.url = format!("{scheme}://{address}:{own}{path}");
 }
 
-/// Through a port of this machine, from outside, or else from a pod.
+/// Sends a request through a forwarded port, from outside the cluster, or failing that from a Pod.
 fn ask(cx: &mut Cx<'_>, question: &Question, told: &mut String) -> Reply {
     let (scheme, rest) = question.url.split_once("://").unwrap_or(("http", &question.url));
     let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
@@ -370,11 +371,11 @@ fn ask(cx: &mut Cx<'_>, question: &Question, told: &mut String) -> Reply {
         };
     }
     let outside = cx.server.curl("", question);
-    // Nobody of that name, nobody at that address, no answer.
+    // Only retry for an unknown host, a failed connection or a timeout.
     if !matches!(outside.error, Some((6 | 7 | 28, _))) {
         return outside;
     }
-    // The outside knows the nodes: what they do not answer, they do not.
+    // Nodes are reachable from outside, so a failure to reach one is final.
     let nodes = cx.list(&resource::known("nodes"), "", &[]).unwrap_or_default();
     let own = |node: &api::Json| {
         node.list("status.addresses").iter().any(|address| address.text("address") == host)
@@ -391,7 +392,7 @@ fn ask(cx: &mut Cx<'_>, question: &Question, told: &mut String) -> Reply {
         return outside;
     };
     let inside = cx.server.curl(&format!("{namespace}/{pod}"), question);
-    // What the pod has found out is told, unless it knows the name no better.
+    // Use the Pod's result, unless it can't resolve the name either.
     if matches!(inside.error, Some((6, _))) {
         return outside;
     }
@@ -422,7 +423,7 @@ fn through_proxy(cx: &mut Cx<'_>, question: &Question, path: &str) -> Reply {
     }
 }
 
-/// The words that an API server has for its codes.
+/// Returns the HTTP reason phrase for an API server status code.
 pub(crate) fn reason(code: u16) -> &'static str {
     match code {
         200 => "OK",

@@ -39,7 +39,7 @@ fn run(cx: &mut Cx<'_>, args: &Args, wanted: bool) -> Result<Outcome> {
     get::end(cx, failures)
 }
 
-/// The names of the nodes that a command is about.
+/// Returns the names of the nodes that a command selects.
 pub(super) fn nodes(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<String>> {
     if let Some(selector) = args.text("selector") {
         let found = cx.list(&resource::known("nodes"), "", &[("labelSelector", selector)])?;
@@ -55,7 +55,7 @@ pub(super) fn nodes(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<String>> {
     Ok(args.words.iter().map(bare).collect())
 }
 
-/// Makes a node schedulable or not, and says so.
+/// Cordons or uncordons a node and prints the result.
 pub(super) fn mark(cx: &mut Cx<'_>, name: &str, wanted: bool, dry_run: DryRun) -> Result<()> {
     let path = resource::path(&resource::known("nodes"), "", name);
     let node = cx.get(&path)?;

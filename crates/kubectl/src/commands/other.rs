@@ -1,4 +1,5 @@
-//! Programs that belong to other places: one sentence on what to do instead, and editors.
+//! Handles programs that the terminal lacks: editors open the browser's editor, and other tools
+//! print a hint.
 
 use super::Outcome;
 use crate::cx::Cx;
@@ -6,7 +7,7 @@ use crate::failure::{Failure, Result};
 
 const EDITORS: &[&str] = &["vi", "vim", "nvim", "nano", "emacs", "code", "notepad"];
 
-/// Whether there is something to say about a program.
+/// Returns whether a program is an editor or has a hint.
 pub(super) fn knows(name: &str) -> bool {
     EDITORS.contains(&name) || advice(name).is_some()
 }

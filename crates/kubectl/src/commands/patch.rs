@@ -95,7 +95,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     get::end(cx, failures)
 }
 
-/// An object as a patch leaves it, without asking the server.
+/// Applies a patch on the client, without contacting the server.
 fn locally(kind: Kind, object: Json, content_type: &str, body: &str) -> Result<Json> {
     let Ok(patch) = Json::parse(body.as_bytes()) else {
         return fail("unable to parse the patch");
@@ -110,7 +110,7 @@ fn locally(kind: Kind, object: Json, content_type: &str, body: &str) -> Result<J
     patched.map_err(|error| Failure::Plain(error.to_string()))
 }
 
-/// A patch as it is sent: JSON as it came, YAML made JSON.
+/// Converts a YAML patch to JSON. JSON is passed through unchanged.
 fn to_json(text: &str) -> Result<String> {
     if text.trim_start().starts_with(['{', '[']) {
         return Ok(text.to_string());

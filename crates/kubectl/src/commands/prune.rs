@@ -1,7 +1,7 @@
-//! `kubectl apply --prune`: what was applied once and is in no manifest any more goes away.
+//! `kubectl apply --prune`: deletes previously applied objects that are no longer in the manifests.
 //!
 //! Known deviations:
-//! - No `--prune-allowlist`, no `--applyset`.
+//! - No `--prune-allowlist` or `--applyset`.
 
 use api::Json;
 
@@ -15,7 +15,7 @@ use crate::text::output::{self, Format};
 
 use super::apply::LAST_APPLIED;
 
-/// The kinds that are looked through, those of a namespace first.
+/// The kinds to prune, namespaced ones first.
 const KINDS: [&str; 16] = [
     "configmaps",
     "endpoints",
@@ -35,7 +35,7 @@ const KINDS: [&str; 16] = [
     "persistentvolumes",
 ];
 
-/// Whether it is said what may go.
+/// Checks that the flags say which objects may be pruned.
 pub(super) fn check(args: &Args) -> Result<()> {
     match (args.is("all"), args.has("selector")) {
         (true, true) => fail("cannot set --all and --selector at the same time"),
@@ -48,7 +48,8 @@ pub(super) fn check(args: &Args) -> Result<()> {
     }
 }
 
-/// Deletes what `kubectl apply` made in the namespaces of these objects and what is none of them.
+/// Deletes objects that `kubectl apply` created in the namespaces of `applied` and that aren't in
+/// `applied`.
 pub(super) fn prune(cx: &mut Cx<'_>, args: &Args, applied: &[Json], dry_run: DryRun) -> Result<()> {
     let format = Format::of(args)?;
     let mut places: Vec<&str> = applied.iter().map(|own| own.text("metadata.namespace")).collect();

@@ -74,7 +74,7 @@ fn one(cx: &mut Cx<'_>, args: &Args, loaded: &Loaded, dry_run: DryRun) -> Result
     if whole.text("metadata.resourceVersion").is_empty()
         && let Ok(current) = cx.get(&loaded.path())
     {
-        // Kinds that are only replaced as somebody saw them are replaced as they are now.
+        // Some kinds require a resourceVersion on update, so use the current one.
         whole.entry("metadata").set("resourceVersion", current.text("metadata.resourceVersion"));
     }
     let query =

@@ -92,7 +92,7 @@ fn one(
     Ok(())
 }
 
-/// The objects that a command is about, with names: selectors and `--all` are looked up.
+/// Returns a command's targets by name, resolving selectors and `--all`.
 pub(crate) fn named(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Target>> {
     if args.has_files() {
         let (loaded, mut failures) = crate::load::load(cx, args)?;

@@ -52,16 +52,16 @@ const FLAGS: &[Flag] = &[
     optional("dry-run", "unchanged"),
 ];
 
-/// What a change makes of an object; what did not work is added to the failures.
+/// A function that modifies an object and appends any errors to the list.
 type Change<'a> = dyn Fn(&mut Cx<'_>, Kind, &mut Json, &mut Vec<Failure>) + 'a;
 
-/// How a change is told.
+/// The messages of a `set` subcommand.
 struct Words {
-    /// Of an object that it has changed: `image updated`.
+    /// The message for a changed object, such as `image updated`.
     done: &'static str,
-    /// Before the server's words where it refuses.
+    /// The prefix for an error from the server.
     refused: &'static str,
-    /// Also where nothing was to be changed.
+    /// Whether to print `done` even if nothing changed.
     always: bool,
 }
 
@@ -81,7 +81,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
 }
 
-/// Changes each object that the arguments name.
+/// Applies a change to each selected object.
 fn each(cx: &mut Cx<'_>, args: &Args, words: &Words, change: &Change<'_>) -> Result<Outcome> {
     let format = Format::of(args)?;
     let dry_run = DryRun::of(args)?;
@@ -126,7 +126,7 @@ fn each(cx: &mut Cx<'_>, args: &Args, words: &Words, change: &Change<'_>) -> Res
     get::end(cx, failures)
 }
 
-/// Changes the pod spec in an object, if it has one.
+/// Modifies an object's Pod spec, if it has one.
 fn in_pod_spec(
     kind: Kind,
     object: &mut Json,
@@ -157,7 +157,7 @@ fn in_pod_spec(
     put(object, place, spec);
 }
 
-/// The containers whose names fit a pattern, init containers last.
+/// Returns the containers whose names match a pattern, init containers last.
 fn containers<'a>(spec: &'a mut Json, pattern: &str) -> Vec<&'a mut Json> {
     let (mut own, mut inits) = (Vec::new(), Vec::new());
     if let Json::Object(fields) = spec {
@@ -175,7 +175,7 @@ fn containers<'a>(spec: &'a mut Json, pattern: &str) -> Vec<&'a mut Json> {
     own
 }
 
-/// Whether a name fits a pattern in which `*` stands for anything.
+/// Returns whether a name matches a pattern in which `*` is a wildcard.
 fn fits(name: &str, pattern: &str) -> bool {
     match pattern.split_once('*') {
         None => name == pattern,
@@ -187,7 +187,7 @@ fn fits(name: &str, pattern: &str) -> bool {
     }
 }
 
-/// The resources of a command line, and the changes behind them.
+/// Splits the arguments into resources and the changes that follow them.
 fn split<'a>(
     words: &'a [String],
     what: &str,
@@ -201,7 +201,7 @@ fn split<'a>(
     Ok((named.to_vec(), changes))
 }
 
-/// Whether a word is `KEY=VALUE` or `KEY-`.
+/// Returns whether an argument is `KEY=VALUE` or `KEY-`.
 fn is_pair(word: &str) -> bool {
     word.find('=').is_some_and(|at| at > 0) || word.len() > 1 && word.ends_with('-')
 }
@@ -275,7 +275,7 @@ fn resources(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     })
 }
 
-/// `cpu=200m,memory=512Mi`
+/// Parses a resource list such as `cpu=200m,memory=512Mi`.
 fn amounts<'a>(args: &'a Args, flag: &str) -> Result<Vec<(&'a str, &'a str)>> {
     let parts = args.text(flag).unwrap_or("").split(',').filter(|part| !part.is_empty());
     let pair = |part: &'a str| match part.split_once('=') {
@@ -321,7 +321,7 @@ fn selector(cx: &mut Cx<'_>, mut args: Args) -> Result<Outcome> {
     })
 }
 
-/// Puts people, groups and accounts that are not there yet into a binding.
+/// Implements `set subject`, which adds missing users, groups and ServiceAccounts to a binding.
 fn subject(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let wished = super::create::subjects(args)?;
     if wished.is_empty() {

@@ -1,4 +1,4 @@
-//! Streams into containers, and pods that are attached to as soon as they run.
+//! `exec` and `attach` streams, and attaching to a new Pod as soon as it runs.
 
 use api::Json;
 use base::{Duration, Instant};
@@ -9,18 +9,18 @@ use crate::failure::{Failure, Result, fail};
 use crate::look::{Look, object};
 use crate::resource;
 
-/// What a container's program reads.
+/// The source of a container process's stdin.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Input {
     Nothing,
-    /// This text, and then its end.
+    /// This text, followed by EOF.
     Text(String),
-    /// What is typed.
+    /// Input typed in the terminal.
     Terminal,
 }
 
 impl Input {
-    /// What `-i` stands for: the standard input of the command, or the terminal.
+    /// Returns the input for `-i`: the command's piped stdin, or else the terminal.
     pub fn of(wanted: bool, stdin: Option<&String>) -> Input {
         match stdin {
             _ if !wanted => Input::Nothing,
@@ -30,7 +30,7 @@ impl Input {
     }
 }
 
-/// Which container, and how to talk to it.
+/// The target container and stream options.
 #[derive(Clone, Debug)]
 pub(super) struct To {
     pub namespace: String,
@@ -40,18 +40,18 @@ pub(super) struct To {
     pub tty: bool,
 }
 
-/// An open `exec` or `attach`.
+/// An open `exec` or `attach` stream.
 #[derive(Clone, Debug)]
 pub(super) struct Stream {
     id: u32,
     input: Input,
     tty: bool,
-    /// The output, where it is not to be printed.
+    /// Collects stdout instead of printing it, if set.
     pub kept: Option<Vec<u8>>,
 }
 
 impl Stream {
-    /// Starts a command in a container, or attaches to its own where there is none.
+    /// Runs a command in a container, or attaches to its main process if `command` is empty.
     pub fn open(cx: &mut Cx<'_>, to: &To, command: &[String]) -> Result<Stream> {
         let what = if command.is_empty() { "attach" } else { "exec" };
         let flag = |on: bool| if on { "true" } else { "" };
@@ -73,7 +73,7 @@ impl Stream {
         Ok(Stream { id, input: to.input.clone(), tty: to.tty, kept: None })
     }
 
-    /// Hands on what was typed and what came; the exit code once it has ended.
+    /// Forwards input and output. Returns the exit code once the process has exited.
     pub fn step(&mut self, cx: &mut Cx<'_>) -> Result<Option<i32>> {
         if self.input == Input::Terminal {
             cx.out.reads = true;
@@ -116,26 +116,27 @@ impl Stream {
     }
 }
 
-/// How long a pod may take until it runs.
+/// How long to wait for a Pod to start running.
 const START_MAX: Duration = Duration::secs(60);
 const LOOK_AGAIN: Duration = Duration::millis(250);
 
-/// What goes on with a container that is attached to.
+/// The state of attaching to a container.
 #[derive(Clone, Debug)]
 enum State {
-    /// Until so long it may take to start.
+    /// Waiting for the container to start, until this deadline.
     Starts(Option<Instant>),
     Open(Stream),
-    /// It takes no streams: its log is shown, of which so many bytes are.
+    /// Attaching isn't possible, so the log is shown instead. Holds the number of bytes already
+    /// printed.
     Log(usize),
 }
 
-/// Shows a container from its start to its end, and removes its pod then where that is asked for.
+/// Attaches to a container until it exits, then deletes its Pod if requested.
 #[derive(Clone, Debug)]
 pub(super) struct Attached {
     to: To,
     removes: bool,
-    /// The pod's end is the command's, and its exit code too.
+    /// Whether the command waits for the Pod to terminate and takes its exit code.
     whole: bool,
     state: State,
 }
@@ -149,7 +150,7 @@ impl Attached {
         cx.object(&resource::known("pods"), &self.to.namespace, &self.to.pod)
     }
 
-    /// Prints what the log has behind its first `shown` bytes, and says how long it is.
+    /// Prints the log after its first `shown` bytes, and returns its total length.
     fn log(&self, cx: &mut Cx<'_>, shown: usize) -> usize {
         let path = resource::path(&resource::known("pods"), &self.to.namespace, &self.to.pod);
         let path =

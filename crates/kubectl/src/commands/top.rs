@@ -39,7 +39,7 @@ const FLAGS: &[Flag] = &[
 
 const GROUP: &str = "/apis/metrics.k8s.io";
 const METRICS: &str = "/apis/metrics.k8s.io/v1beta1";
-/// A pod that is older and was not measured is an error of its own.
+/// A Pod that is older than this and has no metrics gets a specific error.
 const YOUNG: Duration = Duration::mins(2);
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
@@ -58,7 +58,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     what(cx, args)
 }
 
-/// The measurements at a path, in their order; without a metrics server there are none.
+/// Fetches the metrics of a collection, sorted. Fails without a metrics server.
 fn measured(cx: &mut Cx<'_>, args: &Args, collection: &str) -> Result<Vec<Json>> {
     let name = args.words.get(1).map(|name| format!("/{name}")).unwrap_or_default();
     let query = [
@@ -80,7 +80,7 @@ fn measured(cx: &mut Cx<'_>, args: &Args, collection: &str) -> Result<Vec<Json>>
     Ok(items)
 }
 
-/// By which the most used comes first, if that is asked for.
+/// Returns the `--sort-by` key, which puts the highest usage first.
 fn busiest(args: &Args, item: &Json) -> i64 {
     match args.text("sort-by") {
         Some("cpu") => -usage(item, "cpu").milli_value(),
@@ -89,7 +89,7 @@ fn busiest(args: &Args, item: &Json) -> i64 {
     }
 }
 
-/// The usage of a node, a container, or all containers of a pod.
+/// Returns the usage of a node, a container, or all containers of a Pod.
 fn usage(item: &Json, resource: &str) -> Quantity {
     let read = |usage: &Json| Quantity::parse(usage.text(resource)).unwrap_or(Quantity::ZERO);
     if item.has("usage") {
@@ -180,7 +180,7 @@ fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         }
     }
     if args.is("sum") {
-        // Where there are no headers, upstream does not count the columns before the name.
+        // Without headers, upstream doesn't count the columns before the name.
         let before =
             if args.is("no-headers") { 1 } else { 1 + usize::from(all) + usize::from(apart) };
         let gap = "\t".repeat(before);
@@ -191,7 +191,8 @@ fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// Says why no pod was measured: there is none, it is too young, or something is wrong.
+/// Explains why there are no Pod metrics: no Pods exist, they are too new, or metrics are
+/// unavailable.
 fn none(cx: &mut Cx<'_>, args: &Args, all: bool) -> Result<Outcome> {
     let namespace = if all { lit!("") } else { cx.place.namespace.clone() };
     let query = [
@@ -215,7 +216,7 @@ fn none(cx: &mut Cx<'_>, args: &Args, all: bool) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// `1h2m3s`, as Go prints a duration.
+/// Formats a duration as Go does, such as `1h2m3s`.
 fn age_text(age: Duration) -> String {
     let seconds = age.as_secs();
     let (hours, minutes, seconds) = (seconds / 3_600, seconds / 60 % 60, seconds % 60);

@@ -1,4 +1,4 @@
-//! Watches as commands hold them.
+//! A client for API watches, shared by several commands.
 
 use api::Json;
 
@@ -21,21 +21,21 @@ pub(crate) struct Event {
 }
 
 impl Watch {
-    /// Opens a watch of what a list was read from, from its revision on.
+    /// Watches a list's path, starting at the list's resourceVersion.
     pub fn open(cx: &mut Cx<'_>, path: &str, revision: &str, accept: &str) -> Result<Watch> {
         let query = [("watch", "true"), ("resourceVersion", revision)];
         let path = resource::with_query(path, &query);
         cx.watch(&path, accept).map(|id| Watch(Some(id)))
     }
 
-    /// Opens a watch of one object, from a revision on.
+    /// Watches one object, starting at a resourceVersion.
     pub fn of_one(cx: &mut Cx<'_>, collection: &str, name: &str, revision: &str) -> Result<Watch> {
         let field = format!("metadata.name={name}");
         let path = resource::with_query(collection, &[("fieldSelector", &field)]);
         Watch::open(cx, &path, revision, JSON)
     }
 
-    /// The events since the last call.
+    /// Returns the events since the last call.
     pub fn events(&self, server: &mut dyn Server) -> Vec<Event> {
         let Some(id) = self.0 else { return Vec::new() };
         let lines = server.poll_watch(id);
@@ -48,7 +48,7 @@ impl Watch {
             .collect()
     }
 
-    /// Ends it.
+    /// Closes the watch.
     pub fn close(&mut self, server: &mut dyn Server) {
         if let Some(id) = self.0.take() {
             server.close_watch(id);

@@ -1,7 +1,7 @@
 //! `yq`: jq for YAML.
 //!
 //! Known deviations:
-//! - Its expressions are those of jq. What it writes has sorted keys and no comments.
+//! - Expressions use jq's syntax. The output has sorted keys and no comments.
 
 use api::Json;
 
@@ -9,7 +9,7 @@ use super::Outcome;
 use crate::cx::Cx;
 use crate::failure::{Failure, Result};
 
-/// What a command line asks for.
+/// The parsed command line.
 #[derive(Default)]
 struct Wish<'a> {
     expression: &'a str,
@@ -37,7 +37,7 @@ fn is_file(word: &str) -> bool {
     !word.starts_with('.') && [".yaml", ".yml", ".json"].iter().any(|end| word.ends_with(end))
 }
 
-/// Whether it reads its input.
+/// Returns whether the command reads stdin.
 pub(super) fn reads_input(words: &[String]) -> bool {
     read(words).files.is_empty()
 }
@@ -62,7 +62,7 @@ fn failure(why: String) -> Failure {
     Failure::Raw(format!("Error: {}\n", why.trim_end()))
 }
 
-/// What the expression makes of each document of a text.
+/// Applies the expression to each YAML document in `text`.
 fn filtered(wish: &Wish<'_>, text: &str, source: &str) -> Result<String> {
     let expression = if wish.expression.is_empty() { "." } else { wish.expression };
     let mut parts = Vec::new();

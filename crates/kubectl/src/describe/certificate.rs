@@ -1,4 +1,4 @@
-//! CertificateSigningRequests.
+//! Describes CertificateSigningRequests.
 
 use api::{Bytes, Decode, Json, Value};
 use base::Duration;
@@ -59,7 +59,7 @@ pub(super) fn request(object: &Json, sheet: &mut Sheet) -> Result<()> {
     Ok(())
 }
 
-/// Values below each other, if there are any.
+/// Prints a titled list with one value per line, unless it is empty.
 fn list(title: &str, values: Vec<String>, sheet: &mut Sheet) {
     for (at, value) in values.iter().enumerate() {
         let head = if at == 0 { format!("{title}:") } else { String::new() };

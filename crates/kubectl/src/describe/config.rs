@@ -1,4 +1,4 @@
-//! ConfigMaps, Secrets and ServiceAccounts.
+//! Describes ConfigMaps, Secrets and ServiceAccounts.
 
 use api::{Bytes, Decode, Json, Value};
 
@@ -36,7 +36,7 @@ pub(super) fn secret(object: &Json, sheet: &mut Sheet) {
     }
 }
 
-/// What a base64 text holds.
+/// Decodes a base64 value.
 fn bytes(value: &Json) -> Vec<u8> {
     let mut bytes = Bytes::default();
     bytes.take(value.clone(), &mut Decode::new());

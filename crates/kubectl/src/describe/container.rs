@@ -1,4 +1,4 @@
-//! Containers in a description.
+//! Describes containers.
 
 use api::{Json, Quantity};
 
@@ -6,7 +6,8 @@ use super::sheet::{Sheet, truth};
 use crate::look::{Look, scalar};
 use crate::text::human::rfc1123;
 
-/// A list of containers. Those of a template have no statuses and stand one space deeper.
+/// Describes a list of containers. Those in a template have no statuses and are indented by one
+/// more space.
 pub(super) fn list(
     label: &str,
     containers: &[Json],
@@ -112,7 +113,7 @@ fn state(title: &str, state: &Json, sheet: &mut Sheet) {
     }
 }
 
-/// Limits and requests of a container, or of a pod as a whole.
+/// Describes the limits and requests of a container or a whole Pod.
 pub(super) fn resources(resources: &Json, level: usize, sheet: &mut Sheet) {
     for (title, key) in [("Limits", "limits"), ("Requests", "requests")] {
         let amounts = resources.map(key);
@@ -233,7 +234,7 @@ fn environment(container: &Json, pod: &Json, sheet: &mut Sheet) {
     }
 }
 
-/// What a resource field reference gives: the amount in units of its divisor, rounded up.
+/// Resolves a `resourceFieldRef`: the quantity divided by its divisor, rounded up.
 fn resource_value(container: &Json, reference: &Json) -> i64 {
     let which = reference.text("resource");
     let read = |value: &Json| Quantity::parse(&scalar(value)).unwrap_or(Quantity::ZERO);
@@ -249,7 +250,7 @@ fn resource_value(container: &Json, reference: &Json) -> i64 {
     (amount + divisor - 1) / divisor.max(1)
 }
 
-/// What a field reference gives in a pod.
+/// Resolves a `fieldRef` against a Pod.
 fn field_value(pod: &Json, path: &str) -> String {
     match path {
         "metadata.name" | "metadata.namespace" | "metadata.uid" => pod.text(path).to_string(),

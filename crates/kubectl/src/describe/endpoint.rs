@@ -1,4 +1,4 @@
-//! EndpointSlices and Endpoints.
+//! Describes EndpointSlices and Endpoints.
 
 use api::Json;
 

@@ -1,4 +1,4 @@
-//! The events at the end of a description.
+//! The Events section of `kubectl describe`.
 
 use api::Json;
 
@@ -9,11 +9,11 @@ use crate::look::Look;
 use crate::resource;
 use crate::text::human;
 
-/// Adds the events about an object.
+/// Appends an object's events.
 pub(super) fn of(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Result<()> {
     let meta = object.look("metadata");
     let uid = match object.text("kind") {
-        // The kubelet reports events about its node under the node's name.
+        // The kubelet uses the node's name as the UID in its node events.
         "Node" => meta.text("name"),
         _ => meta.text("uid"),
     };
@@ -74,7 +74,7 @@ fn print(cx: &Cx<'_>, mut events: Vec<Json>, sheet: &mut Sheet) {
     }
 }
 
-/// When an event happened: `5s`, or `5s (x3 over 1m)`.
+/// Formats an event's age, such as `5s` or `5s (x3 over 1m)`.
 pub(crate) fn interval(cx: &Cx<'_>, event: &Json) -> String {
     let first = match human::instant(event.look("eventTime")) {
         Some(_) => human::since(cx.now, event.look("eventTime")),
@@ -91,7 +91,7 @@ pub(crate) fn interval(cx: &Cx<'_>, event: &Json) -> String {
     first
 }
 
-/// Who reported an event.
+/// Returns the component that reported an event.
 pub(crate) fn source(event: &Json) -> &str {
     match event.text("source.component") {
         "" => event.text("reportingComponent"),

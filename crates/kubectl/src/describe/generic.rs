@@ -1,4 +1,4 @@
-//! Kinds without a layout of their own: their fields, indented.
+//! The fallback describer, which prints an object's fields as an indented tree.
 
 use api::Json;
 
@@ -47,7 +47,7 @@ fn fields(value: &Json, level: usize, skip: &[&str], sheet: &mut Sheet) {
     }
 }
 
-/// `podCIDR` as `Pod CIDR`.
+/// Converts a field name to a title, such as `podCIDR` to `Pod CIDR`.
 fn title(key: &str) -> String {
     if key.contains(['.', '/', '-']) {
         return key.to_string();

@@ -1,4 +1,4 @@
-//! Ingresses and their classes.
+//! Describes Ingresses and IngressClasses.
 
 use api::Json;
 
@@ -59,7 +59,7 @@ pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) {
     sheet.annotations(object);
 }
 
-/// `web:80 (10.0.0.1:80)`
+/// Formats a backend with its endpoints, such as `web:80 (10.0.0.1:80)`.
 fn backend(cx: &mut Cx<'_>, namespace: &str, backend: &Json) -> String {
     if backend.has("resource") {
         let resource = backend.look("resource");

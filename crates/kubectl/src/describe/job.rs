@@ -1,4 +1,4 @@
-//! Jobs and CronJobs.
+//! Describes Jobs and CronJobs.
 
 use api::Json;
 use base::Duration;

@@ -1,4 +1,4 @@
-//! Namespaces, quotas and limit ranges.
+//! Describes Namespaces, ResourceQuotas and LimitRanges.
 
 use api::Json;
 
@@ -56,14 +56,14 @@ pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Res
     Ok(())
 }
 
-/// A ResourceQuota alone.
+/// Describes a ResourceQuota on its own.
 pub(super) fn quota(object: &Json, sheet: &mut Sheet) {
     sheet.names(object);
     scopes(object, "", sheet);
     amounts(object, "", sheet);
 }
 
-/// Which pods a scope of a quota counts.
+/// The explanation printed for each quota scope.
 const SCOPES: &[(&str, &str)] = &[
     (
         "Terminating",
@@ -90,7 +90,7 @@ fn scopes(quota: &Json, indent: &str, sheet: &mut Sheet) {
     }
     base::sort::naturally(&mut scopes);
     sheet.line(0, format!("{indent}Scopes:\t{}", scopes.join(", ")));
-    // Within a namespace they are indented like its other lines, alone by one space.
+    // Inside a Namespace's description, scopes use its indent. Otherwise they use one space.
     let bullet = if indent.is_empty() { " " } else { indent };
     for scope in &scopes {
         if let Some((_, pods)) = SCOPES.iter().find(|(name, _)| name == scope) {
@@ -110,7 +110,7 @@ fn amounts(quota: &Json, indent: &str, sheet: &mut Sheet) {
     }
 }
 
-/// A LimitRange alone.
+/// Describes a LimitRange on its own.
 pub(super) fn limit_range(object: &Json, sheet: &mut Sheet) {
     sheet.names(object);
     limits(std::slice::from_ref(object), "", sheet);

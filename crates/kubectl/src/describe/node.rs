@@ -1,4 +1,4 @@
-//! A Node's description, with what its pods ask for.
+//! Describes a Node, including its Pods' resource requests and limits.
 
 use api::{Json, Quantity};
 
@@ -129,8 +129,8 @@ fn system(info: &Json, sheet: &mut Sheet) {
     }
 }
 
-/// What a pod asks for, or may use: the larger of its containers' sum and its largest init container, with sidecars
-/// and overhead.
+/// Returns a Pod's effective request or limit: the larger of its containers' sum and its largest
+/// init container, including sidecars and overhead.
 fn amount(pod: &Json, list: &str, resource: &str) -> Quantity {
     let of = |holder: &Json| {
         let value = holder.look("resources").look(list).get(resource).map(scalar);
@@ -166,7 +166,7 @@ fn amount(pod: &Json, list: &str, resource: &str) -> Quantity {
     sum
 }
 
-/// `100m (2%)`
+/// Formats a quantity with its share of the total, such as `100m (2%)`.
 fn share(used: &Quantity, total: &Json, resource: &str) -> String {
     let text = total.get(resource).map(scalar).unwrap_or_default();
     let total = Quantity::parse(&text).unwrap_or(Quantity::ZERO);

@@ -1,4 +1,4 @@
-//! A Pod's description.
+//! Describes a Pod.
 
 use api::Json;
 
@@ -93,7 +93,7 @@ fn conditions(spec: &Json, status: &Json, sheet: &mut Sheet) {
     }
 }
 
-/// The tolerations of a pod or template.
+/// Describes the tolerations of a Pod or template.
 pub(super) fn tolerations(spec: &Json, indent: &str, sheet: &mut Sheet) {
     let mut all: Vec<&Json> = spec.list("tolerations").iter().collect();
     base::sort::by_key(&mut all, |toleration| toleration.text("key"));
@@ -125,7 +125,7 @@ pub(super) fn tolerations(spec: &Json, indent: &str, sheet: &mut Sheet) {
     sheet.lines(indent, "Tolerations", &lines);
 }
 
-/// The spread constraints of a pod or template, if there are any.
+/// Describes the topology spread constraints of a Pod or template, if it has any.
 pub(super) fn spread(spec: &Json, indent: &str, sheet: &mut Sheet) {
     let all = spec.list("topologySpreadConstraints");
     if all.is_empty() {

@@ -1,4 +1,5 @@
-//! Autoscalers, disruption budgets, priorities, roles, bindings and network policies.
+//! Describes HorizontalPodAutoscalers, PodDisruptionBudgets, PriorityClasses, RBAC objects and
+//! NetworkPolicies.
 
 use api::Json;
 
@@ -109,7 +110,7 @@ pub(super) fn role(object: &Json, sheet: &mut Sheet) {
     rules(object.list("rules")).iter().for_each(|line| sheet.line(1, line));
 }
 
-/// What rules allow: resources, URLs, names and verbs, a line each, in order.
+/// Formats RBAC rules as sorted rows of resources, non-resource URLs, resource names and verbs.
 pub(crate) fn rules(rules: &[Json]) -> Vec<String> {
     let list = |rule: &Json, key: &str| {
         format!("[{}]", rule.list(key).iter().map(scalar).collect::<Vec<_>>().join(" "))

@@ -1,4 +1,4 @@
-//! Deployments, ReplicaSets, StatefulSets, DaemonSets and ReplicationControllers.
+//! Describes Deployments, ReplicaSets, StatefulSets, DaemonSets and ReplicationControllers.
 
 use api::Json;
 
@@ -62,7 +62,7 @@ pub(super) fn deployment(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> R
     Ok(())
 }
 
-/// The ReplicaSets of a Deployment: those of older templates, and the one of its own.
+/// Returns a Deployment's old ReplicaSets, and the new one that matches its template.
 fn replica_sets(cx: &mut Cx<'_>, deployment: &Json) -> Result<(Vec<Json>, Vec<Json>)> {
     let uid = deployment.text("metadata.uid");
     let selector = super::selector(deployment.look("spec.selector"));
@@ -128,7 +128,7 @@ pub(super) fn replica_set(
     Ok(())
 }
 
-/// How many of an object's pods are in each phase.
+/// Formats the number of a workload's Pods in each phase.
 pub(super) fn pods_status(cx: &mut Cx<'_>, object: &Json, selector: &str) -> Result<String> {
     let namespace = object.text("metadata.namespace");
     let uid = object.text("metadata.uid");
@@ -208,7 +208,7 @@ pub(super) fn daemon_set(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> R
         ("Number of Nodes Scheduled with Available Pods", "numberAvailable"),
         ("Number of Nodes Misscheduled", "numberMisscheduled"),
     ] {
-        // Without a tab, so that they do not widen the column of the others.
+        // These lines have no tab, so they don't widen the other lines' first column.
         sheet.line(0, format!("{title}: {}", status.int(key)));
     }
     let pods = pods_status(cx, object, &selector)?;

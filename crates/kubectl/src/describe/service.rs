@@ -1,4 +1,4 @@
-//! A Service's description.
+//! Describes a Service.
 
 use api::Json;
 
@@ -64,7 +64,7 @@ pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Res
     Ok(())
 }
 
-/// The slices of a Service.
+/// Returns a Service's EndpointSlices.
 pub(super) fn slices(cx: &mut Cx<'_>, service: &Json) -> Result<Vec<Json>> {
     let selector = format!("kubernetes.io/service-name={}", service.text("metadata.name"));
     let namespace = service.text("metadata.namespace");
@@ -72,10 +72,10 @@ pub(super) fn slices(cx: &mut Cx<'_>, service: &Json) -> Result<Vec<Json>> {
     cx.list(&resource::known("endpointslices"), namespace, &query)
 }
 
-/// How many addresses are written before the rest is counted.
+/// The maximum number of endpoints to list. The rest are only counted.
 const SHOWN_MAX: usize = 3;
 
-/// The ready addresses behind a port: `10.0.0.1:80,10.0.0.2:80 + 2 more...`
+/// Formats a port's ready endpoints, such as `10.0.0.1:80,10.0.0.2:80 + 2 more...`.
 pub(super) fn endpoints(slices: &[Json], port_name: &str) -> String {
     let mut all = Vec::new();
     for slice in slices {

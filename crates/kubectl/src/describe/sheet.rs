@@ -1,4 +1,4 @@
-//! Lines with levels and tab stops, and the blocks that many kinds share.
+//! A writer for indented, tab-aligned `describe` output, with the sections that many kinds share.
 
 use std::fmt::Write as _;
 
@@ -7,39 +7,39 @@ use api::Json;
 use crate::look::{Look, scalar};
 use crate::text::tab::Tabs;
 
-/// A description in the making.
+/// The output of `kubectl describe` under construction.
 #[derive(Debug, Default)]
 pub(crate) struct Sheet {
     text: String,
 }
 
-/// Annotations longer than this go onto lines of their own.
+/// Annotations longer than this are printed on separate lines.
 const ANNOTATION_LEN_MAX: usize = 140;
 
 impl Sheet {
-    /// One line, indented by two spaces a level.
+    /// Writes a line, indented by two spaces per level.
     pub fn line(&mut self, level: usize, text: impl AsRef<str>) {
         let _ = writeln!(self.text, "{}{}", "  ".repeat(level), text.as_ref());
     }
 
-    /// `Name:\tvalue`
+    /// Writes `Name:\tvalue`.
     pub fn field(&mut self, level: usize, name: &str, value: impl AsRef<str>) {
         let _ = writeln!(self.text, "{}{name}:\t{}", "  ".repeat(level), value.as_ref());
     }
 
-    /// The same, unless the value is empty.
+    /// Writes a field unless its value is empty.
     pub fn field_if(&mut self, level: usize, name: &str, value: impl AsRef<str>) {
         if !value.as_ref().is_empty() {
             self.field(level, name, value);
         }
     }
 
-    /// Whole lines with their indent.
+    /// Writes lines that are already indented.
     pub fn block(&mut self, text: &str) {
         self.text.push_str(text);
     }
 
-    /// Name and namespace.
+    /// Writes an object's name and namespace.
     pub fn names(&mut self, object: &Json) {
         self.field(0, "Name", object.text("metadata.name"));
         self.field_if(0, "Namespace", object.text("metadata.namespace"));
@@ -53,7 +53,7 @@ impl Sheet {
         self.annotation_lines("", object.look("metadata.annotations"));
     }
 
-    /// `Title:\ta=b` and the rest below.
+    /// Writes a map as `Title:\ta=b`, with one pair per line.
     pub fn pairs(&mut self, indent: &str, title: &str, map: &Json, skip: &[&str]) {
         let mut lines: Vec<String> = map
             .fields()
@@ -65,7 +65,7 @@ impl Sheet {
         self.lines(indent, title, &lines);
     }
 
-    /// `Title:\tfirst` and the rest below, or `<none>`.
+    /// Writes a list as `Title:\tfirst`, with one item per line, or `<none>`.
     pub fn lines(&mut self, indent: &str, title: &str, lines: &[String]) {
         if lines.is_empty() {
             let _ = writeln!(self.text, "{indent}{title}:\t<none>");
@@ -105,7 +105,7 @@ impl Sheet {
         }
     }
 
-    /// The controlling owner.
+    /// Writes the `Controlled By` field.
     pub fn controlled_by(&mut self, object: &Json) {
         let owner = object.list("metadata.ownerReferences").iter().find(|o| o.is("controller"));
         if let Some(owner) = owner {
@@ -114,12 +114,12 @@ impl Sheet {
         }
     }
 
-    /// The aligned text.
+    /// Returns the text with its columns aligned.
     pub fn finish(self) -> String {
         Tabs::describe().align(&self.text)
     }
 
-    /// The text with its tabs.
+    /// Returns the text without aligning its tabs.
     pub fn raw(self) -> String {
         self.text
     }
@@ -132,7 +132,7 @@ fn shorten(text: &str, max: usize) -> String {
     }
 }
 
-/// A label selector in one line: `a=b,c in (d,e),!f`.
+/// Formats a label selector on one line: `a=b,c in (d,e),!f`.
 pub(crate) fn selector(selector: &Json) -> String {
     let mut terms: Vec<(String, String)> = selector
         .look("matchLabels")
@@ -157,12 +157,12 @@ pub(crate) fn selector(selector: &Json) -> String {
     terms.into_iter().map(|(_, text)| text).collect::<Vec<_>>().join(",")
 }
 
-/// `True` or `False`.
+/// Formats a boolean as `True` or `False`.
 pub(crate) fn truth(value: bool) -> &'static str {
     if value { "True" } else { "False" }
 }
 
-/// The value's text, or another one where it is empty.
+/// Returns `text`, or `other` if it is empty.
 pub(crate) fn or<'a>(text: &'a str, other: &'a str) -> &'a str {
     if text.is_empty() { other } else { text }
 }

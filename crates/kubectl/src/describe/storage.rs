@@ -1,4 +1,4 @@
-//! PersistentVolumes, their claims, and StorageClasses.
+//! Describes PersistentVolumes, PersistentVolumeClaims and StorageClasses.
 
 use api::Json;
 
@@ -10,7 +10,7 @@ use crate::look::{Look, scalar};
 use crate::resource;
 use crate::text::human;
 
-/// `RWO,ROX`
+/// Abbreviates access modes, such as `RWO,ROX`.
 fn modes(list: &[Json]) -> String {
     let short = |mode: &Json| match mode.as_str().unwrap_or("") {
         "ReadWriteOnce" => "RWO",
@@ -133,7 +133,8 @@ pub(super) fn claim(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Result
     Ok(())
 }
 
-/// What a claim asks for and has got; also one inside a pod, which has no finalizers yet.
+/// Describes a PVC's spec and status. Also used for an ephemeral volume's claim template, which has
+/// no finalizers.
 pub(super) fn wish(object: &Json, level: usize, finalizers: Option<String>, sheet: &mut Sheet) {
     let spec = object.look("spec");
     let indent = "  ".repeat(level);

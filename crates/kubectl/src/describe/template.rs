@@ -1,4 +1,4 @@
-//! Pod templates in a description.
+//! Describes Pod templates.
 
 use api::Json;
 
@@ -6,7 +6,7 @@ use super::sheet::Sheet;
 use super::{container, pod, volume};
 use crate::look::Look;
 
-/// The block that begins with `Pod Template:`.
+/// Writes the `Pod Template:` section.
 pub(super) fn describe(template: &Json, sheet: &mut Sheet) {
     sheet.line(0, "Pod Template:");
     if template.is_null() {

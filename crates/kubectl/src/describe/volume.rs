@@ -1,11 +1,11 @@
-//! Volumes in a description.
+//! Describes volumes.
 
 use api::Json;
 
 use super::sheet::{Sheet, or};
 use crate::look::{Look, scalar};
 
-/// The volumes of a pod or template.
+/// Describes the volumes of a Pod or template.
 pub(super) fn list(volumes: &[Json], indent: &str, sheet: &mut Sheet) {
     if volumes.is_empty() {
         sheet.block(&format!("{indent}Volumes:\t<none>\n"));
@@ -19,7 +19,7 @@ pub(super) fn list(volumes: &[Json], indent: &str, sheet: &mut Sheet) {
     }
 }
 
-/// The source of a volume, also of a persistent one.
+/// Describes the source of a Pod volume or PersistentVolume.
 pub(super) fn source(volume: &Json, sheet: &mut Sheet) {
     let Some((kind, source)) =
         volume.fields().iter().find(|(key, value)| key != "name" && value.is_object())
@@ -83,7 +83,7 @@ pub(super) fn source(volume: &Json, sheet: &mut Sheet) {
                 sheet.field(2, "VolumeAttributes", "<none>");
             }
             for (i, (key, value)) in all.into_iter().enumerate() {
-                // Each piece is indented anew.
+                // Each attribute line is indented separately.
                 let head = if i == 0 { "VolumeAttributes:" } else { "    " };
                 sheet.line(2, format!("{head}\t    {key}={}", scalar(value)));
             }

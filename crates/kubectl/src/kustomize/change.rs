@@ -1,4 +1,4 @@
-//! What a kustomization changes about its objects.
+//! Kustomize transformers: patches, namespace, name prefixes, labels, replicas and images.
 
 use api::{Json, patch};
 
@@ -8,10 +8,10 @@ use crate::look::{Look, put};
 use crate::resource;
 
 const SETS: [&str; 4] = ["Deployment", "ReplicaSet", "DaemonSet", "StatefulSet"];
-/// Kinds whose names mean something, and stay.
+/// Kinds that never get a name prefix or suffix.
 const UNNAMED: [&str; 3] = ["Namespace", "CustomResourceDefinition", "APIService"];
 
-/// Makes all changes, in the order in which kustomize makes them.
+/// Runs all transformers in kustomize's order.
 pub(super) fn all(folder: &mut Folder<'_, '_>, wish: &Json, all: &mut Vec<Resource>) -> Result<()> {
     for entry in wish.list("patchesStrategicMerge").iter().filter_map(Json::as_str) {
         let text = if entry.contains('\n') { entry.into() } else { folder.text(entry)? };
@@ -65,7 +65,8 @@ fn patches(folder: &mut Folder<'_, '_>, patches: &[Json], all: &mut Vec<Resource
     Ok(())
 }
 
-/// Applies the patches of a text to the target, or without one to the object that each names.
+/// Applies the patches in `text` to the target. Without a target, each patch applies to the object
+/// that it names.
 fn patch_all(all: &mut Vec<Resource>, text: &str, target: &Json) -> Result<()> {
     for mut patch in parsed(text, "patch")? {
         let (kind, name) =
@@ -83,7 +84,7 @@ fn patch_all(all: &mut Vec<Resource>, text: &str, target: &Json) -> Result<()> {
             all.retain(|one| !is_meant(one));
             continue;
         }
-        // It tells which object it is about, and does not make that another one.
+        // A patch's name and kind select the object, and must not rename it.
         if patch.is_object() {
             ["apiVersion", "kind"].into_iter().for_each(|field| drop(patch.remove(field)));
             ["name", "namespace"]
@@ -125,7 +126,7 @@ fn patched(object: &Json, patch: &Json) -> Result<Json> {
     patched.map_err(|error| Failure::Plain(error.to_string()))
 }
 
-/// Puts all into a namespace; bindings follow the accounts among them.
+/// Sets the namespace of all objects, and of binding subjects that refer to their ServiceAccounts.
 fn move_all(all: &mut [Resource], namespace: &str) {
     let accounts = all.iter().filter(|one| one.kind() == "ServiceAccount");
     let accounts: Vec<String> = accounts.map(|one| one.name().into()).collect();
@@ -154,7 +155,7 @@ fn add(object: &mut Json, path: &str, pairs: &Json) {
     }
 }
 
-/// Adds labels or annotations to an object, and if wished to its templates.
+/// Adds labels or annotations to an object, and optionally to its templates.
 fn mark(one: &mut Resource, field: &str, pairs: &Json, templates: bool) {
     let inner: &[&str] = match one.kind() {
         _ if !templates => &[],
@@ -167,7 +168,7 @@ fn mark(one: &mut Resource, field: &str, pairs: &Json, templates: bool) {
     }
 }
 
-/// Lets an object ask for more labels of its pods.
+/// Adds labels to an object's selector.
 fn select(one: &mut Resource, pairs: &Json) {
     let (path, is_made) = match one.kind() {
         "Service" => ("spec.selector", true),

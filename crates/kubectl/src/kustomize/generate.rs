@@ -1,4 +1,4 @@
-//! ConfigMaps and Secrets that a kustomization makes of words and files.
+//! Kustomize's `configMapGenerator` and `secretGenerator`.
 
 use api::Json;
 
@@ -7,7 +7,7 @@ use crate::commands::encoded;
 use crate::failure::{Result, fail};
 use crate::look::{Look, object, put};
 
-/// Adds what both generators make, or changes what a base has made.
+/// Runs both generators, adding objects or modifying those from a base.
 pub(super) fn all(folder: &mut Folder<'_, '_>, wish: &Json, all: &mut Vec<Resource>) -> Result<()> {
     for (field, kind) in [("configMapGenerator", "ConfigMap"), ("secretGenerator", "Secret")] {
         for one in wish.list(field) {
@@ -83,7 +83,8 @@ fn entries(folder: &mut Folder<'_, '_>, wish: &Json) -> Result<Vec<(String, Stri
     Ok(entries)
 }
 
-/// Lets the name tell the content, so that pods which name it are replaced when that changes.
+/// Appends a content hash to the name, so that changing the content rolls out the Pods that refer
+/// to it.
 pub(super) fn add_hash(one: &mut Resource) {
     let mut told = object([("data", "".into()), ("kind", one.kind().into()), ("name", "".into())]);
     for field in ["data", "type"].into_iter().filter(|field| one.object.has(field)) {
@@ -91,7 +92,7 @@ pub(super) fn add_hash(one: &mut Resource) {
     }
     let text = told.sorted().to_string();
     let sum = shell::tools::run("sha256sum", &[], &|_| Some(text.clone())).unwrap_or_default().out;
-    // Without vowels, and the digits that look like some, it spells no word.
+    // Replace vowels and vowel-like digits, so that the hash can't spell a word.
     let letter = |c| "013ae".find(c).map_or(c, |at| char::from(b"ghkmt"[at]));
     one.rename(format!("{}-{}", one.name(), sum.chars().take(10).map(letter).collect::<String>()));
 }

@@ -1,11 +1,11 @@
-//! Fields that name an object follow it to its new name.
+//! Updates references to objects that a kustomization has renamed.
 
 use api::Json;
 
 use super::{Resource, each_field};
 use crate::look::Look;
 
-/// Fields that hold the name of an object of a kind, or hold something whose `name` does.
+/// For each kind, the fields that refer to it, either by name or through a nested `name`.
 const NAMING: [(&str, &str); 5] = [
     ("ConfigMap", "configMap configMapRef configMapKeyRef"),
     ("Secret", "secret secretRef secretKeyRef secretName imagePullSecrets"),
@@ -13,18 +13,18 @@ const NAMING: [(&str, &str); 5] = [
     ("Service", "service serviceName"),
     ("PersistentVolumeClaim", "claimName"),
 ];
-/// Fields that say the kind themselves.
+/// Reference fields that carry their own `kind`.
 const WITH_KIND: [&str; 3] = ["scaleTargetRef", "roleRef", "subjects"];
 
-/// An object that can be named.
+/// An object that references can point to.
 struct Known {
     kind: String,
     namespace: String,
-    /// Its name, then those that it had, the newest first.
+    /// The current name, then the previous names, newest first.
     names: Vec<String>,
 }
 
-/// Renews all names that stand for one of the objects.
+/// Updates every reference to one of the objects.
 pub(super) fn follow(all: &mut [Resource]) {
     let known = |one: &Resource| Known {
         kind: one.kind().into(),
@@ -52,7 +52,8 @@ pub(super) fn follow(all: &mut [Resource]) {
     }
 }
 
-/// Of objects that had the name it means the one in its own namespace, which had it last.
+/// Updates one reference. If several objects had the name, prefers the one in the same namespace
+/// that had it most recently.
 fn renew(name: &mut Json, kind: &str, namespace: &str, known: &[Known]) {
     let meant = known.iter().filter(|one| one.kind == kind).filter_map(|one| {
         let age = one.names.iter().position(|own| name.as_str() == Some(own))?;

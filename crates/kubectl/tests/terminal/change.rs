@@ -1,4 +1,4 @@
-//! Commands that change objects.
+//! Tests of commands that modify objects.
 
 use crate::world::check;
 

@@ -1,4 +1,4 @@
-//! What goes wrong, in the words that a real kubectl was recorded with.
+//! Tests of error messages, with wording recorded from the real kubectl.
 
 use crate::world::check;
 

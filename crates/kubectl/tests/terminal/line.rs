@@ -1,17 +1,17 @@
-//! A simple line as words and standard input, for tests that need no shell.
+//! A minimal command-line parser, so that these tests need no shell.
 
-/// A command line.
+/// A parsed command line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Line {
     /// The words, unquoted.
     pub words: Vec<String>,
-    /// What is read from `-`.
+    /// The here-document that becomes stdin.
     pub stdin: Option<String>,
 }
 
-/// Takes a line apart as a shell does: quotes, backslashes, comments, and a here-document below it.
+/// Parses a line as a shell does, with quotes, backslashes, comments and a here-document.
 ///
-/// `cat <<EOF | kubectl …` reads as `kubectl … <<EOF`.
+/// `cat <<EOF | kubectl …` is treated as `kubectl … <<EOF`.
 pub fn parse(text: &str) -> Result<Line, String> {
     let mut words = Vec::new();
     let mut word: Option<String> = None;
@@ -83,7 +83,7 @@ fn double_quoted(rest: &mut Chars<'_>, word: &mut String) -> Result<(), String> 
     }
 }
 
-/// The word that ends a here-document, without its quotes.
+/// Reads a here-document's delimiter, without its quotes.
 fn heredoc_word(rest: &mut Chars<'_>) -> String {
     while rest.peek().is_some_and(|(_, c)| matches!(c, ' ' | '\t')) {
         rest.next();
@@ -100,7 +100,7 @@ fn heredoc_word(rest: &mut Chars<'_>) -> String {
     word
 }
 
-/// The lines before the one that is `end`.
+/// Returns the lines before the line `end`.
 fn until(body: &str, end: &str) -> String {
     let lines = body.split_inclusive('\n');
     lines.take_while(|line| line.trim() != end).collect()

@@ -1,4 +1,5 @@
-//! Scripts of the terminal against a real API server. What a real kubectl was recorded to print stands here as it was.
+//! Runs terminal scripts against the simulated API server. Output recorded from the real kubectl is
+//! kept verbatim.
 
 mod change;
 mod errors;

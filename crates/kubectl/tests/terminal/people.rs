@@ -1,4 +1,4 @@
-//! Who one is and where one works, and what else people type.
+//! Tests of contexts, users, permissions and example URLs.
 
 use crate::world::check;
 

@@ -1,4 +1,4 @@
-//! Commands that show objects.
+//! Tests of commands that display objects.
 
 use crate::world::check;
 

@@ -1,4 +1,4 @@
-//! Commands that go on over time.
+//! Tests of long-running commands.
 
 use crate::world::check;
 

@@ -1,4 +1,4 @@
-//! A terminal on a real API server: scripts of commands and what they print.
+//! The test harness: runs scripts of commands against an API server and checks their output.
 
 use apiserver::http::{HttpAnswer, HttpRequest, Stream};
 use apiserver::{ApiServer, WatchId};
@@ -22,11 +22,11 @@ fn start(line: &str) -> Session {
     Session::start(Call { words: line.words, stdin: line.stdin, ..Call::default() })
 }
 
-/// Runs a script and compares what it prints with what it says.
+/// Runs a script and checks each command's output.
 ///
-/// `$ COMMAND` runs a command, with a here-document below it if it has one; what follows is its output, with
-/// `(exit N)` at the end where it fails. `$& COMMAND` leaves it running: what it prints later stands behind `| `.
-/// `@ SECONDS` lets time pass. `# TEXT` is a remark.
+/// `$ COMMAND` runs a command, with an optional here-document. Its expected output follows, ending
+/// in `(exit N)` if it fails. `$& COMMAND` runs in the background, and its later output is prefixed
+/// with `| `. `@ SECONDS` advances the clock. `# TEXT` is a comment.
 pub fn check(script: &str) {
     let mut world = World::new();
     let mut background: Option<Session> = None;
@@ -114,7 +114,7 @@ impl World {
         world
     }
 
-    /// Runs a command until it ends, for a virtual minute at most.
+    /// Runs a command to completion, for at most one virtual minute.
     fn run(&mut self, command: &str) -> String {
         let mut session = start(command);
         let (mut text, end) = (String::new(), self.now + Duration::secs(60));

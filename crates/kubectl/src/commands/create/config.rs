@@ -1,4 +1,4 @@
-//! Generators of ConfigMaps and Secrets.
+//! `kubectl create` generators for ConfigMaps and Secrets.
 
 use api::{Bytes, Json};
 
@@ -8,7 +8,7 @@ use crate::failure::{Result, fail};
 use crate::flags::Args;
 use crate::look::{Look, object, put};
 
-/// `create configmap`
+/// Generates the object for `create configmap`.
 pub(super) fn config_map(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Json> {
     let mut made = plain("v1", "ConfigMap", name);
     for (key, value) in entries(cx, args)? {
@@ -22,7 +22,7 @@ pub(super) fn config_map(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Jso
     Ok(made)
 }
 
-/// `create secret generic|tls|docker-registry`
+/// Generates the object for `create secret generic|tls|docker-registry`.
 pub(super) fn secret<'a>(
     cx: &mut Cx<'_>,
     args: &Args,
@@ -127,7 +127,7 @@ fn entries(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<(String, String)>> {
     Ok(entries)
 }
 
-/// Base64 as the API writes bytes.
+/// Encodes text as base64, the API's format for bytes.
 pub(crate) fn encoded(text: &str) -> Json {
     api::Value::to_json(&Bytes(text.bytes().collect()))
 }

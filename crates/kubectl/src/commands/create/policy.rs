@@ -1,4 +1,5 @@
-//! Generators of quotas, budgets, priorities, roles and tokens.
+//! `kubectl create` generators for ResourceQuotas, PodDisruptionBudgets, PriorityClasses, RBAC
+//! objects and tokens.
 
 use api::Json;
 
@@ -110,7 +111,7 @@ pub(super) fn role(cx: &mut Cx<'_>, args: &Args, name: &str, kind: &str) -> Resu
             groups = vec![("*", vec!["*".into()])];
             break;
         }
-        // The real one says this without `error:`.
+        // Upstream prints this without the `error:` prefix.
         let found =
             resource::kind_of(cx, word).map_err(|failure| Failure::Raw(failure.message()))?;
         let full = match sub {
@@ -148,7 +149,7 @@ pub(super) fn role(cx: &mut Cx<'_>, args: &Args, name: &str, kind: &str) -> Resu
     Ok(made)
 }
 
-/// Whom `--user`, `--group` and `--serviceaccount` name.
+/// Returns the RBAC subjects from `--user`, `--group` and `--serviceaccount`.
 pub(crate) fn subjects(args: &Args) -> Result<Vec<Json>> {
     let mut subjects = Vec::new();
     for (flag, kind) in [("user", "User"), ("group", "Group")] {

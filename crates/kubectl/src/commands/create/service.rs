@@ -1,4 +1,4 @@
-//! Generators of Services and Ingresses.
+//! `kubectl create` generators for Services and Ingresses.
 
 use api::Json;
 
@@ -7,7 +7,7 @@ use crate::failure::{Result, fail};
 use crate::flags::Args;
 use crate::look::{Look, object, put};
 
-/// `create service TYPE NAME`; gives the object and how its failure begins.
+/// Implements `create service TYPE NAME`. Returns the object and the prefix for errors.
 pub(super) fn service<'a>(
     args: &Args,
     sub: &str,
@@ -53,7 +53,7 @@ pub(super) fn service<'a>(
     Ok((made, failed))
 }
 
-/// `PORT[:TARGET]`
+/// Parses `PORT[:TARGET]` into a Service port.
 fn port(text: &str, node_port: Option<i64>, is_node_port: bool) -> Result<Json> {
     let (port, target) = text.split_once(':').unwrap_or((text, text));
     let Ok(number) = port.parse::<i64>() else {
@@ -147,7 +147,7 @@ pub(super) fn ingress(args: &Args, name: &str) -> Result<Json> {
     Ok(made)
 }
 
-/// `SERVICE:PORT`
+/// Parses `SERVICE:PORT` into an Ingress backend.
 fn backend(text: &str) -> Result<Json> {
     let Some((service, port)) = text.split_once(':') else {
         return fail(format!("{text} is invalid and should be in format svcname:svcport"));

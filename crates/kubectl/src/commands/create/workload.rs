@@ -1,4 +1,4 @@
-//! Generators of workloads.
+//! `kubectl create` generators for Deployments, Jobs and CronJobs.
 
 use api::Json;
 
@@ -9,7 +9,7 @@ use crate::flags::Args;
 use crate::look::{Look, object, put, texts};
 use crate::resource;
 
-/// `create deployment`
+/// Generates the object for `create deployment`.
 pub(super) fn deployment(args: &Args, name: &str) -> Result<Json> {
     let images = args.all("image");
     let images: Vec<&str> = images.iter().flat_map(|list| list.split(',')).collect();
@@ -50,7 +50,7 @@ pub(super) fn deployment(args: &Args, name: &str) -> Result<Json> {
     Ok(made)
 }
 
-/// A container's name from its image: the last part of its path, without tag and digest.
+/// Derives a container name from an image: the last path segment, without tag or digest.
 pub(crate) fn container_name(image: &str) -> String {
     let last = image.rsplit('/').next().unwrap_or(image);
     let name = last.split(['@', ':']).next().unwrap_or(last);
@@ -61,7 +61,7 @@ pub(crate) fn container_name(image: &str) -> String {
     clean.trim_matches('-').to_string()
 }
 
-/// `create job`
+/// Generates the object for `create job`.
 pub(super) fn job(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Json> {
     let Some(from) = args.text("from") else {
         let Some(image) = args.text("image").filter(|image| !image.is_empty()) else {
@@ -101,7 +101,7 @@ pub(super) fn job(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Json> {
     Ok(made)
 }
 
-/// `create cronjob`
+/// Generates the object for `create cronjob`.
 pub(super) fn cron_job(args: &Args, name: &str) -> Result<Json> {
     let Some(image) = args.text("image").filter(|image| !image.is_empty()) else {
         return fail("required flag(s) \"image\" not set");

@@ -78,7 +78,8 @@ fn each(
     get::end(cx, failures)
 }
 
-/// `rollout restart deployment` without a name means all of them.
+/// Returns the targets. A kind without a name, as in `rollout restart deployment`, means all
+/// objects of that kind.
 fn named_or_all(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Target>> {
     if args.has_files() || args.has("selector") {
         return named(cx, args);

@@ -22,11 +22,11 @@ const CAUSE: &str = "kubernetes.io/change-cause";
 struct Revision {
     number: i64,
     cause: String,
-    /// The pod template, without the hash label of a ReplicaSet.
+    /// The Pod template, without the `pod-template-hash` label.
     template: Json,
-    /// The template with its hash label.
+    /// The Pod template with that label, for display.
     shown: Json,
-    /// What a rollback to it sends; null for Deployments.
+    /// The patch that rolls back to this revision. Null for Deployments.
     patch: Json,
     /// The annotations of the ReplicaSet.
     annotations: Json,
@@ -77,7 +77,7 @@ fn one(cx: &mut Cx<'_>, target: &Target, wanted: i64) -> Result<String> {
     Ok(format!("{full} \n{}\n", Tabs::describe().align(&text)))
 }
 
-/// The revisions of a workload, oldest first.
+/// Returns a workload's revisions, oldest first.
 fn revisions(cx: &mut Cx<'_>, target: &Target, workload: &Json) -> Result<Vec<Revision>> {
     let uid = workload.text("metadata.uid").to_string();
     let owned = |item: &Json| {
@@ -217,7 +217,8 @@ fn undo_one(cx: &mut Cx<'_>, target: &Target, to: i64, dry_run: DryRun) -> Resul
     Ok(format!("{full} {}\n", dry_run.note("rolled back")))
 }
 
-/// Puts the template back, and the ReplicaSet's annotations but for those that belong to the rollout itself.
+/// Builds the patch that restores a revision's template and annotations, except those that the
+/// Deployment controller manages.
 fn deployment_patch(workload: &Json, revision: &Revision) -> Json {
     const OWN: &[&str] = &[
         LAST_APPLIED,

@@ -53,7 +53,7 @@ struct Waiting {
     name: String,
 }
 
-/// Objects that are still rolling out, the last of the list first.
+/// Waits for rollouts one at a time, starting from the end of the list.
 #[derive(Clone, Debug)]
 struct Status {
     waiting: Vec<Waiting>,
@@ -100,7 +100,7 @@ impl Follow for Status {
     }
 }
 
-/// The line about an object, and whether its rollout is over.
+/// Returns the status message for a workload, and whether its rollout is complete.
 fn of(kind: &str, object: &Json, revision: i64) -> Result<(String, bool)> {
     match kind {
         "Deployment" => deployment(object, revision),

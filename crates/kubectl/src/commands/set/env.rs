@@ -1,7 +1,7 @@
-//! `kubectl set env`: variables of containers, one by one or from all keys of a ConfigMap or Secret.
+//! `kubectl set env`: sets environment variables individually or from a ConfigMap or Secret.
 //!
 //! Known deviations:
-//! - `--resolve` leaves amounts of a container (`resourceFieldRef`) as references.
+//! - `--resolve` doesn't resolve `resourceFieldRef`.
 
 use api::{Json, names};
 
@@ -72,7 +72,7 @@ pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     })
 }
 
-/// The variables that `KEY=VALUE` and `KEY-` set and remove; `-` stands for lines of the standard input.
+/// Parses `KEY=VALUE` and `KEY-` into variables to set and remove. `-` reads them from stdin.
 fn read<'a>(
     args: &Args,
     changes: impl Iterator<Item = &'a str>,
@@ -109,7 +109,7 @@ fn read<'a>(
     Ok((sets, removes))
 }
 
-/// A variable for every wanted key of the ConfigMap or Secret that `--from` names.
+/// Returns a variable for each selected key of the `--from` ConfigMap or Secret.
 fn keys_of(cx: &mut Cx<'_>, args: &Args, from: &str) -> Result<Vec<Json>> {
     let wanted: Vec<&str> = args.all("keys").iter().flat_map(|list| list.split(',')).collect();
     let only = args.with_words(vec![from.into()]);
@@ -142,7 +142,8 @@ fn keys_of(cx: &mut Cx<'_>, args: &Args, from: &str) -> Result<Vec<Json>> {
     Ok(variables)
 }
 
-/// The variables of a container after a change: each stays in its place, new ones follow.
+/// Returns a container's updated variables. Existing ones keep their position, and new ones are
+/// appended.
 fn changed(now: &[Json], sets: &[Json], removes: &[&str]) -> Vec<Json> {
     let mut all: Vec<Json> = Vec::new();
     let has = |all: &[Json], name: &str| all.iter().any(|own| own.text("name") == name);
@@ -160,7 +161,7 @@ fn changed(now: &[Json], sets: &[Json], removes: &[&str]) -> Vec<Json> {
     all
 }
 
-/// Prints variables; with the object that they are of, references as what they stand for.
+/// Prints variables. If `of` gives the object that they belong to, references are resolved.
 fn list(cx: &mut Cx<'_>, variables: &[Json], of: Option<&Json>) {
     let mut missing: Vec<(String, Vec<&str>)> = Vec::new();
     for variable in variables {
@@ -188,7 +189,7 @@ fn list(cx: &mut Cx<'_>, variables: &[Json], of: Option<&Json>) {
     }
 }
 
-/// What a reference stands for; the error says why nobody knows.
+/// Resolves a `valueFrom` reference.
 fn value(cx: &mut Cx<'_>, from: &Json, of: &Json) -> std::result::Result<String, String> {
     for (field, kind, words) in
         [("secretKeyRef", "secrets", "secret"), ("configMapKeyRef", "configmaps", "config map")]
@@ -214,7 +215,7 @@ fn value(cx: &mut Cx<'_>, from: &Json, of: &Json) -> std::result::Result<String,
     }
 }
 
-/// Where a variable comes from, in words.
+/// Describes a `valueFrom` reference.
 fn source(from: &Json) -> String {
     let told = |kind: &str, what: &str| {
         let from = from.look(kind);
