@@ -1,11 +1,13 @@
-//! Any bytes as a text, and back: files, pipes and streams hold texts, and some of them are archives.
+//! Lossless conversion between bytes and strings, so that files and pipes, which hold strings, can
+//! carry binary data.
 //!
-//! Each byte that is no UTF-8 stands as one of the last 256 characters of Unicode's private planes.
+//! Each byte that isn't valid UTF-8 maps to one of the last 256 Unicode code points (U+10FF00 and
+//! up).
 
-/// What stands for the byte 0.
+/// The code point for byte 0.
 const FIRST: u32 = 0x10_ff00;
 
-/// Bytes as a text.
+/// Encodes arbitrary bytes as a string.
 pub fn text(bytes: &[u8]) -> String {
     let mut out = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {
@@ -16,7 +18,7 @@ pub fn text(bytes: &[u8]) -> String {
     out
 }
 
-/// The bytes that a text stands for.
+/// Decodes a string made by [`text`] back into bytes.
 pub fn bytes(text: &str) -> Vec<u8> {
     let mut out = Vec::with_capacity(text.len());
     let mut rest = text;
@@ -30,13 +32,14 @@ pub fn bytes(text: &str) -> Vec<u8> {
     out
 }
 
-/// How many bytes a text stands for.
+/// Returns the length of the decoded bytes.
 pub fn len(text: &str) -> usize {
-    // The last 256 characters begin with these three bytes or the like; texts without F4 are as long as they look.
+    // Every escaped byte starts with 0xF4 in UTF-8, so a string without that byte needs no
+    // decoding.
     if text.as_bytes().contains(&0xf4) { bytes(text).len() } else { text.len() }
 }
 
-/// Two hexadecimal digits for each byte.
+/// Encodes bytes as lowercase hexadecimal.
 pub fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }

@@ -1,4 +1,4 @@
-//! Words to texts: variables, substitutions, arithmetic, splitting, names of files.
+//! Word expansion: parameters, command substitution, arithmetic, field splitting and globbing.
 
 use base::Str;
 
@@ -8,10 +8,10 @@ use crate::process::{Process, Value};
 use crate::text::{Numbers, fits, is_wild, literal, replace, strip, sum, unquoted};
 use crate::vm::World;
 
-/// A command gets at most so many words.
+/// The maximum number of words that a command can expand to.
 const WORDS_MAX: usize = 20_000;
 
-/// Variables as arithmetic sees them.
+/// Gives arithmetic expansion access to a process's variables.
 pub(crate) struct Sums<'a>(pub &'a mut Process);
 
 impl Numbers for Sums<'_> {
@@ -44,7 +44,7 @@ impl Sums<'_> {
     }
 }
 
-/// No variables at all.
+/// An arithmetic context without variables.
 struct Plain;
 
 impl Numbers for Plain {
@@ -56,7 +56,7 @@ impl Numbers for Plain {
 }
 
 impl Process {
-    /// A word as one text.
+    /// Expands a word to one string, without field splitting or globbing.
     pub(crate) fn text(&mut self, word: &Word, world: &mut World<'_>) -> String {
         let mut out = String::new();
         for (i, piece) in word.iter().enumerate() {
@@ -70,7 +70,7 @@ impl Process {
         out
     }
 
-    /// A word as a pattern: what was quoted stands for itself.
+    /// Expands a word to a glob pattern, escaping its quoted parts.
     pub(crate) fn pattern(&mut self, word: &Word, world: &mut World<'_>) -> String {
         let one = |process: &mut Process, piece: &Piece, world: &mut World<'_>| {
             let text = process.values(piece, world).join(" ");
@@ -87,7 +87,7 @@ impl Process {
         }
     }
 
-    /// The texts that a piece stands for: several for `$@` and all of an array.
+    /// Expands one piece of a word. `$@` and `${array[@]}` give several values.
     fn values(&mut self, piece: &Piece, world: &mut World<'_>) -> Vec<String> {
         vec![match piece {
             Piece::Text(text, _) => text.clone(),
@@ -96,7 +96,7 @@ impl Process {
                 let path = format!("/dev/fd/{}", 63 - slot.min(&50));
                 let text = self.slot(*slot);
                 let text = if text.is_empty() { text } else { format!("{text}\n").into() };
-                // It lies in memory; nothing refuses it.
+                // The file is in memory, so the write can't fail.
                 let _ = world.files.put(&path, crate::files::Node::file(text));
                 path
             }
@@ -129,7 +129,7 @@ impl Process {
         vec![self.changed(var, value, world)]
     }
 
-    /// The elements of an array or the parameters, each changed as the variable says.
+    /// Expands `$@` or a whole array, applying the expansion's operator to each element.
     fn all_values(&mut self, var: &Var, joined: bool, world: &mut World<'_>) -> Vec<String> {
         let mut values: Vec<Str> = match (var.op, var.index.is_some()) {
             (_, false) => self.args.clone(),
@@ -144,7 +144,7 @@ impl Process {
                     let text = self.text(word, world);
                     Some(sum(&text, &mut Sums(self)))
                 };
-                // Of the parameters, the first has the number 1.
+                // Positional parameters are numbered from 1.
                 let first = number(0).unwrap_or(0) - i64::from(var.index.is_none());
                 let count = number(1).unwrap_or(i64::MAX).max(0) as usize;
                 values = values.into_iter().skip(first.max(0) as usize).take(count).collect();
@@ -167,7 +167,7 @@ impl Process {
         values.into_iter().map(|value| value.to_string()).collect()
     }
 
-    /// A value after what `${name…}` does with it.
+    /// Applies the operator of a `${name…}` expansion to a value.
     fn changed(&mut self, var: &Var, value: Option<Str>, world: &mut World<'_>) -> String {
         let op = match var.op {
             Some(op) => op,
@@ -236,13 +236,13 @@ impl Process {
         }
     }
 
-    /// Words after splitting, with the names of the files that patterns fit.
+    /// Expands words to fields, with field splitting and globbing.
     pub(crate) fn fields(&mut self, words: &[Word], world: &mut World<'_>) -> Vec<String> {
         let mut out = Vec::new();
         let separators = self.get("IFS").unwrap_or(base::lit!(" \t\n"));
         for word in words {
             let mut fields = Fields::default();
-            // What else stands within the quotes of "$@" is text or nothing.
+            // An empty string next to a quoted "$@" must not create a field.
             let all =
                 |piece: &Piece| matches!(piece, Piece::Var(var) if var.quoted && var.name == "@");
             let has_all = word.iter().any(all);
@@ -260,7 +260,7 @@ impl Process {
                     }
                     piece if is_quoted(piece) => {
                         let values = self.values(piece, world);
-                        // "$@" without parameters is no word at all.
+                        // "$@" without parameters expands to no fields.
                         fields.some |= !values.is_empty();
                         for (n, value) in values.iter().enumerate() {
                             if n > 0 {
@@ -302,7 +302,7 @@ impl Process {
         out
     }
 
-    /// The files whose names fit a pattern, in order.
+    /// Returns the paths that match a glob pattern, sorted.
     fn glob(&self, pattern: &str, world: &World<'_>) -> Vec<String> {
         let full = pattern.starts_with('/');
         let mut found = vec![if full { "/".to_string() } else { String::new() }];
@@ -330,12 +330,12 @@ impl Process {
         found
     }
 
-    /// Notes an error that ends a script.
+    /// Records a fatal error that aborts the script.
     pub(crate) fn complain(&mut self, name: &str, why: &str) {
         self.fault.get_or_insert_with(|| format!("sh: {name}: {why}\n"));
     }
 
-    /// Changes the directory; the error is what the shell says.
+    /// Changes the working directory. The error is the shell's message.
     pub(crate) fn change_dir(&mut self, to: &str, world: &World<'_>) -> Result<(), String> {
         let path = join(&self.cwd, to);
         let why = match world.files.node(&path) {
@@ -356,7 +356,7 @@ impl Process {
         Err(format!("sh: cd: can't cd to {to}: {why}\n"))
     }
 
-    /// The value of an assignment as it is kept.
+    /// Expands the right-hand side of an assignment.
     pub(crate) fn value(&mut self, assign: &crate::parse::Assign, world: &mut World<'_>) -> Value {
         match &assign.value {
             Ok(word) => Value::Text(self.text(word, world).into()),
@@ -381,7 +381,7 @@ impl Process {
     }
 }
 
-/// Words on their way: patterns in which quoted characters are escaped.
+/// Fields under construction, as glob patterns with their quoted characters escaped.
 #[derive(Default)]
 struct Fields {
     done: Vec<String>,
@@ -396,12 +396,13 @@ impl Fields {
         }
     }
 
-    /// Adds a text that is cut at the separators. Blanks among them count once.
+    /// Appends text, splitting it at the `IFS` characters. A run of whitespace counts as one
+    /// separator.
     fn split(&mut self, text: &str, separators: &str) {
         let mut after_mark = false;
         for c in text.chars() {
             if !separators.contains(c) {
-                // A backslash out of a variable is one, and no quote.
+                // A backslash that comes from a variable is a literal, not an escape.
                 self.open.extend((c == '\\').then_some('\\').into_iter().chain([c]));
                 self.some = true;
                 after_mark = false;
@@ -428,7 +429,7 @@ fn join_all(values: &[Str]) -> Str {
     values.iter().map(Str::as_str).collect::<Vec<_>>().join(" ").into()
 }
 
-/// A part of a text, counted from its end if the place is below zero.
+/// Returns a substring, as in `${name:from:len}`. A negative offset counts from the end.
 fn part(text: &str, from: i64, len: Option<i64>) -> String {
     let chars: Vec<char> = text.chars().collect();
     let count = chars.len() as i64;
@@ -441,7 +442,7 @@ fn part(text: &str, from: i64, len: Option<i64>) -> String {
     chars[from as usize..end as usize].iter().collect()
 }
 
-/// `a{b,c}d` and `{1..5}`, as bash takes them apart.
+/// Performs bash's brace expansion: `a{b,c}d` and `{1..5}`.
 fn braces(pattern: &str) -> Vec<String> {
     let whole = || vec![pattern.to_string()];
     let Some(open) = pattern.find('{').filter(|at| !pattern[..*at].ends_with(['\\', '$'])) else {

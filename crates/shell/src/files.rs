@@ -1,54 +1,56 @@
-//! Files: trees with directories, modes, owners, bytes and links, and what a process sees of several of them.
+//! An in-memory file system with permissions and symlinks: a writable layer over an image, plus
+//! volume mounts.
 //!
 //! Known deviations:
-//! - The right to pass through a directory is not asked for, only the rights of the file and of its own directory.
-//! - A file keeps its last 256 KiB; what a program writes beyond is only counted.
+//! - Only the permissions of a file and its parent directory are checked, not those of other
+//!   ancestors.
+//! - A file stores at most its last 256 KiB. Further bytes only count toward its size.
 
 use std::ops::Bound;
 use std::sync::Arc;
 
 use base::{BTreeMap, Instant, Str};
 
-/// What lies at a path.
+/// A file, directory or symlink with its metadata, like an inode.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Node {
-    /// What it is.
+    /// The file type and contents.
     pub kind: Kind,
-    /// Rights as in `chmod`, the sticky and set-id bits included.
+    /// Permission bits as in `chmod`, including the sticky, setuid and setgid bits.
     pub mode: u16,
-    /// Owner.
+    /// The owner's user ID.
     pub uid: u32,
-    /// Group.
+    /// The owner's group ID.
     pub gid: u32,
-    /// When it was last written; the epoch for what was there before.
+    /// The modification time. The epoch for files that come with the image.
     pub time: Instant,
 }
 
-/// The sorts of nodes.
+/// The type and contents of a [`Node`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Kind {
-    /// A file with its text, and bytes that are only counted.
+    /// A regular file: its contents, and a count of further bytes that aren't stored.
     File(Str, u64),
     /// A directory.
     Dir,
-    /// A link to a path.
+    /// A symlink and its target.
     Link(Str),
-    /// What a lower tree has here is removed.
+    /// A whiteout, which hides the path in a lower layer.
     Gone,
 }
 
 impl Node {
-    /// Something of root's, as old as the image.
+    /// Creates a node that is owned by root and dated like the image.
     pub fn new(kind: Kind, mode: u16) -> Node {
         Node { kind, mode, uid: 0, gid: 0, time: Instant(0) }
     }
 
-    /// A file of root's that all may read.
+    /// Creates a world-readable file that is owned by root.
     pub fn file(text: impl Into<Str>) -> Node {
         Node::new(Kind::File(text.into(), 0), 0o644)
     }
 
-    /// Its text, if it is a file.
+    /// Returns the contents of a regular file.
     pub fn text(&self) -> Option<&Str> {
         match &self.kind {
             Kind::File(text, _) => Some(text),
@@ -56,12 +58,12 @@ impl Node {
         }
     }
 
-    /// Whether it is a directory.
+    /// Returns whether the node is a directory.
     pub fn is_dir(&self) -> bool {
         self.kind == Kind::Dir
     }
 
-    /// How many bytes it has.
+    /// Returns the size in bytes.
     pub fn size(&self) -> u64 {
         match &self.kind {
             Kind::File(text, more) => crate::bytes::len(text) as u64 + more,
@@ -72,52 +74,53 @@ impl Node {
     }
 }
 
-/// Nodes by path below the root, without a slash at the front. The root itself has the empty path.
+/// Nodes by path, without the leading slash. The root has the empty path.
 pub type Tree = BTreeMap<Str, Node>;
 
-/// What lies at the paths that begin with a text, with the rest of each path.
+/// Returns the nodes whose paths start with `start`, each with the rest of its path.
 pub fn below<'a>(tree: &'a Tree, start: &'a str) -> impl Iterator<Item = (&'a str, &'a Node)> {
     let all = tree.range::<str, _>((Bound::Included(start), Bound::Unbounded));
     all.map_while(move |(path, node)| Some((path.strip_prefix(start)?, node)))
 }
 
-/// The bytes of all files of a tree.
+/// Returns the total size of a tree's files, in bytes.
 pub fn size(tree: &Tree) -> u64 {
     tree.values().filter(|node| !node.is_dir()).map(Node::size).sum()
 }
 
-/// Where a tree appears.
+/// A volume mount.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mount {
-    /// The path, without a slash at its end.
+    /// The mount point, without a trailing slash.
     pub path: Str,
-    /// Which of the volumes.
+    /// The index into [`Files::volumes`].
     pub volume: usize,
-    /// The part of the volume that is mounted; empty for all.
+    /// The mount's `subPath`. Empty for the whole volume.
     pub sub_path: Str,
-    /// Writing is refused.
+    /// Whether the mount is read-only.
     pub read_only: bool,
-    /// It lies in memory and not on the disk.
+    /// Whether the volume is backed by memory (tmpfs) instead of the disk.
     pub memory: bool,
 }
 
-/// What lies under everything: an image, and what the system shows of itself. It has no links.
+/// The read-only lower layer: the image, and virtual files such as `/proc`. It has no symlinks.
 pub trait Below {
-    /// What is at a full path.
+    /// Returns the node at an absolute path.
     fn node(&self, path: &str) -> Option<Node>;
-    /// Adds the full paths that begin with a text.
+    /// Calls `add` with each absolute path that starts with `start`.
     fn names(&self, start: &str, add: &mut dyn FnMut(&str));
-    /// Nobody knows what is there: whatever is written finds a place.
+    /// Returns whether the layer's contents are unknown, in which case a write may assume that its
+    /// directory exists.
     fn open(&self) -> bool {
         false
     }
-    /// A file that is there because somebody asks for it.
+    /// Returns the contents of a file that is generated on demand when it is read.
     fn asked(&self, _path: &str) -> Option<Str> {
         None
     }
 }
 
-/// Nothing lies under it.
+/// An empty lower layer.
 pub struct Nothing;
 
 impl Below for Nothing {
@@ -128,7 +131,7 @@ impl Below for Nothing {
     fn names(&self, _: &str, _: &mut dyn FnMut(&str)) {}
 }
 
-/// Nobody knows what lies under it: a server makes its directories as it needs them.
+/// A lower layer with unknown contents, in which every parent directory is assumed to exist.
 pub struct Anything;
 
 impl Below for Anything {
@@ -143,22 +146,22 @@ impl Below for Anything {
     }
 }
 
-/// Who asks.
+/// The user and groups that permissions are checked against.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct User {
-    /// User.
+    /// The user ID.
     pub uid: u32,
-    /// First group.
+    /// The primary group ID.
     pub gid: u32,
-    /// All other groups.
+    /// The supplementary group IDs.
     pub groups: Vec<u32>,
 }
 
 impl User {
-    /// Root.
+    /// The root user.
     pub const ROOT: &'static User = &User { uid: 0, gid: 0, groups: Vec::new() };
 
-    /// Whether it may do this with a node: 4 to read, 2 to write, 1 to run.
+    /// Returns whether the user has a permission on a node: 4 is read, 2 is write, 1 is execute.
     pub fn may(&self, node: &Node, bit: u16) -> bool {
         let shift = match () {
             () if self.uid == 0 => return bit != 1 || node.mode & 0o111 != 0,
@@ -170,44 +173,44 @@ impl User {
     }
 }
 
-/// The file system of one container while its processes run.
+/// A container's view of the file system, borrowed while its processes run.
 pub struct Files<'a> {
-    /// What was changed in it.
+    /// The container's writable layer.
     pub own: &'a mut Tree,
-    /// Its mounts.
+    /// The container's volume mounts.
     pub mounts: &'a [Mount],
-    /// The volumes that they show.
+    /// The volumes that the mounts refer to.
     pub volumes: &'a mut [Arc<Tree>],
-    /// What lies under it all.
+    /// The read-only lower layer.
     pub below: &'a dyn Below,
-    /// Who asks.
+    /// The user that accesses the files.
     pub user: &'a User,
-    /// Only mounts can be written.
+    /// Whether the root file system is read-only, so that only mounts are writable.
     pub read_only: bool,
-    /// The moment.
+    /// The current time, for modification times.
     pub now: Instant,
-    /// Bytes left on the disk.
+    /// Free disk space in bytes.
     pub free: u64,
 }
 
-/// The words of an error.
+/// An error message, as `strerror` words it.
 pub type Why = &'static str;
 
-/// There is nothing.
+/// The message for `ENOENT`.
 pub const MISSING: Why = "No such file or directory";
-/// The user lacks the right.
+/// The message for `EACCES`.
 pub const DENIED: Why = "Permission denied";
 const FIXED: Why = "Read-only file system";
 const FULL: Why = "No space left on device";
 const IS_DIR: Why = "Is a directory";
 
-/// At most so many bytes of one file are kept.
+/// The maximum number of bytes stored per file.
 const BYTES_MAX: usize = 256 * 1024;
 const LINKS_MAX: usize = 16;
 const FILES_MAX: usize = 20_000;
 
 impl<'a> Files<'a> {
-    /// One tree for root, and nothing else.
+    /// Creates a file system from one tree, accessed as root, with no mounts or lower layer.
     pub fn of(own: &'a mut Tree, now: Instant) -> Files<'a> {
         Files {
             own,
@@ -221,12 +224,12 @@ impl<'a> Files<'a> {
         }
     }
 
-    /// What is at a path, links followed.
+    /// Returns the node at a path, following symlinks, like `stat`.
     pub fn node(&self, path: &str) -> Option<Node> {
         self.place(path).1
     }
 
-    /// What is at a path itself, be it a link.
+    /// Returns the node at a path without following a final symlink, like `lstat`.
     pub fn link(&self, path: &str) -> Option<Node> {
         let path = clean(path);
         let (dir, name) = path.rsplit_once('/')?;
@@ -234,7 +237,7 @@ impl<'a> Files<'a> {
         self.at(&clean(&format!("{dir}/{name}")))
     }
 
-    /// The path without links, and what is there.
+    /// Resolves symlinks. Returns the resolved path and its node, if any.
     fn place(&self, path: &str) -> (String, Option<Node>) {
         let mut path = clean(path);
         for _ in 0..LINKS_MAX {
@@ -253,7 +256,7 @@ impl<'a> Files<'a> {
         (path, None)
     }
 
-    /// The path with the first link on its way followed.
+    /// Resolves the first symlink in a path. Returns `None` if there is none.
     fn through_links(&self, path: &str) -> Option<String> {
         for (end, _) in path.match_indices('/').skip(1) {
             let node = match self.mounted(&path[..end]) {
@@ -270,7 +273,7 @@ impl<'a> Files<'a> {
         None
     }
 
-    /// The node that a path has itself, also of something that is gone.
+    /// Returns the node stored at exactly this path, including a whiteout.
     fn written(&self, path: &str) -> Option<Node> {
         match self.mounted(path) {
             Some((mount, inner)) => self.volumes.get(mount.volume)?.get(inner.as_str()).cloned(),
@@ -286,7 +289,7 @@ impl<'a> Files<'a> {
         }
     }
 
-    /// Whether something lies below a path that has no node of its own.
+    /// Returns whether a path is an implicit directory: it has children but no node.
     fn implied(&self, path: &str) -> bool {
         let start = [path.trim_end_matches('/'), "/"].concat();
         path == "/"
@@ -294,7 +297,7 @@ impl<'a> Files<'a> {
             || self.holds(path, &start)
     }
 
-    /// Whether a directory has something in it.
+    /// Returns whether a directory has any entries.
     fn holds(&self, path: &str, start: &str) -> bool {
         if self.mounted(path).is_some() || below(self.own, &start[1..]).next().is_some() {
             return !self.list(path).is_empty();
@@ -304,12 +307,12 @@ impl<'a> Files<'a> {
         some
     }
 
-    /// The text of a file.
+    /// Returns the contents of a file, or `None` if it can't be read.
     pub fn read(&self, path: &str) -> Option<Str> {
         self.load(path).ok()
     }
 
-    /// The text of a file, or why it cannot be read.
+    /// Returns the contents of a file, or the reason that it can't be read.
     pub fn load(&self, path: &str) -> Result<Str, Why> {
         let Some(node) = self.node(path) else {
             let asked = self.mounted(path).is_none().then(|| self.below.asked(path)).flatten();
@@ -322,12 +325,12 @@ impl<'a> Files<'a> {
         }
     }
 
-    /// Replaces a file, or adds to it; a word on why it cannot.
+    /// Overwrites a file or appends to it.
     pub fn write(&mut self, path: &str, text: &str, append: bool) -> Result<(), Why> {
         self.write_more(path, text, 0, append)
     }
 
-    /// The same with bytes at the end that are only counted.
+    /// Like [`Self::write`], but also grows the file's size by `more` bytes that aren't stored.
     pub fn write_more(&mut self, path: &str, text: &str, more: u64, add: bool) -> Result<(), Why> {
         if matches!(path, "/dev/null" | "/dev/zero" | "/dev/tty") {
             return Ok(());
@@ -352,7 +355,7 @@ impl<'a> Files<'a> {
         let mut full = format!("{old}{text}");
         let mut counted = counted + more;
         if full.len() > BYTES_MAX {
-            // The oldest lines go.
+            // Drop the oldest lines.
             let cut = full.ceil_char_boundary(full.len() - BYTES_MAX / 2);
             let cut = full[cut..].find('\n').map_or(cut, |at| cut + at + 1);
             counted += cut as u64;
@@ -363,7 +366,7 @@ impl<'a> Files<'a> {
         self.put(&path, node)
     }
 
-    /// A node as this user makes it in a directory that lets it.
+    /// Builds a new node owned by the current user. Fails if the parent directory doesn't allow it.
     fn newborn(&self, path: &str, kind: Kind, mode: u16) -> Result<Node, Why> {
         let (dir, name) = path.rsplit_once('/').ok_or(MISSING)?;
         if name.is_empty() {
@@ -388,12 +391,12 @@ impl<'a> Files<'a> {
         Ok(Node { kind, mode, uid: self.user.uid, gid, time: self.now })
     }
 
-    /// Why nothing can be made at a path, if so.
+    /// Returns the error that creating a file at `path` would give, if any.
     pub fn refuses(&self, path: &str) -> Option<Why> {
         self.newborn(&clean(path), Kind::Dir, 0o755).err()
     }
 
-    /// Whether the tree at a path can be written at all.
+    /// Checks that the layer or mount that contains `path` is writable.
     fn room(&self, path: &str) -> Result<(), Why> {
         let fixed = match self.mounted(path) {
             Some((mount, _)) => mount.read_only,
@@ -405,7 +408,7 @@ impl<'a> Files<'a> {
         if fixed { Err(FIXED) } else { Ok(()) }
     }
 
-    /// Puts a node at a full path without links.
+    /// Stores a node at an absolute path whose symlinks are already resolved.
     pub fn put(&mut self, path: &str, node: Node) -> Result<(), Why> {
         self.room(path)?;
         let (tree, key) = match self.mounted(path) {
@@ -421,7 +424,7 @@ impl<'a> Files<'a> {
         Ok(())
     }
 
-    /// Makes a directory or a link.
+    /// Creates a directory or symlink.
     pub fn make(&mut self, path: &str, kind: Kind, mode: u16) -> Result<(), Why> {
         let path = match self.link(path) {
             Some(_) => return Err("File exists"),
@@ -431,7 +434,7 @@ impl<'a> Files<'a> {
         self.put(&path, node)
     }
 
-    /// Changes owner, group or mode.
+    /// Changes a node's owner, group or mode.
     pub fn change(&mut self, path: &str, change: impl FnOnce(&mut Node)) -> Result<(), Why> {
         let (path, node) = self.place(path);
         let mut node = node.ok_or(MISSING)?;
@@ -443,7 +446,7 @@ impl<'a> Files<'a> {
         self.put(&path, node)
     }
 
-    /// Removes a node with all that is in it.
+    /// Removes a node recursively.
     pub fn remove(&mut self, path: &str) -> Result<(), Why> {
         self.link(path).ok_or(MISSING)?;
         let (dir, name) = path.trim_end_matches('/').rsplit_once('/').unwrap_or(("", path));
@@ -475,12 +478,12 @@ impl<'a> Files<'a> {
         Ok(())
     }
 
-    /// Whether there is a directory.
+    /// Returns whether a path is a directory.
     pub fn is_dir(&self, path: &str) -> bool {
         self.node(path).is_some_and(|node| node.is_dir())
     }
 
-    /// The names in a directory, in order.
+    /// Returns the names in a directory, sorted.
     pub fn list(&self, path: &str) -> Vec<String> {
         let path = clean(path);
         let start = if path == "/" { path.clone() } else { format!("{path}/") };
@@ -519,7 +522,7 @@ impl<'a> Files<'a> {
         names
     }
 
-    /// The mount that a path lies in, and where in its volume.
+    /// Returns the mount that contains a path, and the path inside its volume.
     pub fn mounted(&self, path: &str) -> Option<(&Mount, String)> {
         let fits = |mount: &&Mount| {
             path.strip_prefix(mount.path.as_str())
@@ -536,12 +539,12 @@ impl<'a> Files<'a> {
     }
 }
 
-/// A path seen from a directory, without `.`, `..` and double slashes.
+/// Resolves `path` relative to `dir` and normalizes it with [`clean`].
 pub fn join(dir: &str, path: &str) -> String {
     if path.starts_with('/') { clean(path) } else { clean(&format!("{dir}/{path}")) }
 }
 
-/// A full path without `.`, `..` and double slashes.
+/// Normalizes an absolute path by resolving `.`, `..` and repeated slashes.
 pub fn clean(path: &str) -> String {
     let odd = |pair: &[u8]| matches!(pair, [b'/', b'/' | b'.']);
     if path.starts_with('/') && !path.ends_with('/') && !path.as_bytes().windows(2).any(odd) {
@@ -564,7 +567,7 @@ pub fn clean(path: &str) -> String {
 mod tests {
     use super::*;
 
-    /// Runs a test as a user on a file system with two mounts of one volume.
+    /// Runs a test as user `uid` on a file system that mounts one volume twice.
     fn check(uid: u32, act: impl FnOnce(&mut Files<'_>)) {
         let root = Node { gid: 2000, ..Node::new(Kind::Dir, 0o2777) };
         let mut volumes = vec![Arc::new(Tree::from([(Str::new(), root)]))];

@@ -1,4 +1,4 @@
-//! Shell text to tokens.
+//! The shell's lexer.
 
 /// A token of a script.
 #[derive(Clone, Debug, PartialEq)]
@@ -6,48 +6,48 @@ pub(crate) enum Token {
     Word(Vec<Raw>),
     Op(&'static str),
     Redirect(u8, &'static str),
-    /// `(( … ))`
+    /// An arithmetic command: `(( … ))`.
     Sum(String),
 }
 
-/// A piece of a word as it is written.
+/// A piece of a word, before its command substitutions are compiled.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Raw {
     /// Text, and whether it was quoted.
     Text(String, bool),
-    /// A variable.
+    /// A parameter expansion.
     Var(Box<RawVar>),
     /// A command substitution, and whether it was quoted.
     Command(String, bool),
-    /// Arithmetic.
+    /// An arithmetic expansion: `$(( … ))`.
     Sum(Vec<Raw>),
-    /// The words of an array.
+    /// An array literal: `(a b c)`.
     List(Vec<Vec<Raw>>),
-    /// The output of a command as a file.
+    /// A process substitution: `<(command)`.
     File(String),
 }
 
-/// `$name`, `${name[index]op…}`.
+/// A parameter expansion: `$name` or `${name[index]op…}`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct RawVar {
     pub name: String,
     pub index: Option<Vec<Raw>>,
-    /// What is done with the value: see [`crate::parse::Var`].
+    /// The expansion's operator. See [`crate::parse::Var`].
     pub op: Option<char>,
-    /// An empty value counts as none.
+    /// Whether the operator has a colon, which treats an empty value as unset.
     pub colon: bool,
     pub args: Vec<Vec<Raw>>,
     pub quoted: bool,
 }
 
-/// Stands for the streams 1 and 2 in a redirection.
+/// The pseudo file descriptor for redirecting both stdout and stderr.
 pub(crate) const BOTH: u8 = 99;
 
-/// Cuts a script into tokens.
+/// Splits a script into tokens.
 pub(crate) struct Lexer {
     text: Vec<char>,
     at: usize,
-    /// Here-documents to read at the next line: place in the tokens, delimiter, whether it expands.
+    /// Here-documents whose bodies start on the next line.
     here: Vec<(usize, String, bool, bool)>,
 }
 
@@ -75,7 +75,7 @@ impl Lexer {
         fits
     }
 
-    /// Blanks, comments and joined lines.
+    /// Skips whitespace, comments and line continuations.
     fn space(&mut self) {
         while let Some(c) = self.peek() {
             match c {
@@ -91,7 +91,7 @@ impl Lexer {
         }
     }
 
-    /// All tokens.
+    /// Tokenizes the whole script.
     pub fn all(mut self) -> Result<Vec<Token>, String> {
         let mut out: Vec<Token> = Vec::new();
         loop {
@@ -102,7 +102,7 @@ impl Lexer {
                 out.push(Token::Op("\n"));
                 self.read_here(&mut out)?;
             } else if c == '(' && begins(&out) && self.sum(&mut out) {
-                // It was arithmetic.
+                // `sum` has consumed an arithmetic command.
             } else if let Some(redirect) = self.redirect() {
                 out.push(Token::Redirect(redirect.0, redirect.1));
                 if redirect.1 == "<<" {
@@ -132,7 +132,7 @@ impl Lexer {
         [";;", "&&", "||", "|&", ";", "&", "|", "(", ")"].into_iter().find(|op| self.eat(op))
     }
 
-    /// `(( … ))`, unless it is two nested shells.
+    /// Reads `(( … ))`. Returns false if the parentheses are two nested subshells instead.
     fn sum(&mut self, out: &mut Vec<Token>) -> bool {
         let start = self.at;
         if self.eat("((")
@@ -146,7 +146,7 @@ impl Lexer {
         false
     }
 
-    /// The words of `[[ … ]]`, in which operators of the shell mean something else.
+    /// Reads the words of `[[ … ]]`, where shell operators have different meanings.
     fn test(&mut self, out: &mut Vec<Token>) -> Result<(), String> {
         loop {
             while self.peek().is_some_and(char::is_whitespace) {
@@ -332,7 +332,7 @@ impl Lexer {
         }
         if self.eat("(") {
             let mut text = self.balanced()?;
-            // `$(<file)` is the text of the file.
+            // `$(<file)` expands to the file's contents.
             if text
                 .trim_start()
                 .strip_prefix('<')
@@ -353,7 +353,7 @@ impl Lexer {
         })
     }
 
-    /// The name of a variable or a special parameter.
+    /// Reads the name of a variable or special parameter.
     fn name(&mut self) -> String {
         let mut name = String::new();
         match self.peek() {
@@ -401,7 +401,7 @@ impl Lexer {
         Ok(Raw::Var(Box::new(var)))
     }
 
-    /// What stands between the name and the closing brace.
+    /// Reads the operator and arguments of `${name…}`.
     fn operation(&mut self, var: &mut RawVar) -> Result<(), String> {
         var.colon = self.eat(":");
         let Some(c) = self.peek() else { return Ok(()) };
@@ -433,7 +433,7 @@ impl Lexer {
         Ok(())
     }
 
-    /// The text up to a quote; a backslash may stand before one that does not end it.
+    /// Reads up to the closing quote `end`. With `escapes`, a backslash escapes the quote.
     fn until(&mut self, end: char, escapes: bool) -> Result<String, String> {
         let mut text = String::new();
         loop {
@@ -465,7 +465,7 @@ impl Lexer {
         }
     }
 
-    /// The text up to the bracket that closes one before it.
+    /// Reads up to the matching closing parenthesis.
     fn balanced(&mut self) -> Result<String, String> {
         let mut depth = 1;
         let mut quote = None;
@@ -495,14 +495,14 @@ impl Lexer {
     }
 }
 
-/// A text as it stands between double quotes, or in a here-document.
+/// Tokenizes text by the rules of double quotes and here-documents.
 pub(crate) fn quoted(text: &str) -> Result<Vec<Raw>, String> {
     let mut out = Vec::new();
     Lexer::new(text).quoted(&mut out, None)?;
     Ok(out)
 }
 
-/// Whether a command can begin after these tokens.
+/// Returns whether a command can start after these tokens.
 fn begins(tokens: &[Token]) -> bool {
     const WORDS: &[&str] =
         &["then", "else", "elif", "if", "do", "while", "until", "!", "{", "for", "time"];
@@ -516,14 +516,14 @@ fn begins(tokens: &[Token]) -> bool {
     }
 }
 
-/// `name=` or `name+=`, before the bracket of an array.
+/// Returns whether a word is `name=` or `name+=`, which an array literal may follow.
 fn takes_list(word: &[Raw]) -> bool {
     let [Raw::Text(text, false)] = word else { return false };
     let name = text.strip_suffix('=').map(|name| name.trim_end_matches('+'));
     name.is_some_and(is_name)
 }
 
-/// Whether a text can name a variable.
+/// Returns whether `text` is a valid variable name.
 pub(crate) fn is_name(text: &str) -> bool {
     text.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
         && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')

@@ -1,10 +1,12 @@
-//! A shell: its language, the processes that it starts, their files, and the tools that people type.
+//! A simulated Unix shell, with processes, a file system and common command-line tools.
 //!
-//! Containers run in it, and the page's terminal. [`Processes`] is a machine without I/O: a [`Host`] runs what is no
-//! part of a shell and shows what is printed; time is that of the [`World`].
+//! Containers and the browser's terminal both run on it. [`Processes`] does no I/O: a [`Host`] runs
+//! the commands that the shell doesn't implement and receives the output, and the [`World`]
+//! supplies virtual time.
 //!
 //! Known deviations:
-//! - `[` … `]` in patterns knows single classes only; there is no job control but `&`, `wait` and `kill`.
+//! - A bracket expression in a glob pattern supports only a single character class.
+//! - Job control is limited to `&`, `wait` and `kill`.
 
 pub mod bytes;
 pub mod commands;

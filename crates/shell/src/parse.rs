@@ -1,4 +1,4 @@
-//! Shell text to linear code.
+//! Compiles shell scripts to a flat list of instructions.
 
 mod code;
 mod socket;
@@ -10,14 +10,14 @@ use crate::lex::{BOTH, Lexer, Raw, Token, is_name, quoted};
 pub use code::{Assign, Code, Fork, Part, Piece, Redirect, Script, Simple, Target, Var, Word};
 pub use socket::CONNECT;
 
-/// Compiles a script, or says what is wrong in the words of a shell.
+/// Compiles a script. The error is a syntax error as a shell would print it.
 pub fn compile(text: &str) -> Result<Arc<Script>, String> {
     let mut out = Script::default();
     compile_into(text, &mut out, 0)?;
     Ok(Arc::new(out))
 }
 
-/// A script of one command whose words are taken as they are.
+/// Returns a script that runs one command, without expanding its words.
 pub fn command<S: AsRef<str>>(words: &[S]) -> Arc<Script> {
     let word = |word: &S| vec![Piece::Text(word.as_ref().to_string(), true)];
     let simple = Simple { words: words.iter().map(word).collect(), ..Simple::default() };
@@ -64,7 +64,7 @@ struct Parser<'a> {
     depth: usize,
 }
 
-/// A loop around what is being compiled.
+/// An enclosing loop, for `break` and `continue`.
 #[derive(Default)]
 struct Loop {
     words: bool,
@@ -73,7 +73,7 @@ struct Loop {
 }
 
 const RESERVED: &[&str] = &["then", "else", "elif", "fi", "do", "done", "esac", "}", "in"];
-/// After these, what looks like an assignment is one.
+/// Builtins whose arguments are parsed as assignments.
 const DECLARES: &[&str] = &["export", "local", "readonly", "declare", "typeset"];
 
 impl Parser<'_> {
@@ -127,7 +127,7 @@ impl Parser<'_> {
         self.out.code.len()
     }
 
-    /// Lets the jump at `place` go to where the code now ends.
+    /// Patches the jump at `place` to target the next instruction.
     fn land(&mut self, place: usize) {
         let way = self.here() as isize - place as isize;
         match &mut self.out.code[place] {
@@ -142,7 +142,7 @@ impl Parser<'_> {
         self.emit(Code::Jump(way));
     }
 
-    /// What was compiled since `from` may fail: somebody looks at its status.
+    /// Exempts the code since `from` from `set -e`, because its status is tested.
     fn tested(&mut self, from: usize) {
         for code in &mut self.out.code[from..] {
             if *code == Code::Check {
@@ -151,7 +151,7 @@ impl Parser<'_> {
         }
     }
 
-    /// A list that must not be empty.
+    /// Compiles a command list that must not be empty.
     fn some(&mut self, ends: &[&str]) -> Result<(), String> {
         self.lines();
         if self.plain().is_some_and(|word| ends.contains(&word)) {
@@ -184,7 +184,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Lets what was compiled since the place be done by a child.
+    /// Makes the code since `start` run in a child process.
     fn child(&mut self, start: usize, fork: Fork) {
         self.emit(Code::End);
         self.out.code[start] = Code::Fork(fork, 0);
@@ -280,7 +280,7 @@ impl Parser<'_> {
             _ => return self.simple(),
         }
         if matches!(self.peek(), Some(Token::Redirect(..))) {
-            // What the redirections need is worked out behind the command, and done before it.
+            // The redirections are compiled after the command but run before it.
             self.emit(Code::Shut);
             let skip = self.emit(Code::Jump(0));
             self.out.code[place] = Code::Jump(0);
@@ -342,7 +342,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// The body of a loop, with what is done after each round.
+    /// Compiles a loop body. `step` is the arithmetic expression that runs after each iteration.
     fn body(&mut self, start: usize, leave: Option<usize>, step: &str) -> Result<(), String> {
         self.lines();
         let braces = self.word_is("{");
@@ -592,7 +592,7 @@ impl Parser<'_> {
         Ok(out)
     }
 
-    /// Compiles the command substitutions of a word in front of the command that uses it.
+    /// Compiles a word, emitting its command substitutions before the command that uses it.
     fn cook(&mut self, raw: Vec<Raw>) -> Result<Word, String> {
         let mut out = Word::new();
         for piece in raw {
@@ -633,7 +633,7 @@ fn plain(raw: &[Raw]) -> Option<&str> {
     }
 }
 
-/// An assignment before its words are compiled.
+/// An assignment whose words aren't compiled yet.
 struct Written {
     name: String,
     index: Option<Vec<Raw>>,

@@ -1,4 +1,4 @@
-//! One process: its variables, its streams, and where it is in its script.
+//! The state of a process: variables, file descriptors and position in its script.
 
 use std::sync::Arc;
 
@@ -9,139 +9,140 @@ use crate::parse::Script;
 /// Environment variables.
 pub type Env = BTreeMap<Str, Str>;
 
-/// What a variable holds.
+/// The value of a shell variable.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// A text.
+    /// A string.
     Text(Str),
-    /// An array: keys and values. Without `declare -A` the keys are numbers in order.
+    /// An array, as keys and values. Without `declare -A`, the keys are ascending numbers.
     List(Vec<(Str, Str)>),
-    /// It was unset, also where the environment has it.
+    /// Unset. This also hides an environment variable of the same name.
     Gone,
 }
 
-/// A variable.
+/// A shell variable.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Variable {
-    /// What it holds.
+    /// The variable's value.
     pub value: Value,
-    /// Programs that are started see it.
+    /// Whether child processes inherit the variable.
     pub exported: bool,
-    /// Its keys are any texts.
+    /// Whether the variable is an associative array (`declare -A`).
     pub map: bool,
 }
 
-/// What `set` has switched on.
+/// Shell options, most of which `set` controls.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Flags {
-    /// `-e`: it ends after a failure.
+    /// `-e`: exit when a command fails.
     pub exit: bool,
     /// `-u`: unset variables are errors.
     pub unset: bool,
-    /// `-x`: commands are printed.
+    /// `-x`: print commands before running them.
     pub trace: bool,
-    /// `-f`: patterns stay as they are.
+    /// `-f`: disable globbing.
     pub no_glob: bool,
-    /// A pipe fails with any of its parts.
+    /// `-o pipefail`: a pipeline fails if any of its commands fails.
     pub pipefail: bool,
-    /// It speaks bash.
+    /// Whether the shell is bash instead of sh.
     pub bash: bool,
-    /// It shows a prompt.
+    /// Whether the shell prints a prompt.
     pub prompts: bool,
-    /// Its terminal is one.
+    /// Whether the shell's terminal is a TTY.
     pub tty: bool,
 }
 
-/// The other end of a stream.
+/// The target of a file descriptor.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Handle {
-    /// Nothing comes, and what goes is lost.
+    /// `/dev/null`.
     Null,
-    /// A terminal, or what stands in its place: its number, and which of its streams.
+    /// A terminal or plain stream: its ID and the stream number.
     Terminal(u32, u8),
-    /// The end of a pipe at which it is read.
+    /// The read end of a pipe.
     From(u32),
-    /// The end of a pipe at which it is written.
+    /// The write end of a pipe.
     Into(u32),
-    /// A file to write at its end.
+    /// A file that is opened for appending.
     File(Str),
-    /// A text, and how much of it is read.
+    /// Buffered input and the read offset.
     Text(Str, usize),
 }
 
-/// A script that goes on when the present one has ended.
+/// A call frame: where to resume when the current function or script returns.
 #[derive(Clone, Debug)]
 pub(crate) struct Frame {
     pub script: Arc<Script>,
     pub pc: usize,
     pub args: Vec<Str>,
     pub slots: Vec<Str>,
-    /// Variables to put back.
+    /// The previous values of local variables, restored on return.
     pub locals: Vec<(Str, Option<Variable>)>,
     pub opens: usize,
     pub loops: usize,
     pub quiet: bool,
-    /// `return` ends it.
+    /// Whether this is a function call, which `return` leaves.
     pub function: bool,
 }
 
-/// What a process waits for.
+/// What a process is blocked on.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Wait {
-    /// Nothing.
+    /// Not blocked.
     Ready,
-    /// A moment.
+    /// Sleeping until this time.
     Until(Instant),
-    /// Something to read from a stream.
+    /// Waiting for input on a file descriptor.
     Input(u8),
-    /// Room in a pipe.
+    /// Waiting for space in a pipe.
     Room(u32),
-    /// The answer to something that the host does.
+    /// Waiting for a command that the host runs.
     Host(u64),
-    /// The end of a child, whose output may go into a slot.
+    /// Waiting for a child to exit. For a command substitution, also holds the pipe and the slot
+    /// for the output.
     Child(u32, Option<(u32, usize)>),
-    /// The end of all children in the background, or of one.
+    /// Waiting for one background job, or for all of them.
     Jobs(Option<u32>),
-    /// A signal.
+    /// Waiting for a signal.
     Signal,
-    /// It has ended with this status.
+    /// Exited with this status.
     Ended(i32),
 }
 
-/// A command that is not done at once.
+/// The state of a command that takes more than one step.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Running {
     pub words: Vec<String>,
-    /// What it has read and not used.
+    /// Input that has been read but not consumed.
     pub input: String,
-    /// Its own memory.
+    /// State that the command keeps between steps.
     pub state: i64,
-    /// Variables set for it alone.
+    /// Variables set only for this command.
     pub vars: Vec<(Str, Str)>,
-    /// Output, errors and status that it will have after its wait.
+    /// The stdout, stderr and exit status to deliver when the wait ends.
     pub later: Option<(String, String, i32)>,
-    /// Nothing can follow what it has read.
+    /// Whether the input has reached EOF.
     pub ended: bool,
-    /// The host wants all of its input.
+    /// Whether the host needs the whole input first.
     pub gathers: bool,
-    /// Its number, once it waits.
+    /// The command's PID, assigned when it first blocks.
     pub pid: u32,
 }
 
-/// One process.
+/// A simulated process.
 #[derive(Clone, Debug)]
 pub struct Process {
-    /// Its number.
+    /// The process ID.
     pub pid: u32,
-    /// Who started it.
+    /// The parent's process ID.
     pub parent: u32,
-    /// As `ps` shows it.
+    /// The command line that `ps` shows.
     pub name: Str,
-    /// When it began.
+    /// The start time.
     pub started: Instant,
-    /// The directory it is in.
+    /// The working directory.
     pub cwd: Str,
-    /// The terminal that it was started at, wherever its output goes.
+    /// The controlling terminal, regardless of redirections.
     pub terminal: Option<u32>,
     pub(crate) script: Arc<Script>,
     pub(crate) pc: usize,
@@ -149,43 +150,43 @@ pub struct Process {
     pub(crate) slots: Vec<Str>,
     pub(crate) frames: Vec<Frame>,
     pub(crate) loops: Vec<(Str, std::vec::IntoIter<String>)>,
-    /// Streams to put back.
+    /// Saved file descriptors, restored when each redirection ends.
     pub(crate) opens: Vec<Vec<(u8, Handle)>>,
     pub(crate) streams: Vec<(u8, Handle)>,
     pub(crate) env: Arc<Env>,
     pub(crate) vars: Arc<BTreeMap<Str, Variable>>,
     pub(crate) functions: Arc<BTreeMap<Str, (Arc<Script>, usize)>>,
     pub(crate) aliases: Arc<BTreeMap<Str, Str>>,
-    /// Commands by signal: `TERM`, `EXIT`.
+    /// Trap commands by signal name, such as `TERM` or `EXIT`.
     pub(crate) traps: Arc<BTreeMap<Str, Str>>,
     pub(crate) flags: Flags,
     pub(crate) status: i32,
     pub(crate) wait: Wait,
     pub(crate) running: Option<Box<Running>>,
-    /// Its failures are looked at.
+    /// Whether the exit status is being tested, which suspends `set -e`.
     pub(crate) quiet: bool,
-    /// An error that ends the script.
+    /// A fatal error that aborts the script.
     pub(crate) fault: Option<String>,
-    /// The read end of the pipe for the next part, and the parts so far.
+    /// The read end of the pipe for the next command of the pipeline being started.
     pub(crate) pipe: Option<u32>,
     pub(crate) parts: Vec<u32>,
-    /// The newest child in the background.
+    /// The PID of the latest background job (`$!`).
     pub(crate) job: u32,
     pub(crate) signal: Option<Str>,
-    /// Signals that it sends.
+    /// Signals to send, with their target PIDs.
     pub(crate) sends: Vec<(u32, Str)>,
-    /// The status with which it ends after its last words.
+    /// The status to exit with once the `EXIT` trap has run.
     pub(crate) leaving: Option<i32>,
-    /// It is ended then, with this status.
+    /// When to kill the process and with which exit status, for `timeout`.
     pub(crate) deadline: Option<(Instant, i32)>,
-    /// It reads commands from its input: lines that are no whole command yet, and whether it has asked for one.
+    /// Whether the shell reads its commands from stdin.
     pub(crate) reads: bool,
     pub(crate) partial: String,
     pub(crate) prompted: bool,
     pub(crate) random: u32,
 }
 
-/// At most so many commands may be inside each other.
+/// The maximum depth of the call stack.
 pub(crate) const FRAMES_MAX: usize = 512;
 
 impl Process {
@@ -231,7 +232,7 @@ impl Process {
         }
     }
 
-    /// Goes on with another script, and comes back.
+    /// Pushes a call frame and continues in `script` at `pc`.
     pub(crate) fn enter(&mut self, script: Arc<Script>, pc: usize, args: Vec<Str>, function: bool) {
         if self.frames.len() >= FRAMES_MAX {
             return self.complain("sh", "maximum nesting level exceeded");
@@ -250,7 +251,7 @@ impl Process {
         });
     }
 
-    /// Goes back to where it came from; false if it came from nowhere.
+    /// Pops a call frame. Returns false if the stack is empty.
     pub(crate) fn leave(&mut self) -> bool {
         let Some(frame) = self.frames.pop() else { return false };
         self.script = frame.script;
@@ -279,13 +280,13 @@ impl Process {
         self.slots.get(slot).cloned().unwrap_or_default()
     }
 
-    /// The stream of a number.
+    /// Returns the target of a file descriptor.
     pub(crate) fn stream(&self, number: u8) -> Handle {
         let found = self.streams.iter().find(|(own, _)| *own == number);
         found.map_or(Handle::Null, |(_, handle)| handle.clone())
     }
 
-    /// Gives a stream another end; the old one is the answer.
+    /// Redirects a file descriptor and returns its previous target.
     pub(crate) fn redirect(&mut self, number: u8, to: Handle) -> Handle {
         match self.streams.iter_mut().find(|(own, _)| *own == number) {
             Some((_, handle)) => std::mem::replace(handle, to),
@@ -296,14 +297,14 @@ impl Process {
         }
     }
 
-    /// Puts the streams back that were redirected last.
+    /// Undoes the most recent group of redirections.
     pub(crate) fn shut(&mut self) {
         for (number, handle) in self.opens.pop().into_iter().flatten().rev() {
             self.redirect(number, handle);
         }
     }
 
-    /// A variable as a text.
+    /// Returns a variable's value as a string.
     pub fn get(&self, name: &str) -> Option<Str> {
         Some(match name {
             "?" => self.status.to_string().into(),
@@ -326,7 +327,7 @@ impl Process {
         })
     }
 
-    /// Gives a variable a text.
+    /// Sets a variable to a string.
     pub fn set(&mut self, name: &str, value: impl Into<Str>) {
         self.put(name, Value::Text(value.into()));
     }
@@ -336,7 +337,7 @@ impl Process {
         let vars = Arc::make_mut(&mut self.vars);
         match vars.get_mut(name) {
             Some(var) => match (&mut var.value, value) {
-                // A text for an array is its first element.
+                // Assigning a string to an array sets its first element.
                 (Value::List(list), Value::Text(text)) if !list.is_empty() => list[0].1 = text,
                 (old, value) => *old = value,
             },
@@ -358,7 +359,7 @@ impl Process {
         self.vars.get(name).is_some_and(|var| var.map)
     }
 
-    /// All elements of an array; a text is an array of one.
+    /// Returns an array's keys and values. A string counts as an array of one element.
     pub(crate) fn elements(&self, name: &str) -> Vec<(Str, Str)> {
         match self.vars.get(name).map(|var| &var.value) {
             Some(Value::List(list)) => list.clone(),
@@ -369,7 +370,7 @@ impl Process {
     pub(crate) fn element(&self, name: &str, key: &str) -> Option<Str> {
         let list = self.elements(name);
         let key = match key.parse::<i64>() {
-            // Counted from the end.
+            // A negative index counts from the end.
             Ok(n) if n < 0 => (list.len() as i64 + n).to_string(),
             _ => key.to_string(),
         };
@@ -393,7 +394,7 @@ impl Process {
         self.put(name, Value::List(list));
     }
 
-    /// What a program that is started sees.
+    /// Returns the environment that a child process inherits.
     pub fn environment(&self) -> Env {
         let mut env = (*self.env).clone();
         for (name, var) in self.vars.iter() {
@@ -406,7 +407,7 @@ impl Process {
         env
     }
 
-    /// Bytes that its variables and what it reads take.
+    /// Returns the bytes used by variables and buffered input.
     pub(crate) fn memory(&self) -> usize {
         let of = |value: &Value| match value {
             Value::Text(text) => text.len(),
@@ -417,7 +418,7 @@ impl Process {
             + self.running.as_ref().map_or(0, |running| running.input.len())
     }
 
-    /// Whether it still does something.
+    /// Returns whether the process is still running.
     pub fn lives(&self) -> bool {
         !matches!(self.wait, Wait::Ended(_))
     }

@@ -1,4 +1,4 @@
-//! Instructions, one at a time.
+//! Executes compiled instructions.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use crate::text::{fits, sum};
 use crate::vm::{Got, Processes, World};
 
 impl Processes {
-    /// Carries out the next instruction of a process.
+    /// Executes a process's next instruction.
     pub(crate) fn step(&mut self, at: usize, world: &mut World<'_>) {
         let process = &mut self.list[at];
         process.random = process.random.wrapping_mul(1_103_515_245).wrapping_add(12_345);
@@ -91,9 +91,18 @@ impl Processes {
                 process.status = i32::from(sum(&text, &mut Sums(process)) == 0);
             }
             Code::Test(parts) => {
-                let mut test = Test { process, world, parts, at: 0 };
+                let mut test = Test { process, world, parts, at: 0, regex_error: None };
                 let holds = test.any();
-                process.status = i32::from(!holds);
+                let error = test.regex_error;
+                process.status = if error.is_some() { 2 } else { i32::from(!holds) };
+                if let Some(why) = error {
+                    self.print(
+                        at,
+                        2,
+                        &format!("bash: [[: invalid regular expression: {why}\n"),
+                        world,
+                    );
+                }
             }
             Code::Unless(word, patterns, way) => {
                 let word = process.text(word, world);
@@ -119,7 +128,7 @@ impl Processes {
         }
     }
 
-    /// `set -e` and `trap … ERR`.
+    /// Applies `set -e` and `trap … ERR` after a command.
     fn check(&mut self, at: usize, world: &mut World<'_>) {
         let process = &mut self.list[at];
         if process.status == 0 || process.quiet {
@@ -134,7 +143,7 @@ impl Processes {
         }
     }
 
-    /// Leaves a process's script; what `trap … EXIT` says is done first.
+    /// Exits a process, running its `EXIT` trap first.
     pub(crate) fn exit(&mut self, at: usize, status: i32, world: &mut World<'_>) {
         let process = &mut self.list[at];
         let last = process.traps.get("EXIT").filter(|_| process.leaving.is_none()).cloned();
@@ -149,7 +158,7 @@ impl Processes {
         self.end(at, status & 255, world);
     }
 
-    /// Reads the next command, and asks for it where somebody types.
+    /// Reads the next command from stdin, with a prompt if the shell is interactive.
     fn next_line(&mut self, at: usize, world: &mut World<'_>) {
         if !self.list[at].prompted {
             self.prompt(at, world);
@@ -186,7 +195,7 @@ impl Processes {
         }
     }
 
-    /// Shows the prompt of a shell that waits for somebody to type.
+    /// Prints an interactive shell's prompt.
     pub(crate) fn prompt(&mut self, at: usize, world: &mut World<'_>) {
         let process = &mut self.list[at];
         process.prompted = true;
@@ -212,7 +221,7 @@ impl Processes {
         self.print(at, 2, &text, world);
     }
 
-    /// Lets a child do what follows.
+    /// Forks a child process that runs the following instructions.
     fn branch(&mut self, at: usize, kind: Fork, world: &mut World<'_>) {
         let Some(child) = self.fork(at, world.now) else {
             self.print(at, 2, "sh: can't fork: Resource temporarily unavailable\n", world);
@@ -261,7 +270,8 @@ impl Processes {
         }
     }
 
-    /// Redirects streams; what they were is kept until the next `shut`. False if a file cannot be opened.
+    /// Applies redirections, saving the old targets until [`Code::Shut`]. Returns false if a file
+    /// can't be opened.
     fn open(&mut self, at: usize, redirects: &[Redirect], world: &mut World<'_>) -> bool {
         self.list[at].opens.push(Vec::new());
         for redirect in redirects {
@@ -330,7 +340,7 @@ impl Processes {
             return process.shut();
         }
         if let Some(text) = process.aliases.get(name.as_str()).cloned() {
-            // The name itself in its alias means the command.
+            // An alias isn't expanded recursively.
             let mut own: Vec<String> = text.split_whitespace().map(str::to_string).collect();
             own.extend(words.drain(1..));
             words = own;
@@ -355,7 +365,7 @@ impl Processes {
 }
 
 impl Process {
-    /// The other end that a redirection names.
+    /// Opens the target of a redirection.
     fn target(&mut self, to: &Target, world: &mut World<'_>) -> Result<Handle, String> {
         let (word, append) = match to {
             Target::Text(word) => return Ok(Handle::Text(self.text(word, world).into(), 0)),
@@ -402,7 +412,7 @@ impl Process {
         })
     }
 
-    /// Lets a variable have its old value again when the function ends.
+    /// Makes a variable local, so that its old value is restored when the function returns.
     pub(crate) fn localize(&mut self, name: &str) {
         let old: Option<Variable> = self.vars.get(name).cloned();
         if let Some(frame) = self.frames.iter_mut().rev().find(|frame| frame.function) {
@@ -465,12 +475,13 @@ fn lower(why: &str) -> String {
     chars.next().map(|c| c.to_lowercase().to_string()).unwrap_or_default() + chars.as_str()
 }
 
-/// `[[ … ]]` while it is worked out.
+/// The evaluator for `[[ … ]]`.
 struct Test<'a, 'w> {
     process: &'a mut Process,
     world: &'a mut World<'w>,
     parts: &'a [Part],
     at: usize,
+    regex_error: Option<String>,
 }
 
 impl Test<'_, '_> {
@@ -543,7 +554,9 @@ impl Test<'_, '_> {
     }
 
     fn matches(&mut self, text: &str, pattern: &str) -> bool {
-        let regex = crate::regex::Regex::new(pattern, false).ok();
+        let regex = crate::regex::Regex::new(pattern, false)
+            .map_err(|why| self.regex_error = Some(why))
+            .ok();
         let found = regex.and_then(|regex| regex.find(text));
         let group = |group: &Option<(usize, usize)>| group.map_or("", |(from, to)| &text[from..to]);
         let groups = found.iter().flatten().map(group).enumerate();
@@ -555,7 +568,7 @@ impl Test<'_, '_> {
 }
 
 impl Process {
-    /// A word as a regular expression: what was quoted stands for itself.
+    /// Expands a word to a regular expression, escaping its quoted parts.
     fn expression(&mut self, word: &Word, world: &mut World<'_>) -> String {
         let mut out = String::new();
         for piece in word {

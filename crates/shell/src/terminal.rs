@@ -1,29 +1,30 @@
-//! The line that a terminal collects before a program reads it, or a plain stream in its place.
+//! A terminal's line discipline, which buffers and edits a line until a program reads it. Also
+//! serves as a plain stream.
 
-/// Where input comes from.
+/// An input source: a TTY or a plain stream.
 #[derive(Clone, Debug, Default)]
 pub struct Terminal {
-    /// It is a terminal: it shows what is typed, and some keys mean something.
+    /// Whether this is a TTY, which echoes input and handles control keys.
     pub is_tty: bool,
-    /// Whoever types may go on; without, its end is reached with what is there.
+    /// Whether more input can arrive. If not, EOF follows the buffered input.
     pub open: bool,
-    /// What can be read.
+    /// Input that is ready to be read.
     pub(crate) ready: String,
-    /// Ctrl-D on an empty line: the end, for once.
+    /// Whether Ctrl-D was typed on an empty line, which gives one EOF.
     pub(crate) ended: bool,
     line: String,
     past: Vec<String>,
-    /// Which of the past lines is shown, counted from the newest.
+    /// The history entry being shown, counted from the newest.
     back: usize,
-    /// The beginning of a key's sequence.
+    /// An incomplete escape sequence.
     escape: String,
 }
 
-/// At most so much waits to be read.
+/// The maximum number of unread input bytes.
 pub const INPUT_MAX: usize = 16 << 20;
 const PAST_MAX: usize = 50;
 
-/// What a key asks for beside its line.
+/// A control key that does more than edit the line.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Key {
     Interrupt,
@@ -31,12 +32,12 @@ pub(crate) enum Key {
 }
 
 impl Terminal {
-    /// One that somebody types into, or not.
+    /// Creates a terminal or plain stream. See the fields of the same names.
     pub fn new(is_tty: bool, open: bool) -> Terminal {
         Terminal { is_tty, open, ..Terminal::default() }
     }
 
-    /// Takes what was typed: what to show of it, and keys that mean something else.
+    /// Processes typed input. Returns the text to echo and any control keys.
     pub(crate) fn input(&mut self, text: &str) -> (String, Vec<Key>) {
         let (mut shows, mut keys) = (String::new(), Vec::new());
         if !self.open || self.ready.len() + text.len() > INPUT_MAX {
@@ -93,7 +94,7 @@ impl Terminal {
         (shows, keys)
     }
 
-    /// Shows the line before or after the one that stands there.
+    /// Replaces the line with the previous or next history entry.
     fn recall(&mut self, up: bool, down: bool, shows: &mut String) {
         let back = match (up, down) {
             (true, _) => (self.back + 1).min(self.past.len()),
@@ -111,7 +112,7 @@ impl Terminal {
         self.line = line;
     }
 
-    /// The line as it stands.
+    /// Returns the line being edited.
     pub(crate) fn line(&self) -> &str {
         &self.line
     }
@@ -121,7 +122,7 @@ impl Terminal {
 mod tests {
     use super::*;
 
-    /// Types keys; compares what can be read and what is shown.
+    /// Types `keys`, then checks the readable input and the echo.
     fn check(keys: &str, ready: &str, shown: &str) {
         let mut terminal = Terminal::new(true, true);
         let (shows, _) = terminal.input(keys);

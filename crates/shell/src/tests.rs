@@ -1,4 +1,4 @@
-//! What scripts print: one `check`, many sentences.
+//! Runs scripts and checks their output.
 
 use std::sync::Arc;
 
@@ -8,7 +8,8 @@ use crate::files::{Files, Node, Tree};
 use crate::process::Handle;
 use crate::{Act, Ask, Host, Processes, Start, Terminal, World, command, compile};
 
-/// Collects what is printed; `later` is a command that answers after some time, `double` says its input twice.
+/// A host that collects output. Its command `later` finishes after a delay, and `double` prints its
+/// input twice.
 #[derive(Default)]
 struct Page {
     text: String,
@@ -35,7 +36,7 @@ impl Host for Page {
     }
 }
 
-/// A machine with one shell, and its clock.
+/// One shell with a file system and a virtual clock.
 struct Bench {
     processes: Processes,
     page: Page,
@@ -82,7 +83,7 @@ impl Bench {
         act(&mut self.processes, &mut world)
     }
 
-    /// Lets time pass; the answer is what was printed.
+    /// Advances the clock and returns the output.
     fn run(&mut self, seconds: i64) -> String {
         let until = self.now + Duration::secs(seconds);
         while let Some(next) = self.with(|processes, world| processes.run(world))
@@ -175,6 +176,13 @@ fn arrays_hold_several_values() {
         "a=('one two' three); for x in \"${a[@]}\"; do echo \"<$x>\"; done",
         "<one two>\n<three>\n",
     );
+}
+
+#[test]
+fn invalid_regexes_are_reported() {
+    check("expr a : '\\(' 2>&1; echo $?", "expr: Unmatched ( or \\(\n2\n");
+    check("echo a | awk '$0 ~ \"(\"' 2>&1; echo $?", "awk: bad regex: Unmatched ( or \\(\n2\n");
+    check("p='('; [[ a =~ $p ]] 2>/dev/null; echo $?", "2\n");
 }
 
 #[test]

@@ -1,6 +1,7 @@
-//! Patterns and arithmetic of the shell.
+//! Glob patterns and shell arithmetic.
 
-/// Whether `text` fits a pattern with `*`, `?` and `[…]`; a backslash takes its meaning from the next character.
+/// Returns whether `text` matches a glob pattern with `*`, `?` and `[…]`. A backslash escapes the
+/// next character.
 pub fn fits(pattern: &str, text: &str) -> bool {
     let (p, t): (Vec<char>, Vec<char>) = (pattern.chars().collect(), text.chars().collect());
     let (mut i, mut j, mut star) = (0, 0, None);
@@ -29,7 +30,7 @@ fn one(p: &[char], i: usize, c: char) -> Option<usize> {
         '\\' if i + 1 < p.len() => (p[i + 1] == c).then_some(i + 2),
         '[' => {
             let mut end = i + 2;
-            // A class has a bracket of its own.
+            // A character class such as `[:digit:]` has its own closing bracket.
             while *p.get(end)? != ']' || p[end - 1] == ':' && p[i + 1..end - 1].contains(&':') {
                 end += 1;
             }
@@ -41,7 +42,8 @@ fn one(p: &[char], i: usize, c: char) -> Option<usize> {
     }
 }
 
-/// Whether a character is in a set: `a-z`, `[:digit:]` without its outer brackets, or itself.
+/// Returns whether `c` matches the inside of a bracket expression: ranges, classes or single
+/// characters.
 pub fn in_set(set: &[char], c: char) -> bool {
     let text: String = set.iter().collect();
     let classes: [(&str, fn(char) -> bool); 8] = [
@@ -61,7 +63,7 @@ pub fn in_set(set: &[char], c: char) -> bool {
     !text.starts_with("[:") && (set.contains(&c) || set.windows(3).any(range))
 }
 
-/// A text as a pattern that fits nothing else.
+/// Escapes `text` so that it matches only itself as a glob pattern.
 pub fn literal(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
@@ -73,7 +75,7 @@ pub fn literal(text: &str) -> String {
     out
 }
 
-/// The text that a pattern without wildcards stands for.
+/// Removes the escapes from a glob pattern.
 pub fn unquoted(pattern: &str) -> String {
     let mut out = String::with_capacity(pattern.len());
     let mut chars = pattern.chars();
@@ -83,7 +85,7 @@ pub fn unquoted(pattern: &str) -> String {
     out
 }
 
-/// Whether a pattern has a wildcard.
+/// Returns whether a pattern has an unescaped wildcard.
 pub fn is_wild(pattern: &str) -> bool {
     let mut chars = pattern.chars();
     while let Some(c) = chars.next() {
@@ -97,7 +99,8 @@ pub fn is_wild(pattern: &str) -> bool {
     false
 }
 
-/// `${name#pattern}` and its kin: `#` shortest prefix, `H` longest, `%` shortest suffix, `P` longest.
+/// Implements `${name#pattern}` and related forms. `op` is `#` or `H` for the shortest or longest
+/// prefix, `%` or `P` for the shortest or longest suffix.
 pub fn strip(value: &str, op: char, pattern: &str) -> String {
     let mut cuts: Vec<usize> = value.char_indices().map(|(at, _)| at).collect();
     cuts.push(value.len());
@@ -115,7 +118,8 @@ pub fn strip(value: &str, op: char, pattern: &str) -> String {
     value.to_string()
 }
 
-/// `${name/pattern/other}`: `/` the first, `G` all, `B` at the beginning, `E` at the end. The longest match counts.
+/// Implements `${name/pattern/other}` with longest matches. `op` is `/` for the first match, `G`
+/// for all, `B` for a prefix, `E` for a suffix.
 pub fn replace(value: &str, op: char, pattern: &str, other: &str) -> String {
     let mut out = String::new();
     let mut at = 0;
@@ -142,15 +146,15 @@ pub fn replace(value: &str, op: char, pattern: &str, other: &str) -> String {
     out
 }
 
-/// Variables of an arithmetic expression.
+/// The variables that an arithmetic expression can read and write.
 pub trait Numbers {
-    /// The value of a variable; 0 if it has none.
+    /// Returns a variable's value, or 0 if it is unset.
     fn get(&mut self, name: &str) -> i64;
-    /// Gives it another one.
+    /// Sets a variable.
     fn set(&mut self, name: &str, value: i64);
 }
 
-/// The value of an arithmetic expression; what makes no sense is 0.
+/// Evaluates an arithmetic expression. Invalid parts evaluate to 0.
 pub fn sum(text: &str, numbers: &mut dyn Numbers) -> i64 {
     let mut calc = Calc { text: text.as_bytes(), at: 0, numbers, depth: 0 };
     let mut value = calc.level(0);
@@ -167,7 +171,7 @@ struct Calc<'a> {
     depth: usize,
 }
 
-/// Operators with how tightly they bind; the longer ones of equal beginning come first.
+/// Binary operators and their precedence. An operator comes before any that is a prefix of it.
 const OPS: &[(&str, u8)] = &[
     ("||", 1),
     ("&&", 2),
@@ -272,7 +276,7 @@ impl Calc<'_> {
         self.assigned(&name)
     }
 
-    /// A variable, or what is made of it: `i++`, `n = 5`, `n += 2`.
+    /// Evaluates a variable, or an assignment to it such as `i++`, `n = 5` or `n += 2`.
     fn assigned(&mut self, name: &str) -> i64 {
         let old = self.numbers.get(name);
         for (op, by) in [("++", 1), ("--", -1)] {
@@ -292,7 +296,7 @@ impl Calc<'_> {
         value
     }
 
-    /// A word, with its index if it has one.
+    /// Reads a variable name with an optional array index.
     fn name(&mut self) -> String {
         self.space();
         let start = self.at;
@@ -310,7 +314,7 @@ impl Calc<'_> {
     }
 }
 
-/// `12`, `0x1f`, `017`, `2#101`.
+/// Parses an integer literal: `12`, `0x1f`, `017` or `2#101`.
 fn number(text: &str) -> i64 {
     let (base, digits) = match text.split_once('#') {
         Some((base, digits)) => (base.parse().unwrap_or(10), digits),

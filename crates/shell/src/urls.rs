@@ -1,15 +1,16 @@
-//! What curl does with URLs, in a container as in the terminal: those that one word stands for (`web/{a,b}`,
-//! `web/?n=[1-100]`), where an answer leads, and what it writes of them.
+//! curl helpers shared by containers and the terminal: URL globbing (`web/{a,b}`,
+//! `web/?n=[1-100]`), redirects and `--write-out`.
 //!
 //! Known deviations:
-//! - Ranges are of numbers and have no step. Brackets that are no range or list stand for themselves.
+//! - Ranges are numeric and have no step. Brackets that aren't a range or list are literals.
 
 use base::Str;
 
-/// So many redirects are followed.
+/// The maximum number of redirects to follow.
 pub const REDIRECTS_MAX: u8 = 50;
 
-/// The URL at this place among those of a pattern, whose last choice changes fastest; none beyond the last.
+/// Returns the URL at index `place` of a glob, or `None` past the end. The last list or range
+/// varies fastest.
 pub fn nth(pattern: &str, mut place: u64) -> Option<String> {
     let (mut rest, mut url) = (pattern, String::new());
     while let Some(at) = rest.rfind(['[', '{']) {
@@ -20,7 +21,8 @@ pub fn nth(pattern: &str, mut place: u64) -> Option<String> {
     (place == 0).then(|| format!("{rest}{url}"))
 }
 
-/// A text with a value for the choice that it begins with. What is left of `place` is for the choices before it.
+/// Expands the list or range at the start of `part`, and leaves in `place` the index for the
+/// earlier ones.
 fn chosen(part: &str, place: &mut u64) -> Option<String> {
     let mut pick = |count: u64| std::mem::replace(place, *place / count) % count;
     if let Some((list, after)) = part.strip_prefix('{').and_then(|rest| rest.split_once('}')) {
@@ -34,7 +36,7 @@ fn chosen(part: &str, place: &mut u64) -> Option<String> {
     Some(format!("{:0width$}{after}", first + pick(count)))
 }
 
-/// Where the answer to a request for a whole URL sends its reader, if it does.
+/// Returns the target URL if the response to the absolute URL `from` is a redirect.
 pub fn redirected(from: &str, status: u16, headers: &[(Str, Str)]) -> Option<String> {
     let (_, to) = headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("location"))?;
     let (scheme, rest) = from.split_once("://").filter(|_| (300..400).contains(&status))?;
@@ -49,7 +51,7 @@ pub fn redirected(from: &str, status: u16, headers: &[(Str, Str)]) -> Option<Str
     })
 }
 
-/// The format of `-w` with the value of each `%{name}`; nothing stands for one that is not known.
+/// Expands each `%{name}` in a `--write-out` format. Unknown names expand to nothing.
 pub fn written(format: &str, value: impl Fn(&str) -> Option<String>) -> String {
     let mut parts = format.split("%{");
     let mut out = parts.next().unwrap_or_default().to_string();

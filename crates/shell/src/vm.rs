@@ -1,8 +1,9 @@
-//! The machine that runs processes side by side and can be suspended at every command.
+//! The virtual machine that schedules processes. It can be suspended between any two commands.
 //!
 //! Known deviations:
-//! - A command that is done at once has no process of its own; one that waits shows as a child of its shell.
-//! - A loop that never rests does some 20,000 steps a second.
+//! - A command that finishes immediately gets no process. One that blocks appears as a child of its
+//!   shell.
+//! - A busy loop runs about 20,000 instructions per virtual second.
 
 mod pipes;
 mod signals;
@@ -21,84 +22,85 @@ pub use signals::number;
 pub(crate) use signals::signal_name;
 pub use world::{Act, Ask, Host, World};
 
-/// How a process begins.
+/// The parameters for starting a process.
 #[derive(Clone, Debug)]
 pub struct Start {
-    /// The script with its parameters; without one, commands are read from the input.
+    /// The script and its positional parameters. With `None`, commands are read from stdin.
     pub script: Option<(Arc<Script>, Vec<Str>)>,
-    /// As `ps` shows it; the first word is the shell's name.
+    /// The command line that `ps` shows. Its first word is the shell's name.
     pub name: Str,
-    /// The environment.
+    /// The environment variables.
     pub env: Arc<Env>,
-    /// The directory.
+    /// The working directory.
     pub cwd: Str,
-    /// Input, output and errors.
+    /// The targets of stdin, stdout and stderr.
     pub streams: [Handle; 3],
-    /// The form of its prompt.
+    /// The prompt's format.
     pub prompt: Str,
-    /// The name of the machine, as a variable.
+    /// The value of `$HOSTNAME`.
     pub hostname: Str,
-    /// What an earlier process left.
+    /// State inherited from an earlier shell.
     pub state: Option<State>,
 }
 
-/// What a shell leaves to the next one.
+/// The state that carries over from one shell to the next.
 #[derive(Clone, Debug, Default)]
 pub struct State {
-    /// Variables.
+    /// The shell variables.
     pub vars: Arc<BTreeMap<Str, Variable>>,
     pub(crate) functions: Arc<BTreeMap<Str, (Arc<Script>, usize)>>,
     pub(crate) aliases: Arc<BTreeMap<Str, Str>>,
     pub(crate) flags: Flags,
-    /// The directory.
+    /// The working directory.
     pub cwd: Str,
-    /// The last status.
+    /// The last exit status (`$?`).
     pub status: i32,
 }
 
-/// A process that was started and has ended.
+/// The result of a process started with [`Processes::start`].
 #[derive(Clone, Debug)]
 pub struct Ended {
-    /// Its number.
+    /// The process ID.
     pub pid: u32,
-    /// Its status.
+    /// The exit status.
     pub status: i32,
-    /// What it leaves.
+    /// The shell's final state.
     pub state: State,
 }
 
-/// Processes with their pipes and terminals. A clone is a checkpoint.
+/// A process table with its pipes and terminals. Clone it to take a checkpoint.
 #[derive(Clone, Debug, Default)]
 pub struct Processes {
     pub(crate) list: Vec<Process>,
     pub(crate) pipes: BTreeMap<u32, String>,
-    /// Terminals, or plain streams in their place, by number.
+    /// Terminals and plain streams by ID.
     pub terminals: BTreeMap<u32, Terminal>,
     pub(crate) last: u32,
     pub(crate) asked: u64,
     ended: Vec<Ended>,
-    /// Work of this turn beside its instructions.
+    /// Extra work done in this run, charged on top of the instruction count.
     pub(crate) work: usize,
-    /// They took more memory than there is.
+    /// Whether the processes ran out of memory.
     pub full: bool,
-    /// Processor time used up by loops that never rest.
+    /// CPU time consumed by busy loops.
     pub busy: Duration,
-    /// If they use up a turn now, they rest at least until then: the host gives them less than a processor.
+    /// If the instruction budget runs out, the processes pause at least until this time. The host
+    /// uses it for CPU throttling.
     pub throttled: Instant,
 }
 
-/// Instructions in one turn; then all rest as if their processor time were used up.
+/// The number of instructions per run. When it runs out, all processes pause for [`REST`].
 const BUDGET: usize = 10_000;
-/// The processor time of a turn that is used up.
+/// The CPU time that a full instruction budget represents.
 pub const REST: Duration = Duration::millis(500);
-/// Instructions until the next process has its turn.
+/// The time slice of one process, in instructions.
 const SLICE: usize = 256;
 pub(crate) const PROCESSES_MAX: usize = 64;
 const PIPE_MAX: usize = 64 * 1024;
-/// No machine of the model holds more than this of what processes keep.
+/// The cap on the real memory that one process table may use, in bytes.
 const MEMORY_MAX: u64 = 16 << 20;
 
-/// What can be read.
+/// The result of reading from a file descriptor.
 pub(crate) enum Got {
     Text(String),
     Later,
@@ -106,7 +108,7 @@ pub(crate) enum Got {
 }
 
 impl Processes {
-    /// Starts a process. The answer is its number; [`Processes::take_ended`] tells its end.
+    /// Starts a process and returns its PID. [`Processes::take_ended`] reports when it exits.
     pub fn start(&mut self, start: Start, now: Instant) -> u32 {
         self.last += 1;
         let reads = start.script.is_none();
@@ -140,7 +142,8 @@ impl Processes {
         self.last
     }
 
-    /// Makes room for a process that the host runs: `ps` shows it, and signals for it go to the host.
+    /// Registers a process that the host runs, so that `ps` lists it and its signals go to the
+    /// host.
     pub fn adopt(&mut self, name: Str, now: Instant) -> u32 {
         self.last += 1;
         let mut process = Process::new(self.last, Arc::default(), Vec::new(), Arc::default());
@@ -149,22 +152,22 @@ impl Processes {
         self.last
     }
 
-    /// Processes that were started and have ended since this was last asked.
+    /// Returns the started processes that have exited since the last call.
     pub fn take_ended(&mut self) -> Vec<Ended> {
         std::mem::take(&mut self.ended)
     }
 
-    /// All processes.
+    /// Returns all processes.
     pub fn all(&self) -> impl Iterator<Item = &Process> {
         self.list.iter().filter(|process| process.lives())
     }
 
-    /// Bytes that the processes hold.
+    /// Returns the memory that the processes use, in bytes.
     pub fn memory(&self) -> usize {
         self.all().map(Process::memory).sum()
     }
 
-    /// Lets everything run until all of it waits. When it wants to be run again.
+    /// Runs until every process is blocked. Returns when to run again, if a timer is pending.
     pub fn run(&mut self, world: &mut World<'_>) -> Option<Instant> {
         let mut budget = BUDGET;
         let mut moved = true;
@@ -197,7 +200,7 @@ impl Processes {
         self.next()
     }
 
-    /// When the next process wants to go on.
+    /// Returns the next time that a process needs to run.
     pub fn next(&self) -> Option<Instant> {
         let moments = self.list.iter().filter(|process| process.lives()).flat_map(|process| {
             let until = match process.wait {
@@ -210,7 +213,7 @@ impl Processes {
         moments.min()
     }
 
-    /// Lets a process go on for a while; false if it waits.
+    /// Runs a process for one time slice. Returns false if it is blocked.
     fn turn(&mut self, at: usize, budget: &mut usize, world: &mut World<'_>) -> bool {
         if !self.wakes(at, world) {
             return false;
@@ -228,7 +231,7 @@ impl Processes {
         true
     }
 
-    /// Whether what a process waits for has come.
+    /// Returns whether a blocked process can continue.
     fn wakes(&mut self, at: usize, world: &mut World<'_>) -> bool {
         let process = &self.list[at];
         if let Some((_, status)) = process.deadline.filter(|(when, _)| *when <= world.now)
@@ -264,7 +267,7 @@ impl Processes {
         ready
     }
 
-    /// Takes the status of a process's children once all have ended.
+    /// Collects the exit status of a process's children once all of them have exited.
     fn children_ended(&mut self, at: usize, slot: Option<(u32, usize)>) -> bool {
         let parts = &self.list[at].parts;
         let find = |pid: &u32| self.list.iter().position(|process| process.pid == *pid);
@@ -296,12 +299,12 @@ impl Processes {
         true
     }
 
-    /// Removes processes that have ended and of which nobody will ask.
+    /// Reaps exited processes whose status is no longer needed.
     fn bury(&mut self) {
         let living: Vec<u32> = self.all().map(|process| process.pid).collect();
         let awaited: Vec<u32> =
             self.list.iter().flat_map(|process| process.parts.iter().copied()).collect();
-        // Where there are many, nobody asks for the status of old jobs.
+        // When the table is getting full, also reap finished background jobs.
         let crowded = self.list.len() > PROCESSES_MAX / 2;
         self.list.retain(|process| {
             process.lives()
@@ -322,7 +325,7 @@ impl Processes {
         unused.iter().for_each(|pipe| drop(self.pipes.remove(pipe)));
     }
 
-    /// Ends a process.
+    /// Terminates a process.
     pub(crate) fn end(&mut self, at: usize, status: i32, world: &mut World<'_>) {
         let process = &mut self.list[at];
         if let Wait::Host(id) = process.wait {
@@ -346,7 +349,7 @@ impl Processes {
             };
             self.ended.push(Ended { pid, status, state });
         }
-        // What it was waiting for in front ends with it; its jobs go on.
+        // Foreground children terminate with it. Background jobs keep running.
         let parts = std::mem::take(&mut self.list[at].parts);
         for part in parts {
             if let Some(place) = self.list.iter().position(|p| p.pid == part && p.lives()) {
@@ -356,7 +359,7 @@ impl Processes {
         }
     }
 
-    /// A command that stayed has ended.
+    /// Ends a long-running command with this exit status.
     pub fn stop(&mut self, pid: u32, status: i32, world: &mut World<'_>) {
         if let Some(at) = self.list.iter().position(|p| p.pid == pid && p.wait == Wait::Signal) {
             if self.list[at].running.is_some() {
@@ -367,24 +370,25 @@ impl Processes {
         }
     }
 
-    /// A command that stays prints something.
+    /// Prints output on behalf of a long-running command.
     pub fn say(&mut self, pid: u32, text: &str, world: &mut World<'_>) {
         if let Some(at) = self.list.iter().position(|p| p.pid == pid && p.wait == Wait::Signal) {
             self.print(at, 1, text, world);
         }
     }
 
-    /// Whether a process stays until a signal ends it.
+    /// Returns whether a process runs until a signal ends it.
     pub fn stays(&self, pid: u32) -> bool {
         self.list.iter().any(|process| process.pid == pid && process.wait == Wait::Signal)
     }
 
-    /// Whether a process does nothing but run the command that it is at: signals are for that one.
+    /// Returns whether a process only runs its current command, as after `exec`, so that signals go
+    /// to that command.
     pub fn is_alone(&self, pid: u32) -> bool {
         self.list.iter().any(|process| process.pid == pid && process.is_alone())
     }
 
-    /// Takes what was typed, or sent, for a terminal.
+    /// Delivers input to a terminal.
     pub fn input(&mut self, id: u32, text: &str, world: &mut World<'_>) {
         let front = self.list.iter().rev().find(|process| {
             matches!(process.stream(0), Handle::Terminal(own, _) if own == id) && process.lives()
@@ -413,26 +417,26 @@ impl Processes {
         }
     }
 
-    /// Nothing more will be typed.
+    /// Closes a terminal's input.
     pub fn close_input(&mut self, id: u32) {
         if let Some(terminal) = self.terminals.get_mut(&id) {
             terminal.open = false;
         }
     }
 
-    /// The shell that reads commands from a terminal.
+    /// Returns the index of the shell that reads commands from a terminal.
     fn reader(&self, id: u32) -> Option<usize> {
         self.list.iter().position(|process| {
             process.reads && matches!(process.stream(0), Handle::Terminal(own, _) if own == id)
         })
     }
 
-    /// Whether a process still waits for the end of a command of the host.
+    /// Returns whether a process is still waiting for the host command `id`.
     pub fn waits_for(&self, id: u64) -> bool {
         self.list.iter().any(|process| process.wait == Wait::Host(id))
     }
 
-    /// What a command of the host has printed, and its status once it has ended.
+    /// Delivers a host command's output, and its exit status once it has finished.
     pub fn answer(
         &mut self,
         id: u64,
@@ -452,7 +456,7 @@ impl Processes {
         }
     }
 
-    /// A command has ended: its shell goes on.
+    /// Finishes the current command and resumes its shell.
     pub(crate) fn finish(&mut self, at: usize, status: i32) {
         let process = &mut self.list[at];
         if !process.lives() {
@@ -472,7 +476,7 @@ impl Processes {
         }
     }
 
-    /// Writes to a stream of a process.
+    /// Writes to a process's file descriptor.
     pub(crate) fn print(&mut self, at: usize, stream: u8, text: &str, world: &mut World<'_>) {
         if text.is_empty() {
             return;
@@ -503,7 +507,7 @@ impl Processes {
         }
     }
 
-    /// Counts the memory that all take, after something of this size was added.
+    /// Accounts for `added` bytes and checks the memory limit.
     pub(crate) fn weigh(&mut self, added: usize, world: &World<'_>) {
         if added < 16 * 1024 {
             return;
@@ -513,7 +517,7 @@ impl Processes {
         self.full |= (processes + pipes) as u64 > world.memory.min(MEMORY_MAX);
     }
 
-    /// Makes a child that is like its parent. None if there are too many processes.
+    /// Forks a process. Returns `None` if the process table is full.
     pub(crate) fn fork(&mut self, at: usize, now: Instant) -> Option<usize> {
         if self.list.len() >= PROCESSES_MAX {
             return None;

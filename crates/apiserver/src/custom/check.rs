@@ -248,10 +248,13 @@ fn check_text(schema: &Json, text: &Str, at: &str, wrong: &mut Vec<FieldError>) 
     else {
         return;
     };
-    if pattern::matches(source, text) == Some(false) {
-        let note = format!("Invalid value: {quoted}: {at} in body should match '{source}'");
-        wrong.push(field_error("FieldValueInvalid", at, note));
-    }
+    let expected = match pattern::matches(source, text) {
+        Ok(true) => return,
+        Ok(false) => source.to_string(),
+        Err(why) => format!("{source}, but pattern is invalid: {why}"),
+    };
+    let note = format!("Invalid value: {quoted}: {at} in body should match '{expected}'");
+    wrong.push(field_error("FieldValueInvalid", at, note));
 }
 
 fn check_count(

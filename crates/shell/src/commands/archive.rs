@@ -1,7 +1,7 @@
-//! `tar`: archives in the ustar form, which `kubectl cp` sends and takes.
+//! `tar`, in the ustar format. `kubectl cp` uses it too.
 //!
 //! Known deviations:
-//! - It compresses with gzip alone: with `-j` and `-J` the archive is a plain one, and is read as one.
+//! - Only gzip compression works. With `-j` and `-J`, archives are written and read uncompressed.
 
 use base::Instant;
 
@@ -13,16 +13,16 @@ use crate::files::{Kind, MISSING, Node, join};
 
 const BLOCK: usize = 512;
 
-/// What an archive has under one name.
+/// An entry of a tar archive.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Member {
-    /// Its path, without a slash at the front.
+    /// The path, without a leading slash.
     pub name: String,
     /// The file, directory or link.
     pub node: Node,
 }
 
-/// An archive of these members.
+/// Builds a tar archive.
 pub fn pack(members: &[Member]) -> Vec<u8> {
     let mut out = Vec::new();
     members.iter().for_each(|member| entry(&mut out, &member.name, &member.node));
@@ -46,7 +46,7 @@ pub(super) fn tar(cx: &mut Cx<'_, '_>) -> Step {
         } else if let Some(pattern) = arg.strip_prefix("--exclude=") {
             skips.push(pattern.to_string());
         } else if arg.starts_with("--") {
-            // Owners and rights are kept as far as the user may.
+            // Owners and permissions are preserved as far as the user is allowed to.
         } else if let Some(flags) =
             arg.strip_prefix('-').or((i == 0).then_some(arg)).filter(|f| !f.is_empty())
         {
@@ -103,7 +103,7 @@ pub(super) fn tar(cx: &mut Cx<'_, '_>) -> Step {
     cx.ended()
 }
 
-/// An archive of these paths, and whether one was missing.
+/// Archives these paths. Also returns whether any was missing.
 fn write(
     cx: &mut Cx<'_, '_>,
     base: &str,
@@ -140,7 +140,7 @@ fn write(
     (out, failed)
 }
 
-/// One member: its head and its content in whole blocks.
+/// Appends one entry: its header and its contents, padded to whole blocks.
 fn entry(out: &mut Vec<u8>, name: &str, node: &Node) {
     let (kind, content, link) = match &node.kind {
         Kind::Dir => (b'5', Vec::new(), ""),
@@ -183,7 +183,7 @@ fn entry(out: &mut Vec<u8>, name: &str, node: &Node) {
     out.resize(out.len().div_ceil(BLOCK) * BLOCK, 0);
 }
 
-/// What an archive has, and whether it is whole.
+/// Returns an archive's entries, and whether the archive is complete.
 pub fn members(archive: &[u8]) -> (Vec<Member>, bool) {
     let mut members = Vec::new();
     let mut at = 0;
@@ -211,7 +211,7 @@ pub fn members(archive: &[u8]) -> (Vec<Member>, bool) {
             None => format!("{prefix}/{}", text(0, 100)),
         };
         match head[156] {
-            // The long name of the next member, in the form of GNU and in that of POSIX.
+            // A long name for the next entry, in GNU or PAX format.
             b'L' => {
                 long = Some(bytes::text(content).trim_end_matches('\0').to_string());
                 continue;

@@ -5,7 +5,7 @@ use crate::files::{Kind, join};
 use crate::process::{Handle, Process};
 use crate::vm::World;
 
-/// Commands that every shell has in itself.
+/// The builtins that every shell has.
 const PARTS: &[&str] = &[
     "cd", "echo", "eval", "exec", "exit", "export", "printf", "pwd", "read", "set", "shift",
     "test", "trap", "type", "unset", "wait", "true", "false", "kill", ":", ".", "[", "alias",
@@ -33,7 +33,7 @@ pub(super) fn test(cx: &mut Cx<'_, '_>) -> Step {
 
 fn holds(args: &[&str], process: &Process, world: &World<'_>) -> Result<bool, String> {
     let number = |text: &str| text.trim().parse::<i64>().map_err(|_| format!("{text}: bad number"));
-    // Three words are a comparison, whatever they are.
+    // With three arguments, a binary operator takes precedence over any other reading.
     if let [a, op, b] = *args
         && (is_binary(op) || matches!(op, "=" | "==" | "!="))
     {
@@ -65,7 +65,7 @@ fn is_binary(op: &str) -> bool {
     OPS.contains(&op)
 }
 
-/// `-f path`, `-z text` and the like.
+/// Evaluates a unary test such as `-f path` or `-z text`.
 pub(crate) fn unary(op: &str, text: &str, process: &Process, world: &World<'_>) -> bool {
     match op {
         "-z" => return text.is_empty(),
@@ -102,7 +102,7 @@ pub(crate) fn unary(op: &str, text: &str, process: &Process, world: &World<'_>) 
     }
 }
 
-/// Comparisons of numbers, texts and files.
+/// Evaluates a binary test on numbers, strings or files.
 pub(crate) fn binary(a: &str, op: &str, b: &str, process: &Process, world: &World<'_>) -> bool {
     let number = |text: &str| text.trim().parse::<i64>().unwrap_or(0);
     let time = |path: &str| world.files.node(&join(&process.cwd, path)).map(|node| node.time);

@@ -1,4 +1,4 @@
-//! Commands that look at processes and send them signals.
+//! Commands that list and signal processes.
 
 use base::{Duration, Str};
 
@@ -18,7 +18,7 @@ pub(super) struct Row {
 }
 
 impl Processes {
-    /// Everything that runs, in the order of its numbers.
+    /// Returns all running processes, sorted by PID.
     pub(super) fn rows(&self) -> Vec<Row> {
         let mut rows = Vec::new();
         for process in self.all() {
@@ -40,7 +40,7 @@ impl Processes {
         rows
     }
 
-    /// Sends a signal to a process, or to a command that a shell waits for.
+    /// Sends a signal to a process, or to a command that a shell is waiting for.
     pub(super) fn deliver(&mut self, pid: u32, signal: &str, world: &mut World<'_>) -> bool {
         let runs = |running: &crate::process::Running| running.pid == pid;
         let place =
@@ -132,7 +132,7 @@ fn kill(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
     cx.ended()
 }
 
-/// `killall`, `pkill`, `pgrep`, `pidof`.
+/// Implements `killall`, `pkill`, `pgrep` and `pidof`.
 fn by_name(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
     let signal = cx.args.iter().find_map(|arg| signal_name(arg.strip_prefix('-')?));
     let (looks, whole) = (matches!(cx.name, "pgrep" | "pidof"), cx.has('f'));

@@ -37,7 +37,7 @@ pub(super) fn cat(cx: &mut Cx<'_, '_>) -> Step {
     cx.ended()
 }
 
-/// Does something to each path, and says what could not be done.
+/// Runs an operation on each path and reports the failures.
 fn each(
     cx: &mut Cx<'_, '_>,
     paths: &[String],
@@ -111,7 +111,7 @@ pub(super) fn rm(cx: &mut Cx<'_, '_>) -> Step {
     })
 }
 
-/// Every path below one, itself first.
+/// Returns a path and all its descendants, the path itself first.
 pub(super) fn below(cx: &Cx<'_, '_>, path: &str) -> Vec<(String, Node)> {
     let mut found = Vec::new();
     let mut work = vec![path.to_string()];
@@ -129,7 +129,7 @@ pub(super) fn below(cx: &Cx<'_, '_>, path: &str) -> Vec<(String, Node)> {
     found
 }
 
-/// `cp` and `mv`.
+/// Implements `cp` and `mv`.
 pub(super) fn copy(cx: &mut Cx<'_, '_>) -> Step {
     let (moves, keeps) = (cx.name == "mv", cx.name == "mv" || cx.has('a') || cx.has('p'));
     let deep = moves || cx.has('a') || cx.has('r') || cx.has('R');
@@ -145,11 +145,11 @@ pub(super) fn copy(cx: &mut Cx<'_, '_>) -> Step {
             target = format!("{target}/{}", source.rsplit('/').next().unwrap_or_default());
         }
         let Some(node) = cx.world.files.node(&source) else {
-            // Files of an image that nobody knows are there when they are asked for.
+            // An image with unknown contents generates files on demand.
             if let Ok(text) = cx.world.files.load(&source)
                 && cx.world.files.write(&target, &text, false).is_ok()
             {
-                // Whoever has just written it may change it.
+                // The user just created the file, so this can't fail.
                 let _ = cx.world.files.change(&target, |node| node.mode = 0o755);
                 continue;
             }
@@ -185,7 +185,7 @@ pub(super) fn copy(cx: &mut Cx<'_, '_>) -> Step {
             }
             let (mode, uid, gid, root) =
                 (node.mode, node.uid, node.gid, cx.world.files.user.uid == 0);
-            // Who may not give files away keeps them.
+            // Without permission to chown, the copy stays owned by the user.
             let _ = cx.world.files.change(&place, |new| {
                 new.mode = mode;
                 if keeps && root {
@@ -212,7 +212,7 @@ pub(super) fn link(cx: &mut Cx<'_, '_>) -> Step {
         place = format!("{place}/{}", from.rsplit('/').next().unwrap_or_default());
     }
     if force && cx.world.files.link(&place).is_some() {
-        // What cannot be removed cannot be made either.
+        // If the removal fails, creating the link fails too and reports the error.
         let _ = cx.world.files.remove(&place);
     }
     let done = if symbolic {
@@ -229,9 +229,9 @@ pub(super) fn link(cx: &mut Cx<'_, '_>) -> Step {
     cx.ended()
 }
 
-/// The words of `chmod` and `chown`: what to set, and every path.
+/// Parses the arguments of `chmod` and `chown` into the mode or owner, and the paths.
 fn changes(cx: &mut Cx<'_, '_>) -> Option<(String, Vec<String>)> {
-    // `-x` is a mode, and `-R` a flag.
+    // `-x` is a mode, but `-R` is a flag.
     let flag = |arg: &&str| matches!(*arg, "-R" | "-f" | "-v" | "-h" | "--recursive");
     let deep = cx.args.iter().any(|arg| matches!(*arg, "-R" | "--recursive"));
     let mut words = cx.args.iter().filter(|arg| !flag(arg)).map(|arg| arg.to_string());
@@ -257,7 +257,7 @@ pub(super) fn chmod(cx: &mut Cx<'_, '_>) -> Step {
     })
 }
 
-/// `755`, `u+x,g-w`, `+x`, `a=rX`.
+/// Applies a `chmod` mode such as `755`, `u+x,g-w`, `+x` or `a=rX`.
 fn changed_mode(text: &str, old: u16, dir: bool) -> Option<u16> {
     if let Ok(mode) = u16::from_str_radix(text, 8) {
         return Some(mode & 0o7777);
@@ -373,7 +373,7 @@ pub(super) fn tee(cx: &mut Cx<'_, '_>) -> Step {
     if cx.running.ended { cx.ended() } else { Step::More }
 }
 
-/// A size as people write it: `10M`, `1G`, `512`.
+/// Parses a size such as `10M`, `1G` or `512`.
 pub(super) fn bytes(text: &str) -> Option<u64> {
     let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let shift = match text[end..].chars().next() {
@@ -438,7 +438,7 @@ pub(super) fn dd(cx: &mut Cx<'_, '_>) -> Step {
     Step::Later(Duration::micros((seconds * 1e6) as i64), status)
 }
 
-/// `truncate -s SIZE`, `fallocate -l SIZE`.
+/// Implements `truncate -s SIZE` and `fallocate -l SIZE`.
 pub(super) fn truncate(cx: &mut Cx<'_, '_>) -> Step {
     let text = cx.value("-s").or(cx.value("-l")).unwrap_or_default();
     let Some(wanted) = bytes(&text) else {

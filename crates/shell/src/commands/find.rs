@@ -1,4 +1,4 @@
-//! `find`: paths that hold what is asked, and what to do with them.
+//! The `find` command.
 
 use base::Str;
 
@@ -7,7 +7,7 @@ use super::{Cx, Step, commands};
 use crate::files::{Kind, MISSING, Node};
 use crate::text::fits;
 
-/// What is asked of a path.
+/// The tests that a path must pass.
 struct Asked<'a> {
     args: &'a [&'a str],
     at: usize,

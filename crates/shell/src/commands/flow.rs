@@ -1,4 +1,4 @@
-//! Commands that are part of the shell itself: they change its variables, its place in the script, or how it goes on.
+//! Shell builtins that change variables, options or control flow.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use crate::process::{Value, Variable, Wait};
 use crate::text::sum;
 use crate::vm::signal_name;
 
-/// Runs one of them; none for another command.
+/// Runs a builtin. Returns `None` for any other command.
 pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
     let first = cx.args.first().copied();
     let status = first.and_then(|text| text.parse().ok()).unwrap_or(cx.process.status);
@@ -41,11 +41,11 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
             cx.process.status = status;
             Step::Left
         }
-        // Outside a loop they do nothing.
+        // Outside a loop, these do nothing.
         "break" | "continue" => Step::Done(0),
         "exec" => match first {
             None => {
-                // Its redirections stay.
+                // `exec` makes its redirections permanent.
                 cx.process.opens.pop();
                 cx.process.status = 0;
                 Step::Left
@@ -151,7 +151,7 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
     })
 }
 
-/// `eval`, `source`: the text runs in this shell.
+/// Implements `eval` and `source`, which run code in the current shell.
 fn included(cx: &mut Cx<'_, '_>) -> Step {
     let text: Str = if cx.name == "eval" {
         cx.args.join(" ").into()
@@ -173,7 +173,7 @@ fn included(cx: &mut Cx<'_, '_>) -> Step {
             }
             cx.process.enter(script, 0, args, false);
             if let Some(frame) = cx.process.frames.last_mut() {
-                // The redirections of this command end with it.
+                // This command's redirections end when the included code does.
                 frame.opens = frame.opens.saturating_sub(1);
             }
             Step::Left
@@ -252,7 +252,7 @@ fn trap(cx: &mut Cx<'_, '_>) -> Step {
         cx.out = traps.map(|(name, command)| format!("trap -- '{command}' {name}\n")).collect();
         return Step::Done(0);
     };
-    // A signal alone gets its usual meaning back.
+    // A signal without a command resets the trap to the default action.
     let (command, signals) = match signals {
         [] => ("-", &cx.args[..]),
         signals => (*command, signals),
@@ -381,7 +381,7 @@ fn options(cx: &mut Cx<'_, '_>) -> Step {
     Step::Done(0)
 }
 
-/// `type`, `command -v`: what a name stands for.
+/// Implements `type` and `command -v`.
 fn kinds(cx: &mut Cx<'_, '_>) -> Step {
     let short = cx.name == "command";
     let mut status = 0;

@@ -1,7 +1,7 @@
-//! gzip, gunzip, zcat.
+//! `gzip`, `gunzip` and `zcat`.
 //!
 //! Known deviations:
-//! - There is one level, and what is unpacked has 16 MiB at most.
+//! - There is only one compression level, and decompressed data is limited to 16 MiB.
 
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
@@ -9,29 +9,29 @@ use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use super::{Cx, Step};
 use crate::bytes;
 
-/// Without a name or a time, and from Unix.
+/// A gzip header with no file name or timestamp, and Unix as the OS.
 const HEAD: [u8; 10] = [0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3];
 const LEVEL: u8 = 6;
 const UNPACKED_MAX: usize = 16 << 20;
 
-/// Bytes in the form of gzip.
+/// Compresses bytes in gzip format.
 pub(super) fn pack(plain: &[u8]) -> Vec<u8> {
     let (sum, length) = (crc32fast::hash(plain).to_le_bytes(), (plain.len() as u32).to_le_bytes());
     [&HEAD[..], &compress_to_vec(plain, LEVEL), &sum, &length].concat()
 }
 
-/// Whether bytes begin as that form does.
+/// Returns whether the bytes start with the gzip magic number.
 pub(super) fn is_packed(bytes: &[u8]) -> bool {
     bytes.len() > HEAD.len() && bytes.starts_with(&HEAD[..3])
 }
 
-/// What was packed, or why that cannot be told.
+/// Decompresses gzip data.
 pub(super) fn unpack(packed: &[u8]) -> Result<Vec<u8>, &'static str> {
     if !is_packed(packed) {
         return Err("invalid magic");
     }
     let mut rest = &packed[HEAD.len()..];
-    // A name and a comment, each up to a zero.
+    // Skip the optional NUL-terminated file name and comment.
     for _ in 0..(packed[3] & 0x18).count_ones() {
         rest = rest.splitn(2, |byte| *byte == 0).nth(1).unwrap_or_default();
     }
@@ -77,7 +77,8 @@ pub(super) fn gzip(cx: &mut Cx<'_, '_>) -> Step {
     cx.ended()
 }
 
-/// Writes the other form of a file beside it, and takes the file away unless it is to be kept.
+/// Writes the compressed or decompressed file next to the original, and removes the original unless
+/// `-k` is given.
 fn replace(cx: &mut Cx<'_, '_>, name: &str, text: &str, unpacks: bool) -> Result<(), &'static str> {
     let path = cx.path(name);
     let other = match (path.strip_suffix(".gz"), path.strip_suffix(".tgz")) {

@@ -1,4 +1,4 @@
-//! Commands that tell what lies on the disk, whose it is, and how much room it takes.
+//! Commands that list files, their metadata and disk usage.
 
 use std::fmt::Write as _;
 
@@ -9,7 +9,7 @@ use super::say::formatted;
 use super::{Cx, Step, shown};
 use crate::files::{Kind, MISSING, Node, size};
 
-/// `drwxr-xr-x`
+/// Formats a node's type and mode, as in `drwxr-xr-x`.
 pub(super) fn rights(node: &Node) -> String {
     let kind = match node.kind {
         Kind::Dir => 'd',
@@ -42,7 +42,7 @@ pub(super) fn rights(node: &Node) -> String {
     text
 }
 
-/// `4.0K`, or the bytes.
+/// Formats a size, as `4.0K` if `human` is set and otherwise in bytes.
 pub(super) fn human(bytes: u64, human: bool) -> String {
     if !human || bytes < 1_024 {
         return bytes.to_string();
@@ -140,7 +140,7 @@ fn entries(cx: &mut Cx<'_, '_>, mut found: Vec<(String, Node)>) {
                 Kind::Link(to) => format!(" -> {to}"),
                 _ => mark(node).to_string(),
             };
-            // Writing into a text does not fail.
+            // Writing to a `String` can't fail.
             let _ = writeln!(
                 out,
                 "{} {links:>4} {user:<8} {group:<8} {size:>9} {time} {name}{to}",

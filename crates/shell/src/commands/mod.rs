@@ -1,4 +1,4 @@
-//! Commands: the shell's own, the tools for files and processes, and how the others are found.
+//! Command lookup and dispatch: builtins, file and process tools, scripts and host commands.
 
 pub mod archive;
 pub(crate) mod condition;
@@ -24,11 +24,11 @@ use crate::process::{Handle, Process, Running, Wait};
 use crate::tools;
 use crate::vm::{Act, Ask, Got, Processes, World};
 
-/// What a command has at hand.
+/// The context of a running command.
 pub(crate) struct Cx<'a, 'w> {
     pub name: &'a str,
     pub args: Vec<&'a str>,
-    /// What it has read, its own memory, and whether more can come.
+    /// The command's buffered input and saved state.
     pub running: &'a mut Running,
     pub out: String,
     pub err: String,
@@ -36,37 +36,38 @@ pub(crate) struct Cx<'a, 'w> {
     pub world: &'a mut World<'w>,
 }
 
-/// What a command does next.
+/// What a command asks the VM to do next.
 pub(crate) enum Step {
-    /// It has ended with this status.
+    /// Finish with this exit status.
     Done(i32),
-    /// It wants more of its input.
+    /// Wait for more input.
     More,
-    /// It wants to be run again after this time.
+    /// Run the command again after this delay.
     Again(Duration),
-    /// It ends after this time, with this status.
+    /// Finish after this delay, with this exit status.
     Later(Duration, i32),
-    /// It stays until a signal ends it.
+    /// Block until a signal ends the command.
     Stays,
-    /// Another command takes its place.
+    /// Run this other command instead.
     Becomes(Vec<String>),
-    /// A child runs a script, for so long at most; the status is that of a child which had to be ended.
+    /// Run a script in a child process, with an optional timeout and the exit status to use if it
+    /// expires.
     Child(Arc<Script>, Vec<Str>, Option<(Duration, i32)>),
-    /// A child reads commands from the input.
+    /// Start a child shell that reads commands from stdin.
     Reads,
-    /// It wants a line of a stream, and leaves the rest to others.
+    /// Read one line from this file descriptor, leaving the rest unread.
     Line(u8),
-    /// The process ends with this status.
+    /// Exit the process with this status.
     Exit(i32),
-    /// The process goes on elsewhere.
+    /// The command has transferred control, for example to a function.
     Left,
-    /// It needs more memory than there is.
+    /// The command ran out of memory.
     Full,
 }
 
 type Tool = fn(&mut Cx<'_, '_>) -> Step;
 
-/// What every image with a userland has.
+/// The tools in every image that has a userland.
 const TOOLS: &[(&str, Tool)] = &[
     ("[", condition::test),
     ("cat", disk::cat),
@@ -128,7 +129,7 @@ const TOOLS: &[(&str, Tool)] = &[
     ("zcat", gzip::gzip),
 ];
 
-/// Whether there is a tool of this name in a userland.
+/// Returns whether the userland has a tool of this name.
 pub fn knows(name: &str) -> bool {
     TOOLS.iter().any(|(own, _)| *own == name)
         || control::NAMES.contains(&name)
@@ -137,12 +138,13 @@ pub fn knows(name: &str) -> bool {
         || script(name).is_some()
 }
 
-/// Whether a command is a shell.
+/// Returns whether a command name is a shell.
 pub fn is_shell(name: &str) -> bool {
     matches!(name, "sh" | "bash" | "ash" | "dash" | "zsh")
 }
 
-/// Tools that are scripts themselves, each below a line `== name`.
+/// Returns the source of a tool that is written as a script. In `tools.txt`, each follows a line
+/// `== name`.
 fn script(name: &str) -> Option<&'static str> {
     let text = assets::text("tools.txt");
     let start = text.find(&format!("== {name}\n"))? + name.len() + 4;
@@ -151,24 +153,24 @@ fn script(name: &str) -> Option<&'static str> {
 }
 
 impl Cx<'_, '_> {
-    /// A path as seen from its directory.
+    /// Resolves a path relative to the working directory.
     pub fn path(&self, path: &str) -> String {
         join(&self.process.cwd, path)
     }
 
-    /// Words that are no flags.
+    /// Returns the arguments that aren't flags.
     pub fn plain(&self) -> Vec<String> {
         let flag = |arg: &&&str| arg.starts_with('-') && arg.len() > 1;
         self.args.iter().filter(|arg| !flag(arg)).map(|arg| arg.to_string()).collect()
     }
 
-    /// Whether a flag of one letter is given.
+    /// Returns whether a single-letter flag is set.
     pub fn has(&self, flag: char) -> bool {
         let short = |arg: &&str| arg.starts_with('-') && !arg.starts_with("--");
         self.args.iter().any(|arg| short(arg) && arg.contains(flag))
     }
 
-    /// The value that follows a flag.
+    /// Returns the value of a flag.
     pub fn value(&self, flag: &str) -> Option<String> {
         let at = self.args.iter().position(|arg| arg.starts_with(flag))?;
         let joined = self.args[at][flag.len()..].trim_start_matches('=');
@@ -176,17 +178,17 @@ impl Cx<'_, '_> {
         Some(value.to_string())
     }
 
-    /// Prints why something failed: `name: what: why`.
+    /// Prints an error as `name: what: why`.
     pub fn fail(&mut self, what: &str, why: &str) {
         self.err += &format!("{}: {what}: {why}\n", self.name);
     }
 
-    /// 1 if something was said to be wrong.
+    /// Finishes with status 1 if an error was printed, and otherwise 0.
     pub fn ended(&self) -> Step {
         Step::Done(i32::from(!self.err.is_empty()))
     }
 
-    /// The name of a user or group, or its number.
+    /// Looks up a user or group name in `file`, falling back to the numeric ID.
     pub fn name_of(&self, file: &str, id: u32) -> String {
         let text = self.world.files.read(file).unwrap_or_default();
         let line = text.lines().find(|line| line.split(':').nth(2) == Some(&id.to_string()));
@@ -194,13 +196,13 @@ impl Cx<'_, '_> {
         name.map_or_else(|| id.to_string(), str::to_string)
     }
 
-    /// The text of a file as programs see it, devices included.
+    /// Reads a file or device.
     pub fn load(&self, path: &str) -> Result<Str, &'static str> {
         load(&self.path(path), self.process.random, self.world)
     }
 }
 
-/// The text at a full path; `random` is the chance of the process that reads.
+/// Reads a file or device by absolute path. `random` seeds the random devices.
 pub(crate) fn load(path: &str, random: u32, world: &World<'_>) -> Result<Str, &'static str> {
     let chance = |count: usize| -> Vec<u8> {
         let mut rng = base::Rng::stream(world.now.0 as u64, &random.to_string());
@@ -221,7 +223,7 @@ pub(crate) fn load(path: &str, random: u32, world: &World<'_>) -> Result<Str, &'
 }
 
 impl Processes {
-    /// Lets a command of a process go on.
+    /// Runs the next step of a process's current command.
     pub(crate) fn tool(&mut self, at: usize, mut running: Box<Running>, world: &mut World<'_>) {
         loop {
             if let Some((out, err, status)) = running.later.take() {
@@ -298,7 +300,7 @@ impl Processes {
                 }
                 Step::Reads => return self.child(at, running, None, None, world),
                 _ => match self.list[at].wait.clone() {
-                    // The host or a job sets it by itself.
+                    // The host or a job sets the wait state itself.
                     Wait::Ready => Wait::Signal,
                     wait => wait,
                 },
@@ -321,7 +323,7 @@ impl Processes {
         status: i32,
         world: &mut World<'_>,
     ) {
-        // Who reads an archive stops listening at its end.
+        // A reader of the archive stops at its end, so warnings must come first.
         let warns_first = running.words.first().is_some_and(|name| name == "tar");
         self.list[at].running = Some(running);
         let (before, after) = if warns_first { (said.1, "") } else { ("", said.1) };
@@ -331,7 +333,7 @@ impl Processes {
         self.finish(at, status);
     }
 
-    /// Runs a script, or a shell that reads, as a program of its own.
+    /// Starts a child process that runs a script or reads commands from stdin.
     fn child(
         &mut self,
         at: usize,
@@ -377,13 +379,13 @@ impl Processes {
         self.list[at].wait = Wait::Child(pid, None);
     }
 
-    /// Whether somebody types what a process reads.
+    /// Returns whether a process's stdin is a TTY.
     fn is_tty(&self, at: usize) -> bool {
         matches!(self.list[at].stream(0), Handle::Terminal(id, _)
             if self.terminals.get(&id).is_some_and(|terminal| terminal.is_tty))
     }
 
-    /// What a command does now, with its output and errors.
+    /// Dispatches a command. Returns its next step, stdout and stderr.
     fn act(
         &mut self,
         at: usize,
@@ -447,7 +449,7 @@ fn missing(name: &str, cx: &mut Cx<'_, '_>) -> Step {
     Step::Done(127)
 }
 
-/// A command that the host runs.
+/// Passes a command to the host.
 fn host(words: &[String], asked: &mut u64, open: bool, cx: &mut Cx<'_, '_>) -> Option<Step> {
     *asked += 1;
     let stdin = cx.running.gathers.then(|| cx.running.input.clone());
@@ -487,10 +489,10 @@ fn host(words: &[String], asked: &mut u64, open: bool, cx: &mut Cx<'_, '_>) -> O
     })
 }
 
-/// What the file of a program holds that a package manager brought (`tools.txt`).
+/// The placeholder contents of a program that a package manager installed (see `tools.txt`).
 const INSTALLED: &str = "#installed\n";
 
-/// A file with a script in it, started by its path.
+/// Runs a script file by its path.
 fn program(path: &str, words: &[String], cx: &mut Cx<'_, '_>) -> Option<Step> {
     if !path.contains('/') {
         return None;
@@ -501,7 +503,7 @@ fn program(path: &str, words: &[String], cx: &mut Cx<'_, '_>) -> Option<Step> {
         cx.fail(path, "Permission denied");
         return Some(Step::Done(126));
     };
-    // Programs of the image are known by their names.
+    // An empty or placeholder file is a program of the image, so run it by name.
     if text.is_empty() || text.as_str() == INSTALLED {
         return None;
     }
@@ -528,7 +530,7 @@ fn in_path(name: &str, cx: &Cx<'_, '_>) -> Option<String> {
     places.find(|place| cx.world.files.read(place).is_some_and(|text| !text.is_empty()))
 }
 
-/// `sh`, `sh -c TEXT`, `sh FILE`.
+/// Implements `sh`, `sh -c TEXT` and `sh FILE`.
 fn shell(cx: &mut Cx<'_, '_>) -> Step {
     let mut flags = String::new();
     let mut at = 0;
@@ -555,7 +557,7 @@ fn shell(cx: &mut Cx<'_, '_>) -> Step {
             },
         }
     };
-    // Behind a text stands the script's own name.
+    // With `-c`, the argument after the script is `$0`.
     let skip = if flags.contains('c') { 2 } else { 1 };
     match compile(&format!("{prefix}{text}")) {
         Ok(script) => Step::Child(script, args.into_iter().skip(skip).collect(), None),
@@ -566,13 +568,13 @@ fn shell(cx: &mut Cx<'_, '_>) -> Step {
     }
 }
 
-/// A tool that reads text.
+/// Runs one of the text tools in [`crate::tools`].
 fn text_tool(cx: &mut Cx<'_, '_>) -> Step {
     let args = cx.args.clone();
     read_text(cx, &args)
 }
 
-/// Runs it on what is complete of its input, as soon as that is enough.
+/// Runs a text tool as soon as enough of its input has arrived.
 fn read_text(cx: &mut Cx<'_, '_>, args: &[&str]) -> Step {
     let (needs, endless) = (Cell::new(false), Cell::new(false));
     let run = |input: &str| {
@@ -624,13 +626,13 @@ fn read_text(cx: &mut Cx<'_, '_>, args: &[&str]) -> Step {
     }
     cx.out = done.out;
     cx.err += &done.err;
-    // What grep has found in lines that are gone counts, too.
+    // A match in input that was already consumed also counts for grep's exit status.
     let found = cx.name.ends_with("grep") && done.status == 1 && cx.running.state == 1;
     Step::Done(if found { 0 } else { done.status })
 }
 
 impl Process {
-    /// Whether nothing follows the present command.
+    /// Returns whether the current command is the script's last.
     fn is_last(&self) -> bool {
         use crate::parse::Code;
         let rest = self.script.code.get(self.pc..).unwrap_or_default();
@@ -638,7 +640,7 @@ impl Process {
             && rest.iter().all(|code| matches!(code, Code::Nop | Code::Check | Code::End))
     }
 
-    /// Whether its command is all that it does, so that it stands in its place.
+    /// Returns whether the process only runs its current command, as after `exec`.
     pub(crate) fn is_alone(&self) -> bool {
         use crate::parse::Code;
         let runs = |code: &&Code| !matches!(code, Code::Nop | Code::Check);
@@ -646,13 +648,13 @@ impl Process {
     }
 }
 
-/// A script of one command for each list of words.
+/// Returns a script with one command for each list of words.
 pub(crate) fn commands(lists: &[Vec<String>]) -> Arc<Script> {
     let code = lists.iter().flat_map(|words| command(words).code.clone()).collect();
     Arc::new(Script { code, slots: 0 })
 }
 
-/// The moment of a file, or of the image's build.
+/// Returns the time to show for a file: its modification time, or the image's build time.
 pub(crate) fn shown(time: Instant) -> Instant {
     if time.0 == 0 { Instant::START - Duration::mins(60 * 24 * 78) } else { time }
 }

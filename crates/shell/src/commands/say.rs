@@ -1,4 +1,5 @@
-//! Commands that print: echo, printf, date, expr, yes, and tail where it follows a file.
+//! Commands that produce output: `echo`, `printf`, `date`, `expr`, `yes`, and streaming `head` and
+//! `tail`.
 
 use api::time::Civil;
 use base::{Duration, Instant};
@@ -26,7 +27,7 @@ pub(super) fn echo(cx: &mut Cx<'_, '_>) -> Step {
     Step::Done(0)
 }
 
-/// Wider fields are cut.
+/// The maximum field width.
 const WIDTH_MAX: usize = 4_096;
 
 pub(super) fn printf(cx: &mut Cx<'_, '_>) -> Step {
@@ -83,7 +84,7 @@ pub(super) fn printf(cx: &mut Cx<'_, '_>) -> Step {
     Step::Done(0)
 }
 
-/// One value in its form: `-10`, `05`, `.2`.
+/// Formats a `printf` value with flags, width and precision such as `-10`, `05` or `.2`.
 fn padded(form: &str, kind: char, value: &str) -> String {
     let left = form.starts_with('-');
     let form = form.trim_start_matches(['-', '+', ' ', '#']);
@@ -116,7 +117,7 @@ fn padded(form: &str, kind: char, value: &str) -> String {
     }
 }
 
-/// Numbers alone have a value.
+/// An arithmetic context for `expr`, which has no variables.
 struct Numbered;
 
 impl Numbers for Numbered {
@@ -145,7 +146,7 @@ const MONTHS: [&str; 12] = [
 ];
 
 pub(super) fn date(cx: &mut Cx<'_, '_>) -> Step {
-    /// The capability that it takes to set the clock.
+    /// `CAP_SYS_TIME`, the capability needed to set the clock.
     const SYS_TIME: u64 = 1 << 25;
     let mut at = cx.world.now;
     if let Some(text) = cx.value("-s").or_else(|| cx.value("--set")) {
@@ -155,7 +156,7 @@ pub(super) fn date(cx: &mut Cx<'_, '_>) -> Step {
         if rights.is_none_or(|rights| rights & SYS_TIME == 0) {
             cx.err = "date: cannot set date: Operation not permitted\n".into();
         }
-        // The clock is that of the whole model, and stays.
+        // The clock belongs to the whole simulation, so it isn't changed.
         at = moment(&text, at).unwrap_or(at);
     }
     if let Some(text) = cx.value("-d").or_else(|| cx.value("--date")) {
@@ -180,7 +181,8 @@ pub(super) fn date(cx: &mut Cx<'_, '_>) -> Step {
     cx.ended()
 }
 
-/// `@1700000000`, `2026-01-02 03:04:05`, `19 Apr 2012 11:14:00`, `5 minutes ago`, `+1 day`, `yesterday`.
+/// Parses a date such as `@1700000000`, `2026-01-02 03:04:05`, `19 Apr 2012 11:14:00`, `5 minutes
+/// ago`, `+1 day` or `yesterday`.
 fn moment(text: &str, now: Instant) -> Option<Instant> {
     if let Some(seconds) = text.strip_prefix('@') {
         return Some(Instant(seconds.parse::<i64>().ok()?.checked_mul(1_000_000)?));
@@ -217,7 +219,7 @@ fn moment(text: &str, now: Instant) -> Option<Instant> {
     api::time::Time::parse(&format!("{text}Z")).ok().map(api::time::Time::instant)
 }
 
-/// A moment in the form that `date` takes.
+/// Formats a time with a `date` format string.
 pub fn formatted(at: Instant, format: &str) -> String {
     let c = Civil::from(at);
     let day = DAYS[c.weekday() as usize % 7];
@@ -230,7 +232,7 @@ pub fn formatted(at: Instant, format: &str) -> String {
             continue;
         }
         let mut letter = chars.next();
-        // `%3N`, `%-d`
+        // Modifiers, as in `%3N` and `%-d`.
         let width = letter.and_then(|c| c.to_digit(10));
         let bare = letter == Some('-');
         if bare || width.is_some() {
@@ -279,8 +281,16 @@ pub fn formatted(at: Instant, format: &str) -> String {
 pub(super) fn expr(cx: &mut Cx<'_, '_>) -> Step {
     let value = match cx.args.as_slice() {
         [text, ":", pattern] | ["match", text, pattern] => {
-            let regex = crate::regex::Regex::basic(&format!("^{pattern}"), false).ok();
-            let found = regex.and_then(|regex| regex.find(text)).unwrap_or_default();
+            let found = match crate::regex::Regex::basic(
+                &format!("^{}", pattern.trim_start_matches('^')),
+                false,
+            ) {
+                Ok(regex) => regex.find(text).unwrap_or_default(),
+                Err(why) => {
+                    cx.err = format!("expr: {why}\n");
+                    return Step::Done(2);
+                }
+            };
             let part = |at: usize| found.get(at).copied().flatten();
             match part(1) {
                 Some((from, to)) => text[from..to].to_string(),
@@ -302,7 +312,7 @@ pub(super) fn yes(cx: &mut Cx<'_, '_>) -> Step {
     Step::Again(Duration::ZERO)
 }
 
-/// With `-f` and `-F` it goes on for ever.
+/// Implements `tail`. With `-f` or `-F`, it follows the file until it is killed.
 pub(super) fn tail(cx: &mut Cx<'_, '_>) -> Step {
     let follows = |arg: &&str| {
         arg.starts_with("--follow") || arg.starts_with('-') && arg.contains(['f', 'F'])
@@ -325,7 +335,7 @@ pub(super) fn tail(cx: &mut Cx<'_, '_>) -> Step {
     };
     let seen = cx.running.state as usize;
     if seen == 0 {
-        // `-fn3` is `-n3` too.
+        // `-fn3` also means `-n3`.
         let more = flag.trim_start_matches(['-', 'f', 'F']);
         let more = (!more.is_empty() && !flag.starts_with("--")).then(|| format!("-{more}"));
         let kept = cx.args.iter().copied().filter(|arg| !follows(arg));
@@ -339,7 +349,7 @@ pub(super) fn tail(cx: &mut Cx<'_, '_>) -> Step {
     Step::Again(Duration::secs(1))
 }
 
-/// Of an endless device, bytes that go into a file are only counted.
+/// Implements `head`. Bytes copied from an endless device into a file only count toward its size.
 pub(super) fn head(cx: &mut Cx<'_, '_>) -> Step {
     let device = cx.args.iter().any(|arg| matches!(*arg, "/dev/zero" | "/dev/urandom"));
     let count = cx.value("-c").and_then(|text| super::disk::bytes(&text)).filter(|_| device);

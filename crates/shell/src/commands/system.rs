@@ -1,4 +1,4 @@
-//! Commands about the user, the machine and the environment, and those that run others.
+//! Commands for the user, host and environment, and wrappers that run other commands.
 
 use base::{Duration, Str};
 
@@ -24,7 +24,7 @@ pub(super) fn sleep(cx: &mut Cx<'_, '_>) -> Step {
     Step::Later(total, 0)
 }
 
-/// `1.5`, `10s`, `5m`, `1d`.
+/// Parses a duration such as `1.5`, `10s`, `5m` or `1d`.
 fn span(text: &str) -> Option<Duration> {
     let end = text.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(text.len());
     let scale = match &text[end..] {
@@ -82,7 +82,7 @@ pub(super) fn hostname(cx: &mut Cx<'_, '_>) -> Step {
             let line = hosts.lines().find(own).unwrap_or_default();
             format!("{}\n", line.split_whitespace().next().unwrap_or_default())
         }
-        // The first name of the line that has its own.
+        // The FQDN is the first name on the hostname's line in `/etc/hosts`.
         Some(&"-f" | &"--fqdn") => {
             let hosts = cx.world.files.read("/etc/hosts").unwrap_or_default();
             let mut lines = hosts.lines().map(|line| line.split_whitespace().skip(1));
@@ -118,7 +118,7 @@ pub(super) fn pwd(cx: &mut Cx<'_, '_>) -> Step {
     Step::Done(0)
 }
 
-/// `env`, `printenv`; with a command, it runs in the changed environment.
+/// Implements `env` and `printenv`. Given a command, `env` runs it in the modified environment.
 pub(super) fn env(cx: &mut Cx<'_, '_>) -> Step {
     let all = cx.process.environment();
     if cx.name == "printenv" && !cx.args.is_empty() {
@@ -147,7 +147,7 @@ pub(super) fn env(cx: &mut Cx<'_, '_>) -> Step {
     Step::Done(0)
 }
 
-/// Puts the values of variables into its input; with an argument, of those alone that stand in it.
+/// Implements `envsubst`. An argument limits the substitution to the variables that it names.
 pub(super) fn envsubst(cx: &mut Cx<'_, '_>) -> Step {
     if !cx.running.ended {
         return Step::More;
@@ -169,7 +169,7 @@ pub(super) fn envsubst(cx: &mut Cx<'_, '_>) -> Step {
     Step::Done(0)
 }
 
-/// The name of a variable at the start of what follows a `$`, and the rest.
+/// Splits the text after a `$` into the variable name and the rest.
 fn variable(text: &str) -> Option<(&str, &str)> {
     let inner = text.strip_prefix('{').unwrap_or(text);
     let end = inner.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(inner.len());
@@ -178,7 +178,7 @@ fn variable(text: &str) -> Option<(&str, &str)> {
     name.starts_with(|c: char| !c.is_ascii_digit()).then_some((name, rest))
 }
 
-/// `nohup`, `sudo` and the like: the command behind them takes their place.
+/// Implements wrappers such as `nohup` and `sudo`, which just run their arguments.
 pub(super) fn instead(cx: &mut Cx<'_, '_>) -> Step {
     let takes = |flag: &str| matches!(flag, "-n" | "-u" | "-g");
     let mut at = 0;
@@ -214,7 +214,7 @@ pub(super) fn timeout(cx: &mut Cx<'_, '_>) -> Step {
     }
 }
 
-/// Where a program lies.
+/// Returns the path of a program, as `which` does.
 pub(super) fn place(name: &str, cx: &Cx<'_, '_>) -> Option<String> {
     let own = ["/usr/local/bin", "/usr/bin", "/bin", "/usr/sbin", "/sbin"];
     let lies = |dir: &&&str| cx.world.files.node(&format!("{dir}/{name}")).is_some();
@@ -292,7 +292,7 @@ pub(super) fn xargs(cx: &mut Cx<'_, '_>) -> Step {
     Step::Child(commands(&lists), Vec::<Str>::new(), None)
 }
 
-/// Words with their quotes taken off.
+/// Splits text into words and removes their quotes.
 fn words(text: &str) -> Vec<String> {
     let (mut out, mut open, mut quote) = (Vec::new(), None::<String>, None);
     for c in text.chars() {

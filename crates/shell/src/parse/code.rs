@@ -1,133 +1,134 @@
-//! What a script is compiled to: steps, and words that are yet to be expanded.
+//! The compiled form of a script: instructions and unexpanded words.
 
 use std::sync::Arc;
 
 /// A compiled script.
 #[derive(Debug, Default, PartialEq)]
 pub struct Script {
-    /// Instructions; jumps are relative to their own place.
+    /// The instructions. Jump offsets are relative to the jump itself.
     pub code: Vec<Code>,
-    /// How many command substitutions it holds.
+    /// The number of slots for the output of command substitutions.
     pub slots: usize,
 }
 
 /// One instruction.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Code {
-    /// Nothing.
+    /// Does nothing.
     Nop,
     /// Runs a simple command.
     Run(Arc<Simple>),
-    /// A child process does what follows, up to [`Code::End`]; this one goes on behind it.
+    /// Forks a child that runs up to the next [`Code::End`]. The parent jumps past it.
     Fork(Fork, isize),
-    /// The end of a child process.
+    /// Exits a child process.
     End,
-    /// Goes elsewhere.
+    /// Jumps unconditionally.
     Jump(isize),
-    /// Goes elsewhere after failure.
+    /// Jumps if the last command failed.
     IfFail(isize),
-    /// Goes elsewhere after success.
+    /// Jumps if the last command succeeded.
     IfOk(isize),
-    /// Turns success into failure and back.
+    /// Negates the exit status.
     Not,
-    /// Makes the status zero.
+    /// Sets the exit status to 0.
     Ok,
-    /// Ends the shell after a failure, if `set -e` asks for it.
+    /// Exits if the last command failed and `set -e` is on.
     Check,
-    /// Begins a loop over words, or over the parameters.
+    /// Starts a `for` loop over words, or over the positional parameters.
     For(String, Option<Vec<Word>>),
-    /// Takes the next word, or leaves the loop.
+    /// Assigns the loop's next word, or jumps out of the loop.
     Next(isize),
-    /// Forgets the innermost loops over words.
+    /// Pops this many `for` loops.
     Leave(usize),
-    /// `(( … ))`: fails for zero.
+    /// Evaluates `(( … ))`, which fails if the result is 0.
     Sum(Word),
-    /// `[[ … ]]`
+    /// Evaluates `[[ … ]]`.
     Test(Arc<Vec<Part>>),
-    /// Goes elsewhere unless the word matches one of the patterns.
+    /// Jumps unless the word matches one of the patterns, for `case`.
     Unless(Word, Vec<Word>, isize),
     /// Defines a function whose body follows.
     Define(String, isize),
     /// Returns from a function.
     Return,
-    /// Redirects the streams of what the next jump leads to, until [`Code::Shut`]; passes over the jump if it cannot.
+    /// Applies redirections until [`Code::Shut`]. The next instruction jumps to the redirected
+    /// code, and is skipped if a redirection fails.
     Open(Vec<Redirect>),
-    /// Ends the last [`Code::Open`].
+    /// Undoes the last [`Code::Open`].
     Shut,
 }
 
-/// What a child process is for.
+/// Why a child process is forked.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Fork {
-    /// It runs in the background.
+    /// A background job.
     Job,
-    /// It is waited for.
+    /// A subshell that the parent waits for.
     Sub,
-    /// A part of a pipe; the second flag sends its errors along.
+    /// One command of a pipeline.
     Stage {
-        /// The last one is waited for.
+        /// Whether this is the last command, which the parent waits for.
         last: bool,
-        /// Errors go into the pipe too.
+        /// Whether stderr also goes into the pipe (`|&`).
         both: bool,
     },
-    /// Its output goes into a slot.
+    /// A command substitution, whose output goes into this slot.
     Capture(usize),
 }
 
-/// Assignments, words and redirections.
+/// A simple command: assignments, words and redirections.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Simple {
-    /// `NAME=word` before the command, or after `export` and its kin.
+    /// Assignments before the command, or after a builtin such as `export`.
     pub assign: Vec<Assign>,
     /// The command and its arguments.
     pub words: Vec<Word>,
-    /// Where its streams go.
+    /// The redirections.
     pub redirects: Vec<Redirect>,
 }
 
-/// `name[index]+=value`
+/// An assignment: `name=value`, `name+=value` or `name[index]=value`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Assign {
-    /// The variable.
+    /// The variable's name.
     pub name: String,
-    /// The place in an array.
+    /// The array index.
     pub index: Option<Word>,
-    /// The value is added.
+    /// Whether the value is appended (`+=`).
     pub add: bool,
-    /// A text, or the words of an array with their keys.
+    /// `Ok` for a scalar, `Err` for the elements of an array literal with their optional keys.
     pub value: Result<Word, Vec<(Option<String>, Word)>>,
 }
 
 /// One redirection.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Redirect {
-    /// Which stream.
+    /// The file descriptor to redirect.
     pub stream: u8,
-    /// Where to.
+    /// The redirection's target.
     pub to: Target,
 }
 
-/// The other end of a redirection.
+/// The target of a redirection.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Target {
-    /// A file, emptied first.
+    /// `> file`: truncates and writes.
     Write(Word),
-    /// The end of a file.
+    /// `>> file`: appends.
     Append(Word),
-    /// The content of a file.
+    /// `< file`: reads.
     Read(Word),
-    /// This text.
+    /// A here-document or here-string.
     Text(Word),
-    /// Another stream, or none for `-`.
+    /// Duplicates another file descriptor, or closes this one for `-`.
     Stream(Word),
 }
 
-/// A part of `[[ … ]]`.
+/// A token inside `[[ … ]]`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Part {
-    /// A word.
+    /// An operand or test operator.
     Word(Word),
-    /// `&&`, `||`, `(`, `)`.
+    /// `&&`, `||`, `(` or `)`.
     Op(&'static str),
 }
 
@@ -137,32 +138,32 @@ pub type Word = Vec<Piece>;
 /// A piece of a word.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Piece {
-    /// Text; quoted text is never split.
+    /// Literal text, and whether it was quoted. Quoted text is never split.
     Text(String, bool),
-    /// A variable.
+    /// A parameter expansion.
     Var(Box<Var>),
-    /// A command substitution.
+    /// A command substitution: the slot with its output, and whether it was quoted.
     Slot(usize, bool),
-    /// Arithmetic.
+    /// An arithmetic expansion.
     Sum(Word),
-    /// A file with the output of a command.
+    /// A process substitution: the slot whose output becomes a file.
     File(usize),
 }
 
-/// A variable with what is done to its value.
+/// A parameter expansion such as `${name:-default}`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Var {
-    /// Its name.
+    /// The variable's name.
     pub name: String,
-    /// A place in an array; `@` or `*` for all.
+    /// The array index. `@` or `*` selects all elements.
     pub index: Option<Word>,
-    /// `-=+?` for unset ones, `#H%P` strip, `/GBE` replace, `^U,L` change letters, `s` a part, `l` the length,
-    /// `K` the keys, `!` the variable that it names.
+    /// The operator: `-=+?` handle unset variables, `#H%P` strip, `/GBE` replace, `^U,L` change
+    /// case, `s` is a substring, `l` the length, `K` the keys, and `!` indirection.
     pub op: Option<char>,
-    /// An empty value counts as none.
+    /// Whether the operator has a colon, which treats an empty value as unset.
     pub colon: bool,
-    /// What the operation takes.
+    /// The operator's arguments.
     pub args: Vec<Word>,
-    /// Not split.
+    /// Whether the expansion is quoted, which prevents field splitting.
     pub quoted: bool,
 }

@@ -1,14 +1,15 @@
-//! `/dev/tcp/HOST/PORT` in a redirection, with which bash tries whether a port is open.
+//! Redirections to `/dev/tcp/HOST/PORT`, which bash scripts use to test whether a port is open.
 //!
 //! Known deviations:
-//! - The connection is made and closed at once: what is written to it is lost, and nothing is read from it.
+//! - The connection is closed immediately. Writes are discarded and reads return nothing.
 
 use super::{Piece, Simple, Target};
 
-/// The command by which a shell asks its host to connect to what a path names.
+/// The name of the internal command that asks the host to connect to a `/dev/tcp` path.
 pub const CONNECT: &str = "<>";
 
-/// Takes the first socket out of a command's redirections. The answer connects to it, and is to run before.
+/// Removes the first socket redirection from a command. Returns the [`CONNECT`] command to run
+/// before it.
 pub(super) fn connect(simple: &mut Simple) -> Option<Simple> {
     let text = |text: &str| vec![Piece::Text(text.into(), true)];
     let path = simple.redirects.iter_mut().find_map(|redirect| match &mut redirect.to {

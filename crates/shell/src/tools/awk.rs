@@ -1,8 +1,8 @@
-//! awk.
+//! An `awk` interpreter.
 //!
 //! Known deviations:
-//! - No functions of one's own, no `getline`, no output to files or commands.
-//! - The keys of an array come in their order.
+//! - No user-defined functions, `getline`, or output redirection.
+//! - Arrays are iterated in key order.
 
 mod parse;
 
@@ -13,7 +13,7 @@ use super::{Done, Given, unescape};
 use crate::regex::Regex;
 use parse::{Expr, Rule, Stmt, When};
 
-/// A value; a text from the input that reads as a number counts as one where it is compared.
+/// An awk value. Input that looks like a number is compared as a number.
 #[derive(Clone, Debug)]
 enum Value {
     Text(String),
@@ -21,7 +21,7 @@ enum Value {
     Input(String),
 }
 
-/// Why a statement list was left.
+/// How control left a statement list.
 #[derive(PartialEq)]
 enum Leave {
     No,
@@ -31,7 +31,7 @@ enum Leave {
     Exit,
 }
 
-/// Statements and expressions that one program may run, and bytes that it may print.
+/// The maximum number of statements and expressions that a program may evaluate.
 const STEPS_MAX: usize = 2_000_000;
 const BYTES_MAX: usize = 1 << 22;
 
@@ -42,6 +42,8 @@ struct Awk {
     out: String,
     steps: usize,
     status: i32,
+    /// Why a regular expression that was built at run time is invalid. This ends the program.
+    regex_error: Option<String>,
 }
 
 pub(super) fn awk(given: &mut Given<'_>) -> Result<Done, Done> {
@@ -56,6 +58,7 @@ pub(super) fn awk(given: &mut Given<'_>) -> Result<Done, Done> {
         out: String::new(),
         steps: 0,
         status: 0,
+        regex_error: None,
     };
     for (name, text) in [("FS", " "), ("OFS", " "), ("ORS", "\n"), ("SUBSEP", "\u{1c}")] {
         awk.vars.insert(name.into(), Value::Text(text.into()));
@@ -69,6 +72,9 @@ pub(super) fn awk(given: &mut Given<'_>) -> Result<Done, Done> {
         }
     }
     let missing = awk.run(&rules, given);
+    if let Some(why) = awk.regex_error {
+        return Err(Done::fail(format!("awk: bad regex: {why}\n"), 2));
+    }
     Ok(Done {
         out: awk.out,
         status: awk.status.max(i32::from(!missing.is_empty())),
@@ -133,10 +139,11 @@ impl Awk {
         self.vars.insert(name.into(), Value::Number(value));
     }
 
-    /// Takes a line apart.
+    /// Splits a record into fields.
     fn take(&mut self, line: &str) {
         let separator = self.variable("FS").text();
-        let parts = split(line, &separator);
+        let parts =
+            split(line, &separator).map_err(|why| self.regex_error = Some(why)).unwrap_or_default();
         self.fields = std::iter::once(line.to_string()).chain(parts).collect();
         self.set("NF", self.fields.len() as f64 - 1.0);
     }
@@ -157,7 +164,7 @@ impl Awk {
 
     fn stmt(&mut self, stmt: &Stmt) -> Leave {
         self.steps += 1;
-        if self.steps > STEPS_MAX || self.out.len() > BYTES_MAX {
+        if self.regex_error.is_some() || self.steps > STEPS_MAX || self.out.len() > BYTES_MAX {
             return Leave::Exit;
         }
         match stmt {
@@ -330,7 +337,10 @@ impl Awk {
     fn regex(&mut self, pattern: &Expr) -> Option<Regex> {
         match pattern {
             Expr::Fits(regex) => Some(regex.clone()),
-            other => Regex::new(&self.eval(other).text(), false).ok(),
+            other => {
+                let regex = Regex::new(&self.eval(other).text(), false);
+                regex.map_err(|why| self.regex_error = Some(why)).ok()
+            }
         }
     }
 
@@ -377,7 +387,9 @@ impl Awk {
                 None => None,
             };
             let (text, separator) = separator.unwrap_or_else(|| (text, self.variable("FS").text()));
-            let parts = split(&text, &separator);
+            let parts = split(&text, &separator)
+                .map_err(|why| self.regex_error = Some(why))
+                .unwrap_or_default();
             let count = parts.len();
             let items = parts.into_iter().enumerate();
             let items = items.map(|(i, part)| ((i + 1).to_string(), Value::Input(part)));
@@ -459,20 +471,20 @@ fn sum(op: char, a: f64, b: f64) -> f64 {
     }
 }
 
-fn split(text: &str, separator: &str) -> Vec<String> {
+fn split(text: &str, separator: &str) -> Result<Vec<String>, String> {
     let own = |parts: Vec<&str>| parts.into_iter().map(str::to_string).collect();
     let mut letters = separator.chars();
-    match (letters.next(), letters.next()) {
+    Ok(match (letters.next(), letters.next()) {
         _ if text.is_empty() => Vec::new(),
         (Some(' '), None) => own(text.split_whitespace().collect()),
         (Some(mark), None) => own(text.split(mark).collect()),
         (None, _) => text.chars().map(String::from).collect(),
         _ => {
-            let Ok(regex) = Regex::new(separator, false) else { return vec![text.into()] };
+            let regex = Regex::new(separator, false)?;
             let marked = regex.replace(text, 1, true, |_| "\u{1}".into());
             own(marked.as_deref().unwrap_or(text).split('\u{1}').collect())
         }
-    }
+    })
 }
 
 impl Value {
@@ -497,7 +509,7 @@ impl Value {
         }
     }
 
-    /// The number that it is where values are compared.
+    /// Returns the value as a number if comparisons treat it as one.
     fn counts(&self) -> Option<f64> {
         match self {
             Value::Number(number) => Some(*number),

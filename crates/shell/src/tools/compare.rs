@@ -1,7 +1,7 @@
-//! diff, cmp, comm.
+//! `diff`, `cmp` and `comm`.
 //!
 //! Known deviations:
-//! - `diff` prints the unified form, as that of busybox does, and compares two files of 4,000 lines at most.
+//! - `diff` always prints a unified diff, like BusyBox, and handles at most 4,000 lines per file.
 
 use std::cmp::Ordering;
 use std::fmt::Write as _;
@@ -9,12 +9,12 @@ use std::fmt::Write as _;
 use super::{Done, Given};
 use crate::bytes::bytes;
 
-/// The most lines of a text that is compared.
+/// The maximum number of lines per file.
 const LINES_MAX: usize = 4_000;
-/// How many equal lines stand around a change.
+/// The number of context lines around a change.
 const CONTEXT: usize = 3;
 
-/// The two files that are compared, each with its name.
+/// Reads the two files to compare, with their names.
 fn both<'a>(given: &Given<'a>) -> Result<[(&'a str, String); 2], Done> {
     let (texts, missing) = given.texts(0);
     if !missing.is_empty() {
@@ -23,7 +23,7 @@ fn both<'a>(given: &Given<'a>) -> Result<[(&'a str, String); 2], Done> {
     texts.try_into().map_err(|_| Done { status: 2, ..given.fail("name two files") })
 }
 
-/// The end of a program that found a difference.
+/// Returns the result for files that differ: this output and exit status 1.
 fn differ(out: String) -> Done {
     Done { status: 1, ..Done::ok(out) }
 }
@@ -80,7 +80,8 @@ pub(super) fn comm(given: &mut Given<'_>) -> Result<Done, Done> {
     }
 }
 
-/// The hunks between two texts, of which equal ones have none; `None` where one is too long to be compared.
+/// Returns the hunks of a unified diff, empty for equal texts. Returns `None` if a text is too
+/// long.
 pub fn unified(old: &str, new: &str) -> Option<String> {
     if old == new {
         return Some(String::new());
@@ -117,7 +118,7 @@ pub fn unified(old: &str, new: &str) -> Option<String> {
     Some(out)
 }
 
-/// Each line with ` `, `-` or `+`, by the longest common subsequence.
+/// Computes the edit script by longest common subsequence, marking each line with ` `, `-` or `+`.
 fn script<'a>(old: &[&'a str], new: &[&'a str]) -> Vec<(char, &'a str)> {
     let (rows, columns) = (old.len() + 1, new.len() + 1);
     let mut length = vec![0u16; rows * columns];

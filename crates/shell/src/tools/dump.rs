@@ -1,7 +1,8 @@
-//! Programs that look at bytes: md5sum, sha1sum, sha256sum, od, hexdump, xxd, strings.
+//! Tools for binary data: `md5sum`, `sha1sum`, `sha256sum`, `od`, `hexdump`, `xxd` and `strings`.
 //!
 //! Known deviations:
-//! - Lines that repeat are printed, as with `-v`. `od` knows bytes alone, and `hexdump` the form of `-C`.
+//! - Repeated lines are always printed, as with `-v`.
+//! - `od` only has single-byte formats, and `hexdump` only the `-C` format.
 
 use std::fmt::Write as _;
 
@@ -10,7 +11,7 @@ use sha2::Digest as _;
 use super::{Done, Given, ended};
 use crate::bytes::{bytes, hex, text};
 
-/// Bytes in a line of a dump.
+/// The number of bytes per output line.
 const ROW: usize = 16;
 
 pub(super) fn sum(given: &mut Given<'_>) -> Result<Done, Done> {
@@ -37,12 +38,13 @@ pub(super) fn sum(given: &mut Given<'_>) -> Result<Done, Done> {
     Ok(ended(out, missing))
 }
 
-/// The sum and the file in a line of a list.
+/// Parses a line of a checksum file into the digest and the file name.
 fn listed(line: &str) -> Option<(&str, &str)> {
     line.split_once(' ').map(|(sum, name)| (sum, name.trim_start_matches([' ', '*'])))
 }
 
-/// The input as bytes, no more of them than this flag allows; and what could not be read.
+/// Reads the input as bytes, up to the count in flag `most`. Also returns the errors for unreadable
+/// files.
 fn input(given: &Given<'_>, most: char) -> Result<(Vec<u8>, String), Done> {
     let (content, missing) = given.text(0);
     let mut all = bytes(&content);
@@ -54,7 +56,7 @@ fn is_printable(byte: u8) -> bool {
     (b' '..=b'~').contains(&byte)
 }
 
-/// Bytes as letters, with a dot for each that is none.
+/// Shows bytes as ASCII, with a dot for each unprintable one.
 fn letters(row: &[u8]) -> String {
     row.iter().map(|byte| if is_printable(*byte) { char::from(*byte) } else { '.' }).collect()
 }
@@ -85,7 +87,7 @@ pub(super) fn od(given: &mut Given<'_>) -> Result<Done, Done> {
     Ok(ended(out, missing))
 }
 
-/// A byte as `od -c` shows it.
+/// Formats a byte as `od -c` does.
 fn character(byte: &u8) -> String {
     match *byte {
         0 => "  \\0".into(),
@@ -110,7 +112,7 @@ pub(super) fn hexdump(given: &mut Given<'_>) -> Result<Done, Done> {
 }
 
 pub(super) fn xxd(given: &mut Given<'_>) -> Result<Done, Done> {
-    /// Bytes in a line without places and letters.
+    /// The number of bytes per line for `xxd -p`.
     const PLAIN: usize = 30;
     let (all, missing) = input(given, 'l')?;
     if given.has('r') {

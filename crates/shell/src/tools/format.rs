@@ -1,11 +1,12 @@
-//! What `printf` makes of a format.
+//! `printf` formatting.
 
-/// A width or precision beyond this counts as this.
+/// Widths and precisions are clamped to this value.
 const WIDTH_MAX: usize = 1_000;
 
-/// The format with its places filled, and whether any argument was used.
+/// Expands a `printf` format.
 ///
-/// `next` gives the arguments one after the other; where there are no more, a place is empty or zero.
+/// `next` yields the arguments in order. A conversion without an argument prints an empty string or
+/// zero.
 pub fn printf(format: &str, mut next: impl FnMut() -> Option<String>) -> String {
     let mut out = String::new();
     let mut chars = format.chars().peekable();
@@ -86,7 +87,7 @@ fn one(kind: char, places: Option<usize>, text: &str) -> String {
     }
 }
 
-/// A number with so many digits that count, as `%g` writes it where no exponent is needed.
+/// Formats a number with `digits` significant digits, like `%g` without an exponent.
 pub(super) fn short(number: f64, digits: usize) -> String {
     if number == number.trunc() && number.abs() < 1e16 {
         return format!("{}", number as i64);

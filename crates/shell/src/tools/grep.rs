@@ -1,4 +1,4 @@
-//! grep.
+//! `grep`, `egrep` and `fgrep`.
 
 use super::{Done, Given};
 use crate::regex::Regex;
@@ -84,12 +84,8 @@ pub(super) fn grep(given: &mut Given<'_>) -> Result<Done, Done> {
 
 fn compile(given: &Given<'_>, pattern: &str) -> Result<Regex, Done> {
     let fold = given.has('i') || given.has('y');
-    let (word, line) = (given.has('w'), given.has('x'));
     if given.has('F') || given.name == "fgrep" {
-        if !word && !line {
-            return Ok(Regex::plain(pattern, fold));
-        }
-        let quote = |c: char| if c.is_alphanumeric() { vec![c] } else { vec!['\\', c] };
+        let quote = |c: char| if "\\.[]{}()*+?^$|".contains(c) { vec!['\\', c] } else { vec![c] };
         let quoted: String = pattern.chars().flat_map(quote).collect();
         return around(given, &quoted, true, fold);
     }
@@ -97,7 +93,7 @@ fn compile(given: &Given<'_>, pattern: &str) -> Result<Regex, Done> {
     around(given, pattern, extended, fold)
 }
 
-/// The pattern as a whole word or line, where that is asked for.
+/// Compiles a pattern, anchored to a whole word for `-w` or a whole line for `-x`.
 fn around(given: &Given<'_>, pattern: &str, extended: bool, fold: bool) -> Result<Regex, Done> {
     let edge = match (given.has('x'), given.has('w')) {
         (true, _) => ["^", "$"],
@@ -113,12 +109,12 @@ fn around(given: &Given<'_>, pattern: &str, extended: bool, fold: bool) -> Resul
     regex.map_err(|why| Done::fail(format!("grep: {why}\n"), 2))
 }
 
-/// The parts of a line that fit, for `-o`.
+/// Returns the matching parts of a line, for `-o`.
 fn parts<'a>(wanted: &[Regex], line: &'a str) -> Vec<&'a str> {
     let (mut parts, mut at) = (Vec::new(), 0);
     loop {
         let found = wanted.iter().filter_map(|regex| regex.find_from(line, at)?[0]);
-        // The first, and of those that begin together the longest.
+        // Take the leftmost match, and the longest one on a tie.
         let Some((start, end)) = found.min_by_key(|(start, end)| (*start, usize::MAX - end)) else {
             return parts;
         };

@@ -1,98 +1,174 @@
-//! jq.
+//! `jq`, evaluated by the jaq interpreter.
 //!
 //! Known deviations:
-//! - No functions of one's own, no `reduce`, `foreach`, `limit`, dates or modules.
+//! - No modules, dates, environment variables, `debug` or streaming. Of the math library, only rounding and `sqrt`.
+//! - Steps, value size and recursion depth are limited (see [`limits`]).
+//! - When both operands of an operator have several outputs, jaq combines them in a different order.
 
 mod functions;
-mod parse;
-mod values;
+mod limits;
+mod operations;
+mod print;
+#[cfg(test)]
+mod tests;
+mod value;
 
-use std::cmp::Ordering;
+use std::cell::RefCell;
+use std::collections::VecDeque;
 
 use api::Json;
-use base::Str;
+use jaq_core::compile::Undefined;
+use jaq_core::load::parse::{Def, Term};
+use jaq_core::load::{Arena, File, Lexer, Loader, Parser};
+use jaq_core::{Compiler, Ctx, Filter, ValT, Vars};
 
 use super::{Done, Given};
-use crate::regex::Regex;
-use parse::{Expr, Part};
-use values::*;
+use functions::Data;
+use value::Value;
 
-/// Filters that one program may run, values it may give at a time, and levels it may go down.
-const STEPS_MAX: usize = 3_000_000;
-const VALUES_MAX: usize = 100_000;
-const DEPTH_MAX: usize = 200;
+/// jaq's lexer, parser and compiler are recursive, so a program's brackets and nesting are limited.
+const BRACKETS_MAX: usize = 300;
+const PARSE_DEPTH_MAX: usize = 300;
 
-type Values = Result<Vec<Json>, String>;
+thread_local! {
+    /// The inputs that haven't been read yet. `input` and `inputs` share them with the main loop.
+    static INPUTS: RefCell<VecDeque<Json>> = const { RefCell::new(VecDeque::new()) };
+}
+
+fn next_input() -> Option<Json> {
+    INPUTS.with_borrow_mut(VecDeque::pop_front)
+}
 
 pub(super) fn jq(given: &mut Given<'_>) -> Result<Done, Done> {
-    let mut vars = Vec::new();
-    for (flag, text) in given.flags.iter().filter(|(flag, _)| "$%".contains(*flag)) {
-        let (name, value) = text.split_once('=').unwrap_or((text, ""));
-        let json = || Json::parse(value.as_bytes());
-        let value = if *flag == '$' { Ok(value.into()) } else { json() };
-        let value =
-            value.map_err(|_| Done::fail("jq: Invalid JSON text passed to --argjson\n", 2))?;
-        vars.push((name.to_string(), value));
-    }
-    let program = given.words.first().copied().unwrap_or(".");
-    let program = parse::program(program).map_err(|why| {
+    let (names, values): (Vec<String>, Vec<Json>) = variables(given)?.into_iter().unzip();
+    let program =
+        given.words.first().copied().filter(|text| !text.trim().is_empty()).unwrap_or(".");
+    let filter = compile(program, &names).map_err(|why| {
         Done::fail(
             format!("jq: error: {why} at <top-level>, line 1:\n{program}\njq: 1 compile error\n"),
             3,
         )
     })?;
-    let (text, missing) = if given.has('n') { Default::default() } else { given.text(1) };
-    let mut inputs: Vec<Json> = match given.has('R') {
+    let reads = !given.has('n') || program.contains("input");
+    let (text, missing) = if reads { given.text(1) } else { Default::default() };
+    let mut inputs = parse_inputs(given, &text)?;
+    if given.has('n') {
+        inputs.insert(0, Json::Null);
+    }
+    INPUTS.set(inputs.into());
+    limits::reset(limits::BUDGET);
+    let variables = Vars::new(values.into_iter().map(Value::new));
+    let mut done = super::ended(String::new(), missing);
+    let mut last_is_true = false;
+    'inputs: while let Some(input) = next_input() {
+        let context = Ctx::<Data>::new(&filter.lut, variables.clone());
+        let mut error = None;
+        for output in filter.id.run((context, Value::new(input))) {
+            match output.map_err(|exception| exception.get_err()) {
+                _ if !limits::spend(limits::STEP_COST) => break,
+                Ok(value) => {
+                    show(given, value.read(), &mut done.out);
+                    last_is_true = value.as_bool();
+                }
+                Err(Ok(raised)) => {
+                    error = Some(print::raw(&raised.into_val().json));
+                    break;
+                }
+                Err(Err(exception)) => {
+                    done.status = exception.get_halt().unwrap_or(5);
+                    break 'inputs;
+                }
+            }
+        }
+        if let Some(why) = limits::exceeded().or(error.as_deref()) {
+            done.err += &format!("jq: error (at <stdin>:0): {why}\n");
+            done.status = 5;
+        }
+        if given.has('n') || limits::exceeded().is_some() {
+            break;
+        }
+    }
+    INPUTS.take();
+    if given.has('e') && done.status == 0 {
+        done.status = i32::from(!last_is_true);
+    }
+    Ok(done)
+}
+
+/// Returns the variables of `--arg` and `--argjson`, each name with its `$`.
+fn variables(given: &Given<'_>) -> Result<Vec<(String, Json)>, Done> {
+    let variable = |(flag, text): &(char, String)| {
+        let (name, value) = text.split_once('=').unwrap_or((text, ""));
+        let value = if *flag == '$' { Ok(value.into()) } else { Json::parse(value.as_bytes()) };
+        let value =
+            value.map_err(|_| Done::fail("jq: Invalid JSON text passed to --argjson\n", 2))?;
+        Ok((format!("${name}"), value))
+    };
+    given.flags.iter().filter(|(flag, _)| "$%".contains(*flag)).map(variable).collect()
+}
+
+fn parse_inputs(given: &Given<'_>, text: &str) -> Result<Vec<Json>, Done> {
+    let inputs = match given.has('R') {
+        true if given.has('s') => return Ok(vec![text.into()]),
         true => text.lines().map(Json::from).collect(),
-        false => documents(&text)
+        false => documents(text)
             .into_iter()
             .map(|part| Json::parse(part.as_bytes()))
             .collect::<Result<_, _>>()
             .map_err(|why| Done::fail(format!("jq: parse error: {why}\n"), 2))?,
     };
-    if given.has('s') {
-        inputs = vec![Json::Array(inputs)];
+    Ok(if given.has('s') { vec![Json::Array(inputs)] } else { inputs })
+}
+
+fn compile(program: &str, variables: &[String]) -> Result<Filter<Data>, String> {
+    const TOO_COMPLEX: &str = "the program is too long or too deeply nested for the simulator";
+    let expected =
+        |what: Option<&str>| format!("syntax error, expected {}", what.unwrap_or("a filter"));
+    if program.matches(['(', '[', '{']).count() > BRACKETS_MAX {
+        return Err(TOO_COMPLEX.into());
     }
-    if given.has('n') {
-        inputs = vec![Json::Null];
+    let tokens = Lexer::new(program).lex();
+    let tokens = tokens.map_err(|errors| expected(errors.first().map(|error| error.0.as_str())))?;
+    if limits::parse_depth(&tokens) > PARSE_DEPTH_MAX {
+        return Err(TOO_COMPLEX.into());
     }
-    let mut jq = Jq { vars, steps: 0, depth: 0 };
-    let mut done = super::ended(String::new(), missing);
-    let mut last = Json::Null;
-    for input in inputs {
-        match jq.run(&program, &input) {
-            Ok(values) => {
-                for value in values {
-                    show(given, &value, &mut done.out);
-                    last = value;
-                }
-            }
-            Err(why) => {
-                done.err += &format!("jq: error (at <stdin>:0): {why}\n");
-                done.status = 5;
-            }
+    let body = Parser::new(&tokens).parse(|parser| parser.term());
+    let mut body = body.map_err(|errors| expected(errors.first().map(|error| error.0.as_str())))?;
+    limits::instrument(&mut body, true);
+    // The loader accepts a syntax tree only as part of the prelude, so the program becomes a function.
+    let mut prelude = functions::definitions();
+    prelude.push(Def { name: "!main", args: Vec::new(), body });
+    prelude.push(Def { name: "__main__", args: Vec::new(), body: Term::Call("!main", Vec::new()) });
+    let arena = Arena::default();
+    let modules = Loader::new(prelude).load(&arena, File { code: "__main__", path: () });
+    let compiler = Compiler::default().with_funs(functions::natives());
+    let compiler = compiler.with_global_vars(variables.iter().map(String::as_str));
+    compiler.compile(modules.map_err(|_| expected(None))?).map_err(|errors| {
+        match errors.iter().flat_map(|(_, errors)| errors).next() {
+            Some((name, Undefined::Filter(arity))) => format!("{name}/{arity} is not defined"),
+            Some((name, _)) => format!("{name} is not defined"),
+            None => expected(None),
         }
-    }
-    if given.has('e') && done.status == 0 {
-        done.status = i32::from(!is_true(&last));
-    }
-    Ok(done)
+    })
 }
 
 fn show(given: &Given<'_>, value: &Json, out: &mut String) {
     match value {
         Json::Str(text) if given.has('r') || given.has('j') => out.push_str(text),
         value if given.has('S') => {
-            write(&value.clone().sorted(), (!given.has('c')).then_some(0), out)
+            print::write(&value.clone().sorted(), (!given.has('c')).then_some(0), out)
         }
-        value => write(value, (!given.has('c')).then_some(0), out),
+        value => print::write(value, (!given.has('c')).then_some(0), out),
     }
     if !given.has('j') {
         out.push('\n');
     }
+    if out.len() > print::OUTPUT_BYTES_MAX {
+        limits::exceed(limits::TOO_LARGE);
+    }
 }
 
-/// The JSON values of a text that stand one after the other.
+/// Splits a stream of concatenated JSON documents.
 pub fn documents(text: &str) -> Vec<&str> {
     let (mut parts, mut start, mut depth, mut quoted, mut escaped) =
         (Vec::new(), 0, 0_usize, false, false);
@@ -118,287 +194,4 @@ pub fn documents(text: &str) -> Vec<&str> {
     parts.push(text[start..].trim());
     parts.retain(|part| !part.is_empty());
     parts
-}
-
-/// Writes a value: in lines of that depth, or in one.
-fn write(value: &Json, level: Option<usize>, out: &mut String) {
-    let line = |level: Option<usize>, out: &mut String| {
-        if let Some(level) = level {
-            out.push('\n');
-            out.extend(std::iter::repeat_n("  ", level));
-        }
-    };
-    let inner = level.map(|level| level + 1);
-    match value {
-        Json::Str(text) => quote(text, out),
-        Json::Float(number) => *out += &super::format::short(*number, 17),
-        Json::Array(items) if !items.is_empty() => {
-            out.push('[');
-            for (i, item) in items.iter().enumerate() {
-                *out += if i > 0 { "," } else { "" };
-                line(inner, out);
-                write(item, inner, out);
-            }
-            line(level, out);
-            out.push(']');
-        }
-        Json::Object(fields) if !fields.is_empty() => {
-            out.push('{');
-            for (i, (key, item)) in fields.iter().enumerate() {
-                *out += if i > 0 { "," } else { "" };
-                line(inner, out);
-                quote(key, out);
-                *out += if level.is_some() { ": " } else { ":" };
-                write(item, inner, out);
-            }
-            line(level, out);
-            out.push('}');
-        }
-        other => *out += &other.to_string(),
-    }
-}
-
-fn quote(text: &str, out: &mut String) {
-    out.push('"');
-    for c in text.chars() {
-        match c {
-            '"' => *out += "\\\"",
-            '\\' => *out += "\\\\",
-            '\n' => *out += "\\n",
-            '\t' => *out += "\\t",
-            '\r' => *out += "\\r",
-            c if c < ' ' || c == '\u{7f}' => *out += &format!("\\u{:04x}", c as u32),
-            c => out.push(c),
-        }
-    }
-    out.push('"');
-}
-
-fn text_of(value: &Json) -> String {
-    if let Json::Str(text) = value {
-        return text.to_string();
-    }
-    let mut out = String::new();
-    write(value, None, &mut out);
-    out
-}
-
-fn is_true(value: &Json) -> bool {
-    !matches!(value, Json::Null | Json::Bool(false))
-}
-
-fn number(value: f64) -> Json {
-    if value == value.trunc() && value.abs() < 1e17 {
-        Json::Int(value as i64)
-    } else {
-        Json::Float(value)
-    }
-}
-
-struct Jq {
-    vars: Vec<(String, Json)>,
-    steps: usize,
-    depth: usize,
-}
-
-impl Jq {
-    fn run(&mut self, expr: &Expr, input: &Json) -> Values {
-        self.steps += 1;
-        self.depth += 1;
-        if self.steps > STEPS_MAX || self.depth > DEPTH_MAX {
-            return Err("the program takes too long".into());
-        }
-        let values = self.value(expr, input);
-        self.depth -= 1;
-        match values {
-            Ok(values) if values.len() > VALUES_MAX => Err("too many values".into()),
-            values => values,
-        }
-    }
-
-    fn one(&mut self, expr: &Expr, input: &Json) -> Result<Json, String> {
-        Ok(self.run(expr, input)?.into_iter().next().unwrap_or_default())
-    }
-
-    /// What `each` makes of every value of a filter.
-    fn each(
-        &mut self,
-        of: &Expr,
-        input: &Json,
-        mut each: impl FnMut(&mut Jq, Json) -> Values,
-    ) -> Values {
-        let mut out = Vec::new();
-        for value in self.run(of, input)? {
-            out.extend(each(self, value)?);
-        }
-        Ok(out)
-    }
-
-    fn value(&mut self, expr: &Expr, input: &Json) -> Values {
-        Ok(vec![match expr {
-            Expr::Here => input.clone(),
-            Expr::All => {
-                let mut all = Vec::new();
-                below(input, &mut all);
-                return Ok(all);
-            }
-            Expr::Field(of, key) => {
-                let key = self.one(key, input)?;
-                return self.each(of, input, |_, value| Ok(vec![field(&value, &key)?]));
-            }
-            Expr::Each(of) => return self.each(of, input, |_, value| parts(value)),
-            Expr::Slice(of, from, to) => {
-                let mut end = |end: &Option<Box<Expr>>| match end {
-                    Some(end) => self.one(end, input).map(|value| value.as_f64()),
-                    None => Ok(None),
-                };
-                let (from, to) = (end(from)?, end(to)?);
-                return self.each(of, input, |_, value| Ok(vec![slice(&value, from, to)]));
-            }
-            Expr::Maybe(inner) => return Ok(self.run(inner, input).unwrap_or_default()),
-            Expr::Number(value) => number(*value),
-            Expr::Text(parts, format) => {
-                let mut text = String::new();
-                for part in parts {
-                    match part {
-                        Part::Text(plain) => text += plain,
-                        Part::Value(value) => text += &formatted(format, &self.one(value, input)?)?,
-                    }
-                }
-                text.into()
-            }
-            Expr::List(None) => Json::Array(Vec::new()),
-            Expr::List(Some(items)) => Json::Array(self.run(items, input)?),
-            Expr::Object(fields) => return self.object(fields, input),
-            Expr::Pipe(first, then) => {
-                return self.each(first, input, |jq, value| jq.run(then, &value));
-            }
-            Expr::Both(a, b) => {
-                let mut values = self.run(a, input)?;
-                values.extend(self.run(b, input)?);
-                return Ok(values);
-            }
-            Expr::Or(a, b) => {
-                let mut values = self.run(a, input).unwrap_or_default();
-                values.retain(is_true);
-                return if values.is_empty() { self.run(b, input) } else { Ok(values) };
-            }
-            Expr::Op(op @ ("and" | "or"), a, b) => {
-                let first = is_true(&self.one(a, input)?);
-                let decided = first == (*op == "or");
-                Json::Bool(if decided { first } else { is_true(&self.one(b, input)?) })
-            }
-            Expr::Op(op, a, b) => {
-                let right = self.run(b, input)?;
-                return self.each(a, input, |_, left| {
-                    right.iter().map(|right| operate(op, &left, right)).collect()
-                });
-            }
-            Expr::Change(op, path, with) => self.change(op, path, with, input)?,
-            Expr::If(test, yes, no) => {
-                return self.each(test, input, |jq, value| match (is_true(&value), no) {
-                    (true, _) => jq.run(yes, input),
-                    (false, Some(no)) => jq.run(no, input),
-                    (false, None) => Ok(vec![input.clone()]),
-                });
-            }
-            Expr::Let(value, name, then) => {
-                return self.each(value, input, |jq, value| {
-                    jq.vars.push((name.clone(), value));
-                    let values = jq.run(then, input);
-                    jq.vars.pop();
-                    values
-                });
-            }
-            Expr::Var(name) => match self.vars.iter().rev().find(|(known, _)| known == name) {
-                Some((_, value)) => value.clone(),
-                None => return Err(format!("${name} is not defined")),
-            },
-            Expr::Call(name, args) => return self.call(name, args, input),
-        }])
-    }
-
-    fn object(&mut self, fields: &[(Expr, Expr)], input: &Json) -> Values {
-        let mut objects = vec![Json::object()];
-        for (key, value) in fields {
-            let key = text_of(&self.one(key, input)?);
-            let values = self.run(value, input)?;
-            let with = |object: &Json| {
-                values
-                    .iter()
-                    .map(|value| {
-                        let mut object = object.clone();
-                        object.set(key.as_str(), value.clone());
-                        object
-                    })
-                    .collect::<Vec<_>>()
-            };
-            objects = objects.iter().flat_map(with).take(VALUES_MAX).collect();
-        }
-        Ok(objects)
-    }
-
-    /// Where a filter leads, as keys from the input down.
-    fn paths(&mut self, expr: &Expr, input: &Json) -> Result<Vec<Vec<Json>>, String> {
-        let below =
-            |jq: &mut Jq, of: &Expr, keys: &mut dyn FnMut(&Json) -> Result<Vec<Json>, String>| {
-                let mut out = Vec::new();
-                for path in jq.paths(of, input)? {
-                    for key in keys(&at(input, &path))? {
-                        out.push([path.as_slice(), &[key]].concat());
-                    }
-                }
-                Ok(out)
-            };
-        match expr {
-            Expr::Here => Ok(vec![Vec::new()]),
-            Expr::Maybe(inner) => Ok(self.paths(inner, input).unwrap_or_default()),
-            Expr::Field(of, key) => {
-                let key = self.one(key, input)?;
-                below(self, of, &mut |_| Ok(vec![key.clone()]))
-            }
-            Expr::Each(of) => below(self, of, &mut |value| Ok(keys(value))),
-            Expr::Both(a, b) => {
-                let mut paths = self.paths(a, input)?;
-                paths.extend(self.paths(b, input)?);
-                Ok(paths)
-            }
-            Expr::Pipe(first, then) => {
-                let mut out = Vec::new();
-                for path in self.paths(first, input)? {
-                    for rest in self.paths(then, &at(input, &path))? {
-                        out.push([path.as_slice(), &rest].concat());
-                    }
-                }
-                Ok(out)
-            }
-            Expr::Call(name, args) if name == "select" && args.len() == 1 => {
-                let kept = self.run(&args[0], input)?.iter().any(is_true);
-                Ok(if kept { vec![Vec::new()] } else { Vec::new() })
-            }
-            Expr::Call(name, _) if name == "empty" => Ok(Vec::new()),
-            _ => Err("Invalid path expression".into()),
-        }
-    }
-
-    fn change(&mut self, op: &str, path: &Expr, with: &Expr, input: &Json) -> Result<Json, String> {
-        let mut out = input.clone();
-        for path in self.paths(path, input)? {
-            let old = at(&out, &path);
-            let new = match op {
-                "=" => self.one(with, input)?,
-                "|=" => self.one(with, &old)?,
-                "//=" => {
-                    if is_true(&old) {
-                        old
-                    } else {
-                        self.one(with, input)?
-                    }
-                }
-                op => operate(op.trim_end_matches('='), &old, &self.one(with, input)?)?,
-            };
-            put(&mut out, &path, Some(new))?;
-        }
-        Ok(out)
-    }
 }

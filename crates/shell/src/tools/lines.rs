@@ -1,9 +1,9 @@
-//! head, tail, wc, nl, rev, tac, fold, shuf.
+//! Line-oriented tools: `head`, `tail`, `wc`, `nl`, `rev`, `tac`, `fold` and `shuf`.
 
 use super::{Done, Given, ended};
 use crate::bytes;
 
-/// The most numbers among which `shuf` draws.
+/// The maximum number of values that `shuf -i` chooses from.
 const RANGE_MAX: u64 = 100_000;
 
 pub(super) fn head(given: &mut Given<'_>) -> Result<Done, Done> {
@@ -14,7 +14,7 @@ pub(super) fn tail(given: &mut Given<'_>) -> Result<Done, Done> {
     part(given, false)
 }
 
-/// The first or last lines or bytes of each file.
+/// Prints the first or last lines or bytes of each file.
 fn part(given: &mut Given<'_>, from_start: bool) -> Result<Done, Done> {
     let (size, lines) = (given.number('c')?, given.number('n')?);
     let count = size.or(lines).unwrap_or(10);
@@ -27,7 +27,7 @@ fn part(given: &mut Given<'_>, from_start: bool) -> Result<Done, Done> {
             out += &format!("{}==> {name} <==\n", if i > 0 { "\n" } else { "" });
         }
         let all = if size.is_some() { bytes::len(text) } else { text.lines().count() };
-        // How many stand in front of the cut.
+        // The number of lines or bytes before the cut.
         let before = match (from_start, sign) {
             (true, Some('-')) => all.saturating_sub(count),
             (true, _) => count.min(all),
@@ -66,7 +66,8 @@ pub(super) fn wc(given: &mut Given<'_>) -> Result<Done, Done> {
     if rows.len() > 1 {
         rows.push((total, "total"));
     }
-    // A single number stands alone; columns are as wide as the largest number, and wide for the input.
+    // A single number isn't padded. Otherwise columns fit the largest number, with a wide default
+    // for stdin.
     let widest = rows.iter().flat_map(|(counts, _)| counts).max().copied().unwrap_or(0);
     let width = match (wanted.len(), given.words.is_empty()) {
         (1, _) if rows.len() == 1 => 0,
@@ -118,7 +119,7 @@ pub(super) fn shuf(given: &mut Given<'_>) -> Result<Done, Done> {
             let Some((Ok(low), Ok(high))) = ends else {
                 return Err(given.fail(format!("bad range '{range}'")));
             };
-            // Of a wide range only so many are drawn, each from a stretch of its own.
+            // Sample a large range by drawing one number from each of `RANGE_MAX` intervals.
             let step = high.saturating_sub(low) / RANGE_MAX + 1;
             let drawn = (low..=high).step_by(step as usize);
             let drawn = drawn.map(|from| from + chance.below(step).min(high - from));

@@ -1,10 +1,10 @@
-//! Programs that read text and print some of it, as busybox and coreutils have them.
+//! Text-processing tools from BusyBox and coreutils.
 //!
-//! Each is a function of its arguments, its input and the files that it names; nothing else is touched.
+//! Each tool is a pure function of its arguments, stdin and the files that it names.
 //!
 //! Known deviations:
-//! - Texts are UTF-8, and order is that of their bytes (`LC_ALL=C`).
-//! - Flags that only matter for speed or colour are passed over.
+//! - Text is UTF-8 and sorts by bytes (`LC_ALL=C`).
+//! - Flags that only affect speed or color are ignored.
 
 mod awk;
 mod compare;
@@ -22,7 +22,7 @@ pub use format::printf;
 pub use jq::documents;
 pub use sort::natural;
 
-/// What a program did.
+/// The result of running a tool.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Done {
     /// Standard output.
@@ -31,28 +31,29 @@ pub struct Done {
     pub err: String,
     /// Exit status.
     pub status: i32,
-    /// Files to write, with their whole content: `sed -i`, `sort -o`.
+    /// Files to overwrite and their new contents, for `sed -i` and `sort -o`.
     pub files: Vec<(String, String)>,
 }
 
 impl Done {
-    /// Success with this output.
+    /// Returns a successful result with this output.
     pub fn ok(out: impl Into<String>) -> Done {
         Done { out: out.into(), ..Done::default() }
     }
 
-    /// Failure with this message.
+    /// Returns a failed result with this message and exit status.
     pub fn fail(err: impl Into<String>, status: i32) -> Done {
         Done { err: err.into(), status, ..Done::default() }
     }
 }
 
-/// Reads a file; `-` is the standard input.
+/// A callback that reads a file. The name `-` is stdin.
 pub type Read<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 type Tool = fn(&mut Given<'_>) -> Result<Done, Done>;
 
-/// The programs: name, flags, function. A flag with `:` takes a value; a long name may follow after `=`.
+/// Each tool's name, flags and function. A flag with `:` takes a value, and its long name may
+/// follow `=`.
 const TOOLS: &[(&str, &str, Tool)] = &[
     ("awk", "F:=field-separator v:=assign", awk::awk),
     ("base64", "d=decode D w:=wrap i=ignore-garbage", text::base64),
@@ -106,19 +107,19 @@ const TOOLS: &[(&str, &str, Tool)] = &[
     ("xxd", "p r l:", dump::xxd),
 ];
 
-/// Whether there is a program of this name.
+/// Returns whether a tool of this name exists.
 pub fn knows(name: &str) -> bool {
     TOOLS.iter().any(|(known, ..)| *known == name)
 }
 
-/// Runs a program; none where there is no such program. The input is read only where no file takes its place.
+/// Runs a tool, or returns `None` if it doesn't exist. The tool reads stdin only if it needs to.
 pub fn run(name: &str, args: &[&str], read: Read<'_>) -> Option<Done> {
     let (name, flags, tool) = TOOLS.iter().find(|(known, ..)| *known == name)?;
     let given = Given::parse(name, flags, args, read);
     Some(given.and_then(|mut given| tool(&mut given)).unwrap_or_else(|failure| failure))
 }
 
-/// What a program was given.
+/// A tool's parsed command line and its access to files.
 struct Given<'a> {
     name: &'static str,
     flags: Vec<(char, String)>,
@@ -134,7 +135,7 @@ impl<'a> Given<'a> {
         read: Read<'a>,
     ) -> Result<Given<'a>, Done> {
         let mut given = Given { name, flags: Vec::new(), words: Vec::new(), read };
-        // Each flag as its letter, whether it takes a value, and its long name.
+        // Matches one flag specification, giving its letter and whether it takes a value.
         let flag = |word: &str, letter: char, long: &str| {
             let (short, name) = word.split_once('=').unwrap_or((word, ""));
             let fits = if long.is_empty() { short.starts_with(letter) } else { name == long };
@@ -154,7 +155,7 @@ impl<'a> Given<'a> {
                 break;
             }
             if let Some(long) = arg.strip_prefix("--") {
-                // The only flags that take two values: those with which jq is given variables.
+                // jq's `--arg` and `--argjson` are the only flags that take two values.
                 if let ("jq", "arg" | "argjson") = (name, long) {
                     let (variable, value) =
                         (args.next(), args.next().ok_or_else(|| needs(long.into()))?);
@@ -180,7 +181,7 @@ impl<'a> Given<'a> {
                 given.words.push(arg);
                 continue;
             };
-            // `head -3`, `grep -2`
+            // A bare number, as in `head -3` or `grep -2`.
             if letters.starts_with(|c: char| c.is_ascii_digit() && find(c, "").is_none()) {
                 match find('n', "").or(find('C', "")) {
                     Some((letter, true)) => given.flags.push((letter, letters.into())),
@@ -192,7 +193,7 @@ impl<'a> Given<'a> {
             for (at, letter) in letters.char_indices() {
                 let rest = &letters[at + letter.len_utf8()..];
                 match find(letter, "") {
-                    // `sed -i.bak` takes the rest, and only that.
+                    // The suffix of `sed -i.bak` is never a separate argument.
                     Some((letter, false)) if (name, letter) == ("sed", 'i') => {
                         given.flags.push((letter, rest.into()));
                         break;
@@ -232,7 +233,8 @@ impl<'a> Given<'a> {
         Done::fail(format!("{}: {text}\n", self.name), if self.name == "grep" { 2 } else { 1 })
     }
 
-    /// The words from `from` on as files, or the input where there are none; the messages for those that are not there.
+    /// Reads the files named by the arguments from index `from`, or stdin if there are none. Also
+    /// returns the errors for missing files.
     fn texts(&self, from: usize) -> (Vec<(&'a str, String)>, String) {
         let (mut texts, mut missing) = (Vec::new(), String::new());
         let files = self.words.get(from..).unwrap_or_default();
@@ -245,13 +247,13 @@ impl<'a> Given<'a> {
         (texts, missing)
     }
 
-    /// The same as one text.
+    /// Like [`Self::texts`], but concatenates the contents.
     fn text(&self, from: usize) -> (String, String) {
         let (texts, missing) = self.texts(from);
         (texts.into_iter().map(|(_, text)| text).collect(), missing)
     }
 
-    /// What a program that goes through lines prints.
+    /// Maps each input line to an optional output line.
     fn lines(&self, mut each: impl FnMut(&str) -> Option<String>) -> Done {
         let (text, missing) = self.text(0);
         let mut out = String::new();
@@ -263,12 +265,12 @@ impl<'a> Given<'a> {
     }
 }
 
-/// The end of a program that could read all but what is `missing`.
+/// Returns a result that fails if `missing` has errors for unreadable files.
 fn ended(out: String, missing: String) -> Done {
     Done { out, status: i32::from(!missing.is_empty()), err: missing, files: Vec::new() }
 }
 
-/// A text with its backslash escapes read: `\n`, `\x41`, `\101`, `\0101`.
+/// Expands backslash escapes such as `\n`, `\x41`, `\101` and `\0101`.
 pub fn unescape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -279,7 +281,7 @@ pub fn unescape(text: &str) -> String {
             out.push('\\');
             break;
         };
-        // The digits of a code, its base, and what stands in front of them.
+        // For a numeric escape: the prefix length, the maximum number of digits and the radix.
         let (skip, most, base) = match c {
             'x' => (1, 2, 16),
             '0' => (1, 3, 8),

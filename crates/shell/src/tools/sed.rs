@@ -1,7 +1,7 @@
-//! sed.
+//! The `sed` stream editor.
 //!
 //! Known deviations:
-//! - No hold space, no labels and jumps; `N` joins two lines.
+//! - No hold space, labels or branches. `N` joins two lines.
 
 use super::{Done, Given, unescape};
 use crate::regex::Regex;
@@ -25,9 +25,9 @@ enum Act {
     Quit,
     Number,
     Join,
-    /// Text before, behind or in the place of the line.
+    /// `i`, `a` or `c`: inserts, appends or replaces text.
     Text(char, String),
-    /// Characters for characters.
+    /// `y`: transliterates characters.
     Map(Vec<char>, Vec<char>),
     Replace {
         what: Regex,
@@ -36,11 +36,11 @@ enum Act {
         all: bool,
         print: bool,
     },
-    /// So many commands that follow belong to the block.
+    /// `{`: a block of this many following commands.
     Block(usize),
 }
 
-/// Lines that commands may print in all.
+/// The maximum number of output lines.
 const LINES_MAX: usize = 200_000;
 
 pub(super) fn sed(given: &mut Given<'_>) -> Result<Done, Done> {
@@ -78,7 +78,7 @@ pub(super) fn sed(given: &mut Given<'_>) -> Result<Done, Done> {
 fn edit(commands: &[Command], text: &str, quiet: bool) -> String {
     let lines: Vec<&str> = text.lines().collect();
     let mut out: Vec<String> = Vec::new();
-    // Whether each command is within its range of lines.
+    // Whether each command's address range is active.
     let mut within = vec![false; commands.len()];
     let mut at = 0;
     while at < lines.len() && out.len() < LINES_MAX {
@@ -180,7 +180,7 @@ fn applies(command: &Command, within: &mut bool, number: usize, last: usize, lin
     hits != command.not
 }
 
-/// What a match is replaced with: `&` and `\1` stand for what was found.
+/// Expands `&` and `\1` in the replacement of an `s` command.
 fn filled<'a>(with: &[char], group: impl Fn(usize) -> &'a str) -> String {
     let mut out = String::new();
     let mut chars = with.iter();
@@ -326,7 +326,7 @@ impl Parser {
         })
     }
 
-    /// What stands before the next `mark`; one behind a backslash belongs to it.
+    /// Reads up to the next unescaped `mark`.
     fn until(&mut self, mark: char) -> Result<Vec<char>, String> {
         let mut out = Vec::new();
         loop {

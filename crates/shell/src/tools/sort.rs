@@ -1,13 +1,13 @@
-//! sort and uniq.
+//! `sort` and `uniq`.
 
 use std::cmp::Ordering;
 
 use super::{Done, Given, ended};
 
-/// What lines are compared by.
+/// A sort key and its options.
 #[derive(Clone, Default)]
 struct Key {
-    /// The first and the last field, from 1; 0 for all to the end.
+    /// The first and last field, counted from 1. A last field of 0 means the end of the line.
     fields: (usize, usize),
     numbers: bool,
     sizes: bool,
@@ -66,7 +66,7 @@ pub(super) fn sort(given: &mut Given<'_>) -> Result<Done, Done> {
     }
 }
 
-/// `2`, `2,3`, `4.1nr`, `5hr,5`
+/// Parses a `-k` value such as `2`, `2,3`, `4.1nr` or `5hr,5`.
 fn key(spec: &str, own: &Key) -> Option<Key> {
     let (from, to) = spec.split_once(',').unwrap_or((spec, ""));
     let field = |text: &str| {
@@ -79,12 +79,12 @@ fn key(spec: &str, own: &Key) -> Option<Key> {
     Some(Key { fields, ..base })
 }
 
-/// The fields of a line, from the first to the last that count.
+/// Returns the part of a line that a key's fields cover.
 fn part(line: &str, (from, to): (usize, usize), separator: Option<char>) -> &str {
     if from == 0 {
         return line;
     }
-    // Where each field ends.
+    // The end offset of each field.
     let mut ends = Vec::new();
     match separator {
         Some(mark) => ends.extend(line.match_indices(mark).map(|(at, _)| at)),
@@ -129,7 +129,7 @@ impl Key {
     }
 }
 
-/// The number that a text begins with, with a suffix such as `K` or `Mi` where sizes are meant.
+/// Parses the number at the start of `text`. With `sizes`, applies a suffix such as `K` or `Mi`.
 fn number(text: &str, sizes: bool) -> f64 {
     let text = text.trim_start();
     let long = text
@@ -139,11 +139,11 @@ fn number(text: &str, sizes: bool) -> f64 {
     let value: f64 = text[..long].trim_end_matches('.').parse().unwrap_or(0.0);
     let suffix = text[long..].chars().next().filter(|_| sizes);
     let power = suffix.and_then(|c| "KMGTPE".find(c.to_ascii_uppercase()));
-    // Minus zero would come before zero.
+    // Adding 0.0 turns -0.0 into 0.0, so that the two sort as equal.
     value * power.map_or(1.0, |power| 1024_f64.powi(power as i32 + 1)) + 0.0
 }
 
-/// Texts with their runs of digits compared as numbers. The order is total.
+/// Compares strings in natural order, treating runs of digits as numbers. This is a total order.
 pub fn natural(a: &str, b: &str) -> Ordering {
     let (mut a, mut b) = (a.as_bytes(), b.as_bytes());
     loop {

@@ -1,8 +1,8 @@
-//! What the tools print, a line an example.
+//! Checks the output of the text tools.
 
 use super::*;
 
-/// What a command line prints for an input; with its status behind it where that is not zero.
+/// Checks a command's output for an input. A nonzero exit status is appended in parentheses.
 fn check(line: &str, stdin: &str, want: &str) {
     let words = words(line);
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
@@ -16,7 +16,7 @@ fn check(line: &str, stdin: &str, want: &str) {
     assert_eq!(format!("{}{}{end}", done.out, done.err), want, "{line}");
 }
 
-/// Words at spaces, but within single quotes.
+/// Splits a command line at spaces outside single quotes.
 fn words(line: &str) -> Vec<String> {
     let (mut words, mut quoted, mut open) = (vec![String::new()], false, false);
     for c in line.chars() {

@@ -1,9 +1,9 @@
-//! cut, tr, column, paste, base64, seq, basename, dirname.
+//! `cut`, `tr`, `column`, `paste`, `base64`, `seq`, `basename` and `dirname`.
 
 use super::{Done, Given, ended, unescape};
 use crate::regex::CLASSES;
 
-/// A line, a list of numbers or a set that is longer than this is cut.
+/// The length at which lines, number sequences and character sets are truncated.
 const MANY: usize = 100_000;
 
 pub(super) fn cut(given: &mut Given<'_>) -> Result<Done, Done> {
@@ -33,7 +33,7 @@ pub(super) fn cut(given: &mut Given<'_>) -> Result<Done, Done> {
     }))
 }
 
-/// `3`, `2-4`, `-4`, `2-`
+/// Parses a `cut` range such as `3`, `2-4`, `-4` or `2-`.
 fn range(text: &str) -> Option<(usize, usize)> {
     let (from, to) = text.split_once('-').unwrap_or((text, text));
     let from = if from.is_empty() { 1 } else { from.parse().ok().filter(|n| *n > 0)? };
@@ -70,7 +70,7 @@ pub(super) fn tr(given: &mut Given<'_>) -> Result<Done, Done> {
     Ok(Done::ok(out))
 }
 
-/// The characters of a set: ranges, classes, escapes.
+/// Expands the ranges, classes and escapes of a `tr` set.
 fn set(text: &str) -> Vec<char> {
     let text: Vec<char> = unescape(text).chars().collect();
     let (mut out, mut at) = (Vec::new(), 0);

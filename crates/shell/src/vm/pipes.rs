@@ -1,4 +1,4 @@
-//! Pipes between processes: who is at their ends, and what lies in them.
+//! Pipes: their readers, writers and buffered data.
 
 use super::*;
 
@@ -22,7 +22,7 @@ impl Processes {
             && !self.list.iter().any(captured)
     }
 
-    /// Whether a line, or the end, can be read from a stream.
+    /// Returns whether a line or EOF can be read from a file descriptor.
     pub(super) fn readable(&self, at: usize, stream: u8) -> bool {
         let line = |text: &str| text.contains('\n') || text.len() > PIPE_MAX;
         match self.list[at].stream(stream) {
@@ -37,7 +37,7 @@ impl Processes {
         }
     }
 
-    /// Takes a line from a stream, or all that is there. The flag says that nothing can follow.
+    /// Reads one line, or everything available. Also returns whether EOF was reached.
     pub(crate) fn take(&mut self, at: usize, stream: u8, line: bool) -> (Got, bool) {
         let cut = |text: &mut String| -> String {
             match text.find('\n').filter(|_| line) {

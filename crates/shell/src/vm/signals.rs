@@ -1,9 +1,10 @@
-//! Signals, and what processes do when one arrives.
+//! Signal delivery.
 
 use super::*;
 
 impl Processes {
-    /// Sends a signal. From outside the first process can be killed too. True if there is such a process.
+    /// Sends a signal and returns whether the process exists. PID 1 can only be killed from
+    /// `outside` the container.
     pub fn signal(&mut self, pid: u32, signal: &str, outside: bool, world: &mut World<'_>) -> bool {
         let Some(at) = self.list.iter().position(|p| p.pid == pid && p.lives()) else {
             return false;
@@ -26,7 +27,7 @@ impl Processes {
         true
     }
 
-    /// Ctrl-C: what is in front ends, a shell that reads shows its prompt again.
+    /// Handles Ctrl-C: ends the foreground command, and makes an interactive shell prompt again.
     pub(super) fn interrupt(&mut self, id: u32, world: &mut World<'_>) {
         let reader = self.reader(id).map(|at| self.list[at].pid);
         for at in (0..self.list.len()).rev() {
@@ -59,7 +60,7 @@ impl Processes {
     }
 }
 
-/// Signals with their numbers.
+/// Signal names and numbers.
 const SIGNALS: &[(&str, i32)] = &[
     ("HUP", 1),
     ("INT", 2),
@@ -77,12 +78,12 @@ const SIGNALS: &[(&str, i32)] = &[
     ("WINCH", 28),
 ];
 
-/// The number of a signal.
+/// Returns a signal's number.
 pub fn number(signal: &str) -> i32 {
     SIGNALS.iter().find(|(name, _)| *name == signal).map_or(15, |(_, number)| *number)
 }
 
-/// The name of a signal that is given as `TERM`, `SIGTERM` or `15`.
+/// Normalizes a signal given as `TERM`, `SIGTERM` or `15` to its short name.
 pub(crate) fn signal_name(text: &str) -> Option<Str> {
     let text = text.to_uppercase();
     let name = text.strip_prefix("SIG").unwrap_or(&text);

@@ -1,76 +1,77 @@
-//! What processes see of the world around them, and who carries out what the shell does not know.
+//! The interface between the shell and its host: time, files and external commands.
 
 use super::*;
 
-/// What processes can reach.
+/// The environment that processes run in.
 pub struct World<'a> {
-    /// The moment.
+    /// The current virtual time.
     pub now: Instant,
-    /// Files.
+    /// The file system.
     pub files: Files<'a>,
-    /// Who runs the rest.
+    /// The host, which runs external commands and receives output.
     pub host: &'a mut dyn Host,
-    /// The name of the machine.
+    /// The hostname.
     pub hostname: &'a str,
-    /// Bytes that all processes together may take.
+    /// The memory limit for all processes together, in bytes.
     pub memory: u64,
 }
 
-/// What runs the commands that are no part of a shell.
+/// The embedder of the shell. It runs the commands that the shell doesn't implement and receives
+/// output.
 pub trait Host {
-    /// Whether a command is its own, even if there is a tool of that name.
+    /// Returns whether the host implements a command, overriding any tool of that name.
     fn knows(&self, _name: &str) -> bool {
         false
     }
-    /// Whether a tool is missing here.
+    /// Returns whether a standard tool is missing on this host.
     fn lacks(&self, _name: &str, _files: &Files<'_>) -> bool {
         false
     }
-    /// Does what a command says. None: there is no such command.
+    /// Starts a command. Returns `None` if it doesn't exist.
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<Act>;
-    /// Shows a text in a terminal: 1 output, 2 errors.
+    /// Writes to a terminal. Stream 1 is stdout and 2 is stderr.
     fn print(&mut self, terminal: u32, stream: u8, text: &str);
-    /// Somebody types while a command of its own is in front.
+    /// Delivers terminal input to a host command in the foreground.
     fn input(&mut self, _id: u64, _text: &str) {}
-    /// Nobody waits for a command any more.
+    /// Cancels a host command that no process is waiting for anymore.
     fn end(&mut self, _id: u64) {}
-    /// A process that the host runs gets a signal.
+    /// Delivers a signal to a process that the host runs.
     fn signal(&mut self, _pid: u32, _signal: &str) {}
 }
 
-/// A command for the host.
+/// A request for the host to run a command.
 pub struct Ask<'a> {
-    /// The number to answer to.
+    /// The ID to pass to [`Processes::answer`].
     pub id: u64,
-    /// Who asks.
+    /// The calling process.
     pub process: &'a Process,
     /// The command and its arguments.
     pub words: &'a [String],
-    /// What was set in front of it.
+    /// Variable assignments that precede the command.
     pub env: &'a [(Str, Str)],
-    /// All of its input, if that was asked for.
+    /// The whole of stdin, after the host has requested it with [`Act::Reads`].
     pub stdin: Option<&'a str>,
-    /// There is input from a file, a pipe or a text; [`Act::Reads`] gets it.
+    /// Whether stdin is a file, pipe or here-document, which [`Act::Reads`] can fetch.
     pub piped: bool,
-    /// Somebody may still type or send something.
+    /// Whether more terminal input can arrive.
     pub open: bool,
-    /// What it prints goes to a terminal.
+    /// Whether stdout is a TTY.
     pub tty: bool,
-    /// Nothing follows it in the script.
+    /// Whether this is the script's last command.
     pub last: bool,
 }
 
-/// What a command of the host does.
+/// How a host command proceeds.
 #[derive(Clone, Debug)]
 pub enum Act {
-    /// It ends after some time, with output, errors and a status.
+    /// Finishes after a delay, with this stdout, stderr and exit status.
     Ends(Duration, String, String, i32),
-    /// It goes on until [`Processes::answer`] has told its end.
+    /// Runs until the host reports its exit through [`Processes::answer`].
     Waits,
-    /// It has to have its input first, all of it.
+    /// Needs the whole of stdin first.
     Reads,
-    /// It is a script.
+    /// Runs this script with these arguments.
     Runs(Arc<Script>, Vec<Str>),
-    /// It stays until it is ended by a signal.
+    /// Runs until a signal ends it.
     Stays,
 }

@@ -1,4 +1,4 @@
-//! awk programs as trees.
+//! Parses awk programs into syntax trees.
 
 use super::super::unescape;
 use crate::regex::Regex;
@@ -21,7 +21,7 @@ pub enum Stmt {
     Printf(Vec<Expr>),
     Eval(Expr),
     If(Expr, Vec<Stmt>, Vec<Stmt>),
-    /// `tested` says whether the test comes before the first round.
+    /// A loop. `tested` is whether the condition is checked before the first iteration.
     Loop {
         first: Option<Expr>,
         test: Option<Expr>,
@@ -93,7 +93,7 @@ struct Parser<'a> {
     text: &'a str,
     at: usize,
     depth: usize,
-    /// Within `print`, where `>` is no comparison.
+    /// Whether the parser is inside `print`, where `>` is a redirection.
     in_print: bool,
 }
 
@@ -145,7 +145,7 @@ impl<'a> Parser<'a> {
         Err(format!("cmd. line:1: Unexpected token near '{near}', '{what}' is missing"))
     }
 
-    /// The name that comes next, without taking it.
+    /// Peeks at the next identifier.
     fn name(&mut self) -> &'a str {
         self.space();
         let rest = self.rest();
@@ -173,7 +173,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// A block or one statement.
+    /// Parses a block or a single statement.
     fn body(&mut self) -> Parsed<Vec<Stmt>> {
         self.space();
         while self.rest().starts_with('\n') {
@@ -266,7 +266,8 @@ impl<'a> Parser<'a> {
         Ok(stmt)
     }
 
-    /// Whether the bracket just opened closes where the statement ends: `print("a", "b")`.
+    /// Returns whether the parenthesis just opened closes at the end of the statement, as in
+    /// `print("a", "b")`.
     fn closes_statement(&self) -> bool {
         let (mut depth, mut quoted, mut before) = (1, false, ' ');
         for (at, c) in self.rest().char_indices() {

@@ -1,242 +1,209 @@
-//! The functions that filters call by name.
+//! jq's built-in functions: those of `jaq-core` and `jaq-std`, plus the ones that depend on the value type.
 
-use super::*;
+use api::Json;
+use jaq_core::box_iter::box_once;
+use jaq_core::data::JustLut;
+use jaq_core::load::parse::Def;
+use jaq_core::native::{Fun, bome, v};
+use jaq_core::{Bind, Cv, Exn, Native, RunPtr, ValXs};
 
-impl Jq {
-    pub(super) fn call(&mut self, name: &str, args: &[Expr], input: &Json) -> Values {
-        let cannot = |what: &str| format!("{} ({}) {what}", kind(input), short(input));
-        Ok(vec![match (name, args) {
-            ("empty", []) => return Ok(Vec::new()),
-            ("null", []) => Json::Null,
-            ("true", []) => Json::Bool(true),
-            ("false", []) => Json::Bool(false),
-            ("not", []) => Json::Bool(!is_true(input)),
-            ("error", _) => {
-                let why = match args.first() {
-                    Some(why) => self.one(why, input)?,
-                    None => input.clone(),
-                };
-                return Err(text_of(&why));
-            }
-            ("select", [test]) => {
-                return self.each(test, input, |_, value| {
-                    Ok(if is_true(&value) { vec![input.clone()] } else { Vec::new() })
-                });
-            }
-            ("recurse", []) => return self.run(&Expr::All, input),
-            ("map", [with]) => {
-                let mut out = Vec::new();
-                for item in parts(input.clone())? {
-                    out.extend(self.run(with, &item)?);
-                }
-                Json::Array(out)
-            }
-            ("map_values", [with]) => {
-                self.change("|=", &Expr::Each(Box::new(Expr::Here)), with, input)?
-            }
-            ("length", []) => match input {
-                Json::Null => 0.into(),
-                Json::Str(text) => (text.chars().count() as i64).into(),
-                Json::Array(items) => (items.len() as i64).into(),
-                Json::Object(fields) => (fields.len() as i64).into(),
-                Json::Bool(_) => return Err(cannot("has no length")),
-                other => number(other.as_f64().unwrap_or(0.0).abs()),
-            },
-            ("keys" | "keys_unsorted", []) if matches!(input, Json::Array(_) | Json::Object(_)) => {
-                let mut keys = keys(input);
-                if name == "keys" {
-                    base::sort::by(&mut keys, compare);
-                }
-                Json::Array(keys)
-            }
-            ("keys", []) => return Err(cannot("has no keys")),
-            ("values", []) => {
-                return Ok(if input.is_null() { Vec::new() } else { vec![input.clone()] });
-            }
-            ("has", [key]) => {
-                let key = self.one(key, input)?;
-                Json::Bool(keys(input).contains(&key))
-            }
-            ("type", []) => kind(input).into(),
-            ("tostring", []) => text_of(input).into(),
-            ("tojson", []) => {
-                let mut out = String::new();
-                write(input, None, &mut out);
-                out.into()
-            }
-            ("fromjson", []) => Json::parse(text_of(input).as_bytes())
-                .map_err(|why| format!("{why} (while parsing '{}')", short(input)))?,
-            ("tonumber", []) => match text_of(input).trim().parse::<f64>() {
-                Ok(value) => number(value),
-                Err(_) => return Err(cannot("cannot be parsed as a number")),
-            },
-            ("add", []) => {
-                let mut sum = Json::Null;
-                for item in parts(input.clone())? {
-                    sum = operate("+", &sum, &item)?;
-                }
-                sum
-            }
-            ("any" | "all", _) => {
-                let (mut yes, mut no) = (false, false);
-                for item in parts(input.clone())? {
-                    let holds = match args.first() {
-                        Some(test) => is_true(&self.one(test, &item)?),
-                        None => is_true(&item),
-                    };
-                    (yes, no) = (yes || holds, no || !holds);
-                }
-                Json::Bool(if name == "any" { yes } else { !no })
-            }
-            ("first" | "last", []) => {
-                let items = input.items();
-                (if name == "first" { items.first() } else { items.last() })
-                    .cloned()
-                    .unwrap_or_default()
-            }
-            ("first", [of]) => return Ok(self.run(of, input)?.into_iter().take(1).collect()),
-            ("range", [count]) => {
-                let count =
-                    self.one(count, input)?.as_i64().unwrap_or(0).clamp(0, VALUES_MAX as i64);
-                return Ok((0..count).map(Json::from).collect());
-            }
-            ("del", paths) => {
-                let mut out = input.clone();
-                let mut all = Vec::new();
-                for path in paths {
-                    all.extend(self.paths(path, input)?);
-                }
-                // From the end, so that the places of the others stay.
-                for path in all.iter().rev() {
-                    put(&mut out, path, None)?;
-                }
-                out
-            }
-            ("to_entries", []) => {
-                let entry = |(key, value): &(Str, Json)| -> Json {
-                    [("key".into(), key.clone().into()), ("value".into(), value.clone())]
-                        .into_iter()
-                        .collect()
-                };
-                Json::Array(input.fields().iter().map(entry).collect())
-            }
-            ("from_entries", []) => {
-                let mut out = Json::object();
-                for entry in input.items() {
-                    let key = ["key", "name", "k"].into_iter().find_map(|key| entry.get(key));
-                    let value = ["value", "v"].into_iter().find_map(|key| entry.get(key));
-                    out.set(
-                        key.map(text_of).unwrap_or_default(),
-                        value.cloned().unwrap_or_default(),
-                    );
-                }
-                out
-            }
-            ("with_entries", [with]) => {
-                let entries = self.call("to_entries", &[], input)?.pop().unwrap_or_default();
-                let changed = self
-                    .call("map", std::slice::from_ref(with), &entries)?
-                    .pop()
-                    .unwrap_or_default();
-                return self.call("from_entries", &[], &changed);
-            }
-            ("join", [mark]) => {
-                let mark = text_of(&self.one(mark, input)?);
-                let text = |item: &Json| if item.is_null() { String::new() } else { text_of(item) };
-                input.items().iter().map(text).collect::<Vec<_>>().join(&mark).into()
-            }
-            ("sort" | "unique" | "reverse" | "flatten" | "min" | "max", []) => {
-                let mut items = match input {
-                    Json::Array(items) => items.clone(),
-                    _ => return Err(cannot("cannot be sorted, as it is not an array")),
-                };
-                match name {
-                    "reverse" => items.reverse(),
-                    "flatten" => items = flat(items),
-                    _ => base::sort::by(&mut items, compare),
-                }
-                match name {
-                    "min" => return Ok(vec![items.into_iter().next().unwrap_or_default()]),
-                    "max" => return Ok(vec![items.pop().unwrap_or_default()]),
-                    "unique" => items.dedup(),
-                    _ => {}
-                }
-                Json::Array(items)
-            }
-            ("sort_by" | "group_by" | "unique_by" | "min_by" | "max_by", [by]) => {
-                let mut keyed = Vec::new();
-                for item in input.items() {
-                    keyed.push((Json::Array(self.run(by, item)?), item.clone()));
-                }
-                base::sort::by(&mut keyed, |a, b| compare(&a.0, &b.0));
-                match name {
-                    "min_by" => keyed.truncate(1),
-                    "max_by" => drop(keyed.drain(..keyed.len().saturating_sub(1))),
-                    "unique_by" => keyed.dedup_by(|a, b| a.0 == b.0),
-                    _ => {}
-                }
-                match name {
-                    "min_by" | "max_by" => keyed.pop().map(|(_, item)| item).unwrap_or_default(),
-                    "group_by" => {
-                        let groups = keyed.chunk_by(|a, b| a.0 == b.0);
-                        let group = |group: &[(Json, Json)]| {
-                            Json::Array(group.iter().map(|(_, item)| item.clone()).collect())
-                        };
-                        Json::Array(groups.map(group).collect())
-                    }
-                    _ => Json::Array(keyed.into_iter().map(|(_, item)| item).collect()),
-                }
-            }
-            ("floor" | "round" | "ceil", []) => {
-                let value = input.as_f64().ok_or_else(|| cannot("number required"))?;
-                number(match name {
-                    "floor" => value.floor(),
-                    "round" => value.round(),
-                    _ => value.ceil(),
-                })
-            }
-            ("ascii_downcase", []) => text_of(input).to_ascii_lowercase().into(),
-            ("ascii_upcase", []) => text_of(input).to_ascii_uppercase().into(),
-            ("contains" | "inside", [other]) => {
-                let other = self.one(other, input)?;
-                Json::Bool(if name == "contains" {
-                    holds(input, &other)
-                } else {
-                    holds(&other, input)
-                })
-            }
-            (
-                "startswith" | "endswith" | "ltrimstr" | "rtrimstr" | "split" | "index" | "test",
-                [other, ..],
-            ) => {
-                let (text, other) = (text_of(input), text_of(&self.one(other, input)?));
-                if !matches!(input, Json::Str(_)) && !name.ends_with("trimstr") {
-                    return Err(format!("{name}() requires string inputs"));
-                }
-                match name {
-                    "startswith" => Json::Bool(text.starts_with(&other)),
-                    "endswith" => Json::Bool(text.ends_with(&other)),
-                    "ltrimstr" => text.strip_prefix(&other).map_or(input.clone(), Json::from),
-                    "rtrimstr" => text.strip_suffix(&other).map_or(input.clone(), Json::from),
-                    "split" => Json::Array(text.split(&other).map(Json::from).collect()),
-                    "index" => text.find(&other).map_or(Json::Null, |at| (at as i64).into()),
-                    _ => {
-                        let fold = match args.get(1) {
-                            Some(flags) => text_of(&self.one(flags, input)?).contains('i'),
-                            None => false,
-                        };
-                        Json::Bool(Regex::new(&other, fold)?.is_match(&text))
-                    }
-                }
-            }
-            ("sub" | "gsub", [what, with]) => {
-                let (text, what) = (text_of(input), text_of(&self.one(what, input)?));
-                let with = text_of(&self.one(with, input)?);
-                let new =
-                    Regex::new(&what, false)?.replace(&text, 1, name == "gsub", |_| with.clone());
-                new.unwrap_or(text).into()
-            }
-            _ => return Err(format!("{name}/{} is not defined", args.len())),
-        }])
+use super::value::Value;
+use super::{limits, operations as ops, print};
+use crate::regex::Regex;
+
+pub(super) type Data = JustLut<Value>;
+
+/// jaq's definitions that we replace, or that need features of `jaq-std` that we leave out.
+const OMITTED: &str = "del delpaths from_entries with_entries join type nan infinite isnan isboolean isnumber \
+    isstring isarray isobject stderr debug halt_error logb significand pow10 drem nexttoward scalb gamma todate fromdate";
+
+/// Returns the built-in functions that are written in jq.
+pub(super) fn definitions<'s>() -> Vec<Def<&'s str>> {
+    let kept = |def: &Def<&str>| {
+        !def.name.starts_with('@') && !OMITTED.split(' ').any(|name| name == def.name)
+    };
+    let ours = jaq_core::load::parse(include_str!("builtins.jq"), |parser| parser.defs());
+    let ours = ours.expect("builtins.jq is valid");
+    let mut defs: Vec<Def<&str>> =
+        jaq_core::defs().filter(kept).chain(ours).chain(jaq_std::defs().filter(kept)).collect();
+    defs.iter_mut().for_each(|def| limits::instrument(&mut def.body, false));
+    defs
+}
+
+/// Returns the built-in functions that are written in Rust. The first one with a given name and arity wins.
+pub(super) fn natives() -> impl Iterator<Item = Fun<Data>> {
+    let functions: [(&str, usize, RunPtr<Data>); 23] = [
+        ("!step", 0, |cv| match limits::spend(limits::STEP_COST) {
+            true => box_once(Ok(cv.1)),
+            false => box_once(Err(Exn::halt(5))),
+        }),
+        ("type", 0, |cv| bome(Value::result(Ok(ops::type_name(&cv.1.json).into())))),
+        ("length", 0, |cv| bome(Value::result(length(&cv.1.json)))),
+        ("nan", 0, |cv| nullary(cv, |_| Ok(Json::Float(f64::NAN)))),
+        ("infinite", 0, |cv| nullary(cv, |_| Ok(Json::Float(f64::INFINITY)))),
+        ("isnan", 0, |cv| {
+            nullary(cv, |input| Ok(Json::Bool(input.as_f64().is_some_and(f64::is_nan))))
+        }),
+        ("sqrt", 0, |cv| {
+            nullary(cv, |input| {
+                let root = input.as_f64().map(|number| ops::number(number.sqrt()));
+                root.ok_or_else(|| ops::error(input, "number required"))
+            })
+        }),
+        ("tojson", 0, |cv| nullary(cv, |input| Ok(print::compact(input).into()))),
+        ("fromjson", 0, |cv| {
+            nullary(cv, |input| {
+                let parsed = Json::parse(print::raw(input).as_bytes());
+                parsed.map_err(|why| format!("{why} (while parsing '{}')", ops::abbreviate(input)))
+            })
+        }),
+        ("tonumber", 0, |cv| {
+            nullary(cv, |input| {
+                let parsed = print::raw(input).trim().parse().map(ops::number);
+                parsed.map_err(|_| ops::error(input, "cannot be parsed as a number"))
+            })
+        }),
+        ("has", 1, |cv| unary(cv, |input, key| Ok(Json::Bool(ops::keys(input).contains(key))))),
+        ("contains", 1, |cv| unary(cv, |input, part| Ok(Json::Bool(ops::contains(input, part))))),
+        ("indices", 1, |cv| unary(cv, |input, part| Ok(indices(input, part)))),
+        ("join", 1, |cv| unary(cv, join)),
+        ("delpaths", 1, |cv| unary(cv, ops::delete_paths)),
+        ("ltrimstr", 1, |cv| {
+            unary(cv, |input, fix| Ok(trim(input, fix, |a, b| a.strip_prefix(b))))
+        }),
+        ("rtrimstr", 1, |cv| {
+            unary(cv, |input, fix| Ok(trim(input, fix, |a, b| a.strip_suffix(b))))
+        }),
+        ("_format", 1, |cv| {
+            unary(cv, |input, name| print::format(&print::raw(name), input).map(Json::from))
+        }),
+        ("matches", 2, |cv| search(cv, |part| part.as_str().is_none())),
+        ("split_", 2, |cv| search(cv, |part| part.as_str().is_some())),
+        ("split_matches", 2, |cv| search(cv, |_| true)),
+        ("input", 0, |_| {
+            bome(Value::result(super::next_input().ok_or_else(|| "No more inputs".into())))
+        }),
+        ("inputs", 0, |_| {
+            Box::new(std::iter::from_fn(super::next_input).map(|json| Ok(Value::new(json))))
+        }),
+    ];
+    let nested = Native::<Data>::new(|mut cv| {
+        let (body, context) = cv.0.pop_fun();
+        Box::new(limits::nested(move || body.run((context, cv.1))))
+    })
+    .with_paths(|mut cv| {
+        let (body, context) = cv.0.pop_fun();
+        Box::new(limits::nested(move || body.paths((context, cv.1))))
+    })
+    .with_update(|mut cv, update| {
+        let (body, context) = cv.0.pop_fun();
+        Box::new(limits::nested(move || body.update((context, cv.1), update)))
+    });
+    let functions =
+        functions.into_iter().map(|(name, arity, run)| (name, v(arity), Native::<Data>::new(run)));
+    let nested: Fun<Data> = ("!nested", [Bind::Fun(())].into(), nested);
+    functions.chain([nested]).chain(jaq_core::funs::<Data>()).chain(jaq_std::base_funs::<Data>())
+}
+
+type Output = Result<Json, String>;
+
+fn nullary<'a>(cv: Cv<'a, Data>, run: fn(&Json) -> Output) -> ValXs<'a, Value> {
+    bome(Value::result(run(cv.1.read())))
+}
+
+fn unary<'a>(mut cv: Cv<'a, Data>, run: fn(&Json, &Json) -> Output) -> ValXs<'a, Value> {
+    bome(Value::result(run(cv.1.read(), cv.0.pop_var().read())))
+}
+
+fn length(input: &Json) -> Output {
+    let count = match input {
+        Json::Null => 0,
+        Json::Str(text) => {
+            limits::spend(text.len() / 32);
+            text.chars().count()
+        }
+        Json::Array(items) => items.len(),
+        Json::Object(fields) => fields.len(),
+        Json::Bool(_) => return Err(ops::error(input, "has no length")),
+        number => return Ok(ops::number(number.as_f64().unwrap_or(0.0).abs())),
+    };
+    Ok(Json::Int(count as i64))
+}
+
+fn indices(input: &Json, part: &Json) -> Json {
+    let position = |at: usize| Json::Int(at as i64);
+    Json::Array(match (input, part) {
+        (Json::Null, _) => return Json::Null,
+        (Json::Str(text), Json::Str(part)) => {
+            text.match_indices(part.as_str()).map(|(at, _)| position(at)).collect()
+        }
+        _ => {
+            let part =
+                if part.as_array().is_some() { part.items() } else { std::slice::from_ref(part) };
+            let windows = input.items().windows(part.len().max(1)).enumerate();
+            let windows = windows.take_while(|_| limits::spend(part.len()));
+            windows.filter(|(_, window)| *window == part).map(|(at, _)| position(at)).collect()
+        }
+    })
+}
+
+fn join(input: &Json, separator: &Json) -> Output {
+    let separator = print::raw(separator);
+    let items =
+        ops::children(input.clone())?.into_iter().take_while(|_| limits::spend(separator.len()));
+    let items = items.map(|item| if item.is_null() { String::new() } else { print::raw(&item) });
+    Ok(items.collect::<Vec<_>>().join(&separator).into())
+}
+
+/// Strips a prefix or suffix. Like jq 1.7, returns the input unchanged unless both are strings.
+fn trim(input: &Json, fix: &Json, strip: for<'a> fn(&'a str, &str) -> Option<&'a str>) -> Json {
+    let stripped = input.as_str().zip(fix.as_str()).and_then(|(text, fix)| strip(text, fix));
+    stripped.map_or_else(|| input.clone(), Json::from)
+}
+
+/// Splits the input at regex matches, for `test`, `match`, `capture`, `scan`, `split` and `sub` in `jaq-std`.
+///
+/// The parts alternate between unmatched strings and arrays of capture groups. `keep` selects the parts to return.
+fn search<'a>(mut cv: Cv<'a, Data>, keep: fn(&Json) -> bool) -> ValXs<'a, Value> {
+    let (flags, pattern) = (cv.0.pop_var(), cv.0.pop_var());
+    let parts =
+        regex_parts(cv.1.read(), &print::raw(pattern.read()), flags.json.as_str().unwrap_or(""));
+    bome(Value::result(parts.map(|parts| Json::Array(parts.into_iter().filter(keep).collect()))))
+}
+
+fn regex_parts(input: &Json, pattern: &str, flags: &str) -> Result<Vec<Json>, String> {
+    let text = input
+        .as_str()
+        .ok_or_else(|| ops::error(input, "cannot be matched, as it is not a string"))?;
+    if flags.contains(|flag| !"gin".contains(flag)) {
+        return Err(format!("{flags} is not a valid modifier string"));
     }
+    limits::spend(text.len().saturating_mul(pattern.len() / 16 + 1) + pattern.len() * 4);
+    let regex = Regex::new(pattern, flags.contains('i'))?;
+    let (mut parts, mut done) = (Vec::new(), 0);
+    for found in regex.find_all(text).take(if flags.contains('g') { usize::MAX } else { 1 }) {
+        let (start, end) = found[0].unwrap_or_default();
+        if !limits::spend(found.len() * (16 + end / 32)) {
+            break;
+        }
+        if start == end && flags.contains('n') {
+            continue;
+        }
+        let group = |(span, name): (&Option<(usize, usize)>, Option<&str>)| {
+            let mut group = Json::object();
+            let count = |text: &str| Json::Int(text.chars().count() as i64);
+            group.set("offset", span.map_or(Json::Int(-1), |(from, _)| count(&text[..from])));
+            group.set("length", count(span.map_or("", |(from, to)| &text[from..to])));
+            group.set("string", span.map_or(Json::Null, |(from, to)| text[from..to].into()));
+            if let Some(name) = name {
+                group.set("name", Json::from(name));
+            }
+            group
+        };
+        parts.push(text[done..start].into());
+        parts.push(Json::Array(found.iter().zip(regex.group_names()).map(group).collect()));
+        done = end;
+    }
+    parts.push(text[done..].into());
+    Ok(parts)
 }
