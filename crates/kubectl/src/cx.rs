@@ -62,7 +62,7 @@ impl Out {
             None => self.printed.push((stream, text[..cut.unwrap_or(0)].to_string())),
         }
         if text.len() > room {
-            self.printed.push((2, "\n… the rest of the output is left out\n".into()));
+            self.printed.push((2, "\n… output truncated\n".into()));
             self.total = usize::MAX;
         }
     }
@@ -269,7 +269,10 @@ impl<'a> Cx<'a> {
             items.len() < OBJECTS_MAX
         })?;
         if items.len() == OBJECTS_MAX {
-            self.warn(&format!("only the first {OBJECTS_MAX} {} are looked at", kind.plural));
+            self.warn(&format!(
+                "the simulator only processes the first {OBJECTS_MAX} {}",
+                kind.plural
+            ));
         }
         Ok(items)
     }

@@ -102,7 +102,9 @@ impl Folder<'_, '_> {
         for entry in wish.list("bases").iter().chain(wish.list("resources")) {
             all.extend(self.resources(entry.as_str().unwrap_or_default())?);
             if all.len() > OBJECTS_MAX {
-                return fail(format!("a kustomization has {OBJECTS_MAX} objects at most here"));
+                return fail(format!(
+                    "the simulator limits a kustomization to {OBJECTS_MAX} objects"
+                ));
             }
         }
         generate::all(self, &wish, &mut all)?;
@@ -125,7 +127,7 @@ impl Folder<'_, '_> {
         let is_known = |key: &str| FIELDS.split_whitespace().any(|known| known == key);
         match wish.fields().iter().find(|(key, _)| !is_known(key)) {
             Some((key, _)) => fail(format!(
-                "invalid Kustomization: the field \"{key}\" is unknown, or no part of this terminal"
+                "invalid Kustomization: the field \"{key}\" is unknown or not supported in the simulator"
             )),
             None => Ok(wish),
         }
@@ -156,7 +158,7 @@ impl Folder<'_, '_> {
     fn text(&mut self, name: &str) -> Result<String> {
         *self.read += 1;
         if *self.read > READ_MAX {
-            return fail(format!("a kustomization reads {READ_MAX} files at most here"));
+            return fail(format!("the simulator limits a kustomization to {READ_MAX} files"));
         }
         let example = || load::example(name).filter(|_| name.contains("://")).map(String::from);
         let path = self.place(name);

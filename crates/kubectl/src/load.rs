@@ -61,8 +61,8 @@ pub(crate) fn load(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Loaded>, Vec<Fai
             url if url.starts_with("http://") || url.starts_with("https://") => {
                 let Some(text) = example(url) else {
                     return fail(format!(
-                        "unable to read URL \"{url}\": the page asks nobody outside; put the manifest into the \
-                         editor of this page, or below the command: kubectl {} -f - <<EOF",
+                        "unable to read URL \"{url}\": the simulator has no internet access; paste the manifest into the \
+                         editor, or use a here-document: kubectl {} -f - <<EOF",
                         args.command
                     ));
                 };

@@ -7,7 +7,7 @@ pub fn script(text: &str) -> Result<String, String> {
     let text = text.replace(invisible, "").replace(['\u{a0}', '\u{202f}', '\u{2007}'], " ");
     let first = text.lines().find(|line| !is_remark(line)).unwrap_or("");
     if first.starts_with("apiVersion:") || first.starts_with("kind:") {
-        return Err("sh: this is a manifest: put it below `kubectl apply -f -`, or into the editor of this page".into());
+        return Err("sh: this is a manifest, not a command; paste it below `kubectl apply -f -` or into the editor".into());
     }
     let is_command = |line: &str| is_known(line.split_whitespace().next().unwrap_or(""));
     let prompted = text.lines().any(|line| without_prompt(line).is_some());

@@ -26,7 +26,7 @@ pub fn command<S: AsRef<str>>(words: &[S]) -> Arc<Script> {
 
 fn compile_into(text: &str, out: &mut Script, depth: usize) -> Result<(), String> {
     if depth > 8 {
-        return Err("sh: too deep".into());
+        return Err("sh: commands are nested too deeply".into());
     }
     let tokens = Lexer::new(text).all()?;
     let mut parser = Parser::new(tokens, out, depth);

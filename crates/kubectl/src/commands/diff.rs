@@ -60,7 +60,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             })
         };
         let Some(text) = unified(&yaml(live.as_ref()), &yaml(Some(&merged))) else {
-            return fail("the objects are too long to be compared");
+            return fail("the objects are too large to compare in the simulator");
         };
         if text.is_empty() {
             continue;

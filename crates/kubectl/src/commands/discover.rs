@@ -165,7 +165,7 @@ fn versions(cx: &mut Cx<'_>, _args: &Args) -> Result<Outcome> {
 fn info(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if args.words.first().is_some_and(|word| word == "dump") {
         return fail(
-            "cluster-info dump is not part of this terminal; use `kubectl get all -A -o yaml`",
+            "cluster-info dump is not available in this terminal; use `kubectl get all -A -o yaml`",
         );
     }
     let versions = cx.get("/api")?;

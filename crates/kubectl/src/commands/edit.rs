@@ -8,7 +8,7 @@ use crate::text::output;
 
 pub(crate) const COMMAND: Command = Command {
     name: "edit",
-    brief: "Edit a resource in the editor of the page",
+    brief: "Open a resource in the editor",
     usage: "kubectl edit TYPE/NAME",
     flags: FLAGS,
     run,
@@ -36,9 +36,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         names.push(target.kind.named(&name));
     }
     let name = names.join(", ");
-    cx.tell(&format!(
-        "{name} is open in the editor of this page; apply it there to keep a change.\n"
-    ));
+    cx.tell(&format!("{name} is open in the editor. Apply it there to save your changes.\n"));
     // The document isn't a file in the terminal, so it has no name.
     cx.out.edit = Some((String::new(), texts.join("---\n")));
     Ok(Outcome::Done)

@@ -55,7 +55,7 @@ fn text_of(schema: &str, name: &str) -> String {
 fn wrapped(text: &str) -> String {
     let mut lines = vec![String::new()];
     for word in text.split_whitespace() {
-        let last = lines.last_mut().expect("there is one");
+        let last = lines.last_mut().expect("there is at least one line");
         if !last.is_empty() && last.len() + word.len() > 75 {
             lines.push(word.into());
             continue;

@@ -39,10 +39,10 @@ fn help(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 /// Prints the terminal's `help`.
 pub(crate) fn terminal(cx: &mut Cx<'_>) -> Result<Outcome> {
     cx.say(
-        "This terminal speaks kubectl to the cluster on this page, and a little more:\n\n\
-         \x20 kubectl COMMAND   as on any cluster; `k` for short\n\
-         \x20 curl URL          a request from outside, or from a pod for names that only the cluster knows\n\
-         \x20 clear             an empty screen\n\
+        "This terminal is connected to the simulated cluster. You can run:\n\n\
+         \x20 kubectl COMMAND   manage the cluster (alias: `k`)\n\
+         \x20 curl URL          send an HTTP request from outside the cluster, or from a Pod for cluster-internal hosts\n\
+         \x20 clear             clear the screen\n\
          \x20 cat, ls, grep, awk, sed, sort, jq, yq, openssl, watch, for, while, $( ), | and > as in any shell\n\n",
     );
     overview(cx)
@@ -54,7 +54,7 @@ pub(crate) fn overview(cx: &mut Cx<'_>) -> Result<Outcome> {
     for command in COMMANDS {
         let _ = writeln!(text, "  {}\t{}", command.name, command.brief);
     }
-    text.push_str("\nUse \"kubectl COMMAND --help\" for more about one of them.\n");
+    text.push_str("\nUse \"kubectl COMMAND --help\" for more information about a given command.\n");
     let text = Tabs::describe().align(&text);
     cx.say(&text);
     Ok(Outcome::Done)
@@ -66,9 +66,7 @@ pub(crate) fn of(cx: &mut Cx<'_>, command: &Command) -> Result<Outcome> {
     for line in command.usage.lines() {
         let _ = writeln!(text, "  {}", line.trim());
     }
-    for (head, flags) in
-        [("\nOptions:\n", command.flags), ("\nOptions of every command:\n", GLOBAL)]
-    {
+    for (head, flags) in [("\nOptions:\n", command.flags), ("\nGlobal options:\n", GLOBAL)] {
         if !flags.is_empty() {
             text.push_str(head);
             flags.iter().for_each(|flag| line(flag, &mut text));
@@ -91,7 +89,7 @@ fn line(flag: &Flag, out: &mut String) {
 /// `kubectl completion`. It prints nothing, because the terminal has built-in tab completion.
 pub(crate) const COMPLETION: Command = Command {
     name: "completion",
-    brief: "Output shell completion code (Tab completes here by itself)",
+    brief: "Output shell completion code (this terminal has built-in tab completion)",
     usage: "kubectl completion SHELL",
     flags: &[],
     run: completion,

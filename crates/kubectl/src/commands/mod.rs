@@ -149,7 +149,7 @@ pub(crate) const COMMANDS: &[&Command] = &[
 ];
 
 /// Unsupported subcommands, each with the reason.
-const REFUSED: &[(&str, &str)] = &[("kuberc", "there is no such file")];
+const REFUSED: &[(&str, &str)] = &[("kuberc", "kuberc files are not supported")];
 
 /// Runs a command.
 pub(crate) fn run(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome> {
@@ -217,7 +217,7 @@ fn kubectl(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
         return fail("unable to find any kubectl plugins in your PATH");
     }
     if let Some((_, why)) = REFUSED.iter().find(|(refused, _)| *refused == name) {
-        return fail(format!("kubectl {name} is not part of this terminal: {why}"));
+        return fail(format!("kubectl {name} is not available in this terminal: {why}"));
     }
     let Some(command) = find(name) else {
         return fail(format!("unknown command \"{name}\" for \"kubectl\""));

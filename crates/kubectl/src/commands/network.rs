@@ -397,7 +397,9 @@ fn ask(cx: &mut Cx<'_>, question: &Question, told: &mut String) -> Reply {
         return outside;
     }
     if std::mem::replace(told, host.into()) != host {
-        cx.tell(&format!("# only the cluster knows {host}: asked from pod/{pod}\n"));
+        cx.tell(&format!(
+            "# {host} is only reachable inside the cluster; sent the request from pod/{pod}\n"
+        ));
     }
     inside
 }

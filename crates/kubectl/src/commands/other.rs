@@ -20,17 +20,17 @@ fn advice(name: &str) -> Option<&'static str> {
 pub(super) fn run(cx: &mut Cx<'_>, name: &str, words: &[String]) -> Result<Outcome> {
     if EDITORS.contains(&name) {
         let Some(file) = words.iter().rev().find(|word| !word.starts_with('-')) else {
-            return Err(Failure::Raw(format!("{name}: name a file to open in the page's editor")));
+            return Err(Failure::Raw(format!("{name}: specify a file to open in the editor")));
         };
         let text = cx.server.file(file).unwrap_or_default();
         cx.tell(&format!(
-            "{file} is open in the editor of this page; the next line here sees what you change.\n"
+            "{file} is open in the editor. Your next command will see the changes.\n"
         ));
         cx.out.edit = Some((file.clone(), text));
         return Ok(Outcome::Done);
     }
     let text = match advice(name) {
-        Some(advice) => format!("{name} is not part of this terminal: {advice}\n"),
+        Some(advice) => format!("{name} is not available in this terminal: {advice}\n"),
         None => format!("sh: {name}: command not found; try `help`\n"),
     };
     cx.tell(&text);

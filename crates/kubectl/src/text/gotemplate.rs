@@ -124,7 +124,7 @@ mod tests {
         check("{{range .text}}{{end}}", "! range can't iterate over it's");
         check("{{index .items 7}}", "! error calling index: index out of range: 7");
         check("{{.text.more}}", "! can't evaluate field more in type interface {}");
-        check(&"{{if 1}}".repeat(200), "! too many actions within each other");
+        check(&"{{if 1}}".repeat(200), "! actions are nested too deeply");
     }
 
     #[test]
@@ -132,6 +132,6 @@ mod tests {
         let mut template = String::from("{{$a := .items}}");
         (0..40).for_each(|_| template += "{{range $a}}");
         (0..40).for_each(|_| template += "{{end}}");
-        check(&template, "! the template goes on for too long");
+        check(&template, "! the template exceeded the simulator's limit on steps");
     }
 }

@@ -60,7 +60,7 @@ pub(super) fn path(steps: &[Step], at: &Json, allow_missing: bool) -> Result<Vec
         for value in values {
             walk(step, value, &mut next)?;
             if next.len() > VALUES_MAX {
-                return Err("the path finds too many values".into());
+                return Err("the path matches too many values".into());
             }
         }
         if let Step::Field(name) = step

@@ -22,7 +22,7 @@ const OPENS: &str = "40s";
 /// How long each verify script runs when looking for unsupported commands.
 const TRY: Duration = Duration::secs(60);
 /// The terminal's error messages for an unsupported command.
-const UNKNOWN: [&str; 2] = [": command not found", " is not part of this terminal"];
+const UNKNOWN: [&str; 2] = [": command not found", " is not available in this terminal"];
 
 /// Imports the scenario in `dir`, and writes the lesson to `output` or stdout.
 pub fn main(dir: &Path, output: Option<&Path>) -> Result<ExitCode> {
@@ -283,7 +283,7 @@ mod tests {
         let unknown = unknown_programs(&import(&scripts).unwrap().lesson).unwrap();
         assert_eq!(unknown.len(), 2, "{unknown:?}");
         assert!(unknown[0].contains("frobnicate: command not found"), "{unknown:?}");
-        assert!(unknown[1].starts_with("docker is not part of this terminal"), "{unknown:?}");
+        assert!(unknown[1].starts_with("docker is not available in this terminal"), "{unknown:?}");
     }
 
     #[test]

@@ -69,7 +69,10 @@ pub(super) fn od(given: &mut Given<'_>) -> Result<Done, Done> {
         Some("c") => character,
         None if given.has('c') => character,
         None if given.has('b') => |byte| format!(" {byte:03o}"),
-        _ => return Err(given.fail("here it shows single bytes: -c, -b, -t x1 or -t u1")),
+        _ => {
+            return Err(given
+                .fail("the simulator only supports single-byte formats: -c, -b, -t x1 or -t u1"));
+        }
     };
     let place = |at: usize| match given.value('A') {
         Some("n") => String::new(),
@@ -117,7 +120,7 @@ pub(super) fn xxd(given: &mut Given<'_>) -> Result<Done, Done> {
     let (all, missing) = input(given, 'l')?;
     if given.has('r') {
         if !given.has('p') {
-            return Err(given.fail("here -r goes with -p"));
+            return Err(given.fail("the simulator only supports -r together with -p"));
         }
         let digits: Vec<u32> = all.iter().filter_map(|c| char::from(*c).to_digit(16)).collect();
         let read: Vec<u8> =

@@ -56,7 +56,7 @@ pub(super) fn jq(given: &mut Given<'_>) -> Result<Done, Done> {
         inputs.insert(0, Json::Null);
     }
     INPUTS.set(inputs.into());
-    limits::reset(limits::BUDGET);
+    limits::reset();
     let variables = Vars::new(values.into_iter().map(Value::new));
     let mut done = super::ended(String::new(), missing);
     let mut last_is_true = false;

@@ -51,7 +51,7 @@ impl Run {
     fn node(&mut self, node: &Node, dot: &Value) -> Result<Flow, String> {
         self.work += 1;
         if self.work > WORK_MAX || self.out.len() > TEXT_MAX {
-            return Err("the template goes on for too long".into());
+            return Err("the template exceeded the simulator's limit on steps".into());
         }
         match node {
             Node::Text(text) => self.out.push_str(text),

@@ -205,7 +205,7 @@ impl Parser {
                     }
                 }
                 "define" | "template" | "block" => {
-                    return Err(format!("{word} is not part of this terminal"));
+                    return Err(format!("{word} is not supported in the simulator"));
                 }
                 _ => Node::Print(pipe(&tokens)?),
             });
@@ -232,7 +232,7 @@ impl Parser {
     fn inner(&mut self) -> Result<(Vec<Node>, Close), String> {
         self.depth += 1;
         if self.depth > DEPTH_MAX {
-            return Err("too many actions within each other".into());
+            return Err("actions are nested too deeply".into());
         }
         let inner = self.nodes()?;
         self.depth -= 1;
@@ -255,7 +255,7 @@ fn pipe(tokens: &[Token]) -> Result<Pipe, String> {
 
 fn commands(tokens: &[Token], at: &mut usize, depth: usize) -> Result<Pipe, String> {
     if depth > DEPTH_MAX {
-        return Err("too many actions within each other".into());
+        return Err("actions are nested too deeply".into());
     }
     let mut pipe = Pipe::default();
     let sign = |token: &Token| matches!(token, Token::Word(word) if word == ":=" || word == "=");

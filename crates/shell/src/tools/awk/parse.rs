@@ -186,7 +186,7 @@ impl<'a> Parser<'a> {
     fn stmt(&mut self) -> Parsed<Stmt> {
         self.depth += 1;
         if self.depth > DEPTH_MAX {
-            return Err("program too deep".into());
+            return Err("program is nested too deeply".into());
         }
         let name = self.name();
         let start = self.at;
@@ -211,7 +211,7 @@ impl<'a> Parser<'a> {
                 }
                 self.in_print = false;
                 if self.eat(">") || self.eat("|") {
-                    return Err("output to files and commands is not modelled".into());
+                    return Err("output redirection is not supported in the simulator".into());
                 }
                 if name == "print" { Stmt::Print(values) } else { Stmt::Printf(values) }
             }
@@ -335,7 +335,7 @@ impl<'a> Parser<'a> {
     fn expr(&mut self) -> Parsed<Expr> {
         self.depth += 1;
         if self.depth > DEPTH_MAX {
-            return Err("expression too deep".into());
+            return Err("expression is nested too deeply".into());
         }
         let value = self.choice();
         self.depth -= 1;
@@ -483,7 +483,7 @@ impl<'a> Parser<'a> {
         if self.eat("$") {
             self.depth += 1;
             if self.depth > DEPTH_MAX {
-                return Err("expression too deep".into());
+                return Err("expression is nested too deeply".into());
             }
             let number = if self.eat("-") { Expr::Number(0.0) } else { self.atom()? };
             self.depth -= 1;

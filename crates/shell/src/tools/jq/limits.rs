@@ -11,7 +11,7 @@ use jaq_core::load::parse::{BinaryOp, Pattern, Term};
 use jaq_core::path::Part;
 
 /// The budget of one run. Copying one JSON node or 32 bytes of a string costs 1.
-pub(super) const BUDGET: usize = 12_000_000;
+const BUDGET: usize = 12_000_000;
 /// The cost of one evaluation step.
 pub(super) const STEP_COST: usize = 8;
 /// The maximum size of one value, in budget units.
@@ -35,9 +35,9 @@ thread_local! {
     static EXCEEDED: Cell<Option<&'static str>> = const { Cell::new(None) };
 }
 
-/// Starts a run with the given budget.
-pub(super) fn reset(budget: usize) {
-    REMAINING.set(budget);
+/// Starts a run with a full budget.
+pub(super) fn reset() {
+    REMAINING.set(BUDGET);
     CALL_DEPTH.set(0);
     STACK_START.set(stack_address());
     EXCEEDED.set(None);
