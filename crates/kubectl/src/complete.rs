@@ -4,10 +4,10 @@ use api::schema::{Schema, Ty};
 use base::Instant;
 
 use crate::commands::{self, COMMANDS, Command};
-use crate::cx::{Cx, Out, Place, TABLE};
+use crate::cx::{Cx, Out, Scope, TABLE};
 use crate::flags::{Flag, GLOBAL, Takes};
 use crate::home::Home;
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::resource::{self, Kind};
 use crate::server::Server;
 
@@ -27,7 +27,7 @@ const PAGES_MAX: usize = 12;
 
 /// The positional arguments that a command expects.
 #[derive(Clone, Copy, PartialEq)]
-enum Wants {
+enum Expects {
     /// `TYPE NAME…` or `TYPE/NAME`
     Objects,
     /// `POD` or `TYPE/NAME`
@@ -37,14 +37,14 @@ enum Wants {
     Nothing,
 }
 
-const WANTS: &[(&str, Wants)] = &[
+const WANTS: &[(&str, Expects)] = &[
     (
         "get describe delete edit label annotate patch wait scale autoscale expose events",
-        Wants::Objects,
+        Expects::Objects,
     ),
-    ("logs exec attach port-forward cp debug", Wants::Pods),
-    ("cordon uncordon drain", Wants::Nodes),
-    ("explain", Wants::Fields),
+    ("logs exec attach port-forward cp debug", Expects::Pods),
+    ("cordon uncordon drain", Expects::Nodes),
+    ("explain", Expects::Fields),
 ];
 
 /// The subcommands of each command that has any.
@@ -84,7 +84,7 @@ const VALUES: &[(&str, &str)] = &[
 /// Returns the completions for the last word of `line`.
 pub fn complete(line: &str, now: Instant, server: &mut dyn Server, home: &Home) -> Completion {
     let (mut home, mut out) = (home.clone(), Out::default());
-    let place = Place { namespace: home.namespace(), ..Place::default() };
+    let place = Scope { namespace: home.namespace(), ..Scope::default() };
     let mut cx = Cx::new(now, server, &mut out, &mut home, place);
     let start = command_start(line);
     let words: Vec<&str> = line[start..].split_whitespace().collect();
@@ -178,8 +178,8 @@ fn choices(cx: &mut Cx<'_>, before: &[&str], last: &str) -> (usize, Choices) {
         return (name.len() + 1, values.unwrap_or_default());
     }
     if last.starts_with('-') {
-        let own = command.map_or(&[][..], |command| command.flags);
-        let flags = own.iter().chain(GLOBAL).map(|flag| {
+        let command_flags = command.map_or(&[][..], |command| command.flags);
+        let flags = command_flags.iter().chain(GLOBAL).map(|flag| {
             let equals = if flag.takes == Takes::Text { "=" } else { "" };
             (
                 format!("--{}{equals}", flag.long),
@@ -195,10 +195,10 @@ fn choices(cx: &mut Cx<'_>, before: &[&str], last: &str) -> (usize, Choices) {
 }
 
 fn flag(command: Option<&'static Command>, word: &str) -> Option<&'static Flag> {
-    let own = command.map_or(&[][..], |command| command.flags);
+    let command_flags = command.map_or(&[][..], |command| command.flags);
     let name = word.trim_start_matches('-');
     let letter = word.chars().nth(1).filter(|_| !word.starts_with("--"));
-    own.iter().chain(GLOBAL).find(|flag| match letter {
+    command_flags.iter().chain(GLOBAL).find(|flag| match letter {
         Some(_) => flag.short == letter && name.len() == 1,
         None => flag.long == name,
     })
@@ -215,16 +215,16 @@ fn named(cx: &mut Cx<'_>, command: &Command, words: &[&str], last: &str) -> (usi
     let (wants, words) = match (wants, words) {
         (Some((_, wants)), words) => (*wants, words),
         (None, [_, rest @ ..]) if matches!(command.name, "rollout" | "set" | "taint" | "apply") => {
-            (Wants::Objects, rest)
+            (Expects::Objects, rest)
         }
         (None, ["use-context" | "delete-context" | "rename-context"]) => {
             return (0, values(cx, "context", &[]));
         }
-        (None, ["node"]) if command.name == "top" => (Wants::Nodes, &[][..]),
-        (None, ["pod"]) if command.name == "top" => (Wants::Pods, &[][..]),
-        _ => (Wants::Nothing, words),
+        (None, ["node"]) if command.name == "top" => (Expects::Nodes, &[][..]),
+        (None, ["pod"]) if command.name == "top" => (Expects::Pods, &[][..]),
+        _ => (Expects::Nothing, words),
     };
-    if wants == Wants::Fields {
+    if wants == Expects::Fields {
         return fields(cx, last);
     }
     if let Some((kind, _)) = last.split_once('/') {
@@ -234,15 +234,15 @@ fn named(cx: &mut Cx<'_>, command: &Command, words: &[&str], last: &str) -> (usi
     }
     let known = |word: &str| resource::known(word);
     let choices = match (wants, words.first()) {
-        (Wants::Pods, None) => {
+        (Expects::Pods, None) => {
             let mut all = names(cx, known("pods"), last);
             all.extend(plain("deployment/ service/ statefulset/ daemonset/ job/"));
             all
         }
-        (Wants::Pods, Some(pod)) if command.name == "logs" => containers(cx, pod),
-        (Wants::Nodes, None) => names(cx, known("nodes"), last),
-        (Wants::Objects, None) => kinds(cx),
-        (Wants::Objects, Some(kind)) if !kind.contains('/') => {
+        (Expects::Pods, Some(pod)) if command.name == "logs" => containers(cx, pod),
+        (Expects::Nodes, None) => names(cx, known("nodes"), last),
+        (Expects::Objects, None) => kinds(cx),
+        (Expects::Objects, Some(kind)) if !kind.contains('/') => {
             let kind = kind.rsplit(',').next().unwrap_or(kind);
             resource::kind_of(cx, kind).map(|kind| names(cx, kind, last)).unwrap_or_default()
         }

@@ -12,7 +12,7 @@ use api::{Json, KindInfo};
 use base::BTreeMap;
 
 use crate::cx::Cx;
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::resource::{self, Kind};
 
 static UNKNOWN: Schema = Schema { go: "", definition: "", fields: &[] };

@@ -8,7 +8,7 @@ use base::{Instant, Str};
 use crate::custom;
 use crate::failure::{Failure, Result};
 use crate::home::Home;
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::resource::{self, Kind};
 use crate::server::{Response, Server};
 use crate::text::verbose;
@@ -76,7 +76,7 @@ impl Out {
     }
 
     /// Discards the output, for commands that repeatedly redraw the screen.
-    pub fn begin_anew(&mut self) {
+    pub fn reset(&mut self) {
         self.clear = true;
         self.total = 0;
         self.printed.clear();
@@ -85,7 +85,7 @@ impl Out {
 
 /// The namespace, identity and global options that a command runs with.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Place {
+pub(crate) struct Scope {
     /// The default namespace.
     pub namespace: Str,
     /// Authentication and impersonation headers.
@@ -102,7 +102,7 @@ pub(crate) struct Cx<'a> {
     pub server: &'a mut dyn Server,
     pub out: &'a mut Out,
     pub home: &'a mut Home,
-    pub place: Place,
+    pub place: Scope,
     customs: Option<Vec<Kind>>,
 }
 
@@ -115,7 +115,7 @@ impl<'a> Cx<'a> {
         server: &'a mut dyn Server,
         out: &'a mut Out,
         home: &'a mut Home,
-        place: Place,
+        place: Scope,
     ) -> Cx<'a> {
         Cx { now, server, out, home, place, customs: None }
     }
@@ -130,12 +130,12 @@ impl<'a> Cx<'a> {
     }
 
     /// Writes to stdout.
-    pub fn say(&mut self, text: &str) {
+    pub fn print(&mut self, text: &str) {
         self.out.push(1, text);
     }
 
     /// Writes to stderr.
-    pub fn tell(&mut self, text: &str) {
+    pub fn eprint(&mut self, text: &str) {
         self.out.push(2, text);
     }
 
@@ -155,8 +155,8 @@ impl<'a> Cx<'a> {
         }
         let response = self.server.http(method, path, &headers, body.1);
         if self.place.level >= verbose::FROM {
-            let asked = verbose::Asked { method, path, headers: &headers, body: body.1 };
-            self.out.push(2, &verbose::told(self.place.level, self.now, &asked, &response));
+            let asked = verbose::LoggedRequest { method, path, headers: &headers, body: body.1 };
+            self.out.push(2, &verbose::log_lines(self.place.level, self.now, &asked, &response));
         }
         for (name, value) in &response.headers {
             if name.eq_ignore_ascii_case("warning") {

@@ -28,7 +28,7 @@ use api::Json;
 use crate::cx::Cx;
 use crate::failure::Result;
 use crate::resource::Kind;
-use sheet::Sheet;
+use sheet::Describer;
 
 pub(crate) use events::interval;
 pub(crate) use policy::rules;
@@ -36,7 +36,7 @@ pub(crate) use sheet::selector;
 
 /// Describes one object, with its events if `events` is set.
 pub(crate) fn of(cx: &mut Cx<'_>, kind: Kind, object: &Json, events: bool) -> Result<String> {
-    let mut sheet = Sheet::default();
+    let mut sheet = Describer::default();
     match (kind.group, kind.kind) {
         ("", "Pod") => pod::describe(cx, object, &mut sheet),
         ("apps", "Deployment") => replicated::deployment(cx, object, &mut sheet)?,
@@ -92,7 +92,7 @@ pub(crate) fn of(cx: &mut Cx<'_>, kind: Kind, object: &Json, events: bool) -> Re
 
 /// Describes a Pod template without aligning its tabs, as `rollout history` does.
 pub(crate) fn template_raw(template: &Json) -> String {
-    let mut sheet = Sheet::default();
+    let mut sheet = Describer::default();
     template::describe(template, &mut sheet);
     sheet.raw()
 }

@@ -2,7 +2,7 @@
 
 use api::Json;
 
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 
 /// The error that ends a command.
 #[derive(Clone, Debug)]
@@ -78,7 +78,7 @@ impl Failure {
     }
 
     /// Converts the error to a single line: `error: failed to create token: …`.
-    pub fn plainly(self, what: &str) -> Failure {
+    pub fn with_prefix(self, what: &str) -> Failure {
         match self {
             Failure::Code(_) => self,
             _ => Failure::Plain(format!("{what}: {}", self.message())),

@@ -5,7 +5,7 @@ use base::{Str, lit};
 use pki::Certificate;
 
 use crate::failure::{Failure, Result, fail};
-use crate::look::{Look, object, put};
+use crate::json_ext::{JsonExt, object, put};
 
 /// A terminal's persistent state. Clones are independent.
 #[derive(Clone, Debug)]
@@ -23,7 +23,7 @@ pub(crate) struct Port {
     /// The target `namespace/pod` and port, or `None` for the API server.
     pub to: Option<(String, u16)>,
     /// The number of connections received.
-    pub heard: u32,
+    pub connections: u32,
 }
 
 /// The name of the initial context and its cluster.

@@ -15,8 +15,8 @@ use shell::files::clean;
 
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
+use crate::json_ext::JsonExt;
 use crate::load;
-use crate::look::Look;
 
 const FILES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 const FIELDS: &str = "apiVersion kind metadata resources bases configMapGenerator secretGenerator \
@@ -97,9 +97,9 @@ pub(crate) fn build(cx: &mut Cx<'_>, path: &str) -> Result<Vec<Json>> {
 
 impl Folder<'_, '_> {
     fn build(&mut self) -> Result<Vec<Resource>> {
-        let wish = self.kustomization()?;
+        let kustomization = self.kustomization()?;
         let mut all = Vec::new();
-        for entry in wish.list("bases").iter().chain(wish.list("resources")) {
+        for entry in kustomization.list("bases").iter().chain(kustomization.list("resources")) {
             all.extend(self.resources(entry.as_str().unwrap_or_default())?);
             if all.len() > OBJECTS_MAX {
                 return fail(format!(
@@ -107,8 +107,8 @@ impl Folder<'_, '_> {
                 ));
             }
         }
-        generate::all(self, &wish, &mut all)?;
-        change::all(self, &wish, &mut all)?;
+        generate::all(self, &kustomization, &mut all)?;
+        change::all(self, &kustomization, &mut all)?;
         names::follow(&mut all);
         Ok(all)
     }
@@ -121,15 +121,15 @@ impl Folder<'_, '_> {
                 self.path
             ));
         };
-        let Some(wish) = self.documents(name)?.pop() else {
+        let Some(kustomization) = self.documents(name)?.pop() else {
             return fail("kustomization.yaml is empty");
         };
         let is_known = |key: &str| FIELDS.split_whitespace().any(|known| known == key);
-        match wish.fields().iter().find(|(key, _)| !is_known(key)) {
+        match kustomization.fields().iter().find(|(key, _)| !is_known(key)) {
             Some((key, _)) => fail(format!(
                 "invalid Kustomization: the field \"{key}\" is unknown or not supported in the simulator"
             )),
-            None => Ok(wish),
+            None => Ok(kustomization),
         }
     }
 

@@ -9,8 +9,8 @@ use crate::custom;
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::Args;
+use crate::json_ext::{JsonExt, put};
 use crate::kustomize;
-use crate::look::{Look, put};
 use crate::resource::{self, Kind};
 
 /// An object loaded from a manifest.
@@ -165,10 +165,10 @@ fn one(cx: &mut Cx<'_>, args: &Args, mut value: Json, source: &str) -> Result<Lo
     }
     let (version, kind) = (value.text("apiVersion").to_string(), value.text("kind").to_string());
     let name = value.text("metadata.name").to_string();
-    let own = value.text("metadata.namespace").to_string();
+    let declared = value.text("metadata.namespace").to_string();
     let Some(kind) = custom::of_object(cx, &version, &kind) else {
         return fail(format!(
-            "resource mapping not found for name: \"{name}\" namespace: \"{own}\" from \
+            "resource mapping not found for name: \"{name}\" namespace: \"{declared}\" from \
              \"{source}\": no matches for kind \"{kind}\" in version \"{version}\"\nensure CRDs \
              are installed first"
         ));
@@ -182,14 +182,14 @@ fn one(cx: &mut Cx<'_>, args: &Args, mut value: Json, source: &str) -> Result<Lo
             source: source.into(),
         });
     }
-    if !own.is_empty() && args.has("namespace") && own != *cx.place.namespace {
+    if !declared.is_empty() && args.has("namespace") && declared != *cx.place.namespace {
         return fail(format!(
-            "the namespace from the provided object \"{own}\" does not match the namespace \
-             \"{}\". You must pass '--namespace={own}' to perform this operation.",
+            "the namespace from the provided object \"{declared}\" does not match the namespace \
+             \"{}\". You must pass '--namespace={declared}' to perform this operation.",
             cx.place.namespace
         ));
     }
-    let namespace = if own.is_empty() { cx.place.namespace.to_string() } else { own };
+    let namespace = if declared.is_empty() { cx.place.namespace.to_string() } else { declared };
     if !args.is("local") {
         put(&mut value, "metadata.namespace", namespace.as_str());
     }

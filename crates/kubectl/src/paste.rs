@@ -21,7 +21,7 @@ pub fn script(text: &str) -> Result<String, String> {
             let inner = line.strip_prefix("> ").filter(|_| prompted).unwrap_or(line);
             let inner = if inner == ">" && prompted { "" } else { inner };
             let inner =
-                if open.document.is_some() { inner.to_string() } else { plain_marks(inner) };
+                if open.document.is_some() { inner.to_string() } else { ascii_punctuation(inner) };
             open.take(&inner);
             push(&mut script, &inner);
             continue;
@@ -38,7 +38,7 @@ pub fn script(text: &str) -> Result<String, String> {
         if command.contains("<(kubectl completion") {
             continue;
         }
-        let command = plain_marks(command);
+        let command = ascii_punctuation(command);
         let below =
             lines.peek().is_some_and(|next| !is_command(next) && without_prompt(next).is_none());
         if below && reads_input(&command) {
@@ -76,7 +76,7 @@ const WORDS: &[&str] = &[
 ];
 
 fn is_known(word: &str) -> bool {
-    WORDS.contains(&word) || crate::knows(word) || crate::commands::is_elsewhere(word)
+    WORDS.contains(&word) || crate::knows(word) || crate::commands::is_unavailable(word)
 }
 
 /// Strips a prompt such as `$ `, `user@host:~$ `, `[root@host ~]# `, `controlplane ~ ➜ `, `PS C:\>`
@@ -168,7 +168,7 @@ impl Open {
 }
 
 /// Replaces typographic quotes and dashes with ASCII ones, except inside ASCII quotes.
-fn plain_marks(line: &str) -> String {
+fn ascii_punctuation(line: &str) -> String {
     if line.is_ascii() {
         return line.into();
     }
@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn prompts_go_and_so_does_what_was_printed() {
+    fn strips_prompts_and_output() {
         check(
             "$ kubectl get pods\nNAME   READY\nweb    1/1\n$ kubectl get svc",
             "kubectl get pods\nkubectl get svc",
@@ -238,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn remarks_stay_remarks_beside_commands() {
+    fn keeps_comments_next_to_commands() {
         check(
             "# kubectl lists them\nkubectl get pods # all",
             "# kubectl lists them\nkubectl get pods # all",
@@ -252,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn marks_of_a_word_processor_become_those_of_a_shell() {
+    fn replaces_typographic_punctuation() {
         check(
             "kubectl get pods —all-namespaces -l “app=web”",
             "kubectl get pods --all-namespaces -l \"app=web\"",

@@ -157,8 +157,8 @@ pub(crate) fn targets(cx: &mut Cx<'_>, args: &[String]) -> Result<Vec<Target>> {
         let mut category: Vec<Kind> =
             self::kinds().filter(|kind| kind.categories.contains(&word)).collect();
         if !category.is_empty() {
-            let own = cx.customs().iter().filter(|kind| kind.categories.contains(&word));
-            category.extend(own);
+            let custom_kinds = cx.customs().iter().filter(|kind| kind.categories.contains(&word));
+            category.extend(custom_kinds);
         }
         let found = if category.is_empty() { vec![kind_of(cx, word)?] } else { category };
         for kind in found {
@@ -306,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn all_is_what_has_that_category() {
+    fn all_expands_to_its_category() {
         let all: Vec<&str> = kinds()
             .filter(|kind| kind.categories.contains(&"all"))
             .map(|kind| kind.0.plural)
@@ -319,7 +319,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_asked_is_told_without_its_namespace() {
+    fn request_description_omits_namespace() {
         assert_eq!(asked("GET", "/api/v1/namespaces/a/pods?limit=500"), "get pods");
         assert_eq!(
             asked("PATCH", "/apis/apps/v1/namespaces/a/deployments/b/scale"),

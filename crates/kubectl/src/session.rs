@@ -3,7 +3,7 @@
 use base::{Duration, Instant, Str};
 
 use crate::commands::{self, Follow, Outcome, Pause};
-use crate::cx::{Cx, Out, Place};
+use crate::cx::{Cx, Out, Scope};
 use crate::failure::Failure;
 use crate::home::Home;
 use crate::server::Server;
@@ -24,7 +24,7 @@ pub struct Call {
 /// A running command. A clone is independent, except that it shares open watches and streams.
 #[derive(Clone, Debug)]
 pub struct Session {
-    place: Place,
+    place: Scope,
     out: Out,
     state: State,
 }
@@ -63,14 +63,14 @@ impl Progress {
 impl Session {
     /// Creates a session. The command doesn't run until [`Self::advance`].
     pub fn start(call: Call) -> Session {
-        Session { place: Place::default(), out: Out::default(), state: State::Fresh(call) }
+        Session { place: Scope::default(), out: Out::default(), state: State::Fresh(call) }
     }
 
     /// Runs the command as far as it can get at `now`.
     pub fn advance(&mut self, now: Instant, server: &mut dyn Server, home: &mut Home) -> Progress {
         let state = std::mem::replace(&mut self.state, State::Done(0));
         let place = match &state {
-            State::Fresh(_) => Place { namespace: home.namespace(), ..Place::default() },
+            State::Fresh(_) => Scope { namespace: home.namespace(), ..Scope::default() },
             _ => std::mem::take(&mut self.place),
         };
         self.out.reads = false;
@@ -133,13 +133,13 @@ impl Session {
 }
 
 /// The maximum interval between polls of a command's watches and streams.
-const LOOK_AGAIN: Duration = Duration::millis(100);
+const POLL_INTERVAL: Duration = Duration::millis(100);
 
 fn step(cx: &mut Cx<'_>, mut follow: Box<dyn Follow>) -> (State, Option<Instant>) {
     match follow.step(cx) {
         Ok(Pause::Until(at)) => (State::Following(follow), Some(at)),
         Ok(Pause::Events) => {
-            let at = cx.now + LOOK_AGAIN;
+            let at = cx.now + POLL_INTERVAL;
             (State::Following(follow), Some(at))
         }
         Ok(Pause::Over) => {
@@ -155,6 +155,6 @@ fn step(cx: &mut Cx<'_>, mut follow: Box<dyn Follow>) -> (State, Option<Instant>
 
 fn fail(cx: &mut Cx<'_>, failure: &Failure) -> i32 {
     let text = failure.text();
-    cx.tell(&text);
+    cx.eprint(&text);
     failure.code()
 }

@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_byte_comes_back() {
+    fn all_bytes_round_trip() {
         let all: Vec<u8> = (0..=255).chain("añ世".bytes()).collect();
         let kept = text(&all);
         assert_eq!((bytes(&kept), len(&kept)), (all.clone(), all.len()));

@@ -5,16 +5,18 @@ use base::Str;
 use crate::files::{MISSING, join};
 use crate::parse::{Piece, Var, Word};
 use crate::process::{Process, Value};
-use crate::text::{Numbers, fits, is_wild, literal, replace, strip, sum, unquoted};
+use crate::text::{
+    ArithmeticVariables, fits, has_wildcard, literal, replace, strip, sum, unquoted,
+};
 use crate::vm::World;
 
 /// The maximum number of words that a command can expand to.
 const WORDS_MAX: usize = 20_000;
 
 /// Gives arithmetic expansion access to a process's variables.
-pub(crate) struct Sums<'a>(pub &'a mut Process);
+pub(crate) struct ProcessVariables<'a>(pub &'a mut Process);
 
-impl Numbers for Sums<'_> {
+impl ArithmeticVariables for ProcessVariables<'_> {
     fn get(&mut self, name: &str) -> i64 {
         let text = match name.trim_end_matches(']').split_once('[') {
             Some((name, index)) => {
@@ -24,7 +26,8 @@ impl Numbers for Sums<'_> {
             None => self.0.get(name).unwrap_or_default(),
         };
         let text = text.trim();
-        text.parse().unwrap_or_else(|_| if text.is_empty() { 0 } else { sum(text, &mut Plain) })
+        text.parse()
+            .unwrap_or_else(|_| if text.is_empty() { 0 } else { sum(text, &mut NoVariables) })
     }
 
     fn set(&mut self, name: &str, value: i64) {
@@ -38,16 +41,16 @@ impl Numbers for Sums<'_> {
     }
 }
 
-impl Sums<'_> {
+impl ProcessVariables<'_> {
     fn key(&mut self, name: &str, index: &str) -> String {
         if self.0.is_map(name) { index.to_string() } else { sum(index, self).to_string() }
     }
 }
 
 /// An arithmetic context without variables.
-struct Plain;
+struct NoVariables;
 
-impl Numbers for Plain {
+impl ArithmeticVariables for NoVariables {
     fn get(&mut self, _: &str) -> i64 {
         0
     }
@@ -102,7 +105,7 @@ impl Process {
             }
             Piece::Sum(word) => {
                 let text = self.text(word, world);
-                sum(&text, &mut Sums(self)).to_string()
+                sum(&text, &mut ProcessVariables(self)).to_string()
             }
             Piece::Var(var) => return self.variable(var, world),
         }]
@@ -121,7 +124,7 @@ impl Process {
         let value = match index {
             None => self.get(&var.name),
             Some(index) => {
-                let mut sums = Sums(self);
+                let mut sums = ProcessVariables(self);
                 let index = sums.key(&var.name, &index);
                 self.element(&var.name, &index)
             }
@@ -142,7 +145,7 @@ impl Process {
                 let mut number = |at: usize| {
                     let word = var.args.get(at)?;
                     let text = self.text(word, world);
-                    Some(sum(&text, &mut Sums(self)))
+                    Some(sum(&text, &mut ProcessVariables(self)))
                 };
                 // Positional parameters are numbered from 1.
                 let first = number(0).unwrap_or(0) - i64::from(var.index.is_none());
@@ -173,7 +176,7 @@ impl Process {
             Some(op) => op,
             None => {
                 if value.is_none() && self.flags.unset && !"@*#".contains(&var.name) {
-                    self.complain(&var.name, "parameter not set");
+                    self.fatal_error(&var.name, "parameter not set");
                 }
                 return value.unwrap_or_default().to_string();
             }
@@ -200,7 +203,7 @@ impl Process {
             '?' => set.map(|v| v.to_string()).unwrap_or_else(|| {
                 let why = arg(self, 0);
                 let why = if why.is_empty() { "parameter not set or null".into() } else { why };
-                self.complain(&var.name, &why);
+                self.fatal_error(&var.name, &why);
                 String::new()
             }),
             'l' => value.chars().count().to_string(),
@@ -228,8 +231,8 @@ impl Process {
             }
             's' => {
                 let (from, len) = (arg(self, 0), var.args.get(1).map(|_| arg(self, 1)));
-                let from = sum(&from, &mut Sums(self));
-                let len = len.map(|len| sum(&len, &mut Sums(self)));
+                let from = sum(&from, &mut ProcessVariables(self));
+                let len = len.map(|len| sum(&len, &mut ProcessVariables(self)));
                 part(&value, from, len)
             }
             _ => value.to_string(),
@@ -286,10 +289,10 @@ impl Process {
                 patterns.flat_map(|p| if self.flags.bash { braces(&p) } else { vec![p] });
             for pattern in patterns.collect::<Vec<_>>() {
                 if out.len() >= WORDS_MAX {
-                    self.complain("sh", "Argument list too long");
+                    self.fatal_error("sh", "Argument list too long");
                     return Vec::new();
                 }
-                if is_wild(&pattern) && !self.flags.no_glob {
+                if has_wildcard(&pattern) && !self.flags.no_glob {
                     let found = self.glob(&pattern, world);
                     if !found.is_empty() {
                         out.extend(found);
@@ -310,7 +313,7 @@ impl Process {
             let mut next = Vec::new();
             for dir in &found {
                 let glue = if dir.is_empty() || dir.ends_with('/') { "" } else { "/" };
-                if !is_wild(part) {
+                if !has_wildcard(part) {
                     let path = format!("{dir}{glue}{}", unquoted(part));
                     if world.files.link(&join(&self.cwd, &path)).is_some() {
                         next.push(path);
@@ -331,7 +334,7 @@ impl Process {
     }
 
     /// Records a fatal error that aborts the script.
-    pub(crate) fn complain(&mut self, name: &str, why: &str) {
+    pub(crate) fn fatal_error(&mut self, name: &str, why: &str) {
         self.fault.get_or_insert_with(|| format!("sh: {name}: {why}\n"));
     }
 
@@ -500,7 +503,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn braces_are_taken_apart() {
+    fn expands_braces() {
         for (text, want) in [
             ("a{b,c}d", "abd acd"),
             ("{1..3}", "1 2 3"),
@@ -513,7 +516,7 @@ mod tests {
     }
 
     #[test]
-    fn parts_are_counted_from_either_end() {
+    fn substrings_count_from_either_end() {
         assert_eq!(part("shop-web", 0, Some(4)), "shop");
         assert_eq!(part("shop-web", -3, None), "web");
         assert_eq!(part("shop", 9, Some(1)), "");

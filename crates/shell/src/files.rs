@@ -247,7 +247,7 @@ impl<'a> Files<'a> {
                     path = join(dir, &to);
                 }
                 Some(node) => return (path, Some(node)),
-                None => match self.through_links(&path) {
+                None => match self.resolve_first_link(&path) {
                     Some(other) => path = other,
                     None => return (path, None),
                 },
@@ -257,7 +257,7 @@ impl<'a> Files<'a> {
     }
 
     /// Resolves the first symlink in a path. Returns `None` if there is none.
-    fn through_links(&self, path: &str) -> Option<String> {
+    fn resolve_first_link(&self, path: &str) -> Option<String> {
         for (end, _) in path.match_indices('/').skip(1) {
             let node = match self.mounted(&path[..end]) {
                 Some((mount, inner)) => {
@@ -346,7 +346,7 @@ impl<'a> Files<'a> {
                 return Err(DENIED);
             }
             Some(node) => node,
-            None => self.newborn(&path, Kind::File(Str::new(), 0), 0o644)?,
+            None => self.new_node(&path, Kind::File(Str::new(), 0), 0o644)?,
         };
         let (old, counted) = match &node.kind {
             Kind::File(old, counted) if add => (old.as_str(), *counted),
@@ -367,7 +367,7 @@ impl<'a> Files<'a> {
     }
 
     /// Builds a new node owned by the current user. Fails if the parent directory doesn't allow it.
-    fn newborn(&self, path: &str, kind: Kind, mode: u16) -> Result<Node, Why> {
+    fn new_node(&self, path: &str, kind: Kind, mode: u16) -> Result<Node, Why> {
         let (dir, name) = path.rsplit_once('/').ok_or(MISSING)?;
         if name.is_empty() {
             return Err("File exists");
@@ -393,7 +393,7 @@ impl<'a> Files<'a> {
 
     /// Returns the error that creating a file at `path` would give, if any.
     pub fn refuses(&self, path: &str) -> Option<Why> {
-        self.newborn(&clean(path), Kind::Dir, 0o755).err()
+        self.new_node(&clean(path), Kind::Dir, 0o755).err()
     }
 
     /// Checks that the layer or mount that contains `path` is writable.
@@ -430,7 +430,7 @@ impl<'a> Files<'a> {
             Some(_) => return Err("File exists"),
             None => self.place(path).0,
         };
-        let node = self.newborn(&path, kind, mode)?;
+        let node = self.new_node(&path, kind, mode)?;
         self.put(&path, node)
     }
 
@@ -594,7 +594,7 @@ mod tests {
     }
 
     #[test]
-    fn a_volume_is_one_wherever_it_is_mounted() {
+    fn mounts_of_one_volume_share_files() {
         check(0, |files| {
             files.write("/data/../data/index.html", "hello\n", false).unwrap();
             files.write("/data/index.html", "you\n", true).unwrap();
@@ -606,7 +606,7 @@ mod tests {
     }
 
     #[test]
-    fn users_have_their_rights_and_groups() {
+    fn enforces_permissions() {
         check(1000, |files| {
             assert_eq!(files.write("/etc/passwd", "me", false), Err(DENIED));
             assert_eq!(files.write("/note", "me", false), Err(DENIED));
@@ -618,7 +618,7 @@ mod tests {
     }
 
     #[test]
-    fn links_lead_elsewhere_and_what_is_removed_is_gone() {
+    fn follows_symlinks_and_removes_files() {
         check(0, |files| {
             files.make("/now", Kind::Link("data/deep".into()), 0o777).unwrap();
             files.make("/data/deep", Kind::Dir, 0o755).unwrap();

@@ -43,12 +43,23 @@ pub(crate) struct RawVar {
 /// The pseudo file descriptor for redirecting both stdout and stderr.
 pub(crate) const BOTH: u8 = 99;
 
+/// A here-document whose body hasn't been read yet.
+struct HereDocument {
+    /// The index of the token that receives the body.
+    token: usize,
+    delimiter: String,
+    /// Whether the body is expanded, which it is unless the delimiter was quoted.
+    expands: bool,
+    /// Whether leading tabs are removed (`<<-`).
+    strips_tabs: bool,
+}
+
 /// Splits a script into tokens.
 pub(crate) struct Lexer {
     text: Vec<char>,
     at: usize,
     /// Here-documents whose bodies start on the next line.
-    here: Vec<(usize, String, bool, bool)>,
+    here: Vec<HereDocument>,
 }
 
 const BREAKS: &str = " \t\r\n;&|()<>";
@@ -225,11 +236,18 @@ impl Lexer {
             }
         }
         out.push(Token::Word(Vec::new()));
-        self.here.push((out.len() - 1, word, !quoted, strip));
+        self.here.push(HereDocument {
+            token: out.len() - 1,
+            delimiter: word,
+            expands: !quoted,
+            strips_tabs: strip,
+        });
     }
 
     fn read_here(&mut self, out: &mut [Token]) -> Result<(), String> {
-        for (place, end, expands, strip) in std::mem::take(&mut self.here) {
+        for document in std::mem::take(&mut self.here) {
+            let HereDocument { token: place, delimiter: end, expands, strips_tabs: strip } =
+                document;
             let mut body = String::new();
             loop {
                 if self.at >= self.text.len() {

@@ -128,7 +128,7 @@ impl Parser<'_> {
     }
 
     /// Patches the jump at `place` to target the next instruction.
-    fn land(&mut self, place: usize) {
+    fn patch_jump(&mut self, place: usize) {
         let way = self.here() as isize - place as isize;
         match &mut self.out.code[place] {
             Code::Jump(to) | Code::IfFail(to) | Code::IfOk(to) | Code::Next(to) => *to = way,
@@ -188,7 +188,7 @@ impl Parser<'_> {
     fn child(&mut self, start: usize, fork: Fork) {
         self.emit(Code::End);
         self.out.code[start] = Code::Fork(fork, 0);
-        self.land(start);
+        self.patch_jump(start);
     }
 
     fn and_or(&mut self) -> Result<(), String> {
@@ -207,7 +207,7 @@ impl Parser<'_> {
             while self.op("\n") {}
             start = self.here();
             self.pipeline()?;
-            self.land(place);
+            self.patch_jump(place);
         }
     }
 
@@ -281,20 +281,20 @@ impl Parser<'_> {
         }
         if matches!(self.peek(), Some(Token::Redirect(..))) {
             // The redirections are compiled after the command but run before it.
-            self.emit(Code::Shut);
+            self.emit(Code::Restore);
             let skip = self.emit(Code::Jump(0));
             self.out.code[place] = Code::Jump(0);
-            self.land(place);
+            self.patch_jump(place);
             let redirects = self.redirects()?;
             self.emit(Code::Open(redirects));
             self.back(place + 1);
-            self.land(skip);
+            self.patch_jump(skip);
         }
         Ok(())
     }
 
     fn sum(&mut self, text: &str) -> Result<(), String> {
-        let word = self.cook(quoted(text)?)?;
+        let word = self.compile_word(quoted(text)?)?;
         self.emit(Code::Sum(word));
         Ok(())
     }
@@ -304,7 +304,7 @@ impl Parser<'_> {
         let mut parts = Vec::new();
         while !self.word_is("]]") {
             match self.peek().cloned() {
-                Some(Token::Word(raw)) => parts.push(Part::Word(self.cook(raw)?)),
+                Some(Token::Word(raw)) => parts.push(Part::Word(self.compile_word(raw)?)),
                 Some(Token::Op(op)) => parts.push(Part::Op(op)),
                 Some(token) => return Err(unexpected(&token)),
                 None => return Err(ended("]]")),
@@ -326,7 +326,7 @@ impl Parser<'_> {
             let skip = self.emit(Code::IfFail(0));
             self.some(&["elif", "else", "fi"])?;
             ends.push(self.emit(Code::Jump(0)));
-            self.land(skip);
+            self.patch_jump(skip);
             if self.word_is("elif") {
                 continue;
             }
@@ -338,7 +338,7 @@ impl Parser<'_> {
             self.need("fi")?;
             break;
         }
-        ends.into_iter().for_each(|place| self.land(place));
+        ends.into_iter().for_each(|place| self.patch_jump(place));
         Ok(())
     }
 
@@ -355,16 +355,16 @@ impl Parser<'_> {
         self.some(&[end])?;
         self.need(end)?;
         let this = self.loops.pop().expect("the loop was pushed");
-        this.continues.into_iter().for_each(|place| self.land(place));
+        this.continues.into_iter().for_each(|place| self.patch_jump(place));
         if !step.is_empty() {
             self.sum(step)?;
         }
         self.back(start);
-        leave.into_iter().for_each(|place| self.land(place));
+        leave.into_iter().for_each(|place| self.patch_jump(place));
         if !words {
             self.emit(Code::Ok);
         }
-        this.breaks.into_iter().for_each(|place| self.land(place));
+        this.breaks.into_iter().for_each(|place| self.patch_jump(place));
         Ok(())
     }
 
@@ -405,7 +405,7 @@ impl Parser<'_> {
             let mut all = Vec::new();
             while let Some(Token::Word(raw)) = self.peek().cloned() {
                 self.at += 1;
-                all.push(self.cook(raw)?);
+                all.push(self.compile_word(raw)?);
             }
             words = Some(all);
         }
@@ -418,7 +418,7 @@ impl Parser<'_> {
         self.at += 1;
         let Some(Token::Word(raw)) = self.peek().cloned() else { return Err(ended("")) };
         self.at += 1;
-        let word = self.cook(raw)?;
+        let word = self.compile_word(raw)?;
         self.lines();
         self.need("in")?;
         let mut ends = Vec::new();
@@ -434,7 +434,7 @@ impl Parser<'_> {
             let mut patterns = Vec::new();
             while let Some(Token::Word(raw)) = self.peek().cloned() {
                 self.at += 1;
-                patterns.push(self.cook(raw)?);
+                patterns.push(self.compile_word(raw)?);
                 if !self.op("|") {
                     break;
                 }
@@ -446,11 +446,11 @@ impl Parser<'_> {
             self.emit(Code::Ok);
             self.list(&["esac"])?;
             ends.push(self.emit(Code::Jump(0)));
-            self.land(skip);
+            self.patch_jump(skip);
             self.op(";;");
         }
         self.emit(Code::Ok);
-        ends.into_iter().for_each(|place| self.land(place));
+        ends.into_iter().for_each(|place| self.patch_jump(place));
         Ok(())
     }
 
@@ -474,7 +474,7 @@ impl Parser<'_> {
                         }
                         None => {
                             first.get_or_insert(plain(&raw).unwrap_or_default().to_string());
-                            let word = self.cook(raw)?;
+                            let word = self.compile_word(raw)?;
                             out.words.push(word);
                         }
                     }
@@ -496,7 +496,7 @@ impl Parser<'_> {
                     self.emit(Code::IfFail(0))
                 });
                 self.emit(Code::Run(Arc::new(out)));
-                refused.into_iter().for_each(|place| self.land(place));
+                refused.into_iter().for_each(|place| self.patch_jump(place));
             }
         }
         Ok(())
@@ -518,28 +518,28 @@ impl Parser<'_> {
         if breaks { this.breaks.push(place) } else { this.continues.push(place) }
     }
 
-    fn assign(&mut self, written: Written) -> Result<Assign, String> {
-        let Written { name, index, add, mut value } = written;
-        let index = index.map(|raw| self.cook(raw)).transpose()?;
+    fn assign(&mut self, written: RawAssignment) -> Result<Assign, String> {
+        let RawAssignment { name, index, add, mut value } = written;
+        let index = index.map(|raw| self.compile_word(raw)).transpose()?;
         let value = match value.pop() {
             Some(Raw::List(words)) => {
                 let mut list = Vec::new();
                 for mut word in words {
                     let mut key = None;
                     if let Some(Raw::Text(text, false)) = word.first_mut()
-                        && let Some((own, rest)) =
+                        && let Some((subscript, rest)) =
                             text.strip_prefix('[').and_then(|text| text.split_once("]="))
                     {
-                        key = Some(own.to_string());
+                        key = Some(subscript.to_string());
                         *text = rest.to_string();
                     }
-                    list.push((key, self.cook(word)?));
+                    list.push((key, self.compile_word(word)?));
                 }
                 Err(list)
             }
             last => {
                 value.extend(last);
-                Ok(self.cook(value)?)
+                Ok(self.compile_word(value)?)
             }
         };
         Ok(Assign { name, index, add, value })
@@ -557,7 +557,7 @@ impl Parser<'_> {
         self.command()?;
         self.loops = outer;
         self.emit(Code::Return);
-        self.land(place);
+        self.patch_jump(place);
         Ok(())
     }
 
@@ -569,7 +569,7 @@ impl Parser<'_> {
                 return Err("sh: syntax error: unexpected redirection".into());
             };
             self.at += 1;
-            let mut word = self.cook(raw)?;
+            let mut word = self.compile_word(raw)?;
             let to = match op {
                 ">" | ">|" | "<>" => Target::Write(word),
                 ">>" => Target::Append(word),
@@ -593,17 +593,17 @@ impl Parser<'_> {
     }
 
     /// Compiles a word, emitting its command substitutions before the command that uses it.
-    fn cook(&mut self, raw: Vec<Raw>) -> Result<Word, String> {
+    fn compile_word(&mut self, raw: Vec<Raw>) -> Result<Word, String> {
         let mut out = Word::new();
         for piece in raw {
             out.push(match piece {
                 Raw::Text(text, quoted) => Piece::Text(text, quoted),
-                Raw::Sum(raw) => Piece::Sum(self.cook(raw)?),
+                Raw::Sum(raw) => Piece::Sum(self.compile_word(raw)?),
                 Raw::Var(var) => {
-                    let index = var.index.map(|raw| self.cook(raw)).transpose()?;
+                    let index = var.index.map(|raw| self.compile_word(raw)).transpose()?;
                     let mut args = Vec::new();
                     for arg in var.args {
-                        args.push(self.cook(arg)?);
+                        args.push(self.compile_word(arg)?);
                     }
                     let (name, op, colon, quoted) = (var.name, var.op, var.colon, var.quoted);
                     Piece::Var(Box::new(Var { name, index, op, colon, args, quoted }))
@@ -634,14 +634,14 @@ fn plain(raw: &[Raw]) -> Option<&str> {
 }
 
 /// An assignment whose words aren't compiled yet.
-struct Written {
+struct RawAssignment {
     name: String,
     index: Option<Vec<Raw>>,
     add: bool,
     value: Vec<Raw>,
 }
 
-fn assignment(raw: &[Raw]) -> Option<Written> {
+fn assignment(raw: &[Raw]) -> Option<RawAssignment> {
     let Some(Raw::Text(text, false)) = raw.first() else { return None };
     let end = text.find(|c: char| !c.is_ascii_alphanumeric() && c != '_')?;
     let (name, mut tail) = text.split_at(end);
@@ -650,28 +650,28 @@ fn assignment(raw: &[Raw]) -> Option<Written> {
     }
     let (mut index, mut after) = (None, 1);
     if let Some(inner) = tail.strip_prefix('[') {
-        let mut own = Vec::new();
+        let mut index_pieces = Vec::new();
         let mut part = inner;
         loop {
             if let Some((last, rest)) = part.split_once(']') {
-                own.push(Raw::Text(last.into(), false));
+                index_pieces.push(Raw::Text(last.into(), false));
                 tail = rest;
                 break;
             }
-            own.push(Raw::Text(part.into(), false));
+            index_pieces.push(Raw::Text(part.into(), false));
             while let Some(piece) = raw.get(after).filter(|p| !matches!(p, Raw::Text(_, false))) {
-                own.push(piece.clone());
+                index_pieces.push(piece.clone());
                 after += 1;
             }
             let Some(Raw::Text(next, false)) = raw.get(after) else { return None };
             part = next;
             after += 1;
         }
-        index = Some(own);
+        index = Some(index_pieces);
     }
     let add = tail.starts_with("+=");
     let value = tail.strip_prefix(if add { "+=" } else { "=" })?;
     let mut all = vec![Raw::Text(value.into(), false)];
     all.extend_from_slice(&raw[after..]);
-    Some(Written { name: name.into(), index, add, value: all })
+    Some(RawAssignment { name: name.into(), index, add, value: all })
 }

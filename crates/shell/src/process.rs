@@ -23,7 +23,7 @@ pub enum Value {
 /// A shell variable.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Variable {
-    /// The variable's value.
+    /// The current value.
     pub value: Value,
     /// Whether child processes inherit the variable.
     pub exported: bool,
@@ -235,7 +235,7 @@ impl Process {
     /// Pushes a call frame and continues in `script` at `pc`.
     pub(crate) fn enter(&mut self, script: Arc<Script>, pc: usize, args: Vec<Str>, function: bool) {
         if self.frames.len() >= FRAMES_MAX {
-            return self.complain("sh", "maximum nesting level exceeded");
+            return self.fatal_error("sh", "maximum nesting level exceeded");
         }
         let slots = vec![Str::new(); script.slots];
         self.frames.push(Frame {
@@ -282,13 +282,13 @@ impl Process {
 
     /// Returns the target of a file descriptor.
     pub(crate) fn stream(&self, number: u8) -> Handle {
-        let found = self.streams.iter().find(|(own, _)| *own == number);
+        let found = self.streams.iter().find(|(fd, _)| *fd == number);
         found.map_or(Handle::Null, |(_, handle)| handle.clone())
     }
 
     /// Redirects a file descriptor and returns its previous target.
     pub(crate) fn redirect(&mut self, number: u8, to: Handle) -> Handle {
-        match self.streams.iter_mut().find(|(own, _)| *own == number) {
+        match self.streams.iter_mut().find(|(fd, _)| *fd == number) {
             Some((_, handle)) => std::mem::replace(handle, to),
             None => {
                 self.streams.push((number, to));
@@ -374,7 +374,7 @@ impl Process {
             Ok(n) if n < 0 => (list.len() as i64 + n).to_string(),
             _ => key.to_string(),
         };
-        list.into_iter().find(|(own, _)| *own == key.as_str()).map(|(_, value)| value)
+        list.into_iter().find(|(name, _)| *name == key.as_str()).map(|(_, value)| value)
     }
 
     pub(crate) fn set_element(&mut self, name: &str, key: &str, value: Str) {
@@ -382,7 +382,7 @@ impl Process {
             Some(Value::Gone) | None => Vec::new(),
             _ => self.elements(name),
         };
-        match list.iter_mut().find(|(own, _)| *own == key) {
+        match list.iter_mut().find(|(name, _)| *name == key) {
             Some((_, old)) => *old = value,
             None => {
                 list.push((key.into(), value));

@@ -5,12 +5,12 @@ use std::sync::Arc;
 use base::Str;
 
 use crate::commands::{condition, load};
-use crate::expand::Sums;
+use crate::expand::ProcessVariables;
 use crate::files::join;
 use crate::parse::{Code, Fork, Part, Redirect, Simple, Target, Var, Word, compile};
 use crate::process::{Handle, Process, Running, Value, Variable, Wait};
 use crate::text::{fits, sum};
-use crate::vm::{Got, Processes, World};
+use crate::vm::{Processes, ReadResult, World};
 
 impl Processes {
     /// Executes a process's next instruction.
@@ -88,7 +88,7 @@ impl Processes {
             }
             Code::Sum(word) => {
                 let text = process.text(word, world);
-                process.status = i32::from(sum(&text, &mut Sums(process)) == 0);
+                process.status = i32::from(sum(&text, &mut ProcessVariables(process)) == 0);
             }
             Code::Test(parts) => {
                 let mut test = Test { process, world, parts, at: 0, regex_error: None };
@@ -124,7 +124,7 @@ impl Processes {
                     self.list[at].pc += 1;
                 }
             }
-            Code::Shut => process.shut(),
+            Code::Restore => process.shut(),
         }
     }
 
@@ -164,12 +164,12 @@ impl Processes {
             self.prompt(at, world);
         }
         let line = match self.take(at, 0, true).0 {
-            Got::Text(line) => line,
-            Got::Later => {
+            ReadResult::Text(line) => line,
+            ReadResult::Later => {
                 self.list[at].wait = Wait::Input(0);
                 return;
             }
-            Got::End => {
+            ReadResult::End => {
                 let status = self.list[at].status;
                 if self.list[at].flags.prompts {
                     self.print(at, 2, "exit\n", world);
@@ -270,7 +270,7 @@ impl Processes {
         }
     }
 
-    /// Applies redirections, saving the old targets until [`Code::Shut`]. Returns false if a file
+    /// Applies redirections, saving the old targets until [`Code::Restore`]. Returns false if a file
     /// can't be opened.
     fn open(&mut self, at: usize, redirects: &[Redirect], world: &mut World<'_>) -> bool {
         self.list[at].opens.push(Vec::new());
@@ -320,7 +320,7 @@ impl Processes {
             let line = format!("+ {}\n", words.join(" "));
             self.print(at, 2, &line, world);
         }
-        self.weigh(added, world);
+        self.account_memory(added, world);
         if !self.open(at, &simple.redirects, world) {
             return self.list[at].shut();
         }
@@ -341,9 +341,9 @@ impl Processes {
         }
         if let Some(text) = process.aliases.get(name.as_str()).cloned() {
             // An alias isn't expanded recursively.
-            let mut own: Vec<String> = text.split_whitespace().map(str::to_string).collect();
-            own.extend(words.drain(1..));
-            words = own;
+            let mut expanded: Vec<String> = text.split_whitespace().map(str::to_string).collect();
+            expanded.extend(words.drain(1..));
+            words = expanded;
         }
         if let Some((script, pc)) = process.functions.get(words[0].as_str()).cloned() {
             let tested = matches!(process.script.code.get(process.pc), Some(Code::Nop | Code::Not));
@@ -440,7 +440,7 @@ impl Process {
                 let index = if self.is_map(name) {
                     index
                 } else {
-                    sum(&index, &mut Sums(self)).to_string()
+                    sum(&index, &mut ProcessVariables(self)).to_string()
                 };
                 if assign.add {
                     text =
@@ -486,7 +486,7 @@ struct Test<'a, 'w> {
 
 impl Test<'_, '_> {
     fn op(&mut self, op: &str) -> bool {
-        let fits = matches!(self.parts.get(self.at), Some(Part::Op(own)) if *own == op);
+        let fits = matches!(self.parts.get(self.at), Some(Part::Op(found)) if *found == op);
         self.at += usize::from(fits);
         fits
     }

@@ -137,13 +137,13 @@ mod tests {
     }
 
     #[test]
-    fn the_line_before_comes_back() {
+    fn recalls_history() {
         check("ls\r\x1b[A\r", "ls\nls\n", "ls\r\nls\r\n");
         check("ls\r\x1b[A\x1b[Bpwd\r", "ls\npwd\n", "ls\r\nls\x08 \x08\x08 \x08pwd\r\n");
     }
 
     #[test]
-    fn a_plain_stream_shows_nothing() {
+    fn plain_stream_does_not_echo() {
         let mut terminal = Terminal::new(false, true);
         assert_eq!(terminal.input("a\x03b"), (String::new(), Vec::new()));
         assert_eq!(terminal.ready, "a\x03b");

@@ -11,12 +11,12 @@ use crate::{Act, Ask, Host, Processes, Start, Terminal, World, command, compile}
 /// A host that collects output. Its command `later` finishes after a delay, and `double` prints its
 /// input twice.
 #[derive(Default)]
-struct Page {
+struct TestHost {
     text: String,
     asked: Vec<u64>,
 }
 
-impl Host for Page {
+impl Host for TestHost {
     fn command(&mut self, ask: &Ask<'_>, _: &mut Files<'_>) -> Option<Act> {
         Some(match ask.words[0].as_str() {
             "later" => {
@@ -37,16 +37,16 @@ impl Host for Page {
 }
 
 /// One shell with a file system and a virtual clock.
-struct Bench {
+struct Harness {
     processes: Processes,
-    page: Page,
-    own: Tree,
+    host: TestHost,
+    root: Tree,
     now: Instant,
     full: bool,
 }
 
-impl Bench {
-    fn new(shell: &str, script: Option<&str>, terminal: Terminal) -> Bench {
+impl Harness {
+    fn new(shell: &str, script: Option<&str>, terminal: Terminal) -> Harness {
         let mut processes = Processes::default();
         processes.terminals.insert(0, terminal);
         let words = script.map(|script| command(&[shell, "-c", script]));
@@ -65,18 +65,18 @@ impl Bench {
             },
             Instant::START,
         );
-        let mut own = Tree::new();
-        own.insert("tmp".into(), Node::new(crate::files::Kind::Dir, 0o1777));
-        own.insert("etc/passwd".into(), Node::file("root:x:0:0:root:/root:/bin/sh\n"));
-        Bench { processes, page: Page::default(), own, now: Instant::START, full: false }
+        let mut root = Tree::new();
+        root.insert("tmp".into(), Node::new(crate::files::Kind::Dir, 0o1777));
+        root.insert("etc/passwd".into(), Node::file("root:x:0:0:root:/root:/bin/sh\n"));
+        Harness { processes, host: TestHost::default(), root, now: Instant::START, full: false }
     }
 
     fn with<R>(&mut self, act: impl FnOnce(&mut Processes, &mut World<'_>) -> R) -> R {
-        let files = Files::of(&mut self.own, self.now);
+        let files = Files::of(&mut self.root, self.now);
         let mut world = World {
             now: self.now,
             files,
-            host: &mut self.page,
+            host: &mut self.host,
             hostname: "web-7",
             memory: 1 << 30,
         };
@@ -94,13 +94,13 @@ impl Bench {
         }
         self.full = self.processes.full;
         self.now = until;
-        std::mem::take(&mut self.page.text)
+        std::mem::take(&mut self.host.text)
     }
 }
 
 fn check_in(shell: &str, script: &str, want: &str) {
-    let mut bench = Bench::new(shell, Some(script), Terminal::default());
-    assert_eq!(bench.run(100), want, "{script}");
+    let mut harness = Harness::new(shell, Some(script), Terminal::default());
+    assert_eq!(harness.run(100), want, "{script}");
 }
 
 fn check(script: &str, want: &str) {
@@ -112,7 +112,7 @@ fn bash(script: &str, want: &str) {
 }
 
 #[test]
-fn commands_follow_each_other() {
+fn runs_command_lists() {
     check("echo a; echo b && echo c || echo d", "a\nb\nc\n");
     check("false && echo a || echo b; ! false; echo $?", "b\n0\n");
     check("true || echo a && echo b", "b\n");
@@ -124,7 +124,7 @@ fn commands_follow_each_other() {
 }
 
 #[test]
-fn loops_go_round() {
+fn runs_loops() {
     check("for i in 1 2 3; do [ $i = 2 ] && continue; echo $i; done", "1\n3\n");
     check(
         "i=0; while true; do i=$((i+1)); [ $i -gt 2 ] && break; echo $i; done; echo end",
@@ -199,7 +199,7 @@ fn double_brackets_compare() {
 }
 
 #[test]
-fn pipes_run_beside_each_other() {
+fn pipeline_commands_run_concurrently() {
     check("seq 3 | while read n; do echo line $n; done", "line 1\nline 2\nline 3\n");
     check("yes | head -n 2; echo end", "y\ny\nend\n");
     check("printf 'b\\na\\nb\\n' | sort -u | wc -l", "2\n");
@@ -209,7 +209,7 @@ fn pipes_run_beside_each_other() {
 }
 
 #[test]
-fn streams_go_elsewhere() {
+fn redirects_streams() {
     check("echo out > /tmp/f; echo err >&2 2>> /tmp/f; cat /tmp/f", "err\nout\n");
     check("ls /none > /tmp/all 2>&1; cat /tmp/all", "ls: /none: No such file or directory\n");
     check("cat <<EOF\nhi $((1+1))\nEOF\ncat <<'EOF'\n$x\nEOF", "hi 2\n$x\n");
@@ -232,7 +232,7 @@ fn failures_end_a_strict_script() {
 }
 
 #[test]
-fn functions_have_their_own_names() {
+fn functions_have_local_variables() {
     check("f() { local x=2; echo $x $1; return 4; }; x=1; f a; echo $? $x", "2 a\n4 1\n");
     check(
         "X=5 sh -c 'echo $X'; echo [$X]; export Y=1; sh -c 'echo $Y'; z=1; sh -c 'echo [$z]'",
@@ -242,7 +242,7 @@ fn functions_have_their_own_names() {
 }
 
 #[test]
-fn time_passes() {
+fn commands_use_virtual_time() {
     check("(sleep 2; echo late) & echo early; wait; echo end", "early\nlate\nend\n");
     check("sleep 3; date +%M:%S; timeout 2 sleep 9; echo $?; date +%S", "00:03\n143\n05\n");
     check("sleep 60 & kill $!; wait $!; echo $?", "143\n");
@@ -279,42 +279,42 @@ fn tools_work_on_files() {
 }
 
 #[test]
-fn a_shell_waits_for_what_is_typed() {
-    let mut bench = Bench::new("sh", None, Terminal::new(true, true));
-    assert_eq!(bench.run(5), "/ # ");
-    bench.with(|processes, world| processes.input(0, "cd /tmp\rfor i in 1 2; do\r", world));
-    assert_eq!(bench.run(1), "cd /tmp\r\nfor i in 1 2; do\r\n/tmp # > ");
-    bench.with(|processes, world| processes.input(0, "echo $i; done\rsleep 99\r", world));
-    assert_eq!(bench.run(1), "echo $i; done\r\nsleep 99\r\n1\r\n2\r\n/tmp # ");
-    bench.with(|processes, world| processes.input(0, "\x03", world));
-    assert_eq!(bench.run(1), "^C\r\n/tmp # ");
-    bench.with(|processes, world| processes.input(0, "exit 3\r", world));
-    bench.run(1);
-    let ended = bench.processes.take_ended();
+fn interactive_shell_waits_for_input() {
+    let mut harness = Harness::new("sh", None, Terminal::new(true, true));
+    assert_eq!(harness.run(5), "/ # ");
+    harness.with(|processes, world| processes.input(0, "cd /tmp\rfor i in 1 2; do\r", world));
+    assert_eq!(harness.run(1), "cd /tmp\r\nfor i in 1 2; do\r\n/tmp # > ");
+    harness.with(|processes, world| processes.input(0, "echo $i; done\rsleep 99\r", world));
+    assert_eq!(harness.run(1), "echo $i; done\r\nsleep 99\r\n1\r\n2\r\n/tmp # ");
+    harness.with(|processes, world| processes.input(0, "\x03", world));
+    assert_eq!(harness.run(1), "^C\r\n/tmp # ");
+    harness.with(|processes, world| processes.input(0, "exit 3\r", world));
+    harness.run(1);
+    let ended = harness.processes.take_ended();
     assert_eq!((ended[0].status, &*ended[0].state.cwd), (3, "/tmp"));
 }
 
 #[test]
-fn a_command_of_the_host_is_answered_later() {
-    let mut bench = Bench::new(
+fn host_commands_finish_asynchronously() {
+    let mut harness = Harness::new(
         "sh",
         Some("later | while read x; do echo [$x]; done; echo end"),
         Terminal::default(),
     );
-    assert_eq!(bench.run(5), "");
-    let id = bench.page.asked[0];
-    bench.with(|processes, world| processes.answer(id, "a\n", "", None, world));
-    assert_eq!(bench.run(1), "[a]\n");
-    bench.with(|processes, world| processes.answer(id, "b\n", "", Some(0), world));
-    assert_eq!(bench.run(1), "[b]\nend\n");
+    assert_eq!(harness.run(5), "");
+    let id = harness.host.asked[0];
+    harness.with(|processes, world| processes.answer(id, "a\n", "", None, world));
+    assert_eq!(harness.run(1), "[a]\n");
+    harness.with(|processes, world| processes.answer(id, "b\n", "", Some(0), world));
+    assert_eq!(harness.run(1), "[b]\nend\n");
 }
 
 #[test]
-fn nothing_grows_without_end() {
+fn resource_use_is_bounded() {
     let grows = |script: &str| {
-        let mut bench = Bench::new("sh", Some(script), Terminal::default());
-        bench.run(60);
-        bench.full
+        let mut harness = Harness::new("sh", Some(script), Terminal::default());
+        harness.run(60);
+        harness.full
     };
     assert!(grows("s=x; while true; do s=$s$s; done"));
     assert!(grows("tail /dev/zero"));
@@ -329,27 +329,27 @@ fn a_file_is_read_without_a_command() {
 }
 
 #[test]
-fn chance_comes_from_the_devices() {
+fn reads_random_devices() {
     check("head -c 9 /dev/urandom | wc -c; tr -dc a-z </dev/urandom | head -c 5 | wc -c", "9\n5\n");
     check("shuf -i 1-4 | sort | xargs; shuf -i 7-99999999999 -n 1 | wc -l", "1 2 3 4\n1\n");
     check("[ $(uuidgen) != $(uuidgen) ] && uuidgen | cut -c 9,14,15", "--4\n");
 }
 
 #[test]
-fn what_is_packed_comes_back() {
+fn archives_round_trip() {
     check("cd /tmp; echo a > f; gzip f; ls; zcat f.gz; gunzip f.gz; ls", "f.gz\na\nf\n");
     check("cd /tmp; echo a > f; tar czf - f | gzip -d | tar tf -; tar czf t f; tar tf t", "f\nf\n");
     check("echo plain | gunzip", "gunzip: invalid magic\n");
 }
 
 #[test]
-fn variables_are_put_into_texts() {
+fn envsubst_substitutes_variables() {
     check("echo '$A ${A}b $B $1 ${' | A=a envsubst", "a ab  $1 ${\n");
     check("echo '$A $B' | A=a B=b envsubst '${B}'", "$A b\n");
 }
 
 #[test]
-fn grep_remembers_what_it_found_a_while_ago() {
+fn grep_status_counts_earlier_matches() {
     check("(echo a; sleep 1; echo b) | grep a; echo $?", "a\n0\n");
     check("(echo a; sleep 1; echo b) | grep c; echo $?", "1\n");
 }

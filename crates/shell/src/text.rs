@@ -86,7 +86,7 @@ pub fn unquoted(pattern: &str) -> String {
 }
 
 /// Returns whether a pattern has an unescaped wildcard.
-pub fn is_wild(pattern: &str) -> bool {
+pub fn has_wildcard(pattern: &str) -> bool {
     let mut chars = pattern.chars();
     while let Some(c) = chars.next() {
         match c {
@@ -147,7 +147,7 @@ pub fn replace(value: &str, op: char, pattern: &str, other: &str) -> String {
 }
 
 /// The variables that an arithmetic expression can read and write.
-pub trait Numbers {
+pub trait ArithmeticVariables {
     /// Returns a variable's value, or 0 if it is unset.
     fn get(&mut self, name: &str) -> i64;
     /// Sets a variable.
@@ -155,8 +155,8 @@ pub trait Numbers {
 }
 
 /// Evaluates an arithmetic expression. Invalid parts evaluate to 0.
-pub fn sum(text: &str, numbers: &mut dyn Numbers) -> i64 {
-    let mut calc = Calc { text: text.as_bytes(), at: 0, numbers, depth: 0 };
+pub fn sum(text: &str, numbers: &mut dyn ArithmeticVariables) -> i64 {
+    let mut calc = Evaluator { text: text.as_bytes(), at: 0, numbers, depth: 0 };
     let mut value = calc.level(0);
     while calc.eat(",") {
         value = calc.level(0);
@@ -164,10 +164,10 @@ pub fn sum(text: &str, numbers: &mut dyn Numbers) -> i64 {
     value
 }
 
-struct Calc<'a> {
+struct Evaluator<'a> {
     text: &'a [u8],
     at: usize,
-    numbers: &'a mut dyn Numbers,
+    numbers: &'a mut dyn ArithmeticVariables,
     depth: usize,
 }
 
@@ -195,7 +195,7 @@ const OPS: &[(&str, u8)] = &[
 ];
 const ASSIGNS: &[&str] = &["+=", "-=", "*=", "/=", "%="];
 
-impl Calc<'_> {
+impl Evaluator<'_> {
     fn space(&mut self) {
         while self.text.get(self.at).is_some_and(u8::is_ascii_whitespace) {
             self.at += 1;
@@ -354,7 +354,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn patterns_fit_as_in_a_shell() {
+    fn matches_glob_patterns() {
         for (pattern, text, want) in [
             ("*.html", "index.html", true),
             ("a*b*c", "aXbYbZc", true),
@@ -382,7 +382,7 @@ mod tests {
 
     struct Four(i64);
 
-    impl Numbers for Four {
+    impl ArithmeticVariables for Four {
         fn get(&mut self, name: &str) -> i64 {
             if name == "i" { self.0 } else { 0 }
         }
@@ -393,7 +393,7 @@ mod tests {
     }
 
     #[test]
-    fn sums_follow_precedence() {
+    fn arithmetic_follows_precedence() {
         for (text, want) in [
             ("i + 2 * 3", 10),
             ("(i+2)*3 % 5", 3),

@@ -72,20 +72,20 @@ mod tests {
     }
 
     #[test]
-    fn lists_and_ranges_multiply() {
+    fn expands_lists_and_ranges() {
         check("w/{a,b}/[9-10]", "w/a/9 w/a/10 w/b/9 w/b/10");
         check("w/[08-10].txt", "w/08.txt w/09.txt w/10.txt");
     }
 
     #[test]
-    fn other_brackets_stay() {
+    fn other_brackets_are_literal() {
         for url in ["web", "http://[::1]:80/", "w/[3-1]", "w/{a", "w/[0-18446744073709551615]"] {
             check(url, url);
         }
     }
 
     #[test]
-    fn a_redirect_is_read_from_where_one_is() {
+    fn resolves_relative_redirects() {
         let to = |status, to: &str| {
             super::redirected("https://a:8/b/c?d=/e", status, &[("Location".into(), to.into())])
         };

@@ -101,7 +101,7 @@ const PIPE_MAX: usize = 64 * 1024;
 const MEMORY_MAX: u64 = 16 << 20;
 
 /// The result of reading from a file descriptor.
-pub(crate) enum Got {
+pub(crate) enum ReadResult {
     Text(String),
     Later,
     End,
@@ -179,7 +179,7 @@ impl Processes {
                 at += 1;
             }
             if self.list.len() > PROCESSES_MAX / 2 {
-                self.bury();
+                self.reap();
             }
         }
         if budget == 0 {
@@ -196,7 +196,7 @@ impl Processes {
                 }
             }
         }
-        self.bury();
+        self.reap();
         self.next()
     }
 
@@ -300,7 +300,7 @@ impl Processes {
     }
 
     /// Reaps exited processes whose status is no longer needed.
-    fn bury(&mut self) {
+    fn reap(&mut self) {
         let living: Vec<u32> = self.all().map(|process| process.pid).collect();
         let awaited: Vec<u32> =
             self.list.iter().flat_map(|process| process.parts.iter().copied()).collect();
@@ -314,10 +314,10 @@ impl Processes {
         let used = |pipe: &u32| {
             self.list.iter().any(|process| {
                 let holds = |handle: &Handle| {
-                    matches!(handle, Handle::From(own) | Handle::Into(own) if own == pipe)
+                    matches!(handle, Handle::From(open) | Handle::Into(open) if open == pipe)
                 };
                 process.pipe == Some(*pipe)
-                    || matches!(process.wait, Wait::Child(_, Some((own, _))) if own == *pipe)
+                    || matches!(process.wait, Wait::Child(_, Some((open, _))) if open == *pipe)
                     || process.handles().any(holds)
             })
         };
@@ -391,7 +391,8 @@ impl Processes {
     /// Delivers input to a terminal.
     pub fn input(&mut self, id: u32, text: &str, world: &mut World<'_>) {
         let front = self.list.iter().rev().find(|process| {
-            matches!(process.stream(0), Handle::Terminal(own, _) if own == id) && process.lives()
+            matches!(process.stream(0), Handle::Terminal(terminal, _) if terminal == id)
+                && process.lives()
         });
         if let Some(Wait::Host(command)) = front.map(|process| process.wait.clone())
             && !text.contains('\x03')
@@ -427,7 +428,8 @@ impl Processes {
     /// Returns the index of the shell that reads commands from a terminal.
     fn reader(&self, id: u32) -> Option<usize> {
         self.list.iter().position(|process| {
-            process.reads && matches!(process.stream(0), Handle::Terminal(own, _) if own == id)
+            process.reads
+                && matches!(process.stream(0), Handle::Terminal(terminal, _) if terminal == id)
         })
     }
 
@@ -495,7 +497,7 @@ impl Processes {
             Handle::Into(pipe) if !self.has_reader(pipe) => self.end(at, 141, world),
             Handle::Into(pipe) => {
                 self.pipes.entry(pipe).or_default().push_str(text);
-                self.weigh(text.len(), world);
+                self.account_memory(text.len(), world);
             }
             Handle::File(path) => {
                 if let Err(why) = world.files.write(&path, text, true)
@@ -508,7 +510,7 @@ impl Processes {
     }
 
     /// Accounts for `added` bytes and checks the memory limit.
-    pub(crate) fn weigh(&mut self, added: usize, world: &World<'_>) {
+    pub(crate) fn account_memory(&mut self, added: usize, world: &World<'_>) {
         if added < 16 * 1024 {
             return;
         }

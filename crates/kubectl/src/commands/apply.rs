@@ -11,8 +11,8 @@ use crate::custom;
 use crate::cx::{APPLY, Cx, JSON, MERGE, STRATEGIC};
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::JsonExt;
 use crate::load::{self, DryRun, Loaded};
-use crate::look::Look;
 use crate::resource;
 use crate::text::output::{self, Format};
 
@@ -54,7 +54,7 @@ pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-config
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     match args.words.split_first() {
         Some((sub, names)) if sub == "view-last-applied" => return view(cx, args, names),
-        Some((sub, _)) if sub == "set-last-applied" => return remember(cx, args),
+        Some((sub, _)) if sub == "set-last-applied" => return set_last_applied(cx, args),
         _ => {}
     }
     if let Some(word) = args.words.first() {
@@ -88,7 +88,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             text
         });
         match text {
-            Ok(text) => cx.say(&text),
+            Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }
     }
@@ -106,25 +106,27 @@ fn view(cx: &mut Cx<'_>, args: &Args, names: &[String]) -> Result<Outcome> {
         let name = target.name.clone().unwrap_or_default();
         let namespace = cx.place.namespace.clone();
         let object = cx.object(&target.kind, &namespace, &name)?;
-        let memory = object.look("metadata.annotations").get(LAST_APPLIED).and_then(Json::as_str);
+        let last_applied =
+            object.look("metadata.annotations").get(LAST_APPLIED).and_then(Json::as_str);
         // Upstream intends to report a missing annotation, but prints nothing.
-        let Some(memory) = memory.and_then(|text| Json::parse(text.as_bytes()).ok()) else {
+        let Some(last_applied) = last_applied.and_then(|text| Json::parse(text.as_bytes()).ok())
+        else {
             continue;
         };
-        cx.say(&output::document(&memory, args.text("output") != Some("json")));
+        cx.print(&output::document(&last_applied, args.text("output") != Some("json")));
     }
     Ok(Outcome::Done)
 }
 
 /// Implements `apply set-last-applied`, which updates the annotation without applying the manifest.
-fn remember(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
+fn set_last_applied(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let (objects, mut failures) = load::load(cx, args)?;
     for loaded in &objects {
         let (bare, _) = remembered(&loaded.object);
         let mut patch = Json::object();
         patch.entry("metadata").entry("annotations").set(LAST_APPLIED, format!("{bare}\n"));
         match cx.patch(&loaded.path(), MERGE, &patch) {
-            Ok(object) => cx.say(&format!("{} configured\n", output::name_of(&object))),
+            Ok(object) => cx.print(&format!("{} configured\n", output::name_of(&object))),
             Err(failure) => failures.push(failure),
         }
     }
@@ -270,8 +272,8 @@ pub(crate) fn remembered(object: &Json) -> (Json, Json) {
     annotations.remove(LAST_APPLIED);
     let bare = bare.sorted();
     let mut full = bare.clone();
-    let memory = format!("{bare}\n");
-    full.entry("metadata").entry("annotations").set(LAST_APPLIED, memory);
+    let last_applied = format!("{bare}\n");
+    full.entry("metadata").entry("annotations").set(LAST_APPLIED, last_applied);
     (bare, full)
 }
 

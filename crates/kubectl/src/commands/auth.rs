@@ -6,7 +6,7 @@ use super::{Command, Outcome};
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, switch, text};
-use crate::look::{Look, object, put, scalar};
+use crate::json_ext::{JsonExt, object, put, scalar};
 use crate::resource;
 use crate::text::tab::Tabs;
 
@@ -89,7 +89,7 @@ fn can_i(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
                             group => format!(" in group '{group}'"),
                         }
                     ));
-                    cx.tell("\n");
+                    cx.eprint("\n");
                 }
             }
             Err(_) if word == "*" => attributes.set("resource", "*"),
@@ -99,13 +99,13 @@ fn can_i(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
                     None => format!("'{word}'"),
                 };
                 cx.warn(&format!("the server doesn't have a resource type {whole}"));
-                cx.tell("\n");
+                cx.eprint("\n");
                 attributes.set("resource", word);
             }
         }
         if !VERBS.contains(&verb.as_str()) {
             cx.warn(&format!("verb '{verb}' is not a known verb"));
-            cx.tell("\n");
+            cx.eprint("\n");
         }
         if !args.is("all-namespaces") {
             attributes.set("namespace", cx.place.namespace.clone());
@@ -125,7 +125,7 @@ fn can_i(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         if !allowed && !answer.text("status.reason").is_empty() {
             text.push_str(&format!(" - {}", answer.text("status.reason")));
         }
-        cx.say(&format!("{text}\n"));
+        cx.print(&format!("{text}\n"));
     }
     if allowed { Ok(Outcome::Done) } else { Err(Failure::Code(1)) }
 }
@@ -157,7 +157,7 @@ fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
     lines.extend(crate::describe::rules(&urls));
     lines.iter().for_each(|line| text.push_str(&format!("{line}\n")));
-    cx.say(&Tabs::get().align(&text));
+    cx.print(&Tabs::get().align(&text));
     Ok(Outcome::Done)
 }
 
@@ -177,6 +177,6 @@ fn whoami(cx: &mut Cx<'_>) -> Result<Outcome> {
     if !groups.is_empty() {
         text.push_str(&format!("Groups\t[{}]\n", groups.join(" ")));
     }
-    cx.say(&Tabs::get().align(&text));
+    cx.print(&Tabs::get().align(&text));
     Ok(Outcome::Done)
 }

@@ -7,8 +7,8 @@ use super::{Command, Outcome};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::{object, put};
 use crate::load::DryRun;
-use crate::look::{object, put};
 use crate::text::output::{self, Format};
 
 pub(crate) const COMMAND: Command = Command {
@@ -36,7 +36,7 @@ const FLAGS: &[Flag] = &[
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if args.has("cpu-percent") {
-        cx.tell(
+        cx.eprint(
             "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity \
              format (e.g., '70%' for utilization or '500m' for milliCPU).\n",
         );
@@ -77,7 +77,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         }
         let made = submit(cx, args, made, dry_run, "kubectl-autoscale")?;
         let text = output::changed(&format, &made, &dry_run.note("autoscaled"))?;
-        cx.say(&text);
+        cx.print(&text);
     }
     Ok(Outcome::Done)
 }

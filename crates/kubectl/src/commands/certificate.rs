@@ -6,7 +6,7 @@ use super::{Command, Outcome, get};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::{Args, switch, text};
-use crate::look::{Look, object};
+use crate::json_ext::{JsonExt, object};
 use crate::resource;
 use crate::text::output::{self, Format};
 
@@ -49,7 +49,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         match decide(cx, args, &resource::path(&kind, "", name), (condition, reason)) {
             Ok(request) => {
                 let text = output::changed(&format, &request, done)?;
-                cx.say(&text);
+                cx.print(&text);
             }
             Err(failure) => failures.push(failure),
         }

@@ -10,7 +10,7 @@ use super::{Command, Outcome};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag, switch, text};
-use crate::look::{Look, put};
+use crate::json_ext::{JsonExt, put};
 use crate::text::output::{Format, document, templated};
 use crate::text::tab::Tabs;
 
@@ -106,7 +106,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             };
             entries.retain(|entry| entry.text("name") != name);
             if what == "context" && cx.home.context() == name {
-                cx.tell(
+                cx.eprint(
                     "warning: this removed your active context, use \"kubectl config use-context\" to \
                      select a different one\n",
                 );
@@ -117,7 +117,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         "set" | "unset" => property(cx, sub, names)?,
         other => return fail(format!("unknown command \"{other}\" for \"kubectl config\"")),
     };
-    cx.say(&said);
+    cx.print(&said);
     Ok(Outcome::Done)
 }
 

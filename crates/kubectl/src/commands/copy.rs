@@ -6,12 +6,12 @@
 use shell::commands::archive::{self, Member};
 use shell::files::{Kind, Node, join};
 
-use super::stream::{Input, Stream, To};
+use super::stream::{Input, Stream, StreamTarget};
 use super::{Command, Follow, Outcome, Pause, exec, logs};
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, switch, text};
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 
 pub(crate) const COMMAND: Command = Command {
     name: "cp",
@@ -40,7 +40,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             let to = place(cx, args, pod)?;
             let ask = ["test", "-d", path].map(String::from);
             let stream = Stream::open(cx, &to, &ask)?;
-            let what = What::Asks { to: Box::new(to), files, name, path: path.into() };
+            let what = Phase::Probing { to: Box::new(to), files, name, path: path.into() };
             Ok(Outcome::Follow(Box::new(Copying { stream, what })))
         }
         (Some((pod, path)), None) => {
@@ -53,7 +53,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             let advice = format!(
                 " (consider using \"kubectl exec -n {namespace:?} {pod:?} -- tar cf - {path:?} | tar xf -\")"
             );
-            let what = What::Takes { prefix, file: to.clone(), advice };
+            let what = Phase::Downloading { prefix, file: to.clone(), advice };
             Ok(Outcome::Follow(Box::new(Copying { stream, what })))
         }
     }
@@ -86,7 +86,7 @@ fn local(cx: &mut Cx<'_>, path: &str) -> Vec<Member> {
     found
 }
 
-fn place(cx: &mut Cx<'_>, args: &Args, pod: &str) -> Result<To> {
+fn place(cx: &mut Cx<'_>, args: &Args, pod: &str) -> Result<StreamTarget> {
     let pod = match pod.split_once('/') {
         Some((namespace, pod)) => {
             cx.place.namespace = namespace.into();
@@ -99,7 +99,7 @@ fn place(cx: &mut Cx<'_>, args: &Args, pod: &str) -> Result<To> {
     let container = logs::chosen(cx, &pod, args.text("container"), false)
         .map_err(|failure| Failure::status(400, "BadRequest", &failure.message()))?;
     let text = |path: &str| pod.text(path).to_string();
-    Ok(To {
+    Ok(StreamTarget {
         namespace: text("metadata.namespace"),
         pod: text("metadata.name"),
         container,
@@ -110,46 +110,46 @@ fn place(cx: &mut Cx<'_>, args: &Args, pod: &str) -> Result<To> {
 
 /// The current phase of a copy.
 #[derive(Clone, Debug)]
-enum What {
+enum Phase {
     /// Testing whether the remote path is a directory to copy into.
-    Asks { to: Box<To>, files: Vec<Member>, name: String, path: String },
+    Probing { to: Box<StreamTarget>, files: Vec<Member>, name: String, path: String },
     /// Uploading files to the container.
-    Brings,
+    Uploading,
     /// Downloading files: the prefix to strip from their names, the local destination, and the hint
     /// to print at the first symlink.
-    Takes { prefix: String, file: String, advice: String },
+    Downloading { prefix: String, file: String, advice: String },
 }
 
 #[derive(Clone, Debug)]
 struct Copying {
     stream: Stream,
-    what: What,
+    what: Phase,
 }
 
 impl Follow for Copying {
     fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause> {
         let step = self.stream.step(cx);
-        if let What::Asks { to, files, name, path } = &self.what {
+        if let Phase::Probing { to, files, name, path } = &self.what {
             let path = match step {
                 Ok(None) => return Ok(Pause::Events),
                 Ok(Some(0)) => format!("{}/{name}", path.trim_end_matches('/')),
                 // If the container has no `test`, assume that the path is a file.
                 _ => path.trim_end_matches('/').to_string(),
             };
-            self.stream = bring(cx, to, files, &path)?;
-            self.what = What::Brings;
+            self.stream = upload(cx, to, files, &path)?;
+            self.what = Phase::Uploading;
             return Ok(Pause::Events);
         }
         match (step?, &self.what) {
             (None, _) => Ok(Pause::Events),
-            (Some(0), What::Takes { prefix, file, advice }) => {
+            (Some(0), Phase::Downloading { prefix, file, advice }) => {
                 let archive = self.stream.kept.take().unwrap_or_default();
                 unpack(cx, &archive, prefix, file, advice)?;
                 Ok(Pause::Over)
             }
             (Some(0), _) => Ok(Pause::Over),
             (Some(code), _) => {
-                cx.tell(&format!("command terminated with exit code {code}\n"));
+                cx.eprint(&format!("command terminated with exit code {code}\n"));
                 Err(Failure::Code(code))
             }
         }
@@ -165,7 +165,7 @@ impl Follow for Copying {
 }
 
 /// Uploads files to a path in the container.
-fn bring(cx: &mut Cx<'_>, to: &To, files: &[Member], path: &str) -> Result<Stream> {
+fn upload(cx: &mut Cx<'_>, to: &StreamTarget, files: &[Member], path: &str) -> Result<Stream> {
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     let member = |Member { name: rest, node }: &Member| {
         let node = Node { time: cx.now, ..node.clone() };
@@ -180,7 +180,7 @@ fn bring(cx: &mut Cx<'_>, to: &To, files: &[Member], path: &str) -> Result<Strea
     }
     let command: Vec<String> = command.into_iter().map(String::from).collect();
     let input = Input::Text(shell::bytes::text(&archive::pack(&members)));
-    Stream::open(cx, &To { input, ..to.clone() }, &command)
+    Stream::open(cx, &StreamTarget { input, ..to.clone() }, &command)
 }
 
 /// Extracts a downloaded archive to a local path.
@@ -204,7 +204,7 @@ fn unpack(cx: &mut Cx<'_>, archive: &[u8], prefix: &str, to: &str, mut advice: &
             }
             Kind::Link(target) => {
                 let (target, advice) = (target.as_str(), std::mem::take(&mut advice));
-                cx.tell(&format!("warning: skipping symlink: {path:?} -> {target:?}{advice}\n"));
+                cx.eprint(&format!("warning: skipping symlink: {path:?} -> {target:?}{advice}\n"));
             }
             Kind::Dir => cx.server.make_folder(&path),
             Kind::Gone => {}

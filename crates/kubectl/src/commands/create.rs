@@ -17,8 +17,8 @@ use super::{Command, Outcome, apply, get};
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::{JsonExt, object, put};
 use crate::load::{self, DryRun};
-use crate::look::{Look, object, put};
 use crate::resource;
 use crate::text::output::{self, Format};
 
@@ -169,7 +169,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         }
     })?;
     let text = output::changed(&format, &made, &dry_run.note("created"))?;
-    cx.say(&text);
+    cx.print(&text);
     Ok(Outcome::Done)
 }
 
@@ -225,7 +225,7 @@ fn from_files(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let made = apply::create(cx, &loaded.collection(), &whole, manager, dry_run, validation);
         let made = made.and_then(|made| output::changed(&format, &made, &dry_run.note("created")));
         match made {
-            Ok(text) => cx.say(&text),
+            Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure.when("creating", &loaded.source)),
         }
     }

@@ -4,12 +4,12 @@ use api::Json;
 use base::Rng;
 
 use super::create::plain;
-use super::stream::{Attached, Input, To};
+use super::stream::{Attached, Input, StreamTarget};
 use super::{Command, Outcome, exec, logs};
 use crate::cx::{Cx, STRATEGIC};
 use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag, switch, text};
-use crate::look::{Look, object, put, texts};
+use crate::json_ext::{JsonExt, object, put, texts};
 use crate::resource;
 
 pub(crate) const COMMAND: Command = Command {
@@ -63,7 +63,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let chosen = args.text("profile").unwrap_or(PROFILE);
     profile(chosen, false)?;
     if chosen == "legacy" {
-        cx.tell(
+        cx.eprint(
             "--profile=legacy is deprecated and will be removed in the future. It is recommended to \
              explicitly specify a profile, for example \"--profile=general\".\n",
         );
@@ -82,7 +82,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         return Ok(Outcome::Done);
     }
     let tty = args.is("tty") && input == Input::Terminal;
-    let to = To { namespace, pod, container, input, tty };
+    let to = StreamTarget { namespace, pod, container, input, tty };
     Ok(Outcome::Follow(Box::new(Attached::new(to, false, false))))
 }
 
@@ -93,7 +93,7 @@ fn name_of(cx: &mut Cx<'_>, args: &Args) -> String {
     }
     let name = format!("debugger-{}", Rng::new(cx.now.0.unsigned_abs()).suffix(5));
     if !args.is("quiet") {
-        cx.tell(&format!("Defaulting debug container name to {name}.\n"));
+        cx.eprint(&format!("Defaulting debug container name to {name}.\n"));
     }
     name
 }
@@ -177,7 +177,7 @@ fn container(args: &Args, name: &str) -> Json {
 fn in_pod(cx: &mut Cx<'_>, args: &Args, pod: &Json) -> Result<(String, String, String)> {
     let (namespace, name) = (pod.text("metadata.namespace"), pod.text("metadata.name"));
     if let Some(target) = args.text("target") {
-        cx.tell(&format!(
+        cx.eprint(&format!(
             "Targeting container \"{target}\". If you don't see processes from this container it may be \
              because the container runtime doesn't support this feature.\n"
         ));
@@ -229,12 +229,13 @@ fn in_copy(cx: &mut Cx<'_>, args: &Args, pod: Json) -> Result<(String, String, S
                 item.remove(field);
             }
         }
-        let own = item.text("name").to_string();
-        if let Some((_, image)) = images.iter().find(|(name, _)| *name == own || *name == "*") {
+        let item_name = item.text("name").to_string();
+        if let Some((_, image)) = images.iter().find(|(name, _)| *name == item_name || *name == "*")
+        {
             item.set("image", *image);
         }
-        if debugger.as_deref() == Some(own.as_str()) {
-            let mut changed = container(args, &own);
+        if debugger.as_deref() == Some(item_name.as_str()) {
+            let mut changed = container(args, &item_name);
             profiled(cx, args, &mut changed, false)?;
             let changed = changed.fields().iter().filter(|(_, value)| value.as_str() != Some(""));
             changed.for_each(|(key, value)| item.set(key.clone(), value.clone()));
@@ -298,7 +299,7 @@ fn on_node(cx: &mut Cx<'_>, args: &Args, node: &str) -> Result<(String, String, 
     let made = cx.post(&resource::path(&resource::known("pods"), &namespace, ""), &pod)?;
     let name = made.text("metadata.name").to_string();
     if !args.is("quiet") {
-        cx.say(&format!(
+        cx.print(&format!(
             "Creating debugging pod {name} with container {debugger} on node {node}.\n"
         ));
     }

@@ -10,8 +10,8 @@ use super::{Command, Follow, Outcome, Pause, get};
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::{JsonExt, object};
 use crate::load::{self, DryRun};
-use crate::look::{Look, object};
 use crate::resource::{self, Kind};
 
 pub(crate) const COMMAND: Command = Command {
@@ -58,7 +58,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let (doomed, mut failures) = doomed(cx, args)?;
     if doomed.is_empty() && failures.is_empty() {
         if !args.is("ignore-not-found") {
-            cx.say("No resources found\n");
+            cx.print("No resources found\n");
         }
         return Ok(Outcome::Done);
     }
@@ -87,7 +87,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
                     "" => answer.text("details.uid").to_string(),
                     uid => uid.to_string(),
                 };
-                cx.say(&said(&item, is_forced, dry_run, args.text("output") == Some("name")));
+                cx.print(&said(&item, is_forced, dry_run, args.text("output") == Some("name")));
                 waiting.push(item);
             }
             Err(failure) if failure.is_not_found() && ignores_missing(args) => {}
@@ -112,7 +112,7 @@ fn ignores_missing(args: &Args) -> bool {
 }
 
 /// The error for a command that names no objects.
-pub(super) const NOTHING_NAMED: &str = "You must provide one or more resources by argument or filename.\n\
+pub(super) const NO_RESOURCES_GIVEN: &str = "You must provide one or more resources by argument or filename.\n\
     Example resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   \
     '<resource> <name>'\n   '<resource>'";
 
@@ -129,7 +129,7 @@ fn doomed(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<DeleteTarget>, Vec<Failur
         return Ok((doomed.collect(), failures));
     }
     if args.words.is_empty() {
-        return fail(NOTHING_NAMED);
+        return fail(NO_RESOURCES_GIVEN);
     }
     let selects = args.is("all") || args.has("selector") || args.has("field-selector");
     let targets = resource::targets(cx, &args.words)?;
@@ -216,7 +216,7 @@ pub(super) fn deleted(kind: Kind, namespace: &str, name: &str, verb: &str) -> St
     format!("{} \"{name}\" {verb}{place}", kind.word())
 }
 
-const LOOK_AGAIN: Duration = Duration::millis(500);
+const POLL_INTERVAL: Duration = Duration::millis(500);
 
 /// Waits for objects to be deleted, starting from the end of the list.
 #[derive(Clone, Debug)]
@@ -237,7 +237,7 @@ impl Follow for Waiting {
                             item.kind.plural, item.name
                         ));
                     }
-                    return Ok(Pause::Until(cx.now + LOOK_AGAIN));
+                    return Ok(Pause::Until(cx.now + POLL_INTERVAL));
                 }
                 Ok(_) => {}
                 Err(failure) if failure.is_not_found() => {}

@@ -44,10 +44,10 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let events = args.on("show-events", found.len() == 1);
     for (i, (kind, object)) in found.iter().enumerate() {
         if i > 0 {
-            cx.say("\n\n");
+            cx.print("\n\n");
         }
         let text = describe::of(cx, *kind, object, events)?;
-        cx.say(&text);
+        cx.print(&text);
         if cx.out.is_full() {
             break;
         }

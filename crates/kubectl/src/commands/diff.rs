@@ -10,8 +10,8 @@ use super::{Command, Outcome, apply};
 use crate::cx::{APPLY, Cx};
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, switch, text};
+use crate::json_ext::JsonExt;
 use crate::load::{self, Loaded};
-use crate::look::Look;
 use crate::resource;
 use crate::text::output;
 
@@ -66,7 +66,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             continue;
         }
         differs = true;
-        cx.say(&format!(
+        cx.print(&format!(
             "diff -u -N LIVE/{name} MERGED/{name}\n--- LIVE/{name}\n+++ MERGED/{name}\n{text}"
         ));
     }

@@ -8,7 +8,7 @@ use super::{Command, Outcome};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag, switch, text};
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::resource;
 use crate::text::tab::Tabs;
 
@@ -119,7 +119,7 @@ fn resources(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         }
         Some(other) => return fail(format!("--output {other} is not available")),
     };
-    cx.say(&text);
+    cx.print(&text);
     Ok(Outcome::Done)
 }
 
@@ -158,7 +158,7 @@ fn versions(cx: &mut Cx<'_>, _args: &Args) -> Result<Outcome> {
         .collect();
     all.push("v1".into());
     base::sort::naturally(&mut all);
-    cx.say(&(all.join("\n") + "\n"));
+    cx.print(&(all.join("\n") + "\n"));
     Ok(Outcome::Done)
 }
 
@@ -174,7 +174,7 @@ fn info(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         .first()
         .map_or("", |entry| entry.text("serverAddress"));
     let url = format!("https://{address}");
-    cx.say(&format!("Kubernetes control plane is running at {url}\n"));
+    cx.print(&format!("Kubernetes control plane is running at {url}\n"));
     let services = resource::known("services");
     let query = [("labelSelector", "kubernetes.io/cluster-service=true")];
     for service in cx.list(&services, "kube-system", &query)? {
@@ -187,8 +187,10 @@ fn info(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             port => format!(":{port}"),
         };
         let path = resource::path(&services, "kube-system", name);
-        cx.say(&format!("{shown} is running at {url}{path}{port}/proxy\n"));
+        cx.print(&format!("{shown} is running at {url}{path}{port}/proxy\n"));
     }
-    cx.say("\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n");
+    cx.print(
+        "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n",
+    );
     Ok(Outcome::Done)
 }

@@ -10,8 +10,8 @@ use super::{Command, Follow, Outcome, Pause, node};
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::{JsonExt, object};
 use crate::load::DryRun;
-use crate::look::{Look, object};
 use crate::resource;
 
 pub(crate) const COMMAND: Command = Command {
@@ -44,7 +44,7 @@ const ALONE: &str = "cannot delete Pods that declare no controller (use --force 
 
 /// A Pod to evict.
 #[derive(Clone, Debug)]
-struct Leaving {
+struct Eviction {
     namespace: String,
     name: String,
     uid: String,
@@ -63,9 +63,9 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     for name in nodes {
         let pods = match pods(cx, args, &name)? {
             Ok(pods) => pods,
-            Err(whys) => {
-                cx.say(&undrained(&name, &whys));
-                return Err(still_pending(&[(name, whys)]));
+            Err(errors) => {
+                cx.print(&undrained(&name, &errors));
+                return Err(still_pending(&[(name, errors)]));
             }
         };
         queue.push((name, pods));
@@ -74,9 +74,9 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         for (name, pods) in &queue {
             for pod in pods {
                 let note = dry_run.note("");
-                cx.say(&format!("evicting pod {}/{}{note}\n", pod.namespace, pod.name));
+                cx.print(&format!("evicting pod {}/{}{note}\n", pod.namespace, pod.name));
             }
-            cx.say(&format!("node/{name} {}\n", dry_run.note("drained")));
+            cx.print(&format!("node/{name} {}\n", dry_run.note("drained")));
         }
         return Ok(Outcome::Done);
     }
@@ -92,7 +92,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         timeout,
         deadline: None,
         retry_at: None,
-        whys: Vec::new(),
+        errors: Vec::new(),
         pending: Vec::new(),
     })))
 }
@@ -102,7 +102,7 @@ fn pods(
     cx: &mut Cx<'_>,
     args: &Args,
     node: &str,
-) -> Result<std::result::Result<Vec<Leaving>, Vec<String>>> {
+) -> Result<std::result::Result<Vec<Eviction>, Vec<String>>> {
     let field = format!("spec.nodeName={node}");
     let selector = args.text("pod-selector").unwrap_or("");
     let query = [("fieldSelector", field.as_str()), ("labelSelector", selector)];
@@ -129,7 +129,7 @@ fn pods(
         if owner.is_none() && !is_over {
             alone.push(full.clone());
         }
-        leaving.push(Leaving {
+        leaving.push(Eviction {
             namespace: pod.text("metadata.namespace").into(),
             name: pod.text("metadata.name").into(),
             uid: pod.text("metadata.uid").into(),
@@ -137,7 +137,7 @@ fn pods(
         });
     }
     let allows_local = args.is("delete-emptydir-data") || args.is("delete-local-data");
-    let (mut whys, mut warnings) = (Vec::new(), Vec::new());
+    let (mut errors, mut warnings) = (Vec::new(), Vec::new());
     for (list, allowed, why, warning) in [
         (alone, args.is("force"), ALONE, "deleting Pods that declare no controller"),
         (daemons, args.is("ignore-daemonsets"), DAEMONS, "ignoring DaemonSet-managed Pods"),
@@ -150,11 +150,11 @@ fn pods(
         match allowed {
             true if warning.is_empty() => {}
             true => warnings.push(format!("{warning}: {list}")),
-            false => whys.push(format!("{why}: {list}")),
+            false => errors.push(format!("{why}: {list}")),
         }
     }
-    if !whys.is_empty() {
-        return Ok(Err(whys));
+    if !errors.is_empty() {
+        return Ok(Err(errors));
     }
     if !warnings.is_empty() {
         cx.warn(&warnings.join("; "));
@@ -162,13 +162,13 @@ fn pods(
     Ok(Ok(leaving))
 }
 
-const LOOK_AGAIN: Duration = Duration::secs(1);
+const POLL_INTERVAL: Duration = Duration::secs(1);
 const RETRY: Duration = Duration::secs(5);
 
 /// Drains nodes one at a time, starting from the end of the list.
 #[derive(Clone, Debug)]
 struct Draining {
-    queue: Vec<(String, Vec<Leaving>)>,
+    queue: Vec<(String, Vec<Eviction>)>,
     options: Json,
     deletes: bool,
     timeout: Option<Duration>,
@@ -176,7 +176,7 @@ struct Draining {
     deadline: Option<Instant>,
     retry_at: Option<Instant>,
     /// The errors for the current node's remaining Pods.
-    whys: Vec<String>,
+    errors: Vec<String>,
     /// The nodes that couldn't be drained, with their errors.
     pending: Vec<(String, Vec<String>)>,
 }
@@ -191,16 +191,16 @@ impl Follow for Draining {
             let left = self.leave(cx, pods)?;
             if !left.is_empty() {
                 self.queue.push((node, left));
-                return Ok(Pause::Until(cx.now + LOOK_AGAIN));
+                return Ok(Pause::Until(cx.now + POLL_INTERVAL));
             }
             self.deadline = None;
             self.retry_at = None;
-            let whys = std::mem::take(&mut self.whys);
-            if whys.is_empty() {
-                cx.say(&format!("node/{node} drained\n"));
+            let errors = std::mem::take(&mut self.errors);
+            if errors.is_empty() {
+                cx.print(&format!("node/{node} drained\n"));
             } else {
-                cx.say(&undrained(&node, &whys));
-                self.pending.push((node, whys));
+                cx.print(&undrained(&node, &errors));
+                self.pending.push((node, errors));
             }
         }
         if self.pending.is_empty() { Ok(Pause::Over) } else { Err(still_pending(&self.pending)) }
@@ -222,15 +222,15 @@ impl Draining {
     }
 
     /// Checks on evicted Pods and returns the Pods that still exist.
-    fn leave(&mut self, cx: &mut Cx<'_>, pods: Vec<Leaving>) -> Result<Vec<Leaving>> {
+    fn leave(&mut self, cx: &mut Cx<'_>, pods: Vec<Eviction>) -> Result<Vec<Eviction>> {
         let mut left = Vec::new();
         for pod in pods {
             if pod.granted && is_gone(cx, &pod)? {
                 let what = if self.deletes { "deleted" } else { "evicted" };
-                cx.say(&format!("pod/{} {what}\n", pod.name));
+                cx.print(&format!("pod/{} {what}\n", pod.name));
             } else if pod.granted && self.is_late(cx.now) {
                 let late = self.late();
-                self.whys.push(format!(
+                self.errors.push(format!(
                     "error when waiting for pod \"{}\" in namespace \"{}\" to terminate: {late}",
                     pod.name, pod.namespace
                 ));
@@ -243,18 +243,18 @@ impl Draining {
 
     /// Requests the evictions that haven't been accepted yet. Gives up on Pods once the timeout
     /// expires.
-    fn evict(&mut self, cx: &mut Cx<'_>, pods: &mut Vec<Leaving>) -> Result<()> {
+    fn evict(&mut self, cx: &mut Cx<'_>, pods: &mut Vec<Eviction>) -> Result<()> {
         if self.retry_at.is_some_and(|at| cx.now < at) {
             return Ok(());
         }
         self.retry_at = None;
         let is_late = self.is_late(cx.now);
         for pod in pods.iter_mut().filter(|pod| !pod.granted) {
-            cx.say(&format!("evicting pod {}/{}\n", pod.namespace, pod.name));
+            cx.print(&format!("evicting pod {}/{}\n", pod.namespace, pod.name));
             let (name, namespace) = (&pod.name, &pod.namespace);
             if is_late {
                 let late = self.late();
-                self.whys.push(format!(
+                self.errors.push(format!(
                     "error when evicting pods/\"{name}\" -n \"{namespace}\": {late}"
                 ));
                 continue;
@@ -264,7 +264,7 @@ impl Draining {
                 Err(failure) if failure.is_not_found() => pod.granted = true,
                 Err(failure) if failure.is("TooManyRequests") => {
                     self.retry_at = Some(cx.now + RETRY);
-                    cx.say(&format!(
+                    cx.print(&format!(
                         "error when evicting pods/\"{name}\" -n \"{namespace}\" (will retry after 5s): {}\n",
                         failure.message()
                     ));
@@ -283,7 +283,7 @@ impl Draining {
         Ok(())
     }
 
-    fn ask(&self, cx: &mut Cx<'_>, pod: &Leaving) -> Result<Json> {
+    fn ask(&self, cx: &mut Cx<'_>, pod: &Eviction) -> Result<Json> {
         let path = resource::path(&resource::known("pods"), &pod.namespace, &pod.name);
         if self.deletes {
             return cx.delete(&path, &self.options);
@@ -305,8 +305,8 @@ impl Draining {
 }
 
 /// Formats the error for a node that couldn't be drained.
-fn undrained(node: &str, whys: &[String]) -> String {
-    let why = match whys {
+fn undrained(node: &str, errors: &[String]) -> String {
+    let why = match errors {
         [one] => one.clone(),
         many => format!("[{}]", many.join(", ")),
     };
@@ -320,13 +320,13 @@ fn still_pending(pending: &[(String, Vec<String>)]) -> Failure {
         text.push_str(&format!(" {node}\n"));
     }
     match pending {
-        [(_, whys)] => text.push_str(&whys.join("\n")),
+        [(_, errors)] => text.push_str(&errors.join("\n")),
         many => {
             let lines: Vec<String> = many
                 .iter()
-                .map(|(_, whys)| match whys.as_slice() {
+                .map(|(_, errors)| match errors.as_slice() {
                     [one] => one.clone(),
-                    whys => format!("[{}]", whys.join(", ")),
+                    errors => format!("[{}]", errors.join(", ")),
                 })
                 .collect();
             text.push_str(&lines.join("\n"));
@@ -336,7 +336,7 @@ fn still_pending(pending: &[(String, Vec<String>)]) -> Failure {
     Failure::Raw(text)
 }
 
-fn is_gone(cx: &mut Cx<'_>, pod: &Leaving) -> Result<bool> {
+fn is_gone(cx: &mut Cx<'_>, pod: &Eviction) -> Result<bool> {
     match cx.object(&resource::known("pods"), &pod.namespace, &pod.name) {
         Ok(found) => Ok(found.text("metadata.uid") != pod.uid),
         Err(failure) if failure.is_not_found() => Ok(true),

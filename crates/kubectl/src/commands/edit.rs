@@ -23,7 +23,7 @@ const FLAGS: &[Flag] = &[
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if args.words.is_empty() && !args.has_files() {
-        return fail(super::delete::NOTHING_NAMED);
+        return fail(super::delete::NO_RESOURCES_GIVEN);
     }
     let mut texts = Vec::new();
     let mut names = Vec::new();
@@ -36,7 +36,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         names.push(target.kind.named(&name));
     }
     let name = names.join(", ");
-    cx.tell(&format!("{name} is open in the editor. Apply it there to save your changes.\n"));
+    cx.eprint(&format!("{name} is open in the editor. Apply it there to save your changes.\n"));
     // The document isn't a file in the terminal, so it has no name.
     cx.out.edit = Some((String::new(), texts.join("---\n")));
     Ok(Outcome::Done)

@@ -10,7 +10,7 @@ use crate::cx::{Cx, JSON};
 use crate::describe;
 use crate::failure::{Failure, Result};
 use crate::flags::{Args, Flag, switch, text};
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::resource;
 use crate::text::human;
 use crate::text::output::Format;
@@ -77,7 +77,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             true => "No events found.\n".to_string(),
             false => format!("No events found in {namespace} namespace.\n"),
         };
-        cx.say(&text);
+        cx.print(&text);
         return Ok(Outcome::Done);
     }
     let mut text = String::new();
@@ -90,7 +90,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
     let mut tabs = Tabs::get();
     let text = tabs.align(&text);
-    cx.say(&text);
+    cx.print(&text);
     if !args.is("watch") {
         return Ok(Outcome::Done);
     }
@@ -139,7 +139,7 @@ impl Follow for Watching {
         }
         if !text.is_empty() {
             let text = self.tabs.align(&text);
-            cx.say(&text);
+            cx.print(&text);
         }
         Ok(if cx.out.is_full() { Pause::Over } else { Pause::Events })
     }

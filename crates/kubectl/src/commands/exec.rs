@@ -2,13 +2,13 @@
 
 use api::Json;
 
-use super::stream::{Input, Stream, To};
+use super::stream::{Input, Stream, StreamTarget};
 use super::{Command, Follow, Outcome, Pause, logs};
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, switch, text};
+use crate::json_ext::JsonExt;
 use crate::load;
-use crate::look::Look;
 use crate::resource::{self, Target};
 
 pub(crate) const COMMAND: Command = Command {
@@ -72,18 +72,18 @@ fn attach(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     };
     let to = to(cx, args, word, "attach")?;
     if to.tty && to.input == Input::Terminal && !args.is("quiet") {
-        cx.tell("If you don't see a command prompt, try pressing enter.\n");
+        cx.eprint("If you don't see a command prompt, try pressing enter.\n");
     }
     follow(cx, &to, &[])
 }
 
-fn follow(cx: &mut Cx<'_>, to: &To, command: &[String]) -> Result<Outcome> {
+fn follow(cx: &mut Cx<'_>, to: &StreamTarget, command: &[String]) -> Result<Outcome> {
     let stream = Stream::open(cx, to, command)?;
     Ok(Outcome::Follow(Box::new(Running { stream, executes: !command.is_empty() })))
 }
 
 /// Resolves the Pod and container that the command line refers to.
-fn to(cx: &mut Cx<'_>, args: &Args, word: &str, what: &str) -> Result<To> {
+fn to(cx: &mut Cx<'_>, args: &Args, word: &str, what: &str) -> Result<StreamTarget> {
     let pod = pod(cx, word)?;
     let phase = pod.text("status.phase");
     if matches!(phase, "Succeeded" | "Failed") {
@@ -98,12 +98,12 @@ fn to(cx: &mut Cx<'_>, args: &Args, word: &str, what: &str) -> Result<To> {
     let mut tty = args.is("tty");
     if tty && input != Input::Terminal {
         if args.is("stdin") {
-            cx.tell("Unable to use a TTY - input is not a terminal or the right kind of file\n");
+            cx.eprint("Unable to use a TTY - input is not a terminal or the right kind of file\n");
         }
         tty = false;
     }
     let text = |path: &str| pod.text(path).to_string();
-    Ok(To {
+    Ok(StreamTarget {
         namespace: text("metadata.namespace"),
         pod: text("metadata.name"),
         container,
@@ -147,7 +147,7 @@ impl Follow for Running {
             Some(0) => Ok(Pause::Over),
             Some(code) => {
                 if self.executes {
-                    cx.tell(&format!("command terminated with exit code {code}\n"));
+                    cx.eprint(&format!("command terminated with exit code {code}\n"));
                 }
                 Err(Failure::Code(code))
             }

@@ -14,7 +14,7 @@ use crate::custom;
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, switch, text};
-use crate::look::{Look, object};
+use crate::json_ext::{JsonExt, object};
 use crate::resource;
 
 pub(crate) const COMMAND: Command = Command {
@@ -47,8 +47,8 @@ struct Field {
 /// alone.
 fn text_of(schema: &str, name: &str) -> String {
     let rows = || assets::text("fields.txt").lines().filter_map(|line| line.split_once(": "));
-    let own = rows().find(|(of, _)| of.split_once('.') == Some((schema, name)));
-    own.or_else(|| rows().find(|(of, _)| *of == name)).map_or("", |(_, text)| text).into()
+    let specific = rows().find(|(of, _)| of.split_once('.') == Some((schema, name)));
+    specific.or_else(|| rows().find(|(of, _)| *of == name)).map_or("", |(_, text)| text).into()
 }
 
 /// Wraps text to fewer than 80 columns, indented by four spaces.
@@ -102,7 +102,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     for name in parts {
         let found = fields(&ty, last.is_none()).into_iter().find(|field| field.name == name);
         let Some(field) = found else {
-            cx.say(&text);
+            cx.print(&text);
             return fail(format!("field \"{name}\" does not exist"));
         };
         (ty, last, about) = (field.ty, Some(name), field.text);
@@ -118,7 +118,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         list(&all, args.is("recursive"), &mut Vec::new(), &mut text);
     }
     text.push('\n');
-    cx.say(&text);
+    cx.print(&text);
     Ok(Outcome::Done)
 }
 
@@ -153,7 +153,7 @@ fn fields(ty: &Type, is_root: bool) -> Vec<Field> {
         Type::Custom(_) => None,
     };
     let of = schema.map_or("", Schema::name);
-    let own = |name: &str, ty: Ty| Field {
+    let new_field = |name: &str, ty: Ty| Field {
         name: name.into(),
         ty: Type::Own(ty),
         required: false,
@@ -164,7 +164,7 @@ fn fields(ty: &Type, is_root: bool) -> Vec<Field> {
             .map_or(&[][..], |schema| schema.fields)
             .iter()
             .filter(|field| !field.name.is_empty())
-            .map(|field| Field { required: field.required, ..own(field.name, field.ty) })
+            .map(|field| Field { required: field.required, ..new_field(field.name, field.ty) })
             .collect(),
         Type::Custom(schema) => {
             let schema = within(schema);
@@ -180,7 +180,7 @@ fn fields(ty: &Type, is_root: bool) -> Vec<Field> {
         }
     };
     if is_root {
-        let names = ["apiVersion", "kind"].map(|name| own(name, Ty::Str));
+        let names = ["apiVersion", "kind"].map(|name| new_field(name, Ty::Str));
         let missing =
             names.into_iter().filter(|new| !all.iter().any(|field| field.name == new.name));
         let missing: Vec<Field> = missing.collect();
@@ -188,7 +188,7 @@ fn fields(ty: &Type, is_root: bool) -> Vec<Field> {
         if matches!(ty, Type::Custom(_)) {
             all.retain(|field| field.name != "metadata");
             let meta = resource::known("pods").schema.field("metadata").map(|field| field.ty);
-            all.extend(meta.map(|ty| own("metadata", ty)));
+            all.extend(meta.map(|ty| new_field("metadata", ty)));
         }
         base::sort::by(&mut all, |a, b| a.name.cmp(&b.name));
     }

@@ -7,8 +7,8 @@ use super::{Command, Outcome};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::{JsonExt, object, put, scalar, texts};
 use crate::load::DryRun;
-use crate::look::{Look, object, put, scalar, texts};
 use crate::text::output::{self, Format};
 
 pub(crate) const COMMAND: Command = Command {
@@ -54,7 +54,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let made = service(args, target.kind.kind, &current)?;
         let made = submit(cx, args, made, dry_run, "kubectl-expose")?;
         let text = output::changed(&format, &made, &dry_run.note("exposed"))?;
-        cx.say(&text);
+        cx.print(&text);
     }
     Ok(Outcome::Done)
 }

@@ -9,7 +9,7 @@ use crate::cx::Cx;
 use crate::failure::{Result, fail, usage};
 use crate::flags::{Args, Flag, text};
 use crate::home::Port;
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::resource;
 
 pub(crate) const COMMAND: Command = Command {
@@ -53,31 +53,31 @@ fn forward(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         ));
     }
     let to = format!("{}/{}", pod.text("metadata.namespace"), pod.text("metadata.name"));
-    let mut held = Vec::new();
+    let mut bound = Vec::new();
     for text in ports {
         let (local, remote) = text.split_once(':').unwrap_or((text, text));
-        let (own, remote) = numbers(remote, &pod, service.as_ref())?;
+        let (exposed, remote) = numbers(remote, &pod, service.as_ref())?;
         let local = match local {
             // Pick any free port.
             "" | "0" => (30_001..).find(|port| !is_taken(cx, *port)).unwrap_or(0),
             // A port name without a local port uses the same number locally.
-            local if local == text => own,
+            local if local == text => exposed,
             local => parsed("local", local)?,
         };
         if is_taken(cx, local) {
-            release(cx, &held);
+            release(cx, &bound);
             return fail(format!(
                 "unable to listen on port {local}: Listeners failed to create with the following errors: \
                  [unable to create listener: Error listen tcp4 127.0.0.1:{local}: bind: address already in use]"
             ));
         }
-        cx.home.ports.push(Port { number: local, to: Some((to.clone(), remote)), heard: 0 });
-        held.push((local, 0));
+        cx.home.ports.push(Port { number: local, to: Some((to.clone(), remote)), connections: 0 });
+        bound.push((local, 0));
         for address in ["127.0.0.1", "[::1]"] {
-            cx.say(&format!("Forwarding from {address}:{local} -> {remote}\n"));
+            cx.print(&format!("Forwarding from {address}:{local} -> {remote}\n"));
         }
     }
-    Ok(Outcome::Follow(Box::new(Holding { held, pod: Some(to) })))
+    Ok(Outcome::Follow(Box::new(Forwarding { ports: bound, pod: Some(to) })))
 }
 
 /// Resolves a port number or name. Returns that port and the Pod's port, which for a Service is the
@@ -110,10 +110,12 @@ fn numbers(text: &str, pod: &Json, service: Option<&Json>) -> Result<(u16, u16)>
             false => format!("Service {name} does not have a service port {text}"),
         });
     };
-    let own = u16::try_from(port.int("port")).unwrap_or(0);
+    let exposed = u16::try_from(port.int("port")).unwrap_or(0);
     match port.look("targetPort") {
-        Json::Str(name) => Ok((own, named(name)?)),
-        target => Ok((own, target.as_i64().and_then(|port| port.try_into().ok()).unwrap_or(own))),
+        Json::Str(name) => Ok((exposed, named(name)?)),
+        target => {
+            Ok((exposed, target.as_i64().and_then(|port| port.try_into().ok()).unwrap_or(exposed)))
+        }
     }
 }
 
@@ -141,33 +143,34 @@ fn proxy(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if is_taken(cx, port) {
         return fail(format!("listen tcp 127.0.0.1:{port}: bind: address already in use"));
     }
-    cx.home.ports.push(Port { number: port, to: None, heard: 0 });
-    cx.say(&format!("Starting to serve on 127.0.0.1:{port}\n"));
-    Ok(Outcome::Follow(Box::new(Holding { held: vec![(port, 0)], pod: None })))
+    cx.home.ports.push(Port { number: port, to: None, connections: 0 });
+    cx.print(&format!("Starting to serve on 127.0.0.1:{port}\n"));
+    Ok(Outcome::Follow(Box::new(Forwarding { ports: vec![(port, 0)], pod: None })))
 }
 
-fn release(cx: &mut Cx<'_>, held: &[(u16, u32)]) {
-    cx.home.ports.retain(|port| !held.iter().any(|(number, _)| *number == port.number));
+fn release(cx: &mut Cx<'_>, ports: &[(u16, u32)]) {
+    cx.home.ports.retain(|port| !ports.iter().any(|(number, _)| *number == port.number));
 }
 
-const LOOK_AGAIN: Duration = Duration::secs(1);
+const POLL_INTERVAL: Duration = Duration::secs(1);
 
 /// Keeps local ports open until Ctrl-C.
 #[derive(Clone, Debug)]
-struct Holding {
+struct Forwarding {
     /// Each port, with the number of connections already reported.
-    held: Vec<(u16, u32)>,
+    ports: Vec<(u16, u32)>,
     pod: Option<String>,
 }
 
-impl Follow for Holding {
+impl Follow for Forwarding {
     fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause> {
-        for (number, told) in &mut self.held {
+        for (number, told) in &mut self.ports {
             let port = cx.home.ports.iter().find(|port| port.number == *number);
-            let heard = port.filter(|port| port.to.is_some()).map_or(0, |port| port.heard);
-            let new = heard.saturating_sub(*told);
-            *told = heard;
-            cx.say(&format!("Handling connection for {number}\n").repeat(new as usize));
+            let connections =
+                port.filter(|port| port.to.is_some()).map_or(0, |port| port.connections);
+            let new = connections.saturating_sub(*told);
+            *told = connections;
+            cx.print(&format!("Handling connection for {number}\n").repeat(new as usize));
         }
         if let Some((namespace, name)) = self.pod.as_deref().and_then(|pod| pod.split_once('/')) {
             let is_lost = match cx.object(&resource::known("pods"), namespace, name) {
@@ -178,11 +181,11 @@ impl Follow for Holding {
                 return fail("lost connection to pod");
             }
         }
-        Ok(Pause::Until(cx.now + LOOK_AGAIN))
+        Ok(Pause::Until(cx.now + POLL_INTERVAL))
     }
 
     fn close(&mut self, cx: &mut Cx<'_>) {
-        release(cx, &self.held);
+        release(cx, &self.ports);
     }
 
     fn copy(&self) -> Box<dyn Follow> {

@@ -11,7 +11,7 @@ use super::{Command, Follow, Outcome, Pause};
 use crate::cx::{CHUNK, Cx, JSON, OBJECTS_MAX, TABLE, unable};
 use crate::failure::{Failure, Result, usage};
 use crate::flags::{Args, Flag, switch, text};
-use crate::look::{Look, object};
+use crate::json_ext::{JsonExt, object};
 use crate::resource::{self, Kind, Target};
 use crate::text::output::{self, Format};
 use crate::text::sort;
@@ -56,7 +56,7 @@ const HINT: &str = "You must specify the type of resource to get. Use \"kubectl 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if let Some(path) = args.text("raw") {
         let text = cx.raw(path)?;
-        cx.say(&text);
+        cx.print(&text);
         return Ok(Outcome::Done);
     }
     let format = Format::of(args)?;
@@ -64,7 +64,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         return of_files(cx, args, &format);
     }
     if args.words.is_empty() {
-        cx.tell(HINT);
+        cx.eprint(HINT);
         return usage(
             "get",
             "Required resource not specified.\nUse \"kubectl explain <resource>\" for a detailed \
@@ -91,7 +91,7 @@ fn of_files(cx: &mut Cx<'_>, args: &Args, format: &Format) -> Result<Outcome> {
         .collect::<Vec<_>>();
     for failure in &failures {
         let text = failure.text();
-        cx.tell(&text);
+        cx.eprint(&text);
     }
     match format {
         Format::Table { wide } => tables(cx, args, &named, *wide),
@@ -214,12 +214,12 @@ fn tables(cx: &mut Cx<'_>, args: &Args, targets: &[Target], wide: bool) -> Resul
                     }
                 } else if has_rows {
                     if first && printed && many && !printer.is_started() {
-                        cx.say("\n");
+                        cx.print("\n");
                     }
                     first = false;
                     printed = true;
                     let text = printer.print(&table, "");
-                    cx.say(&text);
+                    cx.print(&text);
                 }
                 rows.len() < OBJECTS_MAX
             });
@@ -236,13 +236,13 @@ fn tables(cx: &mut Cx<'_>, args: &Args, targets: &[Target], wide: bool) -> Resul
                 sort::sort(&mut rows, path, |row| row.look("object"))?;
             }
             if printed && many {
-                cx.say("\n");
+                cx.print("\n");
             }
             printed = true;
             let mut table = Json::object();
             table.set("rows", Json::Array(rows));
             let text = printer.print(&table, "");
-            cx.say(&text);
+            cx.print(&text);
         }
     }
     if !printed && failures.is_empty() && !args.is("ignore-not-found") {
@@ -262,7 +262,7 @@ pub(crate) fn say_empty(cx: &mut Cx<'_>, in_namespace: bool) {
     } else {
         "No resources found\n".to_string()
     };
-    cx.tell(&text);
+    cx.eprint(&text);
 }
 
 /// Prints the errors. If there are any, the command exits with code 1.
@@ -272,7 +272,7 @@ pub(crate) fn end(cx: &mut Cx<'_>, failures: Vec<Failure>) -> Result<Outcome> {
     }
     for failure in &failures {
         let text = failure.text();
-        cx.tell(&text);
+        cx.eprint(&text);
     }
     Err(Failure::Code(1))
 }
@@ -345,7 +345,7 @@ pub(crate) fn print(
         }
         Format::Table { .. } => String::new(),
     };
-    cx.say(&text);
+    cx.print(&text);
     Ok(())
 }
 
@@ -377,7 +377,7 @@ fn watch(cx: &mut Cx<'_>, args: &Args, targets: &[Target], format: Format) -> Re
         if follow.format.is_table() {
             if !list.list("rows").is_empty() {
                 let text = follow.printer.print(&list, "ADDED");
-                cx.say(&text);
+                cx.print(&text);
             }
         } else {
             for item in list.list("items") {
@@ -404,7 +404,7 @@ impl Watching {
     fn show(&mut self, cx: &mut Cx<'_>, change: &str, object: &Json) -> Result<()> {
         if self.format.is_table() {
             let text = self.printer.print(object, change);
-            cx.say(&text);
+            cx.print(&text);
             return Ok(());
         }
         let mut object = object.clone();
@@ -419,7 +419,7 @@ impl Watching {
                 text
             }
         };
-        cx.say(&text);
+        cx.print(&text);
         Ok(())
     }
 }

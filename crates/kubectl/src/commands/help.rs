@@ -6,7 +6,7 @@ use super::{COMMANDS, Command, Outcome};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag, GLOBAL, Takes, switch, text};
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::text::output::document;
 use crate::text::tab::Tabs;
 
@@ -38,7 +38,7 @@ fn help(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 
 /// Prints the terminal's `help`.
 pub(crate) fn terminal(cx: &mut Cx<'_>) -> Result<Outcome> {
-    cx.say(
+    cx.print(
         "This terminal is connected to the simulated cluster. You can run:\n\n\
          \x20 kubectl COMMAND   manage the cluster (alias: `k`)\n\
          \x20 curl URL          send an HTTP request from outside the cluster, or from a Pod for cluster-internal hosts\n\
@@ -56,7 +56,7 @@ pub(crate) fn overview(cx: &mut Cx<'_>) -> Result<Outcome> {
     }
     text.push_str("\nUse \"kubectl COMMAND --help\" for more information about a given command.\n");
     let text = Tabs::describe().align(&text);
-    cx.say(&text);
+    cx.print(&text);
     Ok(Outcome::Done)
 }
 
@@ -72,7 +72,7 @@ pub(crate) fn of(cx: &mut Cx<'_>, command: &Command) -> Result<Outcome> {
             flags.iter().for_each(|flag| line(flag, &mut text));
         }
     }
-    cx.say(&text);
+    cx.print(&text);
     Ok(Outcome::Done)
 }
 
@@ -112,14 +112,14 @@ const CLIENT: &str = "v1.36.2";
 const KUSTOMIZE: &str = "v5.8.1";
 
 fn version(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let client = crate::look::object([
+    let client = crate::json_ext::object([
         ("gitVersion", CLIENT.into()),
         ("major", "1".into()),
         ("minor", "36".into()),
     ]);
     let server = if args.is("client") { None } else { Some(cx.get("/version")?) };
     if let Some(format) = args.text("output") {
-        let mut whole = crate::look::object([
+        let mut whole = crate::json_ext::object([
             ("clientVersion", client),
             ("kustomizeVersion", KUSTOMIZE.into()),
         ]);
@@ -131,12 +131,12 @@ fn version(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             "json" => document(&whole, false),
             _ => return fail("--output must be 'yaml' or 'json'"),
         };
-        cx.say(&text);
+        cx.print(&text);
         return Ok(Outcome::Done);
     }
-    cx.say(&format!("Client Version: {CLIENT}\nKustomize Version: {KUSTOMIZE}\n"));
+    cx.print(&format!("Client Version: {CLIENT}\nKustomize Version: {KUSTOMIZE}\n"));
     if let Some(server) = server {
-        cx.say(&format!("Server Version: {}\n", server.text("gitVersion")));
+        cx.print(&format!("Server Version: {}\n", server.text("gitVersion")));
     }
     Ok(Outcome::Done)
 }

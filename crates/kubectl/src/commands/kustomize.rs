@@ -22,6 +22,6 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         [.., folder] => folder,
     };
     let texts: Vec<String> = kustomize::build(cx, folder)?.iter().map(manifest::to_yaml).collect();
-    cx.say(&texts.join("---\n"));
+    cx.print(&texts.join("---\n"));
     Ok(Outcome::Done)
 }

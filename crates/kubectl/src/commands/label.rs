@@ -2,13 +2,13 @@
 
 use api::Json;
 
-use super::held::{Held, held};
+use super::selected::{Selected, selected};
 use super::{Command, Outcome, get};
 use crate::cx::{Cx, MERGE};
 use crate::failure::{Failure, Result, fail, usage};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::{JsonExt, object};
 use crate::load::DryRun;
-use crate::look::{Look, object};
 use crate::resource;
 use crate::text::output::{self, Format};
 
@@ -45,7 +45,7 @@ const FLAGS: &[Flag] = &[
 ];
 
 /// The terms in which `label` and `annotate` differ.
-struct Words {
+struct Wording {
     command: &'static str,
     /// The singular noun for messages, such as `label`.
     one: &'static str,
@@ -57,7 +57,7 @@ struct Words {
     manager: &'static str,
 }
 
-static WORDS_OF_LABEL: Words = Words {
+static WORDS_OF_LABEL: Wording = Wording {
     command: "label",
     one: "label",
     field: "labels",
@@ -67,7 +67,7 @@ static WORDS_OF_LABEL: Words = Words {
     manager: "kubectl-label",
 };
 
-static WORDS_OF_ANNOTATE: Words = Words {
+static WORDS_OF_ANNOTATE: Wording = Wording {
     command: "annotate",
     one: "annotation",
     field: "annotations",
@@ -77,7 +77,7 @@ static WORDS_OF_ANNOTATE: Words = Words {
     manager: "kubectl-annotate",
 };
 
-fn run(cx: &mut Cx<'_>, args: &Args, words: &Words) -> Result<Outcome> {
+fn run(cx: &mut Cx<'_>, args: &Args, words: &Wording) -> Result<Outcome> {
     let is_change = |word: &&String| word.contains('=') || word.ends_with('-');
     let at = args.words.iter().position(|word| is_change(&word)).unwrap_or(args.words.len());
     let (named, changes) = args.words.split_at(at);
@@ -94,12 +94,12 @@ fn run(cx: &mut Cx<'_>, args: &Args, words: &Words) -> Result<Outcome> {
     }
     let format = Format::of(args)?;
     let dry_run = DryRun::of(args)?;
-    let (all, mut failures) = held(cx, &args.with_words(named.to_vec()))?;
+    let (all, mut failures) = selected(cx, &args.with_words(named.to_vec()))?;
     if all.is_empty() && failures.is_empty() {
-        cx.say("No resources found\n");
+        cx.print("No resources found\n");
     }
-    for held in all {
-        match one(cx, args, held, changes, words, &format, dry_run) {
+    for selected in all {
+        match one(cx, args, selected, changes, words, &format, dry_run) {
             Ok(()) => {}
             Err(failure) => failures.push(failure),
         }
@@ -110,17 +110,17 @@ fn run(cx: &mut Cx<'_>, args: &Args, words: &Words) -> Result<Outcome> {
 fn one(
     cx: &mut Cx<'_>,
     args: &Args,
-    held: Held,
+    selected: Selected,
     changes: &[String],
-    words: &Words,
+    words: &Wording,
     format: &Format,
     dry_run: DryRun,
 ) -> Result<()> {
-    let Held { path, object: current, .. } = held;
+    let Selected { path, object: current, .. } = selected;
     let now = current.look("metadata").look(words.field).clone();
     if args.is("list") {
         for (key, value) in now.fields() {
-            cx.say(&format!("{key}={}\n", value.as_str().unwrap_or("")));
+            cx.print(&format!("{key}={}\n", value.as_str().unwrap_or("")));
         }
         return Ok(());
     }
@@ -143,7 +143,7 @@ fn one(
             None => {
                 let key = change.trim_end_matches('-');
                 if now.get(key).is_none() {
-                    cx.say(&format!("{} \"{key}\" not found.\n", words.one));
+                    cx.print(&format!("{} \"{key}\" not found.\n", words.one));
                     continue;
                 }
                 patch.set(key, Json::Null);
@@ -176,6 +176,6 @@ fn one(
         cx.patch(&resource::with_query(&path, &query), MERGE, &body)?
     };
     let text = output::changed(format, &changed, &dry_run.note(what))?;
-    cx.say(&text);
+    cx.print(&text);
     Ok(())
 }

@@ -11,7 +11,7 @@ use super::{Command, Follow, Outcome, Pause};
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail, usage};
 use crate::flags::{Args, Flag, switch, text};
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::resource::{self, Target};
 
 pub(crate) const COMMAND: Command = Command {
@@ -87,13 +87,13 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let path = stream.path(&options, &options.since_time, options.timestamps, tail);
         let text = match cx.raw(&path) {
             Err(failure) if args.is("ignore-errors") => {
-                cx.tell(&failure.text());
+                cx.eprint(&failure.text());
                 continue;
             }
             text => text?,
         };
         let text = prefixed(&text, &stream.prefix(&options));
-        cx.say(&text);
+        cx.print(&text);
     }
     Ok(Outcome::Done)
 }
@@ -127,7 +127,7 @@ fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Json>> {
     if let Some(selector) = args.text("selector") {
         let pods = cx.list(&kind, &namespace, &[("labelSelector", selector)])?;
         if pods.is_empty() {
-            cx.tell(&format!("No resources found in {namespace} namespace.\n"));
+            cx.eprint(&format!("No resources found in {namespace} namespace.\n"));
         }
         return Ok(pods);
     }
@@ -160,7 +160,7 @@ fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Json>> {
     }
     if pods.len() > 1 && !all {
         let first = pods[0].text("metadata.name").to_string();
-        cx.tell(&format!("Found {} pods, using pod/{first}\n", pods.len()));
+        cx.eprint(&format!("Found {} pods, using pod/{first}\n", pods.len()));
         pods.truncate(1);
     }
     Ok(pods)
@@ -253,7 +253,7 @@ pub(crate) fn chosen(
     let is_annotated = pod.look("metadata.annotations").get(DEFAULT_CONTAINER).is_some();
     if all.len() > 1 && !is_annotated && !quiet {
         let list: Vec<String> = all.into_iter().map(|(_, shown)| shown).collect();
-        cx.tell(&format!("Defaulted container \"{chosen}\" out of: {}\n", list.join(", ")));
+        cx.eprint(&format!("Defaulted container \"{chosen}\" out of: {}\n", list.join(", ")));
     }
     Ok(chosen)
 }
@@ -381,7 +381,7 @@ fn prefixed(text: &str, prefix: &str) -> String {
     text.split_inclusive('\n').map(|line| format!("{prefix}{line}")).collect()
 }
 
-const LOOK_AGAIN: Duration = Duration::millis(500);
+const POLL_INTERVAL: Duration = Duration::millis(500);
 
 /// A running `kubectl logs -f`.
 #[derive(Clone, Debug)]
@@ -399,7 +399,7 @@ impl Follow for Following {
             }
             let runs = stream.runs(cx);
             match stream.more(cx, &self.options, self.is_first) {
-                Ok(text) => cx.say(&text),
+                Ok(text) => cx.print(&text),
                 Err(failure) if self.is_first => return Err(failure),
                 Err(_) => stream.is_over = true,
             }
@@ -409,7 +409,7 @@ impl Follow for Following {
         if self.streams.iter().all(|stream| stream.is_over) || cx.out.is_full() {
             return Ok(Pause::Over);
         }
-        Ok(Pause::Until(cx.now + LOOK_AGAIN))
+        Ok(Pause::Until(cx.now + POLL_INTERVAL))
     }
 
     fn copy(&self) -> Box<dyn Follow> {

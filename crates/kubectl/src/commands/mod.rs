@@ -20,7 +20,6 @@ mod explain;
 mod expose;
 mod forward;
 mod get;
-mod held;
 mod help;
 mod kustomize;
 mod label;
@@ -34,6 +33,7 @@ mod replace;
 mod rollout;
 mod run;
 mod scale;
+mod selected;
 mod set;
 mod stream;
 mod taint;
@@ -46,10 +46,10 @@ use std::fmt::Debug;
 
 use base::{Instant, Str};
 
-use crate::cx::{Cx, Place};
+use crate::cx::{Cx, Scope};
 use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag};
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::session::Call;
 pub(crate) use create::config::encoded;
 pub(crate) use network::reason;
@@ -149,7 +149,7 @@ pub(crate) const COMMANDS: &[&Command] = &[
 ];
 
 /// Unsupported subcommands, each with the reason.
-const REFUSED: &[(&str, &str)] = &[("kuberc", "kuberc files are not supported")];
+const UNSUPPORTED: &[(&str, &str)] = &[("kuberc", "kuberc files are not supported")];
 
 /// Runs a command.
 pub(crate) fn run(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome> {
@@ -159,7 +159,7 @@ pub(crate) fn run(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome> {
         "curl" | "wget" => network::curl(cx, first, words, call.stdin.as_deref()),
         "yq" => yq::run(cx, words, call.stdin.as_deref()),
         "clear" | "cls" => {
-            cx.out.begin_anew();
+            cx.out.reset();
             Ok(Outcome::Done)
         }
         "help" => help::terminal(cx),
@@ -181,7 +181,7 @@ pub fn answers(name: &str) -> bool {
 }
 
 /// Returns whether a program is unavailable in the terminal but has a hint.
-pub(crate) fn is_elsewhere(name: &str) -> bool {
+pub(crate) fn is_unavailable(name: &str) -> bool {
     other::knows(name)
 }
 
@@ -216,7 +216,7 @@ fn kubectl(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
     if name == "plugin" {
         return fail("unable to find any kubectl plugins in your PATH");
     }
-    if let Some((_, why)) = REFUSED.iter().find(|(refused, _)| *refused == name) {
+    if let Some((_, why)) = UNSUPPORTED.iter().find(|(refused, _)| *refused == name) {
         return fail(format!("kubectl {name} is not available in this terminal: {why}"));
     }
     let Some(command) = find(name) else {
@@ -231,14 +231,14 @@ fn kubectl(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
     let names_user = matches!(name, "create" | "set" | "config");
     cx.place = place(cx, &args, !names_user)?;
     if args.is("record") {
-        cx.tell("Flag --record has been deprecated, --record will be removed in the future\n");
+        cx.eprint("Flag --record has been deprecated, --record will be removed in the future\n");
         cx.place.cause = Some(args.line());
     }
     (command.run)(cx, &args)
 }
 
 /// Determines a command's namespace and identity from its flags, falling back to the kubeconfig.
-fn place(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<Place> {
+fn place(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<Scope> {
     let name = args.text("context").unwrap_or(cx.home.context());
     let context = cx.home.named("contexts", name);
     if context.is_none() && args.has("context") {
@@ -263,7 +263,7 @@ fn place(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<Place> {
     ] {
         who.extend(args.all(flag).into_iter().map(|value| (header.into(), value.into())));
     }
-    Ok(Place { namespace, who, cause: None, level: args.int("v")?.unwrap_or(0) })
+    Ok(Scope { namespace, who, cause: None, level: args.int("v")?.unwrap_or(0) })
 }
 
 /// Returns the index of the subcommand, skipping global flags.

@@ -12,7 +12,7 @@ use shell::urls::{REDIRECTS_MAX, redirected, written};
 use super::{Outcome, encoded};
 use crate::cx::Cx;
 use crate::failure::{Failure, Result};
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::resource;
 use crate::server::{Question, Reply, Trust};
 
@@ -21,7 +21,7 @@ const URLS_MAX: usize = 1_000;
 
 /// The parsed options of `curl` or `wget`.
 #[derive(Default)]
-struct Wish {
+struct Options {
     question: Question,
     /// The URL arguments, before globbing.
     targets: Vec<String>,
@@ -29,7 +29,7 @@ struct Wish {
     /// The last host for which the notice about retrying from a Pod was printed.
     told: String,
     silent: bool,
-    /// Whether to print errors despite `silent`.
+    /// Whether to print errors despite `-s`.
     errors: bool,
     fail: bool,
     /// Whether to print the response headers.
@@ -55,8 +55,8 @@ const CURL: &str = "-m --max-time -o --output -H --header -X --request -d --data
 const WGET: &str = "-O --output-document -T --timeout --tries -t --header --post-data -o -U -P \
     --ca-certificate";
 
-fn read(name: &str, words: &[String]) -> Wish {
-    let mut wish = Wish { follows: name == "wget", ..Wish::default() };
+fn read(name: &str, words: &[String]) -> Options {
+    let mut options = Options { follows: name == "wget", ..Options::default() };
     let takes = |flag: &str| {
         (if name == "wget" { WGET } else { CURL }).split_whitespace().any(|f| f == flag)
     };
@@ -64,8 +64,8 @@ fn read(name: &str, words: &[String]) -> Wish {
     let mut quiet_file = name == "wget";
     while let Some(word) = words.next() {
         if !word.starts_with('-') || word.len() == 1 {
-            wish.question.url = word.clone();
-            wish.targets.push(word.clone());
+            options.question.url = word.clone();
+            options.targets.push(word.clone());
             continue;
         }
         let (flag, joined) = match word.split_once('=') {
@@ -87,47 +87,47 @@ fn read(name: &str, words: &[String]) -> Wish {
             }
             let is_taken = takes(letter);
             match (name, letter.as_str()) {
-                (_, "-s" | "--silent" | "-q" | "--quiet") => wish.silent = true,
-                (_, "-S" | "--show-error" | "--server-response") => wish.errors = true,
-                (_, "-g" | "--globoff") => wish.literal = true,
-                (_, "-f" | "--fail") => wish.fail = true,
-                (_, "-i" | "--include") => wish.head = true,
-                (_, "-D" | "--dump-header") => wish.dumps = value == "-",
-                (_, "-v" | "--verbose") => wish.verbose = true,
-                (_, "-L" | "--location") => wish.follows = true,
+                (_, "-s" | "--silent" | "-q" | "--quiet") => options.silent = true,
+                (_, "-S" | "--show-error" | "--server-response") => options.errors = true,
+                (_, "-g" | "--globoff") => options.literal = true,
+                (_, "-f" | "--fail") => options.fail = true,
+                (_, "-i" | "--include") => options.head = true,
+                (_, "-D" | "--dump-header") => options.dumps = value == "-",
+                (_, "-v" | "--verbose") => options.verbose = true,
+                (_, "-L" | "--location") => options.follows = true,
                 ("curl", "-u" | "--user") => {
                     let basic = format!("Basic {}", encoded(&value).as_str().unwrap_or(""));
-                    wish.question.headers.push(("Authorization".into(), basic.into()));
+                    options.question.headers.push(("Authorization".into(), basic.into()));
                 }
                 (_, "-A" | "-U" | "--user-agent") => {
-                    wish.question.headers.push(("User-Agent".into(), value.into()));
+                    options.question.headers.push(("User-Agent".into(), value.into()));
                 }
                 (_, "-b" | "--cookie") => {
-                    wish.question.headers.push(("Cookie".into(), value.into()))
+                    options.question.headers.push(("Cookie".into(), value.into()))
                 }
-                (_, "-I" | "--head") => (wish.head, wish.only_head) = (true, true),
+                (_, "-I" | "--head") => (options.head, options.only_head) = (true, true),
                 (_, "-o" | "-O" | "--output" | "--output-document") => {
                     quiet_file = false;
-                    wish.file = Some(value).filter(|file| file != "-");
+                    options.file = Some(value).filter(|file| file != "-");
                 }
-                (_, "-w" | "--write-out") => wish.format = shell::tools::unescape(&value),
-                (_, "--resolve") => wish.resolve.push(value),
+                (_, "-w" | "--write-out") => options.format = shell::tools::unescape(&value),
+                (_, "--resolve") => options.resolve.push(value),
                 (_, "-k" | "--insecure" | "--no-check-certificate") => {
-                    wish.question.trust = Trust::Anybody;
+                    options.question.trust = Trust::Anybody;
                 }
-                (_, "--cacert" | "--ca-certificate") => wish.question.trust = Trust::Given,
-                (_, "-X" | "--request") => wish.question.method = value,
+                (_, "--cacert" | "--ca-certificate") => options.question.trust = Trust::Given,
+                (_, "-X" | "--request") => options.question.method = value,
                 (
                     _,
                     "-d" | "--data" | "--data-raw" | "--data-binary" | "--json" | "--post-data",
                 ) => {
-                    wish.data.push((letter.clone(), value));
+                    options.data.push((letter.clone(), value));
                 }
                 (_, "-H" | "--header") => {
                     let header = value
                         .split_once(':')
                         .map(|(name, value)| (Str::from(name.trim()), value.trim().into()));
-                    wish.question.headers.extend(header);
+                    options.question.headers.extend(header);
                 }
                 _ => {}
             }
@@ -137,26 +137,26 @@ fn read(name: &str, words: &[String]) -> Wish {
         }
     }
     if quiet_file {
-        let url = wish
+        let url = options
             .question
             .url
             .split_once("://")
-            .map_or(wish.question.url.as_str(), |(_, rest)| rest);
+            .map_or(options.question.url.as_str(), |(_, rest)| rest);
         let name =
             url.split_once('/').map_or("", |(_, path)| path).rsplit('/').next().unwrap_or("");
-        wish.file = Some(if name.is_empty() { "index.html" } else { name }.into());
+        options.file = Some(if name.is_empty() { "index.html" } else { name }.into());
     }
-    if wish.question.method.is_empty() {
-        let method = if wish.only_head {
+    if options.question.method.is_empty() {
+        let method = if options.only_head {
             "HEAD"
-        } else if wish.data.is_empty() {
+        } else if options.data.is_empty() {
             "GET"
         } else {
             "POST"
         };
-        wish.question.method = method.into();
+        options.question.method = method.into();
     }
-    wish
+    options
 }
 
 fn has_type(headers: &[(Str, Str)]) -> bool {
@@ -201,24 +201,24 @@ pub(super) fn curl(
     words: &[String],
     input: Option<&str>,
 ) -> Result<Outcome> {
-    let mut wish = read(name, words);
-    wish.question.body = match body(cx, &wish.data, input) {
+    let mut options = read(name, words);
+    options.question.body = match body(cx, &options.data, input) {
         Ok(body) => body,
         Err(flag) => {
-            cx.tell(&format!("{name}: option {flag}: error encountered when reading a file\n"));
+            cx.eprint(&format!("{name}: option {flag}: error encountered when reading a file\n"));
             return Err(Failure::Code(26));
         }
     };
-    if !wish.data.is_empty() && !has_type(&wish.question.headers) {
-        let json = wish.data.iter().any(|(flag, _)| flag == "--json");
+    if !options.data.is_empty() && !has_type(&options.question.headers) {
+        let json = options.data.iter().any(|(flag, _)| flag == "--json");
         let kind = if json { "application/json" } else { "application/x-www-form-urlencoded" };
-        wish.question.headers.push(("Content-Type".into(), kind.into()));
+        options.question.headers.push(("Content-Type".into(), kind.into()));
     }
-    if wish.question.url.is_empty() {
+    if options.question.url.is_empty() {
         return Err(Failure::Raw(format!("{name}: try '{name} URL'\n")));
     }
-    let mut urls = std::mem::take(&mut wish.targets);
-    if name == "curl" && !wish.literal {
+    let mut urls = std::mem::take(&mut options.targets);
+    if name == "curl" && !options.literal {
         let all = urls.iter().flat_map(|word| (0..).map_while(|n| shell::urls::nth(word, n)));
         urls = all.take(URLS_MAX + 1).collect();
     }
@@ -229,29 +229,29 @@ pub(super) fn curl(
     // A failed URL doesn't stop the remaining ones.
     let mut last = Ok(Outcome::Done);
     for url in urls {
-        last = fetch(cx, name, &mut wish, url);
+        last = fetch(cx, name, &mut options, url);
     }
     last
 }
 
 /// Requests one URL and prints the response.
-fn fetch(cx: &mut Cx<'_>, name: &str, wish: &mut Wish, url: String) -> Result<Outcome> {
+fn fetch(cx: &mut Cx<'_>, name: &str, options: &mut Options, url: String) -> Result<Outcome> {
     let mut url = if url.contains("://") { url } else { format!("http://{url}") };
-    let (mut asks, mut text, mut redirects) = (wish.question.clone(), String::new(), 0);
+    let (mut asks, mut text, mut redirects) = (options.question.clone(), String::new(), 0);
     let (reply, leads_to) = loop {
-        let reply = one(cx, name, wish, Question { url: url.clone(), ..asks.clone() })?;
-        if wish.dumps {
-            cx.say(&head(&reply));
+        let reply = one(cx, name, options, Question { url: url.clone(), ..asks.clone() })?;
+        if options.dumps {
+            cx.print(&head(&reply));
         }
-        if wish.head {
+        if options.head {
             text += &head(&reply);
         }
         match redirected(&url, reply.status, &reply.headers) {
-            Some(_) if wish.follows && redirects == REDIRECTS_MAX => {
-                cx.tell(&format!("{name}: (47) Maximum ({REDIRECTS_MAX}) redirects followed\n"));
+            Some(_) if options.follows && redirects == REDIRECTS_MAX => {
+                cx.eprint(&format!("{name}: (47) Maximum ({REDIRECTS_MAX}) redirects followed\n"));
                 return Err(Failure::Code(47));
             }
-            Some(next) if wish.follows => {
+            Some(next) if options.follows => {
                 if reply.status < 307 && asks.method == "POST" {
                     (asks.method, asks.body) = ("GET".into(), String::new());
                 }
@@ -264,26 +264,26 @@ fn fetch(cx: &mut Cx<'_>, name: &str, wish: &mut Wish, url: String) -> Result<Ou
             leads_to => break (reply, leads_to),
         }
     };
-    if wish.fail && reply.status >= 400 {
-        cx.tell(&format!("curl: (22) The requested URL returned error: {}\n", reply.status));
+    if options.fail && reply.status >= 400 {
+        cx.eprint(&format!("curl: (22) The requested URL returned error: {}\n", reply.status));
         return Err(Failure::Code(22));
     }
-    if !wish.only_head {
+    if !options.only_head {
         text += &reply.body;
     }
-    match &wish.file {
+    match &options.file {
         Some(file) if file == "/dev/null" => {}
         Some(file) => {
             if let Err(why) = cx.server.write(file, &text) {
                 return Err(Failure::Raw(format!("{name}: {file}: {why}\n")));
             }
-            if name == "wget" && !wish.silent {
-                cx.tell(&format!("'{file}' saved\n"));
+            if name == "wget" && !options.silent {
+                cx.eprint(&format!("'{file}' saved\n"));
             }
         }
-        None => cx.say(&text),
+        None => cx.print(&text),
     }
-    cx.say(&written(&wish.format, |name| match name {
+    cx.print(&written(&options.format, |name| match name {
         "http_code" | "response_code" => Some(format!("{:03}", reply.status)),
         "size_download" => Some(reply.body.len().to_string()),
         "num_redirects" => Some(redirects.to_string()),
@@ -291,32 +291,43 @@ fn fetch(cx: &mut Cx<'_>, name: &str, wish: &mut Wish, url: String) -> Result<Ou
         "redirect_url" => leads_to.clone(),
         _ => name.starts_with("time_").then(|| format!("{:.6}", reply.took.as_secs_f64())),
     }));
-    if wish.file.is_none() && wish.format.is_empty() && !text.is_empty() && !text.ends_with('\n') {
-        cx.say("\n");
+    if options.file.is_none()
+        && options.format.is_empty()
+        && !text.is_empty()
+        && !text.ends_with('\n')
+    {
+        cx.print("\n");
     }
     Ok(Outcome::Done)
 }
 
 /// Sends one request and reports any error.
-fn one(cx: &mut Cx<'_>, name: &str, wish: &mut Wish, mut question: Question) -> Result<Reply> {
-    wish.resolve.iter().for_each(|given| resolve(&mut question, given));
-    let reply = ask(cx, &question, &mut wish.told);
+fn one(
+    cx: &mut Cx<'_>,
+    name: &str,
+    options: &mut Options,
+    mut question: Question,
+) -> Result<Reply> {
+    options.resolve.iter().for_each(|given| resolve(&mut question, given));
+    let reply = ask(cx, &question, &mut options.told);
     if let Some((code, why)) = reply.error {
-        if !wish.silent || wish.errors {
-            cx.tell(&format!("{name}: ({code}) {why}\n"));
+        if !options.silent || options.errors {
+            cx.eprint(&format!("{name}: ({code}) {why}\n"));
         }
         if name == "curl" {
-            cx.say(&written(&wish.format, |name| name.ends_with("_code").then(|| "000".into())));
+            cx.print(&written(&options.format, |name| {
+                name.ends_with("_code").then(|| "000".into())
+            }));
         }
         return Err(Failure::Code(code));
     }
-    if wish.verbose {
+    if options.verbose {
         let rest = question.url.split_once("://").map_or("", |(_, rest)| rest);
         let (host, path) = rest.split_once('/').unwrap_or((rest, ""));
         let given = question.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("host"));
         let (method, host) = (&question.method, given.map_or(host, |(_, host)| host));
-        cx.tell(&format!("{}> {method} /{path} HTTP/1.1\n> Host: {host}\n>\n", reply.greeting));
-        head(&reply).lines().for_each(|line| cx.tell(&format!("< {line}\n")));
+        cx.eprint(&format!("{}> {method} /{path} HTTP/1.1\n> Host: {host}\n>\n", reply.greeting));
+        head(&reply).lines().for_each(|line| cx.eprint(&format!("< {line}\n")));
     }
     Ok(reply)
 }
@@ -336,15 +347,15 @@ fn resolve(question: &mut Question, given: &str) {
     let Some((scheme, rest)) = question.url.split_once("://") else { return };
     let (authority, path) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
     let usual = if scheme == "https" { "443" } else { "80" };
-    let (host, own) = authority.split_once(':').unwrap_or((authority, usual));
-    if host != name || port != own && port != "*" {
+    let (host, url_port) = authority.split_once(':').unwrap_or((authority, usual));
+    if host != name || port != url_port && port != "*" {
         return;
     }
     if !question.headers.iter().any(|(name, _)| name.eq_ignore_ascii_case("host")) {
         question.headers.push(("Host".into(), authority.into()));
     }
     question.server_name = name.into();
-    question.url = format!("{scheme}://{address}:{own}{path}");
+    question.url = format!("{scheme}://{address}:{url_port}{path}");
 }
 
 /// Sends a request through a forwarded port, from outside the cluster, or failing that from a Pod.
@@ -354,15 +365,15 @@ fn ask(cx: &mut Cx<'_>, question: &Question, told: &mut String) -> Reply {
     let (host, port) = authority.rsplit_once(':').unwrap_or((authority, ""));
     if matches!(host, "localhost" | "127.0.0.1" | "[::1]") {
         let number = port.parse().unwrap_or(if scheme == "https" { 443 } else { 80 });
-        let held = cx.home.ports.iter_mut().find(|port| port.number == number);
-        let Some(held) = held else {
+        let forwarded = cx.home.ports.iter_mut().find(|port| port.number == number);
+        let Some(forwarded) = forwarded else {
             let why = format!(
                 "Failed to connect to {host} port {number} after 0 ms: Could not connect to server"
             );
             return Reply { error: Some((7, why)), ..Reply::default() };
         };
-        held.heard += 1;
-        return match held.to.clone() {
+        forwarded.connections += 1;
+        return match forwarded.to.clone() {
             Some((pod, port)) => {
                 let url = format!("{scheme}://localhost:{port}{path}");
                 cx.server.curl(&pod, &Question { url, ..question.clone() })
@@ -377,10 +388,10 @@ fn ask(cx: &mut Cx<'_>, question: &Question, told: &mut String) -> Reply {
     }
     // Nodes are reachable from outside, so a failure to reach one is final.
     let nodes = cx.list(&resource::known("nodes"), "", &[]).unwrap_or_default();
-    let own = |node: &api::Json| {
+    let is_target = |node: &api::Json| {
         node.list("status.addresses").iter().any(|address| address.text("address") == host)
     };
-    if nodes.iter().any(own) {
+    if nodes.iter().any(is_target) {
         return outside;
     }
     let namespace = cx.place.namespace.clone();
@@ -397,7 +408,7 @@ fn ask(cx: &mut Cx<'_>, question: &Question, told: &mut String) -> Reply {
         return outside;
     }
     if std::mem::replace(told, host.into()) != host {
-        cx.tell(&format!(
+        cx.eprint(&format!(
             "# {host} is only reachable inside the cluster; sent the request from pod/{pod}\n"
         ));
     }
@@ -412,7 +423,7 @@ fn through_proxy(cx: &mut Cx<'_>, question: &Question, path: &str) -> Reply {
         ("user-agent", "curl/8.14.1"),
     ];
     for (name, value) in &question.headers {
-        headers.retain(|(own, _)| !own.eq_ignore_ascii_case(name));
+        headers.retain(|(existing, _)| !existing.eq_ignore_ascii_case(name));
         headers.push((name, value));
     }
     let response = cx.server.http(&question.method, path, &headers, question.body.as_bytes());
@@ -451,19 +462,21 @@ mod tests {
 
     fn check(line: &str, want: &str) {
         let words: Vec<String> = line.split(' ').map(String::from).collect();
-        let wish = read(&words[0], &words[1..]);
-        let Question { url, method, headers, trust, .. } = wish.question;
-        let body = wish.data.iter().map(|(_, value)| value.as_str()).collect::<Vec<_>>().join("&");
+        let options = read(&words[0], &words[1..]);
+        let Question { url, method, headers, trust, .. } = options.question;
+        let body =
+            options.data.iter().map(|(_, value)| value.as_str()).collect::<Vec<_>>().join("&");
         let insecure = trust == Trust::Anybody;
-        let flags = [(wish.silent, 's'), (wish.head, 'i'), (wish.fail, 'f'), (insecure, 'k')];
+        let flags =
+            [(options.silent, 's'), (options.head, 'i'), (options.fail, 'f'), (insecure, 'k')];
         let flags: String = flags.iter().filter(|(on, _)| *on).map(|(_, flag)| *flag).collect();
-        let file = wish.file.unwrap_or_default();
+        let file = options.file.unwrap_or_default();
         let told = format!("{method} {url} {} {body} {file} {flags}", headers.len());
         assert_eq!(told.split_whitespace().collect::<Vec<_>>().join(" "), want, "{line}");
     }
 
     #[test]
-    fn flags_are_those_of_the_programs() {
+    fn parses_curl_and_wget_flags() {
         check("curl web", "GET web 0");
         check("curl -sSfo out http://web/a -m 3", "GET http://web/a 0 out sf");
         check("curl -sk https://web", "GET https://web 0 sk");

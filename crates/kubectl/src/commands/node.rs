@@ -6,8 +6,8 @@ use super::{Command, Outcome, get};
 use crate::cx::{Cx, STRATEGIC};
 use crate::failure::{Result, usage};
 use crate::flags::{Args, Flag, optional, text};
+use crate::json_ext::{JsonExt, object};
 use crate::load::DryRun;
-use crate::look::{Look, object};
 use crate::resource;
 
 pub(crate) const CORDON: Command = Command {
@@ -61,7 +61,7 @@ pub(super) fn mark(cx: &mut Cx<'_>, name: &str, wanted: bool, dry_run: DryRun) -
     let node = cx.get(&path)?;
     let what = if wanted { "cordoned" } else { "uncordoned" };
     if node.is("spec.unschedulable") == wanted {
-        cx.say(&format!("node/{name} {}\n", dry_run.note(&format!("already {what}"))));
+        cx.print(&format!("node/{name} {}\n", dry_run.note(&format!("already {what}"))));
         return Ok(());
     }
     if dry_run != DryRun::Client {
@@ -70,6 +70,6 @@ pub(super) fn mark(cx: &mut Cx<'_>, name: &str, wanted: bool, dry_run: DryRun) -
         let path = resource::with_query(&path, &[("dryRun", dry_run.query())]);
         cx.patch(&path, STRATEGIC, &patch)?;
     }
-    cx.say(&format!("node/{name} {}\n", dry_run.note(what)));
+    cx.print(&format!("node/{name} {}\n", dry_run.note(what)));
     Ok(())
 }

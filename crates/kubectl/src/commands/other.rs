@@ -23,7 +23,7 @@ pub(super) fn run(cx: &mut Cx<'_>, name: &str, words: &[String]) -> Result<Outco
             return Err(Failure::Raw(format!("{name}: specify a file to open in the editor")));
         };
         let text = cx.server.file(file).unwrap_or_default();
-        cx.tell(&format!(
+        cx.eprint(&format!(
             "{file} is open in the editor. Your next command will see the changes.\n"
         ));
         cx.out.edit = Some((file.clone(), text));
@@ -33,6 +33,6 @@ pub(super) fn run(cx: &mut Cx<'_>, name: &str, words: &[String]) -> Result<Outco
         Some(advice) => format!("{name} is not available in this terminal: {advice}\n"),
         None => format!("sh: {name}: command not found; try `help`\n"),
     };
-    cx.tell(&text);
+    cx.eprint(&text);
     Err(Failure::Code(127))
 }

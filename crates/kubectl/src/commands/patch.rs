@@ -2,7 +2,7 @@
 
 use api::{Json, patch};
 
-use super::held::{Held, held};
+use super::selected::{Selected, selected};
 use super::{Command, Outcome, get};
 use crate::custom;
 use crate::cx::{Cx, JSON_PATCH, MERGE, STRATEGIC};
@@ -62,8 +62,8 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         }
     };
     let body = to_json(&text)?;
-    let (all, mut failures) = held(cx, args)?;
-    for Held { kind, mut path, object } in all {
+    let (all, mut failures) = selected(cx, args)?;
+    for Selected { kind, mut path, object } in all {
         let mut before = Ok(object);
         if let Some(subresource) = args.text("subresource") {
             path = format!("{path}/{subresource}");
@@ -87,7 +87,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
                     "patched"
                 };
                 let text = output::changed(&format, &after, &dry_run.note(what))?;
-                cx.say(&text);
+                cx.print(&text);
             }
             Err(failure) => failures.push(failure),
         }

@@ -8,8 +8,8 @@ use api::Json;
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::Args;
+use crate::json_ext::{JsonExt, object};
 use crate::load::DryRun;
-use crate::look::{Look, object};
 use crate::resource;
 use crate::text::output::{self, Format};
 
@@ -52,19 +52,22 @@ pub(super) fn check(args: &Args) -> Result<()> {
 /// `applied`.
 pub(super) fn prune(cx: &mut Cx<'_>, args: &Args, applied: &[Json], dry_run: DryRun) -> Result<()> {
     let format = Format::of(args)?;
-    let mut places: Vec<&str> = applied.iter().map(|own| own.text("metadata.namespace")).collect();
+    let mut places: Vec<&str> =
+        applied.iter().map(|manifest| manifest.text("metadata.namespace")).collect();
     places.retain(|place| !place.is_empty());
     base::sort::naturally(&mut places);
     places.dedup();
     let query = [("labelSelector", args.text("selector").unwrap_or(""))];
     for word in KINDS {
         let kind = resource::known(word);
-        let own = if kind.namespaced { &places[..] } else { &[""][..] };
-        for place in own {
+        let namespaces = if kind.namespaced { &places[..] } else { &[""][..] };
+        for place in namespaces {
             for found in cx.list(&kind, place, &query)? {
                 let is_applied = found.look("metadata.annotations").get(LAST_APPLIED).is_some();
                 let uid = found.text("metadata.uid");
-                if !is_applied || applied.iter().any(|own| own.text("metadata.uid") == uid) {
+                if !is_applied
+                    || applied.iter().any(|manifest| manifest.text("metadata.uid") == uid)
+                {
                     continue;
                 }
                 if dry_run != DryRun::Client {
@@ -76,7 +79,7 @@ pub(super) fn prune(cx: &mut Cx<'_>, args: &Args, applied: &[Json], dry_run: Dry
                     cx.delete(&path, &options)?;
                 }
                 let text = output::changed(&format, &found, &dry_run.note("pruned"))?;
-                cx.say(&text);
+                cx.print(&text);
             }
         }
     }

@@ -4,8 +4,8 @@ use super::{Command, Outcome, apply, delete, get};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::{JsonExt, object};
 use crate::load::{self, DryRun, Loaded};
-use crate::look::{Look, object};
 use crate::resource;
 use crate::text::output::{self, Format};
 
@@ -38,7 +38,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let outcome = one(cx, args, loaded, dry_run)
             .and_then(|object| output::changed(&format, &object, &dry_run.note("replaced")));
         match outcome {
-            Ok(text) => cx.say(&text),
+            Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure.when("replacing", &loaded.source)),
         }
     }
@@ -64,7 +64,7 @@ fn one(cx: &mut Cx<'_>, args: &Args, loaded: &Loaded, dry_run: DryRun) -> Result
         match cx.delete(&loaded.path(), &options) {
             Ok(_) => {
                 let said = delete::deleted(loaded.kind, &loaded.namespace, &loaded.name, "deleted");
-                cx.say(&format!("{said}\n"));
+                cx.print(&format!("{said}\n"));
             }
             Err(failure) if failure.is_not_found() => {}
             Err(failure) => return Err(failure),

@@ -3,13 +3,13 @@
 use api::Json;
 
 use super::create::{plain, submit};
-use super::stream::{Attached, Input, To};
+use super::stream::{Attached, Input, StreamTarget};
 use super::{Command, Outcome, expose};
 use crate::cx::Cx;
 use crate::failure::{Result, fail, usage};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::{JsonExt, object, put, texts};
 use crate::load::DryRun;
-use crate::look::{Look, object, put, texts};
 use crate::text::output::{self, Format};
 
 pub(crate) const COMMAND: Command = Command {
@@ -78,13 +78,13 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         said = output::changed(&format, &service, &dry_run.note("created"))? + &said;
     }
     if !attaches || dry_run != DryRun::No {
-        cx.say(&said);
+        cx.print(&said);
         return Ok(Outcome::Done);
     }
     let input = Input::of(args.is("stdin"), args.stdin.as_ref());
     let tty = args.is("tty") && input == Input::Terminal;
     let (namespace, pod) = (made.text("metadata.namespace").to_string(), name.clone());
-    let to = To { namespace, pod, container: name.clone(), input, tty };
+    let to = StreamTarget { namespace, pod, container: name.clone(), input, tty };
     Ok(Outcome::Follow(Box::new(Attached::new(to, args.is("rm"), true))))
 }
 

@@ -4,8 +4,8 @@ use super::{Command, Outcome, get};
 use crate::cx::{Cx, MERGE};
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::{JsonExt, object};
 use crate::load::DryRun;
-use crate::look::{Look, object};
 use crate::resource::{self, Target};
 use crate::text::output::{self, Format};
 
@@ -88,7 +88,7 @@ fn one(
         })?;
     }
     let text = output::changed(format, &current, &dry_run.note("scaled"))?;
-    cx.say(&text);
+    cx.print(&text);
     Ok(())
 }
 

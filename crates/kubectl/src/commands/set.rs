@@ -5,13 +5,13 @@ mod env;
 use api::quantity::Quantity;
 use api::{Json, patch};
 
-use super::held::{Held, held};
+use super::selected::{Selected, selected};
 use super::{Command, Outcome, get};
 use crate::cx::{Cx, STRATEGIC};
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::{JsonExt, put};
 use crate::load::DryRun;
-use crate::look::{Look, put};
 use crate::resource::{self, Kind};
 use crate::text::output::{self, Format};
 
@@ -56,7 +56,7 @@ const FLAGS: &[Flag] = &[
 type Change<'a> = dyn Fn(&mut Cx<'_>, Kind, &mut Json, &mut Vec<Failure>) + 'a;
 
 /// The messages of a `set` subcommand.
-struct Words {
+struct Wording {
     /// The message for a changed object, such as `image updated`.
     done: &'static str,
     /// The prefix for an error from the server.
@@ -82,7 +82,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 /// Applies a change to each selected object.
-fn each(cx: &mut Cx<'_>, args: &Args, words: &Words, change: &Change<'_>) -> Result<Outcome> {
+fn each(cx: &mut Cx<'_>, args: &Args, words: &Wording, change: &Change<'_>) -> Result<Outcome> {
     let format = Format::of(args)?;
     let dry_run = DryRun::of(args)?;
     let is_local = args.is("local");
@@ -96,8 +96,8 @@ fn each(cx: &mut Cx<'_>, args: &Args, words: &Words, change: &Change<'_>) -> Res
             "one or more resources must be specified as <resource> <name> or <resource>/<name>",
         );
     }
-    let (all, mut failures) = held(cx, args)?;
-    for Held { kind, path, object: before } in all {
+    let (all, mut failures) = selected(cx, args)?;
+    for Selected { kind, path, object: before } in all {
         let mut after = before.clone();
         let known = failures.len();
         change(cx, kind, &mut after, &mut failures);
@@ -119,7 +119,7 @@ fn each(cx: &mut Cx<'_>, args: &Args, words: &Words, change: &Change<'_>) -> Res
                 })
         };
         match shown.and_then(|shown| output::changed(&format, &shown, &dry_run.note(words.done))) {
-            Ok(text) => cx.say(&text),
+            Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }
     }
@@ -159,20 +159,20 @@ fn in_pod_spec(
 
 /// Returns the containers whose names match a pattern, init containers last.
 fn containers<'a>(spec: &'a mut Json, pattern: &str) -> Vec<&'a mut Json> {
-    let (mut own, mut inits) = (Vec::new(), Vec::new());
+    let (mut regular, mut inits) = (Vec::new(), Vec::new());
     if let Json::Object(fields) = spec {
         for (key, list) in fields {
             let Some(list) = list.as_array_mut() else { continue };
             let found = list.iter_mut().filter(|one| fits(one.text("name"), pattern));
             match key.as_str() {
-                "containers" => own.extend(found),
+                "containers" => regular.extend(found),
                 "initContainers" => inits.extend(found),
                 _ => {}
             }
         }
     }
-    own.extend(inits);
-    own
+    regular.extend(inits);
+    regular
 }
 
 /// Returns whether a name matches a pattern in which `*` is a wildcard.
@@ -221,7 +221,7 @@ fn images(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
              container_name=container_image pairs",
         );
     }
-    let words = Words {
+    let words = Wording {
         done: "image updated",
         refused: "failed to patch image update to pod template:",
         always: false,
@@ -252,7 +252,7 @@ fn resources(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         );
     }
     let pattern = args.text("containers").unwrap_or("*");
-    let words = Words {
+    let words = Wording {
         done: "resource requirements updated",
         refused: "failed to patch resources update to pod template",
         always: false,
@@ -290,7 +290,7 @@ fn amounts<'a>(args: &'a Args, flag: &str) -> Result<Vec<(&'a str, &'a str)>> {
 
 fn account(cx: &mut Cx<'_>, mut args: Args) -> Result<Outcome> {
     let Some(name) = args.words.pop() else { return fail("serviceaccount is required") };
-    let words = Words {
+    let words = Wording {
         done: "serviceaccount updated",
         refused: "failed to patch ServiceAccountName",
         always: true,
@@ -313,7 +313,7 @@ fn selector(cx: &mut Cx<'_>, mut args: Args) -> Result<Outcome> {
             }
         }
     }
-    let words = Words { done: "selector updated", refused: "", always: true };
+    let words = Wording { done: "selector updated", refused: "", always: true };
     each(cx, &args, &words, &|_, kind, object, failures| match kind.kind {
         "Service" => object.entry("spec").set("selector", wished.clone()),
         _ => failures
@@ -327,7 +327,7 @@ fn subject(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if wished.is_empty() {
         return fail("you must specify at least one value of user, group or serviceaccount");
     }
-    let words = Words {
+    let words = Wording {
         done: "subjects updated",
         refused: "failed to patch subjects to rolebinding:",
         always: false,

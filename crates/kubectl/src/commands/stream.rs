@@ -6,7 +6,7 @@ use base::{Duration, Instant};
 use super::{Follow, Pause, logs};
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
-use crate::look::{Look, object};
+use crate::json_ext::{JsonExt, object};
 use crate::resource;
 
 /// The source of a container process's stdin.
@@ -32,7 +32,7 @@ impl Input {
 
 /// The target container and stream options.
 #[derive(Clone, Debug)]
-pub(super) struct To {
+pub(super) struct StreamTarget {
     pub namespace: String,
     pub pod: String,
     pub container: String,
@@ -52,7 +52,7 @@ pub(super) struct Stream {
 
 impl Stream {
     /// Runs a command in a container, or attaches to its main process if `command` is empty.
-    pub fn open(cx: &mut Cx<'_>, to: &To, command: &[String]) -> Result<Stream> {
+    pub fn open(cx: &mut Cx<'_>, to: &StreamTarget, command: &[String]) -> Result<Stream> {
         let what = if command.is_empty() { "attach" } else { "exec" };
         let flag = |on: bool| if on { "true" } else { "" };
         let mut query: Vec<(&str, &str)> =
@@ -93,9 +93,9 @@ impl Stream {
             match channel {
                 1 => match &mut self.kept {
                     Some(kept) => kept.extend(&bytes),
-                    None => cx.say(&String::from_utf8_lossy(&bytes)),
+                    None => cx.print(&String::from_utf8_lossy(&bytes)),
                 },
-                2 => cx.tell(&String::from_utf8_lossy(&bytes)),
+                2 => cx.eprint(&String::from_utf8_lossy(&bytes)),
                 _ => end = Some(Json::parse(&bytes).unwrap_or_default()),
             }
         }
@@ -118,7 +118,7 @@ impl Stream {
 
 /// How long to wait for a Pod to start running.
 const START_MAX: Duration = Duration::secs(60);
-const LOOK_AGAIN: Duration = Duration::millis(250);
+const POLL_INTERVAL: Duration = Duration::millis(250);
 
 /// The state of attaching to a container.
 #[derive(Clone, Debug)]
@@ -134,7 +134,7 @@ enum State {
 /// Attaches to a container until it exits, then deletes its Pod if requested.
 #[derive(Clone, Debug)]
 pub(super) struct Attached {
-    to: To,
+    to: StreamTarget,
     removes: bool,
     /// Whether the command waits for the Pod to terminate and takes its exit code.
     whole: bool,
@@ -142,7 +142,7 @@ pub(super) struct Attached {
 }
 
 impl Attached {
-    pub fn new(to: To, removes: bool, whole: bool) -> Attached {
+    pub fn new(to: StreamTarget, removes: bool, whole: bool) -> Attached {
         Attached { to, removes, whole, state: State::Starts(None) }
     }
 
@@ -156,7 +156,7 @@ impl Attached {
         let path =
             resource::with_query(&format!("{path}/log"), &[("container", &self.to.container)]);
         let Ok(text) = cx.raw(&path) else { return shown };
-        cx.say(text.get(shown..).unwrap_or(""));
+        cx.print(text.get(shown..).unwrap_or(""));
         text.len().max(shown)
     }
 
@@ -168,9 +168,9 @@ impl Attached {
             let options = object([("propagationPolicy", "Background".into())]);
             let path = resource::path(&resource::known("pods"), &namespace, &name);
             cx.delete(&path, &options)?;
-            cx.say(&format!("pod \"{name}\" deleted from {namespace} namespace\n"));
+            cx.print(&format!("pod \"{name}\" deleted from {namespace} namespace\n"));
         } else if self.whole && ended.is_null() && self.to.input == Input::Terminal {
-            cx.tell(&format!(
+            cx.eprint(&format!(
                 "Session ended, resume using 'kubectl attach {name} -c {} -i -t' command when the pod is running\n",
                 self.to.container
             ));
@@ -181,7 +181,7 @@ impl Attached {
             return Ok(Pause::Over);
         }
         if self.whole {
-            cx.tell(&format!("pod {namespace}/{name} terminated ({})\n", ended.text("reason")));
+            cx.eprint(&format!("pod {namespace}/{name} terminated ({})\n", ended.text("reason")));
         }
         Err(Failure::Code(code))
     }
@@ -213,7 +213,7 @@ impl Follow for Attached {
                     Err(_) => State::Log(shown),
                 };
                 if self.to.tty && self.to.input == Input::Terminal {
-                    cx.tell("If you don't see a command prompt, try pressing enter.\n");
+                    cx.eprint("If you don't see a command prompt, try pressing enter.\n");
                 }
                 return Ok(Pause::Events);
             }
@@ -223,7 +223,7 @@ impl Follow for Attached {
             }
             self.state = State::Starts(Some(until));
         }
-        Ok(Pause::Until(cx.now + LOOK_AGAIN))
+        Ok(Pause::Until(cx.now + POLL_INTERVAL))
     }
 
     fn close(&mut self, cx: &mut Cx<'_>) {

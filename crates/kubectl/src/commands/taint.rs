@@ -6,8 +6,8 @@ use super::{Command, Outcome, get};
 use crate::cx::{Cx, STRATEGIC};
 use crate::failure::{Result, fail, usage};
 use crate::flags::{Args, Flag, optional, switch, text};
+use crate::json_ext::{JsonExt, object};
 use crate::load::DryRun;
-use crate::look::{Look, object};
 use crate::resource;
 
 pub(crate) const COMMAND: Command = Command {
@@ -59,7 +59,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     for target in targets {
         let name = target.name.as_deref().unwrap_or("");
         match one(cx, args, name, &add, &remove, dry_run) {
-            Ok(what) => cx.say(&format!("node/{name} {}\n", dry_run.note(what))),
+            Ok(what) => cx.print(&format!("node/{name} {}\n", dry_run.note(what))),
             Err(failure) => failures.push(failure),
         }
     }

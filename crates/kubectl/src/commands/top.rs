@@ -13,7 +13,7 @@ use super::{Command, Outcome};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag, switch, text};
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::resource;
 use crate::text::tab::Tabs;
 
@@ -40,7 +40,7 @@ const FLAGS: &[Flag] = &[
 const GROUP: &str = "/apis/metrics.k8s.io";
 const METRICS: &str = "/apis/metrics.k8s.io/v1beta1";
 /// A Pod that is older than this and has no metrics gets a specific error.
-const YOUNG: Duration = Duration::mins(2);
+const METRICS_DELAY: Duration = Duration::mins(2);
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let what = match args.words.first().map(String::as_str) {
@@ -142,7 +142,7 @@ fn nodes(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             let _ = writeln!(text, "{name}\t<unknown>\t<unknown>\t<unknown>\t<unknown>\t");
         }
     }
-    cx.say(&Tabs::get().align(&text));
+    cx.print(&Tabs::get().align(&text));
     Ok(Outcome::Done)
 }
 
@@ -169,7 +169,7 @@ fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let name = item.text("metadata.name");
         let mut parts: Vec<(String, &Json)> = vec![(name.to_string(), item)];
         if apart {
-            let of = |c| (format!("{name}\t{}", Look::text(c, "name")), c);
+            let of = |c| (format!("{name}\t{}", JsonExt::text(c, "name")), c);
             parts = item.list("containers").iter().map(of).collect();
             base::sort::by_cached_key(&mut parts, |(name, c)| (busiest(args, c), name.clone()));
         }
@@ -187,7 +187,7 @@ fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let _ = writeln!(text, "{gap}________\t________\t");
         let _ = writeln!(text, "{gap}{cpu_sum}m\t{}Mi\t", memory_sum >> 20);
     }
-    cx.say(&Tabs::get().align(&text));
+    cx.print(&Tabs::get().align(&text));
     Ok(Outcome::Done)
 }
 
@@ -203,7 +203,7 @@ fn none(cx: &mut Cx<'_>, args: &Args, all: bool) -> Result<Outcome> {
     for pod in &pods {
         let Ok(made) = Time::parse(pod.text("metadata.creationTimestamp")) else { continue };
         let age = cx.now.since(made.instant());
-        if age > YOUNG {
+        if age > METRICS_DELAY {
             let (namespace, name) = (pod.text("metadata.namespace"), pod.text("metadata.name"));
             let age = age_text(age);
             return fail(format!("Metrics not available for pod {namespace}/{name}, age: {age}"));

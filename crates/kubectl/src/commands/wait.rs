@@ -10,7 +10,7 @@ use super::{Command, Follow, Outcome, Pause};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag, switch, text};
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::resource::Target;
 use manifest::jsonpath::Template;
 
@@ -91,7 +91,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Follow(Box::new(waiting)))
 }
 
-const LOOK_AGAIN: Duration = Duration::millis(250);
+const POLL_INTERVAL: Duration = Duration::millis(250);
 
 /// Waits for objects one at a time, starting from the end of the list.
 #[derive(Clone, Debug)]
@@ -122,9 +122,9 @@ impl Follow for Waiting {
                         target.kind.plural
                     ));
                 }
-                return Ok(Pause::Until((cx.now + LOOK_AGAIN).min(self.deadline)));
+                return Ok(Pause::Until((cx.now + POLL_INTERVAL).min(self.deadline)));
             }
-            cx.say(&format!("{} condition met\n", target.kind.named(name)));
+            cx.print(&format!("{} condition met\n", target.kind.named(name)));
             self.targets.pop();
         }
         Ok(Pause::Over)

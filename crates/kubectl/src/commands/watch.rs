@@ -4,7 +4,7 @@ use api::Json;
 
 use crate::cx::{Cx, JSON};
 use crate::failure::Result;
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::resource;
 use crate::server::Server;
 

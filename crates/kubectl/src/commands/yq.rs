@@ -11,26 +11,26 @@ use crate::failure::{Failure, Result};
 
 /// The parsed command line.
 #[derive(Default)]
-struct Wish<'a> {
+struct Options<'a> {
     expression: &'a str,
     files: Vec<&'a str>,
     json: bool,
     in_place: bool,
 }
 
-fn read(words: &[String]) -> Wish<'_> {
-    let mut wish = Wish::default();
+fn read(words: &[String]) -> Options<'_> {
+    let mut options = Options::default();
     for word in words.iter().map(String::as_str) {
         match word {
             "e" | "eval" | "-o" | "yaml" => {}
-            "-j" | "-oj" | "-o=j" | "-ojson" | "-o=json" | "json" => wish.json = true,
-            "-i" | "--inplace" => wish.in_place = true,
+            "-j" | "-oj" | "-o=j" | "-ojson" | "-o=json" | "json" => options.json = true,
+            "-i" | "--inplace" => options.in_place = true,
             flag if flag.starts_with('-') => {}
-            file if !wish.expression.is_empty() || is_file(file) => wish.files.push(file),
-            expression => wish.expression = expression,
+            file if !options.expression.is_empty() || is_file(file) => options.files.push(file),
+            expression => options.expression = expression,
         }
     }
-    wish
+    options
 }
 
 fn is_file(word: &str) -> bool {
@@ -43,16 +43,16 @@ pub(super) fn reads_input(words: &[String]) -> bool {
 }
 
 pub(super) fn run(cx: &mut Cx<'_>, words: &[String], input: Option<&str>) -> Result<Outcome> {
-    let wish = read(words);
-    if wish.files.is_empty() {
-        cx.say(&filtered(&wish, input.unwrap_or_default(), "-")?);
+    let options = read(words);
+    if options.files.is_empty() {
+        cx.print(&filtered(&options, input.unwrap_or_default(), "-")?);
     }
-    for file in &wish.files {
+    for file in &options.files {
         let missing = || failure(format!("open {file}: no such file or directory"));
-        let text = filtered(&wish, &cx.server.file(file).ok_or_else(missing)?, file)?;
-        match wish.in_place {
+        let text = filtered(&options, &cx.server.file(file).ok_or_else(missing)?, file)?;
+        match options.in_place {
             true => cx.server.write(file, &text).map_err(failure)?,
-            false => cx.say(&text),
+            false => cx.print(&text),
         }
     }
     Ok(Outcome::Done)
@@ -63,8 +63,8 @@ fn failure(why: String) -> Failure {
 }
 
 /// Applies the expression to each YAML document in `text`.
-fn filtered(wish: &Wish<'_>, text: &str, source: &str) -> Result<String> {
-    let expression = if wish.expression.is_empty() { "." } else { wish.expression };
+fn filtered(options: &Options<'_>, text: &str, source: &str) -> Result<String> {
+    let expression = if options.expression.is_empty() { "." } else { options.expression };
     let mut parts = Vec::new();
     for document in manifest::parse(text).map_err(|error| failure(error.in_file(source)))? {
         let json = document.value.to_string();
@@ -75,12 +75,12 @@ fn filtered(wish: &Wish<'_>, text: &str, source: &str) -> Result<String> {
         }
         let values = done.out.lines().filter_map(|line| Json::parse(line.as_bytes()).ok());
         let shown = values.map(|value| match value {
-            value if wish.json => value.pretty() + "\n",
+            value if options.json => value.pretty() + "\n",
             Json::Str(text) => format!("{text}\n"),
             value => manifest::to_yaml(&value),
         });
         parts.push(shown.collect::<String>());
     }
     parts.retain(|part| !part.is_empty());
-    Ok(parts.join(if wish.json { "" } else { "---\n" }))
+    Ok(parts.join(if options.json { "" } else { "---\n" }))
 }

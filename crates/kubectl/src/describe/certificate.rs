@@ -4,13 +4,13 @@ use api::{Bytes, Decode, Json, Value};
 use base::Duration;
 use pki::{AlternativeName, Request};
 
-use super::sheet::Sheet;
+use super::sheet::Describer;
 use crate::failure::{Result, fail};
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::text::human::{duration, rfc1123};
 use crate::text::table;
 
-pub(super) fn request(object: &Json, sheet: &mut Sheet) -> Result<()> {
+pub(super) fn request(object: &Json, sheet: &mut Describer) -> Result<()> {
     let (meta, spec) = (object.look("metadata"), object.look("spec"));
     let mut bytes = Bytes::default();
     bytes.take(spec.look("request").clone(), &mut Decode::new());
@@ -40,7 +40,7 @@ pub(super) fn request(object: &Json, sheet: &mut Sheet) -> Result<()> {
         ("Province", "ST"),
     ];
     for (title, key) in parts {
-        let all = request.subject.0.iter().filter(|(own, _)| *own == key);
+        let all = request.subject.0.iter().filter(|(attribute, _)| *attribute == key);
         list(title, all.map(|(_, text)| text.clone()).collect(), sheet);
     }
     if !request.names.is_empty() {
@@ -60,7 +60,7 @@ pub(super) fn request(object: &Json, sheet: &mut Sheet) -> Result<()> {
 }
 
 /// Prints a titled list with one value per line, unless it is empty.
-fn list(title: &str, values: Vec<String>, sheet: &mut Sheet) {
+fn list(title: &str, values: Vec<String>, sheet: &mut Describer) {
     for (at, value) in values.iter().enumerate() {
         let head = if at == 0 { format!("{title}:") } else { String::new() };
         sheet.line(0, format!("\t{head}\t{value}"));

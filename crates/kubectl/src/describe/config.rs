@@ -2,10 +2,10 @@
 
 use api::{Bytes, Decode, Json, Value};
 
-use super::sheet::Sheet;
-use crate::look::{Look, scalar};
+use super::sheet::Describer;
+use crate::json_ext::{JsonExt, scalar};
 
-pub(super) fn config_map(object: &Json, sheet: &mut Sheet) {
+pub(super) fn config_map(object: &Json, sheet: &mut Describer) {
     sheet.names(object);
     sheet.labels(object);
     sheet.annotations(object);
@@ -20,7 +20,7 @@ pub(super) fn config_map(object: &Json, sheet: &mut Sheet) {
     sheet.line(0, "");
 }
 
-pub(super) fn secret(object: &Json, sheet: &mut Sheet) {
+pub(super) fn secret(object: &Json, sheet: &mut Describer) {
     sheet.names(object);
     sheet.labels(object);
     sheet.annotations(object);
@@ -43,7 +43,7 @@ fn bytes(value: &Json) -> Vec<u8> {
     bytes.0.to_vec()
 }
 
-pub(super) fn service_account(object: &Json, sheet: &mut Sheet) {
+pub(super) fn service_account(object: &Json, sheet: &mut Describer) {
     sheet.names(object);
     sheet.labels(object);
     sheet.annotations(object);

@@ -2,8 +2,8 @@
 
 use api::{Json, Quantity};
 
-use super::sheet::{Sheet, truth};
-use crate::look::{Look, scalar};
+use super::sheet::{Describer, truth};
+use crate::json_ext::{JsonExt, scalar};
 use crate::text::human::rfc1123;
 
 /// Describes a list of containers. Those in a template have no statuses and are indented by one
@@ -14,7 +14,7 @@ pub(super) fn list(
     statuses: Option<&[Json]>,
     pod: &Json,
     indent: &str,
-    sheet: &mut Sheet,
+    sheet: &mut Describer,
 ) {
     if containers.is_empty() {
         sheet.block(&format!("{indent}{label}: <none>\n"));
@@ -52,7 +52,7 @@ pub(super) fn list(
     }
 }
 
-fn basics(container: &Json, status: Option<&Json>, sheet: &mut Sheet) {
+fn basics(container: &Json, status: Option<&Json>, sheet: &mut Describer) {
     if let Some(status) = status {
         sheet.field(2, "Container ID", status.text("containerID"));
     }
@@ -81,7 +81,7 @@ fn basics(container: &Json, status: Option<&Json>, sheet: &mut Sheet) {
     }
 }
 
-fn words(title: &str, words: &[Json], sheet: &mut Sheet) {
+fn words(title: &str, words: &[Json], sheet: &mut Describer) {
     if words.is_empty() {
         return;
     }
@@ -93,7 +93,7 @@ fn words(title: &str, words: &[Json], sheet: &mut Sheet) {
     }
 }
 
-fn state(title: &str, state: &Json, sheet: &mut Sheet) {
+fn state(title: &str, state: &Json, sheet: &mut Describer) {
     if state.has("running") {
         sheet.field(2, title, "Running");
         sheet.field(3, "Started", rfc1123(state.look("running.startedAt")));
@@ -114,7 +114,7 @@ fn state(title: &str, state: &Json, sheet: &mut Sheet) {
 }
 
 /// Describes the limits and requests of a container or a whole Pod.
-pub(super) fn resources(resources: &Json, level: usize, sheet: &mut Sheet) {
+pub(super) fn resources(resources: &Json, level: usize, sheet: &mut Describer) {
     for (title, key) in [("Limits", "limits"), ("Requests", "requests")] {
         let amounts = resources.map(key);
         if amounts.is_empty() {
@@ -165,7 +165,7 @@ fn probe(probe: &Json) -> String {
     format!("unknown {attributes}")
 }
 
-fn environment(container: &Json, pod: &Json, sheet: &mut Sheet) {
+fn environment(container: &Json, pod: &Json, sheet: &mut Describer) {
     let from = container.list("envFrom");
     if !from.is_empty() {
         sheet.line(2, "Environment Variables from:");
@@ -258,7 +258,7 @@ fn field_value(pod: &Json, path: &str) -> String {
     }
 }
 
-fn mounts(container: &Json, sheet: &mut Sheet) {
+fn mounts(container: &Json, sheet: &mut Describer) {
     let mut mounts: Vec<&Json> = container.list("volumeMounts").iter().collect();
     base::sort::by_key(&mut mounts, |mount| mount.text("mountPath"));
     if mounts.is_empty() {

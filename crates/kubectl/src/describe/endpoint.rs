@@ -2,10 +2,10 @@
 
 use api::Json;
 
-use super::sheet::{Sheet, or};
-use crate::look::{Look, scalar};
+use super::sheet::{Describer, or};
+use crate::json_ext::{JsonExt, scalar};
 
-pub(super) fn slice(object: &Json, sheet: &mut Sheet) {
+pub(super) fn slice(object: &Json, sheet: &mut Describer) {
     sheet.names(object);
     sheet.labels(object);
     sheet.annotations(object);
@@ -43,7 +43,7 @@ pub(super) fn slice(object: &Json, sheet: &mut Sheet) {
     }
 }
 
-pub(super) fn endpoints(object: &Json, sheet: &mut Sheet) {
+pub(super) fn endpoints(object: &Json, sheet: &mut Describer) {
     sheet.names(object);
     sheet.labels(object);
     sheet.annotations(object);

@@ -2,15 +2,15 @@
 
 use api::Json;
 
-use super::sheet::Sheet;
+use super::sheet::Describer;
 use crate::cx::Cx;
 use crate::failure::Result;
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::resource;
 use crate::text::human;
 
 /// Appends an object's events.
-pub(super) fn of(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Result<()> {
+pub(super) fn of(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Result<()> {
     let meta = object.look("metadata");
     let uid = match object.text("kind") {
         // The kubelet uses the node's name as the UID in its node events.
@@ -44,7 +44,7 @@ fn search(cx: &mut Cx<'_>, namespace: &str, parts: &[(&str, &str)]) -> Result<Ve
     cx.list(&resource::known("events"), namespace, &query)
 }
 
-fn print(cx: &Cx<'_>, mut events: Vec<Json>, sheet: &mut Sheet) {
+fn print(cx: &Cx<'_>, mut events: Vec<Json>, sheet: &mut Describer) {
     if events.is_empty() {
         sheet.line(0, "Events:\t<none>");
         return;

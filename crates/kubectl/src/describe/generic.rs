@@ -2,10 +2,10 @@
 
 use api::Json;
 
-use super::sheet::Sheet;
-use crate::look::{Look, scalar};
+use super::sheet::Describer;
+use crate::json_ext::{JsonExt, scalar};
 
-pub(super) fn describe(object: &Json, sheet: &mut Sheet) {
+pub(super) fn describe(object: &Json, sheet: &mut Describer) {
     sheet.field(0, "Name", object.text("metadata.name"));
     sheet.field(0, "Namespace", object.text("metadata.namespace"));
     sheet.labels(object);
@@ -18,7 +18,7 @@ pub(super) fn describe(object: &Json, sheet: &mut Sheet) {
     fields(object, 0, &["apiVersion", "kind", "metadata"], sheet);
 }
 
-fn fields(value: &Json, level: usize, skip: &[&str], sheet: &mut Sheet) {
+fn fields(value: &Json, level: usize, skip: &[&str], sheet: &mut Describer) {
     let mut all: Vec<(&str, &Json)> =
         value.fields().iter().map(|(key, value)| (key.as_str(), value)).collect();
     base::sort::by_key(&mut all, |field| field.0);

@@ -3,12 +3,12 @@
 use api::Json;
 
 use super::service;
-use super::sheet::{Sheet, or};
+use super::sheet::{Describer, or};
 use crate::cx::Cx;
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::resource;
 
-pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) {
+pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) {
     let spec = object.look("spec");
     sheet.field(0, "Name", object.text("metadata.name"));
     sheet.labels(object);
@@ -81,16 +81,17 @@ fn backend(cx: &mut Cx<'_>, namespace: &str, backend: &Json) -> String {
     let Ok(found) = cx.object(&resource::known("services"), namespace, name) else {
         return format!("{name}:{port} (<error: services \"{name}\" not found>)");
     };
-    let own = found
+    let service_port = found
         .list("spec.ports")
         .iter()
         .find(|p| scalar(p.look("port")) == port || p.text("name") == port);
     let slices = service::slices(cx, &found).unwrap_or_default();
-    let points = own.map_or(String::new(), |p| service::endpoints(&slices, p.text("name")));
+    let points =
+        service_port.map_or(String::new(), |p| service::endpoints(&slices, p.text("name")));
     format!("{name}:{port} ({points})")
 }
 
-pub(super) fn class(object: &Json, sheet: &mut Sheet) {
+pub(super) fn class(object: &Json, sheet: &mut Describer) {
     sheet.field(0, "Name", object.text("metadata.name"));
     sheet.labels(object);
     sheet.annotations(object);

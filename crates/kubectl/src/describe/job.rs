@@ -3,12 +3,12 @@
 use api::Json;
 use base::Duration;
 
-use super::sheet::{Sheet, truth};
+use super::sheet::{Describer, truth};
 use super::template;
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::text::human::{self, rfc1123};
 
-pub(super) fn job(object: &Json, sheet: &mut Sheet) {
+pub(super) fn job(object: &Json, sheet: &mut Describer) {
     let (spec, status) = (object.look("spec"), object.look("status"));
     sheet.names(object);
     if spec.has("selector") {
@@ -66,7 +66,7 @@ pub(super) fn job(object: &Json, sheet: &mut Sheet) {
     template::describe(spec.look("template"), sheet);
 }
 
-pub(super) fn cron_job(object: &Json, sheet: &mut Sheet) {
+pub(super) fn cron_job(object: &Json, sheet: &mut Describer) {
     let (spec, status) = (object.look("spec"), object.look("status"));
     sheet.names(object);
     sheet.labels(object);

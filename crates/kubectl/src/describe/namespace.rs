@@ -2,13 +2,13 @@
 
 use api::Json;
 
-use super::sheet::{Sheet, or};
+use super::sheet::{Describer, or};
 use crate::cx::Cx;
 use crate::failure::Result;
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::resource;
 
-pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Result<()> {
+pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Result<()> {
     sheet.names(object);
     sheet.labels(object);
     sheet.annotations(object);
@@ -57,7 +57,7 @@ pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Res
 }
 
 /// Describes a ResourceQuota on its own.
-pub(super) fn quota(object: &Json, sheet: &mut Sheet) {
+pub(super) fn quota(object: &Json, sheet: &mut Describer) {
     sheet.names(object);
     scopes(object, "", sheet);
     amounts(object, "", sheet);
@@ -83,7 +83,7 @@ const SCOPES: &[(&str, &str)] = &[
     ),
 ];
 
-fn scopes(quota: &Json, indent: &str, sheet: &mut Sheet) {
+fn scopes(quota: &Json, indent: &str, sheet: &mut Describer) {
     let mut scopes: Vec<String> = quota.list("spec.scopes").iter().map(scalar).collect();
     if scopes.is_empty() {
         return;
@@ -99,7 +99,7 @@ fn scopes(quota: &Json, indent: &str, sheet: &mut Sheet) {
     }
 }
 
-fn amounts(quota: &Json, indent: &str, sheet: &mut Sheet) {
+fn amounts(quota: &Json, indent: &str, sheet: &mut Describer) {
     let dashes = if indent.is_empty() { "----" } else { "---" };
     sheet.block(&format!("{indent}Resource\tUsed\tHard\n"));
     sheet.block(&format!("{indent}--------\t{dashes}\t{dashes}\n"));
@@ -111,12 +111,12 @@ fn amounts(quota: &Json, indent: &str, sheet: &mut Sheet) {
 }
 
 /// Describes a LimitRange on its own.
-pub(super) fn limit_range(object: &Json, sheet: &mut Sheet) {
+pub(super) fn limit_range(object: &Json, sheet: &mut Describer) {
     sheet.names(object);
     limits(std::slice::from_ref(object), "", sheet);
 }
 
-fn limits(ranges: &[Json], indent: &str, sheet: &mut Sheet) {
+fn limits(ranges: &[Json], indent: &str, sheet: &mut Describer) {
     sheet.block(&format!(
         "{indent}Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio\n\
          {indent}----\t--------\t---\t---\t---------------\t-------------\t-----------------------\n"

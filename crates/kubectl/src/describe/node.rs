@@ -2,14 +2,14 @@
 
 use api::{Json, Quantity};
 
-use super::sheet::{Sheet, or};
+use super::sheet::{Describer, or};
 use crate::cx::Cx;
 use crate::failure::Result;
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::resource;
 use crate::text::human::{self, rfc1123};
 
-pub(super) fn describe(cx: &mut Cx<'_>, node: &Json, sheet: &mut Sheet) -> Result<()> {
+pub(super) fn describe(cx: &mut Cx<'_>, node: &Json, sheet: &mut Describer) -> Result<()> {
     let (spec, status) = (node.look("spec"), node.look("status"));
     let name = node.text("metadata.name");
     sheet.field(0, "Name", name);
@@ -70,7 +70,7 @@ fn roles(node: &Json) -> String {
     if roles.is_empty() { "<none>".into() } else { roles.join(",") }
 }
 
-fn lease(cx: &mut Cx<'_>, name: &str, sheet: &mut Sheet) {
+fn lease(cx: &mut Cx<'_>, name: &str, sheet: &mut Describer) {
     let lease = match cx.object(&resource::known("leases"), "kube-node-lease", name) {
         Ok(lease) => lease,
         Err(why) => {
@@ -88,7 +88,7 @@ fn lease(cx: &mut Cx<'_>, name: &str, sheet: &mut Sheet) {
     }
 }
 
-fn conditions(status: &Json, sheet: &mut Sheet) {
+fn conditions(status: &Json, sheet: &mut Describer) {
     if status.list("conditions").is_empty() {
         return;
     }
@@ -111,7 +111,7 @@ fn conditions(status: &Json, sheet: &mut Sheet) {
     }
 }
 
-fn system(info: &Json, sheet: &mut Sheet) {
+fn system(info: &Json, sheet: &mut Describer) {
     sheet.line(0, "System Info:");
     for (title, key) in [
         ("Machine ID", "machineID"),
@@ -152,10 +152,10 @@ fn amount(pod: &Json, list: &str, resource: &str) -> Quantity {
         peak = if now > peak { now } else { peak };
     }
     let mut sum = if peak > sum { peak } else { sum };
-    if let Some(own) = spec.look("resources").look(list).get(resource)
-        && let Ok(own) = Quantity::parse(&scalar(own))
+    if let Some(pod_level) = spec.look("resources").look(list).get(resource)
+        && let Ok(pod_level) = Quantity::parse(&scalar(pod_level))
     {
-        sum = own;
+        sum = pod_level;
     }
     if let Some(extra) = spec.look("overhead").get(resource)
         && (list == "requests" || !sum.is_zero())
@@ -181,7 +181,7 @@ fn share(used: &Quantity, total: &Json, resource: &str) -> String {
     format!("{used} ({}%)", percent as i64)
 }
 
-fn pod_table(cx: &Cx<'_>, pods: &[Json], total: &Json, sheet: &mut Sheet) {
+fn pod_table(cx: &Cx<'_>, pods: &[Json], total: &Json, sheet: &mut Describer) {
     sheet.line(0, format!("Non-terminated Pods:\t({} in total)", pods.len()));
     sheet.line(
         1,
@@ -210,7 +210,7 @@ fn pod_table(cx: &Cx<'_>, pods: &[Json], total: &Json, sheet: &mut Sheet) {
     }
 }
 
-fn allocated(pods: &[Json], total: &Json, sheet: &mut Sheet) {
+fn allocated(pods: &[Json], total: &Json, sheet: &mut Describer) {
     sheet.line(0, "Allocated resources:");
     sheet.line(1, "(Total limits may be over 100 percent, i.e., overcommitted.)");
     sheet.line(1, "Resource\tRequests\tLimits");

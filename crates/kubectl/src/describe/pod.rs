@@ -2,13 +2,13 @@
 
 use api::Json;
 
-use super::sheet::Sheet;
+use super::sheet::Describer;
 use super::{container, volume};
 use crate::cx::Cx;
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::text::human::{self, rfc1123};
 
-pub(super) fn describe(cx: &mut Cx<'_>, pod: &Json, sheet: &mut Sheet) {
+pub(super) fn describe(cx: &mut Cx<'_>, pod: &Json, sheet: &mut Describer) {
     let (spec, status) = (pod.look("spec"), pod.look("status"));
     sheet.names(pod);
     if spec.has("priority") {
@@ -72,7 +72,7 @@ fn is_over(status: &Json) -> bool {
     matches!(status.text("phase"), "Failed" | "Succeeded")
 }
 
-fn conditions(spec: &Json, status: &Json, sheet: &mut Sheet) {
+fn conditions(spec: &Json, status: &Json, sheet: &mut Describer) {
     let all = status.list("conditions");
     let gates = spec.list("readinessGates");
     if !gates.is_empty() {
@@ -94,7 +94,7 @@ fn conditions(spec: &Json, status: &Json, sheet: &mut Sheet) {
 }
 
 /// Describes the tolerations of a Pod or template.
-pub(super) fn tolerations(spec: &Json, indent: &str, sheet: &mut Sheet) {
+pub(super) fn tolerations(spec: &Json, indent: &str, sheet: &mut Describer) {
     let mut all: Vec<&Json> = spec.list("tolerations").iter().collect();
     base::sort::by_key(&mut all, |toleration| toleration.text("key"));
     let lines: Vec<String> = all
@@ -126,7 +126,7 @@ pub(super) fn tolerations(spec: &Json, indent: &str, sheet: &mut Sheet) {
 }
 
 /// Describes the topology spread constraints of a Pod or template, if it has any.
-pub(super) fn spread(spec: &Json, indent: &str, sheet: &mut Sheet) {
+pub(super) fn spread(spec: &Json, indent: &str, sheet: &mut Describer) {
     let all = spec.list("topologySpreadConstraints");
     if all.is_empty() {
         return;

@@ -3,11 +3,11 @@
 
 use api::Json;
 
-use super::sheet::{Sheet, or};
-use crate::look::{Look, scalar};
+use super::sheet::{Describer, or};
+use crate::json_ext::{JsonExt, scalar};
 use crate::text::human::rfc1123;
 
-pub(super) fn autoscaler(object: &Json, sheet: &mut Sheet) {
+pub(super) fn autoscaler(object: &Json, sheet: &mut Describer) {
     let (spec, status) = (object.look("spec"), object.look("status"));
     sheet.names(object);
     sheet.labels(object);
@@ -70,7 +70,7 @@ pub(super) fn autoscaler(object: &Json, sheet: &mut Sheet) {
     }
 }
 
-pub(super) fn disruption_budget(object: &Json, sheet: &mut Sheet) {
+pub(super) fn disruption_budget(object: &Json, sheet: &mut Describer) {
     let (spec, status) = (object.look("spec"), object.look("status"));
     sheet.names(object);
     if spec.has("minAvailable") {
@@ -91,7 +91,7 @@ pub(super) fn disruption_budget(object: &Json, sheet: &mut Sheet) {
     }
 }
 
-pub(super) fn priority_class(object: &Json, sheet: &mut Sheet) {
+pub(super) fn priority_class(object: &Json, sheet: &mut Describer) {
     sheet.field(0, "Name", object.text("metadata.name"));
     sheet.field(0, "Value", object.int("value").to_string());
     sheet.field(0, "GlobalDefault", object.is("globalDefault").to_string());
@@ -100,7 +100,7 @@ pub(super) fn priority_class(object: &Json, sheet: &mut Sheet) {
     sheet.annotations(object);
 }
 
-pub(super) fn role(object: &Json, sheet: &mut Sheet) {
+pub(super) fn role(object: &Json, sheet: &mut Describer) {
     sheet.field(0, "Name", object.text("metadata.name"));
     sheet.labels(object);
     sheet.annotations(object);
@@ -141,7 +141,7 @@ pub(crate) fn rules(rules: &[Json]) -> Vec<String> {
     lines
 }
 
-pub(super) fn binding(object: &Json, sheet: &mut Sheet) {
+pub(super) fn binding(object: &Json, sheet: &mut Describer) {
     sheet.field(0, "Name", object.text("metadata.name"));
     sheet.labels(object);
     sheet.annotations(object);
@@ -157,7 +157,7 @@ pub(super) fn binding(object: &Json, sheet: &mut Sheet) {
     }
 }
 
-pub(super) fn network_policy(object: &Json, sheet: &mut Sheet) {
+pub(super) fn network_policy(object: &Json, sheet: &mut Describer) {
     let spec = object.look("spec");
     sheet.names(object);
     sheet.field(
@@ -195,7 +195,7 @@ pub(super) fn network_policy(object: &Json, sheet: &mut Sheet) {
     sheet.line(1, format!("Policy Types: {}", types.join(", ")));
 }
 
-fn peers(rule: &Json, key: &str, sheet: &mut Sheet) {
+fn peers(rule: &Json, key: &str, sheet: &mut Describer) {
     let title = if key == "from" { "From" } else { "To" };
     if rule.list("ports").is_empty() {
         sheet.line(2, "To Port: <any> (traffic allowed to all ports)");

@@ -2,15 +2,15 @@
 
 use api::Json;
 
-use super::sheet::Sheet;
+use super::sheet::Describer;
 use super::template;
 use crate::cx::Cx;
 use crate::failure::Result;
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::resource;
 use crate::text::human::rfc1123;
 
-pub(super) fn deployment(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Result<()> {
+pub(super) fn deployment(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Result<()> {
     let (spec, status) = (object.look("spec"), object.look("status"));
     sheet.names(object);
     sheet.field(0, "CreationTimestamp", rfc1123(object.look("metadata.creationTimestamp")));
@@ -76,19 +76,19 @@ fn replica_sets(cx: &mut Cx<'_>, deployment: &Json) -> Result<(Vec<Json>, Vec<Js
     base::sort::by_cached_key(&mut sets, |set| {
         (set.text("metadata.creationTimestamp").to_string(), set.text("metadata.name").to_string())
     });
-    let own = |set: &Json| {
+    let matches_template = |set: &Json| {
         let mut template = set.look("spec.template").clone();
         if let Some(labels) = template.entry("metadata").get_mut("labels") {
             labels.remove("pod-template-hash");
         }
         template == *deployment.look("spec.template")
     };
-    let at = sets.iter().position(own);
+    let at = sets.iter().position(matches_template);
     let new = at.map(|at| sets.remove(at));
     Ok((sets, new.into_iter().collect()))
 }
 
-fn conditions(status: &Json, sheet: &mut Sheet) {
+fn conditions(status: &Json, sheet: &mut Describer) {
     let all = status.list("conditions");
     if all.is_empty() {
         return;
@@ -105,7 +105,7 @@ fn conditions(status: &Json, sheet: &mut Sheet) {
 pub(super) fn replica_set(
     cx: &mut Cx<'_>,
     object: &Json,
-    sheet: &mut Sheet,
+    sheet: &mut Describer,
     by_struct: bool,
 ) -> Result<()> {
     let (spec, status) = (object.look("spec"), object.look("status"));
@@ -150,7 +150,7 @@ pub(super) fn pods_status(cx: &mut Cx<'_>, object: &Json, selector: &str) -> Res
     ))
 }
 
-pub(super) fn stateful_set(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Result<()> {
+pub(super) fn stateful_set(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Result<()> {
     let (spec, status) = (object.look("spec"), object.look("status"));
     let selector = super::selector(spec.look("selector"));
     sheet.names(object);
@@ -172,7 +172,7 @@ pub(super) fn stateful_set(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) ->
     Ok(())
 }
 
-fn claims(claims: &[Json], sheet: &mut Sheet) {
+fn claims(claims: &[Json], sheet: &mut Describer) {
     if claims.is_empty() {
         sheet.field(0, "Volume Claims", "<none>");
         return;
@@ -192,7 +192,7 @@ fn claims(claims: &[Json], sheet: &mut Sheet) {
     }
 }
 
-pub(super) fn daemon_set(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Result<()> {
+pub(super) fn daemon_set(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Result<()> {
     let (spec, status) = (object.look("spec"), object.look("status"));
     let selector = super::selector(spec.look("selector"));
     sheet.names(object);

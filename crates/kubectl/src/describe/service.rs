@@ -2,13 +2,13 @@
 
 use api::Json;
 
-use super::sheet::{Sheet, or};
+use super::sheet::{Describer, or};
 use crate::cx::Cx;
 use crate::failure::Result;
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::resource;
 
-pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Result<()> {
+pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Result<()> {
     let spec = object.look("spec");
     sheet.names(object);
     sheet.labels(object);

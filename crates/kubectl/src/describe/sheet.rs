@@ -4,19 +4,19 @@ use std::fmt::Write as _;
 
 use api::Json;
 
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::text::tab::Tabs;
 
 /// The output of `kubectl describe` under construction.
 #[derive(Debug, Default)]
-pub(crate) struct Sheet {
+pub(crate) struct Describer {
     text: String,
 }
 
 /// Annotations longer than this are printed on separate lines.
 const ANNOTATION_LEN_MAX: usize = 140;
 
-impl Sheet {
+impl Describer {
     /// Writes a line, indented by two spaces per level.
     pub fn line(&mut self, level: usize, text: impl AsRef<str>) {
         let _ = writeln!(self.text, "{}{}", "  ".repeat(level), text.as_ref());

@@ -2,11 +2,11 @@
 
 use api::Json;
 
-use super::sheet::{Sheet, or};
+use super::sheet::{Describer, or};
 use super::volume;
 use crate::cx::Cx;
 use crate::failure::Result;
-use crate::look::{Look, scalar};
+use crate::json_ext::{JsonExt, scalar};
 use crate::resource;
 use crate::text::human;
 
@@ -35,7 +35,7 @@ fn status(cx: &Cx<'_>, object: &Json) -> String {
     object.text("status.phase").to_string()
 }
 
-pub(super) fn persistent_volume(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) {
+pub(super) fn persistent_volume(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) {
     let spec = object.look("spec");
     sheet.field(0, "Name", object.text("metadata.name"));
     sheet.labels(object);
@@ -65,7 +65,7 @@ pub(super) fn persistent_volume(cx: &mut Cx<'_>, object: &Json, sheet: &mut Shee
     volume::source(&source, sheet);
 }
 
-fn node_affinity(terms: &[Json], sheet: &mut Sheet) {
+fn node_affinity(terms: &[Json], sheet: &mut Describer) {
     if terms.is_empty() {
         sheet.field(0, "Node Affinity", "<none>");
         return;
@@ -90,11 +90,11 @@ fn node_affinity(terms: &[Json], sheet: &mut Sheet) {
     }
 }
 
-pub(super) fn claim(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Result<()> {
+pub(super) fn claim(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Result<()> {
     sheet.names(object);
     sheet.field(0, "StorageClass", object.text("spec.storageClassName"));
     sheet.field(0, "Status", status(cx, object));
-    wish(object, 0, Some(finalizers(object)), sheet);
+    claim_spec(object, 0, Some(finalizers(object)), sheet);
     let name = object.text("metadata.name");
     let pods = cx.list(&resource::known("pods"), object.text("metadata.namespace"), &[])?;
     let uses = |pod: &&Json| {
@@ -135,7 +135,12 @@ pub(super) fn claim(cx: &mut Cx<'_>, object: &Json, sheet: &mut Sheet) -> Result
 
 /// Describes a PVC's spec and status. Also used for an ephemeral volume's claim template, which has
 /// no finalizers.
-pub(super) fn wish(object: &Json, level: usize, finalizers: Option<String>, sheet: &mut Sheet) {
+pub(super) fn claim_spec(
+    object: &Json,
+    level: usize,
+    finalizers: Option<String>,
+    sheet: &mut Describer,
+) {
     let spec = object.look("spec");
     let indent = "  ".repeat(level);
     sheet.field(level, "Volume", spec.text("volumeName"));
@@ -164,7 +169,7 @@ pub(super) fn wish(object: &Json, level: usize, finalizers: Option<String>, shee
     }
 }
 
-pub(super) fn class(object: &Json, sheet: &mut Sheet) {
+pub(super) fn class(object: &Json, sheet: &mut Describer) {
     sheet.field(0, "Name", object.text("metadata.name"));
     let annotations = object.look("metadata.annotations");
     let default = annotations.get("storageclass.kubernetes.io/is-default-class");

@@ -2,12 +2,12 @@
 
 use api::Json;
 
-use super::sheet::Sheet;
+use super::sheet::Describer;
 use super::{container, pod, volume};
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 
 /// Writes the `Pod Template:` section.
-pub(super) fn describe(template: &Json, sheet: &mut Sheet) {
+pub(super) fn describe(template: &Json, sheet: &mut Describer) {
     sheet.line(0, "Pod Template:");
     if template.is_null() {
         sheet.line(1, "<unset>");

@@ -2,11 +2,11 @@
 
 use api::Json;
 
-use super::sheet::{Sheet, or};
-use crate::look::{Look, scalar};
+use super::sheet::{Describer, or};
+use crate::json_ext::{JsonExt, scalar};
 
 /// Describes the volumes of a Pod or template.
-pub(super) fn list(volumes: &[Json], indent: &str, sheet: &mut Sheet) {
+pub(super) fn list(volumes: &[Json], indent: &str, sheet: &mut Describer) {
     if volumes.is_empty() {
         sheet.block(&format!("{indent}Volumes:\t<none>\n"));
         return;
@@ -20,7 +20,7 @@ pub(super) fn list(volumes: &[Json], indent: &str, sheet: &mut Sheet) {
 }
 
 /// Describes the source of a Pod volume or PersistentVolume.
-pub(super) fn source(volume: &Json, sheet: &mut Sheet) {
+pub(super) fn source(volume: &Json, sheet: &mut Describer) {
     let Some((kind, source)) =
         volume.fields().iter().find(|(key, value)| key != "name" && value.is_object())
     else {
@@ -101,7 +101,7 @@ pub(super) fn source(volume: &Json, sheet: &mut Sheet) {
             );
             let claim = source.look("volumeClaimTemplate");
             sheet.field(2, "StorageClass", claim.text("spec.storageClassName"));
-            super::storage::wish(claim, 2, None, sheet);
+            super::storage::claim_spec(claim, 2, None, sheet);
         }
         "local" => {
             sheet.field(
@@ -115,7 +115,7 @@ pub(super) fn source(volume: &Json, sheet: &mut Sheet) {
     }
 }
 
-fn projected(source: &Json, sheet: &mut Sheet) {
+fn projected(source: &Json, sheet: &mut Describer) {
     sheet.field(
         2,
         "Type",

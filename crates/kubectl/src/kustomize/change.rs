@@ -4,7 +4,7 @@ use api::{Json, patch};
 
 use super::{Folder, Resource, each_field, parsed};
 use crate::failure::{Failure, Result, fail};
-use crate::look::{Look, put};
+use crate::json_ext::{JsonExt, put};
 use crate::resource;
 
 const SETS: [&str; 4] = ["Deployment", "ReplicaSet", "DaemonSet", "StatefulSet"];
@@ -12,31 +12,35 @@ const SETS: [&str; 4] = ["Deployment", "ReplicaSet", "DaemonSet", "StatefulSet"]
 const UNNAMED: [&str; 3] = ["Namespace", "CustomResourceDefinition", "APIService"];
 
 /// Runs all transformers in kustomize's order.
-pub(super) fn all(folder: &mut Folder<'_, '_>, wish: &Json, all: &mut Vec<Resource>) -> Result<()> {
-    for entry in wish.list("patchesStrategicMerge").iter().filter_map(Json::as_str) {
+pub(super) fn all(
+    folder: &mut Folder<'_, '_>,
+    kustomization: &Json,
+    all: &mut Vec<Resource>,
+) -> Result<()> {
+    for entry in kustomization.list("patchesStrategicMerge").iter().filter_map(Json::as_str) {
         let text = if entry.contains('\n') { entry.into() } else { folder.text(entry)? };
         patch_all(all, &text, &Json::Null)?;
     }
-    patches(folder, wish.list("patches"), all)?;
-    if let Some(namespace) = wish.look("namespace").as_str() {
+    patches(folder, kustomization.list("patches"), all)?;
+    if let Some(namespace) = kustomization.look("namespace").as_str() {
         move_all(all, namespace);
     }
-    let (prefix, suffix) = (wish.text("namePrefix"), wish.text("nameSuffix"));
+    let (prefix, suffix) = (kustomization.text("namePrefix"), kustomization.text("nameSuffix"));
     for one in all.iter_mut() {
         if (prefix, suffix) != ("", "") && !UNNAMED.contains(&one.kind()) {
             one.rename(format!("{prefix}{}{suffix}", one.name()));
         }
-        for labels in wish.list("labels") {
+        for labels in kustomization.list("labels") {
             let selects = labels.is("includeSelectors");
             mark(one, "labels", labels.look("pairs"), selects || labels.is("includeTemplates"));
             select(one, if selects { labels.look("pairs") } else { &Json::Null });
         }
-        mark(one, "labels", wish.look("commonLabels"), true);
-        select(one, wish.look("commonLabels"));
-        mark(one, "annotations", wish.look("commonAnnotations"), true);
+        mark(one, "labels", kustomization.look("commonLabels"), true);
+        select(one, kustomization.look("commonLabels"));
+        mark(one, "annotations", kustomization.look("commonAnnotations"), true);
     }
-    patches(folder, wish.list("patchesJson6902"), all)?;
-    for replicas in wish.list("replicas") {
+    patches(folder, kustomization.list("patchesJson6902"), all)?;
+    for replicas in kustomization.list("replicas") {
         let name = replicas.text("name");
         let scales = |one: &&mut Resource| {
             one.is_called(name) && SETS.contains(&one.kind()) && one.kind() != "DaemonSet"
@@ -48,7 +52,7 @@ pub(super) fn all(folder: &mut Folder<'_, '_>, wish: &Json, all: &mut Vec<Resour
         };
         put(&mut one.object, "spec.replicas", replicas.int("count"));
     }
-    for image in wish.list("images") {
+    for image in kustomization.list("images") {
         all.iter_mut().for_each(|one| replace_image(&mut one.object, image));
     }
     Ok(())
@@ -101,8 +105,8 @@ fn patch_all(all: &mut Vec<Resource>, text: &str, target: &Json) -> Result<()> {
 }
 
 fn is_target(one: &Resource, target: &Json) -> bool {
-    let fits = |field: &str, own: &str| {
-        matches!(target.text(field), "" | ".*") || target.text(field) == own
+    let fits = |field: &str, actual: &str| {
+        matches!(target.text(field), "" | ".*") || target.text(field) == actual
     };
     let version = one.object.text("apiVersion");
     let (group, version) = version.split_once('/').unwrap_or(("", version));
@@ -141,7 +145,7 @@ fn move_all(all: &mut [Resource], namespace: &str) {
             one.object.get_mut("subjects").and_then(Json::as_array_mut).into_iter().flatten()
         {
             let name = subject.text("name");
-            let is_own = name == "default" || accounts.iter().any(|own| own == name);
+            let is_own = name == "default" || accounts.iter().any(|account| account == name);
             if subject.text("kind") == "ServiceAccount" && is_own {
                 subject.set("namespace", namespace);
             }
@@ -180,21 +184,25 @@ fn select(one: &mut Resource, pairs: &Json) {
     }
 }
 
-fn replace_image(object: &mut Json, wish: &Json) {
+fn replace_image(object: &mut Json, kustomization: &Json) {
     each_field(object, &mut |key, value| {
         let Some(image) = value.as_str().filter(|_| key == "image") else { return };
         let folder = image.split('@').next().unwrap_or(image).rfind('/').unwrap_or(0);
         let end = image[folder..].find([':', '@']).map_or(image.len(), |at| folder + at);
         let (name, version) = image.split_at(end);
-        if name != wish.text("name") {
+        if name != kustomization.text("name") {
             return;
         }
-        let version = match (crate::look::scalar(wish.look("newTag")), wish.text("digest")) {
+        let version = match (
+            crate::json_ext::scalar(kustomization.look("newTag")),
+            kustomization.text("digest"),
+        ) {
             (tag, "") if tag.is_empty() => version.into(),
             (tag, "") => format!(":{tag}"),
             (tag, digest) if tag.is_empty() => format!("@{digest}"),
             (tag, digest) => format!(":{tag}@{digest}"),
         };
-        *value = format!("{}{version}", wish.look("newName").as_str().unwrap_or(name)).into();
+        *value =
+            format!("{}{version}", kustomization.look("newName").as_str().unwrap_or(name)).into();
     });
 }

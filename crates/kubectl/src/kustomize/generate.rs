@@ -5,13 +5,17 @@ use api::Json;
 use super::{Folder, Resource};
 use crate::commands::encoded;
 use crate::failure::{Result, fail};
-use crate::look::{Look, object, put};
+use crate::json_ext::{JsonExt, object, put};
 
 /// Runs both generators, adding objects or modifying those from a base.
-pub(super) fn all(folder: &mut Folder<'_, '_>, wish: &Json, all: &mut Vec<Resource>) -> Result<()> {
+pub(super) fn all(
+    folder: &mut Folder<'_, '_>,
+    kustomization: &Json,
+    all: &mut Vec<Resource>,
+) -> Result<()> {
     for (field, kind) in [("configMapGenerator", "ConfigMap"), ("secretGenerator", "Secret")] {
-        for one in wish.list(field) {
-            let made = made(folder, kind, one, wish.look("generatorOptions"))?;
+        for one in kustomization.list(field) {
+            let made = made(folder, kind, one, kustomization.look("generatorOptions"))?;
             let name = one.text("name");
             let old = all.iter_mut().find(|old| old.kind() == kind && old.is_called(name));
             match (one.text("behavior"), old) {
@@ -35,12 +39,17 @@ pub(super) fn all(folder: &mut Folder<'_, '_>, wish: &Json, all: &mut Vec<Resour
     Ok(())
 }
 
-fn made(folder: &mut Folder<'_, '_>, kind: &str, wish: &Json, usual: &Json) -> Result<Resource> {
+fn made(
+    folder: &mut Folder<'_, '_>,
+    kind: &str,
+    kustomization: &Json,
+    usual: &Json,
+) -> Result<Resource> {
     let mut made = object([("apiVersion", "v1".into()), ("kind", kind.into())]);
-    for field in ["name", "namespace"].into_iter().filter(|field| wish.has(field)) {
-        made.entry("metadata").set(field, wish.text(field));
+    for field in ["name", "namespace"].into_iter().filter(|field| kustomization.has(field)) {
+        made.entry("metadata").set(field, kustomization.text(field));
     }
-    let options = [usual, wish.look("options")];
+    let options = [usual, kustomization.look("options")];
     for field in ["labels", "annotations"] {
         for (key, value) in options.iter().flat_map(|options| options.look(field).fields()) {
             made.entry("metadata").entry(field).set(key.clone(), value.clone());
@@ -50,17 +59,17 @@ fn made(folder: &mut Folder<'_, '_>, kind: &str, wish: &Json, usual: &Json) -> R
         made.set("immutable", true);
     }
     if kind == "Secret" {
-        put(&mut made, "type", wish.look("type").as_str().unwrap_or("Opaque"));
+        put(&mut made, "type", kustomization.look("type").as_str().unwrap_or("Opaque"));
     }
-    for (key, value) in entries(folder, wish)? {
+    for (key, value) in entries(folder, kustomization)? {
         made.entry("data").set(key, if kind == "Secret" { encoded(&value) } else { value.into() });
     }
     let hashed = !options.iter().any(|options| options.is("disableNameSuffixHash"));
     Ok(Resource { hashed, ..Resource::new(made) })
 }
 
-fn entries(folder: &mut Folder<'_, '_>, wish: &Json) -> Result<Vec<(String, String)>> {
-    let named = |field| wish.list(field).iter().filter_map(Json::as_str);
+fn entries(folder: &mut Folder<'_, '_>, kustomization: &Json) -> Result<Vec<(String, String)>> {
+    let named = |field| kustomization.list(field).iter().filter_map(Json::as_str);
     let mut entries = Vec::new();
     for path in named("envs") {
         let text = folder.text(path)?;

@@ -3,7 +3,7 @@
 use api::Json;
 
 use super::{Resource, each_field};
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 
 /// For each kind, the fields that refer to it, either by name or through a nested `name`.
 const NAMING: [(&str, &str); 5] = [
@@ -17,7 +17,7 @@ const NAMING: [(&str, &str); 5] = [
 const WITH_KIND: [&str; 3] = ["scaleTargetRef", "roleRef", "subjects"];
 
 /// An object that references can point to.
-struct Known {
+struct Referent {
     kind: String,
     namespace: String,
     /// The current name, then the previous names, newest first.
@@ -26,16 +26,17 @@ struct Known {
 
 /// Updates every reference to one of the objects.
 pub(super) fn follow(all: &mut [Resource]) {
-    let known = |one: &Resource| Known {
+    let known = |one: &Resource| Referent {
         kind: one.kind().into(),
         namespace: one.namespace().into(),
         names: [one.name().into()].into_iter().chain(one.former.iter().rev().cloned()).collect(),
     };
-    let known: Vec<Known> = all.iter().filter(|one| !one.former.is_empty()).map(known).collect();
+    let known: Vec<Referent> = all.iter().filter(|one| !one.former.is_empty()).map(known).collect();
     for one in all {
         let namespace = one.namespace().to_string();
         each_field(&mut one.object, &mut |key, value| {
-            let kind = NAMING.iter().find(|(_, keys)| keys.split(' ').any(|own| own == key));
+            let kind =
+                NAMING.iter().find(|(_, keys)| keys.split(' ').any(|candidate| candidate == key));
             if kind.is_none() && !WITH_KIND.contains(&key) {
                 return;
             }
@@ -46,7 +47,7 @@ pub(super) fn follow(all: &mut [Resource]) {
             for value in values {
                 let kind = kind.map_or(value.text("kind"), |(kind, _)| kind).to_string();
                 let name = if value.is_object() { value.get_mut("name") } else { Some(value) };
-                name.into_iter().for_each(|name| renew(name, &kind, &namespace, &known));
+                name.into_iter().for_each(|name| update_reference(name, &kind, &namespace, &known));
             }
         });
     }
@@ -54,9 +55,9 @@ pub(super) fn follow(all: &mut [Resource]) {
 
 /// Updates one reference. If several objects had the name, prefers the one in the same namespace
 /// that had it most recently.
-fn renew(name: &mut Json, kind: &str, namespace: &str, known: &[Known]) {
+fn update_reference(name: &mut Json, kind: &str, namespace: &str, known: &[Referent]) {
     let meant = known.iter().filter(|one| one.kind == kind).filter_map(|one| {
-        let age = one.names.iter().position(|own| name.as_str() == Some(own))?;
+        let age = one.names.iter().position(|candidate| name.as_str() == Some(candidate))?;
         Some((one.namespace != namespace, age, &one.names[0]))
     });
     if let Some((.., now)) = meant.min() {

@@ -4,7 +4,7 @@ use api::Json;
 
 use super::tab::Tabs;
 use crate::failure::{Result, fail};
-use crate::look::scalar;
+use crate::json_ext::scalar;
 use manifest::jsonpath::Template;
 
 /// Custom columns, each with a header and a JSONPath.

@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn what_repeats_and_what_is_chosen() {
+    fn loops_and_conditionals() {
         check("{{range .items}}{{.name}} {{end}}", "a b ");
         check("{{range $i, $c := .items}}{{$i}}{{$c.name}}{{end}}", "0a1b");
         check("{{range $k, $v := .data}}{{$k}}={{$v}};{{end}}", "k=v;z=aGk=;");
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_are_told() {
+    fn reports_errors() {
         check("{{.a", "! unclosed action");
         check("{{range .items}}", "! unexpected EOF");
         check("{{end}}", "! unexpected {{end}}");

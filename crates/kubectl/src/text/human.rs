@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn times_are_written_as_in_mail() {
+    fn formats_rfc1123_times() {
         assert_eq!(rfc1123(&Json::from("2026-11-22T14:13:05Z")), "Sun, 22 Nov 2026 14:13:05 +0000");
     }
 

@@ -8,7 +8,7 @@ use super::gotemplate::GoTemplate;
 use crate::custom;
 use crate::failure::{Result, fail};
 use crate::flags::Args;
-use crate::look::{Look, object};
+use crate::json_ext::{JsonExt, object};
 use crate::resource::{self, Kind};
 use manifest::jsonpath::Template;
 

@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn a_path_that_nothing_has_is_an_error() {
+    fn unmatched_sort_path_is_an_error() {
         assert!(sort(&mut [Json::object()], ".nope", |item| item).is_err());
     }
 }

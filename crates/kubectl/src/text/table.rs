@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use api::Json;
 
 use super::tab::Tabs;
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 
 /// Options that add or hide columns and headers.
 #[derive(Clone, Debug, Default)]

@@ -17,7 +17,7 @@ const SERVER: &str = "https://kubernetes.default:6443";
 const BODY_MAX: usize = 1_024;
 
 /// A request to log.
-pub(crate) struct Asked<'a> {
+pub(crate) struct LoggedRequest<'a> {
     pub method: &'a str,
     pub path: &'a str,
     pub headers: Headers<'a>,
@@ -25,7 +25,12 @@ pub(crate) struct Asked<'a> {
 }
 
 /// Formats the log lines for a request and its response.
-pub(crate) fn told(level: i64, now: Instant, asked: &Asked<'_>, answer: &Response) -> String {
+pub(crate) fn log_lines(
+    level: i64,
+    now: Instant,
+    asked: &LoggedRequest<'_>,
+    answer: &Response,
+) -> String {
     let head = format!("I{} 1 round_trippers.go]", shell::commands::date(now, "%m%d %T.%6N"));
     let about = format!("verb=\"{}\" url=\"{SERVER}{}\"", asked.method, asked.path);
     let body = |what: &str, bytes: &[u8]| {

@@ -192,7 +192,7 @@ MODE m/MODE"#,
 }
 
 #[test]
-fn what_was_applied_and_is_in_no_manifest_any_more_is_pruned() {
+fn prunes_objects_removed_from_manifests() {
     check(
         r#"
 $ kubectl apply -f - <<EOF
@@ -225,7 +225,7 @@ configmap/c"#,
 }
 
 #[test]
-fn a_kind_that_is_only_replaced_as_seen_is_replaced_as_it_is_now() {
+fn replace_fills_in_resource_version() {
     check(
         r#"
 $ kubectl create priorityclass p --value=1
@@ -282,7 +282,7 @@ $ kubectl get deploy web -o jsonpath='{.spec.template.metadata.annotations}'
 }
 
 #[test]
-fn labels_and_annotations_come_and_go() {
+fn adds_and_removes_labels_and_annotations() {
     check(
         r#"
 $ kubectl run p --image=nginx
@@ -338,7 +338,7 @@ node/n1 uncordoned"#,
 }
 
 #[test]
-fn a_drain_evicts_and_says_what_it_may_not_touch() {
+fn drain_evicts_and_reports_blocking_pods() {
     check(
         r#"
 $ kubectl create -f - <<EOF

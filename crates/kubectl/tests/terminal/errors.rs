@@ -3,7 +3,7 @@
 use crate::world::check;
 
 #[test]
-fn what_is_not_there_is_said() {
+fn reports_missing_resources() {
     check(
         r#"
 $ kubectl get pod nope
@@ -219,7 +219,7 @@ error: must specify one of the service types: clusterip, externalname, loadbalan
 }
 
 #[test]
-fn the_terminal_itself_is_frank() {
+fn terminal_reports_unavailable_commands() {
     check(
         r#"
 $ frob

@@ -36,7 +36,7 @@ dev"#,
 }
 
 #[test]
-fn rights_are_those_of_whom_one_acts_for() {
+fn impersonation_uses_the_target_permissions() {
     check(
         r#"
 $ kubectl create serviceaccount robot
@@ -65,7 +65,7 @@ robot kim"#,
 }
 
 #[test]
-fn what_was_applied_and_why_is_remembered() {
+fn records_last_applied_and_change_cause() {
     check(
         r#"
 $ kubectl apply -f - <<EOF

@@ -6,7 +6,7 @@
 use base::Instant;
 
 use super::disk::below;
-use super::listing::rights;
+use super::listing::format_mode;
 use super::{Cx, Step, gzip, shown};
 use crate::bytes;
 use crate::files::{Kind, MISSING, Node, join};
@@ -242,7 +242,7 @@ fn read(cx: &mut Cx<'_, '_>, archive: &[u8], base: &str, lists: bool, loud: bool
     for Member { name, node } in members {
         if lists {
             let line = if loud {
-                format!("{} root/root {:>9} {name}\n", rights(&node), node.size())
+                format!("{} root/root {:>9} {name}\n", format_mode(&node), node.size())
             } else {
                 format!("{name}\n")
             };

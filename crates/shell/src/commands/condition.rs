@@ -6,14 +6,14 @@ use crate::process::{Handle, Process};
 use crate::vm::World;
 
 /// The builtins that every shell has.
-const PARTS: &[&str] = &[
+const BUILTINS: &[&str] = &[
     "cd", "echo", "eval", "exec", "exit", "export", "printf", "pwd", "read", "set", "shift",
     "test", "trap", "type", "unset", "wait", "true", "false", "kill", ":", ".", "[", "alias",
     "local",
 ];
 
 pub(super) fn is_part(name: &str) -> bool {
-    PARTS.contains(&name)
+    BUILTINS.contains(&name)
 }
 
 pub(super) fn test(cx: &mut Cx<'_, '_>) -> Step {

@@ -79,9 +79,9 @@ pub(super) fn run(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
             if once { Step::Done(0) } else { Step::Again(Duration::secs(5)) }
         }
         "jobs" => {
-            let own =
+            let children =
                 rows.iter().filter(|row| row.parent == cx.process.pid && row.pid != cx.process.pid);
-            for (i, row) in own.filter(|row| !row.name.starts_with("jobs")).enumerate() {
+            for (i, row) in children.filter(|row| !row.name.starts_with("jobs")).enumerate() {
                 cx.out += &format!("[{}]+  Running                    {}\n", i + 1, row.name);
             }
             Step::Done(0)

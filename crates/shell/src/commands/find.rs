@@ -8,7 +8,7 @@ use crate::files::{Kind, MISSING, Node};
 use crate::text::fits;
 
 /// The tests that a path must pass.
-struct Asked<'a> {
+struct Predicates<'a> {
     args: &'a [&'a str],
     at: usize,
 }
@@ -45,7 +45,7 @@ pub(super) fn find(cx: &mut Cx<'_, '_>) -> Step {
                 }
             );
             let shown = if shown.is_empty() { "/".to_string() } else { shown };
-            let mut question = Asked { args: asked, at: 0 };
+            let mut question = Predicates { args: asked, at: 0 };
             if level >= least && level <= most && question.any(&shown, &node, cx) {
                 hits.push((shown, place));
             }
@@ -84,7 +84,7 @@ pub(super) fn find(cx: &mut Cx<'_, '_>) -> Step {
     cx.ended()
 }
 
-impl Asked<'_> {
+impl Predicates<'_> {
     fn any(&mut self, path: &str, node: &Node, cx: &Cx<'_, '_>) -> bool {
         let mut holds = self.all(path, node, cx);
         while matches!(self.args.get(self.at), Some(&("-o" | "-or"))) {

@@ -5,12 +5,12 @@ use std::fmt::Write as _;
 use base::Duration;
 
 use super::disk::below;
-use super::say::formatted;
+use super::output::formatted;
 use super::{Cx, Step, shown};
 use crate::files::{Kind, MISSING, Node, size};
 
 /// Formats a node's type and mode, as in `drwxr-xr-x`.
-pub(super) fn rights(node: &Node) -> String {
+pub(super) fn format_mode(node: &Node) -> String {
     let kind = match node.kind {
         Kind::Dir => 'd',
         Kind::Link(_) => 'l',
@@ -144,7 +144,7 @@ fn entries(cx: &mut Cx<'_, '_>, mut found: Vec<(String, Node)>) {
             let _ = writeln!(
                 out,
                 "{} {links:>4} {user:<8} {group:<8} {size:>9} {time} {name}{to}",
-                rights(node)
+                format_mode(node)
             );
         }
     } else {
@@ -187,7 +187,7 @@ pub(super) fn stat(cx: &mut Cx<'_, '_>) -> Step {
         let text = form
             .replace("%04a", &format!("{:04o}", node.mode))
             .replace("%a", &format!("{:o}", node.mode))
-            .replace("%A", &rights(&node))
+            .replace("%A", &format_mode(&node))
             .replace("%n", &path)
             .replace("%s", &node.size().to_string())
             .replace("%b", &node.size().div_ceil(512).to_string())

@@ -1,17 +1,17 @@
 //! Command lookup and dispatch: builtins, file and process tools, scripts and host commands.
 
 pub mod archive;
+mod builtins;
 pub(crate) mod condition;
 mod control;
 mod disk;
 mod find;
-mod flow;
 mod gzip;
 mod listing;
-mod say;
+mod output;
 mod system;
 
-pub use say::formatted as date;
+pub use output::formatted as date;
 
 use std::cell::Cell;
 use std::sync::Arc;
@@ -22,7 +22,7 @@ use crate::files::{Kind, join};
 use crate::parse::{Script, command, compile};
 use crate::process::{Handle, Process, Running, Wait};
 use crate::tools;
-use crate::vm::{Act, Ask, Got, Processes, World};
+use crate::vm::{Act, Ask, Processes, ReadResult, World};
 
 /// The context of a running command.
 pub(crate) struct Cx<'a, 'w> {
@@ -75,21 +75,21 @@ const TOOLS: &[(&str, Tool)] = &[
     ("chmod", disk::chmod),
     ("chown", disk::chown),
     ("cp", disk::copy),
-    ("date", say::date),
+    ("date", output::date),
     ("dd", disk::dd),
     ("df", listing::df),
     ("du", listing::du),
-    ("echo", say::echo),
+    ("echo", output::echo),
     ("env", system::env),
     ("envsubst", system::envsubst),
-    ("expr", say::expr),
+    ("expr", output::expr),
     ("fallocate", disk::truncate),
     ("false", |_| Step::Done(1)),
     ("find", find::find),
     ("groups", system::id),
     ("gunzip", gzip::gzip),
     ("gzip", gzip::gzip),
-    ("head", say::head),
+    ("head", output::head),
     ("hostname", system::hostname),
     ("id", system::id),
     ("ln", disk::link),
@@ -101,7 +101,7 @@ const TOOLS: &[(&str, Tool)] = &[
     ("nohup", system::instead),
     ("nice", system::instead),
     ("printenv", system::env),
-    ("printf", say::printf),
+    ("printf", output::printf),
     ("pwd", system::pwd),
     ("readlink", disk::readlink),
     ("realpath", disk::readlink),
@@ -113,7 +113,7 @@ const TOOLS: &[(&str, Tool)] = &[
     ("stdbuf", system::instead),
     ("sudo", system::instead),
     ("sync", |_| Step::Done(0)),
-    ("tail", say::tail),
+    ("tail", output::tail),
     ("tar", archive::tar),
     ("tee", disk::tee),
     ("test", condition::test),
@@ -125,13 +125,13 @@ const TOOLS: &[(&str, Tool)] = &[
     ("which", system::which),
     ("whoami", system::id),
     ("xargs", system::xargs),
-    ("yes", say::yes),
+    ("yes", output::yes),
     ("zcat", gzip::gzip),
 ];
 
 /// Returns whether the userland has a tool of this name.
 pub fn knows(name: &str) -> bool {
-    TOOLS.iter().any(|(own, _)| *own == name)
+    TOOLS.iter().any(|(known, _)| *known == name)
         || control::NAMES.contains(&name)
         || is_shell(name)
         || tools::knows(name)
@@ -260,31 +260,31 @@ impl Processes {
             }
             let wait = match step {
                 Step::More => match self.take(at, 0, false) {
-                    (Got::Text(text), ends) => {
+                    (ReadResult::Text(text), ends) => {
                         running.input.push_str(&text);
                         running.ended = ends;
                         self.list[at].running = Some(running);
-                        self.weigh(text.len(), world);
+                        self.account_memory(text.len(), world);
                         let Some(back) = self.list[at].running.take() else { return };
                         running = back;
                         continue;
                     }
-                    (Got::End, _) => {
+                    (ReadResult::End, _) => {
                         running.ended = true;
                         continue;
                     }
-                    (Got::Later, _) => Wait::Input(0),
+                    (ReadResult::Later, _) => Wait::Input(0),
                 },
                 Step::Line(stream) => match self.take(at, stream, true).0 {
-                    Got::Text(text) => {
+                    ReadResult::Text(text) => {
                         (running.input, running.ended) = (text, true);
                         continue;
                     }
-                    Got::End => {
+                    ReadResult::End => {
                         running.ended = true;
                         continue;
                     }
-                    Got::Later => Wait::Input(stream),
+                    ReadResult::Later => Wait::Input(stream),
                 },
                 Step::Becomes(words) => {
                     running.words = words;
@@ -405,7 +405,7 @@ impl Processes {
         let process = &mut self.list[at];
         let (out, err) = (String::new(), String::new());
         let mut cx = Cx { name, args, running, out, err, process, world };
-        let step = if let Some(step) = flow::run(&mut cx) {
+        let step = if let Some(step) = builtins::run(&mut cx) {
             step
         } else if let Some(step) = program(full, words, &mut cx) {
             step
@@ -415,7 +415,7 @@ impl Processes {
             host(words, &mut self.asked, open, &mut cx).unwrap_or_else(|| missing(full, &mut cx))
         } else if control::NAMES.contains(&name) {
             control::run(&rows, &mut cx)
-        } else if let Some((_, tool)) = TOOLS.iter().find(|(own, _)| *own == name) {
+        } else if let Some((_, tool)) = TOOLS.iter().find(|(known, _)| *known == name) {
             tool(&mut cx)
         } else if is_shell(name) {
             shell(&mut cx)

@@ -8,7 +8,7 @@ use crate::parse::command;
 pub(super) fn sleep(cx: &mut Cx<'_, '_>) -> Step {
     let mut total = Duration::ZERO;
     for arg in cx.args.clone() {
-        match span(arg) {
+        match parse_duration(arg) {
             Some(time) => total = total + time,
             None if matches!(arg, "infinity" | "inf") => return Step::Stays,
             None => {
@@ -25,7 +25,7 @@ pub(super) fn sleep(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 /// Parses a duration such as `1.5`, `10s`, `5m` or `1d`.
-fn span(text: &str) -> Option<Duration> {
+fn parse_duration(text: &str) -> Option<Duration> {
     let end = text.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(text.len());
     let scale = match &text[end..] {
         "" | "s" => 1.0,
@@ -78,8 +78,9 @@ pub(super) fn hostname(cx: &mut Cx<'_, '_>) -> Step {
     cx.out = match cx.args.first() {
         Some(&"-i" | &"-I") => {
             let hosts = cx.world.files.read("/etc/hosts").unwrap_or_default();
-            let own = |line: &&str| line.split_whitespace().skip(1).any(|n| n == cx.world.hostname);
-            let line = hosts.lines().find(own).unwrap_or_default();
+            let has_hostname =
+                |line: &&str| line.split_whitespace().skip(1).any(|n| n == cx.world.hostname);
+            let line = hosts.lines().find(has_hostname).unwrap_or_default();
             format!("{}\n", line.split_whitespace().next().unwrap_or_default())
         }
         // The FQDN is the first name on the hostname's line in `/etc/hosts`.
@@ -154,7 +155,8 @@ pub(super) fn envsubst(cx: &mut Cx<'_, '_>) -> Step {
     }
     let all = cx.process.environment();
     let wanted = |name: &str| {
-        let among = |list: &&str| list.split('$').filter_map(variable).any(|own| own.0 == name);
+        let among =
+            |list: &&str| list.split('$').filter_map(variable).any(|listed| listed.0 == name);
         cx.args.first().is_none_or(among)
     };
     let mut parts = cx.running.input.split('$');
@@ -200,7 +202,7 @@ pub(super) fn timeout(cx: &mut Cx<'_, '_>) -> Step {
             args.next();
         }
     }
-    let time = args.next().and_then(span);
+    let time = args.next().and_then(parse_duration);
     let words: Vec<&str> = args.collect();
     match time {
         Some(time) if !words.is_empty() => {
@@ -216,9 +218,9 @@ pub(super) fn timeout(cx: &mut Cx<'_, '_>) -> Step {
 
 /// Returns the path of a program, as `which` does.
 pub(super) fn place(name: &str, cx: &Cx<'_, '_>) -> Option<String> {
-    let own = ["/usr/local/bin", "/usr/bin", "/bin", "/usr/sbin", "/sbin"];
+    let directories = ["/usr/local/bin", "/usr/bin", "/bin", "/usr/sbin", "/sbin"];
     let lies = |dir: &&&str| cx.world.files.node(&format!("{dir}/{name}")).is_some();
-    if let Some(dir) = own.iter().find(lies) {
+    if let Some(dir) = directories.iter().find(lies) {
         return Some(format!("{dir}/{name}"));
     }
     let there =

@@ -50,11 +50,11 @@ pub enum Code {
     Define(String, isize),
     /// Returns from a function.
     Return,
-    /// Applies redirections until [`Code::Shut`]. The next instruction jumps to the redirected
+    /// Applies redirections until [`Code::Restore`]. The next instruction jumps to the redirected
     /// code, and is skipped if a redirection fails.
     Open(Vec<Redirect>),
     /// Undoes the last [`Code::Open`].
-    Shut,
+    Restore,
 }
 
 /// Why a child process is forked.
@@ -89,7 +89,7 @@ pub struct Simple {
 /// An assignment: `name=value`, `name+=value` or `name[index]=value`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Assign {
-    /// The variable's name.
+    /// The name of the shell variable.
     pub name: String,
     /// The array index.
     pub index: Option<Word>,
@@ -153,7 +153,7 @@ pub enum Piece {
 /// A parameter expansion such as `${name:-default}`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Var {
-    /// The variable's name.
+    /// The name of the shell variable.
     pub name: String,
     /// The array index. `@` or `*` selects all elements.
     pub index: Option<Word>,

@@ -9,7 +9,7 @@ mod parse;
 use base::BTreeMap;
 
 use super::format::{printf, short};
-use super::{Done, Given, unescape};
+use super::{Done, Invocation, unescape};
 use crate::regex::Regex;
 use parse::{Expr, Rule, Stmt, When};
 
@@ -23,7 +23,7 @@ enum Value {
 
 /// How control left a statement list.
 #[derive(PartialEq)]
-enum Leave {
+enum Flow {
     No,
     Break,
     Continue,
@@ -46,7 +46,7 @@ struct Awk {
     regex_error: Option<String>,
 }
 
-pub(super) fn awk(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn awk(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let Some(program) = given.words.first() else {
         return Err(Done::fail("Usage: awk [OPTIONS] [AWK_PROGRAM] [FILE]...\n", 1));
     };
@@ -84,10 +84,10 @@ pub(super) fn awk(given: &mut Given<'_>) -> Result<Done, Done> {
 }
 
 impl Awk {
-    fn run(&mut self, rules: &[Rule], given: &Given<'_>) -> String {
+    fn run(&mut self, rules: &[Rule], given: &Invocation<'_>) -> String {
         let of = |when: fn(&When) -> bool| rules.iter().filter(move |rule| when(&rule.when));
         for rule in of(|when| matches!(when, When::Begin)) {
-            if self.list(&rule.body) == Leave::Exit {
+            if self.list(&rule.body) == Flow::Exit {
                 return String::new();
             }
         }
@@ -107,15 +107,15 @@ impl Awk {
                         continue;
                     }
                     match self.list(&rule.body) {
-                        Leave::Next => break,
-                        Leave::Exit => break 'lines,
+                        Flow::Next => break,
+                        Flow::Exit => break 'lines,
                         _ => {}
                     }
                 }
             }
         }
         for rule in ends {
-            if self.list(&rule.body) == Leave::Exit {
+            if self.list(&rule.body) == Flow::Exit {
                 break;
             }
         }
@@ -152,20 +152,20 @@ impl Awk {
         self.vars.get(name).cloned().unwrap_or(Value::Input(String::new()))
     }
 
-    fn list(&mut self, body: &[Stmt]) -> Leave {
+    fn list(&mut self, body: &[Stmt]) -> Flow {
         for stmt in body {
             let leave = self.stmt(stmt);
-            if leave != Leave::No {
+            if leave != Flow::No {
                 return leave;
             }
         }
-        Leave::No
+        Flow::No
     }
 
-    fn stmt(&mut self, stmt: &Stmt) -> Leave {
+    fn stmt(&mut self, stmt: &Stmt) -> Flow {
         self.steps += 1;
         if self.regex_error.is_some() || self.steps > STEPS_MAX || self.out.len() > BYTES_MAX {
-            return Leave::Exit;
+            return Flow::Exit;
         }
         match stmt {
             Stmt::Print(values) => {
@@ -199,8 +199,8 @@ impl Awk {
                 while std::mem::take(&mut skip) || test.as_ref().is_none_or(|test| self.holds(test))
                 {
                     match self.list(body) {
-                        Leave::No | Leave::Continue => {}
-                        Leave::Break => break,
+                        Flow::No | Flow::Continue => {}
+                        Flow::Break => break,
                         leave => return leave,
                     }
                     if let Some(next) = next {
@@ -208,7 +208,7 @@ impl Awk {
                     }
                     self.steps += 1;
                     if self.steps > STEPS_MAX {
-                        return Leave::Exit;
+                        return Flow::Exit;
                     }
                 }
             }
@@ -221,8 +221,8 @@ impl Awk {
                 for key in keys {
                     self.vars.insert(name.clone(), Value::Input(key));
                     match self.list(body) {
-                        Leave::No | Leave::Continue => {}
-                        Leave::Break => break,
+                        Flow::No | Flow::Continue => {}
+                        Flow::Break => break,
                         leave => return leave,
                     }
                 }
@@ -236,17 +236,17 @@ impl Awk {
                     }
                 }
             }
-            Stmt::Next => return Leave::Next,
-            Stmt::Break => return Leave::Break,
-            Stmt::Continue => return Leave::Continue,
+            Stmt::Next => return Flow::Next,
+            Stmt::Break => return Flow::Break,
+            Stmt::Continue => return Flow::Continue,
             Stmt::Exit(status) => {
                 if let Some(status) = status {
                     self.status = self.eval(status).number() as i32 & 255;
                 }
-                return Leave::Exit;
+                return Flow::Exit;
             }
         }
-        Leave::No
+        Flow::No
     }
 
     fn holds(&mut self, test: &Expr) -> bool {
@@ -263,7 +263,7 @@ impl Awk {
         match expr {
             Expr::Number(number) => Value::Number(*number),
             Expr::Text(text) => Value::Text(text.clone()),
-            Expr::Fits(regex) => {
+            Expr::Pattern(regex) => {
                 truth(regex.is_match(self.fields.first().map_or("", String::as_str)))
             }
             Expr::Var(name) => self.variable(name),
@@ -326,7 +326,7 @@ impl Awk {
                     _ => order.is_ge(),
                 })
             }
-            Expr::Like(text, pattern, yes) => {
+            Expr::Matches(text, pattern, yes) => {
                 let text = self.eval(text).text();
                 truth(self.regex(pattern).is_some_and(|regex| regex.is_match(&text)) == *yes)
             }
@@ -336,7 +336,7 @@ impl Awk {
 
     fn regex(&mut self, pattern: &Expr) -> Option<Regex> {
         match pattern {
-            Expr::Fits(regex) => Some(regex.clone()),
+            Expr::Pattern(regex) => Some(regex.clone()),
             other => {
                 let regex = Regex::new(&self.eval(other).text(), false);
                 regex.map_err(|why| self.regex_error = Some(why)).ok()
@@ -380,7 +380,7 @@ impl Awk {
         if let ("split", [text, Expr::Var(array), rest @ ..]) = (name, args) {
             let text = self.eval(text).text();
             let separator = match rest.first() {
-                Some(Expr::Fits(regex)) => regex
+                Some(Expr::Pattern(regex)) => regex
                     .replace(&text, 1, true, |_| "\u{1}".into())
                     .map(|text| (text, "\u{1}".to_string())),
                 Some(other) => Some((text.clone(), self.eval(other).text())),
@@ -472,17 +472,17 @@ fn sum(op: char, a: f64, b: f64) -> f64 {
 }
 
 fn split(text: &str, separator: &str) -> Result<Vec<String>, String> {
-    let own = |parts: Vec<&str>| parts.into_iter().map(str::to_string).collect();
+    let to_strings = |parts: Vec<&str>| parts.into_iter().map(str::to_string).collect();
     let mut letters = separator.chars();
     Ok(match (letters.next(), letters.next()) {
         _ if text.is_empty() => Vec::new(),
-        (Some(' '), None) => own(text.split_whitespace().collect()),
-        (Some(mark), None) => own(text.split(mark).collect()),
+        (Some(' '), None) => to_strings(text.split_whitespace().collect()),
+        (Some(mark), None) => to_strings(text.split(mark).collect()),
         (None, _) => text.chars().map(String::from).collect(),
         _ => {
             let regex = Regex::new(separator, false)?;
             let marked = regex.replace(text, 1, true, |_| "\u{1}".into());
-            own(marked.as_deref().unwrap_or(text).split('\u{1}').collect())
+            to_strings(marked.as_deref().unwrap_or(text).split('\u{1}').collect())
         }
     })
 }

@@ -6,7 +6,7 @@
 use std::cmp::Ordering;
 use std::fmt::Write as _;
 
-use super::{Done, Given};
+use super::{Done, Invocation};
 use crate::bytes::bytes;
 
 /// The maximum number of lines per file.
@@ -15,7 +15,7 @@ const LINES_MAX: usize = 4_000;
 const CONTEXT: usize = 3;
 
 /// Reads the two files to compare, with their names.
-fn both<'a>(given: &Given<'a>) -> Result<[(&'a str, String); 2], Done> {
+fn both<'a>(given: &Invocation<'a>) -> Result<[(&'a str, String); 2], Done> {
     let (texts, missing) = given.texts(0);
     if !missing.is_empty() {
         return Err(Done::fail(missing, 2));
@@ -28,7 +28,7 @@ fn differ(out: String) -> Done {
     Done { status: 1, ..Done::ok(out) }
 }
 
-pub(super) fn diff(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn diff(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let [(one, old), (other, new)] = both(given)?;
     if old == new {
         let same = given.has('s').then(|| format!("Files {one} and {other} are identical\n"));
@@ -40,7 +40,7 @@ pub(super) fn diff(given: &mut Given<'_>) -> Result<Done, Done> {
     }))
 }
 
-pub(super) fn cmp(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn cmp(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let [(one, old), (other, new)] = both(given)?;
     let (old, new) = (bytes(&old), bytes(&new));
     let equal = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
@@ -56,7 +56,7 @@ pub(super) fn cmp(given: &mut Given<'_>) -> Result<Done, Done> {
     })
 }
 
-pub(super) fn comm(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn comm(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let [(_, old), (_, new)] = both(given)?;
     let (mut old, mut new) = (old.lines().peekable(), new.lines().peekable());
     let shown = ['1', '2', '3'].map(|column| !given.has(column));
@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_stands_between_its_neighbours() {
+    fn diff_shows_context_lines() {
         check(
             "1\n2\n3\n4\n5\n6\n7\n8\n",
             "1\n2\n3\n4\nfive\n6\n7\n8\n",

@@ -8,13 +8,13 @@ use std::fmt::Write as _;
 
 use sha2::Digest as _;
 
-use super::{Done, Given, ended};
+use super::{Done, Invocation, ended};
 use crate::bytes::{bytes, hex, text};
 
 /// The number of bytes per output line.
 const ROW: usize = 16;
 
-pub(super) fn sum(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn sum(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let digest = |content: &str| match given.name {
         "md5sum" => hex(&md5::Md5::digest(bytes(content))),
         "sha1sum" => hex(&sha1::Sha1::digest(bytes(content))),
@@ -45,7 +45,7 @@ fn listed(line: &str) -> Option<(&str, &str)> {
 
 /// Reads the input as bytes, up to the count in flag `most`. Also returns the errors for unreadable
 /// files.
-fn input(given: &Given<'_>, most: char) -> Result<(Vec<u8>, String), Done> {
+fn input(given: &Invocation<'_>, most: char) -> Result<(Vec<u8>, String), Done> {
     let (content, missing) = given.text(0);
     let mut all = bytes(&content);
     all.truncate(given.number(most)?.unwrap_or(usize::MAX));
@@ -61,7 +61,7 @@ fn letters(row: &[u8]) -> String {
     row.iter().map(|byte| if is_printable(*byte) { char::from(*byte) } else { '.' }).collect()
 }
 
-pub(super) fn od(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn od(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (all, missing) = input(given, 'N')?;
     let cell: fn(&u8) -> String = match given.value('t') {
         Some("x1") => |byte| format!(" {byte:02x}"),
@@ -100,7 +100,7 @@ fn character(byte: &u8) -> String {
     }
 }
 
-pub(super) fn hexdump(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn hexdump(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (all, missing) = input(given, 'n')?;
     let mut out = String::new();
     for (at, row) in all.chunks(ROW).enumerate() {
@@ -114,7 +114,7 @@ pub(super) fn hexdump(given: &mut Given<'_>) -> Result<Done, Done> {
     Ok(ended(out, missing))
 }
 
-pub(super) fn xxd(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn xxd(given: &mut Invocation<'_>) -> Result<Done, Done> {
     /// The number of bytes per line for `xxd -p`.
     const PLAIN: usize = 30;
     let (all, missing) = input(given, 'l')?;
@@ -140,7 +140,7 @@ pub(super) fn xxd(given: &mut Given<'_>) -> Result<Done, Done> {
     Ok(ended(out, missing))
 }
 
-pub(super) fn strings(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn strings(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let least = given.number('n')?.unwrap_or(4).max(1);
     let (content, missing) = given.text(0);
     let all = bytes(&content);

@@ -1,6 +1,6 @@
 //! `grep`, `egrep` and `fgrep`.
 
-use super::{Done, Given};
+use super::{Done, Invocation};
 use crate::regex::Regex;
 
 pub(super) const FLAGS: &str = "i=ignore-case y v=invert-match c=count n=line-number q=quiet o=only-matching \
@@ -8,7 +8,7 @@ pub(super) const FLAGS: &str = "i=ignore-case y v=invert-match c=count n=line-nu
     L=files-without-match h=no-filename H=with-filename s=no-messages m:=max-count A:=after-context \
     B:=before-context C:=context e:=regexp a=text";
 
-pub(super) fn grep(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn grep(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let named: Vec<String> = given
         .flags
         .iter()
@@ -82,7 +82,7 @@ pub(super) fn grep(given: &mut Given<'_>) -> Result<Done, Done> {
     Ok(Done { out, err, status, files: Vec::new() })
 }
 
-fn compile(given: &Given<'_>, pattern: &str) -> Result<Regex, Done> {
+fn compile(given: &Invocation<'_>, pattern: &str) -> Result<Regex, Done> {
     let fold = given.has('i') || given.has('y');
     if given.has('F') || given.name == "fgrep" {
         let quote = |c: char| if "\\.[]{}()*+?^$|".contains(c) { vec!['\\', c] } else { vec![c] };
@@ -94,7 +94,12 @@ fn compile(given: &Given<'_>, pattern: &str) -> Result<Regex, Done> {
 }
 
 /// Compiles a pattern, anchored to a whole word for `-w` or a whole line for `-x`.
-fn around(given: &Given<'_>, pattern: &str, extended: bool, fold: bool) -> Result<Regex, Done> {
+fn around(
+    given: &Invocation<'_>,
+    pattern: &str,
+    extended: bool,
+    fold: bool,
+) -> Result<Regex, Done> {
     let edge = match (given.has('x'), given.has('w')) {
         (true, _) => ["^", "$"],
         (_, true) => ["\\b", "\\b"],

@@ -22,7 +22,7 @@ use jaq_core::load::parse::{Def, Term};
 use jaq_core::load::{Arena, File, Lexer, Loader, Parser};
 use jaq_core::{Compiler, Ctx, Filter, ValT, Vars};
 
-use super::{Done, Given};
+use super::{Done, Invocation};
 use functions::Data;
 use value::Value;
 
@@ -39,7 +39,7 @@ fn next_input() -> Option<Json> {
     INPUTS.with_borrow_mut(VecDeque::pop_front)
 }
 
-pub(super) fn jq(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn jq(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (names, values): (Vec<String>, Vec<Json>) = variables(given)?.into_iter().unzip();
     let program =
         given.words.first().copied().filter(|text| !text.trim().is_empty()).unwrap_or(".");
@@ -96,7 +96,7 @@ pub(super) fn jq(given: &mut Given<'_>) -> Result<Done, Done> {
 }
 
 /// Returns the variables of `--arg` and `--argjson`, each name with its `$`.
-fn variables(given: &Given<'_>) -> Result<Vec<(String, Json)>, Done> {
+fn variables(given: &Invocation<'_>) -> Result<Vec<(String, Json)>, Done> {
     let variable = |(flag, text): &(char, String)| {
         let (name, value) = text.split_once('=').unwrap_or((text, ""));
         let value = if *flag == '$' { Ok(value.into()) } else { Json::parse(value.as_bytes()) };
@@ -107,7 +107,7 @@ fn variables(given: &Given<'_>) -> Result<Vec<(String, Json)>, Done> {
     given.flags.iter().filter(|(flag, _)| "$%".contains(*flag)).map(variable).collect()
 }
 
-fn parse_inputs(given: &Given<'_>, text: &str) -> Result<Vec<Json>, Done> {
+fn parse_inputs(given: &Invocation<'_>, text: &str) -> Result<Vec<Json>, Done> {
     let inputs = match given.has('R') {
         true if given.has('s') => return Ok(vec![text.into()]),
         true => text.lines().map(Json::from).collect(),
@@ -152,7 +152,7 @@ fn compile(program: &str, variables: &[String]) -> Result<Filter<Data>, String> 
     })
 }
 
-fn show(given: &Given<'_>, value: &Json, out: &mut String) {
+fn show(given: &Invocation<'_>, value: &Json, out: &mut String) {
     match value {
         Json::Str(text) if given.has('r') || given.has('j') => out.push_str(text),
         value if given.has('S') => {

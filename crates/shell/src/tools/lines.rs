@@ -1,21 +1,21 @@
 //! Line-oriented tools: `head`, `tail`, `wc`, `nl`, `rev`, `tac`, `fold` and `shuf`.
 
-use super::{Done, Given, ended};
+use super::{Done, Invocation, ended};
 use crate::bytes;
 
 /// The maximum number of values that `shuf -i` chooses from.
 const RANGE_MAX: u64 = 100_000;
 
-pub(super) fn head(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn head(given: &mut Invocation<'_>) -> Result<Done, Done> {
     part(given, true)
 }
 
-pub(super) fn tail(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn tail(given: &mut Invocation<'_>) -> Result<Done, Done> {
     part(given, false)
 }
 
 /// Prints the first or last lines or bytes of each file.
-fn part(given: &mut Given<'_>, from_start: bool) -> Result<Done, Done> {
+fn part(given: &mut Invocation<'_>, from_start: bool) -> Result<Done, Done> {
     let (size, lines) = (given.number('c')?, given.number('n')?);
     let count = size.or(lines).unwrap_or(10);
     let sign = given.value('c').or(given.value('n')).and_then(|value| value.chars().next());
@@ -45,7 +45,7 @@ fn part(given: &mut Given<'_>, from_start: bool) -> Result<Done, Done> {
     Ok(ended(out, missing))
 }
 
-pub(super) fn wc(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn wc(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (texts, missing) = given.texts(0);
     let wanted: Vec<char> = "lwmcL".chars().filter(|letter| given.has(*letter)).collect();
     let wanted = if wanted.is_empty() { vec!['l', 'w', 'c'] } else { wanted };
@@ -81,7 +81,7 @@ pub(super) fn wc(given: &mut Given<'_>) -> Result<Done, Done> {
     Ok(ended(rows.iter().map(row).collect(), missing))
 }
 
-pub(super) fn nl(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn nl(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let width = given.number('w')?.unwrap_or(6).min(100);
     let all = given.value('b') == Some("a");
     let mut number = 0;
@@ -94,16 +94,16 @@ pub(super) fn nl(given: &mut Given<'_>) -> Result<Done, Done> {
     }))
 }
 
-pub(super) fn rev(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn rev(given: &mut Invocation<'_>) -> Result<Done, Done> {
     Ok(given.lines(|line| Some(line.chars().rev().collect())))
 }
 
-pub(super) fn tac(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn tac(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (text, missing) = given.text(0);
     Ok(ended(text.lines().rev().map(|line| format!("{line}\n")).collect(), missing))
 }
 
-pub(super) fn fold(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn fold(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let width = given.number('w')?.unwrap_or(80).max(1);
     Ok(given.lines(|line| {
         let letters: Vec<char> = line.chars().collect();
@@ -111,7 +111,7 @@ pub(super) fn fold(given: &mut Given<'_>) -> Result<Done, Done> {
     }))
 }
 
-pub(super) fn shuf(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn shuf(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let mut chance = base::Rng::stream(0, &(given.read)("/dev/urandom").unwrap_or_default());
     let (mut lines, missing): (Vec<String>, _) = match given.value('i') {
         Some(range) => {

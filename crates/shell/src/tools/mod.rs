@@ -50,7 +50,7 @@ impl Done {
 /// A callback that reads a file. The name `-` is stdin.
 pub type Read<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-type Tool = fn(&mut Given<'_>) -> Result<Done, Done>;
+type Tool = fn(&mut Invocation<'_>) -> Result<Done, Done>;
 
 /// Each tool's name, flags and function. A flag with `:` takes a value, and its long name may
 /// follow `=`.
@@ -115,26 +115,26 @@ pub fn knows(name: &str) -> bool {
 /// Runs a tool, or returns `None` if it doesn't exist. The tool reads stdin only if it needs to.
 pub fn run(name: &str, args: &[&str], read: Read<'_>) -> Option<Done> {
     let (name, flags, tool) = TOOLS.iter().find(|(known, ..)| *known == name)?;
-    let given = Given::parse(name, flags, args, read);
+    let given = Invocation::parse(name, flags, args, read);
     Some(given.and_then(|mut given| tool(&mut given)).unwrap_or_else(|failure| failure))
 }
 
 /// A tool's parsed command line and its access to files.
-struct Given<'a> {
+struct Invocation<'a> {
     name: &'static str,
     flags: Vec<(char, String)>,
     words: Vec<&'a str>,
     read: Read<'a>,
 }
 
-impl<'a> Given<'a> {
+impl<'a> Invocation<'a> {
     fn parse(
         name: &'static str,
         known: &str,
         args: &[&'a str],
         read: Read<'a>,
-    ) -> Result<Given<'a>, Done> {
-        let mut given = Given { name, flags: Vec::new(), words: Vec::new(), read };
+    ) -> Result<Invocation<'a>, Done> {
+        let mut given = Invocation { name, flags: Vec::new(), words: Vec::new(), read };
         // Matches one flag specification, giving its letter and whether it takes a value.
         let flag = |word: &str, letter: char, long: &str| {
             let (short, name) = word.split_once('=').unwrap_or((word, ""));

@@ -3,23 +3,23 @@
 //! Known deviations:
 //! - No hold space, labels or branches. `N` joins two lines.
 
-use super::{Done, Given, unescape};
+use super::{Done, Invocation, unescape};
 use crate::regex::Regex;
 
 struct Command {
     from: Option<Address>,
     to: Option<Address>,
     not: bool,
-    act: Act,
+    act: Action,
 }
 
 enum Address {
     Line(usize),
     Last,
-    Fits(Regex),
+    Pattern(Regex),
 }
 
-enum Act {
+enum Action {
     Delete,
     Print,
     Quit,
@@ -43,7 +43,7 @@ enum Act {
 /// The maximum number of output lines.
 const LINES_MAX: usize = 200_000;
 
-pub(super) fn sed(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn sed(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let named: Vec<&str> = given
         .flags
         .iter()
@@ -89,33 +89,33 @@ fn edit(commands: &[Command], text: &str, quiet: bool) -> String {
             pc += 1;
             let hits = applies(command, &mut within[pc - 1], at + 1, lines.len(), &line);
             match &command.act {
-                Act::Block(long) if !hits => pc += long,
+                Action::Block(long) if !hits => pc += long,
                 _ if !hits => {}
-                Act::Block(_) => {}
-                Act::Delete => {
+                Action::Block(_) => {}
+                Action::Delete => {
                     deleted = true;
                     break;
                 }
-                Act::Print => out.push(line.clone()),
-                Act::Number => out.push((at + 1).to_string()),
-                Act::Quit => {
+                Action::Print => out.push(line.clone()),
+                Action::Number => out.push((at + 1).to_string()),
+                Action::Quit => {
                     quit = true;
                     break;
                 }
-                Act::Join => {
+                Action::Join => {
                     if let Some(next) = lines.get(at + 1) {
                         line = format!("{line}\n{next}");
                         at += 1;
                     }
                 }
-                Act::Text('a', text) => behind.push(text.clone()),
-                Act::Text('i', text) => out.push(text.clone()),
-                Act::Text(_, text) => {
+                Action::Text('a', text) => behind.push(text.clone()),
+                Action::Text('i', text) => out.push(text.clone()),
+                Action::Text(_, text) => {
                     out.push(text.clone());
                     deleted = true;
                     break;
                 }
-                Act::Map(from, to) => {
+                Action::Map(from, to) => {
                     let map = |c| {
                         from.iter()
                             .position(|known| *known == c)
@@ -124,7 +124,7 @@ fn edit(commands: &[Command], text: &str, quiet: bool) -> String {
                     };
                     line = line.chars().map(map).collect();
                 }
-                Act::Replace { what, with, first, all, print } => {
+                Action::Replace { what, with, first, all, print } => {
                     let old = line.clone();
                     let new = what.replace(&old, *first, *all, |found| {
                         filled(with, |group| {
@@ -162,7 +162,7 @@ fn applies(command: &Command, within: &mut bool, number: usize, last: usize, lin
     let fits = |address: &Address| match address {
         Address::Line(wanted) => *wanted == number,
         Address::Last => number == last,
-        Address::Fits(regex) => regex.is_match(line),
+        Address::Pattern(regex) => regex.is_match(line),
     };
     let hits = match (&command.from, &command.to) {
         (None, _) => true,
@@ -251,9 +251,9 @@ impl Parser {
                     return Err("too many `{'s".into());
                 }
                 let at = out.len();
-                out.push(Command { from, to, not, act: Act::Block(0) });
+                out.push(Command { from, to, not, act: Action::Block(0) });
                 self.block(out, depth + 1)?;
-                out[at].act = Act::Block(out.len() - at - 1);
+                out[at].act = Action::Block(out.len() - at - 1);
                 continue;
             }
             let act = self.act(name)?;
@@ -261,25 +261,25 @@ impl Parser {
         }
     }
 
-    fn act(&mut self, name: char) -> Result<Act, String> {
+    fn act(&mut self, name: char) -> Result<Action, String> {
         Ok(match name {
-            'd' => Act::Delete,
-            'p' => Act::Print,
-            'q' => Act::Quit,
-            '=' => Act::Number,
-            'N' => Act::Join,
+            'd' => Action::Delete,
+            'p' => Action::Print,
+            'q' => Action::Quit,
+            '=' => Action::Number,
+            'N' => Action::Join,
             'a' | 'i' | 'c' => {
                 self.skip("\\ \t\n");
                 let rest = self.text[self.at..].iter().take_while(|c| **c != '\n');
                 let text: String = rest.collect();
                 self.at += text.chars().count();
-                Act::Text(name, unescape(&text))
+                Action::Text(name, unescape(&text))
             }
             's' | 'y' => {
                 let Some(mark) = self.next() else { return Err("unterminated `s' command".into()) };
                 let (what, with) = (self.until(mark)?, self.until(mark)?);
                 if name == 'y' {
-                    return Ok(Act::Map(what, with));
+                    return Ok(Action::Map(what, with));
                 }
                 let (mut first, mut all, mut print, mut fold) = (1, false, false, false);
                 while let Some(flag) = self.text.get(self.at).filter(|c| !" ;\n}".contains(**c)) {
@@ -293,7 +293,7 @@ impl Parser {
                     self.at += 1;
                 }
                 let what = self.regex(&what, fold)?;
-                Act::Replace { what, with, first, all, print }
+                Action::Replace { what, with, first, all, print }
             }
             other => return Err(format!("unknown command: `{other}'")),
         })
@@ -314,7 +314,7 @@ impl Parser {
             Some('/') => {
                 self.at += 1;
                 let pattern = self.until('/')?;
-                Some(Address::Fits(self.regex(&pattern, false)?))
+                Some(Address::Pattern(self.regex(&pattern, false)?))
             }
             Some(c) if c.is_ascii_digit() => {
                 let digits: String =

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use super::{Done, Given, ended};
+use super::{Done, Invocation, ended};
 
 /// A sort key and its options.
 #[derive(Clone, Default)]
@@ -16,12 +16,13 @@ struct Key {
     reverse: bool,
 }
 
-pub(super) fn sort(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn sort(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (text, missing) = given.text(0);
-    let own = Key::default().with(&given.flags.iter().map(|(flag, _)| *flag).collect::<String>());
+    let defaults =
+        Key::default().with(&given.flags.iter().map(|(flag, _)| *flag).collect::<String>());
     let mut keys = Vec::new();
     for (_, spec) in given.flags.iter().filter(|(flag, _)| *flag == 'k') {
-        let Some(key) = key(spec, &own) else {
+        let Some(key) = key(spec, &defaults) else {
             return Err(given.fail(format!(
                 "invalid number at field start: invalid count at start of '{spec}'"
             )));
@@ -29,7 +30,7 @@ pub(super) fn sort(given: &mut Given<'_>) -> Result<Done, Done> {
         keys.push(key);
     }
     if keys.is_empty() {
-        keys.push(own.clone());
+        keys.push(defaults.clone());
     }
     let separator = given.value('t').and_then(|text| text.chars().next());
     let mut lines: Vec<&str> = text.lines().collect();
@@ -42,7 +43,7 @@ pub(super) fn sort(given: &mut Given<'_>) -> Result<Done, Done> {
         orders.fold(Ordering::Equal, Ordering::then)
     };
     let (unique, stable) = (given.has('u'), given.has('s'));
-    let last = |a: &str, b: &str| if own.reverse { b.cmp(a) } else { a.cmp(b) };
+    let last = |a: &str, b: &str| if defaults.reverse { b.cmp(a) } else { a.cmp(b) };
     let mut order: Vec<usize> = (0..lines.len()).collect();
     base::sort::by(&mut order, |a, b| {
         let order = by_keys(*a, *b);
@@ -67,14 +68,14 @@ pub(super) fn sort(given: &mut Given<'_>) -> Result<Done, Done> {
 }
 
 /// Parses a `-k` value such as `2`, `2,3`, `4.1nr` or `5hr,5`.
-fn key(spec: &str, own: &Key) -> Option<Key> {
+fn key(spec: &str, defaults: &Key) -> Option<Key> {
     let (from, to) = spec.split_once(',').unwrap_or((spec, ""));
     let field = |text: &str| {
         let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
         text[..digits].parse::<usize>().ok()
     };
     let letters: String = spec.chars().filter(char::is_ascii_alphabetic).collect();
-    let base = if letters.is_empty() { own.clone() } else { Key::default().with(&letters) };
+    let base = if letters.is_empty() { defaults.clone() } else { Key::default().with(&letters) };
     let fields = (field(from).filter(|n| *n > 0)?, if to.is_empty() { 0 } else { field(to)? });
     Some(Key { fields, ..base })
 }
@@ -165,7 +166,7 @@ pub fn natural(a: &str, b: &str) -> Ordering {
     }
 }
 
-pub(super) fn uniq(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn uniq(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (skip, most) = (given.number('f')?.unwrap_or(0), given.number('w')?.unwrap_or(usize::MAX));
     let (text, missing) = given.text(0);
     let key = |line: &str| {

@@ -175,7 +175,7 @@ fn jq_walks_documents() {
 }
 
 #[test]
-fn small_ones_do_their_work() {
+fn small_tools_match_coreutils() {
     check("base64", "hello\n", "aGVsbG8K\n");
     check("base64 -d", "aGVsbG8K", "hello\n");
     check("base64", &crate::bytes::text(&[0xde, 0xad, 0xbe, 0xef]), "3q2+7w==\n");
@@ -191,7 +191,7 @@ fn small_ones_do_their_work() {
 }
 
 #[test]
-fn sums_are_the_well_known_ones() {
+fn checksums_match_reference_values() {
     check("md5sum", "abc", "900150983cd24fb0d6963f7d28e17f72  -\n");
     check("sha1sum", "abc", "a9993e364706816aba3e25717850c26c9cd0d89d  -\n");
     check(

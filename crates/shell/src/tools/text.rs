@@ -1,12 +1,12 @@
 //! `cut`, `tr`, `column`, `paste`, `base64`, `seq`, `basename` and `dirname`.
 
-use super::{Done, Given, ended, unescape};
+use super::{Done, Invocation, ended, unescape};
 use crate::regex::CLASSES;
 
 /// The length at which lines, number sequences and character sets are truncated.
-const MANY: usize = 100_000;
+const LENGTH_MAX: usize = 100_000;
 
-pub(super) fn cut(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn cut(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let characters = given.value('c').or(given.value('b'));
     let Some(list) = characters.or(given.value('f')) else {
         return Err(given.fail("you must specify a list of bytes, characters, or fields"));
@@ -41,7 +41,7 @@ fn range(text: &str) -> Option<(usize, usize)> {
     Some((from, to))
 }
 
-pub(super) fn tr(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn tr(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (delete, squeeze) = (given.has('d'), given.has('s'));
     let complement = given.has('c') || given.has('C');
     let Some(from) = given.words.first().map(|text| set(text)) else {
@@ -74,7 +74,7 @@ pub(super) fn tr(given: &mut Given<'_>) -> Result<Done, Done> {
 fn set(text: &str) -> Vec<char> {
     let text: Vec<char> = unescape(text).chars().collect();
     let (mut out, mut at) = (Vec::new(), 0);
-    while at < text.len() && out.len() < MANY {
+    while at < text.len() && out.len() < LENGTH_MAX {
         let rest: String = text[at..].iter().take(12).collect();
         let class = CLASSES.iter().find(|(name, _)| rest.starts_with(&format!("[:{name}:]")));
         if let Some((name, ranges)) = class {
@@ -91,7 +91,7 @@ fn set(text: &str) -> Vec<char> {
     out
 }
 
-pub(super) fn column(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn column(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (text, missing) = given.text(0);
     if !given.has('t') {
         return Ok(ended(text, missing));
@@ -117,7 +117,7 @@ pub(super) fn column(given: &mut Given<'_>) -> Result<Done, Done> {
     Ok(ended(rows.iter().map(row).collect(), missing))
 }
 
-pub(super) fn paste(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn paste(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (texts, missing) = given.texts(0);
     let marks: Vec<char> = unescape(given.value('d').unwrap_or("\t")).chars().collect();
     let join = |cells: &[&str]| {
@@ -145,7 +145,7 @@ pub(super) fn paste(given: &mut Given<'_>) -> Result<Done, Done> {
 
 const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
-pub(super) fn base64(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn base64(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let (text, missing) = given.text(0);
     if given.has('d') || given.has('D') {
         let (mut bits, mut count, mut bytes) = (0_u32, 0, Vec::new());
@@ -187,7 +187,7 @@ pub(super) fn base64(given: &mut Given<'_>) -> Result<Done, Done> {
     Ok(ended(wrapped, missing))
 }
 
-pub(super) fn seq(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn seq(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let numbers: Vec<Option<f64>> = given.words.iter().map(|word| word.parse().ok()).collect();
     let (first, step, last) = match numbers.as_slice() {
         [Some(last)] => (1.0, 1.0, *last),
@@ -198,7 +198,8 @@ pub(super) fn seq(given: &mut Given<'_>) -> Result<Done, Done> {
     let places =
         given.words.iter().filter_map(|word| word.split_once('.')).map(|(_, f)| f.len()).max();
     let places = places.unwrap_or(0);
-    let count = (((last - first) / step + 1e-9).floor() + 1.0).clamp(0.0, MANY as f64) as usize;
+    let count =
+        (((last - first) / step + 1e-9).floor() + 1.0).clamp(0.0, LENGTH_MAX as f64) as usize;
     let texts = (0..count).map(|i| format!("{:.places$}", first + i as f64 * step));
     let mut texts: Vec<String> = texts.collect();
     if given.has('w') {
@@ -209,7 +210,7 @@ pub(super) fn seq(given: &mut Given<'_>) -> Result<Done, Done> {
     Ok(Done::ok(if texts.is_empty() { String::new() } else { texts.join(&mark) + "\n" }))
 }
 
-pub(super) fn basename(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn basename(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let Some(path) = given.words.first() else { return Err(given.fail("missing operand")) };
     let name = path.trim_end_matches('/').rsplit('/').next().unwrap_or("");
     let suffix = given.value('s').or(given.words.get(1).copied()).unwrap_or("");
@@ -217,7 +218,7 @@ pub(super) fn basename(given: &mut Given<'_>) -> Result<Done, Done> {
     Ok(Done::ok(format!("{}\n", if name.is_empty() { "/" } else { bare })))
 }
 
-pub(super) fn dirname(given: &mut Given<'_>) -> Result<Done, Done> {
+pub(super) fn dirname(given: &mut Invocation<'_>) -> Result<Done, Done> {
     let Some(path) = given.words.first() else { return Err(given.fail("missing operand")) };
     let folder = match path.trim_end_matches('/').rsplit_once('/') {
         Some(("", _)) => "/",

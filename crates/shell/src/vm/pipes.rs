@@ -6,7 +6,7 @@ impl Processes {
     pub(super) fn has_reader(&self, pipe: u32) -> bool {
         self.all().any(|process| {
             process.pipe == Some(pipe)
-                || matches!(process.wait, Wait::Child(_, Some((own, _))) if own == pipe)
+                || matches!(process.wait, Wait::Child(_, Some((captured, _))) if captured == pipe)
                 || process.handles().any(|handle| *handle == Handle::From(pipe))
         })
     }
@@ -17,7 +17,7 @@ impl Processes {
 
     pub(super) fn crowded(&self, pipe: u32) -> bool {
         let captured =
-            |p: &Process| matches!(p.wait, Wait::Child(_, Some((own, _))) if own == pipe);
+            |p: &Process| matches!(p.wait, Wait::Child(_, Some((captured, _))) if captured == pipe);
         self.pipes.get(&pipe).is_some_and(|text| text.len() > PIPE_MAX)
             && !self.list.iter().any(captured)
     }
@@ -38,7 +38,7 @@ impl Processes {
     }
 
     /// Reads one line, or everything available. Also returns whether EOF was reached.
-    pub(crate) fn take(&mut self, at: usize, stream: u8, line: bool) -> (Got, bool) {
+    pub(crate) fn take(&mut self, at: usize, stream: u8, line: bool) -> (ReadResult, bool) {
         let cut = |text: &mut String| -> String {
             match text.find('\n').filter(|_| line) {
                 Some(end) => text.drain(..=end).collect(),
@@ -72,9 +72,9 @@ impl Processes {
             _ => (String::new(), true),
         };
         match (text.is_empty(), ends) {
-            (false, _) => (Got::Text(text), ends),
-            (true, true) => (Got::End, true),
-            (true, false) => (Got::Later, false),
+            (false, _) => (ReadResult::Text(text), ends),
+            (true, true) => (ReadResult::End, true),
+            (true, false) => (ReadResult::Later, false),
         }
     }
 

@@ -32,7 +32,7 @@ impl Processes {
         let reader = self.reader(id).map(|at| self.list[at].pid);
         for at in (0..self.list.len()).rev() {
             let process = &self.list[at];
-            let here = matches!(process.stream(0), Handle::Terminal(own, _) if own == id);
+            let here = matches!(process.stream(0), Handle::Terminal(terminal, _) if terminal == id);
             if !here || !process.lives() {
                 continue;
             }
@@ -91,6 +91,6 @@ pub(crate) fn signal_name(text: &str) -> Option<Str> {
         return Some(name.into());
     }
     let number = name.parse::<i32>().ok();
-    let known = SIGNALS.iter().find(|(known, own)| *known == name || Some(*own) == number);
+    let known = SIGNALS.iter().find(|(known, code)| *known == name || Some(*code) == number);
     known.map(|(name, _)| Str::from(*name))
 }

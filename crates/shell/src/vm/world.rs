@@ -47,7 +47,7 @@ pub struct Ask<'a> {
     pub process: &'a Process,
     /// The command and its arguments.
     pub words: &'a [String],
-    /// Variable assignments that precede the command.
+    /// The `NAME=value` assignments that precede the command.
     pub env: &'a [(Str, Str)],
     /// The whole of stdin, after the host has requested it with [`Act::Reads`].
     pub stdin: Option<&'a str>,

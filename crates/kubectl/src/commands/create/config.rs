@@ -6,7 +6,7 @@ use super::{pair, plain};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::Args;
-use crate::look::{Look, object, put};
+use crate::json_ext::{JsonExt, object, put};
 
 /// Generates the object for `create configmap`.
 pub(super) fn config_map(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Json> {

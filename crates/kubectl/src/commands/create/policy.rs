@@ -8,7 +8,7 @@ use super::{Outcome, pair, plain};
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::Args;
-use crate::look::{Look, object, put, texts};
+use crate::json_ext::{JsonExt, object, put, texts};
 use crate::resource;
 
 /// `create quota NAME --hard=K=V,…`
@@ -211,7 +211,7 @@ pub(super) fn token(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Outcome>
     if !audiences.is_empty() {
         put(&mut request, "spec.audiences", texts(audiences));
     }
-    let answer = cx.post(&path, &request).map_err(|no| no.plainly("failed to create token"))?;
-    cx.say(&format!("{}\n", answer.text("status.token")));
+    let answer = cx.post(&path, &request).map_err(|no| no.with_prefix("failed to create token"))?;
+    cx.print(&format!("{}\n", answer.text("status.token")));
     Ok(Outcome::Done)
 }

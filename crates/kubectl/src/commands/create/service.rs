@@ -5,7 +5,7 @@ use api::Json;
 use super::plain;
 use crate::failure::{Result, fail};
 use crate::flags::Args;
-use crate::look::{Look, object, put};
+use crate::json_ext::{JsonExt, object, put};
 
 /// Implements `create service TYPE NAME`. Returns the object and the prefix for errors.
 pub(super) fn service<'a>(

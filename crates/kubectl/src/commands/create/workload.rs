@@ -6,7 +6,7 @@ use super::plain;
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::Args;
-use crate::look::{Look, object, put, texts};
+use crate::json_ext::{JsonExt, object, put, texts};
 use crate::resource;
 
 /// Generates the object for `create deployment`.

@@ -8,7 +8,7 @@ use crate::commands::{Outcome, get};
 use crate::cx::{Cx, STRATEGIC};
 use crate::failure::{Result, fail};
 use crate::flags::Args;
-use crate::look::{Look, object};
+use crate::json_ext::{JsonExt, object};
 use crate::resource::{self, Target};
 
 pub(super) fn restart(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
@@ -71,7 +71,7 @@ fn each(
             cx.patch(&path, STRATEGIC, &patch)
         });
         match outcome {
-            Ok(_) => cx.say(&format!("{} {what}\n", target.kind.named(name))),
+            Ok(_) => cx.print(&format!("{} {what}\n", target.kind.named(name))),
             Err(failure) => failures.push(failure),
         }
     }

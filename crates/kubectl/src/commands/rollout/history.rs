@@ -10,8 +10,8 @@ use crate::cx::{Cx, JSON_PATCH, STRATEGIC};
 use crate::describe;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::Args;
+use crate::json_ext::{JsonExt, object};
 use crate::load::DryRun;
-use crate::look::{Look, object};
 use crate::resource::{self, Target};
 use crate::text::tab::Tabs;
 
@@ -40,7 +40,7 @@ pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let mut failures = Vec::new();
     for target in named(cx, args)? {
         match one(cx, &target, wanted) {
-            Ok(text) => cx.say(&text),
+            Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }
     }
@@ -154,7 +154,7 @@ pub(super) fn undo(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let mut failures = Vec::new();
     for target in named(cx, args)? {
         match undo_one(cx, &target, to, dry_run) {
-            Ok(text) => cx.say(&text),
+            Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }
     }

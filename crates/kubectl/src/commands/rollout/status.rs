@@ -9,7 +9,7 @@ use crate::commands::{Follow, Outcome, Pause};
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::Args;
-use crate::look::Look;
+use crate::json_ext::JsonExt;
 use crate::resource;
 
 pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
@@ -23,8 +23,8 @@ pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let name = target.name.as_deref().unwrap_or("");
         let namespace = cx.place.namespace.clone();
         let object = cx.object(&target.kind, &namespace, name)?;
-        let (text, is_done) = of(target.kind.kind, &object, revision(args)?)?;
-        cx.say(&text);
+        let RolloutStatus { text, is_done } = of(target.kind.kind, &object, revision(args)?)?;
+        cx.print(&text);
         if is_done || !args.on("watch", true) {
             continue;
         }
@@ -72,8 +72,9 @@ impl Follow for Status {
                     "DELETED" => return fail(format!("object has been deleted: {}", waiting.name)),
                     _ => {}
                 }
-                let (text, is_done) = of(waiting.kind, &event.object, self.revision)?;
-                cx.say(&text);
+                let RolloutStatus { text, is_done } =
+                    of(waiting.kind, &event.object, self.revision)?;
+                cx.print(&text);
                 if is_done {
                     is_over = true;
                     break;
@@ -100,8 +101,15 @@ impl Follow for Status {
     }
 }
 
-/// Returns the status message for a workload, and whether its rollout is complete.
-fn of(kind: &str, object: &Json, revision: i64) -> Result<(String, bool)> {
+/// The progress of a rollout.
+struct RolloutStatus {
+    /// The message to print.
+    text: String,
+    is_done: bool,
+}
+
+/// Returns the status of a workload's rollout.
+fn of(kind: &str, object: &Json, revision: i64) -> Result<RolloutStatus> {
     match kind {
         "Deployment" => deployment(object, revision),
         "DaemonSet" => daemon_set(object),
@@ -110,7 +118,7 @@ fn of(kind: &str, object: &Json, revision: i64) -> Result<(String, bool)> {
     }
 }
 
-fn deployment(object: &Json, revision: i64) -> Result<(String, bool)> {
+fn deployment(object: &Json, revision: i64) -> Result<RolloutStatus> {
     let name = object.text("metadata.name");
     if revision > 0 {
         let annotations = object.look("metadata.annotations");
@@ -124,7 +132,10 @@ fn deployment(object: &Json, revision: i64) -> Result<(String, bool)> {
     }
     let status = object.look("status");
     if object.int("metadata.generation") > status.int("observedGeneration") {
-        return Ok(("Waiting for deployment spec update to be observed...\n".into(), false));
+        return Ok(RolloutStatus {
+            text: "Waiting for deployment spec update to be observed...\n".into(),
+            is_done: false,
+        });
     }
     let late = status
         .list("conditions")
@@ -139,28 +150,37 @@ fn deployment(object: &Json, revision: i64) -> Result<(String, bool)> {
     let waiting = format!("Waiting for deployment \"{name}\" rollout to finish: ");
     if updated < wanted {
         let text = format!("{updated} out of {wanted} new replicas have been updated...\n");
-        return Ok((waiting + &text, false));
+        return Ok(RolloutStatus { text: waiting + &text, is_done: false });
     }
     if all > updated {
         let old = all - updated;
-        return Ok((format!("{waiting}{old} old replicas are pending termination...\n"), false));
+        return Ok(RolloutStatus {
+            text: format!("{waiting}{old} old replicas are pending termination...\n"),
+            is_done: false,
+        });
     }
     if available < updated {
         let text = format!("{available} of {updated} updated replicas are available...\n");
-        return Ok((waiting + &text, false));
+        return Ok(RolloutStatus { text: waiting + &text, is_done: false });
     }
-    Ok((format!("deployment \"{name}\" successfully rolled out\n"), true))
+    Ok(RolloutStatus {
+        text: format!("deployment \"{name}\" successfully rolled out\n"),
+        is_done: true,
+    })
 }
 
 const ONLY_ROLLING: &str = "rollout status is only available for RollingUpdate strategy type";
 
-fn daemon_set(object: &Json) -> Result<(String, bool)> {
+fn daemon_set(object: &Json) -> Result<RolloutStatus> {
     if object.text("spec.updateStrategy.type") != "RollingUpdate" {
         return fail(ONLY_ROLLING);
     }
     let (name, status) = (object.text("metadata.name"), object.look("status"));
     if object.int("metadata.generation") > status.int("observedGeneration") {
-        return Ok(("Waiting for daemon set spec update to be observed...\n".into(), false));
+        return Ok(RolloutStatus {
+            text: "Waiting for daemon set spec update to be observed...\n".into(),
+            is_done: false,
+        });
     }
     let wanted = status.int("desiredNumberScheduled");
     let updated = status.int("updatedNumberScheduled");
@@ -168,57 +188,68 @@ fn daemon_set(object: &Json) -> Result<(String, bool)> {
     let waiting = format!("Waiting for daemon set \"{name}\" rollout to finish: ");
     if updated < wanted {
         let text = format!("{updated} out of {wanted} new pods have been updated...\n");
-        return Ok((waiting + &text, false));
+        return Ok(RolloutStatus { text: waiting + &text, is_done: false });
     }
     if available < wanted {
         let text = format!("{available} of {wanted} updated pods are available...\n");
-        return Ok((waiting + &text, false));
+        return Ok(RolloutStatus { text: waiting + &text, is_done: false });
     }
-    Ok((format!("daemon set \"{name}\" successfully rolled out\n"), true))
+    Ok(RolloutStatus {
+        text: format!("daemon set \"{name}\" successfully rolled out\n"),
+        is_done: true,
+    })
 }
 
-fn stateful_set(object: &Json) -> Result<(String, bool)> {
+fn stateful_set(object: &Json) -> Result<RolloutStatus> {
     if object.text("spec.updateStrategy.type") != "RollingUpdate" {
         return fail(ONLY_ROLLING);
     }
     let status = object.look("status");
     let observed = status.int("observedGeneration");
     if observed == 0 || object.int("metadata.generation") > observed {
-        return Ok(("Waiting for statefulset spec update to be observed...\n".into(), false));
+        return Ok(RolloutStatus {
+            text: "Waiting for statefulset spec update to be observed...\n".into(),
+            is_done: false,
+        });
     }
     let (wanted, ready) = (object.int("spec.replicas"), status.int("readyReplicas"));
     if ready < wanted {
-        return Ok((format!("Waiting for {} pods to be ready...\n", wanted - ready), false));
+        return Ok(RolloutStatus {
+            text: format!("Waiting for {} pods to be ready...\n", wanted - ready),
+            is_done: false,
+        });
     }
     let updated = status.int("updatedReplicas");
     if object.has("spec.updateStrategy.rollingUpdate.partition") {
         let partition = object.int("spec.updateStrategy.rollingUpdate.partition");
         if updated < wanted - partition {
-            return Ok((
-                format!(
+            return Ok(RolloutStatus {
+                text: format!(
                     "Waiting for partitioned roll out to finish: {updated} out of {} new pods have been updated...\n",
                     wanted - partition
                 ),
-                false,
-            ));
+                is_done: false,
+            });
         }
         let text =
             format!("partitioned roll out complete: {updated} new pods have been updated...\n");
-        return Ok((text, true));
+        return Ok(RolloutStatus { text, is_done: true });
     }
     let revision = status.text("updateRevision");
     if revision != status.text("currentRevision") {
-        return Ok((
-            format!(
+        return Ok(RolloutStatus {
+            text: format!(
                 "waiting for statefulset rolling update to complete {updated} pods at revision {revision}...\n"
             ),
-            false,
-        ));
+            is_done: false,
+        });
     }
     let current = status.int("currentReplicas");
     let revision = status.text("currentRevision");
-    Ok((
-        format!("statefulset rolling update complete {current} pods at revision {revision}...\n"),
-        true,
-    ))
+    Ok(RolloutStatus {
+        text: format!(
+            "statefulset rolling update complete {current} pods at revision {revision}...\n"
+        ),
+        is_done: true,
+    })
 }

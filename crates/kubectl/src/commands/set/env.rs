@@ -5,13 +5,13 @@
 
 use api::{Json, names};
 
-use super::{Words, containers, each, fits, in_pod_spec};
+use super::{Wording, containers, each, fits, in_pod_spec};
 use crate::commands::{Outcome, scale};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
 use crate::flags::Args;
 use crate::home::decoded;
-use crate::look::{Look, object, scalar};
+use crate::json_ext::{JsonExt, object, scalar};
 use crate::resource;
 
 pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
@@ -41,7 +41,7 @@ pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         variable.set("name", name);
     }
     let args = args.with_words(named.to_vec());
-    let words = Words {
+    let words = Wording {
         done: "env updated",
         refused: "failed to patch env update to pod template:",
         always: false,
@@ -62,7 +62,7 @@ pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
                 let changed = changed(container.list("env"), &sets, &removes);
                 if args.is("list") {
                     let (kind, name) = of;
-                    cx.say(&format!("# {kind} {name}, container {}\n", container.text("name")));
+                    cx.print(&format!("# {kind} {name}, container {}\n", container.text("name")));
                     list(cx, &changed, args.is("resolve").then_some(&whole));
                 } else if changed != container.list("env") {
                     container.set("env", Json::Array(changed));
@@ -146,11 +146,11 @@ fn keys_of(cx: &mut Cx<'_>, args: &Args, from: &str) -> Result<Vec<Json>> {
 /// appended.
 fn changed(now: &[Json], sets: &[Json], removes: &[&str]) -> Vec<Json> {
     let mut all: Vec<Json> = Vec::new();
-    let has = |all: &[Json], name: &str| all.iter().any(|own| own.text("name") == name);
-    for own in now.iter().filter(|own| !removes.contains(&own.text("name"))) {
-        let new = sets.iter().find(|new| new.text("name") == own.text("name"));
-        if new.is_none() || !has(&all, own.text("name")) {
-            all.push(new.unwrap_or(own).clone());
+    let has = |all: &[Json], name: &str| all.iter().any(|existing| existing.text("name") == name);
+    for existing in now.iter().filter(|existing| !removes.contains(&existing.text("name"))) {
+        let new = sets.iter().find(|new| new.text("name") == existing.text("name"));
+        if new.is_none() || !has(&all, existing.text("name")) {
+            all.push(new.unwrap_or(existing).clone());
         }
     }
     for new in sets {
@@ -167,13 +167,13 @@ fn list(cx: &mut Cx<'_>, variables: &[Json], of: Option<&Json>) {
     for variable in variables {
         let name = variable.text("name");
         let Some(from) = variable.get("valueFrom") else {
-            cx.say(&format!("{name}={}\n", scalar(variable.look("value"))));
+            cx.print(&format!("{name}={}\n", scalar(variable.look("value"))));
             continue;
         };
         match of.map(|of| value(cx, from, of)) {
-            Some(Ok(value)) => cx.say(&format!("{name}={value}\n")),
+            Some(Ok(value)) => cx.print(&format!("{name}={value}\n")),
             looked => {
-                cx.say(&format!("# {name} from {}\n", source(from)));
+                cx.print(&format!("# {name} from {}\n", source(from)));
                 if let Some(Err(why)) = looked {
                     match missing.iter_mut().find(|(known, _)| *known == why) {
                         Some((_, names)) => names.push(name),
@@ -185,7 +185,7 @@ fn list(cx: &mut Cx<'_>, variables: &[Json], of: Option<&Json>) {
     }
     base::sort::by(&mut missing, |a, b| a.1.cmp(&b.1));
     for (why, names) in missing {
-        cx.tell(&format!("error retrieving reference for {}: {why}\n", names.join(", ")));
+        cx.eprint(&format!("error retrieving reference for {}: {why}\n", names.join(", ")));
     }
 }
 
@@ -252,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn variables_stay_in_their_places() {
+    fn variables_keep_their_order() {
         check("A=1 B=2", "C=3", "", "A=1 B=2 C=3");
         check("A=1 B=2", "A=3 A=4", "", "A=3 B=2");
         check("A=1 B=2", "C=3", "A", "B=2 C=3");

@@ -40,7 +40,7 @@ pub enum Stmt {
 pub enum Expr {
     Number(f64),
     Text(String),
-    Fits(Regex),
+    Pattern(Regex),
     Var(String),
     Field(Box<Expr>),
     Item(String, Vec<Expr>),
@@ -54,7 +54,7 @@ pub enum Expr {
     Join(Box<Expr>, Box<Expr>),
     Sum(char, Box<Expr>, Box<Expr>),
     Compare(&'static str, Box<Expr>, Box<Expr>),
-    Like(Box<Expr>, Box<Expr>, bool),
+    Matches(Box<Expr>, Box<Expr>, bool),
     Call(String, Vec<Expr>),
 }
 
@@ -390,7 +390,7 @@ impl<'a> Parser<'a> {
         }
         for (op, yes) in [("!~", false), ("~", true)] {
             if self.eat(op) {
-                return Ok(Expr::Like(Box::new(left), Box::new(self.joined()?), yes));
+                return Ok(Expr::Matches(Box::new(left), Box::new(self.joined()?), yes));
             }
         }
         if self.word("in") {
@@ -477,7 +477,7 @@ impl<'a> Parser<'a> {
             let text = self.until(first)?;
             return match first {
                 '"' => Ok(Expr::Text(unescape(&text))),
-                _ => Ok(Expr::Fits(Regex::new(&text, false)?)),
+                _ => Ok(Expr::Pattern(Regex::new(&text, false)?)),
             };
         }
         if self.eat("$") {

@@ -5,12 +5,12 @@ use api::Json;
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::Args;
+use crate::json_ext::JsonExt;
 use crate::load;
-use crate::look::Look;
 use crate::resource::{self, Kind};
 
 /// An object to modify, in its current state.
-pub(super) struct Held {
+pub(super) struct Selected {
     pub kind: Kind,
     pub path: String,
     pub object: Json,
@@ -18,7 +18,7 @@ pub(super) struct Held {
 
 /// Loads the objects selected by arguments, a selector or files. Also returns the errors for those
 /// that are missing.
-pub(super) fn held(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Held>, Vec<Failure>)> {
+pub(super) fn selected(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Selected>, Vec<Failure>)> {
     if args.is("all") && args.has("selector") {
         return fail("cannot set --all and --selector at the same time");
     }
@@ -37,7 +37,7 @@ pub(super) fn held(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Held>, Vec<Failu
             let path = one.path();
             let object = if is_local { Ok(one.object) } else { cx.get(&path) };
             match object {
-                Ok(object) => all.push(Held { kind: one.kind, path, object }),
+                Ok(object) => all.push(Selected { kind: one.kind, path, object }),
                 Err(failure) => failures.push(failure),
             }
         }
@@ -50,7 +50,7 @@ pub(super) fn held(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Held>, Vec<Failu
         if let Some(name) = &target.name {
             let path = resource::path(&kind, &namespace, name);
             match cx.get(&path) {
-                Ok(object) => all.push(Held { kind, path, object }),
+                Ok(object) => all.push(Selected { kind, path, object }),
                 Err(failure) => failures.push(failure),
             }
             continue;
@@ -63,7 +63,7 @@ pub(super) fn held(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Held>, Vec<Failu
         for object in cx.list(&kind, &namespace, &query)? {
             let meta = object.look("metadata");
             let path = resource::path(&kind, meta.text("namespace"), meta.text("name"));
-            all.push(Held { kind, path, object });
+            all.push(Selected { kind, path, object });
         }
     }
     Ok((all, failures))

@@ -5,7 +5,7 @@ use api::Json;
 static NOTHING: Json = Json::Null;
 
 /// JSON accessors that take a dotted path of field names, such as `spec.replicas`.
-pub(crate) trait Look {
+pub(crate) trait JsonExt {
     /// Returns the value at `path`, or null.
     fn look(&self, path: &str) -> &Json;
 
@@ -43,7 +43,7 @@ pub(crate) trait Look {
     }
 }
 
-impl Look for Json {
+impl JsonExt for Json {
     fn look(&self, path: &str) -> &Json {
         path.split('.').try_fold(self, |value, key| value.get(key)).unwrap_or(&NOTHING)
     }

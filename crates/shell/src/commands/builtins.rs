@@ -5,7 +5,7 @@ use std::sync::Arc;
 use base::{Duration, Str};
 
 use super::{Cx, Step, condition};
-use crate::expand::Sums;
+use crate::expand::ProcessVariables;
 use crate::parse::{CONNECT, command, compile};
 use crate::process::{Value, Variable, Wait};
 use crate::text::sum;
@@ -82,7 +82,7 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
                 if functions.remove(name.as_str()).is_none() {
                     let (name, key) = name.split_once('[').unwrap_or((&name, ""));
                     let mut list = cx.process.elements(name);
-                    list.retain(|(own, _)| *own != key.trim_end_matches(']'));
+                    list.retain(|(index, _)| *index != key.trim_end_matches(']'));
                     let gone = if key.is_empty() { Value::Gone } else { Value::List(list) };
                     let var = Variable { value: gone, exported: false, map: false };
                     Arc::make_mut(&mut cx.process.vars).insert(name.into(), var);
@@ -99,7 +99,7 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
         }
         "set" => set(cx),
         "let" => {
-            let values = cx.args.iter().map(|text| sum(text, &mut Sums(cx.process)));
+            let values = cx.args.iter().map(|text| sum(text, &mut ProcessVariables(cx.process)));
             Step::Done(i32::from(values.last().unwrap_or(0) == 0))
         }
         "trap" => trap(cx),

@@ -6,7 +6,7 @@ use base::{Duration, Instant};
 
 use super::{Cx, Step, read_text, text_tool};
 use crate::process::Handle;
-use crate::text::{Numbers, sum};
+use crate::text::{ArithmeticVariables, sum};
 use crate::tools::unescape;
 
 pub(super) fn echo(cx: &mut Cx<'_, '_>) -> Step {
@@ -94,7 +94,7 @@ fn padded(form: &str, kind: char, value: &str) -> String {
     let precise = precision.parse::<usize>().ok().map(|p| p.min(WIDTH_MAX));
     let number = || match value.strip_prefix(['\'', '"']) {
         Some(rest) => rest.chars().next().map_or(0, |c| i64::from(u32::from(c))),
-        None => sum(value, &mut Numbered),
+        None => sum(value, &mut ExprVariables),
     };
     let text = match kind {
         'd' | 'i' | 'u' => number().to_string(),
@@ -118,9 +118,9 @@ fn padded(form: &str, kind: char, value: &str) -> String {
 }
 
 /// An arithmetic context for `expr`, which has no variables.
-struct Numbered;
+struct ExprVariables;
 
-impl Numbers for Numbered {
+impl ArithmeticVariables for ExprVariables {
     fn get(&mut self, _: &str) -> i64 {
         0
     }
@@ -151,16 +151,16 @@ pub(super) fn date(cx: &mut Cx<'_, '_>) -> Step {
     let mut at = cx.world.now;
     if let Some(text) = cx.value("-s").or_else(|| cx.value("--set")) {
         let status = cx.load("/proc/self/status").unwrap_or_default();
-        let rights = status.lines().find_map(|line| line.strip_prefix("CapEff:\t"));
-        let rights = rights.and_then(|digits| u64::from_str_radix(digits, 16).ok());
-        if rights.is_none_or(|rights| rights & SYS_TIME == 0) {
+        let format_mode = status.lines().find_map(|line| line.strip_prefix("CapEff:\t"));
+        let format_mode = format_mode.and_then(|digits| u64::from_str_radix(digits, 16).ok());
+        if format_mode.is_none_or(|format_mode| format_mode & SYS_TIME == 0) {
             cx.err = "date: cannot set date: Operation not permitted\n".into();
         }
         // The clock belongs to the whole simulation, so it isn't changed.
-        at = moment(&text, at).unwrap_or(at);
+        at = parse_date(&text, at).unwrap_or(at);
     }
     if let Some(text) = cx.value("-d").or_else(|| cx.value("--date")) {
-        match moment(&text, at) {
+        match parse_date(&text, at) {
             Some(other) => at = other,
             None => {
                 cx.err = format!("date: invalid date '{text}'\n");
@@ -183,7 +183,7 @@ pub(super) fn date(cx: &mut Cx<'_, '_>) -> Step {
 
 /// Parses a date such as `@1700000000`, `2026-01-02 03:04:05`, `19 Apr 2012 11:14:00`, `5 minutes
 /// ago`, `+1 day` or `yesterday`.
-fn moment(text: &str, now: Instant) -> Option<Instant> {
+fn parse_date(text: &str, now: Instant) -> Option<Instant> {
     if let Some(seconds) = text.strip_prefix('@') {
         return Some(Instant(seconds.parse::<i64>().ok()?.checked_mul(1_000_000)?));
     }
@@ -196,9 +196,9 @@ fn moment(text: &str, now: Instant) -> Option<Instant> {
     }
     let words: Vec<&str> = text.split_whitespace().collect();
     if let [day, month, year, time] = words.as_slice()
-        && let Some(month) = MONTHS.iter().position(|own| own[..3].eq_ignore_ascii_case(month))
+        && let Some(month) = MONTHS.iter().position(|name| name[..3].eq_ignore_ascii_case(month))
     {
-        return moment(&format!("{year}-{:02}-{day:0>2}T{time}", month + 1), now);
+        return parse_date(&format!("{year}-{:02}-{day:0>2}T{time}", month + 1), now);
     }
     if let [count, unit, rest @ ..] = words.as_slice()
         && let Ok(count) = count.parse::<i64>()
@@ -300,7 +300,7 @@ pub(super) fn expr(cx: &mut Cx<'_, '_>) -> Step {
         ["length", text] => text.chars().count().to_string(),
         [text] => text.to_string(),
         [a, op @ ("=" | "!="), b] => i64::from((a == b) == (*op == "=")).to_string(),
-        args => sum(&args.join(" "), &mut Numbered).to_string(),
+        args => sum(&args.join(" "), &mut ExprVariables).to_string(),
     };
     cx.out = format!("{value}\n");
     Step::Done(i32::from(matches!(value.as_str(), "" | "0")))
