@@ -8,20 +8,9 @@
 mod dump;
 mod shapes;
 
+use base::fnv::{fnv32, fnv32a};
+
 use crate::json::Json;
-
-const OFFSET: u32 = 0x811c_9dc5;
-const PRIME: u32 = 0x0100_0193;
-
-/// FNV-1, 32 bits.
-pub fn fnv32(bytes: &[u8]) -> u32 {
-    bytes.iter().fold(OFFSET, |hash, byte| hash.wrapping_mul(PRIME) ^ u32::from(*byte))
-}
-
-/// FNV-1a, 32 bits.
-pub fn fnv32a(bytes: &[u8]) -> u32 {
-    bytes.iter().fold(OFFSET, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(PRIME))
-}
 
 /// A text in the alphabet of generated names, letter by letter.
 pub fn safe_encode(text: &str) -> String {

@@ -1,5 +1,6 @@
 //! Virtual time, seeded random streams, interned strings, ordered maps, and values that copies share.
 
+pub mod fnv;
 pub mod intern;
 pub mod ordered;
 pub mod rng;

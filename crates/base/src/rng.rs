@@ -9,11 +9,7 @@ pub struct Rng {
 impl Rng {
     /// The stream called `name` of the run with `seed`. Equal arguments give equal streams.
     pub fn stream(seed: u64, name: &str) -> Rng {
-        let mut hash = seed ^ 0xcbf2_9ce4_8422_2325;
-        for byte in name.bytes() {
-            hash = (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-        }
-        Rng::new(hash)
+        Rng::new(crate::fnv::extend(seed ^ crate::fnv::OFFSET_64, name.as_bytes()))
     }
 
     /// A generator from a bare seed.

@@ -349,16 +349,15 @@ fn group_key(event: &Event) -> u64 {
 }
 
 fn hash(parts: &[&Str]) -> u64 {
-    hash_more(0xcbf2_9ce4_8422_2325, parts)
+    hash_more(base::fnv::OFFSET_64, parts)
 }
 
 /// FNV-1a over the parts, each ended by a byte that no text has.
 fn hash_more(start: u64, parts: &[&Str]) -> u64 {
-    let step = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
     let mut hash = start;
     for part in parts {
-        hash = part.bytes().fold(hash, step);
-        hash = step(hash, 0xff);
+        hash = base::fnv::extend(hash, part.as_bytes());
+        hash = base::fnv::mix(hash, 0xff);
     }
     hash ^ (hash >> 29).wrapping_mul(0xbf58_476d_1ce4_e5b9)
 }

@@ -310,19 +310,15 @@ impl Cluster {
             .map(fingerprint)
             .collect();
         for print in fresh.into_iter().rev() {
-            self.trace = (self.trace ^ print).wrapping_mul(0x0100_0000_01b3);
+            self.trace = base::fnv::mix(self.trace, print);
         }
         self.traced = self.server.revision();
     }
 }
 
 fn fingerprint(record: &WriteRecord) -> u64 {
-    let mut hash = 0xcbf2_9ce4_8422_2325u64;
-    let mut eat = |bytes: &[u8]| {
-        for byte in bytes {
-            hash = (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
-        }
-    };
+    let mut hash = base::fnv::OFFSET_64;
+    let mut eat = |bytes: &[u8]| hash = base::fnv::extend(hash, bytes);
     eat(&record.revision.to_le_bytes());
     eat(&record.time.0.to_le_bytes());
     eat(record.kind.kind.as_bytes());

@@ -110,9 +110,8 @@ impl Proxy {
 
     /// How long a node takes to put a publication in place: between a tenth of the longest time and all of it.
     fn takes(&self, node: &str, number: u64) -> Duration {
-        let seed = number.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ 0xcbf2_9ce4_8422_2325;
-        let eat = |hash: u64, byte: &u8| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
-        let hash = node.as_bytes().iter().fold(seed, eat);
+        let seed = number.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ base::fnv::OFFSET_64;
+        let hash = base::fnv::extend(seed, node.as_bytes());
         let share = 100 + ((hash ^ (hash >> 32)) % 901) as i64;
         Duration(self.delay.0 / 1_000 * share)
     }

@@ -141,9 +141,7 @@ fn invented() -> Cidr {
 
 /// Derives a stable IP address from a name.
 fn derived_address(name: &str) -> IpAddr {
-    let hash = name
-        .bytes()
-        .fold(0x811c_9dc5u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
+    let hash = base::fnv::fnv32a(name.as_bytes());
     invented().nth(u64::from(hash % 131_070 + 1)).unwrap_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED))
 }
 

@@ -34,10 +34,7 @@ pub fn seat(origin: &Origin, lesson: &Scenario, name: &str) -> Origin {
     if count < 2 {
         return origin.clone();
     }
-    let number = plain_name(name)
-        .to_lowercase()
-        .bytes()
-        .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
+    let number = base::fnv::fnv32a(plain_name(name).to_lowercase().as_bytes());
     let number = u64::from(number) % count;
     match origin {
         Origin::Lesson(address) => Origin::Lesson(catalogue::with_variant(address, number)),

@@ -139,8 +139,7 @@ impl Load {
                 pod.spec.node_name = binding.target.name.clone();
                 done.placed += 1;
                 for byte in request.name.bytes().chain(binding.target.name.bytes()) {
-                    done.fingerprint =
-                        (done.fingerprint ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+                    done.fingerprint = base::fnv::extend(done.fingerprint, &[byte]);
                 }
                 events.push(self.event(Change::Modified, Arc::new(pod)));
             }

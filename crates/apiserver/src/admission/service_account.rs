@@ -90,8 +90,7 @@ fn mount_token(spec: &mut PodSpec) {
 fn suffix_of(spec: &PodSpec) -> String {
     let mut text = Vec::new();
     api::codec::put_record(spec, &mut text);
-    let fold = |hash: u64, byte: &u8| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
-    Rng::new(text.iter().fold(0xcbf2_9ce4_8422_2325, fold)).suffix(5)
+    Rng::new(base::fnv::fnv64a(&text)).suffix(5)
 }
 
 fn token_volume(name: Str) -> Volume {

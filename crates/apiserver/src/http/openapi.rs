@@ -65,9 +65,7 @@ fn index(server: &ApiServer) -> Json {
 
 /// A hash by which clients see whether a document has changed (FNV-1a, forwards and turned).
 pub(super) fn digest(content: &[u8]) -> String {
-    let hash = content.iter().fold(0xcbf2_9ce4_8422_2325u64, |hash, byte| {
-        (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3)
-    });
+    let hash = base::fnv::fnv64a(content);
     format!("{hash:016X}{:016X}", hash.rotate_left(17))
 }
 

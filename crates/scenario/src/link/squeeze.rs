@@ -68,9 +68,7 @@ mod tests {
 
     #[test]
     fn the_dictionary_is_that_of_version_1() {
-        let hash = DICTIONARY.iter().fold(0xcbf2_9ce4_8422_2325u64, |hash, byte| {
-            (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3)
-        });
+        let hash = base::fnv::fnv64a(DICTIONARY);
         assert_eq!(
             (DICTIONARY.len(), hash),
             (5_349, 17_024_495_360_906_608_286),

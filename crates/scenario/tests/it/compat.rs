@@ -113,9 +113,7 @@ fn start_of(text: &str) -> String {
 
 /// FNV-1a, in hexadecimal.
 fn hash(text: &str) -> String {
-    let hash = text.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
-        (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
-    });
+    let hash = base::fnv::fnv64a(text.as_bytes());
     format!("{hash:016x}")
 }
 
