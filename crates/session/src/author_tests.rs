@@ -61,7 +61,7 @@ fn the_editor_is_told_why_the_lesson_does_not_follow() {
     let problem = &page.applied.1[0];
     assert!(problem.line > 0 && problem.message.contains("chekcs"), "{problem:?}");
     record(&mut page, RecordCommand::Revise(file.replace("nodes: 3", "nodes: 2")));
-    assert!(page.applied.0[0].ends_with("Apply starts it."), "{:?}", page.applied);
+    assert!(page.applied.0[0].ends_with("Apply it to start it."), "{:?}", page.applied);
     record(&mut page, RecordCommand::Revise(file));
     assert_eq!(page.applied, (Vec::new(), Vec::new()));
 }

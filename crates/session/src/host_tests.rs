@@ -600,7 +600,7 @@ fn a_link_that_would_stop_the_model_is_refused() {
 #[test]
 fn a_damaged_link_is_refused_with_a_reason_and_the_default_cluster_runs() {
     let mut page = Page::open(Start::Share("#112.abcdefghijkl.AAAAAA".into()));
-    assert!(page.refused.contains("damaged"), "{}", page.refused);
+    assert!(page.refused.contains("corrupted"), "{}", page.refused);
     page.until("the default cluster", Page::alive);
 }
 

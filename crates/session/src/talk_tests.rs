@@ -119,7 +119,7 @@ fn a_step_in_the_middle_opens_with_what_those_before_it_did() {
     let mut page = Page::open(Start::Share("#lesson/self-heal/3".into()));
     page.until("the third step", |page| page.lesson.as_ref().is_some_and(|l| l.at == 2));
     page.until("five pods", |page| page.words(protocol::Kind::Pod, "web-") == ["Running"; 5]);
-    assert!(page.notice.contains("2 steps before"), "{}", page.notice);
+    assert!(page.notice.contains("first 2 steps"), "{}", page.notice);
     assert!(!page.lesson.as_ref().unwrap().steps[2].done);
     page.send(Command::Share { from_start: true });
     assert_eq!(page.fragment, "#lesson/self-heal/3");
@@ -148,7 +148,7 @@ const REAL: &str = include_str!("../../scenario/tests/real/cluster.yaml");
 fn a_copy_of_a_real_cluster_opens_and_keeps_no_secret() {
     let mut page = Page::open(Start::File(REAL.into()));
     page.until("its pods run", |page| page.words(protocol::Kind::Pod, "web-") == ["Running"; 2]);
-    assert!(page.notice.contains("Secrets are blank"), "{}", page.notice);
+    assert!(page.notice.contains("Secret values are blank"), "{}", page.notice);
     page.send(Command::Share { from_start: false });
     page.send(Command::Link(LinkCommand::Save));
     let report = crash(&mut page);
