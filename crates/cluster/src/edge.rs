@@ -268,14 +268,14 @@ impl Cluster {
             }
             Command::Open { path, who } => {
                 // Rejected requests were never logged, so there is no error to handle.
-                let _ = self.begin_stream(&HttpRequest::new("POST", path).identified(who));
+                let _ = self.begin_stream(&HttpRequest::local("POST", path).identified(who));
             }
             Command::Feed { stream, channel, text } => {
                 self.write_stream(*stream, *channel, &runtime::bytes::bytes(text));
             }
             Command::Close(stream) => self.end_stream(*stream),
             Command::Http { method, path, content_type, body, who } => {
-                let request = HttpRequest::new(method, path).identified(who);
+                let request = HttpRequest::local(method, path).identified(who);
                 let mut request = request.body(body.as_bytes());
                 if !content_type.is_empty() {
                     request = request.header("content-type", content_type);

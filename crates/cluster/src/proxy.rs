@@ -35,8 +35,11 @@ impl Cluster {
             _ => Origin::Node(forward.node.clone()),
         };
         if let Payload::Http(asked) = &mut call.payload {
-            let passed =
-                |name: &str| !UNFORWARDED_HEADERS.contains(&name.to_ascii_lowercase().as_str());
+            let passed = |name: &str| {
+                let name = name.to_ascii_lowercase();
+                let is_identity = name.starts_with("impersonate-") || name.starts_with("x-remote-");
+                !is_identity && !UNFORWARDED_HEADERS.contains(&name.as_str())
+            };
             asked.method = request.method.clone();
             asked.tls = url.starts_with("https:");
             asked.headers = request.headers.iter().filter(|(n, _)| passed(n)).cloned().collect();

@@ -131,12 +131,6 @@ impl Cluster {
         let mut asked = apiserver::http::HttpRequest::new(&request.method, &request.path)
             .body(request.body.as_bytes());
         asked.headers.clone_from(&request.headers);
-        if request.header("authorization").is_none() {
-            asked
-                .headers
-                .retain(|(name, _)| !name.to_ascii_lowercase().starts_with("impersonate-"));
-            asked = asked.header("impersonate-user", "system:anonymous");
-        }
         let text = |bytes: &[u8]| Str::from(String::from_utf8_lossy(bytes));
         match self.http_unlogged(&asked) {
             HttpAnswer::Response(response) => HttpResponse {

@@ -24,6 +24,8 @@ pub(crate) struct Port {
     pub to: Option<(String, u16)>,
     /// The number of connections received.
     pub connections: u32,
+    /// The authentication and impersonation headers that `kubectl proxy` adds to each request.
+    pub credentials: Vec<(Str, Str)>,
 }
 
 /// The name of the initial context and its cluster.
@@ -105,7 +107,15 @@ impl Home {
         user: &str,
         mut read: impl FnMut(&str) -> Option<String>,
     ) -> Result<Vec<(Str, Str)>> {
-        let Some(user) = self.named("users", user) else { return Ok(Vec::new()) };
+        // Only the default user is the administrator. Any other user without credentials is anonymous.
+        let without_credentials = match user {
+            "" | USER => Vec::new(),
+            _ => vec![
+                (lit!("X-Remote-User"), lit!("system:anonymous")),
+                (lit!("X-Remote-Group"), lit!("system:unauthenticated")),
+            ],
+        };
+        let Some(user) = self.named("users", user) else { return Ok(without_credentials) };
         let file = user.text("user.client-certificate");
         let data = user.text("user.client-certificate-data");
         if !file.is_empty() || !data.is_empty() {
@@ -134,7 +144,7 @@ impl Home {
         if !token.is_empty() {
             return Ok(vec![("Authorization".into(), format!("Bearer {token}").into())]);
         }
-        Ok(Vec::new())
+        Ok(without_credentials)
     }
 
     /// Returns the kubeconfig as `config view` shows it, with secrets redacted unless `raw` is set.

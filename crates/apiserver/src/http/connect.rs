@@ -4,6 +4,7 @@
 //! Models the connect handlers of the core group: who may ask, which container or address is meant, and the words of
 //! a refusal. What is allowed leaves as a [`Forward`].
 
+use api::authentication::v1::UserInfo;
 use api::core::v1::{Container, Endpoints, Node, Pod, Service};
 use api::object::{Key, Kind};
 use api::wire::{failure, not_found};
@@ -61,13 +62,12 @@ pub(super) enum Way {
 /// Checks a request to one of these subresources.
 pub(super) fn answer(
     server: &ApiServer,
-    now: Instant,
+    user: &UserInfo,
     request: &HttpRequest,
     row: &'static Row,
     path: &ResourcePath,
     connect: &Connect,
 ) -> Result<Way, Refusal> {
-    let user = server.user_of(now, request)?;
     let verb = match request.method.as_str() {
         "GET" | "HEAD" => "get",
         "POST" => "create",
@@ -88,13 +88,13 @@ pub(super) fn answer(
         name: &path.name,
         ..Action::default()
     };
-    server.demand(&user, &action)?;
+    server.demand(user, &action)?;
     let query = Query::parse(&request.query);
     if connect.name == "proxy" {
         return proxy(server, request, row, path);
     }
     // A WebSocket is opened by a GET, and whoever may only look may not type.
-    server.demand(&user, &Action { verb: "create", ..action })?;
+    server.demand(user, &Action { verb: "create", ..action })?;
     forward(server, row, path, &query, connect.name).map(Way::On)
 }
 
@@ -104,13 +104,14 @@ pub(super) fn check(
     now: Instant,
     request: &HttpRequest,
 ) -> Result<Forward, Refusal> {
+    let user = server.user_of(now, request)?;
     let Target::Resource(path) = path::parse(&request.path) else {
         return Err(errors::unknown_resource());
     };
     let row = server.find(&path.group, &path.version, &path.resource);
     let found = row.and_then(|row| Some((row, of(row, &path.subresource)?)));
     let (row, connect) = found.ok_or_else(errors::unknown_resource)?;
-    match answer(server, now, request, row, &path, connect)? {
+    match answer(server, &user, request, row, &path, connect)? {
         Way::On(forward) if connect.name != "proxy" => Ok(forward),
         _ => Err(errors::unknown_resource()),
     }

@@ -21,12 +21,13 @@ mod resource;
 mod stream;
 
 use api::Json;
+use api::authentication::v1::UserInfo;
 use api::meta::v1::{ListMeta, Status};
 use api::object::{Key, Object};
 use api::wire::{Cause, Trigger};
 use base::{BTreeSet, Instant, Str, lit};
 
-use crate::access::Action;
+use crate::access::{self, Action, Transport};
 use crate::errors::{self, Refusal};
 use crate::{ApiServer, Needs};
 
@@ -50,10 +51,12 @@ pub struct HttpRequest {
     pub body: Vec<u8>,
     /// The number of the person's command that this request belongs to, for the ledger.
     pub command: u32,
+    /// What the connection proves about the client.
+    pub transport: Transport,
 }
 
 impl HttpRequest {
-    /// A request without headers or body.
+    /// Creates a request from an untrusted client, without headers or a body.
     pub fn new(method: &str, path_and_query: &str) -> HttpRequest {
         let (path, query) = path_and_query.split_once('?').unwrap_or((path_and_query, ""));
         HttpRequest {
@@ -62,6 +65,11 @@ impl HttpRequest {
             query: query.into(),
             ..HttpRequest::default()
         }
+    }
+
+    /// Creates a request from a trusted local client, which is the administrator unless it adds credentials.
+    pub fn local(method: &str, path_and_query: &str) -> HttpRequest {
+        HttpRequest { transport: Transport::Local, ..HttpRequest::new(method, path_and_query) }
     }
 
     /// The same request with one header more.
@@ -96,16 +104,20 @@ impl HttpRequest {
     /// What the headers say of who asks and by which program, a line each: with it a log can repeat a write.
     pub fn identity(&self) -> String {
         let mut text = String::new();
+        let mut add = |name: &str, value: &str| {
+            text.push_str(&format!("{name}: {}\n", value.replace(['\r', '\n'], " ")));
+        };
         for (name, value) in &self.headers {
             let name = name.to_ascii_lowercase();
-            let value = match name.as_str() {
+            if name == "user-agent" {
                 // The name before the slash is the field manager.
-                "user-agent" => value.split('/').next().unwrap_or_default(),
-                "authorization" => value.as_str(),
-                _ if name.starts_with("impersonate-") || name.starts_with("x-remote-") => value,
-                _ => continue,
-            };
-            text.push_str(&format!("{name}: {value}\n"));
+                add(&name, value.split('/').next().unwrap_or_default());
+            } else if name.starts_with("impersonate-") {
+                add(&name, value);
+            }
+        }
+        for (name, value) in access::replay_headers(self) {
+            add(name, &value);
         }
         text
     }
@@ -229,9 +241,10 @@ impl ApiServer {
     pub fn http(&mut self, now: Instant, request: &HttpRequest) -> HttpAnswer {
         let target = path::parse(&request.path);
         let query = query::Query::parse(&request.query);
-        let outcome = match &target {
-            path::Target::Resource(target) => {
-                match resource::answer(self, now, request, target, &query) {
+        let outcome = match (self.user_of(now, request), &target) {
+            (Err(status), _) => Err(status),
+            (Ok(user), path::Target::Resource(target)) => {
+                match resource::answer(self, now, user, request, target, &query) {
                     Ok(resource::Outcome::Reply(reply)) => Ok(reply),
                     Ok(resource::Outcome::Watch(stream)) => return HttpAnswer::Watch(stream),
                     Ok(resource::Outcome::Kubelet(forward)) => {
@@ -243,11 +256,11 @@ impl ApiServer {
                     Err(status) => Err(status),
                 }
             }
-            path::Target::Other(segments) => {
-                if request.method != "GET" && request.method != "HEAD" {
-                    Err(method_not_allowed())
-                } else if let Err(status) = self.may_read(now, request) {
+            (Ok(user), path::Target::Other(segments)) => {
+                if let Err(status) = self.authorize_path(&user, request) {
                     Err(status)
+                } else if request.method != "GET" && request.method != "HEAD" {
+                    Err(method_not_allowed())
                 } else {
                     other(self, request, segments, &query)
                 }
@@ -281,10 +294,11 @@ impl ApiServer {
     }
 
     /// Whether the user may read a path that is no resource.
-    fn may_read(&self, now: Instant, request: &HttpRequest) -> Result<(), Refusal> {
-        let user = self.user_of(now, request)?;
+    fn authorize_path(&self, user: &UserInfo, request: &HttpRequest) -> Result<(), Refusal> {
+        let method = request.method.to_ascii_lowercase();
+        let verb = if method == "head" { "get" } else { &method };
         let path = if request.path.is_empty() { "/" } else { &request.path };
-        self.demand(&user, &Action { verb: "get", path, ..Action::default() })
+        self.demand(user, &Action { verb, path, ..Action::default() })
     }
 
     pub(crate) fn cause_of_person(request: &HttpRequest, manager: &str) -> Cause {

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use api::authentication::v1::UserInfo;
 use api::meta::v1::StatusDetails;
 use api::object::{Key, Kind, KindInfo};
 use api::selector::{FieldSelector, Selector};
@@ -27,6 +28,7 @@ pub(super) enum Outcome {
 pub(super) fn answer(
     server: &mut ApiServer,
     now: Instant,
+    user: UserInfo,
     request: &HttpRequest,
     path: &ResourcePath,
     query: &Query,
@@ -43,7 +45,7 @@ pub(super) fn answer(
         });
     }
     if let Some(connect) = connect::of(row, &path.subresource) {
-        return Ok(match connect::answer(server, now, request, row, path, connect)? {
+        return Ok(match connect::answer(server, &user, request, row, path, connect)? {
             connect::Way::On(forward) => Outcome::Kubelet(forward),
             connect::Way::Moved(response) => Outcome::Response(response),
         });
@@ -52,7 +54,6 @@ pub(super) fn answer(
     if !row.has(subresource) || (subresource != Subresource::None && path.name.is_empty()) {
         return Err(errors::unknown_resource());
     }
-    let user = server.user_of(now, request)?;
     server.demand(
         &user,
         &Action {

@@ -280,7 +280,7 @@ fn live(server: &mut ApiServer, chance: &mut Chance, kind: &'static KindInfo) {
     let path = path_of(kind);
     let mut object = chance.object(kind);
     let send = |method: &str, path: &str, body: &Json| {
-        HttpRequest::new(method, path).body(body.to_string().into_bytes())
+        HttpRequest::local(method, path).body(body.to_string().into_bytes())
     };
     ask(server, &send("POST", &path, &object));
     chance.broken(&mut object);
@@ -305,7 +305,7 @@ fn live(server: &mut ApiServer, chance: &mut Chance, kind: &'static KindInfo) {
         ask(server, &send("PATCH", &at, &body).header("Content-Type", kind_of_patch));
     }
     let table = "application/json;as=Table;v=v1;g=meta.k8s.io";
-    ask(server, &HttpRequest::new("GET", &path).header("Accept", table));
+    ask(server, &HttpRequest::local("GET", &path).header("Accept", table));
     ask(server, &send("DELETE", &format!("{path}/a"), &chance.odd(2)));
 }
 
@@ -331,21 +331,21 @@ proptest! {
             chance.broken(&mut schema);
         }
         let definition = DEFINITION.replace("SCHEMA", &schema.to_string());
-        ask(&mut server, &HttpRequest::new("POST", DEFINITIONS).body(definition));
+        ask(&mut server, &HttpRequest::local("POST", DEFINITIONS).body(definition));
         for _ in 0..6 {
             let mut thing = Json::parse(THING.as_bytes()).expect("a document");
             chance.broken(&mut thing);
             let body = thing.to_string();
-            ask(&mut server, &HttpRequest::new("POST", THINGS).body(body.clone()));
+            ask(&mut server, &HttpRequest::local("POST", THINGS).body(body.clone()));
             let apply = format!("{THINGS}/a?fieldManager=m&force=true");
-            let apply = HttpRequest::new("PATCH", &apply).header("Content-Type", PATCHES[3]);
+            let apply = HttpRequest::local("PATCH", &apply).header("Content-Type", PATCHES[3]);
             ask(&mut server, &apply.body(body.clone()));
-            let merge = HttpRequest::new("PATCH", &format!("{THINGS}/a")).header("Content-Type", PATCHES[1]);
+            let merge = HttpRequest::local("PATCH", &format!("{THINGS}/a")).header("Content-Type", PATCHES[1]);
             ask(&mut server, &merge.body(body));
         }
-        ask(&mut server, &HttpRequest::new("GET", "/openapi/v2"));
-        ask(&mut server, &HttpRequest::new("GET", "/openapi/v3/apis/example.com/v1"));
-        ask(&mut server, &HttpRequest::new("DELETE", DEFINITIONS));
+        ask(&mut server, &HttpRequest::local("GET", "/openapi/v2"));
+        ask(&mut server, &HttpRequest::local("GET", "/openapi/v3/apis/example.com/v1"));
+        ask(&mut server, &HttpRequest::local("DELETE", DEFINITIONS));
     }
 }
 
@@ -357,7 +357,7 @@ proptest! {
         query in "((labelSelector|fieldSelector|limit|continue|resourceVersion|watch|timeoutSeconds|dryRun|sendInitialEvents|resourceVersionMatch)=(\\PC|%[0-9a-f]{0,2}|[a-z0-9=!(),. -]){0,12}&?){0,4}") {
         let mut server = fresh();
         for method in ["GET", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"] {
-            ask(&mut server, &HttpRequest::new(method, &format!("{path}?{query}")));
+            ask(&mut server, &HttpRequest::local(method, &format!("{path}?{query}")));
         }
     }
 
@@ -367,9 +367,9 @@ proptest! {
         let encoded: String = selector.bytes().map(|byte| format!("%{byte:02x}")).collect();
         for kind in ["pods", "events", "nodes"] {
             let at = format!("/api/v1/{kind}?labelSelector={encoded}");
-            ask(&mut server, &HttpRequest::new("GET", &at));
+            ask(&mut server, &HttpRequest::local("GET", &at));
             let at = format!("/api/v1/{kind}?fieldSelector={encoded}&watch=1");
-            ask(&mut server, &HttpRequest::new("GET", &at));
+            ask(&mut server, &HttpRequest::local("GET", &at));
         }
     }
 
@@ -382,7 +382,7 @@ proptest! {
         for body in [body, text.into_bytes()] {
             for media in ["application/json", "application/yaml", &media] {
                 let request = |method: &str, path: &str| {
-                    HttpRequest::new(method, path)
+                    HttpRequest::local(method, path)
                         .header("Content-Type", media)
                         .header("Accept", media)
                         .body(body.clone())

@@ -47,18 +47,18 @@ fn send(server: &mut ApiServer, request: HttpRequest) -> (u16, Json) {
 }
 
 fn get(server: &mut ApiServer, path: &str) -> (u16, Json) {
-    send(server, HttpRequest::new("GET", path))
+    send(server, HttpRequest::local("GET", path))
 }
 
 fn post(server: &mut ApiServer, path: &str, body: &str) -> (u16, Json) {
-    send(server, HttpRequest::new("POST", path).body(body))
+    send(server, HttpRequest::local("POST", path).body(body))
 }
 
 fn make(server: &mut ApiServer, name: &str, label: &str) {
     let body = format!(
         r#"{{"apiVersion":"v1","kind":"ConfigMap","metadata":{{"name":"{name}","labels":{{"l":"{label}"}}}}}}"#
     );
-    let (code, json, _) = ask(server, HttpRequest::new("POST", MAPS).body(body));
+    let (code, json, _) = ask(server, HttpRequest::local("POST", MAPS).body(body));
     assert_eq!(code, 201, "{json}");
 }
 

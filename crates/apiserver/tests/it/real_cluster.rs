@@ -66,7 +66,7 @@ impl Exam {
     fn namespace(&mut self, name: &str) {
         let body =
             format!(r#"{{"apiVersion":"v1","kind":"Namespace","metadata":{{"name":"{name}"}}}}"#);
-        self.ask(&HttpRequest::new("POST", "/api/v1/namespaces").body(body));
+        self.ask(&HttpRequest::local("POST", "/api/v1/namespaces").body(body));
         self.account(name);
     }
 
@@ -74,7 +74,7 @@ impl Exam {
     fn account(&mut self, namespace: &str) {
         let body = r#"{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"default"}}"#;
         let path = format!("/api/v1/namespaces/{namespace}/serviceaccounts");
-        self.ask(&HttpRequest::new("POST", &path).body(body));
+        self.ask(&HttpRequest::local("POST", &path).body(body));
     }
 
     fn namespaces_of<'a>(&mut self, paths: impl Iterator<Item = &'a str>) {
@@ -270,7 +270,7 @@ fn creates(part: &'static str, file: &str, least: &[(&str, usize)]) {
         }
         let target = format!("{path}?{}", text(case, &["request", "query"]));
         let body = case.at(&["request", "body"]).cloned().unwrap_or_default();
-        let request = HttpRequest::new("POST", &target)
+        let request = HttpRequest::local("POST", &target)
             .header("Accept", "application/json")
             .header("Content-Type", "application/json")
             .body(body.to_string());
@@ -339,7 +339,7 @@ fn patches_as_recorded() {
             let mut body = step.get("body").cloned().filter(|body| !body.is_null());
             if method == "PUT" {
                 let path = url.split('?').next().unwrap_or_default();
-                let (_, mut live) = exam.ask(&HttpRequest::new("GET", path));
+                let (_, mut live) = exam.ask(&HttpRequest::local("GET", path));
                 if live.get("metadata").is_none() {
                     exam.mark("code", false, || "nothing to put".into());
                     continue;
@@ -358,7 +358,7 @@ fn patches_as_recorded() {
                 "" => "application/json",
                 given => given,
             };
-            let mut request = HttpRequest::new(method, url).header("Accept", "application/json");
+            let mut request = HttpRequest::local(method, url).header("Accept", "application/json");
             if let Some(body) = body {
                 request = request.header("Content-Type", kind).body(body.to_string());
             }
@@ -380,7 +380,7 @@ fn shows_tables_as_recorded() {
         let base = if version.contains('/') { "apis" } else { "api" };
         let path = format!("/{base}/{version}/{}?limit=1", text(case, &["resource"]));
         let accept = "application/json;as=Table;v=v1;g=meta.k8s.io";
-        let (_, got) = exam.ask(&HttpRequest::new("GET", &path).header("Accept", accept));
+        let (_, got) = exam.ask(&HttpRequest::local("GET", &path).header("Accept", accept));
         let columns = got.get("columnDefinitions").map_or(&[][..], Json::items);
         let mut columns: Vec<Json> = columns.to_vec();
         columns.iter_mut().for_each(|column| {
@@ -413,14 +413,14 @@ fn selects_by_labels_as_recorded() {
             r#"{{"apiVersion":"v1","kind":"ConfigMap","metadata":{{"name":"s{i}","labels":{labels}}}}}"#
         );
         let path = "/api/v1/namespaces/exam/configmaps";
-        let (response, _) = exam.ask(&HttpRequest::new("POST", path).body(body));
+        let (response, _) = exam.ask(&HttpRequest::local("POST", path).body(body));
         known.extend((response.code == 201).then(|| format!("s{i}")));
     }
     for case in &cases {
         let selector = text(case, &["in"]);
         let escaped: String = selector.bytes().map(|b| format!("%{b:02X}")).collect();
         let path = format!("/api/v1/namespaces/exam/configmaps?labelSelector={escaped}");
-        let (response, got) = exam.ask(&HttpRequest::new("GET", &path));
+        let (response, got) = exam.ask(&HttpRequest::local("GET", &path));
         if case.get("ok") == Some(&Json::Bool(false)) {
             exam.mark("refused", response.code == 400, || selector.to_string());
             continue;
@@ -446,7 +446,7 @@ fn refuses_as_a_recorded_cluster_did() {
     let recording = std::fs::read_to_string(&path).expect("the recordings are in ../shared");
     let mut exam = Exam::new("errors");
     exam.ask(
-        &HttpRequest::new("POST", "/api/v1/nodes")
+        &HttpRequest::local("POST", "/api/v1/nodes")
             .body(r#"{"apiVersion":"v1","kind":"Node","metadata":{"name":"node-1"}}"#),
     );
     for line in recording.lines() {
@@ -454,7 +454,7 @@ fn refuses_as_a_recorded_cluster_did() {
         let Some(label) = step.get("label").and_then(Json::as_str).map(str::to_string) else {
             continue;
         };
-        let mut request = HttpRequest::new(text(&step, &["method"]), text(&step, &["path"]))
+        let mut request = HttpRequest::local(text(&step, &["method"]), text(&step, &["path"]))
             .header("User-Agent", "curl/8.0")
             .header("Content-Type", text(&step, &["ctype"]));
         match step.get("body") {
@@ -474,7 +474,7 @@ fn refuses_as_a_recorded_cluster_did() {
             // Take back what should not have been made, so that the rest finds what it expects.
             let name = text(&got.1, &["metadata", "name"]);
             let path = format!("{}/{name}", request.path);
-            exam.ask(&HttpRequest::new("DELETE", &path));
+            exam.ask(&HttpRequest::local("DELETE", &path));
         }
         if code >= 400 && want.is_object() {
             let (a, b) = (clean(&want), clean(&got.1));

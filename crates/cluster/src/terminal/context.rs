@@ -112,7 +112,7 @@ impl KubectlContext<'_, '_> {
     }
 
     fn request(&self, method: &str, path: &str, headers: Headers<'_>, body: &[u8]) -> HttpRequest {
-        let mut request = HttpRequest::new(method, path).header("user-agent", "kubectl/v1.36.2");
+        let mut request = HttpRequest::local(method, path).header("user-agent", "kubectl/v1.36.2");
         for (name, value) in headers {
             request = request.header(name, value);
         }

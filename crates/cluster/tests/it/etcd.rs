@@ -27,7 +27,7 @@ fn ask(cluster: &mut Cluster, request: HttpRequest) -> (u16, String, Duration) {
 fn config_map(name: &str) -> HttpRequest {
     let body =
         format!(r#"{{"apiVersion":"v1","kind":"ConfigMap","metadata":{{"name":"{name}"}}}}"#);
-    let request = HttpRequest::new("POST", "/api/v1/namespaces/default/configmaps");
+    let request = HttpRequest::local("POST", "/api/v1/namespaces/default/configmaps");
     request.header("content-type", "application/json").body(body.as_bytes())
 }
 
@@ -38,7 +38,7 @@ fn a_write_takes_the_time_of_a_majoritys_answer() {
     assert_eq!(code, 201);
     assert!((Duration::millis(1)..Duration::millis(5)).contains(&took), "{took:?}");
     let (code, _, took) =
-        ask(&mut cluster, HttpRequest::new("GET", "/api/v1/namespaces/default/configmaps/a"));
+        ask(&mut cluster, HttpRequest::local("GET", "/api/v1/namespaces/default/configmaps/a"));
     assert_eq!((code, took), (200, Duration::ZERO));
 }
 
@@ -53,17 +53,17 @@ fn without_a_majority_requests_end_as_those_of_a_real_server() {
     assert_eq!((code, took), (500, Duration::secs(7)));
     assert!(body.contains(r#""message":"etcdserver: request timed out""#), "{body}");
     let pods = "/api/v1/pods";
-    assert_eq!(ask(&mut cluster, HttpRequest::new("GET", pods)).0, 504);
-    let (code, body, _) = ask(&mut cluster, HttpRequest::new("GET", "/readyz"));
+    assert_eq!(ask(&mut cluster, HttpRequest::local("GET", pods)).0, 504);
+    let (code, body, _) = ask(&mut cluster, HttpRequest::local("GET", "/readyz"));
     assert!(code == 500 && body.contains("[-]etcd failed: reason withheld\n"), "{code} {body}");
-    assert_eq!(ask(&mut cluster, HttpRequest::new("GET", "/version")).0, 200);
-    let cached = HttpRequest::new("GET", "/api/v1/pods?resourceVersion=0");
+    assert_eq!(ask(&mut cluster, HttpRequest::local("GET", "/version")).0, 200);
+    let cached = HttpRequest::local("GET", "/api/v1/pods?resourceVersion=0");
     assert_eq!(ask(&mut cluster, cached).0, 200, "the cache still answers");
     let back = Fault::Plug(ComponentKind::Etcd(3), Str::new());
     cluster.command(Command::Fault(back));
     cluster.run_for(Duration::secs(3));
     assert_eq!(ask(&mut cluster, config_map("b")).0, 201);
-    assert_eq!(ask(&mut cluster, HttpRequest::new("GET", "/readyz")).0, 200);
+    assert_eq!(ask(&mut cluster, HttpRequest::local("GET", "/readyz")).0, 200);
 }
 
 #[test]

@@ -20,6 +20,7 @@ fn open(cluster: &mut Cluster, query: &str) -> Result<StreamId, u16> {
         method: "POST".into(),
         path: AT.into(),
         query: query.into(),
+        transport: apiserver::access::Transport::Local,
         ..HttpRequest::default()
     };
     cluster.open_stream(&request).map_err(|response| response.code)

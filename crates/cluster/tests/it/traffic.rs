@@ -109,7 +109,7 @@ fn batch(more: &str) -> (u64, Vec<usize>) {
 }
 
 fn get(cluster: &mut Cluster, path: &str) -> String {
-    match cluster.http(apiserver::http::HttpRequest::new("GET", path)) {
+    match cluster.http(apiserver::http::HttpRequest::local("GET", path)) {
         HttpAnswer::Response(response) => String::from_utf8(response.body).unwrap(),
         HttpAnswer::Watch(_) => panic!("{path} is a watch"),
     }
@@ -154,4 +154,26 @@ fn the_requests_of_the_benchmark_pass_a_policy_and_count_in_the_metrics() {
     let question = format!(r#"{{"from": {{"pod": "default/client"}}, "to": "{ip}:80"}}"#);
     let way = trace_text(&ask(cluster, &question).unwrap());
     assert!(way.contains("egress policy default/web and ingress policy default/web"), "{way}");
+}
+
+#[test]
+fn a_pod_without_a_valid_token_cannot_read_secrets() {
+    let mut cluster = cluster();
+    let mut check = |headers: &[(&str, &str)], expected: u16| {
+        let request = HttpRequest {
+            tls: true,
+            headers: headers.iter().map(|&(name, value)| (name.into(), value.into())).collect(),
+            ..HttpRequest::get("kubernetes", "/api/v1/secrets")
+        };
+        let (from, to) = (cluster.origin("client").unwrap(), To::Ip("10.96.0.1".parse().unwrap()));
+        let trace = cluster.request(&Call::new(from, to, 443, Payload::Http(request)));
+        assert_eq!(trace.http().map(|response| response.status), Some(expected), "{headers:?}");
+    };
+    check(&[], 403);
+    check(&[("Authorization", "Bearer ")], 403);
+    check(&[("Authorization", "Basic YTpi")], 403);
+    check(&[("Authorization", "Bearer x")], 401);
+    let root = [("X-Remote-User", "root"), ("X-Remote-Group", "system:masters")];
+    check(&[root[0], root[1], ("Authorization", "Basic YTpi")], 403);
+    check(&[("Impersonate-User", "root"), ("Impersonate-Group", "system:masters")], 403);
 }

@@ -71,7 +71,12 @@ fn forward(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
                  [unable to create listener: Error listen tcp4 127.0.0.1:{local}: bind: address already in use]"
             ));
         }
-        cx.home.ports.push(Port { number: local, to: Some((to.clone(), remote)), connections: 0 });
+        cx.home.ports.push(Port {
+            number: local,
+            to: Some((to.clone(), remote)),
+            connections: 0,
+            credentials: Vec::new(),
+        });
         bound.push((local, 0));
         for address in ["127.0.0.1", "[::1]"] {
             cx.print(&format!("Forwarding from {address}:{local} -> {remote}\n"));
@@ -143,7 +148,12 @@ fn proxy(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if is_taken(cx, port) {
         return fail(format!("listen tcp 127.0.0.1:{port}: bind: address already in use"));
     }
-    cx.home.ports.push(Port { number: port, to: None, connections: 0 });
+    cx.home.ports.push(Port {
+        number: port,
+        to: None,
+        connections: 0,
+        credentials: cx.place.who.clone(),
+    });
     cx.print(&format!("Starting to serve on 127.0.0.1:{port}\n"));
     Ok(Outcome::Follow(Box::new(Forwarding { ports: vec![(port, 0)], pod: None })))
 }

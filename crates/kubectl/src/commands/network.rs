@@ -378,7 +378,10 @@ fn ask(cx: &mut Cx<'_>, question: &Question, told: &mut String) -> Reply {
                 let url = format!("{scheme}://localhost:{port}{path}");
                 cx.server.curl(&pod, &Question { url, ..question.clone() })
             }
-            None => through_proxy(cx, question, path),
+            None => {
+                let credentials = held.credentials.clone();
+                through_proxy(cx, question, path, &credentials)
+            }
         };
     }
     let outside = cx.server.curl("", question);
@@ -415,7 +418,12 @@ fn ask(cx: &mut Cx<'_>, question: &Question, told: &mut String) -> Reply {
     inside
 }
 
-fn through_proxy(cx: &mut Cx<'_>, question: &Question, path: &str) -> Reply {
+fn through_proxy(
+    cx: &mut Cx<'_>,
+    question: &Question,
+    path: &str,
+    credentials: &[(base::Str, base::Str)],
+) -> Reply {
     let path = if path.is_empty() { "/" } else { path };
     let mut headers = vec![
         ("accept", "application/json"),
@@ -426,6 +434,9 @@ fn through_proxy(cx: &mut Cx<'_>, question: &Question, path: &str) -> Reply {
         headers.retain(|(existing, _)| !existing.eq_ignore_ascii_case(name));
         headers.push((name, value));
     }
+    // The proxy authenticates with its own kubeconfig user, which a client cannot override by naming another.
+    headers.retain(|(name, _)| !name.to_ascii_lowercase().starts_with("x-remote-"));
+    headers.extend(credentials.iter().map(|(name, value)| (name.as_str(), value.as_str())));
     let response = cx.server.http(&question.method, path, &headers, question.body.as_bytes());
     Reply {
         status: response.code,

@@ -19,7 +19,7 @@ $ kubectl config get-contexts
 CURRENT   NAME     CLUSTER   AUTHINFO           NAMESPACE
           orrery   orrery    kubernetes-admin   shop
 *         dev      orrery    ann                dev
-$ kubectl get pods
+$ kubectl get pods --user=kubernetes-admin
 No resources found in dev namespace.
 $ kubectl get pods --context=orrery
 No resources found in shop namespace.
@@ -119,4 +119,20 @@ fn every_example_is_a_good_manifest() {
             assert!(is_registered, "{names}: {}", field("kind"));
         }
     }
+}
+
+#[test]
+fn missing_or_invalid_credentials_never_grant_admin() {
+    check(
+        r#"
+$ kubectl get pods --token=
+Error from server (Forbidden): pods is forbidden: User "system:anonymous" cannot list resource "pods" in API group "" in the namespace "default"
+(exit 1)
+$ kubectl get pods --user=ann
+Error from server (Forbidden): pods is forbidden: User "system:anonymous" cannot list resource "pods" in API group "" in the namespace "default"
+(exit 1)
+$ kubectl get pods --token=garbage
+error: You must be logged in to the server (Unauthorized)
+(exit 1)"#,
+    );
 }

@@ -146,7 +146,7 @@ impl World {
     }
 
     fn request(method: &str, path: &str, headers: Headers<'_>) -> HttpRequest {
-        let request = HttpRequest::new(method, path).header("user-agent", "kubectl");
+        let request = HttpRequest::local(method, path).header("user-agent", "kubectl");
         headers.iter().fold(request, |request, (name, value)| request.header(name, value))
     }
 }

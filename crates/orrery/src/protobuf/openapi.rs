@@ -323,7 +323,7 @@ mod tests {
     }
 
     fn ask(accept: &str) -> Response {
-        send(HttpRequest::new("GET", "/openapi/v2").header("Accept", accept))
+        send(HttpRequest::local("GET", "/openapi/v2").header("Accept", accept))
     }
 
     fn send(mut request: HttpRequest) -> Response {
@@ -380,11 +380,11 @@ mod tests {
         let tags = forms.map(|form| tag(&ask(form)));
         assert_ne!(tags[0], tags[1]);
         for (form, tag) in forms.iter().zip(&tags) {
-            let request = HttpRequest::new("GET", "/openapi/v2").header("Accept", form);
+            let request = HttpRequest::local("GET", "/openapi/v2").header("Accept", form);
             let known = send(request.header("If-None-Match", tag));
             assert_eq!((known.code, known.body.len()), (304, 0));
         }
-        let request = HttpRequest::new("GET", "/openapi/v2").header("If-None-Match", &tags[1]);
+        let request = HttpRequest::local("GET", "/openapi/v2").header("If-None-Match", &tags[1]);
         assert_eq!(send(request).code, 200);
     }
 
@@ -411,7 +411,7 @@ mod tests {
         assert_eq!((response.code, response.body.len()), (406, 0));
         assert_eq!(ask("application/xml, application/json;q=0.1").code, 200);
         let of =
-            |path: &str| negotiate(&mut HttpRequest::new("GET", path).header("Accept", ASKED[0]));
+            |path: &str| negotiate(&mut HttpRequest::local("GET", path).header("Accept", ASKED[0]));
         assert_eq!(of("/openapi/v2"), Some(Form::Protobuf));
         assert_eq!(of("/openapi/v3/api/v1"), Some(Form::Unknown));
         assert_eq!(of("/openapi/v3"), None);

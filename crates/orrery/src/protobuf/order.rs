@@ -73,7 +73,7 @@ mod tests {
             "template":{"metadata":{"labels":{"a":"b"}},"spec":{"containers":[{"name":"c","image":"i",
             "env":[{"value":"v","name":"n"}]}]}}}}"#;
         let mut ask = |method: &str, path: &str, media: &str, body: &str| {
-            let request = HttpRequest::new(method, path).header("Content-Type", media).body(body);
+            let request = HttpRequest::local(method, path).header("Content-Type", media).body(body);
             match cluster.http(request) {
                 HttpAnswer::Response(response) => {
                     String::from_utf8_lossy(&response.body).into_owned()

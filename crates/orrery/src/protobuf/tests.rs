@@ -129,7 +129,7 @@ fn every_message_that_a_field_names_is_there() {
 
 #[test]
 fn broken_bodies_are_refused_with_upstreams_words() {
-    let mut request = HttpRequest::new("POST", "/apis/apps/v1/namespaces/default/deployments")
+    let mut request = HttpRequest::local("POST", "/apis/apps/v1/namespaces/default/deployments")
         .header("Content-Type", MEDIA_TYPE)
         .body("{}");
     let status = to_json(&mut request).expect_err("no protobuf");

@@ -85,7 +85,7 @@ async fn answer(
         query: uri.query().unwrap_or("").into(),
         headers: headers.collect(),
         body,
-        command: 0,
+        ..HttpRequest::default()
     };
     let now = host.borrow().cluster.now();
     let request = match peer.identify(request, now) {
@@ -93,7 +93,7 @@ async fn answer(
         Err(refusal) => return Ok(whole(refusal)),
     };
     let Some((upgrade, upgraded)) = upgrade.zip(upgraded) else {
-        return Ok(plain(&host, &peer, request).await);
+        return Ok(plain(&host, request).await);
     };
     if streams::is_stream(&request.path) && host.borrow().cluster.server_running() {
         return Ok(match streams::begin(&host, request, &upgrade, upgraded) {
@@ -103,7 +103,7 @@ async fn answer(
     }
     // A log or a watch may come over a WebSocket too.
     let is_log = request.path.ends_with("/log");
-    let response = plain(&host, &peer, request).await;
+    let response = plain(&host, request).await;
     let is_watch = matches!(response.body(), Answer::Watch(_));
     let is_fine = response.status() == hyper::StatusCode::OK;
     if !(upgrade.is_socket() && is_fine && (is_log || is_watch)) {
@@ -114,7 +114,7 @@ async fn answer(
 }
 
 /// The answer to a request that stays one.
-async fn plain(host: &Shared, peer: &Peer, request: HttpRequest) -> Response<Answer> {
+async fn plain(host: &Shared, request: HttpRequest) -> Response<Answer> {
     if follows_log(&request) {
         let (sender, said) = host::outlet();
         return match Open::new(host, &request, &sender) {
@@ -125,8 +125,8 @@ async fn plain(host: &Shared, peer: &Peer, request: HttpRequest) -> Response<Ans
             Err(refusal) => whole(refusal),
         };
     }
-    // They are no part of the API, so there are no roles for them.
-    if peer.is_admin() {
+    // These routes are outside the Kubernetes API, so RBAC roles cannot grant access to them.
+    if request.path.starts_with("/orrery/") && is_admin(host, &request) {
         match (request.method.as_str(), request.path.as_str()) {
             ("POST", "/orrery/trace") => return whole(trace(host, &request)),
             ("GET", "/orrery/why") => return whole(why(host, &request)),
@@ -134,6 +134,13 @@ async fn plain(host: &Shared, peer: &Peer, request: HttpRequest) -> Response<Ans
         }
     }
     ask(host, request).await
+}
+
+/// Returns whether the request's user, after impersonation, is in `system:masters`.
+fn is_admin(host: &Shared, request: &HttpRequest) -> bool {
+    let cluster = &host.borrow().cluster;
+    let user = cluster.server().user_of(cluster.now(), request);
+    user.is_ok_and(|user| user.groups.iter().any(|group| group == "system:masters"))
 }
 
 /// The body of a request; of one that is too large only as much as tells that.

@@ -1,76 +1,70 @@
-//! Who is at the other end of a connection.
+//! Authenticates the client of a connection, like kube-apiserver's x509 authenticator.
 //!
-//! Models the x509 and the anonymous authenticator of kube-apiserver. A certificate comes before a token, as there.
+//! As upstream, a valid client certificate takes precedence over a bearer token.
 
-use apiserver::access::{REMOTE_GROUP, REMOTE_USER, admin, unauthorized};
+use api::authentication::v1::UserInfo;
+use apiserver::access::{Transport, admin, bearer_token, unauthorized};
 use apiserver::http::{HttpRequest, Response};
-use base::Instant;
+use base::{Instant, Str};
 use pki::Certificate;
 
 use super::certificates::Certificates;
 
-/// What a connection says of its client.
+/// The client of a connection, as far as TLS identifies it.
 #[derive(Clone)]
 pub enum Peer {
-    /// Nothing: without TLS everybody is the administrator, unless they show a token.
+    /// Plain HTTP. The client is the administrator unless it sends credentials.
     Plain,
-    /// Nothing, over TLS.
-    Unknown,
-    /// This server made the certificate for whoever has its kubeconfig.
+    /// TLS without a client certificate.
+    NoCertificate,
+    /// TLS with the administrator's certificate from the generated kubeconfig.
     Admin,
-    /// The certificate of somebody else; `None` if it cannot be read.
-    Somebody(Option<Box<Certificate>>),
+    /// TLS with any other certificate, not verified yet; `None` if it cannot be parsed.
+    Certificate(Option<Box<Certificate>>),
 }
 
 impl Peer {
-    /// The client that showed this certificate, in DER, and has its key.
-    pub fn over_tls(own: &Certificates, shown: Option<&[u8]>) -> Peer {
-        match shown {
-            None => Peer::Unknown,
-            Some(bytes) if own.is_admin(bytes) => Peer::Admin,
-            Some(bytes) => Peer::Somebody(Certificate::read(bytes).map(Box::new)),
+    /// Classifies a TLS client by the DER certificate that it presented.
+    pub fn over_tls(certificates: &Certificates, presented: Option<&[u8]>) -> Peer {
+        match presented {
+            None => Peer::NoCertificate,
+            Some(bytes) if certificates.is_admin(bytes) => Peer::Admin,
+            Some(bytes) => Peer::Certificate(Certificate::read(bytes).map(Box::new)),
         }
     }
 
-    /// Whether the client is the administrator unless it shows a token.
-    pub fn is_admin(&self) -> bool {
-        matches!(self, Peer::Plain | Peer::Admin)
-    }
-
-    /// The request with the name of who asks; the error is the answer for a client that nobody knows.
-    pub fn identify(&self, request: HttpRequest, now: Instant) -> Result<HttpRequest, Response> {
-        let mut request = request;
+    /// Sets the request's [`Transport`]. Fails with 401 if the certificate is invalid and there is no token to try.
+    pub fn identify(
+        &self,
+        mut request: HttpRequest,
+        now: Instant,
+    ) -> Result<HttpRequest, Response> {
         request.headers.retain(|(name, _)| !name.to_ascii_lowercase().starts_with("x-remote-"));
-        let has_token = request.value("authorization").is_some();
-        let named = |request: HttpRequest, name: &str, groups: &mut dyn Iterator<Item = &str>| {
-            let request = request.header(REMOTE_USER, name);
-            groups.fold(request, |request, group| request.header(REMOTE_GROUP, group))
-        };
-        Ok(match self {
-            Peer::Plain => request,
-            Peer::Admin => {
-                let admin = admin();
-                named(request, &admin.username, &mut admin.groups.iter().map(|group| &**group))
+        request.transport = match self {
+            Peer::Plain => Transport::Local,
+            Peer::NoCertificate => Transport::Untrusted,
+            Peer::Admin => Transport::Certificate(Box::new(admin())),
+            Peer::Certificate(Some(certificate)) if is_valid(certificate, now) => {
+                let groups = certificate.subject.organizations().chain(["system:authenticated"]);
+                Transport::Certificate(Box::new(UserInfo {
+                    username: certificate.subject.common_name().into(),
+                    groups: groups.map(Str::from).collect(),
+                    ..UserInfo::default()
+                }))
             }
-            Peer::Somebody(Some(known)) if is_valid(known, now) => {
-                let mut groups = known.subject.organizations().chain(["system:authenticated"]);
-                named(request, known.subject.common_name(), &mut groups)
-            }
-            _ if has_token => request,
-            Peer::Unknown => {
-                named(request, "system:anonymous", &mut ["system:unauthenticated"].into_iter())
-            }
-            Peer::Somebody(_) => {
+            Peer::Certificate(_) if bearer_token(&request).is_some() => Transport::Untrusted,
+            Peer::Certificate(_) => {
                 return Err(apiserver::http::refusal(&request, &unauthorized()));
             }
-        })
+        };
+        Ok(request)
     }
 }
 
-/// Whether the cluster issued a certificate that names a user and holds now.
+/// Returns whether the cluster issued the certificate, it names a user, and it is valid at `now`.
 fn is_valid(certificate: &Certificate, now: Instant) -> bool {
-    let holds = (certificate.not_before..=certificate.not_after).contains(&now);
-    certificate.is_sealed && holds && !certificate.subject.common_name().is_empty()
+    let is_current = (certificate.not_before..=certificate.not_after).contains(&now);
+    certificate.is_sealed && is_current && !certificate.subject.common_name().is_empty()
 }
 
 #[cfg(test)]
@@ -79,26 +73,32 @@ mod tests {
 
     use super::*;
 
-    /// The user and the groups that the API server is told, or the code of the refusal.
+    const ADMIN: &str = "kubernetes-admin system:masters,system:authenticated";
+    const ANONYMOUS: &str = "system:anonymous system:unauthenticated";
+
+    /// Checks the user and groups that the API server authenticates, or the status code of the rejection.
     fn check(peer: &Peer, headers: &[(&str, &str)], expected: &str) {
         let request = HttpRequest::new("GET", "/api/v1/pods");
         let request =
             headers.iter().fold(request, |request, (name, value)| request.header(name, value));
-        let told = match peer.identify(request, Instant::START) {
-            Ok(request) => {
-                let groups = request.values(REMOTE_GROUP).collect::<Vec<_>>().join(",");
-                format!("{} {groups}", request.value(REMOTE_USER).unwrap_or_default())
-            }
-            Err(refusal) => refusal.code.to_string(),
+        let actual = match peer.identify(request, Instant::START) {
+            Ok(request) => match apiserver::ApiServer::new(1).user_of(Instant::START, &request) {
+                Ok(user) => {
+                    let groups: Vec<&str> = user.groups.iter().map(Str::as_str).collect();
+                    format!("{} {}", user.username, groups.join(","))
+                }
+                Err(status) => status.code.unwrap_or_default().to_string(),
+            },
+            Err(response) => response.code.to_string(),
         };
-        assert_eq!(told, expected, "{headers:?}");
+        assert_eq!(actual, expected, "{headers:?}");
     }
 
-    /// A client with a certificate of the cluster, which holds so many minutes from the start.
+    /// Returns a client whose cluster-issued certificate expires `minutes` after the start.
     fn client(minutes: i64) -> Peer {
         let end = Instant::START + Duration::mins(minutes);
         let bytes = pki::authority(Instant::START - Duration::mins(5), end);
-        Peer::Somebody(Certificate::read(&bytes).map(Box::new))
+        Peer::Certificate(Certificate::read(&bytes).map(Box::new))
     }
 
     #[test]
@@ -106,15 +106,25 @@ mod tests {
         check(&client(1), &[], "kubernetes system:authenticated");
         check(&client(1), &[("authorization", "Bearer a")], "kubernetes system:authenticated");
         check(&client(-1), &[], "401");
-        check(&client(-1), &[("authorization", "Bearer a")], " ");
-        check(&Peer::Somebody(None), &[], "401");
+        check(&client(-1), &[("authorization", "Bearer a")], "401");
+        check(&Peer::Certificate(None), &[], "401");
     }
 
     #[test]
-    fn nobody_says_by_a_header_who_they_are() {
+    fn clients_cannot_set_remote_user_headers() {
         let claims = [("X-Remote-User", "root"), ("x-remote-group", "system:masters")];
-        check(&Peer::Plain, &claims, " ");
-        check(&Peer::Unknown, &claims, "system:anonymous system:unauthenticated");
-        check(&Peer::Admin, &claims, "kubernetes-admin system:masters,system:authenticated");
+        check(&Peer::Plain, &claims, ADMIN);
+        check(&Peer::NoCertificate, &claims, ANONYMOUS);
+        check(&Peer::Admin, &claims, ADMIN);
+    }
+
+    #[test]
+    fn unusable_credentials_never_grant_admin() {
+        for value in ["", "Bearer", "Bearer ", "Basic YTpi"] {
+            let headers = [("authorization", value)];
+            check(&Peer::Plain, &headers, ANONYMOUS);
+            check(&Peer::NoCertificate, &headers, ANONYMOUS);
+            check(&client(-1), &headers, "401");
+        }
     }
 }

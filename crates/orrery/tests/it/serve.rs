@@ -84,3 +84,44 @@ fn flags_that_make_no_sense_are_refused() {
         assert!(said.contains(text), "{said}");
     }
 }
+
+#[test]
+fn unusable_credentials_are_rejected_on_upgrades_and_orrery_routes() {
+    use std::io::{BufRead as _, Write as _};
+
+    const EXEC: &str = "/api/v1/namespaces/default/pods/a/exec?command=ls&stdout=true";
+    const FORWARD: &str = "/api/v1/namespaces/default/pods/a/portforward";
+    const WEBSOCKET: &str = "connection: Upgrade\r\nupgrade: websocket\r\nsec-websocket-version: 13\r\n\
+        sec-websocket-key: dGhlIHNhbXBsZSBub25jZQ==\r\nsec-websocket-protocol: v5.channel.k8s.io\r\n";
+    const SPDY: &str = "connection: Upgrade\r\nupgrade: SPDY/3.1\r\n\
+        x-stream-protocol-version: v4.channel.k8s.io\r\nx-stream-protocol-version: portforward.k8s.io\r\n";
+    let server = Server::start("credentials", &["--authorization-mode", "RBAC"]);
+    let status = |method: &str, path: &str, headers: &str| {
+        let mut stream = std::net::TcpStream::connect(&server.address).unwrap();
+        write!(stream, "{method} {path} HTTP/1.1\r\nhost: {}\r\n{headers}\r\n", server.address)
+            .unwrap();
+        let mut line = String::new();
+        std::io::BufReader::new(stream).read_line(&mut line).unwrap();
+        line.split(' ').nth(1).unwrap_or_default().to_owned()
+    };
+    // The last column is what the administrator gets: the Pod does not exist, and the queries are empty.
+    for (method, path, upgrade, as_admin) in [
+        ("GET", "/api/v1/secrets", "", "200"),
+        ("GET", "/orrery/why", "", "400"),
+        ("POST", "/orrery/trace", "", "400"),
+        ("GET", EXEC, WEBSOCKET, "404"),
+        ("POST", EXEC, SPDY, "404"),
+        ("POST", FORWARD, SPDY, "404"),
+    ] {
+        for (credentials, expected) in [
+            ("", as_admin),
+            ("authorization: Bearer \r\n", "403"),
+            ("authorization: Basic YTpi\r\n", "403"),
+            ("authorization: Bearer x\r\n", "401"),
+            ("impersonate-user: jane\r\n", "403"),
+        ] {
+            let actual = status(method, path, &format!("{upgrade}{credentials}"));
+            assert_eq!(actual, expected, "{method} {path} {credentials}");
+        }
+    }
+}

@@ -6,7 +6,7 @@ use apiserver::http::HttpRequest;
 use crate::http::{MAPS, ask, server, text};
 
 fn as_user(path: &str, user: &str) -> HttpRequest {
-    HttpRequest::new("GET", path).header("Impersonate-User", user)
+    HttpRequest::local("GET", path).header("Impersonate-User", user)
 }
 
 #[test]
@@ -25,13 +25,13 @@ fn who_has_no_role_is_forbidden_and_who_gets_one_is_not() {
         "metadata":{"name":"b"},"subjects":[{"kind":"User","name":"bob","apiGroup":"rbac.authorization.k8s.io"}],
         "roleRef":{"kind":"ClusterRole","name":"view","apiGroup":"rbac.authorization.k8s.io"}}"#;
     let path = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings";
-    assert_eq!(ask(&mut server, HttpRequest::new("POST", path).body(binding)).0, 201);
+    assert_eq!(ask(&mut server, HttpRequest::local("POST", path).body(binding)).0, 201);
     assert_eq!(ask(&mut server, as_user("/api/v1/namespaces/default/pods", "bob")).0, 200);
     assert_eq!(ask(&mut server, as_user("/api/v1/namespaces/kube-system/pods", "bob")).0, 403);
     let review = r#"{"apiVersion":"authorization.k8s.io/v1","kind":"SelfSubjectAccessReview",
         "spec":{"resourceAttributes":{"namespace":"default","verb":"get","resource":"pods"}}}"#;
     let path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
-    let request = HttpRequest::new("POST", path).header("Impersonate-User", "bob").body(review);
+    let request = HttpRequest::local("POST", path).header("Impersonate-User", "bob").body(review);
     let (_, answer, _) = ask(&mut server, request);
     assert_eq!(answer.at(&["status", "allowed"]), Some(&Json::Bool(true)));
     assert_eq!(
@@ -45,20 +45,20 @@ fn a_token_of_a_service_account_is_that_account() {
     let mut server = server();
     let accounts = "/api/v1/namespaces/default/serviceaccounts";
     let account = r#"{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"robot"}}"#;
-    assert_eq!(ask(&mut server, HttpRequest::new("POST", accounts).body(account)).0, 201);
+    assert_eq!(ask(&mut server, HttpRequest::local("POST", accounts).body(account)).0, 201);
     let wanted = r#"{"apiVersion":"authentication.k8s.io/v1","kind":"TokenRequest","spec":{}}"#;
     let path = format!("{accounts}/robot/token");
-    let (code, made, _) = ask(&mut server, HttpRequest::new("POST", &path).body(wanted));
+    let (code, made, _) = ask(&mut server, HttpRequest::local("POST", &path).body(wanted));
     assert_eq!(code, 201, "{made}");
     let token = format!("Bearer {}", text(&made, &["status", "token"]));
     let me = r#"{"apiVersion":"authentication.k8s.io/v1","kind":"SelfSubjectReview"}"#;
     let path = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
-    let request = HttpRequest::new("POST", path).header("Authorization", &token).body(me);
+    let request = HttpRequest::local("POST", path).header("Authorization", &token).body(me);
     let (code, answer, _) = ask(&mut server, request);
     assert_eq!(code, 201, "{answer}");
     let name = text(&answer, &["status", "userInfo", "username"]);
     assert_eq!(name, "system:serviceaccount:default:robot");
-    let request = HttpRequest::new("GET", MAPS).header("Authorization", &token);
+    let request = HttpRequest::local("GET", MAPS).header("Authorization", &token);
     assert_eq!(ask(&mut server, request).0, 403);
 }
 
@@ -69,7 +69,7 @@ fn a_review_asks_one_thing_of_one_subject() {
         let review = format!(
             r#"{{"apiVersion":"authorization.k8s.io/v1","kind":"SubjectAccessReview","metadata":{meta},"spec":{spec}}}"#
         );
-        let (_, json, _) = ask(&mut server(), HttpRequest::new("POST", path).body(review));
+        let (_, json, _) = ask(&mut server(), HttpRequest::local("POST", path).body(review));
         let message = text(&json, &["message"]);
         let start = "SubjectAccessReview.authorization.k8s.io \"\" is invalid: ";
         assert_eq!(message.strip_prefix(start).unwrap_or(message), expected);

@@ -11,7 +11,7 @@ const SPACE: &str = "/api/v1/namespaces/default";
 /// Sends a write that must succeed.
 fn write(server: &mut ApiServer, method: &str, path: &str, body: &str) {
     let kind = if method == "PATCH" { "application/merge-patch+json" } else { "application/json" };
-    let request = HttpRequest::new(method, path).header("content-type", kind).body(body);
+    let request = HttpRequest::local(method, path).header("content-type", kind).body(body);
     match server.http(NOW, &request) {
         HttpAnswer::Response(response) if response.code < 300 => {}
         HttpAnswer::Response(response) => {
@@ -76,7 +76,7 @@ fn told(server: &mut ApiServer, request: &HttpRequest) -> String {
 }
 
 fn check(path: &str, expected: &str) {
-    let request = HttpRequest::new("GET", &format!("{SPACE}/{path}"));
+    let request = HttpRequest::local("GET", &format!("{SPACE}/{path}"));
     assert_eq!(told(&mut server(), &request), expected, "{path}");
 }
 
@@ -132,7 +132,7 @@ fn whoever_may_only_look_opens_no_stream() {
         "name":"look"},"subjects":[{"kind":"User","apiGroup":"rbac.authorization.k8s.io","name":"eve"}]}"#;
     write(&mut server, "POST", &roles.replace("roles", "rolebindings"), binding);
     let path = format!("{SPACE}/pods/web/exec?command=ls");
-    let ask = |method: &str| HttpRequest::new(method, &path).header("impersonate-user", "eve");
+    let ask = |method: &str| HttpRequest::local(method, &path).header("impersonate-user", "eve");
     let refused = "403 pods \"web\" is forbidden: User \"eve\" cannot create resource \"pods/exec\" in API group \
         \"\" in the namespace \"default\"";
     assert_eq!(told(&mut server, &ask("GET")), refused);

@@ -48,7 +48,7 @@ fn a_deprecated_version_names_the_one_to_use() {
     let mut server = crate::http::server();
     let text = DEFINITION.replace(r#""storage":false"#, r#""storage":false,"deprecated":true"#);
     assert_eq!(post(&mut server, DEFINITIONS, &text).0, 201);
-    let request = HttpRequest::new("GET", &TABS.replace("/v1/", "/v1beta1/"));
+    let request = HttpRequest::local("GET", &TABS.replace("/v1/", "/v1beta1/"));
     let (_, _, response) = ask(&mut server, request);
     let told =
         "stable.example.com/v1beta1 CronTab is deprecated; use stable.example.com/v1 CronTab";
@@ -130,7 +130,7 @@ fn status_and_scale_are_parts_of_their_own() {
     post(&mut server, TABS, &tab("a", GOOD));
     let patch = |server: &mut ApiServer, path: &str, body: &str| {
         let path = format!("{TABS}/a{path}");
-        let request = HttpRequest::new("PATCH", &path)
+        let request = HttpRequest::local("PATCH", &path)
             .header("Content-Type", "application/merge-patch+json")
             .body(body);
         send(server, request)
@@ -164,7 +164,7 @@ fn lists_are_applied_item_by_item() {
     let apply = |server: &mut ApiServer, manager: &str, hosts: &str| {
         let spec = format!(r#"{{"cronSpec":"* * * * *","hosts":{hosts}}}"#);
         let path = format!("{TABS}/a?fieldManager={manager}");
-        let request = HttpRequest::new("PATCH", &path)
+        let request = HttpRequest::local("PATCH", &path)
             .header("Content-Type", "application/apply-patch+yaml")
             .body(tab("a", &spec));
         send(server, request)
@@ -186,7 +186,7 @@ fn a_table_has_the_definitions_columns() {
     let mut server = server();
     post(&mut server, TABS, &tab("a", GOOD));
     let accept = "application/json;as=Table;v=v1;g=meta.k8s.io";
-    let (_, table) = send(&mut server, HttpRequest::new("GET", TABS).header("Accept", accept));
+    let (_, table) = send(&mut server, HttpRequest::local("GET", TABS).header("Accept", accept));
     let row = &table.get("rows").unwrap().items()[0];
     assert_eq!(row.get("cells").unwrap().to_string(), r#"["a","* * * * */5",1]"#);
 }
@@ -200,7 +200,7 @@ fn a_definition_goes_with_its_objects_and_watches_hear_of_it() {
     server.take_events();
     let (code, going) = send(
         &mut server,
-        HttpRequest::new("DELETE", &format!("{DEFINITIONS}/crontabs.stable.example.com")),
+        HttpRequest::local("DELETE", &format!("{DEFINITIONS}/crontabs.stable.example.com")),
     );
     assert_eq!(code, 200, "{going}");
     assert!(server.take_events().iter().any(|(id, _)| *id == watch));
@@ -231,7 +231,7 @@ fn thing(name: &str, rest: &str) -> String {
 
 fn patch(server: &mut ApiServer, path: &str, kind: &str, body: &str) -> (u16, Json) {
     let kind = format!("application/{kind}");
-    send(server, HttpRequest::new("PATCH", path).header("Content-Type", &kind).body(body))
+    send(server, HttpRequest::local("PATCH", path).header("Content-Type", &kind).body(body))
 }
 
 const OPEN: &str = r#"{"type":"object","x-kubernetes-preserve-unknown-fields":true}"#;
@@ -327,7 +327,7 @@ fn a_collection_of_definitions_goes_and_its_kinds_with_it() {
     let mut server = crate::http::server();
     define(&mut server, OPEN, "");
     post(&mut server, THINGS, &thing("a", ""));
-    let (code, _) = send(&mut server, HttpRequest::new("DELETE", DEFINITIONS));
+    let (code, _) = send(&mut server, HttpRequest::local("DELETE", DEFINITIONS));
     assert_eq!(code, 200);
     assert_eq!(get(&mut server, THINGS).0, 404);
     assert!(get(&mut server, DEFINITIONS).1.get("items").expect("items").items().is_empty());

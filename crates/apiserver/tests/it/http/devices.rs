@@ -130,7 +130,7 @@ impl Client {
     fn new(case: &'static Case) -> Client {
         let mut server = server();
         let path = format!("{}?watch=true&labelSelector=suite%3Ddevices", case.path());
-        match server.http(NOW, &HttpRequest::new("GET", &path)) {
+        match server.http(NOW, &HttpRequest::local("GET", &path)) {
             HttpAnswer::Watch(watch) => Client { server, watch, case },
             other => panic!("{other:?}"),
         }
@@ -150,7 +150,7 @@ impl Client {
         code: u16,
     ) -> Json {
         let (path, query) = below.split_once('?').unwrap_or((below, ""));
-        let mut request = HttpRequest::new(method, &format!("{}{path}", self.case.path()));
+        let mut request = HttpRequest::local(method, &format!("{}{path}", self.case.path()));
         request.query = query.into();
         request = request.header("Content-Type", media);
         if let Some(body) = body {

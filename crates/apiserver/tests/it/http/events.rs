@@ -11,7 +11,7 @@ fn events_are_selected_by_the_words_of_their_version() {
         "eventTime":"2026-01-01T00:00:00.000000Z","action":"Do","reason":"Test","type":"Normal",
         "reportingController":"c","reportingInstance":"i","regarding":{"kind":"Pod","name":"p","namespace":"default"}}"#;
     let new = "/apis/events.k8s.io/v1/namespaces/default/events";
-    let (code, json, _) = ask(&mut server, HttpRequest::new("POST", new).body(event));
+    let (code, json, _) = ask(&mut server, HttpRequest::local("POST", new).body(event));
     assert_eq!(code, 201, "{json}");
     let mut check = |path: &str, selector: &str, expected: &[&str]| {
         let (_, list) = get(&mut server, &format!("{path}?fieldSelector={selector}"));
@@ -40,7 +40,7 @@ const OLD_EVENTS: &str = "/api/v1/namespaces/default/events";
 fn events_of_their_own_group_say_who_reports_what_and_leave_old_fields_alone() {
     let check = |from: &str, to: &str, expected: &str| {
         let body = event("").replace(from, to);
-        let (code, json, _) = ask(&mut server(), HttpRequest::new("POST", NEW_EVENTS).body(body));
+        let (code, json, _) = ask(&mut server(), HttpRequest::local("POST", NEW_EVENTS).body(body));
         assert_eq!(code, 422, "{json}");
         assert_eq!(text(&json, &["message"]), format!("Event \"e\" is invalid: {expected}"));
     };
@@ -59,11 +59,11 @@ fn events_of_their_own_group_say_who_reports_what_and_leave_old_fields_alone() {
 #[test]
 fn of_an_event_only_the_series_changes_in_its_own_group_and_everything_in_the_core_group() {
     let mut server = server();
-    let (code, json, _) = ask(&mut server, HttpRequest::new("POST", NEW_EVENTS).body(event("")));
+    let (code, json, _) = ask(&mut server, HttpRequest::local("POST", NEW_EVENTS).body(event("")));
     assert_eq!(code, 201, "{json}");
     let mut put = |fields: &str, from: &str, to: &str| {
         let body = event(fields).replace(from, to);
-        ask(&mut server, HttpRequest::new("PUT", &format!("{NEW_EVENTS}/e")).body(body))
+        ask(&mut server, HttpRequest::local("PUT", &format!("{NEW_EVENTS}/e")).body(body))
     };
     let (code, json, _) = put("", "\"Test\"", "\"Other\"");
     let told = "Event \"e\" is invalid: reason: Invalid value: \"Other\": field is immutable";
@@ -77,7 +77,7 @@ fn of_an_event_only_the_series_changes_in_its_own_group_and_everything_in_the_co
     let series = "\"series\":{\"count\":2,\"lastObservedTime\":\"2026-01-01T00:00:01.000000Z\"},";
     assert_eq!(put(series, "", "").0, 200);
     let patch = |body: &str| {
-        HttpRequest::new("PATCH", &format!("{OLD_EVENTS}/e"))
+        HttpRequest::local("PATCH", &format!("{OLD_EVENTS}/e"))
             .header("Content-Type", "application/merge-patch+json")
             .body(body)
     };
@@ -97,7 +97,7 @@ fn an_event_lies_where_its_object_does() {
             "involvedObject":{{"kind":"Pod","name":"p","namespace":"{about}"}}}}"#
         );
         let path = "/api/v1/namespaces/kube-system/events";
-        let (found, json, _) = ask(&mut server(), HttpRequest::new("POST", path).body(body));
+        let (found, json, _) = ask(&mut server(), HttpRequest::local("POST", path).body(body));
         assert_eq!(found, code, "{json}");
     };
     let time = "\"eventTime\":\"2026-01-01T00:00:00.000000Z\",";

@@ -10,7 +10,7 @@ fn objects_are_shown_as_yaml_as_tables_and_as_metadata_only() {
     let mut server = server();
     make(&mut server, "a", "x");
     let path = format!("{MAPS}/a");
-    let with = |accept: &str| HttpRequest::new("GET", &path).header("Accept", accept);
+    let with = |accept: &str| HttpRequest::local("GET", &path).header("Accept", accept);
     let (_, _, yaml) = ask(&mut server, with("application/yaml"));
     assert!(String::from_utf8_lossy(&yaml.body).contains("kind: ConfigMap\n"));
     let (_, table, _) =
@@ -24,7 +24,7 @@ fn objects_are_shown_as_yaml_as_tables_and_as_metadata_only() {
     assert_eq!(text(&meta, &["kind"]), "PartialObjectMetadata");
     let (code, _, _) = ask(&mut server, with("application/xml"));
     assert_eq!(code, 406);
-    let body = HttpRequest::new("POST", MAPS).header("Content-Type", "text/plain").body("x");
+    let body = HttpRequest::local("POST", MAPS).header("Content-Type", "text/plain").body("x");
     assert_eq!(ask(&mut server, body).0, 415);
 }
 
@@ -38,7 +38,7 @@ fn a_default_class_is_marked_in_its_table() {
             let made = post(&mut server, path, &format!(r#"{{"metadata":{meta},{body}}}"#));
             assert_eq!(made.0, 201, "{}", made.1);
         }
-        let request = HttpRequest::new("GET", path);
+        let request = HttpRequest::local("GET", path);
         let (_, table, _) = ask(
             &mut server,
             request.header("Accept", "application/json;as=Table;v=v1;g=meta.k8s.io"),
@@ -106,7 +106,7 @@ fn discovery_names_every_resource_once_in_both_forms() {
     );
     let accept = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
     let (_, groups, _) =
-        ask(&mut server, HttpRequest::new("GET", "/apis").header("Accept", accept));
+        ask(&mut server, HttpRequest::local("GET", "/apis").header("Accept", accept));
     assert_eq!(text(&groups, &["kind"]), "APIGroupDiscoveryList");
     let (_, plain) = get(&mut server, "/apis");
     assert_eq!(
@@ -138,7 +138,7 @@ fn an_autoscaler_is_one_object_in_two_versions() {
     let path = |version: &str| {
         format!("/apis/autoscaling/{version}/namespaces/default/horizontalpodautoscalers")
     };
-    let (code, made, _) = ask(&mut server, HttpRequest::new("POST", &path("v1")).body(body));
+    let (code, made, _) = ask(&mut server, HttpRequest::local("POST", &path("v1")).body(body));
     assert_eq!((code, text(&made, &["apiVersion"])), (201, "autoscaling/v1"));
     let (_, shown) = get(&mut server, &format!("{}/a", path("v2")));
     let metric = &shown.at(&["spec", "metrics"]).expect("metrics").items()[0];
@@ -149,10 +149,10 @@ fn an_autoscaler_is_one_object_in_two_versions() {
 #[test]
 fn documents_that_have_not_changed_are_not_sent_again() {
     let mut server = server();
-    let (code, _, response) = ask(&mut server, HttpRequest::new("GET", "/openapi/v3"));
+    let (code, _, response) = ask(&mut server, HttpRequest::local("GET", "/openapi/v3"));
     let tag = response.headers.iter().find(|(name, _)| name == "Etag").expect("a tag").1.clone();
     assert_eq!(code, 200);
-    let again = HttpRequest::new("GET", "/openapi/v3").header("If-None-Match", &tag);
+    let again = HttpRequest::local("GET", "/openapi/v3").header("If-None-Match", &tag);
     let (code, _, response) = ask(&mut server, again);
     assert_eq!((code, response.body.len()), (304, 0));
 }
@@ -163,7 +163,7 @@ fn reviews_have_no_table() {
         "spec":{"nonResourceAttributes":{"path":"/","verb":"get"}}}"#;
     let path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
     let check = |accept: &str, expected: u16| {
-        let request = HttpRequest::new("POST", path).header("Accept", accept).body(review);
+        let request = HttpRequest::local("POST", path).header("Accept", accept).body(review);
         assert_eq!(ask(&mut server(), request).0, expected, "{accept}");
     };
     check("application/json", 201);
@@ -188,7 +188,7 @@ fn an_autoscaler_that_is_written_back_through_v1_keeps_what_v1_has_no_fields_for
     let body = format!(
         r#"{{"apiVersion":"autoscaling/v2","kind":"HorizontalPodAutoscaler","metadata":{{"name":"h"}},"spec":{SPEC}}}"#
     );
-    let (code, made, _) = ask(&mut server, HttpRequest::new("POST", &of("v2")).body(body));
+    let (code, made, _) = ask(&mut server, HttpRequest::local("POST", &of("v2")).body(body));
     assert_eq!(code, 201, "{made}");
     let (_, shown) = get(&mut server, &format!("{}/h", of("v1")));
     let note = |what: &str| {
@@ -203,7 +203,7 @@ fn an_autoscaler_that_is_written_back_through_v1_keeps_what_v1_has_no_fields_for
     assert!(
         note("behavior").contains(r#""Policies":[{"Type":"Pods","Value":2,"PeriodSeconds":60}]"#)
     );
-    let put = HttpRequest::new("PUT", &format!("{}/h", of("v1"))).body(shown.to_string());
+    let put = HttpRequest::local("PUT", &format!("{}/h", of("v1"))).body(shown.to_string());
     let (code, answer, _) = ask(&mut server, put);
     assert_eq!(code, 200, "{answer}");
     let (_, after) = get(&mut server, &format!("{}/h", of("v2")));

@@ -10,7 +10,7 @@ use crate::http::{ask, get, names, server, text};
 fn health_is_told_at_once_and_check_by_check() {
     let mut server = server();
     let body = |server: &mut ApiServer, path: &str| {
-        let (code, _, response) = ask(server, HttpRequest::new("GET", path));
+        let (code, _, response) = ask(server, HttpRequest::local("GET", path));
         (code, String::from_utf8_lossy(&response.body).into_owned())
     };
     assert_eq!(body(&mut server, "/healthz"), (200, "ok".into()));

@@ -20,7 +20,7 @@ fn ask(server: &mut ApiServer, now: Instant, request: &HttpRequest) -> (u16, Jso
 }
 
 fn post(server: &mut ApiServer, path: &str, body: &str) -> Json {
-    let (code, json) = ask(server, NOW, &HttpRequest::new("POST", path).body(body));
+    let (code, json) = ask(server, NOW, &HttpRequest::local("POST", path).body(body));
     assert_eq!(code, 201, "{json}");
     json
 }
@@ -55,7 +55,7 @@ fn token(server: &mut ApiServer) -> String {
 
 /// Who the API server takes somebody for: the name and the groups, or the code of the refusal.
 fn who(server: &mut ApiServer, now: Instant, headers: &[(&str, &str)]) -> String {
-    let request = HttpRequest::new("POST", REVIEWS).body("{}");
+    let request = HttpRequest::local("POST", REVIEWS).body("{}");
     let request =
         headers.iter().fold(request, |request, (name, value)| request.header(name, value));
     let (code, json) = ask(server, now, &request);
@@ -78,7 +78,7 @@ fn a_token_is_its_account_until_it_ends() {
     let shown = [("authorization", bearer.as_str())];
     assert_eq!(who(&mut server, NOW, &shown), account);
     assert_eq!(who(&mut server, NOW + Duration::mins(61), &shown), "401");
-    ask(&mut server, NOW, &HttpRequest::new("DELETE", &format!("{ACCOUNTS}/bot")));
+    ask(&mut server, NOW, &HttpRequest::local("DELETE", &format!("{ACCOUNTS}/bot")));
     assert_eq!(who(&mut server, NOW, &shown), "401");
 }
 
@@ -117,13 +117,13 @@ fn each_thing_that_is_claimed_of_another_is_authorized() {
 
 #[test]
 fn a_log_can_repeat_who_asked() {
-    let request = HttpRequest::new("GET", "/")
+    let request = HttpRequest::local("GET", "/")
         .header("User-Agent", "kubectl/v1.36.2 (linux/amd64)")
         .header("Accept", "*/*")
         .header("Impersonate-User", "jane");
     let identity = request.identity();
     assert_eq!(identity, "user-agent: kubectl\nimpersonate-user: jane\n");
-    assert_eq!(HttpRequest::new("GET", "/").identified(&identity).identity(), identity);
+    assert_eq!(HttpRequest::local("GET", "/").identified(&identity).identity(), identity);
 }
 
 #[test]
@@ -135,8 +135,70 @@ fn a_request_for_a_certificate_says_who_made_it() {
         base64::Engine::encode(&base64::engine::general_purpose::STANDARD, pem)
     );
     let path = "/apis/certificates.k8s.io/v1/certificatesigningrequests?dryRun=All";
-    let request = HttpRequest::new("POST", path).body(body).header("x-remote-user", "jo");
+    let request = HttpRequest::local("POST", path).body(body).header("x-remote-user", "jo");
     let request = request.header("x-remote-group", "system:masters");
     let (_, made) = ask(&mut server, NOW, &request);
     assert_eq!(made.at(&["spec", "username"]).and_then(Json::as_str), Some("jo"), "{made}");
+}
+
+/// One request for each way into the API server: resources, watches, logs, streams, proxies and non-resource URLs.
+const ROUTES: [(&str, &str); 10] = [
+    ("GET", "/api/v1/secrets"),
+    ("GET", "/api/v1/pods?watch=true"),
+    ("GET", "/api/v1/namespaces/default/pods/a/log"),
+    ("GET", "/api/v1/namespaces/default/pods/a/exec"),
+    ("POST", "/api/v1/namespaces/default/pods/a/attach"),
+    ("POST", "/api/v1/namespaces/default/pods/a/portforward"),
+    ("GET", "/api/v1/namespaces/default/services/a/proxy/"),
+    ("GET", "/api/v1/nodes/a/proxy/pods"),
+    ("GET", "/metrics"),
+    ("POST", "/orrery/trace"),
+];
+
+/// Checks the status code on every route, both directly and when replayed from the command log.
+fn check_routes(new: fn(&str, &str) -> HttpRequest, headers: &[(&str, &str)], expected: u16) {
+    let mut server = server();
+    for (method, path) in ROUTES {
+        let request = new(method, path);
+        let request =
+            headers.iter().fold(request, |request, (name, value)| request.header(name, value));
+        let replayed = HttpRequest::local(method, path).identified(&request.identity());
+        for request in [request, replayed] {
+            assert_eq!(ask(&mut server, NOW, &request).0, expected, "{request:?}");
+        }
+    }
+}
+
+#[test]
+fn unusable_credentials_are_anonymous_or_unauthorized_on_every_route() {
+    for new in [HttpRequest::new as fn(&str, &str) -> HttpRequest, HttpRequest::local] {
+        for value in ["", "Bearer", "Bearer ", "Bearer  x", "Basic YTpi", "garbage"] {
+            check_routes(new, &[("authorization", value)], 403);
+        }
+        check_routes(new, &[("authorization", "Bearer x")], 401);
+        for token in ["", "eA", "!"] {
+            let protocols =
+                format!("v5.channel.k8s.io, base64url.bearer.authorization.k8s.io.{token}");
+            check_routes(new, &[("sec-websocket-protocol", &protocols)], 401);
+        }
+    }
+}
+
+#[test]
+fn an_untrusted_client_cannot_name_its_own_user() {
+    check_routes(HttpRequest::new, &[], 403);
+    for [user, group] in
+        [["x-remote-user", "x-remote-group"], ["impersonate-user", "impersonate-group"]]
+    {
+        check_routes(HttpRequest::new, &[(user, "root"), (group, "system:masters")], 403);
+    }
+}
+
+#[test]
+fn a_token_for_another_audience_is_unauthorized() {
+    let mut server = server();
+    let body = r#"{"spec":{"audiences":["vault"]}}"#;
+    let issued = post(&mut server, &format!("{ACCOUNTS}/bot/token"), body);
+    let token = issued.at(&["status", "token"]).and_then(Json::as_str).expect("a token");
+    assert_eq!(who(&mut server, NOW, &[("authorization", &format!("Bearer {token}"))]), "401");
 }

@@ -10,14 +10,14 @@ fn a_quota_counts_and_refuses() {
     let mut server = server();
     let quota = r#"{"apiVersion":"v1","kind":"ResourceQuota","metadata":{"name":"q"},"spec":{"hard":{"configmaps":"1"}}}"#;
     let path = "/api/v1/namespaces/default/resourcequotas";
-    assert_eq!(ask(&mut server, HttpRequest::new("POST", path).body(quota)).0, 201);
-    let status = HttpRequest::new("PATCH", &format!("{path}/q/status"))
+    assert_eq!(ask(&mut server, HttpRequest::local("POST", path).body(quota)).0, 201);
+    let status = HttpRequest::local("PATCH", &format!("{path}/q/status"))
         .header("Content-Type", "application/merge-patch+json")
         .body(r#"{"status":{"hard":{"configmaps":"1"},"used":{"configmaps":"0"}}}"#);
     assert_eq!(ask(&mut server, status).0, 200);
     make(&mut server, "a", "x");
     let body = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"b"}}"#;
-    let (code, json, _) = ask(&mut server, HttpRequest::new("POST", MAPS).body(body));
+    let (code, json, _) = ask(&mut server, HttpRequest::local("POST", MAPS).body(body));
     assert_eq!(code, 403);
     assert_eq!(
         text(&json, &["message"]),
@@ -31,7 +31,7 @@ fn check_eviction(policy: &str, ready: &str, counts: (i32, i32, i32), expect: u1
     let mut server = server();
     let space = "/api/v1/namespaces/default";
     let mut send = |method: &str, path: &str, body: &str| {
-        let request = HttpRequest::new(method, path)
+        let request = HttpRequest::local(method, path)
             .header("Content-Type", if method == "PATCH" { PATCH } else { "application/json" });
         let (code, json, _) = ask(&mut server, request.body(body));
         (code, json)
@@ -85,20 +85,20 @@ fn an_eviction_waits_for_the_budget() {
     let mut server = server();
     let space = "/api/v1/namespaces/default";
     let post = |server: &mut ApiServer, path: &str, body: &str| {
-        let (code, json, _) = ask(server, HttpRequest::new("POST", path).body(body));
+        let (code, json, _) = ask(server, HttpRequest::local("POST", path).body(body));
         (code, json)
     };
     let account = r#"{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"default"}}"#;
     post(&mut server, &format!("{space}/serviceaccounts"), account);
     let pod = r#"{"apiVersion":"v1","kind":"Pod","metadata":{"name":"p","labels":{"a":"b"}},"spec":{"nodeName":"n","containers":[{"name":"c","image":"i"}]}}"#;
     assert_eq!(post(&mut server, &format!("{space}/pods"), pod).0, 201);
-    let status = HttpRequest::new("PATCH", &format!("{space}/pods/p/status"))
+    let status = HttpRequest::local("PATCH", &format!("{space}/pods/p/status"))
         .header("Content-Type", "application/merge-patch+json")
         .body(r#"{"status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}"#);
     assert_eq!(ask(&mut server, status).0, 200);
     let budget = r#"{"apiVersion":"policy/v1","kind":"PodDisruptionBudget","metadata":{"name":"b"},"spec":{"minAvailable":1,"selector":{"matchLabels":{"a":"b"}}}}"#;
     post(&mut server, "/apis/policy/v1/namespaces/default/poddisruptionbudgets", budget);
-    let seen = HttpRequest::new(
+    let seen = HttpRequest::local(
         "PATCH",
         "/apis/policy/v1/namespaces/default/poddisruptionbudgets/b/status",
     )
@@ -113,9 +113,9 @@ fn an_eviction_waits_for_the_budget() {
         "Cannot evict pod as it would violate the pod's disruption budget."
     );
     let budget = "/apis/policy/v1/namespaces/default/poddisruptionbudgets/b";
-    assert_eq!(ask(&mut server, HttpRequest::new("DELETE", budget)).0, 200);
+    assert_eq!(ask(&mut server, HttpRequest::local("DELETE", budget)).0, 200);
     assert_eq!(post(&mut server, &format!("{space}/pods/p/eviction"), evict).0, 201);
-    let (_, pod, _) = ask(&mut server, HttpRequest::new("GET", &format!("{space}/pods/p")));
+    let (_, pod, _) = ask(&mut server, HttpRequest::local("GET", &format!("{space}/pods/p")));
     let pod = pod.to_string();
     assert!(pod.contains("deletionTimestamp") && pod.contains("EvictionByEvictionAPI"), "{pod}");
 }

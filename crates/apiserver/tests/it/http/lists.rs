@@ -8,7 +8,7 @@ use base::Duration;
 use crate::http::{MAPS, NOW, ask, get, make, names, server, text};
 
 fn open(server: &mut ApiServer, path: &str) -> Stream {
-    match server.http(NOW, &HttpRequest::new("GET", path)) {
+    match server.http(NOW, &HttpRequest::local("GET", path)) {
         HttpAnswer::Watch(stream) => stream,
         other => panic!("{other:?}"),
     }
@@ -48,11 +48,11 @@ fn a_watch_goes_on_where_the_list_ended_and_follows_its_selector() {
     make(&mut server, "c", "y");
     let stream =
         open(&mut server, &format!("{MAPS}?watch=1&labelSelector=l%3Dx&resourceVersion={version}"));
-    let patch = HttpRequest::new("PATCH", &format!("{MAPS}/b"))
+    let patch = HttpRequest::local("PATCH", &format!("{MAPS}/b"))
         .header("Content-Type", "application/merge-patch+json")
         .body(r#"{"metadata":{"labels":{"l":"y"}}}"#);
     assert_eq!(ask(&mut server, patch).0, 200);
-    assert_eq!(ask(&mut server, HttpRequest::new("DELETE", &format!("{MAPS}/a"))).0, 200);
+    assert_eq!(ask(&mut server, HttpRequest::local("DELETE", &format!("{MAPS}/a"))).0, 200);
     let events = server.take_events();
     let seen: Vec<String> = events
         .iter()

@@ -25,14 +25,15 @@ fn check(manager: &str, changed: Option<&str>, expected: u16) {
     let annotation = "kubectl.kubernetes.io/last-applied-configuration";
     let note = format!(r#","annotations":{{"{annotation}":"{last}"}}"#);
     let path = format!("{MAPS}?fieldManager=kubectl-client-side-apply");
-    let made = send(&mut server, HttpRequest::new("POST", &path).body(map("blue", &note)));
+    let made = send(&mut server, HttpRequest::local("POST", &path).body(map("blue", &note)));
     assert_eq!(made.0, 201, "{}", made.1);
     if let Some(colour) = changed {
         let body = format!(r#"{{"data":{{"colour":"{colour}"}}}}"#);
-        let patch = HttpRequest::new("PATCH", &format!("{MAPS}/wall?fieldManager=edit")).body(body);
+        let patch =
+            HttpRequest::local("PATCH", &format!("{MAPS}/wall?fieldManager=edit")).body(body);
         send(&mut server, patch.header("content-type", "application/merge-patch+json"));
     }
-    let apply = HttpRequest::new("PATCH", &format!("{MAPS}/wall?fieldManager={manager}"))
+    let apply = HttpRequest::local("PATCH", &format!("{MAPS}/wall?fieldManager={manager}"))
         .header("content-type", "application/apply-patch+yaml")
         .body(map("red", ""));
     let (code, json) = send(&mut server, apply);
@@ -54,9 +55,9 @@ fn apply_on_the_server_goes_on_where_kubectl_apply_was() {
 fn what_a_part_of_the_cluster_made_has_managers_once_somebody_writes_to_it() {
     let mut server = server();
     let path = "/api/v1/namespaces/kube-public";
-    assert_eq!(managers(&send(&mut server, HttpRequest::new("GET", path)).1), "");
+    assert_eq!(managers(&send(&mut server, HttpRequest::local("GET", path)).1), "");
     let label = |value: &str| {
-        HttpRequest::new("PATCH", &format!("{path}?fieldManager=kubectl-label"))
+        HttpRequest::local("PATCH", &format!("{path}?fieldManager=kubectl-label"))
             .header("content-type", "application/merge-patch+json")
             .body(format!(r#"{{"metadata":{{"labels":{value}}}}}"#))
     };

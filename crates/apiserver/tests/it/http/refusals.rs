@@ -12,11 +12,11 @@ fn with_pod(name: &str) -> ApiServer {
     let mut server = server();
     let account = r#"{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"default"}}"#;
     let accounts = "/api/v1/namespaces/default/serviceaccounts";
-    ask(&mut server, HttpRequest::new("POST", accounts).body(account));
+    ask(&mut server, HttpRequest::local("POST", accounts).body(account));
     let body = format!(
         r#"{{"apiVersion":"v1","kind":"Pod","metadata":{{"name":"{name}"}},"spec":{{"containers":[{{"name":"c","image":"nginx"}}]}}}}"#
     );
-    let (code, json, _) = ask(&mut server, HttpRequest::new("POST", PODS).body(body));
+    let (code, json, _) = ask(&mut server, HttpRequest::local("POST", PODS).body(body));
     assert_eq!(code, 201, "{json}");
     server
 }
@@ -32,7 +32,7 @@ fn options_of_a_deletion_that_are_no_such_options_delete_nothing() {
     make(&mut server, "a", "x");
     let path = format!("{MAPS}/a");
     let mut check = |path: &str, body: &str, code: u16, message: &str| {
-        check_message(&mut server, HttpRequest::new("DELETE", path).body(body), code, message);
+        check_message(&mut server, HttpRequest::local("DELETE", path).body(body), code, message);
         assert_eq!(get(&mut server, &format!("{MAPS}/a")).0, 200, "still there after {body}");
     };
     let unsupported = "DeleteOptions.meta.k8s.io \"\" is invalid: dryRun: Unsupported value: \
@@ -46,7 +46,7 @@ fn options_of_a_deletion_that_are_no_such_options_delete_nothing() {
     check(&path, r#"{"kind":"DeleteOptions","apiVersion":"x/v1"}"#, 500, &version);
     check(&path, r#"{"dryRun":["All"]}"#, 200, "");
     let old = r#"{"kind":"DeleteOptions","apiVersion":"apps/v1"}"#;
-    assert_eq!(ask(&mut server, HttpRequest::new("DELETE", &path).body(old)).0, 200);
+    assert_eq!(ask(&mut server, HttpRequest::local("DELETE", &path).body(old)).0, 200);
     assert_eq!(get(&mut server, &path).0, 404);
 }
 
@@ -61,7 +61,7 @@ fn a_binding_posted_to_its_own_collection_binds_the_pod_and_is_not_stored() {
     let mut server = with_pod("a");
     let bindings = "/api/v1/namespaces/default/bindings";
     let body = binding("a", r#"{"kind":"Node","name":"n1"}"#);
-    let (code, json, _) = ask(&mut server, HttpRequest::new("POST", bindings).body(body.clone()));
+    let (code, json, _) = ask(&mut server, HttpRequest::local("POST", bindings).body(body.clone()));
     assert_eq!(
         (code, text(&json, &["kind"]), text(&json, &["status"])),
         (201, "Status", "Success")
@@ -70,9 +70,9 @@ fn a_binding_posted_to_its_own_collection_binds_the_pod_and_is_not_stored() {
     assert_eq!(text(&pod, &["spec", "nodeName"]), "n1");
     let again = "Operation cannot be fulfilled on pods/binding \"a\": pod a is already assigned to \
         node \"n1\"";
-    check_message(&mut server, HttpRequest::new("POST", bindings).body(body), 409, again);
+    check_message(&mut server, HttpRequest::local("POST", bindings).body(body), 409, again);
     let missing = binding("b", r#"{"name":"n1"}"#);
-    let request = HttpRequest::new("POST", bindings).body(missing);
+    let request = HttpRequest::local("POST", bindings).body(missing);
     check_message(&mut server, request, 404, "pods \"b\" not found");
 }
 
@@ -80,7 +80,7 @@ fn a_binding_posted_to_its_own_collection_binds_the_pod_and_is_not_stored() {
 fn a_binding_names_its_pod_and_a_node() {
     let mut server = with_pod("a");
     let mut check = |name: &str, target: &str, code: u16, message: &str| {
-        let request = HttpRequest::new("POST", &format!("{PODS}/a/binding"));
+        let request = HttpRequest::local("POST", &format!("{PODS}/a/binding"));
         check_message(&mut server, request.body(binding(name, target)), code, message);
     };
     let differs = "name in URL does not match name in Binding object";
@@ -99,7 +99,7 @@ fn an_eviction_names_the_pod_that_goes() {
         let body = format!(
             r#"{{"apiVersion":"policy/v1","kind":"Eviction","metadata":{{"name":"{name}"}}}}"#
         );
-        let request = HttpRequest::new("POST", &format!("{PODS}/a/eviction")).body(body);
+        let request = HttpRequest::local("POST", &format!("{PODS}/a/eviction")).body(body);
         check_message(&mut server, request, code, message);
     };
     check("b", 400, "name in URL does not match name in Eviction object");
@@ -108,7 +108,7 @@ fn an_eviction_names_the_pod_that_goes() {
 }
 
 fn put(body: &str) -> HttpRequest {
-    HttpRequest::new("PUT", &format!("{MAPS}/a")).body(body)
+    HttpRequest::local("PUT", &format!("{MAPS}/a")).body(body)
 }
 
 #[test]
@@ -137,12 +137,12 @@ fn a_token_lasts_at_least_ten_minutes_and_is_bound_to_what_is_there() {
     let mut server = with_pod("a");
     let account = r#"{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"robot"}}"#;
     let accounts = "/api/v1/namespaces/default/serviceaccounts";
-    ask(&mut server, HttpRequest::new("POST", accounts).body(account));
+    ask(&mut server, HttpRequest::local("POST", accounts).body(account));
     let mut check = |account: &str, spec: &str, code: u16, message: &str| {
         let body = format!(
             r#"{{"apiVersion":"authentication.k8s.io/v1","kind":"TokenRequest","spec":{spec}}}"#
         );
-        let request = HttpRequest::new("POST", &format!("{accounts}/{account}/token")).body(body);
+        let request = HttpRequest::local("POST", &format!("{accounts}/{account}/token")).body(body);
         check_message(&mut server, request, code, message);
     };
     let invalid = "TokenRequest.authentication.k8s.io \"\" is invalid: spec.expirationSeconds: \
@@ -181,7 +181,7 @@ fn the_keys_are_served_where_the_issuer_says_they_are() {
     let (_, issuer) = get(&mut server, "/.well-known/openid-configuration");
     let uri = text(&issuer, &["jwks_uri"]).to_string();
     let path = uri.strip_prefix("https://172.18.0.2:6443").expect("a path of this server");
-    let (code, json, response) = ask(&mut server, HttpRequest::new("GET", path));
+    let (code, json, response) = ask(&mut server, HttpRequest::local("GET", path));
     let kind = response.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("content-type"));
     assert_eq!((code, kind.map(|(_, kind)| &**kind)), (200, Some("application/jwk-set+json")));
     assert!(matches!(json.get("keys"), Some(Json::Array(_))), "{json}");
@@ -215,10 +215,10 @@ fn an_owner_that_is_named_twice_is_kept_once_with_a_warning() {
         );
         assert_eq!(warned, [wanted]);
     };
-    check(HttpRequest::new("POST", MAPS).body(body.clone()), 201, "");
+    check(HttpRequest::local("POST", MAPS).body(body.clone()), 201, "");
     check(put(&body), 200, "");
     let patch = format!(r#"{{"metadata":{{"ownerReferences":[{owners}]}}}}"#);
-    let request = HttpRequest::new("PATCH", &format!("{MAPS}/a"))
+    let request = HttpRequest::local("PATCH", &format!("{MAPS}/a"))
         .header("content-type", "application/merge-patch+json")
         .body(patch);
     check(request, 200, " after mutating admission happens");
@@ -230,7 +230,7 @@ fn a_version_that_is_no_number_is_passed_over_in_a_new_object() {
     let body = |name: &str, version: &str| {
         format!(r#"{{"metadata":{{"name":"{name}","resourceVersion":"{version}"}}}}"#)
     };
-    let post = |body: String| HttpRequest::new("POST", MAPS).body(body);
+    let post = |body: String| HttpRequest::local("POST", MAPS).body(body);
     let text = "resourceVersion should not be set on objects to be created";
     check_message(&mut server, post(body("a", "7")), 500, text);
     check_message(&mut server, post(body("b", "first")), 201, "");
@@ -241,14 +241,14 @@ fn too_much_data_is_a_fault_of_the_whole_map() {
     let long = "a".repeat((1 << 20) + 1);
     let body = format!(r#"{{"metadata":{{"name":"long"}},"data":{{"a":"{long}"}}}}"#);
     let text = "ConfigMap \"long\" is invalid: []: Too long: may not be more than 1048576 bytes";
-    check_message(&mut server(), HttpRequest::new("POST", MAPS).body(body), 422, text);
+    check_message(&mut server(), HttpRequest::local("POST", MAPS).body(body), 422, text);
 }
 
 #[test]
 fn the_service_of_the_api_server_comes_back() {
     let mut server = server();
     let path = "/api/v1/namespaces/default/services/kubernetes";
-    ask(&mut server, HttpRequest::new("DELETE", path));
+    ask(&mut server, HttpRequest::local("DELETE", path));
     assert_eq!(get(&mut server, path).0, 404);
     let wake = server.next_wake().expect("it wants to look");
     server.tick(wake);

@@ -16,7 +16,7 @@ fn make(server: &mut ApiServer, name: &str, spec: &str) -> (u16, Json) {
 }
 
 fn patch(server: &mut ApiServer, name: &str, body: &str) -> (u16, Json) {
-    let request = HttpRequest::new("PATCH", &format!("{SERVICES}/{name}"))
+    let request = HttpRequest::local("PATCH", &format!("{SERVICES}/{name}"))
         .header("content-type", "application/merge-patch+json")
         .body(body);
     send(server, request)
@@ -107,7 +107,7 @@ fn ports_that_a_service_gave_up_are_free_again() {
 fn the_state_of_a_load_balancer_goes_with_it() {
     let mut server = server();
     make(&mut server, "a", LOCAL);
-    let request = HttpRequest::new("PATCH", &format!("{SERVICES}/a/status"))
+    let request = HttpRequest::local("PATCH", &format!("{SERVICES}/a/status"))
         .header("content-type", "application/merge-patch+json")
         .body(r#"{"status":{"loadBalancer":{"ingress":[{"ip":"192.0.2.1"}]}}}"#);
     assert_eq!(send(&mut server, request).0, 200);

@@ -12,7 +12,7 @@ use crate::http::MAPS;
 const JSON: &str = "application/json";
 
 fn ask(server: &mut ApiServer, method: &str, path: &str, media: &str, body: &str) -> Response {
-    let request = HttpRequest::new(method, path).header("Content-Type", media).body(body);
+    let request = HttpRequest::local(method, path).header("Content-Type", media).body(body);
     crate::http::ask(server, request).2
 }
 

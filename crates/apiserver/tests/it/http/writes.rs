@@ -21,9 +21,9 @@ fn what_is_not_there_is_refused_in_upstreams_words() {
         "field label not supported: spec.foo",
     );
     let mut server = server();
-    let (code, _, response) = ask(&mut server, HttpRequest::new("GET", "/apis/nope/v1/foos"));
+    let (code, _, response) = ask(&mut server, HttpRequest::local("GET", "/apis/nope/v1/foos"));
     assert_eq!((code, response.body.as_slice()), (404, &b"404 page not found\n"[..]));
-    let (_, _, response) = ask(&mut server, HttpRequest::new("GET", &format!("{MAPS}/nope")));
+    let (_, _, response) = ask(&mut server, HttpRequest::local("GET", &format!("{MAPS}/nope")));
     let told = r#"{"kind":"Status","apiVersion":"v1","metadata":{},"status":"Failure","message":"configmaps \"nope\" not found",
         "reason":"NotFound","details":{"name":"nope","kind":"configmaps"},"code":404}"#;
     assert_eq!(String::from_utf8_lossy(&response.body).trim_end(), told.replace("\n        ", ""));
@@ -34,7 +34,8 @@ fn unknown_fields_are_refused_warned_of_or_ignored_as_asked() {
     let body = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"bogus":1,"data":{"x":"1"},"data":{"y":"2"}}"#;
     let check = |validation: &str, code: u16, warnings: usize, message: &str| {
         let path = format!("{MAPS}?dryRun=All&fieldValidation={validation}");
-        let (got, json, response) = ask(&mut server(), HttpRequest::new("POST", &path).body(body));
+        let (got, json, response) =
+            ask(&mut server(), HttpRequest::local("POST", &path).body(body));
         let warned = response.headers.iter().filter(|(name, _)| name == "Warning").count();
         assert_eq!((got, warned), (code, warnings), "{validation}: {json}");
         assert_eq!(text(&json, &["message"]), message);
@@ -80,7 +81,7 @@ fn an_option_of_a_write_is_named_after_the_verb() {
     make(&mut server, "a", "x");
     let path = format!("{MAPS}/a?dryRun=Foo");
     for (method, kind) in [("PUT", "UpdateOptions"), ("PATCH", "PatchOptions")] {
-        let request = HttpRequest::new(method, &path)
+        let request = HttpRequest::local(method, &path)
             .header(
                 "Content-Type",
                 if method == "PUT" { "application/json" } else { "application/merge-patch+json" },
@@ -89,7 +90,7 @@ fn an_option_of_a_write_is_named_after_the_verb() {
         let (code, status, _) = ask(&mut server, request);
         assert_eq!((code, text(&status, &["details", "kind"])), (422, kind), "{status}");
     }
-    let odd = HttpRequest::new("POST", &format!("{MAPS}?fieldManager=a%00b"))
+    let odd = HttpRequest::local("POST", &format!("{MAPS}?fieldManager=a%00b"))
         .body(r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"b"}}"#);
     let (code, status, _) = ask(&mut server, odd);
     assert_eq!(code, 422);
@@ -100,7 +101,7 @@ fn an_option_of_a_write_is_named_after_the_verb() {
 fn repeated_keys_of_yaml_are_told_with_their_lines() {
     let yaml = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  x: one\n  x: two\n";
     let check = |method: &str, path: &str, kind: &str, message: &str| {
-        let request = HttpRequest::new(method, path).header("Content-Type", kind).body(yaml);
+        let request = HttpRequest::local(method, path).header("Content-Type", kind).body(yaml);
         let (code, json, _) = ask(&mut server(), request);
         assert_eq!((code, text(&json, &["message"])), (400, message));
     };
@@ -127,9 +128,9 @@ fn a_strategic_patch_that_does_not_fit_is_shown_and_not_the_object() {
     let body = r#"{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"d"},"spec":{
         "selector":{"matchLabels":{"a":"b"}},"template":{"metadata":{"labels":{"a":"b"}},
         "spec":{"containers":[{"name":"c","image":"i"}]}}}}"#;
-    assert_eq!(ask(&mut server, HttpRequest::new("POST", path).body(body)).0, 201);
+    assert_eq!(ask(&mut server, HttpRequest::local("POST", path).body(body)).0, 201);
     let mut check = |patch: &str, shown: &str, why: &str| {
-        let request = HttpRequest::new("PATCH", &format!("{path}/d?fieldValidation=Strict"))
+        let request = HttpRequest::local("PATCH", &format!("{path}/d?fieldValidation=Strict"))
             .header("Content-Type", "application/strategic-merge-patch+json")
             .body(patch);
         let (code, json, _) = ask(&mut server, request);
@@ -174,7 +175,7 @@ fn a_configuration_that_does_not_fit_the_schema_is_not_applied() {
     let mut server = server();
     let mut refused = |body: &str| {
         let path = "/api/v1/namespaces/default/pods/p?fieldManager=me";
-        let request = HttpRequest::new("PATCH", path)
+        let request = HttpRequest::local("PATCH", path)
             .header("Content-Type", "application/apply-patch+yaml")
             .body(format!("{{\"apiVersion\":\"v1\",{body}}}"));
         let (code, status, _) = ask(&mut server, request);
@@ -224,7 +225,7 @@ fn a_refused_change_of_a_service_gives_no_port_back() {
         )
     };
     let mut write = |method: &str, path: &str, body: String| {
-        let (code, json, _) = ask(&mut server, HttpRequest::new(method, path).body(body));
+        let (code, json, _) = ask(&mut server, HttpRequest::local(method, path).body(body));
         (code, json)
     };
     let (code, made) = write("POST", SERVICES, service("a", 30_100, "TCP"));
