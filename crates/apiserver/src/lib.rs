@@ -9,6 +9,7 @@
 
 pub mod access;
 pub mod admission;
+mod age;
 pub mod alloc;
 mod base64;
 pub mod bootstrap;
@@ -18,10 +19,12 @@ pub mod defaults;
 pub mod errors;
 mod expiry;
 pub mod http;
+mod http_request;
 pub mod ledger;
 mod managed;
 mod names;
 mod needs;
+mod object_fields;
 mod options;
 pub mod registry;
 pub mod select;
@@ -30,6 +33,7 @@ mod subresource;
 mod table;
 pub mod validation;
 mod verbs;
+mod version_priority;
 pub mod watch;
 
 use std::sync::Arc;

@@ -2,7 +2,6 @@
 
 use api::wire::{Request, Verb};
 
-use crate::http::{self, HttpRequest};
 use crate::registry;
 
 /// What a request needs of etcd.
@@ -26,10 +25,5 @@ impl Needs {
             _ if request.dry_run => Needs::Read,
             _ => Needs::Write,
         }
-    }
-
-    /// The needs of a request over HTTP.
-    pub fn of_http(request: &HttpRequest) -> Needs {
-        http::needs(request)
     }
 }

@@ -11,7 +11,7 @@ use base::{Instant, Str, list, lit};
 
 use super::{ACCOUNT_PREFIX, account_groups, admin, unauthorized};
 use crate::errors::Refusal;
-use crate::http::HttpRequest;
+use crate::http_request::{HttpRequest, Transport};
 use crate::{ApiServer, registry};
 
 /// The header that names the user on a [`Transport::Local`] request.
@@ -20,22 +20,6 @@ const REMOTE_USER: &str = "x-remote-user";
 const REMOTE_GROUP: &str = "x-remote-group";
 /// The prefix of the WebSocket subprotocol in which browsers send a bearer token.
 const TOKEN_PROTOCOL: &str = "base64url.bearer.authorization.k8s.io.";
-
-/// What the connection that carried a request proves about the client. Clients cannot set this.
-#[derive(Clone, Debug, Default)]
-pub enum Transport {
-    /// Proves nothing, as with a Pod or TLS without a client certificate. The request needs a valid bearer token, or
-    /// it is anonymous.
-    #[default]
-    Untrusted,
-    /// TLS with a verified client certificate for this user. Bearer tokens are ignored.
-    Certificate(Box<UserInfo>),
-    /// A trusted local client: the built-in terminal, log replay, or plain HTTP on the loopback interface.
-    ///
-    /// The request is the administrator's unless it carries credentials of any kind. It may also name its user in
-    /// `X-Remote-User` and `X-Remote-Group`, as an authenticating proxy does.
-    Local,
-}
 
 /// The one credential that decides who sent a request.
 enum Credential {

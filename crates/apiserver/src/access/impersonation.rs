@@ -6,7 +6,7 @@ use base::{Str, lit};
 use super::{ACCOUNT_PREFIX, Action, account_groups};
 use crate::ApiServer;
 use crate::errors::Refusal;
-use crate::http::{HttpRequest, decoded};
+use crate::http_request::{HttpRequest, percent_decode};
 
 const EXTRA: &str = "impersonate-extra-";
 const AUTHENTICATION: &str = "authentication.k8s.io";
@@ -22,7 +22,7 @@ pub(super) fn wanted(request: &HttpRequest) -> Result<Option<UserInfo>, Refusal>
     for (name, value) in &request.headers {
         let name = name.to_ascii_lowercase();
         if let Some(key) = name.strip_prefix(EXTRA) {
-            let key = decoded(key);
+            let key = percent_decode(key, false);
             let mut values = user.extra.get(&key).cloned().unwrap_or_default();
             values.push(value.clone());
             user.extra.insert(key, values);

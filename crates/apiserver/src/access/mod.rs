@@ -18,10 +18,11 @@ use base::{Instant, List, Str, list, lit};
 
 use crate::ApiServer;
 use crate::errors::Refusal;
-use crate::http::HttpRequest;
+use crate::http_request::HttpRequest;
 
+pub use crate::http_request::Transport;
+pub use authentication::bearer_token;
 pub(crate) use authentication::replay_headers;
-pub use authentication::{Transport, bearer_token};
 pub(crate) use policy::{defaults, parts};
 pub(crate) use rbac::{Action, Decision};
 

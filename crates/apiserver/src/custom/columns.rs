@@ -7,7 +7,7 @@ use api::{Decode, Json, Value as _};
 use base::Instant;
 
 use super::{CustomKind, path};
-use crate::table;
+use crate::age;
 
 /// One column beside the name.
 #[derive(Clone, Debug)]
@@ -87,7 +87,7 @@ impl CustomKind {
 fn cell(now: Instant, column: &Column, value: &Json) -> Json {
     match (column.ty.as_str(), value) {
         ("date", Json::Str(text)) => match Time::parse(text) {
-            Ok(at) => table::between(at.instant(), now).into(),
+            Ok(at) => age::between(at.instant(), now).into(),
             Err(_) => "<invalid>".into(),
         },
         ("string", Json::Str(_)) | ("integer", Json::Int(_)) | ("number" | "boolean", _) => {

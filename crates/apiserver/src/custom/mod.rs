@@ -25,8 +25,9 @@ use api::{Json, Value as _};
 use base::{HashMap, Instant, Str, lit};
 
 use crate::errors::Refusal;
-use crate::http::rank;
+use crate::object_fields;
 use crate::registry::{self, Row, Stored};
+use crate::version_priority::rank;
 use crate::{ApiServer, Write};
 
 pub(crate) use columns::Column;
@@ -208,7 +209,7 @@ fn row_of(
         selectable: leak_all(&selectable),
         read: |object, field| {
             let top = field.split(['.', '[']).next().unwrap_or_default();
-            let value = registry::part(object, top)?.to_json();
+            let value = object_fields::part(object, top)?.to_json();
             path::find(&value, &field[top.len()..]).first().map(|found| match found {
                 Json::Str(text) => text.clone(),
                 other => other.to_string().into(),

@@ -6,6 +6,7 @@ use api::wire::Subresource;
 use super::{Content, HttpRequest, connect, negotiate};
 use crate::ApiServer;
 use crate::registry::Row;
+use crate::version_priority::rank;
 
 /// The groups in the order in which clients prefer them.
 const GROUPS: &[&str] = &[
@@ -51,21 +52,6 @@ fn versions(server: &ApiServer, group: &str) -> Vec<&'static str> {
     }
     base::sort::by_key(&mut versions, |version| std::cmp::Reverse(rank(version)));
     versions
-}
-
-/// Stable versions before beta before alpha, higher numbers first, other names last.
-pub(crate) fn rank(version: &str) -> (u8, u32, u32, std::cmp::Reverse<String>) {
-    let name = std::cmp::Reverse(version.to_string());
-    let Some(rest) = version.strip_prefix('v') else { return (0, 0, 0, name) };
-    let (major, stage, minor) = match (rest.split_once("beta"), rest.split_once("alpha")) {
-        (Some((major, minor)), _) => (major, 2, minor),
-        (_, Some((major, minor))) => (major, 1, minor),
-        _ => (rest, 3, "0"),
-    };
-    match (major.parse(), minor.parse()) {
-        (Ok(major), Ok(minor)) => (stage, major, minor, name),
-        _ => (0, 0, 0, name),
-    }
 }
 
 fn object(fields: Vec<(&str, Json)>) -> Json {

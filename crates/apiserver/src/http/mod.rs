@@ -27,75 +27,15 @@ use api::object::{Key, Object};
 use api::wire::{Cause, Trigger};
 use base::{BTreeSet, Instant, Str, lit};
 
-use crate::access::{self, Action, Transport};
+use crate::access::{self, Action};
 use crate::errors::{self, Refusal};
 use crate::{ApiServer, Needs};
 
-pub(crate) use discovery::rank;
+pub use crate::http_request::HttpRequest;
 pub use negotiate::{Format, accepted};
-pub(crate) use render::metadata_only;
 pub use stream::Stream;
 
-/// A request as it came over the wire.
-#[derive(Clone, Debug, Default)]
-pub struct HttpRequest {
-    /// `GET`, `POST` …
-    pub method: Str,
-    /// The path, still percent-encoded.
-    pub path: Str,
-    /// The query, without its question mark.
-    pub query: Str,
-    /// Header names (any case) and values.
-    pub headers: Vec<(Str, Str)>,
-    /// The body.
-    pub body: Vec<u8>,
-    /// The number of the person's command that this request belongs to, for the ledger.
-    pub command: u32,
-    /// What the connection proves about the client.
-    pub transport: Transport,
-}
-
 impl HttpRequest {
-    /// Creates a request from an untrusted client, without headers or a body.
-    pub fn new(method: &str, path_and_query: &str) -> HttpRequest {
-        let (path, query) = path_and_query.split_once('?').unwrap_or((path_and_query, ""));
-        HttpRequest {
-            method: method.into(),
-            path: path.into(),
-            query: query.into(),
-            ..HttpRequest::default()
-        }
-    }
-
-    /// Creates a request from a trusted local client, which is the administrator unless it adds credentials.
-    pub fn local(method: &str, path_and_query: &str) -> HttpRequest {
-        HttpRequest { transport: Transport::Local, ..HttpRequest::new(method, path_and_query) }
-    }
-
-    /// The same request with one header more.
-    pub fn header(mut self, name: &str, value: &str) -> HttpRequest {
-        self.headers.push((name.into(), value.into()));
-        self
-    }
-
-    /// The same request with a body.
-    pub fn body(mut self, body: impl Into<Vec<u8>>) -> HttpRequest {
-        self.body = body.into();
-        self
-    }
-
-    /// The value of a header.
-    pub fn value(&self, name: &str) -> Option<&str> {
-        let found = self.headers.iter().find(|(key, _)| key.eq_ignore_ascii_case(name));
-        found.map(|(_, value)| value.as_str())
-    }
-
-    /// The values of a header that may come several times.
-    pub fn values<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
-        let own = self.headers.iter().filter(move |(key, _)| key.eq_ignore_ascii_case(name));
-        own.map(|(_, value)| value.as_str())
-    }
-
     /// A parameter of the query, decoded; empty if it is not given.
     pub fn parameter(&self, name: &str) -> String {
         query::Query::parse(&self.query).text(name).to_owned()
@@ -306,8 +246,14 @@ impl ApiServer {
     }
 }
 
-/// What a request needs of etcd.
-pub(crate) fn needs(request: &HttpRequest) -> Needs {
+impl Needs {
+    /// Returns the etcd access that an HTTP request requires.
+    pub fn of_http(request: &HttpRequest) -> Needs {
+        needs(request)
+    }
+}
+
+fn needs(request: &HttpRequest) -> Needs {
     /// Subresources that lead to a node, or give something that is not stored.
     const PASSED_ON: [&str; 5] = ["exec", "attach", "portforward", "proxy", "token"];
     let path::Target::Resource(target) = path::parse(&request.path) else { return Needs::Nothing };
@@ -505,11 +451,6 @@ pub(crate) fn unsupported_media_type(accepted: &str) -> Refusal {
 
 fn errors_with(code: i32, reason: &str, text: &str) -> Refusal {
     api::wire::failure(code, reason, text)
-}
-
-/// Percent-decoding.
-pub(crate) fn decoded(text: &str) -> String {
-    query::decode(text, false)
 }
 
 pub(crate) fn bad(text: impl Into<Str>) -> Refusal {

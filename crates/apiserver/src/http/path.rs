@@ -1,6 +1,6 @@
 //! Paths: which resource, object and subresource is meant.
 
-use super::query::decode;
+use crate::http_request::percent_decode;
 
 /// What a path names.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,8 +26,11 @@ pub(super) struct ResourcePath {
 }
 
 pub(super) fn parse(path: &str) -> Target {
-    let segments: Vec<String> =
-        path.split('/').filter(|part| !part.is_empty()).map(|part| decode(part, false)).collect();
+    let segments: Vec<String> = path
+        .split('/')
+        .filter(|part| !part.is_empty())
+        .map(|part| percent_decode(part, false))
+        .collect();
     let (group, version, rest) = match segments.as_slice() {
         [api, version, rest @ ..] if api == "api" && !rest.is_empty() => ("", version, rest),
         [apis, group, version, rest @ ..] if apis == "apis" && !rest.is_empty() => {

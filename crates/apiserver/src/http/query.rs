@@ -4,6 +4,7 @@ use base::Str;
 
 use super::bad;
 use crate::errors::Refusal;
+use crate::http_request::percent_decode;
 
 /// The parameters of a request, decoded, in their order.
 #[derive(Clone, Debug, Default)]
@@ -15,7 +16,7 @@ impl Query {
     pub(super) fn parse(text: &str) -> Query {
         let pairs = text.split('&').filter(|part| !part.is_empty()).map(|part| {
             let (key, value) = part.split_once('=').unwrap_or((part, ""));
-            (decode(key, true).into(), decode(value, true).into())
+            (percent_decode(key, true).into(), percent_decode(value, true).into())
         });
         Query { pairs: pairs.collect() }
     }
@@ -42,27 +43,4 @@ impl Query {
             }),
         }
     }
-}
-
-/// Percent-decoding; a plus is a space in queries.
-pub(super) fn decode(text: &str, plus: bool) -> String {
-    let bytes = text.as_bytes();
-    let mut out = Vec::with_capacity(bytes.len());
-    let mut at = 0;
-    while at < bytes.len() {
-        let hex = |i: usize| bytes.get(i).and_then(|b| (*b as char).to_digit(16));
-        match bytes[at] {
-            b'%' => match (hex(at + 1), hex(at + 2)) {
-                (Some(high), Some(low)) => {
-                    out.push((high * 16 + low) as u8);
-                    at += 2;
-                }
-                _ => out.push(b'%'),
-            },
-            b'+' if plus => out.push(b' '),
-            byte => out.push(byte),
-        }
-        at += 1;
-    }
-    String::from_utf8_lossy(&out).into_owned()
 }

@@ -8,7 +8,7 @@ use base::{Instant, Str};
 use super::negotiate::Format;
 use super::query::Query;
 use super::{Content, List, status_json};
-use crate::table;
+use crate::table::{self, metadata_only};
 
 /// What a successful answer is written as.
 pub(super) fn answer(
@@ -98,13 +98,4 @@ fn list_meta(revision: &str, token: &str, remaining: Option<i64>) -> Json {
         meta.set("remainingItemCount", remaining);
     }
     meta
-}
-
-/// An object of which only the metadata is shown.
-pub(crate) fn metadata_only(object: &Object) -> Json {
-    let mut json = Json::object();
-    json.set("kind", "PartialObjectMetadata");
-    json.set("apiVersion", Str::from("meta.k8s.io/v1"));
-    json.set("metadata", api::Value::to_json(&**object.meta()));
-    json
 }

@@ -143,7 +143,7 @@ pub(super) fn frame(now: Instant, stream: &Stream, event: &WatchEvent) -> Vec<u8
             line.extend_from_slice(b"}\n");
             return line;
         }
-        Format::Metadata => render::metadata_only(&event.object),
+        Format::Metadata => table::metadata_only(&event.object),
         Format::Table => table_of(now, stream, &event.object),
     };
     line(event.change, object)

@@ -23,7 +23,7 @@ mod storage;
 use std::sync::OnceLock;
 
 use api::authentication::v1::UserInfo;
-use api::codec::{Shaped, Value};
+use api::codec::Value;
 use api::meta::v1::Status;
 use api::object::{KindInfo, Object};
 use api::wire::Subresource;
@@ -265,46 +265,6 @@ pub fn find(group: &str, version: &str, plural: &str) -> Option<&'static Row> {
     rows().iter().copied().find(|row| {
         row.info.group == group && row.info.version == version && row.info.plural == plural
     })
-}
-
-/// The value of a top-level field such as `spec`.
-pub fn part<'a>(object: &'a Object, name: &str) -> Option<&'a dyn Shaped> {
-    let record = object.resource();
-    record.schema().index_of(name).map(|at| record.field(at))
-}
-
-/// Copies a top-level field from `from`; the two objects share it from then on.
-pub fn copy_part(to: &mut Object, from: &Object, name: &str) {
-    if let Some(at) = to.resource().schema().index_of(name) {
-        to.edit().copy_field(at, from.resource());
-    }
-}
-
-/// Empties a top-level field.
-pub fn clear_part(object: &mut Object, name: &str) {
-    let Some(at) = object.resource().schema().index_of(name) else { return };
-    if !object.resource().field(at).is_zero() {
-        let empty = (object.info().new)(object.info());
-        object.edit().copy_field(at, empty.resource());
-    }
-}
-
-/// Whether all top-level fields but metadata and status are equal.
-pub fn same_wanted(a: &Object, b: &Object) -> bool {
-    if !std::ptr::eq(a.resource().schema(), b.resource().schema()) {
-        // A definition's schema has changed in between.
-        let (mut a, mut b) = (a.to_json(), b.to_json());
-        [&mut a, &mut b].into_iter().for_each(|json| {
-            json.remove("metadata");
-            json.remove("status");
-        });
-        return a == b;
-    }
-    let (a, b) = (a.resource(), b.resource());
-    let fields = a.schema().fields.iter().enumerate();
-    fields
-        .filter(|(_, field)| field.name != "metadata" && field.name != "status")
-        .all(|(at, _)| a.field(at).same(b.field(at)))
 }
 
 #[cfg(test)]

@@ -20,9 +20,7 @@ use api::Json;
 use api::object::{KindInfo, Object};
 use base::Instant;
 
-use crate::http::metadata_only;
 use crate::registry;
-pub(crate) use format::between;
 
 /// What a row carries of its object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
@@ -97,6 +95,15 @@ fn row(cx: &Cx, object: &Object, include: Include) -> Json {
         Include::Object => row.set("object", object.to_json()),
     }
     row
+}
+
+/// An object of which only the metadata is shown.
+pub(crate) fn metadata_only(object: &Object) -> Json {
+    let mut json = Json::object();
+    json.set("kind", "PartialObjectMetadata");
+    json.set("apiVersion", base::Str::from("meta.k8s.io/v1"));
+    json.set("metadata", api::Value::to_json(&**object.meta()));
+    json
 }
 
 /// The cells of one object, one for each column of its kind.

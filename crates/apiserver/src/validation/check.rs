@@ -6,8 +6,18 @@ use api::selector::quote;
 use api::{Quantity, names};
 use base::Str;
 
-use super::FieldError;
 use super::path::Path;
+
+/// One thing that is wrong with an object.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FieldError {
+    /// The machine's word: `FieldValueInvalid`, `FieldValueRequired`, …
+    pub reason: &'static str,
+    /// The path: `spec.containers[0].name`.
+    pub field: Str,
+    /// The text after the path: `Invalid value: "x": must be …`, `Required value`.
+    pub message: Str,
+}
 
 /// What is wrong with an object.
 #[derive(Debug, Default)]

@@ -29,13 +29,13 @@ use base::Str;
 use super::check::{Errors, IMMUTABLE, Raw, Shown, json, json_list};
 use super::path::Path;
 use super::selector;
-use crate::registry;
+use crate::object_fields;
 
 const WHEN_SET: &str = "field is immutable when `immutable` is set";
 
 /// Whether the new object is checked as a whole: it is not where nothing that was wanted changed.
 pub fn rechecks(new: &Object, old: &Object, subresource: Subresource) -> bool {
-    subresource != Subresource::Finalize && !registry::same_wanted(old, new)
+    subresource != Subresource::Finalize && !object_fields::same_wanted(old, new)
 }
 
 /// Whether nothing that was wanted may ever change; then nothing else is said of it.
@@ -185,7 +185,7 @@ fn rarer(e: &mut Errors, new: &Object, old: &Object) {
                 ("Name", &parent.name),
             ];
             let shown =
-                fields.map(|(name, value)| format!("\"{name}\":{}", crate::go_quoted(value)));
+                fields.map(|(name, value)| format!("\"{name}\":{}", api::selector::quote(value)));
             let shown = Raw(format!("{{{}}}", shown.join(",")));
             e.invalid(&at.child("parentRef"), &shown, IMMUTABLE);
         }
@@ -220,15 +220,16 @@ fn rarer(e: &mut Errors, new: &Object, old: &Object) {
 
 /// A driver of a node with the names that its fields have inside upstream.
 fn driver_shown(driver: &CSINodeDriver) -> Raw {
-    let keys: Vec<String> = driver.topology_keys.iter().map(|key| crate::go_quoted(key)).collect();
+    let keys: Vec<String> =
+        driver.topology_keys.iter().map(|key| api::selector::quote(key)).collect();
     let count = driver.allocatable.as_ref().map_or("null".into(), |limits| {
         let count = limits.count.map_or("null".into(), |count| count.to_string());
         format!("{{\"Count\":{count}}}")
     });
     Raw(format!(
         "{{\"Name\":{},\"NodeID\":{},\"TopologyKeys\":[{}],\"Allocatable\":{count}}}",
-        crate::go_quoted(&driver.name),
-        crate::go_quoted(&driver.node_id),
+        api::selector::quote(&driver.name),
+        api::selector::quote(&driver.node_id),
         keys.join(",")
     ))
 }
@@ -253,7 +254,7 @@ fn definition(
 /// The ranges stay, but a second one may be added.
 fn service_cidr(e: &mut Errors, new: &[Str], old: &[Str], at: &Path) {
     if new.len() != old.len() && (old.len(), new.len()) != (1, 2) {
-        let list: Vec<String> = new.iter().map(|cidr| crate::go_quoted(cidr)).collect();
+        let list: Vec<String> = new.iter().map(|cidr| api::selector::quote(cidr)).collect();
         return e.invalid(at, &Raw(format!("[{}]", list.join(","))), IMMUTABLE);
     }
     for (i, (new, old)) in new.iter().zip(old).enumerate() {

@@ -33,9 +33,10 @@ mod warn;
 use api::Object;
 use api::core::v1::Event;
 use api::wire::Subresource;
-use base::{Instant, Str};
+use base::Instant;
 
 use check::Errors;
+pub use check::FieldError;
 use path::Path;
 
 /// What a validation may know besides the objects.
@@ -47,17 +48,6 @@ pub struct Ctx {
     pub subresource: Subresource,
     /// The object is written through `events.k8s.io`.
     pub new_events: bool,
-}
-
-/// One thing that is wrong with an object.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FieldError {
-    /// The machine's word: `FieldValueInvalid`, `FieldValueRequired`, …
-    pub reason: &'static str,
-    /// The path: `spec.containers[0].name`.
-    pub field: Str,
-    /// The text after the path: `Invalid value: "x": must be …`, `Required value`.
-    pub message: Str,
 }
 
 /// What is wrong with a new object, its metadata included, in upstream's order; empty if nothing is.

@@ -8,6 +8,7 @@ use api::wire::{already_exists, failure};
 use base::Str;
 
 use crate::errors::{self, Refusal};
+use crate::object_fields;
 use crate::registry::{self, Row};
 use crate::{ApiServer, Write, admission, defaults, storage, validation};
 
@@ -93,9 +94,9 @@ impl ApiServer {
             meta.generation = i64::from(row.generation);
         }
         storage::stamp_created(object, uid.into(), write.now);
-        let has_status = registry::part(object, "status").is_some();
+        let has_status = object_fields::part(object, "status").is_some();
         if has_status && row.resets_status {
-            registry::clear_part(object, "status");
+            object_fields::clear_part(object, "status");
         }
         (row.prepare_create)(object, &write.cx());
         Ok(())

@@ -8,7 +8,8 @@ use api::wire::{MODIFIED, Subresource, conflict, failure, not_found};
 use base::{Str, lit};
 
 use crate::errors::{self, Refusal};
-use crate::registry::{self, Row};
+use crate::object_fields;
+use crate::registry::Row;
 use crate::{ApiServer, Write, admission, defaults, validation};
 
 impl ApiServer {
@@ -216,13 +217,13 @@ fn keep_other_part(row: &Row, subresource: Subresource, old: &Object, new: &mut 
         Subresource::Status | Subresource::Approval => {
             let fields = old.resource().schema().fields;
             for field in fields.iter().filter(|f| f.name != "metadata" && f.name != "status") {
-                registry::copy_part(new, old, field.name);
+                object_fields::copy_part(new, old, field.name);
             }
         }
         Subresource::EphemeralContainers | Subresource::Resize => {
-            registry::copy_part(new, old, "status");
+            object_fields::copy_part(new, old, "status");
         }
-        _ if separate => registry::copy_part(new, old, "status"),
+        _ if separate => object_fields::copy_part(new, old, "status"),
         _ => {}
     }
     if subresource == Subresource::EphemeralContainers
@@ -243,12 +244,12 @@ fn bump_generation(row: &Row, subresource: Subresource, old: &Object, new: &mut 
     }
     let whole = row.custom.is_some() && !row.has(Subresource::Status);
     let moved = || {
-        let (a, b) = (registry::part(old, "status"), registry::part(new, "status"));
+        let (a, b) = (object_fields::part(old, "status"), object_fields::part(new, "status"));
         a.map(api::Value::to_json) != b.map(api::Value::to_json)
     };
     let noted = (whole && moved())
         || row.generation_annotations && old.meta().annotations != new.meta().annotations;
-    if noted || !registry::same_wanted(old, new) {
+    if noted || !object_fields::same_wanted(old, new) {
         new.edit().meta_mut().generation = old.meta().generation + 1;
     }
 }

@@ -1,0 +1,104 @@
+//! The HTTP request type, shared by the HTTP handlers and authentication.
+
+use api::authentication::v1::UserInfo;
+use base::Str;
+
+/// A request as it came over the wire.
+#[derive(Clone, Debug, Default)]
+pub struct HttpRequest {
+    /// `GET`, `POST` …
+    pub method: Str,
+    /// The path, still percent-encoded.
+    pub path: Str,
+    /// The query, without its question mark.
+    pub query: Str,
+    /// Header names (any case) and values.
+    pub headers: Vec<(Str, Str)>,
+    /// The body.
+    pub body: Vec<u8>,
+    /// The number of the person's command that this request belongs to, for the ledger.
+    pub command: u32,
+    /// What the connection proves about the client.
+    pub transport: Transport,
+}
+
+impl HttpRequest {
+    /// Creates a request from an untrusted client, without headers or a body.
+    pub fn new(method: &str, path_and_query: &str) -> HttpRequest {
+        let (path, query) = path_and_query.split_once('?').unwrap_or((path_and_query, ""));
+        HttpRequest {
+            method: method.into(),
+            path: path.into(),
+            query: query.into(),
+            ..HttpRequest::default()
+        }
+    }
+
+    /// Creates a request from a trusted local client, which is the administrator unless it adds credentials.
+    pub fn local(method: &str, path_and_query: &str) -> HttpRequest {
+        HttpRequest { transport: Transport::Local, ..HttpRequest::new(method, path_and_query) }
+    }
+
+    /// The same request with one header more.
+    pub fn header(mut self, name: &str, value: &str) -> HttpRequest {
+        self.headers.push((name.into(), value.into()));
+        self
+    }
+
+    /// The same request with a body.
+    pub fn body(mut self, body: impl Into<Vec<u8>>) -> HttpRequest {
+        self.body = body.into();
+        self
+    }
+
+    /// The value of a header.
+    pub fn value(&self, name: &str) -> Option<&str> {
+        let found = self.headers.iter().find(|(key, _)| key.eq_ignore_ascii_case(name));
+        found.map(|(_, value)| value.as_str())
+    }
+
+    /// The values of a header that may come several times.
+    pub fn values<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
+        let own = self.headers.iter().filter(move |(key, _)| key.eq_ignore_ascii_case(name));
+        own.map(|(_, value)| value.as_str())
+    }
+}
+
+/// What the connection that carried a request proves about the client. Clients cannot set this.
+#[derive(Clone, Debug, Default)]
+pub enum Transport {
+    /// Proves nothing, as with a Pod or TLS without a client certificate. The request needs a valid bearer token, or
+    /// it is anonymous.
+    #[default]
+    Untrusted,
+    /// TLS with a verified client certificate for this user. Bearer tokens are ignored.
+    Certificate(Box<UserInfo>),
+    /// A trusted local client: the built-in terminal, log replay, or plain HTTP on the loopback interface.
+    ///
+    /// The request is the administrator's unless it carries credentials of any kind. It may also name its user in
+    /// `X-Remote-User` and `X-Remote-Group`, as an authenticating proxy does.
+    Local,
+}
+
+/// Percent-decoding; a plus is a space in queries.
+pub(crate) fn percent_decode(text: &str, plus: bool) -> String {
+    let bytes = text.as_bytes();
+    let mut out = Vec::with_capacity(bytes.len());
+    let mut at = 0;
+    while at < bytes.len() {
+        let hex = |i: usize| bytes.get(i).and_then(|b| (*b as char).to_digit(16));
+        match bytes[at] {
+            b'%' => match (hex(at + 1), hex(at + 2)) {
+                (Some(high), Some(low)) => {
+                    out.push((high * 16 + low) as u8);
+                    at += 2;
+                }
+                _ => out.push(b'%'),
+            },
+            b'+' if plus => out.push(b' '),
+            byte => out.push(byte),
+        }
+        at += 1;
+    }
+    String::from_utf8_lossy(&out).into_owned()
+}
