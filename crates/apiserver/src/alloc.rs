@@ -118,13 +118,13 @@ pub fn reserve(
         return Err(errors::invalid(Service::INFO, &name, &wrong));
     }
     taken.map_err(|why| match why {
-        NotTaken::Field(error) => errors::invalid(Service::INFO, &name, &[error]),
-        NotTaken::Internal(text) => errors::internal(&text),
+        AllocationError::Field(error) => errors::invalid(Service::INFO, &name, &[error]),
+        AllocationError::Internal(text) => errors::internal(&text),
     })
 }
 
 /// Why a pool gives nothing.
-enum NotTaken {
+enum AllocationError {
     /// A field asks for what cannot be had.
     Field(FieldError),
     /// Told as an internal error, as upstream does for health check ports.
@@ -136,16 +136,18 @@ fn take(
     spec: &mut ServiceSpec,
     before: Option<&ServiceSpec>,
     dry_run: bool,
-) -> Result<(), NotTaken> {
+) -> Result<(), AllocationError> {
     let mut pools = Pools::clone(&server.services);
     if let Some(before) = before {
         release_spec(&mut pools, before);
     }
     if needs_address(spec) && !is_headless(spec) {
-        take_address(&mut pools, &mut server.draws, spec).map_err(NotTaken::Field)?;
+        take_address(&mut pools, &mut server.service_rng, spec).map_err(AllocationError::Field)?;
     }
-    let own = take_ports(&mut pools, &mut server.draws, spec, dry_run).map_err(NotTaken::Field)?;
-    take_health_port(&mut pools, &mut server.draws, spec, &own).map_err(NotTaken::Internal)?;
+    let reserved_ports = take_ports(&mut pools, &mut server.service_rng, spec, dry_run)
+        .map_err(AllocationError::Field)?;
+    take_health_port(&mut pools, &mut server.service_rng, spec, &reserved_ports)
+        .map_err(AllocationError::Internal)?;
     if !dry_run {
         server.services = Arc::new(pools);
     }
@@ -193,11 +195,12 @@ fn take_ports(
     spec: &mut ServiceSpec,
     dry_run: bool,
 ) -> Result<Vec<i32>, FieldError> {
-    let mut own: Vec<i32> = Vec::new();
+    let mut reserved_ports: Vec<i32> = Vec::new();
     if !needs_ports(spec) {
-        own.extend(spec.ports.iter().map(|port| port.node_port).filter(|port| *port != 0));
-        pools.ports.extend(own.iter().copied());
-        return Ok(own);
+        reserved_ports
+            .extend(spec.ports.iter().map(|port| port.node_port).filter(|port| *port != 0));
+        pools.ports.extend(reserved_ports.iter().copied());
+        return Ok(reserved_ports);
     }
     for (i, port) in spec.ports.iter().enumerate().filter(|(_, port)| port.node_port != 0) {
         let field = format!("spec.ports[{i}].nodePort");
@@ -211,10 +214,10 @@ fn take_ports(
                 "provided port is not in the valid range. The range of valid ports is 30000-32767",
             );
         }
-        if !own.contains(&number) && !pools.ports.insert(number) {
+        if !reserved_ports.contains(&number) && !pools.ports.insert(number) {
             return refuse("provided port is already allocated");
         }
-        own.push(number);
+        reserved_ports.push(number);
     }
     for i in 0..spec.ports.len() {
         if spec.ports[i].node_port != 0 {
@@ -225,8 +228,8 @@ fn take_ports(
         let twin = spec.ports.iter().find(|other| other.node_port != 0 && other.port == number);
         let port = match twin {
             Some(twin) => twin.node_port,
-            None if dry_run => own.iter().copied().max().unwrap_or(PORT_DRY_RUN) + 1,
-            None => pools.take_port(rng, &own).ok_or_else(|| {
+            None if dry_run => reserved_ports.iter().copied().max().unwrap_or(PORT_DRY_RUN) + 1,
+            None => pools.take_port(rng, &reserved_ports).ok_or_else(|| {
                 let field = format!("spec.ports[{i}].nodePort");
                 field_error(
                     "InternalError",
@@ -236,10 +239,10 @@ fn take_ports(
             })?,
         };
         pools.ports.insert(port);
-        own.push(port);
+        reserved_ports.push(port);
         spec.ports[i].node_port = port;
     }
-    Ok(own)
+    Ok(reserved_ports)
 }
 
 /// The port at which load balancers ask the nodes: the one that is asked for, or any.
@@ -247,14 +250,14 @@ fn take_health_port(
     pools: &mut Pools,
     rng: &mut Rng,
     spec: &mut ServiceSpec,
-    own: &[i32],
+    reserved_ports: &[i32],
 ) -> Result<(), String> {
     if !needs_health_port(spec) {
         return Ok(());
     }
     let asked = spec.health_check_node_port;
     if asked == 0 {
-        let free = pools.take_port(rng, own);
+        let free = pools.take_port(rng, reserved_ports);
         spec.health_check_node_port = free.ok_or_else(|| {
             String::from("failed to allocate a HealthCheck NodePort 0: range is full")
         })?;

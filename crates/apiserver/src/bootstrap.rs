@@ -68,13 +68,13 @@ impl ApiServer {
         let rng = std::mem::replace(&mut self.rng, Rng::stream(0, "aggregated roles"));
         access::parts().for_each(|object| self.make_object(now, object));
         self.rng = rng;
-        if let Err(status) = self.make_own(now) {
+        if let Err(status) = self.ensure_system_objects(now) {
             panic!("bootstrap: {}", status.message);
         }
     }
 
     /// Makes the namespaces of the system and the Service `kubernetes` where they are missing.
-    pub(crate) fn make_own(&mut self, now: Instant) -> Result<(), Refusal> {
+    pub(crate) fn ensure_system_objects(&mut self, now: Instant) -> Result<(), Refusal> {
         for name in NAMESPACES {
             self.make_if_gone(now, Object::new(namespace(name)))?;
         }
@@ -113,7 +113,7 @@ fn namespace(name: &str) -> Namespace {
 }
 
 /// Whether the API server makes this object again when it is gone.
-pub(crate) fn is_own(row: &Row, object: &Object) -> bool {
+pub(crate) fn is_system_object(row: &Row, object: &Object) -> bool {
     match row.info.kind {
         "Namespace" => NAMESPACES.contains(&object.name().as_str()),
         "Service" | "Endpoints" | "EndpointSlice" => {

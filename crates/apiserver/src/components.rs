@@ -30,19 +30,19 @@ impl ApiServer {
     /// Says whether a part would answer a probe from now on. At first only etcd does.
     pub fn set_answering(&mut self, part: Probed, answers: bool) {
         match answers {
-            true => self.answering.insert(part),
-            false => self.answering.remove(&part),
+            true => self.healthy_components.insert(part),
+            false => self.healthy_components.remove(&part),
         };
     }
 
     /// Why the health check of etcd fails, if it does.
     pub(crate) fn etcd_fault(&self) -> Option<&'static str> {
         let why = "error getting data from etcd: context deadline exceeded";
-        (!self.answering.contains(&Probed::Etcd)).then_some(why)
+        (!self.healthy_components.contains(&Probed::Etcd)).then_some(why)
     }
 
     pub(crate) fn components(&self, row: &Row, options: &ListOptions) -> Vec<Object> {
-        let port = |part, port| match self.answering.contains(&part) {
+        let port = |part, port| match self.healthy_components.contains(&part) {
             true => Ok(()),
             false => Err((refused(port), Str::new())),
         };

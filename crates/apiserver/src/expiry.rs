@@ -22,7 +22,7 @@ const TTL: Duration = Duration::mins(60);
 const COMPACTION: Duration = Duration::mins(5);
 
 /// So often the API server looks whether its own objects are there.
-const OWN: Duration = Duration::secs(10);
+const RECREATE_INTERVAL: Duration = Duration::secs(10);
 
 /// What goes when, soonest first: the time to live is the same for all.
 #[derive(Clone, Debug, Default)]
@@ -33,7 +33,7 @@ pub(crate) struct Expiry {
     /// The revision at the last compaction: the next one goes as far.
     seen: i64,
     /// When objects of the API server itself are made again that somebody deleted.
-    own: Option<Instant>,
+    recreate_at: Option<Instant>,
 }
 
 #[derive(Clone, Debug)]
@@ -46,10 +46,10 @@ struct Due {
 
 impl Expiry {
     /// Notes that an object was deleted.
-    pub(crate) fn note_gone(&mut self, now: Instant, row: &Row, object: &Object) {
+    pub(crate) fn record_deletion(&mut self, now: Instant, row: &Row, object: &Object) {
         self.compaction.get_or_insert(now + COMPACTION);
-        if bootstrap::is_own(row, object) {
-            self.own.get_or_insert(now + OWN);
+        if bootstrap::is_system_object(row, object) {
+            self.recreate_at.get_or_insert(now + RECREATE_INTERVAL);
         }
     }
 
@@ -68,15 +68,16 @@ impl ApiServer {
     /// When [`ApiServer::tick`] next has something to do.
     pub fn next_wake(&self) -> Option<Instant> {
         let events = self.expiry.queue.front().map(|due| due.at);
-        [events, self.expiry.compaction, self.expiry.own].into_iter().flatten().min()
+        [events, self.expiry.compaction, self.expiry.recreate_at].into_iter().flatten().min()
     }
 
     /// Removes the events whose time has come, of which watches hear, and the history that is too old.
     pub fn tick(&mut self, now: Instant) {
         self.expire_events(now);
-        if self.expiry.own.is_some_and(|at| at <= now) {
+        if self.expiry.recreate_at.is_some_and(|at| at <= now) {
             // What cannot be made yet, in a namespace that is still going, is tried again.
-            self.expiry.own = self.make_own(now).err().map(|_| now + OWN);
+            self.expiry.recreate_at =
+                self.ensure_system_objects(now).err().map(|_| now + RECREATE_INTERVAL);
         }
         if self.expiry.compaction.is_some_and(|at| at <= now) {
             self.compact(now);
@@ -106,7 +107,7 @@ impl ApiServer {
             if *object.meta().resource_version != due.revision.to_string() {
                 continue;
             }
-            let write = Write::own(now, "expire", lit!("etcd"));
+            let write = Write::internal(now, "expire", lit!("etcd"));
             // Only a fault of etcd can refuse, and then the event stays.
             let _ = self.remove(&write, row, &object);
         }

@@ -59,8 +59,8 @@ impl HttpRequest {
 
     /// The values of a header that may come several times.
     pub fn values<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
-        let own = self.headers.iter().filter(move |(key, _)| key.eq_ignore_ascii_case(name));
-        own.map(|(_, value)| value.as_str())
+        let matching = self.headers.iter().filter(move |(key, _)| key.eq_ignore_ascii_case(name));
+        matching.map(|(_, value)| value.as_str())
     }
 }
 

@@ -65,7 +65,7 @@ pub struct ApiServer {
     pub(crate) ledger: Ledger,
     pub(crate) rng: Rng,
     /// Chance in the choice of addresses and ports of Services.
-    pub(crate) draws: Rng,
+    pub(crate) service_rng: Rng,
     pub(crate) names: names::Names,
     pub(crate) pods: admission::SpecMemo,
     pub(crate) services: Arc<alloc::Pools>,
@@ -76,7 +76,7 @@ pub struct ApiServer {
     /// How Go declares its structs, if that is known.
     pub(crate) field_order: Option<FieldOrder>,
     /// The parts that would answer a probe.
-    pub(crate) answering: BTreeSet<Probed>,
+    pub(crate) healthy_components: BTreeSet<Probed>,
     /// What a metrics server has measured.
     pub(crate) measured: Option<Arc<api::usage::Measurements>>,
     /// When events go.
@@ -129,7 +129,7 @@ pub(crate) fn go_quoted(text: &str) -> String {
 
 impl Write {
     /// A write that the server makes by itself.
-    pub(crate) fn own(now: Instant, verb: &'static str, actor: Str) -> Write {
+    pub(crate) fn internal(now: Instant, verb: &'static str, actor: Str) -> Write {
         Write {
             now,
             verb,
@@ -194,14 +194,14 @@ impl ApiServer {
             hub: Hub::default(),
             ledger: Ledger::default(),
             rng: Rng::stream(seed, "kube-apiserver"),
-            draws: Rng::stream(seed, "kube-apiserver/services"),
+            service_rng: Rng::stream(seed, "kube-apiserver/services"),
             names: names::Names::new(seed),
             pods: admission::SpecMemo::default(),
             services: Arc::new(alloc::Pools::new(options.service_range)),
             definitions: BTreeMap::new(),
             definition_changes: 0,
             field_order: None,
-            answering: BTreeSet::from([Probed::Etcd]),
+            healthy_components: BTreeSet::from([Probed::Etcd]),
             measured: None,
             expiry: expiry::Expiry::default(),
             by_node: BTreeMap::new(),
@@ -231,7 +231,7 @@ impl ApiServer {
             managed_as: request.subresource,
             dry_run: request.dry_run,
             cause: request.cause.clone(),
-            ..Write::own(now, verbs::name(&request), request.manager.clone())
+            ..Write::internal(now, verbs::name(&request), request.manager.clone())
         };
         self.answer(&mut write, request)
     }

@@ -15,22 +15,22 @@ pub(crate) struct Names {
     /// How many suffixes were drawn for a namespace and a prefix.
     drawn: BTreeMap<Str, u32>,
     /// How often the counts were dropped.
-    era: u32,
+    epoch: u32,
 }
 
 impl Names {
     pub fn new(seed: u64) -> Names {
-        Names { seed, drawn: BTreeMap::new(), era: 0 }
+        Names { seed, drawn: BTreeMap::new(), epoch: 0 }
     }
 
     /// The next suffix for a prefix.
     pub fn suffix(&mut self, namespace: &str, prefix: &str) -> String {
         if self.drawn.len() >= PREFIXES_MAX {
             self.drawn.clear();
-            self.era += 1;
+            self.epoch += 1;
         }
         let key: Str = format!("{namespace}/{prefix}").into();
-        let stream = format!("name/{}/{key}", self.era);
+        let stream = format!("name/{}/{key}", self.epoch);
         let drawn = self.drawn.entry(key).or_default();
         *drawn += 1;
         Rng::stream(self.seed.wrapping_add(u64::from(*drawn)), &stream).suffix(5)

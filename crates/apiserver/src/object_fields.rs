@@ -1,6 +1,6 @@
 //! Reads, copies and compares the top-level fields of an object, such as `spec` and `status`.
 
-use api::codec::Shaped;
+use api::codec::{Shaped, Value};
 use api::object::Object;
 
 /// The value of a top-level field such as `spec`.
@@ -10,14 +10,14 @@ pub(crate) fn part<'a>(object: &'a Object, name: &str) -> Option<&'a dyn Shaped>
 }
 
 /// Copies a top-level field from `from`; the two objects share it from then on.
-pub(crate) fn copy_part(to: &mut Object, from: &Object, name: &str) {
+pub(crate) fn copy_field(to: &mut Object, from: &Object, name: &str) {
     if let Some(at) = to.resource().schema().index_of(name) {
         to.edit().copy_field(at, from.resource());
     }
 }
 
 /// Empties a top-level field.
-pub(crate) fn clear_part(object: &mut Object, name: &str) {
+pub(crate) fn clear_field(object: &mut Object, name: &str) {
     let Some(at) = object.resource().schema().index_of(name) else { return };
     if !object.resource().field(at).is_zero() {
         let empty = (object.info().new)(object.info());
@@ -26,7 +26,7 @@ pub(crate) fn clear_part(object: &mut Object, name: &str) {
 }
 
 /// Whether all top-level fields but metadata and status are equal.
-pub(crate) fn same_wanted(a: &Object, b: &Object) -> bool {
+pub(crate) fn same_desired_state(a: &Object, b: &Object) -> bool {
     if !std::ptr::eq(a.resource().schema(), b.resource().schema()) {
         // A definition's schema has changed in between.
         let (mut a, mut b) = (a.to_json(), b.to_json());

@@ -14,8 +14,8 @@ pub fn required(fields: &FieldSelector, field: &str) -> Option<Str> {
 
 /// Whether the labels of `object` fulfil `labels`.
 pub fn labels(labels: &Selector, object: &Object) -> bool {
-    let own = &object.meta().labels;
-    labels.is_everything() || labels.matches(|key| own.get(key).map(Str::as_str))
+    let object_labels = &object.meta().labels;
+    labels.is_everything() || labels.matches(|key| object_labels.get(key).map(Str::as_str))
 }
 
 /// Whether the fields of `object` fulfil `fields`.

@@ -42,7 +42,7 @@ fn size(object: &Object) -> usize {
 }
 
 /// A change of the past: before, after, revision.
-pub(crate) type Past = (Option<Object>, Option<Object>, i64);
+pub(crate) type HistoricalChange = (Option<Object>, Option<Object>, i64);
 
 impl ApiServer {
     /// The newest revision.
@@ -136,7 +136,7 @@ impl ApiServer {
         self.index_node(row, old, new);
         match new {
             Some(new) => self.expiry.note(write.now, new, revision),
-            None => self.expiry.note_gone(write.now, row, object),
+            None => self.expiry.record_deletion(write.now, row, object),
         }
         self.note_change(row, old, new);
     }
@@ -186,7 +186,11 @@ impl ApiServer {
     }
 
     /// The changes of a kind since a revision, oldest first: before, after, revision.
-    pub(crate) fn changes_since(&mut self, row: &Row, revision: i64) -> Result<Vec<Past>, Refusal> {
+    pub(crate) fn changes_since(
+        &mut self,
+        row: &Row,
+        revision: i64,
+    ) -> Result<Vec<HistoricalChange>, Refusal> {
         if revision >= self.etcd.revision() {
             return Ok(Vec::new());
         }

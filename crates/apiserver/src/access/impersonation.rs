@@ -45,28 +45,32 @@ impl ApiServer {
         user: &UserInfo,
         mut other: UserInfo,
     ) -> Result<UserInfo, Refusal> {
-        let own = Action { verb: "impersonate", ..Action::default() };
-        let beyond = Action { group: AUTHENTICATION, ..own };
+        let impersonate = Action { verb: "impersonate", ..Action::default() };
+        let beyond = Action { group: AUTHENTICATION, ..impersonate };
         let account = other.username.strip_prefix(ACCOUNT_PREFIX).and_then(|s| s.split_once(':'));
         match account {
             Some((namespace, name)) => {
-                self.demand(user, &Action { resource: "serviceaccounts", namespace, name, ..own })?;
+                self.authorize(
+                    user,
+                    &Action { resource: "serviceaccounts", namespace, name, ..impersonate },
+                )?;
             }
-            None => {
-                self.demand(user, &Action { resource: "users", name: &other.username, ..own })?
-            }
+            None => self.authorize(
+                user,
+                &Action { resource: "users", name: &other.username, ..impersonate },
+            )?,
         }
         for name in &other.groups {
-            self.demand(user, &Action { resource: "groups", name, ..own })?;
+            self.authorize(user, &Action { resource: "groups", name, ..impersonate })?;
         }
         for (key, values) in other.extra.iter() {
             for name in values {
                 let extra = Action { resource: "userextras", subresource: key, name, ..beyond };
-                self.demand(user, &extra)?;
+                self.authorize(user, &extra)?;
             }
         }
         if !other.uid.is_empty() {
-            self.demand(user, &Action { resource: "uids", name: &other.uid, ..beyond })?;
+            self.authorize(user, &Action { resource: "uids", name: &other.uid, ..beyond })?;
         }
         if let Some((namespace, _)) = account
             && other.groups.is_empty()

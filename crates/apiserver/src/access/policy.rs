@@ -159,7 +159,7 @@ const GROUP: Str = lit!("rbac.authorization.k8s.io");
 /// The default roles and bindings.
 pub(crate) fn defaults() -> Vec<Object> {
     let roles = ROLES.iter().map(|(name, _)| {
-        let aggregated = AGGREGATED.iter().find(|(own, ..)| own == name);
+        let aggregated = AGGREGATED.iter().find(|(entry_name, ..)| entry_name == name);
         let into = aggregated.map_or("", |(_, into, _)| into);
         Object::new(ClusterRole {
             metadata: labelled(name, into),
@@ -168,10 +168,10 @@ pub(crate) fn defaults() -> Vec<Object> {
         })
     });
     let bindings = BINDINGS.iter().map(|(name, kind, subjects)| {
-        let subject = |own: &&str| Subject {
+        let subject = |entry_name: &&str| Subject {
             api_group: GROUP,
             kind: (*kind).into(),
-            name: (*own).into(),
+            name: (*entry_name).into(),
             namespace: Str::new(),
         };
         let role_ref =
@@ -188,10 +188,10 @@ const AGGREGATED: [(&str, &str, &[&str]); 3] =
 
 /// The roles from which `view`, `edit` and `admin` are put together.
 pub(crate) fn parts() -> impl Iterator<Item = Object> {
-    AGGREGATED.iter().map(|(name, _, own)| {
+    AGGREGATED.iter().map(|(name, _, entry_name)| {
         Object::new(ClusterRole {
             metadata: labelled(&format!("system:aggregate-to-{name}"), name),
-            rules: own.iter().map(|text| rule(text)).collect(),
+            rules: entry_name.iter().map(|text| rule(text)).collect(),
             aggregation_rule: None,
         })
     })
@@ -222,7 +222,10 @@ fn rules(name: &str) -> Vec<&'static str> {
     match name {
         "edit" => [EDIT_MORE, VIEW].concat(),
         "admin" => [EDIT_MORE, VIEW, ADMIN_MORE].concat(),
-        _ => ROLES.iter().find(|(own, _)| *own == name).map_or(Vec::new(), |(_, r)| r.to_vec()),
+        _ => ROLES
+            .iter()
+            .find(|(entry_name, _)| *entry_name == name)
+            .map_or(Vec::new(), |(_, r)| r.to_vec()),
     }
 }
 

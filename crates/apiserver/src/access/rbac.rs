@@ -51,7 +51,7 @@ impl ApiServer {
     }
 
     /// Decides, and words the refusal.
-    pub(crate) fn demand(&self, user: &UserInfo, action: &Action<'_>) -> Result<(), Refusal> {
+    pub(crate) fn authorize(&self, user: &UserInfo, action: &Action<'_>) -> Result<(), Refusal> {
         if self.decide(user, action).allowed {
             return Ok(());
         }
@@ -172,7 +172,7 @@ fn subject_of(subjects: &[Subject], user: &UserInfo, namespace: &str) -> Option<
 }
 
 fn has(list: &[Str], wanted: &str) -> bool {
-    list.iter().any(|own| own == "*" || own == wanted)
+    list.iter().any(|candidate| candidate == "*" || candidate == wanted)
 }
 
 /// Every service account may read who issues its token.
@@ -188,17 +188,17 @@ fn covers(rule: &PolicyRule, action: &Action<'_>) -> bool {
         return false;
     }
     if !action.path.is_empty() {
-        return rule.non_resource_urls.iter().any(|own| match own.strip_suffix('*') {
+        return rule.non_resource_urls.iter().any(|candidate| match candidate.strip_suffix('*') {
             Some(prefix) => action.path.starts_with(prefix),
-            None => *own == *action.path,
+            None => *candidate == *action.path,
         });
     }
     let resource = match action.subresource {
         "" => has(&rule.resources, action.resource),
-        part => rule.resources.iter().any(|own| {
-            own == "*"
-                || own.strip_prefix("*/") == Some(part)
-                || own.split_once('/') == Some((action.resource, part))
+        part => rule.resources.iter().any(|candidate| {
+            candidate == "*"
+                || candidate.strip_prefix("*/") == Some(part)
+                || candidate.split_once('/') == Some((action.resource, part))
         }),
     };
     let named =

@@ -62,10 +62,11 @@ fn fill(
     notes: &mut Vec<String>,
 ) {
     let name = container.name.clone();
-    let own = &mut container.resources;
-    for (given, defaults, word) in
-        [(&mut own.requests, requests, "request"), (&mut own.limits, limits, "limit")]
-    {
+    let requirements = &mut container.resources;
+    for (given, defaults, word) in [
+        (&mut requirements.requests, requests, "request"),
+        (&mut requirements.limits, limits, "limit"),
+    ] {
         let missing: Vec<_> = defaults.iter().filter(|(key, _)| !given.contains_key(key)).collect();
         for (key, quantity) in &missing {
             given.insert((*key).clone(), (*quantity).clone());
@@ -90,8 +91,8 @@ pub(super) fn validate(server: &ApiServer, object: &Object) -> Result<(), Refusa
                 "Container" => {
                     let containers = pod.spec.containers.iter().chain(&pod.spec.init_containers);
                     for container in containers {
-                        let own = &container.resources;
-                        check(item, &own.requests, &own.limits, &mut wrong);
+                        let requirements = &container.resources;
+                        check(item, &requirements.requests, &requirements.limits, &mut wrong);
                     }
                 }
                 "Pod" => {

@@ -42,7 +42,7 @@ struct Admitted {
 
 /// A pod's spec as its creator sent it.
 #[derive(Clone, Debug)]
-pub(crate) struct Asked {
+pub(crate) struct SubmittedSpec {
     key: (Str, Str),
     spec: Arc<PodSpec>,
     noted: bool,
@@ -50,7 +50,7 @@ pub(crate) struct Asked {
 
 impl SpecMemo {
     /// Whether the namespace is there and not going.
-    pub(crate) fn is_living(&self, namespace: &str) -> bool {
+    pub(crate) fn is_active_namespace(&self, namespace: &str) -> bool {
         self.living.contains(namespace)
     }
 
@@ -65,11 +65,11 @@ impl SpecMemo {
     }
 
     /// What to remember of a pod before admission changes it; `None` for pods without a controller.
-    pub(crate) fn ask(object: &Object) -> Option<Asked> {
+    pub(crate) fn ask(object: &Object) -> Option<SubmittedSpec> {
         let pod = object.get::<Pod>()?;
         let owner = pod.metadata.owner_references.iter().find(|o| o.controller == Some(true))?;
         let annotations = &pod.metadata.annotations;
-        (!annotations.contains_key(MIRROR)).then(|| Asked {
+        (!annotations.contains_key(MIRROR)).then(|| SubmittedSpec {
             key: (pod.metadata.namespace.clone(), owner.uid.clone()),
             spec: pod.spec.shared().clone(),
             noted: annotations.contains_key(LIMIT_NOTE),
@@ -77,7 +77,7 @@ impl SpecMemo {
     }
 
     /// Remembers what was made of it.
-    pub(crate) fn learn(&mut self, asked: Option<Asked>, object: &Object) {
+    pub(crate) fn learn(&mut self, asked: Option<SubmittedSpec>, object: &Object) {
         let (Some(asked), Some(pod)) = (asked, object.get::<Pod>()) else { return };
         if asked.noted {
             return;
@@ -102,7 +102,7 @@ impl SpecMemo {
 
 impl ApiServer {
     /// Gives a pod the spec that admission made of an equal one, if there was one.
-    pub(crate) fn recall(&self, object: &mut Object, asked: Option<&Asked>) -> bool {
+    pub(crate) fn recall(&self, object: &mut Object, asked: Option<&SubmittedSpec>) -> bool {
         let Some(asked) = asked.filter(|asked| !asked.noted) else { return false };
         let Some(variants) = self.pods.entries.get(&asked.key) else { return false };
         let found = variants

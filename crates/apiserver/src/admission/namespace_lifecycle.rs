@@ -16,7 +16,7 @@ pub(super) fn create(server: &ApiServer, row: &Row, object: &Object) -> Result<(
         return Ok(());
     }
     let name = object.namespace();
-    if server.pods.is_living(name) {
+    if server.pods.is_active_namespace(name) {
         return Ok(());
     }
     let Some(namespace) = server.namespace(name) else {

@@ -82,8 +82,8 @@ pub(super) fn of_namespace(server: &ApiServer, old: &Namespace, new: &Namespace)
         return Vec::new();
     }
     let namespace = &new.metadata.name;
-    let own = WatchSpec { namespace: namespace.clone(), ..WatchSpec::all(Pod::INFO) };
-    let pods = server.list(&own).unwrap_or_default().items;
+    let selected = WatchSpec { namespace: namespace.clone(), ..WatchSpec::all(Pod::INFO) };
+    let pods = server.list(&selected).unwrap_or_default().items;
     let mut reasons: Vec<(String, Vec<Str>)> = Vec::new();
     for object in pods.iter().take(PODS_MAX) {
         let Some(pod) = object.get::<Pod>() else { continue };
@@ -119,8 +119,11 @@ pub(super) fn of_namespace(server: &ApiServer, old: &Namespace, new: &Namespace)
 pub(super) fn matters(old: &Object, new: &Object) -> bool {
     let (Some(old), Some(new)) = (old.get::<Pod>(), new.get::<Pod>()) else { return false };
     let images = |spec: &PodSpec| {
-        let own = spec.init_containers.iter().chain(&spec.containers).map(|one| one.image.clone());
-        own.chain(spec.ephemeral_containers.iter().map(|one| one.image.clone())).collect::<Vec<_>>()
+        let selected =
+            spec.init_containers.iter().chain(&spec.containers).map(|one| one.image.clone());
+        selected
+            .chain(spec.ephemeral_containers.iter().map(|one| one.image.clone()))
+            .collect::<Vec<_>>()
     };
     let is_shared = std::ptr::eq::<PodSpec>(&*old.spec, &*new.spec);
     !is_shared && images(&old.spec) != images(&new.spec)
@@ -143,23 +146,23 @@ fn spec_of(object: &Object) -> Option<&PodSpec> {
 }
 
 /// A container of any sort, as far as security goes.
-struct Part<'a> {
+struct ContainerSecurity<'a> {
     name: &'a Str,
     context: Option<&'a SecurityContext>,
     ports: &'a [ContainerPort],
 }
 
-fn parts(spec: &PodSpec) -> Vec<Part<'_>> {
+fn parts(spec: &PodSpec) -> Vec<ContainerSecurity<'_>> {
     let mut parts = Vec::new();
     for container in spec.init_containers.iter().chain(&spec.containers) {
-        parts.push(Part {
+        parts.push(ContainerSecurity {
             name: &container.name,
             context: container.security_context.as_deref(),
             ports: &container.ports,
         });
     }
     for container in &spec.ephemeral_containers {
-        parts.push(Part {
+        parts.push(ContainerSecurity {
             name: &container.name,
             context: container.security_context.as_deref(),
             ports: &container.ports,
@@ -193,7 +196,10 @@ fn violations(spec: &PodSpec, level: Level) -> Vec<String> {
 }
 
 /// `container "a"` or `containers "a", "b"` of the parts that `bad` picks.
-fn named(parts: &[Part<'_>], bad: impl Fn(&Part<'_>) -> bool) -> Option<String> {
+fn named(
+    parts: &[ContainerSecurity<'_>],
+    bad: impl Fn(&ContainerSecurity<'_>) -> bool,
+) -> Option<String> {
     let names: Vec<String> = parts
         .iter()
         .filter(|part| bad(part))
@@ -212,8 +218,8 @@ fn quoted(mut texts: Vec<String>) -> String {
     texts.iter().map(|text| format!("{text:?}")).collect::<Vec<_>>().join(", ")
 }
 
-fn escalation(parts: &[Part<'_>]) -> Option<String> {
-    let bad = |part: &Part<'_>| {
+fn escalation(parts: &[ContainerSecurity<'_>]) -> Option<String> {
+    let bad = |part: &ContainerSecurity<'_>| {
         part.context.and_then(|context| context.allow_privilege_escalation) != Some(false)
     };
     let who = named(parts, bad)?;
@@ -222,17 +228,17 @@ fn escalation(parts: &[Part<'_>]) -> Option<String> {
     ))
 }
 
-fn added<'a>(part: &'a Part<'_>) -> impl Iterator<Item = &'a Str> {
+fn added<'a>(part: &'a ContainerSecurity<'_>) -> impl Iterator<Item = &'a Str> {
     let capabilities = part.context.and_then(|context| context.capabilities.as_deref());
     capabilities.into_iter().flat_map(|capabilities| capabilities.add.iter())
 }
 
-fn capabilities_restricted(parts: &[Part<'_>]) -> Option<String> {
-    let keeps = |part: &Part<'_>| {
+fn capabilities_restricted(parts: &[ContainerSecurity<'_>]) -> Option<String> {
+    let keeps = |part: &ContainerSecurity<'_>| {
         let capabilities = part.context.and_then(|context| context.capabilities.as_deref());
         !capabilities.is_some_and(|c| c.drop.iter().any(|name| name == "ALL"))
     };
-    let adds = |part: &Part<'_>| added(part).any(|name| name != "NET_BIND_SERVICE");
+    let adds = |part: &ContainerSecurity<'_>| added(part).any(|name| name != "NET_BIND_SERVICE");
     let mut texts = Vec::new();
     if let Some(who) = named(parts, keeps) {
         texts.push(format!("{who} must set securityContext.capabilities.drop=[\"ALL\"]"));
@@ -261,7 +267,7 @@ const DEFAULT_CAPABILITIES: &[&str] = &[
     "SYS_CHROOT",
 ];
 
-fn capabilities(parts: &[Part<'_>]) -> Option<String> {
+fn capabilities(parts: &[ContainerSecurity<'_>]) -> Option<String> {
     let odd = |name: &&Str| !DEFAULT_CAPABILITIES.contains(&name.as_str());
     let who = named(parts, |part| added(part).any(|name| odd(&name)))?;
     let names = quoted(parts.iter().flat_map(added).filter(odd).map(Str::to_string).collect());
@@ -294,8 +300,8 @@ fn host_paths(spec: &PodSpec) -> Option<String> {
     }
 }
 
-fn host_ports(parts: &[Part<'_>]) -> Option<String> {
-    let uses = |part: &Part<'_>| part.ports.iter().any(|port| port.host_port != 0);
+fn host_ports(parts: &[ContainerSecurity<'_>]) -> Option<String> {
+    let uses = |part: &ContainerSecurity<'_>| part.ports.iter().any(|port| port.host_port != 0);
     let who = named(parts, uses)?;
     let ports = parts.iter().flat_map(|part| part.ports).filter(|port| port.host_port != 0);
     let mut ports: Vec<String> = ports.map(|port| port.host_port.to_string()).collect();
@@ -306,14 +312,14 @@ fn host_ports(parts: &[Part<'_>]) -> Option<String> {
     Some(format!("hostPort ({who} {verb} {noun} {})", ports.join(", ")))
 }
 
-fn privileged(parts: &[Part<'_>]) -> Option<String> {
-    let bad = |part: &Part<'_>| part.context.and_then(|c| c.privileged) == Some(true);
+fn privileged(parts: &[ContainerSecurity<'_>]) -> Option<String> {
+    let bad = |part: &ContainerSecurity<'_>| part.context.and_then(|c| c.privileged) == Some(true);
     let who = named(parts, bad)?;
     Some(format!("privileged ({who} must not set securityContext.privileged=true)"))
 }
 
-fn proc_mount(parts: &[Part<'_>]) -> Option<String> {
-    let mount = |part: &Part<'_>| -> String {
+fn proc_mount(parts: &[ContainerSecurity<'_>]) -> Option<String> {
+    let mount = |part: &ContainerSecurity<'_>| -> String {
         part.context.and_then(|c| c.proc_mount.as_deref()).unwrap_or("Default").to_string()
     };
     let who = named(parts, |part| mount(part) != "Default")?;
@@ -356,31 +362,34 @@ fn volumes(spec: &PodSpec) -> Option<String> {
     })
 }
 
-fn non_root(spec: &PodSpec, parts: &[Part<'_>]) -> Option<String> {
+fn non_root(spec: &PodSpec, parts: &[ContainerSecurity<'_>]) -> Option<String> {
     let whole = spec.security_context.as_deref().and_then(|context| context.run_as_non_root);
-    let own = |part: &Part<'_>| part.context.and_then(|context| context.run_as_non_root);
+    let selected =
+        |part: &ContainerSecurity<'_>| part.context.and_then(|context| context.run_as_non_root);
     let mut texts = Vec::new();
     if whole == Some(false) {
         texts.push("pod must not set securityContext.runAsNonRoot=false".to_string());
     }
-    if let Some(who) = named(parts, |part| own(part) == Some(false)) {
+    if let Some(who) = named(parts, |part| selected(part) == Some(false)) {
         texts.push(format!("{who} must not set securityContext.runAsNonRoot=false"));
     }
     if texts.is_empty()
         && whole.is_none()
-        && let Some(who) = named(parts, |part| own(part).is_none())
+        && let Some(who) = named(parts, |part| selected(part).is_none())
     {
         texts.push(format!("pod or {who} must set securityContext.runAsNonRoot=true"));
     }
     (!texts.is_empty()).then(|| format!("runAsNonRoot != true ({})", texts.join(" and ")))
 }
 
-fn root_user(spec: &PodSpec, parts: &[Part<'_>]) -> Option<String> {
+fn root_user(spec: &PodSpec, parts: &[ContainerSecurity<'_>]) -> Option<String> {
     let mut texts = Vec::new();
     if spec.security_context.as_deref().and_then(|context| context.run_as_user) == Some(0) {
         texts.push("pod must not set runAsUser=0".to_string());
     }
-    let bad = |part: &Part<'_>| part.context.and_then(|context| context.run_as_user) == Some(0);
+    let bad = |part: &ContainerSecurity<'_>| {
+        part.context.and_then(|context| context.run_as_user) == Some(0)
+    };
     if let Some(who) = named(parts, bad) {
         texts.push(format!("{who} must not set runAsUser=0"));
     }
@@ -391,10 +400,10 @@ fn profile(profile: Option<&SeccompProfile>) -> Option<String> {
     profile.map(|profile| profile.type_.to_string())
 }
 
-fn seccomp_restricted(spec: &PodSpec, parts: &[Part<'_>]) -> Option<String> {
+fn seccomp_restricted(spec: &PodSpec, parts: &[ContainerSecurity<'_>]) -> Option<String> {
     let whole = spec.security_context.as_deref();
     let whole = profile(whole.and_then(|context| context.seccomp_profile.as_deref()));
-    let own = |part: &Part<'_>| {
+    let selected = |part: &ContainerSecurity<'_>| {
         profile(part.context.and_then(|context| context.seccomp_profile.as_deref()))
     };
     let good = |kind: &str| matches!(kind, "RuntimeDefault" | "Localhost");
@@ -402,13 +411,13 @@ fn seccomp_restricted(spec: &PodSpec, parts: &[Part<'_>]) -> Option<String> {
     if let Some(kind) = whole.as_deref().filter(|kind| !good(kind)) {
         texts.push(format!("pod must not set securityContext.seccompProfile.type to {kind:?}"));
     }
-    if let Some(who) = named(parts, |part| own(part).is_some_and(|kind| !good(&kind))) {
-        let kinds = quoted(parts.iter().filter_map(own).filter(|kind| !good(kind)).collect());
+    if let Some(who) = named(parts, |part| selected(part).is_some_and(|kind| !good(&kind))) {
+        let kinds = quoted(parts.iter().filter_map(selected).filter(|kind| !good(kind)).collect());
         texts.push(format!("{who} must not set securityContext.seccompProfile.type to {kinds}"));
     }
     if texts.is_empty()
         && whole.is_none()
-        && let Some(who) = named(parts, |part| own(part).is_none())
+        && let Some(who) = named(parts, |part| selected(part).is_none())
     {
         texts.push(format!(
             "pod or {who} must set securityContext.seccompProfile.type to \"RuntimeDefault\" or \"Localhost\""
@@ -417,10 +426,10 @@ fn seccomp_restricted(spec: &PodSpec, parts: &[Part<'_>]) -> Option<String> {
     (!texts.is_empty()).then(|| format!("seccompProfile ({})", texts.join(" and ")))
 }
 
-fn seccomp(spec: &PodSpec, parts: &[Part<'_>]) -> Option<String> {
+fn seccomp(spec: &PodSpec, parts: &[ContainerSecurity<'_>]) -> Option<String> {
     let whole = spec.security_context.as_deref();
     let whole = profile(whole.and_then(|context| context.seccomp_profile.as_deref()));
-    let own = |part: &Part<'_>| {
+    let selected = |part: &ContainerSecurity<'_>| {
         profile(part.context.and_then(|context| context.seccomp_profile.as_deref()))
     };
     let mut texts = Vec::new();
@@ -428,7 +437,7 @@ fn seccomp(spec: &PodSpec, parts: &[Part<'_>]) -> Option<String> {
         let text = "pod must not set securityContext.seccompProfile.type to \"Unconfined\"";
         texts.push(text.to_string());
     }
-    if let Some(who) = named(parts, |part| own(part).as_deref() == Some("Unconfined")) {
+    if let Some(who) = named(parts, |part| selected(part).as_deref() == Some("Unconfined")) {
         texts.push(format!(
             "{who} must not set securityContext.seccompProfile.type to \"Unconfined\""
         ));

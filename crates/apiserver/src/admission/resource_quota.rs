@@ -52,7 +52,7 @@ pub(super) fn charge(
         if touched.is_empty() {
             continue;
         }
-        charged.push((object.clone(), check_room(row, quota, new, &touched)?));
+        charged.push((object.clone(), check_within_quota(row, quota, new, &touched)?));
     }
     if write.dry_run {
         return Ok(());
@@ -69,7 +69,7 @@ pub(super) fn charge(
 }
 
 /// What the quota's use would be; refuses if it is more than the quota has.
-fn check_room(
+fn check_within_quota(
     row: &Row,
     quota: &ResourceQuota,
     new: &Object,
@@ -118,9 +118,9 @@ fn check_specified(row: &Row, quota: &ResourceQuota, new: &Object) -> Result<(),
             _ => continue,
         };
         let whole = pod.spec.resources.as_deref();
-        let has = |own: &ResourceRequirements| match is_limit {
-            true => own.limits.contains_key(resource),
-            false => own.requests.contains_key(resource),
+        let has = |requirements: &ResourceRequirements| match is_limit {
+            true => requirements.limits.contains_key(resource),
+            false => requirements.requests.contains_key(resource),
         };
         if whole.is_some_and(has) {
             continue;

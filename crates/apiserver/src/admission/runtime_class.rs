@@ -32,15 +32,15 @@ pub(super) fn admit(server: &ApiServer, object: &mut Object) -> Result<(), Refus
         ));
     }
     if let Some(scheduling) = &class.scheduling {
-        let own = &pod.spec.node_selector;
+        let pod_selector = &pod.spec.node_selector;
         let clash = scheduling
             .node_selector
             .iter()
-            .find(|(key, value)| own.get(key).is_some_and(|other| other != *value));
+            .find(|(key, value)| pod_selector.get(key).is_some_and(|other| other != *value));
         if let Some((key, value)) = clash {
             return Err(refuse(&format!(
                 "conflict: runtimeClass.scheduling.nodeSelector[{key}] = {value}; pod.spec.nodeSelector[{key}] = {}",
-                own.text(key).unwrap_or_default()
+                pod_selector.text(key).unwrap_or_default()
             )));
         }
     }

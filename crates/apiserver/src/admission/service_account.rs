@@ -31,7 +31,7 @@ pub(super) fn admit(server: &ApiServer, write: &Write, object: &mut Object) -> R
     let namespace = pod.metadata.namespace.clone();
     let row = registry::of(ServiceAccount::INFO).expect("registered");
     let stored = server.stored(row, &namespace, &account_name).cloned();
-    let coming = account_name == "default" && is_young(server, write, &namespace);
+    let coming = account_name == "default" && is_new_namespace(server, write, &namespace);
     let usual = ServiceAccount::default();
     let found = stored.as_ref().and_then(|object| object.get::<ServiceAccount>());
     let Some(account) = found.or(coming.then_some(&usual)) else {
@@ -56,8 +56,8 @@ pub(super) fn admit(server: &ApiServer, write: &Write, object: &mut Object) -> R
 }
 
 /// Whether a namespace has been there for so short a time that its account may be on its way.
-fn is_young(server: &ApiServer, write: &Write, name: &str) -> bool {
-    let made = server.namespace(name).and_then(|own| own.metadata.creation_timestamp);
+fn is_new_namespace(server: &ApiServer, write: &Write, name: &str) -> bool {
+    let made = server.namespace(name).and_then(|found| found.metadata.creation_timestamp);
     made.is_some_and(|made| write.now.unix_seconds() - made.unix_seconds() < WAIT_SECONDS)
 }
 

@@ -71,8 +71,8 @@ fn prune(schema: &Json, value: &mut Json, at: &str, unknown: &mut Vec<String>) {
                 if whole && matches!(name.as_str(), "apiVersion" | "kind" | "metadata") {
                     return true;
                 }
-                let own = schema.get("properties").and_then(|all| all.get(name));
-                match own.or(more.filter(|more| more.is_object())) {
+                let property_schema = schema.get("properties").and_then(|all| all.get(name));
+                match property_schema.or(more.filter(|more| more.is_object())) {
                     Some(schema) => prune(schema, below, &path, unknown),
                     None if open || more.and_then(Json::as_bool) == Some(true) => {}
                     None => {
@@ -167,9 +167,9 @@ fn check_fields(schema: &Json, value: &Json, at: &str, wrong: &mut Vec<FieldErro
     }
     let more = schema.get("additionalProperties").filter(|more| more.is_object());
     for (name, below) in value.fields() {
-        let own = schema.get("properties").and_then(|all| all.get(name));
-        if let Some(schema) = own.or(more) {
-            let path = match own {
+        let property_schema = schema.get("properties").and_then(|all| all.get(name));
+        if let Some(schema) = property_schema.or(more) {
+            let path = match property_schema {
                 Some(_) => format!("{at}.{name}"),
                 None => format!("{at}[{name}]"),
             };

@@ -160,7 +160,7 @@ fn schema_of(version: &CustomResourceDefinitionVersion) -> Json {
 }
 
 /// What is said of a deprecated version whose author says nothing: what to use in its place.
-fn outdated(
+fn deprecation_warning(
     spec: &CustomResourceDefinitionSpec,
     version: &CustomResourceDefinitionVersion,
 ) -> String {
@@ -197,8 +197,8 @@ fn row_of(
         .map(|field| field.json_path.trim_start_matches('.').into())
         .collect();
     let deprecation = version.deprecated.then(|| {
-        let own = version.deprecation_warning.as_deref();
-        own.map_or_else(|| outdated(spec, version), str::to_string)
+        let custom_warning = version.deprecation_warning.as_deref();
+        custom_warning.map_or_else(|| deprecation_warning(spec, version), str::to_string)
     });
     Row {
         prefix: leak(&format!("{}/{}", spec.group, spec.names.plural)),
@@ -341,7 +341,7 @@ impl ApiServer {
     }
 
     /// The definition that a custom kind comes from, if that is going.
-    pub(crate) fn going_definition_of(&self, row: &Row) -> Option<Str> {
+    pub(crate) fn terminating_definition_of(&self, row: &Row) -> Option<Str> {
         row.custom?;
         let name = row.info.resource();
         let row = registry::of(CustomResourceDefinition::INFO)?;

@@ -31,18 +31,18 @@ fn fields(schema: &Json, definition: &str) -> Vec<Field> {
         .map(|(name, property)| {
             let text = |key: &str| property.get(key).and_then(Json::as_str).unwrap_or_default();
             let inner = format!("{definition}.{name}");
-            let mut own = field(leak(name), ty(property, &inner));
-            own.required = required.iter().any(|key| key.as_str() == Some(name));
-            own.atomic = text("x-kubernetes-map-type") == "atomic";
-            own.list = match text("x-kubernetes-list-type") {
+            let mut field_schema = field(leak(name), ty(property, &inner));
+            field_schema.required = required.iter().any(|key| key.as_str() == Some(name));
+            field_schema.atomic = text("x-kubernetes-map-type") == "atomic";
+            field_schema.list = match text("x-kubernetes-list-type") {
                 "map" => ListType::Map,
                 "set" => ListType::Set,
                 _ => ListType::Atomic,
             };
             let keys = property.get("x-kubernetes-list-map-keys").map_or(&[][..], Json::items);
             let keys: Vec<&'static str> = keys.iter().filter_map(Json::as_str).map(leak).collect();
-            own.keys = Box::leak(keys.into_boxed_slice());
-            own
+            field_schema.keys = Box::leak(keys.into_boxed_slice());
+            field_schema
         })
         .chain(is_open(schema).then(|| field("", Ty::Open)))
         .collect()
@@ -67,17 +67,18 @@ fn ty(schema: &Json, definition: &str) -> Ty {
             if let Some(more) = more {
                 return Ty::Map(Box::leak(Box::new(ty(more, definition))));
             }
-            let mut own = fields(schema, definition);
-            if own.iter().all(|field| field.name.is_empty()) {
+            let mut field_schema = fields(schema, definition);
+            if field_schema.iter().all(|field| field.name.is_empty()) {
                 return Ty::Open;
             }
             if flag(schema, "x-kubernetes-embedded-resource") {
-                own.retain(|field| !matches!(field.name, "apiVersion" | "kind" | "metadata"));
-                own.extend(["apiVersion", "kind"].map(|name| field(name, Ty::Str)));
-                own.push(field("metadata", Ty::Struct(&OBJECTMETA_TABLE)));
+                field_schema
+                    .retain(|field| !matches!(field.name, "apiVersion" | "kind" | "metadata"));
+                field_schema.extend(["apiVersion", "kind"].map(|name| field(name, Ty::Str)));
+                field_schema.push(field("metadata", Ty::Struct(&OBJECTMETA_TABLE)));
             }
             let name = definition.rsplit('.').next().unwrap_or(definition);
-            Ty::Struct(build(name, definition, own))
+            Ty::Struct(build(name, definition, field_schema))
         }
         Some("array") => {
             let item = schema.get("items").map_or(Ty::Open, |items| ty(items, definition));

@@ -44,8 +44,8 @@ static CONNECTS: [Connect; 6] = [
 
 /// What a resource can be connected to by.
 pub(super) fn all_of(row: &Row) -> impl Iterator<Item = &'static Connect> {
-    let own = if row.info.group.is_empty() { row.info.plural } else { "" };
-    CONNECTS.iter().filter(move |connect| connect.of == own)
+    let candidate = if row.info.group.is_empty() { row.info.plural } else { "" };
+    CONNECTS.iter().filter(move |connect| connect.of == candidate)
 }
 
 pub(super) fn of(row: &Row, name: &str) -> Option<&'static Connect> {
@@ -53,10 +53,10 @@ pub(super) fn of(row: &Row, name: &str) -> Option<&'static Connect> {
 }
 
 /// Where a request goes on to, or how it ends here.
-pub(super) enum Way {
-    On(Forward),
+pub(super) enum ConnectOutcome {
+    Forward(Forward),
     /// The page of a proxied server has relative links, so its address ends with a slash.
-    Moved(Response),
+    Redirect(Response),
 }
 
 /// Checks a request to one of these subresources.
@@ -67,7 +67,7 @@ pub(super) fn answer(
     row: &'static Row,
     path: &ResourcePath,
     connect: &Connect,
-) -> Result<Way, Refusal> {
+) -> Result<ConnectOutcome, Refusal> {
     let verb = match request.method.as_str() {
         "GET" | "HEAD" => "get",
         "POST" => "create",
@@ -76,8 +76,8 @@ pub(super) fn answer(
         "DELETE" => "delete",
         _ => "",
     };
-    let asks_what_goes = request.method.as_str() == "OPTIONS" && connect.name == "proxy";
-    if !connect.verbs.contains(&verb) && !asks_what_goes {
+    let is_proxy_options = request.method.as_str() == "OPTIONS" && connect.name == "proxy";
+    if !connect.verbs.contains(&verb) && !is_proxy_options {
         return Err(super::method_not_allowed());
     }
     let action = Action {
@@ -88,14 +88,14 @@ pub(super) fn answer(
         name: &path.name,
         ..Action::default()
     };
-    server.demand(user, &action)?;
+    server.authorize(user, &action)?;
     let query = Query::parse(&request.query);
     if connect.name == "proxy" {
         return proxy(server, request, row, path);
     }
     // A WebSocket is opened by a GET, and whoever may only look may not type.
-    server.demand(user, &Action { verb: "create", ..action })?;
-    forward(server, row, path, &query, connect.name).map(Way::On)
+    server.authorize(user, &Action { verb: "create", ..action })?;
+    forward(server, row, path, &query, connect.name).map(ConnectOutcome::Forward)
 }
 
 /// The same for a stream into a pod alone, whatever the path is.
@@ -112,7 +112,7 @@ pub(super) fn check(
     let found = row.and_then(|row| Some((row, of(row, &path.subresource)?)));
     let (row, connect) = found.ok_or_else(errors::unknown_resource)?;
     match answer(server, &user, request, row, &path, connect)? {
-        Way::On(forward) if connect.name != "proxy" => Ok(forward),
+        ConnectOutcome::Forward(forward) if connect.name != "proxy" => Ok(forward),
         _ => Err(errors::unknown_resource()),
     }
 }
@@ -149,9 +149,10 @@ pub(super) fn forward(
 /// The container that is meant.
 fn container(pod: &Pod, asked: &str) -> Result<Str, Refusal> {
     let spec = &pod.spec;
-    let own = |list: &[Container]| list.iter().map(|one| one.name.clone()).collect::<Vec<Str>>();
+    let candidate =
+        |list: &[Container]| list.iter().map(|one| one.name.clone()).collect::<Vec<Str>>();
     let later = spec.ephemeral_containers.iter().map(|one| one.name.clone()).collect();
-    let names = [own(&spec.init_containers), own(&spec.containers), later].concat();
+    let names = [candidate(&spec.init_containers), candidate(&spec.containers), later].concat();
     let pod_name = &pod.metadata.name;
     if !asked.is_empty() {
         let known = names.iter().any(|name| *name == asked);
@@ -174,7 +175,7 @@ fn proxy(
     request: &HttpRequest,
     row: &'static Row,
     path: &ResourcePath,
-) -> Result<Way, Refusal> {
+) -> Result<ConnectOutcome, Refusal> {
     let address = match row.info.kind {
         "Pod" => pod_address(server, row, path)?,
         "Service" => service_address(server, row, path)?,
@@ -189,14 +190,14 @@ fn proxy(
     };
     if rest.is_empty() && matches!(request.method.as_str(), "GET" | "HEAD") {
         let place = format!("{}/{query}", request.path);
-        return Ok(Way::Moved(Response {
+        return Ok(ConnectOutcome::Redirect(Response {
             code: 301,
             headers: vec![(lit!("Location"), place.into())],
             body: Vec::new(),
         }));
     }
     let rest = if rest.is_empty() { "/" } else { rest };
-    Ok(Way::On(Forward {
+    Ok(ConnectOutcome::Forward(Forward {
         node: address.node,
         pod: Key::new(path.namespace.as_str(), path.name.as_str()),
         what: lit!("proxy"),
@@ -279,7 +280,7 @@ fn service_address(server: &ApiServer, row: &Row, path: &ResourcePath) -> Result
     let object = server.stored(row, &path.namespace, name);
     let subsets = object.and_then(|object| object.get::<Endpoints>()).map(|all| &all.subsets);
     let found = subsets.into_iter().flatten().find_map(|subset| {
-        let port = subset.ports.iter().find(|own| own.name == port)?;
+        let port = subset.ports.iter().find(|candidate| candidate.name == port)?;
         let address = subset.addresses.first()?;
         let node = address.node_name.clone().unwrap_or_default();
         Some(Address::new(scheme, &address.ip, &port.port.to_string(), &node))
@@ -296,8 +297,8 @@ fn node_address(server: &ApiServer, row: &Row, path: &ResourcePath) -> Result<Ad
     let object = server.stored(row, "", name);
     let node = object.and_then(|object| object.get::<Node>());
     let node = node.ok_or_else(|| not_found(row.info, name))?;
-    let own = node.status.addresses.iter().find(|address| address.type_ == "InternalIP");
-    let ip = own.map(|address| &address.address).ok_or_else(|| bad("address not allowed"))?;
+    let candidate = node.status.addresses.iter().find(|address| address.type_ == "InternalIP");
+    let ip = candidate.map(|address| &address.address).ok_or_else(|| bad("address not allowed"))?;
     let is_kubelet = port.is_empty() || port == KUBELET_PORT;
     let (scheme, port) = if is_kubelet { ("https", KUBELET_PORT) } else { (scheme, port) };
     Ok(Address::new(scheme, ip, port, &node.metadata.name))

@@ -200,7 +200,7 @@ fn rows_of(server: &ApiServer, group: &str, version: &str) -> Vec<&'static Row> 
 }
 
 /// A subresource as clients see it.
-struct Part {
+struct SubresourceInfo {
     name: &'static str,
     group: &'static str,
     version: &'static str,
@@ -209,15 +209,15 @@ struct Part {
 }
 
 /// The subresources of a kind, in the order in which they are listed.
-fn parts(row: &Row) -> Vec<Part> {
-    let connects = connect::all_of(row).map(|connect| Part {
+fn parts(row: &Row) -> Vec<SubresourceInfo> {
+    let connects = connect::all_of(row).map(|connect| SubresourceInfo {
         name: connect.name,
         group: "",
         version: "v1",
         kind: connect.kind,
         verbs: connect.verbs,
     });
-    let mut parts: Vec<Part> =
+    let mut parts: Vec<SubresourceInfo> =
         row.subresources.iter().map(|part| sub(row, *part)).chain(connects).collect();
     if row.custom.is_none() {
         base::sort::by_key(&mut parts, |part| part.name);
@@ -225,25 +225,25 @@ fn parts(row: &Row) -> Vec<Part> {
     parts
 }
 
-fn sub(row: &Row, subresource: Subresource) -> Part {
-    let own = (row.info.group, row.info.version, row.info.kind);
+fn sub(row: &Row, subresource: Subresource) -> SubresourceInfo {
+    let gvk = (row.info.group, row.info.version, row.info.kind);
     let change: &[&str] = &["get", "patch", "update"];
     let (name, (group, version, kind), verbs): (_, _, &[&str]) = match subresource {
-        Subresource::Status => ("status", own, change),
+        Subresource::Status => ("status", gvk, change),
         Subresource::Scale => ("scale", ("autoscaling", "v1", "Scale"), change),
         Subresource::Binding => ("binding", ("", "v1", "Binding"), &["create"]),
         Subresource::Eviction => ("eviction", ("policy", "v1", "Eviction"), &["create"]),
-        Subresource::EphemeralContainers => ("ephemeralcontainers", own, change),
-        Subresource::Resize => ("resize", own, change),
-        Subresource::Log => ("log", own, &["get"]),
+        Subresource::EphemeralContainers => ("ephemeralcontainers", gvk, change),
+        Subresource::Resize => ("resize", gvk, change),
+        Subresource::Log => ("log", gvk, &["get"]),
         Subresource::Token => {
             ("token", ("authentication.k8s.io", "v1", "TokenRequest"), &["create"])
         }
-        Subresource::Approval => ("approval", own, change),
-        Subresource::Finalize => ("finalize", own, &["update"]),
-        Subresource::None => ("", own, &[]),
+        Subresource::Approval => ("approval", gvk, change),
+        Subresource::Finalize => ("finalize", gvk, &["update"]),
+        Subresource::None => ("", gvk, &[]),
     };
-    Part { name, group, version, kind, verbs }
+    SubresourceInfo { name, group, version, kind, verbs }
 }
 
 fn texts(list: &[&str]) -> Json {
@@ -272,7 +272,7 @@ fn resource_list(server: &ApiServer, group: &str, version: &str) -> Option<Conte
             entry.set("categories", texts(info.categories));
         }
         resources.push(entry);
-        for Part { name, group, version, kind, verbs } in parts(row) {
+        for SubresourceInfo { name, group, version, kind, verbs } in parts(row) {
             let mut entry = object(vec![
                 ("name", format!("{}/{name}", info.plural).into()),
                 ("singularName", "".into()),
@@ -344,7 +344,7 @@ fn discovered(row: &Row) -> Json {
     if !info.categories.is_empty() {
         entry.set("categories", texts(info.categories));
     }
-    let subresource = |part: Part| {
+    let subresource = |part: SubresourceInfo| {
         object(vec![
             ("subresource", part.name.into()),
             ("responseKind", response_kind(part.group, part.version, part.kind)),

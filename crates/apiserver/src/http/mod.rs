@@ -212,7 +212,7 @@ impl ApiServer {
             Err(status) => finish(of_status(&status), format),
         };
         HttpAnswer::Response(match request.path.starts_with("/openapi/") {
-            true => tagged(request, response),
+            true => with_etag(request, response),
             false => response,
         })
     }
@@ -238,7 +238,7 @@ impl ApiServer {
         let method = request.method.to_ascii_lowercase();
         let verb = if method == "head" { "get" } else { &method };
         let path = if request.path.is_empty() { "/" } else { &request.path };
-        self.demand(user, &Action { verb, path, ..Action::default() })
+        self.authorize(user, &Action { verb, path, ..Action::default() })
     }
 
     pub(crate) fn cause_of_person(request: &HttpRequest, manager: &str) -> Cause {
@@ -390,14 +390,14 @@ fn finish(reply: Reply, format: negotiate::Encoding) -> Response {
     };
     headers.push((lit!("Content-Type"), kind));
     headers.push((lit!("Cache-Control"), lit!("no-cache, private")));
-    for warning in told(&reply.warnings) {
+    for warning in truncate_warnings(&reply.warnings) {
         headers.push((lit!("Warning"), warning_header(&warning).into()));
     }
     Response { code: reply.code, headers, body }
 }
 
 /// The response with a tag of its content, or none of the content where the client has it already.
-fn tagged(request: &HttpRequest, mut response: Response) -> Response {
+fn with_etag(request: &HttpRequest, mut response: Response) -> Response {
     if response.code != 200 {
         return response;
     }
@@ -410,7 +410,7 @@ fn tagged(request: &HttpRequest, mut response: Response) -> Response {
 }
 
 /// The warnings that are sent: each once, and when they are long, only the beginning of each and of them all.
-fn told(warnings: &[String]) -> Vec<String> {
+fn truncate_warnings(warnings: &[String]) -> Vec<String> {
     const ALL_MAX: usize = 4 * 1024;
     const EACH_MAX: usize = 256;
     let mut seen = BTreeSet::new();

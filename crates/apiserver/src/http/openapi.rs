@@ -204,11 +204,11 @@ fn definition(server: &ApiServer, schema: &Schema, prefix: &str) -> Json {
         properties.set("kind", texts::described("kind", "string"));
     }
     for field in schema.fields {
-        let mut own = property(field, prefix);
+        let mut field_schema = property(field, prefix);
         if let Some(text) = texts::of(schema.definition, field.name) {
-            own.set("description", text);
+            field_schema.set("description", text);
         }
-        properties.set(field.name, own);
+        properties.set(field.name, field_schema);
         if field.required {
             required.push(Json::from(field.name));
         }

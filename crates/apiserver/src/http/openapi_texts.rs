@@ -27,8 +27,8 @@ fn short(definition: &str) -> &str {
 
 /// The text for a field of a definition.
 pub(super) fn of(definition: &str, field: &str) -> Option<&'static str> {
-    let own = table().get(format!("{}.{field}", short(definition)).as_str());
-    own.or_else(|| table().get(field)).copied()
+    let specific = table().get(format!("{}.{field}", short(definition)).as_str());
+    specific.or_else(|| table().get(field)).copied()
 }
 
 /// The text for a kind.

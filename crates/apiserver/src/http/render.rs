@@ -1,9 +1,9 @@
 //! Answers as documents: objects, lists, tables, metadata only.
 
 use api::Json;
-use api::object::{KindInfo, Object};
+use api::object::KindInfo;
 use api::wire::{Answer, ObjectList};
-use base::{Instant, Str};
+use base::Instant;
 
 use super::negotiate::Format;
 use super::query::Query;

@@ -46,15 +46,15 @@ pub(super) fn answer(
     }
     if let Some(connect) = connect::of(row, &path.subresource) {
         return Ok(match connect::answer(server, &user, request, row, path, connect)? {
-            connect::Way::On(forward) => Outcome::Kubelet(forward),
-            connect::Way::Moved(response) => Outcome::Response(response),
+            connect::ConnectOutcome::Forward(forward) => Outcome::Kubelet(forward),
+            connect::ConnectOutcome::Redirect(response) => Outcome::Response(response),
         });
     }
     let subresource = subresource(&path.subresource).ok_or_else(errors::unknown_resource)?;
     if !row.has(subresource) || (subresource != Subresource::None && path.name.is_empty()) {
         return Err(errors::unknown_resource());
     }
-    server.demand(
+    server.authorize(
         &user,
         &Action {
             verb: verb_of(request, path, query),
@@ -214,7 +214,7 @@ fn write_of(
         cause: ApiServer::cause_of_person(request, manager),
         is_http: true,
         strictness: body::strictness(request, query)?,
-        ..Write::own(now, "", manager.into())
+        ..Write::internal(now, "", manager.into())
     })
 }
 

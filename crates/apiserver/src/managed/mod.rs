@@ -231,11 +231,11 @@ pub(crate) fn on_update(
     }
     let (before, after) = documents(old, new);
     let comparison = compare(row, write.subresource, &before, &after);
-    let own = writer(write, row, lit!("Update"));
+    let this_manager = writer(write, row, lit!("Update"));
     // Who has nothing to do with the parts that differ stays as it is.
     let concerns = |entry: &ManagedFieldsEntry| {
         let parts = entry.fields_v1.fields().iter();
-        { parts }.any(|(part, _)| comparison.is_within(part)) || entry.manager == own.name
+        { parts }.any(|(part, _)| comparison.is_within(part)) || entry.manager == this_manager.name
     };
     let (concerned, others): (Vec<_>, Vec<_>) = known.into_iter().partition(concerns);
     let mut managers: Vec<Manager> = concerned.iter().map(manager).collect();
@@ -245,24 +245,24 @@ pub(crate) fn on_update(
         }
         managers.push(first_manager(write, row, &document(old), last_writer()));
     }
-    take_over(&mut managers, &own, &comparison);
+    take_over(&mut managers, &this_manager, &comparison);
     let changed = comparison.modified.union(&comparison.added);
-    match managers.iter_mut().find(|manager| manager.is(&own)) {
+    match managers.iter_mut().find(|manager| manager.is(&this_manager)) {
         Some(manager) => {
             let fields = manager.fields.difference(&comparison.removed).union(&changed);
             if fields != manager.fields {
-                (manager.fields, manager.time) = (fields, own.time);
+                (manager.fields, manager.time) = (fields, this_manager.time);
             }
         }
-        None => managers.push(Manager { fields: changed, ..own }),
+        None => managers.push(Manager { fields: changed, ..this_manager }),
     }
     store_beside(new, others, managers);
 }
 
 /// The other managers lose what was changed or removed.
-fn take_over(managers: &mut [Manager], own: &Manager, comparison: &Comparison) {
+fn take_over(managers: &mut [Manager], this_manager: &Manager, comparison: &Comparison) {
     let changed = comparison.modified.union(&comparison.added);
-    for manager in managers.iter_mut().filter(|manager| !manager.is(own)) {
+    for manager in managers.iter_mut().filter(|manager| !manager.is(this_manager)) {
         let lost = manager.fields.intersection(&changed);
         manager.fields = manager.fields.difference(&lost).difference(&comparison.removed);
     }
@@ -293,7 +293,8 @@ pub(crate) fn apply(
     {
         annotations.set(LAST_APPLIED, format!("{}\n", config.clone().sorted()));
     }
-    let mut object = verbs::decode(write, served.info, merged, &verbs::Shown::Document(&|| None))?;
+    let mut object =
+        verbs::decode(write, served.info, merged, &verbs::PatchErrorValue::Document(&|| None))?;
     if let Some(stored) = served.stored.as_ref().filter(|_| served.info != row.info) {
         object = (stored.to)(&object, stored.info);
     }
@@ -394,22 +395,22 @@ fn merged(
     if exists && managers.is_empty() {
         managers.push(first_manager(write, row, &before, lit!("before-first-apply")));
     }
-    let mut own = writer(write, row, lit!("Apply"));
-    own.fields = walk::fields_of(shape, config);
-    strip(row, write.subresource, &mut own.fields);
-    let last = managers.iter().position(|manager| manager.is(&own));
+    let mut this_manager = writer(write, row, lit!("Apply"));
+    this_manager.fields = walk::fields_of(shape, config);
+    strip(row, write.subresource, &mut this_manager.fields);
+    let last = managers.iter().position(|manager| manager.is(&this_manager));
     let last = last.map(|at| managers.remove(at));
     let mut after = walk::merge(shape, Some(&before), Some(config));
     if let Some(last) = &last {
-        let kept = managers.iter().fold(own.fields.clone(), |all, m| all.union(&m.fields));
+        let kept = managers.iter().fold(this_manager.fields.clone(), |all, m| all.union(&m.fields));
         after = pruned(shape, &after, &last.fields, &kept);
-        if last.fields == own.fields && last.version == own.version {
-            own.time = last.time;
+        if last.fields == this_manager.fields && last.version == this_manager.version {
+            this_manager.time = last.time;
         }
     }
     let comparison = compare(row, write.subresource, &before, &after);
     let mut changed = comparison.modified.union(&comparison.added);
-    if own.name == KUBECTL {
+    if this_manager.name == KUBECTL {
         changed = changed.difference(&applied_by_client(row, &before));
     }
     let conflicts: Vec<(&Manager, Vec<Str>)> = managers
@@ -422,14 +423,14 @@ fn merged(
     if !force && !conflicts.is_empty() {
         return Err(conflict(&conflicts));
     }
-    take_over(&mut managers, &own, &comparison);
+    take_over(&mut managers, &this_manager, &comparison);
     if comparison.is_same()
         && let Some(last) = &last
-        && last.fields == own.fields
+        && last.fields == this_manager.fields
     {
-        own.time = last.time;
+        this_manager.time = last.time;
     }
-    managers.push(own);
+    managers.push(this_manager);
     Ok((after, managers))
 }
 
@@ -491,8 +492,8 @@ fn conflict(conflicts: &[(&Manager, Vec<Str>)]) -> Refusal {
             names.dedup();
             for name in names {
                 lines.push(format!("conflicts with {name}:"));
-                let own = many.iter().filter(|(manager, _)| manager.describe() == name);
-                lines.extend(own.map(|(_, path)| format!("- {}", set::path_text(path))));
+                let this_manager = many.iter().filter(|(manager, _)| manager.describe() == name);
+                lines.extend(this_manager.map(|(_, path)| format!("- {}", set::path_text(path))));
             }
             format!("Apply failed with {} conflicts: {}", many.len(), lines.join("\n"))
         }

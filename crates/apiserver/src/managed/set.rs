@@ -70,8 +70,8 @@ impl Set {
         let mut set = self.clone();
         set.members.extend(other.members.iter().cloned());
         for (step, child) in &other.children {
-            let own = set.children.entry(step.clone()).or_default();
-            *own = own.union(child);
+            let target = set.children.entry(step.clone()).or_default();
+            *target = target.union(child);
         }
         set
     }

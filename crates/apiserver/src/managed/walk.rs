@@ -449,8 +449,8 @@ fn merge_items(shape: Shape, live: &[Json], config: &[Json]) -> Json {
             }
             l += 1;
         }
-        let own = first.get(id).map(|at| &live[*at]);
-        out.push(merge(shape.item(), own, Some(&config[r])));
+        let live_item = first.get(id).map(|at| &live[*at]);
+        out.push(merge(shape.item(), live_item, Some(&config[r])));
         if l < left.len() && left[l] == *id {
             l += 1;
         }

@@ -69,7 +69,7 @@ fn access(
     _: Instant,
     user: &UserInfo,
 ) -> Result<(), Refusal> {
-    let (own, resource, path) = if let Some(review) = object.get::<SelfSubjectAccessReview>() {
+    let (subject, resource, path) = if let Some(review) = object.get::<SelfSubjectAccessReview>() {
         let spec = &review.spec;
         (user.clone(), spec.resource_attributes.clone(), spec.non_resource_attributes.clone())
     } else {
@@ -86,7 +86,7 @@ fn access(
     };
     let decision = match (&resource, &path) {
         (Some(wanted), _) => server.decide(
-            &own,
+            &subject,
             &Action {
                 verb: &wanted.verb,
                 group: &wanted.group,
@@ -97,8 +97,10 @@ fn access(
                 path: "",
             },
         ),
-        (None, Some(wanted)) => server
-            .decide(&own, &Action { verb: &wanted.verb, path: &wanted.path, ..Action::default() }),
+        (None, Some(wanted)) => server.decide(
+            &subject,
+            &Action { verb: &wanted.verb, path: &wanted.path, ..Action::default() },
+        ),
         (None, None) => Decision::default(),
     };
     let status = Arc::new(SubjectAccessReviewStatus {

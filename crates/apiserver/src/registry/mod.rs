@@ -23,7 +23,6 @@ mod storage;
 use std::sync::OnceLock;
 
 use api::authentication::v1::UserInfo;
-use api::codec::Value;
 use api::meta::v1::Status;
 use api::object::{KindInfo, Object};
 use api::wire::Subresource;
@@ -274,9 +273,9 @@ mod tests {
     #[test]
     fn every_kind_has_one_row() {
         for kind in api::KINDS {
-            let own = rows().iter().filter(|row| row.info == *kind).count();
+            let matching = rows().iter().filter(|row| row.info == *kind).count();
             let inner = ["Scale"].contains(&kind.kind);
-            assert_eq!(own, usize::from(!inner), "{} {}", kind.api_version(), kind.kind);
+            assert_eq!(matching, usize::from(!inner), "{} {}", kind.api_version(), kind.kind);
         }
     }
 }

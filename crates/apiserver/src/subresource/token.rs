@@ -145,7 +145,7 @@ mod tests {
 
     fn check(node: &str, expect: &str) {
         let mut server = ApiServer::new(1);
-        let write = Write::own(Instant::START, "create", lit!("test"));
+        let write = Write::internal(Instant::START, "create", lit!("test"));
         let spec = PodSpec {
             service_account_name: lit!("robot"),
             node_name: node.into(),

@@ -14,11 +14,11 @@ use super::format::*;
 pub(super) fn cells(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     if let Some(service) = object.get::<Service>() {
         let spec = &service.spec;
-        let own = spec.cluster_ips.first().unwrap_or(&spec.cluster_ip);
+        let values = spec.cluster_ips.first().unwrap_or(&spec.cluster_ip);
         return Some(vec![
             name(object),
             Json::Str(spec.type_.clone()),
-            or(own, "<none>"),
+            or(values, "<none>"),
             external(service).into(),
             ports(service),
             age(cx, object),
@@ -35,7 +35,7 @@ pub(super) fn cells(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
             .iter()
             .map(|port| port.port.map_or("*".to_string(), |port| port.to_string()))
             .collect();
-        let own: Vec<String> = slice
+        let values: Vec<String> = slice
             .endpoints
             .iter()
             .flat_map(|endpoint| endpoint.addresses.iter().map(Str::to_string))
@@ -44,7 +44,7 @@ pub(super) fn cells(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
             name(object),
             Json::Str(slice.address_type.clone()),
             some(&ports, 3, "<unset>"),
-            some(&own, 3, "<unset>"),
+            some(&values, 3, "<unset>"),
             age(cx, object),
         ]);
     }
@@ -57,12 +57,12 @@ fn external(service: &Service) -> String {
     match spec.type_.as_str() {
         "ExternalName" => spec.external_name.to_string(),
         "LoadBalancer" => {
-            let own = balancers(&service.status.load_balancer);
-            match (own.is_empty(), more.is_empty()) {
+            let values = balancers(&service.status.load_balancer);
+            match (values.is_empty(), more.is_empty()) {
                 (true, true) => "<pending>".into(),
                 (true, false) => more,
-                (false, true) => own,
-                (false, false) => format!("{own},{more}"),
+                (false, true) => values,
+                (false, false) => format!("{values},{more}"),
             }
         }
         _ if more.is_empty() => "<none>".into(),
@@ -99,8 +99,8 @@ fn addresses(endpoints: &Endpoints) -> String {
             all.extend(subset.addresses.iter().map(|address| address.ip.to_string()));
         }
         for port in &subset.ports {
-            let own = subset.addresses.iter();
-            all.extend(own.map(|address| match address.ip.contains(':') {
+            let values = subset.addresses.iter();
+            all.extend(values.map(|address| match address.ip.contains(':') {
                 true => format!("[{}]:{}", address.ip, port.port),
                 false => format!("{}:{}", address.ip, port.port),
             }));
@@ -140,16 +140,16 @@ fn ingresses(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     for rule in spec.rules.iter().filter(|rule| !rule.host.is_empty()) {
         hosts.push(rule.host.to_string());
     }
-    let mut own: Vec<Str> = Vec::new();
+    let mut values: Vec<Str> = Vec::new();
     for entry in &ingress.status.load_balancer.ingress {
         let text = if entry.ip.is_empty() { &entry.hostname } else { &entry.ip };
         if !text.is_empty() {
-            own.push(text.clone());
+            values.push(text.clone());
         }
     }
-    base::sort::naturally(&mut own);
-    own.dedup();
-    let address = join(own.iter());
+    base::sort::naturally(&mut values);
+    values.dedup();
+    let address = join(values.iter());
     let ports = if spec.tls.is_empty() { "80" } else { "80, 443" };
     Some(vec![
         name(object),
@@ -163,8 +163,8 @@ fn ingresses(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
 
 fn policies(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     if let Some(policy) = object.get::<NetworkPolicy>() {
-        let own = selector(&policy.spec.pod_selector);
-        return Some(vec![name(object), own, age(cx, object)]);
+        let values = selector(&policy.spec.pod_selector);
+        return Some(vec![name(object), values, age(cx, object)]);
     }
     if let Some(range) = object.get::<ServiceCIDR>() {
         return Some(vec![name(object), join(range.spec.cidrs.iter()).into(), age(cx, object)]);

@@ -75,7 +75,7 @@ fn modes(modes: &List<Str>) -> Json {
     };
     let words: Vec<&str> = ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod"]
         .into_iter()
-        .filter(|mode| modes.iter().any(|own| own == mode))
+        .filter(|mode| modes.iter().any(|candidate| candidate == mode))
         .map(word)
         .collect();
     words.join(",").into()

@@ -89,8 +89,8 @@ fn sets(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     }
     if let Some(template) = object.get::<PodTemplate>() {
         let [names, images] = containers(&template.template.spec.containers);
-        let own = labels(template.template.metadata.labels.iter());
-        return Some(vec![name(object), names, images, own]);
+        let selector_cell = labels(template.template.metadata.labels.iter());
+        return Some(vec![name(object), names, images, selector_cell]);
     }
     if let Some(revision) = object.get::<ControllerRevision>() {
         let owners = &object.meta().owner_references;
@@ -122,7 +122,7 @@ fn jobs(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
             (Some(from), Some(to)) => between(from.instant(), to.instant()),
             (Some(from), None) => between(from.instant(), cx.now),
         };
-        let own = job.spec.selector.as_deref().map_or("<none>".into(), selector);
+        let selector_cell = job.spec.selector.as_deref().map_or("<none>".into(), selector);
         return Some(vec![
             name(object),
             job_word(job).into(),
@@ -131,7 +131,7 @@ fn jobs(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
             age(cx, object),
             names,
             images,
-            own,
+            selector_cell,
         ]);
     }
     let cron = object.get::<CronJob>()?;
@@ -239,25 +239,31 @@ fn target_of(spec: &MetricSpec, status: Option<&MetricStatus>) -> String {
                 "<unknown>/<auto>".into()
             }
         };
-    if let Some(own) = &spec.resource {
+    if let Some(selector_cell) = &spec.resource {
         let now = status.and_then(|s| s.resource.as_deref()).map(|s| &s.current);
-        let text = show(&own.target, now).replace(" (avg)", "");
-        return format!("{}: {text}", own.name);
+        let text = show(&selector_cell.target, now).replace(" (avg)", "");
+        return format!("{}: {text}", selector_cell.name);
     }
-    if let Some(own) = &spec.container_resource {
+    if let Some(selector_cell) = &spec.container_resource {
         let now = status.and_then(|s| s.container_resource.as_deref()).map(|s| &s.current);
-        let text = show(&own.target, now).replace(" (avg)", "");
-        return format!("{}: {text}", own.name);
+        let text = show(&selector_cell.target, now).replace(" (avg)", "");
+        return format!("{}: {text}", selector_cell.name);
     }
-    if let Some(own) = &spec.pods {
+    if let Some(selector_cell) = &spec.pods {
         let now = status.and_then(|s| s.pods.as_deref()).map(|s| &s.current);
-        return show(&own.target, now).replace(" (avg)", "");
+        return show(&selector_cell.target, now).replace(" (avg)", "");
     }
-    if let Some(own) = &spec.object {
-        return show(&own.target, status.and_then(|s| s.object.as_deref()).map(|s| &s.current));
+    if let Some(selector_cell) = &spec.object {
+        return show(
+            &selector_cell.target,
+            status.and_then(|s| s.object.as_deref()).map(|s| &s.current),
+        );
     }
-    if let Some(own) = &spec.external {
-        return show(&own.target, status.and_then(|s| s.external.as_deref()).map(|s| &s.current));
+    if let Some(selector_cell) = &spec.external {
+        return show(
+            &selector_cell.target,
+            status.and_then(|s| s.external.as_deref()).map(|s| &s.current),
+        );
     }
     "<unknown type>".into()
 }

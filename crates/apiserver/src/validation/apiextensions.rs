@@ -11,7 +11,7 @@ use api::apiextensions::v1::*;
 use api::{Json, names};
 use base::{HashSet, Str};
 
-use super::check::{Errors, Raw, Shown, json_list};
+use super::check::{ErrorValue, Errors, Raw, json_list};
 use super::path::Path;
 
 const TYPES: &[&str] = &["array", "boolean", "integer", "number", "object", "string"];
@@ -113,7 +113,7 @@ fn shown_versions(spec: &CustomResourceDefinitionSpec) -> Raw {
         return Raw("null".into());
     }
     let one = |version: &CustomResourceDefinitionVersion| {
-        let warning = version.deprecation_warning.as_ref().map_or("null".into(), Shown::show);
+        let warning = version.deprecation_warning.as_ref().map_or("null".into(), ErrorValue::show);
         format!(
             "{{\"Name\":{},\"Served\":{},\"Storage\":{},\"Deprecated\":{},\
              \"DeprecationWarning\":{warning},\"Schema\":null,\"Subresources\":null,\

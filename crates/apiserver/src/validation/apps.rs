@@ -10,7 +10,7 @@ use api::core::v1::PodTemplateSpec;
 use api::int_or_string::IntOrString;
 use api::meta::v1::LabelSelector;
 
-use super::check::{Errors, Raw, Shown, count_of};
+use super::check::{ErrorValue, Errors, Raw, count_of};
 use super::core::template::{
     is_empty, is_missing, matches, pod_template, runs_always, selector_of,
 };
@@ -122,7 +122,7 @@ fn typed(kind: &str, update: &str) -> Raw {
 }
 
 fn shown(value: &Option<IntOrString>) -> String {
-    value.as_ref().map_or("0".into(), Shown::show)
+    value.as_ref().map_or("0".into(), ErrorValue::show)
 }
 
 fn replica_set(e: &mut Errors, spec: &ReplicaSetSpec) {
@@ -254,7 +254,7 @@ fn stateful_strategy(e: &mut Errors, strategy: &StatefulSetUpdateStrategy, at: &
     let update_at = at.child("rollingUpdate");
     let shown_update = strategy.rolling_update.as_ref().map_or("null".into(), |update| {
         let partition = update.partition.map_or("0".into(), |partition| partition.to_string());
-        let most = update.max_unavailable.as_ref().map_or("null".into(), Shown::show);
+        let most = update.max_unavailable.as_ref().map_or("null".into(), ErrorValue::show);
         format!("{{\"Partition\":{partition},\"MaxUnavailable\":{most}}}")
     });
     match strategy.type_.as_str() {

@@ -24,48 +24,48 @@ pub struct FieldError {
 pub struct Errors(Vec<FieldError>);
 
 /// A value as an error shows it.
-pub trait Shown {
+pub trait ErrorValue {
     /// Its text: strings in quotes, structs as JSON.
     fn show(&self) -> String;
 }
 
-impl Shown for str {
+impl ErrorValue for str {
     fn show(&self) -> String {
         quote(self)
     }
 }
 
-impl Shown for Str {
+impl ErrorValue for Str {
     fn show(&self) -> String {
         quote(self)
     }
 }
 
-impl Shown for i32 {
+impl ErrorValue for i32 {
     fn show(&self) -> String {
         self.to_string()
     }
 }
 
-impl Shown for i64 {
+impl ErrorValue for i64 {
     fn show(&self) -> String {
         self.to_string()
     }
 }
 
-impl Shown for bool {
+impl ErrorValue for bool {
     fn show(&self) -> String {
         self.to_string()
     }
 }
 
-impl Shown for Quantity {
+impl ErrorValue for Quantity {
     fn show(&self) -> String {
         quote(&self.to_string())
     }
 }
 
-impl Shown for IntOrString {
+impl ErrorValue for IntOrString {
     fn show(&self) -> String {
         match self {
             IntOrString::Int(number) => number.to_string(),
@@ -77,7 +77,7 @@ impl Shown for IntOrString {
 /// Text that is shown as it is, such as JSON.
 pub struct Raw(pub String);
 
-impl Shown for Raw {
+impl ErrorValue for Raw {
     fn show(&self) -> String {
         self.0.clone()
     }
@@ -126,7 +126,7 @@ impl Errors {
     }
 
     /// A value is wrong.
-    pub fn invalid(&mut self, at: &Path, value: &(impl Shown + ?Sized), why: &str) {
+    pub fn invalid(&mut self, at: &Path, value: &(impl ErrorValue + ?Sized), why: &str) {
         self.push("FieldValueInvalid", at, &format!("Invalid value: {}", value.show()), why);
     }
 
@@ -138,7 +138,12 @@ impl Errors {
     }
 
     /// A value is none of those there are.
-    pub fn unsupported(&mut self, at: &Path, value: &(impl Shown + ?Sized), supported: &[&str]) {
+    pub fn unsupported(
+        &mut self,
+        at: &Path,
+        value: &(impl ErrorValue + ?Sized),
+        supported: &[&str],
+    ) {
         let list: Vec<String> = supported.iter().map(|value| quote(value)).collect();
         let why = match list.is_empty() {
             true => String::new(),
@@ -149,13 +154,13 @@ impl Errors {
     }
 
     /// A value that must be unique is there twice.
-    pub fn duplicate(&mut self, at: &Path, value: &(impl Shown + ?Sized)) {
+    pub fn duplicate(&mut self, at: &Path, value: &(impl ErrorValue + ?Sized)) {
         let word = format!("Duplicate value: {}", value.show());
         self.push("FieldValueDuplicate", at, &word, "");
     }
 
     /// A value names something that is not there.
-    pub fn not_found(&mut self, at: &Path, value: &(impl Shown + ?Sized)) {
+    pub fn not_found(&mut self, at: &Path, value: &(impl ErrorValue + ?Sized)) {
         self.push("FieldValueNotFound", at, &format!("Not found: {}", value.show()), "");
     }
 

@@ -26,7 +26,7 @@ use api::storage::v1::{
 use api::wire::Subresource;
 use base::Str;
 
-use super::check::{Errors, IMMUTABLE, Raw, Shown, json, json_list};
+use super::check::{ErrorValue, Errors, IMMUTABLE, Raw, json, json_list};
 use super::path::Path;
 use super::selector;
 use crate::object_fields;
@@ -35,7 +35,7 @@ const WHEN_SET: &str = "field is immutable when `immutable` is set";
 
 /// Whether the new object is checked as a whole: it is not where nothing that was wanted changed.
 pub fn rechecks(new: &Object, old: &Object, subresource: Subresource) -> bool {
-    subresource != Subresource::Finalize && !object_fields::same_wanted(old, new)
+    subresource != Subresource::Finalize && !object_fields::same_desired_state(old, new)
 }
 
 /// Whether nothing that was wanted may ever change; then nothing else is said of it.
@@ -161,12 +161,12 @@ fn rest(e: &mut Errors, new: &Object, old: &Object) {
         let modes = at.child("volumeLifecycleModes");
         e.immutable(&modes, &new.spec.volume_lifecycle_modes, &old.spec.volume_lifecycle_modes);
     } else {
-        rarer(e, new, old);
+        other_kinds(e, new, old);
     }
 }
 
 /// The kinds that few people write.
-fn rarer(e: &mut Errors, new: &Object, old: &Object) {
+fn other_kinds(e: &mut Errors, new: &Object, old: &Object) {
     let at = Path::root("spec");
     macro_rules! both {
         ($kind:ty) => {

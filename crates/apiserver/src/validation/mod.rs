@@ -56,7 +56,7 @@ pub fn create(object: &Object, cx: &Ctx) -> Vec<FieldError> {
     meta::create(&mut errors, object);
     match object.get::<Event>() {
         Some(event) => core::events::create(&mut errors, event, cx.new_events),
-        None => own(&mut errors, object),
+        None => validate_kind(&mut errors, object),
     }
     errors.take()
 }
@@ -76,7 +76,7 @@ pub fn update(new: &Object, old: &Object, cx: &Ctx) -> Vec<FieldError> {
             if immutable::is_frozen(new) {
                 immutable::after(&mut errors, new, old, cx.subresource);
             } else if immutable::rechecks(new, old, cx.subresource) {
-                own(&mut errors, new);
+                validate_kind(&mut errors, new);
                 immutable::after(&mut errors, new, old, cx.subresource);
             }
         }
@@ -109,7 +109,7 @@ pub fn service_addresses(service: &api::core::v1::Service) -> Vec<FieldError> {
 }
 
 /// What is wrong with an object besides its metadata.
-fn own(errors: &mut Errors, object: &Object) {
+fn validate_kind(errors: &mut Errors, object: &Object) {
     match object.info().group {
         "" => core::validate(errors, object),
         "admissionregistration.k8s.io" => admissionregistration::validate(errors, object),

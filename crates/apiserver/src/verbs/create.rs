@@ -96,7 +96,7 @@ impl ApiServer {
         storage::stamp_created(object, uid.into(), write.now);
         let has_status = object_fields::part(object, "status").is_some();
         if has_status && row.resets_status {
-            object_fields::clear_part(object, "status");
+            object_fields::clear_field(object, "status");
         }
         (row.prepare_create)(object, &write.cx());
         Ok(())

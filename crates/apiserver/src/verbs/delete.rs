@@ -16,11 +16,11 @@ const FOREGROUND: &str = "foregroundDeletion";
 const ORPHAN: &str = "orphan";
 
 /// How far a deletion got before anything was removed.
-enum Begun {
+enum DeletionState {
     /// It can be removed; its last state.
-    Free(Object),
+    Removable(Object),
     /// It stays until something else has happened.
-    Kept(Object),
+    Pending(Object),
 }
 
 impl ApiServer {
@@ -45,8 +45,8 @@ impl ApiServer {
         admission::validate_delete(self, write, row, &old)?;
         check_preconditions(row, &old, options)?;
         let gone = match self.begin_delete(write, row, &old, options)? {
-            Begun::Kept(object) => return Ok(Answer::Object(object, false)),
-            Begun::Free(object) => object,
+            DeletionState::Pending(object) => return Ok(Answer::Object(object, false)),
+            DeletionState::Removable(object) => object,
         };
         if !dry_run {
             self.remove(write, row, &gone)?;
@@ -68,7 +68,7 @@ impl ApiServer {
         row: &'static Row,
         old: &Object,
         options: &DeleteOptions,
-    ) -> Result<Begun, Refusal> {
+    ) -> Result<DeletionState, Refusal> {
         let meta = old.meta();
         let mut new = old.clone();
         let finalizers = finalizers_for(row, old, options);
@@ -80,7 +80,7 @@ impl ApiServer {
         let is_pod = old.get::<Pod>().is_some();
         let mut free = !held && !is_pod;
         match (meta.deletion_timestamp, meta.deletion_grace_period_seconds) {
-            (None, _) if free => return Ok(Begun::Free(new)),
+            (None, _) if free => return Ok(DeletionState::Removable(new)),
             (None, _) => {
                 let grace = grace_of(old, options);
                 mark(&mut new, write, grace, false);
@@ -100,7 +100,7 @@ impl ApiServer {
             Arc::make_mut(&mut namespace.status).phase = lit!("Terminating");
         }
         let new = self.save(write, row, old, new)?;
-        Ok(if free { Begun::Free(new) } else { Begun::Kept(new) })
+        Ok(if free { DeletionState::Removable(new) } else { DeletionState::Pending(new) })
     }
 
     fn save(

@@ -42,7 +42,7 @@ fn below(json: &mut Json, ty: &Ty, order: FieldOrder) {
 }
 
 /// Puts the fields of the objects that the patch has taken apart into the order of their names.
-pub(super) fn taken_apart(json: &mut Json, patch: &Patch) {
+pub(super) fn sort_patched_objects(json: &mut Json, patch: &Patch) {
     match patch {
         Patch::Json(steps) => {
             for step in steps.items() {

@@ -12,7 +12,7 @@ use api::object::Object;
 use api::wire::{Answer, Reply, Request, Subresource, Verb};
 
 pub use go_order::FieldOrder;
-pub(crate) use patch::{Shown, decode, patch_as, patched};
+pub(crate) use patch::{PatchErrorValue, decode, patch_as, patched};
 
 use crate::errors;
 use crate::registry::Row;
@@ -104,7 +104,7 @@ pub(crate) fn answer(
     }
     let mut follow = follow_up(server, write, row, &verb, &name);
     let answer = carry_out(server, write, row, &namespace, &name, verb)?;
-    follow.extend(server.going_definition_of(row));
+    follow.extend(server.terminating_definition_of(row));
     for definition in follow {
         server.settle_definition(write, &definition)?;
     }

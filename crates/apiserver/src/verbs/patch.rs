@@ -55,8 +55,10 @@ impl ApiServer {
         let again = (write.is_http && self.field_order.is_some()).then(|| patch.clone());
         let in_order = || self.in_order(served.info, &document, again.as_ref()?);
         let shown = match &patch {
-            Patch::Strategic(body) if write.is_http => Shown::Patch(patch::go_value(body)),
-            _ => Shown::Document(&in_order),
+            Patch::Strategic(body) if write.is_http => {
+                PatchErrorValue::Patch(patch::go_value(body))
+            }
+            _ => PatchErrorValue::Document(&in_order),
         };
         let changed = patched(served.info, &document, patch)?;
         let mut object = decode(write, served.info, changed, &shown)?;
@@ -74,13 +76,13 @@ impl ApiServer {
         let mut json = document.clone();
         go_order::declared(&mut json, info.schema, self.field_order?);
         let mut json = patched(info, &json, patch.clone()).ok()?;
-        go_order::taken_apart(&mut json, patch);
+        go_order::sort_patched_objects(&mut json, patch);
         Some(json.to_string())
     }
 }
 
 /// What is shown of a patch whose outcome is no object of the kind.
-pub(crate) enum Shown<'a> {
+pub(crate) enum PatchErrorValue<'a> {
     /// The outcome; in the order in which Go has its fields, where that is known.
     Document(&'a dyn Fn() -> Option<String>),
     /// Only the patch, as Go prints it: strategic merge patches.
@@ -108,14 +110,14 @@ pub(crate) fn decode(
     write: &mut Write,
     info: &'static KindInfo,
     mut json: Json,
-    shown: &Shown<'_>,
+    shown: &PatchErrorValue<'_>,
 ) -> Result<Object, Refusal> {
     let mut cx = Decode::new();
-    cx.converts = matches!(shown, Shown::Patch(_));
+    cx.converts = matches!(shown, PatchErrorValue::Patch(_));
     let whole = if cx.converts { Json::Null } else { json.clone() };
     let text = || match shown {
-        Shown::Patch(text) => text.clone(),
-        Shown::Document(in_order) => in_order().unwrap_or_else(|| whole.to_string()),
+        PatchErrorValue::Patch(text) => text.clone(),
+        PatchErrorValue::Document(in_order) => in_order().unwrap_or_else(|| whole.to_string()),
     };
     if let Some(custom) = registry::of(info).and_then(|row| row.custom) {
         cx.strict.extend(custom.prune(&mut json));

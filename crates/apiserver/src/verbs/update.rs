@@ -91,7 +91,7 @@ impl ApiServer {
             }
         }
         keep_server_fields(&old, &mut new);
-        keep_other_part(row, write.subresource, &old, &mut new);
+        keep_unwritten_fields(row, write.subresource, &old, &mut new);
         crate::managed::on_update(write, row, &old, &mut new, &|| self.last_writer(&old));
         if write.subresource == Subresource::None {
             admission::admit_update(self, write, row, &old, &mut new)?;
@@ -211,19 +211,19 @@ fn keep_server_fields(old: &Object, new: &mut Object) {
 }
 
 /// A status update leaves what is wanted alone, and the other way round.
-fn keep_other_part(row: &Row, subresource: Subresource, old: &Object, new: &mut Object) {
+fn keep_unwritten_fields(row: &Row, subresource: Subresource, old: &Object, new: &mut Object) {
     let separate = row.has(Subresource::Status);
     match subresource {
         Subresource::Status | Subresource::Approval => {
             let fields = old.resource().schema().fields;
             for field in fields.iter().filter(|f| f.name != "metadata" && f.name != "status") {
-                object_fields::copy_part(new, old, field.name);
+                object_fields::copy_field(new, old, field.name);
             }
         }
         Subresource::EphemeralContainers | Subresource::Resize => {
-            object_fields::copy_part(new, old, "status");
+            object_fields::copy_field(new, old, "status");
         }
-        _ if separate => object_fields::copy_part(new, old, "status"),
+        _ if separate => object_fields::copy_field(new, old, "status"),
         _ => {}
     }
     if subresource == Subresource::EphemeralContainers
@@ -249,7 +249,7 @@ fn bump_generation(row: &Row, subresource: Subresource, old: &Object, new: &mut 
     };
     let noted = (whole && moved())
         || row.generation_annotations && old.meta().annotations != new.meta().annotations;
-    if noted || !object_fields::same_wanted(old, new) {
+    if noted || !object_fields::same_desired_state(old, new) {
         new.edit().meta_mut().generation = old.meta().generation + 1;
     }
 }

@@ -80,12 +80,12 @@ fn series(e: &mut Errors, event: &Event) {
 
 /// What is asked of every event.
 fn lenient(e: &mut Errors, event: &Event, strict: bool) {
-    let (own, about) = (&event.metadata.namespace, &event.involved_object.namespace);
+    let (event_namespace, about) = (&event.metadata.namespace, &event.involved_object.namespace);
     let is_new = event.event_time.is_some();
-    let fits = match (&**about, &**own) {
+    let fits = match (&**about, &**event_namespace) {
         ("", "" | "default") => true,
-        ("", own) => is_new && own == "kube-system",
-        (about, own) => is_new || about == own,
+        ("", event_namespace) => is_new && event_namespace == "kube-system",
+        (about, event_namespace) => is_new || about == event_namespace,
     };
     if !fits {
         let at = Path::root("involvedObject.namespace");
@@ -111,7 +111,11 @@ fn lenient(e: &mut Errors, event: &Event, strict: bool) {
         }
         at_most(e, "message", &event.message, MESSAGE_MAX);
     }
-    e.complaints(&Path::root("namespace"), own, names::dns1123_subdomain(own));
+    e.complaints(
+        &Path::root("namespace"),
+        event_namespace,
+        names::dns1123_subdomain(event_namespace),
+    );
 }
 
 fn at_most(e: &mut Errors, name: &str, text: &str, max: usize) {

@@ -11,7 +11,7 @@ use api::core::v1::{
 use api::names;
 
 use super::volume::relative_path;
-use crate::validation::check::{Errors, Raw, Shown, json};
+use crate::validation::check::{ErrorValue, Errors, Raw, json};
 use crate::validation::path::Path;
 
 const PROFILES: &[&str] = &["Localhost", "RuntimeDefault", "Unconfined"];
@@ -79,8 +79,8 @@ fn windows(e: &mut Errors, options: Option<&WindowsSecurityContextOptions>, at: 
 
 /// A container's context as errors show it: every field, in the order of upstream's struct.
 fn shown(context: &SecurityContext) -> Raw {
-    fn or_null<T: Shown>(value: &Option<T>) -> String {
-        value.as_ref().map_or("null".into(), Shown::show)
+    fn or_null<T: ErrorValue>(value: &Option<T>) -> String {
+        value.as_ref().map_or("null".into(), ErrorValue::show)
     }
     let capabilities = context.capabilities.as_ref().map_or("null".into(), |capabilities| {
         let list = crate::validation::check::json_list;
@@ -118,7 +118,7 @@ fn shown(context: &SecurityContext) -> Raw {
 }
 
 fn shown_profile(profile: &SeccompProfile) -> Raw {
-    let at = profile.localhost_profile.as_ref().map_or("null".into(), Shown::show);
+    let at = profile.localhost_profile.as_ref().map_or("null".into(), ErrorValue::show);
     Raw(format!("{{\"Type\":{},\"LocalhostProfile\":{at}}}", profile.type_.show()))
 }
 

@@ -150,11 +150,11 @@ fn device(e: &mut Errors, device: &Device, apart: bool, at: &Path) {
     each(e, &device.consumes_counters, 2, &at.child("consumesCounters"), name, |e, one, at| {
         counters(e, "counterSet", &one.counter_set, &one.counters, at);
     });
-    own_nodes(e, device, apart, at);
+    device_node_selection(e, device, apart, at);
 }
 
 /// A device says where it is only in a slice that leaves it to its devices.
-fn own_nodes(e: &mut Errors, device: &Device, apart: bool, at: &Path) {
+fn device_node_selection(e: &mut Errors, device: &Device, apart: bool, at: &Path) {
     if !apart {
         if device.node_name.is_some()
             || device.node_selector.is_some()
