@@ -1,16 +1,16 @@
-//! Which StorageClass claims get that name none.
+//! Finds the default StorageClass.
 
 use crate::storage::v1::StorageClass;
 
-/// The marks of a default class: the present one and an older one.
+/// The annotations that mark a default StorageClass: the current one and the beta one.
 pub const DEFAULT: [&str; 2] = [
     "storageclass.kubernetes.io/is-default-class",
     "storageclass.beta.kubernetes.io/is-default-class",
 ];
-/// The annotation by which claims named their class before there was a field for it.
+/// The beta annotation that PVCs used before `storageClassName` existed.
 pub const CLASS_BETA: &str = "volume.beta.kubernetes.io/storage-class";
 
-/// The default class. Of several the newest counts, then the first by name.
+/// Returns the default StorageClass. If there are several, the newest wins, then the first by name.
 pub fn default_class<'a>(
     classes: impl Iterator<Item = &'a StorageClass>,
 ) -> Option<&'a StorageClass> {

@@ -1,9 +1,9 @@
-//! The codec: how typed values are written to and read from JSON, once for all types.
+//! A reflection-based JSON codec shared by all API types.
 //!
-//! A value only says what it is made of ([`Look`], [`Slot`]) and a struct which fields it has ([`Record`]);
-//! writing, reading and comparing walk these parts and are compiled once, not once a type. Reading follows the
-//! rules of Kubernetes' own decoder: unknown and duplicate fields are collected, not fatal, and the first value
-//! of a wrong type is reported with the Go type that it should have.
+//! Each value exposes its structure ([`Look`], [`Slot`]) and each struct its fields ([`Record`]).
+//! Encoding, decoding and comparison walk that structure, so they are compiled once instead of once
+//! per type. Decoding follows Kubernetes: unknown and duplicate fields are collected without
+//! failing, and the first type mismatch is reported with the expected Go type.
 
 mod decode;
 mod map;
@@ -22,25 +22,25 @@ use decode::Segment;
 pub use map::{Map, Rare, Seldom};
 pub use values::Bytes;
 
-/// A value of the API: a field's content, a struct or a whole object.
+/// A reflectable API value: a field, a struct or a whole object.
 pub trait Shaped: Send + Sync + 'static {
-    /// What the value is made of.
+    /// Returns a read-only view of the value.
     fn look(&self) -> Look<'_>;
-    /// The same, to change it (copied first where it is shared).
+    /// Returns a mutable view of the value, copying it first if it is shared.
     fn open(&mut self) -> Slot<'_>;
 }
 
-/// What can be done with every value, be its type known or not.
+/// JSON operations available on every [`Shaped`] value, including trait objects.
 pub trait Value {
     /// Writes the value as JSON text.
     fn put(&self, out: &mut Vec<u8>);
-    /// The value as a JSON tree.
+    /// Converts the value to a JSON tree.
     fn to_json(&self) -> Json;
-    /// Whether an optional field with this value is left out.
+    /// Returns whether this is the zero value, which optional fields omit.
     fn is_zero(&self) -> bool;
-    /// Replaces the value by what `json` holds; problems are noted in `cx`.
+    /// Decodes `json` into the value, recording errors in `cx`.
     fn take(&mut self, json: Json, cx: &mut Decode);
-    /// Whether both are of the same shape and equal.
+    /// Returns whether both values have the same type and are equal.
     fn same(&self, other: &dyn Shaped) -> bool;
 }
 
@@ -72,26 +72,26 @@ impl Value for dyn Shaped {
     codec!();
 }
 
-/// What a value is made of.
+/// A read-only view of a value, by type.
 #[derive(Clone, Copy)]
 pub enum Look<'a> {
-    /// An optional value that is not there.
+    /// An absent optional value.
     Unset,
-    /// An optional value that is there, be it zero.
+    /// A present optional value, which may be zero.
     Set(&'a dyn Shaped),
     /// A struct.
     Record(&'a dyn Record),
     /// A list.
     List(&'a dyn Sequence),
-    /// A map from strings.
+    /// A map with string keys.
     Map(&'a dyn Mapping),
-    /// true or false
+    /// A boolean.
     Bool(bool),
     /// An integer.
     Int(i64),
     /// A floating point number.
     Float(f64),
-    /// Text.
+    /// A string.
     Str(&'a Str),
     /// Bytes, base64 in JSON.
     Bytes(&'a Bytes),
@@ -101,13 +101,13 @@ pub enum Look<'a> {
     Time(&'a Time),
     /// A time with microseconds.
     MicroTime(&'a MicroTime),
-    /// An amount.
+    /// A resource quantity.
     Quantity(&'a Quantity),
-    /// An integer or text.
+    /// An integer or a string.
     IntOrString(&'a IntOrString),
 }
 
-/// What a value is made of, to change it.
+/// A mutable view of a value, by type.
 pub enum Slot<'a> {
     /// A value that may be missing.
     Optional(&'a mut dyn Optional),
@@ -115,9 +115,9 @@ pub enum Slot<'a> {
     Record(&'a mut dyn Record),
     /// A list.
     List(&'a mut dyn Sequence),
-    /// A map from strings.
+    /// A map with string keys.
     Map(&'a mut dyn Mapping),
-    /// true or false
+    /// A boolean.
     Bool(&'a mut bool),
     /// A 32-bit integer.
     Int32(&'a mut i32),
@@ -125,7 +125,7 @@ pub enum Slot<'a> {
     Int64(&'a mut i64),
     /// A floating point number.
     Float(&'a mut f64),
-    /// Text.
+    /// A string.
     Str(&'a mut Str),
     /// Bytes, base64 in JSON.
     Bytes(&'a mut Bytes),
@@ -135,19 +135,19 @@ pub enum Slot<'a> {
     Time(&'a mut Time),
     /// A time with microseconds.
     MicroTime(&'a mut MicroTime),
-    /// An amount.
+    /// A resource quantity.
     Quantity(&'a mut Quantity),
-    /// An integer or text.
+    /// An integer or a string.
     IntOrString(&'a mut IntOrString),
 }
 
-/// A struct of the API with its table.
+/// An API struct with its schema table.
 pub trait Record: Shaped {
     /// The schema table.
     fn schema(&self) -> &'static Schema;
-    /// The field at a position of the table. Positions past the end are a bug.
+    /// Returns the field at an index of the schema table. Panics if the index is out of range.
     fn field(&self, index: usize) -> &dyn Shaped;
-    /// The same, to change it.
+    /// The mutable version of [`Record::field`].
     fn field_mut(&mut self, index: usize) -> &mut dyn Shaped;
     /// `(apiVersion, kind)` for kinds, which are written first; `None` for inner structs.
     fn type_meta(&self) -> Option<(String, &'static str)> {
@@ -155,7 +155,8 @@ pub trait Record: Shaped {
     }
 }
 
-/// Where a table and a struct differ, which is a bug. One place for all structs, as each `unreachable!` has its own.
+/// Panics because a schema table and its struct disagree. Shared by all structs to keep the binary
+/// small.
 #[cold]
 pub(crate) fn no_such_field() -> ! {
     unreachable!("no such field")
@@ -163,21 +164,21 @@ pub(crate) fn no_such_field() -> ! {
 
 /// A value that may be missing.
 pub trait Optional {
-    /// Takes the value away.
+    /// Unsets the value.
     fn clear(&mut self);
-    /// The value, made if it was missing.
+    /// Returns the value, inserting a default if it is unset.
     fn fill(&mut self) -> &mut dyn Shaped;
 }
 
 /// A list of values.
 pub trait Sequence {
-    /// How many there are.
+    /// Returns the number of items.
     fn count(&self) -> usize;
-    /// The one at a position. Positions past the end are a bug.
+    /// Returns the item at `index`. Panics if it is out of range.
     fn item(&self, index: usize) -> &dyn Shaped;
-    /// Empties the list and makes room.
+    /// Clears the list and reserves `capacity`.
     fn restart(&mut self, capacity: usize);
-    /// Adds an empty value.
+    /// Appends a default value and returns it.
     fn add(&mut self) -> &mut dyn Shaped;
     /// The Rust type's name.
     fn rust_name(&self) -> &'static str {
@@ -187,15 +188,15 @@ pub trait Sequence {
 
 /// A map from strings to values.
 pub trait Mapping {
-    /// How many entries there are.
+    /// Returns the number of entries.
     fn count(&self) -> usize;
-    /// The entry at a position, in the order of keys. Positions past the end are a bug.
+    /// Returns the entry at `index`, in key order. Panics if it is out of range.
     fn entry(&self, index: usize) -> (&Str, &dyn Shaped);
-    /// Takes all entries away.
+    /// Removes all entries.
     fn empty(&mut self);
-    /// Makes room; from then on the map counts as given.
+    /// Reserves capacity and marks the map as present in the document.
     fn expect(&mut self, entries: usize);
-    /// Sets `key` to an empty value; tells whether there was one before.
+    /// Sets `key` to a default value. Returns the value and whether the key already existed.
     fn add(&mut self, key: Str) -> (&mut dyn Shaped, bool);
     /// The Rust type's name.
     fn rust_name(&self) -> &'static str {
@@ -292,7 +293,7 @@ fn is_zero(value: &dyn Shaped) -> bool {
     }
 }
 
-/// Whether two values are of the same shape and equal.
+/// Returns whether two values have the same type and are equal.
 pub fn same(a: &dyn Shaped, b: &dyn Shaped) -> bool {
     match (a.look(), b.look()) {
         (Look::Unset, Look::Unset) => true,
@@ -322,7 +323,8 @@ pub fn same(a: &dyn Shaped, b: &dyn Shaped) -> bool {
     }
 }
 
-/// Whether two structs have the same table and equal fields; at once where both are one in memory.
+/// Returns whether two structs have the same schema and equal fields, with a fast path for
+/// identical pointers.
 pub fn same_records(a: &dyn Record, b: &dyn Record) -> bool {
     let schema = a.schema();
     std::ptr::eq(schema, b.schema())
@@ -350,7 +352,7 @@ fn take(value: &mut dyn Shaped, json: Json, cx: &mut Decode) {
         (Slot::Bool(_), other) => cx.mismatch(&other, "bool"),
         (Slot::Int32(slot), json) => match json {
             Json::Int(value) if i32::try_from(value).is_ok() => *slot = value as i32,
-            // Go's conversions cut off what does not fit.
+            // Go's conversions truncate values that are out of range.
             Json::Int(value) if cx.converts => *slot = value as i32,
             Json::Float(value) if cx.converts && value == value.trunc() => *slot = value as i32,
             other => cx.mismatch(&other, "int32"),
@@ -404,7 +406,7 @@ fn take_list(list: &mut dyn Sequence, json: Json, cx: &mut Decode) {
     }
 }
 
-/// From so many entries on, the keys of a map are sorted once instead of kept in order.
+/// Maps with at least this many entries are sorted once instead of on each insertion.
 const ENTRIES_MANY: usize = 256;
 
 fn take_map(map: &mut dyn Mapping, json: Json, cx: &mut Decode) {
@@ -415,7 +417,7 @@ fn take_map(map: &mut dyn Mapping, json: Json, cx: &mut Decode) {
     let many = entries.len() > ENTRIES_MANY;
     let mut seen = base::BTreeSet::new();
     if many {
-        // Made ready in order: keys that come in no order would move each other about.
+        // Insert the keys in sorted order first, to avoid quadratic shifting.
         let mut keys: Vec<&Str> = entries.iter().map(|(key, _)| key).collect();
         base::sort::naturally(&mut keys);
         keys.into_iter().for_each(|key| {
@@ -432,7 +434,7 @@ fn take_map(map: &mut dyn Mapping, json: Json, cx: &mut Decode) {
     }
 }
 
-/// Writes a struct: its fields by name, the zero ones left out where they may be.
+/// Writes a struct as JSON, with fields sorted by name and optional zero values omitted.
 pub fn put_record(record: &dyn Record, out: &mut Vec<u8>) {
     if record.schema().is_open() {
         return record_to_json(record).write(out);
@@ -440,7 +442,7 @@ pub fn put_record(record: &dyn Record, out: &mut Vec<u8>) {
     put_fields(record, record.type_meta(), out);
 }
 
-/// Writes an object as lists hold it: without its kind and version, which the list tells once.
+/// Writes an object as a list item, without `kind` and `apiVersion`.
 pub fn put_item(record: &dyn Record, out: &mut Vec<u8>) {
     if record.schema().is_open() {
         let mut json = record_to_json(record);
@@ -483,17 +485,18 @@ fn put_fields(record: &dyn Record, named: Option<(String, &str)>, out: &mut Vec<
     out.push(b'}');
 }
 
-/// A list that must be written but was never set is null, as Go writes a nil slice.
+/// Returns whether a field is a list. A required list that was never set is written as null, like a
+/// nil slice in Go.
 fn is_list(field: &Field) -> bool {
     matches!(field.ty, Ty::List(_))
 }
 
-/// The struct as a JSON tree.
+/// Converts a struct to a JSON tree.
 pub fn record_to_json(record: &dyn Record) -> Json {
     fields_to_json(record, &|_| true)
 }
 
-/// The same with some of the fields only, picked by their positions in the schema table.
+/// Like [`record_to_json`], with only the fields whose schema index `picked` accepts.
 pub fn fields_to_json(record: &dyn Record, picked: &dyn Fn(usize) -> bool) -> Json {
     let mut entries = Vec::new();
     if let Some((api_version, kind)) = record.type_meta() {
@@ -517,12 +520,12 @@ pub fn fields_to_json(record: &dyn Record, picked: &dyn Fn(usize) -> bool) -> Js
     json
 }
 
-/// Whether no field of the struct would be written.
+/// Returns whether every field of the struct would be omitted.
 pub fn record_is_zero(record: &dyn Record) -> bool {
     (0..record.schema().fields.len()).all(|i| record.field(i).is_zero())
 }
 
-/// Reads a struct from a JSON object.
+/// Parses a struct from a JSON object.
 pub fn take_record(record: &mut dyn Record, json: Json, cx: &mut Decode) {
     let schema = record.schema();
     let mut entries = match json {
@@ -531,7 +534,7 @@ pub fn take_record(record: &mut dyn Record, json: Json, cx: &mut Decode) {
         other => return cx.mismatch(&other, schema.go),
     };
     if schema.is_open() {
-        // What the schema does not name is kept as one document, in the nameless first field.
+        // Unknown fields are preserved as one JSON object in the unnamed first field.
         let known =
             |name: &str| matches!(name, "apiVersion" | "kind") || schema.index_of(name).is_some();
         let (own, rest): (Vec<_>, Vec<_>) = entries.into_iter().partition(|(name, _)| known(name));
@@ -541,7 +544,8 @@ pub fn take_record(record: &mut dyn Record, json: Json, cx: &mut Decode) {
     }
     let is_kind = record.type_meta().is_some();
     if entries.is_empty() && schema.name() == "LabelSelector" {
-        // An empty selector selects everything, one that was left out nothing: it matters which it was.
+        // Distinguish an empty selector, which matches everything, from an omitted one, which
+        // matches nothing.
         if let Some(labels) = schema.index_of("matchLabels") {
             record.field_mut(labels).take(Json::Object(Vec::new()), cx);
         }
@@ -584,7 +588,7 @@ pub fn take_record(record: &mut dyn Record, json: Json, cx: &mut Decode) {
     cx.structs.pop();
 }
 
-/// A schema within a schema is kept as JSON, and its types are checked all the same.
+/// Type-checks a nested schema, which is stored as raw JSON.
 fn check_schema(json: &Json, field: &str, cx: &mut Decode) {
     let or_bool = matches!(field, "additionalProperties" | "additionalItems");
     if or_bool && !matches!(json, Json::Object(_) | Json::Bool(_) | Json::Null) {

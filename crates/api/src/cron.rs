@@ -1,11 +1,11 @@
-//! Cron schedules as `robfig/cron` v3 reads and follows them, in any time zone.
+//! Cron schedules with time zones, following `robfig/cron` v3.
 //!
-//! A schedule fires at each moment whose local time fits, so a local time that a clock change skips is left out and
-//! one that comes twice fires twice. The search goes field by field, as upstream's: where clocks move by half an hour
-//! it steps over the same moments.
+//! A schedule fires whenever the local time matches, so a time skipped by a daylight saving change
+//! never fires and a repeated time fires twice. The search advances field by field like upstream's,
+//! so it skips the same times in zones with half-hour changes.
 //!
 //! Known deviations:
-//! - Zones follow their present rules at all times (see `zone`).
+//! - A zone's current rules apply to all dates (see `zone`).
 
 pub mod zone;
 
@@ -16,11 +16,11 @@ use zone::Zone;
 use crate::selector::quote;
 use crate::time::Civil;
 
-/// When something recurs.
+/// A parsed cron schedule.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Schedule {
     rule: Rule,
-    /// The zone that the text itself names.
+    /// The time zone from a `TZ=` or `CRON_TZ=` prefix.
     zone: Option<Zone>,
 }
 
@@ -30,7 +30,7 @@ enum Rule {
     Fields(Fields),
 }
 
-/// One bit per value, and the star bit where the field does not restrict.
+/// A bit set per cron field, with an extra star bit for unrestricted fields.
 #[derive(Clone, Debug, PartialEq)]
 struct Fields {
     minute: u64,
@@ -40,7 +40,7 @@ struct Fields {
     weekday: u64,
 }
 
-/// Why a text is no schedule, in upstream's words.
+/// A schedule parse error, with upstream's message.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{0}")]
 pub struct CronError(pub String);
@@ -50,7 +50,7 @@ const MONTHS: [&str; 12] =
     ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 const WEEKDAYS: [&str; 7] = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"];
 
-/// The values of a field and their names.
+/// The range of a cron field and its named values.
 struct Bounds {
     min: u64,
     max: u64,
@@ -64,7 +64,8 @@ const MONTH: Bounds = Bounds { min: 1, max: 12, names: &MONTHS };
 const WEEKDAY: Bounds = Bounds { min: 0, max: 6, names: &WEEKDAYS };
 
 impl Schedule {
-    /// Reads five fields, a descriptor such as `@daily` or `@every 90s`, and a leading `TZ=` or `CRON_TZ=`.
+    /// Parses five fields, a descriptor such as `@daily` or `@every 90s`, and a leading `TZ=` or
+    /// `CRON_TZ=`.
     pub fn parse(text: &str) -> Result<Schedule, CronError> {
         if text.is_empty() {
             return Err(CronError("empty spec string".into()));
@@ -94,7 +95,8 @@ impl Schedule {
         Ok(Schedule { rule: Rule::Fields(fields), zone })
     }
 
-    /// The first time after `after`, in UTC where the schedule names no zone; `None` if there is none in five years.
+    /// Returns the first matching time after `after`, or `None` if there is none within five years.
+    /// The default zone is UTC.
     pub fn next(&self, after: Instant) -> Option<Instant> {
         let whole = Instant(after.0.div_euclid(SECOND) * SECOND);
         match &self.rule {
@@ -106,7 +108,7 @@ impl Schedule {
         }
     }
 
-    /// The same schedule in a zone, unless it names one itself.
+    /// Sets the time zone, unless the schedule already names one.
     pub fn within(mut self, zone: Zone) -> Schedule {
         self.zone.get_or_insert(zone);
         self
@@ -117,7 +119,7 @@ const SECOND: i64 = 1_000_000;
 const MINUTE_LONG: Duration = Duration::mins(1);
 const HOUR_LONG: Duration = Duration::mins(60);
 
-/// A field that the time does not fit.
+/// The cron field that a candidate time does not match.
 enum Misfit {
     Month,
     Day,
@@ -130,7 +132,8 @@ impl Fields {
     fn next(&self, zone: &Zone, start: Instant) -> Option<Instant> {
         let mut at = start;
         let year_max = zone.local(at).year + 5;
-        // The first step goes to the start of the unit, for the smaller units no longer count.
+        // The first step truncates to the start of the unit, because the smaller units no longer
+        // matter.
         let mut is_first = true;
         loop {
             let local = zone.local(at);
@@ -180,7 +183,7 @@ fn whole_minute(at: Instant) -> Instant {
     Instant(at.0.div_euclid(60 * SECOND) * 60 * SECOND)
 }
 
-/// A day that begins at another hour, since clocks change at midnight, is entered by the hour nearest to midnight.
+/// Moves to the hour nearest midnight, for days on which a daylight saving change skips midnight.
 fn near_midnight(zone: &Zone, at: Instant) -> Instant {
     match i64::from(zone.local(at).hour) {
         hour @ 13.. => at + HOUR_LONG * (24 - hour),
@@ -214,7 +217,7 @@ fn descriptor(text: &str) -> Result<Rule, CronError> {
     }
 }
 
-/// Reads Go's durations: `1h30m`, `1.5s`, `-2ms`.
+/// Parses Go's durations: `1h30m`, `1.5s`, `-2ms`.
 fn duration(text: &str) -> Option<Duration> {
     let (sign, mut rest) = match text.strip_prefix(['-', '+']) {
         Some(rest) => (if text.starts_with('-') { -1.0 } else { 1.0 }, rest),
@@ -244,13 +247,13 @@ fn duration(text: &str) -> Option<Duration> {
     (!text.is_empty() && text != "-" && text != "+").then_some(Duration((sign * micros) as i64))
 }
 
-/// A comma-separated list of ranges.
+/// Parses a comma-separated list of ranges into a bit set.
 fn field(text: &str, bounds: &Bounds) -> Result<u64, CronError> {
     let parts = text.split(',').filter(|part| !part.is_empty());
     parts.map(|part| range(part, bounds)).try_fold(0, |bits, part| Ok(bits | part?))
 }
 
-/// `*`, `N`, `N-M`, each with `/STEP`.
+/// Parses `*`, `N` or `N-M`, each with an optional `/STEP`.
 fn range(text: &str, bounds: &Bounds) -> Result<u64, CronError> {
     let err = |message: String| Err(CronError(message));
     let (span, step) = match text.split('/').collect::<Vec<_>>()[..] {
@@ -312,7 +315,7 @@ fn number(text: &str) -> Result<u64, CronError> {
         .map_err(|_| CronError(format!("negative number ({number}) not allowed: {text}")))
 }
 
-/// The zone and the schedule of a `CronJob`: its own zone counts where the schedule's text names none.
+/// Parses a CronJob's schedule. Its `timeZone` applies unless the schedule names a zone.
 pub fn of(schedule: &str, zone: Option<&Str>) -> Result<Schedule, CronError> {
     let parsed = Schedule::parse(schedule)?;
     let Some(name) = zone else { return Ok(parsed) };

@@ -1,4 +1,4 @@
-//! Objects of kinds that a CustomResourceDefinition makes: one compact dynamic tree each.
+//! Custom resources, stored as dynamic JSON trees.
 
 use std::any::Any;
 use std::sync::Arc;
@@ -9,19 +9,20 @@ use crate::meta::v1::ObjectMeta;
 use crate::object::{KindInfo, Object, Resource};
 use crate::schema::Schema;
 
-/// A custom resource: its metadata, and the other top-level fields of its schema as documents.
+/// A custom resource: typed metadata, and the other top-level fields as JSON.
 ///
-/// Where the schema [is open](Schema::is_open) the fields that it does not have lie together in its nameless one.
+/// If the schema [is open](Schema::is_open), unknown fields are stored together in its unnamed
+/// field.
 #[derive(Clone)]
 pub struct Custom {
     info: &'static KindInfo,
     metadata: Arc<ObjectMeta>,
-    /// One for each field of the schema table; that of `metadata` stays `null`.
+    /// One value per field of the schema table. The entry for `metadata` stays `null`.
     fields: Arc<[Json]>,
 }
 
 impl Custom {
-    /// An empty object. The kind's schema must have a `metadata` field.
+    /// Creates an empty object. The kind's schema must have a `metadata` field.
     pub fn new(info: &'static KindInfo) -> Custom {
         let fields = info.schema.fields.iter().map(|_| Json::Null).collect();
         Custom { info, metadata: Arc::default(), fields }
@@ -32,7 +33,7 @@ impl Custom {
         Object::from_arc(Arc::new(Custom::new(info)))
     }
 
-    /// A top-level field such as `spec`; `None` where the schema or the object lacks it.
+    /// Returns a top-level field such as `spec`, or `None` if the schema or the object lacks it.
     pub fn get(&self, name: &str) -> Option<&Json> {
         let at = self.info.schema.index_of(name)?;
         Some(&self.fields[at]).filter(|json| !json.is_null())
@@ -75,7 +76,7 @@ impl Resource for Custom {
     fn duplicate(&self) -> Arc<dyn Resource> {
         Arc::new(self.clone())
     }
-    /// By the field's name, as a definition's schema may have changed in between.
+    /// Copies by field name, because the CRD's schema may have changed.
     fn copy_field(&mut self, index: usize, from: &dyn Resource) -> bool {
         let Some(from) = (from as &dyn Any).downcast_ref::<Custom>() else { return false };
         if self.is_metadata(index) {

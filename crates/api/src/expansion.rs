@@ -2,8 +2,8 @@
 //!
 //! Known deviations: none.
 
-/// Replaces every `$(NAME)` for which `lookup` has a value; the others stay. `$$` stands for one `$` and
-/// keeps what follows from being replaced. Values are not expanded again.
+/// Replaces each `$(NAME)` that `lookup` resolves and leaves the others. `$$` is an escaped `$`.
+/// Values are not expanded recursively.
 pub fn expand<'v>(text: &str, lookup: impl Fn(&str) -> Option<&'v str>) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;

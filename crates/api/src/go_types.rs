@@ -1,9 +1,10 @@
-//! Names of Go types that the OpenAPI document does not tell, for error messages alone.
+//! Go type names that the OpenAPI document lacks, used only in error messages.
 //!
-//! Kubernetes prints the Go type that a value of a wrong JSON type could not be read as, and the path to the
-//! field with the structs that are embedded in others.
+//! Kubernetes' decoding errors name the expected Go type and a field path that includes embedded
+//! structs.
 
-/// The struct of Go in which a field lies that JSON shows as a field of `owner`; empty if it is `owner` itself.
+/// Returns the embedded Go struct that declares a JSON field of `owner`, or an empty string if
+/// `owner` declares it.
 pub fn embedded(owner: &str, field: &str) -> &'static str {
     match (owner, field) {
         ("Volume", "name") => "",
@@ -27,7 +28,7 @@ pub fn embedded(owner: &str, field: &str) -> &'static str {
     }
 }
 
-/// Fields of a persistent volume's spec that are not its source.
+/// The fields of a PersistentVolume's spec that are not part of its volume source.
 const OF_VOLUME: &[&str] = &[
     "accessModes",
     "capacity",
@@ -40,7 +41,7 @@ const OF_VOLUME: &[&str] = &[
     "volumeMode",
 ];
 
-/// The named Go type of a field that holds a text, or of the items of a field that holds a list of texts.
+/// Returns the named Go type of a string field, or of the items of a string list.
 pub fn named(owner: &str, field: &str) -> Option<&'static str> {
     let key = format!("{owner}.{field}");
     let found = NAMED.iter().find(|(name, _)| *name == key);

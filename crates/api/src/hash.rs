@@ -3,7 +3,8 @@
 //! Upstream hashes a dump of the Go struct, so the dump is rebuilt from a table of the Go types' fields.
 //!
 //! Known deviations:
-//! - The order of fields is checked against recorded hashes for common pods; rare volume kinds are not.
+//! - The order of fields is checked against recorded hashes for common Pods; rare volume kinds are
+//! not.
 
 mod dump;
 mod shapes;
@@ -12,7 +13,7 @@ use base::fnv::{fnv32, fnv32a};
 
 use crate::json::Json;
 
-/// A text in the alphabet of generated names, letter by letter.
+/// Maps each character to the alphabet of generated names, like `rand.SafeEncodeString`.
 pub fn safe_encode(text: &str) -> String {
     const ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
     text.bytes().map(|b| char::from(ALPHABET[usize::from(b) % ALPHABET.len()])).collect()
@@ -30,8 +31,8 @@ pub fn pod_template_hash(template: &Json, collisions: Option<i32>) -> String {
     safe_encode(&fnv32a(&bytes).to_string())
 }
 
-/// The hash of a ControllerRevision with this data; names the revisions of a StatefulSet, which counts its
-/// collisions from `Some(0)`.
+/// Returns the hash in the name of a StatefulSet's ControllerRevision. A StatefulSet's collision
+/// count starts at `Some(0)`.
 pub fn controller_revision_hash(data: &[u8], collisions: Option<i32>) -> String {
     let mut bytes = data.to_vec();
     if let Some(collisions) = collisions {
@@ -40,7 +41,7 @@ pub fn controller_revision_hash(data: &[u8], collisions: Option<i32>) -> String 
     safe_encode(&fnv32(&bytes).to_string())
 }
 
-/// The data of the ControllerRevision that stands for a template: a patch that puts it in place.
+/// Returns the ControllerRevision data for a template: a patch that restores it.
 pub fn controller_revision_data(template: &Json) -> Json {
     let mut template = template.clone();
     template.set("$patch", "replace");

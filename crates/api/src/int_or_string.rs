@@ -5,27 +5,27 @@ use serde::de::{Deserialize, Deserializer, Error, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
 
-/// A 32-bit number or a text.
+/// A 32-bit integer or a string.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum IntOrString {
     /// A number.
     Int(i32),
-    /// A text: a percentage such as `25%`, or the name of a port.
+    /// A percentage such as `25%`, or a port name.
     Str(Str),
 }
 
-/// Why a value is neither number nor percentage.
+/// The error for a value that is neither an integer nor a percentage.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("invalid value for IntOrString: {0}")]
 pub struct PercentError(String);
 
 impl IntOrString {
-    /// A number if the text is one, else the text.
+    /// Parses an integer, falling back to a string.
     pub fn parse(text: &str) -> IntOrString {
         text.parse().map_or_else(|_| IntOrString::Str(text.into()), IntOrString::Int)
     }
 
-    /// The number; 0 for a text that is none (`IntValue`).
+    /// Returns the integer value, or 0 for a non-numeric string. Follows `IntValue`.
     pub fn int(&self) -> i32 {
         match self {
             IntOrString::Int(n) => *n,
@@ -33,7 +33,7 @@ impl IntOrString {
         }
     }
 
-    /// The text, if this is one.
+    /// The string, if this is one.
     pub fn as_str(&self) -> Option<&str> {
         match self {
             IntOrString::Int(_) => None,
@@ -41,7 +41,7 @@ impl IntOrString {
         }
     }
 
-    /// The number, or that many percent of `total`, rounded up or down.
+    /// Returns the integer, or the percentage of `total` rounded up or down.
     pub fn scaled(&self, total: i64, round_up: bool) -> Result<i64, PercentError> {
         let (value, is_percent) = self.int_or_percent()?;
         if !is_percent {

@@ -1,9 +1,9 @@
-//! A JSON document as a tree that remembers order and repeated keys, read and written as Go does it.
+//! A JSON tree that preserves field order and duplicate keys, parsed and written like Go's
+//! `encoding/json`.
 //!
 //! Known deviations:
-//! - Nesting is limited to [`DEPTH_MAX`] levels; Go stops at 10,000. To let deeper text in would not do: whatever
-//!   walks a document (copies, drops, compares, sorts, merges, decodes or writes it) goes one call deeper with each
-//!   level, and a web worker's stack has one megabyte.
+//! - Nesting is limited to [`DEPTH_MAX`] levels; Go allows 10,000. Every operation on a tree
+//!   recurses, and a web worker has only 1 MB of stack.
 
 mod read;
 mod write;
@@ -16,25 +16,25 @@ use std::fmt;
 pub use read::{DEPTH_MAX, JsonError};
 pub use write::{write_float, write_str};
 
-/// An object whose fields are looked up one after the other, which stays quick however many there are.
+/// A view of an object for repeated field lookups, which stay fast on large objects.
 pub struct Lookup<'a> {
     object: Option<&'a Json>,
-    /// The fields by name, where there are many.
+    /// An index by field name, built only for large objects.
     index: BTreeMap<&'a str, &'a Json>,
 }
 
-/// From so many fields on, looking one up goes through an index.
+/// Objects with at least this many fields get an index.
 const MANY: usize = 64;
 
 impl<'a> Lookup<'a> {
-    /// The fields of an object; none for every other value.
+    /// Creates a lookup. Anything other than an object has no fields.
     pub fn new(object: Option<&'a Json>) -> Lookup<'a> {
         let fields = object.map_or(&[][..], Json::fields);
         let index = if fields.len() < MANY { &[][..] } else { fields };
         Lookup { object, index: index.iter().map(|(key, value)| (key.as_str(), value)).collect() }
     }
 
-    /// The value of a field. Of repeated keys the last counts.
+    /// Returns a field's value. The last duplicate key wins.
     pub fn get(&self, key: &str) -> Option<&'a Json> {
         match self.index.is_empty() {
             true => self.object?.get(key),
@@ -43,10 +43,9 @@ impl<'a> Lookup<'a> {
     }
 }
 
-/// One JSON value.
+/// A JSON value.
 ///
-/// Equality is that of the documents: the order of an object's fields does not matter, and of a
-/// repeated key the last value counts.
+/// Equality ignores the order of an object's fields, and the last duplicate key wins.
 #[derive(Clone, Debug, Default)]
 pub enum Json {
     /// `null`.
@@ -67,20 +66,20 @@ pub enum Json {
 }
 
 impl Json {
-    /// Reads one document. Errors carry the text Go gives and where it happened.
+    /// Parses one document. Errors have Go's message and a position.
     pub fn parse(text: &[u8]) -> Result<Json, JsonError> {
         read::parse(text)
     }
 
-    /// Reads one document, and by their bits how those numbers are written that we would write otherwise, such as
-    /// `1e3`. Numbers beyond the range of a float are infinite.
+    /// Like [`Json::parse`], and also returns the original spelling of numbers such as `1e3`, keyed
+    /// by their bits. Numbers too large for a float become infinite.
     pub fn parse_with_numbers(text: &[u8]) -> Result<(Json, Vec<(u64, Str)>), JsonError> {
         read::parse_with_numbers(text)
     }
 
-    /// Changes many fields at once, each in an object that holds it alone.
+    /// Updates many fields efficiently by passing each to `change` in a single-field object.
     ///
-    /// `change` is given the object and the key that it looks for; it may leave any field there.
+    /// `change` receives that object and the key. It may leave any fields in the object.
     pub fn change_each<E>(
         &mut self,
         changes: Vec<(Str, Json)>,
@@ -105,17 +104,18 @@ impl Json {
         Ok(())
     }
 
-    /// An object with no fields.
+    /// Creates an empty object.
     pub fn object() -> Json {
         Json::Object(Vec::new())
     }
 
-    /// A string value.
+    /// Creates a string value.
     pub fn str(text: impl Into<Str>) -> Json {
         Json::Str(text.into())
     }
 
-    /// The value of a field; `None` where this is no object or lacks it. Of repeated keys the last counts.
+    /// Returns a field's value, or `None` if it is missing or this is not an object. The last
+    /// duplicate key wins.
     pub fn get(&self, key: &str) -> Option<&Json> {
         self.fields().iter().rev().find(|(k, _)| k == key).map(|(_, v)| v)
     }
@@ -128,12 +128,13 @@ impl Json {
         }
     }
 
-    /// The value below several nested fields.
+    /// Returns the value at a path of nested fields.
     pub fn at(&self, path: &[&str]) -> Option<&Json> {
         path.iter().try_fold(self, |value, key| value.get(key))
     }
 
-    /// Writes a field, in its old place if it was there. A value that is no object becomes one.
+    /// Sets a field, keeping its position if it exists. A non-object is first replaced by an
+    /// object.
     pub fn set(&mut self, key: impl Into<Str>, value: impl Into<Json>) {
         let (key, value) = (key.into(), value.into());
         if let Some(old) = self.get_mut(&key) {
@@ -143,7 +144,8 @@ impl Json {
         }
     }
 
-    /// The value below `key`, made `null` first if it is not there. A value that is no object becomes one.
+    /// Returns the value at `key`, inserting `null` if it is missing. A non-object is first
+    /// replaced by an object.
     pub fn entry(&mut self, key: &str) -> &mut Json {
         let fields = self.fields_mut();
         let at = fields.iter().rposition(|(k, _)| k == key).unwrap_or_else(|| {
@@ -153,7 +155,7 @@ impl Json {
         &mut fields[at].1
     }
 
-    /// Takes a field out, however often it is written, and returns its last value.
+    /// Removes every occurrence of a field and returns its last value.
     pub fn remove(&mut self, key: &str) -> Option<Json> {
         let Json::Object(fields) = self else { return None };
         let at = fields.iter().rposition(|(k, _)| k == key)?;
@@ -170,7 +172,7 @@ impl Json {
         }
     }
 
-    /// The fields of an object, for change. A value that is no object becomes an empty one.
+    /// Returns the fields mutably. A non-object is first replaced by an empty object.
     pub fn fields_mut(&mut self) -> &mut Vec<(Str, Json)> {
         if !matches!(self, Json::Object(_)) {
             *self = Json::object();
@@ -205,7 +207,7 @@ impl Json {
         }
     }
 
-    /// The elements, if this is a list, for change.
+    /// Returns the elements mutably, if this is an array.
     pub fn as_array_mut(&mut self) -> Option<&mut Vec<Json>> {
         match self {
             Json::Array(items) => Some(items),
@@ -213,7 +215,7 @@ impl Json {
         }
     }
 
-    /// The text, if this is a string.
+    /// The string, if this is a string.
     pub fn as_str(&self) -> Option<&str> {
         match self {
             Json::Str(text) => Some(text),
@@ -221,7 +223,7 @@ impl Json {
         }
     }
 
-    /// The number, if this is a whole one.
+    /// Returns the number, if it is an integer.
     pub fn as_i64(&self) -> Option<i64> {
         match self {
             Json::Int(n) => Some(*n),
@@ -238,7 +240,7 @@ impl Json {
         }
     }
 
-    /// The truth value, if this is one.
+    /// Returns the boolean, if this is one.
     pub fn as_bool(&self) -> Option<bool> {
         match self {
             Json::Bool(b) => Some(*b),
@@ -246,17 +248,17 @@ impl Json {
         }
     }
 
-    /// Whether this is `null`.
+    /// Returns whether this is `null`.
     pub fn is_null(&self) -> bool {
         matches!(self, Json::Null)
     }
 
-    /// Whether this is an object.
+    /// Returns whether this is an object.
     pub fn is_object(&self) -> bool {
         matches!(self, Json::Object(_))
     }
 
-    /// What Go calls this kind of value in its decoding errors.
+    /// Returns the name of the value's type in Go's decoding errors.
     pub fn type_name(&self) -> &'static str {
         match self {
             Json::Null => "null",
@@ -268,29 +270,29 @@ impl Json {
         }
     }
 
-    /// Appends the compact text.
+    /// Appends compact JSON.
     pub fn write(&self, out: &mut Vec<u8>) {
         write::compact(self, out);
     }
 
-    /// Appends the text in lines with four spaces for each level, as `kubectl -o json` prints it.
+    /// Appends JSON indented by four spaces, like `kubectl -o json`.
     pub fn write_pretty(&self, out: &mut Vec<u8>) {
         write::pretty(self, 4, 0, out);
     }
 
-    /// The same with two spaces, as the API server answers browsers and curl.
+    /// Appends JSON indented by two spaces, as the API server sends to browsers and curl.
     pub fn write_indented(&self, out: &mut Vec<u8>) {
         write::pretty(self, 2, 0, out);
     }
 
-    /// The text in lines; see [`Json::write_pretty`]. No newline at the end.
+    /// Returns indented JSON without a trailing newline; see [`Json::write_pretty`].
     pub fn pretty(&self) -> String {
         let mut out = Vec::new();
         self.write_pretty(&mut out);
         String::from_utf8(out).expect("JSON text is UTF-8")
     }
 
-    /// The same document with the fields of every object sorted by key, as Go writes its maps.
+    /// Returns the document with every object's fields sorted by key, as Go writes maps.
     pub fn sorted(mut self) -> Json {
         self.sort_fields();
         self

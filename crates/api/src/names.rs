@@ -1,6 +1,6 @@
-//! Names and values that the API checks by shape, with the messages of upstream's validation.
+//! Validates the syntax of names and values, with upstream's messages.
 //!
-//! Every check returns the complaints; an empty list means the value is fine.
+//! Each validator returns a list of error messages, which is empty if the value is valid.
 //!
 //! Known deviations: none.
 
@@ -8,7 +8,7 @@ mod ip;
 
 pub use ip::{Cidr, cidr, ip, ip_version_v4, ip_version_v6, parse_cidr, parse_ip};
 
-/// What is wrong with a value, in upstream's words.
+/// The validation messages for a value.
 pub type Complaints = Vec<String>;
 
 /// The longest DNS label, label value and name part of a label key.
@@ -30,12 +30,12 @@ pub fn regex_error(message: &str, regex: &str, examples: &[&str]) -> String {
     format!("{message} (e.g. {}regex used for validation is '{regex}')", quoted.join(" or "))
 }
 
-/// The complaint of a value outside an inclusive range.
+/// Returns the message for a value outside an inclusive range.
 pub fn range_error(low: i64, high: i64) -> String {
     format!("must be between {low} and {high}, inclusive")
 }
 
-/// The complaint of a text longer than `max` characters.
+/// Returns the message for a string longer than `max` characters.
 pub fn max_len_error(max: usize) -> String {
     format!("must be no more than {max} characters")
 }
@@ -79,7 +79,7 @@ fn is_subdomain(text: &str) -> bool {
     text.split('.').all(is_label)
 }
 
-/// A DNS label (RFC 1123): the names of namespaces, containers, volumes.
+/// Validates a DNS label (RFC 1123), as used for Namespace, container and volume names.
 pub fn dns1123_label(value: &str) -> Complaints {
     let mut complaints = Vec::new();
     if value.len() > LABEL_LEN_MAX {
@@ -112,14 +112,14 @@ fn subdomain_shape(value: &str) -> Option<String> {
     })
 }
 
-/// A DNS subdomain (RFC 1123): the names of most objects.
+/// Validates a DNS subdomain (RFC 1123), as used for most object names.
 pub fn dns1123_subdomain(value: &str) -> Complaints {
     let too_long = value.len() > SUBDOMAIN_LEN_MAX;
     let length = too_long.then(|| max_len_error(SUBDOMAIN_LEN_MAX));
     length.into_iter().chain(subdomain_shape(value)).collect()
 }
 
-/// A DNS subdomain that may hold underscores: DNS search paths.
+/// Validates a DNS subdomain that may contain underscores, as used for DNS search paths.
 pub fn dns1123_subdomain_with_underscore(value: &str) -> Complaints {
     let mut complaints = Vec::new();
     if value.len() > SUBDOMAIN_LEN_MAX {
@@ -140,7 +140,7 @@ pub fn dns1123_subdomain_with_underscore(value: &str) -> Complaints {
     complaints
 }
 
-/// A DNS label (RFC 1035), which begins with a letter: the names of services.
+/// Validates an RFC 1035 DNS label, which starts with a letter, as used for Service names.
 pub fn dns1035_label(value: &str) -> Complaints {
     let mut complaints = Vec::new();
     if value.len() > LABEL_LEN_MAX {
@@ -157,7 +157,7 @@ pub fn dns1035_label(value: &str) -> Complaints {
     complaints
 }
 
-/// A DNS subdomain below one wildcard: hosts of ingresses.
+/// Validates a wildcard DNS subdomain, as used for Ingress hosts.
 pub fn wildcard_dns1123_subdomain(value: &str) -> Complaints {
     let mut complaints = Vec::new();
     if value.len() > SUBDOMAIN_LEN_MAX {
@@ -175,7 +175,7 @@ pub fn wildcard_dns1123_subdomain(value: &str) -> Complaints {
     complaints
 }
 
-/// A qualified name: the keys of labels and annotations, resource names.
+/// Validates a qualified name, as used for label keys, annotation keys and resource names.
 pub fn qualified_name(value: &str) -> Complaints {
     let name_shape = |message| regex_error(message, QUALIFIED, &["MyName", "my.name", "123-abc"]);
     let mut complaints = Vec::new();
@@ -214,7 +214,7 @@ pub fn qualified_name(value: &str) -> Complaints {
     complaints
 }
 
-/// The value of a label.
+/// Validates a label value.
 pub fn label_value(value: &str) -> Complaints {
     let mut complaints = Vec::new();
     if value.len() > LABEL_LEN_MAX {
@@ -231,7 +231,7 @@ pub fn label_value(value: &str) -> Complaints {
     complaints
 }
 
-/// An identifier of the C language.
+/// Validates a C identifier.
 pub fn c_identifier(value: &str) -> Complaints {
     let word = |c: char| c.is_ascii_alphanumeric() || c == '_';
     if value.starts_with(|c| word(c) && !c.is_ascii_digit()) && value.chars().all(word) {
@@ -245,7 +245,7 @@ pub fn c_identifier(value: &str) -> Complaints {
     )]
 }
 
-/// The name of an environment variable.
+/// Validates an environment variable name.
 pub fn env_var_name(value: &str) -> Complaints {
     if value.is_empty() {
         return vec!["environment variable name must be non-empty".into()];
@@ -260,7 +260,7 @@ pub fn env_var_name(value: &str) -> Complaints {
     ]
 }
 
-/// The key of a ConfigMap or Secret.
+/// Validates a ConfigMap or Secret key.
 pub fn config_map_key(value: &str) -> Complaints {
     let mut complaints = Vec::new();
     if value.len() > SUBDOMAIN_LEN_MAX {
@@ -282,7 +282,7 @@ pub fn config_map_key(value: &str) -> Complaints {
     complaints
 }
 
-/// The name of a port (an IANA service name).
+/// Validates a port name (an IANA service name).
 pub fn port_name(value: &str) -> Complaints {
     let mut complaints = Vec::new();
     if value.len() > 15 {
@@ -304,22 +304,22 @@ pub fn port_name(value: &str) -> Complaints {
     complaints
 }
 
-/// The number of a port.
+/// Validates a port number.
 pub fn port_number(port: i64) -> Complaints {
     in_range(port, 1, 65_535)
 }
 
-/// The number of a user or a group.
+/// Validates a user or group ID.
 pub fn user_id(id: i64) -> Complaints {
     in_range(id, 0, 0xffff_ffff)
 }
 
-/// A number in an inclusive range.
+/// Checks that a number is in an inclusive range.
 pub fn in_range(value: i64, low: i64, high: i64) -> Complaints {
     if (low..=high).contains(&value) { Vec::new() } else { vec![range_error(low, high)] }
 }
 
-/// A percentage such as `25%`.
+/// Validates a percentage such as `25%`.
 pub fn percent(value: &str) -> Complaints {
     let number = value.strip_suffix('%').unwrap_or("");
     if !number.is_empty() && number.bytes().all(|b| b.is_ascii_digit()) {
@@ -332,7 +332,7 @@ pub fn percent(value: &str) -> Complaints {
     )]
 }
 
-/// The name of an HTTP header.
+/// Validates an HTTP header name.
 pub fn http_header_name(value: &str) -> Complaints {
     if !value.is_empty() && value.bytes().all(|b| alnum(b) || b == b'-') {
         return Vec::new();
@@ -344,7 +344,8 @@ pub fn http_header_name(value: &str) -> Complaints {
     )]
 }
 
-/// A name that is safe in a URL path: names of RBAC objects. `prefix` is for the start of a generated name.
+/// Validates a name that must be a safe URL path segment, as for RBAC objects. Set `prefix` for a
+/// `generateName`.
 pub fn path_segment(value: &str, prefix: bool) -> Complaints {
     let mut complaints = Vec::new();
     if !prefix {
@@ -356,10 +357,11 @@ pub fn path_segment(value: &str, prefix: bool) -> Complaints {
     complaints
 }
 
-/// The start of a generated name as it is checked: a trailing dash becomes a letter.
+/// Prepares a `generateName` prefix for validation by replacing a trailing dash with a letter.
 pub fn mask_trailing_dash(name: &str) -> String {
     match name.strip_suffix('-') {
-        // Upstream drops the character before the dash as well, which changes no verdict on length.
+        // Upstream also drops the character before the dash, which does not affect the length
+        // check.
         Some(rest) if !rest.is_empty() => {
             let mut masked: String = rest.to_owned();
             masked.pop();
@@ -369,7 +371,8 @@ pub fn mask_trailing_dash(name: &str) -> String {
     }
 }
 
-/// A path below a domain, such as `acme.io/foo`. The complaints begin with the part they are about.
+/// Validates a domain-prefixed path such as `acme.io/foo`. Each error starts with the part it
+/// refers to.
 pub fn domain_prefixed_path(value: &str) -> Vec<(String, String)> {
     let Some((host, path)) = value.split_once('/').filter(|(h, p)| !h.is_empty() && !p.is_empty())
     else {

@@ -1,4 +1,4 @@
-//! Whether a pod belongs on a node, by name, labels, affinity and taints.
+//! Checks whether a Pod can run on a node, by name, labels, affinity and taints.
 
 use base::Str;
 
@@ -7,7 +7,7 @@ use crate::core::v1::{
     Node, NodeSelectorRequirement, NodeSelectorTerm, PodSpec, Taint, Toleration,
 };
 
-/// Whether the node's labels are those that the pod asks for.
+/// Returns whether the node matches the Pod's node selector and required node affinity.
 pub fn fits_affinity(spec: &PodSpec, node: &Node) -> bool {
     let labels = &node.metadata.labels;
     if !spec.node_selector.iter().all(|(key, value)| labels.text(key) == Some(value)) {
@@ -22,7 +22,8 @@ pub fn fits_affinity(spec: &PodSpec, node: &Node) -> bool {
     })
 }
 
-/// Whether the toleration accepts the taint. An empty key with `Exists` accepts all; `Gt` and `Lt` compare integers.
+/// Returns whether the toleration matches the taint. An empty key with `Exists` matches all; `Gt`
+/// and `Lt` compare integers.
 pub fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
     let same = |given: &Str, asked: &Str| given.is_empty() || given == asked;
     if !same(&toleration.effect, &taint.effect) || !same(&toleration.key, &taint.key) {
@@ -48,7 +49,8 @@ pub fn tolerates_all(taints: &[Taint], tolerations: &[Toleration], effects: &[&s
         .all(|taint| tolerations.iter().any(|toleration| tolerates(toleration, taint)))
 }
 
-/// Whether a node with these labels and this name fits a node selector term. An empty term fits none.
+/// Returns whether a node's labels and name match a node selector term. An empty term matches
+/// nothing.
 pub fn fits_term(term: &NodeSelectorTerm, labels: &Map<Str>, name: &str) -> bool {
     let empty = term.match_expressions.is_empty() && term.match_fields.is_empty();
     let labels = |rule: &NodeSelectorRequirement| fits(rule, labels.text(&rule.key));
@@ -90,7 +92,8 @@ mod tests {
         object
     }
 
-    /// Whether a pod with this part of a spec fits the node `n1` with the labels `disk=ssd` and `cores=8`.
+    /// Checks whether a Pod with this spec fragment fits node `n1`, labeled `disk=ssd` and
+    /// `cores=8`.
     fn check(spec: &str, expect: bool) {
         let pod: crate::core::v1::Pod =
             object(&format!(r#"{{"metadata": {{}}, "spec": {{"containers": [], {spec}}}}}"#));

@@ -1,4 +1,4 @@
-//! Kinds and objects: what every API object has, whatever its kind.
+//! The types and traits common to all API objects.
 
 use std::any::Any;
 use std::fmt;
@@ -12,7 +12,7 @@ use crate::json::Json;
 use crate::meta::v1::ObjectMeta;
 use crate::schema::Schema;
 
-/// What is known of a kind: its names and where it is served.
+/// Static information about a kind: its names, scope and schema.
 #[derive(Debug)]
 pub struct KindInfo {
     /// API group; empty for the core group.
@@ -25,7 +25,7 @@ pub struct KindInfo {
     pub plural: &'static str,
     /// Singular resource name.
     pub singular: &'static str,
-    /// Objects live in a namespace.
+    /// Whether objects are namespaced.
     pub namespaced: bool,
     /// Short names for kubectl.
     pub short: &'static [&'static str],
@@ -33,12 +33,12 @@ pub struct KindInfo {
     pub categories: &'static [&'static str],
     /// The schema table.
     pub schema: &'static Schema,
-    /// A new, empty object of the kind, which is passed in.
+    /// Creates an empty object of the given kind.
     pub new: fn(&'static KindInfo) -> Object,
 }
 
 impl KindInfo {
-    /// The kind that an object or a reference names, such as `apps/v1` and `Deployment`.
+    /// Finds a built-in kind by API version and name, such as `apps/v1` and `Deployment`.
     pub fn find(api_version: &str, kind: &str) -> Option<&'static KindInfo> {
         let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
         let named = (group, version, kind);
@@ -99,18 +99,18 @@ impl std::hash::Hash for KindInfo {
     }
 }
 
-/// An API object of any kind, seen without its type. Of all values only objects know their Rust type again.
+/// A type-erased API object, which can be downcast to its Rust type.
 pub trait Resource: Record + Any {
     /// The kind.
     fn info(&self) -> &'static KindInfo;
     /// The metadata.
     fn meta(&self) -> &Arc<ObjectMeta>;
-    /// The metadata, to change it (copied first where it is shared).
+    /// The metadata, mutably; copied first if it is shared.
     fn meta_mut(&mut self) -> &mut ObjectMeta;
-    /// A copy behind a new pointer; parts stay shared.
+    /// Returns a shallow copy that shares the object's fields.
     fn duplicate(&self) -> Arc<dyn Resource>;
-    /// Takes over the field at a position of the table from an object of the same kind, and shares it with
-    /// that; false (and no change) if it is of another.
+    /// Shares the field at `index` with an object of the same kind. Returns false and changes
+    /// nothing for another kind.
     fn copy_field(&mut self, index: usize, from: &dyn Resource) -> bool;
 }
 
@@ -135,7 +135,7 @@ impl Object {
         Object(object)
     }
 
-    /// Reads an object of the given kind from JSON; what went wrong is in `cx`.
+    /// Decodes an object of the given kind from JSON, recording errors in `cx`.
     pub fn decode(info: &'static KindInfo, json: Json, cx: &mut Decode) -> Object {
         let mut object = (info.new)(info);
         (object.edit() as &mut dyn Shaped).take(json, cx);
@@ -167,7 +167,7 @@ impl Object {
         (&*self.0 as &dyn Any).downcast_ref()
     }
 
-    /// The dynamic object, if it is of a kind that a CustomResourceDefinition made.
+    /// Returns the dynamic object, if this is a custom resource.
     pub fn custom(&self) -> Option<&Custom> {
         (&*self.0 as &dyn Any).downcast_ref()
     }
@@ -178,12 +178,12 @@ impl Object {
         any.downcast().ok()
     }
 
-    /// The object as a resource.
+    /// Returns the object as a [`Resource`] trait object.
     pub fn resource(&self) -> &dyn Resource {
         &*self.0
     }
 
-    /// The object, to change it: copied first where it is shared; parts that stay equal stay shared.
+    /// Returns the object mutably, copying it first if it is shared. Unchanged fields stay shared.
     pub fn edit(&mut self) -> &mut dyn Resource {
         if Arc::get_mut(&mut self.0).is_none() {
             self.0 = self.0.duplicate();
@@ -191,22 +191,22 @@ impl Object {
         Arc::get_mut(&mut self.0).expect("a fresh copy has one owner")
     }
 
-    /// The typed object, to change it.
+    /// Returns the typed object mutably, if it is of kind `K`.
     pub fn edit_as<K: Kind>(&mut self) -> Option<&mut K> {
         (self.edit() as &mut dyn Any).downcast_mut()
     }
 
-    /// Whether both are the very same revision in memory.
+    /// Returns whether both point to the same allocation.
     pub fn same_as(&self, other: &Object) -> bool {
         Arc::ptr_eq(&self.0, &other.0)
     }
 
-    /// JSON text of the object, with apiVersion and kind.
+    /// Appends the object as JSON, with `apiVersion` and `kind`.
     pub fn write(&self, out: &mut Vec<u8>) {
         (&*self.0 as &dyn Shaped).put(out);
     }
 
-    /// JSON text of the object as lists hold it, without apiVersion and kind.
+    /// Appends the object as a JSON list item, without `apiVersion` and `kind`.
     pub fn write_item(&self, out: &mut Vec<u8>) {
         codec::put_item(&*self.0, out);
     }
@@ -243,7 +243,7 @@ impl<K: Kind> From<Arc<K>> for Object {
     }
 }
 
-/// Namespace and name: what a controller's work queue holds.
+/// An object's namespace and name, as held in a controller's work queue.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Key {
     /// Empty for cluster-scoped objects.
@@ -253,7 +253,7 @@ pub struct Key {
 }
 
 impl Key {
-    /// A key from its parts.
+    /// Creates a key.
     pub fn new(namespace: impl Into<Str>, name: impl Into<Str>) -> Key {
         Key { namespace: namespace.into(), name: name.into() }
     }

@@ -1,8 +1,9 @@
-//! Operators: programs that act on objects of custom kinds.
+//! Recognizes operators, the controllers for custom resources.
 
 use crate::core::v1::Container;
 
-/// Whether a container sounds like an operator, by its image and its arguments. The parts of Kubernetes itself are none.
+/// Guesses from its image and arguments whether a container is an operator. Kubernetes components
+/// never are.
 pub fn is_operator(container: &Container) -> bool {
     let image = container.image.split('@').next().unwrap_or_default();
     let last = image.rsplit('/').next().unwrap_or_default();

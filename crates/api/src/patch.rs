@@ -1,6 +1,6 @@
-//! The three kinds of patch that change an object by a document: JSON patch, merge patch, strategic merge patch.
+//! JSON patch, JSON merge patch and strategic merge patch.
 //!
-//! Server-side apply is not one of them; it lives with the API server.
+//! Server-side apply is in the `apiserver` crate.
 
 pub mod json_patch;
 pub mod merge;
@@ -11,7 +11,7 @@ use crate::json::Json;
 
 pub use strategic_diff::{sort_merge_lists, three_way, two_way};
 
-/// Why a patch was not applied, by the answer the API server gives. The object is unchanged.
+/// A patch failure, classified by HTTP status. The object is left unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PatchError {
     /// 400: the patch itself is malformed.
@@ -23,7 +23,7 @@ pub enum PatchError {
     /// 422: the patch does not apply to this object.
     #[error("{0}")]
     Unprocessable(String),
-    /// 500: upstream gives the bare text.
+    /// 500, with upstream's unwrapped error message.
     #[error("{0}")]
     Other(String),
 }
@@ -50,7 +50,8 @@ pub fn go_value(value: &Json) -> String {
     }
 }
 
-/// Shortest digits, with an exponent of at least two digits below 1e-4 and from 1e21 on.
+/// Formats a float like Go: the shortest digits, with a two-digit exponent below 1e-4 and from
+/// 1e21.
 fn go_float(n: f64) -> String {
     if n == 0.0 || (1e-4..1e21).contains(&n.abs()) {
         return n.to_string();

@@ -1,4 +1,4 @@
-//! A pod's spec with its node beside it, so that the replicas of one template share everything else.
+//! Stores a Pod's node name apart from its spec, so that replicas can share the rest of the spec.
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -9,18 +9,18 @@ use crate::codec::{Record, Shaped, record_value};
 use crate::core::v1::{PODSPEC_TABLE as TABLE, PodSpec};
 use crate::schema::Schema;
 
-/// The spec of a pod: everything that its template gave, shared, and the node it was bound to.
+/// A Pod's spec: the shared part from its template, plus the node it is bound to.
 ///
-/// Reads as a [`PodSpec`] whose own `node_name` is never set.
+/// Dereferences to a [`PodSpec`] whose `node_name` is always empty.
 #[derive(Clone, Default)]
 pub struct PlacedSpec {
-    /// The node that runs the pod; empty until it is bound.
+    /// The node that runs the Pod; empty until it is bound.
     pub node_name: Str,
     shared: Arc<PodSpec>,
 }
 
 impl PlacedSpec {
-    /// The spec of a pod that was made from a template; the template's own node name moves beside it.
+    /// Wraps a template's spec, moving its node name out of the shared part.
     pub fn new(spec: Arc<PodSpec>) -> PlacedSpec {
         if spec.node_name.is_empty() {
             return PlacedSpec { node_name: Str::new(), shared: spec };
@@ -35,12 +35,12 @@ impl PlacedSpec {
         &self.shared
     }
 
-    /// The shared part, to change it (copied first where it is shared). Leave its `node_name` alone.
+    /// Returns the shared part mutably, copying it first if needed. Do not set its `node_name`.
     pub fn edit(&mut self) -> &mut PodSpec {
         Arc::make_mut(&mut self.shared)
     }
 
-    /// Replaces the shared part by an equal one that others hold too.
+    /// Replaces the shared part with an equal spec, to deduplicate memory.
     pub fn share(&mut self, spec: &Arc<PodSpec>) {
         if !Arc::ptr_eq(&self.shared, spec) && self.shared == *spec {
             self.shared = spec.clone();

@@ -1,13 +1,13 @@
-//! The quality-of-service class of a pod.
+//! The quality-of-service class of a Pod.
 
 use base::{Str, lit};
 
 use crate::Quantity;
 use crate::core::v1::{Container, PodSpec, ResourceRequirements};
 
-/// `Guaranteed`, `Burstable` or `BestEffort`, by the requests and limits of cpu and memory.
+/// Returns `Guaranteed`, `Burstable` or `BestEffort`, based on CPU and memory requests and limits.
 ///
-/// Resources of the whole pod, where given, decide alone.
+/// Pod-level resources, if set, take precedence over the containers'.
 pub fn class_of(spec: &PodSpec) -> Str {
     if let Some(pod) = &spec.resources
         && (!pod.requests.is_empty() || !pod.limits.is_empty())

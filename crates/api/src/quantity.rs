@@ -1,8 +1,8 @@
-//! Amounts of a resource: fixed-point numbers with the suffixes of `resource.Quantity`.
+//! Kubernetes' `resource.Quantity`: fixed-point numbers with SI and binary suffixes.
 //!
 //! Known deviations:
-//! - A number of more than 38 digits, counted in nanos where it has a fraction, is cut to the largest
-//!   that fits; upstream computes with integers of any length.
+//! - A number with more than 38 digits (counted in nano-units if it has a fraction) saturates;
+//!   upstream uses arbitrary precision.
 
 mod amount;
 mod parse;
@@ -14,11 +14,11 @@ use serde::ser::{Serialize, Serializer};
 use std::cmp::Ordering;
 use std::fmt;
 
-/// An amount such as `500m`, `1Gi` or `12e6`.
+/// A quantity such as `500m`, `1Gi` or `12e6`.
 ///
-/// It takes 16 bytes, and no heap unless it is one of the rare values that upstream keeps as a big decimal
-/// (binary amounts with a fraction, and those above roughly 15 decimal digits) or whose text upstream
-/// gives back as it came (`+1`, `10.035M`). Equality and order are those of the number, whatever its suffix.
+/// It takes 16 bytes and allocates only in rare cases: values that upstream stores as big decimals
+/// (fractional binary values and those above about 15 digits), and values whose original text
+/// upstream preserves (`+1`, `10.035M`). Equality and ordering are numeric, regardless of suffix.
 #[derive(Clone)]
 pub struct Quantity(Repr);
 
@@ -29,7 +29,7 @@ enum Repr {
     Text(Box<(Small, Str)>),
 }
 
-/// Which family of suffixes an amount is written with.
+/// The suffix family of a quantity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// Powers of 1000: `n`, `u`, `m`, none, `k`, `M`, `G`, `T`, `P`, `E`.
@@ -40,52 +40,52 @@ pub enum Format {
     DecimalExponent,
 }
 
-/// Why a text is no quantity.
+/// A quantity parse error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum QuantityError {
-    /// The text as a whole has the wrong shape.
+    /// The string does not match the quantity grammar.
     #[error(
         "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
     )]
     FormatWrong,
-    /// The part before the suffix is no number.
+    /// The numeric part is invalid.
     #[error("unable to parse numeric part of quantity")]
     Numeric,
-    /// There is no such suffix.
+    /// The suffix is unknown.
     #[error("unable to parse quantity's suffix")]
     Suffix,
 }
 
 impl Quantity {
-    /// Nothing.
+    /// The zero quantity.
     pub const ZERO: Quantity = Quantity::new(0, Format::DecimalSI);
 
-    /// A whole number of units.
+    /// Creates a quantity from an integer.
     pub const fn new(value: i64, format: Format) -> Quantity {
         Quantity(Repr::Small(Small { value, scale: 0, format }))
     }
 
-    /// A whole number of units in decimal format.
+    /// Creates a quantity from an integer, in decimal format.
     pub const fn units(value: i64) -> Quantity {
         Quantity::new(value, Format::DecimalSI)
     }
 
-    /// A number of bytes, written with binary suffixes.
+    /// Creates a quantity from bytes, in binary format.
     pub const fn bytes(value: i64) -> Quantity {
         Quantity::new(value, Format::BinarySI)
     }
 
-    /// A number of thousandths, in decimal format.
+    /// Creates a quantity from milli-units, in decimal format.
     pub const fn millis(value: i64) -> Quantity {
         Quantity(Repr::Small(Small { value, scale: -3, format: Format::DecimalSI }))
     }
 
-    /// Reads a quantity.
+    /// Parses a quantity.
     pub fn parse(text: &str) -> Result<Quantity, QuantityError> {
         parse::parse(text).map(|(repr, _)| Quantity(repr))
     }
 
-    /// The family of suffixes it is written with.
+    /// Returns the suffix family.
     pub fn format(&self) -> Format {
         match &self.0 {
             Repr::Small(small) => small.format,
@@ -94,17 +94,17 @@ impl Quantity {
         }
     }
 
-    /// The amount in units, rounded up; 0 or a wrapped number where it does not fit, as upstream.
+    /// Returns the value rounded up to an integer. On overflow it is 0 or wraps, as upstream.
     pub fn value(&self) -> i64 {
         self.scaled_value(0)
     }
 
-    /// The amount in thousandths, rounded up; see [`Quantity::value`].
+    /// The value in thousandths, rounded up; see [`Quantity::value`].
     pub fn milli_value(&self) -> i64 {
         self.scaled_value(-3)
     }
 
-    /// The amount in units of ten to the power of `scale`, rounded up; see [`Quantity::value`].
+    /// The value in units of ten to the power of `scale`, rounded up; see [`Quantity::value`].
     pub fn scaled_value(&self, scale: i32) -> i64 {
         match self.amount() {
             Amount::Small(small) => small.scaled(scale),
@@ -112,7 +112,7 @@ impl Quantity {
         }
     }
 
-    /// The amount in units, where upstream's fast path gives it without loss.
+    /// Returns the value as an integer, if upstream's fast path can do so exactly.
     pub fn as_i64(&self) -> Option<i64> {
         match self.amount() {
             Amount::Small(small) => small.as_i64(),
@@ -128,7 +128,7 @@ impl Quantity {
         }
     }
 
-    /// Whether the amount is zero.
+    /// Whether the value is zero.
     pub fn is_zero(&self) -> bool {
         self.sign() == 0
     }
@@ -141,7 +141,7 @@ impl Quantity {
         }
     }
 
-    /// Adds `other`. A zero takes over the other's format.
+    /// Adds `other`. If `self` is zero, it adopts the format of `other`.
     pub fn add(&mut self, other: &Quantity) {
         if let (Amount::Small(a), Amount::Small(b)) = (self.amount(), other.amount()) {
             let format = if a.value == 0 { b.format } else { a.format };
@@ -154,7 +154,7 @@ impl Quantity {
         self.0 = Repr::Big(Box::new(self.dec().add(&other.dec(), format)));
     }
 
-    /// Takes `other` away. A zero takes over the other's format.
+    /// Subtracts `other`. If `self` is zero, it adopts the format of `other`.
     pub fn sub(&mut self, other: &Quantity) {
         let format = if self.is_zero() { other.format() } else { self.format() };
         if let (Amount::Small(a), Amount::Small(b)) = (self.amount(), other.amount())
@@ -178,7 +178,7 @@ impl Quantity {
         self.0 = Repr::Big(Box::new(self.dec().mul(factor)));
     }
 
-    /// Turns the sign around.
+    /// Negates the quantity.
     pub fn neg(&mut self) {
         self.0 = match self.amount() {
             Amount::Small(a) if a.value != i64::MIN => Repr::Small(Small { value: -a.value, ..a }),
@@ -186,8 +186,8 @@ impl Quantity {
         };
     }
 
-    /// What upstream's struct holds after reading `text`: value and scale of the small form, unscaled value
-    /// and digits after the point of the big one, and whether the text is kept.
+    /// Returns the fields of upstream's struct after parsing `text`: the int64 value and scale, the
+    /// big decimal's unscaled value and scale, and whether the text is cached.
     pub(crate) fn go_parts(&self, text: &str) -> (Option<(i64, i32)>, Option<(i128, i32)>, bool) {
         let kept = parse::parse(text).is_ok_and(|(_, kept)| kept);
         match self.amount() {
@@ -255,7 +255,7 @@ impl Ord for Quantity {
     }
 }
 
-/// The canonical text: no fraction, the largest suffix that loses nothing.
+/// Writes the canonical form: no fraction, and the largest suffix that loses no precision.
 impl fmt::Display for Quantity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.0 {
@@ -284,7 +284,7 @@ impl<'de> Deserialize<'de> for Quantity {
     }
 }
 
-/// Reads a string or a bare number, as upstream does.
+/// Parses a string or a bare number, as upstream does.
 struct QuantityVisitor;
 
 impl Visitor<'_> for QuantityVisitor {

@@ -1,6 +1,6 @@
-//! What an object uses of a ResourceQuota, and which quotas are about it.
+//! Computes an object's ResourceQuota usage and which quota scopes match it.
 //!
-//! Models the quota evaluators, which admission and the quota controller share.
+//! Follows the quota evaluators, which admission and the quota controller share.
 
 use base::Str;
 
@@ -12,8 +12,8 @@ use crate::core::v1::{
 use crate::object::Object;
 use crate::{Quantity, qos};
 
-/// What one object uses, under every name that a quota can have for it. Pods that have ended use nothing but their
-/// place.
+/// Returns an object's usage under every resource name that a quota can use. Terminated Pods count
+/// only toward the object count.
 pub fn usage(object: &Object) -> Map<Quantity> {
     let info = object.info();
     let mut used = Map::new();
@@ -74,8 +74,8 @@ fn of_pod(spec: &PodSpec, used: &mut Map<Quantity>) {
     }
 }
 
-/// The requests and limits of a whole pod at its busiest: all containers together, or an init container with the
-/// sidecars before it where that asks for more.
+/// Returns a Pod's effective requests and limits: the larger of all containers together, or an init
+/// container plus the sidecars before it.
 pub fn pod_totals(spec: &PodSpec) -> (Map<Quantity>, Map<Quantity>) {
     let (mut requests, mut limits) =
         (total(spec, |own| &own.requests), total(spec, |own| &own.limits));
@@ -130,7 +130,7 @@ fn raise(sum: &mut Map<Quantity>, other: &Map<Quantity>) {
     }
 }
 
-/// Whether the quota's scopes cover the object: a pod, or a claim by its class of attributes.
+/// Returns whether the quota's scopes match a Pod, or a PVC by its VolumeAttributesClass.
 pub fn is_in_scope(quota: &ResourceQuota, object: &Object) -> bool {
     let selector = quota.spec.scope_selector.as_deref();
     let terms = selector.map(|selector| &*selector.match_expressions).unwrap_or_default();
@@ -168,7 +168,8 @@ pub fn is_in_scope(quota: &ResourceQuota, object: &Object) -> bool {
         })
 }
 
-/// Whether a claim has, wants or is being given a class of volume attributes that the term means.
+/// Returns whether a PVC's current, desired or target VolumeAttributesClass matches the scope
+/// selector.
 fn means_attributes(claim: &PersistentVolumeClaim, operator: &str, values: &[Str]) -> bool {
     let status = &claim.status;
     let target = status.modify_volume_status.iter();
@@ -189,7 +190,7 @@ fn means_attributes(claim: &PersistentVolumeClaim, operator: &str, values: &[Str
     }
 }
 
-/// Whether pod affinity of the pod looks into other namespaces.
+/// Returns whether the Pod's affinity terms refer to other namespaces.
 fn crosses_namespaces(spec: &PodSpec) -> bool {
     let crosses =
         |term: &PodAffinityTerm| !term.namespaces.is_empty() || term.namespace_selector.is_some();

@@ -12,9 +12,9 @@ use std::fmt;
 
 pub use fields::{FieldSelector, FieldTerm};
 
-/// Which objects are meant, by their labels: those that fulfil all requirements.
+/// A label selector, which matches objects that satisfy all of its requirements.
 ///
-/// Requirements are ordered by key. Matching allocates nothing.
+/// Requirements are sorted by key. Matching does not allocate.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Selector {
     requirements: Vec<Requirement>,
@@ -52,13 +52,13 @@ pub enum Operator {
     Lt,
 }
 
-/// Why a selector cannot be read, in upstream's words.
+/// A selector parse error, with upstream's message.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct SelectorError(pub String);
 
 impl Operator {
-    /// The name in selector text.
+    /// Returns the operator as written in a selector string.
     pub fn name(self) -> &'static str {
         match self {
             Operator::In => "in",
@@ -73,7 +73,7 @@ impl Operator {
         }
     }
 
-    /// The operator that a `LabelSelector` or a node selector calls `name`.
+    /// Parses an operator name from a `LabelSelector` or node selector.
     pub fn of_struct(name: &str) -> Option<Operator> {
         Some(match name {
             "In" => Operator::In,
@@ -88,7 +88,7 @@ impl Operator {
 }
 
 impl Requirement {
-    /// A checked requirement. The error lists everything that is wrong with it.
+    /// Creates a validated requirement. The error lists every problem.
     pub fn new(
         key: Str,
         operator: Operator,
@@ -156,7 +156,7 @@ impl Requirement {
         &self.values
     }
 
-    /// Whether a label with this value fulfils it; `None` stands for a missing label.
+    /// Returns whether a label value satisfies the requirement. `None` means the label is missing.
     pub fn matches(&self, value: Option<&str>) -> bool {
         let listed = |value: &str| self.values.iter().any(|v| v == value);
         let number = |text: &str| text.parse::<i64>().ok();
@@ -190,12 +190,12 @@ impl Selector {
         Selector { requirements: Vec::new(), nothing: true }
     }
 
-    /// Reads selector text such as `app=web,tier in (a,b),!canary`.
+    /// Parses selector text such as `app=web,tier in (a,b),!canary`.
     pub fn parse(text: &str) -> Result<Selector, SelectorError> {
         parse::parse(text).map(Selector::from_requirements)
     }
 
-    /// Selects objects that fulfil all `requirements`.
+    /// Selects objects that satisfy all `requirements`.
     pub fn from_requirements(mut requirements: Vec<Requirement>) -> Selector {
         base::sort::by(&mut requirements, |a, b| a.key.cmp(&b.key));
         Selector { requirements, nothing: false }
@@ -211,7 +211,7 @@ impl Selector {
         Selector::from_requirements(labels.into_iter().map(requirement).collect())
     }
 
-    /// What a `LabelSelector` selects; an empty one selects every object.
+    /// Converts a `LabelSelector`. An empty one matches every object.
     pub fn of(selector: &LabelSelector) -> Result<Selector, SelectorError> {
         let expressions = selector.match_expressions.iter();
         Selector::build(
@@ -220,12 +220,12 @@ impl Selector {
         )
     }
 
-    /// What an optional `LabelSelector` selects; a missing one selects nothing.
+    /// Converts an optional `LabelSelector`. `None` matches nothing.
     pub fn of_optional(selector: Option<&LabelSelector>) -> Result<Selector, SelectorError> {
         selector.map_or(Ok(Selector::nothing()), Selector::of)
     }
 
-    /// The selector of labels and `(key, operator, values)` expressions, as a `LabelSelector` has them.
+    /// Builds a selector from `matchLabels` and `(key, operator, values)` expressions.
     pub fn build<'a>(
         labels: impl IntoIterator<Item = (&'a Str, &'a Str)>,
         expressions: impl IntoIterator<Item = (&'a Str, &'a str, Vec<Str>)>,
@@ -247,17 +247,17 @@ impl Selector {
         Ok(Selector::from_requirements(requirements))
     }
 
-    /// Whether labels that `lookup` reads fulfil all requirements.
+    /// Returns whether the labels provided by `lookup` satisfy all requirements.
     pub fn matches<'l>(&self, lookup: impl Fn(&str) -> Option<&'l str>) -> bool {
         !self.nothing && self.requirements.iter().all(|r| r.matches(lookup(&r.key)))
     }
 
-    /// Whether it selects every object.
+    /// Whether the selector matches every object.
     pub fn is_everything(&self) -> bool {
         !self.nothing && self.requirements.is_empty()
     }
 
-    /// Whether it selects no object by construction.
+    /// Whether the selector matches no object by construction.
     pub fn is_nothing(&self) -> bool {
         self.nothing
     }
@@ -267,14 +267,14 @@ impl Selector {
         &self.requirements
     }
 
-    /// One more requirement.
+    /// Adds a requirement.
     pub fn and(mut self, requirement: Requirement) -> Selector {
         let at = self.requirements.partition_point(|r| r.key <= requirement.key);
         self.requirements.insert(at, requirement);
         self
     }
 
-    /// The one value that this label must have, if there is just one.
+    /// Returns the value that the selector requires for `key`, if there is exactly one.
     pub fn exact(&self, key: &str) -> Option<&Str> {
         let requirement = self.requirements.iter().find(|r| r.key == key)?;
         match (requirement.operator, &*requirement.values) {
@@ -283,7 +283,7 @@ impl Selector {
         }
     }
 
-    /// The text as tables show it: `<none>` where there is no requirement.
+    /// Formats the selector for tables: `<none>` if it has no requirements.
     pub fn describe(&self) -> String {
         if self.requirements.is_empty() { "<none>".into() } else { self.to_string() }
     }
@@ -322,7 +322,7 @@ fn invalid(path: &str, value: &str, why: &str) -> String {
     format!("{path}: Invalid value: {}: {why}", quote(value))
 }
 
-/// Several problems as one message; the same problem is told once.
+/// Joins problems into one message, without duplicates.
 fn aggregate(mut problems: Vec<String>) -> Option<String> {
     let mut told: Vec<String> = Vec::new();
     problems.retain(|p| {
@@ -337,7 +337,7 @@ fn aggregate(mut problems: Vec<String>) -> Option<String> {
     }
 }
 
-/// A text as Go's `%q` prints it.
+/// Quotes a string like Go's `%q`.
 pub fn quote(text: &str) -> String {
     let mut out = String::from("\"");
     for c in text.chars() {

@@ -1,4 +1,4 @@
-//! Moments as the API writes them: `Time` in seconds and `MicroTime` in microseconds, always UTC.
+//! API timestamps in UTC: `Time` with second precision and `MicroTime` with microsecond precision.
 //!
 //! Known deviations:
 //! - Times outside the years 0 to 9999 cannot be written.
@@ -9,23 +9,23 @@ use serde::ser::{Serialize, Serializer};
 use std::fmt;
 use std::num::NonZeroU64;
 
-/// A moment in whole seconds (`metav1.Time`).
+/// A timestamp with second precision (`metav1.Time`), ordered chronologically.
 ///
-/// An `Option<Time>` takes 8 bytes. The order is that of time.
+/// An `Option<Time>` takes 8 bytes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Time(Moment);
 
-/// A moment in microseconds (`metav1.MicroTime`), used by leases and events.
+/// A timestamp with microsecond precision (`metav1.MicroTime`), used by Leases and Events.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MicroTime(Moment);
 
-/// Why a text is no moment; reads as Go's `time.ParseError`.
+/// A timestamp parse error, formatted like Go's `time.ParseError`.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct TimeError(pub String);
 
-/// Microseconds since the epoch with the sign bit turned, which keeps the order; zero would lie
-/// 292,000 years ago and is what `None` uses.
+/// Microseconds since the epoch with the sign bit flipped, which preserves ordering. Zero, 292,000
+/// years ago, is the niche for `None`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Moment(NonZeroU64);
 
@@ -42,12 +42,12 @@ impl Moment {
 }
 
 impl Time {
-    /// Reads RFC 3339 text with any offset; a fraction of a second is dropped.
+    /// Parses RFC 3339 text with any offset; a fraction of a second is dropped.
     pub fn parse(text: &str) -> Result<Time, TimeError> {
         parse(text, Layout::Seconds).map(Time::from)
     }
 
-    /// The moment in seconds since the Unix epoch.
+    /// Creates a timestamp from seconds since the Unix epoch.
     pub fn from_unix(seconds: i64) -> Time {
         Time(Moment::new(seconds.saturating_mul(1_000_000)))
     }
@@ -64,7 +64,7 @@ impl Time {
 }
 
 impl MicroTime {
-    /// Reads RFC 3339 text with six decimals and any offset.
+    /// Parses RFC 3339 text with six decimals and any offset.
     pub fn parse(text: &str) -> Result<MicroTime, TimeError> {
         parse(text, Layout::Micros).map(MicroTime::from)
     }
@@ -160,7 +160,7 @@ impl<'de> Deserialize<'de> for MicroTime {
     }
 }
 
-/// A moment taken apart, in the proleptic Gregorian calendar and UTC. Shows as `2026-01-31T23:59:59`.
+/// A date and time in the proleptic Gregorian calendar and UTC. Displays as `2026-01-31T23:59:59`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Civil {
     /// The year.
@@ -180,7 +180,7 @@ pub struct Civil {
 }
 
 impl Civil {
-    /// The moment. A month or day beyond the end of its year or month counts on.
+    /// Converts to an instant. An out-of-range month or day carries over.
     pub fn instant(self) -> Instant {
         let days = days_from_civil(self.year.into(), self.month, self.day);
         let seconds = i64::from(self.hour * 3600 + self.minute * 60 + self.second);
@@ -210,7 +210,7 @@ impl fmt::Display for Civil {
     }
 }
 
-/// How many days a month has.
+/// Returns the number of days in a month.
 pub fn days_in_month(year: i32, month: u32) -> u32 {
     match month {
         2 if year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) => 29,
@@ -220,7 +220,7 @@ pub fn days_in_month(year: i32, month: u32) -> u32 {
     }
 }
 
-/// Days from 1970-01-01; years are counted from March, so that the leap day ends one.
+/// Returns the days since 1970-01-01. Years start in March here, so the leap day comes last.
 fn days_from_civil(year: i64, month: u32, day: u32) -> i64 {
     let year = if month <= 2 { year - 1 } else { year };
     let (era, of_era) = (year.div_euclid(400), year.rem_euclid(400));
@@ -331,7 +331,7 @@ impl Scan<'_> {
         Ok(year)
     }
 
-    /// One or two digits; exactly two if `fixed`.
+    /// Parses one or two digits, or exactly two if `fixed`.
     fn number(&mut self, element: &str, fixed: bool) -> Result<u32, TimeError> {
         let first = self.digit(0).ok_or_else(|| self.cannot(element))?;
         let (number, len) = match self.digit(1) {
@@ -343,7 +343,8 @@ impl Scan<'_> {
         Ok(number)
     }
 
-    /// Microseconds: six decimals where the layout has them, else whatever decimals there are.
+    /// Parses the fraction as microseconds: exactly six digits if the layout requires them,
+    /// otherwise any number.
     fn fraction(&mut self) -> Result<u32, TimeError> {
         let starts = matches!(self.rest.as_bytes().first(), Some(b'.' | b','));
         let digits = (1..).take_while(|at| starts && self.digit(*at).is_some()).count();
@@ -361,7 +362,7 @@ impl Scan<'_> {
         Ok(micros)
     }
 
-    /// Seconds east of Greenwich.
+    /// Parses the UTC offset, in seconds east.
     fn zone(&mut self) -> Result<i64, TimeError> {
         if let Some(rest) = self.rest.strip_prefix('Z') {
             self.rest = rest;
@@ -389,7 +390,7 @@ impl Scan<'_> {
     }
 }
 
-/// Go's quoting in time errors: everything outside printable ASCII as bytes.
+/// Quotes a string like Go's time errors, escaping bytes outside printable ASCII.
 fn quote(text: &str) -> String {
     let mut out = String::from("\"");
     for byte in text.bytes() {

@@ -1,48 +1,48 @@
-//! What pods and nodes were measured to use: what the resource metrics API serves and autoscalers read.
+//! Measured resource usage of Pods and Nodes, served by the metrics API and read by autoscalers.
 
 use base::{BTreeMap, Duration, Instant, Str};
 
 use crate::object::Key;
 
-/// Processor and memory that something uses.
+/// CPU and memory usage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Usage {
-    /// Billionths of a processor, on average over the time that was measured.
+    /// Average CPU usage over the window, in nanocores.
     pub cpu: i64,
-    /// Bytes, at the end of it.
+    /// Memory usage at the end of the window, in bytes.
     pub memory: i64,
 }
 
 impl Usage {
-    /// Both together.
+    /// Returns the sum of both usages.
     pub fn plus(self, other: Usage) -> Usage {
         Usage { cpu: self.cpu + other.cpu, memory: self.memory + other.memory }
     }
 }
 
-/// A measurement of the parts of something: the containers of a pod; a node has one part without a name.
+/// A usage sample, with one entry per container for a Pod and a single unnamed entry for a Node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Measured {
-    /// When it ended.
+    /// The end of the sampling window.
     pub at: Instant,
-    /// How long it took.
+    /// The length of the sampling window.
     pub window: Duration,
-    /// The parts by name, in their order.
+    /// The usage per container, in order.
     pub parts: Vec<(Str, Usage)>,
 }
 
 impl Measured {
-    /// All parts together.
+    /// Returns the total usage.
     pub fn total(&self) -> Usage {
         self.parts.iter().fold(Usage::default(), |sum, (_, usage)| sum.plus(*usage))
     }
 }
 
-/// The newest measurements of a cluster.
+/// The latest usage samples of a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Measurements {
-    /// Of pods.
+    /// Samples by Pod.
     pub pods: BTreeMap<Key, Measured>,
-    /// Of nodes.
+    /// Samples by node name.
     pub nodes: BTreeMap<Str, Measured>,
 }

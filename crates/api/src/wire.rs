@@ -1,4 +1,5 @@
-//! Requests to the API server and its answers, as the parts of a cluster hand them to each other: typed, not JSON.
+//! The typed requests and responses that cluster components exchange with the API server instead of
+//! JSON.
 
 use base::{Instant, Str};
 
@@ -7,39 +8,39 @@ use crate::meta::v1::{DeleteOptions, Status, StatusCause, StatusDetails};
 use crate::object::{Key, KindInfo, Object};
 use crate::selector::{FieldSelector, Selector};
 
-/// One request.
+/// A typed API request.
 #[derive(Clone, Debug)]
 pub struct Request {
-    /// The kind asked for.
+    /// The requested kind.
     pub kind: &'static KindInfo,
     /// Namespace; empty for cluster-scoped kinds and for all namespaces.
     pub namespace: Str,
     /// Name; empty for collections.
     pub name: Str,
-    /// The part of the object that is addressed.
+    /// The addressed subresource.
     pub subresource: Subresource,
-    /// What to do.
+    /// The verb, with its payload.
     pub verb: Verb,
-    /// Answer as if, but store nothing.
+    /// Whether to process the request without storing anything.
     pub dry_run: bool,
-    /// Who asks, as field manager: `kube-scheduler`.
+    /// The field manager, such as `kube-scheduler`.
     pub manager: Str,
-    /// Why it is asked.
+    /// The reason for the request, recorded in the ledger.
     pub cause: Cause,
 }
 
-/// What a request does.
+/// An API verb with its payload.
 #[derive(Clone, Debug)]
 pub enum Verb {
     /// Reads one object.
     Get,
-    /// Reads a collection.
+    /// Parses a collection.
     List(ListOptions),
     /// Stores a new object (or binds, evicts … through a subresource).
     Create(Object),
     /// Replaces an object.
     Update(Object),
-    /// Changes an object.
+    /// Patches an object.
     Patch(Patch),
     /// Deletes an object.
     Delete(Box<DeleteOptions>),
@@ -65,23 +66,23 @@ pub enum Patch {
     },
 }
 
-/// The part of an object that a request addresses.
+/// The subresource that a request addresses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub enum Subresource {
     /// The object itself.
     #[default]
     None,
-    /// Its status.
+    /// The `status` subresource.
     Status,
-    /// Its replica count.
+    /// The `scale` subresource.
     Scale,
-    /// A pod's binding.
+    /// A Pod's binding.
     Binding,
-    /// A pod's eviction.
+    /// A Pod's eviction.
     Eviction,
-    /// A pod's ephemeral containers.
+    /// A Pod's ephemeral containers.
     EphemeralContainers,
-    /// A pod's resources.
+    /// A Pod's `resize` subresource.
     Resize,
     /// A container's log.
     Log,
@@ -93,39 +94,39 @@ pub enum Subresource {
     Finalize,
 }
 
-/// Which objects of a collection are meant.
+/// The selectors and pagination options of a list request.
 #[derive(Clone, Debug, Default)]
 pub struct ListOptions {
     /// Only objects with these labels.
     pub labels: Selector,
     /// Only objects with these field values.
     pub fields: FieldSelector,
-    /// At most so many; 0 is no limit.
+    /// The maximum number of items; 0 means no limit.
     pub limit: i64,
-    /// Goes on where an earlier page ended.
+    /// The continue token from the previous page.
     pub continue_token: Str,
-    /// The revision asked for; empty for the newest.
+    /// The requested resourceVersion; empty for the latest.
     pub resource_version: Str,
     /// `Exact` or `NotOlderThan`; empty if not given.
     pub resource_version_match: Str,
 }
 
-/// Why a write was made: who decided it and what it was reacting to.
+/// The cause of a write: the actor and what it was reacting to.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Cause {
-    /// The part that decided: `deployment-controller`, `kubelet`, `kubectl`.
+    /// The component or client, such as `deployment-controller`, `kubelet` or `kubectl`.
     pub actor: Str,
-    /// What it was reacting to.
+    /// The trigger that the actor reacted to.
     pub trigger: Trigger,
 }
 
-/// What a part was reacting to.
+/// The trigger of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Trigger {
     /// The cluster's start.
     #[default]
     Start,
-    /// The numbered command of a person.
+    /// A user command, by its number.
     Command(u32),
     /// The write that made this revision.
     Revision(i64),
@@ -133,7 +134,7 @@ pub enum Trigger {
     Timer,
 }
 
-/// A successful answer.
+/// A successful response.
 #[derive(Clone, Debug)]
 pub enum Answer {
     /// The object, as stored; `true` where it was created by this request.
@@ -153,28 +154,28 @@ pub struct ObjectList {
     pub revision: i64,
     /// Where the next page starts; empty on the last.
     pub continue_token: Str,
-    /// How many are left after this page, where it is known.
+    /// The number of items after this page, if known.
     pub remaining: Option<i64>,
 }
 
-/// An answer or the error in the API's own form.
+/// A response, or a failure `Status`.
 pub type Reply = Result<Answer, Box<Status>>;
 
-/// What happened to a watched object.
+/// The type of a watch event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Change {
-    /// It is new, or has begun to match the selectors.
+    /// The object was created or now matches the selectors.
     Added,
-    /// It changed.
+    /// The object changed.
     Modified,
-    /// It is gone, or matches no more.
+    /// The object was deleted or no longer matches the selectors.
     Deleted,
-    /// Nothing happened up to this revision.
+    /// Marks that the watch has seen all changes up to this revision.
     Bookmark,
 }
 
 impl Change {
-    /// The word in a watch stream.
+    /// Returns the event type as written in a watch stream.
     pub const fn as_str(self) -> &'static str {
         match self {
             Change::Added => "ADDED",
@@ -188,15 +189,15 @@ impl Change {
 /// One event of a watch.
 #[derive(Clone, Debug)]
 pub struct WatchEvent {
-    /// What happened.
+    /// The event type.
     pub change: Change,
-    /// The object after it; for a deletion its last state.
+    /// The object after the change, or its final state for a deletion.
     pub object: Object,
     /// The store's revision of the change.
     pub revision: i64,
 }
 
-/// What a watch follows: one kind, perhaps in one namespace, perhaps selected.
+/// The scope of a watch: a kind, with an optional namespace and selectors.
 #[derive(Clone, Debug)]
 pub struct WatchSpec {
     /// The kind.
@@ -210,7 +211,7 @@ pub struct WatchSpec {
 }
 
 impl WatchSpec {
-    /// All objects of a kind.
+    /// Watches all objects of a kind.
     pub fn all(kind: &'static KindInfo) -> WatchSpec {
         WatchSpec {
             kind,
@@ -222,7 +223,7 @@ impl WatchSpec {
 }
 
 impl Request {
-    /// A request for the object itself with no options.
+    /// Creates a request without a subresource or options.
     pub fn new(kind: &'static KindInfo, key: &Key, verb: Verb) -> Request {
         Request {
             kind,
@@ -257,7 +258,7 @@ impl Request {
         Request::new(kind, key, Verb::Delete(Box::new(options)))
     }
 
-    /// The same request from another field manager and for another cause.
+    /// Sets the field manager and the cause.
     pub fn by(mut self, manager: impl Into<Str>, cause: Cause) -> Request {
         self.manager = manager.into();
         self.cause = cause;
@@ -282,19 +283,19 @@ pub fn not_found(kind: &KindInfo, name: &str) -> Box<Status> {
     with_details(failure(404, "NotFound", message), kind.group, kind.plural, name)
 }
 
-/// 409: a name is taken.
+/// 409: an object with this name already exists.
 pub fn already_exists(kind: &KindInfo, name: &str) -> Box<Status> {
     let message = format!("{} {name:?} already exists", kind.resource());
     with_details(failure(409, "AlreadyExists", message), kind.group, kind.plural, name)
 }
 
-/// 409: the object changed, or something else is in the way.
+/// 409: the write conflicts with the object's current state.
 pub fn conflict(kind: &KindInfo, name: &str, why: &str) -> Box<Status> {
     let message = format!("Operation cannot be fulfilled on {} {name:?}: {why}", kind.resource());
     with_details(failure(409, "Conflict", message), kind.group, kind.plural, name)
 }
 
-/// Fills in what the status is about.
+/// Sets the group, kind and name in a Status's details.
 pub fn with_details(mut status: Box<Status>, group: &str, kind: &str, name: &str) -> Box<Status> {
     let causes = status.details.take().map(|d| d.causes).unwrap_or_default();
     status.details = Some(Box::new(StatusDetails {
@@ -312,7 +313,7 @@ pub fn cause(reason: &str, field: &str, message: &str) -> StatusCause {
     StatusCause { reason: reason.into(), field: field.into(), message: message.into() }
 }
 
-/// What a conflict on resourceVersion says.
+/// The message of a resourceVersion conflict.
 pub const MODIFIED: &str =
     "the object has been modified; please apply your changes to the latest version and try again";
 

@@ -1,6 +1,7 @@
-//! What a pod costs in memory (`cargo xtask test --only wasm`): the figures that 150,000 pods in one tab rest on.
+//! Measures the memory cost of a Pod (`cargo xtask test --only wasm`), on which the target of
+//! 150,000 Pods per tab depends.
 //!
-//! The bounds hold on wasm32, where pointers take four bytes; natively only the sharing is checked.
+//! The bounds apply on wasm32, with four-byte pointers. Native runs check only the sharing.
 #![allow(unsafe_code)]
 
 use std::alloc::{GlobalAlloc, Layout, System};
@@ -20,12 +21,12 @@ static USED: AtomicUsize = AtomicUsize::new(0);
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         USED.fetch_add(layout.size(), Ordering::Relaxed);
-        // SAFETY: the caller's promises are passed on.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc`.
         unsafe { System.alloc(layout) }
     }
     unsafe fn dealloc(&self, at: *mut u8, layout: Layout) {
         USED.fetch_sub(layout.size(), Ordering::Relaxed);
-        // SAFETY: the caller's promises are passed on.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc`.
         unsafe { System.dealloc(at, layout) }
     }
 }
@@ -35,7 +36,7 @@ static ALLOCATOR: Counting = Counting;
 
 const POD: &str = include_str!("pod.json");
 
-/// The pod, with words of its own where every pod has its own.
+/// Decodes the sample Pod, with unique values in the fields that differ between Pods.
 fn read(number: usize) -> Pod {
     let own = POD
         .replace("x7k2p", &format!("x{number:04}"))
@@ -50,7 +51,7 @@ fn read(number: usize) -> Pod {
     pod
 }
 
-/// Bytes that stay in use after `make`.
+/// Returns the result of `make` and the number of bytes that it keeps allocated.
 fn cost<T>(make: impl FnOnce() -> T) -> (T, usize) {
     let before = USED.load(Ordering::Relaxed);
     let made = make();
@@ -58,7 +59,7 @@ fn cost<T>(make: impl FnOnce() -> T) -> (T, usize) {
 }
 
 fn figures() -> (usize, usize) {
-    // Words that all objects share are made once.
+    // Warm up, so that strings shared by all objects are not counted.
     let warm = read(1);
     let (first, alone) = cost(|| Arc::new(read(2)));
     let (_second, shared) = cost(|| {

@@ -2,12 +2,12 @@
 
 use base::Instant;
 
-/// The time between two moments in the short form of kubectl.
+/// Formats the time from `from` to `to`, such as `5m30s`.
 pub(crate) fn between(from: Instant, to: Instant) -> String {
     duration((to.unix_micros() - from.unix_micros()).div_euclid(1_000_000))
 }
 
-/// Seconds in the short form of kubectl: the two largest units at most.
+/// Formats seconds using at most the two largest units.
 pub(crate) fn duration(seconds: i64) -> String {
     if seconds < -1 {
         return "<invalid>".into();

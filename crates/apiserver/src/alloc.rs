@@ -1,11 +1,12 @@
-//! The pools from which Services take cluster addresses and node ports.
+//! kube-apiserver's allocators for Service cluster IPs and node ports.
 //!
-//! Models the allocators of the API server for one IPv4 range, 10.96.0.0/12 if nothing else is said, and the node ports 30000-32767.
+//! There is one IPv4 range, 10.96.0.0/12 by default, and the node ports 30000-32767.
 //!
 //! Known deviations:
 //! - There is no IPv6: dual-stack Services get IPv4 only, as on a single-stack cluster.
-//! - Addresses are kept in memory; the `IPAddress` objects follow from the Services, not the other way round.
-//! - Repair loops are not needed and absent.
+//! - Allocations are kept in memory. `IPAddress` objects are derived from Services instead of being
+//!   the source of truth.
+//! - There are no repair loops, because allocations cannot drift.
 
 use core::net::Ipv4Addr;
 use std::sync::Arc;
@@ -26,10 +27,10 @@ use crate::{ApiServer, ServiceRange, Write};
 const PORT_MIN: i32 = 30_000;
 const PORT_MAX: i32 = 32_767;
 const PORT_STATIC_BAND: i32 = 86;
-/// Dry runs make up node ports that come after this one.
+/// Dry runs return placeholder node ports above this number.
 const PORT_DRY_RUN: i32 = 32_768;
 
-/// What is taken.
+/// The allocated cluster IPs and node ports.
 #[derive(Clone, Debug)]
 pub struct Pools {
     range: ServiceRange,
@@ -38,7 +39,7 @@ pub struct Pools {
 }
 
 impl Pools {
-    /// All of the range, and all node ports.
+    /// Creates pools in which every IP of `range` and every node port is free.
     pub fn new(range: ServiceRange) -> Pools {
         Pools { range, addresses: BTreeSet::new(), ports: BTreeSet::new() }
     }
@@ -64,7 +65,7 @@ impl Pools {
     }
 }
 
-/// Whether the kind of Service has a cluster address.
+/// Returns whether this type of Service has a cluster IP.
 pub(crate) fn needs_address(spec: &ServiceSpec) -> bool {
     matches!(spec.type_.as_str(), "" | "ClusterIP" | "NodePort" | "LoadBalancer")
 }
@@ -74,7 +75,8 @@ fn needs_ports(spec: &ServiceSpec) -> bool {
         || (spec.type_ == "LoadBalancer" && spec.allocate_load_balancer_node_ports != Some(false))
 }
 
-/// Whether load balancers ask the nodes at a port of their own which of them have endpoints.
+/// Returns whether the Service needs a `healthCheckNodePort`, where load balancers check for local
+/// endpoints.
 pub(crate) fn needs_health_port(spec: &ServiceSpec) -> bool {
     spec.type_ == "LoadBalancer" && spec.external_traffic_policy == "Local"
 }
@@ -92,7 +94,8 @@ fn ports_of(spec: &ServiceSpec) -> impl Iterator<Item = i32> {
     ports.chain([spec.health_check_node_port]).filter(|port| *port != 0)
 }
 
-/// Takes what a new or changed Service needs and fills it in.
+/// Allocates the cluster IP and node ports of a new or updated Service and writes them into its
+/// spec.
 pub fn reserve(
     server: &mut ApiServer,
     object: &mut Object,
@@ -123,11 +126,11 @@ pub fn reserve(
     })
 }
 
-/// Why a pool gives nothing.
+/// The reason an allocation failed.
 enum AllocationError {
-    /// A field asks for what cannot be had.
+    /// A field requests a value that is invalid or already allocated.
     Field(FieldError),
-    /// Told as an internal error, as upstream does for health check ports.
+    /// Reported as an internal error, as upstream does for health check ports.
     Internal(String),
 }
 
@@ -223,7 +226,7 @@ fn take_ports(
         if spec.ports[i].node_port != 0 {
             continue;
         }
-        // Ports of one number, which should differ in their protocol, share a node port.
+        // Ports with the same number, which must differ in protocol, share a node port.
         let number = spec.ports[i].port;
         let twin = spec.ports.iter().find(|other| other.node_port != 0 && other.port == number);
         let port = match twin {
@@ -245,7 +248,7 @@ fn take_ports(
     Ok(reserved_ports)
 }
 
-/// The port at which load balancers ask the nodes: the one that is asked for, or any.
+/// Allocates the `healthCheckNodePort`: the requested port, or any free one.
 fn take_health_port(
     pools: &mut Pools,
     rng: &mut Rng,
@@ -278,7 +281,7 @@ fn take_health_port(
     Ok(())
 }
 
-/// An update that leaves allocated values out keeps them.
+/// Preserves allocated values that an update omits.
 fn keep_allocated(spec: &mut ServiceSpec, before: &ServiceSpec) {
     if needs_address(spec) && needs_address(before) {
         if spec.cluster_ip.is_empty() && spec.cluster_ips.is_empty() {
@@ -290,7 +293,7 @@ fn keep_allocated(spec: &mut ServiceSpec, before: &ServiceSpec) {
         if spec.cluster_ip.is_empty() && spec.cluster_ips == before.cluster_ips {
             spec.cluster_ip = before.cluster_ip.clone();
         }
-        // Who changes the one without knowing of the other means both.
+        // A client that changes `clusterIP` without knowing about `clusterIPs` changes both.
         if spec.cluster_ip != before.cluster_ip && spec.cluster_ips == before.cluster_ips {
             spec.cluster_ips = list![spec.cluster_ip.clone()];
         }
@@ -310,7 +313,7 @@ fn keep_allocated(spec: &mut ServiceSpec, before: &ServiceSpec) {
     }
 }
 
-/// The address families, as a cluster with IPv4 only has them.
+/// Sets and validates the IP family fields for an IPv4-only cluster.
 fn settle_families(spec: &mut ServiceSpec) -> Vec<FieldError> {
     if !needs_address(spec) {
         spec.ip_families.clear();
@@ -351,7 +354,7 @@ fn settle_families(spec: &mut ServiceSpec) -> Vec<FieldError> {
 }
 
 impl ApiServer {
-    /// Brings the `IPAddress` objects in line with a Service before and after a write.
+    /// Creates and deletes `IPAddress` objects to match a write to a Service.
     pub(crate) fn settle_addresses(
         &mut self,
         write: &Write,
@@ -398,7 +401,7 @@ impl ApiServer {
     }
 }
 
-/// Gives back what a Service had.
+/// Releases a Service's cluster IP and node ports.
 pub fn release(server: &mut ApiServer, object: &Object) {
     if let Some(service) = object.get::<Service>() {
         release_spec(Arc::make_mut(&mut server.services), &service.spec);

@@ -1,7 +1,7 @@
-//! What a fresh cluster holds before anything else starts.
+//! The objects that kube-apiserver creates in a new cluster.
 //!
 //! Known deviations:
-//! - No flow schemas are made.
+//! - No FlowSchemas are created.
 
 use std::sync::Arc;
 
@@ -20,11 +20,11 @@ use crate::errors::Refusal;
 use crate::registry::Row;
 use crate::{ApiServer, access};
 
-/// Where the API server listens, as the `kubernetes` Service's endpoints say.
+/// The API server's IP address, as listed in the endpoints of the `kubernetes` Service.
 pub const ADDRESS: &str = "172.18.0.2";
 
 impl ApiServer {
-    /// Makes what the API server makes when it first starts. What is there already is left alone.
+    /// Creates the API server's bootstrap objects. Existing objects are left unchanged.
     pub fn bootstrap(&mut self, now: Instant) {
         for name in NAMESPACES {
             self.make(now, namespace(name));
@@ -64,7 +64,7 @@ impl ApiServer {
         for object in access::defaults() {
             self.make_object(now, object);
         }
-        // They have chance of their own: everything after them is named as it was without them.
+        // Use a separate RNG stream, so that these roles do not change the UIDs of later objects.
         let rng = std::mem::replace(&mut self.rng, Rng::stream(0, "aggregated roles"));
         access::parts().for_each(|object| self.make_object(now, object));
         self.rng = rng;
@@ -73,7 +73,7 @@ impl ApiServer {
         }
     }
 
-    /// Makes the namespaces of the system and the Service `kubernetes` where they are missing.
+    /// Creates the system namespaces and the `kubernetes` Service if they are missing.
     pub(crate) fn ensure_system_objects(&mut self, now: Instant) -> Result<(), Refusal> {
         for name in NAMESPACES {
             self.make_if_gone(now, Object::new(namespace(name)))?;
@@ -112,7 +112,7 @@ fn namespace(name: &str) -> Namespace {
     Namespace { metadata: named("", name), ..Namespace::default() }
 }
 
-/// Whether the API server makes this object again when it is gone.
+/// Returns whether the API server recreates this object after it is deleted.
 pub(crate) fn is_system_object(row: &Row, object: &Object) -> bool {
     match row.info.kind {
         "Namespace" => NAMESPACES.contains(&object.name().as_str()),

@@ -1,9 +1,9 @@
-//! ComponentStatus: how the parts of the control plane answer when they are asked for their health.
+//! The ComponentStatus API, which reports the health of control plane components.
 //!
-//! Models the registry of componentstatuses, which stores nothing and probes at every read.
+//! As upstream, nothing is stored: each read probes the components.
 //!
 //! Known deviations:
-//! - The list is ordered by name; upstream's by who answers first.
+//! - The list is sorted by name; upstream lists components in the order they respond.
 
 use api::core::v1::{ComponentCondition, ComponentStatus};
 use api::object::Object;
@@ -15,19 +15,19 @@ use crate::errors::Refusal;
 use crate::registry::Row;
 use crate::storage;
 
-/// A part that `kubectl get componentstatuses` tells of.
+/// A component listed by `kubectl get componentstatuses`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Probed {
     /// kube-controller-manager
     ControllerManager,
     /// kube-scheduler
     Scheduler,
-    /// etcd, whatever the number of its members
+    /// etcd, as one entry regardless of the number of members.
     Etcd,
 }
 
 impl ApiServer {
-    /// Says whether a part would answer a probe from now on. At first only etcd does.
+    /// Sets whether a component responds to health probes. Initially only etcd does.
     pub fn set_answering(&mut self, part: Probed, answers: bool) {
         match answers {
             true => self.healthy_components.insert(part),
@@ -35,7 +35,7 @@ impl ApiServer {
         };
     }
 
-    /// Why the health check of etcd fails, if it does.
+    /// Returns the error of etcd's health check, or `None` if it passes.
     pub(crate) fn etcd_fault(&self) -> Option<&'static str> {
         let why = "error getting data from etcd: context deadline exceeded";
         (!self.healthy_components.contains(&Probed::Etcd)).then_some(why)
@@ -63,13 +63,13 @@ impl ApiServer {
     }
 }
 
-/// What a probe of a port says where nobody listens.
+/// Returns the "connection refused" error for a probe of `port`.
 fn refused(port: u16) -> Str {
     let at = format!("127.0.0.1:{port}");
     format!("Get \"https://{at}/healthz\": dial tcp {at}: connect: connection refused").into()
 }
 
-/// The status of a part; of one that is not healthy the message and the error are given.
+/// Builds a ComponentStatus. For an unhealthy component, `health` holds the message and the error.
 fn status(name: &'static str, health: Result<(), (Str, Str)>) -> Object {
     let status = if health.is_ok() { lit!("True") } else { lit!("False") };
     let (message, error) = health.err().unwrap_or((lit!("ok"), Str::new()));

@@ -1,4 +1,4 @@
-//! The refusals of the API server, as `Status` objects in upstream's words.
+//! API errors, as `Status` objects with upstream's messages.
 
 use api::KindInfo;
 use api::meta::v1::{Status, StatusCause, StatusDetails};
@@ -7,7 +7,7 @@ use base::{Str, lit};
 
 use crate::validation::FieldError;
 
-/// A refusal.
+/// A failure `Status` returned to the client.
 pub type Refusal = Box<Status>;
 
 /// 400 with a message.
@@ -15,7 +15,7 @@ pub fn bad_request(message: impl Into<Str>) -> Refusal {
     failure(400, "BadRequest", message)
 }
 
-/// 403 by an admission plugin: `pods "web" is forbidden: …`.
+/// 403 from an admission plugin: `pods "web" is forbidden: …`.
 pub fn forbidden(kind: &KindInfo, name: &str, why: &str) -> Refusal {
     let message = if name.is_empty() {
         format!("{} is forbidden: {why}", kind.resource())
@@ -25,20 +25,20 @@ pub fn forbidden(kind: &KindInfo, name: &str, why: &str) -> Refusal {
     with_details(failure(403, "Forbidden", message), kind.group, kind.plural, name)
 }
 
-/// 405 for a verb that the resource does not have.
+/// 405 for a verb that the resource does not support.
 pub fn method_not_supported(kind: &KindInfo, verb: &str) -> Refusal {
     let message = format!("{verb} is not supported on resources of kind {:?}", kind.resource());
     with_details(failure(405, "MethodNotAllowed", message), kind.group, kind.plural, "")
 }
 
-/// 404 where not even the resource is known.
+/// 404 for an unknown resource type.
 pub fn unknown_resource() -> Refusal {
     let mut status = failure(404, "NotFound", "the server could not find the requested resource");
     status.details = Some(Box::default());
     status
 }
 
-/// 422 with one cause for each thing that is wrong.
+/// 422 with one cause per field error.
 pub fn invalid(kind: &KindInfo, name: &str, errors: &[FieldError]) -> Refusal {
     let mut texts: Vec<String> = Vec::new();
     for error in errors {
@@ -93,7 +93,7 @@ pub fn expired(message: &str) -> Refusal {
     failure(410, "Expired", message)
 }
 
-/// 504: the revision has not been reached.
+/// 504: the requested resourceVersion is newer than the store's revision.
 pub fn too_large_resource_version(asked: i64, newest: i64) -> Refusal {
     let message = format!("Timeout: Too large resource version: {asked}, current: {newest}");
     let mut status = failure(504, "Timeout", message);
@@ -111,7 +111,7 @@ pub fn too_large_resource_version(asked: i64, newest: i64) -> Refusal {
     status
 }
 
-/// 429: an eviction would break a budget.
+/// 429, for example when an eviction would violate a PodDisruptionBudget.
 pub fn too_many_requests(message: impl Into<Str>) -> Refusal {
     failure(429, "TooManyRequests", message)
 }
@@ -128,7 +128,7 @@ pub fn internal(message: &str) -> Refusal {
     status
 }
 
-/// A field error.
+/// Creates a [`FieldError`].
 pub fn field_error(reason: &'static str, field: &str, message: impl Into<Str>) -> FieldError {
     FieldError { reason, field: field.into(), message: message.into() }
 }

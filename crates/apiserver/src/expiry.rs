@@ -1,11 +1,10 @@
-//! What goes with time, and what comes back: events go an hour after they were last written, then the history that
-//! watches resume from; the API server's own Service and namespaces are made again.
+//! The API server's timers: Event expiry, etcd compaction, and recreating system objects.
 //!
-//! Models the time to live that the API server gives events by etcd leases, its compaction of etcd, and its controllers
-//! of the `kubernetes` Service and of the system's namespaces.
+//! Simulates the etcd leases that delete an Event an hour after its last write, the compaction of
+//! watch history, and the controllers for the `kubernetes` Service and the system namespaces.
 //!
 //! Known deviations:
-//! - Each event goes at its own time; upstream lets events of one minute share a lease.
+//! - Each Event expires individually; upstream shares one lease among the Events of a minute.
 
 use std::collections::VecDeque;
 
@@ -18,21 +17,22 @@ use crate::{ApiServer, Write, bootstrap};
 
 /// The default of `--event-ttl`.
 const TTL: Duration = Duration::mins(60);
-/// The default of `--etcd-compaction-interval`: so often goes what was superseded one such time ago.
+/// The default of `--etcd-compaction-interval`. Each compaction drops revisions superseded one
+/// interval earlier.
 const COMPACTION: Duration = Duration::mins(5);
 
-/// So often the API server looks whether its own objects are there.
+/// How often the API server checks that its system objects exist.
 const RECREATE_INTERVAL: Duration = Duration::secs(10);
 
-/// What goes when, soonest first: the time to live is the same for all.
+/// Pending timers. Events expire in write order, because they all have the same TTL.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Expiry {
     queue: VecDeque<Due>,
-    /// When etcd is compacted next; nothing where nothing was written since the last time.
+    /// The time of the next compaction; `None` if nothing was written since the last one.
     compaction: Option<Instant>,
-    /// The revision at the last compaction: the next one goes as far.
+    /// The revision seen at the last compaction, which the next one compacts up to.
     seen: i64,
-    /// When objects of the API server itself are made again that somebody deleted.
+    /// When to recreate deleted system objects.
     recreate_at: Option<Instant>,
 }
 
@@ -45,7 +45,7 @@ struct Due {
 }
 
 impl Expiry {
-    /// Notes that an object was deleted.
+    /// Records that an object was deleted.
     pub(crate) fn record_deletion(&mut self, now: Instant, row: &Row, object: &Object) {
         self.compaction.get_or_insert(now + COMPACTION);
         if bootstrap::is_system_object(row, object) {
@@ -53,7 +53,7 @@ impl Expiry {
         }
     }
 
-    /// Notes that an object was written.
+    /// Records that an object was written.
     pub(crate) fn note(&mut self, now: Instant, object: &Object, revision: i64) {
         self.compaction.get_or_insert(now + COMPACTION);
         if object.get::<Event>().is_none() {
@@ -65,17 +65,19 @@ impl Expiry {
 }
 
 impl ApiServer {
-    /// When [`ApiServer::tick`] next has something to do.
+    /// Returns when [`ApiServer::tick`] next has work to do.
     pub fn next_wake(&self) -> Option<Instant> {
         let events = self.expiry.queue.front().map(|due| due.at);
         [events, self.expiry.compaction, self.expiry.recreate_at].into_iter().flatten().min()
     }
 
-    /// Removes the events whose time has come, of which watches hear, and the history that is too old.
+    /// Runs the timers that are due: deletes expired Events, notifying watches, and compacts old
+    /// history.
     pub fn tick(&mut self, now: Instant) {
         self.expire_events(now);
         if self.expiry.recreate_at.is_some_and(|at| at <= now) {
-            // What cannot be made yet, in a namespace that is still going, is tried again.
+            // Retry later if creation fails, for example because the namespace is still
+            // terminating.
             self.expiry.recreate_at =
                 self.ensure_system_objects(now).err().map(|_| now + RECREATE_INTERVAL);
         }
@@ -87,7 +89,7 @@ impl ApiServer {
     fn compact(&mut self, now: Instant) {
         let newest = self.revision();
         if self.expiry.seen > 0 {
-            // A limit of the store may have gone further already.
+            // The store's retention limit may already have compacted further.
             let _ = self.etcd.compact(self.expiry.seen);
         }
         self.expiry.compaction = (newest > self.expiry.seen).then_some(now + COMPACTION);
@@ -103,12 +105,12 @@ impl ApiServer {
             let Some(object) = self.stored(row, &due.namespace, &due.name).cloned() else {
                 continue;
             };
-            // A later write of the same event has a later entry.
+            // The Event was written again and has a later entry in the queue.
             if *object.meta().resource_version != due.revision.to_string() {
                 continue;
             }
             let write = Write::internal(now, "expire", lit!("etcd"));
-            // Only a fault of etcd can refuse, and then the event stays.
+            // This fails only if etcd is unavailable, and then the Event stays.
             let _ = self.remove(&write, row, &object);
         }
     }

@@ -3,7 +3,7 @@
 use api::authentication::v1::UserInfo;
 use base::Str;
 
-/// A request as it came over the wire.
+/// An HTTP request to the API server.
 #[derive(Clone, Debug, Default)]
 pub struct HttpRequest {
     /// `GET`, `POST` …
@@ -16,7 +16,7 @@ pub struct HttpRequest {
     pub headers: Vec<(Str, Str)>,
     /// The body.
     pub body: Vec<u8>,
-    /// The number of the person's command that this request belongs to, for the ledger.
+    /// The number of the user command that sent this request, recorded in the ledger.
     pub command: u32,
     /// What the connection proves about the client.
     pub transport: Transport,
@@ -39,25 +39,25 @@ impl HttpRequest {
         HttpRequest { transport: Transport::Local, ..HttpRequest::new(method, path_and_query) }
     }
 
-    /// The same request with one header more.
+    /// Appends a header.
     pub fn header(mut self, name: &str, value: &str) -> HttpRequest {
         self.headers.push((name.into(), value.into()));
         self
     }
 
-    /// The same request with a body.
+    /// Sets the body.
     pub fn body(mut self, body: impl Into<Vec<u8>>) -> HttpRequest {
         self.body = body.into();
         self
     }
 
-    /// The value of a header.
+    /// Returns the first value of a header.
     pub fn value(&self, name: &str) -> Option<&str> {
         let found = self.headers.iter().find(|(key, _)| key.eq_ignore_ascii_case(name));
         found.map(|(_, value)| value.as_str())
     }
 
-    /// The values of a header that may come several times.
+    /// Iterates over all values of a repeated header.
     pub fn values<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
         let matching = self.headers.iter().filter(move |(key, _)| key.eq_ignore_ascii_case(name));
         matching.map(|(_, value)| value.as_str())
@@ -80,7 +80,7 @@ pub enum Transport {
     Local,
 }
 
-/// Percent-decoding; a plus is a space in queries.
+/// Percent-decodes `text`. With `plus`, `+` becomes a space, as in query strings.
 pub(crate) fn percent_decode(text: &str, plus: bool) -> String {
     let bytes = text.as_bytes();
     let mut out = Vec::with_capacity(bytes.len());

@@ -1,4 +1,4 @@
-//! The ledger of writes: which request made which revision, and why.
+//! A log of writes that records which request created each revision, and why.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -8,24 +8,24 @@ use api::object::Key;
 use api::wire::Cause;
 use base::Instant;
 
-/// One write.
+/// The record of one write.
 #[derive(Clone, Debug)]
 pub struct WriteRecord {
-    /// The store's revision after it.
+    /// The store's revision after the write.
     pub revision: i64,
-    /// The object.
+    /// The key of the written object.
     pub key: Key,
     /// The object's kind.
     pub kind: &'static KindInfo,
     /// `create`, `update`, `status`, `patch`, `delete` …
     pub verb: &'static str,
-    /// Who decided it and what that reacted to.
+    /// The actor that made the write, and its trigger.
     pub cause: Cause,
-    /// When it was made.
+    /// The time of the write.
     pub time: Instant,
 }
 
-/// The last writes, in order of their revisions. Clones share all full blocks.
+/// The most recent writes, in revision order. Clones share all full blocks.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     blocks: VecDeque<Arc<Vec<WriteRecord>>>,
@@ -35,7 +35,7 @@ const BLOCK_LEN: usize = 1_024;
 const BLOCKS_MAX: usize = 256;
 
 impl Ledger {
-    /// Notes a write that is newer than all before it.
+    /// Appends a write, which must be newer than all earlier ones.
     pub fn record(&mut self, record: WriteRecord) {
         if self.blocks.back().is_none_or(|block| block.len() >= BLOCK_LEN) {
             if self.blocks.len() == BLOCKS_MAX {
@@ -47,7 +47,7 @@ impl Ledger {
         Arc::make_mut(block).push(record);
     }
 
-    /// The write that made `revision`, unless it is too old.
+    /// Returns the write that created `revision`, or `None` if it is no longer retained.
     pub fn at(&self, revision: i64) -> Option<&WriteRecord> {
         let block = self
             .blocks
@@ -57,7 +57,7 @@ impl Ledger {
         Some(&block[at])
     }
 
-    /// The newest writes first.
+    /// Iterates over the writes, newest first.
     pub fn newest(&self) -> impl Iterator<Item = &WriteRecord> {
         self.blocks.iter().rev().flat_map(|block| block.iter().rev())
     }

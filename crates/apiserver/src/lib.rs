@@ -1,11 +1,13 @@
-//! A request's way: decode, default, admit, validate, patch, store; tables, discovery, OpenAPI, watches.
+//! Simulates kube-apiserver: decoding, defaulting, admission, validation, patching and storage,
+//! plus tables, discovery, OpenAPI and watches.
 //!
-//! Models kube-apiserver. [`ApiServer`] is one value: it holds etcd, the watches of its clients and the pools of
-//! addresses. The parts of the cluster hand it typed requests ([`ApiServer::handle`]); people and real clients
-//! speak HTTP ([`ApiServer::http`]). Both take the same way through the registry's rows.
+//! [`ApiServer`] is a single value that holds etcd, the open watches and the Service allocators.
+//! Cluster components send it typed requests ([`ApiServer::handle`]); users and real clients use
+//! HTTP ([`ApiServer::http`]). Both go through the same [`registry`].
 //!
 //! Known deviations:
-//! - Webhooks, admission policies and aggregated API servers other than that of metrics are stored, not called.
+//! - Webhooks, admission policies and aggregated API servers (except metrics) are stored but never
+//!   called.
 
 pub mod access;
 pub mod admission;
@@ -64,28 +66,28 @@ pub struct ApiServer {
     pub(crate) hub: Hub,
     pub(crate) ledger: Ledger,
     pub(crate) rng: Rng,
-    /// Chance in the choice of addresses and ports of Services.
+    /// The RNG that picks cluster IPs and node ports.
     pub(crate) service_rng: Rng,
     pub(crate) names: names::Names,
     pub(crate) pods: admission::SpecMemo,
     pub(crate) services: Arc<alloc::Pools>,
     pub(crate) options: Options,
-    /// The definitions of custom kinds, by name.
+    /// The CustomResourceDefinitions, by name.
     pub(crate) definitions: BTreeMap<Str, custom::Defined>,
     pub(crate) definition_changes: u64,
-    /// How Go declares its structs, if that is known.
+    /// The declaration order of Go struct fields, if the host provides it.
     pub(crate) field_order: Option<FieldOrder>,
-    /// The parts that would answer a probe.
+    /// The components that respond to health probes.
     pub(crate) healthy_components: BTreeSet<Probed>,
-    /// What a metrics server has measured.
+    /// The latest measurements from metrics-server.
     pub(crate) measured: Option<Arc<api::usage::Measurements>>,
-    /// When events go.
+    /// Timers for Event expiry and compaction.
     pub(crate) expiry: expiry::Expiry,
-    /// The keys of the pods of each node, for lists by `spec.nodeName`.
+    /// An index of Pod keys by node, for lists that select on `spec.nodeName`.
     pub(crate) by_node: BTreeMap<Str, BTreeSet<Str>>,
 }
 
-/// One write on its way.
+/// The context of a write request while it is processed.
 #[derive(Clone, Debug)]
 pub(crate) struct Write {
     pub now: Instant,
@@ -94,27 +96,27 @@ pub(crate) struct Write {
     pub dry_run: bool,
     pub manager: Str,
     pub cause: Cause,
-    /// Texts for the `Warning` headers of the answer.
+    /// Messages for the response's `Warning` headers.
     pub warnings: Vec<String>,
-    /// Asked by a person or a client outside: field managers are kept.
+    /// Whether the request came over HTTP, in which case `managedFields` are tracked.
     pub is_http: bool,
-    /// What becomes of unknown and duplicate fields in patches.
+    /// How unknown and duplicate fields in patches are handled.
     pub strictness: Strictness,
-    /// The version that the client speaks, where it is not the stored one.
+    /// The API version of the request, if it differs from the storage version.
     pub version: Option<Str>,
-    /// The subresource under which field managers are kept.
+    /// The subresource recorded in `managedFields`.
     pub managed_as: Subresource,
-    /// The managers are settled already, by server-side apply.
+    /// Whether server-side apply has already updated `managedFields`.
     pub applied: bool,
-    /// The client named no labels.
+    /// Whether the client sent no labels, so that any labels come from defaulting.
     pub labels_defaulted: bool,
-    /// Who asks.
+    /// The authenticated user.
     pub user: Arc<UserInfo>,
-    /// The name was generated and is known to be free.
+    /// Whether the name was generated and is known to be unused.
     pub generated: bool,
 }
 
-/// What becomes of unknown and duplicate fields.
+/// The `fieldValidation` mode: how unknown and duplicate fields are handled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Strictness {
     Ignore,
@@ -122,13 +124,13 @@ pub(crate) enum Strictness {
     Strict,
 }
 
-/// A text as Go's `%q` prints it.
+/// Quotes a string like Go's `%q`.
 pub(crate) fn go_quoted(text: &str) -> String {
     api::selector::quote(text)
 }
 
 impl Write {
-    /// A write that the server makes by itself.
+    /// Creates the context for a write that the API server makes itself.
     pub(crate) fn internal(now: Instant, verb: &'static str, actor: Str) -> Write {
         Write {
             now,
@@ -164,7 +166,7 @@ impl Write {
     }
 }
 
-/// An answer with its objects as the served version shows them.
+/// Converts the objects in a response to the served version.
 fn presented(answer: Answer, row: &Row, served: &Row) -> Answer {
     match answer {
         Answer::Object(object, created) => {
@@ -179,13 +181,14 @@ fn presented(answer: Answer, row: &Row, served: &Row) -> Answer {
 }
 
 impl ApiServer {
-    /// An API server over an empty etcd. Equal seeds give equal names and uids.
+    /// Creates an API server with an empty etcd. The same seed produces the same names and UIDs.
     pub fn new(seed: u64) -> ApiServer {
         let retention = Retention { entries: Some(50_000), ..Retention::default() };
         ApiServer::with_retention(seed, retention)
     }
 
-    /// The same, with a limit for the history that watches and pages can go back to.
+    /// Like [`ApiServer::new`], with a limit on the history available to watches and paginated
+    /// lists.
     pub fn with_retention(seed: u64, retention: Retention) -> ApiServer {
         let options = Options::default();
         ApiServer {
@@ -208,23 +211,23 @@ impl ApiServer {
         }
     }
 
-    /// Shows documents in messages in this order from now on.
+    /// Sets the field order used when error messages print a whole object.
     pub fn set_field_order(&mut self, order: FieldOrder) {
         self.field_order = Some(order);
     }
 
-    /// The same server, started with other flags. Nothing may be stored yet.
+    /// Applies kube-apiserver flags. Must be called before anything is stored.
     pub fn with_options(self, options: Options) -> ApiServer {
         let services = Arc::new(alloc::Pools::new(options.service_range));
         ApiServer { options, services, ..self }
     }
 
-    /// The flags that it was started with.
+    /// Returns the flags that the server was started with.
     pub fn options(&self) -> &Options {
         &self.options
     }
 
-    /// Answers one request of a part of the cluster.
+    /// Handles a typed request from a cluster component.
     pub fn handle(&mut self, now: Instant, request: Request) -> Reply {
         let mut write = Write {
             subresource: request.subresource,
@@ -249,7 +252,7 @@ impl ApiServer {
                 answer
             });
         };
-        // Another version of a stored kind: translate on the way in and out.
+        // The request uses a version other than the storage version: convert in both directions.
         let row = registry::of(stored.info).expect("stored kinds are registered");
         let mut request = request;
         request.kind = stored.info;
@@ -266,10 +269,10 @@ impl ApiServer {
         Ok(presented(answer, row, served))
     }
 
-    /// Opens a watch. With a revision, the changes since then come first; without one, or with revision 0, the
-    /// present objects do, as `ADDED`.
+    /// Opens a watch. With a revision, it first replays the changes since then. Without one, or
+    /// with revision 0, it first sends the current objects as `ADDED`.
     ///
-    /// A revision that is compacted gives 410.
+    /// Fails with 410 if the revision is compacted.
     pub fn watch(
         &mut self,
         interest: WatchSpec,
@@ -308,7 +311,7 @@ impl ApiServer {
         }
     }
 
-    /// Lists what a watch would show, and opens it from there on.
+    /// Lists the matching objects and opens a watch from that revision.
     pub fn list_and_watch(
         &mut self,
         interest: WatchSpec,
@@ -318,7 +321,7 @@ impl ApiServer {
         Ok((self.hub.open(at, interest), list))
     }
 
-    /// The objects that `interest` covers now.
+    /// Lists the objects that currently match `interest`.
     pub fn list(&self, interest: &WatchSpec) -> Result<ObjectList, Refusal> {
         let (row, _) = self.row_of(interest)?;
         let options = ListOptions {
@@ -333,13 +336,13 @@ impl ApiServer {
         Ok(ObjectList { items, revision: self.revision(), ..ObjectList::default() })
     }
 
-    /// One object, as it is now.
+    /// Returns the current state of an object.
     pub fn get(&self, kind: &'static api::KindInfo, namespace: &str, name: &str) -> Option<Object> {
         let row = stored_row(kind)?;
         self.stored(row, namespace, name).map(|object| row.present(object, kind))
     }
 
-    /// One object as it was at a revision; an error where etcd has forgotten that, or does not have it yet.
+    /// Returns an object as of a revision. Fails if that revision is compacted or in the future.
     pub fn get_at(
         &self,
         kind: &'static api::KindInfo,
@@ -362,43 +365,44 @@ impl ApiServer {
         Ok((registry::of(info).expect("found above"), at))
     }
 
-    /// Ends a watch.
+    /// Closes a watch.
     pub fn unwatch(&mut self, id: WatchId) {
         self.hub.close(id);
     }
 
-    /// Takes the events of all watches that came about since the last call, in order.
+    /// Drains the pending events of all watches, in order.
     pub fn take_events(&mut self) -> Vec<(WatchId, WatchEvent)> {
         self.hub.take()
     }
 
-    /// Whether [`ApiServer::take_events`] would give something.
+    /// Returns whether any watch events are pending.
     pub fn has_events(&self) -> bool {
         self.hub.has_events()
     }
 
-    /// How many watches are open.
+    /// Returns the number of open watches.
     pub fn watch_count(&self) -> usize {
         self.hub.open_count()
     }
 
-    /// The write that made `revision`, with its cause, unless it is too old.
+    /// Returns the write that created `revision`, with its cause, or `None` if it is no longer
+    /// retained.
     pub fn cause_of(&self, revision: i64) -> Option<&WriteRecord> {
         self.ledger.at(revision)
     }
 
-    /// The last writes, newest first.
+    /// Iterates over recent writes, newest first.
     pub fn writes(&self) -> impl Iterator<Item = &WriteRecord> {
         self.ledger.newest()
     }
 
-    /// etcd, to read and to fail.
+    /// Returns the etcd store, for inspection and fault injection.
     pub fn etcd(&self) -> &Etcd<Object> {
         &self.etcd
     }
 }
 
-/// The row of the kind in which the objects of a kind are stored.
+/// Returns the registry entry of a kind's storage version.
 fn stored_row(kind: &'static api::KindInfo) -> Option<&'static Row> {
     let served = registry::of(kind)?;
     served.stored.as_ref().map_or(Some(served), |stored| registry::of(stored.info))

@@ -1,20 +1,20 @@
-//! Generated names.
+//! Random suffixes for `generateName`.
 //!
-//! The suffixes that follow one prefix are a random stream of their own, so that what else happens in the cluster
-//! does not change them.
+//! Each prefix has its own RNG stream, so unrelated activity in the cluster does not change the
+//! generated names.
 
 use base::{BTreeMap, Rng, Str};
 
-/// How many prefixes are counted before counting starts again.
+/// The number of prefixes tracked before the counters are reset.
 const PREFIXES_MAX: usize = 65_536;
 
-/// Draws the suffixes.
+/// Generates name suffixes.
 #[derive(Clone, Debug)]
 pub(crate) struct Names {
     seed: u64,
-    /// How many suffixes were drawn for a namespace and a prefix.
+    /// The number of suffixes generated per namespace and prefix.
     drawn: BTreeMap<Str, u32>,
-    /// How often the counts were dropped.
+    /// The number of times the counters were reset.
     epoch: u32,
 }
 
@@ -23,7 +23,7 @@ impl Names {
         Names { seed, drawn: BTreeMap::new(), epoch: 0 }
     }
 
-    /// The next suffix for a prefix.
+    /// Returns the next suffix for a prefix.
     pub fn suffix(&mut self, namespace: &str, prefix: &str) -> String {
         if self.drawn.len() >= PREFIXES_MAX {
             self.drawn.clear();

@@ -1,22 +1,23 @@
-//! What a request needs of etcd: whoever runs several members of it knows by that what has to wait for them.
+//! Classifies requests by the etcd access they need, so that a multi-member cluster knows which
+//! must wait for quorum.
 
 use api::wire::{Request, Verb};
 
 use crate::registry;
 
-/// What a request needs of etcd.
+/// The etcd access that a request needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Needs {
-    /// Nothing: it is about the server itself, or the server's cache is good enough.
+    /// None: the request is about the server itself or can be served from the watch cache.
     Nothing,
-    /// The newest state.
+    /// A consistent read.
     Read,
-    /// To change something.
+    /// A write.
     Write,
 }
 
 impl Needs {
-    /// The needs of a part's request.
+    /// Returns the etcd access that a typed request needs.
     pub fn of(request: &Request) -> Needs {
         let is_review = |row: &registry::Row| row.virtual_create.is_some();
         match &request.verb {

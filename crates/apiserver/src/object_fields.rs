@@ -3,7 +3,7 @@
 use api::codec::{Shaped, Value};
 use api::object::Object;
 
-/// The value of a top-level field such as `spec`.
+/// Returns a top-level field such as `spec`.
 pub(crate) fn part<'a>(object: &'a Object, name: &str) -> Option<&'a dyn Shaped> {
     let record = object.resource();
     record.schema().index_of(name).map(|at| record.field(at))
@@ -25,10 +25,10 @@ pub(crate) fn clear_field(object: &mut Object, name: &str) {
     }
 }
 
-/// Whether all top-level fields but metadata and status are equal.
+/// Returns whether all top-level fields except `metadata` and `status` are equal.
 pub(crate) fn same_desired_state(a: &Object, b: &Object) -> bool {
     if !std::ptr::eq(a.resource().schema(), b.resource().schema()) {
-        // A definition's schema has changed in between.
+        // The CRD's schema changed between the two versions.
         let (mut a, mut b) = (a.to_json(), b.to_json());
         [&mut a, &mut b].into_iter().for_each(|json| {
             json.remove("metadata");

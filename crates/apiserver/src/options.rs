@@ -1,4 +1,4 @@
-//! How the API server is started.
+//! The supported kube-apiserver flags.
 
 use core::net::{IpAddr, Ipv4Addr};
 
@@ -6,28 +6,28 @@ use api::names;
 
 use crate::admission::Plugins;
 
-/// What the flags of kube-apiserver say.
+/// The values of kube-apiserver's flags.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    /// Admission plugins that are switched off.
+    /// Disabled admission plugins (`--disable-admission-plugins`).
     pub disabled: Plugins,
-    /// Where Services get their addresses from.
+    /// The range of cluster IPs (`--service-cluster-ip-range`).
     pub service_range: ServiceRange,
-    /// Who decides what a user may do.
+    /// The authorizer (`--authorization-mode`).
     pub authorization: Authorization,
 }
 
-/// Who decides what a user may do.
+/// The authorization mode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Authorization {
-    /// The roles that are bound to the user.
+    /// Role-based access control.
     #[default]
     Rbac,
-    /// Nobody: everything is allowed. What kube-apiserver does unless it is told otherwise.
+    /// Allows every request. This is kube-apiserver's default.
     AlwaysAllow,
 }
 
-/// A block of IPv4 addresses.
+/// The IPv4 CIDR from which Services get cluster IPs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ServiceRange {
     first: u32,
@@ -40,11 +40,12 @@ impl Default for ServiceRange {
     }
 }
 
-/// The smallest range holds the addresses of the API server and of DNS.
+/// The longest prefix that still includes the API server's and the DNS Service's addresses.
 const PREFIX_MAX: u32 = 28;
 
 impl ServiceRange {
-    /// A block such as `10.96.0.0/12`; `None` unless it is one of IPv4 with at least 16 addresses.
+    /// Parses a CIDR such as `10.96.0.0/12`. Returns `None` unless it is IPv4 with at least 16
+    /// addresses.
     pub fn parse(text: &str) -> Option<ServiceRange> {
         let block = names::parse_cidr(text)?;
         let IpAddr::V4(address) = block.network() else { return None };
@@ -53,32 +54,32 @@ impl ServiceRange {
         sound.then_some(ServiceRange { first: u32::from(address), prefix })
     }
 
-    /// The address of the range as such.
+    /// Returns the network address.
     pub fn first(self) -> u32 {
         self.first
     }
 
-    /// How many addresses there are, the first and the last included, which are not given out.
+    /// Returns the number of addresses, including the first and last, which are never allocated.
     pub fn size(self) -> u32 {
         1 << (32 - self.prefix)
     }
 
-    /// One of its addresses.
+    /// Returns the address at offset `number`.
     pub fn nth(self, number: u32) -> Ipv4Addr {
         Ipv4Addr::from(self.first + number)
     }
 
-    /// How many addresses, from the lowest, are left for Services that ask for one by number.
+    /// Returns the size of the low band reserved for Services that request a specific cluster IP.
     pub fn static_band(self) -> u32 {
         if self.size() <= 16 { 0 } else { (self.size() / 16).clamp(16, 256) }
     }
 
-    /// The address of the `kubernetes` Service.
+    /// Returns the cluster IP of the `kubernetes` Service.
     pub fn api_server(self) -> Ipv4Addr {
         self.nth(1)
     }
 
-    /// The address of the Service of cluster DNS.
+    /// Returns the cluster IP of the DNS Service.
     pub fn dns(self) -> Ipv4Addr {
         self.nth(10)
     }

@@ -1,4 +1,4 @@
-//! Which objects a selector means: labels by the selector itself, fields by what the registry row can read.
+//! Matches objects against label and field selectors.
 
 use api::object::Object;
 use api::selector::{FieldSelector, Selector};
@@ -7,18 +7,18 @@ use base::Str;
 
 use crate::registry::Row;
 
-/// The value that `field` must have, if the selector wants exactly one.
+/// Returns the value that the selector requires for `field`, if there is exactly one.
 pub fn required(fields: &FieldSelector, field: &str) -> Option<Str> {
     fields.exact(field).filter(|value| !value.is_empty()).cloned()
 }
 
-/// Whether the labels of `object` fulfil `labels`.
+/// Returns whether `object` matches the label selector.
 pub fn labels(labels: &Selector, object: &Object) -> bool {
     let object_labels = &object.meta().labels;
     labels.is_everything() || labels.matches(|key| object_labels.get(key).map(Str::as_str))
 }
 
-/// Whether the fields of `object` fulfil `fields`.
+/// Returns whether `object` matches the field selector.
 pub fn fields(row: &Row, fields: &FieldSelector, object: &Object) -> bool {
     fields.terms().iter().all(|term| {
         let value = row.field(object, &term.field).unwrap_or_default();
@@ -26,7 +26,7 @@ pub fn fields(row: &Row, fields: &FieldSelector, object: &Object) -> bool {
     })
 }
 
-/// Whether a watch of `interest` sees `object`.
+/// Returns whether a watch of `interest` includes `object`.
 pub fn matches(row: &Row, interest: &WatchSpec, object: &Object) -> bool {
     (interest.namespace.is_empty() || interest.namespace == *object.namespace())
         && labels(&interest.labels, object)

@@ -1,4 +1,4 @@
-//! Where objects are kept: keys, reads and writes in etcd, and what every write sets off.
+//! The storage layer: reads and writes objects in etcd and notifies watches.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use crate::ledger::WriteRecord;
 use crate::registry::{self, Row};
 use crate::{ApiServer, Write, select, watch};
 
-/// What etcd must know of objects.
+/// Creates the etcd store for API objects.
 pub(crate) fn store(retention: Retention) -> Etcd<Object> {
     let hooks = Hooks { size, stamp: |object: &mut Object, revision| stamp(object, revision) };
     Etcd::new(Store::new(hooks), retention)
@@ -23,7 +23,7 @@ fn stamp(object: &mut Object, revision: i64) {
     object.edit().meta_mut().resource_version = revision.to_string().into();
 }
 
-/// The size in bytes, exact only for the kinds that can grow past etcd's limit.
+/// Returns the size in bytes, which is exact only for kinds that can exceed etcd's size limit.
 fn size(object: &Object) -> usize {
     use api::core::v1::{ConfigMap, Secret};
     const REST: usize = 1_000;
@@ -41,21 +41,21 @@ fn size(object: &Object) -> usize {
     }
 }
 
-/// A change of the past: before, after, revision.
+/// A past change: the old object, the new object and the revision.
 pub(crate) type HistoricalChange = (Option<Object>, Option<Object>, i64);
 
 impl ApiServer {
-    /// The newest revision.
+    /// Returns the latest revision.
     pub fn revision(&self) -> i64 {
         self.etcd.revision()
     }
 
-    /// The stored object, in its stored version.
+    /// Returns an object in its storage version.
     pub(crate) fn stored(&self, row: &Row, namespace: &str, name: &str) -> Option<&Object> {
         self.etcd.get(&row.key(namespace, name)).map(|kv| &kv.value)
     }
 
-    /// All stored objects of a kind, or those of one namespace, in order.
+    /// Iterates in key order over the stored objects of a kind, optionally in one namespace.
     pub(crate) fn objects<'a>(
         &'a self,
         row: &Row,
@@ -73,7 +73,7 @@ impl ApiServer {
         }
     }
 
-    /// Stores an object and tells the watches. Answers with the object at its new revision.
+    /// Stores an object and notifies watches. Returns the object with its new resourceVersion.
     pub(crate) fn put(
         &mut self,
         write: &Write,
@@ -92,7 +92,7 @@ impl ApiServer {
         Ok(object)
     }
 
-    /// Removes an object and tells the watches.
+    /// Removes an object and notifies watches.
     pub(crate) fn remove(
         &mut self,
         write: &Write,
@@ -160,7 +160,7 @@ impl ApiServer {
         }
     }
 
-    /// The objects of a collection that `options` selects, at the newest revision.
+    /// Returns the objects that match `options`, at the latest revision.
     pub(crate) fn select(&self, row: &Row, namespace: &str, options: &ListOptions) -> Vec<Object> {
         if let Some(name) = select::required(&options.fields, "metadata.name")
             && (!namespace.is_empty() || !row.info.namespaced)
@@ -185,7 +185,7 @@ impl ApiServer {
         all.filter(|object| wanted(row, options, object)).cloned().collect()
     }
 
-    /// The changes of a kind since a revision, oldest first: before, after, revision.
+    /// Returns the changes to a kind since a revision, oldest first.
     pub(crate) fn changes_since(
         &mut self,
         row: &Row,
@@ -225,12 +225,12 @@ pub(crate) fn wanted(row: &Row, options: &ListOptions, object: &Object) -> bool 
     select::labels(&options.labels, object) && select::fields(row, &options.fields, object)
 }
 
-/// The last state of a removed object, as the answer to its deletion shows it.
+/// Returns the final state of a removed object, as shown in the delete response.
 pub(crate) fn last_state(old: &Object, revision: i64) -> Object {
     watch::stamped(Some(old), revision)
 }
 
-/// When a write happened, for `creationTimestamp` and the like.
+/// Sets the UID and `creationTimestamp` of a new object.
 pub(crate) fn stamp_created(object: &mut Object, uid: Str, now: Instant) {
     let meta = object.edit().meta_mut();
     meta.uid = uid;

@@ -1,6 +1,6 @@
 //! Kubernetes version priority: the order of API versions such as `v1`, `v2beta1` and `v1alpha1`.
 
-/// Stable versions before beta before alpha, higher numbers first, other names last.
+/// Returns a sort key: GA ranks above beta above alpha, then by number; other names rank lowest.
 pub(crate) fn rank(version: &str) -> (u8, u32, u32, std::cmp::Reverse<String>) {
     let name = std::cmp::Reverse(version.to_string());
     let Some(rest) = version.strip_prefix('v') else { return (0, 0, 0, name) };

@@ -1,10 +1,10 @@
-//! The watch cache's fan-out: which watches hear of a write.
+//! The watch cache (kube-apiserver's cacher), which dispatches each write to the matching watches.
 //!
-//! Models the cacher of the API server. A write looks only at the watches that can match it: those of the
-//! whole kind, of the object's namespace, of its name and, for pods, of its node.
+//! A write checks only the watches that could match: those on the whole kind, on the object's
+//! namespace, on its name and, for Pods, on its node.
 //!
 //! Known deviations:
-//! - Events are handed over at once; a slow watcher is never cut off.
+//! - Events are delivered immediately, and a slow watcher is never disconnected.
 
 use api::KindInfo;
 use api::object::Object;
@@ -14,11 +14,11 @@ use base::{HashMap, Shared, Str};
 use crate::registry::Row;
 use crate::select;
 
-/// Names one watch of the API server.
+/// Identifies an open watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WatchId(pub u64);
 
-/// All open watches and the events that wait to be taken.
+/// The open watches and their pending events.
 #[derive(Clone, Debug, Default)]
 pub struct Hub {
     watchers: Shared<HashMap<WatchId, Watcher>>,
@@ -29,12 +29,12 @@ pub struct Hub {
 
 #[derive(Clone, Debug)]
 struct Watcher {
-    /// The row of the stored kind.
+    /// The registry index of the stored kind.
     row: usize,
     interest: WatchSpec,
 }
 
-/// The watches of one stored kind, each in the narrowest list that holds it.
+/// The watches on one stored kind, each filed under its most selective index.
 #[derive(Clone, Debug, Default)]
 struct Watched {
     all: Vec<WatchId>,
@@ -77,7 +77,7 @@ impl Watched {
 }
 
 impl Hub {
-    /// Opens a watch of the kind in row `row`.
+    /// Opens a watch on the kind with registry index `row`.
     pub fn open(&mut self, row: usize, interest: WatchSpec) -> WatchId {
         self.last += 1;
         let id = WatchId(self.last);
@@ -86,7 +86,7 @@ impl Hub {
         id
     }
 
-    /// Ends a watch; events of it that were not taken are dropped.
+    /// Closes a watch and drops its pending events.
     pub fn close(&mut self, id: WatchId) {
         let Some(watcher) = self.watchers.remove(&id) else { return };
         if let Some(watched) = self.kinds.get_mut(&watcher.row) {
@@ -99,12 +99,12 @@ impl Hub {
         self.events.retain(|(other, _)| *other != id);
     }
 
-    /// How many watches are open.
+    /// Returns the number of open watches.
     pub fn open_count(&self) -> usize {
         self.watchers.len()
     }
 
-    /// What a watch follows.
+    /// Returns the kind and selectors of a watch.
     pub fn interest(&self, id: WatchId) -> Option<&WatchSpec> {
         self.watchers.get(&id).map(|watcher| &watcher.interest)
     }
@@ -114,19 +114,19 @@ impl Hub {
         self.events.push((id, event));
     }
 
-    /// Takes the events that wait, in the order in which they came about.
+    /// Drains the pending events, in order.
     pub fn take(&mut self) -> Vec<(WatchId, WatchEvent)> {
         std::mem::take(&mut self.events)
     }
 
-    /// Whether events wait.
+    /// Returns whether any events are pending.
     pub fn has_events(&self) -> bool {
         !self.events.is_empty()
     }
 
-    /// Tells the watches that one object went from `old` to `new` at `revision`.
+    /// Notifies watches that an object changed from `old` to `new` at `revision`.
     ///
-    /// For a deletion `gone` is the last state, stamped with the revision of the deletion.
+    /// For a deletion, `gone` is the final state with the revision of the deletion.
     pub fn publish(
         &mut self,
         row: &Row,
@@ -173,14 +173,14 @@ fn node_of(object: Option<&Object>) -> Option<&Str> {
     Some(&pod.spec.node_name)
 }
 
-/// The last state of an object, with the revision at which it went.
+/// Returns the final state of an object with the revision of its deletion.
 pub fn stamped(object: Option<&Object>, revision: i64) -> Object {
     let mut object = object.expect("a deletion has a last state").clone();
     object.edit().meta_mut().resource_version = revision.to_string().into();
     object
 }
 
-/// The change by which a watch of `interest` sees one event of the past.
+/// Returns how a past change appears to a watch of `interest`, if at all.
 pub fn seen(
     row: &Row,
     interest: &WatchSpec,
@@ -199,7 +199,7 @@ pub fn seen(
     Some(WatchEvent { change, object, revision })
 }
 
-/// Whether both are the same kind.
+/// Returns whether `a` and `b` are the same kind.
 pub fn same_kind(a: &KindInfo, b: &KindInfo) -> bool {
     std::ptr::eq(a, b) || a == b
 }

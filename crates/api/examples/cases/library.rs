@@ -1,4 +1,4 @@
-//! Quantities, percentages, names, expansion, hashes.
+//! Recorded cases for quantities, percentages, names, variable expansion and hashes.
 
 use crate::{Failure, same, text};
 use api::int_or_string::IntOrString;
@@ -6,7 +6,7 @@ use api::names::{self, Complaints};
 use api::quantity::Quantity;
 use api::{Json, expansion, hash};
 
-/// Text to canonical form, values and format.
+/// Checks the canonical form, values and format of a parsed quantity.
 pub fn quantity_parse(case: &Json, _: &Json) -> Result<(), Failure> {
     let got = match Quantity::parse(text(case, "in")) {
         Err(error) => format!("error {error}"),
@@ -28,7 +28,7 @@ pub fn quantity_parse(case: &Json, _: &Json) -> Result<(), Failure> {
     same(case, &expected, &got)
 }
 
-/// Sum, difference and order of two quantities.
+/// Checks the sum, difference and ordering of two quantities.
 pub fn quantity_arith(case: &Json, _: &Json) -> Result<(), Failure> {
     let read = |name| Quantity::parse(text(case, name)).unwrap_or_default();
     let (a, b) = (read("a"), read("b"));
@@ -40,7 +40,7 @@ pub fn quantity_arith(case: &Json, _: &Json) -> Result<(), Failure> {
     same(case, &expected, &format!("{sum} {difference} {}", a.cmp(&b) as i32))
 }
 
-/// A number or percentage of a total.
+/// Checks scaling an integer or percentage to a total.
 pub fn int_or_percent(case: &Json, _: &Json) -> Result<(), Failure> {
     let total = case.get("total").and_then(Json::as_i64).unwrap_or(0);
     let round_up = case.get("roundUp").and_then(Json::as_bool).unwrap_or(false);
@@ -52,7 +52,7 @@ pub fn int_or_percent(case: &Json, _: &Json) -> Result<(), Failure> {
     same(case, &expected, &got)
 }
 
-/// Every rule for names on one value.
+/// Checks every name validator on one value.
 pub fn name_validation(case: &Json, _: &Json) -> Result<(), Failure> {
     const RULES: &[(&str, fn(&str) -> Complaints)] = &[
         ("cIdentifier", names::c_identifier),
@@ -74,13 +74,13 @@ pub fn name_validation(case: &Json, _: &Json) -> Result<(), Failure> {
     Ok(())
 }
 
-/// `$(VAR)` in text.
+/// Checks `$(VAR)` expansion.
 pub fn var_expansion(case: &Json, document: &Json) -> Result<(), Failure> {
     let got = expansion::expand(text(case, "in"), |name| document.at(&["env", name])?.as_str());
     same(case, text(case, "out"), &got)
 }
 
-/// Names that contain the hash of a pod template or of a revision's data.
+/// Checks the hashes in ReplicaSet and ControllerRevision names.
 pub fn workload_hashes(case: &Json, _: &Json) -> Result<(), Failure> {
     let template = case.get("template").cloned().unwrap_or_default();
     let Some(data) = case.get("data") else {

@@ -1,6 +1,6 @@
-//! Runs recorded answers of a real cluster against the library rules: `cases [DIR] [--show N]`.
+//! Compares this crate with results recorded from a real cluster: `cases [DIR] [--show N]`.
 //!
-//! Prints `name passed/total` for every file it knows and finds in DIR. `cargo xtask cases` calls it.
+//! Prints `name passed/total` for each known file in DIR. Run by `cargo xtask cases`.
 
 mod library;
 mod patches;
@@ -10,13 +10,13 @@ use api::Json;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-/// What one case got wrong: the input, what was expected, what came out.
+/// A failed case.
 pub struct Failure {
     /// The input.
     pub input: String,
-    /// The recorded answer.
+    /// The recorded result.
     pub expected: String,
-    /// Ours.
+    /// This crate's result.
     pub got: String,
 }
 
@@ -45,7 +45,7 @@ pub fn same(input: &Json, expected: &str, got: &str) -> Result<(), Failure> {
     Err(Failure { input: input.to_string(), expected: expected.into(), got: got.into() })
 }
 
-/// The text of a field; empty where it is missing or no text.
+/// Returns a string field, or an empty string if it is missing or not a string.
 pub fn text<'a>(case: &'a Json, field: &str) -> &'a str {
     case.get(field).and_then(Json::as_str).unwrap_or("")
 }

@@ -50,7 +50,7 @@ fn shown(result: Result<Json, PatchError>) -> String {
     result.map_or_else(|e| e.to_string(), |value| value.sorted().to_string())
 }
 
-/// Patches made from two and three documents, and patches applied.
+/// Checks creating two-way and three-way patches, and applying patches.
 pub fn strategic_merge_patch(case: &Json, _: &Json) -> Result<(), Failure> {
     let part = |name: &str| case.get(name).cloned();
     let document = |name: &str| part(name).unwrap_or_else(Json::object);

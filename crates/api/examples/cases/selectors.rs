@@ -5,7 +5,7 @@ use api::Json;
 use api::selector::{FieldSelector, Selector, SelectorError};
 use base::Str;
 
-/// Which of the recorded label sets match, as a list of `true` and `false`.
+/// Returns the expected and actual matches for the recorded label sets, as lists of booleans.
 fn matches(case: &Json, labels: &str, ours: impl Fn(&Json) -> bool) -> (String, String) {
     let sets = case.get("matches").map_or(&[][..], Json::items);
     let expected: Vec<bool> =
@@ -52,12 +52,12 @@ fn check(
     same(case, &empty.to_string(), &selector.is_everything().to_string())
 }
 
-/// Text to requirements, canonical text and matches.
+/// Checks the requirements, canonical form and matches of a parsed label selector.
 pub fn label_selector(case: &Json, _: &Json) -> Result<(), Failure> {
     check(case, Selector::parse(text(case, "in")), true)
 }
 
-/// A `LabelSelector` to canonical text and matches.
+/// Checks the canonical form and matches of a `LabelSelector`.
 pub fn label_selector_struct(case: &Json, _: &Json) -> Result<(), Failure> {
     let Some(selector) = case.get("selector").filter(|s| s.is_object()) else {
         return check(case, Selector::of_optional(None), false);
@@ -78,7 +78,7 @@ pub fn label_selector_struct(case: &Json, _: &Json) -> Result<(), Failure> {
     check(case, Selector::build(labels.iter().map(|(k, v)| (k, v)), expressions), false)
 }
 
-/// Text to canonical text and matches.
+/// Checks the canonical form and matches of a parsed field selector.
 pub fn field_selector(case: &Json, _: &Json) -> Result<(), Failure> {
     let selector = match FieldSelector::parse(text(case, "in")) {
         Err(error) => return same(case, text(case, "error"), &error.0),

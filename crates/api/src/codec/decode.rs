@@ -1,4 +1,4 @@
-//! What reading a document finds: where it is, and what was wrong.
+//! The decoder's state: the current field path and the errors found.
 
 use std::fmt::Write as _;
 
@@ -7,27 +7,27 @@ use base::Str;
 use crate::go_types;
 use crate::json::Json;
 
-/// What was found while reading: the first type error, unknown and duplicate fields.
+/// Decoding state: the first type error, and the unknown and duplicate fields.
 #[derive(Debug, Default)]
 pub struct Decode {
-    /// The first value that could not be read, in the words of the API server.
+    /// The first decoding error, with the API server's message.
     pub error: Option<String>,
     /// Paths of unknown fields, in document order.
     pub unknown: Vec<String>,
     /// Paths of fields given twice, in document order.
     pub duplicate: Vec<String>,
-    /// Unknown and duplicate fields together, in the words of the API server, in document order.
+    /// The API server's messages for unknown and duplicate fields, in document order.
     pub strict: Vec<String>,
-    /// The document was never text: a strategic merge patch made it in memory, and Go converts it value by value, with
-    /// rules and words of its own.
+    /// Whether the document was built in memory by a strategic merge patch. Go converts such
+    /// documents with different rules and messages.
     pub converts: bool,
-    /// How numbers are written, by their bits, where that is not how we write them.
+    /// The original spelling of numbers, keyed by their bits, where it differs from ours.
     pub numbers: Vec<(u64, Str)>,
     path: Vec<Segment>,
     pub(super) structs: Vec<&'static str>,
 }
 
-/// So many unknown and repeated fields are told.
+/// The maximum number of unknown and duplicate fields reported.
 const STRICT_MAX: usize = 100;
 
 #[derive(Debug)]
@@ -38,7 +38,7 @@ pub(super) enum Segment {
 }
 
 impl Decode {
-    /// A fresh context at the root of a document.
+    /// Creates the state for the root of a document.
     pub fn new() -> Decode {
         Decode::default()
     }
@@ -71,20 +71,20 @@ impl Decode {
         if path.is_empty() { last.to_string() } else { format!("{path}.{last}") }
     }
 
-    /// Notes an error in its own words, unless there was one before.
+    /// Records an error message, unless there already is one.
     pub fn fail(&mut self, message: String) {
         if self.error.is_none() {
             self.error = Some(message);
         }
     }
 
-    /// Notes that `json` cannot be read as the Go type `go`.
+    /// Records that `json` cannot be read as the Go type `go`.
     pub fn mismatch(&mut self, json: &Json, go: &str) {
         if self.error.is_some() {
             return;
         }
         let what = self.what(json, go);
-        // Each named step lies in the struct of the same depth.
+        // Each field of the path belongs to the struct at the same depth.
         let mut at = String::new();
         let mut owners = self.structs.iter();
         let mut last = None;
@@ -118,7 +118,8 @@ impl Decode {
         });
     }
 
-    /// The same for a type that reads its JSON itself, also where the rest is converted.
+    /// Like [`Decode::mismatch`], for a type with its own JSON unmarshaler, which also runs during
+    /// conversion.
     pub fn mismatch_within(&mut self, json: &Json, go: &str) {
         match self.converts {
             true => {
@@ -129,7 +130,8 @@ impl Decode {
         }
     }
 
-    /// Notes that `json` cannot be converted to the Go type `go`, which is of a kind such as `string`.
+    /// Records that `json` cannot be converted to the Go type `go`, which is of a kind such as
+    /// `string`.
     pub(super) fn unconverted(&mut self, json: &Json, kind: &str, go: &str) {
         let from = match json {
             Json::Null => "nil",
@@ -168,7 +170,7 @@ impl Decode {
         }
     }
 
-    /// A number as the document has it.
+    /// Returns a number as it was spelled in the document.
     fn written(&self, number: &Json) -> String {
         let bits = number.as_f64().map(f64::to_bits);
         match self.numbers.iter().find(|(known, _)| Some(*known) == bits) {
@@ -191,7 +193,7 @@ impl Decode {
         }
     }
 
-    /// Notes a complaint, unless it was made before or there are too many.
+    /// Records a strict decoding error, unless it is a duplicate or the limit is reached.
     fn tells(&mut self, complaint: String) -> bool {
         let is_new = self.strict.len() < STRICT_MAX && !self.strict.contains(&complaint);
         if is_new {

@@ -1,8 +1,8 @@
-//! Small ordered maps, and fields that are seldom set.
+//! Compact ordered maps, and boxed storage for rarely set fields.
 
 use base::{List, Str};
 
-/// A map from strings, ordered by key, small in memory.
+/// A compact map with string keys, sorted by key.
 #[derive(PartialEq, Eq, Hash)]
 pub struct Map<V>(pub(super) List<(Str, V)>);
 
@@ -39,12 +39,12 @@ impl<V> Map<V> {
         self.find(key).ok().map(|i| &self.0[i].1)
     }
 
-    /// The value at `key`, to change it.
+    /// The value at `key`, mutably.
     pub fn get_mut(&mut self, key: &str) -> Option<&mut V> {
         self.find(key).ok().map(|i| &mut self.0[i].1)
     }
 
-    /// Whether `key` is there.
+    /// Returns whether the map contains `key`.
     pub fn contains_key(&self, key: &str) -> bool {
         self.find(key).is_ok()
     }
@@ -80,17 +80,17 @@ impl<V> Map<V> {
         self.0.len()
     }
 
-    /// Whether there is no entry.
+    /// Returns whether the map is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Whether a document gave the map, be it empty.
+    /// Returns whether the map was present in the decoded document, even if empty.
     pub fn was_given(&self) -> bool {
         self.0.capacity() > 0
     }
 
-    /// Notes that a document gave the map.
+    /// Marks the map as present in the document.
     pub fn give(&mut self) {
         self.0.reserve(1);
     }
@@ -115,13 +115,13 @@ impl<V> Map<V> {
     }
 }
 
-/// Fields that few objects use, behind one pointer that is empty as long as all of them are unset.
+/// Rarely used fields, boxed so that they take one null pointer while all are unset.
 #[derive(Clone, Default)]
 pub struct Rare<T>(Option<Box<T>>);
 
-/// A struct of rare fields with a shared value in which none is set.
+/// A struct of rarely used fields, with a shared default instance.
 pub trait Seldom: Default + PartialEq + 'static {
-    /// The value in which none is set.
+    /// Returns the instance with no fields set.
     fn none() -> &'static Self;
 }
 
@@ -148,7 +148,7 @@ impl<T: Seldom> PartialEq for Rare<T> {
 }
 
 impl Map<Str> {
-    /// The text at `key`.
+    /// The string at `key`.
     pub fn text(&self, key: &str) -> Option<&str> {
         self.get(key).map(Str::as_str)
     }

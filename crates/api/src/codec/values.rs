@@ -1,4 +1,4 @@
-//! What the plain values and the containers are made of.
+//! Reflection for scalars and collections.
 
 use std::sync::Arc;
 
@@ -111,7 +111,7 @@ impl<T: Shaped + Clone> Shaped for Arc<T> {
     fn look(&self) -> Look<'_> {
         (**self).look()
     }
-    /// Shorter than `Arc::make_mut`, which has a way of its own where only weak pointers are left.
+    /// Generates less code than `Arc::make_mut`, which has an extra path for weak pointers.
     fn open(&mut self) -> Slot<'_> {
         if Arc::get_mut(self).is_none() {
             *self = Arc::new(T::clone(self));

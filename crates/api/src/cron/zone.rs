@@ -1,14 +1,14 @@
-//! Time zones by their names, as the tz database has them (release 2025b).
+//! Named time zones from the tz database (release 2025b).
 //!
 //! Known deviations:
-//! - A zone follows its present rule at all times: what it did before its last change of rules is not known, nor are
-//!   the days on which Morocco suspends its clock change.
+//! - A zone's current rule applies to all dates. Historical rules and Morocco's suspensions of its
+//!   clock change are missing.
 
 use base::Instant;
 
 use crate::time::Civil;
 
-/// The rows: `=RULE` in the notation of POSIX, followed by the names of the zones that follow it.
+/// The zone data: a POSIX TZ rule as `=RULE`, followed by the names of the zones that use it.
 const ZONES: &str = "zones.txt";
 
 /// A time zone; by default UTC.
@@ -16,11 +16,12 @@ const ZONES: &str = "zones.txt";
 pub struct Zone {
     /// Seconds east of UTC in standard time.
     standard: i64,
-    /// Seconds east of UTC in summer, when that begins, and when it ends.
+    /// The daylight saving offset in seconds east of UTC, and its start and end.
     summer: Option<(i64, Day, Day)>,
 }
 
-/// A moment of the year in local time: the `week`th (or the last, 5) weekday of a month, and seconds from its start.
+/// A yearly transition in local time: the `week`th weekday of a month (5 means last), and seconds
+/// from midnight.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Day {
     month: u32,
@@ -30,7 +31,7 @@ struct Day {
 }
 
 impl Zone {
-    /// The zone of this name; an error in upstream's words.
+    /// Looks up a zone by name. The error has upstream's message.
     pub fn named(name: &str) -> Result<Zone, String> {
         if name.is_empty() {
             return Ok(Zone::default());
@@ -48,7 +49,7 @@ impl Zone {
         Err(format!("unknown time zone {name}"))
     }
 
-    /// Reads a rule such as `CET-1CEST,M3.5.0,M10.5.0/3`.
+    /// Parses a rule such as `CET-1CEST,M3.5.0,M10.5.0/3`.
     fn parse(rule: &str) -> Option<Zone> {
         let mut parts = rule.split(',');
         let rest = skip_name(parts.next()?)?;
@@ -65,7 +66,7 @@ impl Zone {
         Some(Zone { standard, summer: Some((summer, start, end)) })
     }
 
-    /// Seconds east of UTC at a moment.
+    /// Seconds east of UTC at an instant.
     pub fn offset(&self, at: Instant) -> i64 {
         let Some((summer, start, end)) = self.summer else { return self.standard };
         let utc = at.unix_seconds();
@@ -78,13 +79,12 @@ impl Zone {
         if is_summer { summer } else { self.standard }
     }
 
-    /// The local date and time of a moment.
+    /// The local date and time of an instant.
     pub fn local(&self, at: Instant) -> Civil {
         Civil::from(Instant(at.0 + self.offset(at) * 1_000_000))
     }
 
-    /// The moment of a local date and time. One that does not exist or comes twice is taken by one of both offsets,
-    /// the same as Go takes.
+    /// Converts a local time to an instant. A skipped or repeated time uses the same offset as Go.
     pub fn instant(&self, local: Civil) -> Instant {
         let naive = local.instant();
         let shift = |offset: i64| Instant(naive.0 - offset * 1_000_000);
@@ -92,7 +92,7 @@ impl Zone {
         shift(self.offset(first))
     }
 
-    /// The moment as RFC 3339 text with the zone's offset.
+    /// The instant as RFC 3339 text with the zone's offset.
     pub fn format(&self, at: Instant) -> String {
         let offset = self.offset(at);
         if offset == 0 {
@@ -118,7 +118,7 @@ fn skip_name(text: &str) -> Option<&str> {
     }
 }
 
-/// Reads `[-]H[:MM[:SS]]`, in seconds.
+/// Parses `[-]H[:MM[:SS]]`, in seconds.
 fn offset(text: &str) -> Option<(i64, &str)> {
     let (sign, text) = match text.strip_prefix(['-', '+']) {
         Some(rest) => (if text.starts_with('-') { -1 } else { 1 }, rest),
@@ -133,7 +133,7 @@ fn offset(text: &str) -> Option<(i64, &str)> {
 }
 
 impl Day {
-    /// Reads `Mm.w.d[/time]`.
+    /// Parses `Mm.w.d[/time]`.
     fn parse(text: &str) -> Option<Day> {
         let (day, time) = text.split_once('/').unwrap_or((text, "2"));
         let mut parts = day.strip_prefix('M')?.split('.').map(|part| part.parse().ok());

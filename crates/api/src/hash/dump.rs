@@ -1,4 +1,4 @@
-//! A pod template as `spew` prints the Go struct, which is what upstream hashes.
+//! Prints a Pod template like `spew` prints the Go struct, which is the input of upstream's hash.
 
 use super::shapes;
 use crate::json::Json;
@@ -107,7 +107,7 @@ fn map(out: &mut String, value_ty: &str, json: &Json) {
     out.push(']');
 }
 
-/// The inside of a quantity: the small form, the big form, and the text where it is kept.
+/// Writes a Quantity's internal fields: the int64 form, the big decimal form and the cached string.
 fn quantity(out: &mut String, json: &Json) {
     let text = match json {
         Json::Str(text) => text.to_string(),

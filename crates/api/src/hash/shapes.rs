@@ -1,4 +1,4 @@
-//! The Go structs below a pod template: their fields in order, with type and JSON name.
+//! The Go structs within a Pod template, with each field's type and JSON name in declaration order.
 
 use base::HashMap;
 use std::sync::LazyLock;
@@ -20,7 +20,8 @@ pub(super) fn fields(ty: &str) -> Option<&'static [Field]> {
     SHAPES.get(ty).map(Vec::as_slice)
 }
 
-/// Reads `TYPE: NAME TYPE, NAME=JSON TYPE, …`. Without `=JSON` the name in JSON begins in lower case.
+/// Parses `TYPE: NAME TYPE, NAME=JSON TYPE, …`. Without `=JSON` the name in JSON begins in lower
+/// case.
 fn read(line: &'static str) -> Option<(&'static str, Vec<Field>)> {
     let (ty, fields) = line.split_once(": ")?;
     let field = |field: &'static str| {

@@ -1,4 +1,4 @@
-//! The hashes of templates and revisions, on values of our own and one of a real cluster.
+//! Tests of template and revision hashes, including one recorded from a real cluster.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Reading JSON text, with the error texts that Go's decoder gives.
+//! A JSON parser with the error messages of Go's decoder.
 
 use super::Json;
 use base::Str;
@@ -6,11 +6,11 @@ use base::Str;
 /// The deepest nesting that is read.
 pub const DEPTH_MAX: usize = 1_000;
 
-/// Why a text is no JSON document.
+/// A JSON syntax error.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{message}")]
 pub struct JsonError {
-    /// What Go says.
+    /// Go's error message.
     pub message: String,
     /// Bytes before the offending one.
     pub offset: usize,
@@ -20,13 +20,13 @@ pub struct JsonError {
     pub column: usize,
 }
 
-/// Reads exactly one document.
+/// Parses exactly one document.
 pub(super) fn parse(text: &[u8]) -> Result<Json, JsonError> {
     let mut reader = Reader { text, at: 0, numbers: Vec::new(), takes_huge: false };
     reader.document()
 }
 
-/// Reads exactly one document, numbers beyond the range of a float included.
+/// Parses exactly one document, numbers beyond the range of a float included.
 pub(super) fn parse_with_numbers(text: &[u8]) -> Result<(Json, Vec<(u64, Str)>), JsonError> {
     let mut reader = Reader { text, at: 0, numbers: Vec::new(), takes_huge: true };
     let value = reader.document()?;
@@ -36,12 +36,12 @@ pub(super) fn parse_with_numbers(text: &[u8]) -> Result<(Json, Vec<(u64, Str)>),
 struct Reader<'a> {
     text: &'a [u8],
     at: usize,
-    /// The bits of floats and how they are written, where that is not how we write them.
+    /// The original spelling of floats, keyed by their bits, where it differs from ours.
     numbers: Vec<(u64, Str)>,
     takes_huge: bool,
 }
 
-/// So many numbers are remembered; only the first that is wrong is ever told.
+/// The maximum number of spellings kept. Only the first invalid number is ever reported.
 const NUMBERS_MAX: usize = 64;
 
 impl Reader<'_> {
@@ -243,7 +243,7 @@ impl Reader<'_> {
         Ok(base::intern(&escaped))
     }
 
-    /// Reads one escape. Half a surrogate pair becomes U+FFFD.
+    /// Parses one escape. Half a surrogate pair becomes U+FFFD.
     fn escape(&mut self) -> Result<char, JsonError> {
         self.at += 1;
         let plain = match self.peek() {

@@ -32,7 +32,7 @@ pub(super) fn compact(value: &Json, out: &mut Vec<u8>) {
     }
 }
 
-/// Appends `value` in lines, `level` levels of `step` spaces deep already.
+/// Appends indented JSON, starting at depth `level` with `step` spaces per level.
 pub(super) fn pretty(value: &Json, step: usize, level: usize, out: &mut Vec<u8>) {
     match value {
         Json::Array(items) if !items.is_empty() => {

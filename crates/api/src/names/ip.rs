@@ -3,12 +3,12 @@
 use super::Complaints;
 use core::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-/// A block of addresses.
+/// A CIDR block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Cidr {
     /// The address as it was written, host bits included.
     pub addr: IpAddr,
-    /// How many leading bits are fixed.
+    /// The prefix length in bits.
     pub prefix: u8,
 }
 
@@ -55,7 +55,7 @@ fn parse_v6(text: &str) -> Option<Ipv6Addr> {
     text.parse().ok()
 }
 
-/// Reads an address. An IPv4 address mapped into IPv6 counts as IPv4, as in Go.
+/// Parses an address. An IPv4 address mapped into IPv6 counts as IPv4, as in Go.
 pub fn parse_ip(text: &str) -> Option<IpAddr> {
     if text.contains(':') {
         parse_v6(text).map(|v6| v6.to_ipv4_mapped().map_or(IpAddr::V6(v6), IpAddr::V4))
@@ -64,7 +64,7 @@ pub fn parse_ip(text: &str) -> Option<IpAddr> {
     }
 }
 
-/// Reads a block such as `10.0.0.0/8`.
+/// Parses a block such as `10.0.0.0/8`.
 pub fn parse_cidr(text: &str) -> Option<Cidr> {
     let (addr, prefix) = text.split_once('/')?;
     let addr =
@@ -77,7 +77,7 @@ pub fn parse_cidr(text: &str) -> Option<Cidr> {
     (prefix <= bits).then_some(Cidr { addr, prefix })
 }
 
-/// An IP address of either family.
+/// Validates an IPv4 or IPv6 address.
 pub fn ip(value: &str) -> Complaints {
     complain(
         parse_ip(value).is_some(),
@@ -85,17 +85,17 @@ pub fn ip(value: &str) -> Complaints {
     )
 }
 
-/// An IPv4 address.
+/// Validates an IPv4 address.
 pub fn ip_version_v4(value: &str) -> Complaints {
     complain(parse_ip(value).is_some_and(|ip| ip.is_ipv4()), "must be a valid IPv4 address")
 }
 
-/// An IPv6 address.
+/// Validates an IPv6 address.
 pub fn ip_version_v6(value: &str) -> Complaints {
     complain(parse_ip(value).is_some_and(|ip| ip.is_ipv6()), "must be a valid IPv6 address")
 }
 
-/// A block of addresses.
+/// Validates a CIDR block.
 pub fn cidr(value: &str) -> Complaints {
     complain(
         parse_cidr(value).is_some(),

@@ -1,9 +1,9 @@
-//! Every rule for names, on good and bad values.
+//! Tests of each name validator with valid and invalid values.
 
 use super::*;
 use proptest::prelude::*;
 
-/// `expected` lists the start of each complaint.
+/// Checks a validator. `expected` lists the prefix of each error message.
 fn check(rule: fn(&str) -> Complaints, value: &str, expected: &[&str]) {
     let got = rule(value);
     let fits = got.len() == expected.len()

@@ -6,16 +6,16 @@
 use super::PatchError;
 use crate::json::Json;
 
-/// The most operations that one patch may have.
+/// The maximum number of operations in a patch.
 pub const OPERATIONS_MAX: usize = 10_000;
 
-/// The most bytes that all `copy` operations of one patch may add.
+/// The maximum number of bytes that a patch's `copy` operations may add.
 pub const COPY_BYTES_MAX: usize = 3 * 1024 * 1024;
 
 const MISSING: &str = "missing value";
 const INVALID_INDEX: &str = "invalid index referenced";
 
-/// Applies the operations of `patch` in order. `document` is left alone where one fails.
+/// Applies the operations of `patch` in order. `document` is unchanged if one fails.
 pub fn apply(document: &Json, patch: &Json) -> Result<Json, PatchError> {
     let not_a = |value: &Json, ty| {
         let found = value.type_name();
@@ -252,7 +252,7 @@ fn take(parent: &mut Json, key: &str) -> Result<Json, String> {
     }
 }
 
-/// Like [`take`], with the complaint of reading where there is nothing.
+/// Like [`take`], but a missing value gives the error of a failed read.
 fn take_existing(parent: &mut Json, key: &str) -> Result<Json, String> {
     child(parent, key)?;
     take(parent, key)

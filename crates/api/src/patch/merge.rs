@@ -1,4 +1,4 @@
-//! JSON merge patch (RFC 7386), as `evanphx/json-patch` applies it, and how such patches are made.
+//! Applies and creates JSON merge patches (RFC 7386), following `evanphx/json-patch`.
 //!
 //! Known deviations: none.
 
@@ -11,7 +11,7 @@ use crate::json::Json;
 
 /// Merges `patch` into `document`.
 ///
-/// A patch that is a list takes the document's place; any other that is no object is refused.
+/// An array patch replaces the document. Any other non-object patch is an error.
 pub fn apply(document: Json, patch: &Json) -> Result<Json, PatchError> {
     match patch {
         Json::Object(_) => Ok(merge(document, patch)),
@@ -47,7 +47,7 @@ fn merge(target: Json, patch: &Json) -> Json {
     }
 }
 
-/// Drops the fields that are null, however deep.
+/// Recursively removes null fields.
 fn prune(value: &mut Json) {
     match value {
         Json::Array(items) => items.iter_mut().for_each(prune),
@@ -79,7 +79,8 @@ pub fn diff(original: &Json, modified: &Json) -> Json {
     patch
 }
 
-/// The merge patch of `kubectl apply`: what `modified` changes in `current`, and what it drops of `original`.
+/// Creates the three-way merge patch of `kubectl apply`: the changes from `current` to `modified`,
+/// plus the fields removed since `original`.
 pub fn three_way(original: &Json, modified: &Json, current: &Json) -> Json {
     let mut changes = diff(current, modified);
     keep(&mut changes, false);
@@ -88,7 +89,7 @@ pub fn three_way(original: &Json, modified: &Json, current: &Json) -> Json {
     combine(deletions, &changes)
 }
 
-/// Keeps only nulls, or only what is no null. Objects that become empty go.
+/// Keeps only the null fields, or only the non-null ones. Objects that become empty are removed.
 fn keep(patch: &mut Json, nulls: bool) {
     let Json::Object(fields) = patch else { return };
     fields.retain_mut(|(_, value)| match value {
@@ -102,7 +103,7 @@ fn keep(patch: &mut Json, nulls: bool) {
     });
 }
 
-/// One patch that does what both do; nulls stay.
+/// Combines two patches into one, preserving nulls.
 fn combine(mut first: Json, second: &Json) -> Json {
     for (key, value) in second.fields() {
         match first.get_mut(key) {

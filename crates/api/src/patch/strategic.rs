@@ -1,8 +1,10 @@
-//! Strategic merge patch: a merge patch that knows which lists merge, by what key, and in what order.
+//! Strategic merge patch: a merge patch that uses the schema to merge lists by key and preserve
+//! their order.
 //!
 //! Known deviations:
-//! - A patch that only orders a list which is empty in the object leaves it alone; upstream answers 500.
-//! - Free-form JSON is replaced as a whole; upstream refuses to merge into it.
+//! - A patch that only orders a list that is empty in the object has no effect; upstream returns
+//!   500.
+//! - Free-form JSON is replaced atomically; upstream refuses to merge into it.
 
 use super::{PatchError, go_value};
 use crate::json::Json;
@@ -24,16 +26,16 @@ pub fn apply(document: Json, patch: Json, schema: &'static Schema) -> Result<Jso
     merge_map(document.sorted(), patch.sorted(), &Ty::Struct(schema), options)
 }
 
-/// Whether a patch is applied to an object, or another patch is added to.
+/// Merge options, which differ between applying a patch and combining two patches.
 #[derive(Clone, Copy)]
 pub(super) struct Options {
-    /// Act on the directives beside lists, instead of passing them on.
+    /// Whether to apply list directives instead of passing them through.
     pub parallel_lists: bool,
     /// Keep nulls of the patch that have nothing to delete.
     pub keep_nulls: bool,
 }
 
-/// What a schema says of merging one field.
+/// The patch strategy of a field.
 pub(super) struct Meta {
     pub ty: &'static Ty,
     pub merge: bool,
@@ -76,7 +78,7 @@ pub(super) fn element(ty: &'static Ty) -> &'static Ty {
     }
 }
 
-/// Merges one object into another. Both have their keys once.
+/// Merges one object into another. Neither may have duplicate keys.
 pub(super) fn merge_map(
     mut original: Json,
     mut patch: Json,
@@ -204,7 +206,7 @@ fn apply_retain_keys(
     Ok(())
 }
 
-/// Acts on every `$setElementOrder/FIELD` and on the list beside it, and takes both out of the patch.
+/// Applies each `$setElementOrder/FIELD` directive with its list, and removes both from the patch.
 fn apply_orders(
     original: &mut Json,
     patch: &mut Json,
@@ -254,7 +256,7 @@ fn as_list(value: Json) -> Result<Vec<Json>, PatchError> {
     }
 }
 
-/// The items of the patch must stand in the order that is asked for.
+/// Checks that the patch's items follow the order in `$setElementOrder`.
 fn check_order(patch: &[Json], order: &[Json], key: &str) -> Result<(), PatchError> {
     if patch.is_empty() || order.is_empty() {
         return Ok(());
@@ -278,7 +280,7 @@ fn check_order(patch: &[Json], order: &[Json], key: &str) -> Result<(), PatchErr
     Ok(())
 }
 
-/// What tells the elements of a list apart: the value of the merge key, or the element itself.
+/// Returns a list element's identity: the value of its merge key, or the element itself.
 pub(super) fn identity<'a>(item: &'a Json, key: &str) -> Result<&'a Json, PatchError> {
     if key.is_empty() {
         return Ok(item);
@@ -289,7 +291,7 @@ pub(super) fn identity<'a>(item: &'a Json, key: &str) -> Result<&'a Json, PatchE
     item.get(key).ok_or_else(|| no_merge_key(item, key))
 }
 
-/// The same, where an element that has none is like no other.
+/// Finds an element by identity. An element without a merge key matches nothing.
 fn find(list: &[Json], wanted: &Json, key: &str) -> Option<usize> {
     list.iter().position(|item| match key {
         "" => item == wanted,
@@ -297,10 +299,10 @@ fn find(list: &[Json], wanted: &Json, key: &str) -> Option<usize> {
     })
 }
 
-/// A merged list and what upstream then takes for the server's own order.
+/// A merged list, and the list that upstream then treats as the server's order.
 ///
-/// Upstream merges in place: deleted elements close up and the first new ones fill the gap at the end, so
-/// these count as the server's when the whole list is ordered.
+/// Upstream merges in place: deletions shift elements down and the first new elements fill the
+/// freed slots, so they count as the server's when the list is ordered.
 struct Merged {
     list: Vec<Json>,
     server_order: Vec<Json>,
@@ -319,7 +321,7 @@ fn merge_list(
     deletes: bool,
     options: Options,
 ) -> Result<Merged, PatchError> {
-    // What is deleted is deleted from any list, however the field is merged.
+    // Deletions apply to any list, regardless of its patch strategy.
     if !meta.merge && !deletes {
         return Ok(Merged { list: new, server_order: old });
     }
@@ -374,7 +376,7 @@ fn merge_maps(
     Ok(Merged { list, server_order })
 }
 
-/// Acts on the elements of a patch that are directives; returns the list and the patch without them.
+/// Applies the directive elements of a patch. Returns the list, and the patch without them.
 fn special_elements(
     mut old: Vec<Json>,
     new: Vec<Json>,
@@ -417,8 +419,8 @@ fn partition(
         .partition(|item| identity(item, key).is_ok_and(|wanted| find(by, wanted, key).is_some())))
 }
 
-/// Orders both lists and weaves them together: each keeps its own order, and an element that only the
-/// server has comes before the first of the patch that follows it in the server's list.
+/// Sorts and interleaves both lists. Each keeps its order, and a server-only element precedes the
+/// first patch element that follows it in the server's list.
 fn normalize(
     patched: Vec<Json>,
     server_only: Vec<Json>,
@@ -463,7 +465,7 @@ pub(super) fn sort_by_order(
     Ok(kept)
 }
 
-/// What the elements of a list are.
+/// The JSON type of a list's elements.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Kind {
     Map,
@@ -518,7 +520,7 @@ fn discard_nulls(value: &mut Json) {
     }
 }
 
-/// A value that is new to the object, without the parts that are directives.
+/// Removes patch directives from a value that is new to the object.
 fn without_directives(value: Json) -> Option<Json> {
     match value {
         Json::Object(fields) => {

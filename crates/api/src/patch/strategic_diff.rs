@@ -1,7 +1,7 @@
-//! How strategic merge patches are made: from two versions of an object, or three as `kubectl apply` does.
+//! Creates two-way strategic merge patches, and three-way patches like `kubectl apply`.
 //!
 //! Known deviations:
-//! - Conflicts between the live object and the new one are not looked for (`--overwrite=false`).
+//! - Conflicts between the live and the new object are not detected (`--overwrite=false`).
 
 use super::strategic::{
     DELETE_FROM, Kind, Meta, Options, PATCH, RETAIN_KEYS, SET_ORDER, bad_type, dedup, element,
@@ -21,7 +21,8 @@ pub fn two_way(
     diff_maps(&original.sorted(), &modified.sorted(), &Ty::Struct(schema), what)
 }
 
-/// The patch that brings `current` to `modified` and takes away what `original` had and `modified` has not.
+/// Creates the patch that changes `current` to `modified` and deletes the fields removed since
+/// `original`.
 pub fn three_way(
     original: Json,
     modified: Json,
@@ -38,7 +39,7 @@ pub fn three_way(
     merge_map(gone, delta, &ty, options).map(Json::sorted)
 }
 
-/// Which differences go into the patch.
+/// Selects the kinds of differences to include in the patch.
 #[derive(Clone, Copy)]
 struct Diff {
     additions: bool,

@@ -1,4 +1,4 @@
-//! The three kinds of patch, applied and made.
+//! Tests of applying and creating all three patch types.
 
 use super::{
     PatchError, go_value, json_patch, merge, sort_merge_lists, strategic, three_way, two_way,
@@ -471,7 +471,8 @@ where
     }
 }
 
-/// Upstream loses the order of a list of scalars that is only shuffled; that of structs must be right.
+/// Normalizes scalar lists, whose order upstream loses when they are only shuffled. Lists of
+/// structs must match exactly.
 fn in_order(mut root: Json) -> Json {
     let mut names = root.entry("names").as_array().map(<[Json]>::to_vec).unwrap_or_default();
     names.sort_by_key(go_value);

@@ -1,4 +1,5 @@
-//! The two number forms below a quantity: a scaled 64-bit integer, and a decimal of up to 38 digits.
+//! The two numeric representations of a quantity: a scaled 64-bit integer, and a decimal of up to
+//! 38 digits.
 
 use super::Format;
 use std::cmp::Ordering;
@@ -20,7 +21,7 @@ pub(super) struct Dec {
     pub format: Format,
 }
 
-/// Ten to the power of `n`, where that fits.
+/// Ten to the power of `n`, if it fits.
 fn pow10(n: i32) -> Option<i128> {
     10i128.checked_pow(u32::try_from(n).ok()?)
 }
@@ -44,7 +45,7 @@ impl Small {
         if self.scale < 0 { None } else { scale_up(self.value, self.scale) }
     }
 
-    /// Zero where the result does not fit.
+    /// Returns the value at `scale`, or zero on overflow.
     pub fn scaled(self, scale: i32) -> i64 {
         if self.scale < scale {
             scale_down(self.value.into(), scale.saturating_sub(self.scale)).0 as i64
@@ -53,7 +54,7 @@ impl Small {
         }
     }
 
-    /// The sum, with this one's format, where it fits the finer of both scales.
+    /// Returns the sum in the format of `self`, or `None` if it overflows at the finer scale.
     pub fn add(self, other: Small) -> Option<Small> {
         if other.value == 0 {
             return Some(self);
@@ -104,7 +105,7 @@ impl From<Small> for Dec {
 }
 
 impl Dec {
-    /// Wraps as upstream does where the result does not fit.
+    /// Returns the value at `scale`, wrapping on overflow as upstream does.
     pub fn scaled(&self, scale: i32) -> i64 {
         let down = self.scale.saturating_add(scale);
         let low = self.unscaled as i64;
@@ -141,7 +142,7 @@ impl Dec {
         if self.unscaled < 0 { -i128::MAX } else { i128::MAX }
     }
 
-    /// The unscaled value at a finer scale, where it fits.
+    /// The unscaled value at a finer scale, if it fits.
     fn aligned(&self, scale: i32) -> Option<i128> {
         if self.unscaled == 0 {
             return Some(0);
@@ -174,7 +175,8 @@ impl Dec {
         let scale = self.scale.max(other.scale);
         match (self.aligned(scale), other.aligned(scale)) {
             (Some(a), Some(b)) => a.cmp(&b),
-            // What does not fit when it is written out is the larger in size; never both.
+            // The operand that overflows when rescaled has the larger magnitude. Only one can
+            // overflow.
             (None, _) => self.unscaled.signum().cmp(&0),
             (_, None) => 0.cmp(&other.unscaled.signum()),
         }

@@ -1,16 +1,17 @@
-//! Reading a quantity. What upstream accepts is wider than its own grammar; so is this.
+//! Parses quantities. Like upstream, it accepts more than the documented grammar.
 
 use super::amount::{Dec, Small};
 use super::{Format, QuantityError, Repr};
 use base::Str;
 
-/// The finest amount is a billionth.
+/// The smallest scale: nano-units.
 const NANO: i32 = -9;
 
-/// Decimal digits that surely fit 64 bits.
+/// The number of decimal digits that always fit in 64 bits.
 const DIGITS_MAX: i32 = 18;
 
-/// A text cut into its parts. `value` is sign, digits and point; `digits` has no leading zero.
+/// The parts of a quantity string. `value` has the sign, digits and point; `digits` has no leading
+/// zeros.
 struct Parts<'a> {
     negative: bool,
     value: &'a str,
@@ -19,7 +20,7 @@ struct Parts<'a> {
     suffix: &'a str,
 }
 
-/// The amount, and whether upstream keeps the text beside it.
+/// Parses a quantity, and returns whether upstream caches the original text.
 pub(super) fn parse(text: &str) -> Result<(Repr, bool), QuantityError> {
     if text.is_empty() {
         return Err(QuantityError::FormatWrong);
@@ -56,7 +57,7 @@ fn split(text: &str) -> Result<Parts<'_>, QuantityError> {
     Ok(Parts { negative: text.starts_with('-'), value, digits, decimals, suffix })
 }
 
-/// The exponent of a suffix: of two for the binary family, else of ten.
+/// Returns a suffix's exponent: base 2 for binary suffixes, otherwise base 10.
 fn suffix(text: &str) -> Option<(i32, Format)> {
     let (exponent, format) = match text {
         "n" => (-9, Format::DecimalSI),
@@ -110,7 +111,8 @@ fn small(text: &str, parts: &Parts<'_>, exponent: i32, format: Format) -> Option
         _ if text == "0" => true,
         _ => scale % 3 == 0 && !parts.digits.starts_with('0') && trailing_zeros < 3,
     };
-    // Upstream calls such a text canonical and gives it back, even where it would write it otherwise.
+    // Upstream treats this text as canonical and returns it unchanged, even if it would format the
+    // value differently.
     if keeps_text && may_differ(text, format) {
         return Some((Repr::Text(Box::new((small, Str::from(text)))), true));
     }

@@ -1,4 +1,4 @@
-//! Reading, writing and reckoning with quantities.
+//! Tests of quantity parsing, formatting and arithmetic.
 
 use super::*;
 use proptest::prelude::*;

@@ -6,7 +6,7 @@ use super::SelectorError;
 use base::Str;
 use std::fmt;
 
-/// Which objects are meant, by some of their fields: those for which all terms hold.
+/// A field selector, which matches objects that satisfy all of its terms.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct FieldSelector {
     terms: Vec<FieldTerm>,
@@ -35,7 +35,7 @@ impl FieldSelector {
         FieldSelector { terms: vec![term] }
     }
 
-    /// Reads selector text. Terms are ordered; empty ones are dropped.
+    /// Parses selector text. Terms are ordered; empty ones are dropped.
     pub fn parse(text: &str) -> Result<FieldSelector, SelectorError> {
         let mut parts = split_terms(text);
         base::sort::naturally(&mut parts);
@@ -54,12 +54,13 @@ impl FieldSelector {
         &self.terms
     }
 
-    /// Whether it selects every object.
+    /// Whether the selector matches every object.
     pub fn is_everything(&self) -> bool {
         self.terms.is_empty()
     }
 
-    /// Whether fields that `lookup` reads make all terms hold. A missing field is empty.
+    /// Returns whether the fields provided by `lookup` satisfy all terms. A missing field is an
+    /// empty string.
     pub fn matches<'l>(&self, lookup: impl Fn(&str) -> &'l str) -> bool {
         self.terms.iter().all(|term| (lookup(&term.field) == term.value) == term.equal)
     }
@@ -81,7 +82,7 @@ impl fmt::Display for FieldSelector {
     }
 }
 
-/// Cuts at commas that are not escaped.
+/// Splits at unescaped commas.
 fn split_terms(text: &str) -> Vec<&str> {
     let mut terms = Vec::new();
     let (mut start, mut escaped) = (0, false);
@@ -100,7 +101,7 @@ fn split_terms(text: &str) -> Vec<&str> {
     terms
 }
 
-/// Cuts at the first operator.
+/// Splits at the first operator.
 fn split_term(term: &str) -> Option<(&str, &str, bool)> {
     let at = (0..term.len()).find(|i| {
         let rest = &term.as_bytes()[*i..];
@@ -149,7 +150,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// `expected` is the canonical text and whether it selects a pod on node `a` that runs.
+    /// Checks the canonical form, and whether the selector matches a running Pod on node `a`.
     fn check(text: &str, expected: &str, matches: bool) {
         let selector = FieldSelector::parse(text).unwrap_or_else(|e| panic!("{text}: {e}"));
         let got = selector.matches(|field| match field {

@@ -1,4 +1,4 @@
-//! Reading label selector text: tokens first, then one requirement after the other.
+//! The tokenizer and parser for label selectors.
 
 use super::{Operator, Requirement, SelectorError, invalid};
 use crate::names;
@@ -86,7 +86,7 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
-    /// The next token where a key or value may stand: `in` and `notin` are words there.
+    /// Peeks at a token where a key or value is expected, so `in` and `notin` are identifiers.
     fn peek(&self) -> (Token, &'a str) {
         match self.tokens.get(self.at).copied().unwrap_or((Token::End, "")) {
             (Token::Operator(Operator::In | Operator::NotIn), word) => (Token::Word, word),
@@ -113,7 +113,7 @@ impl<'a> Parser<'a> {
         if !complaints.is_empty() {
             return Err(SelectorError(invalid("<nil>", key, &complaints.join("; "))));
         }
-        // What follows a negated key is found to be no comma by the caller.
+        // The caller reports anything other than a comma after a negated key.
         if negated {
             return Requirement::new(key.into(), Operator::DoesNotExist, Vec::new());
         }
@@ -166,7 +166,8 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Values up to the closing parenthesis; nothing before, between or after commas is an empty value.
+    /// Parses values up to the closing parenthesis. An empty position around a comma is an empty
+    /// value.
     fn list(&mut self) -> Result<BTreeSet<&'a str>, SelectorError> {
         let mut values = BTreeSet::new();
         loop {

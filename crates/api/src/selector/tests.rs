@@ -1,4 +1,4 @@
-//! Label selectors read, written and matched.
+//! Tests of parsing, formatting and matching label selectors.
 
 use super::*;
 use proptest::prelude::*;

@@ -1,4 +1,4 @@
-//! Objects that a real API server answered survive our types: what is read is what is written.
+//! Checks that objects recorded from a real API server round-trip through our types.
 
 use std::path::PathBuf;
 
@@ -45,7 +45,7 @@ fn difference(want: &Json, got: &Json, at: &str) -> Option<String> {
     }
 }
 
-/// What is wrong with reading and writing one object of a known kind; `None` for unknown kinds.
+/// Round-trips an object and returns the mismatch, if any. The outer `None` means an unknown kind.
 fn problem(object: &Json) -> Option<Option<String>> {
     let (api_version, kind) = (text(object, "apiVersion"), text(object, "kind"));
     let info = KINDS.iter().find(|k| k.kind == kind && k.api_version() == api_version)?;

@@ -1,9 +1,9 @@
-//! Our codec against that of `k8s-openapi`, which was made from the same API by other hands.
+//! Compares our codec with `k8s-openapi`, an independent implementation of the same API.
 //!
-//! Any part of an object may be missing. What is left is read and written by both; the results are
-//! equal, except for what is empty (`null`, `{}`, `[]` and `""`): we leave out what the API server
-//! leaves out, and `k8s-openapi` writes what it was given, and every field that must be there. It
-//! refuses a condition of a Service without `lastTransitionTime`, so that field always stays.
+//! Arbitrary fields are removed from an object, and both codecs round-trip the rest. The results
+//! must be equal except for empty values (`null`, `{}`, `[]` and `""`): we omit what the API server
+//! omits, while `k8s-openapi` writes its input plus all required fields. It rejects a Service
+//! condition without `lastTransitionTime`, so that field is never removed.
 #![cfg(not(target_arch = "wasm32"))]
 
 use api::{Decode, Json, KINDS, Object};
@@ -16,7 +16,7 @@ const POD: &str = include_str!("../pod.json");
 const DEPLOYMENT: &str = include_str!("../samples/deployment.json");
 const SERVICE: &str = include_str!("../samples/service.json");
 
-/// Where the fields of a document are, but for those which say what it is.
+/// Collects the paths of a document's fields, except those that identify its type.
 fn fields(value: &Value, at: &str, found: &mut Vec<String>) {
     let mut inside = |key: &str, value: &Value, may_go: bool| {
         let at = format!("{at}/{}", key.replace('~', "~0").replace('/', "~1"));
@@ -49,7 +49,7 @@ fn remove(document: &mut Value, field: &str) {
     }
 }
 
-/// Without what is empty, from the inside out.
+/// Removes empty values, innermost first.
 fn without_empty(value: Value) -> Value {
     let empty = |value: &Value| match value {
         Value::Null => true,
@@ -87,7 +87,7 @@ fn theirs<T: DeserializeOwned + Serialize>(document: &Value) -> Value {
     serde_json::to_value(object).expect("they write it")
 }
 
-/// Takes away the fields with these numbers and compares.
+/// Removes the fields with these indexes and compares both codecs.
 fn check<T: DeserializeOwned + Serialize>(sample: &str, cuts: &[usize]) {
     let mut document: Value = serde_json::from_str(sample).expect("a sample is JSON");
     let mut found = Vec::new();

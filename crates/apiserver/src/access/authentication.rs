@@ -103,7 +103,7 @@ impl ApiServer {
         }
     }
 
-    /// The service account of a token that this cluster made; any other token is refused.
+    /// Returns the ServiceAccount user of a valid token issued by this cluster, or 401.
     pub(crate) fn token_user(&self, now: Instant, token: &str) -> Result<UserInfo, Refusal> {
         self.account_of(now, token).ok_or_else(unauthorized)
     }
@@ -129,7 +129,7 @@ impl ApiServer {
         })
     }
 
-    /// A token that belongs to a pod or a Secret ends with it.
+    /// Returns whether the Pod or Secret that a token is bound to, if any, still exists.
     fn is_bound(&self, claims: &Json, namespace: &str) -> bool {
         [("pod", Pod::INFO), ("secret", Secret::INFO)].into_iter().all(|(what, info)| {
             let Some(claim) = claims.at(&["kubernetes.io", what]) else { return true };

@@ -1,4 +1,5 @@
-//! Acting for somebody else: each thing that is claimed of them is authorized by itself.
+//! User impersonation. The user, each group, each extra field and the UID are authorized
+//! separately.
 
 use api::authentication::v1::UserInfo;
 use base::{Str, lit};
@@ -11,7 +12,7 @@ use crate::http_request::{HttpRequest, percent_decode};
 const EXTRA: &str = "impersonate-extra-";
 const AUTHENTICATION: &str = "authentication.k8s.io";
 
-/// For whom a request wants to act, if it does.
+/// Returns the user named by the request's `Impersonate-*` headers, if any.
 pub(super) fn wanted(request: &HttpRequest) -> Result<Option<UserInfo>, Refusal> {
     let mut user = UserInfo {
         username: request.value("impersonate-user").unwrap_or_default().into(),
@@ -39,7 +40,7 @@ pub(super) fn wanted(request: &HttpRequest) -> Result<Option<UserInfo>, Refusal>
 }
 
 impl ApiServer {
-    /// The other user, if `user` may act for them in every respect.
+    /// Returns the impersonated user, or 403 unless `user` may impersonate all of its attributes.
     pub(super) fn impersonated(
         &self,
         user: &UserInfo,

@@ -26,7 +26,7 @@ pub(crate) use authentication::replay_headers;
 pub(crate) use policy::{defaults, parts};
 pub(crate) use rbac::{Action, Decision};
 
-/// As whom people and their tools ask.
+/// Returns the cluster administrator, `kubernetes-admin`.
 pub fn admin() -> UserInfo {
     UserInfo {
         username: lit!("kubernetes-admin"),
@@ -36,7 +36,8 @@ pub fn admin() -> UserInfo {
 }
 
 impl ApiServer {
-    /// The user of a request, after impersonation.
+    /// Authenticates a request and returns its user, after impersonation. Fails with 401 for
+    /// invalid credentials and 403 for forbidden impersonation.
     pub fn user_of(&self, now: Instant, request: &HttpRequest) -> Result<UserInfo, Refusal> {
         let user = self.authenticate(now, request)?;
         match impersonation::wanted(request)? {
@@ -48,12 +49,12 @@ impl ApiServer {
 
 const ACCOUNT_PREFIX: &str = "system:serviceaccount:";
 
-/// The groups of every service account in a namespace.
+/// Returns the groups of every ServiceAccount in a namespace.
 fn account_groups(namespace: &str) -> List<Str> {
     list![lit!("system:serviceaccounts"), Str::from(format!("system:serviceaccounts:{namespace}")),]
 }
 
-/// 401: what was shown proves nothing.
+/// 401: the credentials are invalid.
 pub fn unauthorized() -> Refusal {
     failure(401, "Unauthorized", "Unauthorized")
 }

@@ -1,10 +1,9 @@
-//! The roles and bindings that every cluster begins with.
+//! The default RBAC roles and bindings (upstream's bootstrap policy).
 //!
 //! Known deviations:
-//! - Of the roles for the cluster's own parts only those that people meet are there; the parts themselves are
-//!   trusted without them.
-//! - `system:service-account-issuer-discovery` is no object; service accounts have its rights all the same. One more
-//!   object at the start would move the revisions of every run that was kept.
+//! - Only the component roles that users commonly see exist; components are trusted without them.
+//! - `system:service-account-issuer-discovery` is not stored, but ServiceAccounts have its
+//!   permissions. Another bootstrap object would shift the revisions of every saved run.
 
 use std::sync::Arc;
 
@@ -14,8 +13,8 @@ use api::object::Object;
 use api::rbac::v1::*;
 use base::{List, Str, list, lit};
 
-/// A role: its name, and rules of the form `verbs; groups; resources` or `verbs; /paths`, with commas between.
-/// The core group is written `core`.
+/// ClusterRoles by name. A rule is `verbs; groups; resources` or `verbs; /paths`, with
+/// comma-separated lists. The core group is written `core`.
 const ROLES: &[(&str, &[&str])] = &[
     ("cluster-admin", &["*; *; *", "*; /*"]),
     (
@@ -37,7 +36,7 @@ const ROLES: &[(&str, &[&str])] = &[
         ],
     ),
     ("view", VIEW),
-    // These two include others: see `rules`.
+    // These two aggregate other roles; see `rules`.
     ("edit", &[]),
     ("admin", &[]),
     (
@@ -88,7 +87,7 @@ const VIEW: &[&str] = &[
     "get,list,watch; networking.k8s.io; ingresses,ingresses/status,networkpolicies",
 ];
 
-/// What `edit` has beyond `view`.
+/// The rules that `edit` adds to `view`.
 const EDIT_MORE: &[&str] = &[
     "get,list,watch; core; pods/attach,pods/exec,pods/portforward,pods/proxy,secrets,services/proxy",
     "impersonate; core; serviceaccounts",
@@ -106,7 +105,7 @@ const EDIT_MORE: &[&str] = &[
     "create,delete,deletecollection,get,list,patch,update,watch; coordination.k8s.io; leases",
 ];
 
-/// What `admin` has beyond `edit`.
+/// The rules that `admin` adds to `edit`.
 const ADMIN_MORE: &[&str] = &[
     "create; authorization.k8s.io; localsubjectaccessreviews",
     "create,delete,deletecollection,get,list,patch,update,watch; rbac.authorization.k8s.io; rolebindings,roles",
@@ -142,7 +141,7 @@ const MANAGER: &[&str] = &[
     "create; core; serviceaccounts/token",
 ];
 
-/// A binding of a cluster role: its name (and the role's), the kind of its subjects, and they.
+/// ClusterRoleBindings: the name (also the role's name), the subject kind and the subjects.
 const BINDINGS: &[(&str, &str, &[&str])] = &[
     ("cluster-admin", "Group", &["system:masters"]),
     ("system:discovery", "Group", &["system:authenticated"]),
@@ -156,7 +155,7 @@ const BINDINGS: &[(&str, &str, &[&str])] = &[
 
 const GROUP: Str = lit!("rbac.authorization.k8s.io");
 
-/// The default roles and bindings.
+/// Returns the default ClusterRoles and ClusterRoleBindings.
 pub(crate) fn defaults() -> Vec<Object> {
     let roles = ROLES.iter().map(|(name, _)| {
         let aggregated = AGGREGATED.iter().find(|(entry_name, ..)| entry_name == name);
@@ -182,11 +181,11 @@ pub(crate) fn defaults() -> Vec<Object> {
     roles.chain(bindings).collect()
 }
 
-/// Roles that others add rules to: each with the next one, which includes it, and what it has by itself.
+/// The aggregated ClusterRoles: the name, the role that includes it, and its own rules.
 const AGGREGATED: [(&str, &str, &[&str]); 3] =
     [("view", "edit", VIEW), ("edit", "admin", EDIT_MORE), ("admin", "", ADMIN_MORE)];
 
-/// The roles from which `view`, `edit` and `admin` are put together.
+/// Returns the ClusterRoles that are aggregated into `view`, `edit` and `admin`.
 pub(crate) fn parts() -> impl Iterator<Item = Object> {
     AGGREGATED.iter().map(|(name, _, entry_name)| {
         Object::new(ClusterRole {
@@ -201,7 +200,7 @@ fn label_of(role: &str) -> String {
     format!("rbac.authorization.k8s.io/aggregate-to-{role}")
 }
 
-/// Metadata with the label that adds the role's rules to those of `into`.
+/// Returns metadata with the label that aggregates a role into `into`.
 fn labelled(name: &str, into: &str) -> Arc<ObjectMeta> {
     let mut meta = meta(name);
     if !into.is_empty() {
@@ -217,7 +216,7 @@ fn selecting(role: &str) -> AggregationRule {
     }
 }
 
-/// The texts of a role's rules, in the order in which the controller would put them together.
+/// Returns a role's rules in the order the aggregation controller would produce.
 fn rules(name: &str) -> Vec<&'static str> {
     match name {
         "edit" => [EDIT_MORE, VIEW].concat(),

@@ -1,4 +1,4 @@
-//! Role-based access: which rules a user has, and whether one of them covers an action.
+//! The RBAC authorizer: finds a user's rules and checks whether one allows the request.
 
 use api::authentication::v1::UserInfo;
 use api::meta::v1::StatusDetails;
@@ -11,7 +11,7 @@ use crate::errors::Refusal;
 use crate::registry;
 use crate::{ApiServer, Authorization};
 
-/// What somebody wants to do: with a resource, or with a path.
+/// The attributes of a request to authorize, for either a resource or a non-resource URL.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Action<'a> {
     pub verb: &'a str,
@@ -20,11 +20,11 @@ pub(crate) struct Action<'a> {
     pub subresource: &'a str,
     pub namespace: &'a str,
     pub name: &'a str,
-    /// A path that is no resource; then only the verb counts besides.
+    /// A non-resource URL. If set, only the verb is considered with it.
     pub path: &'a str,
 }
 
-/// Whether it is allowed, and by what.
+/// Whether a request is allowed, and why.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Decision {
     pub allowed: bool,
@@ -32,7 +32,7 @@ pub(crate) struct Decision {
 }
 
 impl ApiServer {
-    /// Decides by the roles that are bound to the user, unless everything is allowed.
+    /// Evaluates the roles bound to the user, unless the mode is AlwaysAllow.
     pub(crate) fn decide(&self, user: &UserInfo, action: &Action<'_>) -> Decision {
         let open = self.options.authorization == Authorization::AlwaysAllow;
         if open || user.groups.iter().any(|group| group == "system:masters") {
@@ -50,7 +50,7 @@ impl ApiServer {
         decision
     }
 
-    /// Decides, and words the refusal.
+    /// Authorizes a request, failing with upstream's 403 message if it is denied.
     pub(crate) fn authorize(&self, user: &UserInfo, action: &Action<'_>) -> Result<(), Refusal> {
         if self.decide(user, action).allowed {
             return Ok(());
@@ -94,7 +94,7 @@ impl ApiServer {
         Err(status)
     }
 
-    /// Shows the user's rules, cluster-wide ones first, until `look` answers false.
+    /// Visits the user's rules, cluster-wide ones first, until `look` returns false.
     pub(crate) fn rules_of(
         &self,
         user: &UserInfo,
@@ -150,7 +150,7 @@ fn told(kind: &str, name: &str, role: &RoleRef, subject: &str) -> String {
     format!("RBAC: allowed by {kind} {name} of {role} to {subject}")
 }
 
-/// How the user is named among the subjects.
+/// Describes the subject that matches the user, if any.
 fn subject_of(subjects: &[Subject], user: &UserInfo, namespace: &str) -> Option<String> {
     subjects.iter().find_map(|subject| match subject.kind.as_str() {
         "User" => (subject.name == user.username)
@@ -175,14 +175,15 @@ fn has(list: &[Str], wanted: &str) -> bool {
     list.iter().any(|candidate| candidate == "*" || candidate == wanted)
 }
 
-/// Every service account may read who issues its token.
+/// Returns whether a ServiceAccount is reading the issuer discovery endpoints, which is always
+/// allowed.
 fn discovers_issuer(user: &UserInfo, action: &Action<'_>) -> bool {
     let path = action.path.trim_end_matches('/');
     matches!((action.verb, path), ("get", "/.well-known/openid-configuration" | "/openid/v1/jwks"))
         && user.groups.iter().any(|group| group == "system:serviceaccounts")
 }
 
-/// Whether a rule covers an action.
+/// Returns whether a rule allows an action.
 fn covers(rule: &PolicyRule, action: &Action<'_>) -> bool {
     if !has(&rule.verbs, action.verb) {
         return false;

@@ -1,4 +1,4 @@
-//! PersistentVolumeClaimResize: only claims of classes that allow it may grow.
+//! The PersistentVolumeClaimResize admission plugin.
 
 use api::core::v1::PersistentVolumeClaim;
 use api::object::{Kind, Object};
@@ -8,7 +8,7 @@ use crate::ApiServer;
 use crate::errors::{self, Refusal};
 use crate::registry;
 
-/// Refuses to grow a claim whose class does not allow it.
+/// Rejects expanding a PVC whose StorageClass does not allow volume expansion.
 pub(super) fn validate(server: &ApiServer, old: &Object, new: &Object) -> Result<(), Refusal> {
     let claims = (old.get::<PersistentVolumeClaim>(), new.get::<PersistentVolumeClaim>());
     let (Some(old), Some(claim)) = claims else { return Ok(()) };

@@ -1,4 +1,4 @@
-//! DefaultIngressClass: ingresses that name no class get the default one.
+//! The DefaultIngressClass admission plugin: assigns the default class to Ingresses without one.
 
 use std::sync::Arc;
 
@@ -9,7 +9,8 @@ use crate::ApiServer;
 use crate::errors::Refusal;
 use crate::registry;
 
-/// Sets the class of a new ingress. Of several defaults the newest counts, then the first by name.
+/// Sets the class of a new Ingress. If there are several defaults, the newest wins, then the first
+/// by name.
 pub(super) fn admit(server: &ApiServer, object: &mut Object) -> Result<(), Refusal> {
     let Some(ingress) = object.get::<Ingress>() else { return Ok(()) };
     let annotated = ingress.metadata.annotations.contains_key("kubernetes.io/ingress.class");

@@ -1,4 +1,4 @@
-//! DefaultStorageClass: claims that name no class get the default one.
+//! The DefaultStorageClass admission plugin: assigns the default class to PVCs without one.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use api::storage::v1::StorageClass;
 use crate::ApiServer;
 use crate::registry;
 
-/// Sets the class of a new claim.
+/// Sets the StorageClass of a new PVC.
 pub(super) fn admit(server: &ApiServer, object: &mut Object) {
     let Some(claim) = object.get::<PersistentVolumeClaim>() else { return };
     if claim.spec.storage_class_name.is_some()

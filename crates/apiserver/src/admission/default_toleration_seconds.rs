@@ -1,4 +1,5 @@
-//! DefaultTolerationSeconds: pods stay five minutes on a node that is not ready or unreachable.
+//! The DefaultTolerationSeconds admission plugin: Pods tolerate a NotReady or unreachable node for
+//! five minutes.
 
 use api::core::v1::{Pod, Toleration};
 use api::object::Object;
@@ -7,7 +8,7 @@ use base::lit;
 const KEYS: [base::Str; 2] =
     [lit!("node.kubernetes.io/not-ready"), lit!("node.kubernetes.io/unreachable")];
 
-/// Adds the two tolerations where the pod has none for these taints.
+/// Adds the not-ready and unreachable tolerations unless the Pod already has them.
 pub(super) fn admit(object: &mut Object) {
     let Some(pod) = object.get::<Pod>() else { return };
     let covers = |key: &str, toleration: &Toleration| {

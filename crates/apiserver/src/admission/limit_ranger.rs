@@ -1,7 +1,8 @@
-//! LimitRanger: default requests and limits, and the bounds that a namespace sets.
+//! The LimitRanger admission plugin: applies a namespace's default requests and limits and enforces
+//! its bounds.
 //!
 //! Known deviations:
-//! - A pod is checked when it is created, not when it is resized.
+//! - A Pod is checked when it is created, but not when it is resized.
 
 use std::sync::Arc;
 
@@ -23,7 +24,7 @@ fn ranges(server: &ApiServer, namespace: &str) -> Vec<Arc<LimitRangeSpec>> {
     ranges.map(|range| range.spec.clone()).collect()
 }
 
-/// Gives the containers of a pod the namespace's default requests and limits.
+/// Applies the namespace's default requests and limits to a Pod's containers.
 pub(super) fn admit_pod(server: &ApiServer, object: &mut Object) -> Result<(), Refusal> {
     let ranges = ranges(server, object.namespace());
     let Some(pod) = object.edit_as::<Pod>().filter(|_| !ranges.is_empty()) else { return Ok(()) };
@@ -78,7 +79,7 @@ fn fill(
     }
 }
 
-/// Refuses pods and claims outside the bounds.
+/// Rejects Pods and PVCs that violate a LimitRange.
 pub(super) fn validate(server: &ApiServer, object: &Object) -> Result<(), Refusal> {
     let is_pod = object.get::<Pod>().is_some();
     if !is_pod && object.get::<PersistentVolumeClaim>().is_none() {

@@ -1,7 +1,7 @@
-//! What admission made of a pod's spec, kept so that the replicas of one template share one admitted spec.
+//! Caches admitted Pod specs, so that the replicas of a template share one spec in memory.
 //!
-//! The key is the pod's controller: its pods differ in their names and not much else. An entry counts as long as
-//! nothing that admission looks at (service accounts, limits, priorities, runtime classes) has changed.
+//! Entries are keyed by the Pod's controller. An entry stays valid until an input to admission
+//! changes: a ServiceAccount, LimitRange, PriorityClass or RuntimeClass.
 
 use std::sync::Arc;
 
@@ -20,15 +20,15 @@ const MIRROR: &str = "kubernetes.io/config.mirror";
 const ENTRIES_MAX: usize = 8_192;
 const VARIANTS_MAX: usize = 4;
 
-/// Admitted pod specs by namespace and controller.
+/// Admitted Pod specs by namespace and controller.
 #[derive(Clone, Debug, Default)]
 pub struct SpecMemo {
     entries: BTreeMap<(Str, Str), Vec<Admitted>>,
     epoch: u64,
-    /// How many limit ranges there are: usually none, which saves looking for them.
+    /// The number of LimitRanges. It is usually zero, which avoids a lookup.
     limit_ranges: usize,
     quotas: usize,
-    /// The namespaces that take new objects.
+    /// The namespaces that accept new objects.
     living: HashSet<Str>,
 }
 
@@ -40,7 +40,7 @@ struct Admitted {
     epoch: u64,
 }
 
-/// A pod's spec as its creator sent it.
+/// A Pod spec as submitted, before admission.
 #[derive(Clone, Debug)]
 pub(crate) struct SubmittedSpec {
     key: (Str, Str),
@@ -49,22 +49,23 @@ pub(crate) struct SubmittedSpec {
 }
 
 impl SpecMemo {
-    /// Whether the namespace is there and not going.
+    /// Returns whether the namespace exists and is not terminating.
     pub(crate) fn is_active_namespace(&self, namespace: &str) -> bool {
         self.living.contains(namespace)
     }
 
-    /// Whether there is any limit range.
+    /// Returns whether any LimitRange exists.
     pub(crate) fn has_limits(&self) -> bool {
         self.limit_ranges > 0
     }
 
-    /// Whether there is any quota.
+    /// Returns whether any ResourceQuota exists.
     pub(crate) fn has_quotas(&self) -> bool {
         self.quotas > 0
     }
 
-    /// What to remember of a pod before admission changes it; `None` for pods without a controller.
+    /// Captures a Pod's spec before admission changes it. Returns `None` for Pods without a
+    /// controller.
     pub(crate) fn ask(object: &Object) -> Option<SubmittedSpec> {
         let pod = object.get::<Pod>()?;
         let owner = pod.metadata.owner_references.iter().find(|o| o.controller == Some(true))?;
@@ -76,7 +77,7 @@ impl SpecMemo {
         })
     }
 
-    /// Remembers what was made of it.
+    /// Caches the admitted spec for the submitted one.
     pub(crate) fn learn(&mut self, asked: Option<SubmittedSpec>, object: &Object) {
         let (Some(asked), Some(pod)) = (asked, object.get::<Pod>()) else { return };
         if asked.noted {
@@ -101,7 +102,7 @@ impl SpecMemo {
 }
 
 impl ApiServer {
-    /// Gives a pod the spec that admission made of an equal one, if there was one.
+    /// Replaces a Pod's spec with the cached admitted spec. Returns whether there was a cache hit.
     pub(crate) fn recall(&self, object: &mut Object, asked: Option<&SubmittedSpec>) -> bool {
         let Some(asked) = asked.filter(|asked| !asked.noted) else { return false };
         let Some(variants) = self.pods.entries.get(&asked.key) else { return false };
@@ -121,7 +122,7 @@ impl ApiServer {
         true
     }
 
-    /// Forgets what was admitted under circumstances that `object` changes.
+    /// Invalidates cached specs when an object that admission depends on changes.
     pub(crate) fn note_change(&mut self, _: &Row, old: Option<&Object>, new: Option<&Object>) {
         let Some(object) = new.or(old) else { return };
         let count = match (old, new) {

@@ -1,7 +1,8 @@
-//! The admission chain: one file for each plugin, called in upstream's order.
+//! The admission chain: one file per plugin, called in upstream's order.
 //!
 //! Known deviations:
-//! - Only the plugins below exist; of those on by default the webhooks and the policies are missing.
+//! - Only the plugins below exist. Of the default plugins, the webhooks and admission policies are
+//!   missing.
 
 mod claim_resize;
 mod default_ingress_class;
@@ -33,7 +34,7 @@ pub use memo::SpecMemo;
 use plugins::Plugin;
 pub use plugins::Plugins;
 
-/// What every create must pass, even of an object whose contents were admitted before.
+/// Runs the checks that every create must pass, even on a cache hit in `memo`.
 pub(crate) fn gate(
     server: &ApiServer,
     _: &Write,
@@ -46,7 +47,7 @@ pub(crate) fn gate(
     }
 }
 
-/// Fills in what plugins add to a new object.
+/// Runs the mutating plugins on a new object.
 pub(crate) fn admit_create(
     server: &mut ApiServer,
     write: &Write,
@@ -100,13 +101,13 @@ fn admit_pod(server: &mut ApiServer, write: &Write, object: &mut Object) -> Resu
 }
 
 impl ApiServer {
-    /// Whether a plugin is switched on.
+    /// Returns whether a plugin is enabled.
     fn admits(&self, plugin: Plugin) -> bool {
         !self.options.disabled.has(plugin)
     }
 }
 
-/// Refuses a valid new object, or counts it.
+/// Runs the validating plugins on a new object and charges it to quotas.
 pub(crate) fn validate_create(
     server: &mut ApiServer,
     write: &mut Write,
@@ -117,7 +118,7 @@ pub(crate) fn validate_create(
     if server.admits(Plugin::LimitRanger) {
         limit_ranger::validate(server, object)?;
     }
-    // A pod with a spec that was admitted before has passed before: see `memo`.
+    // A cached spec has already passed this check; see `memo`.
     if row.info.namespaced && !known && server.admits(Plugin::PodSecurity) {
         write.warnings.extend(pod_security::validate(server, object)?);
     }
@@ -127,7 +128,7 @@ pub(crate) fn validate_create(
     }
 }
 
-/// Fills in what plugins add to a changed object.
+/// Runs the mutating plugins on an updated object.
 pub(crate) fn admit_update(
     server: &mut ApiServer,
     write: &Write,
@@ -152,7 +153,7 @@ pub(crate) fn admit_update(
     Ok(())
 }
 
-/// Refuses a valid changed object, or counts it.
+/// Runs the validating plugins on an updated object and charges it to quotas.
 pub(crate) fn validate_update(
     server: &mut ApiServer,
     write: &mut Write,
@@ -184,7 +185,7 @@ pub(crate) fn validate_update(
     }
 }
 
-/// Refuses a deletion.
+/// Runs the validating plugins on a deletion.
 pub(crate) fn validate_delete(
     server: &ApiServer,
     _: &Write,

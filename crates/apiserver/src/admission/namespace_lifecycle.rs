@@ -1,4 +1,5 @@
-//! NamespaceLifecycle: nothing new in namespaces that are missing or going; some namespaces stay.
+//! The NamespaceLifecycle admission plugin: blocks creates in missing or terminating namespaces and
+//! protects system namespaces.
 
 use api::core::v1::Namespace;
 use api::meta::v1::StatusCause;
@@ -10,7 +11,7 @@ use crate::ApiServer;
 use crate::errors::{self, Refusal};
 use crate::registry::Row;
 
-/// A new object needs a living namespace.
+/// Rejects a new object unless its namespace exists and is not terminating.
 pub(super) fn create(server: &ApiServer, row: &Row, object: &Object) -> Result<(), Refusal> {
     if !row.info.namespaced || row.virtual_create.is_some() {
         return Ok(());
@@ -38,7 +39,7 @@ pub(super) fn create(server: &ApiServer, row: &Row, object: &Object) -> Result<(
     Err(status)
 }
 
-/// The namespaces that the cluster itself needs stay.
+/// Rejects deleting a protected system namespace.
 pub(super) fn delete(row: &Row, old: &Object) -> Result<(), Refusal> {
     let needed = matches!(old.name().as_str(), "default" | "kube-system" | "kube-public");
     if needed && old.get::<Namespace>().is_some() {

@@ -1,10 +1,10 @@
-//! The names of the admission plugins, and which of them are switched off.
+//! Admission plugin names, and the set of disabled plugins.
 
 /// A set of plugins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Plugins(u32);
 
-/// A plugin that is modelled.
+/// A simulated admission plugin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Plugin {
     DefaultIngressClass,
@@ -22,7 +22,7 @@ pub(crate) enum Plugin {
     TaintNodesByCondition,
 }
 
-/// Upstream's plugins; those that are modelled with their value.
+/// The names of all upstream plugins, with the variant for those that are simulated.
 const NAMES: &[(&str, Option<Plugin>)] = &[
     ("AlwaysAdmit", None),
     ("AlwaysDeny", None),
@@ -64,7 +64,7 @@ const NAMES: &[(&str, Option<Plugin>)] = &[
 ];
 
 impl Plugins {
-    /// The plugins of these names. A name that upstream does not have is the error.
+    /// Parses plugin names. The error is the first name that upstream does not know.
     pub fn named(names: &[String]) -> Result<Plugins, &str> {
         let mut set = 0;
         for name in names {

@@ -1,11 +1,11 @@
-//! PodSecurity: the security standard that a namespace's labels ask for.
+//! The PodSecurity admission plugin, which applies the Pod Security Standard named in a namespace's
+//! labels.
 //!
-//! Models the PodSecurity plugin with the levels `privileged`, `baseline` and `restricted`, in modes `enforce`
-//! and `warn`.
+//! Supports the `privileged`, `baseline` and `restricted` levels in the `enforce` and `warn` modes.
 //!
 //! Known deviations:
-//! - Every version label means the newest standard; audit annotations are not kept.
-//! - The SELinux and Windows host-process checks are missing.
+//! - Every version label means the latest standard, and audit annotations are not recorded.
+//! - The SELinux and Windows host process checks are missing.
 
 use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::batch::v1::{CronJob, Job};
@@ -26,7 +26,7 @@ enum Level {
     Restricted,
 }
 
-/// Refuses pods below the enforced level. Answers with the warnings for the level that is warned of.
+/// Rejects Pods that violate the `enforce` level. Returns the warnings for the `warn` level.
 pub(super) fn validate(server: &ApiServer, object: &Object) -> Result<Vec<String>, Refusal> {
     let Some(namespace) = server.namespace(object.namespace()) else { return Ok(Vec::new()) };
     let labels = &namespace.metadata.labels;
@@ -59,15 +59,15 @@ pub(super) fn validate(server: &ApiServer, object: &Object) -> Result<Vec<String
         let text = text.replacen("violate", "violates", 1);
         return Err(errors::forbidden(Pod::INFO, object.name(), &text));
     }
-    // What is enforced is warned of where a template cannot be refused yet.
+    // Pod templates are never rejected, so violations of the enforced level become warnings.
     Ok(text(&warn).map(|text| format!("would {text}")).into_iter().collect())
 }
 
-/// So many pods of a namespace are looked at, and so many of their reasons told.
+/// The limits on how many Pods in a namespace are checked and how many violations are reported.
 const PODS_MAX: usize = 3_000;
 const REASONS_MAX: usize = 10;
 
-/// The warnings of a namespace whose new level its own pods would not pass.
+/// Returns warnings for existing Pods that violate a namespace's new level.
 pub(super) fn of_namespace(server: &ApiServer, old: &Namespace, new: &Namespace) -> Vec<String> {
     let asked = |namespace: &Namespace, end: &str| {
         namespace.metadata.labels.text(&format!("{PREFIX}enforce{end}")).unwrap_or("").to_string()
@@ -115,7 +115,7 @@ pub(super) fn of_namespace(server: &ApiServer, old: &Namespace, new: &Namespace)
     [head].into_iter().chain(told).collect()
 }
 
-/// Whether a change of a pod gives it something new to run.
+/// Returns whether a Pod update is significant enough to check again, such as a new image.
 pub(super) fn matters(old: &Object, new: &Object) -> bool {
     let (Some(old), Some(new)) = (old.get::<Pod>(), new.get::<Pod>()) else { return false };
     let images = |spec: &PodSpec| {
@@ -145,7 +145,7 @@ fn spec_of(object: &Object) -> Option<&PodSpec> {
     Some(&template.spec)
 }
 
-/// A container of any sort, as far as security goes.
+/// The security settings of a regular, init or ephemeral container.
 struct ContainerSecurity<'a> {
     name: &'a Str,
     context: Option<&'a SecurityContext>,
@@ -171,7 +171,7 @@ fn parts(spec: &PodSpec) -> Vec<ContainerSecurity<'_>> {
     parts
 }
 
-/// What is wrong, check by check in the order of their names.
+/// Returns the violations, ordered by check name.
 fn violations(spec: &PodSpec, level: Level) -> Vec<String> {
     if level == Level::Privileged {
         return Vec::new();
@@ -195,7 +195,7 @@ fn violations(spec: &PodSpec, level: Level) -> Vec<String> {
     checks.into_iter().flatten().collect()
 }
 
-/// `container "a"` or `containers "a", "b"` of the parts that `bad` picks.
+/// Formats the containers that match `bad` as `container "a"` or `containers "a", "b"`.
 fn named(
     parts: &[ContainerSecurity<'_>],
     bad: impl Fn(&ContainerSecurity<'_>) -> bool,

@@ -1,4 +1,4 @@
-//! Priority: turns the name of a priority class into the number that the scheduler compares.
+//! The Priority admission plugin: resolves `priorityClassName` to a numeric priority.
 
 use api::core::v1::Pod;
 use api::object::{Kind, Object};
@@ -9,7 +9,7 @@ use crate::ApiServer;
 use crate::errors::{self, Refusal};
 use crate::registry;
 
-/// Sets the pod's priority and preemption policy.
+/// Sets the Pod's priority and preemption policy.
 pub(super) fn admit(server: &ApiServer, object: &mut Object) -> Result<(), Refusal> {
     let Some(pod) = object.get::<Pod>() else { return Ok(()) };
     let refuse = |why: String| errors::forbidden(Pod::INFO, pod.name(), &why);
@@ -65,7 +65,7 @@ impl Named for Pod {
     }
 }
 
-/// An update that leaves priority and preemption policy out keeps them.
+/// Preserves the priority and preemption policy if an update omits them.
 pub(super) fn keep(old: &Object, new: &mut Object) {
     let Some(before) = old.get::<Pod>() else { return };
     let lost = new.get::<Pod>().is_some_and(|pod| {
@@ -81,7 +81,7 @@ pub(super) fn keep(old: &Object, new: &mut Object) {
     }
 }
 
-/// One class at most is the default.
+/// Rejects a second PriorityClass with `globalDefault`.
 pub(super) fn check_class(server: &ApiServer, object: &Object) -> Result<(), Refusal> {
     let Some(class) = object.get::<PriorityClass>().filter(|class| class.global_default) else {
         return Ok(());

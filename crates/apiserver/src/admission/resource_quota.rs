@@ -1,9 +1,9 @@
-//! ResourceQuota: counts what a namespace uses before letting it use more.
+//! The ResourceQuota admission plugin: charges new usage to a namespace's quotas.
 //!
-//! Models the quota admission plugin. What is freed is counted by the quota controller; both count as [`quota`] does.
+//! The quota controller releases usage. Both compute it with [`quota`].
 //!
 //! Known deviations:
-//! - Device claims are not counted.
+//! - ResourceClaims for devices are not counted.
 
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ use crate::errors::{self, Refusal};
 use crate::registry::{self, Row};
 use crate::{ApiServer, Write};
 
-/// Charges the quotas of the namespace with what `new` uses more than `old`, or refuses.
+/// Charges the namespace's quotas for the increase from `old` to `new`, or rejects the request.
 pub(super) fn charge(
     server: &mut ApiServer,
     write: &Write,
@@ -68,7 +68,7 @@ pub(super) fn charge(
     Ok(())
 }
 
-/// What the quota's use would be; refuses if it is more than the quota has.
+/// Returns the quota's new usage, or an error if it would exceed the hard limit.
 fn check_within_quota(
     row: &Row,
     quota: &ResourceQuota,
@@ -105,7 +105,7 @@ fn check_within_quota(
     Err(errors::forbidden(row.info, new.name(), &why))
 }
 
-/// A quota for cpu or memory wants every container to say how much it takes.
+/// A quota on CPU or memory requires every container to specify that request or limit.
 fn check_specified(row: &Row, quota: &ResourceQuota, new: &Object) -> Result<(), Refusal> {
     let Some(pod) = new.get::<Pod>() else { return Ok(()) };
     let mut missing: Vec<(Str, Vec<Str>)> = Vec::new();

@@ -1,4 +1,5 @@
-//! RuntimeClass: the overhead and the nodes of a pod's runtime class become its own.
+//! The RuntimeClass admission plugin: applies a RuntimeClass's overhead and scheduling constraints
+//! to a Pod.
 
 use api::core::v1::Pod;
 use api::node::v1::RuntimeClass;
@@ -8,7 +9,7 @@ use crate::ApiServer;
 use crate::errors::{self, Refusal};
 use crate::registry;
 
-/// Copies overhead, node selector and tolerations from the pod's runtime class.
+/// Copies overhead, node selector and tolerations from the Pod's runtime class.
 pub(super) fn admit(server: &ApiServer, object: &mut Object) -> Result<(), Refusal> {
     let Some(pod) = object.get::<Pod>() else { return Ok(()) };
     let Some(name) = pod.spec.runtime_class_name.clone().filter(|name| !name.is_empty()) else {

@@ -1,9 +1,10 @@
-//! ServiceAccount: every pod runs as one, and gets its token mounted.
+//! The ServiceAccount admission plugin: assigns each Pod a ServiceAccount and mounts its token.
 //!
 //! Known deviations:
-//! - The five characters after `kube-api-access-` come from the spec and not from chance, so that equal specs
-//!   stay equal.
-//! - Upstream waits for an account that is not there yet; here the `default` one of a new namespace counts as there.
+//! - The suffix of `kube-api-access-` is derived from the spec instead of being random, so
+//!   identical specs stay identical.
+//! - Upstream waits for a missing ServiceAccount. Here the `default` account of a new namespace is
+//!   assumed to exist.
 
 use api::core::v1::*;
 use api::object::{Kind, Object};
@@ -14,11 +15,11 @@ use crate::registry;
 use crate::{ApiServer, Write};
 
 const MOUNT_PATH: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
-/// So long upstream asks again for an account that is not there.
+/// How long upstream retries the lookup of a missing ServiceAccount.
 const WAIT_SECONDS: i64 = 2;
 const VOLUME_PREFIX: &str = "kube-api-access-";
 
-/// Sets the pod's service account, its token volume and its pull secrets.
+/// Sets the Pod's ServiceAccount, token volume and image pull secrets.
 pub(super) fn admit(server: &ApiServer, write: &Write, object: &mut Object) -> Result<(), Refusal> {
     let Some(pod) = object.get::<Pod>() else { return Ok(()) };
     if pod.metadata.annotations.contains_key("kubernetes.io/config.mirror") {
@@ -55,7 +56,7 @@ pub(super) fn admit(server: &ApiServer, write: &Write, object: &mut Object) -> R
     Ok(())
 }
 
-/// Whether a namespace has been there for so short a time that its account may be on its way.
+/// Returns whether a namespace is so new that its default ServiceAccount may not exist yet.
 fn is_new_namespace(server: &ApiServer, write: &Write, name: &str) -> bool {
     let made = server.namespace(name).and_then(|found| found.metadata.creation_timestamp);
     made.is_some_and(|made| write.now.unix_seconds() - made.unix_seconds() < WAIT_SECONDS)

@@ -1,10 +1,11 @@
-//! StorageObjectInUseProtection: claims and volumes outlive their users.
+//! The StorageObjectInUseProtection admission plugin: keeps PVCs and PVs from being removed while
+//! in use.
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim};
 use api::object::Object;
 use base::lit;
 
-/// Adds the protecting finalizer.
+/// Adds the protection finalizer.
 pub(super) fn admit(object: &mut Object) {
     let finalizer = if object.get::<PersistentVolumeClaim>().is_some() {
         lit!("kubernetes.io/pvc-protection")

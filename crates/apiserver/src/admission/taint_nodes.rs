@@ -1,4 +1,4 @@
-//! TaintNodesByCondition: a new node takes no pods until it is seen to be ready.
+//! The TaintNodesByCondition admission plugin: taints a new Node until it reports Ready.
 
 use std::sync::Arc;
 

@@ -9,7 +9,7 @@ use crate::errors::field_error;
 use crate::validation::FieldError;
 
 impl CustomKind {
-    /// Takes out the fields that the schema does not have, and names them.
+    /// Removes fields that are not in the schema and returns their paths.
     pub(crate) fn prune(&self, json: &mut Json) -> Vec<String> {
         let mut unknown = Vec::new();
         prune(&self.schema, json, "", &mut unknown);
@@ -33,7 +33,7 @@ impl CustomKind {
         }
     }
 
-    /// What is wrong with the object, its metadata aside.
+    /// Validates the object against the schema, excluding its metadata.
     pub(crate) fn validate(&self, object: &Object) -> Vec<FieldError> {
         let mut wrong = Vec::new();
         let required = self.schema.get("required").map_or(&[][..], Json::items);

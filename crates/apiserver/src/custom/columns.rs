@@ -1,4 +1,4 @@
-//! The columns that a definition gives its table.
+//! The printer columns and scale subresource of custom resources.
 
 use api::apiextensions::v1::CustomResourceDefinitionVersion;
 use api::object::Object;
@@ -9,7 +9,7 @@ use base::Instant;
 use super::{CustomKind, path};
 use crate::age;
 
-/// One column beside the name.
+/// An entry of `additionalPrinterColumns`.
 #[derive(Clone, Debug)]
 pub(crate) struct Column {
     pub name: String,
@@ -20,7 +20,7 @@ pub(crate) struct Column {
     path: String,
 }
 
-/// The version's own columns, or the age if it has none.
+/// Returns the version's printer columns, or an Age column if it has none.
 pub(super) fn of(version: &CustomResourceDefinitionVersion) -> Vec<Column> {
     if version.additional_printer_columns.is_empty() {
         return vec![Column {
@@ -44,7 +44,7 @@ pub(super) fn of(version: &CustomResourceDefinitionVersion) -> Vec<Column> {
 }
 
 impl CustomKind {
-    /// The cells of an object, the name first.
+    /// Returns an object's table cells, starting with the name.
     pub(crate) fn cells(&self, now: Instant, object: &Object) -> Vec<Json> {
         let json = object.to_json();
         let mut cells = vec![Json::Str(object.name().clone())];
@@ -55,7 +55,7 @@ impl CustomKind {
         cells
     }
 
-    /// The wanted replicas, the present ones and the selector, as the scale subresource shows them.
+    /// Returns the desired replicas, current replicas and selector for the scale subresource.
     pub(crate) fn scale_of(&self, object: &Object) -> Option<(i32, i32, String)> {
         let [wanted, present, selector] = self.scale.as_ref()?;
         let json = object.to_json();
@@ -72,7 +72,7 @@ impl CustomKind {
         Some((number(wanted), number(present), selector.unwrap_or_default()))
     }
 
-    /// Sets the wanted replicas.
+    /// Sets the desired replicas.
     pub(crate) fn set_replicas(&self, object: &mut Object, replicas: i32) {
         let Some([wanted, ..]) = &self.scale else { return };
         let mut json = object.to_json();

@@ -1,12 +1,12 @@
-//! Custom resources: what a CustomResourceDefinition adds to the registry.
+//! Serves custom resources, like apiextensions-apiserver.
 //!
-//! Models the API server's apiextensions part: names are accepted and served, objects are pruned, defaulted and
-//! validated by the definition's schema, and a definition goes when its objects are gone.
+//! A CustomResourceDefinition (CRD) adds its kinds to the registry. Objects are pruned, defaulted
+//! and validated against its schema, and a deleted CRD is removed once its objects are gone.
 //!
 //! Known deviations:
-//! - Versions differ in their names only: there are no conversion webhooks.
-//! - Rules in CEL and the combinations `allOf`, `anyOf`, `oneOf` and `not` are not checked.
-//! - A definition is established at once; conflicts between the names of two definitions go unnoticed.
+//! - Versions differ only in name: there are no conversion webhooks.
+//! - CEL rules and `allOf`, `anyOf`, `oneOf` and `not` are not checked.
+//! - A CRD is established immediately, and name conflicts between CRDs are not detected.
 
 mod check;
 mod columns;
@@ -34,21 +34,21 @@ pub(crate) use columns::Column;
 
 const FINALIZER: Str = lit!("customresourcecleanup.apiextensions.k8s.io");
 
-/// What a definition says of one version of its kind.
+/// One version of a custom kind, as defined by its CRD.
 pub struct CustomKind {
-    /// The position of the kind among all rows, the same for all its versions.
+    /// The kind's registry index, shared by all its versions.
     pub(crate) at: usize,
-    /// The version is served.
+    /// Whether the version is served.
     pub(crate) served: bool,
-    /// The schema, as the definition has it.
+    /// The version's OpenAPI schema.
     pub(crate) schema: Json,
     pub(crate) columns: Vec<Column>,
-    /// Where the scale subresource reads and writes: wanted replicas, present replicas, selector.
+    /// The scale subresource's paths: desired replicas, current replicas and selector.
     pub(crate) scale: Option<[String; 3]>,
     pub(crate) deprecation: Option<String>,
 }
 
-/// A definition that is served.
+/// An established CRD.
 #[derive(Clone)]
 pub(crate) struct Defined {
     spec: Arc<CustomResourceDefinitionSpec>,
@@ -61,7 +61,8 @@ impl std::fmt::Debug for Defined {
     }
 }
 
-/// Rows live as long as the process: kinds are told apart by their addresses. Equal definitions share them.
+/// Interned registry entries. They are never freed, because kinds are compared by address;
+/// identical CRDs share them.
 #[derive(Default)]
 struct Rows {
     by_info: HashMap<usize, &'static Row>,
@@ -78,7 +79,7 @@ fn address(info: &'static KindInfo) -> usize {
     std::ptr::from_ref(info) as usize
 }
 
-/// The row of a custom kind.
+/// Returns the registry entry of a custom kind.
 pub(crate) fn row(info: &'static KindInfo) -> Option<&'static Row> {
     all().read().expect("nobody panics with it").by_info.get(&address(info)).copied()
 }
@@ -91,7 +92,8 @@ fn leak_all(texts: &[Str]) -> &'static [&'static str] {
     Box::leak(texts.iter().map(|text| leak(text)).collect::<Vec<_>>().into_boxed_slice())
 }
 
-/// The rows of a definition, one for each version; with these verbs only, if some are given.
+/// Returns a CRD's registry entries, one per version, restricted to the given verbs if there are
+/// any.
 pub(crate) fn rows_of(
     spec: &CustomResourceDefinitionSpec,
     verbs: Option<&'static [&'static str]>,
@@ -159,7 +161,7 @@ fn schema_of(version: &CustomResourceDefinitionVersion) -> Json {
     schema.map(api::Value::to_json).unwrap_or_default()
 }
 
-/// What is said of a deprecated version whose author says nothing: what to use in its place.
+/// Returns the default deprecation warning for a version, which names its replacement.
 fn deprecation_warning(
     spec: &CustomResourceDefinitionSpec,
     version: &CustomResourceDefinitionVersion,
@@ -227,7 +229,7 @@ fn row_of(
     }
 }
 
-/// The same object in another version, or as a newer schema has it: pruned and defaulted.
+/// Converts an object to another version or a newer schema by pruning and defaulting it.
 pub(crate) fn convert(object: &Object, info: &'static KindInfo) -> Object {
     if std::ptr::eq(object.info(), info) {
         return object.clone();
@@ -243,7 +245,7 @@ pub(crate) fn convert(object: &Object, info: &'static KindInfo) -> Object {
 }
 
 impl ApiServer {
-    /// The row that serves `plural` in a group and version, custom kinds included.
+    /// Finds the registry entry for a resource, including custom resources.
     pub(crate) fn find(&self, group: &str, version: &str, plural: &str) -> Option<&'static Row> {
         registry::find(group, version, plural).or_else(|| {
             self.custom_rows().find(|row| {
@@ -253,35 +255,35 @@ impl ApiServer {
         })
     }
 
-    /// The rows of the custom kinds that are served, and those of the metrics API.
+    /// Iterates over the registry entries of served custom kinds and the metrics API.
     pub(crate) fn custom_rows(&self) -> impl Iterator<Item = &'static Row> {
         let rows = self.definitions.values().flat_map(|defined| defined.rows.iter().copied());
         let rows = rows.filter(|row| row.custom.is_some_and(|custom| custom.served));
         rows.chain(self.metrics_rows().iter().copied())
     }
 
-    /// All rows that are served.
+    /// Iterates over all served registry entries.
     pub(crate) fn all_rows(&self) -> impl Iterator<Item = &'static Row> {
         registry::rows().iter().copied().chain(self.custom_rows())
     }
 
-    /// The kinds that are served, the custom ones last.
+    /// Returns the served kinds, with custom kinds last.
     pub fn kinds(&self) -> Vec<&'static KindInfo> {
         self.all_rows().map(|row| row.info).collect()
     }
 
-    /// The custom kinds in the versions in which they are stored.
+    /// Returns the storage version of each custom kind.
     pub fn custom_kinds(&self) -> Vec<&'static KindInfo> {
         let rows = self.definitions.values().flat_map(|defined| defined.rows.iter());
         rows.filter(|row| row.stored.is_none()).map(|row| row.info).collect()
     }
 
-    /// Grows whenever [`ApiServer::custom_kinds`] may have become more.
+    /// Returns a counter that increases whenever [`ApiServer::custom_kinds`] may have grown.
     pub fn definition_changes(&self) -> u64 {
         self.definition_changes
     }
 
-    /// Brings what is served into line with a definition after it, or one of its objects, was written.
+    /// Updates the served kinds after a write to a CRD or one of its objects.
     pub(crate) fn settle_definition(&mut self, write: &Write, name: &str) -> Result<(), Refusal> {
         let row = registry::of(CustomResourceDefinition::INFO).expect("registered");
         let Some(object) = self.stored(row, "", name).cloned() else {
@@ -324,7 +326,7 @@ impl ApiServer {
         }
     }
 
-    /// Deletes the objects of a definition; whether none is left.
+    /// Deletes a CRD's objects and returns whether none are left.
     fn empty(&mut self, write: &Write, name: &str) -> Result<bool, Refusal> {
         let Some(defined) = self.definitions.get(name) else { return Ok(true) };
         let Some(home) = defined.rows.iter().copied().find(|row| row.stored.is_none()) else {
@@ -340,7 +342,7 @@ impl ApiServer {
         Ok(self.select(home, "", &ListOptions::default()).is_empty())
     }
 
-    /// The definition that a custom kind comes from, if that is going.
+    /// Returns the name of the kind's CRD if that CRD is being deleted.
     pub(crate) fn terminating_definition_of(&self, row: &Row) -> Option<Str> {
         row.custom?;
         let name = row.info.resource();
@@ -350,7 +352,7 @@ impl ApiServer {
     }
 }
 
-/// Accepts the names and says that the kind is served.
+/// Sets the accepted names and marks the CRD as established.
 fn establish(definition: &mut CustomResourceDefinition, now: Instant) {
     let meta = Arc::make_mut(&mut definition.metadata);
     if !meta.finalizers.contains(&FINALIZER) {

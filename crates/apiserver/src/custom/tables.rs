@@ -1,4 +1,4 @@
-//! Schema tables from the OpenAPI schema of a definition.
+//! Builds schema tables from a CRD's OpenAPI schema.
 
 use api::Json;
 use api::meta::v1::OBJECTMETA_TABLE;
@@ -6,7 +6,7 @@ use api::schema::{Field, ListType, Schema, Ty, field};
 
 use super::leak;
 
-/// The table of a kind: `metadata` and the top-level fields of its schema.
+/// Builds the schema table of a kind: `metadata` plus the schema's top-level fields.
 pub(super) fn of(group: &str, version: &str, kind: &str, schema: &Json) -> &'static Schema {
     let mut reversed: Vec<&str> = group.split('.').collect();
     reversed.reverse();

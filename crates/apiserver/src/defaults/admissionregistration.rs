@@ -1,6 +1,6 @@
-//! `admissionregistration.k8s.io`: webhooks and admission policies.
+//! Defaults for `admissionregistration.k8s.io`: webhooks and admission policies.
 //!
-//! Models the defaults of `admissionregistration/v1`.
+//! Follows the defaults of `admissionregistration/v1`.
 //!
 //! Known deviations: none.
 
@@ -10,7 +10,7 @@ use base::{List, lit};
 
 use super::{by_kind, missing, part, text};
 
-/// Fills in what an object of the group leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object,
         ValidatingWebhookConfiguration => |c: &mut ValidatingWebhookConfiguration| {

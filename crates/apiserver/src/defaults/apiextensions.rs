@@ -1,6 +1,6 @@
-//! `apiextensions.k8s.io`: custom resource definitions.
+//! Defaults for `apiextensions.k8s.io`: CustomResourceDefinitions.
 //!
-//! Models the defaults of `apiextensions/v1`.
+//! Follows the defaults of `apiextensions/v1`.
 //!
 //! Known deviations: none.
 
@@ -10,7 +10,7 @@ use base::lit;
 
 use super::{by_kind, missing, part};
 
-/// Fills in what an object of the group leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object, CustomResourceDefinition => definition);
 }

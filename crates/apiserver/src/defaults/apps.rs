@@ -1,6 +1,6 @@
-//! `apps`: Deployments, ReplicaSets, StatefulSets, DaemonSets.
+//! Defaults for `apps`: Deployments, ReplicaSets, StatefulSets, DaemonSets.
 //!
-//! Models the defaults of `apps/v1`.
+//! Follows the defaults of `apps/v1`.
 //!
 //! Known deviations: none.
 
@@ -11,7 +11,7 @@ use base::lit;
 
 use super::{by_kind, core, missing, part, template, text};
 
-/// Fills in what an object of the group leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object,
         Deployment => deployment,

@@ -1,6 +1,6 @@
-//! `autoscaling`: horizontal pod autoscalers.
+//! Defaults for `autoscaling`: HorizontalPodAutoscalers.
 //!
-//! Models the defaults of `autoscaling/v2` and `v1`.
+//! Follows the defaults of `autoscaling/v2` and `v1`.
 //!
 //! Known deviations: none.
 
@@ -12,7 +12,7 @@ use super::{by_kind, missing, part};
 
 const CPU_PERCENT: i32 = 80;
 
-/// Fills in what an object of the group leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object,
         v2::HorizontalPodAutoscaler => autoscaler,
@@ -49,7 +49,7 @@ fn autoscaler(autoscaler: &mut v2::HorizontalPodAutoscaler) {
 
 fn rules(rules: &mut v2::HPAScalingRules, policies: List<v2::HPAScalingPolicy>) {
     missing(&mut rules.select_policy, lit!("Max"));
-    // A list that was given without items stays so, and is refused.
+    // An explicitly empty list stays empty, and validation rejects it.
     if rules.policies.is_empty() && rules.policies.capacity() == 0 {
         rules.policies = policies;
     }

@@ -1,6 +1,6 @@
-//! `batch`: Jobs and CronJobs.
+//! Defaults for `batch`: Jobs and CronJobs.
 //!
-//! Models the defaults of `batch/v1`.
+//! Follows the defaults of `batch/v1`.
 //!
 //! Known deviations: none.
 
@@ -12,7 +12,7 @@ use base::lit;
 
 use super::{by_kind, missing, part, template, text};
 
-/// Fills in what an object of the group leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object, Job => job, CronJob => cron_job);
 }
@@ -39,7 +39,7 @@ fn job(job: &mut Job) {
     });
 }
 
-/// What is filled in for the jobs of a CronJob, too.
+/// Applies the defaults shared by Jobs and CronJob templates.
 fn job_template(spec: &mut JobSpec) {
     if let Some(policy) = &mut spec.pod_failure_policy {
         for rule in policy.rules.iter_mut() {

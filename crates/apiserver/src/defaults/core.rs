@@ -1,6 +1,6 @@
-//! The core group, but for pods.
+//! Defaults for the core group, except Pods.
 //!
-//! Models `SetDefaults_Service`, `SetDefaults_LimitRangeItem` and their kin of `core/v1`.
+//! Follows `SetDefaults_Service`, `SetDefaults_LimitRangeItem` and related functions in `core/v1`.
 //!
 //! Known deviations: none.
 
@@ -12,7 +12,7 @@ use base::{Str, list, lit};
 
 use super::{amounts, by_kind, missing, part, pod, template, text, volume};
 
-/// Fills in what an object of the group leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object,
         Pod => pod::pod,
@@ -104,14 +104,14 @@ fn replication_controller(controller: &mut ReplicationController) {
             spec.selector = labels;
         }
         missing(&mut spec.replicas, 1);
-        // A template that was left out stays so, and is refused.
+        // An omitted template stays empty, and validation rejects it.
         if !spec.template.is_zero() {
             template::spec(&mut spec.template.spec);
         }
     });
 }
 
-/// Fills in what a claim leaves out.
+/// Applies the defaults of a PersistentVolumeClaim.
 pub fn claim(claim: &mut PersistentVolumeClaim) {
     part(&mut claim.spec, volume::claim);
     if claim.status.phase.is_empty() {
@@ -167,7 +167,7 @@ fn node(node: &mut Node) {
     if node.status.allocatable.is_empty() && !node.status.capacity.is_empty() {
         part(&mut node.status, |status| status.allocatable = status.capacity.clone());
     }
-    // The first of the pod ranges has a field of its own.
+    // `podCIDR` mirrors the first entry of `podCIDRs`.
     if !node.spec.pod_cidr.is_empty() && node.spec.pod_cidrs.first() != Some(&node.spec.pod_cidr) {
         part(&mut node.spec, |spec| spec.pod_cidrs = list![spec.pod_cidr.clone()]);
     } else if node.spec.pod_cidr.is_empty() && !node.spec.pod_cidrs.is_empty() {

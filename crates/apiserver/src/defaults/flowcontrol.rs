@@ -1,6 +1,6 @@
-//! `flowcontrol.apiserver.k8s.io`: flow schemas and priority levels.
+//! Defaults for `flowcontrol.apiserver.k8s.io`: FlowSchemas and priority levels.
 //!
-//! Models the defaults of `flowcontrol/v1`.
+//! Follows the defaults of `flowcontrol/v1`.
 //!
 //! Known deviations: none.
 
@@ -9,7 +9,7 @@ use api::flowcontrol::v1::{FlowSchema, PriorityLevelConfiguration};
 
 use super::{by_kind, missing, number, part};
 
-/// Fills in what an object of the group leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object,
         FlowSchema => |s: &mut FlowSchema| {

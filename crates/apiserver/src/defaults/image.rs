@@ -1,18 +1,18 @@
-//! Names of container images: which tag a name asks for.
+//! Parses container image references to choose the default `imagePullPolicy`.
 //!
-//! Models the reference grammar of container images (`docker/reference`).
+//! Follows the grammar in `docker/reference`.
 //!
 //! Known deviations: none.
 
 use base::{Str, lit};
 
-/// When the image is pulled if its container does not say.
+/// Returns the default `imagePullPolicy` for an image.
 pub fn pull_policy(image: &str) -> Str {
     if tag(image) == Some("latest") { lit!("Always") } else { lit!("IfNotPresent") }
 }
 
-/// The tag of a well-formed name, `latest` where it has neither tag nor digest; `None` for a name that is
-/// not well-formed or has a digest alone.
+/// Returns the image's tag, or `latest` if it has neither tag nor digest. Returns `None` if the
+/// reference is invalid or has only a digest.
 fn tag(image: &str) -> Option<&str> {
     let is_id = image.len() == 64 && image.bytes().all(is_hex);
     if is_id {
@@ -62,7 +62,7 @@ fn is_tag(tag: &str) -> bool {
         && tag.bytes().all(|b| word(b) || b == b'.' || b == b'-')
 }
 
-/// A registry, if the first part looks like one, and lower-case path parts.
+/// Returns whether `name` is an optional registry host followed by lowercase path components.
 fn is_name(name: &str) -> bool {
     let (domain, path) = match name.split_once('/') {
         Some((first, rest)) if looks_like_domain(first) => (Some(first), rest),
@@ -93,7 +93,8 @@ fn is_domain(domain: &str) -> bool {
     port_fits && (bracketed || host.split('.').all(part))
 }
 
-/// Lower-case letters and digits, joined by one dot, one or two underscores, or dashes.
+/// Returns whether `part` is lowercase letters and digits, separated by a dot, one or two
+/// underscores, or dashes.
 fn is_path_part(part: &str) -> bool {
     let word = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit();
     let ends = |b: Option<u8>| b.is_some_and(word);

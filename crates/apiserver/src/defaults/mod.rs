@@ -1,9 +1,9 @@
-//! Defaults: what the API server fills in for fields that were left out. One file per API group.
+//! Defaulting: sets the fields that a client omitted. One file per API group.
 //!
-//! Models the versioned defaulting of Kubernetes (`SetDefaults_*`) and what the conversion between versions
-//! fills in besides. Runs after decoding and before admission, on creates, updates and patches alike.
+//! Follows Kubernetes' `SetDefaults_*` functions, plus the values that version conversion fills in.
+//! Runs after decoding and before admission on every create, update and patch.
 //!
-//! Known deviations: see the files of the groups.
+//! Known deviations: see each group's file.
 
 mod admissionregistration;
 mod apiextensions;
@@ -28,9 +28,9 @@ use api::codec::Map;
 use api::{Object, Quantity};
 use base::Str;
 
-/// Fills in the defaults of an object of any kind.
+/// Applies defaults to an object of any kind.
 ///
-/// Parts that need no default are left alone, so that shared specs stay shared.
+/// Fields that need no default are not touched, so shared specs stay shared.
 pub fn apply(object: &mut Object) {
     match object.info().group {
         "" => core::apply(object),
@@ -48,7 +48,7 @@ pub fn apply(object: &mut Object) {
     }
 }
 
-/// Calls the function of the object's kind with the typed object.
+/// Dispatches on the object's kind and passes the typed object.
 macro_rules! by_kind {
     ($object:expr, $($kind:ty => $fill:expr),* $(,)?) => {
         $(
@@ -63,7 +63,7 @@ macro_rules! by_kind {
 }
 use by_kind;
 
-/// Runs `fill` on a part of an object. A part that others hold too is copied only if something was missing.
+/// Runs `fill` on a shared value, replacing the value only if `fill` changed it.
 fn part<T: Clone + PartialEq>(part: &mut Arc<T>, fill: impl FnOnce(&mut T)) {
     if let Some(own) = Arc::get_mut(part) {
         return fill(own);
@@ -75,28 +75,28 @@ fn part<T: Clone + PartialEq>(part: &mut Arc<T>, fill: impl FnOnce(&mut T)) {
     }
 }
 
-/// Sets a text that is empty.
+/// Sets a string if it is empty.
 fn text(field: &mut Str, value: Str) {
     if field.is_empty() {
         *field = value;
     }
 }
 
-/// Sets a number that is zero.
+/// Sets a number if it is zero.
 fn number(field: &mut i32, value: i32) {
     if *field == 0 {
         *field = value;
     }
 }
 
-/// Sets a field that was left out.
+/// Sets an optional field if it is `None`.
 fn missing<T>(field: &mut Option<T>, value: T) {
     if field.is_none() {
         *field = Some(value);
     }
 }
 
-/// Amounts finer than a thousandth are rounded up to one.
+/// Rounds quantities up to the nearest milli-unit.
 fn amounts(list: &mut Map<Quantity>) {
     let fine = |q: &Quantity| q.as_i64().is_none() && *q != Quantity::millis(q.milli_value());
     if !list.values().any(fine) {

@@ -1,6 +1,6 @@
-//! `networking.k8s.io`: network policies and ingress classes.
+//! Defaults for `networking.k8s.io`: NetworkPolicies and IngressClasses.
 //!
-//! Models the defaults of `networking/v1`.
+//! Follows the defaults of `networking/v1`.
 //!
 //! Known deviations: none.
 
@@ -10,7 +10,7 @@ use base::{list, lit};
 
 use super::{by_kind, missing, part, text};
 
-/// Fills in what an object of the group leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object, NetworkPolicy => policy, IngressClass => class);
 }

@@ -1,9 +1,9 @@
-//! Pods: what is filled in for pods and not for templates.
+//! Defaults that apply to Pods but not to Pod templates.
 //!
-//! Models `SetDefaults_Pod`.
+//! Follows `SetDefaults_Pod`.
 //!
 //! Known deviations:
-//! - Limits on huge pages of a pod as a whole are not filled in from its containers.
+//! - Pod-level hugepages limits are not derived from the containers.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use api::core::v1::{Container, Pod, PodSpec, ResourceRequirements};
 
 use super::{missing, template};
 
-/// Fills in what a pod leaves out.
+/// Applies the defaults of a Pod.
 pub fn pod(pod: &mut Pod) {
     let shared = pod.spec.shared();
     if Arc::strong_count(shared) == 1 {
@@ -44,7 +44,7 @@ fn fill(spec: &mut PodSpec) {
     }
 }
 
-/// What is limited and not requested is requested up to the limit.
+/// Defaults each missing request to its limit.
 fn requests_from_limits(resources: &mut ResourceRequirements) {
     for (name, limit) in resources.limits.iter() {
         if !resources.requests.contains_key(name) {
@@ -53,7 +53,7 @@ fn requests_from_limits(resources: &mut ResourceRequirements) {
     }
 }
 
-/// The requests of a pod as a whole: of its containers together, else its own limits.
+/// Defaults Pod-level requests to the containers' total, or else to the Pod-level limits.
 fn pod_requests(spec: &mut PodSpec) {
     let sums = match &spec.resources {
         Some(own) if !own.limits.is_empty() => container_requests(spec),
@@ -74,7 +74,8 @@ fn pod_requests(spec: &mut PodSpec) {
     }
 }
 
-/// The sum over the containers, or what the most demanding init container needs, whichever is more.
+/// Returns the larger of the containers' total requests and the peak requests of the init
+/// containers.
 fn container_requests(spec: &PodSpec) -> Map<Quantity> {
     let stays = |c: &&Container| c.restart_policy.as_deref() == Some("Always");
     let mut sum: Map<Quantity> = Map::new();

@@ -1,6 +1,6 @@
-//! `rbac.authorization.k8s.io`: bindings.
+//! Defaults for `rbac.authorization.k8s.io`: bindings.
 //!
-//! Models the defaults of `rbac/v1`.
+//! Follows the defaults of `rbac/v1`.
 //!
 //! Known deviations: none.
 
@@ -10,7 +10,7 @@ use base::{List, lit};
 
 use super::{by_kind, text};
 
-/// Fills in what an object of the group leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object,
         RoleBinding => |b: &mut RoleBinding| binding(&mut b.role_ref, &mut b.subjects),

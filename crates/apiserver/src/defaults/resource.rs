@@ -1,9 +1,7 @@
-//! Defaults of `resource.k8s.io`.
-//!
-//! Models the defaults of `resource/v1`.
+//! Defaults for `resource.k8s.io/v1`.
 //!
 //! Known deviations:
-//! - A taint without a time stays without one.
+//! - A device taint's `timeAdded` is not defaulted.
 
 use api::Object;
 use api::resource::v1::*;
@@ -11,7 +9,7 @@ use base::{Str, lit};
 
 use super::{by_kind, part, text};
 
-/// Fills in what an object of the group leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object,
         ResourceClaim => |claim: &mut ResourceClaim| {
@@ -40,7 +38,7 @@ fn spec(spec: &mut ResourceClaimSpec) {
     }
 }
 
-/// One device, if nothing else is said.
+/// Defaults a request to exactly one device.
 fn count(mode: &mut Str, count: &mut i64) {
     text(mode, lit!("ExactCount"));
     if mode == "ExactCount" && *count == 0 {

@@ -1,6 +1,4 @@
-//! Groups with one or two kinds that have defaults.
-//!
-//! Models the defaults of `discovery/v1`, `scheduling/v1`, `apiregistration/v1` and `node/v1`.
+//! Defaults for `discovery/v1`, `scheduling/v1`, `apiregistration/v1` and `node/v1`.
 //!
 //! Known deviations: none.
 
@@ -13,7 +11,7 @@ use base::{Str, lit};
 
 use super::{amounts, by_kind, missing, part};
 
-/// Fills in what an object of these groups leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object,
         EndpointSlice => slice,

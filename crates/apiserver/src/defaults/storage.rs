@@ -1,6 +1,6 @@
-//! `storage.k8s.io`: storage classes and CSI drivers.
+//! Defaults for `storage.k8s.io`: StorageClasses and CSI drivers.
 //!
-//! Models the defaults of `storage/v1`.
+//! Follows the defaults of `storage/v1`.
 //!
 //! Known deviations: none.
 
@@ -10,7 +10,7 @@ use base::{list, lit};
 
 use super::{by_kind, missing, part};
 
-/// Fills in what an object of the group leaves out.
+/// Applies the defaults for the object's kind.
 pub fn apply(object: &mut Object) {
     by_kind!(object, StorageClass => class, CSIDriver => driver);
 }

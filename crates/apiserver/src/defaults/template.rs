@@ -1,6 +1,7 @@
-//! Pod specs, in pods and in templates.
+//! Defaults for Pod specs, in both Pods and templates.
 //!
-//! Models `SetDefaults_PodSpec`, `SetDefaults_Container`, `SetDefaults_Probe` and their kin.
+//! Follows `SetDefaults_PodSpec`, `SetDefaults_Container`, `SetDefaults_Probe` and related
+//! functions.
 //!
 //! Known deviations: none.
 
@@ -13,14 +14,14 @@ use base::{List, Str, lit};
 
 use super::{amounts, image, missing, number, text, volume};
 
-/// Fills in what a pod spec leaves out.
+/// Applies the defaults of a Pod spec.
 pub fn spec(spec: &mut PodSpec) {
     text(&mut spec.dns_policy, lit!("ClusterFirst"));
     text(&mut spec.restart_policy, lit!("Always"));
     text(&mut spec.scheduler_name, lit!("default-scheduler"));
     missing(&mut spec.security_context, Box::default());
     missing(&mut spec.termination_grace_period_seconds, 30);
-    // The deprecated name of the service account follows the current one.
+    // Keep the deprecated `serviceAccount` in sync with `serviceAccountName`.
     if spec.service_account_name.is_empty() {
         spec.service_account_name = spec.service_account.clone();
     } else {
@@ -37,9 +38,9 @@ pub fn spec(spec: &mut PodSpec) {
     spec.ephemeral_containers.iter_mut().for_each(ephemeral);
 }
 
-/// Whether [`spec`] would find nothing to do in the parts that every decoded spec lacks.
+/// Returns whether the fields that [`spec`] always defaults are already set.
 ///
-/// A quick look before a shared spec is copied.
+/// This is a cheap check that avoids copying a shared spec.
 pub fn looks_complete(spec: &PodSpec) -> bool {
     !spec.dns_policy.is_empty()
         && !spec.restart_policy.is_empty()

@@ -1,4 +1,4 @@
-//! What is filled in, kind by kind.
+//! Tests of defaulting, by kind.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ fn object(text: &str) -> Object {
     object
 }
 
-/// Decodes, fills in, and compares the value at a path.
+/// Decodes an object, applies defaults and checks the value at `path`.
 fn check(given: &str, path: &str, expected: &str) {
     let mut object = object(given);
     super::apply(&mut object);

@@ -1,6 +1,6 @@
-//! Volumes of pods.
+//! Defaults for volumes of Pods.
 //!
-//! Models `SetDefaults_Volume` and the defaults of the volume sources.
+//! Follows `SetDefaults_Volume` and the defaults of the volume sources.
 //!
 //! Known deviations: none.
 
@@ -11,7 +11,7 @@ use super::{amounts, image, missing, text};
 
 const FILE_MODE: i32 = 0o644;
 
-/// Fills in what a volume leaves out; a volume without a source is an empty directory.
+/// Applies the defaults of a volume. A volume without a source becomes an `emptyDir`.
 pub fn volume(volume: &mut Volume) {
     if !has_source(volume) {
         volume.empty_dir = Some(Box::default());
@@ -51,7 +51,7 @@ pub fn volume(volume: &mut Volume) {
     network(volume);
 }
 
-/// Sources that reach out to storage systems.
+/// Applies the defaults of network storage sources.
 fn network(volume: &mut Volume) {
     if let Some(host) = &mut volume.host_path {
         missing(&mut host.type_, Str::new());
@@ -76,12 +76,12 @@ fn network(volume: &mut Volume) {
     }
 }
 
-/// What a claim leaves out, in a volume as on its own.
+/// Applies the defaults of a PVC spec, standalone or in an ephemeral volume.
 pub fn claim(spec: &mut PersistentVolumeClaimSpec) {
     missing(&mut spec.volume_mode, lit!("Filesystem"));
     amounts(&mut spec.resources.limits);
     amounts(&mut spec.resources.requests);
-    // The old and the new field for the source of the data follow each other.
+    // Keep `dataSource` and `dataSourceRef` in sync.
     let plain = spec.data_source_ref.as_ref().is_none_or(|source| source.namespace.is_none());
     if plain {
         if let (None, Some(source)) = (&spec.data_source_ref, &spec.data_source) {

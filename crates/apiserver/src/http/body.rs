@@ -1,4 +1,4 @@
-//! Request bodies: JSON or YAML text into typed objects, with the field validation that the client asks for.
+//! Decodes JSON and YAML request bodies into typed objects, honoring `fieldValidation`.
 
 use api::Json;
 use api::codec::Decode;
@@ -14,7 +14,7 @@ use crate::registry;
 
 const ACCEPTED: &str = "application/json, application/yaml, application/vnd.kubernetes.protobuf";
 
-/// What becomes of fields that are unknown or given twice.
+/// Parses the `fieldValidation` parameter.
 pub(super) fn strictness(request: &HttpRequest, query: &Query) -> Result<Strictness, Refusal> {
     Ok(match query.text("fieldValidation") {
         "" | "Warn" => Strictness::Warn,
@@ -42,10 +42,10 @@ fn is_yaml(request: &HttpRequest) -> Result<bool, Refusal> {
     }
 }
 
-/// The most bytes that a body may have.
+/// The maximum body size in bytes.
 const BODY_MAX: usize = 3 * 1024 * 1024;
 
-/// Refuses bodies that are too large.
+/// Rejects a body that is too large.
 pub(super) fn fits(request: &HttpRequest) -> Result<(), Refusal> {
     if request.body.len() <= BODY_MAX {
         return Ok(());
@@ -54,17 +54,17 @@ pub(super) fn fits(request: &HttpRequest) -> Result<(), Refusal> {
     Err(api::wire::failure(413, "RequestEntityTooLarge", text))
 }
 
-/// A body as it was read.
+/// A parsed request body.
 #[derive(Default)]
 struct Parsed {
     json: Json,
-    /// The strict errors that only its text shows.
+    /// Strict decoding errors that are visible only in the source text.
     strict: Vec<String>,
-    /// How numbers are written, by their bits, where that is not how we write them.
+    /// The original spelling of numbers, keyed by their bits, where it differs from ours.
     numbers: Vec<(u64, Str)>,
 }
 
-/// The body as JSON.
+/// Parses the body into JSON.
 fn parse(request: &HttpRequest, kind: &str) -> Result<Parsed, Refusal> {
     let refuse = |error: String| {
         bad(format!(
@@ -84,7 +84,7 @@ fn parse(request: &HttpRequest, kind: &str) -> Result<Parsed, Refusal> {
     Ok(Parsed { json, numbers, ..Parsed::default() })
 }
 
-/// The beginning of a body, as errors show it.
+/// Returns the start of a body, for error messages.
 fn summary(body: &[u8]) -> String {
     const MAX: usize = 30;
     let cut = &body[..body.len().min(MAX)];
@@ -95,7 +95,7 @@ fn summary(body: &[u8]) -> String {
     }
 }
 
-/// One YAML document as JSON, and its repeated keys.
+/// Converts one YAML document to JSON, and also returns its duplicate keys.
 pub(super) fn yaml(text: &str) -> Result<(Json, Vec<String>), String> {
     let documents =
         manifest::parse(text).map_err(|error| format!("error converting YAML to JSON: {error}"))?;
@@ -110,12 +110,12 @@ pub(super) fn yaml(text: &str) -> Result<(Json, Vec<String>), String> {
     Ok((document.value, strict))
 }
 
-/// The repeated keys of a YAML document as one error.
+/// Formats the duplicate keys of a YAML document as one error.
 pub(super) fn of_yaml(twice: &[String]) -> String {
     format!("yaml: unmarshal errors:\n  {}", twice.join("\n  "))
 }
 
-/// Reads the object of a create or update.
+/// Decodes the object of a create or update request.
 pub(super) fn object(
     request: &HttpRequest,
     info: &'static KindInfo,
@@ -164,7 +164,7 @@ pub(super) fn object(
     Ok(object)
 }
 
-/// What the body says it is.
+/// The `apiVersion` and `kind` declared in a body.
 struct Identity {
     api_version: Str,
     kind: Str,
@@ -210,7 +210,7 @@ fn check_identity(given: &Identity, info: &KindInfo) -> Result<(), Refusal> {
     )))
 }
 
-/// Options of a deletion may name themselves as those of any group, which old clients do.
+/// Checks the kind of a DeleteOptions body. Any group is accepted, for old clients.
 fn check_delete_identity(given: &Identity) -> Result<(), Refusal> {
     let version = match given.api_version.as_str() {
         "" => "v1",
@@ -232,7 +232,7 @@ fn check_delete_identity(given: &Identity) -> Result<(), Refusal> {
     Err(api::wire::failure(500, "", text))
 }
 
-/// The options of a deletion, from the body or the query.
+/// Reads the DeleteOptions from the body or the query.
 pub(super) fn delete_options(
     request: &HttpRequest,
     query: &Query,

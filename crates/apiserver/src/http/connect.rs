@@ -1,8 +1,8 @@
-//! Subresources that somebody else answers: a container's log and its streams by the kubelet, a proxied path by a pod,
-//! a Service or a node.
+//! Subresources that the API server forwards: logs and streams to the kubelet, and `proxy` to a
+//! Pod, Service or Node.
 //!
-//! Models the connect handlers of the core group: who may ask, which container or address is meant, and the words of
-//! a refusal. What is allowed leaves as a [`Forward`].
+//! Follows the core group's connect handlers: authorizes the request, resolves the container or
+//! address, and returns a [`Forward`] or upstream's error.
 
 use api::authentication::v1::UserInfo;
 use api::core::v1::{Container, Endpoints, Node, Pod, Service};
@@ -18,15 +18,15 @@ use crate::errors::{self, Refusal};
 use crate::registry::{self, Row};
 use crate::{ApiServer, go_quoted};
 
-/// A subresource that is connected to, not read and written.
+/// A connect subresource, such as `pods/exec`.
 pub(super) struct Connect {
-    /// The resource that has it.
+    /// The parent resource.
     of: &'static str,
-    /// `exec` …
+    /// The subresource name, such as `exec`.
     pub name: &'static str,
-    /// The kind of its options, as discovery names it.
+    /// The kind of its options, as listed in discovery.
     pub kind: &'static str,
-    /// What may be done with it.
+    /// The supported verbs.
     pub verbs: &'static [&'static str],
 }
 
@@ -42,7 +42,7 @@ static CONNECTS: [Connect; 6] = [
     Connect { of: "services", name: "proxy", kind: "ServiceProxyOptions", verbs: PROXY },
 ];
 
-/// What a resource can be connected to by.
+/// Iterates over the connect subresources of a resource.
 pub(super) fn all_of(row: &Row) -> impl Iterator<Item = &'static Connect> {
     let candidate = if row.info.group.is_empty() { row.info.plural } else { "" };
     CONNECTS.iter().filter(move |connect| connect.of == candidate)
@@ -52,14 +52,14 @@ pub(super) fn of(row: &Row, name: &str) -> Option<&'static Connect> {
     all_of(row).find(|connect| connect.name == name)
 }
 
-/// Where a request goes on to, or how it ends here.
+/// The outcome of an authorized connect request.
 pub(super) enum ConnectOutcome {
     Forward(Forward),
-    /// The page of a proxied server has relative links, so its address ends with a slash.
+    /// A redirect that adds a trailing slash, so that relative links in the proxied page work.
     Redirect(Response),
 }
 
-/// Checks a request to one of these subresources.
+/// Authorizes and resolves a request to a connect subresource.
 pub(super) fn answer(
     server: &ApiServer,
     user: &UserInfo,
@@ -93,12 +93,12 @@ pub(super) fn answer(
     if connect.name == "proxy" {
         return proxy(server, request, row, path);
     }
-    // A WebSocket is opened by a GET, and whoever may only look may not type.
+    // A WebSocket upgrade is a GET, so also require `create`: read access must not allow exec.
     server.authorize(user, &Action { verb: "create", ..action })?;
     forward(server, row, path, &query, connect.name).map(ConnectOutcome::Forward)
 }
 
-/// The same for a stream into a pod alone, whatever the path is.
+/// Like [`answer`], but accepts only `exec`, `attach` and `portforward`.
 pub(super) fn check(
     server: &ApiServer,
     now: Instant,
@@ -117,7 +117,7 @@ pub(super) fn check(
     }
 }
 
-/// What a pod's kubelet is asked.
+/// Builds the request to forward to a Pod's kubelet.
 pub(super) fn forward(
     server: &ApiServer,
     row: &'static Row,
@@ -146,7 +146,7 @@ pub(super) fn forward(
     })
 }
 
-/// The container that is meant.
+/// Resolves the name of the target container.
 fn container(pod: &Pod, asked: &str) -> Result<Str, Refusal> {
     let spec = &pod.spec;
     let candidate =
@@ -169,7 +169,7 @@ fn container(pod: &Pod, asked: &str) -> Result<Str, Refusal> {
     )))
 }
 
-/// Where a proxied request goes: the address as a URL, with the path and the query that follow `/proxy`.
+/// Resolves the target URL of a proxy request, including the path and query after `/proxy`.
 fn proxy(
     server: &ApiServer,
     request: &HttpRequest,
@@ -181,7 +181,7 @@ fn proxy(
         "Service" => service_address(server, row, path)?,
         _ => node_address(server, row, path)?,
     };
-    // api, version and, of what has a namespace, that; then resource, name and subresource.
+    // Skip `api`, the version, the namespace if any, the resource, the name and the subresource.
     let segments = if row.info.namespaced { 7 } else { 5 };
     let rest = beyond(&request.path, segments);
     let query = match request.query.as_str() {
@@ -205,7 +205,7 @@ fn proxy(
     }))
 }
 
-/// What follows so many segments of a path, as it was written.
+/// Returns the undecoded rest of a path after `segments` segments.
 fn beyond(path: &str, segments: usize) -> &str {
     (0..segments).fold(path, |rest, _| {
         let rest = rest.trim_start_matches('/');
@@ -213,9 +213,9 @@ fn beyond(path: &str, segments: usize) -> &str {
     })
 }
 
-/// A server that the API server can reach.
+/// The target of a proxy request.
 struct Address {
-    /// The node where it is, if that is known.
+    /// The target's node, or empty if it is unknown.
     node: Str,
     /// `http://10.244.1.2:80`
     url: String,
@@ -230,7 +230,7 @@ impl Address {
     }
 }
 
-/// Scheme, name and port of `web`, `web:80` or `https:web:443`.
+/// Splits `web`, `web:80` or `https:web:443` into scheme, name and port.
 fn parts<'a>(path: &'a ResourcePath, what: &str) -> Result<[&'a str; 3], Refusal> {
     let parts: Vec<&str> = path.name.split(':').collect();
     let found = match parts[..] {
@@ -289,7 +289,7 @@ fn service_address(server: &ApiServer, row: &Row, path: &ResourcePath) -> Result
     found.ok_or_else(text)
 }
 
-/// Where kubelets listen.
+/// The port that kubelets listen on.
 const KUBELET_PORT: &str = "10250";
 
 fn node_address(server: &ApiServer, row: &Row, path: &ResourcePath) -> Result<Address, Refusal> {

@@ -1,4 +1,4 @@
-//! Discovery: which groups, versions and resources there are.
+//! API discovery: lists the served groups, versions and resources.
 
 use api::Json;
 use api::wire::Subresource;
@@ -8,7 +8,7 @@ use crate::ApiServer;
 use crate::registry::Row;
 use crate::version_priority::rank;
 
-/// The groups in the order in which clients prefer them.
+/// The built-in groups, in priority order.
 const GROUPS: &[&str] = &[
     "apiregistration.k8s.io",
     "apps",
@@ -32,7 +32,7 @@ const GROUPS: &[&str] = &[
     "flowcontrol.apiserver.k8s.io",
 ];
 
-/// All groups: those of the server itself, then those of custom kinds by name.
+/// Returns the built-in groups, followed by the custom groups sorted by name.
 fn groups(server: &ApiServer) -> Vec<&'static str> {
     let mut groups = GROUPS.to_vec();
     let mut custom: Vec<&str> = server.custom_rows().map(|row| row.info.group).collect();
@@ -123,12 +123,12 @@ pub(super) fn openid() -> Content {
     ]))
 }
 
-/// `/openid/v1/jwks`: there is no key, since nothing signs the tokens.
+/// `/openid/v1/jwks`. The key set is empty, because tokens are not signed with a real key.
 pub(super) fn keys() -> Content {
     Content::Keys(object(vec![("keys", Json::Array(Vec::new()))]))
 }
 
-/// `/api`, `/apis` and what is below them but no resource.
+/// Serves the discovery documents under `/api` and `/apis`.
 pub(super) fn answer(server: &ApiServer, request: &HttpRequest, path: &[&str]) -> Option<Content> {
     match path {
         ["api"] if negotiate::wants_aggregated(request) => {
@@ -199,7 +199,7 @@ fn rows_of(server: &ApiServer, group: &str, version: &str) -> Vec<&'static Row> 
     rows
 }
 
-/// A subresource as clients see it.
+/// A subresource's discovery entry.
 struct SubresourceInfo {
     name: &'static str,
     group: &'static str,
@@ -208,7 +208,7 @@ struct SubresourceInfo {
     verbs: &'static [&'static str],
 }
 
-/// The subresources of a kind, in the order in which they are listed.
+/// Returns a kind's subresources in discovery order.
 fn parts(row: &Row) -> Vec<SubresourceInfo> {
     let connects = connect::all_of(row).map(|connect| SubresourceInfo {
         name: connect.name,
@@ -299,7 +299,7 @@ fn resource_list(server: &ApiServer, group: &str, version: &str) -> Option<Conte
     ])))
 }
 
-/// All groups with their resources in one document.
+/// Builds the aggregated discovery document.
 fn aggregated(server: &ApiServer, groups: &[&str]) -> Json {
     let items = groups.iter().map(|group| {
         let versions = versions(server, group).into_iter().map(|version| {

@@ -51,7 +51,7 @@ fn checks(endpoint: &str) -> Vec<&'static str> {
     checks
 }
 
-/// One of the three endpoints, or a single check of it.
+/// Serves a health endpoint or one of its individual checks.
 pub(super) fn answer(server: &ApiServer, path: &[&str], query: &Query) -> Reply {
     let checks = checks(path[0]);
     let fault = |check: &str| server.etcd_fault().filter(|_| check.starts_with("etcd"));
@@ -87,7 +87,7 @@ pub(super) fn answer(server: &ApiServer, path: &[&str], query: &Query) -> Reply 
     Reply { code, warnings: Vec::new(), content: Content::Text(text) }
 }
 
-/// A few of the numbers that the real server counts.
+/// Returns a small subset of kube-apiserver's Prometheus metrics.
 pub(super) fn metrics(server: &ApiServer) -> String {
     let mut text = String::new();
     text.push_str("# HELP apiserver_storage_objects [STABLE] Number of stored objects at the time of last check split by kind.\n");

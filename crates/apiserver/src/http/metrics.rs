@@ -1,10 +1,10 @@
-//! `metrics.k8s.io`: what pods and nodes use, as a metrics server answers it through the API server.
+//! The `metrics.k8s.io` API: CPU and memory usage of Pods and Nodes.
 //!
-//! Models metrics-server behind the API aggregator. The host hands the measurements over; they are served while the
-//! group's APIService says that its server is available.
+//! Simulates metrics-server behind the aggregation layer. The host supplies the measurements, which
+//! are served while the group's APIService is available.
 //!
 //! Known deviations:
-//! - Other aggregated groups are stored as APIServices and never served.
+//! - APIServices for other groups are stored but never served.
 
 use std::sync::{Arc, OnceLock};
 
@@ -27,12 +27,12 @@ use crate::errors::Refusal;
 use crate::registry::{self, Row};
 use crate::{ApiServer, custom, select, table};
 
-/// The group.
+/// The name of the API group.
 pub(crate) const GROUP: &str = "metrics.k8s.io";
-/// The APIService that says who serves it.
+/// The name of the group's APIService.
 const SERVICE: &str = "v1beta1.metrics.k8s.io";
 
-/// The two kinds; their schemas are those of the metrics API.
+/// NodeMetrics and PodMetrics, with the schemas of the metrics API.
 const KINDS: [(&str, &str, &str, &str); 2] = [
     ("nodes", "NodeMetrics", "Cluster", r#""usage":{"type":"object","additionalProperties":true}"#),
     (
@@ -65,12 +65,12 @@ fn rows() -> &'static [&'static Row] {
 }
 
 impl ApiServer {
-    /// Takes what a metrics server has measured; `None` where none runs.
+    /// Sets the latest measurements; `None` if metrics-server is not running.
     pub fn set_measured(&mut self, measured: Option<Arc<Measurements>>) {
         self.measured = measured;
     }
 
-    /// What the metrics API says now, if it answers.
+    /// Returns the current measurements, or `None` if the metrics API is unavailable.
     pub fn measured(&self) -> Option<&Arc<Measurements>> {
         let service = self.metrics_service()?;
         let is_available = |service: &APIService| {
@@ -85,13 +85,13 @@ impl ApiServer {
         service.get::<APIService>().filter(|service| service.spec.service.is_some())
     }
 
-    /// The kinds of the group, once somebody has registered a server for it.
+    /// Returns the group's registry entries, which are empty until its APIService exists.
     pub(crate) fn metrics_rows(&self) -> &'static [&'static Row] {
         if self.metrics_service().is_some() { rows() } else { &[] }
     }
 }
 
-/// Answers a request that is allowed.
+/// Serves an authorized request.
 pub(super) fn answer(
     server: &ApiServer,
     now: Instant,
@@ -118,7 +118,7 @@ pub(super) fn answer(
     let about = registry::of(about).expect("registered");
     let mut found = Vec::new();
     let mut take = |namespace: &Str, name: &Str, one: &Measured| {
-        // Only what is still there is told of, with its present labels.
+        // Report only objects that still exist, with their current labels.
         let Some(object) = server.stored(about, namespace, name) else { return };
         let fits = select::labels(&options.labels, object)
             && options.fields.terms().iter().all(|term| {
@@ -184,7 +184,7 @@ fn metadata(object: &Object, now: Instant) -> Json {
     shown.to_json()
 }
 
-/// One pod or node with its measurement.
+/// One Pod or node with its measurement.
 struct Found {
     meta: Json,
     one: Measured,
@@ -223,7 +223,7 @@ fn usage_json(usage: Usage) -> Json {
     json
 }
 
-/// `1234567n` and `7500Ki`.
+/// Formats CPU and memory usage, such as `1234567n` and `7500Ki`.
 fn quantities(usage: Usage) -> [String; 2] {
     let cpu = if usage.cpu == 0 { "0".into() } else { format!("{}n", usage.cpu) };
     [cpu, format!("{}Ki", usage.memory >> 10)]

@@ -1,8 +1,8 @@
-//! The HTTP edge: paths, bodies and headers in, answers out. All of it without I/O.
+//! The API server's HTTP handlers, which turn requests into responses without doing any I/O.
 //!
 //! Known deviations:
-//! - Bodies and answers are JSON or YAML; CBOR is refused as an unknown media type, and so is protobuf, which the
-//!   native host reads.
+//! - Only JSON and YAML are supported. CBOR and protobuf are rejected as unknown media types, but
+//!   the native host converts protobuf before it gets here.
 
 mod body;
 mod connect;
@@ -36,12 +36,13 @@ pub use negotiate::{Format, accepted};
 pub use stream::Stream;
 
 impl HttpRequest {
-    /// A parameter of the query, decoded; empty if it is not given.
+    /// Returns a decoded query parameter, or an empty string if it is absent.
     pub fn parameter(&self, name: &str) -> String {
         query::Query::parse(&self.query).text(name).to_owned()
     }
 
-    /// What the headers say of who asks and by which program, a line each: with it a log can repeat a write.
+    /// Serializes the request's credentials, impersonation headers and user agent, one header per
+    /// line, for the command log.
     pub fn identity(&self) -> String {
         let mut text = String::new();
         let mut add = |name: &str, value: &str| {
@@ -62,7 +63,8 @@ impl HttpRequest {
         text
     }
 
-    /// The same request from whom [`HttpRequest::identity`] told of.
+    /// Adds the headers saved by [`HttpRequest::identity`]. They restore the user only on a
+    /// [`HttpRequest::local`] request.
     pub fn identified(mut self, identity: &str) -> HttpRequest {
         let lines = identity.lines().filter_map(|line| line.split_once(": "));
         self.headers.extend(lines.map(|(name, value)| (name.into(), value.into())));
@@ -70,15 +72,16 @@ impl HttpRequest {
     }
 }
 
-/// What a request is answered with.
+/// The result of handling an HTTP request.
 #[derive(Debug)]
 pub enum HttpAnswer {
     /// A complete response.
     Response(Response),
-    /// An open stream: the host sends `first`, then what [`ApiServer::frame`] makes of each event of `id`, and
-    /// calls [`ApiServer::unwatch`] when the client leaves or the time is up.
+    /// An open watch. The host sends `first`, then each event of `id` encoded with
+    /// [`ApiServer::frame`], and calls [`ApiServer::unwatch`] on disconnect or timeout.
     Watch(Stream),
-    /// Something that the API server passes on: to the node's kubelet, or over the network where `what` is `proxy`.
+    /// A request to forward to the node's kubelet, or over the cluster network if `what` is
+    /// `proxy`.
     Kubelet(Forward),
 }
 
@@ -93,21 +96,21 @@ pub struct Response {
     pub body: Vec<u8>,
 }
 
-/// A request that is allowed and goes on to somebody else.
+/// An authorized request that the API server forwards to a kubelet or a proxy target.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forward {
-    /// The node.
+    /// The target's node.
     pub node: Str,
-    /// The pod; of a `proxy` what the path names.
+    /// The target Pod or, for `proxy`, the object named in the path.
     pub pod: Key,
     /// `log`, `exec`, `attach`, `portforward` or `proxy`.
     pub what: Str,
-    /// The query of the request, decoded, with the `container` that is meant. Of a `proxy` only `url`: the address,
-    /// path and query at which the other side is asked with the method and the body of the request.
+    /// The decoded query, with `container` resolved. For `proxy` it holds only `url`, the target
+    /// that receives the request's method and body.
     pub query: Vec<(Str, Str)>,
 }
 
-/// An answer on its way out, before it is written.
+/// A response before serialization.
 pub(crate) struct Reply {
     pub code: u16,
     pub warnings: Vec<String>,
@@ -115,25 +118,25 @@ pub(crate) struct Reply {
 }
 
 pub(crate) enum Content {
-    /// A status, a table, part of an object or what is no resource, as JSON.
+    /// A Status, Table, partial object or non-resource document.
     Json(Json),
-    /// A whole object. It is written without a tree in between where the client takes JSON.
+    /// A full object. JSON responses serialize it directly, without building a tree.
     Object(Object),
-    /// Whole objects, likewise.
+    /// A list of full objects, also serialized directly.
     List(List),
-    /// The keys by which tokens are checked, as JSON of a type of its own.
+    /// The JSON Web Key Set, which has its own content type.
     Keys(Json),
     /// Plain text.
     Text(String),
 }
 
-/// A list of whole objects on its way out.
+/// A list response before serialization.
 pub(crate) struct List {
     pub kind: String,
     pub api_version: String,
     pub metadata: Json,
     pub items: Vec<Object>,
-    /// Whether each item tells its kind and version, as those of custom kinds do.
+    /// Whether each item includes `kind` and `apiVersion`, as custom resources do.
     pub kind_in_items: bool,
 }
 
@@ -148,7 +151,7 @@ impl List {
         out.extend_from_slice(b",\"items\":[");
         for (i, item) in self.items.iter().enumerate() {
             if i == 1 {
-                // Items of a kind are about as long as each other.
+                // Estimate the total size from the first item.
                 out.reserve(out.len() * self.items.len());
             }
             if i > 0 {
@@ -177,7 +180,7 @@ impl List {
 }
 
 impl ApiServer {
-    /// Answers a request over HTTP.
+    /// Authenticates, authorizes and handles an HTTP request.
     pub fn http(&mut self, now: Instant, request: &HttpRequest) -> HttpAnswer {
         let target = path::parse(&request.path);
         let query = query::Query::parse(&request.query);
@@ -217,23 +220,23 @@ impl ApiServer {
         })
     }
 
-    /// Checks a request for a stream into a pod (`exec`, `attach`, `portforward`), which is not begun. The error is
-    /// the answer for the client.
+    /// Authorizes an `exec`, `attach` or `portforward` request without opening the stream. The
+    /// error is the response to send.
     pub fn allows_stream(&self, now: Instant, request: &HttpRequest) -> Result<Forward, Response> {
         connect::check(self, now, request).map_err(|status| refusal(request, &status))
     }
 
-    /// One event of a watch in the form that its stream has, newline included.
+    /// Encodes a watch event in the stream's format, including the trailing newline.
     pub fn frame(&self, now: Instant, stream: &Stream, event: &api::wire::WatchEvent) -> Vec<u8> {
         stream::frame(now, stream, event)
     }
 
-    /// The bookmark that is due in a stream, if one is. Everything that happened must have been sent.
+    /// Returns a bookmark event if one is due. All pending events must have been sent first.
     pub fn bookmark(&self, now: Instant, stream: &mut Stream) -> Option<Vec<u8>> {
         stream.takes_bookmark(now).then(|| stream::bookmark(stream.kind, self.revision(), false))
     }
 
-    /// Whether the user may read a path that is no resource.
+    /// Authorizes a request for a non-resource URL.
     fn authorize_path(&self, user: &UserInfo, request: &HttpRequest) -> Result<(), Refusal> {
         let method = request.method.to_ascii_lowercase();
         let verb = if method == "head" { "get" } else { &method };
@@ -254,7 +257,7 @@ impl Needs {
 }
 
 fn needs(request: &HttpRequest) -> Needs {
-    /// Subresources that lead to a node, or give something that is not stored.
+    /// Subresources that are forwarded or that return something that is not stored.
     const PASSED_ON: [&str; 5] = ["exec", "attach", "portforward", "proxy", "token"];
     let path::Target::Resource(target) = path::parse(&request.path) else { return Needs::Nothing };
     let query = query::Query::parse(&request.query);
@@ -271,7 +274,7 @@ fn needs(request: &HttpRequest) -> Needs {
     }
 }
 
-/// Everything that is no resource.
+/// Serves non-resource URLs.
 fn other(
     server: &ApiServer,
     request: &HttpRequest,
@@ -307,7 +310,7 @@ fn method_not_allowed() -> Refusal {
     status
 }
 
-/// A status as the body of an answer.
+/// Wraps a Status in a response.
 pub(crate) fn of_status(status: &Status) -> Reply {
     let code = status.code.filter(|code| *code > 0).unwrap_or(200) as u16;
     Reply { code, warnings: Vec::new(), content: Content::Json(status_json(status)) }
@@ -334,12 +337,12 @@ pub(crate) fn status_json(status: &Status) -> Json {
     json
 }
 
-/// Brings the fields of an object into the order in which upstream's type has them.
+/// Reorders an object's fields to match upstream's Go type.
 fn in_order(json: &mut Json, names: &[&str]) {
     base::sort::by_key(json.fields_mut(), |(key, _)| names.iter().position(|name| key == name));
 }
 
-/// A refusal that a host gives by itself, in the form that the client takes.
+/// Encodes an error raised by the host in the format that the client accepts.
 pub fn refusal(request: &HttpRequest, status: &Status) -> Response {
     finish(of_status(status), negotiate::encoding(request))
 }
@@ -356,7 +359,7 @@ fn tree(content: Content) -> Json {
 fn finish(reply: Reply, format: negotiate::Encoding) -> Response {
     let mut headers: Vec<(Str, Str)> = Vec::new();
     let json_type = match &reply.content {
-        // Clients tell aggregated discovery from the plain one by this type only.
+        // Clients recognize aggregated discovery only by this content type.
         Content::Json(json)
             if json.get("kind").and_then(Json::as_str) == Some("APIGroupDiscoveryList") =>
         {
@@ -396,7 +399,7 @@ fn finish(reply: Reply, format: negotiate::Encoding) -> Response {
     Response { code: reply.code, headers, body }
 }
 
-/// The response with a tag of its content, or none of the content where the client has it already.
+/// Adds an `ETag`, and drops the body if the client's cached copy is current.
 fn with_etag(request: &HttpRequest, mut response: Response) -> Response {
     if response.code != 200 {
         return response;
@@ -409,7 +412,7 @@ fn with_etag(request: &HttpRequest, mut response: Response) -> Response {
     response
 }
 
-/// The warnings that are sent: each once, and when they are long, only the beginning of each and of them all.
+/// Deduplicates warnings and, if they are too long, truncates each one and the list.
 fn truncate_warnings(warnings: &[String]) -> Vec<String> {
     const ALL_MAX: usize = 4 * 1024;
     const EACH_MAX: usize = 256;

@@ -3,17 +3,17 @@
 use super::{HttpRequest, not_acceptable};
 use crate::errors::Refusal;
 
-/// How text is written.
+/// The serialization format of a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Encoding {
     Json { pretty: bool },
     Yaml,
 }
 
-/// In which form objects are shown.
+/// The representation of objects in a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Format {
-    /// As they are.
+    /// Full objects.
     #[default]
     Whole,
     /// As rows of a `meta.k8s.io/v1` table.
@@ -22,10 +22,10 @@ pub enum Format {
     Metadata,
 }
 
-/// Names and values.
+/// The parameters of a media type, as name-value pairs.
 pub type Parameters = Vec<(String, String)>;
 
-/// The media types of an `Accept` header with their parameters, best first.
+/// Parses an `Accept` header into media types with their parameters, most preferred first.
 pub fn accepted(header: &str) -> Vec<(String, Parameters)> {
     let mut types: Vec<(i32, String, Parameters)> = Vec::new();
     for part in header.split(',') {
@@ -49,7 +49,7 @@ pub fn accepted(header: &str) -> Vec<(String, Parameters)> {
     types.into_iter().map(|(_, media, parameters)| (media, parameters)).collect()
 }
 
-/// How the answer is written; errors are always written somehow.
+/// Chooses the response encoding. This never fails, so that errors can always be sent.
 pub(super) fn encoding(request: &HttpRequest) -> Encoding {
     let header = request.value("accept").unwrap_or("*/*");
     let known = accepted(header).into_iter().find_map(|(media, _)| match media.as_str() {
@@ -68,7 +68,7 @@ fn json(request: &HttpRequest) -> Encoding {
     Encoding::Json { pretty: if query.has("pretty") { query.flag("pretty") } else { browser } }
 }
 
-/// The form that the client wants, or 406.
+/// Chooses the representation that the client accepts, or fails with 406.
 pub(super) fn format(request: &HttpRequest) -> Result<Format, Refusal> {
     let Some(header) = request.value("accept").filter(|header| !header.is_empty()) else {
         return Ok(Format::Whole);
@@ -95,7 +95,7 @@ pub(super) fn format(request: &HttpRequest) -> Result<Format, Refusal> {
     Err(not_acceptable())
 }
 
-/// Whether the client asks for discovery in one document.
+/// Returns whether the client accepts aggregated discovery.
 pub(super) fn wants_aggregated(request: &HttpRequest) -> bool {
     let header = request.value("accept").unwrap_or_default();
     accepted(header).first().is_some_and(|(_, parameters)| {

@@ -1,7 +1,7 @@
-//! OpenAPI documents, made from the schema tables.
+//! OpenAPI documents, generated from the schema tables.
 //!
 //! Known deviations:
-//! - Descriptions are our own and short; v2 has the definitions and no operations.
+//! - Descriptions are short and not upstream's. The v2 document has definitions but no operations.
 
 use std::fmt::Write as _;
 
@@ -44,7 +44,7 @@ fn path_of(group: &str, version: &str) -> String {
     if group.is_empty() { format!("api/{version}") } else { format!("apis/{group}/{version}") }
 }
 
-/// The documents there are, each with a hash that changes with its content.
+/// Builds the v3 index, which lists each document with a hash of its content.
 fn index(server: &ApiServer) -> Json {
     let mut paths = Json::object();
     for (group, version) in group_versions(server) {
@@ -63,7 +63,7 @@ fn index(server: &ApiServer) -> Json {
     object(vec![("paths", paths)])
 }
 
-/// A hash by which clients see whether a document has changed (FNV-1a, forwards and turned).
+/// Hashes a document so that clients can detect changes. Based on FNV-1a.
 pub(super) fn digest(content: &[u8]) -> String {
     let hash = base::fnv::fnv64a(content);
     format!("{hash:016X}{:016X}", hash.rotate_left(17))
@@ -176,7 +176,7 @@ fn single(row: &registry::Row, kind: &Json, schema: &Json) -> Json {
     path
 }
 
-/// All structs that a schema reaches.
+/// Collects every struct reachable from a schema.
 fn collect(schema: &'static Schema, found: &mut BTreeMap<&'static str, &'static Schema>) {
     if found.insert(schema.definition, schema).is_some() {
         return;

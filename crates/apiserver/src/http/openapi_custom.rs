@@ -1,6 +1,6 @@
-//! OpenAPI definitions of custom kinds: the schema that their CustomResourceDefinition gives, made fit to publish.
+//! Publishes the schemas of CustomResourceDefinitions as OpenAPI definitions.
 //!
-//! Models the OpenAPI builder of apiextensions-apiserver.
+//! Follows the OpenAPI builder of apiextensions-apiserver.
 
 use api::Json;
 use api::meta::v1::OBJECTMETA_TABLE;
@@ -9,7 +9,7 @@ use super::openapi_texts as texts;
 use crate::custom::CustomKind;
 use crate::registry::Row;
 
-/// Formats that clients know; others are left out.
+/// The formats that clients understand. Others are dropped.
 const FORMATS: &[&str] = &[
     "bsonobjectid",
     "byte",
@@ -53,13 +53,13 @@ fn object(fields: Vec<(&str, Json)>) -> Json {
     fields.into_iter().map(|(key, value)| (key.into(), value)).collect()
 }
 
-/// The definition of one version of a custom kind. `prefix` leads to the other definitions.
+/// Builds the definition of one version of a custom kind. `prefix` is prepended to `$ref` targets.
 pub(super) fn definition(row: &Row, custom: &CustomKind, prefix: &str) -> Json {
     let old = !prefix.contains("components");
     let schema = &custom.schema;
     let open = flag(schema, "x-kubernetes-preserve-unknown-fields");
     let mut json = if !schema.is_object() || (old && open) {
-        // Clients of the old form would refuse every field that is not listed.
+        // OpenAPI v2 clients would reject every field that is not listed.
         object(vec![("type", "object".into())])
     } else {
         let mut json = schema.clone();
@@ -81,7 +81,7 @@ pub(super) fn definition(row: &Row, custom: &CustomKind, prefix: &str) -> Json {
     json
 }
 
-/// Adds what every object has.
+/// Adds the `apiVersion`, `kind` and `metadata` properties.
 fn identify(json: &mut Json, prefix: &str) {
     let reference = format!("{prefix}{}", OBJECTMETA_TABLE.definition);
     let reference = object(vec![("$ref", reference.into())]);
@@ -93,7 +93,7 @@ fn identify(json: &mut Json, prefix: &str) {
     properties.set("metadata", metadata);
 }
 
-/// The same for the objects within the object.
+/// Adds those properties to embedded resources.
 fn embed(json: &mut Json, prefix: &str) {
     each_below(json, &mut |below| {
         embed(below, prefix);
@@ -103,7 +103,7 @@ fn embed(json: &mut Json, prefix: &str) {
     });
 }
 
-/// Calls `visit` with every schema directly below.
+/// Calls `visit` on each direct subschema.
 fn each_below(json: &mut Json, visit: &mut dyn FnMut(&mut Json)) {
     if let Some(properties) = json.get_mut("properties").filter(|found| found.is_object()) {
         properties.fields_mut().iter_mut().for_each(|(_, below)| visit(below));
@@ -115,7 +115,7 @@ fn each_below(json: &mut Json, visit: &mut dyn FnMut(&mut Json)) {
     }
 }
 
-/// Takes out what the form cannot say; `old` is version 2.
+/// Removes what the OpenAPI version cannot express. `old` selects v2.
 fn publish(json: &mut Json, old: bool) {
     let format = json.get("format").and_then(Json::as_str).unwrap_or_default();
     if !format.is_empty() && FORMATS.binary_search(&format).is_err() {

@@ -1,7 +1,7 @@
-//! What kinds and fields are for, as `kubectl explain` shows it.
+//! Descriptions of kinds and fields, as shown by `kubectl explain`.
 //!
-//! The texts are rows of `fields.txt`: `field: text` for every struct that has such a field, `Struct.field: text` where
-//! it means something of its own, `Kind: text`.
+//! Each line of `fields.txt` is `field: text` for any struct with that field, `Struct.field: text`
+//! to override it for one struct, or `Kind: text`.
 
 use std::sync::OnceLock;
 
@@ -20,23 +20,23 @@ fn table() -> &'static HashMap<&'static str, &'static str> {
     TABLE.get_or_init(|| rows().collect())
 }
 
-/// The name of a struct in its definition: `io.k8s.api.core.v1.Pod` is `Pod`.
+/// Strips the package from a definition name: `io.k8s.api.core.v1.Pod` becomes `Pod`.
 fn short(definition: &str) -> &str {
     definition.rsplit('.').next().unwrap_or_default()
 }
 
-/// The text for a field of a definition.
+/// Returns the description of a field.
 pub(super) fn of(definition: &str, field: &str) -> Option<&'static str> {
     let specific = table().get(format!("{}.{field}", short(definition)).as_str());
     specific.or_else(|| table().get(field)).copied()
 }
 
-/// The text for a kind.
+/// Returns the description of a kind.
 pub(super) fn of_kind(definition: &str) -> Option<&'static str> {
     table().get(short(definition)).copied()
 }
 
-/// A field of every object, with its text.
+/// Builds the schema of a field common to all objects, with its description.
 pub(super) fn described(field: &str, ty: &str) -> Json {
     let mut json = Json::object();
     if let Some((_, text)) = ROOT.iter().find(|(name, _)| *name == field) {

@@ -1,4 +1,4 @@
-//! The four patch types by their media types.
+//! Selects the patch type from the request's content type.
 
 use api::Json;
 use api::wire::Patch;
@@ -8,7 +8,7 @@ use super::{HttpRequest, bad};
 use crate::Strictness;
 use crate::errors::Refusal;
 
-/// Reads a patch.
+/// Parses the body of a PATCH request.
 pub(super) fn read(
     request: &HttpRequest,
     query: &Query,

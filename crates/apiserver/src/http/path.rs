@@ -1,13 +1,13 @@
-//! Paths: which resource, object and subresource is meant.
+//! Parses URL paths into resource, namespace, name and subresource.
 
 use crate::http_request::percent_decode;
 
-/// What a path names.
+/// The target of a URL path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Target {
     /// A collection, an object or a subresource.
     Resource(ResourcePath),
-    /// Discovery, health, documents: the path's segments.
+    /// The segments of a non-resource URL, such as discovery or a health check.
     Other(Vec<String>),
 }
 
@@ -19,9 +19,9 @@ pub(super) struct ResourcePath {
     pub resource: String,
     pub name: String,
     pub subresource: String,
-    /// What follows the subresource.
+    /// The path segments after the subresource.
     pub rest: Vec<String>,
-    /// The old form `/watch/` before the resource.
+    /// Whether the path uses the deprecated `/watch/` prefix.
     pub watch: bool,
 }
 

@@ -21,7 +21,7 @@ impl Query {
         Query { pairs: pairs.collect() }
     }
 
-    /// The value of a parameter; empty if it is not given.
+    /// Returns a parameter's value, or an empty string if it is absent.
     pub(super) fn text(&self, name: &str) -> &str {
         self.pairs.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value)
     }
@@ -30,7 +30,7 @@ impl Query {
         self.pairs.iter().any(|(key, _)| key == name)
     }
 
-    /// Whether a parameter is there and true.
+    /// Returns whether a boolean parameter is present and true.
     pub(super) fn flag(&self, name: &str) -> bool {
         self.has(name) && !matches!(self.text(name), "false" | "0" | "False" | "FALSE" | "f" | "F")
     }

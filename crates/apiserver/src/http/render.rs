@@ -1,4 +1,4 @@
-//! Answers as documents: objects, lists, tables, metadata only.
+//! Renders results as objects, lists, tables or partial metadata.
 
 use api::Json;
 use api::object::KindInfo;
@@ -10,7 +10,7 @@ use super::query::Query;
 use super::{Content, List, status_json};
 use crate::table::{self, metadata_only};
 
-/// What a successful answer is written as.
+/// Renders a successful result in the requested format.
 pub(super) fn answer(
     now: Instant,
     kind: &'static KindInfo,
@@ -51,7 +51,7 @@ fn list_of(
             api_version: kind.api_version(),
             metadata,
             items: list.items.clone(),
-            // The list says once what its items are, but for custom kinds.
+            // List items omit `kind` and `apiVersion`, except for custom resources.
             kind_in_items: crate::registry::of(kind).is_some_and(|row| row.custom.is_some()),
         }),
         Format::Metadata => {
@@ -87,7 +87,7 @@ pub(super) fn include(query: &Query) -> table::Include {
 
 fn list_meta(revision: &str, token: &str, remaining: Option<i64>) -> Json {
     let mut meta = Json::object();
-    // What is not stored has no revision.
+    // Objects that are not stored have no resourceVersion.
     if !matches!(revision, "" | "0") {
         meta.set("resourceVersion", revision);
     }

@@ -1,4 +1,5 @@
-//! Requests to resources: from path, query and body to a typed request, and its outcome back.
+//! Handles resource URLs: converts an HTTP request to a typed request, and its result to a
+//! response.
 
 use std::sync::Arc;
 
@@ -108,7 +109,7 @@ pub(super) fn answer(
     Ok(Outcome::Reply(Reply { code, warnings: write.warnings, content }))
 }
 
-/// The verb by which access is decided.
+/// Returns the verb used for authorization.
 fn verb_of(request: &HttpRequest, path: &ResourcePath, query: &Query) -> &'static str {
     let watch = path.watch || query.flag("watch");
     match (request.method.as_str(), path.name.is_empty()) {
@@ -126,7 +127,7 @@ fn verb_of(request: &HttpRequest, path: &ResourcePath, query: &Query) -> &'stati
 const ORPHANS: &str = "child pods are preserved by default when jobs are deleted; set \
     propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning";
 
-/// A kind in namespaces can be read over all of them.
+/// Returns whether the request may omit the namespace, as when listing across all namespaces.
 fn fits_all_namespaces(request: &HttpRequest, row: &Row, path: &ResourcePath) -> bool {
     row.info.namespaced
         && path.name.is_empty()
@@ -257,7 +258,7 @@ fn typed(
     Ok(Request { subresource, verb, ..Request::new(row.info, &key, Verb::Get) })
 }
 
-/// Subresources that are posted to.
+/// Returns whether a subresource is used with POST.
 fn posts(subresource: Subresource) -> bool {
     matches!(subresource, Subresource::Binding | Subresource::Eviction | Subresource::Token)
 }
@@ -285,7 +286,7 @@ fn allowed(row: &Row, verb: &Verb, subresource: Subresource) -> bool {
     row.verbs.contains(&name)
 }
 
-/// The selectors and page of a list.
+/// Parses the selectors and pagination parameters of a list request.
 pub(super) fn list_options(row: &Row, query: &Query) -> Result<ListOptions, Refusal> {
     let labels =
         Selector::parse(query.text("labelSelector")).map_err(|error| bad(error.to_string()))?;
@@ -318,7 +319,7 @@ pub(super) fn list_options(row: &Row, query: &Query) -> Result<ListOptions, Refu
     })
 }
 
-/// What upstream's ValidateListOptions demands of a list and of a watch.
+/// Validates the resourceVersion parameters of a list or watch. Follows `ValidateListOptions`.
 fn check_versions(
     query: &Query,
     version: &str,
@@ -382,7 +383,7 @@ fn check_versions(
     Ok(())
 }
 
-/// The interest of a watch.
+/// Builds the [`WatchSpec`] of a watch request.
 pub(super) fn interest(
     row: &Row,
     path: &ResourcePath,
@@ -426,7 +427,7 @@ fn invalid_of(kind: &str, errors: &[(&str, Str)]) -> Refusal {
     status
 }
 
-/// 422 for an option of a write.
+/// 422 for an invalid option of a write request.
 pub(super) fn invalid_options(request: &HttpRequest, field: &str, text: &str) -> Refusal {
     let kind = match request.method.as_str() {
         "PUT" => "UpdateOptions",
@@ -437,7 +438,7 @@ pub(super) fn invalid_options(request: &HttpRequest, field: &str, text: &str) ->
     invalid_of(kind, &[(field, text.into())])
 }
 
-/// 422 for an option of a patch.
+/// 422 for an invalid patch option.
 pub(super) fn invalid_patch_options(field: &str, text: &str) -> Refusal {
     invalid_of("PatchOptions", &[(field, text.into())])
 }

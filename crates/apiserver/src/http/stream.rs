@@ -1,4 +1,4 @@
-//! Watches over HTTP: one JSON document a line.
+//! Watches over HTTP, streamed as one JSON document per line.
 
 use api::Json;
 use api::object::{KindInfo, Object};
@@ -20,13 +20,13 @@ pub struct Stream {
     pub id: WatchId,
     /// The kind as the client sees it.
     pub kind: &'static KindInfo,
-    /// The form of the objects.
+    /// The representation of objects in events.
     pub format: Format,
-    /// What comes before the first event.
+    /// The bytes to send before any later events.
     pub first: Vec<u8>,
-    /// The client wants bookmarks.
+    /// Whether the client set `allowWatchBookmarks`.
     pub bookmarks: bool,
-    /// How long the stream may live.
+    /// How long the stream stays open.
     pub timeout: Option<Duration>,
     /// When the next bookmark is due.
     pub(crate) bookmark_at: Option<Instant>,
@@ -34,13 +34,13 @@ pub struct Stream {
     pub(crate) include: table::Include,
 }
 
-/// A stream that asked for bookmarks gets one so often, …
+/// The interval between bookmarks.
 const BOOKMARK_EVERY: Duration = Duration::secs(60);
-/// … and one so long before its end.
+/// How long before the timeout the last bookmark is sent.
 const BOOKMARK_BEFORE_END: Duration = Duration::secs(2);
 
 impl Stream {
-    /// Plans the next bookmark.
+    /// Schedules the next bookmark.
     fn plan_bookmark(&mut self, now: Instant) {
         let last = self.ends.map(|end| Instant(end.0 - BOOKMARK_BEFORE_END.0));
         let next = now + BOOKMARK_EVERY;
@@ -51,7 +51,7 @@ impl Stream {
         };
     }
 
-    /// Whether a bookmark is due; the next one is planned then.
+    /// Returns whether a bookmark is due, and if so schedules the next one.
     pub(super) fn takes_bookmark(&mut self, now: Instant) -> bool {
         let due = self.bookmarks && self.bookmark_at.is_some_and(|at| at <= now);
         if due {
@@ -101,7 +101,7 @@ pub(super) fn open(
     match from {
         Some(revision) => match server.watch(interest, Some(revision)) {
             Ok(id) => stream.id = id,
-            // What is too old to be watched is said inside the stream.
+            // An expired resourceVersion is reported as an error event inside the stream.
             Err(status) if status.code == Some(410) => {
                 let id = server
                     .watch(super::resource::interest(row, path, query)?, Some(server.revision()))?;
@@ -131,7 +131,7 @@ pub(super) fn open(
     Ok(stream)
 }
 
-/// One event as a line.
+/// Encodes an event as one line.
 pub(super) fn frame(now: Instant, stream: &Stream, event: &WatchEvent) -> Vec<u8> {
     let object = match stream.format {
         Format::Whole => {
@@ -165,7 +165,7 @@ fn line(change: Change, object: Json) -> Vec<u8> {
     line
 }
 
-/// A bookmark; the one after the initial events says so.
+/// Encodes a bookmark event. `ends_initial` marks the end of the initial events.
 pub(super) fn bookmark(kind: &'static KindInfo, revision: i64, ends_initial: bool) -> Vec<u8> {
     let mut object = (kind.new)(kind);
     let meta = object.edit().meta_mut();

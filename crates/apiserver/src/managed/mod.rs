@@ -1,9 +1,9 @@
-//! Who manages which fields: `managedFields` of updates, and server-side apply.
+//! Field management: tracks `managedFields` on updates and implements server-side apply.
 //!
 //! Known deviations:
-//! - Objects that the cluster's own parts create carry no `managedFields` until somebody from outside writes to them.
-//!   Then whoever wrote to them last is said to manage all that was there.
-//! - Managers of another version of the same kind are compared as if they had used this one.
+//! - Objects created by cluster components have no `managedFields` until their first write over
+//!   HTTP. The previous writer then becomes the manager of all existing fields.
+//! - Managers that used another API version are compared as if they had used this one.
 //! - There is no limit of ten update managers.
 
 mod set;
@@ -23,7 +23,7 @@ use crate::{ApiServer, Write, verbs};
 use set::Set;
 use walk::{Comparison, Shape};
 
-/// One manager with its fields.
+/// A field manager and the fields it owns.
 #[derive(Clone, Debug, PartialEq)]
 struct Manager {
     name: Str,
@@ -35,7 +35,8 @@ struct Manager {
 }
 
 impl Manager {
-    /// Whether both stand for the same writer. Appliers are the same whatever version they use.
+    /// Returns whether both entries identify the same manager. The API version is ignored for
+    /// appliers.
     fn is(&self, other: &Manager) -> bool {
         self.name == other.name
             && self.operation == other.operation
@@ -43,7 +44,7 @@ impl Manager {
             && (self.operation == "Apply" || self.version == other.version)
     }
 
-    /// How conflicts name it.
+    /// Formats the manager for conflict messages.
     fn describe(&self) -> String {
         let mut text = crate::go_quoted(&self.name);
         if !self.subresource.is_empty() {
@@ -80,7 +81,7 @@ fn store(object: &mut Object, managers: Vec<Manager>) {
     store_beside(object, Vec::new(), managers);
 }
 
-/// Notes managers beside those whose entries stay as they are.
+/// Writes `managers` to `managedFields`, along with the unchanged `entries`.
 fn store_beside(object: &mut Object, mut entries: Vec<ManagedFieldsEntry>, managers: Vec<Manager>) {
     let managers = managers.into_iter().filter(|manager| !manager.fields.is_empty());
     entries.extend(managers.map(|manager| ManagedFieldsEntry {
@@ -126,7 +127,8 @@ fn part_name(subresource: Subresource) -> &'static str {
     }
 }
 
-/// Takes out what nobody manages: identity, and the part that this subresource does not write.
+/// Removes the fields that have no manager: identity fields, and those this subresource does not
+/// write.
 fn strip(row: &Row, subresource: Subresource, set: &mut Set) {
     set.prune(&["f:apiVersion"]);
     set.prune(&["f:kind"]);
@@ -158,7 +160,7 @@ fn compare(row: &Row, subresource: Subresource, old: &Json, new: &Json) -> Compa
     comparison
 }
 
-/// A document as managers see it: without the managers.
+/// Converts an object to JSON without `managedFields`.
 fn document(object: &Object) -> Json {
     document_of(object, &|_| true)
 }
@@ -171,7 +173,7 @@ fn document_of(object: &Object, picked: &dyn Fn(usize) -> bool) -> Json {
     json
 }
 
-/// Two states of an object as managers see them, without the parts in which they are alike.
+/// Converts two versions of an object to JSON, omitting the parts that are identical.
 fn documents(old: &Object, new: &Object) -> (Json, Json) {
     let (before, after) = (old.resource(), new.resource());
     let is_meta = |i: usize| after.schema().fields[i].name == "metadata";
@@ -179,10 +181,10 @@ fn documents(old: &Object, new: &Object) -> (Json, Json) {
     (document_of(old, &differs), document_of(new, &differs))
 }
 
-/// The document of an object that says nothing.
+/// Returns the JSON of an empty object of this kind.
 fn nothing(row: &Row) -> Json {
     let mut json = document(&(row.info.new)(row.info));
-    // The one template that upstream keeps behind a pointer.
+    // This is the only template that is a pointer in upstream's Go type.
     if row.info.kind == "ReplicationController"
         && let Some(spec) = json.get_mut("spec")
     {
@@ -191,7 +193,7 @@ fn nothing(row: &Row) -> Json {
     json
 }
 
-/// Notes the manager of a new object. Called after defaulting and before admission.
+/// Records the field manager of a new object. Runs after defaulting and before admission.
 pub(crate) fn on_create(write: &Write, row: &Row, object: &mut Object) {
     if !write.is_http || write.applied {
         return;
@@ -203,7 +205,7 @@ pub(crate) fn on_create(write: &Write, row: &Row, object: &mut Object) {
     store(object, vec![manager]);
 }
 
-/// Notes the manager of a change. Called after defaulting and before admission.
+/// Records the field manager of an update. Runs after defaulting and before admission.
 pub(crate) fn on_update(
     write: &Write,
     row: &Row,
@@ -232,7 +234,7 @@ pub(crate) fn on_update(
     let (before, after) = documents(old, new);
     let comparison = compare(row, write.subresource, &before, &after);
     let this_manager = writer(write, row, lit!("Update"));
-    // Who has nothing to do with the parts that differ stays as it is.
+    // Entries that own none of the changed parts are kept as they are.
     let concerns = |entry: &ManagedFieldsEntry| {
         let parts = entry.fields_v1.fields().iter();
         { parts }.any(|(part, _)| comparison.is_within(part)) || entry.manager == this_manager.name
@@ -259,7 +261,7 @@ pub(crate) fn on_update(
     store_beside(new, others, managers);
 }
 
-/// The other managers lose what was changed or removed.
+/// Removes changed and deleted fields from the other managers.
 fn take_over(managers: &mut [Manager], this_manager: &Manager, comparison: &Comparison) {
     let changed = comparison.modified.union(&comparison.added);
     for manager in managers.iter_mut().filter(|manager| !manager.is(this_manager)) {
@@ -342,7 +344,8 @@ fn check_body(row: &Row, namespace: &str, name: &str, body: &Json) -> Result<(),
     Ok(())
 }
 
-/// What does not fit the schema cannot be applied, whatever the field validation.
+/// Rejects an applied configuration that does not match the schema, regardless of
+/// `fieldValidation`.
 fn check_schema(row: &Row, (namespace, name): (&str, &str), body: &Json) -> Result<(), Refusal> {
     let faults = walk::faults(Shape::root(row.info.schema), body);
     let texts: Vec<String> =
@@ -357,7 +360,7 @@ fn check_schema(row: &Row, (namespace, name): (&str, &str), body: &Json) -> Resu
     Err(failure(500, "", text))
 }
 
-/// Group, version and kind as Go prints them: the core group is empty, its slash stays.
+/// Formats a group, version and kind like Go, which keeps the slash after the empty core group.
 fn go_kind(api_version: &str, kind: &str) -> String {
     let slash = if api_version.contains('/') { "" } else { "/" };
     format!("{slash}{api_version}, Kind={kind}")
@@ -370,7 +373,7 @@ fn with_body(mut status: Refusal, body: &Json) -> Refusal {
     status
 }
 
-/// The configuration with its name and namespace.
+/// Sets the name and namespace in an applied configuration.
 fn settled(row: &Row, namespace: &str, name: &str, mut body: Json) -> Json {
     let meta = body.entry("metadata");
     meta.set("name", name);
@@ -380,7 +383,7 @@ fn settled(row: &Row, namespace: &str, name: &str, mut body: Json) -> Json {
     body
 }
 
-/// The live document with the configuration merged in, and the managers that come of it.
+/// Merges the configuration into the live object, and returns the result with its managers.
 fn merged(
     write: &Write,
     row: &Row,
@@ -434,11 +437,12 @@ fn merged(
     Ok((after, managers))
 }
 
-/// The field manager of `kubectl apply --server-side`, which goes on where `kubectl apply` was used before.
+/// The field manager of `kubectl apply --server-side`, which takes over from client-side apply.
 const KUBECTL: &str = "kubectl";
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-/// What `kubectl apply` set and nobody has changed since. Nobody else is asked before these fields change.
+/// Returns the fields set by client-side apply and unchanged since. Changing them causes no
+/// conflict.
 fn applied_by_client(row: &Row, live: &Json) -> Set {
     let text = live.at(&["metadata", "annotations", LAST_APPLIED]).and_then(Json::as_str);
     let last = text.and_then(|text| Json::parse(text.as_bytes()).ok());
@@ -451,7 +455,7 @@ fn applied_by_client(row: &Row, live: &Json) -> Set {
     others.into_iter().fold(walk::fields_of(shape, &last), |set, other| set.difference(other))
 }
 
-/// Who had everything before managers were noted.
+/// Builds the manager that owns all fields that existed before tracking began.
 fn first_manager(write: &Write, row: &Row, before: &Json, name: Str) -> Manager {
     let empty = nothing(row);
     let comparison = compare(row, write.subresource, &empty, before);
@@ -462,7 +466,7 @@ fn first_manager(write: &Write, row: &Row, before: &Json, name: Str) -> Manager 
     }
 }
 
-/// Takes out what the last configuration had and nobody wants any more.
+/// Removes fields of the previous configuration that no manager owns anymore.
 fn pruned(shape: Shape, merged: &Json, last: &Set, kept: &Set) -> Json {
     let all = walk::fields_of(shape, merged).with_named_parents();
     let bare = walk::remove(shape, merged, last);
@@ -472,7 +476,7 @@ fn pruned(shape: Shape, merged: &Json, last: &Set, kept: &Set) -> Json {
     walk::remove(shape, merged, &gone)
 }
 
-/// 409 that names every field and its manager.
+/// 409 that lists each conflicting field and its manager.
 fn conflict(conflicts: &[(&Manager, Vec<Str>)]) -> Refusal {
     let causes = conflicts.iter().map(|(manager, path)| StatusCause {
         reason: lit!("FieldManagerConflict"),

@@ -1,10 +1,10 @@
-//! Sets of fields, as `fieldsV1` writes them.
+//! Field sets in the `fieldsV1` format.
 
 use api::Json;
 use base::{BTreeMap, BTreeSet, Str, lit};
 
-/// Some fields of an object, as a tree. Each step is written as in `fieldsV1`: `f:name` for a field,
-/// `k:{…}` for an item by its keys, `v:…` for an item by its value.
+/// A set of field paths, stored as a tree. Path elements use `fieldsV1` syntax: `f:name` for a
+/// field, `k:{…}` for a list item by key, and `v:…` for a list item by value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Set {
     pub members: BTreeSet<Str>,
@@ -12,7 +12,7 @@ pub(super) struct Set {
 }
 
 impl Set {
-    /// Reads the form of `fieldsV1`.
+    /// Parses `fieldsV1` JSON.
     pub(super) fn parse(json: &Json) -> Set {
         let mut set = Set::default();
         for (step, below) in json.fields() {
@@ -30,7 +30,7 @@ impl Set {
         set
     }
 
-    /// Writes the form of `fieldsV1`.
+    /// Serializes the set as `fieldsV1` JSON.
     pub(super) fn to_json(&self) -> Json {
         let steps: BTreeSet<&Str> = self.members.iter().chain(self.children.keys()).collect();
         let fields = steps.into_iter().map(|step| {
@@ -61,7 +61,7 @@ impl Set {
         }
     }
 
-    /// What is below one step.
+    /// Returns the subtree under a path element.
     pub(super) fn below(&self, step: &str) -> Option<&Set> {
         self.children.get(step)
     }
@@ -90,7 +90,7 @@ impl Set {
         set
     }
 
-    /// The fields that `other` lacks. What is below a field of `other` stays.
+    /// Returns the fields that are not in `other`. Descendants of a field in `other` are kept.
     pub(super) fn difference(&self, other: &Set) -> Set {
         let mut set = Set {
             members: self.members.difference(&other.members).cloned().collect(),
@@ -108,7 +108,7 @@ impl Set {
         set
     }
 
-    /// Takes the subtree at `path` out.
+    /// Removes the subtree at `path`.
     pub(super) fn prune(&mut self, path: &[&str]) {
         match path {
             [] => {}
@@ -127,7 +127,7 @@ impl Set {
         }
     }
 
-    /// The same set with every named field that something of the set is below.
+    /// Returns the set with every named ancestor of its members added.
     pub(super) fn with_named_parents(&self) -> Set {
         let mut set = Set { members: self.members.clone(), children: BTreeMap::new() };
         for (step, child) in &self.children {
@@ -160,7 +160,7 @@ impl Set {
     }
 }
 
-/// A path as conflicts name it: `.spec.containers[name="web"].image`.
+/// Formats a path for conflict messages: `.spec.containers[name="web"].image`.
 pub(super) fn path_text(path: &[Str]) -> String {
     let mut text = String::new();
     for step in path {

@@ -1,6 +1,6 @@
-//! Walks over documents with their schema: which fields there are, which differ, merging and removing.
+//! Schema-aware operations for server-side apply: listing, comparing, merging and removing fields.
 //!
-//! Models structured-merge-diff, the library below server-side apply, for documents in one version.
+//! Follows the structured-merge-diff library, for objects of a single version.
 
 use std::convert::Infallible;
 
@@ -12,7 +12,7 @@ use base::{BTreeMap, BTreeSet, HashMap, Str};
 
 use super::set::Set;
 
-/// The type of a value with what its field says of merging.
+/// A value's type, with the merge strategy of its field.
 #[derive(Clone, Copy)]
 pub(super) struct Shape {
     ty: Ty,
@@ -21,17 +21,17 @@ pub(super) struct Shape {
     keys: &'static [&'static str],
 }
 
-/// How a value is taken apart.
+/// The granularity at which a value is managed.
 enum Parts {
-    /// As a whole.
+    /// Atomically.
     Leaf,
-    /// By named fields.
+    /// Per field.
     Fields,
-    /// By items with keys or by distinct values.
+    /// Per list item, identified by key or by value.
     Items,
 }
 
-/// Structs that are always managed as a whole.
+/// Structs that are always managed atomically.
 const ATOMIC: &[&str] = &[
     "ConfigMapKeySelector",
     "CrossVersionObjectReference",
@@ -67,7 +67,7 @@ fn is_atomic(schema: &Schema) -> bool {
 }
 
 impl Shape {
-    /// A whole object.
+    /// Returns the shape of a top-level object.
     pub(super) fn root(schema: &'static Schema) -> Shape {
         Shape { ty: Ty::Struct(schema), atomic: false, list: ListType::Atomic, keys: &[] }
     }
@@ -90,7 +90,7 @@ impl Shape {
         }
     }
 
-    /// The shape of a field; `true` where the schema names it, as opposed to a map's entry.
+    /// Returns a field's shape, and whether it is a struct field rather than a map entry.
     fn field(&self, name: &str) -> (Shape, bool) {
         match self.ty {
             Ty::Struct(schema) => match schema.field(name) {
@@ -113,8 +113,8 @@ impl Shape {
         }
     }
 
-    /// A key of the list that the item lacks. The only keys with a default are protocols, and names of references
-    /// within a namespace, which may be empty.
+    /// Returns a required list key that the item lacks. Only protocols and local reference names
+    /// have defaults.
     fn missing_key(&self, item: &Json) -> Option<&'static str> {
         let Json::Object(_) = item else { return None };
         let may_be_empty = matches!(self.ty, Ty::List(Ty::Struct(schema)) if schema.name() == "LocalObjectReference");
@@ -124,7 +124,7 @@ impl Shape {
             .flatten()
     }
 
-    /// What tells an item of the list from the others.
+    /// Returns the path element that identifies a list item.
     fn identity(&self, item: &Json) -> Str {
         match self.list {
             ListType::Map => {
@@ -157,7 +157,7 @@ fn is_empty(value: Option<&Json>) -> bool {
     }
 }
 
-/// All fields that a document has.
+/// Returns the set of all fields in a document.
 pub(super) fn fields_of(shape: Shape, value: &Json) -> Set {
     let mut set = Set::default();
     gather(shape, value, &mut Vec::new(), &mut set);
@@ -191,11 +191,11 @@ fn gather(shape: Shape, value: &Json, at: &mut Vec<Str>, set: &mut Set) {
     }
 }
 
-/// A place in a configuration and why it cannot be applied.
+/// A path in an applied configuration, and the error found there.
 pub(super) type Fault = (Vec<Str>, String);
 
-/// What the schema does not allow: fields that it does not have, values of another type, list items without their
-/// keys or with the same ones.
+/// Returns schema violations: unknown fields, wrong types, and list items with missing or duplicate
+/// keys.
 pub(super) fn faults(shape: Shape, value: &Json) -> Vec<Fault> {
     let mut out = Vec::new();
     seek(shape, value, &mut Vec::new(), &mut out);
@@ -260,7 +260,8 @@ fn seek_items(shape: Shape, items: &[Json], at: &mut Vec<Str>, out: &mut Vec<Fau
     }
 }
 
-/// Why a value is none of the type. Quantities, times and the like may be written in several ways.
+/// Returns the error if a value has the wrong type. Quantities, times and similar types accept
+/// several JSON types.
 fn wrong_type(ty: Ty, value: &Json) -> Option<String> {
     let is_number = matches!(value, Json::Int(_) | Json::Float(_));
     let plain = || patch::go_value(value);
@@ -287,7 +288,7 @@ fn wrong_type(ty: Ty, value: &Json) -> Option<String> {
     }
 }
 
-/// A value as Go's `%#v` writes it.
+/// Formats a value like Go's `%#v`.
 fn go_syntax(value: &Json) -> String {
     match value {
         Json::Str(text) => crate::go_quoted(text),
@@ -308,7 +309,7 @@ fn go_syntax(value: &Json) -> String {
     }
 }
 
-/// What differs between two documents.
+/// The differences between two documents.
 #[derive(Debug, Default)]
 pub(super) struct Comparison {
     pub added: Set,
@@ -321,7 +322,7 @@ impl Comparison {
         self.sets().into_iter().all(Set::is_empty)
     }
 
-    /// Whether something differs at this step from the root, or below it.
+    /// Returns whether anything differs at or below this top-level path element.
     pub(super) fn is_within(&self, step: &str) -> bool {
         let has = |set: &Set| set.members.contains(step) || set.children.contains_key(step);
         self.sets().into_iter().any(has)
@@ -346,7 +347,7 @@ fn differ(
     at: &mut Vec<Str>,
     out: &mut Comparison,
 ) {
-    // Where the schema leaves a value open, it may be no map on either side.
+    // A free-form value may be a scalar on either side.
     let scalar = |side: Option<&Json>| side.is_some_and(|json| !json.is_object());
     let leaf = match shape.parts() {
         Parts::Leaf => true,
@@ -388,7 +389,7 @@ fn differ_items(
     at: &mut Vec<Str>,
     out: &mut Comparison,
 ) {
-    // Of items with one identity the first counts.
+    // Indexes list items by identity. The first of any duplicates wins.
     fn named(shape: Shape, side: Option<&Json>) -> BTreeMap<Str, &Json> {
         let items = side.map_or(&[][..], Json::items);
         items.iter().rev().map(|item| (shape.identity(item), item)).collect()
@@ -405,7 +406,7 @@ fn differ_items(
     }
 }
 
-/// `live` with everything that `config` says.
+/// Merges `config` into `live`.
 pub(super) fn merge(shape: Shape, live: Option<&Json>, config: Option<&Json>) -> Json {
     let (Some(live), Some(config)) = (live, config) else {
         return live.or(config).cloned().unwrap_or_default();
@@ -429,7 +430,7 @@ pub(super) fn merge(shape: Shape, live: Option<&Json>, config: Option<&Json>) ->
     }
 }
 
-/// The items of `config` in their order, with those that only `live` has kept at their places.
+/// Merges two lists in the order of `config`, keeping items found only in `live` in position.
 fn merge_items(shape: Shape, live: &[Json], config: &[Json]) -> Json {
     let ids =
         |items: &[Json]| -> Vec<Str> { items.iter().map(|item| shape.identity(item)).collect() };
@@ -443,7 +444,7 @@ fn merge_items(shape: Shape, live: &[Json], config: &[Json]) -> Json {
         while l < left.len() && left[l] != *id {
             match last.get(&left[l]) {
                 None => out.push(live[l].clone()),
-                // It comes later in the new order; what stands before the present item waits.
+                // This item comes later in the new order, so it is emitted then.
                 Some(at) if *at >= r => break,
                 Some(_) => {}
             }
@@ -464,7 +465,7 @@ fn merge_items(shape: Shape, live: &[Json], config: &[Json]) -> Json {
     Json::Array(out)
 }
 
-/// `value` without the fields of `gone`.
+/// Returns `value` without the fields in `gone`.
 pub(super) fn remove(shape: Shape, value: &Json, gone: &Set) -> Json {
     match (shape.parts(), value) {
         (Parts::Fields, Json::Object(fields)) => {

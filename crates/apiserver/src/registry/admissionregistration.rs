@@ -1,4 +1,5 @@
-//! `admissionregistration.k8s.io`. Webhooks and policies are stored, not called.
+//! Registry entries for `admissionregistration.k8s.io`. Webhooks and policies are stored but never
+//! called.
 
 use api::admissionregistration::v1::*;
 use api::object::Kind;
@@ -10,7 +11,7 @@ const fn configuration(info: &'static api::KindInfo) -> Row {
     Row { generation: true, ..Row::new(info) }
 }
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     configuration(MutatingAdmissionPolicy::INFO),
     configuration(MutatingAdmissionPolicyBinding::INFO),

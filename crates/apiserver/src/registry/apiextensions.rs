@@ -1,7 +1,6 @@
-//! `apiextensions.k8s.io` and `apiregistration.k8s.io`.
+//! Registry entries for `apiextensions.k8s.io` and `apiregistration.k8s.io`.
 //!
-//! Known deviations:
-//! - Custom resources themselves are not served yet; their definitions are stored.
+//! The `custom` module serves the resources that CustomResourceDefinitions define.
 
 use std::sync::Arc;
 
@@ -11,7 +10,7 @@ use api::object::{Kind, Object};
 
 use super::{Cx, Row};
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     Row {
         prefix: "apiextensions.k8s.io/customresourcedefinitions",

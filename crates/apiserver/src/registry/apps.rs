@@ -1,4 +1,4 @@
-//! `apps`.
+//! Registry entries for `apps`.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use super::{Cx, Row};
 
 const SCALED: &[Subresource] = &[Subresource::Scale, Subresource::Status];
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     Row::new(ControllerRevision::INFO),
     Row {
@@ -39,7 +39,7 @@ pub static ROWS: &[Row] = &[
     },
 ];
 
-/// Where the old counter of template changes is still kept.
+/// The deprecated annotation that counts changes to a DaemonSet's template.
 const TEMPLATE_GENERATION: &str = "deprecated.daemonset.template.generation";
 
 fn daemon_set_settle(object: &mut Object) {
@@ -72,7 +72,8 @@ fn stateful_set_create(object: &mut Object, _: &Cx) {
     drop_max_unavailable(object, None);
 }
 
-/// v1.36 leaves the feature gate of `maxUnavailable` off: the field is dropped unless the set has it already.
+/// Drops a StatefulSet's `maxUnavailable` unless it was already set, because its feature gate is
+/// off in v1.36.
 fn drop_max_unavailable(new: &mut Object, old: Option<&Object>) {
     let has = |set: &StatefulSet| {
         let update = set.spec.update_strategy.rolling_update.as_ref();

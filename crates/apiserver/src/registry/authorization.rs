@@ -1,4 +1,5 @@
-//! `authentication.k8s.io` and `authorization.k8s.io`: reviews, answered and not stored.
+//! The review kinds of `authentication.k8s.io` and `authorization.k8s.io`, which are evaluated but
+//! not stored.
 
 use std::sync::Arc;
 
@@ -12,7 +13,7 @@ use crate::ApiServer;
 use crate::access::{Action, Decision};
 use crate::errors::{self, Refusal};
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     Row::review(SelfSubjectReview::INFO, self_subject),
     Row { verbs: &[], ..Row::new(TokenRequest::INFO) },
@@ -62,7 +63,7 @@ fn token(
     Ok(())
 }
 
-/// The three reviews that ask whether somebody may do something.
+/// Evaluates a SubjectAccessReview, SelfSubjectAccessReview or LocalSubjectAccessReview.
 fn access(
     server: &ApiServer,
     object: &mut Object,

@@ -1,4 +1,4 @@
-//! `autoscaling`: stored as `v2`, also served as `v1`.
+//! Registry entries for `autoscaling`: stored as `v2`, also served as `v1`.
 
 mod annotations;
 
@@ -10,7 +10,7 @@ use base::{List, list, lit};
 
 use super::{Row, Stored};
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     Row { generation: false, ..Row::with_status(v2::HorizontalPodAutoscaler::INFO) },
     Row {

@@ -1,4 +1,4 @@
-//! `batch`.
+//! Registry entries for `batch`.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use base::{Str, lit};
 
 use super::{Cx, Row};
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     Row::with_status(CronJob::INFO),
     Row {
@@ -20,7 +20,7 @@ pub static ROWS: &[Row] = &[
     },
 ];
 
-/// A job without a selector of its own selects its pods by the job's uid.
+/// Generates a selector from the Job's UID, unless the Job has a manual selector.
 fn job_create(object: &mut Object, cx: &Cx) {
     let Some(job) = object.edit_as::<Job>() else { return };
     if job.spec.manual_selector == Some(true) {
@@ -40,7 +40,7 @@ fn job_create(object: &mut Object, cx: &Cx) {
             meta.labels.insert(key, value);
         }
     }
-    // Labels that come from the template by defaulting are the template's own, and change with them.
+    // Labels defaulted from the template must include the template's generated labels.
     if cx.labels_defaulted {
         Arc::make_mut(&mut job.metadata).labels = meta.labels.clone();
     }

@@ -1,4 +1,4 @@
-//! `certificates.k8s.io`.
+//! Registry entries for `certificates.k8s.io`.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use base::Str;
 use super::{Cx, Row};
 use crate::access;
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[Row {
     subresources: &[Subresource::Approval, Subresource::Status],
     prepare_create,

@@ -1,4 +1,4 @@
-//! The core group, but for pods and services.
+//! Registry entries for the core group, except Pods and Services.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use base::{Str, lit};
 
 use super::{Cx, Row};
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     Row { verbs: &["create"], ..Row::new(Binding::INFO) },
     Row { verbs: &["get", "list"], ..Row::new(ComponentStatus::INFO) },
@@ -105,7 +105,7 @@ pub(super) const EVENT_FIELDS: &[&str] = &[
 pub(super) fn event_field(object: &Object, path: &str) -> Option<Str> {
     let event = object.get::<Event>()?;
     let about = &event.involved_object;
-    // `events.k8s.io` has other words for the same fields.
+    // `events.k8s.io` uses different names for the same fields.
     let path = match path.strip_prefix("regarding.") {
         Some(rest) => &format!("involvedObject.{rest}"),
         None if path == "reportingController" => "reportingComponent",
@@ -143,7 +143,7 @@ fn namespace_update(new: &mut Object, old: &Object, cx: &Cx) {
         return;
     };
     match cx.subresource {
-        // Only the finalize call may change the spec's finalizers.
+        // Only the `finalize` subresource may change `spec.finalizers`.
         Subresource::Finalize => new.status = old.status.clone(),
         _ => {
             Arc::make_mut(&mut new.spec).finalizers = old.spec.finalizers.clone();

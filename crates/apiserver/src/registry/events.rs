@@ -1,4 +1,4 @@
-//! `events.k8s.io`: the same objects as the core group's events, in other words.
+//! Serves core Events as `events.k8s.io`, which renames their fields.
 
 use api::core::v1 as core;
 use api::events::v1::{self, Event};
@@ -20,7 +20,7 @@ const FIELDS: &[&str] = &[
     "type",
 ];
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[Row {
     create_on_update: true,
     selectable: FIELDS,

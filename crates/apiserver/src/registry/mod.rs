@@ -1,6 +1,8 @@
-//! One row for each kind: where it is stored, what its strategy does to it, what it can be asked.
+//! The registry: one [`Row`] per kind, with its storage location, REST strategy and supported
+//! verbs.
 //!
-//! Adding a kind takes a row in the file of its API group; a kind with behaviour of its own has a file.
+//! To add a kind, add a row to its API group's file. Kinds with substantial custom behavior have
+//! their own file.
 
 mod admissionregistration;
 mod apiextensions;
@@ -31,82 +33,83 @@ use base::{HashMap, Instant, Str};
 use crate::ApiServer;
 use crate::custom::{self, CustomKind};
 
-/// What the API server knows of one kind.
+/// The registry entry of a kind, like upstream's REST strategy and storage options.
 pub struct Row {
     /// The kind.
     pub info: &'static KindInfo,
-    /// Path of the stored objects below `/registry/`.
+    /// The etcd key prefix under `/registry/`.
     pub prefix: &'static str,
-    /// The verbs that the resource has.
+    /// The supported verbs.
     pub verbs: &'static [&'static str],
-    /// Its subresources.
+    /// The supported subresources.
     pub subresources: &'static [Subresource],
-    /// `metadata.generation` counts the changes of what is wanted.
+    /// Whether `metadata.generation` increases when the desired state changes.
     pub generation: bool,
-    /// A change of the annotations counts too.
+    /// Whether annotation changes also increase the generation.
     pub generation_annotations: bool,
-    /// A new object starts with an empty status, whatever was sent.
+    /// Whether the status is cleared on create.
     pub resets_status: bool,
-    /// An update may leave the resource version out.
+    /// Whether an update may omit the resourceVersion.
     pub unconditional: bool,
-    /// An update of a missing object creates it.
+    /// Whether updating a missing object creates it.
     pub create_on_update: bool,
-    /// A deletion answers with the deleted object instead of a status.
+    /// Whether a delete returns the deleted object instead of a Status.
     pub returns_deleted: bool,
-    /// Without a propagation policy a deletion orphans dependents.
+    /// Whether the default propagation policy is Orphan.
     pub orphans: bool,
-    /// Readies a new object, after decoding, defaulting and admission.
+    /// Upstream's `PrepareForCreate`. Runs after decoding, defaulting and admission.
     pub prepare_create: fn(&mut Object, &Cx),
-    /// Readies a changed object.
+    /// Upstream's `PrepareForUpdate`.
     pub prepare_update: fn(&mut Object, &Object, &Cx),
-    /// Takes what the object needs from shared pools (addresses, ports), or refuses.
+    /// Allocates shared resources such as cluster IPs and node ports, or rejects the object.
     pub reserve: Option<Reserve>,
-    /// Gives back what the object had.
+    /// Releases what `reserve` allocated.
     pub release: Option<fn(&mut ApiServer, &Object)>,
-    /// Fields that selectors may name, besides `metadata.name` and `metadata.namespace`.
+    /// The fields that field selectors support, besides `metadata.name` and `metadata.namespace`.
     pub selectable: &'static [&'static str],
-    /// Reads one of them.
+    /// Reads a selectable field.
     pub read: fn(&Object, &str) -> Option<Str>,
-    /// Another version in which the objects are stored.
+    /// The storage version, if it differs from this one.
     pub stored: Option<Stored>,
-    /// Requests are answered and not stored (reviews).
+    /// The handler for review kinds, which are evaluated but not stored.
     pub virtual_create: Option<Answer>,
-    /// What a CustomResourceDefinition says of the kind.
+    /// The CRD's definition of this kind, for custom resources.
     pub custom: Option<&'static CustomKind>,
-    /// What the round trip through upstream's internal version adds to every object, after defaulting.
+    /// Applies the changes that upstream's round trip through the internal version makes after
+    /// defaulting.
     pub settle: fn(&mut Object),
 }
 
-/// Answers a review in place, or refuses it.
+/// Fills in a review's status, or rejects the review.
 pub type Answer = fn(&ApiServer, &mut Object, Instant, &UserInfo) -> Result<(), Box<Status>>;
 
-/// Takes what an object (the second object: its former state) needs from shared pools.
+/// Allocates shared resources for an object, given its previous state if there is one.
 pub type Reserve =
     fn(&mut ApiServer, &mut Object, Option<&Object>, bool) -> Result<(), Box<Status>>;
 
-/// How a served version goes over into the stored one and back.
+/// The conversions between a served version and the storage version.
 pub struct Stored {
     /// The stored kind.
     pub info: &'static KindInfo,
-    /// From the served version into the kind that is passed in.
+    /// Converts from the served version to the storage version.
     pub to: Convert,
-    /// Into the served version.
+    /// Converts from the storage version to the served version.
     pub from: Convert,
 }
 
-/// The same object as another kind.
+/// Converts an object to the given kind.
 pub type Convert = fn(&Object, &'static KindInfo) -> Object;
 
-/// What a strategy may know of the request.
+/// The request context available to a strategy.
 #[derive(Clone, Copy, Debug)]
 pub struct Cx<'a> {
     /// The time of the request.
     pub now: Instant,
-    /// Who asks; nobody by name where a part of the cluster does.
+    /// The authenticated user. The name is empty for cluster components.
     pub user: &'a UserInfo,
-    /// The part that is written.
+    /// The subresource being written.
     pub subresource: Subresource,
-    /// The client named no labels: those that are there come from defaulting.
+    /// Whether the client sent no labels, so that any labels come from defaulting.
     pub labels_defaulted: bool,
 }
 
@@ -114,7 +117,7 @@ const ALL_VERBS: &[&str] =
     &["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
 
 impl Row {
-    /// A kind with no behaviour of its own.
+    /// Creates an entry with the default strategy.
     pub const fn new(info: &'static KindInfo) -> Row {
         Row {
             info,
@@ -141,12 +144,12 @@ impl Row {
         }
     }
 
-    /// A kind with a generation and a status.
+    /// Creates an entry for a kind with a generation and a status subresource.
     pub const fn with_status(info: &'static KindInfo) -> Row {
         Row { generation: true, subresources: &[Subresource::Status], ..Row::new(info) }
     }
 
-    /// A kind that is only ever posted and answered.
+    /// Creates an entry for a review kind, which supports only create and is not stored.
     pub const fn review(info: &'static KindInfo, answer: Answer) -> Row {
         Row { verbs: &["create"], virtual_create: Some(answer), ..Row::new(info) }
     }
@@ -160,14 +163,14 @@ impl Row {
         }
     }
 
-    /// Whether selectors may name the field.
+    /// Returns whether field selectors support this field.
     pub fn is_selectable(&self, path: &str) -> bool {
         path == "metadata.name"
             || (path == "metadata.namespace" && self.info.namespaced)
             || self.selectable.contains(&path)
     }
 
-    /// Whether the kind has the subresource.
+    /// Returns whether the kind has the subresource.
     pub fn has(&self, subresource: Subresource) -> bool {
         subresource == Subresource::None || self.subresources.contains(&subresource)
     }
@@ -177,7 +180,7 @@ impl Row {
         format!("/registry/{}/", self.prefix)
     }
 
-    /// The key of one object.
+    /// Returns the etcd key of an object.
     pub fn key(&self, namespace: &str, name: &str) -> Str {
         if self.info.namespaced {
             base_format(&["/registry/", self.prefix, "/", namespace, "/", name])
@@ -186,12 +189,13 @@ impl Row {
         }
     }
 
-    /// A stored object as version `kind` shows it.
+    /// Converts a stored object to the served version `kind`.
     pub fn present(&self, object: &Object, kind: &'static KindInfo) -> Object {
         if std::ptr::eq(object.info(), kind) {
             return object.clone();
         }
-        // A custom object may be stored under an older schema; what is none of its kind is a scale.
+        // A custom object may be stored under an older schema. An object of any other kind here is
+        // a Scale.
         let as_it_is = match self.custom {
             Some(_) => object.info().kind != kind.kind,
             None => object.info() == kind,
@@ -213,7 +217,7 @@ fn base_format(parts: &[&str]) -> Str {
     text.into()
 }
 
-/// All rows, group by group.
+/// Returns all built-in registry entries, by group.
 pub fn rows() -> &'static [&'static Row] {
     static ROWS: OnceLock<Vec<&'static Row>> = OnceLock::new();
     ROWS.get_or_init(|| {
@@ -240,7 +244,7 @@ pub fn rows() -> &'static [&'static Row] {
     })
 }
 
-/// The position of the kind's row in [`rows`].
+/// Returns the index of a kind in [`rows`].
 pub fn index_of(info: &'static KindInfo) -> Option<usize> {
     static INDEX: OnceLock<HashMap<&'static KindInfo, usize>> = OnceLock::new();
     let index =
@@ -251,7 +255,7 @@ pub fn index_of(info: &'static KindInfo) -> Option<usize> {
     }
 }
 
-/// The row of a kind.
+/// Returns the registry entry of a kind.
 pub fn of(info: &'static KindInfo) -> Option<&'static Row> {
     match index_of(info)? {
         at if at < rows().len() => Some(rows()[at]),
@@ -259,7 +263,7 @@ pub fn of(info: &'static KindInfo) -> Option<&'static Row> {
     }
 }
 
-/// The row that serves `plural` in a group and version.
+/// Finds the built-in registry entry for a resource.
 pub fn find(group: &str, version: &str, plural: &str) -> Option<&'static Row> {
     rows().iter().copied().find(|row| {
         row.info.group == group && row.info.version == version && row.info.plural == plural

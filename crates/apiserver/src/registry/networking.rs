@@ -1,4 +1,4 @@
-//! `networking.k8s.io` and `discovery.k8s.io`.
+//! Registry entries for `networking.k8s.io` and `discovery.k8s.io`.
 
 use api::discovery::v1::EndpointSlice;
 use api::networking::v1::*;
@@ -6,7 +6,7 @@ use api::object::Kind;
 
 use super::Row;
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     Row { generation: true, create_on_update: true, ..Row::new(EndpointSlice::INFO) },
     Row::new(IPAddress::INFO),

@@ -1,4 +1,4 @@
-//! Pods.
+//! The registry entry and strategy for Pods.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use base::{Str, lit};
 use super::{Cx, Row};
 use api::qos;
 
-/// The row.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[Row {
     subresources: &[
         Subresource::Binding,
@@ -62,7 +62,7 @@ fn prepare_create(object: &mut Object, cx: &Cx) {
 
 const APPARMOR: &str = "container.apparmor.security.beta.kubernetes.io/";
 
-/// The old annotations of AppArmor profiles become fields.
+/// Converts the deprecated AppArmor annotations to fields.
 fn settle_apparmor(pod: &mut Pod) {
     let whole = pod.spec.security_context.as_deref();
     let annotated = pod.metadata.annotations.keys().any(|key| key.starts_with(APPARMOR));

@@ -1,4 +1,4 @@
-//! `policy`.
+//! Registry entries for `policy`.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use api::policy::v1::{Eviction, PodDisruptionBudget, PodDisruptionBudgetStatus};
 
 use super::{Cx, Row};
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     Row { verbs: &[], ..Row::new(Eviction::INFO) },
     Row { unconditional: false, prepare_create, ..Row::with_status(PodDisruptionBudget::INFO) },

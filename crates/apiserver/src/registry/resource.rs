@@ -1,4 +1,4 @@
-//! `resource.k8s.io`: devices that pods claim.
+//! Registry entries for `resource.k8s.io` (dynamic resource allocation).
 
 use api::object::{Kind, KindInfo, Object};
 use api::resource::v1::*;
@@ -11,7 +11,7 @@ const fn kept(info: &'static KindInfo) -> Row {
     Row { returns_deleted: true, ..Row::new(info) }
 }
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     Row { generation: true, ..kept(DeviceClass::INFO) },
     Row { subresources: &[Subresource::Status], ..kept(ResourceClaim::INFO) },

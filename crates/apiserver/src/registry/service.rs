@@ -1,4 +1,4 @@
-//! Services and what they take from the pools of addresses and ports.
+//! The registry entry and strategy for Services.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use base::{BTreeSet, Str, lit};
 use super::{Cx, Row};
 use crate::alloc;
 
-/// The row.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[Row {
     prefix: "services/specs",
     subresources: &[Subresource::Status],
@@ -24,10 +24,10 @@ pub static ROWS: &[Row] = &[Row {
     ..Row::new(Service::INFO)
 }];
 
-/// What the new type of a Service cannot have goes, where the client did not touch it.
+/// Clears fields that the Service's new type does not support, unless the client changed them.
 ///
-/// What the client changed stays, for validation to refuse. Fields that no pool stands behind,
-/// such as the selector or the source ranges, are left alone.
+/// Changed fields are kept so that validation rejects them. Fields without an allocation, such as
+/// the selector or source ranges, are left alone.
 fn drop_for_type(new: &mut Object, old: &Object, cx: &Cx) {
     let Some(before) = old.get::<Service>().map(|old| old.spec.clone()) else { return };
     if cx.subresource != Subresource::None {
@@ -97,7 +97,7 @@ fn drop_ports(spec: &mut ServiceSpec, before: &ServiceSpec) {
     }
 }
 
-/// Whether traffic from outside the cluster comes in.
+/// Returns whether the Service is reachable from outside the cluster.
 fn is_reachable(spec: &ServiceSpec) -> bool {
     matches!(spec.type_.as_str(), "NodePort" | "LoadBalancer")
         || (spec.type_ == "ClusterIP" && !spec.external_ips.is_empty())

@@ -1,4 +1,7 @@
-//! `rbac.authorization.k8s.io` and `flowcontrol.apiserver.k8s.io`: stored and shown, never enforced.
+//! Registry entries for `rbac.authorization.k8s.io` and `flowcontrol.apiserver.k8s.io`.
+//!
+//! The `access` module enforces RBAC. API Priority and Fairness objects are stored but not
+//! enforced.
 
 use api::flowcontrol::v1::{FlowSchema, PriorityLevelConfiguration};
 use api::object::{Kind, KindInfo};
@@ -10,7 +13,7 @@ const fn role(info: &'static KindInfo) -> Row {
     Row { create_on_update: true, ..Row::new(info) }
 }
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     Row::with_status(FlowSchema::INFO),
     Row::with_status(PriorityLevelConfiguration::INFO),

@@ -1,4 +1,4 @@
-//! `storage.k8s.io`.
+//! Registry entries for `storage.k8s.io`.
 
 use api::object::{Kind, KindInfo};
 use api::storage::v1::*;
@@ -10,7 +10,7 @@ const fn kept(info: &'static KindInfo) -> Row {
     Row { returns_deleted: true, ..Row::new(info) }
 }
 
-/// The rows.
+/// The registry entries of this module's kinds.
 pub static ROWS: &[Row] = &[
     Row { generation: true, unconditional: false, ..kept(CSIDriver::INFO) },
     Row { unconditional: false, ..kept(CSINode::INFO) },

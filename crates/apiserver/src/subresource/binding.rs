@@ -1,4 +1,4 @@
-//! binding: puts a pod on a node.
+//! The `binding` subresource, which assigns a Pod to a node.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use crate::errors::{self, Refusal};
 use crate::registry::{self, Row};
 use crate::{ApiServer, Write};
 
-/// Sets the node of a pod that has none, and its `PodScheduled` condition.
+/// Sets the node and the `PodScheduled` condition of an unscheduled Pod.
 pub(super) fn create(
     server: &mut ApiServer,
     write: &mut Write,
@@ -73,7 +73,7 @@ pub(super) fn create(
     Ok(Answer::Status(Box::new(status)))
 }
 
-/// Upstream tells what is wrong with a binding as a plain error and not as an invalid object.
+/// Validates a Binding's target. Upstream reports a plain error here instead of Invalid.
 fn check_target(binding: &Binding) -> Result<(), Refusal> {
     let mut wrong = Vec::new();
     if !matches!(binding.target.kind.as_str(), "" | "Node") {
@@ -92,10 +92,10 @@ fn check_target(binding: &Binding) -> Result<(), Refusal> {
     }
 }
 
-/// Errors of this subresource name it so.
+/// The resource name used in this subresource's errors.
 const BINDINGS: &api::KindInfo = &api::KindInfo { plural: "pods/binding", ..*<Pod as Kind>::INFO };
 
-/// The condition tells no generation, until the kubelet writes it anew.
+/// Sets `PodScheduled`. The condition has no `observedGeneration` until the kubelet rewrites it.
 fn mark_scheduled(pod: &mut Pod, write: &Write) {
     let status = Arc::make_mut(&mut pod.status);
     let condition = PodCondition {

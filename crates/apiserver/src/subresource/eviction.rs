@@ -1,7 +1,8 @@
-//! eviction: deletes a pod where no disruption budget forbids it.
+//! The `eviction` subresource, which deletes a Pod if its PodDisruptionBudget allows it.
 //!
 //! Known deviations:
-//! - A budget whose controller has not looked at it yet refuses as upstream does, without its retry loop.
+//! - A budget that its controller has not processed yet rejects the eviction as upstream does, but
+//!   without retrying.
 
 use std::sync::Arc;
 
@@ -19,7 +20,7 @@ use crate::{ApiServer, Write};
 
 const BLOCKED: &str = "Cannot evict pod as it would violate the pod's disruption budget.";
 
-/// Evicts a pod.
+/// Evicts a Pod.
 pub(super) fn create(
     server: &mut ApiServer,
     write: &mut Write,
@@ -50,7 +51,7 @@ pub(super) fn create(
     Ok(Answer::Status(Box::new(status)))
 }
 
-/// Shows in the pod's conditions why it goes.
+/// Adds the `DisruptionTarget` condition to the Pod.
 fn mark(
     server: &mut ApiServer,
     write: &Write,
@@ -81,7 +82,7 @@ fn mark(
     server.put(&write, row, Some(stored), new).map(|_| ())
 }
 
-/// Takes one disruption from the pod's budget.
+/// Decrements `disruptionsAllowed` in the Pod's PodDisruptionBudget.
 fn charge_budget(server: &mut ApiServer, write: &Write, pod: &Pod) -> Result<(), Refusal> {
     let row = registry::of(PodDisruptionBudget::INFO).expect("registered");
     let covers = |object: &&Object| {

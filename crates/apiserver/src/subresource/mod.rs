@@ -1,4 +1,4 @@
-//! Subresources that are more than a part of the object: one file each.
+//! Subresources with their own logic, one per file.
 
 mod binding;
 mod eviction;
@@ -12,9 +12,9 @@ use crate::errors::{self, Refusal};
 use crate::registry::Row;
 use crate::{ApiServer, Write};
 
-/// What is posted to a subresource names the object to which it is posted.
+/// Checks that the posted object names the object in the URL.
 ///
-/// The parts of the cluster may leave the name out.
+/// Cluster components may omit the name.
 fn check_posted(
     write: &Write,
     object: &Object,
@@ -33,7 +33,7 @@ fn check_posted(
     Err(errors::bad_request(format!("name in URL does not match name in {kind} object")))
 }
 
-/// Carries out a request to a subresource.
+/// Handles a request to a subresource.
 pub(crate) fn answer(
     server: &mut ApiServer,
     write: &mut Write,

@@ -1,4 +1,4 @@
-//! scale: the number of replicas, alike for all kinds that have one.
+//! The `scale` subresource, shared by all scalable kinds.
 
 use std::sync::Arc;
 
@@ -59,7 +59,7 @@ pub(super) fn update(
     Ok(Answer::Object(Object::new(scale_of(&stored)), false))
 }
 
-/// Patches the scale as if it were an object of its own.
+/// Applies a patch to the Scale object and updates the replicas.
 pub(super) fn patch(
     server: &mut ApiServer,
     write: &mut Write,
@@ -105,7 +105,7 @@ fn set_replicas(object: &mut Object, replicas: i32) {
     }
 }
 
-/// The scale of an object that has one.
+/// Builds the Scale of a scalable object.
 pub(crate) fn scale_of(object: &Object) -> Scale {
     let text = |selector: &api::meta::v1::LabelSelector| {
         Str::from(Selector::of(selector).unwrap_or_default().to_string())

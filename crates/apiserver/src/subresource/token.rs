@@ -1,4 +1,4 @@
-//! token: a signed token for a service account.
+//! The `token` subresource, which issues ServiceAccount tokens.
 
 use std::sync::Arc;
 
@@ -61,7 +61,7 @@ pub(super) fn create(
     Ok(Answer::Object(object, true))
 }
 
-/// Tokens are good for ten minutes at least.
+/// The minimum token lifetime: ten minutes.
 const SECONDS_MIN: i64 = 600;
 const SECONDS_MAX: i64 = 1 << 32;
 
@@ -78,7 +78,7 @@ fn check_seconds(seconds: i64) -> Result<(), Refusal> {
     Err(errors::invalid(TokenRequest::INFO, "", &[error]))
 }
 
-/// What a token says of the object that it lives and dies with, which must be there.
+/// Returns the claims for the object that a token is bound to, which must exist.
 fn bound_claims(
     server: &ApiServer,
     namespace: &str,
@@ -122,7 +122,7 @@ fn bound_claims(
     }
     let mut claims = Vec::new();
     if let Some(node) = pod.map(|pod| &pod.spec.node_name).filter(|node| !node.is_empty()) {
-        // A node that is gone is still named.
+        // The claim names the node even if it no longer exists.
         let uid = find(Node::INFO, node).map(|node| node.meta().uid.clone());
         claims.push(("node", about(node, uid.as_ref())));
     }

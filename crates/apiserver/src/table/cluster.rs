@@ -1,4 +1,4 @@
-//! Nodes, namespaces, events and other things of the cluster as a whole.
+//! Table cells for Nodes, Namespaces, Events and other cluster-level kinds.
 
 use api::Json;
 use api::certificates::v1::CertificateSigningRequest;
@@ -11,7 +11,7 @@ use api::scheduling::v1::PriorityClass;
 use super::Cx;
 use super::format::*;
 
-/// The cells of an object of the cluster.
+/// Returns the table cells of an object, or `None` if this module does not print its kind.
 pub(super) fn cells(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     if let Some(node) = object.get::<Node>() {
         return Some(node_cells(cx, object, node));

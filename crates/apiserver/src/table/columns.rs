@@ -1,6 +1,6 @@
 //! The columns of each kind's table.
 
-/// One column.
+/// A column definition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Column {
     /// The heading.
@@ -13,7 +13,7 @@ pub(crate) struct Column {
     pub priority: i64,
 }
 
-/// The columns of a kind.
+/// Returns the columns of a kind.
 pub(crate) fn of(kind: &str) -> impl Iterator<Item = Column> {
     spec(kind).split(';').map(|text| {
         let (priority, text) = text.strip_prefix('+').map_or((0, text), |rest| (1, rest));
@@ -28,8 +28,8 @@ pub(crate) fn of(kind: &str) -> impl Iterator<Item = Column> {
     })
 }
 
-/// Headings in order, with marks before them: `+` wide output only, `*` the object's name, `#` integer,
-/// `?` boolean, `@` date.
+/// Returns a kind's headings in order. Prefixes: `+` wide output only, `*` the object's name, `#`
+/// integer, `?` boolean, `@` date.
 #[rustfmt::skip]
 fn spec(kind: &str) -> &'static str {
     match kind {

@@ -1,4 +1,4 @@
-//! Configuration, quotas, roles and registrations.
+//! Table cells for configuration, quota, RBAC and registration kinds.
 
 use api::Json;
 use api::admissionregistration::v1::*;
@@ -12,7 +12,7 @@ use base::List;
 use super::Cx;
 use super::format::*;
 
-/// The cells of a configuration object.
+/// Returns the table cells of an object, or `None` if this module does not print its kind.
 pub(super) fn cells(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     if let Some(map) = object.get::<ConfigMap>() {
         let len = (map.data.len() + map.binary_data.len()) as i64;

@@ -1,4 +1,4 @@
-//! How cells are written: ages, lists, selectors.
+//! Formats table cells: ages, lists and selectors.
 
 use api::Json;
 use api::core::v1::Container;
@@ -16,23 +16,23 @@ pub(super) fn name(object: &Object) -> Json {
     Json::Str(object.name().clone())
 }
 
-/// The moment of creation.
+/// Formats the creation timestamp.
 pub(super) fn created(object: &Object) -> Json {
     let at = object.meta().creation_timestamp;
     at.map_or("<unknown>".to_string(), |at| at.to_string()).into()
 }
 
-/// The time since the creation.
+/// Formats the object's age.
 pub(super) fn age(cx: &Cx, object: &Object) -> Json {
     since(cx, object.meta().creation_timestamp).into()
 }
 
-/// The time since a moment, `<unknown>` if there is none.
+/// Formats the time since `at`, or `<unknown>` if it is `None`.
 pub(super) fn since(cx: &Cx, at: Option<Time>) -> String {
     at.map_or("<unknown>".to_string(), |at| between(at.instant(), cx.now))
 }
 
-/// A text, or a word for its absence.
+/// Returns `text`, or the placeholder `absent` if it is empty.
 pub(super) fn or(text: &str, absent: &str) -> Json {
     if text.is_empty() { absent.into() } else { text.into() }
 }
@@ -44,7 +44,7 @@ pub(super) fn containers(containers: &List<Container>) -> [Json; 2] {
     [names.into(), images.into()]
 }
 
-/// Texts with commas between them.
+/// Joins strings with commas.
 pub(super) fn join<'a>(texts: impl Iterator<Item = &'a Str>) -> String {
     texts.map(Str::as_str).collect::<Vec<_>>().join(",")
 }
@@ -55,7 +55,7 @@ pub(super) fn labels<'a>(labels: impl Iterator<Item = (&'a Str, &'a Str)>) -> Js
     or(&parts.join(","), "<none>")
 }
 
-/// A label selector as text, `<none>` where it selects by nothing.
+/// Formats a label selector, or `<none>` if it has no requirements.
 pub(super) fn selector(selector: &LabelSelector) -> Json {
     match Selector::of(selector) {
         Ok(selector) => or(&selector.to_string(), "<none>"),
@@ -63,7 +63,7 @@ pub(super) fn selector(selector: &LabelSelector) -> Json {
     }
 }
 
-/// At most `max` texts, and how many more there are.
+/// Lists at most `max` strings, followed by the number omitted.
 pub(super) fn some(texts: &[String], max: usize, absent: &str) -> Json {
     if texts.is_empty() {
         return absent.into();

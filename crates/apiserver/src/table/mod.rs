@@ -1,6 +1,6 @@
-//! Objects as rows of a `meta.k8s.io/v1` table, which is what `kubectl get` shows.
+//! Renders objects as a `meta.k8s.io/v1` Table, which `kubectl get` prints.
 //!
-//! Models the printers of the API server: one function for each kind gives the cells under the columns of
+//! Follows kube-apiserver's printers: a function per kind produces the cells for the columns in
 //! [`columns`].
 //!
 //! Known deviations:
@@ -22,7 +22,7 @@ use base::Instant;
 
 use crate::registry;
 
-/// What a row carries of its object.
+/// The `includeObject` option: how much of the object each row includes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub(crate) enum Include {
     None,
@@ -31,12 +31,12 @@ pub(crate) enum Include {
     Object,
 }
 
-/// What cells are made from.
+/// The context for rendering cells.
 pub(crate) struct Cx {
     pub now: Instant,
 }
 
-/// The table of some objects of one kind.
+/// Builds a Table from objects of one kind.
 pub(crate) fn of(
     now: Instant,
     kind: &'static KindInfo,
@@ -97,7 +97,7 @@ fn row(cx: &Cx, object: &Object, include: Include) -> Json {
     row
 }
 
-/// An object of which only the metadata is shown.
+/// Converts an object to a `PartialObjectMetadata`.
 pub(crate) fn metadata_only(object: &Object) -> Json {
     let mut json = Json::object();
     json.set("kind", "PartialObjectMetadata");

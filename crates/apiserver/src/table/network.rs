@@ -1,4 +1,4 @@
-//! Services, endpoints, ingresses and policies.
+//! Table cells for Services, endpoints, Ingresses and NetworkPolicies.
 
 use api::Json;
 use api::core::v1::{Endpoints, LoadBalancerStatus, Service};
@@ -10,7 +10,7 @@ use base::Str;
 use super::Cx;
 use super::format::*;
 
-/// The cells of a network object.
+/// Returns the table cells of an object, or `None` if this module does not print its kind.
 pub(super) fn cells(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     if let Some(service) = object.get::<Service>() {
         let spec = &service.spec;
@@ -90,7 +90,7 @@ fn ports(service: &Service) -> Json {
     or(&ports.collect::<Vec<_>>().join(","), "<none>")
 }
 
-/// The ready addresses with their ports, three at most.
+/// Formats up to three ready addresses with their ports.
 fn addresses(endpoints: &Endpoints) -> String {
     const MAX: usize = 3;
     let mut all = Vec::new();

@@ -1,4 +1,4 @@
-//! Pods: what they are doing in one word.
+//! Table cells for Pods, including the STATUS column.
 
 use api::Json;
 use api::core::v1::{ContainerState, ContainerStatus, Pod};
@@ -8,7 +8,7 @@ use api::time::Time;
 use super::Cx;
 use super::format::{age, name, or, since};
 
-/// The cells of a pod.
+/// Returns the table cells of an object, or `None` if this module does not print its kind.
 pub(super) fn cells(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     let pod = object.get::<Pod>()?;
     let summary = tell(pod);
@@ -38,7 +38,7 @@ pub(super) fn cells(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     ])
 }
 
-/// What a pod's row says.
+/// The values shown in a Pod's row.
 struct PodSummary {
     word: String,
     ready: usize,
@@ -98,7 +98,8 @@ fn tell(pod: &Pod) -> PodSummary {
     summary
 }
 
-/// Goes through the init containers; answers whether they are not done yet, and the restarts of sidecars alone.
+/// Adds the init containers to the summary. Returns whether the Pod is still initializing, and the
+/// restarts of its sidecars.
 fn summarize_init_containers(pod: &Pod, summary: &mut PodSummary) -> (bool, (i32, Option<Time>)) {
     let is_sidecar = |name: &str| {
         let mut containers = pod.spec.init_containers.iter();

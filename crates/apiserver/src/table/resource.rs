@@ -1,4 +1,4 @@
-//! `resource.k8s.io`: device classes, claims, templates and slices.
+//! Table cells for DeviceClasses, ResourceClaims, ResourceClaimTemplates and ResourceSlices.
 
 use api::Json;
 use api::object::{Kind, Object};
@@ -7,7 +7,7 @@ use api::resource::v1::*;
 use super::Cx;
 use super::format::*;
 
-/// The cells of an object of the group.
+/// Returns the table cells of an object, or `None` if this module does not print its kind.
 pub(super) fn cells(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     if let Some(claim) = object.get::<ResourceClaim>() {
         return Some(vec![name(object), state(claim).into(), age(cx, object)]);

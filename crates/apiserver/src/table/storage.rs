@@ -1,4 +1,4 @@
-//! Volumes, claims and classes.
+//! Table cells for PersistentVolumes, PVCs and StorageClasses.
 
 use api::Json;
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim};
@@ -11,7 +11,7 @@ use super::format::*;
 
 const CLASS_BETA: &str = "volume.beta.kubernetes.io/storage-class";
 
-/// The cells of a storage object.
+/// Returns the table cells of an object, or `None` if this module does not print its kind.
 pub(super) fn cells(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     let phase = |phase: &Str| match object.meta().deletion_timestamp {
         Some(_) => "Terminating".into(),

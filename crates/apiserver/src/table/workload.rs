@@ -1,4 +1,4 @@
-//! Workloads: deployments and what is below them, jobs, autoscalers, budgets.
+//! Table cells for workloads, HorizontalPodAutoscalers and PodDisruptionBudgets.
 
 use api::Json;
 use api::apps::v1::*;
@@ -12,7 +12,7 @@ use api::policy::v1::PodDisruptionBudget;
 use super::Cx;
 use super::format::*;
 
-/// The cells of a workload.
+/// Returns the table cells of an object, or `None` if this module does not print its kind.
 pub(super) fn cells(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     if let Some(deployment) = object.get::<Deployment>() {
         let (spec, status) = (&deployment.spec, &deployment.status);
@@ -205,7 +205,7 @@ fn policies(cx: &Cx, object: &Object) -> Option<Vec<Json>> {
     ])
 }
 
-/// Each metric as `name: now/wanted`, two of them at most.
+/// Formats up to two metrics as `name: current/target`.
 fn targets(scaler: &HorizontalPodAutoscaler) -> String {
     let specs = &scaler.spec.metrics;
     if specs.is_empty() {

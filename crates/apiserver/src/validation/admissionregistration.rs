@@ -1,9 +1,9 @@
-//! `admissionregistration.k8s.io`: webhooks and admission policies.
+//! Validation for `admissionregistration.k8s.io`: webhooks and admission policies.
 //!
-//! Models `pkg/apis/admissionregistration/validation` of Kubernetes.
+//! Follows `pkg/apis/admissionregistration/validation` of Kubernetes.
 //!
 //! Known deviations:
-//! - Of expressions only the syntax is checked.
+//! - Only the syntax of CEL expressions is checked.
 
 use api::Object;
 use api::admissionregistration::v1::*;
@@ -15,7 +15,7 @@ use super::check::{Errors, json_list};
 use super::path::Path;
 use super::selector;
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(config) = object.get::<ValidatingWebhookConfiguration>() {
         let hooks = config.webhooks.iter().map(Hook::of_validating);
@@ -43,7 +43,7 @@ pub fn validate(e: &mut Errors, object: &Object) {
     }
 }
 
-/// What both kinds of webhook have.
+/// The fields common to mutating and validating webhooks.
 struct Hook<'a> {
     name: &'a Str,
     versions: &'a [Str],
@@ -221,7 +221,7 @@ fn client(e: &mut Errors, config: &WebhookClientConfig, at: &Path) {
     }
 }
 
-/// A rule: operations, groups, versions, resources.
+/// Validates a rule's operations, groups, versions and resources.
 fn rule(e: &mut Errors, lists: [&[Str]; 4], scope: Option<&Str>, verbs: bool, at: &Path) {
     let [operations, groups, versions, resources] = lists;
     let alone = |list: &[Str]| list.len() > 1 && list.iter().any(|item| item == "*");
@@ -518,7 +518,7 @@ fn actions(e: &mut Errors, actions: &[Str]) {
     }
 }
 
-/// An expression that cannot be read.
+/// Reports a CEL expression with a syntax error.
 fn expression(e: &mut Errors, expression: &Str, at: &Path) {
     if let Err(why) = super::cel::check(expression) {
         e.invalid(at, expression, &format!("compilation failed: {why}"));

@@ -1,10 +1,10 @@
-//! `apiextensions.k8s.io`: custom resource definitions and their schemas.
+//! Validation for `apiextensions.k8s.io`: CustomResourceDefinitions and their schemas.
 //!
-//! Models `ValidateCustomResourceDefinition` of Kubernetes.
+//! Follows `ValidateCustomResourceDefinition` of Kubernetes.
 //!
 //! Known deviations:
-//! - Validation rules of schemas are not compiled; of a default only the type is checked.
-//! - A subresource that all versions share is shown in the first version.
+//! - Validation rules of schemas are not compiled; defaults are only type-checked.
+//! - A subresource that all versions share is reported under the first version.
 
 use api::Object;
 use api::apiextensions::v1::*;
@@ -16,7 +16,7 @@ use super::path::Path;
 
 const TYPES: &[&str] = &["array", "boolean", "integer", "number", "object", "string"];
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     let Some(definition) = object.get::<CustomResourceDefinition>() else { return };
     let (spec, at) = (&definition.spec, Path::root("spec"));
@@ -67,7 +67,7 @@ fn spec(e: &mut Errors, spec: &CustomResourceDefinitionSpec, at: &Path) {
 
 fn versions(e: &mut Errors, spec: &CustomResourceDefinitionSpec, at: &Path) {
     let list = at.child("versions");
-    // A schema that all versions share is shown at the place where it lies within the server.
+    // A schema shared by all versions is reported at its path in upstream's internal type.
     let schema_of = |version: &CustomResourceDefinitionVersion| {
         version.schema.as_ref().and_then(|schema| schema.open_apiv3_schema.clone())
     };
@@ -107,7 +107,7 @@ fn versions(e: &mut Errors, spec: &CustomResourceDefinitionSpec, at: &Path) {
     }
 }
 
-/// The versions as upstream's own structs show them.
+/// Formats the versions like upstream's internal structs, for error messages.
 fn shown_versions(spec: &CustomResourceDefinitionSpec) -> Raw {
     if spec.versions.is_empty() {
         return Raw("null".into());
@@ -167,7 +167,8 @@ fn names(e: &mut Errors, given: &CustomResourceDefinitionNames, at: &Path) {
     }
 }
 
-/// Columns that all versions share are shown where they lie within the server.
+/// Validates printer columns. Columns shared by all versions are reported at their path in the
+/// internal type.
 fn columns(e: &mut Errors, spec: &CustomResourceDefinitionSpec, at: &Path) {
     let of = |version: &CustomResourceDefinitionVersion| version.additional_printer_columns.clone();
     let Some(first) = spec.versions.first() else { return };
@@ -258,7 +259,7 @@ fn conversion(e: &mut Errors, conversion: Option<&CustomResourceConversion>, at:
     }
 }
 
-/// The schema of an object: structural from the root on.
+/// Validates a root schema, which must be structural.
 fn root(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     if schema.type_ != "object" {
         match schema.type_.is_empty() {
@@ -279,7 +280,7 @@ fn root(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     types(e, schema, at);
 }
 
-/// What every schema may say, wherever it lies.
+/// Validates the keywords allowed at any level of a schema.
 fn types(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     if !schema.type_.is_empty() && !TYPES.contains(&schema.type_.as_str()) {
         e.unsupported(&at.child("type"), &schema.type_, TYPES);
@@ -362,7 +363,7 @@ fn lists(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     }
 }
 
-/// The keys of a list that is a map are properties of its items, which every item has.
+/// Checks that the keys of a map-type list are properties that every item has.
 fn map_keys(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     let list = at.child("x-kubernetes-list-map-keys");
     if schema.x_kubernetes_list_map_keys.is_empty() {
@@ -401,7 +402,7 @@ fn map_keys(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     }
 }
 
-/// Rules say something. What they say is not compiled.
+/// Checks that CEL rules are not empty. They are not compiled.
 fn rules(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     for (i, rule) in schema.x_kubernetes_validations.iter().enumerate() {
         let list = at.child("x-kubernetes-validations");
@@ -422,7 +423,7 @@ fn rules(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     }
 }
 
-/// A default has the type of its value.
+/// Checks that a default matches the schema's type.
 fn default_type(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     let found = match &schema.default_ {
         Json::Null => return,
@@ -444,7 +445,8 @@ fn default_type(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     }
 }
 
-/// Every value has a type, and it stands beside the logic of a schema, not within.
+/// Checks that a schema is structural: every value has a type, declared outside `allOf`, `anyOf`,
+/// `oneOf` and `not`.
 fn structural(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
     logic(e, schema, at);
     for (name, inner) in schema.properties.iter() {
@@ -514,7 +516,7 @@ fn typed(e: &mut Errors, schema: &JSONSchemaProps, why: &str, at: &Path) {
     structural(e, schema, at);
 }
 
-/// A schema that is kept as JSON.
+/// Decodes a subschema that is stored as JSON.
 fn sub_schema(json: &Json) -> Option<JSONSchemaProps> {
     if !json.is_object() {
         return None;

@@ -1,6 +1,6 @@
-//! `apps`: Deployments, ReplicaSets, StatefulSets, DaemonSets, ControllerRevisions.
+//! Validation for `apps`: Deployments, ReplicaSets, StatefulSets, DaemonSets, ControllerRevisions.
 //!
-//! Models `pkg/apis/apps/validation` of Kubernetes.
+//! Follows `pkg/apis/apps/validation` of Kubernetes.
 //!
 //! Known deviations: none.
 
@@ -17,7 +17,7 @@ use super::core::template::{
 use super::path::Path;
 use super::selector;
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(deployment) = object.get::<Deployment>() {
         self::deployment(e, &deployment.spec);
@@ -35,7 +35,7 @@ pub fn validate(e: &mut Errors, object: &Object) {
     }
 }
 
-/// A selector that must be there and not be empty.
+/// Validates a selector that is required and must not be empty.
 fn selector_given(e: &mut Errors, given: &LabelSelector, kind: &str, at: &Path) {
     let at = at.child("selector");
     if is_missing(given) {
@@ -49,7 +49,7 @@ fn selector_given(e: &mut Errors, given: &LabelSelector, kind: &str, at: &Path) 
     }
 }
 
-/// The template of a controller whose pods run for ever.
+/// Validates the Pod template of a controller for long-running Pods.
 fn replicated(e: &mut Errors, given: &LabelSelector, template: &PodTemplateSpec, at: &Path) {
     match selector_of(given) {
         None => {
@@ -231,7 +231,7 @@ fn stateful_set(e: &mut Errors, spec: &StatefulSetSpec) {
     e.not_negative_if(&at.child("revisionHistoryLimit"), spec.revision_history_limit);
 }
 
-/// The template with a volume for each claim, as the pods will have it.
+/// Returns a StatefulSet's Pod template with a volume added for each claim template.
 fn with_claims(spec: &StatefulSetSpec) -> PodTemplateSpec {
     let mut template = spec.template.clone();
     for claim in spec.volume_claim_templates.iter() {

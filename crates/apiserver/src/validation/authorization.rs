@@ -1,7 +1,7 @@
-//! `authorization.k8s.io`: the reviews that ask whether somebody may do something.
+//! Validation for the access reviews in `authorization.k8s.io`.
 //!
 //! Known deviations:
-//! - Field and label selectors of the asked attributes are not checked.
+//! - Field and label selectors in resource attributes are not checked.
 
 use api::Object;
 use api::authorization::v1::{
@@ -13,7 +13,7 @@ use api::meta::v1::ObjectMeta;
 use super::check::{Errors, Raw, json};
 use super::path::Path;
 
-/// What is wrong with a review.
+/// Validates an access review.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(review) = object.get::<SubjectAccessReview>() {
         subject(e, &review.spec);
@@ -59,7 +59,7 @@ fn one_of_both(
     }
 }
 
-/// A review has no name; the namespace aside where it lives in one.
+/// Checks that a review's metadata is empty, apart from the namespace of a namespaced review.
 fn no_metadata(e: &mut Errors, object: &Object, namespaced: bool) {
     let mut meta = ObjectMeta::clone(object.meta());
     meta.managed_fields.clear();

@@ -1,6 +1,6 @@
-//! `autoscaling`: horizontal pod autoscalers and scales.
+//! Validation for `autoscaling`: HorizontalPodAutoscalers and scales.
 //!
-//! Models `pkg/apis/autoscaling/validation` of Kubernetes.
+//! Follows `pkg/apis/autoscaling/validation` of Kubernetes.
 //!
 //! Known deviations: none.
 
@@ -14,7 +14,7 @@ use super::check::{Errors, NOT_POSITIVE};
 use super::path::Path;
 use super::selector;
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     let at = Path::root("spec");
     if let Some(autoscaler) = object.get::<v2::HorizontalPodAutoscaler>() {
@@ -59,7 +59,8 @@ fn replicas(e: &mut Errors, min: Option<i32>, max: i32, at: &Path) {
     }
 }
 
-/// Whether a target of an autoscaler belongs to a named group, as all do but this one.
+/// Returns whether a scale target needs an API group, which all kinds except ReplicationController
+/// do.
 fn has_group(kind: &str) -> bool {
     kind != "ReplicationController"
 }

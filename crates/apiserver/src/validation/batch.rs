@@ -1,6 +1,6 @@
-//! `batch`: Jobs and CronJobs.
+//! Validation for `batch`: Jobs and CronJobs.
 //!
-//! Models `pkg/apis/batch/validation` of Kubernetes.
+//! Follows `pkg/apis/batch/validation` of Kubernetes.
 //!
 //! Known deviations:
 //! - The indexes of a success policy are not parsed.
@@ -19,7 +19,7 @@ use super::{cron, selector};
 const CRON_JOB_NAME_MAX: usize = 52;
 const INDEXED_MAX: i32 = 100_000;
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(job) = object.get::<Job>() {
         generated(e, job);
@@ -35,7 +35,7 @@ pub fn validate(e: &mut Errors, object: &Object) {
     }
 }
 
-/// The selector and the labels that the server makes are those of the job.
+/// Checks that the generated selector and labels match the Job.
 fn generated(e: &mut Errors, job: &Job) {
     if job.spec.manual_selector == Some(true) {
         return;

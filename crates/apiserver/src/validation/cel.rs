@@ -1,12 +1,10 @@
-//! CEL: whether an expression can be read.
-//!
-//! Models the parser of the Common Expression Language.
+//! A syntax checker for the Common Expression Language (CEL).
 //!
 //! Known deviations:
-//! - Names and types are not checked, so what cannot be compiled for another reason than its syntax passes.
-//! - An error says where the parser stopped and at what, not what it would have liked instead.
+//! - Names and types are not checked, so any syntactically valid expression passes.
+//! - Errors give the position and the unexpected token, but not the expected tokens.
 
-/// How deep an expression may nest.
+/// The maximum nesting depth.
 const DEPTH_MAX: usize = 250;
 
 const RESERVED: &[&str] = &[
@@ -30,7 +28,7 @@ const RESERVED: &[&str] = &[
     "while",
 ];
 
-/// Longer ones first.
+/// Operators and punctuation, longest first.
 const SIGNS: &[&str] = &[
     "&&", "||", "==", "!=", "<=", ">=", "<", ">", "+", "-", "*", "/", "%", "!", "?", ":", ".", ",",
     "(", ")", "[", "]", "{", "}",
@@ -42,14 +40,14 @@ enum Token<'a> {
     /// A number, a string or bytes.
     Literal,
     Sign(&'static str),
-    /// Something that no token begins with, or a text without its end.
+    /// An invalid character or an unterminated string.
     Wrong,
     End,
 }
 
 struct Parser<'a> {
     source: &'a str,
-    /// Where the token begins and ends.
+    /// The token's start and end positions.
     at: (usize, usize),
     token: Token<'a>,
     depth: usize,
@@ -57,7 +55,7 @@ struct Parser<'a> {
 
 type Read = Result<(), String>;
 
-/// Reads an expression; the error is what the compiler says.
+/// Checks an expression's syntax. The error is the compiler's message.
 pub(super) fn check(source: &str) -> Read {
     let mut parser = Parser { source, at: (0, 0), token: Token::End, depth: 0 };
     parser.next();
@@ -129,7 +127,7 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// Operands with operators between them: which binds closer matters to no syntax.
+    /// Parses operands separated by binary operators. Precedence does not affect validity.
     fn operands(&mut self) -> Read {
         const BETWEEN: &[&str] =
             &["&&", "||", "==", "!=", "<=", ">=", "<", ">", "+", "-", "*", "/", "%"];
@@ -206,7 +204,7 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// Expressions with commas between them, to the closing sign.
+    /// Parses comma-separated expressions up to `close`.
     fn list(&mut self, close: &'static str) -> Read {
         while !self.take(close) {
             self.take("?");
@@ -218,7 +216,7 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// A map or the fields of a message.
+    /// Parses map entries or message fields.
     fn fields(&mut self) -> Read {
         self.expect("{")?;
         while !self.take("}") {
@@ -234,7 +232,7 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// The first token of a text and its length in bytes.
+/// Returns the first token of `text` and its length in bytes.
 fn scan(text: &str) -> (Token<'_>, usize) {
     let Some(first) = text.chars().next() else { return (Token::End, 0) };
     if let Some(len) = quoted(text) {
@@ -280,7 +278,8 @@ fn number(text: &str) -> usize {
     end + usize::from(bytes.get(end).is_some_and(|c| matches!(c, b'u' | b'U')))
 }
 
-/// The length of a string or bytes that the text begins with; 0 where its end is missing.
+/// Returns the length of the string or bytes literal at the start of `text`, or 0 if it is
+/// unterminated.
 fn quoted(text: &str) -> Option<usize> {
     let prefix = text.find(|c: char| !matches!(c, 'r' | 'R' | 'b' | 'B')).unwrap_or(text.len());
     let body = &text[prefix..];

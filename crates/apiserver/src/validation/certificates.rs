@@ -1,9 +1,9 @@
-//! `certificates.k8s.io`: certificate signing requests.
+//! Validation for `certificates.k8s.io`: CertificateSigningRequests.
 //!
-//! Models `pkg/apis/certificates/validation` of Kubernetes.
+//! Follows `pkg/apis/certificates/validation` of Kubernetes.
 //!
 //! Known deviations:
-//! - The request is read as a PEM block; what is in the block is not parsed.
+//! - The request is read as a PEM block; its contents are not parsed.
 
 use api::Object;
 use api::certificates::v1::CertificateSigningRequest;
@@ -38,7 +38,7 @@ const USAGES: &[&str] = &[
     "timestamping",
 ];
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     let Some(request) = object.get::<CertificateSigningRequest>() else { return };
     let (spec, at) = (&request.spec, Path::root("spec"));

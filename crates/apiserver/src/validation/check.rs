@@ -1,4 +1,4 @@
-//! The errors of an object as they are collected, and the checks that many kinds share.
+//! Collects field errors, and provides the checks shared by many kinds.
 
 use api::codec::{Map, Shaped, Value};
 use api::int_or_string::IntOrString;
@@ -8,10 +8,10 @@ use base::Str;
 
 use super::path::Path;
 
-/// One thing that is wrong with an object.
+/// A validation error for one field, like upstream's `field.Error`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldError {
-    /// The machine's word: `FieldValueInvalid`, `FieldValueRequired`, …
+    /// The machine-readable reason, such as `FieldValueInvalid` or `FieldValueRequired`.
     pub reason: &'static str,
     /// The path: `spec.containers[0].name`.
     pub field: Str,
@@ -19,13 +19,13 @@ pub struct FieldError {
     pub message: Str,
 }
 
-/// What is wrong with an object.
+/// The field errors of an object, like upstream's `field.ErrorList`.
 #[derive(Debug, Default)]
 pub struct Errors(Vec<FieldError>);
 
-/// A value as an error shows it.
+/// A value that can appear in an error message.
 pub trait ErrorValue {
-    /// Its text: strings in quotes, structs as JSON.
+    /// Formats the value: strings quoted, structs as JSON.
     fn show(&self) -> String;
 }
 
@@ -74,7 +74,7 @@ impl ErrorValue for IntOrString {
     }
 }
 
-/// Text that is shown as it is, such as JSON.
+/// Preformatted text, such as JSON, that is printed unchanged.
 pub struct Raw(pub String);
 
 impl ErrorValue for Raw {
@@ -83,19 +83,19 @@ impl ErrorValue for Raw {
     }
 }
 
-/// A value as JSON.
+/// Formats a value as JSON.
 pub fn json(value: &dyn Shaped) -> Raw {
     let mut out = Vec::new();
     value.put(&mut out);
     Raw(String::from_utf8_lossy(&out).into_owned())
 }
 
-/// A map as JSON: `null` where it was not written at all.
+/// Formats a map as JSON, or `null` if it was omitted.
 pub fn json_map<V: Shaped + Clone + Default + PartialEq>(map: &Map<V>) -> Raw {
     if map.is_empty() && !map.was_given() { Raw("null".into()) } else { json(map) }
 }
 
-/// A list of texts as JSON: `null` where it is empty.
+/// Formats a list of strings as JSON, or `null` if it is empty.
 pub fn json_list(list: &[Str]) -> Raw {
     if list.is_empty() {
         return Raw("null".into());
@@ -105,12 +105,12 @@ pub fn json_list(list: &[Str]) -> Raw {
 }
 
 impl Errors {
-    /// The errors so far.
+    /// Returns the collected errors.
     pub fn take(self) -> Vec<FieldError> {
         self.0
     }
 
-    /// How many there are.
+    /// Returns the number of errors.
     pub fn len(&self) -> usize {
         self.0.len()
     }
@@ -120,24 +120,24 @@ impl Errors {
         self.0.push(FieldError { reason, field: at.text(), message: message.into() });
     }
 
-    /// A field that must be there is not.
+    /// Reports a missing required field.
     pub fn required(&mut self, at: &Path, why: &str) {
         self.push("FieldValueRequired", at, "Required value", why);
     }
 
-    /// A value is wrong.
+    /// Reports an invalid value.
     pub fn invalid(&mut self, at: &Path, value: &(impl ErrorValue + ?Sized), why: &str) {
         self.push("FieldValueInvalid", at, &format!("Invalid value: {}", value.show()), why);
     }
 
-    /// A value is wrong for each of the complaints.
+    /// Reports an invalid value once per message.
     pub fn complaints(&mut self, at: &Path, value: &str, complaints: Vec<String>) {
         for complaint in complaints {
             self.invalid(at, value, &complaint);
         }
     }
 
-    /// A value is none of those there are.
+    /// Reports a value that is not one of `supported`.
     pub fn unsupported(
         &mut self,
         at: &Path,
@@ -153,50 +153,50 @@ impl Errors {
         self.push("FieldValueNotSupported", at, &word, &why);
     }
 
-    /// A value that must be unique is there twice.
+    /// Reports a duplicate value.
     pub fn duplicate(&mut self, at: &Path, value: &(impl ErrorValue + ?Sized)) {
         let word = format!("Duplicate value: {}", value.show());
         self.push("FieldValueDuplicate", at, &word, "");
     }
 
-    /// A value names something that is not there.
+    /// Reports a reference to something that does not exist.
     pub fn not_found(&mut self, at: &Path, value: &(impl ErrorValue + ?Sized)) {
         self.push("FieldValueNotFound", at, &format!("Not found: {}", value.show()), "");
     }
 
-    /// A field must not be set, or not to this.
+    /// Reports a forbidden field or value.
     pub fn forbidden(&mut self, at: &Path, why: &str) {
         self.push("FieldValueForbidden", at, "Forbidden", why);
     }
 
-    /// A value takes more bytes than it may.
+    /// Reports a value longer than `max` bytes.
     pub fn too_long(&mut self, at: &Path, max: usize) {
         let why = format!("may not be more than {max} bytes");
         self.push("FieldValueTooLong", at, "Too long", &why);
     }
 
-    /// A list has more items than it may.
+    /// Reports a list with more than `max` items.
     pub fn too_many(&mut self, at: &Path, count: usize, max: usize) {
         let items = if max == 1 { "item" } else { "items" };
         let why = format!("must have at most {max} {items}");
         self.push("FieldValueTooMany", at, &format!("Too many: {count}"), &why);
     }
 
-    /// A number that must not be negative.
+    /// Checks that a number is not negative.
     pub fn not_negative(&mut self, at: &Path, value: i64) {
         if value < 0 {
             self.invalid(at, &value, NEGATIVE);
         }
     }
 
-    /// A number that must not be negative, where there is one.
+    /// Checks that an optional number is not negative.
     pub fn not_negative_if(&mut self, at: &Path, value: Option<impl Into<i64>>) {
         if let Some(value) = value {
             self.not_negative(at, value.into());
         }
     }
 
-    /// One of a set of words; `required` where it is empty.
+    /// Checks that a required value is one of `supported`.
     pub fn one_of(&mut self, at: &Path, value: &str, supported: &[&str]) {
         if value.is_empty() {
             self.required(at, "");
@@ -205,7 +205,7 @@ impl Errors {
         }
     }
 
-    /// One of a set of words, or left out.
+    /// Checks that an optional value is one of `supported`.
     pub fn one_of_if(&mut self, at: &Path, value: Option<&Str>, supported: &[&str]) {
         if let Some(value) = value
             && !supported.contains(&value.as_str())
@@ -214,22 +214,22 @@ impl Errors {
         }
     }
 
-    /// A name that must be there and be a DNS label.
+    /// Checks that a required name is a DNS label.
     pub fn label_name(&mut self, at: &Path, value: &str) {
         self.complaints(at, value, names::dns1123_label(value));
     }
 
-    /// A DNS subdomain.
+    /// Checks that a value is a DNS subdomain.
     pub fn subdomain(&mut self, at: &Path, value: &str) {
         self.complaints(at, value, names::dns1123_subdomain(value));
     }
 
-    /// A qualified name: `example.com/name`.
+    /// Checks that a value is a qualified name, such as `example.com/name`.
     pub fn qualified(&mut self, at: &Path, value: &str) {
         self.complaints(at, value, names::qualified_name(value));
     }
 
-    /// The keys and values of labels.
+    /// Validates label keys and values.
     pub fn labels(&mut self, at: &Path, labels: &Map<Str>) {
         for (key, value) in labels.iter() {
             self.qualified(at, key);
@@ -237,7 +237,7 @@ impl Errors {
         }
     }
 
-    /// The keys and the size of annotations.
+    /// Validates annotation keys and their total size.
     pub fn annotations(&mut self, at: &Path, annotations: &Map<Str>) {
         let mut size = 0;
         for (key, value) in annotations.iter() {
@@ -249,7 +249,7 @@ impl Errors {
         }
     }
 
-    /// A port's number or name.
+    /// Validates a port number or name.
     pub fn port(&mut self, at: &Path, port: &IntOrString) {
         match port {
             IntOrString::Int(number) => self.port_number(at, *number),
@@ -257,14 +257,14 @@ impl Errors {
         }
     }
 
-    /// A port's number.
+    /// Validates a port number.
     pub fn port_number(&mut self, at: &Path, port: i32) {
         for complaint in names::port_number(port.into()) {
             self.invalid(at, &port, &complaint);
         }
     }
 
-    /// A count or a percentage, not negative.
+    /// Checks that a value is a non-negative integer or percentage.
     pub fn count_or_percent(&mut self, at: &Path, value: &IntOrString) {
         match value {
             IntOrString::Int(number) => self.not_negative(at, (*number).into()),
@@ -272,28 +272,28 @@ impl Errors {
         }
     }
 
-    /// A percentage of at most a hundred.
+    /// Checks that a percentage is at most 100%.
     pub fn at_most_all(&mut self, at: &Path, value: &IntOrString) {
         if percent_of(value).is_some_and(|percent| percent > 100) {
             self.invalid(at, value, "must not be greater than 100%");
         }
     }
 
-    /// A quantity that must not be negative.
+    /// Checks that a quantity is not negative.
     pub fn amount(&mut self, at: &Path, amount: &Quantity) {
         if amount.sign() < 0 {
             self.invalid(at, amount, NEGATIVE);
         }
     }
 
-    /// A quantity that must be more than nothing.
+    /// Checks that a quantity is greater than zero.
     pub fn positive_amount(&mut self, at: &Path, amount: &Quantity) {
         if amount.sign() <= 0 {
             self.invalid(at, amount, NOT_POSITIVE);
         }
     }
 
-    /// A value that must not change.
+    /// Checks that an immutable field is unchanged.
     pub fn immutable(&mut self, at: &Path, new: &dyn Shaped, old: &dyn Shaped) {
         if !new.same(old) {
             self.invalid(at, &json(new), IMMUTABLE);
@@ -301,11 +301,11 @@ impl Errors {
     }
 }
 
-/// What is said of numbers below zero.
+/// The message for a negative number.
 pub const NEGATIVE: &str = "must be greater than or equal to 0";
-/// What is said of numbers that are not above zero.
+/// The message for a number that is not positive.
 pub const NOT_POSITIVE: &str = "must be greater than zero";
-/// What is said of fields that must not change.
+/// The message for a change to an immutable field.
 pub const IMMUTABLE: &str = "field is immutable";
 
 const ANNOTATIONS_MAX: usize = 256 * 1024;
@@ -318,7 +318,7 @@ fn percent_of(value: &IntOrString) -> Option<i64> {
     text.strip_suffix('%')?.parse().ok()
 }
 
-/// The count, or the number of a percentage.
+/// Returns the integer, or the numeric part of a percentage.
 pub fn count_of(value: &IntOrString) -> i64 {
     percent_of(value).unwrap_or_else(|| value.int().into())
 }

@@ -1,9 +1,9 @@
-//! Schedules of CronJobs: five fields or a descriptor.
+//! Validates CronJob schedules: five fields, or a descriptor such as `@daily`.
 //!
-//! Models the words of the parser that Kubernetes uses.
+//! Messages match those of the parser that Kubernetes uses.
 //!
 //! Known deviations:
-//! - The duration of `@every` is checked for its shape only.
+//! - Only the syntax of an `@every` duration is checked.
 
 const MONTHS: &[&str] =
     &["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
@@ -26,7 +26,7 @@ const BOUNDS: [Bounds; 5] = [
     Bounds { min: 0, max: 6, names: DAYS, first: 0 },
 ];
 
-/// What is wrong with a schedule.
+/// Validates a schedule.
 pub fn parse(schedule: &str) -> Result<(), String> {
     if schedule.is_empty() {
         return Err("empty spec string".into());

@@ -1,6 +1,6 @@
-//! `flowcontrol.apiserver.k8s.io`: flow schemas and priority levels.
+//! Validation for `flowcontrol.apiserver.k8s.io`: FlowSchemas and priority levels.
 //!
-//! Models `pkg/apis/flowcontrol/validation` of Kubernetes.
+//! Follows `pkg/apis/flowcontrol/validation` of Kubernetes.
 //!
 //! Known deviations:
 //! - The mandatory objects may be changed.
@@ -11,7 +11,7 @@ use api::flowcontrol::v1::*;
 use super::check::Errors;
 use super::path::Path;
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(schema) = object.get::<FlowSchema>() {
         self::schema(e, &schema.spec, &Path::root("spec"));

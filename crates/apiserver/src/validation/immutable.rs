@@ -1,10 +1,10 @@
-//! What an update may not change.
+//! Update validation: immutable fields and allowed changes.
 //!
-//! Models the `Validate…Update` functions of Kubernetes, kind by kind.
+//! Follows Kubernetes' `Validate…Update` functions.
 //!
 //! Known deviations:
-//! - Where upstream shows the difference of two structs, the names of the changed fields are shown.
-//! - A part that did not change is not checked again.
+//! - Where upstream prints a diff of two structs, only the names of the changed fields are listed.
+//! - Unchanged parts of an object are not validated again.
 
 use api::Object;
 use api::apiextensions::v1::CustomResourceDefinition;
@@ -33,24 +33,25 @@ use crate::object_fields;
 
 const WHEN_SET: &str = "field is immutable when `immutable` is set";
 
-/// Whether the new object is checked as a whole: it is not where nothing that was wanted changed.
+/// Returns whether the whole object must be validated again, which is when its desired state
+/// changed.
 pub fn rechecks(new: &Object, old: &Object, subresource: Subresource) -> bool {
     subresource != Subresource::Finalize && !object_fields::same_desired_state(old, new)
 }
 
-/// Whether nothing that was wanted may ever change; then nothing else is said of it.
+/// Returns whether the whole spec is immutable, in which case no other errors are reported for it.
 pub fn is_frozen(object: &Object) -> bool {
     object.get::<ResourceClaim>().is_some() || object.get::<ResourceClaimTemplate>().is_some()
 }
 
-/// The names of the fields that differ, one on a line.
+/// Lists the names of the fields that differ, one per line.
 fn changes(new: &dyn Record, old: &dyn Record) -> String {
     let fields = new.schema().fields.iter().enumerate();
     let changed = fields.filter(|(i, _)| !new.field(*i).same(old.field(*i)));
     changed.map(|(_, field)| format!("\n  {}", field.name)).collect()
 }
 
-/// What is checked before the object as a whole.
+/// Runs the update checks that come before full validation.
 pub fn before(e: &mut Errors, new: &Object, old: &Object) {
     if let (Some(new), Some(old)) = (new.get::<Service>(), old.get::<Service>()) {
         service(e, new, old);
@@ -75,7 +76,7 @@ fn frozen(e: &mut Errors, field: &str, same: bool) {
     }
 }
 
-/// What is checked after it.
+/// Runs the update checks that come after full validation.
 pub fn after(e: &mut Errors, new: &Object, old: &Object, subresource: Subresource) {
     let at = Path::root("spec");
     macro_rules! both {
@@ -165,7 +166,7 @@ fn rest(e: &mut Errors, new: &Object, old: &Object) {
     }
 }
 
-/// The kinds that few people write.
+/// Runs the update checks of less common kinds.
 fn other_kinds(e: &mut Errors, new: &Object, old: &Object) {
     let at = Path::root("spec");
     macro_rules! both {
@@ -196,7 +197,7 @@ fn other_kinds(e: &mut Errors, new: &Object, old: &Object) {
     } else if let (Some(new), Some(old)) = both!(CSINode) {
         for driver in new.spec.drivers.iter() {
             let before = old.spec.drivers.iter().find(|before| before.name == driver.name);
-            // How many volumes fit may turn out only later.
+            // The volume limit may be set later if it was unknown.
             let same = before.is_none_or(|before| {
                 let mut before = before.clone();
                 before.allocatable = driver.allocatable.clone();
@@ -218,7 +219,7 @@ fn other_kinds(e: &mut Errors, new: &Object, old: &Object) {
     }
 }
 
-/// A driver of a node with the names that its fields have inside upstream.
+/// Formats a CSINode driver with the field names of upstream's internal type.
 fn driver_shown(driver: &CSINodeDriver) -> Raw {
     let keys: Vec<String> =
         driver.topology_keys.iter().map(|key| api::selector::quote(key)).collect();
@@ -251,7 +252,7 @@ fn definition(
     e.immutable(&names.child("plural"), &new.spec.names.plural, &old.spec.names.plural);
 }
 
-/// The ranges stay, but a second one may be added.
+/// Checks that existing CIDRs are unchanged. A second one may be added.
 fn service_cidr(e: &mut Errors, new: &[Str], old: &[Str], at: &Path) {
     if new.len() != old.len() && (old.len(), new.len()) != (1, 2) {
         let list: Vec<String> = new.iter().map(|cidr| api::selector::quote(cidr)).collect();
@@ -314,7 +315,8 @@ fn job(e: &mut Errors, new: &Job, old: &Job, at: &Path) {
     e.immutable(&at.child("successPolicy"), &spec.success_policy, &was.success_policy);
 }
 
-/// The template is fixed, but for where the pods go while the job has not begun.
+/// Checks that a Job's template is unchanged, except for scheduling directives before the Job
+/// starts.
 fn job_template(e: &mut Errors, spec: &JobSpec, was: &JobSpec, old: &Job, at: &Path) {
     let mut given = spec.template.clone();
     if was.suspend == Some(true) && old.status.start_time.is_none() {
@@ -366,7 +368,7 @@ fn service(e: &mut Errors, new: &Service, old: &Service) {
 fn claim(e: &mut Errors, new: &PersistentVolumeClaim, old: &PersistentVolumeClaim, at: &Path) {
     let (mut given, was) = ((*new.spec).clone(), &*old.spec);
     let bound = old.status.phase == "Bound";
-    // A claim may be given its volume, and a bound one may grow.
+    // A PVC's `volumeName` may be set once, and a bound PVC may be expanded.
     if was.volume_name.is_empty() {
         given.volume_name = was.volume_name.clone();
     }
@@ -457,7 +459,7 @@ fn storage_class(e: &mut Errors, new: &StorageClass, old: &StorageClass) {
     e.immutable(&at, &new.volume_binding_mode, &old.volume_binding_mode);
 }
 
-/// What a status may not say.
+/// Validates a status update.
 pub fn status(e: &mut Errors, new: &Object, old: &Object) {
     let at = Path::root("status");
     if let Some(deployment) = new.get::<Deployment>() {

@@ -1,15 +1,15 @@
-//! Addresses and address ranges.
+//! Validates IP addresses and CIDRs.
 
 use core::net::IpAddr;
 
 use super::check::Errors;
 use super::path::Path;
 
-/// What is said of a text that is no address.
+/// The message for an invalid IP address.
 pub const ADDRESS: &str = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
 const RANGE: &str = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)";
 
-/// An address; leading zeros in its parts are accepted for fields that always did.
+/// Parses an IP address. Leading zeros are accepted, as in upstream's legacy fields.
 pub fn parse(text: &str) -> Option<IpAddr> {
     if let Ok(address) = text.parse() {
         return Some(address);
@@ -20,14 +20,14 @@ pub fn parse(text: &str) -> Option<IpAddr> {
     Some(IpAddr::from(bytes))
 }
 
-/// A range as its address and prefix length.
+/// Parses a CIDR into its address and prefix length.
 pub fn parse_range(text: &str) -> Option<(IpAddr, u32)> {
     let (address, length) = text.split_once('/')?;
     let (address, length) = (parse(address)?, length.parse().ok()?);
     (length <= if address.is_ipv4() { 32 } else { 128 }).then_some((address, length))
 }
 
-/// Says so where a text is no address.
+/// Parses an IP address, reporting an error if it is invalid.
 pub fn address(e: &mut Errors, at: &Path, text: &str) -> Option<IpAddr> {
     let found = parse(text);
     if found.is_none() {
@@ -36,7 +36,7 @@ pub fn address(e: &mut Errors, at: &Path, text: &str) -> Option<IpAddr> {
     found
 }
 
-/// Says so where a text is no range.
+/// Parses a CIDR, reporting an error if it is invalid.
 pub fn range(e: &mut Errors, at: &Path, text: &str) -> Option<(IpAddr, u32)> {
     let found = parse_range(text);
     if found.is_none() {
@@ -45,7 +45,7 @@ pub fn range(e: &mut Errors, at: &Path, text: &str) -> Option<(IpAddr, u32)> {
     found
 }
 
-/// Addresses that cannot be those of an endpoint.
+/// Rejects special addresses, such as loopback, that cannot be endpoints.
 pub fn not_special(e: &mut Errors, at: &Path, text: &str) {
     let Some(address) = parse(text) else { return };
     let link_local = match address {
@@ -71,7 +71,7 @@ pub fn not_special(e: &mut Errors, at: &Path, text: &str) {
     }
 }
 
-/// Whether `inner` is a smaller part of `outer`.
+/// Returns whether `inner` is a strict subset of `outer`.
 pub fn strictly_inside(inner: (IpAddr, u32), outer: (IpAddr, u32)) -> bool {
     let (bits, other) = match (inner.0, outer.0) {
         (IpAddr::V4(a), IpAddr::V4(b)) => {

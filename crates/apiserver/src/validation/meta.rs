@@ -1,6 +1,6 @@
-//! Metadata: names, labels, annotations, owners and finalizers of every kind.
+//! Validation for object names, labels, annotations, owner references and finalizers.
 //!
-//! Models `ValidateObjectMeta` and `ValidateObjectMetaUpdate`.
+//! Follows `ValidateObjectMeta` and `ValidateObjectMetaUpdate`.
 //!
 //! Known deviations:
 //! - Managed fields are not checked.
@@ -13,10 +13,10 @@ use base::{List, Str};
 use super::check::{Errors, Raw, json};
 use super::path::Path;
 
-/// What may be the names of a kind.
+/// The naming rule of a kind.
 enum Names {
     Subdomain,
-    /// The same; its length is counted in bytes.
+    /// A DNS subdomain whose length is counted in bytes.
     LongName,
     Label,
     PathSegment,
@@ -35,7 +35,7 @@ fn names_of(kind: &str, group: &str) -> Names {
     }
 }
 
-/// Metadata of a new object.
+/// Validates the metadata of a new object.
 pub fn create(e: &mut Errors, object: &Object) {
     let info = object.info();
     if info.group.starts_with("auth") && info.group.ends_with("k8s.io") {
@@ -99,7 +99,8 @@ fn common(e: &mut Errors, object: &Object, at: &Path) {
     }
 }
 
-/// Whether kube-apiserver's own validation sees the kind, and not that of its extensions.
+/// Returns whether kube-apiserver itself validates this kind, rather than one of its extension
+/// servers.
 fn is_of_core(object: &Object) -> bool {
     let group = object.info().group;
     let extension =
@@ -152,7 +153,7 @@ fn finalizers(e: &mut Errors, finalizers: &List<Str>, at: &Path) {
     }
 }
 
-/// A finalizer is one of the well-known ones or has a domain.
+/// Checks that a finalizer is a standard one or has a domain prefix.
 pub fn finalizer_name(e: &mut Errors, finalizer: &str, at: &Path) {
     let known = ["kubernetes", "orphan", "foregroundDeletion"].contains(&finalizer);
     if !finalizer.contains('/') && !known {
@@ -161,7 +162,7 @@ pub fn finalizer_name(e: &mut Errors, finalizer: &str, at: &Path) {
     }
 }
 
-/// Metadata of an object that replaces another.
+/// Validates the metadata of an update.
 pub fn update(e: &mut Errors, new: &Object, old: &Object) {
     let (meta, before, at) = (new.meta(), old.meta(), Path::root("metadata"));
     if std::sync::Arc::ptr_eq(meta, before) {

@@ -1,9 +1,9 @@
-//! Validation: which objects the API server refuses, and in which words. One file per API group.
+//! Validates objects, with one file per API group.
 //!
-//! Models the validation of Kubernetes, kind by kind, in upstream's order: the errors of one object are told
-//! together.
+//! Follows Kubernetes' validation in its messages and their order. All errors of an object are
+//! reported together.
 //!
-//! Known deviations: see the files of the groups.
+//! Known deviations: see each group's file.
 
 mod admissionregistration;
 mod apiextensions;
@@ -39,18 +39,18 @@ use check::Errors;
 pub use check::FieldError;
 use path::Path;
 
-/// What a validation may know besides the objects.
+/// The request context available to validation.
 #[derive(Clone, Copy, Debug)]
 pub struct Ctx {
     /// The time of the request.
     pub now: Instant,
-    /// The part of the object that is written.
+    /// The subresource being written.
     pub subresource: Subresource,
-    /// The object is written through `events.k8s.io`.
+    /// Whether the object is written through `events.k8s.io`.
     pub new_events: bool,
 }
 
-/// What is wrong with a new object, its metadata included, in upstream's order; empty if nothing is.
+/// Validates a new object, including its metadata. Returns the errors in upstream's order.
 pub fn create(object: &Object, cx: &Ctx) -> Vec<FieldError> {
     let mut errors = Errors::default();
     meta::create(&mut errors, object);
@@ -61,7 +61,7 @@ pub fn create(object: &Object, cx: &Ctx) -> Vec<FieldError> {
     errors.take()
 }
 
-/// What is wrong with replacing `old` by `new` through `cx.subresource`.
+/// Validates an update from `old` to `new` through `cx.subresource`.
 pub fn update(new: &Object, old: &Object, cx: &Ctx) -> Vec<FieldError> {
     let mut errors = Errors::default();
     meta::update(&mut errors, new, old);
@@ -84,31 +84,31 @@ pub fn update(new: &Object, old: &Object, cx: &Ctx) -> Vec<FieldError> {
     errors.take()
 }
 
-/// What is wrong with the metadata alone, name included, of a new object.
+/// Validates only the metadata of a new object, including its name.
 ///
-/// Asked instead of [`create`] for pods whose spec has passed before (the replicas of one template).
+/// Used instead of [`create`] for replicas whose Pod spec has already been validated.
 pub fn metadata(object: &Object, _: &Ctx) -> Vec<FieldError> {
     let mut errors = Errors::default();
     meta::create(&mut errors, object);
     errors.take()
 }
 
-/// Warnings that a client is told when it writes the object (`Warning` headers), in upstream's order.
+/// Returns the `Warning` headers for a write, in upstream's order.
 pub fn warnings(new: &Object, old: Option<&Object>) -> Vec<String> {
     warn::warnings(new, old)
 }
 
-/// A warning for every request about a kind that is going out of use.
+/// The warning sent with every request for a deprecated kind.
 pub use warn::deprecation;
 
-/// What is wrong with the addresses that a Service asks for; asked before any are given out.
+/// Validates the cluster IPs that a Service requests. Runs before allocation.
 pub fn service_addresses(service: &api::core::v1::Service) -> Vec<FieldError> {
     let mut errors = Errors::default();
     core::service::addresses(&mut errors, service, &Path::root("spec"));
     errors.take()
 }
 
-/// What is wrong with an object besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 fn validate_kind(errors: &mut Errors, object: &Object) {
     match object.info().group {
         "" => core::validate(errors, object),

@@ -1,6 +1,6 @@
-//! `networking.k8s.io`: Ingresses, their classes, network policies, service ranges.
+//! Validation for `networking.k8s.io`: Ingresses, their classes, NetworkPolicies, ServiceCIDRs.
 //!
-//! Models `pkg/apis/networking/validation` of Kubernetes.
+//! Follows `pkg/apis/networking/validation` of Kubernetes.
 //!
 //! Known deviations: none.
 
@@ -14,7 +14,7 @@ use super::check::{Errors, Raw, json_list};
 use super::path::Path;
 use super::{ip, selector};
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(ingress) = object.get::<Ingress>() {
         self::ingress(e, ingress);

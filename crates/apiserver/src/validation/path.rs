@@ -1,10 +1,10 @@
-//! The path of a field, built only when there is something to say about it.
+//! Field paths for error messages, formatted only when an error is reported.
 
 use std::fmt;
 
 use base::Str;
 
-/// A field of an object, as a chain of steps that ends at the root.
+/// A field path, stored as a linked list that ends at the root.
 #[derive(Clone, Copy, Debug)]
 pub struct Path<'a> {
     parent: Option<&'a Path<'a>>,
@@ -19,27 +19,27 @@ enum Step<'a> {
 }
 
 impl<'a> Path<'a> {
-    /// A field at the top of an object.
+    /// Creates the path of a top-level field.
     pub fn root(name: &'a str) -> Path<'a> {
         Path { parent: None, step: Step::Name(name) }
     }
 
-    /// A field of a struct. The name may hold dots for fields of fields.
+    /// Returns the path of a child field. `name` may contain dots for nested fields.
     pub fn child<'b>(&'b self, name: &'b str) -> Path<'b> {
         Path { parent: Some(self), step: Step::Name(name) }
     }
 
-    /// An item of a list.
+    /// Returns the path of a list item.
     pub fn index(&self, index: usize) -> Path<'_> {
         Path { parent: Some(self), step: Step::Index(index) }
     }
 
-    /// An entry of a map.
+    /// Returns the path of a map entry.
     pub fn key<'b>(&'b self, key: &'b str) -> Path<'b> {
         Path { parent: Some(self), step: Step::Key(key) }
     }
 
-    /// The path as errors show it.
+    /// Formats the path for an error message.
     pub fn text(&self) -> Str {
         self.to_string().into()
     }
@@ -51,7 +51,7 @@ impl fmt::Display for Path<'_> {
             parent.fmt(f)?;
         }
         match self.step {
-            // As Go prints a path without a name: the whole object.
+            // Go prints an empty path, meaning the whole object, this way.
             Step::Name("") => f.write_str("[]"),
             Step::Name(name) if self.parent.is_none() => f.write_str(name),
             Step::Name(name) => write!(f, ".{name}"),

@@ -1,6 +1,6 @@
-//! `policy`: disruption budgets.
+//! Validation for `policy`: PodDisruptionBudgets.
 //!
-//! Models `pkg/apis/policy/validation` of Kubernetes.
+//! Follows `pkg/apis/policy/validation` of Kubernetes.
 //!
 //! Known deviations: none.
 
@@ -11,7 +11,7 @@ use super::check::{Errors, json};
 use super::path::Path;
 use super::selector;
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     let Some(budget) = object.get::<PodDisruptionBudget>() else { return };
     let (spec, at) = (&budget.spec, Path::root("spec"));

@@ -1,6 +1,6 @@
-//! `rbac.authorization.k8s.io`: roles and bindings.
+//! Validation for `rbac.authorization.k8s.io`: roles and bindings.
 //!
-//! Models `pkg/apis/rbac/validation` of Kubernetes.
+//! Follows `pkg/apis/rbac/validation` of Kubernetes.
 //!
 //! Known deviations: none.
 
@@ -16,7 +16,7 @@ use super::selector;
 
 const GROUP: &str = "rbac.authorization.k8s.io";
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(role) = object.get::<Role>() {
         rules(e, &role.rules, true);
@@ -71,7 +71,7 @@ fn rules(e: &mut Errors, rules: &[PolicyRule], namespaced: bool) {
     }
 }
 
-/// A binding; only one in a namespace may name either kind of role.
+/// Validates a binding. Only a RoleBinding may refer to either a Role or a ClusterRole.
 fn binding(e: &mut Errors, role: &RoleRef, subjects: &[Subject], kinds: &[&str]) {
     let at = Path::root("roleRef");
     if role.api_group != GROUP {

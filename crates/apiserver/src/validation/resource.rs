@@ -1,6 +1,7 @@
-//! `resource.k8s.io`: device classes, claims, their templates, and slices of devices.
+//! Validation for `resource.k8s.io`: device classes, claims, their templates, and slices of
+//! devices.
 //!
-//! Models `pkg/apis/resource/validation` of Kubernetes.
+//! Follows `pkg/apis/resource/validation` of Kubernetes.
 //!
 //! Known deviations:
 //! - CEL expressions are checked for their length only.
@@ -21,7 +22,7 @@ const TOLERATIONS_MAX: usize = 16;
 const TEXT_MAX: usize = 10 * 1024;
 const EFFECTS: &[&str] = &["NoExecute", "NoSchedule", "None"];
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     let at = Path::root("spec");
     if let Some(class) = object.get::<DeviceClass>() {
@@ -38,7 +39,7 @@ pub fn validate(e: &mut Errors, object: &Object) {
     }
 }
 
-/// Checks each item of a list that may have `max` of them; names that come twice are told after all items.
+/// Validates each item of a list of at most `max` items, then reports duplicate names.
 fn each<T>(
     e: &mut Errors,
     list: &[T],
@@ -115,7 +116,7 @@ fn opaque(e: &mut Errors, opaque: Option<&OpaqueDeviceConfiguration>, at: &Path)
     }
 }
 
-/// What is asked for.
+/// Validates the devices that a claim requests.
 fn devices(e: &mut Errors, claim: &DeviceClaim, at: &Path) {
     let list = at.child("requests");
     each(e, &claim.requests, LIST_MAX, &list, |r| Some(r.name.clone()), request);
@@ -228,7 +229,7 @@ fn tolerations(e: &mut Errors, list: &List<DeviceToleration>, at: &Path) {
     );
 }
 
-/// Names of requests: `request` or `request/subrequest`.
+/// Validates references to requests: `request` or `request/subrequest`.
 fn references(e: &mut Errors, list: &List<Str>, claim: &DeviceClaim, at: &Path) {
     let list_at = at.child("requests");
     each(
@@ -262,7 +263,7 @@ fn reference(e: &mut Errors, name: &str, claim: &DeviceClaim, at: &Path) {
     }
 }
 
-/// `name` or `domain/name`.
+/// Validates a name of the form `name` or `domain/name`.
 fn device_name(e: &mut Errors, name: &str, at: &Path) {
     let identifier = |e: &mut Errors, id: &str| {
         if id.len() > 32 {
@@ -303,7 +304,7 @@ fn pool_name(e: &mut Errors, name: &str, at: &Path) {
     name.split('/').for_each(|part| e.subdomain(at, part));
 }
 
-/// What a claim's status may not say.
+/// Validates a ResourceClaim's status update.
 pub fn status(e: &mut Errors, new: &ResourceClaim, old: &ResourceClaim) {
     let (status, at) = (&new.status, Path::root("status"));
     let list = at.child("reservedFor");

@@ -1,6 +1,6 @@
-//! Label selectors.
+//! Validation for label selectors.
 //!
-//! Models `ValidateLabelSelector`.
+//! Follows `ValidateLabelSelector`.
 //!
 //! Known deviations: none.
 
@@ -10,14 +10,14 @@ use api::names;
 use super::check::{Errors, Raw, json};
 use super::path::Path;
 
-/// A selector, where there is one.
+/// Validates an optional label selector.
 pub fn check_if(e: &mut Errors, at: &Path, selector: Option<&LabelSelector>) {
     if let Some(selector) = selector {
         check(e, at, selector);
     }
 }
 
-/// A selector.
+/// Validates a label selector.
 pub fn check(e: &mut Errors, at: &Path, selector: &LabelSelector) {
     e.labels(&at.child("matchLabels"), &selector.match_labels);
     let at = at.child("matchExpressions");
@@ -45,7 +45,7 @@ fn requirement(e: &mut Errors, at: &Path, one: &LabelSelectorRequirement) {
     }
 }
 
-/// A selector as errors show it: labels first.
+/// Formats a selector for error messages, with `matchLabels` first.
 pub fn shown(selector: &LabelSelector) -> Raw {
     let mut parts = Vec::new();
     if !selector.match_labels.is_empty() {

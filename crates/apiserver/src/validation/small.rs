@@ -1,6 +1,7 @@
-//! Groups with few kinds: endpoint slices, priority classes, leases, runtime classes, API services.
+//! Validation for EndpointSlices, PriorityClasses, leases, RuntimeClasses, APIServices.
 //!
-//! Models the validation of `discovery`, `scheduling`, `coordination`, `node` and `apiregistration`.
+//! Follows the validation of `discovery`, `scheduling`, `coordination`, `node` and
+//! `apiregistration`.
 
 use api::Object;
 use api::apiregistration::v1::APIService;
@@ -18,7 +19,7 @@ use super::path::Path;
 
 const SYSTEM_PRIORITY: i32 = 1_000_000_000;
 
-/// What is wrong with an object of these groups besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(slice) = object.get::<EndpointSlice>() {
         self::slice(e, slice);

@@ -1,6 +1,6 @@
-//! `storage.k8s.io`: storage classes, CSI drivers and nodes, attachments.
+//! Validation for `storage.k8s.io`: StorageClasses, CSI drivers and nodes, attachments.
 //!
-//! Models `pkg/apis/storage/validation` of Kubernetes.
+//! Follows `pkg/apis/storage/validation` of Kubernetes.
 //!
 //! Known deviations: none.
 
@@ -17,7 +17,7 @@ use super::selector;
 const PARAMETERS_MAX: usize = 512;
 const PARAMETER_BYTES_MAX: usize = 256 * 1024;
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(class) = object.get::<StorageClass>() {
         self::class(e, class);

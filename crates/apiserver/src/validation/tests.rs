@@ -1,4 +1,4 @@
-//! What is refused, and in which words.
+//! Tests of validation errors and their messages.
 
 use api::wire::Subresource;
 use api::{Decode, Json, KINDS, Object};
@@ -28,13 +28,13 @@ fn told(errors: &[super::FieldError]) -> String {
     texts.join("\n")
 }
 
-/// Decodes, fills in, and compares what is wrong, one error on a line.
+/// Decodes and defaults an object, then compares its errors, one per line.
 fn check(given: &str, expected: &str) {
     let cx = Ctx { now: Instant(0), subresource: Subresource::None, new_events: false };
     assert_eq!(told(&super::create(&object(given), &cx)), expected);
 }
 
-/// The same for a change from one object to another.
+/// Like `check`, for an update from `old` to `new`.
 fn check_update(old: &str, new: &str, expected: &str) {
     let cx = Ctx { now: Instant(0), subresource: Subresource::None, new_events: false };
     assert_eq!(told(&super::update(&object(new), &object(old), &cx)), expected);
@@ -366,7 +366,7 @@ fn version_of(kind: &str) -> String {
     api::KINDS.iter().find(|info| info.kind == kind).expect("a kind").api_version()
 }
 
-/// Of all that can be scaled it alone has no group.
+/// ReplicationController is the only scalable kind in the core group.
 #[test]
 fn an_autoscaler_may_name_a_replication_controller() {
     let autoscaler = |version: &str, kind: &str| {

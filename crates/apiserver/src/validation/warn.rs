@@ -1,9 +1,9 @@
-//! Warnings: what works, but not as its author may think.
+//! API warnings for objects that are valid but probably not what the user intended.
 //!
-//! Models `WarningsOnCreate` and `WarningsOnUpdate` of Kubernetes.
+//! Follows Kubernetes' `WarningsOnCreate` and `WarningsOnUpdate`.
 //!
 //! Known deviations:
-//! - Addresses with leading zeros are not warned of.
+//! - There is no warning for IP addresses with leading zeros.
 
 use std::fmt::Write as _;
 
@@ -17,7 +17,7 @@ use api::selector::quote;
 use api::{KindInfo, Quantity, names};
 use base::{HashMap, HashSet, Str};
 
-/// What a client is told whenever it asks for objects of a kind that is going out of use.
+/// Returns the warning for a deprecated kind.
 pub fn deprecation(kind: &KindInfo) -> Option<&'static str> {
     match (kind.group, kind.kind) {
         ("", "ComponentStatus") => Some("v1 ComponentStatus is deprecated in v1.19+"),
@@ -28,7 +28,7 @@ pub fn deprecation(kind: &KindInfo) -> Option<&'static str> {
     }
 }
 
-/// What a client is told when it writes the object, in upstream's order.
+/// Returns the warnings for a write, in upstream's order.
 pub fn warnings(new: &Object, old: Option<&Object>) -> Vec<String> {
     let mut list = Vec::new();
     if old.is_some_and(|old| old.meta().generation == new.meta().generation && has_pods(new)) {
@@ -83,7 +83,8 @@ fn has_pods(object: &Object) -> bool {
     object.get::<Pod>().is_some() || template_of(object).is_some()
 }
 
-/// The template of a controller, where it lies, and whether the pods are named after the controller.
+/// Returns a controller's Pod template, its field path, and whether Pods are named after the
+/// controller.
 fn template_of(object: &Object) -> Option<(&PodTemplateSpec, &'static str, bool)> {
     let at = "spec.template.";
     if let Some(deployment) = object.get::<Deployment>() {
@@ -135,7 +136,7 @@ fn node_label(key: &str) -> Option<String> {
     Some(format!("deprecated since {since}; use {} instead", quote(new)))
 }
 
-/// Pods and templates; `at` is what stands before `spec` and `metadata`.
+/// Adds warnings for a Pod or template. `at` is the path prefix of `spec` and `metadata`.
 fn spec(list: &mut Vec<String>, spec: &PodSpec, meta: &ObjectMeta, at: &str) {
     for key in spec.node_selector.keys() {
         if let Some(text) = node_label(key) {
@@ -290,7 +291,7 @@ fn containers(list: &mut Vec<String>, spec: &PodSpec, at: &str) {
     }
 }
 
-/// Bytes come whole.
+/// Warns about fractional byte quantities.
 fn fractions(list: &mut Vec<String>, amounts: &Map<Quantity>, place: &str) {
     for name in ["memory", "ephemeral-storage", "storage"] {
         if let Some(amount) = amounts.get(name)

@@ -1,4 +1,4 @@
-//! create.
+//! The `create` verb.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use crate::{ApiServer, Write, admission, defaults, storage, validation};
 
 /// The longest prefix of a generated name; five random characters follow.
 const GENERATED_PREFIX_MAX: usize = 58;
-/// How often a generated name that is taken is generated anew.
+/// The maximum number of attempts to generate an unused name.
 const GENERATE_TRIES: usize = 8;
 
 impl ApiServer {
@@ -73,7 +73,7 @@ impl ApiServer {
         self.put(write, row, None, object)
     }
 
-    /// Fills in what only the server may say.
+    /// Sets the server-controlled fields of a new object.
     fn begin(
         &mut self,
         write: &mut Write,
@@ -102,7 +102,8 @@ impl ApiServer {
         Ok(())
     }
 
-    /// A name that begins with `generateName`, and whether it is free; gives up looking after some tries, as upstream does.
+    /// Generates a name from `generateName` and returns whether it is unused. Gives up after a few
+    /// attempts, as upstream does.
     fn generate_name(&mut self, row: &Row, object: &Object) -> (Str, bool) {
         let prefix = &object.meta().generate_name;
         let mut cut = prefix.len().min(GENERATED_PREFIX_MAX);
@@ -145,7 +146,7 @@ impl ApiServer {
         if write.is_http {
             write.warnings.extend(validation::warnings(object, None));
         }
-        // What is no number is passed over.
+        // A non-numeric resourceVersion is ignored.
         let version = object.meta().resource_version.parse().unwrap_or(0u64);
         if !write.dry_run && version != 0 {
             let text = "resourceVersion should not be set on objects to be created";
@@ -157,14 +158,14 @@ impl ApiServer {
         admission::validate_create(self, write, row, object, known)
     }
 
-    /// Whether the namespace is there, and whether it is going.
+    /// Returns the Namespace, if it exists.
     pub(crate) fn namespace(&self, name: &str) -> Option<&Namespace> {
         let row = registry::of(Namespace::INFO)?;
         self.stored(row, "", name)?.get::<Namespace>()
     }
 }
 
-/// The request's namespace is the object's; cluster-scoped objects have none.
+/// Reconciles the object's namespace with the request's. Cluster-scoped objects have none.
 fn settle_namespace(row: &Row, namespace: &str, object: &mut Object) -> Result<(), Refusal> {
     if !row.info.namespaced {
         if !object.namespace().is_empty() {

@@ -1,4 +1,4 @@
-//! delete and deletecollection: preconditions, grace periods, finalizers.
+//! The `delete` and `deletecollection` verbs: preconditions, grace periods and finalizers.
 
 use std::sync::Arc;
 
@@ -15,16 +15,16 @@ use crate::{ApiServer, Write, admission, storage, validation};
 const FOREGROUND: &str = "foregroundDeletion";
 const ORPHAN: &str = "orphan";
 
-/// How far a deletion got before anything was removed.
+/// The state of an object after its deletion has begun.
 enum DeletionState {
-    /// It can be removed; its last state.
+    /// The object can be removed now. Holds its final state.
     Removable(Object),
-    /// It stays until something else has happened.
+    /// The object stays, for example until its finalizers or grace period are done.
     Pending(Object),
 }
 
 impl ApiServer {
-    /// Deletes an object, or begins to.
+    /// Deletes an object, or starts its graceful deletion.
     pub(crate) fn delete(
         &mut self,
         write: &mut Write,
@@ -58,10 +58,11 @@ impl ApiServer {
         Ok(Answer::Status(success(row, &gone)))
     }
 
-    /// Notes that an object is to go, where something keeps it for now: finalizers, a namespace's contents, a
-    /// pod's grace period.
+    /// Marks an object for deletion if finalizers, a namespace's contents or a Pod's grace period
+    /// delay its removal.
     ///
-    /// As upstream, a pod is marked even where it can go at once, which watches see.
+    /// As upstream, a Pod is marked even if it can be removed immediately, and watches see that
+    /// update.
     fn begin_delete(
         &mut self,
         write: &mut Write,
@@ -145,7 +146,7 @@ impl ApiServer {
     }
 }
 
-/// Sets when the object is to be gone. Deleting is a change of what is wanted.
+/// Sets `deletionTimestamp`. Deletion counts as a change to the desired state.
 fn mark(new: &mut Object, write: &Write, grace: i64, again: bool) {
     let meta = new.edit().meta_mut();
     let from = match (again, meta.deletion_timestamp, meta.deletion_grace_period_seconds) {
@@ -159,7 +160,7 @@ fn mark(new: &mut Object, write: &Write, grace: i64, again: bool) {
     }
 }
 
-/// The seconds that a pod may take to stop; 0 for everything else.
+/// Returns a Pod's termination grace period in seconds, or 0 for other kinds.
 fn grace_of(old: &Object, options: &DeleteOptions) -> i64 {
     let Some(pod) = old.get::<Pod>() else { return 0 };
     if pod.spec.node_name.is_empty() || matches!(pod.status.phase.as_str(), "Succeeded" | "Failed")
@@ -181,7 +182,7 @@ fn finalizers_for(row: &Row, old: &Object, options: &DeleteOptions) -> Vec<Str> 
         (Some(policy), _) => policy,
         (None, Some(true)) => "Orphan",
         (None, Some(false)) => "Background",
-        // What an earlier deletion asked for stays.
+        // Keep the propagation policy of an earlier delete request.
         (None, None) if has(ORPHAN) => "Orphan",
         (None, None) if has(FOREGROUND) => "Foreground",
         (None, None) if row.orphans => "Orphan",

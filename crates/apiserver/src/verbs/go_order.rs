@@ -1,18 +1,18 @@
-//! Documents as Go would print them, for the one message that shows a whole document: that of a JSON patch or merge
-//! patch whose outcome is no object of the kind.
+//! Orders JSON fields like Go, for the one error that prints a whole object: a JSON patch or merge
+//! patch with an invalid result.
 //!
-//! Go writes a struct's fields in the order of their declaration and a map's by name. A patch takes the objects that
-//! it passes through apart into maps; what it leaves alone stays as it was written.
+//! Go writes struct fields in declaration order and map keys in sorted order. Objects that a patch
+//! descends into become maps; the rest keep their order.
 
 use api::Json;
 use api::schema::{Schema, Ty};
 use api::wire::Patch;
 
-/// The names of a struct's fields in the order of their declaration, by the name of its definition. The schema tables
-/// do not tell it; whoever runs the server may know.
+/// Returns a struct's field names in declaration order, given its definition name. The schema
+/// tables lack this, so the host may provide it.
 pub type FieldOrder = fn(definition: &str) -> Option<&'static [&'static str]>;
 
-/// Puts the fields of a struct, and of all structs below, into their order.
+/// Recursively sorts struct fields into declaration order.
 pub(super) fn declared(json: &mut Json, schema: &'static Schema, order: FieldOrder) {
     if !json.is_object() {
         return;
@@ -41,7 +41,7 @@ fn below(json: &mut Json, ty: &Ty, order: FieldOrder) {
     }
 }
 
-/// Puts the fields of the objects that the patch has taken apart into the order of their names.
+/// Sorts the fields of the objects that the patch descends into by name.
 pub(super) fn sort_patched_objects(json: &mut Json, patch: &Patch) {
     match patch {
         Patch::Json(steps) => {
@@ -62,7 +62,7 @@ fn sort(json: &mut Json) {
     }
 }
 
-/// The objects on the way to the last word of a JSON pointer.
+/// Sorts the objects along a JSON pointer, up to its last segment.
 fn passed(json: &mut Json, path: &str) {
     sort(json);
     let Some((word, rest)) = path.strip_prefix('/').and_then(|path| path.split_once('/')) else {

@@ -1,4 +1,5 @@
-//! The verbs, one file each. They work on stored versions; [`crate::ApiServer::answer`] translates.
+//! The API verbs, one per file. They operate on storage versions; [`crate::ApiServer::answer`]
+//! converts.
 
 mod create;
 mod delete;
@@ -19,7 +20,7 @@ use crate::registry::Row;
 use crate::subresource;
 use crate::{ApiServer, Write};
 
-/// The verb's name in the ledger.
+/// Returns the verb's name as recorded in the ledger.
 pub(crate) fn name(request: &Request) -> &'static str {
     match (&request.verb, request.subresource) {
         (_, Subresource::Binding) => "bind",
@@ -35,9 +36,9 @@ pub(crate) fn name(request: &Request) -> &'static str {
     }
 }
 
-/// Owners that a client names twice, alike in all fields, are kept once, and the client is told so.
+/// Removes duplicate owner references and adds a warning.
 ///
-/// Patches are looked at after admission, and their warning says it.
+/// For patches this runs after admission, and the warning says so.
 pub(crate) fn dedup_owners(write: &mut Write, object: &mut Object) {
     let owners = &object.meta().owner_references;
     if !write.is_http || owners.len() < 2 {
@@ -65,7 +66,7 @@ pub(crate) fn dedup_owners(write: &mut Write, object: &mut Object) {
     object.edit().meta_mut().owner_references = once.into_iter().collect();
 }
 
-/// Carries a request out.
+/// Executes a request.
 pub(crate) fn answer(
     server: &mut ApiServer,
     write: &mut Write,
@@ -85,7 +86,7 @@ pub(crate) fn answer(
         | Subresource::Finalize => {}
         other => return subresource::answer(server, write, row, other, &namespace, &name, verb),
     }
-    // Bindings have had their own collection before pods had the subresource.
+    // The legacy `bindings` resource predates the `pods/binding` subresource.
     if let Verb::Create(object) = &verb
         && row.info.kind == "Binding"
         && row.custom.is_none()
@@ -111,7 +112,7 @@ pub(crate) fn answer(
     Ok(answer)
 }
 
-/// The definitions of custom kinds that a request may change.
+/// Updates the CustomResourceDefinitions that a request may have affected.
 fn follow_up(
     server: &ApiServer,
     write: &Write,

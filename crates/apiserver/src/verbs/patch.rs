@@ -1,4 +1,5 @@
-//! patch: the object as JSON, changed by the patch, read back strictly and stored like an update.
+//! The `patch` verb: converts the object to JSON, patches it, decodes it strictly and stores it
+//! like an update.
 
 use api::Json;
 use api::codec::Decode;
@@ -71,7 +72,7 @@ impl ApiServer {
         Ok(Answer::Object(row.present(&stored, served.info), false))
     }
 
-    /// What the patch makes of a document, with the fields where Go has them.
+    /// Returns the patched document with its fields in Go's order.
     fn in_order(&self, info: &KindInfo, document: &Json, patch: &Patch) -> Option<String> {
         let mut json = document.clone();
         go_order::declared(&mut json, info.schema, self.field_order?);
@@ -81,15 +82,15 @@ impl ApiServer {
     }
 }
 
-/// What is shown of a patch whose outcome is no object of the kind.
+/// The value to print when a patch produces an invalid object.
 pub(crate) enum PatchErrorValue<'a> {
-    /// The outcome; in the order in which Go has its fields, where that is known.
+    /// The patched document, in Go's field order if that is known.
     Document(&'a dyn Fn() -> Option<String>),
-    /// Only the patch, as Go prints it: strategic merge patches.
+    /// Only the patch, formatted like Go. Used for strategic merge patches.
     Patch(String),
 }
 
-/// The document that the patch makes of `document`.
+/// Applies a patch to `document`.
 pub(crate) fn patched(info: &KindInfo, document: &Json, patch: Patch) -> Result<Json, Refusal> {
     let result = match patch {
         Patch::Json(operations) => patch::json_patch::apply(document, &operations),
@@ -105,7 +106,7 @@ pub(crate) fn patched(info: &KindInfo, document: &Json, patch: Patch) -> Result<
     })
 }
 
-/// Reads what a patch made, strictly; type errors are 422 as upstream has it for patches.
+/// Strictly decodes a patched document. As upstream, type errors are 422.
 pub(crate) fn decode(
     write: &mut Write,
     info: &'static KindInfo,
@@ -142,7 +143,7 @@ pub(crate) fn decode(
     Ok(object)
 }
 
-/// 422 for a patch whose outcome is no object of the kind. Upstream leaves kind and name out.
+/// 422 for a patch that produces an invalid object. Upstream omits the kind and name.
 fn patch_invalid(shown: &str, error: &str) -> Refusal {
     let text = format!("Invalid value: {}: {error}", crate::go_quoted(shown));
     let mut status = failure(422, "Invalid", format!(" \"\" is invalid: patch: {text}"));
@@ -153,7 +154,7 @@ fn patch_invalid(shown: &str, error: &str) -> Refusal {
     status
 }
 
-/// A patch does not move an object. Patches of the status see the object as it is.
+/// Checks that a patch did not change the object's name or namespace.
 fn check_identity(old: &Object, object: &mut Object) -> Result<(), Refusal> {
     if object.name() != old.name() {
         return Err(errors::bad_request(format!(

@@ -1,7 +1,7 @@
-//! get and list, with pages that stay at one revision.
+//! The `get` and `list` verbs. All pages of a list are read at the same revision.
 //!
 //! Known deviations:
-//! - `resourceVersion=0` and `NotOlderThan` read the newest state, which upstream allows too.
+//! - `resourceVersion=0` and `NotOlderThan` read the latest state, which upstream also allows.
 
 use api::Json;
 use api::core::v1::ComponentStatus;
@@ -15,16 +15,16 @@ use crate::errors::{self, Refusal};
 use crate::registry::Row;
 use crate::storage;
 
-/// Where the next page of a list starts, and at which revision all pages are read.
+/// A continue token: where the next page starts, and the revision of the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Token {
     pub revision: i64,
-    /// The first key that is left, below the kind's root; empty for a token that starts over.
+    /// The first remaining key, relative to the kind's prefix. Empty to start from the beginning.
     pub start: String,
 }
 
 impl Token {
-    /// The opaque text that clients hand back.
+    /// Encodes the token as the opaque string that clients send back.
     pub(crate) fn encode(&self) -> Str {
         let mut json = Json::object();
         json.set("v", "meta.k8s.io/v1");
@@ -33,7 +33,7 @@ impl Token {
         crate::base64::encode_url(json.to_string().as_bytes()).into()
     }
 
-    /// Reads such a text; the error is what is wrong with it.
+    /// Decodes a continue token, or returns the reason it is invalid.
     pub(crate) fn decode(text: &str) -> Result<Token, String> {
         let bytes = crate::base64::decode_url(text)
             .ok_or_else(|| format!("illegal base64 data at input byte {}", text.len() / 4 * 4))?;
@@ -56,7 +56,7 @@ const EXPIRED: &str = "The provided continue parameter is too old to display a c
     time the first chunk was returned and now may show up in the list.";
 
 impl ApiServer {
-    /// One object.
+    /// Gets an object.
     pub(crate) fn read(&self, row: &Row, namespace: &str, name: &str) -> Result<Object, Refusal> {
         if row.info == ComponentStatus::INFO {
             return self.component(row, name);
@@ -65,7 +65,7 @@ impl ApiServer {
         found.cloned().ok_or_else(|| not_found(row.info, name))
     }
 
-    /// One page of a collection.
+    /// Lists one page of a collection.
     pub(crate) fn page(
         &self,
         row: &Row,
@@ -152,7 +152,7 @@ impl ApiServer {
         })
     }
 
-    /// 410 with a token that goes on at the newest revision.
+    /// 410 with a continue token that resumes at the latest revision.
     fn expired_page(&self, token: Option<&Token>) -> Refusal {
         let Some(token) = token else {
             return errors::expired("The resourceVersion for the provided list is too old.");

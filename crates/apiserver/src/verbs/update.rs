@@ -1,4 +1,4 @@
-//! update, of objects, their status and some other subresources.
+//! The `update` verb, for objects, their status and some other subresources.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use crate::registry::Row;
 use crate::{ApiServer, Write, admission, defaults, validation};
 
 impl ApiServer {
-    /// Replaces an object. Answers with the stored object and whether the request created it.
+    /// Replaces an object. Returns the stored object and whether the request created it.
     pub(crate) fn update(
         &mut self,
         write: &mut Write,
@@ -48,7 +48,8 @@ impl ApiServer {
         }
         super::dedup_owners(write, &mut object);
         let Some(old) = self.stored(row, namespace, name).cloned() else {
-            // Who knows the uid knows an object that is gone. The parts of the cluster see it as gone.
+            // An update with a UID refers to a deleted object. HTTP clients get a UID conflict;
+            // components get NotFound.
             if write.is_http {
                 check_uid(row, (namespace, name), &object.meta().uid, "")?;
             }
@@ -60,7 +61,7 @@ impl ApiServer {
         self.replace(write, row, old, object).map(|object| (object, false))
     }
 
-    /// The field manager of the write that left an object as it is.
+    /// Returns the field manager of the object's most recent write.
     fn last_writer(&self, object: &Object) -> Str {
         let revision = object.meta().resource_version.parse().ok();
         let record = revision.and_then(|revision| self.cause_of(revision));
@@ -80,7 +81,7 @@ impl ApiServer {
         mut new: Object,
     ) -> Result<Object, Refusal> {
         check_version(row, &old, &new)?;
-        // The schema of a custom kind may have changed since; then the object is stored anew.
+        // The schema of a custom kind may have changed, in which case the object is rewritten.
         let outdated = row.custom.is_some() && !std::ptr::eq(old.info(), row.info);
         let old = if outdated { row.present(&old, row.info) } else { old };
         if write.subresource != Subresource::Status {
@@ -105,7 +106,7 @@ impl ApiServer {
             reserve(self, &mut new, Some(&old), write.dry_run)?;
         }
         if let Err(refusal) = self.check_change(write, row, &old, &new) {
-            // What the change would have given back or taken stays as it was.
+            // Roll back any allocations and releases.
             self.services = pools;
             return Err(refusal);
         }
@@ -149,7 +150,7 @@ impl ApiServer {
     }
 }
 
-/// The resource version and uid, where given, must be those of the stored object.
+/// Checks that the resourceVersion and UID, if given, match the stored object.
 fn check_version(row: &Row, old: &Object, new: &Object) -> Result<(), Refusal> {
     let (given, stored) = (&new.meta().resource_version, &old.meta().resource_version);
     if given.is_empty() || given == "0" {
@@ -172,7 +173,7 @@ fn check_version(row: &Row, old: &Object, new: &Object) -> Result<(), Refusal> {
     check_uid(row, (old.namespace(), old.name()), &new.meta().uid, &old.meta().uid)
 }
 
-/// The uid, where given, must be that of the stored object; of one that is gone it is empty.
+/// Checks that the UID, if given, matches the stored object's, which is empty for a deleted object.
 fn check_uid(
     row: &Row,
     (namespace, name): (&str, &str),
@@ -190,7 +191,7 @@ fn check_uid(
     Err(conflict(row.info, name, &why))
 }
 
-/// What an update leaves out, and what it may not change, stays as it is.
+/// Preserves server-controlled metadata that an update omits or may not change.
 fn keep_server_fields(old: &Object, new: &mut Object) {
     let old = old.meta();
     let meta = new.edit().meta_mut();
@@ -210,7 +211,7 @@ fn keep_server_fields(old: &Object, new: &mut Object) {
     meta.self_link = Str::new();
 }
 
-/// A status update leaves what is wanted alone, and the other way round.
+/// Keeps the spec unchanged on a status update, and the status unchanged on a spec update.
 fn keep_unwritten_fields(row: &Row, subresource: Subresource, old: &Object, new: &mut Object) {
     let separate = row.has(Subresource::Status);
     match subresource {
@@ -229,7 +230,7 @@ fn keep_unwritten_fields(row: &Row, subresource: Subresource, old: &Object, new:
     if subresource == Subresource::EphemeralContainers
         && let (Some(pod), Some(before)) = (new.edit_as::<Pod>(), old.get::<Pod>())
     {
-        // Only the ephemeral containers of the new spec count.
+        // Only the ephemeral containers are taken from the new spec.
         let containers = pod.spec.ephemeral_containers.clone();
         pod.spec = before.spec.clone();
         if pod.spec.ephemeral_containers != containers {
@@ -254,7 +255,7 @@ fn bump_generation(row: &Row, subresource: Subresource, old: &Object, new: &mut 
     }
 }
 
-/// An object that is being deleted goes with its last finalizer.
+/// Returns whether an update removes the last finalizer of an object that is being deleted.
 pub(crate) fn should_delete(old: &Object, new: &Object) -> bool {
     let (was, meta) = (old.meta(), new.meta());
     if was.deletion_timestamp.is_none() || !meta.finalizers.is_empty() {

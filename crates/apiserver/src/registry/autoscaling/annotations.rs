@@ -1,8 +1,8 @@
-//! What `v2` says of an autoscaler and `v1` has no fields for: annotations of the object as `v1` shows it, so that
-//! nothing is lost where somebody reads and writes it there.
+//! Round-trips `autoscaling/v2` fields through annotations on a `v1` HorizontalPodAutoscaler, so
+//! that `v1` clients lose nothing.
 //!
-//! Models the conversion of `autoscaling/v1`. Metrics are written as they were in the first alpha version, behaviour
-//! under Go's names.
+//! Follows the `autoscaling/v1` conversion. Metrics use the original alpha format, and behavior
+//! uses Go field names.
 
 use std::sync::Arc;
 
@@ -16,8 +16,8 @@ const CURRENT: Str = lit!("autoscaling.alpha.kubernetes.io/current-metrics");
 const BEHAVIOR: Str = lit!("autoscaling.alpha.kubernetes.io/behavior");
 const CONDITIONS: Str = lit!("autoscaling.alpha.kubernetes.io/conditions");
 
-/// The fields of a source of metrics in the alpha version and where they lie in `v2`. A `~` stands for `target` in a
-/// specification and for `current` in a status.
+/// Maps a metric source's alpha fields to their `v2` paths. `~` stands for `target` in a spec and
+/// `current` in a status.
 type Source = (&'static str, &'static [(&'static str, &'static [&'static str])]);
 
 const SOURCES: &[Source] = &[
@@ -67,7 +67,7 @@ const SOURCES: &[Source] = &[
     ),
 ];
 
-/// Go's names of the fields of a behaviour, where they are not those of `v2` with a capital.
+/// The Go names of behavior fields that are not simply the capitalized `v2` names.
 const RULES: [(&str, &str); 4] = [
     ("StabilizationWindowSeconds", "stabilizationWindowSeconds"),
     ("SelectPolicy", "selectPolicy"),
@@ -77,7 +77,8 @@ const RULES: [(&str, &str); 4] = [
 const POLICY: [(&str, &str); 3] =
     [("Type", "type"), ("Value", "value"), ("PeriodSeconds", "periodSeconds")];
 
-/// Adds what `v1` has no fields for; `is_plain` tells the metrics that it has one for.
+/// Adds annotations for the fields that `v1` lacks. `is_plain` identifies metrics that `v1` can
+/// represent.
 pub(super) fn add(
     hpa: &v2::HorizontalPodAutoscaler,
     meta: &mut api::meta::v1::ObjectMeta,
@@ -104,7 +105,7 @@ pub(super) fn add(
     }
 }
 
-/// Takes the annotations off again and what they say over. One that cannot be read is dropped, as upstream does.
+/// Moves the annotations back into `v2` fields. Malformed annotations are dropped, as upstream.
 pub(super) fn take(hpa: &mut v2::HorizontalPodAutoscaler) {
     let meta = Arc::make_mut(&mut hpa.metadata);
     let mut noted = |key: &Str| {
@@ -156,7 +157,7 @@ fn to_alpha(metric: &Json, what: &str) -> Json {
             match source.at(&path).filter(|value| !value.is_null()) {
                 Some(value) if *name == "target" => alpha.set(*name, reference(value)),
                 Some(value) => alpha.set(name.replace('~', what), value.clone()),
-                // Objects had to have a value.
+                // The alpha format required a value for object metrics.
                 None if *part == "object" && *name == "~Value" => {
                     alpha.set(name.replace('~', what), "0");
                 }
@@ -168,7 +169,7 @@ fn to_alpha(metric: &Json, what: &str) -> Json {
     out
 }
 
-/// A reference with its fields in Go's order.
+/// Returns an object reference with its fields in Go's order.
 fn reference(json: &Json) -> Json {
     let mut out = Json::object();
     for name in ["kind", "name", "apiVersion"] {
@@ -236,7 +237,7 @@ fn to_go(behavior: &Json) -> Json {
     out
 }
 
-/// Go reads names in any case: the first letter decides nothing.
+/// Converts Go field names to `v2` names. Go ignores case when it decodes them.
 fn from_go(json: &Json) -> Json {
     match json {
         Json::Object(fields) => {

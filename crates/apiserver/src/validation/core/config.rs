@@ -1,9 +1,7 @@
-//! Config maps, secrets, namespaces and service accounts.
-//!
-//! Models their validation in the core group.
+//! Validation for ConfigMaps, Secrets, Namespaces and ServiceAccounts.
 //!
 //! Known deviations:
-//! - The contents of docker configurations are read as JSON, not by their fields.
+//! - Docker config Secrets must be valid JSON, but their fields are not checked.
 
 use api::Object;
 use api::core::v1::{ConfigMap, Namespace, Secret};
@@ -13,10 +11,10 @@ use crate::validation::check::Errors;
 use crate::validation::meta;
 use crate::validation::path::Path;
 
-/// The most bytes that a config map or secret may hold.
+/// The maximum size of a ConfigMap or Secret in bytes.
 const DATA_MAX: usize = 1024 * 1024;
 
-/// What is wrong with an object of these kinds besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(map) = object.get::<ConfigMap>() {
         config_map(e, map);

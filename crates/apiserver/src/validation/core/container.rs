@@ -1,6 +1,6 @@
-//! Containers of all three kinds.
+//! Validation for regular, init and ephemeral containers.
 //!
-//! Models `validateContainers`, `validateInitContainers` and `validateEphemeralContainers`.
+//! Follows `validateContainers`, `validateInitContainers` and `validateEphemeralContainers`.
 //!
 //! Known deviations: none.
 
@@ -18,7 +18,7 @@ use crate::validation::path::Path;
 
 const PROTOCOLS: &[&str] = &["SCTP", "TCP", "UDP"];
 
-/// The containers that make up a pod.
+/// Validates a Pod's regular containers.
 pub fn containers(e: &mut Errors, spec: &PodSpec, volumes: &Volumes, at: &Path) {
     if spec.containers.is_empty() {
         e.required(at, "");
@@ -38,7 +38,7 @@ pub fn containers(e: &mut Errors, spec: &PodSpec, volumes: &Volumes, at: &Path) 
     host_port_conflicts(e, &spec.containers, at, 0);
 }
 
-/// The containers that run before, or, if they always restart, beside the others.
+/// Validates init containers, including sidecars.
 pub fn init_containers(e: &mut Errors, spec: &PodSpec, volumes: &Volumes, list: &Path) {
     let mut seen: HashSet<&Str> = spec.containers.iter().map(|container| &container.name).collect();
     for (i, container) in spec.init_containers.iter().enumerate() {
@@ -70,7 +70,7 @@ pub fn init_containers(e: &mut Errors, spec: &PodSpec, volumes: &Volumes, list: 
     }
 }
 
-/// The containers added while the pod runs.
+/// Validates ephemeral containers.
 pub fn ephemeral_containers(e: &mut Errors, spec: &PodSpec, volumes: &Volumes, list: &Path) {
     let others = spec.containers.iter().chain(spec.init_containers.iter());
     let others: HashSet<&Str> = others.map(|container| &container.name).collect();
@@ -112,7 +112,7 @@ pub fn ephemeral_containers(e: &mut Errors, spec: &PodSpec, volumes: &Volumes, l
     }
 }
 
-/// An ephemeral container's fields are those of a container.
+/// Converts an ephemeral container to a Container, which has the same fields.
 fn as_container(ephemeral: &EphemeralContainer) -> Container {
     let mut container = Container::default();
     container.take(ephemeral.to_json(), &mut Decode::new());
@@ -167,7 +167,7 @@ fn ports(e: &mut Errors, ports: &[ContainerPort], list: &Path) {
     }
 }
 
-/// A port of the host belongs to one container. `first` is the position of the first container.
+/// Reports duplicate host ports. `first` is the index of the first container.
 fn host_port_conflicts(e: &mut Errors, containers: &[Container], list: &Path, first: usize) {
     let mut seen = HashSet::default();
     for (i, container) in containers.iter().enumerate() {

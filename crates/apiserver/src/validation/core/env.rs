@@ -1,6 +1,6 @@
-//! Environment variables and references to fields.
+//! Validation for environment variables and downward API references.
 //!
-//! Models `ValidateEnv`, `ValidateEnvFrom` and the downward API.
+//! Follows `ValidateEnv`, `ValidateEnvFrom` and the downward API.
 //!
 //! Known deviations: none.
 
@@ -22,7 +22,7 @@ const ENV_FIELDS: &[&str] = &[
     "status.podIP",
     "status.podIPs",
 ];
-/// Fields that a downward API volume may show as a whole.
+/// The fields that a downward API volume can expose without a subscript.
 pub const VOLUME_FIELDS: &[&str] = &[
     "metadata.annotations",
     "metadata.labels",
@@ -56,7 +56,7 @@ const RESOURCES: &[&str] = &[
     "requests.memory",
 ];
 
-/// Variables.
+/// Validates `env`.
 pub fn vars(e: &mut Errors, vars: &[EnvVar], list: &Path) {
     for (i, var) in vars.iter().enumerate() {
         let at = list.index(i);
@@ -127,7 +127,7 @@ fn key_of(e: &mut Errors, name: &str, key: &str, at: &Path) {
     }
 }
 
-/// A reference to a field of the pod.
+/// Validates a `fieldRef`.
 pub fn field_ref(e: &mut Errors, field: &ObjectFieldSelector, allowed: &[&str], at: &Path) {
     let path = at.child("fieldPath");
     if field.api_version.is_empty() {
@@ -167,7 +167,7 @@ pub fn field_ref(e: &mut Errors, field: &ObjectFieldSelector, allowed: &[&str], 
     }
 }
 
-/// A reference to a resource of a container; in a volume the container is named.
+/// Validates a `resourceFieldRef`. In a volume, `containerName` is required.
 pub fn resource_ref(e: &mut Errors, field: &ResourceFieldSelector, in_volume: bool, at: &Path) {
     let resource = field.resource.as_str();
     let huge = ["limits.hugepages-", "requests.hugepages-"];
@@ -202,7 +202,7 @@ pub fn resource_ref(e: &mut Errors, field: &ResourceFieldSelector, in_volume: bo
     }
 }
 
-/// Whole maps as variables.
+/// Validates `envFrom`.
 pub fn sources(e: &mut Errors, sources: &[EnvFromSource], list: &Path) {
     for (i, source) in sources.iter().enumerate() {
         let at = list.index(i);

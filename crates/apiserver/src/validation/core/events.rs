@@ -1,7 +1,7 @@
-//! Events: little is asked of those of the core group, and much of those that come through `events.k8s.io`.
+//! Validation for Events, which is lenient in the core group and strict in `events.k8s.io`.
 //!
-//! Models the validation of both; the fields have the names of the core group in either case, as the objects are
-//! stored so. An event with an `eventTime` says who reports it and what was done.
+//! Errors use the core group's field names in both cases, because that is the storage version. An
+//! Event with an `eventTime` must name its reporter and action.
 
 use api::core::v1::Event;
 use api::names;
@@ -12,7 +12,7 @@ use crate::validation::path::Path;
 const WORD_MAX: usize = 128;
 const MESSAGE_MAX: usize = 1024;
 
-/// What is wrong with a new event besides its metadata; `strict` if it comes through `events.k8s.io`.
+/// Validates a new Event, excluding its metadata. `strict` is set for `events.k8s.io`.
 pub fn create(e: &mut Errors, event: &Event, strict: bool) {
     lenient(e, event, strict);
     if !strict {
@@ -37,7 +37,8 @@ pub fn create(e: &mut Errors, event: &Event, strict: bool) {
     }
 }
 
-/// What is wrong with a changed event besides its metadata: through `events.k8s.io` only the series may change.
+/// Validates an Event update, excluding its metadata. Through `events.k8s.io`, only the series may
+/// change.
 pub fn update(e: &mut Errors, new: &Event, old: &Event, strict: bool) {
     lenient(e, new, strict);
     if !strict {
@@ -78,7 +79,7 @@ fn series(e: &mut Errors, event: &Event) {
     }
 }
 
-/// What is asked of every event.
+/// Runs the checks that apply to every Event.
 fn lenient(e: &mut Errors, event: &Event, strict: bool) {
     let (event_namespace, about) = (&event.metadata.namespace, &event.involved_object.namespace);
     let is_new = event.event_time.is_some();

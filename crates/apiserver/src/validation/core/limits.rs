@@ -1,6 +1,6 @@
-//! Limit ranges and quotas.
+//! Validation for LimitRanges and ResourceQuotas.
 //!
-//! Models `ValidateLimitRange` and `ValidateResourceQuota`.
+//! Follows `ValidateLimitRange` and `ValidateResourceQuota`.
 //!
 //! Known deviations: none.
 
@@ -15,7 +15,7 @@ use crate::validation::path::Path;
 
 const TYPES: &[&str] = &["Pod", "Container", "PersistentVolumeClaim"];
 
-/// A limit range besides its metadata.
+/// Validates a LimitRange, excluding its metadata.
 pub fn limit_range(e: &mut Errors, range: &LimitRange) {
     let list = Path::root("spec.limits");
     let mut seen = HashSet::default();
@@ -91,7 +91,7 @@ fn resource_name(e: &mut Errors, kind: &str, name: &str, at: &Path) {
     }
 }
 
-/// min ≤ defaultRequest ≤ default ≤ max.
+/// Checks that min ≤ defaultRequest ≤ default ≤ max.
 fn order(e: &mut Errors, item: &LimitRangeItem, name: &Str, at: &Path) {
     let of = |list: &Map<Quantity>| list.get(name).cloned();
     let min = (of(&item.min), "min value");
@@ -99,7 +99,8 @@ fn order(e: &mut Errors, item: &LimitRangeItem, name: &Str, at: &Path) {
     let request = (of(&item.default_request), "default request value");
     let limit = (of(&item.default_), "default limit value");
     let default = (of(&item.default_), "default value");
-    // The smaller, the greater, the field that is told, and whether it is the smaller that is shown.
+    // Each rule is: the smaller value, the larger value, the field to report, and whether to print
+    // the smaller value.
     let rules = [
         (&min, &max, "min", true),
         (&min, &request, "defaultRequest", false),
@@ -139,7 +140,7 @@ const SCOPES: &[&str] = &[
     "VolumeAttributesClass",
 ];
 
-/// A quota besides its metadata.
+/// Validates a ResourceQuota, excluding its metadata.
 pub fn quota(e: &mut Errors, quota: &ResourceQuota) {
     let (spec, at) = (&quota.spec, Path::root("spec"));
     let hard = at.child("hard");

@@ -1,8 +1,8 @@
-//! The core group.
+//! Validation for the core group.
 //!
-//! Models `pkg/apis/core/validation` of Kubernetes, one file for each cluster of kinds.
+//! Follows `pkg/apis/core/validation`, with one file per set of related kinds.
 //!
-//! Known deviations: see the files.
+//! Known deviations: see each file.
 
 mod config;
 pub mod container;
@@ -27,10 +27,10 @@ use api::core::v1::*;
 
 use super::check::Errors;
 
-/// What is wrong with the status of a node.
+/// Validates a Node's status.
 pub use node::status as node_status;
 
-/// What is wrong with an object of the group besides its metadata.
+/// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
     if let Some(pod) = object.get::<Pod>() {
         pod::pod(e, pod);

@@ -1,6 +1,6 @@
-//! Nodes.
+//! Validation for Nodes.
 //!
-//! Models `ValidateNode`.
+//! Follows `ValidateNode`.
 //!
 //! Known deviations: none.
 
@@ -13,7 +13,7 @@ use crate::validation::check::Errors;
 use crate::validation::ip;
 use crate::validation::path::Path;
 
-/// A node besides its metadata.
+/// Validates a Node, excluding its metadata.
 pub fn node(e: &mut Errors, node: &Node) {
     taints(e, &node.spec.taints, &Path::root("spec.taints"));
     let list = Path::root("spec.podCIDRs");
@@ -23,7 +23,7 @@ pub fn node(e: &mut Errors, node: &Node) {
     status(e, node);
 }
 
-/// What the node says of itself.
+/// Validates a Node's status.
 pub fn status(e: &mut Errors, node: &Node) {
     let at = Path::root("status");
     for (field, list) in

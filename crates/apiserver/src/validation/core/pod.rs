@@ -1,10 +1,10 @@
-//! Pods and the specs of pods.
+//! Validation for Pods and Pod specs.
 //!
-//! Models `ValidatePodSpec` and what is checked for pods only.
+//! Follows `ValidatePodSpec`, plus the checks that apply only to Pods.
 //!
 //! Known deviations:
-//! - What concerns Windows (`hostProcess`, options by operating system) is not checked.
-//! - Resource claims of pods are checked for their names only.
+//! - Windows settings (`hostProcess` and OS-specific options) are not checked.
+//! - Only the names of a Pod's resource claims are checked.
 
 use api::core::v1::{Container, Pod, PodDNSConfig, PodSpec};
 use api::meta::v1::ObjectMeta;
@@ -18,7 +18,7 @@ use crate::validation::path::Path;
 
 const APPARMOR: &str = "container.apparmor.security.beta.kubernetes.io/";
 
-/// A pod besides its metadata.
+/// Validates a Pod, excluding its metadata.
 pub fn pod(e: &mut Errors, pod: &Pod) {
     let at = Path::root("metadata");
     let node = &pod.spec.node_name;
@@ -58,7 +58,7 @@ fn token_without_account(e: &mut Errors, spec: &PodSpec, at: &Path) {
     }
 }
 
-/// Annotations that mean something to pods.
+/// Validates Pod-specific annotations.
 pub fn annotations(e: &mut Errors, meta: &ObjectMeta, spec: &PodSpec, node: &str, at: &Path) {
     let annotations = &meta.annotations;
     if let Some(value) = annotations.get("kubernetes.io/config.mirror")
@@ -93,7 +93,7 @@ fn is_padded(number: &str) -> bool {
     (digits.len() > 1 && digits.starts_with('0')) || number == "-0"
 }
 
-/// The spec of a pod or of a template (which has no metadata of its own).
+/// Validates the spec of a Pod, or of a template if `meta` is `None`.
 pub fn spec(e: &mut Errors, spec: &PodSpec, meta: Option<&ObjectMeta>, at: &Path) {
     let volumes = volume::volumes(e, &spec.volumes, meta, &at.child("volumes"));
     claims(e, spec, &at.child("resourceClaims"));
@@ -153,7 +153,7 @@ fn claims(e: &mut Errors, spec: &PodSpec, at: &Path) {
     }
 }
 
-/// On the host's network a container's port is the host's port.
+/// With `hostNetwork`, checks that `hostPort` equals `containerPort`.
 fn host_ports(e: &mut Errors, spec: &PodSpec, at: &Path) {
     if !spec.host_network {
         return;
@@ -234,7 +234,7 @@ fn gates(e: &mut Errors, spec: &PodSpec, at: &Path) {
     }
 }
 
-/// Fields that name something.
+/// Validates the fields that hold names.
 fn names_of(e: &mut Errors, spec: &PodSpec, at: &Path) {
     if !spec.service_account_name.is_empty() {
         e.subdomain(&at.child("serviceAccountName"), &spec.service_account_name);

@@ -1,9 +1,9 @@
-//! What may change in the spec of a pod that is there.
+//! Validation for updates to a Pod's spec.
 //!
-//! Models `ValidatePodUpdate`, `ValidatePodEphemeralContainersUpdate` and `ValidatePodResize`.
+//! Follows `ValidatePodUpdate`, `ValidatePodEphemeralContainersUpdate` and `ValidatePodResize`.
 //!
 //! Known deviations:
-//! - Where upstream shows the difference of the specs, the names of the changed fields are shown.
+//! - Where upstream prints a diff of the specs, only the names of the changed fields are listed.
 
 use api::codec::{Record, Value};
 use api::core::v1::{Container, Pod, PodSpec};
@@ -19,7 +19,7 @@ const CHANGEABLE: &str = "pod updates may not change fields other than \
      `spec.tolerations` (only additions to existing tolerations),\
      `spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)\n";
 
-/// What is wrong with the new spec given the old one.
+/// Validates the new spec against the old one.
 pub fn update(e: &mut Errors, new: &Pod, old: &Pod, subresource: Subresource) {
     let at = Path::root("spec");
     match subresource {
@@ -76,7 +76,7 @@ fn whole(e: &mut Errors, new: &Pod, old: &Pod, at: &Path) {
     }
 }
 
-/// A deadline may be set, and shortened.
+/// `activeDeadlineSeconds` may only be set or lowered.
 fn deadline(e: &mut Errors, spec: &PodSpec, was: &PodSpec, at: &Path) -> bool {
     let at = at.child("activeDeadlineSeconds");
     match (spec.active_deadline_seconds, was.active_deadline_seconds) {
@@ -99,7 +99,7 @@ fn deadline(e: &mut Errors, spec: &PodSpec, was: &PodSpec, at: &Path) -> bool {
     true
 }
 
-/// Tolerations may be added, and their time changed.
+/// Tolerations may only be added or have `tolerationSeconds` changed.
 fn tolerations(e: &mut Errors, spec: &PodSpec, was: &PodSpec, at: &Path) {
     let kept = was.tolerations.iter().all(|before| {
         spec.tolerations.iter().any(|now| {
@@ -114,7 +114,7 @@ fn tolerations(e: &mut Errors, spec: &PodSpec, was: &PodSpec, at: &Path) {
     }
 }
 
-/// While a pod is held back by gates, where it may go can be narrowed.
+/// While a Pod has scheduling gates, its node selector and affinity may be tightened.
 fn gated(e: &mut Errors, given: &mut PodSpec, was: &PodSpec, at: &Path) {
     let narrowed = was.node_selector.iter().all(|(key, v)| given.node_selector.get(key) == Some(v));
     if narrowed {
@@ -153,7 +153,7 @@ fn changed_fields(new: &PodSpec, old: &PodSpec) -> String {
     changed.map(|(_, field)| format!("  {}\n", field.name)).collect()
 }
 
-/// Ephemeral containers come, and stay as they are.
+/// Ephemeral containers may be added, but not changed or removed.
 fn ephemeral(e: &mut Errors, new: &PodSpec, old: &PodSpec, at: &Path) {
     let at = at.child("ephemeralContainers");
     for before in old.ephemeral_containers.iter() {
@@ -173,7 +173,7 @@ fn ephemeral(e: &mut Errors, new: &PodSpec, old: &PodSpec, at: &Path) {
     }
 }
 
-/// Only what containers may take changes, and not so far that the class of the pod does.
+/// A resize may change only container resources, and must keep the Pod's QoS class.
 fn resize(e: &mut Errors, new: &Pod, old: &Pod, at: &Path) {
     let (spec, was): (&PodSpec, &PodSpec) = (&new.spec, &old.spec);
     let class: Str = qos::class_of(spec);

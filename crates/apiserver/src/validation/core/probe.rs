@@ -1,6 +1,6 @@
-//! Probes and lifecycle handlers.
+//! Validation for probes and lifecycle handlers.
 //!
-//! Models `validateProbe`, `validateHandler` and `validateLifecycle`.
+//! Follows `validateProbe`, `validateHandler` and `validateLifecycle`.
 //!
 //! Known deviations:
 //! - Stop signals are not checked against the operating system.
@@ -13,7 +13,7 @@ use api::names;
 use crate::validation::check::Errors;
 use crate::validation::path::Path;
 
-/// The probes and the lifecycle of a container that runs for long.
+/// Validates the probes and lifecycle hooks of a long-running container.
 pub fn of_container(e: &mut Errors, container: &Container, spec: &PodSpec, at: &Path) {
     let grace = spec.termination_grace_period_seconds;
     if let Some(probe) = &container.liveness_probe {
@@ -83,7 +83,7 @@ fn one(e: &mut Errors, probe: &Probe, grace: Option<i64>, at: &Path) {
     }
 }
 
-/// What a probe or a handler may do, of which it does one.
+/// The possible actions of a probe or hook, of which exactly one must be set.
 struct Actions<'a> {
     exec: Option<&'a ExecAction>,
     http: Option<&'a HTTPGetAction>,

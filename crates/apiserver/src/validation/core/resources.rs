@@ -1,6 +1,6 @@
-//! Resource names and amounts: requests and limits of containers and pods.
+//! Validation for resource requests and limits of containers and Pods.
 //!
-//! Models `ValidateResourceRequirements` and its helpers.
+//! Follows `ValidateResourceRequirements` and its helpers.
 //!
 //! Known deviations: none.
 
@@ -13,7 +13,7 @@ use base::Str;
 use crate::validation::check::Errors;
 use crate::validation::path::Path;
 
-/// Whether the name belongs to Kubernetes itself.
+/// Returns whether the name is a native Kubernetes resource.
 pub fn is_native(name: &str) -> bool {
     !name.contains('/') || name.contains("kubernetes.io/")
 }
@@ -22,7 +22,7 @@ fn is_huge(name: &str) -> bool {
     name.starts_with("hugepages-")
 }
 
-/// Whether it is the name of a resource that is not of the core: `example.com/gpu`.
+/// Returns whether the name is an extended resource, such as `example.com/gpu`.
 pub fn is_extended(name: &str) -> bool {
     !is_native(name)
         && !name.starts_with("requests.")
@@ -45,7 +45,7 @@ const WHOLE: &[&str] = &[
     "services.loadbalancers",
 ];
 
-/// An amount of a resource: not negative, and whole where the resource cannot be shared.
+/// Checks that a quantity is not negative, and is an integer for indivisible resources.
 pub fn amount(e: &mut Errors, name: &str, value: &Quantity, at: &Path) {
     e.amount(at, value);
     if (WHOLE.contains(&name) || is_extended(name)) && value.milli_value() % 1000 != 0 {
@@ -53,7 +53,7 @@ pub fn amount(e: &mut Errors, name: &str, value: &Quantity, at: &Path) {
     }
 }
 
-/// The name of a resource of any use.
+/// Validates a resource name.
 pub fn name(e: &mut Errors, name: &str, at: &Path) -> bool {
     let before = e.len();
     e.qualified(at, name);
@@ -97,7 +97,7 @@ fn container_name(e: &mut Errors, value: &str, at: &Path) {
     }
 }
 
-/// What a container asks for and what it may take.
+/// Validates a container's requests and limits.
 pub fn of_container(e: &mut Errors, given: &ResourceRequirements, spec: &PodSpec, at: &Path) {
     requirements(e, given, container_name, at);
     for (i, claim) in given.claims.iter().enumerate() {
@@ -111,7 +111,7 @@ pub fn of_container(e: &mut Errors, given: &ResourceRequirements, spec: &PodSpec
     }
 }
 
-/// What a pod as a whole asks for and may take.
+/// Validates Pod-level requests and limits.
 pub fn of_pod(e: &mut Errors, spec: &PodSpec, given: &ResourceRequirements, at: &Path) {
     let rule = |e: &mut Errors, value: &str, at: &Path| {
         if name(e, value, at) && !matches!(value, "cpu" | "memory") && !is_huge(value) {
@@ -150,7 +150,7 @@ pub fn of_pod(e: &mut Errors, spec: &PodSpec, given: &ResourceRequirements, at: 
     }
 }
 
-/// What a pod takes beside its containers.
+/// Validates a Pod's `overhead`.
 pub fn overhead(e: &mut Errors, overhead: &Map<Quantity>, at: &Path) {
     let given =
         ResourceRequirements { limits: overhead.clone(), ..ResourceRequirements::default() };
@@ -194,7 +194,7 @@ fn requirements(
     }
 }
 
-/// Huge pages come in whole pages.
+/// Checks that a hugepages quantity is a multiple of the page size.
 fn whole_pages(e: &mut Errors, name: &str, value: &Quantity, at: &Path) {
     let Some(size) = name.strip_prefix("hugepages-").and_then(|s| Quantity::parse(s).ok()) else {
         return;

@@ -1,6 +1,6 @@
-//! Where pods may go: affinity, spreading, tolerations and taints.
+//! Validation for affinity, topology spread constraints, tolerations and taints.
 //!
-//! Models `validateAffinity`, `validateTopologySpreadConstraints` and `ValidateTolerations`.
+//! Follows `validateAffinity`, `validateTopologySpreadConstraints` and `ValidateTolerations`.
 //!
 //! Known deviations: none.
 
@@ -20,7 +20,7 @@ const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 const BAD_OPERATOR: &str = "not a valid selector operator";
 const EFFECTS: &[&str] = &["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
-/// Which nodes a pod is drawn to, and which pods.
+/// Validates node affinity, Pod affinity and Pod anti-affinity.
 pub fn affinity(e: &mut Errors, affinity: &Affinity, at: &Path) {
     if let Some(nodes) = &affinity.node_affinity {
         let at = at.child("nodeAffinity");
@@ -53,7 +53,7 @@ fn weight(e: &mut Errors, weight: i32, at: &Path) {
     }
 }
 
-/// Terms of which a node must fulfil one.
+/// Validates a node selector's terms.
 pub fn node_selector(e: &mut Errors, selector: &NodeSelector, at: &Path) {
     let at = at.child("nodeSelectorTerms");
     if selector.node_selector_terms.is_empty() {
@@ -153,7 +153,7 @@ fn pod_term(e: &mut Errors, term: &PodAffinityTerm, at: &Path) {
     e.qualified(&at.child("topologyKey"), &term.topology_key);
 }
 
-/// How evenly pods are spread.
+/// Validates topology spread constraints.
 pub fn spread(e: &mut Errors, constraints: &[TopologySpreadConstraint], list: &Path) {
     for (i, one) in constraints.iter().enumerate() {
         let at = list.index(i);
@@ -215,7 +215,7 @@ fn label_keys(e: &mut Errors, one: &TopologySpreadConstraint, list: &Path) {
     }
 }
 
-/// The taints that a pod bears.
+/// Validates tolerations.
 pub fn tolerations(e: &mut Errors, tolerations: &[Toleration], list: &Path) {
     for (i, one) in tolerations.iter().enumerate() {
         let at = list.index(i);
@@ -252,7 +252,7 @@ pub fn tolerations(e: &mut Errors, tolerations: &[Toleration], list: &Path) {
     }
 }
 
-/// What a taint does to pods.
+/// Validates a taint effect.
 pub fn effect(e: &mut Errors, effect: &Str, at: &Path) {
     e.one_of(at, effect, EFFECTS);
 }

@@ -1,9 +1,9 @@
-//! Security contexts of pods and containers.
+//! Validation for security contexts of Pods and containers.
 //!
-//! Models `ValidateSecurityContext` and `validatePodSpecSecurityContext`.
+//! Follows `ValidateSecurityContext` and `validatePodSpecSecurityContext`.
 //!
 //! Known deviations:
-//! - Of the Windows options only the user's name is checked.
+//! - The only Windows option checked is `runAsUserName`.
 
 use api::core::v1::{
     AppArmorProfile, PodSpec, SeccompProfile, SecurityContext, WindowsSecurityContextOptions,
@@ -23,7 +23,7 @@ fn id(e: &mut Errors, value: Option<i64>, at: &Path) {
     }
 }
 
-/// The security context of a container.
+/// Validates a container's security context.
 pub fn of_container(e: &mut Errors, context: &SecurityContext, spec: &PodSpec, at: &Path) {
     id(e, context.run_as_user, &at.child("runAsUser"));
     id(e, context.run_as_group, &at.child("runAsGroup"));
@@ -51,7 +51,7 @@ pub fn of_container(e: &mut Errors, context: &SecurityContext, spec: &PodSpec, a
     apparmor(e, context.app_armor_profile.as_deref(), &at.child("appArmorProfile"));
 }
 
-/// The user of a container on Windows, perhaps with a domain before a backslash.
+/// Validates `runAsUserName`, which may have a `DOMAIN\` prefix.
 fn windows(e: &mut Errors, options: Option<&WindowsSecurityContextOptions>, at: &Path) {
     let Some(name) = options.and_then(|options| options.run_as_user_name.as_ref()) else { return };
     let at = at.child("runAsUserName");
@@ -77,7 +77,7 @@ fn windows(e: &mut Errors, options: Option<&WindowsSecurityContextOptions>, at: 
     }
 }
 
-/// A container's context as errors show it: every field, in the order of upstream's struct.
+/// Formats a security context for error messages, with every field in upstream's order.
 fn shown(context: &SecurityContext) -> Raw {
     fn or_null<T: ErrorValue>(value: &Option<T>) -> String {
         value.as_ref().map_or("null".into(), ErrorValue::show)
@@ -169,7 +169,7 @@ fn apparmor(e: &mut Errors, profile: Option<&AppArmorProfile>, at: &Path) {
     }
 }
 
-/// The security context of a pod.
+/// Validates a Pod's security context.
 pub fn of_pod(e: &mut Errors, spec: &PodSpec, at: &Path) {
     let Some(context) = &spec.security_context else { return };
     let at = at.child("securityContext");

@@ -1,6 +1,6 @@
-//! Services and Endpoints.
+//! Validation for Services and Endpoints.
 //!
-//! Models `ValidateService` and `ValidateEndpoints`.
+//! Follows `ValidateService` and `ValidateEndpoints`.
 //!
 //! Known deviations: none.
 
@@ -15,12 +15,12 @@ const TYPES: &[&str] = &["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"
 const PROTOCOLS: &[&str] = &["SCTP", "TCP", "UDP"];
 const KUBELET_PORT: i32 = 10_250;
 
-/// Whether the Service has no address of its own.
+/// Returns whether the Service is headless.
 pub fn is_headless(spec: &ServiceSpec) -> bool {
     spec.cluster_ip == "None" || spec.cluster_ips.first().is_some_and(|first| first == "None")
 }
 
-/// A Service besides its metadata.
+/// Validates a Service, excluding its metadata.
 pub fn service(e: &mut Errors, service: &Service) {
     let (spec, at) = (&service.spec, Path::root("spec"));
     let headless = is_headless(spec);
@@ -133,7 +133,7 @@ fn affinity(e: &mut Errors, spec: &ServiceSpec, at: &Path) {
     }
 }
 
-/// Cluster addresses and address families.
+/// Validates cluster IPs and IP families.
 pub fn addresses(e: &mut Errors, service: &Service, at: &Path) {
     let spec = &service.spec;
     if spec.type_ == "ExternalName" {
@@ -189,7 +189,7 @@ fn families(e: &mut Errors, spec: &ServiceSpec, at: &Path) {
     e.one_of_if(&at.child("ipFamilyPolicy"), spec.ip_family_policy.as_ref(), &policies);
 }
 
-/// No port of the Service, and no port of the nodes, is there twice.
+/// Reports duplicate ports and node ports.
 fn ports_once(e: &mut Errors, spec: &ServiceSpec, list: &Path) {
     if spec.type_ == "ClusterIP" {
         for (i, _) in spec.ports.iter().enumerate().filter(|(_, port)| port.node_port != 0) {
@@ -217,7 +217,7 @@ fn ports_once(e: &mut Errors, spec: &ServiceSpec, list: &Path) {
     }
 }
 
-/// What matters for traffic from outside the cluster.
+/// Validates the fields for external traffic.
 fn outside(e: &mut Errors, spec: &ServiceSpec, at: &Path) {
     let balanced = spec.type_ == "LoadBalancer";
     let ranges = at.child("loadBalancerSourceRanges");
@@ -281,7 +281,7 @@ fn external_policy(e: &mut Errors, spec: &ServiceSpec, at: &Path) {
     }
 }
 
-/// Endpoints besides their metadata.
+/// Validates Endpoints, excluding their metadata.
 pub fn endpoints(e: &mut Errors, endpoints: &Endpoints) {
     let list = Path::root("subsets");
     for (i, subset) in endpoints.subsets.iter().enumerate() {

@@ -1,6 +1,6 @@
-//! Persistent volumes and claims.
+//! Validation for PersistentVolumes and PersistentVolumeClaims.
 //!
-//! Models `ValidatePersistentVolume` and `ValidatePersistentVolumeClaim`.
+//! Follows `ValidatePersistentVolume` and `ValidatePersistentVolumeClaim`.
 //!
 //! Known deviations: none.
 
@@ -16,12 +16,12 @@ use crate::validation::selector;
 
 const MODES: &[&str] = &["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"];
 
-/// A claim besides its metadata.
+/// Validates a PersistentVolumeClaim, excluding its metadata.
 pub fn claim(e: &mut Errors, claim: &PersistentVolumeClaim) {
     claim_spec(e, &claim.spec, &Path::root("spec"));
 }
 
-/// What a claim asks for.
+/// Validates a PVC's spec.
 pub fn claim_spec(e: &mut Errors, spec: &PersistentVolumeClaimSpec, at: &Path) {
     selector::check_if(e, &at.child("selector"), spec.selector.as_deref());
     if spec.access_modes.is_empty() {
@@ -92,7 +92,7 @@ fn modes(e: &mut Errors, modes: &[Str], at: &Path) {
     }
 }
 
-/// A volume besides its metadata.
+/// Validates a PersistentVolume, excluding its metadata.
 pub fn volume(e: &mut Errors, volume: &PersistentVolume) {
     let (spec, at) = (&*volume.spec, Path::root("spec"));
     if spec.access_modes.is_empty() {

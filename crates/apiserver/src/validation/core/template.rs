@@ -1,6 +1,6 @@
-//! Templates of pods and the controllers of the core group.
+//! Validation for Pod templates and ReplicationControllers.
 //!
-//! Models `ValidatePodTemplateSpec` and `ValidateReplicationController`.
+//! Follows `ValidatePodTemplateSpec` and `ValidateReplicationController`.
 //!
 //! Known deviations: none.
 
@@ -14,7 +14,7 @@ use super::pod;
 use crate::validation::check::{Errors, json_map};
 use crate::validation::path::Path;
 
-/// A template.
+/// Validates a Pod template.
 pub fn pod_template(e: &mut Errors, template: &PodTemplateSpec, at: &Path) {
     let meta = &template.metadata;
     e.labels(&at.child("labels"), &meta.labels);
@@ -28,7 +28,7 @@ pub fn pod_template(e: &mut Errors, template: &PodTemplateSpec, at: &Path) {
     }
 }
 
-/// The pods of a template bear the labels that its controller selects.
+/// Checks that a controller's selector matches its template's labels.
 pub fn matches(e: &mut Errors, selector: &Selector, labels: &Map<Str>, at: &Path) {
     if !selector.is_everything() && !selector.matches(|key| labels.text(key)) {
         let why = "`selector` does not match template `labels`";
@@ -36,7 +36,7 @@ pub fn matches(e: &mut Errors, selector: &Selector, labels: &Map<Str>, at: &Path
     }
 }
 
-/// The pods of a controller run for ever.
+/// Checks that a template describes long-running Pods, with `restartPolicy: Always`.
 pub fn runs_always(e: &mut Errors, template: &PodTemplateSpec, kind: &str, at: &Path) {
     let at = at.child("spec");
     if template.spec.restart_policy != "Always" {
@@ -48,17 +48,18 @@ pub fn runs_always(e: &mut Errors, template: &PodTemplateSpec, kind: &str, at: &
     }
 }
 
-/// Whether a selector was left out. What was written, be it empty, selects something.
+/// Returns whether a selector was omitted, as opposed to present but empty.
 pub fn is_missing(selector: &LabelSelector) -> bool {
     is_empty(selector) && !selector.match_labels.was_given()
 }
 
-/// Whether a selector has no requirements.
+/// Returns whether a selector has no requirements.
 pub fn is_empty(selector: &LabelSelector) -> bool {
     selector.match_labels.is_empty() && selector.match_expressions.is_empty()
 }
 
-/// The selector of a controller: none selects nothing, an empty one everything.
+/// Converts a controller's selector. An omitted selector matches nothing, and an empty one matches
+/// everything.
 pub fn selector_of(selector: &LabelSelector) -> Option<Selector> {
     match is_missing(selector) {
         true => Selector::of_optional(None).ok(),
@@ -66,7 +67,7 @@ pub fn selector_of(selector: &LabelSelector) -> Option<Selector> {
     }
 }
 
-/// A replication controller besides its metadata.
+/// Validates a ReplicationController, excluding its metadata.
 pub fn replication_controller(e: &mut Errors, controller: &ReplicationController) {
     let (spec, at) = (&controller.spec, Path::root("spec"));
     e.not_negative(&at.child("minReadySeconds"), spec.min_ready_seconds.into());

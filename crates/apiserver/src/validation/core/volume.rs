@@ -1,6 +1,6 @@
-//! Volumes of pods, of the sources that live in the cluster.
+//! Validation for Pod volumes with node-local or in-cluster sources.
 //!
-//! Models `ValidateVolumes`.
+//! Follows `ValidateVolumes`.
 //!
 //! Known deviations:
 //! - Two sources of a projected volume may write the same path.
@@ -16,13 +16,13 @@ use super::{env, storage, volume_remote};
 use crate::validation::check::Errors;
 use crate::validation::path::Path;
 
-/// The volumes that are well-formed, by name.
+/// The valid volumes, by name.
 pub type Volumes<'a> = HashMap<&'a Str, &'a Volume>;
 
-/// What is said of a volume with two sources.
+/// The message for a volume with more than one source.
 pub const ONE_TYPE: &str = "may not specify more than 1 volume type";
 
-/// Checks the volumes and gives those that may be mounted.
+/// Validates volumes and returns those that may be mounted.
 pub fn volumes<'a>(
     e: &mut Errors,
     volumes: &'a [Volume],
@@ -62,16 +62,16 @@ pub fn volumes<'a>(
     good
 }
 
-/// Counts the sources of a volume and says so where there is more than one.
+/// Counts a volume's sources, to report more than one.
 pub struct Count(usize);
 
 impl Count {
-    /// None yet.
+    /// Creates a counter at zero.
     pub fn new() -> Count {
         Count(0)
     }
 
-    /// Counts one more; false, and an error, if it is not the first.
+    /// Counts a source. Reports an error and returns false if it is not the first.
     pub fn is_first(&mut self, e: &mut Errors, at: &Path) -> bool {
         self.0 += 1;
         if self.0 > 1 {
@@ -80,7 +80,7 @@ impl Count {
         self.0 == 1
     }
 
-    /// Whether there was none.
+    /// Returns whether no source was counted.
     pub fn is_none(&self) -> bool {
         self.0 == 0
     }
@@ -178,7 +178,7 @@ fn sources(e: &mut Errors, volume: &Volume, at: &Path) {
     }
 }
 
-/// A directory or file of the node.
+/// Validates a `hostPath` source.
 pub fn host_path(e: &mut Errors, path: &str, kind: Option<&Str>, at: &Path) {
     if path.is_empty() {
         e.required(&at.child("path"), "");
@@ -198,7 +198,7 @@ pub fn host_path(e: &mut Errors, path: &str, kind: Option<&Str>, at: &Path) {
     e.one_of_if(&at.child("type"), kind, &kinds);
 }
 
-/// The name of a CSI driver.
+/// Validates a CSI driver name.
 pub fn driver_name(e: &mut Errors, name: &str, at: &Path) {
     if name.is_empty() {
         e.required(at, "");
@@ -211,7 +211,7 @@ pub fn driver_name(e: &mut Errors, name: &str, at: &Path) {
     }
 }
 
-/// The permissions of a file.
+/// Validates a file mode.
 fn mode(e: &mut Errors, mode: Option<i32>, at: &Path) {
     if let Some(mode) = mode.filter(|mode| !(0..=0o777).contains(mode)) {
         e.invalid(at, &mode, "must be a number between 0 and 0777 (octal), both inclusive");
@@ -325,19 +325,19 @@ fn projection(e: &mut Errors, source: &VolumeProjection, at: &Path) {
     }
 }
 
-/// Whether no part of a path goes up.
+/// Returns whether a path has no `..` component.
 pub fn no_backsteps(path: &str) -> bool {
     path.split('/').all(|part| part != "..")
 }
 
-/// Says so where a path goes up.
+/// Reports a path with a `..` component.
 pub fn backsteps(e: &mut Errors, path: &str, at: &Path) {
     if !no_backsteps(path) {
         e.invalid(at, path, "must not contain '..'");
     }
 }
 
-/// A path below some directory.
+/// Checks that a path is relative and has no `..` component.
 pub fn relative_path(e: &mut Errors, path: &str, at: &Path) {
     if path.starts_with('/') {
         e.invalid(at, path, "must be a relative path");
@@ -345,7 +345,7 @@ pub fn relative_path(e: &mut Errors, path: &str, at: &Path) {
     backsteps(e, path, at);
 }
 
-/// A path below some directory whose first part does not begin with two dots.
+/// Like [`relative_path`], and also rejects a path that starts with `..`.
 pub fn local_path(e: &mut Errors, path: &str, at: &Path) {
     relative_path(e, path, at);
     if path.starts_with("..") && !path.starts_with("../") {

@@ -1,9 +1,9 @@
-//! Volumes whose data lives in a storage system.
+//! Validation for volumes backed by external storage systems.
 //!
-//! Models the parts of `validateVolumeSource` and of the validation of persistent volumes that concern them.
+//! Follows the corresponding parts of `validateVolumeSource` and PersistentVolume validation.
 //!
 //! Known deviations:
-//! - iSCSI names are checked for their beginning only.
+//! - Only the prefix of iSCSI names is checked.
 
 use api::core::v1::{PersistentVolumeSpec, Volume};
 use base::Str;
@@ -12,7 +12,7 @@ use super::volume::Count;
 use crate::validation::check::Errors;
 use crate::validation::path::Path;
 
-/// Says which of some texts are missing.
+/// Reports each required string that is empty.
 fn required(e: &mut Errors, at: &Path, texts: &[(&str, &Str)]) {
     for (name, text) in texts {
         if text.is_empty() {
@@ -27,7 +27,7 @@ fn partition(e: &mut Errors, partition: i32, at: &Path) {
     }
 }
 
-/// A network file system.
+/// Validates an NFS source.
 pub fn nfs(e: &mut Errors, server: &str, path: &str, at: &Path) {
     if server.is_empty() {
         e.required(&at.child("server"), "");
@@ -90,7 +90,7 @@ fn flocker(e: &mut Errors, name: &str, uuid: &str, at: &Path) {
     }
 }
 
-/// What a pod's volume says of a storage system.
+/// Validates the external storage source of a Pod volume.
 pub fn of_pod(e: &mut Errors, v: &Volume, at: &Path, count: &mut Count) {
     macro_rules! source {
         ($field:ident, $name:literal, |$s:ident, $at:ident| $check:expr) => {
@@ -213,7 +213,7 @@ fn storageos(e: &mut Errors, name: &Str, namespace: &Str, at: &Path) {
     }
 }
 
-/// What a persistent volume says of a storage system.
+/// Validates the external storage source of a PersistentVolume.
 pub fn of_volume(e: &mut Errors, v: &PersistentVolumeSpec, at: &Path, count: &mut Count) {
     macro_rules! source {
         ($field:ident, $name:literal, |$s:ident, $at:ident| $check:expr) => {

@@ -1,4 +1,4 @@
-//! The devices that a driver has on a node or for several.
+//! Validation for ResourceSlices, which list a driver's devices.
 
 use api::names;
 use api::resource::v1::*;
@@ -11,7 +11,7 @@ use super::{EFFECTS, device_name, each, pool_name, volume};
 const VALUE_MAX: usize = 64;
 const ENTRIES_MAX: usize = 32;
 
-/// What is wrong with a slice.
+/// Validates a ResourceSlice's spec.
 pub fn check(e: &mut Errors, spec: &ResourceSliceSpec, at: &Path) {
     volume::driver_name(e, &spec.driver, &at.child("driver"));
     pool(e, &spec.pool, &at.child("pool"));
@@ -76,7 +76,7 @@ fn pool(e: &mut Errors, pool: &ResourcePool, at: &Path) {
     }
 }
 
-/// Whether a node is named.
+/// Validates an optional node name and returns whether it is set.
 fn nodes(e: &mut Errors, name: Option<&str>, empty: &str, at: &Path) -> bool {
     match name {
         None => false,
@@ -91,7 +91,7 @@ fn nodes(e: &mut Errors, name: Option<&str>, empty: &str, at: &Path) -> bool {
     }
 }
 
-/// Whether a flag is set; it may not be set to false.
+/// Returns whether a flag is set. An explicit `false` is an error.
 fn flag(e: &mut Errors, flag: Option<bool>, at: &Path) -> bool {
     if flag == Some(false) {
         e.invalid(at, &false, "must be either unset or set to true");
@@ -153,7 +153,7 @@ fn device(e: &mut Errors, device: &Device, apart: bool, at: &Path) {
     device_node_selection(e, device, apart, at);
 }
 
-/// A device says where it is only in a slice that leaves it to its devices.
+/// Checks that a device selects nodes only if its slice sets `perDeviceNodeSelection`.
 fn device_node_selection(e: &mut Errors, device: &Device, apart: bool, at: &Path) {
     if !apart {
         if device.node_name.is_some()
@@ -212,7 +212,8 @@ fn attribute(e: &mut Errors, given: &DeviceAttribute, at: &Path) {
     }
 }
 
-/// `1.2.3`, perhaps with `-pre.release` and `+build`.
+/// Returns whether `text` is a semantic version: `1.2.3`, optionally with `-pre.release` and
+/// `+build`.
 fn is_semver(text: &str) -> bool {
     let (text, build) = text.split_once('+').map_or((text, None), |(t, build)| (t, Some(build)));
     let (core, pre) = text.split_once('-').map_or((text, None), |(core, pre)| (core, Some(pre)));
