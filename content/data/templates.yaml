@@ -1,4 +1,4 @@
-# Runs a program several times over, and replaces it step by step when it changes.
+# Runs replicas of an application and rolls out changes to them.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -23,7 +23,7 @@ spec:
             cpu: 100m
             memory: 64Mi
 ---
-# One address for all pods that carry a label.
+# A stable address for the Pods that match a selector.
 apiVersion: v1
 kind: Service
 metadata:
@@ -47,7 +47,7 @@ spec:
   - name: web
     image: nginx:1.29
 ---
-# Settings that pods read as files or environment variables.
+# Configuration that Pods read as files or environment variables.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -57,7 +57,7 @@ data:
   app.conf: |
     level = info
 ---
-# Passwords and keys, kept apart from the programs that use them.
+# Passwords and keys, stored separately from the application.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -66,7 +66,7 @@ stringData:
   user: admin
   password: change-me
 ---
-# Leads requests from outside to Services, by host and path.
+# Routes external HTTP requests to Services by host and path.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -84,7 +84,7 @@ spec:
             port:
               number: 80
 ---
-# Numbered pods that keep their name and their disk.
+# Numbered Pods with stable names and storage.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -116,7 +116,7 @@ spec:
         requests:
           storage: 1Gi
 ---
-# One pod on every node.
+# One Pod on every node.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -134,7 +134,7 @@ spec:
       - name: logs
         image: fluent-bit:4
 ---
-# Keeps a number of equal pods running. A Deployment makes these for you.
+# Keeps identical Pods running. A Deployment creates these for you.
 apiVersion: apps/v1
 kind: ReplicaSet
 metadata:
@@ -153,7 +153,7 @@ spec:
       - name: web
         image: nginx:1.29
 ---
-# Runs a program until it has succeeded.
+# Runs Pods until they complete successfully.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -171,7 +171,7 @@ spec:
         - -c
         - echo done
 ---
-# Makes a Job again and again, by the clock.
+# Creates Jobs on a schedule.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -189,7 +189,7 @@ spec:
             command:
             - date
 ---
-# Asks for a disk that outlives the pods that use it.
+# Requests storage that outlives the Pods that use it.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -201,7 +201,7 @@ spec:
     requests:
       storage: 1Gi
 ---
-# A disk that claims can be bound to.
+# A volume that a PersistentVolumeClaim can bind to.
 apiVersion: v1
 kind: PersistentVolume
 metadata:
@@ -216,7 +216,7 @@ spec:
   hostPath:
     path: /data
 ---
-# Says how disks are made when a claim asks for one.
+# Describes how volumes are provisioned for claims.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
@@ -225,7 +225,7 @@ provisioner: disk.example.com
 reclaimPolicy: Delete
 volumeBindingMode: WaitForFirstConsumer
 ---
-# Another quality that a disk can be given while it is in use.
+# Volume attributes that can change while the volume is in use.
 apiVersion: storage.k8s.io/v1
 kind: VolumeAttributesClass
 metadata:
@@ -234,7 +234,7 @@ driverName: disk.example.com
 parameters:
   iops: "4000"
 ---
-# What the cluster has to know of a driver of disks.
+# Describes the capabilities of a CSI storage driver.
 apiVersion: storage.k8s.io/v1
 kind: CSIDriver
 metadata:
@@ -242,7 +242,7 @@ metadata:
 spec:
   attachRequired: true
 ---
-# More pods under load, fewer without.
+# Scales the number of replicas with load.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
@@ -262,7 +262,7 @@ spec:
         type: Utilization
         averageUtilization: 50
 ---
-# How many pods have to stay while nodes are emptied.
+# How many Pods must stay available while nodes are drained.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -273,7 +273,7 @@ spec:
     matchLabels:
       app: web
 ---
-# Who may reach the pods, and whom they may reach.
+# Controls ingress and egress traffic for Pods.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -292,19 +292,19 @@ spec:
     ports:
     - port: 80
 ---
-# A place of its own for objects that belong together.
+# A scope for a group of related objects.
 apiVersion: v1
 kind: Namespace
 metadata:
   name: shop
 ---
-# Who a pod's programs are when they ask the API.
+# The identity that Pods use with the API server.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: reader
 ---
-# What may be done with which objects of a namespace.
+# A set of permissions in one namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -319,7 +319,7 @@ rules:
   - list
   - watch
 ---
-# Gives somebody a role in a namespace.
+# Grants a role to users or ServiceAccounts in one namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
@@ -333,7 +333,7 @@ subjects:
   name: reader
   namespace: default
 ---
-# What may be done with which objects of the whole cluster.
+# A set of cluster-wide permissions.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -347,7 +347,7 @@ rules:
   - get
   - list
 ---
-# Gives somebody a role in all namespaces.
+# Grants a ClusterRole in all namespaces.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
@@ -361,7 +361,7 @@ subjects:
   name: reader
   namespace: default
 ---
-# The most that a namespace may have.
+# Limits a namespace's total resource usage.
 apiVersion: v1
 kind: ResourceQuota
 metadata:
@@ -372,7 +372,7 @@ spec:
     requests.cpu: "4"
     requests.memory: 8Gi
 ---
-# What containers get that ask for nothing, and what they may ask for.
+# Default, minimum and maximum resources for containers.
 apiVersion: v1
 kind: LimitRange
 metadata:
@@ -387,7 +387,7 @@ spec:
       cpu: 100m
       memory: 64Mi
 ---
-# How important pods are when there is no room for all.
+# A Pod priority for scheduling and preemption.
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata:
@@ -396,13 +396,13 @@ value: 1000
 globalDefault: false
 description: Pushes out what matters less.
 ---
-# A computer that pods run on. Usually it registers itself.
+# A node that runs Pods. Its kubelet usually registers it.
 apiVersion: v1
 kind: Node
 metadata:
   name: node-9
 ---
-# The older form of a ReplicaSet.
+# The predecessor of the ReplicaSet.
 apiVersion: v1
 kind: ReplicationController
 metadata:
@@ -420,7 +420,7 @@ spec:
       - name: web
         image: nginx:1.29
 ---
-# A kind of your own, with the rules for its objects.
+# Defines a custom resource type and its schema.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -446,7 +446,7 @@ spec:
               schedule:
                 type: string
 ---
-# Which controller looks after an Ingress.
+# Names the controller that implements an Ingress.
 apiVersion: networking.k8s.io/v1
 kind: IngressClass
 metadata:
@@ -454,7 +454,7 @@ metadata:
 spec:
   controller: example.com/ingress
 ---
-# More addresses for Services.
+# An additional IP range for Services.
 apiVersion: networking.k8s.io/v1
 kind: ServiceCIDR
 metadata:
@@ -463,14 +463,14 @@ spec:
   cidrs:
   - 10.120.0.0/24
 ---
-# Another way to run containers on a node.
+# Selects a container runtime configuration.
 apiVersion: node.k8s.io/v1
 kind: RuntimeClass
 metadata:
   name: sandbox
 handler: sandbox
 ---
-# A rule that refuses objects, written as an expression.
+# Rejects objects that violate a CEL rule.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -490,7 +490,7 @@ spec:
   validations:
   - expression: object.spec.replicas <= 5
 ---
-# Where such a rule holds.
+# Applies a ValidatingAdmissionPolicy to resources.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
@@ -500,7 +500,7 @@ spec:
   validationActions:
   - Deny
 ---
-# A rule that changes objects on their way in, written as an expression.
+# Modifies objects during admission with CEL.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -522,7 +522,7 @@ spec:
     applyConfiguration:
       expression: 'Object{metadata: Object.metadata{labels: {"team": "shop"}}}'
 ---
-# Where such a rule holds.
+# Applies a MutatingAdmissionPolicy to resources.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding
 metadata:
@@ -530,7 +530,7 @@ metadata:
 spec:
   policyName: team-label
 ---
-# A service that is asked whether an object may be written.
+# A webhook that can reject API requests.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -554,7 +554,7 @@ webhooks:
     resources:
     - pods
 ---
-# A service that may change an object on its way in.
+# A webhook that can modify objects during admission.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:
@@ -578,7 +578,7 @@ webhooks:
     resources:
     - pods
 ---
-# Which requests to the API server wait in the same line.
+# Assigns API requests to a priority level.
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: FlowSchema
 metadata:
@@ -603,7 +603,7 @@ spec:
       namespaces:
       - "*"
 ---
-# How much of the API server the requests of a line may take.
+# The concurrency limit of an API priority level.
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: PriorityLevelConfiguration
 metadata:
@@ -615,7 +615,7 @@ spec:
     limitResponse:
       type: Reject
 ---
-# A sort of device, such as a graphics card.
+# A category of devices, such as GPUs.
 apiVersion: resource.k8s.io/v1
 kind: DeviceClass
 metadata:
@@ -625,7 +625,7 @@ spec:
   - cel:
       expression: device.driver == "gpu.example.com"
 ---
-# Asks for a device.
+# Requests a device.
 apiVersion: resource.k8s.io/v1
 kind: ResourceClaim
 metadata:
@@ -637,7 +637,7 @@ spec:
       exactly:
         deviceClassName: gpu
 ---
-# Asks for a device for each pod.
+# Requests a device for each Pod.
 apiVersion: resource.k8s.io/v1
 kind: ResourceClaimTemplate
 metadata:

@@ -173,14 +173,15 @@ VERSION:    v1
 FIELD: strategy <DeploymentStrategy>
 
 DESCRIPTION:
-    How old pods are replaced by new ones.
+    How old Pods are replaced by new ones.
 
 FIELDS:
   rollingUpdate	<RollingUpdateDeployment>
-    How many pods are replaced at a time.
+    Rolling update settings.
 
   type	<string>
-    RollingUpdate replaces pods bit by bit, Recreate ends all old ones first.
+    RollingUpdate replaces Pods gradually; Recreate terminates all old Pods
+    first.
 $ kubectl explain svc.spec.ports --recursive
 KIND:       Service
 VERSION:    v1
