@@ -207,7 +207,7 @@ fn diff_lists_of_scalars(
     }
     lists.deletions = dedup(lists.deletions);
     lists.changes = sort_by_order(lists.changes, new, meta.key, Kind::Scalar)?;
-    // Upstream sorts the old list in place before it looks whether the order changed.
+    // Upstream sorts the old list in place before checking whether the order changed.
     if (what.deletions && !lists.deletions.is_empty()) || (what.additions && old != new) {
         lists.order = new.to_vec();
     }

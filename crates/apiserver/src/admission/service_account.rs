@@ -56,7 +56,7 @@ pub(super) fn admit(server: &ApiServer, write: &Write, object: &mut Object) -> R
     Ok(())
 }
 
-/// Returns whether a namespace is so new that its default ServiceAccount may not exist yet.
+/// Returns whether a namespace is new enough that its default ServiceAccount may be missing.
 fn is_new_namespace(server: &ApiServer, write: &Write, name: &str) -> bool {
     let made = server.namespace(name).and_then(|found| found.metadata.creation_timestamp);
     made.is_some_and(|made| write.now.unix_seconds() - made.unix_seconds() < WAIT_SECONDS)

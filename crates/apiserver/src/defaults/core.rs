@@ -87,7 +87,7 @@ fn endpoints(endpoints: &mut Endpoints) {
 
 fn secret(secret: &mut Secret) {
     text(&mut secret.type_, lit!("Opaque"));
-    // What was written as text is kept as bytes.
+    // `stringData` is merged into `data`.
     let plain = std::mem::take(&mut secret.string_data);
     for (key, value) in plain.iter() {
         secret.data.insert(key.clone(), api::Bytes(value.bytes().collect()));

@@ -1,7 +1,8 @@
-//! No request makes the API server panic: objects, patches, selectors, queries and texts at random.
+//! Fuzzes the API server with random objects, patches, selectors and queries to check that it never
+//! panics.
 //!
-//! Objects are made from the schema tables, so every field of every kind has its turn, with values that fit and
-//! values that do not. The budget is fixed; a failure names the seed that repeats it.
+//! Objects are generated from the schema tables, so every field gets both valid and invalid values.
+//! The number of iterations is fixed, and a failure prints its seed.
 
 use api::Json;
 use api::object::KindInfo;
@@ -17,7 +18,7 @@ fn config(cases: u32) -> ProptestConfig {
     ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() }
 }
 
-/// Texts that parsers stumble over.
+/// Strings that are edge cases for parsers.
 const TEXTS: &[&str] = &[
     "",
     "-",
@@ -122,7 +123,7 @@ impl Chance {
         }
     }
 
-    /// Any value at all.
+    /// Generates an arbitrary JSON value.
     fn odd(&mut self, depth: usize) -> Json {
         match self.below(if depth == 0 { 6 } else { 8 }) {
             0 => Json::Null,
@@ -138,7 +139,7 @@ impl Chance {
         }
     }
 
-    /// A value of a type, now and then one of another.
+    /// Generates a value of the type, or occasionally of a wrong type.
     fn value(&mut self, ty: &Ty, depth: usize) -> Json {
         if self.one_in(40) {
             return self.odd(2);
@@ -170,7 +171,7 @@ impl Chance {
     fn record(&mut self, schema: &Schema, depth: usize) -> Json {
         let mut json = Json::object();
         for field in schema.fields {
-            // Deep down only what must be there, so that objects stay small.
+            // At depth, generate mostly required fields to keep objects small.
             let wanted = if field.required { !self.one_in(10) } else { self.one_in(2 + depth) };
             if wanted && depth < 9 && !field.name.is_empty() {
                 json.set(field.name, self.value(&field.ty, depth + 1));
@@ -192,7 +193,7 @@ impl Chance {
         json
     }
 
-    /// The same document with one value of it replaced, removed or doubled.
+    /// Replaces, removes or duplicates one value in the document.
     fn broken(&mut self, json: &mut Json) {
         match json {
             Json::Object(fields) if !fields.is_empty() && !self.one_in(5) => {
@@ -241,7 +242,7 @@ fn path_of(kind: &KindInfo) -> String {
     format!("{base}{namespace}/{}", kind.plural)
 }
 
-/// Asks; what is refused is refused with a `Status` or as plain text.
+/// Sends a request and checks that any error is a `Status` or plain text.
 fn ask(server: &mut ApiServer, request: &HttpRequest) -> (u16, Json) {
     match server.http(NOW, request) {
         HttpAnswer::Response(response) => {
@@ -275,7 +276,7 @@ const PATCHES: &[&str] = &[
     "application/json",
 ];
 
-/// Creates an object, breaks it, replaces it, patches it in all ways and deletes it.
+/// Creates an object, corrupts and replaces it, applies every patch type, and deletes it.
 fn live(server: &mut ApiServer, chance: &mut Chance, kind: &'static KindInfo) {
     let path = path_of(kind);
     let mut object = chance.object(kind);

@@ -1,4 +1,4 @@
-//! The HTTP edge, as clients see it.
+//! Tests of the HTTP API.
 
 mod access;
 mod connect;
@@ -40,7 +40,7 @@ fn ask(server: &mut ApiServer, request: HttpRequest) -> (u16, Json, Response) {
     }
 }
 
-/// The code and the body of an answer.
+/// Sends a request and returns the status code and body.
 fn send(server: &mut ApiServer, request: HttpRequest) -> (u16, Json) {
     let (code, json, _) = ask(server, request);
     (code, json)

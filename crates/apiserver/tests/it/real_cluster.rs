@@ -1,7 +1,7 @@
-//! Replays what a real v1.36 was asked, and counts how often we answer alike.
+//! Replays requests recorded from a real v1.36 cluster and counts the matching responses.
 //!
-//! The recordings lie beside the repository. `SHOW=n` prints the first
-//! differences of each aspect.
+//! The recordings are stored outside the repository. `SHOW=n` prints the first differences in each
+//! category.
 
 use std::collections::BTreeMap;
 
@@ -70,7 +70,7 @@ impl Exam {
         self.account(name);
     }
 
-    /// What the service account controller would make.
+    /// Creates the ServiceAccount that the ServiceAccount controller would create.
     fn account(&mut self, namespace: &str) {
         let body = r#"{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"default"}}"#;
         let path = format!("/api/v1/namespaces/{namespace}/serviceaccounts");
@@ -184,7 +184,7 @@ fn managed(json: &Json) -> Json {
     Json::Array(entries)
 }
 
-/// The answer less what differs from run to run.
+/// Removes the fields of a response that vary between runs.
 fn clean(json: &Json) -> Json {
     match json {
         Json::Object(fields) => fields
@@ -471,7 +471,8 @@ fn refuses_as_a_recorded_cluster_did() {
             format!("{at}: want {code} got {status} {}\n     want {want}", got.1)
         });
         if code >= 400 && got.0.code == 201 {
-            // Take back what should not have been made, so that the rest finds what it expects.
+            // Delete an object that should have been rejected, so that later cases start from the
+            // recorded state.
             let name = text(&got.1, &["metadata", "name"]);
             let path = format!("{}/{name}", request.path);
             exam.ask(&HttpRequest::local("DELETE", &path));

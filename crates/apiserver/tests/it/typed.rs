@@ -1,4 +1,4 @@
-//! The typed path: what the parts of the cluster see.
+//! Tests of the typed API that cluster components use.
 
 use std::sync::Arc;
 
@@ -255,7 +255,7 @@ fn a_watch_of_a_node_hears_of_its_pods_only_and_of_their_coming_and_going() {
     let of = |id| -> Vec<Change> {
         events.iter().filter(|(other, _)| *other == id).map(|(_, event)| event.change).collect()
     };
-    // A pod is marked before it goes, even where it goes at once.
+    // A Pod is marked for deletion first, even if it is removed immediately.
     assert_eq!(of(n1), [Change::Added, Change::Modified, Change::Deleted]);
     assert_eq!(of(n2), []);
     let changes = [Change::Added, Change::Modified, Change::Modified, Change::Deleted];

@@ -1,4 +1,4 @@
-//! Who may do what.
+//! Tests of RBAC authorization.
 
 use api::Json;
 use apiserver::http::HttpRequest;

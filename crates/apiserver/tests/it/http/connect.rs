@@ -1,4 +1,4 @@
-//! Streams into pods and proxied paths: who may ask, what is meant, and where it goes on to.
+//! Tests of Pod streams and proxy requests: authorization, target resolution and forwarding.
 
 use api::Json;
 use apiserver::ApiServer;
@@ -57,7 +57,7 @@ fn server() -> ApiServer {
     server
 }
 
-/// What becomes of a request: where it goes on to, or code and message.
+/// Returns a request's forwarding target, or its status code and message.
 fn told(server: &mut ApiServer, request: &HttpRequest) -> String {
     match server.http(NOW, request) {
         HttpAnswer::Kubelet(forward) => {

@@ -1,4 +1,4 @@
-//! Custom resources, from their definition to their end.
+//! Tests of custom resources, from creating the CRD to deleting it.
 
 use api::Json;
 use api::wire::WatchSpec;
@@ -27,7 +27,7 @@ const DEFINITION: &str = r#"{"apiVersion":"apiextensions.k8s.io/v1","kind":"Cust
         {"name":"v1beta1","served":true,"storage":false,
          "schema":{"openAPIV3Schema":{"type":"object","x-kubernetes-preserve-unknown-fields":true,"properties":{"spec":{"type":"object","x-kubernetes-preserve-unknown-fields":true}}}}}]}}"#;
 
-/// With the kind CronTab.
+/// Creates a server with the CronTab CRD.
 fn server() -> ApiServer {
     let mut server = crate::http::server();
     let (code, made) = post(&mut server, DEFINITIONS, DEFINITION);
@@ -210,7 +210,8 @@ fn a_definition_goes_with_its_objects_and_watches_hear_of_it() {
     assert!(get(&mut server, TABS).1.get("items").unwrap().items().is_empty());
 }
 
-/// A definition in a group of its own: `schema` is the whole schema, `more` further fields of the version.
+/// Creates a CRD in its own group. `schema` is the full schema, and `more` adds fields to the
+/// version.
 fn define(server: &mut ApiServer, schema: &str, more: &str) -> (u16, Json) {
     let definition = format!(
         r#"{{"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",
@@ -288,7 +289,7 @@ fn a_new_default_fills_what_is_stored_already() {
     let (_, list) = get(&mut server, THINGS);
     let item = &list.get("items").expect("items").items()[0];
     assert_eq!((text(item, &["size"]), text(item, &["kind"])), ("small", "Thing"));
-    // What was written since stays when the default goes.
+    // A value that has been stored stays after its default is removed.
     assert_eq!(patch(&mut server, &format!("{THINGS}/a"), "merge-patch+json", "{}").0, 200);
     let less = r#"[{"op":"remove","path":"/spec/versions/0/schema/openAPIV3Schema/properties/size/default"}]"#;
     assert_eq!(patch(&mut server, &path, "json-patch+json", less).0, 200);

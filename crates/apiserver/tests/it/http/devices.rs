@@ -1,4 +1,4 @@
-//! Every verb on every kind of `resource.k8s.io`, as the conformance suite goes through them.
+//! Tests every verb on every kind of `resource.k8s.io`, like the conformance suite.
 
 use api::Json;
 use apiserver::ApiServer;
@@ -15,13 +15,13 @@ const PATCHES: [&str; 4] = [
     APPLY,
 ];
 
-/// What is done with one kind.
+/// The test case for one kind.
 struct Case {
     kind: &'static str,
     plural: &'static str,
     namespaced: bool,
     spec: &'static str,
-    /// What an update changes: a path, and the value that is set there.
+    /// The path and value that an update sets.
     change: (&'static str, &'static str),
     /// The status that is set, if the kind has one.
     status: Option<&'static str>,
@@ -98,7 +98,7 @@ impl Case {
         object
     }
 
-    /// The body of a patch that sets `path`, in the words of a media type.
+    /// Builds a patch of the given media type that sets `path`.
     fn patch(&self, media: &str, path: &str, value: &str) -> Json {
         if media == "application/json-patch+json" {
             let mut step = parse(r#"{"op": "add"}"#);
@@ -136,7 +136,7 @@ impl Client {
         }
     }
 
-    /// The answer to a request below the kind's path, which must have this code.
+    /// Sends a request under the kind's path and checks the status code.
     fn ask(&mut self, method: &str, below: &str, body: Option<&Json>, code: u16) -> Json {
         self.send(method, below, "application/json", body, code)
     }
@@ -170,7 +170,7 @@ impl Client {
         }
     }
 
-    /// The kinds of the events that the watch has seen since the last look.
+    /// Returns the types of the watch events since the last call.
     fn seen(&mut self) -> String {
         let events = self.server.take_events();
         let own = events.iter().filter(|(id, _)| *id == self.watch.id);
@@ -201,7 +201,7 @@ fn version(json: &Json) -> u64 {
     text(json, &["metadata", "resourceVersion"]).parse().expect("a revision")
 }
 
-/// All that `wanted` has, `found` has too.
+/// Returns whether `found` contains everything in `wanted`.
 fn covers(found: &Json, wanted: &Json) -> bool {
     match (found, wanted) {
         (Json::Object(_), Json::Object(fields)) => fields
@@ -302,7 +302,7 @@ fn the_status_of_a_claim_is_written_by_itself_and_in_every_way() {
             check(&written, &wanted);
             assert_eq!(client.seen(), "Modified");
             check(&client.ask("GET", "/a/status", None, 200), &wanted);
-            // Through the object itself the status stays.
+            // Updating the main resource leaves the status unchanged.
             let mut plain = case.changed(case.object());
             plain.set("status", Json::object());
             check(&client.ask("PUT", "/a", Some(&plain), 200), &wanted);

@@ -1,4 +1,4 @@
-//! Events in both of their groups.
+//! Tests of Events in the core group and `events.k8s.io`.
 
 use apiserver::http::HttpRequest;
 
@@ -23,7 +23,7 @@ fn events_are_selected_by_the_words_of_their_version() {
     check(old, "reportingComponent%3Dc,involvedObject.name%3Dp", &["e"]);
 }
 
-/// An event through `events.k8s.io`, with fields of its own before the others.
+/// Builds an `events.k8s.io` Event with additional leading fields.
 fn event(fields: &str) -> String {
     format!(
         r#"{{"apiVersion":"events.k8s.io/v1","kind":"Event","metadata":{{"name":"e","namespace":"default"}},

@@ -1,4 +1,4 @@
-//! In which forms objects and documents are sent.
+//! Tests of content negotiation and response formats.
 
 use api::Json;
 use apiserver::http::HttpRequest;
@@ -28,7 +28,7 @@ fn objects_are_shown_as_yaml_as_tables_and_as_metadata_only() {
     assert_eq!(ask(&mut server, body).0, 415);
 }
 
-/// kubernetes/kubernetes#134422 marks ingress classes as storage classes were marked before.
+/// kubernetes/kubernetes#134422 marks the default IngressClass like the default StorageClass.
 #[test]
 fn a_default_class_is_marked_in_its_table() {
     let mut server = server();

@@ -1,4 +1,4 @@
-//! What the server says of its own health.
+//! Tests of the health endpoints.
 
 use api::Json;
 use apiserver::ApiServer;

@@ -1,4 +1,4 @@
-//! Who asks: tokens, what a host says of its client, and acting for others.
+//! Tests of authentication and impersonation.
 
 use api::Json;
 use apiserver::ApiServer;
@@ -25,7 +25,8 @@ fn post(server: &mut ApiServer, path: &str, body: &str) -> Json {
     json
 }
 
-/// With the account `bot`, which may act for the user `jane`, the group `dev` and her team `a`.
+/// Creates a server whose ServiceAccount `bot` may impersonate the user `jane`, the group `dev` and
+/// the extra field `team=a`.
 fn server() -> ApiServer {
     let mut server = crate::http::server();
     post(&mut server, ACCOUNTS, r#"{"metadata":{"name":"bot"}}"#);
@@ -53,7 +54,7 @@ fn token(server: &mut ApiServer) -> String {
     made.at(&["status", "token"]).and_then(Json::as_str).expect("a token").to_string()
 }
 
-/// Who the API server takes somebody for: the name and the groups, or the code of the refusal.
+/// Returns the authenticated user and groups, or the error's status code.
 fn who(server: &mut ApiServer, now: Instant, headers: &[(&str, &str)]) -> String {
     let request = HttpRequest::local("POST", REVIEWS).body("{}");
     let request =

@@ -1,4 +1,4 @@
-//! Quotas, budgets and evictions.
+//! Tests of ResourceQuotas, PodDisruptionBudgets and evictions.
 
 use apiserver::ApiServer;
 use apiserver::http::HttpRequest;
@@ -26,7 +26,8 @@ fn a_quota_counts_and_refuses() {
     );
 }
 
-/// Evicts a pod of a budget with this policy and status; the answer's code, and the pod's condition if it is still there.
+/// Evicts a Pod under a budget with this policy and status. Checks the status code, and the Pod's
+/// condition if it still exists.
 fn check_eviction(policy: &str, ready: &str, counts: (i32, i32, i32), expect: u16) -> String {
     let mut server = server();
     let space = "/api/v1/namespaces/default";

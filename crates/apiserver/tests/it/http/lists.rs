@@ -1,4 +1,4 @@
-//! Lists in pages, and watches.
+//! Tests of paginated lists and watches.
 
 use api::Json;
 use apiserver::ApiServer;

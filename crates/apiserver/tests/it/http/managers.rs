@@ -1,4 +1,4 @@
-//! Who manages which fields, beyond a single apply.
+//! Tests of field ownership across several writes.
 
 use api::Json;
 use apiserver::http::HttpRequest;
@@ -18,7 +18,7 @@ fn map(colour: &str, more: &str) -> String {
     )
 }
 
-/// Applies `red` on the server where `kubectl apply` said `blue`, which somebody may have changed since.
+/// Server-side applies `red` over a client-side applied `blue`, optionally after another change.
 fn check(manager: &str, changed: Option<&str>, expected: u16) {
     let mut server = server();
     let last = map("blue", "").replace('"', "\\\"");

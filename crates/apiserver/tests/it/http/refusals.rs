@@ -1,4 +1,4 @@
-//! Requests that a real server refuses, answers otherwise than by storing them, or warns of.
+//! Tests of requests that kube-apiserver rejects, warns about, or handles without storing.
 
 use api::Json;
 use apiserver::ApiServer;

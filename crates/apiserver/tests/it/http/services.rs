@@ -1,4 +1,4 @@
-//! Services that change their type, and what they take from the pools.
+//! Tests of Service type changes and of IP and port allocation.
 
 use api::Json;
 use apiserver::ApiServer;
@@ -22,7 +22,7 @@ fn patch(server: &mut ApiServer, name: &str, body: &str) -> (u16, Json) {
     send(server, request)
 }
 
-/// Of a Service whose type changes, these fields are gone.
+/// Checks that these fields are cleared when a Service's type changes.
 fn check_gone(spec: &str, change: &str, gone: &[&str]) {
     let mut server = server();
     let (code, before) = make(&mut server, "a", spec);

@@ -1,5 +1,5 @@
-//! Requests that are too large, too deep or too many-sided: refused with upstream's words, and quickly. None of
-//! them may take longer than a moment; work that grows with the square of the body would take minutes here.
+//! Tests that oversized, deeply nested or very wide requests are rejected quickly with upstream's
+//! messages. Work that is quadratic in the body size would take minutes here.
 
 use std::fmt::Write as _;
 
@@ -27,7 +27,7 @@ fn map(rest: &str) -> String {
     format!(r#"{{"apiVersion":"v1","kind":"ConfigMap","metadata":{{"name":"m"}},{rest}}}"#)
 }
 
-/// Asks for something of the ConfigMap `m`; the code and what the message must hold.
+/// Sends a request for the ConfigMap `m` and checks the status code and message.
 fn check(method: &str, media: &str, body: &str, code: u16, text: &str) {
     let path = if method == "POST" { MAPS.into() } else { format!("{MAPS}/m?fieldManager=test") };
     check_at(method, &path, media, body, code, text);
@@ -43,7 +43,7 @@ fn check_at(method: &str, path: &str, media: &str, body: &str, code: u16, text: 
     assert!(message.contains(text), "{message:.600}");
 }
 
-/// `count` fields, each with the value.
+/// Builds `count` fields with the same value.
 fn fields(count: usize, value: &str) -> String {
     let mut text = String::new();
     for i in 0..count {
@@ -177,6 +177,6 @@ fn many_containers_are_checked_quickly() {
         containers.join(",")
     );
     let pods = "/api/v1/namespaces/default/pods";
-    // There is no service account to run as, which is told after the whole pod was read.
+    // The missing ServiceAccount is reported only after the whole Pod is decoded.
     check_at("POST", pods, JSON, &body, 403, "service account");
 }

@@ -1,4 +1,4 @@
-//! Writes that are refused, and in which words.
+//! Tests of rejected writes and their messages.
 
 use apiserver::http::HttpRequest;
 
@@ -236,7 +236,7 @@ fn a_refused_change_of_a_service_gives_no_port_back() {
     assert_eq!(code, 422, "{other}");
     assert!(text(&other, &["message"]).contains("provided port is already allocated"), "{other}");
     assert_eq!(write("POST", SERVICES, service("c", 30_101, "TCP")).0, 201);
-    // Nor does a new one that may not have the port at all.
+    // Neither does a new Service whose type does not allow a node port.
     let inside = service("d", 30_100, "TCP").replace("NodePort\"", "ClusterIP\"");
     assert_eq!(write("POST", SERVICES, inside).0, 422);
     assert_eq!(write("POST", SERVICES, service("e", 30_100, "TCP")).0, 422);
