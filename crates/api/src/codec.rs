@@ -537,8 +537,9 @@ pub fn take_record(record: &mut dyn Record, json: Json, cx: &mut Decode) {
         // Unknown fields are preserved as one JSON object in the unnamed first field.
         let known =
             |name: &str| matches!(name, "apiVersion" | "kind") || schema.index_of(name).is_some();
-        let (own, rest): (Vec<_>, Vec<_>) = entries.into_iter().partition(|(name, _)| known(name));
-        entries = own;
+        let (known_entries, rest): (Vec<_>, Vec<_>) =
+            entries.into_iter().partition(|(name, _)| known(name));
+        entries = known_entries;
         let rest = if rest.is_empty() { Json::Null } else { Json::Object(rest) };
         record.field_mut(0).take(rest, cx);
     }

@@ -120,7 +120,7 @@ const MINUTE_LONG: Duration = Duration::mins(1);
 const HOUR_LONG: Duration = Duration::mins(60);
 
 /// The cron field that a candidate time does not match.
-enum Misfit {
+enum MismatchedField {
     Month,
     Day,
     Hour,
@@ -145,36 +145,38 @@ impl Fields {
             let Civil { year, month, day, hour, .. } = local;
             let midnight = Civil { hour: 0, minute: 0, second: 0, micros: 0, ..local };
             at = match misfit {
-                Misfit::Month => {
+                MismatchedField::Month => {
                     let base = if begin { Civil { day: 1, ..midnight } } else { local };
                     let (year, month) = if month == 12 { (year + 1, 1) } else { (year, month + 1) };
                     zone.instant(Civil { year, month, ..base })
                 }
-                Misfit::Day => {
+                MismatchedField::Day => {
                     let base = if begin { midnight } else { local };
                     near_midnight(zone, zone.instant(Civil { day: day + 1, ..base }))
                 }
-                Misfit::Hour if begin => zone.instant(Civil { hour, ..midnight }) + HOUR_LONG,
-                Misfit::Hour => at + HOUR_LONG,
-                Misfit::Minute | Misfit::Second => whole_minute(at) + MINUTE_LONG,
+                MismatchedField::Hour if begin => {
+                    zone.instant(Civil { hour, ..midnight }) + HOUR_LONG
+                }
+                MismatchedField::Hour => at + HOUR_LONG,
+                MismatchedField::Minute | MismatchedField::Second => whole_minute(at) + MINUTE_LONG,
             };
         }
     }
 
-    fn misfit(&self, local: Civil) -> Option<Misfit> {
+    fn misfit(&self, local: Civil) -> Option<MismatchedField> {
         let has = |bits: u64, value: u32| bits & (1 << value) != 0;
         let (day, weekday) = (has(self.day, local.day), has(self.weekday, local.weekday()));
         let any = (self.day | self.weekday) & STAR != 0;
         if !has(self.month, local.month) {
-            Some(Misfit::Month)
+            Some(MismatchedField::Month)
         } else if !(if any { day && weekday } else { day || weekday }) {
-            Some(Misfit::Day)
+            Some(MismatchedField::Day)
         } else if !has(self.hour, local.hour) {
-            Some(Misfit::Hour)
+            Some(MismatchedField::Hour)
         } else if !has(self.minute, local.minute) {
-            Some(Misfit::Minute)
+            Some(MismatchedField::Minute)
         } else {
-            (local.second != 0).then_some(Misfit::Second)
+            (local.second != 0).then_some(MismatchedField::Second)
         }
     }
 }

@@ -92,10 +92,10 @@ impl Json {
         let mut fields: BTreeMap<Str, Json> =
             std::mem::take(self.fields_mut()).into_iter().collect();
         for (key, value) in changes {
-            let own = name(&key);
+            let field_name = name(&key);
             let mut one = Json::object();
-            if let Some(old) = fields.remove(&own) {
-                one.set(own, old);
+            if let Some(old) = fields.remove(&field_name) {
+                one.set(field_name, old);
             }
             change(&mut one, key, value)?;
             fields.extend(std::mem::take(one.fields_mut()));

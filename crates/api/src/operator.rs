@@ -8,12 +8,12 @@ pub fn is_operator(container: &Container) -> bool {
     let image = container.image.split('@').next().unwrap_or_default();
     let last = image.rsplit('/').next().unwrap_or_default();
     let name = last.split(':').next().unwrap_or_default();
-    let own = image.starts_with("registry.k8s.io/") || name.starts_with("kube-");
+    let is_builtin = image.starts_with("registry.k8s.io/") || name.starts_with("kube-");
     let ends =
         |word: &&str| name.strip_suffix(*word).is_some_and(|r| r.is_empty() || r.ends_with('-'));
     let named = ["operator", "controller", "manager"].iter().any(ends);
     let mut words = container.command.iter().chain(&container.args);
-    !own && (named || words.any(|word| word.contains("leader-elect")))
+    !is_builtin && (named || words.any(|word| word.contains("leader-elect")))
 }
 
 #[cfg(test)]

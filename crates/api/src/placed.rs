@@ -25,9 +25,9 @@ impl PlacedSpec {
         if spec.node_name.is_empty() {
             return PlacedSpec { node_name: Str::new(), shared: spec };
         }
-        let mut own = (*spec).clone();
-        let node_name = std::mem::take(&mut own.node_name);
-        PlacedSpec { node_name, shared: Arc::new(own) }
+        let mut unplaced = (*spec).clone();
+        let node_name = std::mem::take(&mut unplaced.node_name);
+        PlacedSpec { node_name, shared: Arc::new(unplaced) }
     }
 
     /// The shared part.

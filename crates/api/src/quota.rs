@@ -78,7 +78,7 @@ fn of_pod(spec: &PodSpec, used: &mut Map<Quantity>) {
 /// container plus the sidecars before it.
 pub fn pod_totals(spec: &PodSpec) -> (Map<Quantity>, Map<Quantity>) {
     let (mut requests, mut limits) =
-        (total(spec, |own| &own.requests), total(spec, |own| &own.limits));
+        (total(spec, |amounts| &amounts.requests), total(spec, |amounts| &amounts.limits));
     add(&mut requests, &spec.overhead);
     for (name, quantity) in spec.overhead.iter() {
         if let Some(limit) = limits.get_mut(name) {
@@ -95,12 +95,12 @@ fn total(spec: &PodSpec, part: fn(&ResourceRequirements) -> &Map<Quantity>) -> M
     }
     let (mut sidecars, mut peak) = (Map::new(), Map::new());
     for container in &spec.init_containers {
-        let own = part(&container.resources);
+        let amounts = part(&container.resources);
         let mut together = sidecars.clone();
-        add(&mut together, own);
+        add(&mut together, amounts);
         raise(&mut peak, &together);
         if container.restart_policy.as_deref() == Some("Always") {
-            add(&mut sum, own);
+            add(&mut sum, amounts);
             sidecars = together;
         }
     }
@@ -143,9 +143,10 @@ pub fn is_in_scope(quota: &ResourceQuota, object: &Object) -> bool {
             .spec
             .scopes
             .iter()
-            .all(|scope| is_ours(scope) && means_attributes(claim, "Exists", &[]))
+            .all(|scope| is_ours(scope) && matches_attributes_class(claim, "Exists", &[]))
             && terms.iter().all(|term| {
-                is_ours(&term.scope_name) && means_attributes(claim, &term.operator, &term.values)
+                is_ours(&term.scope_name)
+                    && matches_attributes_class(claim, &term.operator, &term.values)
             });
     }
     let Some(pod) = object.get::<Pod>() else { return false };
@@ -170,7 +171,7 @@ pub fn is_in_scope(quota: &ResourceQuota, object: &Object) -> bool {
 
 /// Returns whether a PVC's current, desired or target VolumeAttributesClass matches the scope
 /// selector.
-fn means_attributes(claim: &PersistentVolumeClaim, operator: &str, values: &[Str]) -> bool {
+fn matches_attributes_class(claim: &PersistentVolumeClaim, operator: &str, values: &[Str]) -> bool {
     let status = &claim.status;
     let target = status.modify_volume_status.iter();
     let target = target.map(|modify| &modify.target_volume_attributes_class_name);

@@ -181,20 +181,20 @@ impl Decode {
 
     pub(super) fn unknown_field(&mut self, name: &str) {
         let path = self.path_with(name);
-        if self.tells(format!("unknown field {path:?}")) {
+        if self.record_strict_error(format!("unknown field {path:?}")) {
             self.unknown.push(path);
         }
     }
 
     pub(super) fn duplicate_field(&mut self, name: &str) {
         let path = self.path_with(name);
-        if self.tells(format!("duplicate field {path:?}")) {
+        if self.record_strict_error(format!("duplicate field {path:?}")) {
             self.duplicate.push(path);
         }
     }
 
     /// Records a strict decoding error, unless it is a duplicate or the limit is reached.
-    fn tells(&mut self, complaint: String) -> bool {
+    fn record_strict_error(&mut self, complaint: String) -> bool {
         let is_new = self.strict.len() < STRICT_MAX && !self.strict.contains(&complaint);
         if is_new {
             self.strict.push(complaint);

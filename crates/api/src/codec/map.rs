@@ -129,7 +129,7 @@ impl<T: Seldom> std::ops::Deref for Rare<T> {
     type Target = T;
     fn deref(&self) -> &T {
         match &self.0 {
-            Some(own) => own,
+            Some(fields) => fields,
             None => T::none(),
         }
     }
