@@ -133,6 +133,9 @@ fn of_status(status: &Json) -> String {
     }
     match reason {
         "" => format!("Error from server: {}", status.text("message")),
+        "Unauthorized" => {
+            format!("error: You must be logged in to the server ({})", status.text("message"))
+        }
         _ => format!("Error from server ({reason}): {}", status.text("message")),
     }
 }
