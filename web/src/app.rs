@@ -203,7 +203,7 @@ pub fn notice(page: &Page, bus: &Bus) -> Html {
             bus.perform(&deed);
             bus.act.emit(Action::Dismiss);
         });
-        html! { <button type={t!("web-undo")} class="button" {onclick}>{ "Undo" }</button> }
+        html! { <button type="button" class="button" {onclick}>{ t!("web-undo") }</button> }
     });
     let back = back.map(|back| {
         let (bus, words) = (bus.clone(), back.words());

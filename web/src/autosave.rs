@@ -188,7 +188,7 @@ impl Autosave {
     }
 
     /// Saves the current run before it's replaced. `is_other` means that the next run isn't the one
-    /// that the URL names. Exam incidents aren't saved; only the run before the exam is.
+    /// that the URL names. Exam incidents aren't saved; only the pre-exam run is.
     fn leave(&self, ask: &impl Fn(), is_other: bool) -> Option<SaveSlot> {
         let mut state = self.0.borrow_mut();
         let (before, now) = (std::mem::replace(&mut state.address, key()), key());

@@ -151,7 +151,7 @@ fn send_to(worker: &WorkerSlot, command: Command) {
     }
 }
 
-/// Starts a worker and boots `wish` if given, else the saved run, else the cluster that the URL
+/// Starts a worker and boots `requested` if given, else the saved run, else the cluster that the URL
 /// names.
 fn start(
     worker: &WorkerSlot,

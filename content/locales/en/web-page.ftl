@@ -1,4 +1,4 @@
-web-undo = button
+web-undo = Undo
 web-close = Close
 web-app-panels = Panels
 web-app-tab-inspector = Inspector

@@ -198,7 +198,7 @@ impl SceneDom {
         self.drawn.iter_mut().zip(parts).try_for_each(|(drawn, part)| drawn.show(part))
     }
 
-    /// Adds, removes and reorders elements until there is one for each part, in order.
+    /// Adds, removes and reorders elements until there is exactly one per scene part.
     fn arrange(&mut self, layer: &Element, parts: &[Part]) -> Result<(), JsValue> {
         let (mut loose, mut figures) = (VecDeque::new(), BTreeMap::new());
         for drawn in self.drawn.drain(..) {

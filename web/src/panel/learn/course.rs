@@ -193,7 +193,7 @@ fn ProgressTransfer(props: &ProgressTransferProps) -> Html {
     html! {
         <>
             <h2>{ t!("web-course-transfer") }</h2>
-            <p class={t!("web-course-copy")}><code>{ code.clone() }</code><Copy text={code} label="Copy your code" /></p>
+            <p class="row"><code>{ code.clone() }</code><Copy text={code} label={t!("web-course-copy")} /></p>
             <label>{ t!("web-course-enter") }<input type="text" autocomplete="off" {onchange} aria-invalid={wrong.to_string()} /></label>
             <p class="problem" role="status">{ if *wrong { t!("web-course-invalid") } else { "" } }</p>
         </>
