@@ -1,4 +1,5 @@
-//! One view as the page holds it: items by key, each in a slot that it keeps for life, but where slots are counted.
+//! The page's copy of one diagram: items by key, each in a stable slot. Only the Deployment diagram
+//! compacts its slots.
 
 use std::rc::Rc;
 
@@ -7,43 +8,43 @@ use protocol::{
     Answer, Choice, GoalMarker, Grid, Item, Key, Kind, Op, Pulse, StatusIcon, View, ViewFrame,
 };
 
-/// The items of one view.
+/// The items of one diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Board {
-    /// The object the view is about.
+    /// The object that the diagram focuses on.
     pub focus: Option<Key>,
-    /// The objects it could be about.
+    /// The objects that it can focus on.
     pub choices: Rc<Vec<Choice>>,
-    /// What the diagram says.
+    /// The diagram's summary.
     pub answer: Rc<Answer>,
-    /// Things that are too many to be items.
+    /// The grid, for diagrams that have one.
     pub grid: Rc<Grid>,
-    /// What travels since the last frame.
+    /// The most recent pulses.
     pub pulses: Rc<Vec<Pulse>>,
-    /// Grows whenever `pulses` is new.
+    /// A counter that increases whenever `pulses` is replaced.
     pub beat: u32,
-    /// What a lesson still misses.
+    /// The unmet goals of the current lesson step.
     pub aims: Rc<Vec<GoalMarker>>,
     items: BTreeMap<Rc<str>, Slot>,
     rows: BTreeMap<(Option<Rc<str>>, Kind), Slots>,
 }
 
-/// An item and its slot among the items of its kind in the same parent.
+/// An item and its slot among its siblings of the same kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slot {
     /// The item.
     pub item: Rc<Item>,
-    /// Its slot.
+    /// The slot index.
     pub slot: usize,
 }
 
-/// Who sits where. Its length is the most there ever was, so that a layout never shrinks under a
-/// hand.
+/// The item in each slot. The list never shrinks by itself, so that a layout doesn't shift under
+/// the pointer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Slots(Vec<Option<Rc<str>>>);
 
 impl Slots {
-    /// The slot that is wished for if that is free, else the lowest.
+    /// Assigns the preferred slot if it is free, otherwise the lowest free slot.
     fn take(&mut self, key: &Rc<str>, wish: Option<usize>) -> usize {
         if let Some(wish) = wish.filter(|wish| *wish >= self.0.len()) {
             self.0.resize(wish + 1, None);
@@ -60,7 +61,7 @@ impl Slots {
 }
 
 impl Board {
-    /// Takes in what the worker sent.
+    /// Applies a frame from the worker.
     pub fn apply(&mut self, frame: &ViewFrame) {
         if let Some(reset) = &frame.reset {
             *self = Board {
@@ -90,7 +91,7 @@ impl Board {
             }
         }
         if frame.ops.iter().any(|op| matches!(op, Op::Remove(_))) {
-            // The empty slots of what is gone go with it.
+            // Drop the empty slot lists of removed parents.
             self.rows.retain(|(parent, _), slots| {
                 slots.0.iter().any(Option::is_some)
                     || parent.as_ref().is_none_or(|parent| self.items.contains_key(parent))
@@ -105,34 +106,34 @@ impl Board {
         }
     }
 
-    /// The item of a key.
+    /// Returns the item with this key.
     pub fn item(&self, key: &str) -> Option<&Rc<Item>> {
         self.items.get(key).map(|seat| &seat.item)
     }
 
-    /// Every item, by key.
+    /// Returns all items, sorted by key.
     pub fn items(&self) -> impl Iterator<Item = &Rc<Item>> {
         self.items.values().map(|seat| &seat.item)
     }
 
-    /// The items of a kind in a parent, by slot.
+    /// Returns a parent's children of one kind, in slot order.
     pub fn children(&self, parent: Option<&str>, kind: Kind) -> impl Iterator<Item = &Slot> {
         let row = self.rows.get(&(parent.map(Rc::from), kind));
         row.into_iter().flat_map(|slots| slots.0.iter().flatten()).map(|key| &self.items[key])
     }
 
-    /// The first item of a kind that sits nowhere.
+    /// Returns the first top-level item of a kind.
     pub fn root(&self, kind: Kind) -> Option<&Slot> {
         self.children(None, kind).next()
     }
 
-    /// How many slots a layout has to reserve.
+    /// Returns the number of slots that a layout must reserve.
     pub fn capacity(&self, parent: Option<&str>, kind: Kind) -> usize {
         self.rows.get(&(parent.map(Rc::from), kind)).map_or(0, |slots| slots.0.len())
     }
 
-    /// Gives up the empty slots at the end of every row: but for the pods of a Deployment the only moment at which a
-    /// diagram shrinks.
+    /// Releases the trailing empty slots of every list. Except for a Deployment's Pods, this is the
+    /// only way that a diagram shrinks.
     pub fn fit(&mut self) {
         for slots in self.rows.values_mut() {
             while slots.0.last() == Some(&None) {
@@ -141,17 +142,17 @@ impl Board {
         }
     }
 
-    /// How many items there are.
+    /// Returns the number of items.
     pub fn len(&self) -> usize {
         self.items.len()
     }
 
-    /// True before anything arrived.
+    /// Returns whether there are no items.
     pub fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
 
-    /// Adds an item or changes one.
+    /// Adds or updates an item.
     pub(crate) fn upsert(&mut self, item: &Item) {
         if let Some(seat) = self.items.get_mut(item.key.as_str())
             && seat.item.parent == item.parent
@@ -176,8 +177,8 @@ impl Board {
         }
     }
 
-    /// The lines of a Deployment count slots. So a pod that came while another was leaving, and stands beyond as many as
-    /// are wanted, takes the place of that one once it is free, and its own slot goes.
+    /// Moves surge Pods into freed slots below the desired replica count, and drops the extra
+    /// slots. The Deployment diagram's limit lines are positioned by slot count.
     fn close_up(&mut self) {
         let head = self.root(Kind::Deployment).and_then(|seat| seat.item.gauges.first());
         let Some(wanted) = head.map(|ready| ready.max as usize) else { return };
@@ -211,7 +212,7 @@ mod tests {
     use super::*;
     use crate::sample::{board, frame, item};
 
-    /// Applies a script (`+a +b -a a>n2`) to pods of `n1`, and prints each parent's slots.
+    /// Applies a script (`+a +b -a a>n2`) to the Pods of `n1`, and checks each parent's slots.
     fn check(script: &str, want: &str) {
         let mut board = Board::default();
         for word in script.split_whitespace() {

@@ -1,44 +1,45 @@
-//! Where the cells of a grid are. They are no figures: which one is at a point is worked out when somebody points.
+//! The geometry of a grid. Cells are not figures, so hit testing computes their positions on
+//! demand.
 
 use std::rc::Rc;
 
 use protocol::Grid;
 
-/// The cells of a scene.
+/// The positioned cells of a scene.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cells {
-    /// What they stand for.
+    /// The grid data.
     pub grid: Rc<Grid>,
-    /// The left top corner of each block.
+    /// The top-left corner of each block.
     pub(crate) corners: Vec<(f64, f64)>,
-    /// Cells of a block side by side.
+    /// The number of cells per row of a block.
     pub(crate) across: usize,
-    /// The distance from one to the next.
+    /// The distance between adjacent cells.
     pub pitch: f64,
 }
 
-/// One of them.
+/// One positioned cell.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Cell<'a> {
-    /// Its object.
+    /// The key of the cell's object.
     pub key: &'a str,
-    /// Its place in [`Grid::shades`].
+    /// The index into [`Grid::shades`].
     pub shade: usize,
-    /// Left.
+    /// The left edge.
     pub x: f64,
-    /// Top.
+    /// The top edge.
     pub y: f64,
 }
 
 impl Cell<'_> {
-    /// The name of its object.
+    /// Returns the name of the cell's object.
     pub fn name(&self) -> &str {
         self.key.rsplit('/').next().unwrap_or_default()
     }
 }
 
 impl Cells {
-    /// All of them, block by block.
+    /// Returns all cells, block by block.
     pub fn all(&self) -> impl Iterator<Item = Cell<'_>> {
         self.grid.blocks.iter().zip(&self.corners).flat_map(move |(block, (x, y))| {
             block.keys.iter().zip(&block.shades).enumerate().map(move |(at, (key, shade))| Cell {
@@ -50,18 +51,19 @@ impl Cells {
         })
     }
 
-    /// That of an object.
+    /// Returns an object's cell.
     pub fn of(&self, key: &str) -> Option<Cell<'_>> {
         self.all().find(|cell| cell.key == key)
     }
 
-    /// The one at a point.
+    /// Returns the cell at a point.
     pub fn at(&self, x: f64, y: f64) -> Option<Cell<'_>> {
         let within = 0.0..self.pitch;
         self.all().find(|cell| within.contains(&(x - cell.x)) && within.contains(&(y - cell.y)))
     }
 
-    /// The next one in a direction from that of an object; the first one without an object.
+    /// Returns the nearest cell in a direction from the cell of `key`, or the first cell if `key`
+    /// is `None`.
     pub fn neighbour(&self, key: Option<&str>, dx: f64, dy: f64) -> Option<Cell<'_>> {
         let Some(key) = key else { return self.all().next() };
         let from = self.of(key)?;

@@ -1,7 +1,8 @@
-//! A crowd of chips as a few paths: a browser takes longer for a thousand elements than for all that is drawn in them.
+//! Batches many chips (compact Pod icons) into a few SVG paths, because a browser's cost depends
+//! mostly on the number of elements.
 //!
-//! The chips stay figures of their scene, so keys, rings, tables and exports know nothing of this; which one a pointer is
-//! at is [worked out](Scene::chip_at).
+//! The chips remain figures in the scene, so keyboard navigation, selection, tables and exports are
+//! unaffected. [`Scene::chip_at`] does the hit testing.
 
 use std::rc::Rc;
 
@@ -10,23 +11,23 @@ use crate::pen::{Painter, Shape, n};
 use crate::scene::{Figure, Part, Scene};
 use crate::shapes::CHIP;
 
-/// So many things are a crowd.
+/// The number of chips from which they are batched.
 pub const CROWD_FROM: usize = 150;
-/// The class that each path of a crowd has.
+/// The CSS class of every batched path.
 pub const CHIPS: &str = "chips";
 
-/// A figure that is nothing but a chip.
+/// A figure that consists of a single chip.
 struct Chip<'a> {
-    /// Its symbol, and how many times as large as that it is.
+    /// The symbol's name and scale factor.
     look: (&'a str, f64),
-    /// The left top corner of the symbol.
+    /// The top-left corner of the symbol.
     at: (f64, f64),
 }
 
 impl Chip<'_> {
     fn of(figure: &Figure) -> Option<Chip<'_>> {
         let [Shape::Glyph { name, x, y, w, h, .. }] = figure.ink.as_slice() else { return None };
-        // A symbol keeps its form, in the middle of its room.
+        // A symbol keeps its aspect ratio and is centered in its box.
         let times = (w / CHIP.0).min(h / CHIP.1);
         let (dx, dy) = ((w - times * CHIP.0) / 2.0, (h - times * CHIP.1) / 2.0);
         let chip = Chip { look: (name, times), at: (figure.x + x + dx, figure.y + y + dy) };
@@ -39,7 +40,8 @@ impl Chip<'_> {
 }
 
 impl Scene {
-    /// The parts as a page shows them: in a crowd, chips that follow each other are one part.
+    /// Returns the parts to render. If there are many chips, consecutive ones are merged into one
+    /// part.
     pub fn merged(&self) -> Vec<Part> {
         if self.parts.iter().filter_map(Chip::in_part).count() < CROWD_FROM {
             return self.parts.clone();
@@ -49,7 +51,7 @@ impl Scene {
         runs.map(|run| if is_chip(&run[0]) { merge(run) } else { run[0].clone() }).collect()
     }
 
-    /// The chip at a point.
+    /// Returns the chip at a point.
     pub fn chip_at(&self, x: f64, y: f64) -> Option<&Rc<Figure>> {
         self.figures().find(|figure| {
             (0.0..=figure.w).contains(&(x - figure.x))
@@ -59,7 +61,7 @@ impl Scene {
     }
 }
 
-/// A path for each stroke of each look.
+/// Merges chips into one path per stroke of each symbol and scale.
 fn merge(run: &[Part]) -> Part {
     let mut chips: Vec<Chip> = run.iter().filter_map(Chip::in_part).collect();
     let mut pen = Painter::default();
@@ -75,7 +77,8 @@ fn merge(run: &[Part]) -> Part {
     Part::Loose(Rc::new(pen.ink))
 }
 
-/// The classes and the path of each stroke of a chip's symbol. Those paths are relative, with a space between all words.
+/// Returns the classes and path data of each stroke of a chip's symbol. The path data is relative,
+/// with spaces between all tokens.
 fn strokes(name: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
     let begins = format!("<symbol id=\"{name}\"");
     let symbol = DEFS.lines().find(|line| line.starts_with(&begins)).unwrap_or_default();
@@ -85,13 +88,13 @@ fn strokes(name: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
     })
 }
 
-/// Such a path, so many times as large.
+/// Scales relative path data by a factor.
 fn scaled(d: &str, times: f64) -> String {
     let (mut command, mut nth) = ("", 0);
     let words = d.split(' ').map(|word| {
         nth += 1;
         match number(word) {
-            // The third to fifth number of an arc tell which way it goes.
+            // An arc's third to fifth parameters are its rotation and flags, not lengths.
             Some(length) if command != "a" || !(3..=5).contains(&nth) => return n(length * times),
             Some(_) => {}
             None => (command, nth) = (word, 0),
@@ -101,7 +104,8 @@ fn scaled(d: &str, times: f64) -> String {
     words.collect::<Vec<_>>().join(" ")
 }
 
-/// A number with one decimal at most. To read any, the page would load a table of 10 KB.
+/// Parses a number with at most one decimal. The standard float parser would add a 10 KB table to
+/// the page.
 fn number(word: &str) -> Option<f64> {
     let digits: i32 = word.replace('.', "").parse().ok()?;
     Some(f64::from(digits) / if word.contains('.') { 10.0 } else { 1.0 })
@@ -114,7 +118,7 @@ mod tests {
     use super::*;
     use crate::sample::item;
 
-    /// Nodes in a row, each with ten chips; the first of each has failed.
+    /// Returns a row of nodes with ten chips each. The first chip of each node has failed.
     fn nodes(count: usize) -> Scene {
         let mut scene = Scene::default();
         for node in 0..count {

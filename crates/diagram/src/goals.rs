@@ -1,5 +1,6 @@
-//! What a lesson still asks for, on whatever diagram is shown: pale outlines in the slots where it will appear, and a corner
-//! mark on what is not yet as it should be. No layout knows of it: the outlines are items like others.
+//! Shows a lesson's unmet goals in any diagram: pale outlines where missing objects will appear,
+//! and a corner flag on objects in the wrong state. Outlines are ordinary items, so layouts need no
+//! special handling.
 
 use std::rc::Rc;
 
@@ -10,14 +11,15 @@ use crate::board::Board;
 use crate::pen::{Shape, n};
 use crate::scene::{Figure, Part, Scene};
 
-/// The keys of outlines begin so.
+/// The key prefix of outlines.
 const WANTED: &str = "wanted/";
-/// Of more the lesson tells in words.
+/// The maximum number of outlines per goal.
 const OUTLINES_MAX: u32 = 8;
-/// The corner mark.
+/// The size of the corner flag.
 const FLAG: f64 = 15.0;
 
-/// A board with the outlines of what is to come; none where nothing is.
+/// Returns a copy of the board with outlines for the missing objects, or `None` if there are none
+/// to add.
 pub fn with_outlines(board: &Board) -> Option<Board> {
     let missing = board.aims.iter().filter_map(|aim| match aim {
         GoalMarker::Missing { kind, name, count } => Some((*kind, name, *count)),
@@ -62,7 +64,8 @@ fn outline(kind: Kind, name: &str, parent: Option<Key>, number: u32) -> Item {
     }
 }
 
-/// What the next item of a kind will sit in: nothing, or the item with this key. None where the diagram has no such place.
+/// Returns the parent of the next item of a kind: `Some(None)` for the top level, or `None` if the
+/// diagram has no place for it.
 fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
     let of_kind = |kind: Kind| board.items().filter(move |item| item.kind == kind);
     if kind != Kind::Pod {
@@ -73,7 +76,7 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
     if let Some(node) = nodes.min_by_key(|node| crowd(&node.key)) {
         return Some(Some(node.key.clone()));
     }
-    // The newest of those that have such pods, or will have them.
+    // Use the newest parent that has, or will have, this workload's Pods.
     let own = of_kind(Kind::Pod).filter(|pod| workload(pod) == name);
     let holders = own.filter_map(|pod| board.item(pod.parent.as_deref()?));
     let sets = of_kind(Kind::ReplicaSet).filter(|set| {
@@ -83,12 +86,12 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
     newest.map(|holder| Some(holder.key.clone()))
 }
 
-/// The name of whoever made a pod.
+/// Returns the workload name in a Pod's label.
 fn workload(pod: &Rc<Item>) -> &str {
     pod.label.split('·').next().unwrap_or_default().trim_end()
 }
 
-/// Marks the outlines of a drawn scene as such, and what is wrong in it.
+/// Styles the outlines in a scene, and flags the items in the wrong state.
 pub fn mark(scene: &mut Scene, board: &Board) {
     for part in &mut scene.parts {
         if let Part::Figure(figure) = part
@@ -108,7 +111,7 @@ pub fn mark(scene: &mut Scene, board: &Board) {
     }
 }
 
-/// A plus, where the pods that are there have the mark of their status.
+/// Returns a plus sign for a Pod outline, positioned where the status icon would be.
 fn plus(figure: &Figure) -> Option<Shape> {
     let is_pod = figure.item.as_ref().is_some_and(|item| item.kind == Kind::Pod);
     let [left, ..] = figure.ink.iter().find_map(Shape::text_box).filter(|_| is_pod)?;
@@ -142,7 +145,7 @@ mod tests {
         GoalMarker::Missing { kind, name: name.into(), count }
     }
 
-    /// A Deployment with two revisions; the newer one has a pod.
+    /// Returns a Deployment with two revisions. The newer one has a Pod.
     fn web() -> Vec<Op> {
         let set = |key: &str, rank| {
             Op::Upsert(Box::new(Item {

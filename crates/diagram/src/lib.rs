@@ -1,11 +1,12 @@
-//! Items of a diagram to a scene: where things are and how they are drawn.
+//! Lays out a diagram's items as a scene of positioned shapes.
 //!
-//! Everything here is a pure function, tested natively; the page and the export only put a [`Scene`] on
-//! the screen or into a file. [`Board`] holds the items, each in a slot that it keeps for life.
-//! [`layout`] places them: one module of [`diagrams`] a diagram. [`Painter`] draws: primitives, and the
-//! silhouettes of all kinds as one family.
+//! Everything here is a pure function and is tested natively. The page and the SVG export only
+//! render a [`Scene`]. [`Board`] holds the items, each in a stable slot. [`layout`] positions them,
+//! with one module per diagram in [`diagrams`]. [`Painter`] draws primitives and the shapes of
+//! Kubernetes objects.
 //!
-//! Lengths are CSS pixels; text has 12 of them or more. Classes are those of `web/styles/stage.css`.
+//! Lengths are in CSS pixels, and text is at least 12 pixels high. The classes are defined in
+//! `web/styles/stage.css`.
 
 mod board;
 mod cells;

@@ -1,11 +1,12 @@
-//! The family of symbols: a glyph for each kind, a mark for each status, a chip for a pod among hundreds.
+//! The SVG symbols: a glyph for each kind, and an icon and a chip for each status.
 
 use protocol::{Kind, StatusIcon};
 
-/// The symbols, patterns and arrow heads that drawings refer to: the content of a `defs` element.
+/// The symbols, patterns and arrowheads that scenes refer to, as the content of a `defs` element.
 pub const DEFS: &str = include_str!("symbols.svg");
 
-/// The name of a status in the family: `m-…` is its mark, `c-…` its chip, `p-…` the class of its pod.
+/// Returns a status's base name. `m-NAME` is its icon, `c-NAME` its chip, and `p-NAME` the CSS
+/// class of its Pods.
 pub fn mark_name(mark: StatusIcon) -> &'static str {
     match mark {
         StatusIcon::Ready => "ready",
@@ -22,7 +23,7 @@ pub fn mark_name(mark: StatusIcon) -> &'static str {
     }
 }
 
-/// The glyph of a kind, by its symbol's name.
+/// Returns the name of the symbol for a kind.
 pub fn glyph_of(kind: Kind) -> &'static str {
     match kind {
         Kind::Client => "k-client",

@@ -1,24 +1,24 @@
-//! The primitives of a drawing, and the pen that puts them down.
+//! Drawing primitives, and the [`Painter`] that collects them.
 
 use std::borrow::Cow;
 
 use crate::text::width_of;
 
-/// The classes of an element, as `web/styles/stage.css` names them: `t13 b q`.
+/// An element's CSS classes from `web/styles/stage.css`, such as `t13 b q`.
 pub type Class = Cow<'static, str>;
 
-/// Words of one look in a line of text.
+/// A run of uniformly styled text within a line.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Run {
-    /// The words.
+    /// The text.
     pub text: String,
-    /// Their classes.
+    /// The CSS classes.
     pub class: Class,
-    /// The distance to the words before.
+    /// The horizontal gap after the previous run.
     pub gap: f64,
 }
 
-/// One element of a drawing.
+/// One SVG element.
 #[derive(Clone, Debug, PartialEq)]
 #[allow(missing_docs)]
 pub enum Shape {
@@ -36,19 +36,20 @@ pub enum Shape {
         r: f64,
         class: Class,
     },
-    /// A path in the notation of SVG.
+    /// An SVG path.
     Path {
         d: String,
         class: Class,
     },
-    /// A line of text with its baseline at `y`; `m` and `e` in the class centre it and end it at `x`.
+    /// A line of text with its baseline at `y`. The class `m` centers it on `x`, and `e` ends it at
+    /// `x`.
     Text {
         x: f64,
         y: f64,
         class: Class,
         runs: Vec<Run>,
     },
-    /// A symbol of the family: `k-pod`, `m-ready`, `c-ready`.
+    /// A reference to a symbol, such as `k-pod`, `m-ready` or `c-ready`.
     Glyph {
         name: Class,
         x: f64,
@@ -59,46 +60,46 @@ pub enum Shape {
     },
 }
 
-/// Collects what is drawn, in order.
+/// Collects shapes in drawing order.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Painter {
-    /// The elements so far.
+    /// The shapes drawn so far.
     pub ink: Vec<Shape>,
 }
 
-/// A length with at most one decimal, as it stands in a path.
+/// Formats a length for path data, with at most one decimal.
 pub fn n(length: f64) -> String {
     let rounded = (length * 10.0).round() / 10.0;
     format!("{}", if rounded == 0.0 { 0.0 } else { rounded })
 }
 
 impl Painter {
-    /// A rectangle with round corners.
+    /// Draws a rounded rectangle.
     pub fn rect(&mut self, x: f64, y: f64, w: f64, h: f64, r: f64, class: impl Into<Class>) {
         self.ink.push(Shape::Rect { x, y, w: w.max(0.0), h: h.max(0.0), r, class: class.into() });
     }
 
-    /// A circle.
+    /// Draws a circle.
     pub fn circle(&mut self, x: f64, y: f64, r: f64, class: impl Into<Class>) {
         self.ink.push(Shape::Circle { x, y, r, class: class.into() });
     }
 
-    /// A path.
+    /// Draws a path.
     pub fn path(&mut self, d: impl Into<String>, class: impl Into<Class>) {
         self.ink.push(Shape::Path { d: d.into(), class: class.into() });
     }
 
-    /// A vertical line.
+    /// Draws a vertical line.
     pub fn down(&mut self, x: f64, y1: f64, y2: f64, class: impl Into<Class>) {
         self.path(format!("M{} {}V{}", n(x), n(y1), n(y2)), class);
     }
 
-    /// A horizontal line.
+    /// Draws a horizontal line.
     pub fn across(&mut self, x1: f64, x2: f64, y: f64, class: impl Into<Class>) {
         self.path(format!("M{} {}H{}", n(x1), n(y), n(x2)), class);
     }
 
-    /// A line with corners.
+    /// Draws a polyline.
     pub fn line(&mut self, points: &[(f64, f64)], class: impl Into<Class>) {
         let mut d = String::new();
         for (i, (x, y)) in points.iter().enumerate() {
@@ -107,23 +108,23 @@ impl Painter {
         self.path(d, class);
     }
 
-    /// A line of text.
+    /// Draws a line of text.
     pub fn text(&mut self, x: f64, y: f64, text: impl Into<String>, class: impl Into<Class>) {
         let run = Run { text: text.into(), class: Class::Borrowed(""), gap: 0.0 };
         self.ink.push(Shape::Text { x, y, class: class.into(), runs: vec![run] });
     }
 
-    /// A line of text that is cut to a width; its end stays.
+    /// Draws a line of text, shortened in the middle to fit width `w`.
     pub fn fitted(&mut self, x: f64, y: f64, w: f64, text: &str, class: &'static str) {
         self.text(x, y, crate::text::fit(text, w, class), class);
     }
 
-    /// Words of several looks that follow each other, whatever the font.
+    /// Draws differently styled runs of text in sequence, independent of font metrics.
     pub fn words(&mut self, x: f64, y: f64, gap: f64, words: &[(&str, &'static str)]) {
         self.words_as(x, y, gap, "", words);
     }
 
-    /// The same with a class for the whole line.
+    /// Like [`Painter::words`], with a class for the whole line.
     pub fn words_as(
         &mut self,
         x: f64,
@@ -140,12 +141,12 @@ impl Painter {
         self.ink.push(Shape::Text { x, y, class: class.into(), runs: runs.collect() });
     }
 
-    /// A square symbol of the family.
+    /// Draws a square symbol.
     pub fn glyph(&mut self, name: impl Into<Class>, x: f64, y: f64, size: f64) {
         self.glyph_as(name, x, y, (size, size), "");
     }
 
-    /// A symbol with a size and classes of its own.
+    /// Draws a symbol with a custom size and classes.
     pub fn glyph_as(
         &mut self,
         name: impl Into<Class>,
@@ -159,7 +160,7 @@ impl Painter {
 }
 
 impl Shape {
-    /// The box of a text: left, top, right, bottom; none for what is no text.
+    /// Returns a text's bounding box as left, top, right and bottom, or `None` for other shapes.
     pub fn text_box(&self) -> Option<[f64; 4]> {
         let Shape::Text { x, y, class, runs } = self else { return None };
         let (mut w, mut high) = (0.0, 0.0_f64);
@@ -176,17 +177,17 @@ impl Shape {
         Some([left, y - high * 0.74, left + w, y + high * 0.21])
     }
 
-    /// The point of a text that stays where it is when the text becomes shorter.
+    /// Returns the x coordinate of a text's anchor, which stays fixed when the text is shortened.
     pub fn anchor(&self) -> f64 {
         if let Shape::Text { x, .. } = self { *x } else { 0.0 }
     }
 
-    /// Shortens a text until it stands between two borders: its widest words first.
+    /// Shortens a text to fit between `left` and `right`, starting with its widest run.
     pub fn shorten(&mut self, left: f64, right: f64) {
         for _ in 0..4 {
             let Some([l, _, r, _]) = self.text_box() else { return };
             let Shape::Text { class, runs, .. } = self else { return };
-            // Centred words lose on both sides.
+            // Centered text shrinks on both sides.
             let sides = if class.split(' ').any(|word| word == "m") { 2.0 } else { 1.0 };
             let excess = sides * (left - l).max(r - right);
             if excess <= 0.0 {

@@ -1,10 +1,10 @@
-//! Items with nothing but what a layout looks at, for the tests of whoever draws boards.
+//! Minimal items and boards for layout and rendering tests.
 
 use protocol::{Answer, Item, Kind, Op, Reset, State, View, ViewFrame};
 
 use crate::board::Board;
 
-/// An item by its key.
+/// Creates an item that is named after its key.
 pub fn item(key: &str, kind: Kind, parent: Option<&str>) -> Item {
     let name = key.rsplit('/').next().unwrap_or(key).to_owned();
     Item {
@@ -26,23 +26,24 @@ pub fn item(key: &str, kind: Kind, parent: Option<&str>) -> Item {
     }
 }
 
-/// A frame with nothing but operations.
+/// Creates a frame that contains only operations.
 pub fn frame(ops: Vec<Op>) -> ViewFrame {
     ViewFrame { view: View::Cluster, reset: None, answer: None, grid: None, choices: None, ops }
 }
 
-/// A new board after some operations.
+/// Creates a board by applying operations.
 pub fn board(ops: Vec<Op>) -> Board {
     let mut board = Board::default();
     board.apply(&frame(ops));
     board
 }
 
-/// The same board with other words wherever users write them: names, labels, values, notes.
+/// Returns a copy of the board with `words` in place of all user-controlled text: names, labels,
+/// values and notes.
 pub fn reworded(board: &Board, words: &str) -> Board {
     let put = |text: &mut String| {
         if text.parse::<f64>().is_err() && !text.is_empty() {
-            // The last characters of a pod are the cluster's own.
+            // Keep a Pod name suffix, which the cluster generates.
             *text = if text.contains('·') { format!("{words} ·x7k2p") } else { words.to_owned() };
         }
     };
@@ -55,7 +56,7 @@ pub fn reworded(board: &Board, words: &str) -> Board {
         item.ties.iter_mut().for_each(|tie| put(&mut tie.word));
         for tag in &mut item.tags {
             put(&mut tag.value);
-            // The doors of a Service have names that are ours.
+            // A Service's tag keys are fixed, not user-controlled.
             if item.kind != Kind::Service {
                 put(&mut tag.key);
             }

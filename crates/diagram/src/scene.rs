@@ -1,4 +1,4 @@
-//! A drawn diagram: figures that stand for items, the ink around them, and the ways between them.
+//! A laid-out diagram: figures for items, background shapes, and the routes between items.
 
 use std::rc::Rc;
 
@@ -9,101 +9,102 @@ use crate::cells::Cells;
 use crate::pen::{Class, Painter, Shape};
 use crate::text::width_of;
 
-/// The room a diagram has.
+/// The space available to a diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Size {
-    /// Its width.
+    /// The width.
     pub w: f64,
-    /// Its height. A scene may be higher: the stage scrolls.
+    /// The height. A taller scene scrolls.
     pub h: f64,
 }
 
-/// An item as it is drawn, or something that one can press.
+/// A drawn item or button.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Figure {
-    /// The item; none for what can only be pressed.
+    /// The item, or `None` for a button.
     pub item: Option<Rc<Item>>,
-    /// The command line that a press runs in the terminal.
+    /// The command that a click runs in the terminal.
     pub run: Option<String>,
-    /// Left.
+    /// The left edge.
     pub x: f64,
-    /// Top.
+    /// The top edge.
     pub y: f64,
-    /// Width.
+    /// The width.
     pub w: f64,
-    /// Height.
+    /// The height.
     pub h: f64,
-    /// How round its corners are: the ring around a chosen one follows them.
+    /// The corner radius, which the selection ring follows.
     pub r: f64,
-    /// The classes of the group.
+    /// The CSS classes of the SVG group.
     pub class: Class,
-    /// What it is made of, from its own left top corner.
+    /// The shapes, relative to the figure's top-left corner.
     pub ink: Vec<Shape>,
 }
 
-/// A part of a scene, in the order of drawing.
+/// One layer of a scene.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Part {
-    /// Lines, words and grounds that stand for no item.
+    /// Lines, text and backgrounds that belong to no item.
     Loose(Rc<Vec<Shape>>),
-    /// An item.
+    /// An item or button.
     Figure(Rc<Figure>),
 }
 
-/// A line between two items, which what travels follows.
+/// A route between two items, which pulses follow.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Way {
-    /// One end.
+    /// The key of the first item.
     pub from: Rc<str>,
-    /// The other.
+    /// The key of the second item.
     pub to: Rc<str>,
-    /// The corners, from `from` to `to`.
+    /// The points of the polyline, from `from` to `to`.
     pub points: Vec<(f64, f64)>,
 }
 
-/// A drawn diagram.
+/// A laid-out diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
-    /// The width it takes.
+    /// The total width.
     pub w: f64,
-    /// The height it takes.
+    /// The total height.
     pub h: f64,
-    /// Its parts, the hindmost first.
+    /// The layers, back to front.
     pub parts: Vec<Part>,
-    /// Where things travel.
+    /// The routes that pulses follow.
     pub ways: Vec<Way>,
-    /// Things that are too many to be figures.
+    /// The grid cells, for diagrams that have a grid.
     pub cells: Option<Rc<Cells>>,
     pen: Painter,
-    /// What stands before the ways: left, top, right, bottom.
+    /// The boxes that hide pulses, as left, top, right and bottom.
     covers: Vec<[f64; 4]>,
     index: BTreeMap<Rc<str>, usize>,
     stand_ins: BTreeMap<Rc<str>, Rc<str>>,
 }
 
-/// A scene has no length that differs from itself. So one that is shared is compared by its address first.
+/// A scene contains no NaN. `Eq` lets `Rc<Scene>` compare pointers before contents.
 impl Eq for Scene {}
 
-/// How far a step is for somebody who goes in a direction: aside counts twice. None where it leads not ahead.
+/// Returns the cost of an offset for arrow-key navigation, with sideways distance counted twice.
+/// `None` if the offset is not in that direction.
 pub(crate) fn far((x, y): (f64, f64), dx: f64, dy: f64) -> Option<f64> {
     let (ahead, aside) = (x * dx + y * dy, (x * dy).abs() + (y * dx).abs());
     (ahead > 1.0).then_some(ahead + 2.0 * aside)
 }
 
 impl Figure {
-    /// The middle.
+    /// Returns the center point.
     pub fn centre(&self) -> (f64, f64) {
         (self.x + self.w / 2.0, self.y + self.h / 2.0)
     }
 
-    /// The key of its item.
+    /// Returns the key of the figure's item.
     pub fn key(&self) -> Option<&str> {
         self.item.as_ref().map(|item| item.key.as_str())
     }
 }
 
 impl Scene {
-    /// The pen for what stands for no item; it draws above everything so far.
+    /// Returns the painter for shapes that belong to no item. It draws on top of everything so far.
     pub fn pen(&mut self) -> &mut Painter {
         &mut self.pen
     }
@@ -114,7 +115,7 @@ impl Scene {
         }
     }
 
-    /// Draws an item. `ink` draws from the item's own left top corner.
+    /// Draws an item. `ink` uses coordinates relative to the item's top-left corner.
     pub fn item(
         &mut self,
         item: &Rc<Item>,
@@ -132,7 +133,7 @@ impl Scene {
         self.parts.push(Part::Figure(Rc::new(figure)));
     }
 
-    /// Draws a button that runs a command line in the terminal.
+    /// Draws a button that runs a command in the terminal.
     pub fn act(&mut self, x: f64, y: f64, w: f64, label: &str, line: &str) {
         const H: f64 = 28.0;
         self.flush();
@@ -144,7 +145,7 @@ impl Scene {
         self.parts.push(Part::Figure(Rc::new(figure)));
     }
 
-    /// Draws a word that runs a command line in the terminal; it ends at `right`.
+    /// Draws a text link that runs a command in the terminal, right-aligned at `right`.
     pub fn link(&mut self, right: f64, base: f64, label: &str, line: &str) {
         const H: f64 = 24.0;
         self.flush();
@@ -157,7 +158,8 @@ impl Scene {
         self.parts.push(Part::Figure(Rc::new(figure)));
     }
 
-    /// Draws the buttons of an answer's help from the right edge `x` to the left, with their bottom at `y`.
+    /// Draws the buttons for a summary's suggested commands, right-aligned at `x` with their bottom
+    /// at `y`.
     pub fn help(&mut self, answer: &protocol::Answer, mut x: f64, y: f64) {
         for help in answer.help.iter().rev() {
             let w = crate::text::width_of(&help.label, "t13 b") + 28.0;
@@ -167,50 +169,50 @@ impl Scene {
         }
     }
 
-    /// How wide the buttons of an answer's help are together.
+    /// Returns the total width of the buttons for a summary's suggested commands.
     pub fn help_w(answer: &protocol::Answer) -> f64 {
         answer.help.iter().map(|help| crate::text::width_of(&help.label, "t13 b") + 40.0).sum()
     }
 
-    /// Says which item stands for one that is too small to draw.
+    /// Makes the figure of `by` represent the item `key`, which is not drawn.
     pub fn stand_in(&mut self, key: &str, by: &str) {
         self.stand_ins.insert(key.into(), by.into());
     }
 
-    /// Draws a line between two items, which what travels follows.
+    /// Draws a line between two items and registers it as a route for pulses.
     pub fn way(&mut self, from: &str, to: &str, points: &[(f64, f64)], class: impl Into<Class>) {
         self.pen.line(points, class);
         self.route_only(from, to, points);
     }
 
-    /// The same without a line: the way is drawn by something else.
+    /// Registers a route for pulses without drawing it.
     pub fn route_only(&mut self, from: &str, to: &str, points: &[(f64, f64)]) {
         self.ways.push(Way { from: from.into(), to: to.into(), points: points.to_vec() });
     }
 
-    /// What travels passes behind this box, so that it crosses no words there.
+    /// Hides pulses inside this box, so that they don't cross its text.
     pub fn cover(&mut self, [x, y, w, h]: [f64; 4]) {
         self.covers.push([x, y, x + w, y + h]);
     }
 
-    /// Whether what travels is behind something at a point.
+    /// Returns whether pulses are hidden at a point.
     pub fn is_covered(&self, (x, y): (f64, f64)) -> bool {
         self.covers.iter().any(|[l, t, r, b]| x > *l && x < *r && y > *t && y < *b)
     }
 
-    /// Ends the drawing.
+    /// Finishes the scene: computes its size and shortens overflowing text.
     pub fn close(&mut self, size: Size) {
         self.flush();
         let figures = self.figures().map(|figure| (figure.x + figure.w, figure.y + figure.h));
         let (w, h) = figures.fold((0.0_f64, 0.0_f64), |(w, h), (x, y)| (w.max(x), h.max(y)));
-        // A layout may have taken more room than its figures, for words below them.
+        // A layout may have reserved more space than its figures need, for text below them.
         self.w = self.w.max(size.w).max(w);
         self.h = self.h.max(h);
         self.shorten();
     }
 
-    /// Shortens texts that leave their item or the drawing, and those that cross another. Layouts leave room for what
-    /// is usual; this holds whatever users write.
+    /// Shortens text that overflows its item or the scene, or overlaps other text. Layouts reserve
+    /// space for typical names, and this handles arbitrary ones.
     fn shorten(&mut self) {
         let mut texts: Vec<(usize, usize, [f64; 4])> = Vec::new();
         for at in 0..self.parts.len() {
@@ -240,7 +242,7 @@ impl Scene {
         }
     }
 
-    /// Where a part stands, its width and what it is made of.
+    /// Returns a part's position, width and shapes.
     fn place(&mut self, at: usize) -> (f64, f64, f64, &mut [Shape]) {
         match &mut self.parts[at] {
             Part::Loose(ink) => (0.0, 0.0, self.w, Rc::make_mut(ink).as_mut_slice()),
@@ -251,7 +253,8 @@ impl Scene {
         }
     }
 
-    /// Where the left one of two texts has to end: the shorter one stays whole.
+    /// Returns the x coordinate that separates two overlapping texts. The shorter text stays intact
+    /// if it can.
     fn border(&mut self, a: &(usize, usize, [f64; 4]), b: &(usize, usize, [f64; 4])) -> f64 {
         let anchor = |scene: &mut Scene, text: &(usize, usize, [f64; 4])| {
             let (x, _, _, ink) = scene.place(text.0);
@@ -266,7 +269,7 @@ impl Scene {
         }
     }
 
-    /// Shortens a text until it stands between two borders.
+    /// Shortens a text to fit between `left` and `right`.
     fn keep(&mut self, text: &mut (usize, usize, [f64; 4]), left: f64, right: f64) {
         if text.2[0] >= left && text.2[2] <= right {
             return;
@@ -278,7 +281,7 @@ impl Scene {
         }
     }
 
-    /// The items and buttons, the hindmost first.
+    /// Returns the items and buttons, back to front.
     pub fn figures(&self) -> impl Iterator<Item = &Rc<Figure>> {
         self.parts.iter().filter_map(|part| match part {
             Part::Figure(figure) => Some(figure),
@@ -286,12 +289,12 @@ impl Scene {
         })
     }
 
-    /// The items, the hindmost first.
+    /// Returns the items, back to front.
     pub fn items(&self) -> impl Iterator<Item = &Rc<Item>> {
         self.figures().filter_map(|figure| figure.item.as_ref())
     }
 
-    /// Where an item is.
+    /// Returns the figure that represents an item.
     pub fn figure(&self, key: &str) -> Option<&Rc<Figure>> {
         let key = self.stand_ins.get(key).map_or(key, |by| by);
         match self.parts.get(*self.index.get(key)?)? {
@@ -300,14 +303,14 @@ impl Scene {
         }
     }
 
-    /// The way from item to item, along lines where there are some.
+    /// Returns the polyline through a path of items, following registered routes where they exist.
     pub fn route(&self, path: &[String]) -> Vec<(f64, f64)> {
         let mut points: Vec<(f64, f64)> = Vec::new();
         for pair in path.windows(2) {
             let (Some(a), Some(b)) = (self.figure(&pair[0]), self.figure(&pair[1])) else {
                 continue;
             };
-            // One that stands for both has been reached.
+            // Both items are represented by the same figure.
             if Rc::ptr_eq(a, b) {
                 continue;
             }
@@ -321,12 +324,12 @@ impl Scene {
         points
     }
 
-    /// The same with what travels caught on its way: for a picture in which nothing moves.
+    /// Returns a copy of the scene with pulses drawn along their routes, for a static image.
     pub fn still(&self, pulses: &[Pulse]) -> Scene {
         const DOTS_MAX: usize = 24;
-        /// Where on a leg the first, the second and the third stand.
+        /// The positions of the first three dots on a segment, as fractions of its length.
         const SHARES: [f64; 3] = [0.5, 0.2, 0.8];
-        /// Below a Service its last doors stand beside the middle.
+        /// The positions below a Service, chosen to avoid its numbered step badges.
         const DOORS: [f64; 3] = [0.5, 0.86, 0.2];
         let mut scene = self.clone();
         let mut legs: BTreeMap<&[String], usize> = BTreeMap::new();
@@ -342,7 +345,7 @@ impl Scene {
         });
         for (leg, tone) in seen {
             let taken = legs.entry(leg).or_default();
-            // Of writes one says it: they come in bursts.
+            // Writes come in bursts, so draw only one per segment.
             let from = self.figure(&leg[0]).and_then(|figure| figure.item.as_ref());
             let shares = match (tone, from.map(|item| item.kind)) {
                 (Tone::Write, _) => &SHARES[..1],
@@ -355,7 +358,7 @@ impl Scene {
                 continue;
             };
             *taken += 1;
-            // Ways that share a street would show one dot on another.
+            // Skip a dot that would overlap another on a shared route.
             if dots.iter().any(|dot| (dot.0 - x).hypot(dot.1 - y) < 26.0) {
                 continue;
             }
@@ -378,18 +381,18 @@ impl Scene {
         scene
     }
 
-    /// The middle of words that stand beside an upright line, so that the line stays in sight; `half` is half their
-    /// width. They stand at its right as long as they do not leave the drawing there.
+    /// Returns the center of a label beside a vertical line, where `half` is half the label's
+    /// width. The label goes on the right if it fits there.
     pub fn beside(&self, line: f64, half: f64) -> f64 {
         const AWAY: f64 = 6.0;
         let right = line + AWAY + half;
         if right + half + 12.0 <= self.w { right } else { line - AWAY - half }
     }
 
-    /// The point at a share of what is in sight of a way.
+    /// Returns the point at a fraction of the visible part of a route.
     fn in_sight(&self, way: &[(f64, f64)], share: f64) -> Option<(f64, f64)> {
         const STEPS: usize = 100;
-        /// What travels is round.
+        /// The clearance that a pulse needs around its center.
         const HALF: f64 = 10.0;
         let hidden = |(x, y): (f64, f64)| {
             self.covers
@@ -404,8 +407,8 @@ impl Scene {
         seen.get((seen.len() as f64 * share) as usize).copied()
     }
 
-    /// Where writes are read on their first leg, and the line that each hangs on: as many as do not cover each other.
-    /// What several say in turn is read at the first.
+    /// Returns the non-overlapping write markers as center x, y, label and the x of their line.
+    /// Each is placed on the first segment of its path, and duplicate labels are skipped.
     fn tickets<'a>(&self, pulses: &'a [Pulse]) -> Vec<(f64, f64, &'a str, f64)> {
         let mut found: Vec<(f64, f64, &str, f64)> = Vec::new();
         for pulse in pulses.iter().filter(|pulse| !pulse.word.is_empty()) {
@@ -424,7 +427,7 @@ impl Scene {
         found
     }
 
-    /// Whether a leg stays within an item: there a dot would cover what stands beside its way.
+    /// Returns whether a segment lies inside a node, where a dot would cover the content.
     fn is_within(&self, leg: &[String]) -> bool {
         let (Some(a), Some(b)) = (self.figure(&leg[0]), self.figure(&leg[1])) else { return false };
         let holds = |a: &Figure, b: &Figure| {
@@ -443,11 +446,11 @@ impl Scene {
             let parent = figure.item.as_ref().and_then(|item| item.parent.as_deref());
             is(figure, end) || parent == Some(end)
         };
-        // The way of the two themselves comes before one between what holds them.
+        // Prefer a route between the items themselves over one between their parents.
         self.ways_of(a, b, is).or_else(|| self.ways_of(a, b, within)).unwrap_or_default()
     }
 
-    /// The first way whose ends are two figures, in their order.
+    /// Returns the points of the first route that connects two figures, ordered from `a` to `b`.
     fn ways_of(
         &self,
         a: &Figure,
@@ -463,7 +466,7 @@ impl Scene {
         })
     }
 
-    /// The item next to another one in a direction, or any first one.
+    /// Returns the nearest item in a direction from `key`, or the first item if `key` is not drawn.
     pub fn neighbour(&self, key: Option<&str>, dx: f64, dy: f64) -> Option<&Rc<Figure>> {
         let mut items = self.figures().filter(|figure| figure.item.is_some());
         let Some(from) = key.and_then(|key| self.figure(key)) else { return items.next() };
@@ -475,7 +478,7 @@ impl Scene {
         };
         items
             .filter(|figure| {
-                // Into a frame and out of it lead other keys.
+                // Skip the parent and the children, which other keys navigate to.
                 figure.item.as_ref().is_some_and(|item| {
                     item.key != own.key
                         && item.parent.as_ref() != Some(&own.key)
@@ -487,8 +490,8 @@ impl Scene {
             .map(|(_, figure)| figure)
     }
 
-    /// What is wrong with the drawing: texts that cross each other, or leave it or their item. Tests hold that it is
-    /// nothing.
+    /// Returns the layout errors: text that overlaps, or overflows its item or the scene. Tests
+    /// assert that there are none.
     pub fn faults(&self) -> Vec<String> {
         let mut texts: Vec<([f64; 4], String)> = Vec::new();
         let mut faults = Vec::new();
@@ -524,12 +527,13 @@ impl Scene {
     }
 }
 
-/// Whether two boxes cross by more than a pixel.
+/// Returns whether two boxes overlap by more than a pixel.
 fn cross(a: &[f64; 4], b: &[f64; 4]) -> bool {
     a[2] > b[0] + 1.0 && b[2] > a[0] + 1.0 && a[3] > b[1] + 1.0 && b[3] > a[1] + 1.0
 }
 
-/// The point at a share of a way; none if it leads nowhere.
+/// Returns the point at a fraction of a polyline's length, or `None` if it has fewer than two
+/// points.
 pub fn along(way: &[(f64, f64)], share: f64) -> Option<(f64, f64)> {
     let length = |pair: &[(f64, f64)]| (pair[0].0 - pair[1].0).hypot(pair[0].1 - pair[1].1);
     let mut left = share * way.windows(2).map(length).sum::<f64>();
@@ -583,7 +587,7 @@ mod tests {
         scene.close(SIZE);
         assert_eq!(scene.faults(), [""; 0]);
     }
-    /// Two items and the way between them.
+    /// Returns a scene with two items and a route between them.
     fn two() -> Scene {
         let mut scene = Scene::default();
         scene.way("a", "b", &[(0.0, 0.0), (100.0, 0.0)], "edge");

@@ -1,4 +1,4 @@
-//! The silhouettes: each a path with fixed corners and a stretched middle.
+//! The shapes of Kubernetes objects. Each has fixed corners and stretches in the middle.
 
 use protocol::{Item, StatusIcon};
 
@@ -6,33 +6,33 @@ use crate::marks::mark_name;
 use crate::pen::{Painter, n};
 use crate::text::{begin, fit, width_of};
 
-/// A pod among hundreds, and the grid that it stands on.
+/// The size of a chip, the compact icon used when there are many Pods.
 pub const CHIP: (f64, f64) = (22.0, 14.0);
-/// The distance of one chip to the next.
+/// The horizontal and vertical distance between adjacent chips.
 pub const CHIP_PITCH: (f64, f64) = (25.0, 18.0);
 
-/// How a pod is drawn beyond what its item says.
+/// Options for drawing a Pod.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct PodLook<'a> {
-    /// A second line; none where the mark says all.
+    /// An optional second line of text.
     pub word: Option<&'a str>,
-    /// The second line tells of trouble.
+    /// Whether the second line reports an error.
     pub bad: bool,
-    /// Only the last characters of the name: its workload stands elsewhere.
+    /// Whether to show only the name suffix, because the workload is named elsewhere.
     pub tail: bool,
-    /// Only its workload, even where there is room for more.
+    /// Whether to show only the workload, even if the full name fits.
     pub short: bool,
-    /// The diagram is about it: a ready one stands out from others.
+    /// Whether the Pod belongs to the diagram's subject. If so, it is highlighted when ready.
     pub own: bool,
 }
 
 impl Painter {
-    /// A pod: a capsule with its status and its name.
+    /// Draws a Pod as a capsule with its status icon and name.
     pub fn pod(&mut self, x: f64, y: f64, w: f64, h: f64, item: &Item, look: PodLook<'_>) {
         let mark = item.state.mark;
         let own = if look.own && mark == StatusIcon::Ready { " sel" } else { "" };
         self.rect(x, y, w, h, h / 2.0, format!("pod p-{}{own}", mark_name(mark)));
-        // The mark stands in the round end, as far as that leaves room for a name.
+        // Use less padding in small capsules, to leave space for the name.
         let [pad, size, gap, end] = match w {
             _ if h > 36.0 => [14.0, 16.0, 7.0, 12.0],
             140.0.. => [11.0, 16.0, 7.0, 8.0],
@@ -53,8 +53,8 @@ impl Painter {
         }
     }
 
-    /// `web ·x5tc4`: the workload bold, the rest quiet. Without room for both the workload stands alone: its name says
-    /// more than the characters that tell one pod from another.
+    /// Draws a Pod name such as `web ·x5tc4`, with the workload bold and the suffix muted. If both
+    /// don't fit, the suffix is dropped.
     pub fn pod_name(&mut self, x: f64, y: f64, room: f64, label: &str, tail: bool) {
         match label.split_once('·') {
             Some((_, id)) if tail => {
@@ -72,14 +72,14 @@ impl Painter {
         }
     }
 
-    /// The mark of a status.
+    /// Draws a status icon.
     pub fn mark(&mut self, mark: StatusIcon, x: f64, y: f64, size: f64) {
         if mark != StatusIcon::Plain {
             self.glyph(format!("m-{}", mark_name(mark)), x, y, size);
         }
     }
 
-    /// A free slot where a pod can stand, with a few words or none.
+    /// Draws an empty Pod slot with optional text.
     pub fn slot(&mut self, x: f64, y: f64, w: f64, h: f64, text: &str) {
         self.rect(x, y, w, h, h / 2.0, "slot");
         if !text.is_empty() {
@@ -87,12 +87,12 @@ impl Painter {
         }
     }
 
-    /// A pod as a chip.
+    /// Draws a Pod as a chip.
     pub fn chip(&mut self, x: f64, y: f64, mark: StatusIcon) {
         self.chip_as(x, y, CHIP, mark);
     }
 
-    /// A pod as a chip of another size.
+    /// Draws a Pod as a chip of a custom size.
     pub fn chip_as(&mut self, x: f64, y: f64, size: (f64, f64), mark: StatusIcon) {
         let name = match mark {
             StatusIcon::Failed => "crash",
@@ -102,7 +102,7 @@ impl Painter {
         self.glyph_as(format!("c-{name}"), x, y, size, "");
     }
 
-    /// A node: a tray in which things stand; name and gauge are for the lip, `lip` high.
+    /// Draws a node as an open box. Its footer, `lip` high, is for the name and gauges.
     pub fn tray(&mut self, x: f64, y: f64, w: f64, h: f64, lip: f64) {
         let (l, r, t, b, low) = (n(x + 4.0), n(x + w - 4.0), n(y), n(y + h - lip), n(y + h));
         self.path(format!("M{l} {t}H{r}V{b}H{l}Z"), "tray");
@@ -117,27 +117,29 @@ impl Painter {
         );
     }
 
-    /// A bar that is filled to a share.
+    /// Draws a bar filled to the fraction `share`.
     pub fn gauge(&mut self, x: f64, y: f64, w: f64, h: f64, share: f64) {
         self.rect(x, y, w, h, 2.0, "well");
         self.rect(x, y, w * share.clamp(0.0, 1.0), h, 2.0, "fill");
     }
 
-    /// A part of Kubernetes: a steel block with a name plate; its lamp shines while it runs.
+    /// Draws a component as a solid box with its name, its role, and an indicator light while it
+    /// runs.
     pub fn machine(&mut self, at: [f64; 4], name: &str, does: &str, runs: bool) {
         let [x, y, w, h] = at;
         self.rect(x, y, w, h, 4.0, if runs { "machine" } else { "machine off" });
         self.plate(at, name, does, runs);
     }
 
-    /// The name plate and the lamp of a part without its housing.
+    /// Draws a component's name, role and indicator light without the box.
     pub fn plate(&mut self, [x, y, w, h]: [f64; 4], name: &str, does: &str, runs: bool) {
         let (bold, quiet) = if runs { ("inv t13 b", "invq t12") } else { ("t13 b", "q t12") };
         let room = w - 12.0;
-        // What it does is told whole or not at all.
+        // Omit the role rather than truncate it.
         let does = if width_of(does, quiet) <= room - 4.0 { does } else { "" };
         let lamp = y + if does.is_empty() { h / 2.0 } else { 16.0 };
-        // A lamp that would stand on the name is left out: the housing says whether it runs.
+        // Omit the light if it would overlap the name. The box also shows whether the component
+        // runs.
         if runs && width_of(name, bold) + 30.0 <= w {
             self.circle(x + w - 12.0, lamp, 4.0, "lamp");
         }
@@ -149,7 +151,7 @@ impl Painter {
         }
     }
 
-    /// A Service: a gate, a lintel on two posts.
+    /// Draws a Service as a gate: a beam on two posts.
     pub fn gate(&mut self, x: f64, y: f64, w: f64, h: f64, post: f64, drop: f64) {
         let (l, r, top, foot, under) = (n(x), n(x + w), n(y + 8.0), n(y + h + drop), n(y + h));
         let (out_l, out_r, high) = (n(x - 4.0), n(x + w + 4.0), n(y));
@@ -162,7 +164,7 @@ impl Painter {
         );
     }
 
-    /// An Ingress: an arch.
+    /// Draws an Ingress as an arch.
     pub fn arch(&mut self, x: f64, y: f64, w: f64, h: f64, bend: f64) {
         let (l, r, mid, top, low) = (n(x), n(x + w), n(x + w / 2.0), n(y), n(y + h));
         let bend = n(y + bend);
@@ -172,7 +174,7 @@ impl Painter {
         );
     }
 
-    /// A workload: a folder that owns what lies in it; the tab, `tab` wide, carries kind and name.
+    /// Draws a workload as a folder. Its tab, `tab` wide, is for the kind and name.
     pub fn folder(&mut self, x: f64, y: f64, w: f64, h: f64, tab: f64, class: &'static str) {
         const TAB_H: f64 = 26.0;
         let (l, r, top, low) = (n(x), n(x + w), n(y), n(y + h));
@@ -191,7 +193,7 @@ impl Painter {
         self.path(d, class);
     }
 
-    /// A ConfigMap: a sheet with a folded corner.
+    /// Draws a ConfigMap as a sheet with a folded corner.
     pub fn sheet(&mut self, x: f64, y: f64, w: f64, h: f64, fold: f64) {
         let (l, r, top, low) = (n(x), n(x + w), n(y), n(y + h));
         let (crease, down) = (n(x + w - fold), n(y + fold));
@@ -209,7 +211,7 @@ impl Painter {
         self.path(format!("M{crease} {top}V{down}H{r}Z"), "sheetfold");
     }
 
-    /// A volume: an upright drum. `class` adds `old` or `ghost`.
+    /// Draws a volume as a cylinder. `class` may add `old` or `ghost`.
     pub fn drum(&mut self, x: f64, y: f64, w: f64, h: f64, lid: f64, class: &str) {
         let (l, r, rx) = (n(x), n(x + w), n(w / 2.0));
         let (top, low, lid) = (n(y + lid), n(y + h - lid), n(lid));
@@ -223,7 +225,7 @@ impl Painter {
         );
     }
 
-    /// A claim: a socket that is open below; a drum fits into it.
+    /// Draws a PVC as a socket, open at the bottom to fit a volume's cylinder.
     pub fn socket(&mut self, x: f64, y: f64, w: f64, h: f64, legs: f64, class: &str) {
         const LEG: f64 = 10.0;
         let (l, r, top) = (n(x), n(x + w), n(y));
@@ -238,7 +240,7 @@ impl Painter {
         self.path(d, format!("socket {class}"));
     }
 
-    /// An access mode as pins: one node or many.
+    /// Draws an access mode as pins: one for a single node, several for many nodes.
     pub fn pins(&mut self, centre: f64, y: f64, count: usize, class: &'static str) {
         for i in 0..count {
             let x = centre + (i as f64 - (count as f64 - 1.0) / 2.0) * 14.0;
@@ -246,7 +248,7 @@ impl Painter {
         }
     }
 
-    /// A namespace: a plot of ground with its stakes.
+    /// Draws a namespace as a rectangle with marked corners.
     pub fn plot(&mut self, x: f64, y: f64, w: f64, h: f64) {
         const K: f64 = 18.0;
         self.rect(x, y, w, h, 4.0, "plot");
@@ -260,13 +262,13 @@ impl Painter {
         );
     }
 
-    /// A numbered door.
+    /// Draws a numbered badge.
     pub fn door(&mut self, x: f64, y: f64, number: usize) {
         self.circle(x, y, 11.0, "door");
         self.text(x, y + 4.5, number.to_string(), "t13 b m ont");
     }
 
-    /// A label or a value on a plate, centred; its width follows the text up to `most`. Returns the width.
+    /// Draws a centered tag for a label or value, at most `most` wide. Returns its width.
     pub fn tag(&mut self, centre: f64, y: f64, most: f64, text: &str, class: &str) -> f64 {
         let text = fit(text, most - 20.0, "t15 mono b");
         let w = width_of(&text, "t15 mono b") + 20.0;
@@ -280,12 +282,12 @@ impl Painter {
         w
     }
 
-    /// A cross: something that did not arrive, or is not there.
+    /// Draws a cross, which marks a failed request or a missing object.
     pub fn cross(&mut self, x: f64, y: f64, size: f64) {
         self.crosses([(x, y)], size);
     }
 
-    /// Crosses of one size, however many, as one path.
+    /// Draws any number of equally sized crosses as one path.
     pub fn crosses(&mut self, places: impl IntoIterator<Item = (f64, f64)>, size: f64) {
         let mut d = String::new();
         for (x, y) in places {

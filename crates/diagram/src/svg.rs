@@ -1,4 +1,5 @@
-//! A scene as an SVG file of its own: what the page exports and a figure shows before it is live.
+//! Renders a scene as a standalone SVG file, for exports and for the placeholders of embedded
+//! diagrams.
 
 use std::fmt::Write as _;
 
@@ -8,14 +9,14 @@ use crate::marks::{DEFS, mark_name};
 use crate::pen::{Shape, n};
 use crate::scene::{Part, Scene};
 
-/// Writes a scene with its answer as the headline. `style` is the text of the style sheets that the classes
-/// need. Users' text stays text.
+/// Renders a scene with its summary as the headline. `style` is the CSS for its classes. User text
+/// is escaped.
 pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
     const LINE: f64 = 25.0;
     let name = mark_name(answer.mark);
     let left = if name == "plain" { 24.0 } else { 54.0 };
     let lines = crate::text::lines(&answer.text, scene.w - left - 24.0, "t20 b", 4);
-    // A layout leaves one line above it free for the answer; further ones stand higher.
+    // A layout reserves one headline line. Further lines extend the image upward.
     let top = LINE * (1.0 - lines.len() as f64);
     let (w, h) = (scene.w, scene.h - top);
     let mut out = format!(
@@ -54,8 +55,8 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
     out + "</svg>"
 }
 
-/// The elements of a part of a scene, for a document that has the family of symbols; `title` is what a pointer that
-/// rests on them reads.
+/// Renders shapes as SVG elements, for a document that already contains the symbols. `title` is the
+/// tooltip.
 pub fn markup(title: &str, ink: &[Shape]) -> String {
     let mut out = String::new();
     if !title.is_empty() {
@@ -137,7 +138,7 @@ fn escaped(text: &str) -> String {
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),
             '"' => out.push_str("&quot;"),
-            // XML has no way to write these.
+            // XML cannot represent these characters.
             c if c.is_control() && !matches!(c, '\t' | '\n' | '\r') => out.push('\u{fffd}'),
             c => out.push(c),
         }

@@ -1,7 +1,7 @@
-//! How wide words are, near enough to cut them before they leave their box.
+//! Estimates text widths, accurately enough to shorten text before it overflows.
 
-/// The widths of the characters from the space to `~`, in thousandths of the size, as Helvetica and the fonts
-/// that are made to its measure have them. Others of the stack are at most a few hundredths wider.
+/// The widths of the characters from space to `~` in Helvetica and metric-compatible fonts, in
+/// thousandths of the font size. The other fonts in the stack are at most a few percent wider.
 const WIDTHS: [u16; 95] = [
     278, 278, 355, 556, 556, 889, 667, 191, 333, 333, 389, 584, 278, 333, 278, 278, 556, 556, 556,
     556, 556, 556, 556, 556, 556, 556, 278, 278, 584, 584, 584, 556, 1015, 667, 667, 722, 722, 667,
@@ -9,20 +9,20 @@ const WIDTHS: [u16; 95] = [
     667, 611, 278, 278, 278, 469, 556, 333, 556, 556, 500, 556, 556, 278, 556, 556, 222, 222, 500,
     222, 833, 556, 556, 556, 556, 333, 500, 278, 556, 500, 722, 500, 500, 500, 334, 260, 334, 584,
 ];
-/// How much wider the page's fonts may be than the table.
+/// The safety factor for fonts that are wider than the table.
 const SAFETY: f64 = 1.01;
-/// How much wider bold words are.
+/// The width factor for bold text.
 const BOLD: f64 = 1.06;
-/// The width of a character of the fixed-width fonts.
+/// The width of a monospace character, as a fraction of the font size.
 const MONO: f64 = 0.602;
 
-/// The height of a text with these classes: `t12` has 12 pixels, 13 is usual.
+/// Returns the font size in pixels for these classes: 12 for `t12`, and 13 by default.
 pub fn size_of(class: &str) -> f64 {
     let mut sizes = class.split(' ').filter_map(|word| word.strip_prefix('t')?.parse::<u32>().ok());
     sizes.next_back().map_or(13.0, f64::from)
 }
 
-/// The width of a text with these classes, on the safe side.
+/// Returns a conservative estimate of a text's width with these classes.
 pub fn width_of(text: &str, class: &str) -> f64 {
     let has = |word: &str| class.split(' ').any(|own| own == word);
     let size = size_of(class);
@@ -38,13 +38,13 @@ fn units_of(c: char) -> f64 {
     match (ascii, c) {
         (Some(&width), _) => f64::from(width) / 1000.0,
         (None, '·') => 0.3,
-        // Letters of other Latin, Greek and Cyrillic alphabets; beyond them a character is a square.
+        // Other Latin, Greek and Cyrillic letters. All remaining characters count as one em.
         (None, '\u{a0}'..='\u{5ff}') => 0.68,
         _ => 1.0,
     }
 }
 
-/// Cuts a text to a width. The end stays, because the end tells one pod from another.
+/// Shortens a text in the middle to fit `width`. The end is kept because it distinguishes Pods.
 pub fn fit(text: &str, width: f64, class: &str) -> String {
     if width_of(text, class) <= width {
         return text.into();
@@ -65,12 +65,12 @@ pub fn fit(text: &str, width: f64, class: &str) -> String {
     if start.is_empty() { first_of(text, width, class) } else { format!("{start}…{end}") }
 }
 
-/// Cuts a text to a width. The beginning stays.
+/// Truncates a text at the end to fit `width`.
 pub fn begin(text: &str, width: f64, class: &str) -> String {
     if width_of(text, class) <= width { text.into() } else { first_of(text, width, class) }
 }
 
-/// As much of the beginning as fits with an ellipsis.
+/// Returns the longest prefix that fits `width` together with an ellipsis.
 fn first_of(text: &str, width: f64, class: &str) -> String {
     let (mut out, mut used) = (String::new(), width_of("…", class));
     for c in text.chars() {
@@ -83,7 +83,7 @@ fn first_of(text: &str, width: f64, class: &str) -> String {
     if out.is_empty() { out } else { out + "…" }
 }
 
-/// Breaks a sentence into lines of a width, at most so many; the last one is cut.
+/// Wraps a text into at most `most` lines of `width`, shortening the last one if needed.
 pub fn lines(text: &str, width: f64, class: &str, most: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     for word in text.split_whitespace() {

@@ -1,4 +1,4 @@
-//! A class: the link that its pupils open, and what a teacher learns from their hand-ins.
+//! Classroom support: the link that students open, and the report on their submissions.
 
 use std::fmt;
 
@@ -6,17 +6,18 @@ use serde::{Deserialize, Serialize};
 
 use crate::Micros;
 
-/// What a class link keeps from the pupils.
+/// The lesson features that a class link hides from students.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Locks {
-    /// No hints are shown.
+    /// Whether hints are hidden.
     pub hints: bool,
-    /// No solution is shown.
+    /// Whether solutions are hidden.
     pub solution: bool,
 }
 
 impl Locks {
-    /// Reads what stands of them at the beginning of a text, and gives the rest of it.
+    /// Parses leading `no-hints/` and `no-solution/` segments. Returns the locks and the remaining
+    /// text.
     pub fn read(mut text: &str) -> (Locks, &str) {
         let mut locks = Locks::default();
         loop {
@@ -38,17 +39,17 @@ impl fmt::Display for Locks {
     }
 }
 
-/// The link to a lesson for a class: `#class/no-hints/lesson/quota`.
+/// A class link to a lesson, such as `#class/no-hints/lesson/quota`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClassLink {
-    /// What is locked.
+    /// The hidden features.
     pub locks: Locks,
-    /// The link to the lesson, without its `#`: `lesson/quota`, or that of a lesson file.
+    /// The lesson link without its `#`: `lesson/quota`, or the link to a lesson file.
     pub lesson: String,
 }
 
 impl ClassLink {
-    /// Reads the fragment of an address; none for one of another kind.
+    /// Parses a URL fragment. Returns `None` if it is not a class link.
     pub fn parse(fragment: &str) -> Option<ClassLink> {
         let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
         let (locks, lesson) = Locks::read(fragment.strip_prefix("class/")?);
@@ -62,50 +63,50 @@ impl fmt::Display for ClassLink {
     }
 }
 
-/// What came of one hand-in.
+/// The result of grading one submission.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Graded {
-    /// Whose it is: a text that a stranger wrote.
+    /// The student's name. This is untrusted input.
     pub name: String,
-    /// The title of the lesson; empty for a hand-in that was refused.
+    /// The lesson title. Empty if the submission was rejected.
     pub lesson: String,
-    /// How many steps the lesson has.
+    /// The number of steps in the lesson.
     pub steps: u32,
-    /// How many of them were done.
+    /// The number of completed steps.
     pub done: u32,
-    /// What was missing in the step that was not; empty where all are done.
+    /// What was missing in the first incomplete step. Empty if all steps are complete.
     pub missing: String,
-    /// How many things the pupil did: command lines, manifests, faults.
+    /// The number of actions that the student took: commands, manifests and faults.
     pub deeds: u32,
-    /// How long it took in the cluster, until the lesson was done or handed in.
+    /// The virtual time until the lesson was completed or submitted.
     pub took: Micros,
-    /// What a teacher should know of it: why it was refused, or that it was edited.
+    /// Notes for the teacher, such as why the submission was rejected, or that it was edited.
     pub notes: Vec<String>,
-    /// The link to the cluster as it was handed in.
+    /// A share link to the cluster as submitted.
     pub link: String,
 }
 
-/// A step that some did not get done.
+/// A lesson step that some students did not complete.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stopped {
-    /// The title of the lesson.
+    /// The lesson title.
     pub lesson: String,
-    /// The step, counted from 1.
+    /// The 1-based step number.
     pub step: u32,
-    /// What most of them missed.
+    /// What most of these students were missing.
     pub missing: String,
-    /// Who they are.
+    /// The names of the students.
     pub names: Vec<String>,
 }
 
-/// What came of the hand-ins of a class.
+/// The grading report for a class.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClassReport {
-    /// One for each pupil and lesson, the furthest, in the order of their first codes.
+    /// The furthest submission for each student and lesson, in order of first submission.
     pub all: Vec<Graded>,
-    /// Where some stopped, first where most did.
+    /// The steps at which students got stuck, most common first.
     pub stopped: Vec<Stopped>,
-    /// The table for a spreadsheet.
+    /// The report as CSV.
     pub csv: String,
 }
 

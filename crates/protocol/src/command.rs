@@ -1,4 +1,4 @@
-//! What the page asks of the worker.
+//! Commands that the page sends to the worker.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,142 +7,144 @@ use crate::{
     Speed, TerminalCommand, TimeCommand, View,
 };
 
-/// Where a cluster comes from.
+/// The source of a new cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Start {
-    /// The cluster the page opens on: three nodes, a Deployment of three, a Service and a client.
+    /// The default cluster: three nodes, a Deployment with three replicas, a Service and a client.
     Default,
-    /// The same objects on the cluster that this scenario file describes.
+    /// The default objects, on the cluster that this scenario file describes.
     Sample(String),
     /// The fragment of a share link, with or without its `#`.
     Share(String),
     /// A built-in lesson, by name.
     Lesson(String),
-    /// A lesson for one of a class, in the variant that the name draws.
+    /// A class lesson for one student. The student's name selects the lesson variant.
     Pupil {
         /// The link to the lesson.
         lesson: String,
-        /// The name.
+        /// The student's name.
         name: String,
     },
-    /// The text of a file: a scenario, a lesson, a saved run, or what `kubectl get -o yaml` prints of a real cluster.
+    /// The contents of a file: a scenario, a lesson, a saved run, or `kubectl get -o yaml` output
+    /// from a real cluster.
     File(String),
-    /// The report of a crash: the run is repeated up to just before what broke it, and held there.
+    /// A crash report. The run is replayed up to just before the crash, then paused.
     Report(String),
-    /// An empty cluster with so many nodes, that a benchmark fills.
+    /// An empty cluster for a benchmark to fill.
     Bench {
-        /// How many nodes.
+        /// The number of nodes.
         nodes: u32,
-        /// How many pods.
+        /// The number of Pods.
         pods: u32,
     },
 }
 
-/// A view the page wants to see, and which object it shows.
+/// A diagram that the page wants updates for, and the object that it focuses on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Subscription {
-    /// The view.
+    /// The diagram.
     pub view: View,
-    /// The object the view is about; none lets the worker choose.
+    /// The object to focus on. With `None`, the worker chooses one.
     pub focus: Option<Key>,
-    /// How it shows cells, where it has some.
+    /// Grid options, for diagrams that have a grid.
     pub sight: GridOptions,
 }
 
 impl Subscription {
-    /// A view as it opens.
+    /// Creates a subscription with the default grid options.
     pub fn new(view: View, focus: Option<Key>) -> Subscription {
         Subscription { view, focus, sight: GridOptions::default() }
     }
 }
 
-/// The hand on the clock.
+/// A playback command for the simulated clock.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Clock {
-    /// Let time pass.
+    /// Starts the clock.
     Play,
-    /// Hold time.
+    /// Pauses the clock.
     Pause,
-    /// Let one event happen, and hold.
+    /// Runs one event, then pauses.
     Step,
-    /// How fast time passes.
+    /// Sets the playback speed.
     Speed(Speed),
 }
 
-/// A thing that goes wrong, or is put right.
+/// A fault to inject or repair.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Fault {
-    /// The machine loses its power.
+    /// Powers a node off.
     NodeOff(Key),
-    /// The machine starts again.
+    /// Powers a node back on.
     NodeOn(Key),
-    /// The pod's processes die at once; the API does not know.
+    /// Kills a Pod's processes immediately, bypassing the API server.
     KillPod(Key),
-    /// A part of the control plane or of a node stops.
+    /// Stops a control plane or node component.
     Unplug(Key),
-    /// It starts again.
+    /// Restarts a stopped component.
     Plug(Key),
-    /// Nothing passes between two items.
+    /// Partitions the network between two items.
     CutLink(Key, Key),
-    /// It passes again.
+    /// Reconnects two partitioned items.
     HealLink(Key, Key),
 }
 
-/// A command from the page to the worker. The worker answers in order.
+/// A command from the page to the worker. The worker handles commands in order.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Command {
-    /// First of all: build a cluster. A second one replaces the first.
+    /// Creates a cluster, replacing any existing one. Must come before commands that need a
+    /// cluster.
     Boot {
-        /// Which cluster.
+        /// The source of the cluster.
         start: Start,
     },
-    /// Which views to send. The first frame after it holds them whole.
+    /// Sets the diagrams to send. The next frame contains them in full.
     Subscribe(Vec<Subscription>),
-    /// The frame was drawn: the next may come.
+    /// Acknowledges that a frame was drawn, so that the worker may send the next one.
     Ack {
-        /// Which frame.
+        /// The frame's sequence number.
         seq: u32,
     },
-    /// Time.
+    /// Controls the clock.
     Clock(Clock),
-    /// Apply the text of the editor.
+    /// Applies the manifests in the editor.
     Apply {
         /// One or more YAML documents.
         yaml: String,
     },
-    /// A question of the editor.
+    /// A request from the editor.
     Editor(EditorCommand),
-    /// Something typed into the terminal.
+    /// Terminal input.
     Terminal(TerminalCommand),
-    /// Break or mend something.
+    /// Injects or repairs a fault.
     Fault(Fault),
-    /// What the inspector shows from now on; none closes it.
+    /// Selects the object that the inspector shows. `None` closes the inspector.
     Inspect(Option<Key>),
-    /// Look for objects by words of their names, kinds, labels or statuses.
+    /// Searches for objects by name, kind, label or status.
     Find(String),
-    /// Send one request and follow it.
+    /// Sends one network request and traces it.
     Request {
-        /// Who sends it: a client or a pod.
+        /// The sender: a client or a Pod.
         from: Key,
-        /// Where to.
+        /// The URL to request.
         url: String,
     },
-    /// Follow something hop by hop.
+    /// Controls Follow, which steps through the effects of a change or request.
     Follow(FollowCommand),
-    /// Walk through time.
+    /// Navigates the run's history and branches.
     Time(TimeCommand),
-    /// Make a link of the cluster.
+    /// Creates a share link for the cluster.
     Share {
-        /// The link opens at the start instead of at this moment.
+        /// Whether the link opens at the start of the run instead of the current time.
         from_start: bool,
     },
-    /// A link with a question or an answer, or the run as a file.
+    /// Creates a question or answer link, or saves the run as a file.
     Link(LinkCommand),
-    /// Something about a lesson.
+    /// Controls the current lesson.
     Lesson(LessonCommand),
-    /// Something about one that is being written.
+    /// Controls the recording of a new lesson.
     Record(RecordCommand),
-    /// Repeat the hand-ins in a text and tell what came of them. A worker that does it needs no cluster.
+    /// Replays and grades the submissions in a text. Needs no running cluster.
     Grade(String),
     /// Switches the interface language. Holds the language's concatenated Fluent catalogs, or is
     /// empty for English. The worker resends everything that contains text. Never logged or

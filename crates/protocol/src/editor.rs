@@ -1,99 +1,100 @@
-//! What the editor asks about its text, and what it is told.
+//! Requests and responses for the manifest editor: validation, completion, diffs and templates.
 
 use serde::{Deserialize, Serialize};
 
 use crate::Problem;
 
-/// A question of the editor. Asking changes nothing in the cluster, and no log holds it.
+/// A request from the editor. It never changes the cluster and is not logged.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EditorCommand {
-    /// Comes back with the answer.
+    /// The request ID, returned with the response.
     pub number: u32,
-    /// The question.
+    /// The request.
     pub ask: Ask,
 }
 
-/// What can be asked.
+/// The kinds of editor request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Ask {
-    /// What is wrong with a text.
+    /// Validates manifests.
     Check {
-        /// One or more documents.
+        /// One or more YAML documents.
         text: String,
     },
-    /// What could stand at a place of a text, and what the key there means.
+    /// Returns completions and the field's documentation at a cursor position.
     Look {
-        /// One or more documents.
+        /// One or more YAML documents.
         text: String,
-        /// Line, from 1.
+        /// The 1-based line.
         line: u32,
-        /// Column, from 1: the character behind the cursor.
+        /// The 1-based column of the character after the cursor.
         column: u32,
     },
-    /// Where the cluster differs from a text.
+    /// Compares manifests with the live objects.
     Compare {
-        /// One or more documents.
+        /// One or more YAML documents.
         text: String,
     },
-    /// The same text without what a terminal, a web page or the cluster itself added to it.
+    /// Strips what a terminal, a web page or the API server added to a manifest.
     Clean {
-        /// What was pasted, or the content of a file.
+        /// Pasted text, or the contents of a file.
         text: String,
     },
-    /// A manifest to begin with, for every kind.
+    /// Returns a starter manifest for each kind.
     Templates,
-    /// These are the editor's files now, each with its name and text: the terminal gets one when a line needs it.
+    /// Sets the editor's files as `(name, contents)` pairs, so that terminal commands can read
+    /// them.
     Files(Vec<(String, String)>),
 }
 
-/// An answer to the editor.
+/// A response to an [`EditorCommand`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EditorMessage {
-    /// That of the question.
+    /// The ID of the request.
     pub number: u32,
-    /// The answer.
+    /// The response.
     pub answer: EditorReply,
 }
 
-/// What the editor is told.
+/// The kinds of editor response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EditorReply {
-    /// Remarks about a text, each at its place: what is wrong, or what the cluster has instead.
+    /// Diagnostics with positions: validation errors, or differences from the live objects.
     Remarks(Vec<Problem>),
-    /// About a place.
+    /// Completions and documentation for a cursor position.
     Place {
-        /// The column where the word begins that a hint replaces, from 1.
+        /// The 1-based column at which the word to replace starts.
         from: u32,
-        /// What could stand there.
+        /// The completions.
         hints: Vec<Hint>,
-        /// What the key there means; empty if nobody knows.
+        /// The documentation of the field at the cursor. Empty if there is none.
         about: String,
     },
-    /// A text.
+    /// The cleaned manifest.
     Text(String),
-    /// Manifests to begin with.
+    /// The starter manifests.
     Templates(Vec<Template>),
 }
 
-/// Something that could stand at a place.
+/// A completion in the editor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hint {
-    /// What it is called.
+    /// The label in the completion list.
     pub label: String,
-    /// What is put in, with line breaks and indentation.
+    /// The text to insert, with line breaks and indentation.
     pub text: String,
-    /// The type: `integer`, `[]Container`.
+    /// The field's type, such as `integer` or `[]Container`.
     pub detail: String,
-    /// What it means.
+    /// The field's documentation.
     pub about: String,
 }
 
-/// A manifest to begin with.
+/// A starter manifest.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Template {
     /// The kind.
     pub kind: String,
-    /// What it is for, in one sentence.
+    /// A one-sentence description of the kind.
     pub about: String,
     /// The manifest.
     pub text: String,

@@ -1,46 +1,47 @@
-//! Following what was done: the clock holds at each hop of a change or of a request.
+//! Follow: stepping through the effects of a change or a network request, with the clock paused at
+//! each step.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{Key, Micros, Tone};
 
-/// What the page asks while, or so that, something is followed.
+/// Commands that start, navigate and end Follow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FollowCommand {
-    /// Back to just before a change, by the number of its command; none for the last one.
+    /// Rewinds to just before the command with this number, or the latest command for `None`.
     Change(Option<u32>),
-    /// The way of a request, by the number of its trace.
+    /// Follows the request with this trace ID.
     Request(u32),
-    /// To a hop, from 0. Beyond the last one the clock goes on.
+    /// Goes to a 0-based step. Going past the last step resumes the clock.
     Go(u32),
-    /// The clock goes on.
+    /// Ends Follow and resumes the clock.
     End,
 }
 
-/// A hop at which the clock holds.
+/// One step of Follow, at which the clock pauses.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stop {
-    /// When.
+    /// The virtual time of the step.
     pub at: Micros,
     /// The caption.
     pub text: String,
-    /// The words of the ticket that travels; nothing where nothing does.
+    /// The label of the moving marker. Empty if there is none.
     pub word: String,
-    /// The items that the ticket passes, first to last; fewer than two where nothing travels.
+    /// The items on the marker's path, in order. Fewer than two if nothing moves.
     pub path: Vec<Key>,
-    /// What travels.
+    /// The kind of traffic that the marker represents.
     pub tone: Tone,
-    /// The object that it is about.
+    /// The object that the step is about.
     pub about: Option<Key>,
 }
 
-/// A change or a request that is followed.
+/// The change or request being followed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Story {
-    /// What was done: a command line, or the address that was asked.
+    /// The command, or the requested URL.
     pub title: String,
-    /// Its hops, in order; there is one at least.
+    /// The steps, in order. Never empty.
     pub stops: Vec<Stop>,
-    /// The hop at which the clock holds.
+    /// The index of the current step.
     pub at: u32,
 }

@@ -1,62 +1,63 @@
-//! Things that are too many to be items: cells, and how somebody wants to see them.
+//! The grid that shows thousands of nodes or Pods as colored cells, and its display options.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{Count, Key};
 
-/// Thousands of things with nothing but a key and a shade, in blocks.
+/// Objects as cells, grouped into blocks. A cell has only a key and a shade.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Grid {
     /// The blocks, in order.
     pub blocks: Vec<GridBlock>,
-    /// What each shade means and how many have it. Those without a mark are steps from little to much.
+    /// The legend: each shade's meaning and count. Shades without a status icon form a scale from
+    /// low to high.
     pub shades: Vec<Count>,
-    /// What a cell stands for: `A cell is a node.`
+    /// The caption that says what a cell represents: `Each cell is a node.`
     pub note: String,
 }
 
 /// A block of cells.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GridBlock {
-    /// What its cells have in common.
+    /// The block's heading, such as its zone.
     pub name: String,
-    /// The shade of each cell, as its place in [`Grid::shades`].
+    /// Each cell's shade, as an index into [`Grid::shades`].
     pub shades: Vec<u32>,
-    /// The object of each cell.
+    /// Each cell's object.
     pub keys: Vec<Key>,
 }
 
-/// How the cells are coloured and put together.
+/// How grid cells are colored and grouped.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GridOptions {
-    /// What the shade of a cell tells.
+    /// The property that determines a cell's shade.
     pub colour: Colour,
-    /// What the cells of a block have in common.
+    /// The property by which cells are grouped into blocks.
     pub group: Grouping,
 }
 
-/// What the shade of a cell tells.
+/// The property that determines a cell's shade.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Colour {
-    /// Whether it works.
+    /// Health status.
     #[default]
     Status,
-    /// How long ago it was made.
+    /// Time since creation.
     Age,
-    /// How much processor is asked for.
+    /// Requested CPU.
     Cpu,
-    /// How much memory is asked for.
+    /// Requested memory.
     Memory,
 }
 
-/// What the cells of a block have in common.
+/// The property by which cells are grouped into blocks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Grouping {
-    /// They are nodes of one zone.
+    /// Nodes, by zone.
     #[default]
     Zone,
-    /// They are pods of one workload.
+    /// Pods, by workload.
     Owner,
-    /// They are pods of one namespace.
+    /// Pods, by namespace.
     Namespace,
 }

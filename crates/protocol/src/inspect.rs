@@ -1,18 +1,18 @@
-//! The inspector: one object from all sides.
+//! The data shown by the inspector and by object search.
 
 use i18n::t;
 use serde::{Deserialize, Serialize};
 
 use crate::{Answer, Fault, Key, Kind, Micros, State};
 
-/// A name and a value, both in words.
+/// A name-value pair for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fact {
-    /// What it is.
+    /// The name.
     pub name: String,
-    /// Its value.
+    /// The formatted value.
     pub value: String,
-    /// The object the value names.
+    /// The object that the value links to, if any.
     pub link: Option<Key>,
 }
 
@@ -39,144 +39,146 @@ impl Fact {
     }
 }
 
-/// A group of facts.
+/// A section of the inspector's summary.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Section {
     /// The heading.
     pub title: String,
-    /// The facts.
+    /// The rows.
     pub facts: Vec<Fact>,
 }
 
-/// A recorded event of the object.
+/// A Kubernetes Event about the object.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EventRow {
-    /// A `Warning`, not `Normal`.
+    /// Whether the type is `Warning` rather than `Normal`.
     pub warning: bool,
-    /// `Scheduled`, `Pulled`, `BackOff`.
+    /// The reason, such as `Scheduled`, `Pulled` or `BackOff`.
     pub reason: String,
-    /// When it was seen last.
+    /// The time of the last occurrence.
     pub at: Micros,
-    /// Who recorded it.
+    /// The reporting component.
     pub from: String,
-    /// The sentence.
+    /// The event's message.
     pub message: String,
-    /// How often it was seen.
+    /// The number of occurrences.
     pub count: u32,
 }
 
-/// Something that led to the state of an object.
+/// One step in the history that led to an object's state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cause {
-    /// When.
+    /// The virtual time of the step.
     pub at: Micros,
-    /// What happened: `ReplicaSet web-7d4b9 made it from its template`.
+    /// The description: `ReplicaSet web-7d4b9 created it from its template`.
     pub text: String,
-    /// What was printed or typed, word for word; or nothing.
+    /// A verbatim command, log line or event message. May be empty.
     pub said: String,
-    /// An object that the text names.
+    /// An object that the description mentions.
     pub about: Option<Key>,
 }
 
-/// The end of a container's log.
+/// The tail of a container's log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Log {
-    /// The container.
+    /// The container name.
     pub container: String,
-    /// Its last lines, or why there are none.
+    /// The last lines, or the reason that there are none.
     pub text: String,
 }
 
-/// What the scheduler says of one node or of many alike.
+/// The scheduler's reason for rejecting a node, or a group of nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Verdict {
-    /// The node, or how many.
+    /// The node name, or the number of nodes.
     pub node: String,
-    /// The plugin that refused.
+    /// The scheduler plugin that rejected the node.
     pub plugin: String,
-    /// Its reason.
+    /// The plugin's reason.
     pub reason: String,
 }
 
-/// How something is done.
+/// An action that the page can perform for the user.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum UserAction {
-    /// A command line that the terminal runs.
+    /// Runs a command in the terminal.
     Run(String),
-    /// A fault, or the end of one.
+    /// Injects or repairs a fault.
     Fault(Fault),
 }
 
-/// Something that can be done to the object.
+/// An action that the inspector offers for an object.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Action {
-    /// The words of the button.
+    /// The button label.
     pub label: String,
-    /// What it does.
+    /// The action to perform.
     pub deed: UserAction,
-    /// It breaks something, and this is what one will see; empty for what is harmless.
+    /// The expected effect of a destructive action. Empty for harmless actions.
     pub expect: String,
-    /// What puts it right again; none where nothing does, or where the cluster does it by itself.
+    /// The action that reverts this one. `None` if it is irreversible or the cluster recovers by
+    /// itself.
     pub undo: Option<UserAction>,
 }
 
-/// An object from all sides.
+/// Everything that the inspector shows about one object.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Inspection {
-    /// Which object.
+    /// The object's key.
     pub key: Key,
-    /// What it is.
+    /// The object's kind.
     pub kind: Kind,
-    /// What it is and where: `Pod on node-1`, `Service in shop`.
+    /// The kind and location: `Pod on node-1`, `Service in shop`.
     pub place: String,
-    /// Its name as a card has it: `web ·abcde`.
+    /// The short display name: `web ·abcde`.
     pub title: String,
-    /// Why it is as it is, and what would help.
+    /// The explanation of the object's state, with suggested fixes.
     pub answer: Answer,
-    /// Its status.
+    /// The status.
     pub state: State,
-    /// It does not exist any more; the rest is what was known last.
+    /// Whether the object has been deleted. The other fields then hold what is still known.
     pub gone: bool,
-    /// The summary.
+    /// The summary sections.
     pub summary: Vec<Section>,
-    /// The object as YAML, or nothing for a part that is no object.
+    /// The object as YAML. Empty for a component that is not an API object.
     pub yaml: String,
-    /// Who manages which of its fields, as YAML: kubectl leaves that out, too, until it is asked.
+    /// The object's `managedFields` as YAML. Kept separate because kubectl also hides them by
+    /// default.
     pub managed: String,
-    /// Its events, newest first.
+    /// The object's Events, newest first.
     pub events: Vec<EventRow>,
-    /// What led to its state, newest first; at most five.
+    /// The history that led to the current state, newest first. At most five entries.
     pub causes: Vec<Cause>,
-    /// Why it has no node, node by node.
+    /// For an unscheduled Pod, the reason that each node was rejected.
     pub verdicts: Vec<Verdict>,
-    /// The last lines of its containers.
+    /// The log tail of each container.
     pub logs: Vec<Log>,
-    /// What can be done.
+    /// The available actions.
     pub actions: Vec<Action>,
-    /// The change that its state goes back to, where that can be followed.
+    /// The number of the command that caused the current state, if Follow can step through it.
     pub change: Option<u32>,
 }
 
-/// The objects that fit what somebody looks for.
+/// The results of an object search.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Found {
-    /// What was typed.
+    /// The query.
     pub text: String,
-    /// The best ones, the best first.
+    /// The top matches, best first.
     pub hits: Vec<Hit>,
-    /// How many more there are.
+    /// The number of further matches.
     pub more: u32,
 }
 
-/// An object that was found.
+/// One search result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hit {
-    /// Which one.
+    /// The object's key.
     pub key: Key,
-    /// Its name.
+    /// The object's name.
     pub name: String,
-    /// What it is and where: `Pod in shop`.
+    /// The kind and namespace: `Pod in shop`.
     pub place: String,
-    /// Its status.
+    /// The status.
     pub state: State,
 }

@@ -1,17 +1,18 @@
-//! What a diagram is made of: items with a place, ties between them, and things that travel.
+//! The contents of a diagram: items, the edges between them, and animated pulses.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{Fact, Micros};
 
-/// Names one item in every view: `node/node-1`, `pod/default/web-7d4b9-abcde`, `part/etcd`.
+/// Identifies an item across all diagrams: `node/node-1`, `pod/default/web-7d4b9-abcde`,
+/// `part/etcd`.
 pub type Key = String;
 
-/// What an item is: decides its silhouette and where a layout puts it.
+/// The kind of an item, which determines its shape and its position in a layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub enum Kind {
-    /// Somebody outside the cluster: `kubectl`, a user of a Service.
+    /// A client outside the cluster, such as kubectl or a user of a Service.
     Client,
     ApiServer,
     Etcd,
@@ -22,7 +23,7 @@ pub enum Kind {
     Node,
     Kubelet,
     KubeProxy,
-    /// The lane of pods that have no node yet.
+    /// The queue of unscheduled Pods.
     Waiting,
     Pod,
     Container,
@@ -35,7 +36,7 @@ pub enum Kind {
     Service,
     Endpoint,
     Ingress,
-    /// A line of a node's packet rules.
+    /// An iptables rule on a node.
     Rule,
     ConfigMap,
     Secret,
@@ -43,204 +44,206 @@ pub enum Kind {
     Claim,
     StorageClass,
     Namespace,
-    /// A limit of a namespace.
+    /// A ResourceQuota.
     Quota,
-    /// Scales a workload by its load.
+    /// A HorizontalPodAutoscaler.
     Autoscaler,
-    /// Rules of who may do what.
+    /// A Role or ClusterRole.
     Role,
-    /// Gives a role to somebody.
+    /// A RoleBinding or ClusterRoleBinding.
     Binding,
     /// A user, a group or a ServiceAccount.
     Account,
-    /// One of several equal places: a part of a Job, a key of a Secret, a right.
+    /// One of several uniform entries, such as a Job completion, a Secret key or a permission.
     Cell,
-    /// Stands for items that are not drawn one by one: "+37 more".
+    /// A placeholder for items that are not drawn individually: "+37 more".
     More,
     /// Any other object.
     Object,
 }
 
-/// A status as shape and colour; its word is in [`State`].
+/// The icon (shape and color) of a status. [`State`] adds the text.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
 pub enum StatusIcon {
-    /// Works as wanted.
+    /// Healthy.
     Ready,
-    /// Runs, but is not ready.
+    /// Running, but not ready.
     NotReady,
-    /// Waits for a decision.
+    /// Waiting, for example to be scheduled.
     Pending,
-    /// Is being made.
+    /// Being created.
     Creating,
-    /// Fails again and again.
+    /// Failing repeatedly.
     CrashLoop,
-    /// Is going away.
+    /// Being deleted.
     Terminating,
-    /// Ended well.
+    /// Completed successfully.
     Succeeded,
-    /// Ended badly.
+    /// Failed.
     Failed,
-    /// Nobody knows.
+    /// The status is unknown.
     #[default]
     Unknown,
-    /// Switched off or unplugged by a fault.
+    /// Powered off or unplugged by a fault.
     Off,
-    /// Has no status: a thing that merely is.
+    /// The item has no status, so no icon is drawn.
     Plain,
 }
 
-/// The status of an item: shape, word, and what there is to add.
+/// The status of an item: icon, text and an optional note.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct State {
-    /// The shape and colour.
+    /// The icon.
     pub mark: StatusIcon,
-    /// The word, as `kubectl get` prints it: `Running`, `Ready`, `CrashLoopBackOff`.
+    /// The status text, as `kubectl get` prints it: `Running`, `Ready`, `CrashLoopBackOff`.
     pub word: String,
-    /// A few more words, or nothing: `not ready`, `3 restarts`.
+    /// An optional detail, such as `not ready` or `3 restarts`.
     pub note: String,
 }
 
-/// How much of something there is: ready replicas of wanted ones, CPU of a node.
+/// A quantity and its maximum, such as ready and desired replicas, or a node's requested and
+/// allocatable CPU.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Gauge {
-    /// What is measured: `ready`, `CPU`.
+    /// The name of the quantity, such as `ready` or `CPU`.
     pub name: String,
-    /// How much there is.
+    /// The current amount.
     pub value: u64,
-    /// How much there should or can be; 0 where there is no limit.
+    /// The target or capacity, or 0 if there is no limit.
     pub max: u64,
-    /// Both in words: `1.2 of 4`.
+    /// Both amounts, formatted: `1.2 of 4`.
     pub text: String,
 }
 
-/// Whether a label, a port or a mode is what somebody asks for.
+/// Whether a label, port or access mode matches what another object requires.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Fit {
-    /// Nobody asks.
+    /// Nothing requires a particular value.
     #[default]
     Plain,
-    /// It is what is asked for.
+    /// The value matches.
     Fits,
-    /// It is not.
+    /// The value does not match.
     Differs,
 }
 
-/// A name and a value that others look at: a label, a port, an access mode, a taint.
+/// A key-value pair that other objects match against: a label, port, access mode or taint.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tag {
-    /// `app`
+    /// The key, such as `app`.
     pub key: String,
-    /// `web`
+    /// The value, such as `web`.
     pub value: String,
-    /// Whether it is what is asked for.
+    /// Whether the pair matches.
     pub fit: Fit,
 }
 
-/// A stretch of virtual time: a run of a container, a wait, a Job of a CronJob.
+/// A range of virtual time, such as a container run, a back-off, or one Job of a CronJob.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TimeRange {
-    /// When it began.
+    /// The start time.
     pub from: Micros,
-    /// When it ended; none while it lasts.
+    /// The end time, or `None` if it is ongoing.
     pub to: Option<Micros>,
-    /// How it went.
+    /// The status during the range.
     pub mark: StatusIcon,
-    /// What to say of it: `exit 143`, `waits 20 s`.
+    /// The label, such as `exit 143`.
     pub word: String,
 }
 
-/// A line from an item to another one.
+/// A line from one item to another.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Edge {
-    /// The other end.
+    /// The target item.
     pub to: Key,
-    /// What the line means, or nothing.
+    /// The label. May be empty.
     pub word: String,
-    /// A tie that carries; one that does not is drawn broken.
+    /// Whether the connection works. If not, the line is drawn broken.
     pub live: bool,
 }
 
-/// One thing in a diagram.
+/// One element of a diagram.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Item {
-    /// Its name in every view.
+    /// The key, which is the same in all diagrams.
     pub key: Key,
-    /// Its silhouette.
+    /// The kind, which determines the shape.
     pub kind: Kind,
-    /// The item it sits in: a pod in its node (architecture) or its ReplicaSet (deployment).
+    /// The containing item. For a Pod, this is its node in the cluster diagram and its ReplicaSet
+    /// in the Deployment diagram.
     pub parent: Option<Key>,
-    /// The namespace, empty for what has none.
+    /// The namespace. Empty for items without one.
     pub namespace: String,
-    /// The whole name.
+    /// The full name.
     pub name: String,
-    /// The name for a card: workload and the last characters, `web ·abcde`.
+    /// The short display name. For a Pod, its workload and name suffix: `web ·abcde`.
     pub label: String,
-    /// What the item is called in the outline: `pod default/web-7d4b9-abcde`.
+    /// The accessible name, also used in the object tree: `pod default/web-7d4b9-abcde`.
     pub spoken: String,
-    /// Its status.
+    /// The status.
     pub state: State,
-    /// Order among its siblings where a layout sorts (revision of a ReplicaSet); greater is first.
+    /// The sort key among siblings, such as a ReplicaSet's revision. Higher ranks come first.
     pub rank: i64,
-    /// The slot that it is to take, where things come in another order than they are counted in.
+    /// The preferred slot, for items that arrive in a different order than they are numbered.
     pub seat: Option<u8>,
-    /// Bars, where they make sense.
+    /// Quantities to draw as bars.
     pub gauges: Vec<Gauge>,
-    /// Labels, ports, modes.
+    /// Labels, ports and access modes.
     pub tags: Vec<Tag>,
-    /// What it did over time.
+    /// The item's history, for diagrams with a time axis.
     pub spans: Vec<TimeRange>,
-    /// Lines of the card.
+    /// Further details, as name-value pairs.
     pub facts: Vec<Fact>,
-    /// Lines to other items.
+    /// Edges to other items.
     pub ties: Vec<Edge>,
 }
 
-/// What a travelling thing means.
+/// The kind of traffic that a [`Pulse`] represents, which determines its color.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Tone {
-    /// A request that changes something.
+    /// A write to the API server.
     Write,
-    /// News of a change.
+    /// A watch event.
     Watch,
-    /// A network request of a client, answered.
+    /// A successful network request.
     Request,
-    /// Anything that did not arrive or was refused.
+    /// A request that failed or was rejected.
     Failed,
 }
 
-/// Something that travels along a path of items once: a ticket or a request dot.
+/// A marker that moves once along a path of items, representing a write or a network request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pulse {
-    /// The items it passes, first to last; at least two.
+    /// The items on the path, in order. At least two.
     pub path: Vec<Key>,
-    /// What it is.
+    /// The kind of traffic.
     pub tone: Tone,
-    /// One caption: `create Pod default/web-7d4b9-abcde`.
+    /// The full description: `kubectl create Pod default/web`.
     pub caption: String,
-    /// The same in a few words, for a ticket: `web ·abcde to node-2`; nothing for what needs none.
+    /// The short label on a write marker: `web ·abcde to node-2`. Empty for unlabeled dots.
     pub word: String,
-    /// How long it takes in virtual time.
+    /// The duration in virtual time.
     pub took: Micros,
-    /// How many equal ones were put together in this frame.
+    /// The number of identical pulses merged into this one in the frame.
     pub count: u32,
 }
 
-/// One change to one view.
+/// One change to a diagram.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Op {
-    /// The item is new or changed.
+    /// Adds or updates an item.
     Upsert(Box<Item>),
-    /// The item is gone.
+    /// Removes an item.
     Remove(Key),
-    /// The item sits in another one now; nothing else changed.
+    /// Changes only an item's parent.
     Move {
-        /// Which item.
+        /// The item.
         key: Key,
-        /// Where it sits now.
+        /// The new parent.
         parent: Option<Key>,
     },
-    /// Something travels.
+    /// Starts a pulse animation.
     Pulse(Pulse),
 }

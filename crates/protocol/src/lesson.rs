@@ -1,107 +1,108 @@
-//! Lessons as the page shows them: prose in blocks, checks with their state.
+//! Lesson state for the page: text blocks, checks, quizzes and lesson commands.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{Fault, Key, Kind, Locks, UserAction};
 
-/// A lesson on a card.
+/// A lesson's entry in the lesson list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LessonCard {
-    /// Its name in links.
+    /// The name used in links.
     pub name: String,
-    /// Its title.
+    /// The title.
     pub title: String,
-    /// How long it takes.
+    /// The estimated duration.
     pub minutes: u32,
-    /// What it is about.
+    /// The concepts that the lesson covers.
     pub concepts: Vec<String>,
-    /// It is a broken cluster, and its title is the complaint of somebody who uses it.
+    /// Whether this is an incident: a broken cluster, titled with a user's complaint.
     pub incident: bool,
-    /// Its number in the code of what somebody has done.
+    /// The number that identifies the lesson in progress codes.
     pub number: u32,
-    /// Other languages that it speaks, with its title there.
+    /// The lesson's translations, as `(language, title)` pairs.
     pub languages: Vec<(String, String)>,
 }
 
-/// A piece of a line.
+/// An inline element of lesson text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Span {
-    /// Plain words.
+    /// Plain text.
     Text(String),
-    /// Words that matter.
+    /// Bold text.
     Strong(String),
-    /// Words that are stressed.
+    /// Italic text.
     Emphasis(String),
-    /// Words, and the address on the web that they lead to.
+    /// A hyperlink: its text and URL.
     Link(String, String),
-    /// A name or a value.
+    /// Inline code.
     Code(String),
-    /// A command line that runs when clicked.
+    /// A command that runs when clicked.
     Run(String),
     /// Text that is copied when clicked.
     Copy(String),
-    /// Something that breaks or mends a part of the cluster when clicked.
+    /// A label, and the fault that is injected or repaired when it is clicked.
     Do(String, Fault),
 }
 
-/// A piece of prose.
+/// A block element of lesson text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Block {
-    /// A heading inside the text.
+    /// A subheading.
     Heading(String),
     /// A paragraph.
     Paragraph(Vec<Span>),
-    /// A list.
+    /// A bulleted list.
     List(Vec<Vec<Span>>),
-    /// A list that counts, from this number on.
+    /// A numbered list: its first number and its items.
     Numbered(u32, Vec<Vec<Span>>),
-    /// Lines of code.
+    /// A code block.
     Code(String),
 }
 
-/// One check of a step.
+/// The state of one check in a lesson step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckState {
-    /// What is looked for.
+    /// The description of the check.
     pub text: String,
-    /// It was found.
+    /// Whether the check passes.
     pub done: bool,
-    /// It is so from the start, and has to be so in the end.
+    /// Whether this is an invariant: it holds at the start and must still hold at the end.
     pub kept: bool,
-    /// Why it was not, yet.
+    /// The reason that the check does not pass yet.
     pub why: String,
 }
 
-/// A question at the end of a step.
+/// A multiple-choice question at the end of a step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quiz {
     /// The question.
     pub ask: String,
     /// The answers to choose from.
     pub options: Vec<String>,
-    /// What was answered, and whether that was right.
+    /// The index of the chosen answer, and whether it is correct.
     pub answered: Option<(u32, bool)>,
 }
 
-/// A question that is answered on the stage, before the cluster answers it.
+/// A question that the student answers by selecting a diagram item, before the cluster reveals the
+/// outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Prediction {
     /// The question.
     pub ask: String,
-    /// The kind of item to tap, as keys begin with it.
+    /// The kind of item to select, as the prefix of its key.
     pub pick: String,
-    /// The keys of the items to choose from; none once it is too late for that.
+    /// The keys of the selectable items. Empty once it is too late to answer.
     pub choices: Vec<Key>,
-    /// What was foretold.
+    /// The student's prediction.
     pub picked: Option<String>,
-    /// What came.
+    /// The actual outcome.
     pub came: Option<String>,
-    /// Both are the same.
+    /// Whether the prediction was correct.
     pub right: bool,
 }
 
 impl Prediction {
-    /// What the item of a key is called as an answer: `web-0`, `shop/web-0`, `kubelet of node-2`.
+    /// Returns the name of an item as an answer: `web-0`, `shop/web-0`, `kubelet of node-2`.
     pub fn called(key: &str) -> String {
         match key.split_once('/') {
             Some(("part", name)) => name.replacen('/', " of ", 1),
@@ -111,131 +112,131 @@ impl Prediction {
     }
 }
 
-/// One thing that solves a step.
+/// One action in a step's solution.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Remedy {
-    /// In words; a command line as it is typed.
+    /// A description of the action, or the command as typed.
     pub text: String,
-    /// How the page does it; none where it cannot.
+    /// The action, if the page can perform it.
     pub deed: Option<UserAction>,
 }
 
-/// One step of a lesson.
+/// The state of one lesson step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StepState {
-    /// Its name in links.
+    /// The name used in links.
     pub name: String,
-    /// The prose.
+    /// The step's text.
     pub text: Vec<Block>,
     /// The checks.
     pub checks: Vec<CheckState>,
-    /// The hints that are due.
+    /// The hints that have been revealed so far.
     pub hints: Vec<Vec<Span>>,
-    /// What to foretell.
+    /// The prediction question, if any.
     pub predict: Option<Prediction>,
-    /// Why it cannot be won any more, if that is so.
+    /// The explanation, if the step can no longer be completed.
     pub failed: Option<Vec<Span>>,
-    /// What solves it, shown on demand.
+    /// The solution, shown on request.
     pub solution: Vec<Remedy>,
-    /// The question.
+    /// The quiz, if any.
     pub quiz: Option<Quiz>,
-    /// Every check passed and the question is answered.
+    /// Whether every check passed and the quiz is answered.
     pub done: bool,
 }
 
-/// Something that a step still misses, for the stage to show.
+/// An unmet goal of the current step, which diagrams highlight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum GoalMarker {
-    /// Items that are to come.
+    /// Items that still have to be created.
     Missing {
-        /// What they are.
+        /// The kind of the items.
         kind: Kind,
-        /// Their name; of pods that of their owner.
+        /// Their name, or for Pods the name of their owner.
         name: String,
-        /// How many.
+        /// The number of missing items.
         count: u32,
     },
-    /// An item that is not yet as it should be.
+    /// An item that is not yet in the required state.
     Wrong(Key),
 }
 
-/// A lesson that runs.
+/// The state of the current lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LessonState {
-    /// Its card.
+    /// The lesson's metadata.
     pub card: LessonCard,
-    /// The step that is open, from 0.
+    /// The 0-based index of the current step.
     pub at: u32,
-    /// All steps up to the open one, and it.
+    /// All steps up to and including the current one.
     pub steps: Vec<StepState>,
-    /// How many steps there are.
+    /// The total number of steps.
     pub count: u32,
-    /// What to try when it is done.
+    /// Suggestions to show after the lesson is complete.
     pub next: Vec<Block>,
-    /// The last step is done.
+    /// Whether the last step is complete.
     pub done: bool,
-    /// What the open step still misses.
+    /// The unmet goals of the current step.
     pub aims: Vec<GoalMarker>,
-    /// How many things were done for the lesson, and how many its shortest way has.
+    /// The number of actions taken so far, and the number in the shortest solution.
     pub effort: (u32, u32),
 }
 
-/// What somebody asks who writes a lesson by doing it.
+/// Commands for authoring a lesson by recording actions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RecordCommand {
-    /// The lesson starts with the cluster as it is now.
+    /// Starts recording, with the current cluster as the lesson's initial state.
     Begin,
-    /// The open step ends here.
+    /// Ends the current step.
     EndStep {
-        /// What it tells, in Markdown; its commands where this is empty.
+        /// The step's text in Markdown. If empty, the step's commands are used.
         text: String,
     },
-    /// Write the file, open it in the editor, and let the lesson run.
+    /// Generates the lesson file, opens it in the editor and starts the lesson.
     Write {
-        /// The title.
+        /// The lesson title.
         title: String,
-        /// What the last step tells.
+        /// The text of the last step.
         text: String,
     },
-    /// Forget what was recorded.
+    /// Discards the recording.
     Discard,
-    /// The text of the editor has changed: the lesson that runs goes on with it.
+    /// Reloads the running lesson from the edited file contents.
     Revise(String),
 }
 
-/// How far a recording is.
+/// The progress of a recording.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recording {
-    /// The open step, from 1.
+    /// The 1-based number of the current step.
     pub step: u32,
-    /// What was done in it.
+    /// The actions recorded in the current step.
     pub done: Vec<Remedy>,
 }
 
-/// What the page asks about lessons.
+/// Commands that control a lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LessonCommand {
-    /// Start one, on its own cluster, by its address.
+    /// Starts the lesson with this link, on a new cluster.
     Start(String),
-    /// Open the next step.
+    /// Opens the next step.
     Next,
-    /// Answer the question of the open step.
+    /// Answers the current step's quiz with the index of an option.
     Answer(u32),
-    /// Foretell what the open step asks for, with an item of the stage.
+    /// Answers the current step's prediction with a diagram item.
     Predict(Key),
-    /// Go back to where the open step began.
+    /// Rewinds to the start of the current step.
     Again,
-    /// Begin the lesson anew, at its first step.
+    /// Restarts the lesson from its first step.
     Anew,
-    /// Make a code of what was done, for the teacher.
+    /// Creates a submission code for the teacher.
     HandIn {
-        /// Whose it is.
+        /// The student's name.
         name: String,
-        /// What the class link had locked.
+        /// The features that the class link hid.
         locks: Locks,
     },
-    /// Leave; the cluster stays.
+    /// Leaves the lesson and keeps the cluster.
     Leave,
-    /// Go on with the lesson that was left.
+    /// Resumes the lesson that was left.
     Return,
 }

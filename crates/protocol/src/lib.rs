@@ -1,12 +1,11 @@
-//! The messages between worker and page: commands, view operations, frames.
+//! The messages between the page and the worker: commands, diagram updates and frames.
 //!
-//! Both ends are built from this crate. A message crosses `postMessage` as plain JavaScript data
+//! Both sides are built from this crate. A message crosses `postMessage` as plain JavaScript data
 //! (structured clone), so every number stays below 2^53: times are whole microseconds of virtual
-//! time, and a seed travels as text.
+//! time, and seeds are sent as text.
 //!
-//! The page holds no Kubernetes logic: what arrives here is finished. Words are spelled out,
-//! statuses
-//! are decided, names are shortened, and an item says which item it sits in.
+//! The page contains no Kubernetes logic. The worker formats text, computes statuses, shortens
+//! names and assigns each item its parent.
 
 mod class;
 mod command;
@@ -51,7 +50,7 @@ pub use time::{
 pub use trace::{Hop, Outcome, Trace};
 pub use view::{Answer, Count, Help, ROWS, Row, View};
 
-/// A point or a length of virtual time, in microseconds since the cluster started.
+/// A virtual duration, or a virtual time since the cluster started, in microseconds.
 pub type Micros = u64;
 
 i18n::catalog!("../..", "protocol");

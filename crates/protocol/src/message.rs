@@ -1,4 +1,4 @@
-//! What the worker tells the page.
+//! Messages that the worker sends to the page.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,112 +11,113 @@ use crate::{
 /// How fast virtual time passes.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Speed {
-    /// So many virtual seconds in a second.
+    /// This many virtual seconds per wall-clock second.
     Times(f64),
-    /// As fast as the computer can.
+    /// As fast as the computer allows.
     Max,
 }
 
-/// What the timeline shows.
+/// The playback state that the timeline shows.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ClockState {
-    /// Time passes.
+    /// Whether the clock is running.
     pub playing: bool,
-    /// How fast it should.
+    /// The requested speed.
     pub speed: Speed,
-    /// Virtual seconds that passed in the last wall second.
+    /// The measured speed: virtual seconds that passed in the last wall-clock second.
     pub rate: f64,
 }
 
-/// An object a view can be about.
+/// An object that a diagram can focus on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
-    /// The object.
+    /// The object's key.
     pub key: Key,
-    /// What to call it: `default/web`.
+    /// The display name, such as `default/web`.
     pub label: String,
 }
 
-/// Says that a view starts afresh, and what it is about.
+/// Tells the page to clear a diagram, and names its new focus.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reset {
-    /// The object it shows.
+    /// The object that the diagram now focuses on.
     pub focus: Option<Key>,
 }
 
-/// The changes of one view.
+/// The changes to one diagram in one frame.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ViewFrame {
-    /// Which view.
+    /// The diagram.
     pub view: View,
-    /// Forget everything of this view first.
+    /// If set, the page clears the diagram before it applies `ops`.
     pub reset: Option<Reset>,
-    /// What it says, when that changed.
+    /// The diagram's summary, if it changed.
     pub answer: Option<Answer>,
-    /// Things that are too many to be items, when they changed.
+    /// The diagram's grid, if it changed.
     pub grid: Option<Grid>,
-    /// The objects it could be about, when that list changed.
+    /// The objects that the diagram can focus on, if that list changed.
     pub choices: Option<Vec<Choice>>,
-    /// Changes, in order.
+    /// Item changes, in order.
     pub ops: Vec<Op>,
 }
 
-/// One line of the log: what happened, in words.
+/// One line of the activity log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LogLine {
-    /// When.
+    /// The virtual time of the entry.
     pub at: Micros,
-    /// The sentence.
+    /// The message.
     pub text: String,
-    /// The object it is about.
+    /// The object that the entry is about.
     pub about: Option<Key>,
-    /// Something went wrong.
+    /// Whether the entry reports a problem.
     pub warning: bool,
 }
 
 /// Everything that changed since the last acknowledged frame.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Frame {
-    /// Counts frames; returned by `Ack`.
+    /// The sequence number, which the page returns in `Ack`.
     pub seq: u32,
-    /// The virtual time it shows.
+    /// The virtual time of the frame.
     pub at: Micros,
-    /// The timeline.
+    /// The playback state.
     pub clock: ClockState,
-    /// The views.
+    /// The changes to each subscribed diagram.
     pub views: Vec<ViewFrame>,
-    /// The log, oldest first.
+    /// New activity log entries, oldest first.
     pub log: Vec<LogLine>,
-    /// What pods asked of others since the start.
+    /// Counts of the network requests that Pods have sent since the start.
     pub requests: Requests,
-    /// The views of the branch that is compared.
+    /// The changes to the diagrams of the comparison branch.
     pub beside: Vec<ViewFrame>,
 }
 
-/// One line of what an apply did.
+/// One line of output from applying manifests.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AppliedLine {
-    /// As kubectl says it: `deployment.apps/web configured`.
+    /// The line as kubectl prints it: `deployment.apps/web configured`.
     pub text: String,
-    /// The object.
+    /// The object that was applied.
     pub key: Option<Key>,
 }
 
-/// Something wrong in the text of the editor, with its place.
+/// A diagnostic for the editor's text, with its position.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Problem {
-    /// Line, from 1; 0 if the place is unknown.
+    /// The 1-based line, or 0 if unknown.
     pub line: u32,
-    /// Column, from 1; 0 if the place is unknown.
+    /// The 1-based column, or 0 if unknown.
     pub column: u32,
-    /// What is wrong.
+    /// The error message.
     pub message: String,
 }
 
-/// A moment of a run: two runs that say the same of it made the same writes at the same times.
+/// A fingerprint of a run at one time. Runs with equal fingerprints made the same writes at the
+/// same times.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Moment {
-    /// When.
+    /// The virtual time.
     pub at: Micros,
     /// The trace hash, in hexadecimal digits.
     pub trace: String,
@@ -125,106 +126,108 @@ pub struct Moment {
 /// A message from the worker to the page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Message {
-    /// The worker lives. Sent before any command arrives.
+    /// The worker has started. Sent before any command arrives.
     Loaded {
-        /// The build of the worker; the page compares it with its own.
+        /// The worker's build version, which the page compares with its own.
         build: String,
     },
-    /// The cluster is built and runs.
+    /// The cluster is running.
     Ready {
-        /// The version of Kubernetes that is modelled.
+        /// The simulated Kubernetes version.
         version: String,
         /// The seed, as text.
         seed: String,
-        /// The lessons there are.
+        /// The built-in lessons.
         lessons: Vec<LessonCard>,
-        /// What to show first, where the scenario says so.
+        /// The diagram to show first, if the scenario names one.
         show: Option<Subscription>,
     },
-    /// The cluster could not be built as asked: a damaged link. The default one runs instead.
+    /// The requested cluster could not be created, for example from a damaged link. The default
+    /// cluster runs instead.
     Refused {
-        /// Why.
+        /// The error message.
         reason: String,
     },
-    /// Something to know about the cluster that was opened.
+    /// An informational notice about the opened cluster.
     Notice {
-        /// The sentence.
+        /// The message.
         text: String,
     },
-    /// Changes.
+    /// Incremental diagram updates.
     Frame(Box<Frame>),
-    /// What the terminal says.
+    /// Terminal output.
     Terminal(TerminalMessage),
-    /// What an apply did.
+    /// The result of applying manifests.
     Applied {
-        /// What was done, one line per document.
+        /// One line per applied document.
         lines: Vec<AppliedLine>,
-        /// What was wrong; nothing of a document with a problem was applied.
+        /// The errors. A document with an error is not applied at all.
         problems: Vec<Problem>,
     },
-    /// An answer to the editor.
+    /// A response to an editor request.
     Editor(EditorMessage),
-    /// The inspected object, as often as it changes.
+    /// The inspected object. Sent again whenever it changes.
     Inspection(Box<Inspection>),
-    /// What fits the words that somebody looks for.
+    /// Search results.
     Found(Found),
-    /// A request that was followed.
+    /// The trace of a network request.
     Trace(Box<Trace>),
-    /// Something that was done changed the cluster, and can be followed.
+    /// A user action changed the cluster, and Follow can step through its effects.
     Changed {
-        /// The line of the terminal; none for the editor.
+        /// The ID of the terminal command, or `None` if the change came from the editor.
         line: Option<u32>,
-        /// The number to follow it by.
+        /// The command number to pass to Follow.
         number: u32,
     },
-    /// A line of the terminal has sent a request, whose way can be followed.
+    /// A terminal command sent a network request that Follow can step through.
     Asked {
-        /// The line.
+        /// The ID of the terminal command.
         line: u32,
-        /// The number of the request's trace.
+        /// The ID of the request's trace.
         number: u32,
     },
-    /// What is followed, at each of its hops; none once the clock goes on.
+    /// The state of Follow, sent at each step. `None` when Follow ends and the clock resumes.
     Follow(Option<Box<Story>>),
-    /// Something about time.
+    /// A message about history and branches.
     Time(TimeMessage),
-    /// A link.
+    /// A share link.
     Share {
         /// The fragment, with its `#`.
         fragment: String,
-        /// The moment it opens at; none for the start.
+        /// The time and fingerprint at which the link opens, or `None` for the start of the run.
         moment: Option<Moment>,
     },
-    /// The question or answer that a link has brought, as often as it changes; none once it was read.
+    /// The question or answer from a link. Sent whenever it changes, and as `None` once it is
+    /// dismissed.
     Talk(Option<Box<Talk>>),
-    /// The run as a text to save. [`Start::File`](crate::Start::File) opens it again.
+    /// The serialized run. [`Start::File`](crate::Start::File) loads it again.
     Saved {
-        /// The text.
+        /// The file contents.
         text: String,
     },
-    /// The run of a link was repeated up to the moment it is about.
+    /// A link's run has been replayed up to the link's time.
     Repeated {
-        /// What this run is at that moment.
+        /// The fingerprint of the replayed run.
         moment: Moment,
-        /// Whether it is what the link says; none where the link does not say.
+        /// Whether it matches the fingerprint in the link. `None` if the link has none.
         same: Option<bool>,
     },
-    /// The lesson that runs, or none.
+    /// The current lesson, if any.
     Lesson(Option<Box<LessonState>>),
-    /// The lesson that is being recorded, or none.
+    /// The lesson that is being recorded, if any.
     Recording(Option<Recording>),
-    /// The code of a hand-in.
+    /// A submission code for the teacher.
     HandIn {
         /// The code.
         code: String,
     },
-    /// So many hand-ins of so many were repeated; in the end, what came of them.
+    /// Grading progress, and finally the report.
     Graded {
-        /// How many were repeated.
+        /// The number of submissions replayed so far.
         done: u32,
-        /// How many there are.
+        /// The total number of submissions.
         of: u32,
-        /// The outcome, once all are done.
+        /// The report, once all submissions are graded.
         report: Option<Box<ClassReport>>,
     },
     /// A benchmark's result, as JSON.
@@ -232,13 +235,13 @@ pub enum Message {
         /// The JSON text.
         json: String,
     },
-    /// The model broke one of its own rules and stopped.
+    /// The simulator violated one of its invariants and stopped.
     Crashed {
-        /// What it said.
+        /// The panic message.
         message: String,
         /// The seed.
         seed: String,
-        /// The report: everything that was done to the cluster, enough to repeat the run.
+        /// The crash report: all actions taken on the cluster, which is enough to replay the run.
         log: String,
     },
 }

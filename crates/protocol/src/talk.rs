@@ -1,55 +1,56 @@
-//! What people say to each other with links: questions about a moment, and answers.
+//! Question and answer links: share links that ask about a point in a run, or reply to such a
+//! question.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{Key, Micros, Remedy};
 
-/// What the page asks about links, besides [`Command::Share`](crate::Command::Share).
+/// Link commands other than [`Command::Share`](crate::Command::Share).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LinkCommand {
-    /// Make a link to this moment with a question.
+    /// Creates a link to the current time with a question attached.
     Ask {
         /// The question.
         asks: String,
-        /// The item of the stage that it is about.
+        /// The diagram item that the question is about.
         about: Option<Key>,
     },
-    /// Make a link with everything that was done since the question that is open.
+    /// Creates an answer link with all actions taken since the open question was asked.
     Answer {
-        /// What is said with it; may be nothing.
+        /// The answer's text. May be empty.
         says: String,
-        /// Who answers; may be nothing.
+        /// The author's name. May be empty.
         by: String,
     },
-    /// Write the run as a text to save.
+    /// Serializes the run as text, to be saved in a file.
     Save,
-    /// The question or the answer was read: it goes, and the cluster stays.
+    /// Dismisses the question or answer, and keeps the cluster.
     Close,
 }
 
-/// A question that came with a link, or the answer to one.
+/// A question from a link, with its answer if it has one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Talk {
     /// The question.
     pub asks: String,
-    /// The item of the stage that it is about.
+    /// The diagram item that the question is about.
     pub about: Option<Key>,
-    /// When it was asked.
+    /// The virtual time of the question.
     pub at: Micros,
-    /// What was done since, in the order in which it was done.
+    /// The actions taken since the question, in order.
     pub done: Vec<Remedy>,
     /// The answer, once there is one.
     pub answer: Option<Reply>,
 }
 
-/// An answer.
+/// The answer to a question link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reply {
-    /// What is said with it; may be nothing.
+    /// The answer's text. May be empty.
     pub says: String,
-    /// Who answers; may be nothing.
+    /// The author's name. May be empty.
     pub by: String,
-    /// The branch on which it was done, beside the one where nobody did anything; none where nothing was done, or while it
-    /// is repeated.
+    /// The branch with the answer's actions, which is compared with the branch without them. `None`
+    /// if there are no actions, or while they are being replayed.
     pub branch: Option<u32>,
 }

@@ -1,106 +1,106 @@
-//! The terminal: lines in, text out.
+//! Terminal input and output.
 
 use serde::{Deserialize, Serialize};
 
 use crate::Key;
 
-/// What the page asks of the terminal's sessions.
+/// Commands from the page to the terminal's shell sessions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TerminalCommand {
-    /// Runs a line, or several.
+    /// Runs one or more command lines.
     Run {
-        /// Returned with the answer.
+        /// The command ID, returned with the output.
         id: u32,
-        /// As typed or pasted.
+        /// The text as typed or pasted.
         line: String,
     },
-    /// Something typed for a line that reads: with its line end, or `\u{4}` for the end of the input.
+    /// Standard input for a running command: a line with its newline, or `\u{4}` for end of input.
     Input {
-        /// The line that reads.
+        /// The ID of the command.
         id: u32,
-        /// The text.
+        /// The input.
         text: String,
     },
-    /// Ctrl-C.
+    /// Interrupts a command, like Ctrl-C.
     Interrupt {
-        /// The line that is to end.
+        /// The ID of the command.
         id: u32,
     },
-    /// Asks what could stand at the end of a text.
+    /// Requests tab completions.
     Complete {
-        /// Returned with the answer.
+        /// The request ID, returned with the completions.
         id: u32,
         /// The line up to the cursor.
         line: String,
     },
 }
 
-/// A name within a text, in bytes, and the object that has it; or a value of an object.
+/// A range of terminal output that names an object or shows one of its values.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mention {
-    /// Where it begins.
+    /// The start offset in bytes.
     pub start: u32,
-    /// Where it ends.
+    /// The end offset in bytes.
     pub end: u32,
     /// The object.
     pub key: Key,
-    /// The field whose value it is; empty for a name.
+    /// The field that the value comes from. Empty if the range is the object's name.
     pub field: String,
 }
 
-/// Something that could stand at the end of a line.
+/// A tab completion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Completion {
-    /// The word.
+    /// The completed word.
     pub text: String,
-    /// A few words on it.
+    /// A short description.
     pub hint: String,
 }
 
-/// What the terminal's sessions say.
+/// Messages from the terminal's shell sessions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TerminalMessage {
-    /// What a line printed since the last message about it.
+    /// A command's output since its previous message.
     Printed {
-        /// The line's number.
+        /// The ID of the command.
         id: u32,
-        /// The text, of both streams, as printed.
+        /// Standard output and standard error, interleaved.
         text: String,
-        /// The objects that it names, in order.
+        /// The objects mentioned in the text, in order.
         mentions: Vec<Mention>,
-        /// What it printed before is to go.
+        /// Whether the text replaces the command's earlier output.
         fresh: bool,
-        /// It waits for something to be typed.
+        /// Whether the command is waiting for input.
         reads: bool,
-        /// The exit code, once it has ended.
+        /// The exit code, once the command has finished.
         code: Option<i32>,
     },
-    /// Where the next line works.
+    /// The context and namespace for the prompt.
     Prompt {
-        /// The context of the kubeconfig.
+        /// The current kubeconfig context.
         context: String,
-        /// Its namespace.
+        /// The context's namespace.
         namespace: String,
     },
-    /// What could take the place of the end of a line.
+    /// Tab completions for the end of a line.
     Completions {
-        /// The question's number.
+        /// The ID of the request.
         id: u32,
-        /// The byte from which on it is replaced.
+        /// The byte offset from which a completion replaces the line.
         from: u32,
-        /// The possible words, in order.
+        /// The completions, in order.
         choices: Vec<Completion>,
     },
-    /// A text for the editor.
+    /// Opens a file in the editor.
     Edit {
-        /// What to call it.
+        /// The file name.
         name: String,
-        /// The text.
+        /// The file contents.
         text: String,
     },
-    /// The line that does the same as what was clicked.
+    /// Shows the command that is equivalent to a click in the page.
     Echo {
-        /// A command line for the terminal.
+        /// The command line.
         line: String,
     },
 }

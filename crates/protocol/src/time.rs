@@ -1,109 +1,111 @@
-//! Other moments of a run, and the branches that it took.
+//! Time travel: viewing earlier points of a run, and switching between or comparing its branches.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{Cause, Key, Micros};
 
-/// A value that somebody points at.
+/// Identifies a displayed value whose origin the user asks about.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Value {
-    /// A field of the object: `status.readyReplicas`.
+    /// A field path, such as `status.readyReplicas`.
     Field(String),
-    /// A line of its YAML, from 0.
+    /// A 0-based line of the object's YAML.
     Line(u32),
-    /// What the page calls it: `Ready`.
+    /// The name of a summary row, such as `Ready`, or the text of a count in a diagram.
     Named(String),
 }
 
-/// What the page asks about time.
+/// Commands for history and branches.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TimeCommand {
-    /// Shows a moment, to look at. What runs waits meanwhile.
+    /// Shows the cluster at a given time, read-only. The live run is paused meanwhile.
     Go {
-        /// Of which branch; none for the one that is shown.
+        /// The branch, or `None` for the one being shown.
         branch: Option<u32>,
-        /// When. At the end of the branch that runs it is the present.
+        /// The virtual time. The end of the live branch is the present.
         at: Micros,
     },
-    /// Shows a moment so much later than the one that is shown, or that will be; earlier if it is negative.
+    /// Seeks by this many microseconds from the time being shown or sought. Negative values seek
+    /// backward.
     Walk(i64),
-    /// Shows the next moment at which something was written, or the one before.
+    /// Seeks to the next or previous write.
     Event {
-        /// The one before.
+        /// Whether to seek backward.
         back: bool,
-        /// Only what was written to this object counts.
+        /// If set, only writes to this object count.
         about: Option<Key>,
     },
-    /// Shows the present again.
+    /// Returns to the present.
     Now,
-    /// What runs goes on at once to where the next timer fires.
+    /// Advances the live run to the next timer.
     Timer,
-    /// Goes on with another branch where it was left.
+    /// Makes another branch the live one, resuming where it stopped.
     Switch(u32),
-    /// Calls a branch by another name.
+    /// Renames a branch.
     Rename {
-        /// Which one.
+        /// The branch ID.
         branch: u32,
-        /// The name.
+        /// The new name.
         name: String,
     },
-    /// Goes on from just before the last thing that was done.
+    /// Resumes from just before the last user action.
     Undo,
-    /// Goes on with the branch that the last undo has left.
+    /// Returns to the branch that the last undo left.
     Redo,
-    /// Puts another branch beside the one that is shown, in step with it; none takes it away.
+    /// Shows another branch side by side with the current one, at the same time. `None` ends the
+    /// comparison.
     Compare(Option<u32>),
-    /// Asks who wrote a value, and why.
+    /// Asks which component wrote a value, and why.
     Who {
         /// The object.
         key: Key,
         /// The value.
         value: Value,
     },
-    /// Shows a stretch of the run in the lanes of the race; none leaves it to the diagram.
+    /// Selects the time range of the Pod timeline. With `None`, the diagram chooses one.
     TimeRange(Option<(Micros, Micros)>),
-    /// Asks for a link to what runs, to be kept for a reload.
+    /// Requests a link to the live run, which the page stores to survive a reload.
     Keep,
 }
 
-/// What stands out on a branch.
+/// The kind of a [`Milestone`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Sort {
-    /// Somebody changed something.
+    /// A user changed the cluster.
     UserAction,
-    /// Something broke, or was put right.
+    /// A fault was injected or repaired.
     Fault,
-    /// A step of a lesson began.
+    /// A lesson step began.
     Step,
 }
 
-/// Something that stands out on a branch.
+/// A notable event on a branch, marked on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Milestone {
-    /// When.
+    /// The virtual time of the event.
     pub at: Micros,
-    /// What, in words.
+    /// The description.
     pub text: String,
-    /// What sort of thing.
+    /// The kind of event.
     pub sort: Sort,
 }
 
-/// One way that the run took.
+/// One branch of a run's history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Branch {
-    /// Its number, which is never used again.
+    /// The branch ID. IDs are never reused.
     pub id: u32,
-    /// What people call it.
+    /// The display name.
     pub name: String,
-    /// The branch that it left, and when.
+    /// The parent branch and the time of the fork.
     pub from: Option<(u32, Micros)>,
-    /// How far it has come; the one that runs goes on.
+    /// The latest time that the branch has reached. Keeps growing for the live branch.
     pub end: Micros,
-    /// What stands out on it, since the start of the run.
+    /// The branch's milestones since the start of the run.
     pub milestones: Vec<Milestone>,
 }
 
-/// When two branches parted; `from` knows which one a branch left, and when.
+/// Returns the time at which two branches diverged. `from` returns a branch's parent and fork time.
 pub fn parted(from: impl Fn(u32) -> Option<(u32, Micros)>, one: u32, other: u32) -> Micros {
     let way = |id: u32| {
         let mut way = vec![(id, Micros::MAX)];
@@ -121,88 +123,89 @@ pub fn parted(from: impl Fn(u32) -> Option<(u32, Micros)>, one: u32, other: u32)
     way(one).into_iter().find_map(shared).unwrap_or(0)
 }
 
-/// The moment that one looks at.
+/// The point in history that is being viewed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Look {
-    /// Of which branch.
+    /// The branch ID.
     pub branch: u32,
-    /// When.
+    /// The virtual time being viewed.
     pub at: Micros,
-    /// The present.
+    /// The virtual time of the present.
     pub now: Micros,
-    /// How much of the way there is done, from 0 to 1; none once it is shown.
+    /// The progress of the seek, from 0 to 1. `None` once it has finished.
     pub progress: Option<f64>,
 }
 
-/// Who wrote a value, and why.
+/// The origin of a value: who wrote it, and why.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Written {
     /// The object.
     pub key: Key,
-    /// The value with its name: `readyReplicas is 2`.
+    /// The field and its value: `readyReplicas is 2`.
     pub value: String,
-    /// From what is seen back to what caused it; at most five.
+    /// The chain of causes, from the value back to its root cause. At most five.
     pub causes: Vec<Cause>,
 }
 
-/// How often pods asked others over the network.
+/// Counts of the network requests that Pods sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Requests {
-    /// All of them.
+    /// The total number of requests.
     pub all: u64,
-    /// Those without an answer.
+    /// The number of requests that got no response.
     pub lost: u64,
 }
 
-/// Something that two branches do not have alike, at one moment.
+/// A difference between two branches at one time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Differs {
     /// The object.
     pub about: Key,
-    /// What it is called: `Pod default/web`.
+    /// The object's display name: `Pod default/web`.
     pub title: String,
-    /// The field; empty for an object that only one has.
+    /// The field path. Empty if the object exists on only one branch.
     pub field: String,
-    /// What it is on the branch that is shown, and on the one beside it.
+    /// The value on the shown branch and on the comparison branch.
     pub sides: [String; 2],
 }
 
-/// Two branches beside each other.
+/// A comparison of two branches.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Compared {
-    /// The one beside the one that is shown.
+    /// The ID of the comparison branch.
     pub branch: u32,
-    /// When they parted.
+    /// The time at which the branches diverged.
     pub parted: Micros,
-    /// The first thing that only one of them did: when, to which object, and what each did.
+    /// The first divergent write: its time, its object, and what each branch did.
     pub first: Option<(Micros, Key, [String; 2])>,
-    /// What differs at this moment; of much the first.
+    /// The differences at the current time, truncated if there are many.
     pub differs: Vec<Differs>,
-    /// How many objects differ in all.
+    /// The total number of objects that differ.
     pub count: u32,
-    /// Requests since they parted.
+    /// Each branch's request counts since they diverged.
     pub requests: [Requests; 2],
 }
 
-/// What the worker tells of time.
+/// Messages about history and branches.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum TimeMessage {
-    /// All branches, oldest first, whenever one of them changed.
+    /// All branches, oldest first. Sent whenever one changes.
     Branches {
-        /// The branch that runs.
+        /// The ID of the live branch.
         runs: u32,
-        /// All of them.
+        /// The branches.
         all: Vec<Branch>,
-        /// What [`TimeCommand::Undo`] would take back, and what [`TimeCommand::Redo`] would do again.
+        /// Descriptions of the actions that [`TimeCommand::Undo`] and [`TimeCommand::Redo`] would
+        /// affect.
         undo: [Option<String>; 2],
     },
-    /// What one looks at; none for the present.
+    /// The point in history being viewed, or `None` for the present.
     Look(Option<Look>),
-    /// Who wrote the value that was asked about.
+    /// The response to [`TimeCommand::Who`].
     Written(Written),
-    /// What differs, as often as it changes; none once nothing is compared.
+    /// The current comparison. Sent whenever it changes, and as `None` when it ends.
     Compared(Option<Box<Compared>>),
-    /// A link to what runs.
+    /// The response to [`TimeCommand::Keep`]: a link to the live run.
     Kept {
         /// The fragment, with its `#`.
         fragment: String,

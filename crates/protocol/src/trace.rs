@@ -1,58 +1,58 @@
-//! A request that was followed from its client to the answer.
+//! The trace of a network request, from the client to the response.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{Key, Micros};
 
-/// What became of the request at a hop.
+/// What happened to the request at one hop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
-    /// It went on.
+    /// The request continued.
     Passed,
-    /// This one was chosen among several.
+    /// A destination was selected among several.
     Chosen,
-    /// This one was not taken; the reason is in the text.
+    /// This candidate was skipped. The hop's text gives the reason.
     Rejected,
-    /// It ended here.
+    /// The request failed here.
     Dropped,
 }
 
-/// One stop of a request.
+/// One hop of a request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hop {
-    /// When, counted from the start of the request.
+    /// The time since the request was sent.
     pub after: Micros,
-    /// Where: `DNS`, `node-1 nat OUTPUT`, `Endpoint 10.244.1.4:8080`.
+    /// The location, such as `DNS` or `iptables on node-1`.
     pub place: String,
-    /// The object, if the place is one.
+    /// The object at this location, if there is one.
     pub key: Option<Key>,
-    /// What happened there.
+    /// A description of what happened.
     pub text: String,
-    /// What became of it.
+    /// The result of the hop.
     pub outcome: Outcome,
-    /// The rules that matched, as a node prints them.
+    /// The matching iptables rules, in `iptables-save` format.
     pub rules: Vec<String>,
 }
 
-/// A request and everything that happened to it.
+/// A network request and all of its hops.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Trace {
-    /// Counts traces.
+    /// The sequential trace ID.
     pub id: u32,
-    /// When it started.
+    /// The time at which the request was sent.
     pub at: Micros,
-    /// Who asked.
+    /// The client.
     pub from: Key,
-    /// What was asked for.
+    /// The requested URL.
     pub url: String,
-    /// It was answered.
+    /// Whether the request got a response other than a server error.
     pub ok: bool,
-    /// The end in words: `200 OK from web-7d4b9-abcde`, `connection refused`.
+    /// The formatted result: `200 OK from web-7d4b9-abcde`, `connection refused`.
     pub result: String,
-    /// What was answered, cut to a screenful.
+    /// The response body, truncated.
     pub body: String,
-    /// How long it took.
+    /// The total latency.
     pub took: Micros,
-    /// The stops, in order.
+    /// The hops, in order.
     pub hops: Vec<Hop>,
 }

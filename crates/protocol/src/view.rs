@@ -1,20 +1,21 @@
-//! The diagrams of the stage: their names, their order, and the sentence that each begins with.
+//! The list of diagrams with their names, order and titles, and the summary that each one shows.
 
 use i18n::{Message, msg};
 use serde::{Deserialize, Serialize};
 
 use crate::StatusIcon;
 
-/// One diagram of the stage. Each has a row in [`ROWS`], a module in `view` that turns the state into
-/// items, and a layout in `drawing`.
+/// A diagram. Each has an entry in [`ROWS`], a module in `viewmodel` that turns cluster state into
+/// items, and a layout in `diagram`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub enum View {
-    /// Control plane, nodes and every pod. The outline is made from it, so it is always sent.
+    /// The control plane, nodes and all Pods. Always sent, because the object tree is built from
+    /// it.
     Cluster,
-    /// One node: what is asked for, used and allowed.
+    /// Node resources: the requests, usage and limits on one node.
     Shelf,
-    /// Thousands of nodes, a cell each.
+    /// All nodes: a grid with one cell per node, for large clusters.
     Dense,
     Pod,
     Labels,
@@ -23,43 +24,43 @@ pub enum View {
     StatefulSet,
     Autoscaler,
     Service,
-    /// Hosts and paths from outside.
+    /// Routing of external requests by host and path.
     Ingress,
-    /// Claims and their volumes.
+    /// PVCs and their volumes.
     Storage,
     ConfigMap,
     Secret,
     Job,
     CronJob,
     Namespace,
-    /// Who reaches whom.
+    /// Network policies: which Pods can connect to which.
     Reach,
-    /// How a pod left, and which requests that cost.
+    /// Pod timeline: the steps of a Pod's startup or termination, and the requests that failed.
     Race,
-    /// Who may do what.
+    /// RBAC: the permissions of each subject.
     Rights,
 }
 
-/// What is said of a diagram, everywhere.
+/// The static description of a diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
     /// The diagram.
     pub view: View,
-    /// Its name in scenario files, addresses and file names.
+    /// The name used in scenario files, links and file names.
     pub name: &'static str,
-    /// Its title.
+    /// The title.
     pub title: Message,
-    /// The group in which the rail shows it; a key from 1 on opens each group.
+    /// The sidebar group. The number keys open the groups in order, starting at 1.
     pub group: &'static str,
-    /// The question that it answers.
+    /// The question that the diagram answers.
     pub asks: Message,
-    /// What it says while there is nothing to show.
+    /// The text shown when the diagram has nothing to draw.
     pub empty: Message,
-    /// A line that makes a first object for it, or nothing.
+    /// A command that creates a first object for the diagram. May be empty.
     pub first: &'static str,
 }
 
-/// Every diagram in the order of the course; those of a group stand together.
+/// All diagrams in course order. The diagrams of a group are adjacent.
 pub static ROWS: [Row; 20] = [
     row(
         View::Cluster,
@@ -233,19 +234,19 @@ const fn row(
 }
 
 impl View {
-    /// What is said of it.
+    /// Returns the diagram's entry in [`ROWS`].
     pub fn row(self) -> &'static Row {
         let found = ROWS.iter().find(|row| row.view == self);
         found.expect("a test holds that every diagram has a row")
     }
 
-    /// The diagram of a name, also of one that it had before.
+    /// Returns the diagram with this current or former name.
     pub fn named(name: &str) -> Option<View> {
         let name = if name == "architecture" { "cluster" } else { name };
         ROWS.iter().find(|row| row.name == name).map(|row| row.view)
     }
 
-    /// The diagram that shows an object best, by the kind in its key.
+    /// Returns the diagram that shows an object best, based on the kind in its key.
     pub fn fitting(key: &str) -> Option<View> {
         Some(match key.split('/').next()? {
             "node" => View::Shelf,
@@ -261,50 +262,51 @@ impl View {
         })
     }
 
-    /// The groups of the rail, in order.
+    /// Returns the sidebar groups, in order.
     pub fn groups() -> impl Iterator<Item = &'static str> {
         let first = |at: usize| at == 0 || ROWS[at - 1].group != ROWS[at].group;
         (0..ROWS.len()).filter(move |&at| first(at)).map(|at| ROWS[at].group)
     }
 
-    /// The diagrams of a group.
+    /// Returns the diagrams in a group.
     pub fn of_group(group: &str) -> impl Iterator<Item = &'static Row> {
         ROWS.iter().filter(move |row| row.group == group)
     }
 }
 
-/// The diagram's question, answered for this moment. It is the text alternative of the picture too.
+/// A summary that answers the diagram's question for the current state. Also the diagram's text
+/// alternative.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
-    /// How it stands; `Plain` where nothing is wrong or right.
+    /// The overall status. `Plain` if it is neither good nor bad.
     pub mark: StatusIcon,
-    /// One sentence: what is so, and where something is wrong, what and why.
+    /// One sentence that describes the state, or the problem and its cause.
     pub text: String,
-    /// A further sentence about the cause, or nothing: `The registry has no nginx:1.82.`
+    /// An optional second sentence about the cause: `The registry has no such tag.`
     pub why: String,
-    /// What would help: one command or two.
+    /// Up to two suggested commands.
     pub help: Vec<Help>,
-    /// How many there are of each status, also of what is not drawn one by one.
+    /// The number of objects with each status, including those that are not drawn.
     pub counts: Vec<Count>,
 }
 
-/// So many things have a status.
+/// The number of objects with one status.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Count {
-    /// The status.
+    /// The status icon.
     pub mark: StatusIcon,
-    /// Its word: `Running`.
+    /// The status text, such as `Running`.
     pub word: String,
-    /// How many.
+    /// The number of objects.
     pub number: u32,
 }
 
-/// A command that helps.
+/// A suggested command, shown as a button.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Help {
-    /// What it does: `Back to revision 2`.
+    /// The button label, such as `Raise the quota`.
     pub label: String,
-    /// The line that the terminal runs.
+    /// The command that the button runs in the terminal.
     pub line: String,
 }
 

@@ -1,26 +1,27 @@
-//! What the page has of one view, so that it is told only what is new.
+//! Tracks the page's copy of one diagram, so that frames contain only changes.
 
 use std::collections::VecDeque;
 
 use base::BTreeMap;
 use protocol::{Grid, Item, Key, Op, Pulse, Reset, View, ViewFrame};
 
-/// More pulses than this in one frame are left out: nobody sees them.
+/// The maximum number of pulses per frame. More could not be told apart.
 const PULSES_MAX: usize = 48;
-/// Of a crowd so many changes go with one frame, or this share of all that wait, so that drawing one never takes long.
+/// From this many items on, a frame carries at most `CHANGES_MAX` changes or one `CHANGES_SHARE`th
+/// of the backlog, whichever is larger, to keep rendering fast.
 const CROWD_FROM: usize = 150;
 const CHANGES_MAX: usize = 40;
 const CHANGES_SHARE: usize = 4;
 
-/// One view as the page has it.
+/// The items of one diagram, with the changes that the page has not received yet.
 #[derive(Clone, Debug)]
 pub struct Canvas {
     view: View,
     items: BTreeMap<Key, Item>,
-    /// What the page has of items that are others now, and the order in which they changed.
+    /// The page's version of each changed item. `changed` holds the order of the changes.
     before: BTreeMap<Key, Option<Item>>,
     changed: VecDeque<Key>,
-    /// The next frame has all that changed.
+    /// Whether the next frame carries all pending changes.
     whole: bool,
     pulses: Vec<Pulse>,
     reset: Option<Reset>,
@@ -29,7 +30,7 @@ pub struct Canvas {
 }
 
 impl Canvas {
-    /// An empty view about an object.
+    /// Creates an empty canvas with the given focus.
     pub fn new(view: View, focus: Option<Key>) -> Canvas {
         Canvas {
             view,
@@ -44,7 +45,7 @@ impl Canvas {
         }
     }
 
-    /// The item is so now.
+    /// Adds or updates an item.
     pub fn put(&mut self, item: Item) {
         let old = match self.items.get_mut(&item.key) {
             Some(old) if *old == item => return,
@@ -54,12 +55,12 @@ impl Canvas {
         self.note(item.key, old);
     }
 
-    /// The keys of all items.
+    /// Returns the keys of all items.
     pub fn keys(&self) -> impl Iterator<Item = &Key> {
         self.items.keys()
     }
 
-    /// The item is gone.
+    /// Removes an item.
     pub fn remove(&mut self, key: &str) {
         if let Some((key, old)) = self.items.remove_entry(key) {
             self.note(key, Some(old));
@@ -73,7 +74,7 @@ impl Canvas {
         }
     }
 
-    /// These are all items there are.
+    /// Replaces all items.
     pub fn replace(&mut self, items: Vec<Item>) {
         let gone: Vec<Key> = {
             let keys: base::BTreeSet<&Key> = items.iter().map(|item| &item.key).collect();
@@ -87,12 +88,12 @@ impl Canvas {
         }
     }
 
-    /// Another moment is shown, all of it at once.
+    /// Makes the next frame carry all pending changes, after a jump in time.
     pub fn turn(&mut self) {
         self.whole = true;
     }
 
-    /// What the page has to do next, for as many items as a frame may change.
+    /// Takes the operations for the next frame, up to the per-frame limit.
     fn ops(&mut self) -> Vec<Op> {
         let waiting = self.changed.len();
         let whole = std::mem::take(&mut self.whole) || self.items.len() < CROWD_FROM;
@@ -121,7 +122,7 @@ impl Canvas {
         }
     }
 
-    /// The cells are so now.
+    /// Sets the grid.
     pub fn cells(&mut self, grid: Option<Grid>) {
         if self.grid != grid {
             self.grid_news = Some(grid.clone().unwrap_or_default());
@@ -129,7 +130,7 @@ impl Canvas {
         }
     }
 
-    /// Something travels; equal ones within a frame are counted.
+    /// Queues a pulse. Pulses with the same path and tone are merged and counted.
     pub fn pulse(&mut self, pulse: Pulse) {
         let same = |p: &&mut Pulse| p.path == pulse.path && p.tone == pulse.tone;
         if let Some(same) = self.pulses.iter_mut().find(same) {
@@ -139,12 +140,12 @@ impl Canvas {
         }
     }
 
-    /// Nothing travels in the next frame.
+    /// Discards the queued pulses.
     pub fn still(&mut self) {
         self.pulses.clear();
     }
 
-    /// What is new since the last time, if anything.
+    /// Takes the changes since the last call, or returns `None` if there are none.
     pub fn take(&mut self) -> Option<ViewFrame> {
         let mut ops = self.ops();
         let still = ops.is_empty() && self.pulses.is_empty();
@@ -169,7 +170,7 @@ mod tests {
     use crate::item::plain;
     use protocol::{Kind, Tone};
 
-    /// Runs a script and prints the operations of the frame after it.
+    /// Runs two scripts and checks the operations of the frame after the second.
     fn check(before: &str, after: &str, want: &str) {
         let mut canvas = Canvas::new(View::Cluster, None);
         for (i, script) in [before, after].into_iter().enumerate() {

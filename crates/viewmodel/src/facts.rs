@@ -1,4 +1,4 @@
-//! What only the parts of the cluster know and no object of its API says.
+//! Internal component state that diagrams need but no API object exposes.
 
 use std::ops::Range;
 
@@ -10,76 +10,77 @@ use protocol::{Answer, Verdict};
 
 use crate::inspect::Write;
 
-/// What a pod uses just now.
+/// A Pod's current resource usage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Usage {
-    /// Thousandths of a core.
+    /// CPU in millicores.
     pub cpu: u64,
-    /// Bytes.
+    /// Memory in bytes.
     pub memory: u64,
 }
 
-/// The cluster, asked for such facts. Whoever runs one implements it; each answer is cheap, for a
-/// diagram that is open may ask some hundred times a frame.
+/// Read access to the cluster's internal state, implemented by the code that runs the cluster.
+/// Methods must be cheap, because a diagram may call them hundreds of times per frame.
 pub trait Facts {
-    /// What the scheduler says of a pod without a node, node by node.
+    /// Returns the scheduler's reason for rejecting each node for an unscheduled Pod.
     fn verdicts(&self, _pod: &Key) -> Vec<Verdict> {
         Vec::new()
     }
 
-    /// Why an object is as it is, in the words of the inspector.
+    /// Returns the inspector's explanation of an object's state.
     fn why(&self, _kind: &'static KindInfo, _key: &Key) -> Option<Answer> {
         None
     }
 
-    /// The packet rules of a node about a Service, without their comments.
+    /// Returns a node's iptables rules for a Service, without their comments.
     fn rules(&self, _service: &Key) -> &[String] {
         &[]
     }
 
-    /// What would become of requests that were sent now; nothing of it happens. Without `egress` no policy looks at
-    /// what leaves pods.
+    /// Traces requests as a dry run, without side effects. If `egress` is false, egress policies
+    /// are ignored.
     fn tries(&self, _calls: &[Call], _egress: bool) -> Vec<Trace> {
         Vec::new()
     }
 
-    /// Since when a node sends no packet for a Service's address to a pod any more; none while it does.
+    /// Returns the time since which a node no longer routes a Service's traffic to a Pod, or `None`
+    /// if it still does.
     fn let_go(&self, _node: &str, _service: SocketAddr, _pod: IpAddr) -> Option<Instant> {
         None
     }
 
-    /// The write that made a revision, if it is remembered.
+    /// Returns the write that created a revision, if it is still recorded.
     fn write(&self, _revision: i64) -> Option<Write> {
         None
     }
 
-    /// The last writes of some time, newest first, without events and leases.
+    /// Returns the latest writes in a time range, newest first, excluding Events and Leases.
     fn writes(&self, _within: &Range<Instant>, _most: usize) -> Vec<Write> {
         Vec::new()
     }
 
-    /// The certificate in a Secret.
+    /// Returns the TLS certificate in a Secret.
     fn certificate(&self, _secret: &Key) -> Option<Certificate> {
         None
     }
 
-    /// How many bytes lie on a disk, by the name of its volume; none where nobody knows.
+    /// Returns the number of bytes stored on a volume, or `None` if unknown.
     fn stored(&self, _volume: &str) -> Option<u64> {
         None
     }
 
-    /// Whether a pod runs and nothing in it listens at a port of TCP.
+    /// Returns whether a Pod is running but not listening on a TCP port.
     fn is_closed(&self, _pod: &Pod, _port: u16) -> bool {
         false
     }
 
-    /// What each pod that runs on a node uses.
+    /// Returns the resource usage of each running Pod on a node.
     fn usage(&self, _node: &str) -> BTreeMap<Key, Usage> {
         BTreeMap::new()
     }
 }
 
-/// A cluster that tells nothing but its objects.
+/// A [`Facts`] implementation that knows nothing beyond the API objects.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct NoFacts;
 

@@ -1,4 +1,4 @@
-//! Finding objects by what somebody types. One pass over all of them; only the best few are kept.
+//! Object search. Scans all objects once and keeps only the best matches.
 
 use api::Object;
 use api::object::Key;
@@ -8,12 +8,13 @@ use crate::inspect::{place, state_of};
 use crate::item::key_of;
 use crate::world::World;
 
-/// Objects that are named.
+/// The maximum number of results.
 const HITS_MAX: usize = 8;
-/// Words that count.
+/// The maximum number of query words.
 const WORDS_MAX: usize = 8;
 
-/// The objects that fit every word, the shortest names first. Without words: those that are in trouble.
+/// Returns the objects that match every word, shortest names first. An empty query returns
+/// unhealthy objects.
 pub fn find(world: &World, text: &str) -> Found {
     let is_label = |word: &&str| word.contains('=');
     let all = text.split_whitespace().take(WORDS_MAX);
@@ -49,7 +50,8 @@ pub fn find(world: &World, text: &str) -> Found {
     }
 }
 
-/// Whether a word is a part of an object's name, its namespace or kind, or the beginning of its status.
+/// Returns whether a word is a substring of an object's name, equals its namespace or kind, or is a
+/// prefix of its status.
 fn names(world: &World, key: &Key, object: &Object, word: &str) -> bool {
     let info = object.info();
     key.name.contains(word)

@@ -1,49 +1,50 @@
-//! What runs and what is joined, apart from what the API says.
+//! The actual state of nodes and components (power, processes and network), regardless of what the
+//! API reports.
 
 use base::{BTreeMap, Str};
 use protocol::Kind;
 
-/// The machines and parts of a cluster, as faults leave them.
+/// The state of a cluster's nodes and components, including injected faults.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Infra {
-    /// The control plane, in drawing order.
+    /// The control plane components, in drawing order.
     pub parts: Vec<Component>,
-    /// What is not as usual with a machine; one that is not listed runs and is joined.
+    /// The nodes with a fault. A node that is not listed is running and connected.
     pub machines: BTreeMap<Str, Machine>,
 }
 
-/// A part of the control plane.
+/// A control plane component.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Component {
-    /// What it is.
+    /// The kind of component.
     pub kind: Kind,
-    /// Its name.
+    /// The component's name.
     pub name: Str,
-    /// It runs.
+    /// Whether the process is running.
     pub running: bool,
-    /// Of several members of etcd: how it stands to the others.
+    /// The member state, if this is one of several etcd members.
     pub member: Option<Member>,
 }
 
-/// How a member of etcd stands to the others.
+/// The state of an etcd member within its cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Member {
-    /// It leads them.
+    /// Whether the member is the Raft leader.
     pub leads: bool,
-    /// It reaches the API server, and the others that do.
+    /// Whether the member can reach the API server and the other connected members.
     pub joined: bool,
 }
 
-/// A machine's state.
+/// The actual state of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Machine {
-    /// It has power.
+    /// Whether the node is powered on.
     pub powered: bool,
-    /// Its link to the control plane carries.
+    /// Whether the node can reach the control plane.
     pub joined: bool,
-    /// Its kubelet runs.
+    /// Whether the kubelet is running.
     pub kubelet: bool,
-    /// Its kube-proxy runs; none where the cluster has none.
+    /// Whether kube-proxy is running. `None` if the cluster has no kube-proxy.
     pub kube_proxy: Option<bool>,
 }
 
@@ -54,12 +55,12 @@ impl Default for Machine {
 }
 
 impl Infra {
-    /// The state of a machine.
+    /// Returns the state of a node.
     pub fn machine(&self, name: &str) -> Machine {
         self.machines.get(name).copied().unwrap_or_default()
     }
 
-    /// Whether a part of the control plane runs; one that does not exist does not.
+    /// Returns whether a control plane component of this kind exists and is running.
     pub fn runs(&self, kind: Kind) -> bool {
         self.parts.iter().any(|part| part.kind == kind && part.running)
     }

@@ -1,4 +1,4 @@
-//! The inspector: one object from all sides, gathered when it is asked for.
+//! Gathers the inspector's data for one object, on demand.
 
 mod actions;
 pub(crate) mod causes;
@@ -23,53 +23,53 @@ use crate::item::{kind_of, reference, short_name, state, subject_of};
 use crate::news::micros;
 use crate::status::{node_state, pod_state};
 
-/// Events that are listed.
+/// The maximum number of Events listed.
 const EVENTS_MAX: usize = 50;
-/// Containers whose logs are shown.
+/// The maximum number of containers whose logs are shown.
 const LOGS_MAX: usize = 8;
 
-/// One write to the store.
+/// One write to the API server's storage.
 #[derive(Clone, Debug)]
 pub struct Write {
-    /// The revision it made.
+    /// The revision that the write created.
     pub revision: i64,
     /// The object's kind.
     pub kind: &'static KindInfo,
-    /// The object.
+    /// The object's namespace and name.
     pub key: ObjectKey,
-    /// `create`, `update`, `patch`, `delete` …
+    /// The verb, such as `create`, `update`, `patch` or `delete`.
     pub verb: &'static str,
-    /// Who decided it.
+    /// The component or client that made the write.
     pub actor: Str,
-    /// What that reacted to.
+    /// The trigger that the actor reacted to.
     pub trigger: Trigger,
-    /// A person did it.
+    /// Whether a user made the write.
     pub by_hand: bool,
-    /// When.
+    /// The time of the write.
     pub at: Instant,
 }
 
-/// Where the inspector reads.
+/// Read access to a cluster and its history, for the inspector.
 pub trait Source {
-    /// The newest state of an object.
+    /// Returns the latest state of an object.
     fn object(&self, kind: &'static KindInfo, key: &ObjectKey) -> Option<Object>;
-    /// The recorded events about an object.
+    /// Returns the Events about an object.
     fn events(&self, object: &Object) -> Vec<Event>;
-    /// The write that made a revision, if it is remembered.
+    /// Returns the write that created a revision, if it is still recorded.
     fn write_at(&self, revision: i64) -> Option<Write>;
-    /// The remembered writes to an object, newest first.
+    /// Returns the recorded writes to an object, newest first.
     fn writes_to(&self, kind: &'static KindInfo, key: &ObjectKey) -> Vec<Write>;
-    /// The text of a numbered command.
+    /// Returns the text of the command with this number.
     fn command(&self, number: u32) -> Option<String>;
-    /// What runs and what is joined.
+    /// Returns the state of nodes and components.
     fn infra(&self) -> Infra;
 
-    /// The custom kind with this singular name.
+    /// Returns the custom kind with this singular name.
     fn defined(&self, _singular: &str) -> Option<&'static KindInfo> {
         None
     }
 
-    /// The objects of a kind with these labels, in one namespace or, with an empty one, in all.
+    /// Lists the objects of a kind that match a selector. An empty namespace means all namespaces.
     fn select(
         &self,
         _kind: &'static KindInfo,
@@ -79,23 +79,24 @@ pub trait Source {
         Vec::new()
     }
 
-    /// The writes that reacted to a revision, newest first.
+    /// Returns the writes triggered by a revision, newest first.
     fn caused_by(&self, _revision: i64) -> Vec<Write> {
         Vec::new()
     }
 
-    /// What the scheduler says of a pod without a node, node by node.
+    /// Returns the scheduler's reason for rejecting each node for an unscheduled Pod.
     fn verdicts(&self, _pod: &ObjectKey) -> Vec<Verdict> {
         Vec::new()
     }
 
-    /// The last lines of a container's log: those of its last run if it does not run now.
+    /// Returns the tail of a container's log, from its previous run if it is not running.
     fn last_words(&self, _pod: &ObjectKey, _container: &str) -> Option<String> {
         None
     }
 }
 
-/// An object from all sides; none if the key names none. Of the parts of Kubernetes the page knows all there is.
+/// Inspects an object. Returns `None` if the key is not an object's key. The page describes
+/// components itself.
 pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
     let key = match key.strip_prefix("client/") {
         Some(pod) if pod.contains('/') => format!("pod/{pod}"),
@@ -137,12 +138,12 @@ pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
     })
 }
 
-/// Why an object is as it is: the inspector's sentence, also for the diagrams.
+/// Explains an object's state. Diagrams use this too.
 pub fn explain(source: &dyn Source, object: &Object) -> Answer {
     why::of(object, source)
 }
 
-/// `Pod on node-1`, `Service in shop`.
+/// Formats a kind and location: `Pod on node-1`, `Service in shop`.
 pub(crate) fn place(kind: &str, namespace: &str, node: &str) -> String {
     match (namespace, node) {
         ("" | "default", "") => kind.into(),
@@ -173,7 +174,7 @@ fn empty(key: &str, kind: Kind, title: String) -> Inspection {
     }
 }
 
-/// The status of any object.
+/// Returns the status of an object of any kind.
 pub(crate) fn state_of(object: &Object, infra: &Infra) -> State {
     if let Some(pod) = object.get::<Pod>() {
         return pod_state(pod);
@@ -190,7 +191,7 @@ pub(crate) fn state_of(object: &Object, infra: &Infra) -> State {
     }
 }
 
-/// The object as `kubectl get -o yaml` shows it, and apart from that the record of field managers.
+/// Returns the object as `kubectl get -o yaml` prints it, and its `managedFields` separately.
 fn yaml(object: &Object) -> (String, String) {
     let mut managed = String::new();
     let mut json = object.to_json();
@@ -224,7 +225,8 @@ fn events(mut events: Vec<Event>) -> Vec<EventRow> {
     events.iter().take(EVENTS_MAX).map(row).collect()
 }
 
-/// The scheduler's own words about a pod that has no node: node by node where it still knows, else one reason each.
+/// Returns the scheduler's reasons for an unscheduled Pod: per node if still available, otherwise
+/// from the PodScheduled condition.
 fn verdicts(pod: &Pod, source: &dyn Source) -> Vec<Verdict> {
     let known = source.verdicts(&ObjectKey::of(&pod.metadata));
     if !known.is_empty() {

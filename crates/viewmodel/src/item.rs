@@ -1,4 +1,4 @@
-//! Keys, names and the parts of items that all views share.
+//! Item keys, display names and constructors shared by all diagrams.
 
 use api::core::v1::Pod;
 use api::object::{Key as ObjectKey, KindInfo};
@@ -10,7 +10,7 @@ use protocol::{Fact, Item, Key, Kind, State, StatusIcon};
 use crate::diagrams::Subject;
 use crate::status::pod_state;
 
-/// The key of an object: `pod/default/web`, `node/node-1`.
+/// Returns an object's item key: `pod/default/web`, `node/node-1`.
 pub fn key_of(info: &KindInfo, key: &ObjectKey) -> Key {
     if key.namespace.is_empty() {
         format!("{}/{}", info.singular, key.name)
@@ -19,20 +19,20 @@ pub fn key_of(info: &KindInfo, key: &ObjectKey) -> Key {
     }
 }
 
-/// The key of a part: of the control plane without a node, of a node with one.
+/// Returns a component's item key. `node` is empty for control plane components.
 pub fn key_of_part(name: &str, node: &str) -> Key {
     if node.is_empty() { format!("part/{name}") } else { format!("part/{name}/{node}") }
 }
 
-/// The name and the node of the part that a key names.
+/// Parses a component's key into its name and node.
 pub fn part_of_key(key: &str) -> Option<(&str, &str)> {
     let rest = key.strip_prefix("part/")?;
     Some(rest.split_once('/').unwrap_or((rest, "")))
 }
 
-/// The kind and name of the object that a key names.
+/// Parses an item key into the object's kind and key.
 ///
-/// What follows a `#` tells rows of one object apart.
+/// A `#` suffix distinguishes several items of one object, and is ignored.
 pub fn reference(key: &str) -> Option<(&'static KindInfo, ObjectKey)> {
     let key = key.split('#').next()?;
     let (singular, rest) = key.split_once('/')?;
@@ -44,11 +44,11 @@ pub fn reference(key: &str) -> Option<(&'static KindInfo, ObjectKey)> {
     Some((info, ObjectKey::new(namespace, name)))
 }
 
-/// Custom kinds that diagrams know, with their singulars.
+/// The custom kinds that diagrams support, with their singular names.
 pub const DEFINED: [(&str, &str); 3] =
     [("Gateway", "gateway"), ("GatewayClass", "gatewayclass"), ("HTTPRoute", "httproute")];
 
-/// What a key names: a built-in kind, or a custom one that diagrams know.
+/// Parses an item key of a built-in or supported custom kind.
 pub fn subject_of(key: &str) -> Option<Subject> {
     if let Some((info, key)) = reference(key) {
         return Some(Subject { kind: info.kind, key });
@@ -59,7 +59,7 @@ pub fn subject_of(key: &str) -> Option<Subject> {
     Some(Subject { kind, key: ObjectKey::new(namespace, name) })
 }
 
-/// The key of what a diagram is about.
+/// Returns the item key of a diagram's subject.
 pub fn key_of_subject(subject: &Subject) -> Option<Key> {
     if let Some(info) = api::KINDS.iter().find(|info| info.kind == subject.kind) {
         return Some(key_of(info, &subject.key));
@@ -68,7 +68,7 @@ pub fn key_of_subject(subject: &Subject) -> Option<Key> {
     Some(format!("{singular}/{}/{}", subject.key.namespace, subject.key.name))
 }
 
-/// The silhouette of an API kind.
+/// Returns the item kind for an API kind.
 pub fn kind_of(info: &KindInfo) -> Kind {
     match info.kind {
         "Pod" => Kind::Pod,
@@ -96,27 +96,27 @@ pub fn kind_of(info: &KindInfo) -> Kind {
     }
 }
 
-/// What an object is called in a sentence: `Pod default/web`.
+/// Returns an object's name for use in a sentence: `Pod default/web`.
 pub fn title(info: &KindInfo, key: &ObjectKey) -> String {
     format!("{} {key}", info.kind)
 }
 
-/// A fact without a link.
+/// Creates a fact without a link.
 pub fn fact(name: &str, value: impl Into<String>) -> Fact {
     Fact { name: name.into(), value: value.into(), link: None }
 }
 
-/// A fact whose value names an object.
+/// Creates a fact whose value links to an object.
 pub fn linked(name: &str, value: impl Into<String>, link: Key) -> Fact {
     Fact { name: name.into(), value: value.into(), link: Some(link) }
 }
 
-/// A status.
+/// Creates a status without a note.
 pub fn state(mark: StatusIcon, word: impl Into<String>) -> State {
     State { mark, word: word.into(), note: String::new() }
 }
 
-/// An item with a name and nothing else.
+/// Creates an item with only a key, a kind and a name.
 pub fn plain(key: &str, kind: Kind, label: &str) -> Item {
     Item {
         key: key.into(),
@@ -137,7 +137,7 @@ pub fn plain(key: &str, kind: Kind, label: &str) -> Item {
     }
 }
 
-/// The item of an object.
+/// Creates the basic item for an API object.
 pub fn of_object(object: &dyn Resource, key: &ObjectKey) -> Item {
     let info = object.info();
     Item {
@@ -147,7 +147,7 @@ pub fn of_object(object: &dyn Resource, key: &ObjectKey) -> Item {
     }
 }
 
-/// The item of a pod, without a parent.
+/// Creates the item for a Pod, without a parent.
 pub fn of_pod(pod: &Pod) -> Item {
     let key = ObjectKey::of(&pod.metadata);
     let mut facts = Vec::new();
@@ -161,14 +161,14 @@ pub fn of_pod(pod: &Pod) -> Item {
     Item { label: short_name(pod), state: pod_state(pod), facts, ..of_object(pod, &key) }
 }
 
-/// Workload and the last characters: `web ·x7k2p`. A pod that was made by hand keeps its name.
+/// Returns a Pod's workload and name suffix: `web ·x7k2p`. A standalone Pod keeps its full name.
 pub fn short_name(pod: &Pod) -> String {
     let name = &pod.metadata.name;
     let Some(owner) = pod.metadata.owner_references.iter().find(|o| o.controller == Some(true))
     else {
         return left_alone(pod).unwrap_or_else(|| name.to_string());
     };
-    // A part of the control plane is called after its node.
+    // A static Pod's name ends in its node's name.
     if owner.kind == "Node"
         && let Some(part) = name.strip_suffix(&format!("-{}", owner.name))
     {
@@ -177,7 +177,7 @@ pub fn short_name(pod: &Pod) -> String {
     let Some(tail) = name.strip_prefix(&format!("{}-", owner.name)) else {
         return name.to_string();
     };
-    // The ordinal of a StatefulSet's pod is part of its name.
+    // The ordinal of a StatefulSet's Pod is part of its identity, so keep the full name.
     if owner.kind == "StatefulSet" {
         return name.to_string();
     }
@@ -186,7 +186,7 @@ pub fn short_name(pod: &Pod) -> String {
     format!("{workload} ·{tail}")
 }
 
-/// The short name of a pod whose ReplicaSet gave it up.
+/// Returns the short name of a Pod that its ReplicaSet has released.
 fn left_alone(pod: &Pod) -> Option<String> {
     let meta = &pod.metadata;
     let tail = meta.name.strip_prefix(meta.generate_name.as_str())?;
@@ -195,12 +195,12 @@ fn left_alone(pod: &Pod) -> Option<String> {
     Some(format!("{workload} ·{tail}"))
 }
 
-/// An object's labels as `key=value` words.
+/// Formats an object's labels as a comma-separated `key=value` list.
 pub fn labels(object: &Object) -> String {
     pairs(object.meta().labels.iter())
 }
 
-/// Pairs as `key=value` words.
+/// Formats pairs as a comma-separated `key=value` list.
 pub fn pairs<'a>(pairs: impl Iterator<Item = (&'a Str, &'a Str)>) -> String {
     let words: Vec<String> = pairs.map(|(key, value)| format!("{key}={value}")).collect();
     words.join(", ")

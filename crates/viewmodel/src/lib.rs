@@ -1,15 +1,12 @@
-//! Changes of the cluster and subscriptions to view operations.
+//! Turns cluster changes into incremental diagram updates for the page.
 //!
-//! [`Views`] hears every change of an object, every write with its cause, every request that was
-//! made, and
-//! what faults did to machines and parts. From that it keeps the diagrams the page subscribed to,
-//! and hands
-//! out operations: what changed since the last frame, nothing twice, bounded however large the
-//! cluster is.
+//! [`Views`] receives every watch event, every write with its cause, every network request, and the
+//! effects of faults on nodes and components. From these it maintains the subscribed diagrams and
+//! produces frames. A frame contains only what changed since the previous one, and its size is
+//! bounded regardless of the cluster's size.
 //!
-//! The crate knows API objects, not the cluster: whoever runs one feeds [`Views`] and lends a
-//! [`Source`] to
-//! [`inspect`].
+//! This crate depends on API objects, not on the cluster. The code that runs a cluster feeds
+//! [`Views`] and provides a [`Source`] to [`inspect`].
 
 mod canvas;
 mod diagrams;

@@ -1,5 +1,6 @@
-//! What objects said before and say no longer, or never said: earlier runs of containers, answers to probes, changes of
-//! settings, the course of an autoscaler. Objects hold the last run only; the diagrams show a few more.
+//! Recent history that API objects don't keep: earlier container runs, probe results, ConfigMap
+//! changes and HPA decisions. A Pod's status holds only a container's last run, but diagrams show
+//! several.
 
 use std::collections::VecDeque;
 
@@ -12,65 +13,65 @@ use base::{BTreeMap, Duration, Instant, Str};
 use crate::probes::{Answers, Probe, Probed};
 use crate::words::replicas;
 
-/// Pods whose runs are remembered: those that changed last.
+/// The maximum number of Pods with recorded history.
 const PODS_MAX: usize = 300;
-/// Runs of a container that are remembered.
+/// The maximum number of runs recorded per container.
 const RUNS_MAX: usize = 6;
-/// ConfigMaps whose changes are remembered, and changes of one key.
+/// The maximum number of ConfigMaps with recorded changes, and of changes per key.
 const SETTINGS_MAX: usize = 200;
 const CHANGES_MAX: usize = 4;
-/// What is kept of a value.
+/// The maximum length of a value preview, in characters.
 const VALUE_MAX: usize = 24;
-/// Changes of a number of pods that are remembered: a ticket tells them soon after.
+/// The maximum number of recorded replica changes. A write marker reads them soon afterward.
 const SCALED_MAX: usize = 32;
-/// Autoscalers whose course is remembered, and points of one.
+/// The maximum number of HPAs with recorded history, and of samples per HPA.
 const SCALERS_MAX: usize = 128;
 const COURSE_MAX: usize = 240;
 
-/// A run of a container that has ended.
+/// A finished run of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Run {
-    /// When it began.
+    /// The start time.
     pub from: Instant,
-    /// When it ended.
+    /// The end time.
     pub to: Instant,
-    /// Its exit code.
+    /// The exit code.
     pub code: i32,
-    /// `Error`, `OOMKilled`, `Completed`.
+    /// The termination reason, such as `Error`, `OOMKilled` or `Completed`.
     pub reason: Str,
-    /// How long the kubelet said it would wait after it.
+    /// The restart back-off that the kubelet reported after this run.
     pub back_off: Option<Duration>,
 }
 
-/// What a container did before.
+/// The history of one container.
 #[derive(Clone, Debug, Default)]
 struct Past {
     runs: VecDeque<Run>,
     answers: BTreeMap<Probe, Answers>,
 }
 
-/// What an autoscaler said at a moment.
+/// A sample of an HPA's status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
-    /// When.
+    /// The time of the sample.
     pub at: Instant,
-    /// How many pods there were.
+    /// The current replicas.
     pub pods: u32,
-    /// How many it wants.
+    /// The desired replicas.
     pub wanted: u32,
-    /// The use in percent of what is asked for, where that is what it follows.
+    /// The average utilization as a percentage of requests, if the HPA targets utilization.
     pub percent: Option<u32>,
 }
 
-/// A key of a ConfigMap that was given another value.
+/// A change to the value of a ConfigMap key.
 #[derive(Clone, Debug)]
 struct Change {
     at: Instant,
-    /// The value before, shortened.
+    /// A preview of the previous value.
     was: String,
 }
 
-/// The first line of a value, or how many there are.
+/// Returns a quoted, truncated preview of a value, or its line count if it has several lines.
 pub fn preview(value: &str) -> String {
     let lines = value.lines().count();
     if lines > 1 {
@@ -81,19 +82,19 @@ pub fn preview(value: &str) -> String {
     format!("\"{short}{more}\"")
 }
 
-/// The memory of all diagrams.
+/// The recorded history, shared by all diagrams.
 #[derive(Clone, Debug, Default)]
 pub struct Memory {
     runs: BTreeMap<Key, BTreeMap<Str, Past>>,
     order: VecDeque<Key>,
     changed: BTreeMap<Key, BTreeMap<Str, VecDeque<Change>>>,
     courses: BTreeMap<Key, VecDeque<Point>>,
-    /// The last changes of how many pods a workload keeps: by revision, the number before.
+    /// Recent replica changes, as the revision and the previous replica count.
     scaled: VecDeque<(Str, usize)>,
 }
 
 impl Memory {
-    /// Looks at an object that changed.
+    /// Records history from a changed object.
     pub fn note(&mut self, now: Instant, key: &Key, before: Option<&Object>, after: &Object) {
         if let Some(pod) = after.get::<Pod>() {
             self.pod(key, pod);
@@ -113,7 +114,7 @@ impl Memory {
         }
     }
 
-    /// A container has answered a probe.
+    /// Records a probe result.
     pub fn probed(&mut self, at: Instant, pod: &Key, told: &Probed) {
         let past = self.containers(pod).entry(told.container.clone()).or_default();
         past.answers.entry(told.probe).or_default().add(at, told);
@@ -141,7 +142,7 @@ impl Memory {
         }
     }
 
-    /// The containers of a pod; the pod that was heard of first makes room for a new one.
+    /// Returns the history of a Pod's containers, evicting the oldest Pod if the limit is reached.
     fn containers(&mut self, key: &Key) -> &mut BTreeMap<Str, Past> {
         if !self.runs.contains_key(key) {
             if self.order.len() == PODS_MAX
@@ -198,13 +199,13 @@ impl Memory {
         course.push_back(point);
     }
 
-    /// How many pods a workload kept before a revision, if that changed it lately.
+    /// Returns a workload's replica count before `revision`, if that revision recently changed it.
     pub fn pods_before(&self, revision: i64) -> Option<usize> {
         let revision = revision.to_string();
         self.scaled.iter().find(|(own, _)| own.as_str() == revision).map(|(_, was)| *was)
     }
 
-    /// The same without what happened after a moment.
+    /// Discards everything recorded after `now`.
     pub fn until(mut self, now: Instant) -> Memory {
         for past in self.runs.values_mut().flat_map(|all| all.values_mut()) {
             past.runs.retain(|run| run.to <= now);
@@ -217,12 +218,12 @@ impl Memory {
         self
     }
 
-    /// The ended runs of a container, oldest first.
+    /// Returns the finished runs of a container, oldest first.
     pub fn runs(&self, pod: &Key, container: &str) -> impl Iterator<Item = &Run> {
         self.past(pod, container).into_iter().flat_map(|past| &past.runs)
     }
 
-    /// What a container answered to its probes.
+    /// Returns the results of each of a container's probes.
     pub fn answers(&self, pod: &Key, container: &str) -> impl Iterator<Item = (Probe, &Answers)> {
         let all = self.past(pod, container).into_iter().flat_map(|past| &past.answers);
         all.map(|(probe, answers)| (*probe, answers))
@@ -232,24 +233,24 @@ impl Memory {
         self.runs.get(pod)?.get(container)
     }
 
-    /// When a key of a ConfigMap was changed last; none if it is as it was made.
+    /// Returns the time at which a ConfigMap key last changed, or `None` if it never did.
     pub fn changed(&self, settings: &Key, name: &str) -> Option<Instant> {
         Some(self.changed.get(settings)?.get(name)?.back()?.at)
     }
 
-    /// The shortened value that a key of a ConfigMap had at a moment, if it was changed since.
+    /// Returns a preview of a ConfigMap key's value at `at`, if it has changed since.
     pub fn value_at(&self, settings: &Key, name: &str, at: Instant) -> Option<&str> {
         let changes = self.changed.get(settings)?.get(name)?;
         changes.iter().find(|change| change.at > at).map(|change| change.was.as_str())
     }
 
-    /// What an autoscaler said, oldest first.
+    /// Returns an HPA's samples, oldest first.
     pub fn course_of(&self, scaler: &Key) -> impl Iterator<Item = &Point> {
         self.courses.get(scaler).into_iter().flatten()
     }
 }
 
-/// The ended runs that a status tells of, oldest first.
+/// Returns the finished runs in a container status, oldest first.
 fn ended(status: &ContainerStatus) -> impl Iterator<Item = Run> {
     let at = |time: Option<Time>| time.map(Time::instant);
     let states = [&status.last_state, &status.state].into_iter();
@@ -264,7 +265,7 @@ fn ended(status: &ContainerStatus) -> impl Iterator<Item = Run> {
     })
 }
 
-/// How long the kubelet waits before it starts a container again, from its message: `back-off 1m20s restarting …`.
+/// Parses the restart back-off from a kubelet message such as `back-off 1m20s restarting …`.
 pub fn back_off(message: &str) -> Option<Duration> {
     let text = message.split_once("back-off ")?.1.split(' ').next()?;
     let (mut seconds, mut number) = (0, String::new());

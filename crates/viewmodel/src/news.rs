@@ -1,4 +1,4 @@
-//! What happened, in sentences: what is worth saying about a change of an object.
+//! Activity log entries for changes to Pods and nodes, and for Warning events.
 
 mod others;
 
@@ -13,12 +13,12 @@ use crate::item::{key_of, of_pod};
 use crate::status::node_state;
 pub use others::of_others;
 
-/// Microseconds since the start of the cluster.
+/// Converts a virtual time to microseconds since the cluster started.
 pub fn micros(at: Instant) -> u64 {
     (at.0 - Instant::START.0).max(0) as u64
 }
 
-/// What to say about a pod that was so and is so now.
+/// Returns the log entry for a change to a Pod, if the change is notable.
 pub fn of_pods(now: Instant, before: Option<&Pod>, after: Option<&Pod>) -> Option<LogLine> {
     let pod = after.or(before)?;
     let (kind, name) = ("Pod", Key::of(&pod.metadata));
@@ -52,7 +52,7 @@ pub fn of_pods(now: Instant, before: Option<&Pod>, after: Option<&Pod>) -> Optio
     Some(LogLine { at: micros(now), text, about: Some(item.key), warning })
 }
 
-/// What an event warns of.
+/// Returns the log entry for an Event of type Warning.
 pub fn of_events(now: Instant, event: &Event) -> Option<LogLine> {
     let of = &event.involved_object;
     let kind = api::KINDS.iter().find(|info| info.kind == of.kind)?;
@@ -66,7 +66,7 @@ pub fn of_events(now: Instant, event: &Event) -> Option<LogLine> {
     })
 }
 
-/// What to say about a node that was so and is so now.
+/// Returns the log entry for a change to a node, if the change is notable.
 pub fn of_nodes(now: Instant, before: Option<&Node>, after: Option<&Node>) -> Option<LogLine> {
     let node = after.or(before)?;
     let name = &node.metadata.name;

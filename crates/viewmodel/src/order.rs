@@ -1,15 +1,15 @@
-//! Names in the order in which people count them: `node-2` before `node-10`.
+//! Natural sort order for names: `node-2` before `node-10`.
 
 use std::cmp::Ordering;
 
-/// Compares two names.
+/// Compares two names, treating a trailing number numerically.
 pub fn counted(a: &str, b: &str) -> Ordering {
     let (a_stem, a_number) = split(a);
     let (b_stem, b_number) = split(b);
     a_stem.cmp(b_stem).then(a_number.cmp(&b_number)).then_with(|| a.cmp(b))
 }
 
-/// A name without the number at its end, and that number.
+/// Splits a name into its stem and trailing number.
 fn split(name: &str) -> (&str, u64) {
     let digits = name.bytes().rev().take_while(u8::is_ascii_digit).count();
     let (stem, number) = name.split_at(name.len() - digits);

@@ -1,20 +1,20 @@
-//! What containers answered to their probes of late. Objects tell only what came of it.
+//! Recent probe results. API objects show only their consequences.
 
 use std::collections::VecDeque;
 
 use base::{Duration, Instant, Str};
 
-/// Rows of equal answers that are kept for each probe.
+/// The maximum number of streaks recorded per probe.
 const ROWS_MAX: usize = 16;
 
-/// What a probe is for.
+/// The type of a probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Probe {
-    /// Whether the container has started.
+    /// A startup probe.
     Started,
-    /// Whether it is to be started again.
+    /// A liveness probe.
     Alive,
-    /// Whether it gets requests.
+    /// A readiness probe.
     Ready,
 }
 
@@ -29,55 +29,57 @@ impl Probe {
     }
 }
 
-/// A single answer.
+/// One probe result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Probed {
-    /// The container.
+    /// The container name.
     pub container: Str,
-    /// What it was asked.
+    /// The type of probe.
     pub probe: Probe,
-    /// It passed.
+    /// Whether the probe succeeded.
     pub good: bool,
-    /// It is ended for it.
+    /// Whether the kubelet kills the container because of this result.
     pub fatal: bool,
-    /// The same comes back at this distance, untold, until the next answer that is told.
+    /// If set, the result repeats at this interval without being reported, until the next reported
+    /// result.
     pub every: Option<Duration>,
 }
 
-/// Equal answers in a row, at about equal distances.
+/// A streak of identical probe results at roughly equal intervals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// The container passed.
+    /// Whether the probes succeeded.
     pub good: bool,
-    /// It was ended for the last of them.
+    /// Whether the last result caused the container to be killed.
     pub fatal: bool,
     first: Instant,
     last: Instant,
-    /// From one to the next; 0 while there is one.
+    /// The interval between results, or 0 if there is only one.
     every: Duration,
-    /// More of them come, untold.
+    /// Whether the streak continues with unreported results.
     lasts: bool,
 }
 
 impl Row {
-    /// When the answers came, up to a moment.
+    /// Returns the times of the results, up to `until`.
     pub fn times(&self, until: Instant) -> impl Iterator<Item = Instant> + use<> {
         let (first, last, every) = self.span(until);
         let more = match every.0 {
             0 => 0,
-            // Half a distance more or less comes from how long each look took.
+            // Round to the nearest interval, because each probe takes a varying time.
             every => (last.since(first).0 + every / 2) / every,
         };
         (0..=more.max(0)).map(move |n| first + every * n).filter(move |at| *at <= until)
     }
 
-    /// The first and the last answer up to a moment, and how long there is from one to the next: 0 for a single one.
+    /// Returns the times of the first and last result up to `until`, and the interval (0 for a
+    /// single result).
     pub fn span(&self, until: Instant) -> (Instant, Instant, Duration) {
         let last = if self.lasts { until } else { self.last.min(until) };
         (self.first, last, self.every)
     }
 
-    /// The row ends before a moment, if it went on.
+    /// Ends an ongoing streak before `at`.
     fn ends(&mut self, at: Instant) {
         if self.lasts {
             self.last = self.times(at).take_while(|tick| *tick < at).last().unwrap_or(self.first);
@@ -86,12 +88,12 @@ impl Row {
     }
 }
 
-/// The answers of one probe, oldest first.
+/// The results of one probe, oldest first.
 #[derive(Clone, Debug, Default)]
 pub struct Answers(VecDeque<Row>);
 
 impl Answers {
-    /// Adds an answer.
+    /// Adds a result.
     pub fn add(&mut self, at: Instant, told: &Probed) {
         if let Some(row) = self.0.back_mut() {
             row.ends(at);
@@ -118,12 +120,12 @@ impl Answers {
         });
     }
 
-    /// The rows, oldest first.
+    /// Returns the streaks, oldest first.
     pub fn rows(&self) -> impl Iterator<Item = &Row> {
         self.0.iter()
     }
 
-    /// Forgets what came after a moment.
+    /// Discards the results after `now`.
     pub fn until(&mut self, now: Instant) {
         self.0.retain(|row| row.first <= now);
         if let Some(row) = self.0.back_mut() {
@@ -136,8 +138,8 @@ impl Answers {
 mod tests {
     use super::*;
 
-    /// Adds answers (`2+` good after two seconds, `3-` bad, `!` fatal, `8+2` from then on every two seconds) and prints
-    /// when each row has its answers, up to second 20.
+    /// Adds results and checks the times in each streak, up to second 20. `2+` is a success at
+    /// second 2, `3-` a failure, `!` a fatal failure, and `8+2` repeats every two seconds.
     fn check(script: &str, want: &str) {
         let mut answers = Answers::default();
         for word in script.split(' ') {

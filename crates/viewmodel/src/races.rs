@@ -1,7 +1,8 @@
-//! How pods left of late: when each step was, and which requests were under way meanwhile.
+//! Records recent Pod terminations for the Pod timeline: the time of each step, and the requests
+//! sent meanwhile.
 //!
-//! The steps come from changes of objects, from the runtime and from the rules of the nodes; the requests are those that
-//! pods really made. How pods came is in [`starts`].
+//! The steps come from watch events, the container runtime and the nodes' iptables rules. The
+//! requests are those that Pods actually sent. Pod startups are recorded in [`starts`].
 
 pub mod starts;
 
@@ -19,92 +20,94 @@ use crate::facts::Facts;
 use crate::world::World;
 use starts::Starts;
 
-/// Pods that are remembered after they were asked to go, and requests with an answer and without.
+/// The maximum number of recorded terminations, and of successful and failed requests each.
 const LEFT_MAX: usize = 200;
 const ASKED_MAX: usize = 16_384;
-/// Nodes and the Services that their pods ask.
+/// The maximum number of recorded pairs of a client node and a Service.
 const CLIENTS_MAX: usize = 1_024;
-/// Pods whose end is followed at the same time.
+/// The maximum number of terminations for which iptables rules are polled at once.
 const FOLLOWED_MAX: usize = 16;
-/// All are forgotten after this time.
+/// How long records are retained.
 pub const KEPT: Duration = Duration::secs(120);
-/// Nodes are asked about their rules for so long after a pod was asked to go.
+/// How long after a Pod's deletion the nodes' rules are polled.
 const WATCHED: Duration = Duration::secs(60);
-/// Nodes whose rules are followed for a pod: those whose pods ask.
+/// The maximum number of client nodes whose rules are polled per Pod.
 const NODES_MAX: usize = 3;
 
-/// A step towards the end of a pod that no object tells.
+/// A Pod termination step that no API object reflects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LifecycleEvent {
-    /// A container is asked to end.
+    /// A container was signaled to stop.
     Asked,
-    /// A container that listened does so no longer.
+    /// A container stopped listening on its ports.
     Closed,
-    /// The pod has given its address back.
+    /// The Pod's IP address was released.
     Gone,
 }
 
-/// A pod that leaves, or has left.
+/// The termination of one Pod, in progress or finished.
 #[derive(Clone, Debug)]
 pub struct Left {
-    /// Its name.
+    /// The Pod's namespace and name.
     pub key: Key,
-    /// How it was.
+    /// The Pod just before its deletion.
     pub pod: Pod,
-    /// Its address.
+    /// The Pod's IP address.
     pub ip: Option<IpAddr>,
-    /// When it was deleted, and the revision that did it.
+    /// The time and revision of the deletion.
     pub deleted: (Instant, i64),
-    /// When its container was asked to end.
+    /// The time at which its container was signaled to stop.
     pub asked: Option<Instant>,
-    /// When it closed its port.
+    /// The time at which it stopped listening.
     pub closed: Option<Instant>,
-    /// When its address was free again.
+    /// The time at which its IP address was released.
     pub gone: Option<Instant>,
-    /// When it was taken off the list of endpoints, and by which revision.
+    /// The time and revision at which it stopped being a ready endpoint.
     pub off: Option<(Instant, i64)>,
-    /// When each node stopped sending to it.
+    /// The time at which each node stopped routing to it.
     pub known: BTreeMap<Str, Instant>,
 }
 
 impl Left {
-    /// How long it took until it had closed and the nodes knew, or has taken so far.
+    /// Returns the time from the deletion until the Pod stopped listening and the nodes updated
+    /// their rules, or until `now` if it is still listening.
     pub fn took(&self, now: Instant) -> Duration {
         let closed = self.closed.or(self.gone).unwrap_or(now);
         self.known.values().copied().fold(closed, Instant::max).since(self.deleted.0)
     }
 }
 
-/// A request that a pod made to a Service.
+/// A request that a Pod sent to a Service.
 #[derive(Clone, Debug)]
 pub struct Asked {
-    /// When.
+    /// The time of the request.
     pub at: Instant,
-    /// Whom.
+    /// The target Service.
     pub service: Key,
-    /// The endpoint that the node chose.
+    /// The endpoint that the node's rules selected.
     pub to: Option<IpAddr>,
-    /// Somebody answered.
+    /// Whether the request got a response.
     pub answered: bool,
 }
 
-/// All of it.
+/// Recent Pod startups, terminations and requests.
 #[derive(Clone, Debug, Default)]
 pub struct Races {
-    /// What somebody wants to see of it.
+    /// The time range that the user selected.
     pub stretch: Option<Range<Instant>>,
-    /// How pods started.
+    /// Recent Pod startups.
     pub starts: Starts,
     left: VecDeque<Left>,
-    /// The requests that were answered, and those that were not: many of the first push none of the second away.
+    /// Successful and failed requests are stored separately, so that successes never evict
+    /// failures.
     answered: VecDeque<Asked>,
     lost: VecDeque<Asked>,
-    /// From which nodes a Service was asked: first and last.
+    /// The times of the first and last request from each node to each Service.
     clients: BTreeMap<(Str, Key), (Instant, Instant)>,
 }
 
 impl Races {
-    /// The same without what began after a moment.
+    /// Discards everything that began after `now`.
     pub fn until(mut self, now: Instant) -> Races {
         self.starts.until(now);
         self.left.retain(|left| left.deleted.0 <= now);
@@ -114,7 +117,7 @@ impl Races {
         self
     }
 
-    /// Looks at a change: `after` is none where the object is gone.
+    /// Records a change to an object. `after` is `None` if the object was deleted.
     pub fn note(
         &mut self,
         at: Instant,
@@ -163,7 +166,7 @@ impl Races {
         });
     }
 
-    /// The runtime tells a step of a pod.
+    /// Records a termination step reported by the container runtime.
     pub fn passes(&mut self, at: Instant, pod: &Key, what: LifecycleEvent) {
         let Some(left) = self.left.iter_mut().rev().find(|left| left.key == *pod) else { return };
         let step = match what {
@@ -174,7 +177,7 @@ impl Races {
         step.get_or_insert(at);
     }
 
-    /// A pod asked a Service.
+    /// Records a request from a Pod on `node` to a Service.
     pub fn ask(&mut self, at: Instant, node: Str, service: Key, story: &Trace, answered: bool) {
         let to = story.hops.iter().rev().find_map(|hop| match &hop.what {
             What::Tables { passage, .. } if passage.translated => Some(passage.destination.ip()),
@@ -191,9 +194,9 @@ impl Races {
         all.push_back(Asked { at, service, to, answered });
     }
 
-    /// Asks the nodes of clients whether they still send to pods that leave, and forgets what is long past.
+    /// Polls whether client nodes still route to terminating Pods, and drops expired records.
     pub fn follow(&mut self, now: Instant, world: &World, facts: &dyn Facts) {
-        // A stretch that somebody looks at is kept whole.
+        // Records in the selected time range never expire.
         let first = self.stretch.as_ref().map_or(now, |stretch| stretch.start);
         let old = |at: Instant| now.since(at) > KEPT && at < first;
         while self.left.front().is_some_and(|left| old(left.deleted.0)) {
@@ -223,29 +226,30 @@ impl Races {
         }
     }
 
-    /// The pods that ran and were asked to go, in order.
+    /// Returns the terminations of Pods that were running, oldest first.
     pub fn left(&self) -> impl Iterator<Item = &Left> {
         self.left.iter()
     }
 
-    /// The requests: those that were answered, then those that were not, each in order.
+    /// Returns the successful requests, then the failed ones, each oldest first.
     pub fn asked(&self) -> impl Iterator<Item = &Asked> {
         self.answered.iter().chain(&self.lost)
     }
 
-    /// Those that were not answered.
+    /// Returns the failed requests, oldest first.
     pub fn lost(&self) -> impl Iterator<Item = &Asked> {
         self.lost.iter()
     }
 
-    /// The nodes whose pods asked a Service around the end of a pod.
+    /// Returns the nodes whose Pods sent requests to a Service around the time of a termination.
     pub fn nodes(&self, service: &Key, left: &Left) -> Vec<Str> {
         let all = near(&self.clients, left).filter(|(_, asked)| asked == service);
         all.map(|(node, _)| node.clone()).collect()
     }
 }
 
-/// The nodes from which a Service of the pod's namespace was asked around its end.
+/// Returns the node and Service pairs in the Pod's namespace that had requests around the time of
+/// its termination.
 fn near<'a>(
     clients: &'a BTreeMap<(Str, Key), (Instant, Instant)>,
     left: &'a Left,
@@ -257,7 +261,7 @@ fn near<'a>(
     asked.map(|(client, _)| client).take(NODES_MAX)
 }
 
-/// Whether a Service selects a pod.
+/// Returns whether a Service's selector matches a Pod.
 pub fn picks(service: &Service, pod: &Pod) -> bool {
     let (selector, meta) = (&service.spec.selector, &pod.metadata);
     service.metadata.namespace == meta.namespace
@@ -271,7 +275,7 @@ fn is_ready(slice: &EndpointSlice, ip: &str) -> bool {
     })
 }
 
-/// The address at which a Service is asked.
+/// Returns a Service's cluster IP and first port.
 fn address(service: &Service) -> Option<SocketAddr> {
     let port = u16::try_from(service.spec.ports.first()?.port).ok()?;
     Some(SocketAddr::new(service.spec.cluster_ip.parse().ok()?, port))

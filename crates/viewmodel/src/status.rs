@@ -1,4 +1,4 @@
-//! Statuses in the words that kubectl prints, and the marks that go with them.
+//! Object statuses as kubectl prints them, with their status icons.
 
 use api::apps::v1::Deployment;
 use api::core::v1::{ContainerStatus, Node, NodeCondition, Pod};
@@ -7,7 +7,7 @@ use protocol::{State, StatusIcon};
 
 use crate::item::state;
 
-/// The status of a pod: the word of kubectl's STATUS column, a mark, and what there is to add.
+/// Returns a Pod's status: the text of kubectl's STATUS column, an icon and an optional note.
 pub fn pod_state(pod: &Pod) -> State {
     let word = pod_word(pod);
     let mark = pod_mark(pod, &word);
@@ -42,7 +42,7 @@ fn pod_mark(pod: &Pod, word: &str) -> StatusIcon {
     }
 }
 
-/// A reason to wait that does not pass by itself.
+/// Returns whether a container's status is an error rather than a normal startup phase.
 fn is_trouble(word: &str) -> bool {
     let word = word.strip_prefix("Init:").unwrap_or(word);
     word.ends_with("BackOff")
@@ -95,7 +95,7 @@ fn pod_word(pod: &Pod) -> String {
     word
 }
 
-/// The word while init containers are not through.
+/// Returns the `Init:…` status while init containers have not finished.
 fn init_word(pod: &Pod) -> Option<String> {
     let specs = &pod.spec.init_containers;
     let is_sidecar = |name: &str| {
@@ -140,7 +140,8 @@ fn container_word(container: &ContainerStatus) -> Option<String> {
     })
 }
 
-/// What a container that cannot start waits for, in one sentence; none if none waits with a message.
+/// Explains in one sentence why a container cannot start. Returns `None` if no container is waiting
+/// with a message.
 pub fn waiting_message(pod: &Pod) -> Option<String> {
     let status = &pod.status;
     let all = status.init_container_statuses.iter().chain(&status.container_statuses);
@@ -163,10 +164,10 @@ pub fn waiting_message(pod: &Pod) -> Option<String> {
     })
 }
 
-/// The status of a node: the word of kubectl's STATUS column and a mark.
+/// Returns a node's status: the text of kubectl's STATUS column and an icon.
 pub fn node_state(node: &Node, powered: bool) -> State {
     let ready = node.status.conditions.iter().find(|c| c.type_ == "Ready");
-    // One that has never been ready is still joining.
+    // A node that has never been ready is still joining.
     let is_first = |ready: &NodeCondition| {
         let times = ready.last_transition_time.zip(node.metadata.creation_timestamp);
         times.is_some_and(|(since, made)| since.instant().since(made.instant()).as_secs() <= 1)
@@ -182,12 +183,12 @@ pub fn node_state(node: &Node, powered: bool) -> State {
     State { mark, word: format!("{word}{cordoned}"), note: String::new() }
 }
 
-/// Whether a node of this status has stopped answering.
+/// Returns whether a node with this status is down, as opposed to ready or still joining.
 pub fn is_down(node: &State) -> bool {
     !matches!(node.mark, StatusIcon::Ready | StatusIcon::Creating)
 }
 
-/// The status of a Deployment, from its conditions and counts.
+/// Returns a Deployment's status, based on its conditions and replica counts.
 pub fn deployment_state(deployment: &Deployment) -> State {
     let (spec, status) = (&deployment.spec, &deployment.status);
     let wanted = spec.replicas.unwrap_or(1);
@@ -210,7 +211,7 @@ pub fn deployment_state(deployment: &Deployment) -> State {
     }
 }
 
-/// The status of a part.
+/// Returns the status of a component that is running or stopped.
 pub fn running(runs: bool) -> State {
     if runs {
         state(StatusIcon::Ready, t!("object-status-running"))

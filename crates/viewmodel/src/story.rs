@@ -1,7 +1,8 @@
-//! What came of a command or a request, as hops that are told one by one.
+//! Builds the steps of Follow for a command or a network request.
 //!
-//! A [`Thread`] hears every write in the order in which it was made and picks those that go back to one command by
-//! the ledger of causes. Of equal ones the first is told and the others are counted: of fifty pods one is followed.
+//! A [`Thread`] receives every write in order, and uses the recorded causes to select those that
+//! stem from one command. Of similar writes, only the first becomes a step and the others are
+//! counted, so one Pod out of fifty is followed.
 
 use api::core::v1::Pod;
 use api::object::{Key as ObjectKey, KindInfo};
@@ -20,43 +21,44 @@ use crate::status::pod_state;
 use crate::tickets::sender;
 use crate::words;
 
-/// Hops that are told; what comes later is summed up.
+/// The maximum number of steps. Later effects appear only in the closing summary.
 const STOPS_MAX: usize = 24;
-/// What is still done so long after the last hop counts for how it ended.
+/// How long after the last step further writes still count toward the final state.
 const SETTLES: Duration = Duration::secs(15);
 
-/// A pod as it was seen last: once it is gone nobody else knows.
+/// The last known name and node of a Pod, for describing it after its deletion.
 #[derive(Clone, Default)]
 struct Seen {
     name: String,
     node: String,
 }
 
-/// The writes that go back to one command.
+/// Collects the writes caused by one command.
 pub struct Thread {
     number: u32,
-    /// Revisions whose consequences belong to it.
+    /// The revisions whose effects may become steps.
     known: BTreeSet<i64>,
-    /// Everything that goes back to the command, also what is only counted.
+    /// All revisions caused by the command, including those that are only counted.
     family: BTreeSet<i64>,
     kin: BTreeSet<ObjectKey>,
-    /// When the last of that was written.
+    /// The time of the latest write in `family`.
     last: Instant,
-    /// Pods that are followed: what their kubelet does by itself belongs to it too.
+    /// The Pods being followed. Timer-triggered writes to them also belong to the command.
     pods: BTreeMap<ObjectKey, Seen>,
-    /// Which hop told of a sort of write first.
+    /// The index of the first step for each category of write.
     told: BTreeMap<String, usize>,
-    /// How many more there were of the sort of a hop.
+    /// The number of further writes similar to each step.
     more: BTreeMap<usize, usize>,
-    /// Endpoints that were ready when a slice was last looked at.
+    /// The last seen number of ready endpoints in each EndpointSlice.
     ready: BTreeMap<ObjectKey, usize>,
-    /// What the command changed first.
+    /// The kind, key and revision of the command's first write.
     root: Option<(&'static KindInfo, ObjectKey, i64)>,
     stops: Vec<Stop>,
 }
 
 impl Thread {
-    /// Follows a command by its number. The source is the cluster just before it.
+    /// Starts following the command with this number. `before` is the cluster just before the
+    /// command.
     pub fn new(number: u32, before: &dyn Source) -> Thread {
         let slices = before.select(
             api::discovery::v1::EndpointSlice::INFO,
@@ -81,7 +83,7 @@ impl Thread {
         }
     }
 
-    /// Hears of a write; the source is the cluster just after it. True if there is a new hop.
+    /// Processes a write. `source` is the cluster just after it. Returns whether a step was added.
     pub fn hear(&mut self, write: &Write, source: &dyn Source) -> bool {
         let by_itself = write.trigger == Trigger::Timer && write.kind.kind == "Pod";
         let asked = write.trigger == Trigger::Command(self.number);
@@ -110,7 +112,7 @@ impl Thread {
         let told =
             if asked { self.asked(write, &object) } else { self.followed(write, &object, source) };
         let Some((sort, stop)) = told else {
-            // It tells nothing by itself, but others may act on it.
+            // The write gets no step, but its effects may.
             self.known.insert(write.revision);
             return false;
         };
@@ -137,7 +139,7 @@ impl Thread {
         true
     }
 
-    /// The first write: asked for, and then kept.
+    /// Adds the two steps of the first write: the API request, and its storage in etcd.
     fn begin(&mut self, write: &Write, object: &Option<Object>) {
         let api = key_of_part("kube-apiserver", "");
         let from = sender(write, None).unwrap_or_else(|| "client/kubectl".into());
@@ -151,7 +153,7 @@ impl Thread {
         self.root = Some((write.kind, write.key.clone(), write.revision));
     }
 
-    /// Before the first who acts on what was asked for, a hop says how they heard of it.
+    /// Adds a step for the watch event, before the first reaction to the command's write.
     fn news(&mut self, write: &Write) {
         let Some((kind, _, revision)) = &self.root else { return };
         if write.trigger != Trigger::Revision(*revision) || self.told.contains_key("news") {
@@ -165,7 +167,7 @@ impl Thread {
         self.stops.push(Stop { path, word, tone: Tone::Watch, ..stop(write, text) });
     }
 
-    /// One more write of the same command.
+    /// Returns the category and step for a further write made directly by the command.
     fn asked(&self, write: &Write, object: &Option<Object>) -> Option<(String, Stop)> {
         if write.kind.kind == "IPAddress" {
             return None;
@@ -177,7 +179,8 @@ impl Thread {
         Some((sort, Stop { path, word, ..stop(write, text) }))
     }
 
-    /// What somebody did about it: of which sort it is, and how it is told. None for what only counts.
+    /// Returns the category and step for a component's reaction, or `None` if it is not worth a
+    /// step.
     fn followed(
         &mut self,
         write: &Write,
@@ -265,7 +268,7 @@ impl Thread {
             },
             (kind, "delete") => t!("follow-step-delete", actor, kind, name),
             (kind, _) => {
-                // A rollout changes two ReplicaSets in turns.
+                // A rollout scales two ReplicaSets alternately, and each gets its own step.
                 sort = format!("{sort} {name}");
                 match object.as_ref().and_then(words::replicas) {
                     Some(pods) => t!("follow-step-scale", actor, kind, name, pods),
@@ -282,13 +285,15 @@ impl Thread {
         Some((sort, Stop { path, word, tone, ..stop(write, text) }))
     }
 
-    /// When the last write was made that goes back to the command, or soon after the last hop where they never end.
+    /// Returns the time of the last write caused by the command, capped at shortly after the last
+    /// step.
     pub fn ended(&self) -> Instant {
         let told = self.stops.last().map_or(0, |stop| stop.at);
         self.last.min(Instant::START + Duration::micros(told as i64) + SETTLES)
     }
 
-    /// Every hop, and a last one that sums up; the source is the cluster once nothing more came of it.
+    /// Returns all steps plus a closing summary. `source` is the cluster after the effects have
+    /// settled.
     pub fn close(mut self, now: Instant, source: &dyn Source) -> Vec<Stop> {
         for (at, more) in std::mem::take(&mut self.more) {
             if more > 0 {
@@ -297,7 +302,7 @@ impl Thread {
             }
         }
         let Some((kind, key, _)) = self.root else { return self.stops };
-        // Of a pod that was deleted the one in its place is of interest.
+        // If the command deleted a Pod, summarize its replacement.
         let newest = self.pods.keys().rev().filter_map(|pod| source.object(Pod::INFO, pod));
         let object = source.object(kind, &key).or_else(|| newest.into_iter().next());
         let answer = object.as_ref().map(|object| explain(source, object)).unwrap_or_default();
@@ -339,7 +344,7 @@ fn stop(write: &Write, text: String) -> Stop {
     }
 }
 
-/// What somebody asks for: `create Deployment web`, `keep 5 pods of Deployment web`.
+/// Describes the API request behind a write that the command made directly.
 fn request_text(write: &Write, object: Option<&Object>) -> String {
     let (actor, kind, name) = (who(&write.actor), write.kind.kind, words::name(write, object));
     match (write.verb, object.and_then(words::replicas)) {
@@ -350,7 +355,7 @@ fn request_text(write: &Write, object: Option<&Object>) -> String {
     }
 }
 
-/// `Deployments`, `Ingresses`.
+/// Returns the plural of a kind, such as `Deployments` or `Ingresses`.
 fn plural(kind: &KindInfo) -> String {
     let end = &kind.plural[kind.singular.len().min(kind.plural.len())..];
     match end {
@@ -359,8 +364,8 @@ fn plural(kind: &KindInfo) -> String {
     }
 }
 
-/// The way of a request, hop by hop: the name, the address, who was picked behind it, and the answer. `service` is the
-/// item of the Service whose address was asked.
+/// Returns the steps of a network request: DNS lookup, routing, endpoint selection and response.
+/// `service` is the key of the target Service's item.
 pub fn of_request(
     at: Instant,
     from: &Key,
@@ -378,7 +383,7 @@ pub fn of_request(
     };
     let mut stops =
         vec![hop(t!("follow-step-send", client = short, url), Vec::new(), Tone::Request)];
-    // The packets that look the name up come before those of the request itself.
+    // Skip the hops that carry the DNS lookup, which come first.
     let resolved = |hop: &network::Hop| matches!(hop.what, What::Resolve { .. });
     let first = story.hops.iter().rposition(resolved).unwrap_or(0);
     let mut here = from.clone();
@@ -430,7 +435,7 @@ pub fn of_request(
 fn sentence(text: &str) -> String {
     let mut letters = text.chars();
     let first: String = letters.next().into_iter().flat_map(char::to_uppercase).collect();
-    // Names of nodes and pods stay as they are written.
+    // Don't capitalize the name of a node or Pod.
     let named = text.split(' ').next().is_some_and(|word| word.contains(['-', '/']));
     if named { format!("{text}.") } else { format!("{first}{}.", letters.as_str()) }
 }

@@ -1,5 +1,5 @@
-//! Tickets: a write on its way from who decided it through the API server to etcd, and the news of it to those who
-//! act on it.
+//! Animates an API write in the cluster diagram: from its author through the API server to etcd,
+//! and as watch events to the components that react to it.
 
 use api::core::v1::Pod;
 use base::Str;
@@ -10,7 +10,7 @@ use crate::item::{key_of_part, title};
 use crate::words;
 use crate::world::World;
 
-/// The ways of a write in the architecture view; none for heartbeats and records of events.
+/// Returns the pulses for a write. Leases and Events get none.
 pub fn of_write(world: &World, write: &Write) -> Vec<Pulse> {
     if matches!(write.kind.kind, "Lease" | "Event") {
         return Vec::new();
@@ -26,7 +26,7 @@ pub fn of_write(world: &World, write: &Write) -> Vec<Pulse> {
         path,
         tone,
         caption: caption.clone(),
-        // News is read off the ticket that it is about.
+        // Only the write is labeled, not its watch events.
         word: if tone == Tone::Write { word.clone() } else { String::new() },
         took: 0,
         count: 1,
@@ -41,7 +41,7 @@ pub fn of_write(world: &World, write: &Write) -> Vec<Pulse> {
     out
 }
 
-/// The node a write is about: of its pod, or itself.
+/// Returns the node that a write concerns: the Pod's node, or the Node itself.
 fn node_of(world: &World, write: &Write) -> Option<Str> {
     match write.kind.kind {
         "Pod" => world.get::<Pod>(&write.key).map(|pod| pod.spec.node_name.clone()),
@@ -51,7 +51,7 @@ fn node_of(world: &World, write: &Write) -> Option<Str> {
     .filter(|node| !node.is_empty())
 }
 
-/// The item of who wrote.
+/// Returns the key of the item that made a write.
 pub fn sender(write: &Write, node: Option<&str>) -> Option<Key> {
     let actor = write.actor.as_str();
     Some(match actor {
@@ -69,7 +69,7 @@ pub fn sender(write: &Write, node: Option<&str>) -> Option<Key> {
     })
 }
 
-/// The items of those who act on such a write and can hear of it.
+/// Returns the keys of the running, connected components that react to a write.
 fn readers(world: &World, write: &Write, node: Option<&str>) -> Vec<Key> {
     let mut out = Vec::new();
     let mut plane = |kind: Kind, name: &str| {
@@ -104,10 +104,11 @@ fn readers(world: &World, write: &Write, node: Option<&str>) -> Vec<Key> {
     out
 }
 
-/// News of a rule set goes to every node; the page shows so many.
+/// The maximum number of nodes whose kube-proxy is shown receiving a watch event.
 const PROXIES_MAX: usize = 12;
 
-/// A part is not told of its own writes: it hears of them too, but acts on what others wrote.
+/// Returns whether a component made the write. Watch events for a component's own writes are not
+/// shown.
 fn acted(write: &Write, part: &str) -> bool {
     write.actor == part
         || (part == "kube-controller-manager" && write.actor.ends_with("-controller"))

@@ -1,4 +1,4 @@
-//! A request's story as the page tells it.
+//! Converts a network trace into the form that the page displays.
 
 use base::Instant;
 use i18n::t;
@@ -8,10 +8,10 @@ use protocol::{Hop, Key, Outcome};
 use crate::news::micros;
 use crate::visits::is_answered;
 
-/// What the page is shown of an answer, in characters.
+/// The maximum number of response body characters sent to the page.
 const BODY_MAX: usize = 2_000;
 
-/// The story of a request that was sent at `at`.
+/// Converts the trace of a request that was sent at `at`.
 pub fn trace(id: u32, at: Instant, from: Key, url: String, story: &Trace) -> protocol::Trace {
     let mut after = 0;
     let mut hops: Vec<Hop> = Vec::new();
@@ -92,7 +92,7 @@ fn stop(after: u64, what: &What) -> Hop {
     Hop { after, place, key, text: what.to_string(), outcome, rules }
 }
 
-/// A rule without its comment, which repeats in words what the rest says.
+/// Removes the `-m comment` match from an iptables rule.
 pub fn bare(rule: &str) -> String {
     const COMMENT: &str = "-m comment --comment \"";
     let without = rule.split_once(COMMENT).and_then(|(before, comment)| {

@@ -1,4 +1,4 @@
-//! Requests of late: which pods ask which Service, what comes from outside, and how much of it is answered.
+//! Recent network traffic: the clients of each Service, external requests, and success rates.
 
 use std::collections::VecDeque;
 
@@ -6,44 +6,44 @@ use api::object::Key;
 use base::{BTreeMap, Duration, Instant};
 use network::{Trace, What};
 
-/// A pod that asked a Service is drawn as its client for so long.
+/// How long a Pod is shown as a Service's client after its last request.
 const CLIENT_STAYS: Duration = Duration::secs(30);
-/// The rate is counted over so long.
+/// The window over which request rates are measured.
 const RATE_OVER: Duration = Duration::secs(1);
-/// Requests that are remembered for the rate.
+/// The maximum number of requests recorded for a rate.
 const RECENT_MAX: usize = 4_096;
 
-/// Connections that policies stopped and that are remembered.
+/// The maximum number of recorded denied connections.
 const REFUSALS_MAX: usize = 64;
 
-/// A connection that somebody wanted and that a policy stopped.
+/// A connection that a NetworkPolicy denied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
-    /// When that was last.
+    /// The time of the latest attempt.
     pub at: Instant,
-    /// The pod that wanted it; none for somebody outside.
+    /// The source Pod, or `None` for an external client.
     pub from: Option<Key>,
-    /// With which pod.
+    /// The destination Pod.
     pub to: Key,
-    /// At which port.
+    /// The destination port.
     pub port: u16,
 }
 
-/// The requests of the last seconds.
+/// Recent requests and connections.
 #[derive(Clone, Debug, Default)]
 pub struct Traffic {
     refusals: VecDeque<Refusal>,
     clients: BTreeMap<Key, BTreeMap<Key, Instant>>,
-    /// Pods that sent several requests over one connection: the pod at its other end, and when they did last.
+    /// For each Pod that reuses a connection: the destination Pod and the time of the last request.
     connections: BTreeMap<Key, (Key, Instant)>,
-    /// One of those is new since the last request to a Service.
+    /// Whether `connections` gained or changed an entry since the last request to a Service.
     connected: bool,
     recent: Recent,
     visits: Recent,
     visited: bool,
 }
 
-/// The requests of the last second, and whether each was answered.
+/// The requests of the last second, and whether each succeeded.
 #[derive(Clone, Debug, Default)]
 struct Recent(VecDeque<(Instant, bool)>);
 
@@ -68,25 +68,25 @@ impl Recent {
 }
 
 impl Traffic {
-    /// A pod asked a Service. True if it was not drawn as its client before, or not with this connection.
+    /// Records a Pod's request to a Service. Returns whether the client or its connection is new.
     pub fn note(&mut self, now: Instant, from: &Key, service: &Key, answered: bool) -> bool {
         self.recent.add(now, answered);
         let before = self.clients.entry(service.clone()).or_default().insert(from.clone(), now);
         std::mem::take(&mut self.connected) || before.is_none()
     }
 
-    /// Somebody outside asked for something in the cluster.
+    /// Records a request from an external client.
     pub fn visit(&mut self, now: Instant, answered: bool) {
         self.visits.add(now, answered);
         self.visited = true;
     }
 
-    /// Whether anybody has ever asked from outside.
+    /// Returns whether there has ever been an external request.
     pub fn is_visited(&self) -> bool {
         self.visited
     }
 
-    /// Notes what became of the connection of a request: a policy stopped it, or it was open already.
+    /// Records whether a request's connection was denied by a NetworkPolicy, or was reused.
     pub fn note_refusal(&mut self, now: Instant, from: Option<&Key>, story: &Trace) {
         if let Some(from) = from.filter(|_| story.reused) {
             self.note_connection(now, from, story);
@@ -115,17 +115,17 @@ impl Traffic {
         self.connected |= before.is_none_or(|(old, _)| old != to);
     }
 
-    /// The pod to which a pod has sent several requests over one connection not long ago.
+    /// Returns the Pod to which `from` recently sent several requests over one connection.
     pub fn connection(&self, from: &Key) -> Option<&Key> {
         self.connections.get(from).map(|(to, _)| to)
     }
 
-    /// Connections that policies stopped not long ago, the newest last.
+    /// Returns the recently denied connections, oldest first.
     pub fn refusals(&self) -> impl Iterator<Item = &Refusal> {
         self.refusals.iter()
     }
 
-    /// Forgets what is long past. True if somebody stopped being a client.
+    /// Drops expired records. Returns whether a client or connection was dropped.
     pub fn forget(&mut self, now: Instant) -> bool {
         self.recent.forget(now);
         self.visits.forget(now);
@@ -142,7 +142,7 @@ impl Traffic {
         fewer
     }
 
-    /// Forgets what was asked after a moment.
+    /// Discards the requests, denials and connections after `now`.
     pub fn turn(&mut self, now: Instant) {
         for asked in [&mut self.recent, &mut self.visits] {
             asked.0.retain(|(at, _)| *at <= now);
@@ -151,17 +151,17 @@ impl Traffic {
         self.connections.retain(|_, (_, at)| *at <= now);
     }
 
-    /// The pods that asked a Service not long ago, by name.
+    /// Returns a Service's recent client Pods, sorted by name.
     pub fn clients(&self, service: &Key) -> impl Iterator<Item = &Key> {
         self.clients.get(service).into_iter().flat_map(|seen| seen.keys())
     }
 
-    /// Requests of pods to Services in the last second: all, and those without an answer.
+    /// Returns the total and failed requests from Pods to Services in the last second.
     pub fn per_second(&self, now: Instant) -> (usize, usize) {
         self.recent.per_second(now)
     }
 
-    /// The same of requests from outside.
+    /// Returns the total and failed external requests in the last second.
     pub fn visits_per_second(&self, now: Instant) -> (usize, usize) {
         self.visits.per_second(now)
     }

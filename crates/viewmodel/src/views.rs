@@ -1,4 +1,4 @@
-//! The diagrams that the page subscribed to, kept up to date.
+//! Keeps the subscribed diagrams up to date and produces their frames.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -29,35 +29,35 @@ use crate::traffic::Traffic;
 use crate::world::World;
 use crate::{news, tickets, visits};
 
-/// Sentences kept until the next frame.
+/// The maximum number of activity log entries buffered between frames.
 const NEWS_MAX: usize = 100;
 
-/// All diagrams of one cluster.
+/// The view models of all diagrams for one cluster.
 #[derive(Default)]
 pub struct Views {
     world: World,
     traffic: Traffic,
     races: Races,
-    /// In the order of their views.
+    /// The subscribed diagrams, sorted by [`View`].
     open: Vec<Open>,
     choices_changed: bool,
     news: VecDeque<LogLine>,
     now: Instant,
 }
 
-/// What the diagrams know of the past and no object says any more.
+/// A snapshot of the history that diagrams show but API objects no longer contain.
 #[derive(Clone, Debug, Default)]
 pub struct Remembered {
     memory: Memory,
     races: Races,
 }
 
-/// A diagram on the stage.
+/// A subscribed diagram.
 struct Open {
     entry: &'static Entry,
     diagram: Box<dyn Diagram>,
     canvas: Canvas,
-    /// What was asked for.
+    /// The focus that the page requested.
     wanted: Option<Subject>,
     sight: GridOptions,
     about: Subject,
@@ -67,7 +67,7 @@ struct Open {
 }
 
 impl Views {
-    /// An object changed.
+    /// Applies a watch event.
     pub fn change(&mut self, now: Instant, event: &WatchEvent) {
         self.now = now;
         let Some((touched, before)) = self.world.apply(now, event) else { return };
@@ -95,13 +95,13 @@ impl Views {
         }
     }
 
-    /// An event was recorded for the first time.
+    /// Handles the first occurrence of a Kubernetes Event.
     pub fn event(&mut self, now: Instant, event: &Event) {
         self.races.starts.event(now, event);
         self.news.extend(news::of_events(now, event));
     }
 
-    /// A write was made.
+    /// Animates an API write in the cluster diagram.
     pub fn write(&mut self, write: &Write) {
         if let Some(open) = find(&mut self.open, View::Cluster) {
             for pulse in tickets::of_write(&self.world, write) {
@@ -110,7 +110,7 @@ impl Views {
         }
     }
 
-    /// A pod made a request over the network.
+    /// Records a network request sent by a Pod.
     pub fn request(&mut self, now: Instant, from: &Key, story: &Trace) {
         self.now = now;
         self.traffic.note_refusal(now, Some(from), story);
@@ -145,7 +145,7 @@ impl Views {
         });
     }
 
-    /// Somebody outside made a request over the network.
+    /// Records a network request sent by an external client.
     pub fn visit(&mut self, now: Instant, story: &Trace) {
         self.now = now;
         self.traffic.note_refusal(now, None, story);
@@ -156,19 +156,19 @@ impl Views {
         }
     }
 
-    /// A container has answered a probe.
+    /// Records a probe result.
     pub fn probed(&mut self, at: Instant, pod: &Key, told: &Probed) {
         self.world.memory.probed(at, pod, told);
     }
 
-    /// The runtime of a node tells how far a pod is with its end.
+    /// Records a Pod termination step reported by the container runtime.
     pub fn passes(&mut self, at: Instant, pod: &Key, what: LifecycleEvent) {
         self.races.passes(at, pod, what);
     }
 
-    /// The Service whose virtual address the request went to.
+    /// Returns the Service whose cluster IP the request was sent to.
     pub fn service_asked(&self, story: &Trace) -> Option<Key> {
-        // The packets of the name's resolution come before those of the request itself.
+        // Skip the hops of the DNS lookup, which come first.
         let resolved = |hop: &network::Hop| matches!(hop.what, network::What::Resolve { .. });
         let from = story.hops.iter().rposition(resolved).map_or(0, |at| at + 1);
         let to = story.hops[from..].iter().find_map(|hop| match &hop.what {
@@ -176,7 +176,7 @@ impl Views {
             network::What::Nowhere { to } => Some(to.ip().to_string()),
             _ => None,
         })?;
-        // A cluster has few Services that clients ask at any moment; the one on the stage is looked at first.
+        // Check the Service being shown first, to avoid scanning all Services.
         type Service = api::core::v1::Service;
         let is = |key: &Key| {
             self.world.get::<Service>(key).is_some_and(|service| service.spec.cluster_ip == to)
@@ -188,24 +188,25 @@ impl Views {
         found.map(|(key, _)| key.clone())
     }
 
-    /// Time has passed, whether or not something happened.
+    /// Advances the virtual time.
     pub fn pass(&mut self, now: Instant) {
         self.now = self.now.max(now);
     }
 
-    /// The race shows everything that happened in a stretch of time, until the cluster is shown at another moment.
+    /// Sets the time range of the Pod timeline. It applies until the cluster is shown at another
+    /// time.
     pub fn set_stretch(&mut self, stretch: Option<Range<Instant>>) {
         self.races.stretch = stretch;
         self.refresh(View::Race);
     }
 
-    /// What objects said before, to be given back to [`Views::turn`].
+    /// Returns a snapshot of the recorded history, to be passed to [`Views::turn`].
     pub fn memory(&self) -> Remembered {
         Remembered { memory: self.world.memory.clone(), races: self.races.clone() }
     }
 
-    /// The cluster is shown at another moment from now on. What differs is drawn anew in its place, and nothing is
-    /// said of it. `lists` holds all objects of each kind that is followed.
+    /// Jumps to the cluster's state at another time. Changed items are updated in place, without
+    /// activity log entries. `lists` holds all objects of each watched kind.
     pub fn turn(
         &mut self,
         now: Instant,
@@ -241,18 +242,18 @@ impl Views {
         }
     }
 
-    /// What happened since the last frame is neither told nor travels.
+    /// Discards the activity log entries and pulses queued since the last frame.
     pub fn hush(&mut self) {
         self.news.clear();
         self.still();
     }
 
-    /// What was written since the last frame does not travel.
+    /// Discards the pulses queued since the last frame.
     pub fn still(&mut self) {
         self.open.iter_mut().for_each(|open| open.canvas.still());
     }
 
-    /// Something was unplugged, cut or put right.
+    /// Updates the state of nodes and components after a fault is injected or repaired.
     pub fn set_infra(&mut self, infra: Infra) {
         if self.world.infra != infra {
             self.world.infra = infra;
@@ -263,32 +264,32 @@ impl Views {
         }
     }
 
-    /// A fact that no object holds has changed: the diagram is drawn anew.
+    /// Marks a diagram for redrawing, after a change that no API object reflects.
     pub fn refresh(&mut self, view: View) {
         if let Some(open) = find(&mut self.open, view) {
             open.dirty = true;
         }
     }
 
-    /// The Service on the stage.
+    /// Returns the Service that the Service diagram shows.
     pub fn service_shown(&self) -> Option<&Key> {
         let open = self.open.iter().find(|open| open.entry.view == View::Service)?;
         (!open.about.kind.is_empty()).then_some(&open.about.key)
     }
 
-    /// The objects that fit what somebody has typed.
+    /// Searches for objects that match a query.
     pub fn find(&self, text: &str) -> Found {
         crate::find::find(&self.world, text)
     }
 
-    /// Sends these views from now on, each whole at first.
+    /// Replaces the subscriptions. A newly subscribed diagram is sent in full in the next frame.
     pub fn subscribe(&mut self, wanted: &[Subscription]) {
         self.open.retain(|open| wanted.iter().any(|s| s.view == open.entry.view));
         for Subscription { view, focus, sight } in wanted {
             let asked = focus.as_deref().and_then(subject_of);
             match find(&mut self.open, *view) {
                 Some(open) if (&open.wanted, open.sight) == (&asked, *sight) => {}
-                // One about the whole cluster keeps what it knows.
+                // A cluster-wide diagram keeps its state.
                 Some(open) if open.entry.about.is_empty() => {
                     (open.wanted, open.sight, open.dirty) = (asked, *sight, true);
                 }
@@ -300,7 +301,7 @@ impl Views {
         self.choices_changed = true;
     }
 
-    /// Everything that is new, and what to say about it.
+    /// Returns the diagram changes and activity log entries since the last frame.
     pub fn frame(&mut self, facts: &dyn Facts) -> (Vec<ViewFrame>, Vec<LogLine>) {
         let fewer = self.traffic.forget(self.now);
         self.races.follow(self.now, &self.world, facts);
@@ -345,12 +346,12 @@ impl Views {
     }
 }
 
-/// The diagram of a view, if it is open.
+/// Returns the diagram for `view`, if it is subscribed.
 fn find(open: &mut [Open], view: View) -> Option<&mut Open> {
     open.iter_mut().find(|open| open.entry.view == view)
 }
 
-/// A sentence in which no word takes a line: of a long one the beginning and the end stay.
+/// Shortens very long words in the middle, so that no word fills a whole line.
 fn with_short_names(text: &str) -> String {
     const WORD_MAX: usize = 64;
     const KEPT: (usize, usize) = (16, 8);
@@ -397,8 +398,8 @@ impl Open {
         true
     }
 
-    /// Settles what the view is about: what was asked for while there is something that fits, else the one
-    /// with most to see.
+    /// Chooses the diagram's focus: the best fit for the requested object, else the current focus,
+    /// else a default.
     fn choose(&mut self, world: &World, list: &[Subject]) {
         let fitting = self.wanted.as_ref().and_then(|asked| self.entry.fitting(world, asked));
         let kept = || Some(&self.about).filter(|about| list.contains(about)).cloned();
@@ -414,7 +415,8 @@ impl Open {
     }
 }
 
-/// What a view is about if nobody asked: the largest Deployment, settings that pods use, the first of other kinds.
+/// Returns the default focus: a ConfigMap or Secret that Pods use, the largest Deployment, or the
+/// first object of another kind.
 fn largest(world: &World, list: &[Subject]) -> Option<Subject> {
     if let Some(settings) = settings_shown(world, list) {
         return Some(settings.clone());

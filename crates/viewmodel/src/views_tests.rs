@@ -1,4 +1,4 @@
-//! What the page is told, driven by changes as a cluster makes them.
+//! Tests of the frames that [`Views`] produces from watch events.
 
 use api::object::Key;
 use api::wire::{Change, Trigger, WatchEvent};
@@ -221,7 +221,8 @@ fn the_news_tell_of_pods_in_sentences() {
     );
 }
 
-/// What the diagram of ConfigMaps opens on, where these are and one pod reads `used`.
+/// Returns the default focus of the ConfigMap diagram, given these ConfigMaps and a Pod that mounts
+/// `used`.
 fn opens_on(maps: &[&str], used: &str) -> Option<String> {
     let mut views = subscribed(View::ConfigMap);
     for map in maps {

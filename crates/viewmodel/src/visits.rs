@@ -1,4 +1,5 @@
-//! Requests from outside: where they come into the cluster, and whom they meet there.
+//! External requests in the cluster diagram: their client item, and their paths through nodes and
+//! Pods.
 
 use i18n::t;
 use network::{Outcome, Response, Trace, What};
@@ -6,10 +7,10 @@ use protocol::{Item, Key, Kind, Pulse, StatusIcon, Tone};
 
 use crate::item::{plain, state};
 
-/// The key of the item that stands for all who ask from outside.
+/// The key of the item that represents all external clients.
 pub const VISITORS: &str = "client/visitors";
 
-/// Whether a request got what it came for: an answer that does not blame the server.
+/// Returns whether a request got a response other than an HTTP 5xx error.
 pub fn is_answered(story: &Trace) -> bool {
     match &story.outcome {
         Outcome::Answered(Response::Http(answer)) => answer.status < 500,
@@ -17,7 +18,8 @@ pub fn is_answered(story: &Trace) -> bool {
     }
 }
 
-/// The way of a request over nodes and pods; none if it never reached the cluster.
+/// Returns the pulse for a request's path through nodes and Pods, or `None` if it never reached the
+/// cluster.
 pub fn pulse(story: &Trace) -> Option<Pulse> {
     let mut path: Vec<Key> = vec![VISITORS.into()];
     let mut at = "";
@@ -28,7 +30,7 @@ pub fn pulse(story: &Trace) -> Option<Pulse> {
             _ => continue,
         };
         if !node.is_empty() && at != node.as_str() {
-            // A pod that hands a request on sends it from its node.
+            // A request that a Pod forwards leaves through that Pod's node.
             if path.last().is_some_and(|last| last.starts_with("pod/")) {
                 path.push(format!("node/{at}"));
             }
@@ -47,7 +49,7 @@ pub fn pulse(story: &Trace) -> Option<Pulse> {
     })
 }
 
-/// All who ask from outside, with how many requests there were in the last second and how many of them were lost.
+/// Creates the item for external clients, from the total and failed requests of the last second.
 pub fn item((all, lost): (usize, usize)) -> Item {
     let (mark, word) = match (all, lost) {
         (0, _) => (StatusIcon::Plain, t!("cluster-clients-idle").into()),

@@ -1,4 +1,4 @@
-//! A write in a few words, for the ticket that travels on the stage.
+//! Short labels for the markers that animate API writes in the cluster diagram.
 
 use api::Object;
 use api::apps::v1::{Deployment, ReplicaSet, StatefulSet};
@@ -10,13 +10,13 @@ use crate::inspect::Write;
 use crate::item::short_name;
 use crate::status::pod_state;
 
-/// The label of a slice that names its Service.
+/// The label that names an EndpointSlice's Service.
 const SERVICE_NAME: &str = "kubernetes.io/service-name";
-/// Longer words are cut: a ticket is read while it moves.
+/// The maximum label length in characters. A label must be readable while it moves.
 const WORD_MAX: usize = 34;
 
-/// What the write does: `web ·abcde to node-2`, `web: 6 pods`; nothing for what only counts. `object` is its state
-/// afterwards, none once it is gone.
+/// Returns the label of a write: `web ·abcde to node-2`, `web: 6 Pods`. Empty for status updates of
+/// other kinds than Pod. `object` is the state after the write, or `None` if it was deleted.
 pub fn of_write(write: &Write, object: Option<&Object>) -> String {
     let name = workload(write, object).unwrap_or_else(|| name(write, object));
     let kind = write.kind.kind;
@@ -40,19 +40,21 @@ pub fn of_write(write: &Write, object: Option<&Object>) -> String {
     cut(words)
 }
 
-/// The same of a write that changed how many pods a workload keeps: `web: 3 → 4`.
+/// Returns the label of a write that changed a workload's replicas: `web: 3 → 4`.
 pub fn of_scaling(write: &Write, object: &Object, was: usize) -> Option<String> {
     let name = workload(write, Some(object)).unwrap_or_else(|| name(write, Some(object)));
     Some(cut(format!("{name}: {was} → {}", replicas(object)?)))
 }
 
-/// The Deployment's name in that of its ReplicaSet, whose end says nothing to who reads a ticket.
+/// Returns a ReplicaSet's name without its `pod-template-hash` suffix, which is the Deployment's
+/// name.
 fn workload(write: &Write, object: Option<&Object>) -> Option<String> {
     let hash = object?.get::<ReplicaSet>()?.metadata.labels.get("pod-template-hash")?;
     write.key.name.strip_suffix(&format!("-{hash}")).map(str::to_owned)
 }
 
-/// What the object is called: a pod by its workload, a slice by its Service.
+/// Returns an object's display name: the short name for a Pod, and the Service's name for an
+/// EndpointSlice.
 pub fn name(write: &Write, object: Option<&Object>) -> String {
     let pod = object.and_then(|object| object.get::<Pod>()).map(short_name);
     let service = || object?.meta().labels.get(SERVICE_NAME).map(|name| name.to_string());
@@ -60,7 +62,7 @@ pub fn name(write: &Write, object: Option<&Object>) -> String {
     pod.or(slice).unwrap_or_else(|| write.key.name.to_string())
 }
 
-/// The pods that a workload is to keep.
+/// Returns the desired replicas of a Deployment, ReplicaSet or StatefulSet.
 pub fn replicas(object: &Object) -> Option<usize> {
     let wanted = object
         .get::<Deployment>()
@@ -70,7 +72,7 @@ pub fn replicas(object: &Object) -> Option<usize> {
     Some(wanted.unwrap_or(1).max(0) as usize)
 }
 
-/// The endpoints of a slice that are ready.
+/// Returns the number of ready endpoints in an EndpointSlice.
 pub fn answering(object: &Object) -> Option<usize> {
     let slice = object.get::<EndpointSlice>()?;
     Some(slice.endpoints.iter().filter(|end| end.conditions.ready != Some(false)).count())

@@ -1,4 +1,4 @@
-//! The objects that diagrams are made of, indexed by what they are asked for.
+//! A cache of the API objects that diagrams read, indexed by kind, owner and Service.
 
 use api::object::Key;
 use api::wire::{Change, WatchEvent};
@@ -9,33 +9,34 @@ use crate::diagrams::Subject;
 use crate::infra::Infra;
 use crate::memory::Memory;
 
-/// The label that names a slice's Service.
+/// The label that names an EndpointSlice's Service.
 const SERVICE_NAME: &str = "kubernetes.io/service-name";
 
-/// The newest state of everything that is drawn.
+/// The latest state of everything that diagrams draw.
 #[derive(Clone, Default)]
 pub struct World {
-    /// Machines and parts.
+    /// The state of nodes and components.
     pub infra: Infra,
-    /// What objects said before.
+    /// Recent history.
     pub memory: Memory,
     objects: BTreeMap<&'static str, BTreeMap<Key, Object>>,
-    /// What a controller owns, by the kind and the key of the owner.
+    /// The objects that each controller owns, by the owner's kind and key.
     owned: HashMap<(&'static str, Key), BTreeSet<(&'static str, Key)>>,
     slices: HashMap<Key, BTreeSet<Key>>,
 }
 
-/// Which object a change was about.
+/// Identifies the object that a watch event changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Touched {
-    /// Its kind.
+    /// The object's kind.
     pub kind: &'static str,
-    /// Its name.
+    /// The object's namespace and name.
     pub key: Key,
 }
 
 impl World {
-    /// Takes in a change. Returns what it was about, and how the object was before.
+    /// Applies a watch event. Returns the changed object's identity and previous state, or `None`
+    /// for a bookmark.
     pub fn apply(&mut self, now: Instant, event: &WatchEvent) -> Option<(Touched, Option<Object>)> {
         let gone = match event.change {
             Change::Bookmark => return None,
@@ -85,38 +86,38 @@ impl World {
         }
     }
 
-    /// An object of any kind.
+    /// Returns an untyped object by kind and key.
     pub fn object(&self, kind: &str, key: &Key) -> Option<&Object> {
         self.objects.get(kind)?.get(key)
     }
 
-    /// An object.
+    /// Returns a typed object by key.
     pub fn get<K: Kind>(&self, key: &Key) -> Option<&K> {
         self.object(K::INFO.kind, key)?.get()
     }
 
-    /// The kinds of which there were objects.
+    /// Returns the kinds that have had at least one object.
     pub fn kinds(&self) -> impl Iterator<Item = &'static str> {
         self.objects.keys().copied()
     }
 
-    /// The names of all objects of a kind, in order.
+    /// Returns the keys of all objects of a kind, in order.
     pub fn keys(&self, kind: &str) -> impl Iterator<Item = &Key> {
         self.objects.get(kind).into_iter().flat_map(|objects| objects.keys())
     }
 
-    /// The same of custom kinds, which have no type of their own.
+    /// Returns all objects of a kind, untyped. Also works for custom kinds.
     pub fn all_of(&self, kind: &str) -> impl Iterator<Item = (&Key, &Object)> {
         self.objects.get(kind).into_iter().flatten()
     }
 
-    /// All objects of a kind, by namespace and name.
+    /// Returns all objects of a kind, sorted by namespace and name.
     pub fn all<K: Kind>(&self) -> impl Iterator<Item = (&Key, &K)> {
         let objects = self.objects.get(K::INFO.kind).into_iter().flatten();
         objects.filter_map(|(key, object)| Some((key, object.get()?)))
     }
 
-    /// The objects of a kind in a namespace, by name.
+    /// Returns the objects of a kind in a namespace, sorted by name.
     pub fn within<K: Kind>(&self, namespace: &str) -> impl Iterator<Item = (&Key, &K)> {
         let objects = self.objects.get(K::INFO.kind);
         let namespace = Str::from(namespace);
@@ -126,20 +127,20 @@ impl World {
         here.filter_map(|(key, object)| Some((key, object.get()?)))
     }
 
-    /// The objects of kind `K` whose controller is an object of kind `O`, by name.
+    /// Returns the objects of kind `K` whose controller is `owner` of kind `O`, sorted by name.
     pub fn owned<O: Kind, K: Kind>(&self, owner: &Key) -> impl Iterator<Item = (&Key, &K)> {
         let children = self.owned.get(&(O::INFO.kind, owner.clone())).into_iter().flatten();
         let ours = children.filter(|(kind, _)| *kind == K::INFO.kind);
         ours.filter_map(|(_, key)| Some((key, self.get::<K>(key)?)))
     }
 
-    /// The controller of an object.
+    /// Returns an object's controlling owner.
     pub fn controller(&self, of: &Subject) -> Option<Subject> {
         let (kind, key) = holder(self.object(of.kind, &of.key)?)?;
         Some(Subject { kind, key })
     }
 
-    /// The slices of a Service, by name.
+    /// Returns a Service's EndpointSlices, sorted by name.
     pub fn slices_of(
         &self,
         service: &Key,
@@ -148,7 +149,7 @@ impl World {
     }
 }
 
-/// The kind and name of an object's controller.
+/// Returns the kind and key of an object's controlling owner.
 fn holder(object: &Object) -> Option<(&'static str, Key)> {
     let meta = object.meta();
     let owner = meta.owner_references.iter().find(|owner| owner.controller == Some(true))?;

@@ -1,22 +1,24 @@
-//! The time axis that several diagrams share: `now` and the window come with the head item's spans.
+//! The time axis shared by several diagrams. The visible range and the current time come from the
+//! first two spans of an item.
 
 use protocol::{Item, TimeRange};
 
 use crate::pen::Painter;
 
-/// A stretch of virtual time on the stage.
+/// Maps a range of virtual time to x coordinates.
 #[derive(Clone, Copy, Debug)]
 pub struct Axis {
-    /// The left end in microseconds, and in pixels.
+    /// The left end, as microseconds and pixels.
     pub from: (f64, f64),
-    /// The right end.
+    /// The right end, as microseconds and pixels.
     pub to: (f64, f64),
-    /// This moment, in microseconds.
+    /// The current time, in microseconds.
     pub now: f64,
 }
 
 impl Axis {
-    /// The axis of an item: its first span is the window, its second one is now.
+    /// Creates the axis from an item whose first span is the visible range and whose second is the
+    /// current time.
     pub fn of(item: &Item, left: f64, right: f64) -> Option<Axis> {
         let [TimeRange { from, to: Some(to), .. }, now, ..] = item.spans.as_slice() else {
             return None;
@@ -27,18 +29,18 @@ impl Axis {
         Some(Axis { from: (*from as f64, left), to: (*to as f64, right), now: now.from as f64 })
     }
 
-    /// Where a moment is; one beyond the ends is at the end.
+    /// Returns the x coordinate of a time, clamped to the axis.
     pub fn x(&self, at: f64) -> f64 {
         let share = (at - self.from.0) / (self.to.0 - self.from.0);
         self.from.1 + share.clamp(0.0, 1.0) * (self.to.1 - self.from.1)
     }
 
-    /// Both ends of a span; one that lasts ends now.
+    /// Returns the x coordinates of a span. An ongoing span ends at the current time.
     pub fn ends(&self, span: &TimeRange) -> (f64, f64) {
         (self.x(span.from as f64), self.x(span.to.map_or(self.now, |to| to as f64)))
     }
 
-    /// The moments between the ends that are whole multiples of a step which leaves some pixels between them.
+    /// Returns the tick times: multiples of a round interval, at least `least` pixels apart.
     pub fn ticks(&self, least: f64) -> Vec<f64> {
         const STEPS: [f64; 14] =
             [1., 2., 5., 10., 20., 30., 60., 120., 300., 600., 1_800., 3_600., 21_600., 86_400.];
@@ -49,14 +51,14 @@ impl Axis {
         (first..=last).map(|i| i as f64 * step).collect()
     }
 
-    /// The moments from the left end on that leave some pixels between them, and how long after it each is.
+    /// Returns ticks counted from the left end, each as its time and its offset from that end.
     pub fn steps(&self, least: f64) -> Vec<(f64, f64)> {
         let own =
             Axis { from: (0.0, self.from.1), to: (self.to.0 - self.from.0, self.to.1), now: 0.0 };
         own.ticks(least).into_iter().map(|after| (self.from.0 + after, after)).collect()
     }
 
-    /// The moments before now that leave some pixels between them, and how long ago each is.
+    /// Returns ticks counted back from the current time, each as its time and its age.
     pub fn ago(&self, least: f64) -> Vec<(f64, f64)> {
         let ends = (self.from.0 - self.now, self.to.0 - self.now);
         let own = Axis { from: (ends.0, self.from.1), to: (ends.1, self.to.1), now: 0.0 };
@@ -64,11 +66,11 @@ impl Axis {
         past.map(|at| (self.now + at, -at)).collect()
     }
 
-    /// The mark of this moment with its words in a brass plate below `y`.
+    /// Draws the marker for the current time, with its label below `y`.
     pub fn now(&self, pen: &mut Painter, top: f64, y: f64, words: &str) {
         let x = self.x(self.now);
         let w = crate::text::width_of(words, "t12 b") + 14.0;
-        // It may leave the axis as far as the margins of all diagrams allow.
+        // The label may overhang the axis by up to the diagram's margin.
         let end = self.to.1 - w + (w / 2.0).min(20.0);
         let plate = (x - w / 2.0).clamp(self.from.1, end);
         pen.down(x, top, y, "timel");

@@ -1,5 +1,5 @@
-//! Cluster: parts on top, all plugged into the API server; below it the nodes with their pods, and under them
-//! the street of visitors and the Services. Wishes come from above, visitors from below.
+//! The layout of the cluster diagram. From top to bottom: the control plane components, the API
+//! server, the nodes with their Pods, and the network with external clients and Services.
 
 mod nodes;
 mod plane;
@@ -15,12 +15,12 @@ use crate::scene::{Scene, Size};
 use crate::shapes::PodLook;
 
 const GAP: f64 = 12.0;
-/// Under this width names are short and pods stand in one column.
+/// Below this width, names are abbreviated and Pods use fewer columns.
 const NARROW: f64 = 700.0;
-/// From so many nodes on they are tiles without their own parts.
+/// From this many nodes on, they are drawn as small tiles without kubelet and kube-proxy.
 const TILES_FROM: usize = 13;
 
-/// The lengths of a form: comfortable, or narrow.
+/// The dimensions of the regular or the narrow layout.
 struct Form {
     narrow: bool,
     margin: f64,
@@ -28,12 +28,12 @@ struct Form {
     part_h: f64,
     lane: f64,
     api_h: f64,
-    /// Between the API server and the nodes, and below the Services.
+    /// The gap between the API server and the nodes. `foot` is the gap below the Services.
     fall: f64,
     foot: f64,
 }
 
-/// Lays it out.
+/// Lays out the cluster diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let narrow = size.w < NARROW;

@@ -1,5 +1,6 @@
-//! Dense: cells in blocks of a hundred; those of one shade are one path, so that thousands are a few elements. Beside
-//! them stand the node that somebody looks at and the first ones in trouble. A few nodes are trays with their pods.
+//! The layout of the All nodes diagram: cells in blocks of a hundred, beside a list of the selected
+//! and failed nodes. All cells of one shade form a single path, to keep the element count low. A
+//! small cluster is drawn as nodes with their Pods instead.
 
 use std::rc::Rc;
 
@@ -14,39 +15,39 @@ use crate::scene::{Scene, Size};
 use crate::shapes::{CHIP, CHIP_PITCH};
 use crate::text::width_of;
 
-/// Cells of a block side by side: the first that leaves them largest.
+/// The candidate numbers of cells per block row.
 const ACROSS: [usize; 3] = [10, 20, 25];
-/// The distances of one cell to the next.
+/// The candidate distances between adjacent cells, largest first.
 const PITCHES: [f64; 27] = [
     62., 56., 52., 48., 44., 40., 36., 32., 28., 26., 24., 22., 20., 18., 17., 16., 15., 14., 13.,
     12., 11., 10., 9., 8., 7., 6., 5.,
 ];
-/// Cells of this size have their names in them.
+/// Cells of at least this size show their names.
 const NAMED: f64 = 48.0;
-/// Between two blocks, and the name above one.
+/// The gap between blocks, and the height of a block's heading.
 const GAP: f64 = 12.0;
 const NAME: f64 = 19.0;
-/// What the names beside the cells take of the width.
+/// The width of the node list beside the grid.
 const BESIDE: f64 = 216.0;
 
-/// How the cells stand.
+/// The arrangement of cells and blocks.
 #[derive(Clone, Copy)]
 struct Field {
-    /// Cells of a block side by side, and their distance.
+    /// The number of cells per block row, and the distance between them.
     across: usize,
     pitch: f64,
-    /// Blocks side by side, and how high one is.
+    /// The number of blocks per row, and the height of a block.
     cols: usize,
     high: f64,
-    /// The blocks of a zone stand below each other: it has a column for itself.
+    /// Whether each zone has its own column of blocks.
     columns: bool,
 }
 
 impl Field {
-    /// The one with the largest cells.
+    /// Returns the arrangement with the largest cells that fits.
     fn of(grid: &Grid, size: Size) -> Field {
         let (w, h) = match size.w < WIDE {
-            // The names stand below.
+            // The node list goes below the grid.
             true => (size.w - 2.0 * EDGE, ((size.h - TOP) * 0.6).max(300.0)),
             false => (size.w - 2.0 * MARGIN - BESIDE, size.h - TOP - 46.0),
         };
@@ -55,13 +56,13 @@ impl Field {
         let with = |across: usize, pitch: f64| {
             let high = most.div_ceil(across) as f64 * pitch + NAME;
             let cols = ((w + GAP) / (across as f64 * pitch + GAP)).floor().max(1.0) as usize;
-            // A zone begins where a row does, or the rows are of whole zones.
+            // Each zone starts a new row, or each row holds whole zones.
             let cols = (1..=cols)
                 .rev()
                 .find(|cols| cols.is_multiple_of(zone) || zone.is_multiple_of(*cols));
             Field { across, pitch, cols: cols.unwrap_or(1), high, columns: false }
         };
-        // Zones side by side, where that leaves no gap.
+        // One column per zone, if all columns fit.
         let in_columns = |across: usize, pitch: f64| {
             let high = most.div_ceil(across) as f64 * pitch + NAME;
             let cols = grid.blocks.len() / zone;
@@ -72,9 +73,9 @@ impl Field {
         let fits = |field: &Field| {
             field.across as f64 * field.pitch <= w && field.lines(grid) as f64 * field.high <= h
         };
-        // Of the largest cells those that leave the fewest places free.
+        // Among equal cell sizes, prefer the fewest empty block positions.
         let free = |field: &Field| field.cols * field.lines(grid) - grid.blocks.len();
-        // What is left of the height stands between the rows.
+        // Distribute the leftover height between the rows.
         let spread = |field: Field| {
             let lines = field.lines(grid) as f64;
             let left = (h - lines * field.high) / lines;
@@ -83,7 +84,7 @@ impl Field {
         let found = PITCHES.into_iter().find_map(|pitch| {
             let usual = ACROSS.into_iter().map(|across| with(across, pitch));
             let columns = ACROSS.into_iter().filter_map(|across| in_columns(across, pitch));
-            // A square block shows best what stands together.
+            // Prefer square blocks, which show clusters of failures best.
             columns.chain(usual).filter(fits).min_by_key(|field| (free(field), field.across))
         });
         found.map_or_else(|| with(ACROSS[0], 6.0), spread)
@@ -93,7 +94,7 @@ impl Field {
         grid.blocks.len().div_ceil(self.cols)
     }
 
-    /// The column and the row of a block.
+    /// Returns the column and row of a block.
     fn place(&self, block: usize, grid: &Grid) -> (f64, f64) {
         let (col, row) = match self.columns {
             true => (block / self.lines(grid), block % self.lines(grid)),
@@ -107,7 +108,7 @@ impl Field {
     }
 }
 
-/// How many blocks each zone has; 1 where they differ.
+/// Returns the number of blocks per zone, or 1 if the zones differ.
 fn of_a_zone(grid: &Grid) -> usize {
     let zone = |block: &GridBlock| block.name.rsplit_once(' ').map(|(zone, _)| zone.to_owned());
     let runs: Vec<usize> =
@@ -116,7 +117,7 @@ fn of_a_zone(grid: &Grid) -> usize {
     if runs.iter().all(|run| *run == first) { first } else { 1 }
 }
 
-/// Lays it out.
+/// Lays out the All nodes diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let grid = &board.grid;
     if grid.blocks.is_empty() {
@@ -143,7 +144,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         scene.h = names(&mut scene, board, at, size.h.max(foot + 228.0));
         return scene;
     }
-    // The names take what the cells leave.
+    // The node list takes the remaining width.
     let blocks = field.cols.min(grid.blocks.len()) as f64;
     let taken = MARGIN + blocks * (field.wide() + GAP) + 12.0;
     let w = (size.w - MARGIN - taken).clamp(BESIDE - 22.0, 280.0);
@@ -153,7 +154,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// The class of a shade.
+/// Returns the CSS class of a shade.
 fn fill(at: usize, shade: &Count) -> &'static str {
     match shade.mark {
         StatusIcon::Plain => ["step1", "step2", "step3", "step4"][at.min(3)],
@@ -164,7 +165,7 @@ fn fill(at: usize, shade: &Count) -> &'static str {
     }
 }
 
-/// The cells, the names of their blocks, and a line around those with trouble.
+/// Draws the cells and block headings, and outlines the blocks with failures.
 fn paint(scene: &mut Scene, cells: &Cells) {
     let (grid, pitch, pen) = (&cells.grid, cells.pitch, scene.pen());
     let wide = cells.across as f64 * pitch;
@@ -199,7 +200,7 @@ fn paint(scene: &mut Scene, cells: &Cells) {
     }
 }
 
-/// What the shades mean, in as many rows as that takes; returns where they end.
+/// Draws the legend, wrapping as needed. Returns its bottom edge.
 fn shades(scene: &mut Scene, grid: &Grid, [left, mut y, right]: [f64; 3]) -> f64 {
     let mut x = left;
     for (at, shade) in grid.shades.iter().enumerate().filter(|(_, shade)| shade.number > 0) {
@@ -219,8 +220,8 @@ fn shades(scene: &mut Scene, grid: &Grid, [left, mut y, right]: [f64; 3]) -> f64
     y + 32.0
 }
 
-/// The nodes that are told by name, each to be chosen: the first one with its pods, on a card of a least height. They end
-/// near `foot`; returns where.
+/// Draws the list of selectable nodes on a card at least `least` high, the first node with its
+/// Pods. The list ends near `foot`. Returns its bottom edge.
 fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64) -> f64 {
     const ROW_H: f64 = 42.0;
     let mut seats: Vec<&Slot> = board.children(None, Kind::Node).collect();
@@ -239,7 +240,7 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
     let all = down.map_or(seats.len(), |down| down.number as usize + usize::from(is_well));
     let own = lens_h(board, &first.item, w);
     let free = foot - y - own - 8.0;
-    // Without room for all there is a line that counts the rest.
+    // If not all nodes fit, reserve a line for the count of the rest.
     let left = if all <= seats.len() && others.len() as f64 * ROW_H <= free { 0.0 } else { 28.0 };
     let room = ((free - left) / ROW_H).floor().max(1.0) as usize;
     let shown = &others[..others.len().min(room)];
@@ -272,7 +273,7 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
     y + h + 16.0
 }
 
-/// Chips of pods side by side in the card of a node.
+/// Returns the number of Pod chips per row on a node's card.
 fn chips(w: f64) -> usize {
     ((w - 29.0) / CHIP_PITCH.0).floor().max(1.0) as usize
 }
@@ -282,13 +283,13 @@ fn lens_h(board: &Board, node: &Item, w: f64) -> f64 {
     112.0 + rows as f64 * CHIP_PITCH.1 + if rows > 0 { 14.0 } else { 0.0 }
 }
 
-/// A node with its pods; of one that says nothing, when they are given up.
+/// Draws a node's card with its Pods and, if it is NotReady, the time until their eviction.
 fn lens(scene: &mut Scene, board: &Board, node: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
     let foot = h - 42.0;
     scene.item(node, [x + 4.0, y + 4.0, w - 8.0, h - 8.0, 10.0], "node", |pen| {
         pen.rect(0.0, 0.0, w - 8.0, h - 8.0, 10.0, "hit");
         pen.fitted(12.0, 25.0, w - 32.0, &node.label, "t15 b");
-        // In the colour of its cell.
+        // Match the color of the node's cell.
         let (mark, words, class) = match node.state.mark {
             StatusIcon::Ready => (StatusIcon::Ready, &node.state.word, "t12"),
             _ => (StatusIcon::Failed, &node.state.note, "t12 b badt"),

@@ -1,7 +1,8 @@
-//! The layouts: one module a diagram, from a board and a size to a scene.
+//! The layouts, one module per diagram. Each turns a board and a size into a scene.
 //!
-//! A layout places by slot, never by count, so an object stays where it is for life. Each draws from
-//! [`TOP`] down: above it stands the answer, in an export and on the Present screen; the stage shows it below.
+//! A layout positions items by slot, never by count, so that an object never moves. It draws from
+//! [`TOP`] downward. Exports and the Present screen show the summary above that, and the main page
+//! shows it below the diagram.
 
 mod autoscaler;
 mod axis;
@@ -35,18 +36,18 @@ use crate::board::Board;
 use crate::goals;
 use crate::scene::{Scene, Size};
 
-/// The height of the line that holds the answer.
+/// The height reserved for the summary line.
 pub const TOP: f64 = 48.0;
-/// The margin at the sides.
+/// The left and right margin.
 pub const MARGIN: f64 = 24.0;
-/// Between a kind and a name: as much as a space.
+/// The gap between a kind and a name, about one space.
 const NAME_GAP: f64 = 3.6;
-/// The least width of any diagram: a narrower stage scrolls.
+/// The minimum width of a diagram. A narrower viewport scrolls.
 const LEAST_W: f64 = 340.0;
-/// A stage narrower than this has the arrangements of [`tall`].
+/// Below this width, the vertical layouts in [`tall`] are used.
 const WIDE: f64 = 680.0;
 
-/// What is said of an item under a name; nothing where it is not said.
+/// Returns the value of an item's fact by name, or `""` if there is none.
 fn fact<'a>(item: &'a Item, name: &str) -> &'a str {
     item.facts.iter().find(|fact| fact.name == name).map_or("", |fact| fact.value.as_str())
 }
@@ -56,7 +57,7 @@ fn fact_at(item: &Item, index: usize) -> &str {
     item.facts.get(index).map_or("", |fact| fact.value.as_str())
 }
 
-/// The status of a pod in as few words as fit below its name.
+/// Returns a Pod's status, abbreviated to fit below its name.
 fn word(pod: &Item) -> &str {
     match pod.state.word.as_str() {
         "ImagePullBackOff" => "ErrImagePull",
@@ -67,8 +68,8 @@ fn word(pod: &Item) -> &str {
     }
 }
 
-/// Who stands in each of a few places: by slot, one kind after the slots of another. One whose slot lies beyond them
-/// borrows a place that is free. Those that are left without come second.
+/// Assigns a parent's children to at most `most` positions, by kind and then by slot. A child whose
+/// slot is out of range takes a free position. Also returns the children that don't fit.
 fn places<'a>(
     board: &'a Board,
     parent: Option<&str>,
@@ -137,10 +138,10 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// A diagram that is seen whole in `size`, as large as that allows, and how much larger than drawn it is shown there. The
-/// line above [`TOP`] is no part of `size`.
+/// Lays out a diagram to fit entirely in `size`, as large as possible. Returns the scene and its
+/// scale factor. `size` excludes the summary line above [`TOP`].
 pub fn whole(view: View, board: &Board, size: Size) -> (Scene, f64) {
-    /// Where a diagram needs more room than there is, it may have this much more, drawn smaller.
+    /// The zoom levels to try if the diagram does not fit at full size.
     const ZOOMS: [f64; 4] = [1.0, 0.9, 0.8, 0.7];
     let at = |zoom: f64| {
         let room = Size { w: size.w / zoom, h: size.h / zoom + TOP };
@@ -158,7 +159,7 @@ pub fn whole(view: View, board: &Board, size: Size) -> (Scene, f64) {
     })
 }
 
-/// What moves in a diagram: the class of a sample and its words.
+/// Returns the legend of a diagram's pulses, as CSS classes and labels.
 pub fn legend(view: View) -> Vec<(&'static str, &'static str)> {
     match view {
         View::Cluster => vec![

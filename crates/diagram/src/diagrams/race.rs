@@ -1,4 +1,5 @@
-//! Race: lanes over some seconds. Either those of a pod's [`end`], or [`steps`] of which one leads to the next.
+//! The layout of the Pod timeline: lanes along a time axis, for either a termination ([`end`]) or a
+//! chain of [`steps`].
 
 mod end;
 mod steps;
@@ -11,11 +12,11 @@ use crate::board::Board;
 use crate::pen::{Painter, n};
 use crate::scene::{Scene, Size};
 
-/// The width of the names, and on a narrow stage.
+/// The width of the lane headings in the regular and the narrow layout.
 const LABEL_W: (f64, f64) = (150.0, 88.0);
 const FIRST: f64 = TOP + 14.0;
 
-/// Lays it out.
+/// Lays out the Pod timeline.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let head = [Kind::Service, Kind::Pod, Kind::Object].into_iter().find_map(|k| board.root(k));
     let Some(head) = head.map(|seat| &seat.item) else { return Scene::default() };
@@ -27,12 +28,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
 }
 
-/// Where the time begins in a lane.
+/// Returns the x coordinate of the start of the axis, relative to a lane.
 fn begins(axis: &Axis) -> f64 {
     axis.from.1 - MARGIN
 }
 
-/// The name of a lane, and a line below it.
+/// Draws a lane's heading and subheading.
 fn names(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (name, below): (&str, &str)) {
     let room = begins(axis) - 10.0;
     let base = if below.is_empty() { mid + 4.5 } else { mid - 2.0 };
@@ -44,7 +45,7 @@ fn names(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (name, below): (
     pen.fitted(0.0, base + 15.0, room, below, "t12 q");
 }
 
-/// The seconds.
+/// Draws the time axis, labeled in seconds.
 fn scale(scene: &mut Scene, axis: &Axis, y: f64) {
     let pen = scene.pen();
     pen.across(axis.from.1, axis.to.1, y + 4.0, "timel");

@@ -1,5 +1,5 @@
-//! What every layout promises: texts do not cross or leave, nothing moves when something comes, and the same
-//! items give the same picture.
+//! Invariants of all layouts: text never overlaps or overflows, adding an item moves no other, and
+//! equal items give equal scenes.
 
 mod ingress;
 mod race;
@@ -93,7 +93,8 @@ fn apart(a: &Figure, b: &Figure) -> bool {
         || b.y + b.h <= a.y + 0.5
 }
 
-/// No text crosses another or leaves; figures are apart or one holds the other; every item is somewhere.
+/// Checks that no text overlaps or overflows, that figures are disjoint or nested, and that every
+/// item is drawn.
 fn check(view: View, ops: Vec<Op>) {
     let board = board(ops);
     for (w, h) in [(390.0, 340.0), (860.0, 460.0), (994.0, 580.0), (1290.0, 576.0), (1500.0, 900.0)]
@@ -119,7 +120,7 @@ fn a_cluster_of_any_size_is_tidy() {
         check(View::Cluster, cluster(nodes, pods));
     }
 }
-/// The same with several members of etcd, of which one leads.
+/// Returns a cluster with `count` etcd members, of which number `leads` is the leader.
 fn members(count: usize, leads: usize) -> Vec<Op> {
     let alone = |op: &Op| !matches!(op, Op::Upsert(item) if item.kind == Kind::Etcd);
     let mut ops: Vec<Op> = cluster(3, 7).into_iter().filter(alone).collect();
@@ -147,7 +148,7 @@ fn a_write_goes_to_the_member_that_leads() {
     assert_eq!(way.last().map(|end| end.0), Some(leads.centre().0));
 }
 
-/// Nodes with so many pods each.
+/// Returns `count` nodes with `pods` Pods each.
 fn nodes(count: usize, pods: usize) -> Vec<Op> {
     let node = |n: usize| format!("node/node-{n}");
     let pod = move |n: usize| {
@@ -186,7 +187,7 @@ fn a_service_of_any_size_is_tidy() {
     [0, 1, 4, 6, 30, 120].into_iter().for_each(|pods| check(View::Service, service(pods)));
 }
 
-/// Where everything is, after one more item came.
+/// Checks that adding an item moves no existing figure.
 fn check_still(view: View, before: Vec<Op>, new: Item) {
     let size = Size { w: 994.0, h: 580.0 };
     let mut after = before.clone();

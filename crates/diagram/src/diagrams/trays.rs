@@ -1,4 +1,4 @@
-//! A few nodes, each a tray with its pods: what `dense` draws while there is room for that.
+//! The layout of the All nodes diagram for a small cluster: each node as a box with its Pods.
 
 use std::rc::Rc;
 
@@ -11,13 +11,13 @@ use crate::shapes::{CHIP, CHIP_PITCH, PodLook};
 use crate::text::{fit, width_of};
 
 const GAP: f64 = 14.0;
-/// The room above the pods of a tray, and its front below them.
+/// The padding above a node's Pods, and the height of its footer.
 const HEAD: f64 = 12.0;
 const LIP: f64 = 30.0;
-/// The least that a pod with its name takes, with what is between two.
+/// The minimum size of a named Pod, including the gap to the next.
 const STRIP: (f64, f64) = (122.0, 32.0);
 
-/// Lays it out.
+/// Lays out the nodes in a grid.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let count = board.capacity(None, Kind::Node);
@@ -30,7 +30,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let seats: Vec<&Slot> = board.children(None, Kind::Node).collect();
     let pods = seats.iter().map(|seat| board.capacity(Some(&seat.item.key), Kind::Pod));
     let room = Room::of(pods.max().unwrap_or(0), (w, h));
-    // Where the pods need more height than there is, the stage scrolls.
+    // If the Pods need more height than is available, the diagram scrolls.
     let h = h.max(HEAD + LIP + room.rows as f64 * room.pitch.1);
     for seat in seats {
         let x = MARGIN + (seat.slot % cols) as f64 * (w + GAP);
@@ -41,7 +41,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-/// How many trays stand side by side: so that they are wider than high, and few places stay free.
+/// Returns the number of columns that keeps nodes wider than tall and leaves few positions empty.
 fn columns(count: usize, wide: f64, high: f64) -> usize {
     let cost = |cols: usize| {
         let rows = count.div_ceil(cols);
@@ -51,7 +51,7 @@ fn columns(count: usize, wide: f64, high: f64) -> usize {
     (1..=count).min_by(|a, b| cost(*a).total_cmp(&cost(*b))).unwrap_or(1)
 }
 
-/// How the pods of all trays stand: with their names, or as chips.
+/// The arrangement of Pods in every node, either with names or as chips.
 struct Room {
     named: bool,
     cols: usize,
@@ -61,7 +61,7 @@ struct Room {
 }
 
 impl Room {
-    /// The largest pods of which the fullest tray holds all.
+    /// Returns the largest Pod size at which `most` Pods fit in a node.
     fn of(most: usize, (w, h): (f64, f64)) -> Room {
         let (w, h) = (w - 20.0, h - HEAD - LIP);
         let fitting = |(across, down): (f64, f64)| {

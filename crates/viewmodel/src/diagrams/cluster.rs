@@ -1,7 +1,7 @@
-//! Cluster: the control plane, nodes, pods and Services, kept up to date change by change.
+//! The cluster diagram: the control plane, nodes, Pods and Services, updated incrementally.
 //!
-//! The page draws some hundreds of pods. Of a larger cluster each node shows as many as its share, and says
-//! how many more there are; which pods are shown stays so for their life.
+//! The page draws a few hundred Pods at most. In a larger cluster, each node shows an equal share
+//! and a count of the rest. A Pod that is shown stays shown for its lifetime.
 
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
@@ -19,48 +19,48 @@ use crate::status::{is_down, node_state, pod_state, running};
 use crate::visits;
 use crate::world::{Touched, World};
 
-/// The key of the lane of pods without a node.
+/// The key of the item that holds unscheduled Pods.
 const WAITING: &str = "lane/waiting";
-/// Pods that are drawn in all.
+/// The maximum number of Pods drawn in total.
 const PODS_MAX: usize = 600;
-/// Nodes that are drawn.
+/// The maximum number of nodes drawn.
 const NODES_MAX: usize = 100;
-/// Nodes in trouble that are drawn beyond them.
+/// The number of failed nodes that are drawn in addition to `NODES_MAX`.
 const TROUBLED_MAX: usize = 20;
-/// So long the first nodes take to report.
+/// How long the initial nodes take to register.
 const JOINING: Duration = Duration::secs(15);
-/// Pods without a node that are drawn.
+/// The maximum number of unscheduled Pods drawn.
 const WAITING_MAX: usize = 24;
-/// Services that are drawn.
+/// The maximum number of Services drawn.
 const SERVICES_MAX: usize = 6;
-/// Statuses that are counted apart.
+/// The maximum number of statuses in the summary's counts.
 const COUNTS_MAX: usize = 5;
 
-/// The diagram.
+/// The state of the cluster diagram.
 pub struct Cluster {
     dirty_pods: BTreeSet<Key>,
     dirty_nodes: BTreeSet<Str>,
     services_changed: bool,
-    /// A Service that has nobody behind it.
+    /// The name of a Service without ready endpoints.
     silent: Option<Str>,
     infra_changed: bool,
-    /// Everything there is has been looked at once.
+    /// Whether the initial scan of all objects is done.
     begun: bool,
-    /// The nodes that the cluster begins with may still be on their way.
+    /// Whether the initial nodes may still be registering.
     is_young: bool,
-    /// Nodes that are drawn.
+    /// The nodes that are drawn.
     nodes: HashSet<Str>,
-    /// Nodes there are but that are not drawn.
+    /// The nodes that exist but are not drawn.
     nodes_hidden: BTreeSet<Str>,
-    /// Pods by the node they are on; the empty name is the lane.
+    /// The Pods on each node. Unscheduled Pods are under the empty name.
     rooms: HashMap<Str, Room>,
-    /// Where each pod was last, what it asks for, and its status.
+    /// Each Pod's last known node, requests and status.
     known: HashMap<Key, Known>,
     shown: usize,
     counts: BTreeMap<(StatusIcon, String), u32>,
 }
 
-/// The pods of one node.
+/// The Pods on one node, and their total requests.
 #[derive(Clone, Default)]
 struct Room {
     shown: BTreeSet<Key>,
@@ -74,7 +74,7 @@ impl Room {
     }
 }
 
-/// CPU in thousandths of a core, and bytes of memory.
+/// Resource requests: CPU in millicores and memory in bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Ask {
     cpu: u64,
@@ -136,11 +136,11 @@ impl Diagram for Cluster {
         if std::mem::take(&mut self.infra_changed) {
             world.infra.parts.iter().for_each(|part| canvas.put(part_item(part)));
             self.dirty_nodes.extend(self.nodes.iter().cloned());
-            // Machines without fault are not listed.
+            // `machines` lists only nodes with a fault.
             self.dirty_nodes.extend(world.infra.machines.keys().cloned());
         }
-        // A node comes before its pods: those of nodes that are not drawn are only counted.
-        // New ones take their places in this order.
+        // Update nodes before Pods, because Pods on hidden nodes are only counted. New nodes take
+        // their slots in this order.
         let mut nodes: Vec<Str> = std::mem::take(&mut self.dirty_nodes).into_iter().collect();
         base::sort::by(&mut nodes, |a, b| counted(a, b));
         for name in nodes {
@@ -153,7 +153,7 @@ impl Diagram for Cluster {
         for room in &rooms {
             self.settle(world, room, canvas);
         }
-        // What its pods ask for stands on a node.
+        // A node's gauges depend on its Pods' requests.
         self.dirty_nodes.extend(rooms.into_iter().filter(|room| !room.is_empty()));
         for name in std::mem::take(&mut self.dirty_nodes) {
             self.update_node(world, &name, canvas);
@@ -182,7 +182,8 @@ impl Cluster {
     fn update_node(&mut self, world: &World, name: &Str, canvas: &mut Canvas) {
         let key = format!("node/{name}");
         let node = world.get::<Node>(&Key::new("", name.clone()));
-        // The control plane stands above the nodes: its own machine is one of them once others run there.
+        // The control plane is drawn above the nodes. Its own node appears only if other Pods run
+        // there.
         let Some(node) = node.filter(|node| !has_parts(node) || self.rooms.contains_key(name))
         else {
             self.nodes_hidden.remove(name);
@@ -199,11 +200,11 @@ impl Cluster {
         };
         let machine = world.infra.machine(name);
         let state = node_state(node, machine.powered);
-        // The first nodes report in no order. Each has the place of its number.
+        // The initial nodes register in any order, so each takes the slot of its number.
         let number = name.strip_prefix("node-").and_then(|number| number.parse::<usize>().ok());
         let place = number.filter(|_| self.is_young).and_then(|number| number.checked_sub(1));
         if !self.nodes.contains(name) {
-            // Who looks for trouble finds it, and can put it right.
+            // Draw failed nodes beyond the limit, so that users can find and repair them.
             let more = if is_down(&state) { TROUBLED_MAX } else { 0 };
             let is_far = more == 0 && place.is_some_and(|place| place >= NODES_MAX);
             if is_far || self.nodes.len() >= NODES_MAX + more {
@@ -283,7 +284,7 @@ impl Cluster {
         canvas.put(pod_item(pod, &now.room, now.ask));
     }
 
-    /// Counts a pod under its status and no longer under the one before.
+    /// Moves a Pod from the count of its old status to that of its new one.
     fn tally(&mut self, was: Option<&Known>, now: Option<&Known>) {
         if was.map(|was| &was.status) == now.map(|now| &now.status) {
             return;
@@ -301,7 +302,7 @@ impl Cluster {
         }
     }
 
-    /// The statuses of all pods, the most frequent first.
+    /// Returns the most frequent Pod statuses, in descending order.
     fn counts(&self) -> Vec<Count> {
         let counts = self.counts.iter().map(|((mark, word), &number)| Count {
             mark: *mark,
@@ -314,7 +315,8 @@ impl Cluster {
         counts
     }
 
-    /// Nodes, waiting pods and pods in trouble, in one sentence; parts that are unplugged come first.
+    /// Returns the summary of the most serious problem: unplugged components, then nodes, then
+    /// Pods.
     fn answer(&self, look: &DiagramContext<'_>) -> Answer {
         let (world, now) = (look.world, look.now);
         let served = matches!(look.traffic.visits_per_second(now), (1.., 0));
@@ -364,7 +366,7 @@ impl Cluster {
         }
     }
 
-    /// How many pods of a room are drawn.
+    /// Returns the maximum number of Pods drawn for a node.
     fn limit(&self, room: &Str) -> usize {
         if room.is_empty() {
             return WAITING_MAX;
@@ -375,7 +377,7 @@ impl Cluster {
         (PODS_MAX / self.nodes.len().max(1)).clamp(4, 60)
     }
 
-    /// Fills free places of a room and counts what is left over.
+    /// Fills a node's free slots with hidden Pods, and updates the count of those still hidden.
     fn settle(&mut self, world: &World, name: &Str, canvas: &mut Canvas) {
         let limit = self.limit(name);
         let room = self.rooms.entry(name.clone()).or_default();
@@ -415,7 +417,8 @@ impl Cluster {
     }
 }
 
-/// When the pods of a silent node are deleted: they bear it for five minutes, unless they say otherwise.
+/// Returns the time until the Pods of a NotReady node are evicted, assuming the default toleration
+/// of five minutes.
 pub fn borne(node: &Node, now: Instant) -> Option<Duration> {
     const BORNE: Duration = Duration::mins(5);
     let taint = node.spec.taints.iter().find(|taint| {
@@ -424,12 +427,12 @@ pub fn borne(node: &Node, now: Instant) -> Option<Duration> {
     Some(Duration((BORNE.0 - now.since(taint.time_added?.instant()).0).max(0)))
 }
 
-/// Whether the control plane runs on a node.
+/// Returns whether a node is a control plane node.
 pub fn has_parts(node: &Node) -> bool {
     node.metadata.labels.contains_key("node-role.kubernetes.io/control-plane")
 }
 
-/// Whether a pod is a part of the cluster that is drawn by itself.
+/// Returns whether a Pod is a control plane component or kube-proxy, which are drawn separately.
 fn is_part(pod: &Pod) -> bool {
     let label = |name| pod.metadata.labels.text(name);
     let own = label("tier") == Some("control-plane") || label("k8s-app") == Some("kube-proxy");
@@ -459,7 +462,7 @@ fn pod_item(pod: &Pod, room: &Str, ask: Ask) -> Item {
     Item { parent: Some(parent), gauges: gauges.collect(), ..of_pod(pod) }
 }
 
-/// What the pods of a node ask for, of what it has.
+/// Returns a node's CPU and memory gauges: requested of allocatable.
 fn gauges(node: &Node, asked: Ask) -> Vec<Gauge> {
     let has = &node.status.allocatable;
     let cpu = has.get("cpu").map_or(0, |quantity| quantity.milli_value().max(0) as u64);
@@ -490,14 +493,14 @@ fn gauges(node: &Node, asked: Ask) -> Vec<Gauge> {
     ]
 }
 
-/// With one decimal, if that is not 0.
+/// Formats a number with one decimal, omitting `.0`.
 fn rounded(number: f64) -> String {
     let text = format!("{number:.1}");
     text.strip_suffix(".0").map_or(text.clone(), str::to_owned)
 }
 
-/// The Services in front of the pods, those of the cluster itself last.
-/// Draws them, and returns the first of the user's own that has nobody behind it.
+/// Draws the Services, system Services last. Returns the first user Service without ready
+/// endpoints.
 fn services(world: &World, canvas: &mut Canvas) -> Option<Str> {
     let own = |key: &Key| key.namespace.starts_with("kube-") || &*key.name == "kubernetes";
     let all = || world.all::<Service>();
@@ -539,14 +542,14 @@ fn services(world: &World, canvas: &mut Canvas) -> Option<Str> {
     silent.map(|(key, _)| key.name.clone())
 }
 
-/// How many endpoints of a Service are ready, and how many there are.
+/// Returns the number of ready endpoints of a Service, and the total.
 fn endpoints(world: &World, service: &Key) -> (usize, usize) {
     let all = || world.slices_of(service).flat_map(|slice| &slice.endpoints);
     let ready = all().filter(|endpoint| endpoint.conditions.ready != Some(false)).count();
     (ready, all().count())
 }
 
-/// What stops without a part of the control plane, and what goes on.
+/// Returns the summary for a failed control plane component: what stops and what keeps running.
 fn unplugged(infra: &Infra, waiting: usize, pods: usize, served: bool) -> Option<Answer> {
     let off = infra.parts.iter().find(|part| is_lost(part))?;
     let others = pods.saturating_sub(waiting);
@@ -574,7 +577,7 @@ fn unplugged(infra: &Infra, waiting: usize, pods: usize, served: bool) -> Option
     Some(marked(StatusIcon::Off, text))
 }
 
-/// Whether the rest of the cluster has to do without a part.
+/// Returns whether a component is stopped or partitioned.
 fn is_lost(part: &Component) -> bool {
     !part.running || part.member.is_some_and(|member| !member.joined)
 }

@@ -1,6 +1,8 @@
-//! Dense: every node or every pod of a large cluster as a cell, in blocks, so that trouble that belongs together stands
-//! together. The node that somebody asks for is told with its pods, and so are the first ones in trouble; a few nodes
-//! are all told so.
+//! The All nodes diagram: every node or Pod of a large cluster as a grid cell, grouped so that
+//! related failures appear together.
+//!
+//! The selected node and the first failed nodes are also sent as items with their Pods. In a small
+//! cluster, all nodes are.
 
 mod cells;
 mod census;
@@ -22,14 +24,14 @@ use crate::world::Touched;
 use cells::Tally;
 use census::Census;
 
-/// Up to so many nodes are told one by one.
+/// Up to this many nodes are drawn as items instead of a grid.
 const FEW: usize = 24;
-/// Nodes in trouble that are told by name.
+/// The maximum number of nodes listed beside the grid.
 const DOWN_MAX: usize = 7;
-/// Pods of such a node that are drawn.
+/// The maximum number of Pods drawn for a listed node.
 const PODS_MAX: usize = 30;
 
-/// The diagram.
+/// The state of the All nodes diagram.
 #[derive(Default)]
 pub struct Dense(Census);
 
@@ -50,7 +52,7 @@ impl Diagram for Dense {
 }
 
 impl Dense {
-    /// The nodes that are told by name, ranked, and their pods.
+    /// Returns the items for the listed nodes, ranked, and for their Pods.
     fn told(&self, look: &DiagramContext<'_>, all: bool) -> Vec<Item> {
         let world = look.world;
         let state = |key: &Key, node| node_state(node, world.infra.machine(&key.name).powered);
@@ -79,7 +81,7 @@ impl Dense {
             item.facts.extend(borne(node, look.now).map(|left| fact("Pods", replaced(left))));
             let parent = Some(item.key.clone());
             items.push(item);
-            // The pod that was asked for is among them however many there are.
+            // Always include the selected Pod, however many Pods the node has.
             let own = pod.filter(|pod| pod.spec.node_name == key.name);
             let others = load.pods.iter().filter_map(|key| world.get::<Pod>(key));
             let others = others.filter(|pod| own.is_none_or(|own| !std::ptr::eq(own, *pod)));
@@ -90,7 +92,8 @@ impl Dense {
     }
 }
 
-/// How many are in trouble, and where if that is one place. On `failing` nodes pods fail.
+/// Returns the summary: the number of unhealthy objects, and their group if they share one.
+/// `failing` is the number of nodes with failing Pods.
 fn sentence(tally: &Tally, group: Grouping, failing: usize) -> Answer {
     let kind = if group == Grouping::Zone { "node" } else { "pod" };
     let Tally { all, bad, .. } = *tally;
@@ -113,7 +116,7 @@ fn sentence(tally: &Tally, group: Grouping, failing: usize) -> Answer {
     }
 }
 
-/// When others take the place of the pods of a node that says nothing.
+/// Formats the time until the Pods of a NotReady node are evicted.
 fn replaced(left: Duration) -> String {
     match left {
         Duration::ZERO => t!("grid-evicted").into(),
@@ -121,7 +124,7 @@ fn replaced(left: Duration) -> String {
     }
 }
 
-/// For how long a node has said nothing, at least: it is counted from when that was noticed.
+/// Formats how long a node has been NotReady, counted from when the control plane noticed.
 fn silence(node: &Node, now: Instant) -> String {
     let ready = node.status.conditions.iter().find(|c| c.type_ == "Ready" && c.status != "True");
     let since = ready.and_then(|c| c.last_transition_time).map(|at| at.instant());

@@ -1,8 +1,8 @@
-//! The diagrams: each turns the state of the cluster into items and one sentence.
+//! The diagrams' view models. Each turns cluster state into items and a one-sentence summary.
 //!
-//! A new diagram is a module here, a row in [`ENTRIES`] and one in [`protocol::ROWS`], and a layout in
-//! the crate `drawing`. What it shows is what the state says; a fact that no object holds comes through
-//! [`Facts`].
+//! A new diagram needs a module here, an entry in [`ENTRIES`] and in [`protocol::ROWS`], and a
+//! layout in the `diagram` crate. Diagrams show only actual state. State that no API object exposes
+//! comes from [`Facts`].
 
 mod amount;
 mod autoscaler;
@@ -38,37 +38,37 @@ use crate::world::{Touched, World};
 pub use config::shown as settings_shown;
 pub use service::{client_key, endpoint_key, service_key};
 
-/// What a diagram is about: an object, or nothing where it is about the whole cluster.
+/// The object that a diagram focuses on. The default value means the whole cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Subject {
-    /// The kind; empty for the whole cluster.
+    /// The object's kind. Empty for the whole cluster.
     pub kind: &'static str,
-    /// The name.
+    /// The object's namespace and name.
     pub key: Key,
 }
 
-/// What a diagram looks at.
+/// The inputs for building a diagram.
 pub struct DiagramContext<'a> {
-    /// The objects.
+    /// The API objects.
     pub world: &'a World,
     /// The virtual time.
     pub now: Instant,
-    /// What no object says.
+    /// Internal state that no API object exposes.
     pub facts: &'a dyn Facts,
-    /// Who asked whom of late.
+    /// Recent network traffic.
     pub traffic: &'a Traffic,
-    /// How pods left of late.
+    /// Recent Pod startups and terminations.
     pub races: &'a Races,
-    /// What it is about.
+    /// The object that the diagram focuses on.
     pub about: &'a Subject,
-    /// What somebody asked to see in it.
+    /// The object that the user asked to see, which may differ from `about`.
     pub wanted: Option<&'a Subject>,
-    /// How cells are to be shown.
+    /// The grid options.
     pub sight: GridOptions,
 }
 
 impl DiagramContext<'_> {
-    /// What the inspector says of the subject, where something is wrong with it.
+    /// Returns the inspector's explanation of the subject, if the subject has a problem.
     fn trouble(&self) -> Option<Answer> {
         let info = api::KINDS.iter().copied().find(|info| info.kind == self.about.kind)?;
         let told = self.facts.why(info, &self.about.key)?;
@@ -80,7 +80,7 @@ impl DiagramContext<'_> {
     }
 }
 
-/// Above a diagram there is room for one line: what follows a colon becomes the second sentence.
+/// Fits a long summary on one line, by moving the text after its colon into the second sentence.
 fn shortened(mut answer: Answer) -> Answer {
     const SENTENCE_MAX: usize = 76;
     if answer.text.chars().count() <= SENTENCE_MAX {
@@ -95,30 +95,30 @@ fn shortened(mut answer: Answer) -> Answer {
     answer
 }
 
-/// A diagram at a moment.
+/// The contents of a diagram at one time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Picture {
-    /// Its items; what holds others comes before what it holds.
+    /// The items, with parents before their children.
     pub items: Vec<Item>,
-    /// The sentence.
+    /// The summary.
     pub answer: Answer,
-    /// What travels.
+    /// The pulses to animate.
     pub pulses: Vec<Pulse>,
 }
 
-/// A diagram that is open.
+/// A subscribed diagram.
 pub trait Diagram {
-    /// Hears of a change, also of those that do not concern it.
+    /// Called for every changed object, including those that the diagram does not show.
     fn touched(&mut self, _touched: &Touched) {}
 
-    /// Hears that a machine or a part was stopped, cut or mended.
+    /// Called when a fault is injected into a node or component, or repaired.
     fn infra(&mut self) {}
 
-    /// Brings the canvas up to date.
+    /// Updates the canvas and returns the summary.
     fn draw(&mut self, look: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer;
 }
 
-/// A diagram that is drawn whole each time; the canvas finds what is new.
+/// A diagram that is rebuilt from scratch each time. The canvas computes the difference.
 struct Whole(fn(&DiagramContext<'_>) -> Picture);
 
 impl Diagram for Whole {
@@ -130,17 +130,17 @@ impl Diagram for Whole {
     }
 }
 
-/// How a diagram comes to its items.
+/// The strategy with which a diagram builds its items.
 #[derive(Clone, Copy)]
 pub enum Draws {
-    /// All of them each time.
+    /// Rebuilds all items each time.
     Whole(fn(&DiagramContext<'_>) -> Picture),
-    /// It keeps what it has and follows the changes.
+    /// Keeps state and updates it incrementally.
     Kept(fn() -> Box<dyn Diagram>),
 }
 
 impl Draws {
-    /// Opens a diagram.
+    /// Creates an instance of the diagram.
     pub fn open(self) -> Box<dyn Diagram> {
         match self {
             Draws::Whole(draw) => Box::new(Whole(draw)),
@@ -149,24 +149,24 @@ impl Draws {
     }
 }
 
-/// How a diagram is kept up to date.
+/// A diagram's registration: its subjects, its inputs and when it is redrawn.
 pub struct Entry {
-    /// Which one.
+    /// The diagram.
     pub view: View,
-    /// The kinds of objects that it can be about; none for those about the whole cluster.
+    /// The kinds that the diagram can focus on. Empty for cluster-wide diagrams.
     pub about: &'static [&'static str],
-    /// The kinds whose changes it shows. Of namespaced ones only the subject's namespace counts, unless it
-    /// is about the whole cluster.
+    /// The kinds whose changes trigger a redraw. Namespaced objects count only in the subject's
+    /// namespace, unless the diagram is cluster-wide.
     pub reads: &'static [&'static str],
-    /// It shows time that passes: drawn anew after so much of it.
+    /// The redraw interval, for diagrams that change as time passes.
     pub ticks: Option<Duration>,
-    /// Its items.
+    /// How the diagram builds its items.
     pub draws: Draws,
 }
 
 const SECOND: Option<Duration> = Some(Duration::secs(1));
 
-/// Every diagram.
+/// The registrations of all diagrams.
 pub static ENTRIES: &[Entry] = &[
     Entry {
         view: View::Cluster,
@@ -332,14 +332,14 @@ pub static ENTRIES: &[Entry] = &[
     },
 ];
 
-/// The entry of a diagram.
+/// Returns a diagram's registration.
 pub fn entry(view: View) -> &'static Entry {
     let found = ENTRIES.iter().find(|entry| entry.view == view);
     found.expect("a test holds that every diagram has an entry")
 }
 
 impl Entry {
-    /// The objects that the diagram could be about, those that are the cluster's own last.
+    /// Returns the objects that the diagram can focus on, with system objects last.
     pub fn choices(&self, world: &World) -> Vec<Subject> {
         let of = |kind: &'static str| {
             world.keys(kind).map(move |key| Subject { kind, key: key.clone() })
@@ -351,7 +351,7 @@ impl Entry {
         all
     }
 
-    /// Whether a change may alter what the diagram shows of a subject.
+    /// Returns whether a change may affect the diagram of `about`.
     pub fn hears(&self, about: &Subject, touched: &Touched) -> bool {
         let space = match about.kind {
             "Namespace" => &about.key.name,
@@ -361,8 +361,8 @@ impl Entry {
         self.reads.contains(&touched.kind) && (near || *space == touched.key.namespace)
     }
 
-    /// What the diagram is about where somebody asks for an object: that itself, what owns it, its
-    /// namespace, or what it owns.
+    /// Returns the best subject for showing `asked`: the object itself, one of its owners, its
+    /// namespace, or a related object.
     pub fn fitting(&self, world: &World, asked: &Subject) -> Option<Subject> {
         let fits = |subject: &Subject| {
             self.about.contains(&subject.kind) && world.object(subject.kind, &subject.key).is_some()
@@ -388,12 +388,13 @@ impl Entry {
     }
 }
 
-/// Objects a view can be about that are offered.
+/// The maximum number of subjects offered.
 const CHOICES_MAX: usize = 200;
-/// Objects that are looked through for them.
+/// The maximum number of objects scanned for subjects.
 const LOOKED_AT_MAX: usize = 5_000;
 
-/// How far an object is from what somebody made: 0 is theirs, 1 came with the cluster, and 2 is what nobody asks for.
+/// Returns a sort key for subjects: 0 for user objects, 1 for system objects, and 2 for built-in
+/// ones that are rarely of interest.
 fn strangeness(world: &World, subject: &Subject) -> u8 {
     let key = &subject.key;
     let node = || world.get::<api::core::v1::Node>(key);
@@ -406,10 +407,10 @@ fn strangeness(world: &World, subject: &Subject) -> u8 {
     }
 }
 
-/// The namespace of the add-on that brings its own.
+/// The namespace of the Ingress controller add-on.
 const ADDON: &str = "ingress-nginx";
 
-/// Whether a Service selects a pod, or an object owns the other directly.
+/// Returns whether `asked` directly owns `choice`, or is a Pod that the Service `choice` selects.
 fn relates(world: &World, choice: &Subject, asked: &Subject) -> bool {
     if world.controller(choice).as_ref() == Some(asked) {
         return true;
@@ -423,27 +424,27 @@ fn relates(world: &World, choice: &Subject, asked: &Subject) -> bool {
         && selector.iter().all(|(key, value)| pod.metadata.labels.get(key) == Some(value))
 }
 
-/// A sentence without a mark.
+/// Creates a summary without a status icon.
 pub fn says(text: impl Into<String>) -> Answer {
     marked(StatusIcon::Plain, text)
 }
 
-/// A sentence with a mark.
+/// Creates a summary with a status icon.
 pub fn marked(mark: StatusIcon, text: impl Into<String>) -> Answer {
     Answer { mark, text: text.into(), ..Answer::default() }
 }
 
-/// A command that helps.
+/// Creates a suggested command.
 pub fn help(label: impl Into<String>, line: impl Into<String>) -> Help {
     Help { label: label.into(), line: line.into() }
 }
 
-/// A command that makes an object.
+/// Returns a command that applies a manifest.
 fn create(object: &str) -> String {
     format!("echo '{object}' | kubectl apply -f -")
 }
 
-/// ` -n NAMESPACE` for a command line, or nothing for the default one.
+/// Returns ` -n NAMESPACE` for a command, or `""` for the default namespace.
 pub fn in_namespace(namespace: &Str) -> String {
     match namespace.as_str() {
         "" | "default" => String::new(),

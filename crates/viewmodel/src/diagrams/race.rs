@@ -1,8 +1,8 @@
-//! Race: what each part did in some seconds, and what led to what.
+//! The Pod timeline: what each component did over a few seconds, and what caused what.
 //!
-//! It tells one story of a Service's pods, of a namespace or of a pod: the latest, or that of the stretch that somebody
-//! has chosen. Lost requests come first ([`end`]), then the slowest [`start`]. A stretch without either shows its
-//! [`writes`].
+//! It shows one episode for a Service's Pods, a namespace or a Pod: the latest one, or the one in
+//! the selected time range. Failed requests take priority ([`end`]), then the slowest [`start`]. A
+//! time range with neither shows its [`writes`].
 
 mod end;
 mod start;
@@ -21,15 +21,15 @@ use crate::news::micros;
 use crate::races::picks;
 use end::Round;
 
-/// Pods that start or leave with no longer pause between them do so together.
+/// Startups or terminations less than this far apart count as one batch.
 const ROUND: Duration = Duration::secs(15);
-/// Steps that have a lane each.
+/// The maximum number of lanes for steps.
 const STEPS_MAX: usize = 10;
 
-/// Which pods are looked at.
+/// A filter for the Pods to consider.
 type Among<'a> = &'a dyn Fn(&Pod) -> bool;
 
-/// Draws it.
+/// Builds the Pod timeline.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let (kind, key) = (look.about.kind, &look.about.key);
     if look.world.object(kind, key).is_none() {
@@ -48,7 +48,8 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     story(look, service, &own).or_else(elsewhere).unwrap_or_else(|| end::draw(look, service, None))
 }
 
-/// What there is to tell of some pods, if anything.
+/// Builds the timeline of the most relevant startup or termination among some Pods, if there is
+/// one.
 fn story(
     look: &DiagramContext<'_>,
     service: Option<&Service>,
@@ -82,13 +83,13 @@ fn stretch(
     TimeRange { from: micros(from), to: to.map(micros), mark, word: word.into() }
 }
 
-/// The first spans of the head: the time that is shown, and this moment.
+/// Returns the two spans that define the time axis: the visible range and the current time.
 fn axis(within: &Range<Instant>, now: Instant) -> Vec<TimeRange> {
     let shown = stretch(within.start, Some(within.end), StatusIcon::Plain, "");
     vec![shown, stretch(now, None, StatusIcon::Plain, "")]
 }
 
-/// `0.6`, `12`
+/// Formats a duration in seconds, with one decimal below 10: `0.6`, `12`.
 fn seconds(time: Duration) -> String {
     match (time.as_micros() + 50_000) / 100_000 {
         0 => "0.1".into(),
@@ -97,7 +98,7 @@ fn seconds(time: Duration) -> String {
     }
 }
 
-/// The name of who wrote something, in the two lines of a lane.
+/// Returns an actor's name as the two lines of a lane heading.
 fn writer(actor: &str) -> (String, &'static str) {
     match (actor, actor.strip_suffix("-controller")) {
         (_, Some(name)) => (plain_kind(name), t!("pod-timeline-controller")),

@@ -1,6 +1,7 @@
-//! What can be done to an object, and how it can be broken: with what one will see, and the way back.
+//! The inspector's actions for an object, including destructive ones with their expected effect and
+//! their undo.
 //!
-//! Machines and parts of Kubernetes are switched off and on by the page itself, which knows them all.
+//! The page itself offers the actions that power nodes and components off and on.
 
 mod typical;
 
@@ -13,7 +14,7 @@ use protocol::{Action, Fault, Key, UserAction};
 use super::Source;
 use super::why::{owner, patch, quoted, within};
 
-/// What can be done to an object, the most useful first.
+/// Returns the actions for an object, most useful first.
 pub fn of(object: &Object, key: &Key, source: &dyn Source) -> Vec<Action> {
     let (name, on) = (object.name(), within(object.namespace()));
     let kind = object.info().singular;
@@ -123,7 +124,7 @@ fn of_deployment(deployment: &Deployment) -> Vec<Action> {
     out
 }
 
-/// The same image with a tag that no registry has.
+/// Returns the image with a tag that no registry has.
 fn nonexistent(image: &str) -> String {
     let end = image.rfind('/').map_or(0, |at| at + 1);
     let tag = image[end..].find([':', '@']).map_or(image.len(), |at| end + at);

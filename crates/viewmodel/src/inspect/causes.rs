@@ -1,4 +1,4 @@
-//! How an object came to be as it is: what happened to it, newest first, back to a person or a timer.
+//! The history behind an object's state, newest first, traced back to a user or a timer.
 
 use api::Object;
 use api::core::v1::{Event, Pod};
@@ -13,12 +13,12 @@ use super::{Source, Write};
 use crate::item::{key_of, title};
 use crate::news::micros;
 
-/// Causes that are listed.
+/// The maximum number of causes listed.
 const CAUSES_MAX: usize = 5;
-/// Links of the chain of writes that are followed.
+/// The maximum number of writes followed along a causal chain.
 const CHAIN_MAX: usize = 20;
 
-/// What happened to an object that is there.
+/// Returns the history of an existing object.
 pub fn of(object: &Object, source: &dyn Source) -> Vec<Cause> {
     let key = ObjectKey::of(object.meta());
     let mut late = Vec::new();
@@ -39,7 +39,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Vec<Cause> {
     late
 }
 
-/// What became of an object that is gone: who removed it, and what came in its place.
+/// Returns the history of a deleted object: who deleted it, and what replaced it.
 pub fn of_gone(info: &'static KindInfo, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
     let writes = source.writes_to(info, key);
     let ends: Vec<&Write> = writes.iter().take_while(|write| write.verb != "create").collect();
@@ -70,7 +70,8 @@ fn ran(at: Instant, line: String) -> Cause {
     Cause { said: line, ..cause(at, t!("history-command").into(), None) }
 }
 
-/// Containers that ended, with their last words, and how long the kubelet waits.
+/// Returns entries for failed containers: the exit code, the last log message and the restart
+/// back-off.
 fn ended(pod: &Pod, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
     let mut out = Vec::new();
     for status in
@@ -100,13 +101,14 @@ fn ended(pod: &Pod, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
     out
 }
 
-/// The last line of a log that begins something: indented ones go on with a list or a trace.
+/// Returns the last unindented line of a log. Indented lines continue a list or a stack trace.
 fn last_message(log: &str) -> &str {
     let begins = |line: &&str| line.starts_with(|c: char| !c.is_whitespace());
     log.lines().rfind(begins).unwrap_or_default().trim_end()
 }
 
-/// The newest warning of each sort. Of a container that ended, those of its restarts say nothing new.
+/// Returns the newest Warning for up to two reasons. If `ended` is set, BackOff events are skipped
+/// as redundant.
 fn warnings(mut events: Vec<Event>, ended: bool) -> Vec<Cause> {
     events.retain(|event| event.type_ == "Warning" && !(ended && event.reason == "BackOff"));
     events.retain(|event| !event.message.starts_with("Error: "));
@@ -130,14 +132,14 @@ fn warnings(mut events: Vec<Event>, ended: bool) -> Vec<Cause> {
     events.iter().take(2).map(told).collect()
 }
 
-/// The newest change of the object that a person made after it was there.
+/// Returns the latest change that a user made to the object after its creation.
 fn by_hand(writes: &[Write], source: &dyn Source) -> Option<Cause> {
     let write = writes.iter().find(|write| write.by_hand && write.verb != "create")?;
     let Trigger::Command(number) = write.trigger else { return None };
     source.command(number).map(|line| ran(write.at, line))
 }
 
-/// Who made the object, and what that goes back to.
+/// Returns entries for the object's creator and the root cause of its creation.
 fn chain(first: Option<&Write>, object: &Object, source: &dyn Source) -> Vec<Cause> {
     let Some(first) = first else { return Vec::new() };
     let mut out = Vec::new();
@@ -161,7 +163,7 @@ fn chain(first: Option<&Write>, object: &Object, source: &dyn Source) -> Vec<Cau
                 at = before;
             }
             Trigger::Command(number) => {
-                // What a cluster starts with is applied by no command that anybody typed.
+                // The initial manifests are applied without a user command.
                 out.push(match source.command(number) {
                     Some(line) => ran(at.at, line),
                     None => cause(at.at, t!("history-initial-state").into(), None),
@@ -187,7 +189,7 @@ fn chain(first: Option<&Write>, object: &Object, source: &dyn Source) -> Vec<Cau
     out
 }
 
-/// A part of the cluster as one speaks of it.
+/// Returns an actor's name as the subject of a sentence, such as `The scheduler`.
 pub fn who(actor: &str) -> String {
     match actor {
         "default-scheduler" | "kube-scheduler" => t!("actor-scheduler").into(),
@@ -201,7 +203,8 @@ pub fn who(actor: &str) -> String {
     }
 }
 
-/// `ReplicaSet` for `replicaset`, else the words.
+/// Returns the kind for a singular name (`ReplicaSet` for `replicaset`), or else the name with
+/// spaces for hyphens.
 pub(crate) fn plain_kind(name: &str) -> String {
     let kind = api::KINDS.iter().find(|info| info.singular == name);
     kind.map_or_else(|| name.replace('-', " "), |info| info.kind.to_string())

@@ -1,4 +1,4 @@
-//! Which other objects belong together with this one.
+//! The objects related to an inspected object.
 
 use api::apps::v1::ReplicaSet;
 use api::core::v1::{ConfigMap, PersistentVolume, PersistentVolumeClaim, Pod, Secret, Service};
@@ -12,10 +12,10 @@ use super::Source;
 use super::why::{Workload, owner, users};
 use crate::item::{key_of, linked, short_name};
 
-/// Objects of one sort that are named.
+/// The maximum number of related objects listed per group.
 const EACH_MAX: usize = 12;
 
-/// Their names, each with its kind.
+/// Returns a link to each related object, labeled with its kind.
 pub fn of(object: &Object, source: &dyn Source) -> Vec<Fact> {
     let namespace = object.namespace();
     let link = |info: &'static KindInfo, name: &Str| {

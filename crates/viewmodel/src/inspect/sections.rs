@@ -1,4 +1,6 @@
-//! The summary: what there is to know of an object, by kind.
+//! The inspector's summary sections for each kind.
+//!
+//! Row names are fixed keys. [`Fact::label`] translates them for display.
 
 use api::Object;
 use api::apps::v1::{Deployment, ReplicaSet};
@@ -11,7 +13,7 @@ use super::{Source, related};
 use crate::item::{fact, key_of, labels, linked, pairs};
 use crate::status::restarts_text;
 
-/// The summary of an object.
+/// Returns the summary of an object.
 pub fn of(object: &Object, source: &dyn Source) -> Vec<Section> {
     let mut out = if let Some(pod) = object.get::<Pod>() {
         of_pod(pod)

@@ -1,7 +1,7 @@
-//! Why an object is as it is: one sentence, worked out from the state, and commands that would help.
+//! Explains an object's state in one sentence, and suggests commands that fix it.
 //!
-//! Every sentence is a rule over facts: statuses, conditions, events, related objects. A trouble that no rule
-//! knows is told in the words of whoever reported it, with no cure.
+//! Explanations are rules over statuses, conditions, Events and related objects. If no rule matches
+//! a problem, the reporting component's message is shown without a fix.
 
 mod near;
 mod objects;
@@ -28,7 +28,7 @@ pub use pod::{Workload, between, patch};
 pub use scheduling::{Refusal, refusals};
 pub use storage::users;
 
-/// Why the object is as it is.
+/// Explains the state of an object of any kind.
 pub fn of(object: &Object, source: &dyn Source) -> Answer {
     if object.meta().deletion_timestamp.is_some() && object.get::<Pod>().is_none() {
         return objects::leaving(object, source);
@@ -48,31 +48,31 @@ pub fn of(object: &Object, source: &dyn Source) -> Answer {
     }
 }
 
-/// The newest warning about an object, where no rule knows better.
+/// Returns the object's newest Warning, as a fallback when no rule matches.
 fn warned(object: &Object, source: &dyn Source) -> Option<Answer> {
     let events = source.events(object);
     let newest = events.iter().filter(|e| e.type_ == "Warning").max_by_key(|e| seen(e))?;
     Some(says(StatusIcon::Failed, sentence(&newest.message)))
 }
 
-/// When an event was seen last.
+/// Returns the time of an Event's last occurrence.
 pub fn seen(event: &Event) -> base::Instant {
     let seconds = event.last_timestamp.or(event.first_timestamp).map(|time| time.instant());
     let micros = event.event_time.map(|time| time.instant());
     seconds.or(micros).unwrap_or(base::Instant::START)
 }
 
-/// An answer without a cure.
+/// Creates an explanation without a suggested fix.
 fn says(mark: StatusIcon, text: impl Into<String>) -> Answer {
     Answer { mark, text: text.into(), ..Answer::default() }
 }
 
-/// A cure.
+/// Creates a suggested fix.
 fn help(label: impl Into<String>, line: String) -> Help {
     Help { label: label.into(), line }
 }
 
-/// Somebody else's words as a sentence: a capital at the start, one full stop at the end.
+/// Formats a component's message as a sentence: capitalized, with one final period.
 fn sentence(words: &str) -> String {
     let words = words.trim().trim_end_matches('.');
     let mut chars = words.chars();
@@ -80,7 +80,7 @@ fn sentence(words: &str) -> String {
     format!("{first}{}.", chars.as_str())
 }
 
-/// ` -n shop`, or nothing for the namespace that commands are about anyway.
+/// Returns the namespace flag, such as ` -n shop`, or `""` for the default namespace.
 pub fn within(namespace: &str) -> String {
     match namespace {
         "" | "default" => String::new(),
@@ -88,14 +88,14 @@ pub fn within(namespace: &str) -> String {
     }
 }
 
-/// The object's controller, if it is of a kind.
+/// Returns the object's controlling owner, if it is of this kind.
 pub fn owner(object: &dyn Resource, kind: &str) -> Option<Key> {
     let meta = object.meta();
     let owner = meta.owner_references.iter().find(|owner| owner.controller == Some(true))?;
     (owner.kind == kind).then(|| Key::new(meta.namespace.clone(), owner.name.clone()))
 }
 
-/// A text as one word of a command line.
+/// Quotes text as one shell word, if necessary.
 pub fn quoted(text: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_./:=,@%+".contains(c);
     if !text.is_empty() && text.chars().all(plain) {
@@ -105,7 +105,7 @@ pub fn quoted(text: &str) -> String {
     }
 }
 
-/// The names in a row: `a, b and c`.
+/// Joins names as `a, b and c`.
 fn listed(names: &[Str]) -> String {
     match names {
         [] => String::new(),

@@ -1,4 +1,4 @@
-//! What to say about workloads, Services, configuration and storage: what people make and change, and what comes of it.
+//! Activity log entries for workloads, Services, configuration and storage.
 
 use api::Object;
 use api::apps::v1::{DaemonSet, Deployment, StatefulSet};
@@ -13,7 +13,7 @@ use protocol::LogLine;
 use super::micros;
 use crate::item::key_of;
 
-/// The kinds that are told of.
+/// The kinds that get log entries.
 const KINDS: [&str; 13] = [
     "Deployment",
     "StatefulSet",
@@ -29,10 +29,11 @@ const KINDS: [&str; 13] = [
     "PersistentVolumeClaim",
     "Namespace",
 ];
-/// Every namespace is given it.
+/// The ConfigMap that is created automatically in every namespace.
 const ROOT_CERTIFICATE: &str = "kube-root-ca.crt";
 
-/// What to say about an object that was so and is so now. Nothing of what the system keeps for itself.
+/// Returns the log entry for a change to an object, if the change is notable. System objects are
+/// skipped.
 pub fn of_others(now: Instant, before: Option<&Object>, after: Option<&Object>) -> Option<LogLine> {
     let object = after.or(before)?;
     let (info, meta) = (object.info(), object.meta());
@@ -49,7 +50,7 @@ pub fn of_others(now: Instant, before: Option<&Object>, after: Option<&Object>) 
     Some(LogLine { at: micros(now), text, about: Some(key_of(info, &key)), warning })
 }
 
-/// What became of an object, and whether something is wrong with it since.
+/// Describes an update to an object, and returns whether it is a warning.
 fn changed(old: &Object, new: &Object) -> Option<(String, bool)> {
     let (kind, name) = (new.info().kind, Key::of(new.meta()));
     let (was, is) = (wanted(old), wanted(new));
@@ -94,13 +95,13 @@ fn changed(old: &Object, new: &Object) -> Option<(String, bool)> {
     is_other(old, new).then(|| (t!("activity-updated", kind, name), false))
 }
 
-/// How many pods a workload is to have.
+/// Returns the desired replicas of a Deployment or StatefulSet.
 fn wanted(object: &Object) -> Option<i32> {
     let deployment = object.get::<Deployment>().and_then(|one| one.spec.replicas);
     deployment.or_else(|| object.get::<StatefulSet>()?.spec.replicas)
 }
 
-/// What the pods of a workload are made from.
+/// Returns the Pod spec in a workload's template.
 fn template(object: &Object) -> Option<&PodSpec> {
     let deployment = object.get::<Deployment>().map(|one| &one.spec.template);
     let set = || object.get::<StatefulSet>().map(|one| &one.spec.template);
@@ -108,13 +109,13 @@ fn template(object: &Object) -> Option<&PodSpec> {
     deployment.or_else(set).or_else(daemons).map(|template| &template.spec)
 }
 
-/// The image that a container has now and had not before.
+/// Returns the new image of the first container whose image changed.
 fn new_image<'a>(old: &PodSpec, new: &'a PodSpec) -> Option<&'a str> {
     let mut pairs = old.containers.iter().zip(new.containers.iter());
     pairs.find(|(was, is)| was.image != is.image).map(|(_, is)| is.image.as_str())
 }
 
-/// Whether somebody wants something else of it. Not every kind counts what was wanted.
+/// Returns whether an object's spec or data changed. Not every kind has a `generation`.
 fn is_other(old: &Object, new: &Object) -> bool {
     if let (Some(old), Some(new)) = (old.get::<ConfigMap>(), new.get::<ConfigMap>()) {
         return old.data != new.data || old.binary_data != new.binary_data;
@@ -140,7 +141,8 @@ mod tests {
         Some(Object::decode(info, Json::parse(text.as_bytes()).ok()?, &mut Decode::new()))
     }
 
-    /// Both states are JSON without metadata; a dash is for none.
+    /// Checks the log entry for a change. Both states are JSON without metadata, or `-` for no
+    /// object.
     fn check(kind: &str, before: &str, after: &str, want: &str) {
         let state = |text| if text == "-" { None } else { object(kind, text) };
         let line = of_others(Instant::START, state(before).as_ref(), state(after).as_ref());

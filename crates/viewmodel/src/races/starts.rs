@@ -1,7 +1,8 @@
-//! How pods started: what each waited for, from when it was made until it was ready.
+//! Records Pod startups: what each Pod waited for between its creation and readiness.
 //!
-//! A wait begins with a change of the pod or of its claim, or with an event of its kubelet, and lasts until the next one.
-//! The times are those of the writes, since objects tell whole seconds only.
+//! A wait begins with a change to the Pod or its PVC, or with a kubelet Event, and lasts until the
+//! next one. Times come from the writes, because timestamps in objects have only one-second
+//! resolution.
 
 use std::cmp::Reverse;
 use std::ops::Range;
@@ -12,41 +13,42 @@ use api::core::v1::{ContainerStatus, Event, PersistentVolumeClaim, Pod};
 use api::discovery::v1::EndpointSlice;
 use base::{BTreeMap, Duration, Instant, Str};
 
-/// Starts that are remembered. Of more, a quarter as many of the newest stay, and as many of the slowest.
+/// The maximum number of recorded startups. Beyond it, the newest quarter and the slowest quarter
+/// are kept.
 const STARTS_MAX: usize = 256;
-/// Waits of one pod; one more takes the place of the last.
+/// The maximum number of waits per Pod. A further wait replaces the last one.
 const WAITS_MAX: usize = 48;
-/// A list of endpoints that has a pod later than this after it was ready has it for another reason.
+/// An endpoint that appears later than this after readiness is not counted as part of the startup.
 const LISTED_WITHIN: Duration = Duration::secs(5);
-/// By this the scheduler asks for a disk.
+/// The annotation with which the scheduler triggers volume provisioning.
 const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 
-/// What a pod waits for, in the order in which it usually does.
+/// What a starting Pod is waiting for, in the usual order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Wait {
     /// The scheduler's decision.
     Scheduler,
-    /// Its scheduling gates to be taken off.
+    /// The removal of its scheduling gates.
     Gate,
-    /// A node that takes it: the scheduler has found none.
+    /// A suitable node: the Pod is unschedulable.
     Room,
-    /// The disk of a claim.
+    /// A volume for its PVC.
     Disk,
-    /// Its kubelet, which makes its sandbox.
+    /// The kubelet to create its sandbox.
     Kubelet,
     /// Its volumes to be attached and mounted.
     Mount,
-    /// An image that is pulled.
+    /// An image pull.
     Image,
     /// An image that cannot be pulled.
     NoImage,
-    /// A ConfigMap, a Secret or another setting of a container.
+    /// A missing ConfigMap, Secret or other container configuration.
     Settings,
-    /// An init container to end, or a sidecar to have started.
+    /// An init container to finish, or a sidecar to start.
     Init,
-    /// A container to start, and its kubelet to say so.
+    /// A container to start, and the kubelet to report it.
     Container,
-    /// A container that has failed to be started again.
+    /// The restart of a crashed container.
     Crash,
     /// A startup probe.
     Startup,
@@ -56,43 +58,43 @@ pub enum Wait {
     ReadyGate,
 }
 
-/// A wait, and the name of the container or image that it is about.
+/// A wait, and the name of the container or image that it concerns.
 pub type Step = (Wait, Str);
 
-/// A pod that starts, or has started.
+/// The startup of one Pod, in progress or finished.
 #[derive(Clone, Debug)]
 pub struct Start {
-    /// How it was seen last on its way.
+    /// The latest state of the Pod during startup.
     pub pod: Arc<Pod>,
-    /// When it was made.
+    /// The creation time.
     pub made: Instant,
-    /// The revision that made it.
+    /// The revision that created the Pod.
     pub revision: i64,
-    /// When its start was over, and whether it was ready or done then.
+    /// The time at which startup ended, and whether the Pod was then ready or had succeeded.
     pub over: Option<(Instant, bool)>,
-    /// When it was first a ready endpoint, and of which Service.
+    /// The time at which the Pod first became a ready endpoint, and the Service's name.
     pub listed: Option<(Instant, Str)>,
     begun: Vec<(Instant, Step)>,
 }
 
 impl Start {
-    /// When it was over; `now` while it lasts.
+    /// Returns the end time, or `now` if startup is in progress.
     pub fn end(&self, now: Instant) -> Instant {
         self.over.map_or(now, |(at, _)| at)
     }
 
-    /// How long it took, or has taken so far.
+    /// Returns the duration of the startup so far.
     pub fn took(&self, now: Instant) -> Duration {
         self.end(now).since(self.made)
     }
 
-    /// What it waited for, in order and without gaps.
+    /// Returns the waits with their time ranges, in order and without gaps.
     pub fn waits(&self, now: Instant) -> Vec<(&Step, Range<Instant>)> {
         let end = self.end(now);
         let mut all: Vec<(&Step, Range<Instant>)> = Vec::new();
         for (at, step) in self.begun.iter().filter(|(at, _)| *at <= end) {
             if let Some((last, time)) = all.last_mut() {
-                // The first status of a busy kubelet may come after its events.
+                // A busy kubelet may report its first status after its Events.
                 if *last == step || (step.0 <= Wait::Mount && last.0 > Wait::Mount) {
                     continue;
                 }
@@ -117,17 +119,17 @@ impl Start {
     }
 }
 
-/// The starts that are remembered, by the uid of the pod.
+/// The recorded startups, by Pod UID.
 #[derive(Clone, Debug, Default)]
 pub struct Starts(BTreeMap<Str, Start>);
 
 impl Starts {
-    /// All of them.
+    /// Returns all recorded startups.
     pub fn all(&self) -> impl Iterator<Item = &Start> {
         self.0.values()
     }
 
-    /// Forgets what happened after a moment.
+    /// Discards everything that happened after `now`.
     pub fn until(&mut self, now: Instant) {
         self.0.retain(|_, start| {
             start.begun.retain(|(at, _)| *at <= now);
@@ -137,7 +139,7 @@ impl Starts {
         });
     }
 
-    /// Looks at a change: `after` is none where the object is gone.
+    /// Records a change to an object. `after` is `None` if the object was deleted.
     pub fn note(
         &mut self,
         at: Instant,
@@ -158,7 +160,7 @@ impl Starts {
     }
 
     fn made(&mut self, made: Instant, revision: i64, pod: Arc<Pod>) {
-        // What ran before anybody looked, or before it had an object, has no start to tell.
+        // Skip mirror Pods and Pods that were already running: their startup was not observed.
         let is_mirror = pod.metadata.owner_references.iter().any(|owner| owner.kind == "Node");
         if pod.status.start_time.is_none() && !is_mirror {
             let begun = waits_for(&pod).map(|step| (made, step)).into_iter().collect();
@@ -210,18 +212,19 @@ impl Starts {
         }
     }
 
-    /// Looks at an event that is told for the first time.
+    /// Records the first occurrence of an Event.
     pub fn event(&mut self, at: Instant, event: &Event) {
         if let Some(start) = self.0.get_mut(&event.involved_object.uid)
             && let Some(step) = told(&start.pod, event)
-            // A container that fails has its image at every new try.
+            // A crashing container reports `Pulled` again at every restart.
             && !(event.reason == "Pulled" && start.fails(at))
         {
             start.begin(at, step);
         }
     }
 
-    /// Makes room where there are too many. What was over before `since` does not count as slow.
+    /// Evicts startups if there are too many. Those that ended before `since` are not kept for
+    /// being slow.
     pub fn thin(&mut self, now: Instant, since: Instant) {
         if self.0.len() <= STARTS_MAX {
             return;
@@ -235,13 +238,13 @@ impl Starts {
     }
 }
 
-/// The names of a pod's claims.
+/// Returns the names of a Pod's PVCs.
 pub fn claims(pod: &Pod) -> impl Iterator<Item = &Str> {
     let volumes = pod.spec.volumes.iter();
     volumes.filter_map(|volume| Some(&volume.persistent_volume_claim.as_ref()?.claim_name))
 }
 
-/// What a pod says that it waits for.
+/// Returns what a Pod is waiting for, according to its spec and status.
 fn waits_for(pod: &Pod) -> Option<Step> {
     let (spec, status) = (&pod.spec, &pod.status);
     let plain = |wait| Some((wait, Str::new()));
@@ -272,7 +275,7 @@ fn waits_for(pod: &Pod) -> Option<Step> {
     plain(if mounts { Wait::Mount } else { Wait::Kubelet })
 }
 
-/// What keeps a container from running.
+/// Returns the error that prevents a container from running, if any.
 fn trouble(container: &ContainerStatus) -> Option<Step> {
     let state = &container.state;
     let failed = state.terminated.as_ref().is_some_and(|ended| ended.exit_code != 0);
@@ -284,7 +287,7 @@ fn trouble(container: &ContainerStatus) -> Option<Step> {
     }
 }
 
-/// The wait that begins with an event.
+/// Returns the wait that an Event begins, if any.
 fn told(pod: &Pod, event: &Event) -> Option<Step> {
     if matches!(event.reason.as_str(), "FailedMount" | "FailedAttachVolume") {
         return Some((Wait::Mount, Str::new()));

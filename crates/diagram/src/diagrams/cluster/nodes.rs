@@ -1,4 +1,4 @@
-//! The nodes: trays with their own parts and their pods.
+//! The nodes of the cluster diagram, with their kubelet, kube-proxy and Pods.
 
 use std::rc::Rc;
 
@@ -12,12 +12,12 @@ use crate::scene::Scene;
 use crate::shapes::CHIP_PITCH;
 use crate::text::{fit, width_of};
 
-/// Where the parts of a node stand in it.
+/// The y offset of kubelet and kube-proxy within a node.
 const PARTS_Y: f64 = 8.0;
-/// From this width on a node has room for two pods side by side, and for a gauge.
+/// The minimum node width for two columns of Pods and a gauge.
 const WIDE_NODE: f64 = 180.0;
 
-/// How the pods of all nodes are drawn.
+/// The arrangement of Pods, shared by all nodes.
 #[derive(Clone, Copy)]
 struct Room {
     chips: bool,
@@ -30,7 +30,8 @@ struct Room {
 }
 
 impl Room {
-    /// The first form in which the highest slot fits; it takes what height there is.
+    /// Returns the most spacious arrangement in which `slots` Pods fit, stretched to the available
+    /// height.
     fn of(form: &Form, nodes: usize, slots: usize, node_w: f64, height: f64) -> Room {
         let tiles = nodes >= TILES_FROM;
         let (head, lip) = match (tiles, form.narrow) {
@@ -38,11 +39,11 @@ impl Room {
             _ => (10.0, 28.0),
         };
         let free = height - head - lip;
-        // The distance of one pod to the next, and how much of it is between them.
+        // The candidate row pitches, each with the gap between rows.
         const FORMS: [(f64, f64); 4] = [(40.0, 6.0), (36.0, 6.0), (32.0, 4.0), (30.0, 4.0)];
         let fitting = |pitch: f64| (free / pitch).floor().max(0.0) as usize;
         let pods = |cols: usize, rows: usize, (pitch, between): (f64, f64)| {
-            // What is left of the height is shared out, so that the nodes fill the stage.
+            // Distribute the leftover height, so that the nodes fill the viewport.
             let pitch = pitch.max(free / rows as f64);
             let pod_h = (pitch - between).min(36.0);
             Room { chips: false, cols, rows, pod_h, pitch, head, lip }
@@ -59,7 +60,7 @@ impl Room {
         if let Some((cols, form, rows)) = with(3).or_else(|| with(2)) {
             return pods(cols, rows, form);
         }
-        // A low stage scrolls before pods become chips.
+        // In a short viewport, prefer scrolling over shrinking Pods to chips.
         let least = |cols: usize| if cols == 1 { 5 } else { 3 };
         if let Some((cols, form, rows)) =
             all().find(|(cols, _, rows)| least(*cols).max(*rows) * cols >= slots)
@@ -77,7 +78,7 @@ impl Room {
     }
 }
 
-/// The nodes; returns where they end.
+/// Draws the nodes. Returns their bottom edge.
 pub(super) fn nodes(
     scene: &mut Scene,
     board: &Board,
@@ -120,7 +121,7 @@ pub(super) fn nodes(
     top + lines as f64 * pitch - between
 }
 
-/// The lines from the parts of a node up to the API server.
+/// Draws the lines from a node's components to the API server.
 fn cables(
     scene: &mut Scene,
     parts: &[Rc<Item>],
@@ -188,7 +189,7 @@ fn node(
             pen.machine([0.0, 0.0, half, 26.0], &part.label, "", runs(part));
         });
     }
-    // Requests go up between the columns.
+    // Requests travel up between the columns of Pods.
     let aisle = if room.cols > 1 { x + w / 2.0 } else { x + 6.0 };
     for seat in board.children(Some(&item.key), Kind::Pod) {
         let (px, py) = place(seat.slot);
@@ -206,7 +207,7 @@ fn node(
     }
 }
 
-/// The front of a node: its status, its name, how many of its pods are not drawn, and how much of it is asked for.
+/// Draws a node's footer: its status, its name, the number of hidden Pods and the resource gauges.
 fn lip(pen: &mut Painter, item: &Item, more: Option<&Item>, (w, h): (f64, f64), room: &Room) {
     let base = h - room.lip / 2.0 + 4.5;
     pen.mark(item.state.mark, 10.0, h - room.lip / 2.0 - 7.0, 14.0);

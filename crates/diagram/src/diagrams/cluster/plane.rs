@@ -1,4 +1,5 @@
-//! The control plane: its parts in a row, the pods that wait for the scheduler, and the API server below them.
+//! The control plane in the cluster diagram: a row of components, the unscheduled Pods, and the API
+//! server below them.
 
 use std::rc::Rc;
 
@@ -13,10 +14,10 @@ use crate::scene::Scene;
 use crate::shapes::CHIP_PITCH;
 use crate::text::{fit, width_of};
 
-/// What writes go to, whatever members there are.
+/// The key that write pulses target, regardless of the number of etcd members.
 const ETCD: &str = "part/etcd";
 
-/// kubectl and the parts of the control plane in one row, each above its own straight line.
+/// Draws kubectl and the control plane components in one row, each with a line to the API server.
 pub(super) fn parts(
     scene: &mut Scene,
     board: &Board,
@@ -62,12 +63,12 @@ pub(super) fn parts(
         let body = if lane.is_some() { own * 0.5 } else { own };
         let cx = match item.kind {
             Kind::Client if !form.narrow => x + 14.0,
-            // Without it the housing is one with the lane.
+            // A stopped scheduler shares one box with the Pod queue.
             Kind::Scheduler if !runs(item) => x + own / 2.0,
             _ => x + body / 2.0,
         };
         cable(scene, api, item, (cx, foot, api_y));
-        // Without a scheduler the pods stand in its empty housing.
+        // Draw the queue inside the stopped scheduler's empty box.
         if lane.is_some() && !runs(item) {
             scene.pen().rect(x, top, own, form.part_h, 4.0, "machine off");
         }
@@ -78,7 +79,8 @@ pub(super) fn parts(
         x += own + form.gap;
     }
     members(scene, form, api, &etcd, (x, top, api_y));
-    // A narrow stage has no room for the lane: its pods stand in the outline and in the sentence below.
+    // A narrow layout has no space for the queue. Its Pods still appear in the object tree and the
+    // summary.
     if let Some(lane) = lane.filter(|_| form.narrow) {
         scene.stand_in(&lane.key, "part/kube-scheduler");
         for seat in board.children(Some(&lane.key), Kind::Pod) {
@@ -87,7 +89,7 @@ pub(super) fn parts(
     }
 }
 
-/// The line from a part down to the API server; one that is off hangs beside its socket.
+/// Draws the line from a component to the API server, or a pulled plug if either is stopped.
 fn cable(scene: &mut Scene, api: &Item, item: &Item, (x, foot, api_y): (f64, f64, f64)) {
     let way = [(x, foot), (x, api_y)];
     let joined = item.ties.iter().find(|tie| tie.to == api.key).is_none_or(|tie| tie.live);
@@ -97,7 +99,7 @@ fn cable(scene: &mut Scene, api: &Item, item: &Item, (x, foot, api_y): (f64, f64
             scene.pen().down(x, foot, api_y, "edge gone");
             scene.pen().cross(x, (foot + api_y) / 2.0, 5.0);
         }
-        // What is written there is read there, too.
+        // Two lines, because the API server both writes to and reads from etcd.
         (true, Kind::Etcd) => {
             scene.pen().down(x - 4.0, foot, api_y, "edge");
             scene.pen().down(x + 4.0, foot, api_y, "edge");
@@ -107,10 +109,11 @@ fn cable(scene: &mut Scene, api: &Item, item: &Item, (x, foot, api_y): (f64, f64
     scene.route_only(&item.key, &api.key, &way);
 }
 
-/// Between two members of etcd.
+/// The gap between etcd members.
 const MEMBER_GAP: f64 = 4.0;
 
-/// What the members of etcd take of the width, with the gap before them; one alone is a part like others.
+/// Returns the width of the etcd members, including the gap before them. A single member is drawn
+/// as an ordinary component, so the width is 0.
 fn members_w(form: &Form, count: usize) -> f64 {
     let each = match (form.narrow, count) {
         (_, 0..=1) => return 0.0,
@@ -121,7 +124,7 @@ fn members_w(form: &Form, count: usize) -> f64 {
     form.gap + count as f64 * (each + MEMBER_GAP) - MEMBER_GAP
 }
 
-/// The members of etcd side by side; each says how it stands to the others.
+/// Draws the etcd members side by side, each with its Raft role.
 fn members(
     scene: &mut Scene,
     form: &Form,
@@ -140,7 +143,7 @@ fn members(
         let says = if on { item.state.word.as_str() } else { t!("plane-off") };
         let (size, tone) = if leads { ("t12 b", ink) } else { ("t12", quiet) };
         let lines = match item.label.split_once('-') {
-            // Without room for a word its number stands below its name.
+            // A narrow box shows the member's number below its name, instead of its role.
             Some((name, number)) if form.narrow => {
                 [(13.5, name, "t12", quiet), (27.0, number, "t12 b", ink)]
             }
@@ -156,14 +159,14 @@ fn members(
             }
         });
     }
-    // Writes go to the one that leads.
+    // Writes go to the leader.
     let leads = members.iter().find(|item| is_leader(item)).or(members.first());
     if let Some(leads) = leads {
         scene.stand_in(ETCD, &leads.key);
     }
 }
 
-/// A plug that hangs out of its socket: the part is off, or nobody listens.
+/// Draws a plug pulled out of its socket, for a stopped component or API server.
 fn plug(pen: &mut Painter, x: f64, foot: f64, socket: f64) {
     pen.down(x, foot, foot + 7.0, "edge");
     let (l, y) = (n(x - 10.0), n(foot + 7.0));
@@ -180,7 +183,7 @@ fn plug(pen: &mut Painter, x: f64, foot: f64, socket: f64) {
     pen.path(format!("M{} {}v-2.5h22v2.5z", n(x - 11.0), n(socket)), "plug");
 }
 
-/// What a part does, in the words of somebody who learns it.
+/// Returns a short description of a component's role.
 fn does(item: &Item) -> &str {
     match item.kind {
         _ if !runs(item) => t!("plane-unplugged"),
@@ -207,7 +210,7 @@ fn short(item: &Item) -> &str {
     }
 }
 
-/// A part; `open` says that a lane goes on at its right side.
+/// Draws a component. `open` is set if the Pod queue adjoins it on the right.
 fn part(scene: &mut Scene, form: &Form, item: &Rc<Item>, [x, y, w]: [f64; 3], open: bool) {
     let h = form.part_h;
     if item.kind == Kind::Client && !form.narrow {
@@ -237,7 +240,7 @@ fn part(scene: &mut Scene, form: &Form, item: &Rc<Item>, [x, y, w]: [f64; 3], op
     });
 }
 
-/// Pods without a node, beside the scheduler that is to find them one: one with its name, chips below it.
+/// Draws the unscheduled Pods beside the scheduler: the first with its name, the others as chips.
 fn waiting(
     scene: &mut Scene,
     board: &Board,

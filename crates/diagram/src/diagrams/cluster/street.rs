@@ -1,4 +1,5 @@
-//! Below the nodes: the street on which requests travel, the visitors, and the Services.
+//! The network below the nodes: the horizontal bus along which requests travel, the external
+//! clients and the Services.
 
 use std::rc::Rc;
 
@@ -11,26 +12,26 @@ use crate::pen::Painter;
 use crate::scene::{Figure, Scene};
 use crate::text::width_of;
 
-/// What all of it takes below the nodes.
+/// The total height below the nodes.
 pub(super) const HEIGHT: f64 = 88.0;
-/// From the nodes to the street.
+/// The distance from the nodes to the bus.
 const DROP: f64 = 23.0;
 const SERVICE_H: f64 = 38.0;
-/// What a Service takes of the band at least, and on a narrow stage.
+/// The minimum width of a Service in the regular and the narrow layout.
 const SERVICE_W: (f64, f64) = (168.0, 104.0);
-/// Who asks from outside.
+/// The key of the item for external clients.
 const VISITORS: &str = "client/visitors";
 
-/// How requests come from the street up to a node.
+/// The route from the bus up to one node.
 struct Ramp {
     node: Rc<str>,
     way: Vec<(f64, f64)>,
-    /// Other nodes stand below it: the way leads up between them.
+    /// Whether other nodes lie below this one, so that the route passes between them.
     above: bool,
 }
 
 impl Ramp {
-    /// Those of all nodes, from a street that begins at a point.
+    /// Returns the routes to all nodes, from a bus that starts at the given point.
     fn all(scene: &Scene, form: &Form, (left, street): (f64, f64)) -> Vec<Ramp> {
         const AWAY: f64 = 20.0;
         let is_node = |item: &Rc<Item>| item.kind == Kind::Node;
@@ -39,7 +40,7 @@ impl Ramp {
         let ramp = |node: &Rc<Figure>| {
             let (centre, y, first) = (node.centre().0, node.y + node.h, left + AWAY);
             let above = y < last;
-            // One that stands partly above the street is reached by a straight line, too.
+            // A node that is only partly above the bus still gets a straight line.
             let straight = if first <= node.x + node.w - AWAY { centre.max(first) } else { centre };
             let aside = node.x - form.gap / 2.0;
             let aside = if aside < left { node.x + node.w + form.gap / 2.0 } else { aside };
@@ -55,7 +56,7 @@ impl Ramp {
     }
 }
 
-/// Draws it below nodes that end at `top`; returns its end.
+/// Draws the network below nodes that end at `top`. Returns its bottom edge.
 pub(super) fn street(scene: &mut Scene, board: &Board, form: &Form, w: f64, top: f64) -> f64 {
     let outside = board.item(VISITORS);
     if board.root(Kind::Service).is_none() && outside.is_none() {
@@ -85,7 +86,7 @@ pub(super) fn street(scene: &mut Scene, board: &Board, form: &Form, w: f64, top:
     top + HEIGHT + form.foot
 }
 
-/// Who asks from outside, where the street begins, and how they fare.
+/// Draws the external clients at the start of the bus, with their request rate.
 fn visitors(scene: &mut Scene, form: &Form, item: &Rc<Item>, (street, w): (f64, f64)) {
     const H: f64 = 36.0;
     let class = match item.state.mark {
@@ -104,7 +105,7 @@ fn visitors(scene: &mut Scene, form: &Form, item: &Rc<Item>, (street, w): (f64, 
     });
 }
 
-/// The Services stand beyond the street, for none belongs to a node.
+/// Draws the Services below the bus, because a Service belongs to no node.
 fn services(
     scene: &mut Scene,
     board: &Board,
@@ -118,14 +119,15 @@ fn services(
     let (shown, hidden) = places(board, None, &[Kind::Service], cols as usize);
     let Some(last) = shown.iter().flatten().next_back() else { return };
     hidden.iter().for_each(|item| scene.stand_in(&item.key, &last.key));
-    // One band, which hangs on the street by one line.
+    // All Services share one box, connected to the bus by one line.
     let hook = match ramps {
-        // Where visitors pass, a line straight up would seem to tie one Service to one node.
+        // Connect between two nodes. A straight line would suggest that a Service belongs to one
+        // node.
         [.., one, other] if board.item(VISITORS).is_some() => (one.way[0].0 + other.way[0].0) / 2.0,
         _ => (left + right) / 2.0,
     };
     let street = top + DROP;
-    // Only what the street lacks: a line that is drawn twice looks thicker.
+    // Draw only the missing part of the bus, because a line drawn twice looks thicker.
     let from = ramps.iter().map(|ramp| ramp.way[0].0.min(hook)).reduce(f64::max).unwrap_or(hook);
     scene.pen().line(&[(from, street), (hook, street), (hook, y)], "edge");
     scene.pen().rect(left, y, room, SERVICE_H, 4.0, "card edged");
@@ -143,13 +145,13 @@ fn services(
     }
 }
 
-/// Its name, and below it its address, or that nobody answers there.
+/// Draws a Service's name, and below it the address or a warning that it has no endpoints.
 fn service(pen: &mut Painter, item: &Item, w: f64) {
     const INSET: f64 = 10.0;
     const KIND: &str = "Service";
     let (room, silent) = (w - 2.0 * INSET, item.state.mark == StatusIcon::NotReady);
     pen.rect(0.0, 0.0, w, SERVICE_H, 4.0, if silent { "shutb" } else { "hit" });
-    // A long name says more than the word that all of them have.
+    // Omit the word "Service" if the name needs the space.
     if width_of(KIND, "t12") + 5.0 + width_of(&item.label, "t13 b") <= room {
         pen.words(INSET, 16.0, 5.0, &[(KIND, "t12 q"), (&item.label, "t13 b")]);
     } else {

@@ -1,5 +1,6 @@
-//! A lane for each part, for as long as a pod took to leave. Above stands the pod; what one part tells another
-//! drops from lane to lane, down to the requests; the time in which the pod was closed and still asked is tinted.
+//! The layout of a Pod's termination: a lane per component, from the Pod at the top to the requests
+//! at the bottom, with arrows for notifications. The period in which the Pod has stopped but still
+//! receives requests is shaded.
 
 use std::rc::Rc;
 
@@ -15,20 +16,21 @@ use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
-/// From one lane to the next, at least and at most.
+/// The minimum and maximum distance between lanes.
 const PITCH: (f64, f64) = (52.0, 66.0);
 const BAR: f64 = 28.0;
-/// The lanes of parts of which there is one, from the top.
+/// The kinds that have a single lane, from top to bottom.
 const SINGLE: [Kind; 4] = [Kind::Pod, Kind::Kubelet, Kind::ApiServer, Kind::ControllerManager];
-/// The lanes of nodes for which room is kept.
+/// The number of lanes reserved for kube-proxy.
 const NODES: usize = 2;
-/// From one request to the next, so that none hides another.
+/// The minimum distance between request marks.
 const APART: f64 = 17.0;
-/// The same for many: they are smaller, and stand in rows.
+/// The distance between request marks when there are many, and they are drawn smaller in several
+/// rows.
 const CLOSE: f64 = 9.0;
 const ROWS: f64 = 5.0;
 
-/// Lays it out; the head is the lane of the requests.
+/// Lays out a termination. `head` is the item for the requests lane.
 pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> Scene {
     let mut scene = Scene::default();
     let (left, right, tall) = (axis.from.1, axis.to.1, size.w < WIDE);
@@ -39,7 +41,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
     }
     let proxies = board.children(Some(&head.key), Kind::KubeProxy);
     let mut proxies: Vec<Rc<Item>> = proxies.map(|seat| seat.item.clone()).collect();
-    // The news for the others pass one that has them.
+    // Sort by update time, so that arrows to later nodes only cross lanes that are already updated.
     base::sort::by_key(&mut proxies, |proxy| learnt(proxy).unwrap_or(u64::MAX));
     lanes.extend(proxies.into_iter().enumerate().map(|(i, proxy)| (SINGLE.len() + i, proxy)));
     let last = SINGLE.len() + board.capacity(Some(&head.key), Kind::KubeProxy).max(NODES);
@@ -50,11 +52,13 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
 
     tint(&mut scene, &axis, &lanes, foot);
     let helped = right - if tall { 0.0 } else { Scene::help_w(&board.answer) };
-    // The button changes the pod, and stands in its lane unless it would hide there that the pod closed.
+    // The button changes the Pod, so it goes in the Pod's lane unless it would hide when the Pod
+    // stopped.
     let has_room = closed(&lanes).is_some_and(|at| axis.x(at) + 60.0 < helped);
     let button = usize::from(!has_room);
     for (lane, item) in &lanes {
-        // News for lower nodes run along the lane of the endpoints, and cross those of the nodes above.
+        // Arrows to lower nodes run along the EndpointSlice lane and cross the lanes of the nodes
+        // above.
         let tells = matches!(item.kind, Kind::ControllerManager | Kind::KubeProxy);
         let below = lanes.iter().filter(|(other, _)| tells && other > lane);
         let passes = below.filter(|(_, other)| other.kind == Kind::KubeProxy);
@@ -77,7 +81,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
     scene
 }
 
-/// What the lanes will tell once a pod leaves.
+/// Draws placeholder lanes that describe what happens when a Pod terminates.
 fn to_come(pen: &mut Painter, rows: Rows, (left, helped, right): (f64, f64, f64)) {
     let steps = [
         ("Pod", t!("lane-preview-pod")),
@@ -94,12 +98,12 @@ fn to_come(pen: &mut Painter, rows: Rows, (left, helped, right): (f64, f64, f64)
     }
 }
 
-/// The lanes, this far apart.
+/// The vertical layout of the lanes, given by the distance between them.
 #[derive(Clone, Copy)]
 struct Rows(f64);
 
 impl Rows {
-    /// The middle of a lane.
+    /// Returns the y coordinate of a lane's center.
     fn y_of(self, lane: usize) -> f64 {
         FIRST + (lane as f64 + 0.5) * self.0
     }
@@ -109,23 +113,23 @@ fn find(lanes: &[(usize, Rc<Item>)], kind: Kind) -> Option<&(usize, Rc<Item>)> {
     lanes.iter().find(|(_, item)| item.kind == kind)
 }
 
-/// When a node had its new rules.
+/// Returns the time at which a node updated its rules.
 fn learnt(proxy: &Item) -> Option<u64> {
     proxy.spans.get(1).map(|span| span.from)
 }
 
-/// The moment of a lane's only event, or of its last.
+/// Returns the x coordinate of a lane's last point event.
 fn moment(axis: &Axis, item: &Item) -> Option<f64> {
     item.spans.iter().rev().find(|span| span.to.is_none()).map(|span| axis.x(span.from as f64))
 }
 
-/// When the pod closed.
+/// Returns the time at which the Pod stopped listening.
 fn closed(lanes: &[(usize, Rc<Item>)]) -> Option<f64> {
     let (_, pod) = find(lanes, Kind::Pod)?;
     pod.spans.iter().find(|span| span.mark == StatusIcon::Failed).map(|span| span.from as f64)
 }
 
-/// Tints the time from the moment at which the pod closed until the last node knew.
+/// Shades the period from when the Pod stopped listening until the last node updated its rules.
 fn tint(scene: &mut Scene, axis: &Axis, lanes: &[(usize, Rc<Item>)], foot: f64) {
     let old = lanes.iter().filter(|(_, item)| item.kind == Kind::KubeProxy);
     let known = old.filter_map(|(_, item)| item.spans.first()).map(|span| axis.ends(span).1);
@@ -135,7 +139,8 @@ fn tint(scene: &mut Scene, axis: &Axis, lanes: &[(usize, Rc<Item>)], foot: f64) 
     }
 }
 
-/// Who told whom: from the API server to the kubelet and the pod, and to the endpoints and the nodes.
+/// Draws the notification arrows: from the API server to the kubelet and the Pod, and to the
+/// EndpointSlice controller and the nodes.
 fn hops(scene: &mut Scene, axis: &Axis, rows: Rows, lanes: &[(usize, Rc<Item>)]) {
     let at = |kind: Kind| {
         let (lane, item) = find(lanes, kind)?;
@@ -165,7 +170,8 @@ fn hops(scene: &mut Scene, axis: &Axis, rows: Rows, lanes: &[(usize, Rc<Item>)])
     }
 }
 
-/// A line from an event to one in another lane; `side` is where it arrives if both are at the same moment.
+/// Draws an arrow between events in two lanes. `side` is the vertical offset of its tip if they are
+/// simultaneous.
 fn hop(scene: &mut Scene, from: (&Rc<Item>, f64, f64), to: (&Rc<Item>, f64, f64), side: f64) {
     let ((a, x, y), (b, to_x, to_y)) = (from, to);
     let points = match to_x - x < 24.0 {
@@ -175,7 +181,7 @@ fn hop(scene: &mut Scene, from: (&Rc<Item>, f64, f64), to: (&Rc<Item>, f64, f64)
     scene.way(&a.key, &b.key, &points, "edge arrow");
 }
 
-/// A lane with its name. Ways to lower lanes cross it at `passes`.
+/// Draws a lane with its heading. Arrows to lower lanes cross it at the x coordinates in `passes`.
 fn draw_lane(
     scene: &mut Scene,
     axis: &Axis,
@@ -212,7 +218,8 @@ fn draw_lane(
     });
 }
 
-/// Dots for answers, a cross for each request that was lost, and what became of the later ones.
+/// Draws dots for successful requests, crosses for failed ones, and a note on where later requests
+/// went.
 fn requests(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, right: f64) {
     let x = |span: &TimeRange| axis.x(span.from as f64) - MARGIN;
     let (later, mut marks): (Vec<&TimeRange>, Vec<&TimeRange>) =
@@ -246,7 +253,7 @@ fn requests(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, right: f64) {
     pen.crosses(lost, size);
 }
 
-/// Moves marks apart that would hide each other: in their order, and none beyond `right`.
+/// Spreads out overlapping marks, keeping their order and staying left of `right`.
 fn spaced(mut places: Vec<f64>, apart: f64, right: f64) -> Vec<f64> {
     let Some(first) = places.first() else { return places };
     let apart = apart.min((right - first).max(0.0) / places.len() as f64);
@@ -261,13 +268,13 @@ fn spaced(mut places: Vec<f64>, apart: f64, right: f64) -> Vec<f64> {
     places
 }
 
-/// As many words as there is room for: all of them, or what stands before the colon.
+/// Returns the whole label if it fits, or else the part before its colon if that fits.
 fn shortest<'a>(words: &'a str, room: f64, class: &str) -> Option<&'a str> {
     let first = words.split(':').next().unwrap_or_default();
     [words, first].into_iter().find(|words| width_of(words, class) <= room)
 }
 
-/// What a part was like over time.
+/// Draws a lane's states over time as bars.
 fn bars(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64, &[f64])) {
     for span in &item.spans {
         let (a, b) = axis.ends(span);
@@ -296,7 +303,7 @@ fn bars(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes): 
     }
 }
 
-/// What a part did at a moment; a stretch before it is a wait.
+/// Draws a lane's point events as dots, and its waits as thin bars.
 fn events(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64, &[f64])) {
     pen.across(begins(axis), right - MARGIN, mid, "edge hair");
     let mut free = f64::MIN;
@@ -313,7 +320,7 @@ fn events(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes)
         if x + 12.0 < free {
             continue;
         }
-        // Words that would stand across the lines to the nodes stand behind them.
+        // Move a label to the right of the arrows that it would otherwise cross.
         let behind = passes.iter().fold(x, |last, pass| last.max(*pass));
         let fits = behind + 14.0 + width_of(&span.word, "t12 b") <= right - MARGIN;
         let x = if fits && item.spans.len() == 1 { behind } else { x };

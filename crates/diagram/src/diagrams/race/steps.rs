@@ -1,5 +1,5 @@
-//! Steps like stairs: each has a lane, and an arrow from the one that led to it. The longest wait is dark, and its time
-//! is tinted.
+//! A waterfall layout: a lane per step, with an arrow from the step that caused it. The longest
+//! wait is dark, and its period is shaded.
 
 use std::rc::Rc;
 
@@ -14,14 +14,14 @@ use crate::pen::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{begin, width_of};
 
-/// From one lane to the next, at least and at most, and the lanes for which room is kept.
+/// The minimum and maximum distance between lanes, and the number of lanes reserved.
 const PITCH: (f64, f64) = (37.0, 56.0);
 const LANES: f64 = 10.0;
 const BAR: f64 = 20.0;
-/// The radius of a moment; a bar that is narrower is drawn as one.
+/// The radius of a point event. A narrower bar is drawn as a point.
 const DOT: f64 = 5.0;
 
-/// Lays them out below their head.
+/// Lays out the steps below the lane of `head`.
 pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> Scene {
     let mut scene = Scene::default();
     let mut lanes = vec![head];
@@ -36,7 +36,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
         let (a, b) = axis.ends(span);
         scene.pen().rect(a, FIRST, b - a, foot - FIRST, 0.0, "times");
     }
-    // Beside who made a pod nothing else happens.
+    // The lane of the Pod's creator is otherwise empty, so the buttons go there.
     let helped = right - Scene::help_w(&board.answer);
     let beside = !tall && helped > axis.from.1 + 140.0;
     for (lane, item) in lanes.iter().enumerate() {
@@ -58,7 +58,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
         let (x, (to_x, end), y) = (ends(&axis, cause).1, ends(&axis, to), y_of(lane));
         let (top, half) = (y_of(from) + DOT, if end > to_x { BAR / 2.0 } else { DOT });
         let way: &[(f64, f64)] = match to_x - x < 3.0 * DOT {
-            // It goes around the steps between, which have no part in it.
+            // Route the arrow around the unrelated lanes in between.
             true if from + 1 < lane => {
                 &[(x - DOT, top - DOT), (x - 22.0, top - DOT), (x - 22.0, y), (to_x - DOT - 3.0, y)]
             }
@@ -76,14 +76,14 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
     scene
 }
 
-/// Both ends of a bar; they are the same for what is drawn as a moment.
+/// Returns the x coordinates of a span. Both are equal if it is drawn as a point.
 fn ends(axis: &Axis, span: &TimeRange) -> (f64, f64) {
     let (a, b) = axis.ends(span);
     (a, if span.mark == StatusIcon::Plain || b - a < DOT { a } else { b })
 }
 
-/// The bars and dots of a lane that is `w` wide. Words stand in their bar, else beside all of them; those of the head
-/// stand in their bar or nowhere.
+/// Draws the bars and dots of a lane that is `w` wide. A label goes inside its bar if it fits,
+/// otherwise beside the marks. In the first lane, it is omitted instead.
 fn marks(
     pen: &mut Painter,
     axis: &Axis,
@@ -120,7 +120,7 @@ fn marks(
         true => (last + 10.0, after, "t12 b"),
         false => (first - 10.0, before, "t12 b e"),
     };
-    // What follows a colon is how long it took.
+    // If the label is too long, keep only the duration after its colon.
     if width_of(outside, class) > room {
         outside = outside.rsplit(": ").next().unwrap_or_default();
     }

@@ -1,4 +1,4 @@
-//! Lanes with few and with many requests, nodes and events.
+//! Layout tests for the Pod timeline, with few and many requests, nodes and events.
 
 use protocol::{Item, Kind, Op, StatusIcon, TimeRange};
 

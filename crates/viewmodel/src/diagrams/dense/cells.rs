@@ -1,7 +1,8 @@
-//! Nodes or pods as cells: which stand together, and which shade each has.
+//! Groups nodes or Pods into grid blocks and assigns their shades.
 //!
-//! There are never more cells than can be told apart and pointed at. Of more pods than that, a cell stands for several
-//! and shows the one with the strongest shade, so that one failing pod among 150,000 is seen.
+//! The number of cells is limited so that each stays visible and clickable. Beyond the limit, a
+//! cell represents several objects and shows the strongest shade, so that one failing Pod among
+//! 150,000 is still visible.
 
 use api::Kind;
 use api::core::v1::{Node, Pod};
@@ -18,46 +19,48 @@ use crate::order::counted;
 use crate::status::{is_down, node_state};
 
 const ZONE: &str = "topology.kubernetes.io/zone";
-/// Cells of a block.
+/// The number of cells per block.
 const BLOCK: usize = 100;
-/// Of more things a cell stands for several.
+/// The maximum number of cells. Beyond it, a cell represents several objects.
 const CELLS_MAX: usize = 6_000;
-/// Groups that have blocks of their own: the largest.
+/// The number of largest groups that get their own blocks.
 const GROUPS_MAX: usize = 40;
-/// The marks of the four shades of a status.
+/// The icons of the four status shades.
 const MARKS: [StatusIcon; 4] =
     [StatusIcon::Ready, StatusIcon::Creating, StatusIcon::NotReady, StatusIcon::Failed];
-/// Where the shades of an amount part: seconds, hundredths of a node, and what a pod asks for.
+/// The thresholds between shades: age in seconds, percent of a node requested, and a Pod's CPU and
+/// memory requests.
 const AGES: [u64; 3] = [60, 600, 3_600];
 const SHARES: [u64; 3] = [25, 50, 80];
 const ASKS: [[u64; 3]; 2] = [[1, 250, 1_000], [1, 256 << 20, 1 << 30]];
 
-/// What the sentence is made of.
+/// The counts for the summary.
 #[derive(Default)]
 pub struct Tally {
-    /// How many there are.
+    /// The total number of objects.
     pub all: usize,
-    /// How many are in trouble.
+    /// The number of unhealthy objects.
     pub bad: usize,
-    /// The worst status of them.
+    /// The worst status among them.
     pub worst: StatusIcon,
-    /// The one group among several that has them all.
+    /// The group that contains all unhealthy objects, if there are several groups and only one is
+    /// affected.
     pub place: Option<String>,
 }
 
-/// A node or a pod.
+/// A node or Pod in the grid.
 #[derive(Clone)]
 struct Thing<'a> {
     key: &'a Key,
     shade: usize,
-    /// Its place in [`MARKS`] if it is in trouble, else 0.
+    /// The index into [`MARKS`] if the object is unhealthy, otherwise 0.
     trouble: usize,
 }
 
-/// Things by the name of their group.
+/// The objects of each group, with the group's name.
 type Groups<'a> = Vec<(String, Vec<Thing<'a>>)>;
 
-/// The cells as somebody wants to see them.
+/// Builds the grid and its counts with the selected options.
 pub fn grid(look: &DiagramContext<'_>, census: &Census) -> (Grid, Tally) {
     let (info, groups) = match look.sight.group {
         Grouping::Zone => (Node::INFO, nodes(look, census)),
@@ -154,12 +157,12 @@ fn step(amount: u64, borders: [u64; 3]) -> usize {
     borders.partition_point(|border| *border <= amount)
 }
 
-/// What is new stands out.
+/// Returns the shade for an object's age. Newer objects get stronger shades.
 fn youth(now: Instant, born: Option<Instant>) -> usize {
     born.map_or(0, |born| 3 - step(now.since(born).as_secs_f64() as u64, AGES))
 }
 
-/// What the shades mean, with nothing counted yet.
+/// Returns the legend, with all counts at 0.
 fn shades(GridOptions { colour, group }: GridOptions) -> Vec<Count> {
     let words = match (colour, group == Grouping::Zone) {
         (Colour::Status, true) => [
@@ -220,7 +223,7 @@ fn tally(groups: &Groups) -> Tally {
     }
 }
 
-/// Of too many groups the small ones become one.
+/// Keeps the largest groups and merges the rest into one.
 fn largest(mut groups: Groups) -> Groups {
     if groups.len() > GROUPS_MAX {
         base::sort::by_key(&mut groups, |(_, things)| std::cmp::Reverse(things.len()));

@@ -1,4 +1,4 @@
-//! What the cells need to know of every pod, kept from change to change: a picture of the nodes looks at no pod.
+//! Incrementally maintained Pod statistics, so that drawing the node grid never scans Pods.
 
 use api::core::v1::Pod;
 use api::object::Key;
@@ -10,54 +10,55 @@ use crate::diagrams::node_resources::{bytes, milli};
 use crate::status::pod_state;
 use crate::world::{Touched, World};
 
-/// All pods, and what they add up to on each node.
+/// A record of every Pod, and the totals for each node.
 #[derive(Default)]
 pub struct Census {
-    /// By namespace and name.
+    /// The Pods, by namespace and name.
     pub pods: BTreeMap<Key, Counted>,
     loads: HashMap<Str, Load>,
-    /// The pods that have changed since; none before the first count.
+    /// The Pods changed since the last update. `None` before the first update.
     changed: Option<BTreeSet<Key>>,
-    /// That of a node without pods.
+    /// The totals of a node without Pods.
     nothing: Load,
 }
 
-/// A pod as it was counted.
+/// The properties of a Pod that the grid uses.
 #[derive(Clone)]
 pub struct Counted {
-    /// The name of its workload; empty where it has none.
+    /// The name of the Pod's workload. Empty if it has none.
     pub owner: Str,
-    /// Its status.
+    /// The Pod's status.
     pub mark: StatusIcon,
-    /// When it was made.
+    /// The creation time.
     pub born: Option<Instant>,
-    /// Thousandths of a core and bytes that it asks for.
+    /// The CPU request in millicores and the memory request in bytes.
     pub asks: [u64; 2],
     node: Str,
 }
 
-/// What is on a node.
+/// The totals for one node.
 #[derive(Default)]
 pub struct Load {
-    /// Its pods.
+    /// The Pods on the node.
     pub pods: BTreeSet<Key>,
-    /// Thousandths of a core and bytes that they ask for; wide, for a pod may ask for anything.
+    /// The summed CPU (millicores) and memory (bytes) requests. Uses `i128` because requests can be
+    /// arbitrarily large.
     pub asks: [i128; 2],
-    /// How many of them start or stop.
+    /// The number of Pods that are starting or terminating.
     pub moving: i32,
-    /// How many of them fail again and again.
+    /// The number of Pods that are failing repeatedly.
     pub failing: i32,
 }
 
 impl Census {
-    /// Hears of a change.
+    /// Marks a changed Pod for the next update.
     pub fn touched(&mut self, touched: &Touched) {
         if let Some(changed) = self.changed.as_mut().filter(|_| touched.kind == "Pod") {
             changed.insert(touched.key.clone());
         }
     }
 
-    /// Counts what has changed.
+    /// Updates the statistics for the changed Pods.
     pub fn count(&mut self, world: &World) {
         let changed = self.changed.replace(BTreeSet::new());
         for key in changed.unwrap_or_else(|| world.keys("Pod").cloned().collect()) {
@@ -75,12 +76,12 @@ impl Census {
         }
     }
 
-    /// What is on a node.
+    /// Returns the totals for a node.
     pub fn load(&self, node: &Str) -> &Load {
         self.loads.get(node).unwrap_or(&self.nothing)
     }
 
-    /// On how many nodes pods fail.
+    /// Returns the number of nodes with failing Pods.
     pub fn failing(&self) -> usize {
         self.loads.values().filter(|load| load.failing > 0).count()
     }
@@ -88,7 +89,7 @@ impl Census {
     fn weigh(&mut self, pod: &Counted, sign: i32) -> &mut Load {
         let load = self.loads.entry(pod.node.clone()).or_default();
         match pod.mark {
-            // One that has ended takes no room.
+            // A finished Pod no longer reserves resources.
             StatusIcon::Succeeded | StatusIcon::Failed => return load,
             StatusIcon::Creating | StatusIcon::Terminating => load.moving += sign,
             StatusIcon::CrashLoop => load.failing += sign,

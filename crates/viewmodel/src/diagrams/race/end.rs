@@ -1,7 +1,8 @@
-//! How a pod left, part by part, and which requests were lost meanwhile.
+//! The timeline of a Pod's termination, with a lane per component and the requests that failed
+//! meanwhile.
 //!
-//! Shown is the end of the pod that cost most requests in the latest round of endings, for as long as it took, or the
-//! stretch that somebody has chosen.
+//! It shows the termination with the most failed requests in the latest batch, or in the selected
+//! time range.
 
 use std::ops::Range;
 
@@ -19,24 +20,24 @@ use crate::diagrams::{DiagramContext, Picture, Subject, help, in_namespace, mark
 use crate::item::{fact, key_of_part, of_object, of_pod, plain, short_name};
 use crate::races::{Asked, Left, picks};
 
-/// How much time is shown at least and at most, and how much of it before the pod was asked to go.
+/// The minimum and maximum length of the visible range, and the margin before the deletion.
 const WINDOW_MIN: Duration = Duration::secs(4);
 const WINDOW: Duration = Duration::secs(10);
 const BEFORE: Duration = Duration::secs(1);
-/// So much is shown after the last step.
+/// The margin after the last step.
 const AFTER: Duration = Duration::secs(2);
-/// Answered requests are drawn together for so long.
+/// Successful requests are grouped into bins of this length.
 const BIN: Duration = Duration::millis(200);
-/// Lost requests that are drawn one by one.
+/// The maximum number of failed requests drawn.
 const LOST_MAX: usize = 5_000;
 
-/// The time that is shown.
+/// Returns the visible time range.
 pub(super) fn within(look: &DiagramContext<'_>, round: Option<&Round<'_>>) -> Range<Instant> {
     let chosen = round.map(|round| &round.within).or(look.races.stretch.as_ref());
     chosen.cloned().unwrap_or(look.now - WINDOW..look.now)
 }
 
-/// The requests to a Service in some time.
+/// Returns the requests to a Service in a time range.
 pub(super) fn asked<'a>(
     look: &DiagramContext<'a>,
     service: Option<&Service>,
@@ -46,7 +47,7 @@ pub(super) fn asked<'a>(
     look.races.asked().filter(|asked| within.contains(&asked.at) && asked.service == key).collect()
 }
 
-/// Draws a round, or the requests alone where no pod left.
+/// Builds the timeline of a batch of terminations, or of the requests alone if there is none.
 pub(super) fn draw(
     look: &DiagramContext<'_>,
     service: Option<&Service>,
@@ -57,7 +58,7 @@ pub(super) fn draw(
     let (from, all) = (within.start, asked(look, service, &within));
     let ip = round.as_ref().and_then(|round| round.chosen.ip);
     let own = all.iter().copied().filter(|asked| ip.is_some() && asked.to == ip).collect();
-    // Requests that were lost, but not with this pod, are shown all the same.
+    // If only requests to other Pods failed, show all of the Service's requests.
     let is_own = round.is_some() && lost(&own) > 0 || round.is_some() && lost(&all) == 0;
     let asked = if is_own { own } else { all.clone() };
     let mut head = match service {
@@ -93,7 +94,7 @@ pub(super) fn draw(
         let answer = Answer { help, ..marked(mark, text) };
         return Picture { items: vec![head], answer, ..Picture::default() };
     };
-    // Once the last node knows, whoever answers is another pod.
+    // Once the last node has updated its rules, responses come from other Pods.
     let moved = round.knows().filter(|at| {
         is_own && all.iter().any(|asked| asked.answered && asked.at > *at && asked.to != ip)
     });
@@ -106,7 +107,7 @@ pub(super) fn draw(
     Picture { items, answer, ..Picture::default() }
 }
 
-/// A command that ends a pod of the Service, so that there is something to see.
+/// Suggests deleting one of the Service's Pods, to produce a termination to look at.
 pub(super) fn end_one(look: &DiagramContext<'_>) -> Option<Help> {
     let key = Some(&look.about.key).filter(|_| look.about.kind == "Service")?;
     let mut ends = look.world.slices_of(key).flat_map(|slice| &slice.endpoints);
@@ -118,27 +119,29 @@ pub(super) fn end_one(look: &DiagramContext<'_>) -> Option<Help> {
     ))
 }
 
-/// How many of them got no answer.
+/// Returns the number of failed requests.
 fn lost(asked: &Vec<&Asked>) -> usize {
     asked.iter().filter(|asked| !asked.answered).count()
 }
 
-/// Pods that left one soon after the other.
+/// A batch of Pods that terminated in quick succession.
 pub(super) struct Round<'a> {
     /// The Service whose requests are shown.
     pub service: Option<&'a Service>,
-    /// The time that is shown.
+    /// The visible time range.
     pub within: Range<Instant>,
-    /// Those that left.
+    /// All terminations in the batch.
     all: Vec<&'a Left>,
-    /// The one whose end cost most requests.
+    /// The termination with the most failed requests.
     pub chosen: &'a Left,
-    /// The nodes that asked the Service, and when each stopped sending to the chosen one, in this order.
+    /// The Service's client nodes, sorted by the time at which each stopped routing to the chosen
+    /// Pod.
     nodes: Vec<(Str, Option<Instant>)>,
 }
 
 impl<'a> Round<'a> {
-    /// The latest one, or all that left in the stretch. Without a Service it finds one that led to the pod.
+    /// Returns the latest batch, or all terminations in the selected time range. If `service` is
+    /// `None`, finds a Service that selects the Pod.
     pub fn last(
         look: &DiagramContext<'a>,
         service: Option<&'a Service>,
@@ -177,19 +180,20 @@ impl<'a> Round<'a> {
         Some(Round { service, within, all, chosen, nodes })
     }
 
-    /// When the last node stopped sending to the pod; none as long as one does.
+    /// Returns the time at which the last node stopped routing to the Pod, or `None` if one still
+    /// does.
     fn knows(&self) -> Option<Instant> {
         self.nodes.last().and_then(|(_, known)| *known)
     }
 }
 
-/// The whole seconds that show a story of this length to its end.
+/// Returns the length of the visible range for a termination of this duration, in whole seconds.
 fn whole(story: Duration) -> Duration {
     let seconds = Duration::secs((story + AFTER).as_secs_f64().ceil() as i64);
     seconds.max(WINDOW_MIN).min(WINDOW)
 }
 
-/// The requests: answered ones that came together as one, and each that was lost.
+/// Returns the spans for requests: one per bin of successes, and one per failure.
 fn requests(from: Instant, asked: &[&Asked]) -> Vec<TimeRange> {
     let mut bins = BTreeMap::<i64, (Instant, usize)>::new();
     for asked in asked.iter().filter(|asked| asked.answered) {
@@ -208,7 +212,7 @@ fn requests(from: Instant, asked: &[&Asked]) -> Vec<TimeRange> {
         .collect()
 }
 
-/// What the pod, its kubelet and the control plane did.
+/// Returns the lanes of the Pod, its kubelet, the API server and the EndpointSlice controller.
 fn lanes(look: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
     let (left, begin) = (round.chosen, round.within.start);
     let (deleted, revision) = left.deleted;
@@ -255,7 +259,7 @@ fn lanes(look: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> 
             _ => t!("pod-timeline-endpoint-removed-lag"),
         };
         endpoints.spans.push(stretch(at, None, StatusIcon::Plain, word));
-        // The ledger says whether that was for this pod.
+        // The recorded cause shows whether this Pod triggered the update.
         let because = look.facts.write(revision).and_then(|write| match write.trigger {
             Trigger::Revision(earlier) => look.facts.write(earlier),
             _ => None,
@@ -266,7 +270,7 @@ fn lanes(look: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> 
     vec![pod, kubelet, server, endpoints]
 }
 
-/// The rules of the nodes: to whom they send. Of many nodes the first and the last to know tell the story.
+/// Returns the kube-proxy lanes: those of the first and the last node to update their rules.
 fn proxies(head: &str, from: Instant, round: &Round<'_>) -> Vec<Item> {
     let all = &round.nodes;
     let many = all.len() > 2;
@@ -291,7 +295,8 @@ fn proxies(head: &str, from: Instant, round: &Round<'_>) -> Vec<Item> {
     items.collect()
 }
 
-/// What the end of the pod cost, and why. `asked` are the requests that are shown, `all` those of the time.
+/// Summarizes how many requests failed, and why. `asked` holds the requests shown, and `all` every
+/// request in the range.
 fn answer(
     look: &DiagramContext<'_>,
     round: &Round<'_>,
@@ -337,10 +342,10 @@ fn answer(
     Answer { why, help: cure.into_iter().collect(), ..marked(StatusIcon::Failed, text) }
 }
 
-/// A command that lets the pods of a workload wait before they close; none where they do.
+/// Suggests adding a preStop sleep to the Pod's workload, unless it already has a preStop hook.
 fn wait(look: &DiagramContext<'_>, left: &Left) -> Option<Help> {
     let mut top = Subject { kind: "Pod", key: left.key.clone() };
-    // The pod may be gone: what owned it is told by what it said itself.
+    // The Pod may no longer exist, so read the owner from the recorded copy.
     let owner = left.pod.metadata.owner_references.iter().find(|o| o.controller == Some(true))?;
     let kind = api::KINDS.iter().find(|info| owner.kind == info.kind)?.kind;
     top = Subject { kind, key: Key::new(top.key.namespace, owner.name.clone()) };
@@ -357,7 +362,7 @@ fn wait(look: &DiagramContext<'_>, left: &Left) -> Option<Help> {
     if container.lifecycle.as_ref().is_some_and(|lifecycle| lifecycle.pre_stop.is_some()) {
         return None;
     }
-    // The wait counts against the grace.
+    // The preStop hook counts against the grace period.
     let short = spec.termination_grace_period_seconds.is_some_and(|seconds| seconds < 10);
     let grace = if short { "\"terminationGracePeriodSeconds\":30," } else { "" };
     let hook = "{\"preStop\":{\"sleep\":{\"seconds\":5}}}";

@@ -1,4 +1,4 @@
-//! Why a pod took so long to start: a lane for each thing that it waited for, each begun by the one before.
+//! The timeline of a Pod's startup, with a lane for each thing that it waited for, in causal order.
 
 use std::ops::Range;
 
@@ -15,17 +15,18 @@ use crate::item::{of_pod, plain, short_name, state};
 use crate::races::KEPT;
 use crate::races::starts::{Start, Step, Wait, claims};
 
-/// A shorter wait is told without its length.
+/// Waits shorter than this are shown without a duration.
 const BRIEF: Duration = Duration::millis(100);
 
-/// All the time that a pod waited for one thing.
+/// All the time ranges in which a Pod waited for one thing.
 struct Lane<'a> {
     step: &'a Step,
     times: Vec<Range<Instant>>,
     took: Duration,
 }
 
-/// The slowest start of the stretch, or of the latest round, and of how many.
+/// Returns the slowest startup in the selected time range or the latest batch, and the number of
+/// startups there.
 pub(super) fn slowest<'a>(
     look: &DiagramContext<'a>,
     among: Among<'_>,
@@ -39,7 +40,7 @@ pub(super) fn slowest<'a>(
         in_time && among(&start.pod) && (start.over.is_some() || present(look, start).is_some())
     };
     let mut all: Vec<&Start> = look.races.starts.all().filter(counts).collect();
-    // A pod that has been stuck for long does not hide those that came since.
+    // Ignore a Pod that has been stuck for a long time, so that it doesn't hide newer ones.
     let newest = all.iter().map(|start| start.made).max()?;
     let first = stretch.map_or(newest, |stretch| stretch.start.min(newest)) - ROUND;
     all.retain(|start| start.made >= first || (stretch.is_some() && start.over.is_some()));
@@ -47,13 +48,13 @@ pub(super) fn slowest<'a>(
     Some((slowest, all.len()))
 }
 
-/// The pod as it is, if it is still there.
+/// Returns the Pod's current state, if it still exists.
 fn present<'a>(look: &DiagramContext<'a>, start: &Start) -> Option<&'a Pod> {
     let meta = &start.pod.metadata;
     look.world.get::<Pod>(&Key::of(meta)).filter(|pod| pod.metadata.uid == meta.uid)
 }
 
-/// Draws a start, which is the slowest `of` so many.
+/// Builds the timeline of a startup, the slowest among `of` startups.
 pub(super) fn draw(look: &DiagramContext<'_>, start: &Start, of: usize) -> Picture {
     let pod = present(look, start).unwrap_or(&start.pod);
     let lanes = lanes(start, look.now);
@@ -89,12 +90,12 @@ pub(super) fn draw(look: &DiagramContext<'_>, start: &Start, of: usize) -> Pictu
     Picture { items, answer: answer(look, start, longest), ..Picture::default() }
 }
 
-/// The lane of the pod itself, with the time that is shown.
+/// Returns the Pod's own lane, which also carries the time axis.
 fn head(look: &DiagramContext<'_>, start: &Start, pod: &Pod, of: usize) -> Item {
     let end = start.end(look.now);
     let last = start.listed.as_ref().map_or(end, |(at, _)| *at);
     let length = (last.since(start.made).as_secs_f64() * 1.12).ceil().max(1.0) as u64;
-    // While it lasts the scale changes seldom.
+    // While startup is in progress, round up to a power of two so that the scale rarely changes.
     let length = if start.over.is_some() { length } else { length.next_power_of_two().max(4) };
     let within = start.made..start.made + Duration::secs(length as i64);
     let mut head = Item { spans: axis(&within, look.now.min(within.end)), ..of_pod(pod) };
@@ -116,7 +117,7 @@ fn head(look: &DiagramContext<'_>, start: &Start, pod: &Pod, of: usize) -> Item 
     head
 }
 
-/// Adds a lane that follows from the last one; the first item is the head.
+/// Appends a lane with an edge to the previous one. `items[0]` is the Pod's lane.
 fn add<'a>(
     items: &'a mut Vec<Item>,
     (who, of): (&str, &str),
@@ -139,7 +140,7 @@ fn add<'a>(
     &mut items[place]
 }
 
-/// The waits by what they were for, in the order in which they began; of too many the longest.
+/// Groups the waits into lanes, in order of their start. If there are too many, drops the shortest.
 fn lanes(start: &Start, now: Instant) -> Vec<Lane<'_>> {
     let mut lanes: Vec<Lane<'_>> = Vec::new();
     for (step, time) in start.waits(now) {
@@ -152,7 +153,7 @@ fn lanes(start: &Start, now: Instant) -> Vec<Lane<'_>> {
             None => lanes.push(Lane { step, times: vec![time], took }),
         }
     }
-    // Who made the pod and who lists it have lanes, too.
+    // Reserve two lanes for the Pod's creator and the EndpointSlice controller.
     while lanes.len() > STEPS_MAX - 2 {
         let shortest = (1..lanes.len()).min_by_key(|at| lanes[*at].took);
         lanes.remove(shortest.unwrap_or_default());
@@ -160,7 +161,7 @@ fn lanes(start: &Start, now: Instant) -> Vec<Lane<'_>> {
     lanes
 }
 
-/// Of a wait: the name of its lane, what happens there, and what the sentence says that the time was for.
+/// Returns the heading and the activity label of a wait's lane.
 fn lane_labels(wait: Wait) -> (&'static str, &'static str) {
     let (scheduler, container) = (t!("pod-timeline-scheduler"), t!("pod-timeline-lane-container"));
     let (gate, volume) = (t!("pod-timeline-lane-gate"), t!("pod-timeline-lane-volume"));
@@ -205,12 +206,12 @@ fn wait_cause(wait: Wait) -> &'static str {
     }
 }
 
-/// Whether a wait is one that does not pass by itself.
+/// Returns whether a wait is an error rather than a normal startup phase.
 fn is_trouble(wait: Wait) -> bool {
     matches!(wait, Wait::Room | Wait::NoImage | Wait::Settings | Wait::Crash)
 }
 
-/// How long it took, and what took longest.
+/// Summarizes the startup's duration and its longest wait.
 fn answer(look: &DiagramContext<'_>, start: &Start, longest: Option<&Lane<'_>>) -> Answer {
     let (pod, took) = (short_name(&start.pod), seconds(start.took(look.now)));
     let summary = match start.over {

@@ -1,4 +1,5 @@
-//! A stretch in which no pod started or left: a lane for each writer of each object, tied to what it reacted to.
+//! The timeline of a range in which no Pod started or terminated: a lane per actor and object,
+//! linked to the write that triggered it.
 
 use std::ops::Range;
 
@@ -12,11 +13,11 @@ use crate::diagrams::{DiagramContext, Picture, says};
 use crate::inspect::Write;
 use crate::item::{key_of, plain};
 
-/// Writes that are looked at, of more the last.
+/// The maximum number of writes considered. The latest are kept.
 const WRITES_MAX: usize = 500;
 const HEAD: &str = "lane/stretch";
 
-/// Draws them; none if nothing was written.
+/// Builds the timeline of the writes in a range. Returns `None` if there are none.
 pub(super) fn draw(look: &DiagramContext<'_>, within: &Range<Instant>) -> Option<Picture> {
     let writes = look.facts.writes(within, WRITES_MAX);
     let mut lanes: Vec<Vec<&Write>> = Vec::new();
@@ -27,7 +28,7 @@ pub(super) fn draw(look: &DiagramContext<'_>, within: &Range<Instant>) -> Option
             None => lanes.push(vec![write]),
         }
     }
-    // What a person did and what led to something come before what parts do all the time.
+    // Prefer user writes and writes in a causal chain over routine ones.
     let causes: BTreeSet<i64> = writes.iter().filter_map(cause).collect();
     let tells = |write: &&Write| cause(write).is_some() || causes.contains(&write.revision);
     base::sort::by_key(&mut lanes, |lane| (!lane[0].by_hand, !lane.iter().any(tells)));
@@ -78,7 +79,7 @@ fn lane(own: &[&Write], all: &[Vec<&Write>]) -> Item {
     item
 }
 
-/// The revision that a write reacted to.
+/// Returns the revision that triggered a write.
 fn cause(write: &Write) -> Option<i64> {
     match write.trigger {
         Trigger::Revision(revision) => Some(revision),
@@ -86,7 +87,7 @@ fn cause(write: &Write) -> Option<i64> {
     }
 }
 
-/// `made Service web`
+/// Describes a write, such as `created Service web`.
 fn did(write: &Write) -> String {
     t!("pod-timeline-write", verb = write.verb, kind = write.kind.kind, name = write.key.name)
 }

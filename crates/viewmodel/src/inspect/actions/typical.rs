@@ -1,4 +1,4 @@
-//! The mistake that people typically make with a kind, as a command, and the command that takes it back.
+//! Common mistakes for each kind, as pairs of commands that make and revert them.
 
 use api::apps::v1::StatefulSet;
 use api::core::v1::{Node, PersistentVolume, PersistentVolumeClaim};
@@ -12,19 +12,20 @@ use super::{harm, nonexistent};
 use crate::inspect::Source;
 use crate::inspect::why::{quoted, within};
 
-/// More nodes than this are not closed for the sake of one disk.
+/// The maximum number of nodes cordoned to make one volume unreachable.
 const NODES_MAX: usize = 20;
 const IMAGE: &str = "/spec/template/spec/containers/0/image";
 
-/// The line that does harm, and the one that takes it back.
+/// The command that makes a mistake and the one that reverts it. `None` if it does not apply to the
+/// object.
 type Lines = Option<(String, String)>;
-/// What a fault is called, what to expect, and its lines where the object can have it.
+/// A mistake's label, expected effect and commands.
 type Offer = (&'static str, &'static str, Lines);
 
-/// An object, and its fields by JSON pointer.
+/// The object to break, with its JSON for lookups by JSON Pointer.
 struct Victim<'a>(&'a Object, Json);
 
-/// The faults that an object can have.
+/// Returns the mistakes that apply to an object.
 pub fn of(object: &Object, source: &dyn Source) -> Vec<Action> {
     let it = Victim(object, object.to_json());
     let all = of_workload(&it).into_iter().chain(of_settings(&it, source)).chain(of_access(&it));
@@ -80,7 +81,7 @@ fn of_workload(it: &Victim<'_>) -> Vec<Offer> {
 fn of_settings(it: &Victim<'_>, source: &dyn Source) -> Vec<Offer> {
     match (it.0.info().kind, it.text("/type")) {
         _ if it.at("/immutable") == Some(&Json::Bool(true)) => Vec::new(),
-        // Its controller would put it right at once.
+        // Its controller would revert the change immediately.
         _ if it.0.name() == "kube-root-ca.crt" => Vec::new(),
         ("ConfigMap", _) | ("Secret", Some("Opaque")) => vec![(
             t!("object-action-bad-key"),
@@ -133,7 +134,8 @@ fn of_access(it: &Victim<'_>) -> Vec<Offer> {
         "RoleBinding" | "ClusterRoleBinding" => vec![(
             t!("object-action-bad-subject"),
             t!("object-action-bad-subject-effect"),
-            // The API server puts its own right when it starts, and the way back may depend on them.
+            // Skip bootstrap bindings: the API server restores them at startup, and the undo may
+            // depend on them.
             it.misspell("/subjects/0/name").filter(|_| {
                 it.0.meta().labels.get("kubernetes.io/bootstrapping").is_none()
                     && !it.0.name().starts_with("kubeadm:")
@@ -160,7 +162,8 @@ fn of_access(it: &Victim<'_>) -> Vec<Offer> {
     }
 }
 
-/// A StatefulSet waits for its broken pod even with a good template, so the way back deletes that pod.
+/// Extends the undo to delete the broken Pod, which a StatefulSet keeps waiting for even after its
+/// template is fixed.
 fn unstuck(set: &StatefulSet, (deed, undo): (String, String)) -> Lines {
     let first = set.spec.ordinals.as_ref().map_or(0, |ordinals| ordinals.start);
     let last = first.checked_add(set.spec.replicas.filter(|pods| *pods > 0)? - 1)?;
@@ -168,7 +171,8 @@ fn unstuck(set: &StatefulSet, (deed, undo): (String, String)) -> Lines {
     Some((deed, format!("{undo} && kubectl delete pod {pod} --ignore-not-found --wait=false")))
 }
 
-/// Cordons the open nodes that the volume of a claim is tied to.
+/// Returns commands that cordon and uncordon the schedulable nodes in the node affinity of a PVC's
+/// volume.
 fn strand(claim: &PersistentVolumeClaim, source: &dyn Source) -> Lines {
     let key = Key::new("", claim.spec.volume_name.clone());
     let volume = source.object(PersistentVolume::INFO, &key)?;
@@ -208,7 +212,7 @@ impl Victim<'_> {
         format!("kubectl patch {kind} {name}{on} --type=json -p {steps}")
     }
 
-    /// Gives a field a value that it does not have.
+    /// Returns commands that set and restore a field, or `None` if it already has the value.
     fn set(&self, pointer: &str, value: Json) -> Lines {
         let add = |value: &Json| format!(r#"{{"op":"add","path":"{pointer}","value":{value}}}"#);
         let was = self.at(pointer);
@@ -227,7 +231,7 @@ impl Victim<'_> {
         Some((self.rename(&[(key, &wrong)]), self.rename(&[(&wrong, key)])))
     }
 
-    /// Moves data from key to key, so that no value of a Secret stands in a command.
+    /// Returns a command that moves values between keys, so that no Secret value appears in it.
     fn rename(&self, keys: &[(&str, &str)]) -> String {
         let step = |(from, to): &(&str, &str)| {
             format!(r#"{{"op":"move","from":"/data/{from}","path":"/data/{to}"}}"#)

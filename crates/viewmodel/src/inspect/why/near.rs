@@ -1,13 +1,13 @@
-//! Names that look alike: what somebody meant who wrote a name that nothing has.
+//! Suggests the intended name for a misspelled one.
 
-/// Letters that may differ.
+/// The maximum edit distance of a suggestion.
 const DIFFERENCE_MAX: usize = 2;
 
-/// The name that is most like a wrong one; none if all are other words.
+/// Returns the name most similar to `wrong`, or `None` if none is close.
 pub fn nearest<'a>(wrong: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let close = names.filter(|name| *name != wrong).filter_map(|name| {
         let difference = difference(wrong, name);
-        // Of a short word more than half must stay.
+        // In a short name, more than half of the characters must match.
         let most = DIFFERENCE_MAX.min(wrong.len().saturating_sub(1) / 2).max(1);
         let longer = name.len() > 3 && (wrong.starts_with(name) || name.starts_with(wrong));
         (difference <= most || (longer && wrong.len() > 3)).then_some((difference, name))
@@ -15,7 +15,8 @@ pub fn nearest<'a>(wrong: &str, names: impl Iterator<Item = &'a str>) -> Option<
     close.min().map(|(_, name)| name)
 }
 
-/// How many letters must be changed, added, left out or swapped with their neighbour.
+/// Returns the edit distance, counting substitutions, insertions, deletions and adjacent
+/// transpositions.
 fn difference(a: &str, b: &str) -> usize {
     let (a, b) = (a.as_bytes(), b.as_bytes());
     if a.len().abs_diff(b.len()) > 2 * DIFFERENCE_MAX {

@@ -1,4 +1,4 @@
-//! Nodes, namespaces, settings, and whatever is going away.
+//! Explanations for nodes, terminating objects, Ingresses, ConfigMaps and Secrets.
 
 use api::core::v1::{ConfigMap, Namespace, Node, PersistentVolumeClaim, Pod, Secret};
 use api::meta::v1::ObjectMeta;
@@ -13,7 +13,7 @@ use super::pod::{Workload, patch};
 use super::{help, listed, says, sentence, storage};
 use crate::inspect::Source;
 
-/// Why a node takes pods, or does not.
+/// Explains whether a node accepts Pods.
 pub fn node(node: &Node, source: &dyn Source) -> Answer {
     let name = &node.metadata.name;
     let machine = source.infra().machine(name);
@@ -49,7 +49,7 @@ pub fn node(node: &Node, source: &dyn Source) -> Answer {
     }
 }
 
-/// An object that was deleted and is still there.
+/// Explains why a deleted object still exists.
 pub fn leaving(object: &Object, source: &dyn Source) -> Answer {
     let meta = object.meta();
     if let Some(claim) = object.get::<PersistentVolumeClaim>()
@@ -75,7 +75,7 @@ pub fn leaving(object: &Object, source: &dyn Source) -> Answer {
     held(object.info().singular, meta)
 }
 
-/// An object that a finalizer holds.
+/// Explains that finalizers block an object's deletion.
 pub fn held(kind: &str, meta: &ObjectMeta) -> Answer {
     let names = listed(&meta.finalizers);
     let text = t!("why-deleting-finalizers", count = meta.finalizers.len(), names);
@@ -86,7 +86,8 @@ pub fn held(kind: &str, meta: &ObjectMeta) -> Answer {
     }
 }
 
-/// Settings that running pods have not seen, and an Ingress that nobody reads.
+/// Explains stale environment variables from a ConfigMap or Secret, and an Ingress without a
+/// controller.
 pub fn other(object: &Object, source: &dyn Source) -> Option<Answer> {
     if object.get::<Ingress>().is_some() {
         let classes = source.select(IngressClass::INFO, "", &Selector::default());
@@ -123,7 +124,7 @@ pub fn other(object: &Object, source: &dyn Source) -> Option<Answer> {
     })
 }
 
-/// Whether a pod has variables from a ConfigMap or a Secret.
+/// Returns whether a Pod takes environment variables from this ConfigMap or Secret.
 fn reads(pod: &Pod, object: &Object) -> bool {
     let secret = object.get::<Secret>().is_some();
     let ours = |name: &base::Str| name == object.name();

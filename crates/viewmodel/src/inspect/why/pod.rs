@@ -1,4 +1,4 @@
-//! Why a pod does not run, or is not ready.
+//! Explains why a Pod is not running or not ready.
 
 use std::fmt;
 
@@ -15,7 +15,7 @@ use super::{help, owner, quoted, refused, says, scheduling, seen, sentence, with
 use crate::inspect::Source;
 use crate::status::pod_state;
 
-/// Images that tutorials begin with: what a misspelt name means.
+/// Common images, used to suggest corrections for misspelled names.
 const IMAGES: [&str; 14] = [
     "nginx",
     "redis",
@@ -33,10 +33,10 @@ const IMAGES: [&str; 14] = [
     "wordpress",
 ];
 
-/// Hardly any program does with less memory.
+/// The smallest memory limit to suggest, in bytes.
 const LITTLE: i64 = 64 << 20;
 
-/// Why a pod is as it is.
+/// Explains a Pod's state.
 pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
     if pod.metadata.deletion_timestamp.is_some() {
         return leaving(pod, source);
@@ -73,7 +73,7 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
     case.quiet()
 }
 
-/// A pod that was deleted and is still there.
+/// Explains why a deleted Pod still exists.
 fn leaving(pod: &Pod, source: &dyn Source) -> Answer {
     let meta = &pod.metadata;
     if !meta.finalizers.is_empty()
@@ -98,7 +98,7 @@ fn leaving(pod: &Pod, source: &dyn Source) -> Answer {
     says(StatusIcon::Terminating, t!("why-pod-terminating", grace))
 }
 
-/// What the API shows of a pod whose node is silent is old.
+/// Explains that a Pod's status is stale if its node cannot report it.
 fn unreachable(pod: &Pod, source: &dyn Source) -> Option<Answer> {
     let node = &pod.spec.node_name;
     let machine = source.infra().machine(node);
@@ -253,7 +253,7 @@ impl Case<'_> {
         answer(text, setting.or_else(undo))
     }
 
-    /// A pod without a container in trouble.
+    /// Explains a Pod in which no container has an error.
     fn quiet(&self) -> Answer {
         let (pod, node) = (self.pod, &self.pod.spec.node_name);
         let state = pod_state(pod);
@@ -309,12 +309,12 @@ impl Case<'_> {
         }
     }
 
-    /// The newest event of a sort.
+    /// Returns the newest Event that matches a predicate.
     fn newest(&self, sort: impl Fn(&Event) -> bool) -> Option<&Event> {
         self.events.iter().filter(|event| sort(event)).max_by_key(|event| seen(event))
     }
 
-    /// Asks at the port where the container listens, if the probe asks at another one.
+    /// Suggests probing the container's declared port, if the probe uses a different one.
     fn probe(&self, spec: &Container, field: &str, probe: Option<&Probe>) -> Option<Help> {
         let probe = probe?;
         let workload = Workload::of(self.pod, self.source).filter(Workload::can_change)?;
@@ -339,18 +339,19 @@ impl Case<'_> {
     }
 }
 
-/// `Readiness probe failed: HTTP probe failed with statuscode: 503` without the first half.
+/// Strips the prefix from a message such as `Readiness probe failed: HTTP probe failed with
+/// statuscode: 503`.
 fn probe_words(message: &str) -> String {
     sentence(message.split_once(": ").map_or(message, |(_, words)| words))
 }
 
-/// The text between two marks.
+/// Returns the text between two delimiters.
 pub fn between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
     let (_, rest) = text.split_once(before)?;
     rest.split_once(after).map(|(found, _)| found)
 }
 
-/// The environment variable that a program misses, if it says so.
+/// Returns the environment variable that a log reports as missing.
 fn missing_variable(log: &str) -> Option<&str> {
     let complains = [
         "not set",
@@ -372,7 +373,7 @@ fn missing_variable(log: &str) -> Option<&str> {
     })
 }
 
-/// A value for a variable: the Service that its name speaks of, or something that one can type over.
+/// Suggests a value for an environment variable: a Service with a similar name, or a placeholder.
 fn value_for(variable: &str, pod: &Key, source: &dyn Source) -> String {
     if variable.contains("PASS") || variable.contains("SECRET") || variable.contains("TOKEN") {
         return "secret".into();
@@ -385,14 +386,14 @@ fn value_for(variable: &str, pod: &Key, source: &dyn Source) -> String {
     named.map_or_else(|| "value".into(), |name| name.to_string())
 }
 
-/// What made a pod and makes others like it.
+/// The workload that manages a Pod.
 pub struct Workload {
     info: &'static KindInfo,
     key: Key,
 }
 
 impl fmt::Display for Workload {
-    /// As a command names it: `deployment/web -n shop`.
+    /// Formats the workload as kubectl arguments: `deployment/web -n shop`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (name, on) = self.parts();
         write!(f, "{name}{on}")
@@ -400,7 +401,7 @@ impl fmt::Display for Workload {
 }
 
 impl Workload {
-    /// The workload behind a pod.
+    /// Returns the workload that manages a Pod. For a Deployment's Pod, this is the Deployment.
     pub fn of(pod: &Pod, source: &dyn Source) -> Option<Workload> {
         if let Some(set) = owner(pod, "ReplicaSet") {
             let object = source.object(ReplicaSet::INFO, &set);
@@ -418,27 +419,27 @@ impl Workload {
         kinds.into_iter().find_map(|info| Some(Workload { info, key: owner(pod, info.kind)? }))
     }
 
-    /// A workload itself.
+    /// Wraps a workload object.
     pub fn named(object: &Object) -> Workload {
         Workload { info: object.info(), key: Key::of(object.meta()) }
     }
 
-    /// `deployment/web`, and ` -n shop` where it is needed.
+    /// Returns the resource (`deployment/web`) and the namespace flag, which may be empty.
     pub fn parts(&self) -> (String, String) {
         (format!("{}/{}", self.info.singular, self.key.name), within(&self.key.namespace))
     }
 
-    /// Its pods follow when it is changed.
+    /// Returns whether a template change rolls out to existing Pods.
     pub fn can_change(&self) -> bool {
         matches!(self.info.kind, "Deployment" | "StatefulSet" | "DaemonSet")
     }
 
-    /// It has a number of pods that one sets.
+    /// Returns whether the workload has a `replicas` field.
     pub fn can_scale(&self) -> bool {
         matches!(self.info.kind, "Deployment" | "StatefulSet" | "ReplicaSet")
     }
 
-    /// Its pods.
+    /// Returns the Pods that match the workload's `matchLabels`.
     pub fn pods(&self, source: &dyn Source) -> Vec<std::sync::Arc<Pod>> {
         let Some(object) = source.object(self.info, &self.key) else { return Vec::new() };
         let json = object.to_json();
@@ -454,7 +455,7 @@ impl Workload {
         pods.iter().filter_map(|pod| pod.arc::<Pod>()).collect()
     }
 
-    /// Goes back to the version before, if there was one whose pods were ready.
+    /// Suggests a rollback, if this is a Deployment with more than one ReplicaSet.
     pub fn undo(&self, source: &dyn Source) -> Option<Help> {
         if self.info.kind != "Deployment" {
             return None;
@@ -465,14 +466,14 @@ impl Workload {
             .then(|| help(t!("why-pod-roll-back"), format!("kubectl rollout undo {self}")))
     }
 
-    /// Runs a command on the workload: `kubectl VERB deployment/web REST`.
+    /// Formats a command for the workload: `kubectl VERB deployment/web REST`.
     pub fn command(&self, verb: &str, rest: &str) -> String {
         let (name, on) = self.parts();
         format!("kubectl {verb} {name}{on}{}{rest}", if rest.is_empty() { "" } else { " " })
     }
 }
 
-/// A merge patch as a command.
+/// Formats a `kubectl patch` command with a merge patch.
 pub fn patch(kind: &str, name: &str, namespace: &str, body: &str) -> String {
     format!("kubectl patch {kind} {name}{} --type=merge -p {}", within(namespace), quoted(body))
 }

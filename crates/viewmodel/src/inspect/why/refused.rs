@@ -1,4 +1,4 @@
-//! What was refused because something else is missing or used up: settings that a pod reads, and room in a quota.
+//! Explains Pods that lack a ConfigMap or Secret, and Pods that admission rejects.
 
 use api::core::v1::{ConfigMap, Pod, Secret};
 use api::object::Key;
@@ -12,7 +12,8 @@ use super::pod::{Workload, between, patch};
 use super::{help, says, sentence, within};
 use crate::inspect::Source;
 
-/// A pod that waits for a ConfigMap, a Secret or one of its keys; none if the words are about something else.
+/// Explains a missing ConfigMap, Secret or key, or a `runAsNonRoot` violation. Returns `None` for
+/// other messages.
 pub fn config(pod: &Pod, words: &str, source: &dyn Source) -> Option<Answer> {
     let namespace = &pod.metadata.namespace;
     let kinds = [("configmap", ConfigMap::INFO), ("secret", Secret::INFO)];
@@ -106,7 +107,7 @@ fn missing_key(
     }
 }
 
-/// The keys of a ConfigMap or a Secret that a pod names.
+/// Returns the keys of a ConfigMap or Secret that a Pod references.
 fn asked_keys(pod: &Pod, kind: &str, of: &str) -> Vec<String> {
     let containers = pod.spec.init_containers.iter().chain(pod.spec.containers.iter());
     let sources = containers
@@ -134,7 +135,7 @@ fn asked_keys(pod: &Pod, kind: &str, of: &str) -> Vec<String> {
     keys
 }
 
-/// The ConfigMap or Secret of which a pod mounts a key.
+/// Returns the name of the ConfigMap or Secret from which a Pod mounts `key`.
 fn mounted(pod: &Pod, word: &str, key: &str) -> Option<String> {
     pod.spec.volumes.iter().find_map(|volume| {
         let (name, items) = match word {
@@ -145,7 +146,8 @@ fn mounted(pod: &Pod, word: &str, key: &str) -> Option<String> {
     })
 }
 
-/// Pods that the API server refused to a controller: `pods "web-1" is forbidden: exceeded quota: …`.
+/// Explains why the API server rejected a controller's Pods: `pods "web-1" is forbidden: exceeded
+/// quota: …`.
 pub fn pods(
     workload: &Workload,
     wanted: usize,
@@ -206,7 +208,8 @@ pub fn pods(
     Answer { help: cure.into_iter().collect(), ..says(StatusIcon::Failed, text) }
 }
 
-/// A quota that has room for what is missing: `q, requested: pods=1, used: pods=3, limited: pods=3`.
+/// Suggests raising a quota to fit the missing Pods. `words` looks like `q, requested: pods=1,
+/// used: pods=3, limited: pods=3`.
 fn larger(quota: &str, words: &str, missing: i64, namespace: &str) -> Option<Help> {
     let amounts = |before: &str, after: &str| -> Option<Vec<(String, api::Quantity)>> {
         let (_, rest) = words.split_once(before)?;

@@ -1,4 +1,4 @@
-//! How much a new pod could ask for.
+//! Suggests a resource request that fits on a node.
 
 use api::Kind as _;
 use api::core::v1::{Node, Pod};
@@ -6,7 +6,8 @@ use base::{HashMap, Str};
 
 use crate::inspect::Source;
 
-/// A quantity that fits on the node with most room, twice if possible; none where no node has any.
+/// Returns a request that fits on the node with the most free capacity, twice if possible. `None`
+/// if all nodes are full.
 pub fn room_for(resource: &str, source: &dyn Source) -> Option<String> {
     let amount = |list: &api::Map<api::Quantity>| list.get(resource).map_or(0, |q| q.milli_value());
     let mut taken: HashMap<Str, i64> = HashMap::default();
@@ -31,7 +32,7 @@ pub fn room_for(resource: &str, source: &dyn Source) -> Option<String> {
     round(resource, most / 2).or_else(|| round(resource, most))
 }
 
-/// Rounds down to what people write: `250m`, `1`, `64Mi`, `2Gi`.
+/// Rounds down to a conventional quantity, such as `250m`, `1`, `64Mi` or `2Gi`.
 fn round(resource: &str, milli: i64) -> Option<String> {
     if resource == "cpu" {
         return match milli {

@@ -1,4 +1,4 @@
-//! Why a pod has no node: the scheduler's message, read reason by reason.
+//! Explains why a Pod is unscheduled, by parsing the scheduler's message.
 
 use api::core::v1::{Node, Pod, Taint};
 use api::{Kind as _, node_fit};
@@ -11,23 +11,24 @@ use super::{help, quoted, says, sentence, storage, within};
 use crate::inspect::Source;
 use crate::inspect::why::pod::Workload;
 
-/// The taint of nodes that run the control plane.
+/// The taint on control plane nodes.
 const CONTROL_PLANE: &str = "node-role.kubernetes.io/control-plane";
 
-/// Nodes that refuse a pod for one reason.
+/// One reason in the scheduler's message, and the number of nodes that it applies to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
-    /// How many; 0 where the reason is not one of a node.
+    /// The number of nodes, or 0 if the reason is not about nodes.
     pub nodes: usize,
-    /// The scheduler's words, without `node(s)`.
+    /// The scheduler's reason, without the `node(s)` prefix.
     pub reason: String,
 }
 
-/// Reads `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) had untolerated taint(s). no new claims to
-/// deallocate, preemption: …`: how many nodes there are, and why they refuse. None for another sentence.
+/// Parses a message such as `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) had untolerated
+/// taint(s). no new claims to deallocate, preemption: …` into the node count and the reasons.
+/// Returns `None` for other messages.
 pub fn refusals(message: &str) -> Option<(usize, Vec<Refusal>)> {
     let (all, rest) = message.strip_prefix("0/")?.split_once(" nodes are available: ")?;
-    // Names in a reason have dots too, but no space behind them.
+    // Names within a reason contain periods too, but never followed by a space.
     let reasons = rest.split_once(". ").map_or(rest, |(reasons, _)| reasons).trim_end_matches('.');
     let mut out: Vec<Refusal> = Vec::new();
     for part in reasons.split(", ") {
@@ -37,7 +38,7 @@ pub fn refusals(message: &str) -> Option<(usize, Vec<Refusal>)> {
                 let reason = reason.strip_prefix("node(s) ").unwrap_or(reason).to_owned();
                 out.push(Refusal { nodes, reason });
             }
-            // A comma inside of a reason.
+            // The comma was inside a reason.
             (None, Some(last)) => last.reason = format!("{}, {part}", last.reason),
             (None, None) => out.push(Refusal { nodes: 0, reason: part.to_owned() }),
         }
@@ -45,7 +46,7 @@ pub fn refusals(message: &str) -> Option<(usize, Vec<Refusal>)> {
     Some((all.parse().ok()?, out))
 }
 
-/// The scheduler's reasons for one node and for several, and what they are in plain words.
+/// Prefixes of the scheduler's reasons, and a short text for each.
 const REASONS: [(&str, Message); 14] = [
     ("Insufficient cpu", msg!("why-scheduling-cpu")),
     ("Insufficient memory", msg!("why-scheduling-memory")),
@@ -73,7 +74,7 @@ fn reason_text(refusal: &Refusal) -> String {
     }
 }
 
-/// Why a pod has no node, and what would give it one.
+/// Explains why a Pod is unscheduled, and suggests fixes.
 pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
     let gates = &pod.spec.scheduling_gates;
     if !gates.is_empty() {
@@ -133,14 +134,15 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
     Answer { help: cures, ..says(StatusIcon::Pending, text) }
 }
 
-/// What would change a node's mind.
+/// Suggests a fix for one of the scheduler's reasons.
 fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
     let (namespace, name) = (&pod.metadata.namespace, &pod.metadata.name);
     let nodes = source.select(Node::INFO, "", &Default::default());
     let nodes = || nodes.iter().filter_map(|node| node.get::<Node>());
     let workload = Workload::of(pod, source);
     if reason.starts_with("had untolerated taint") {
-        // A control plane is kept free of pods on purpose, unless there is nothing else.
+        // Control plane nodes are tainted on purpose. Suggest them only if there are no other
+        // nodes.
         let is_meant = |node: &&Node| node.spec.taints.iter().any(|t| t.key == CONTROL_PLANE);
         let only = nodes().all(|node| is_meant(&node));
         let mut open = nodes().filter(|node| only || !is_meant(node));
@@ -199,7 +201,7 @@ fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
     None
 }
 
-/// The taints that keep the pod off.
+/// Returns the node's taints that prevent scheduling the Pod.
 fn refusing<'a>(node: &'a Node, pod: &'a Pod) -> impl Iterator<Item = &'a Taint> {
     node.spec.taints.iter().filter(|taint| {
         taint.effect != "PreferNoSchedule"
@@ -207,12 +209,12 @@ fn refusing<'a>(node: &'a Node, pod: &'a Pod) -> impl Iterator<Item = &'a Taint>
     })
 }
 
-/// A taint that keeps the pod off and that somebody set; those of Kubernetes itself come back.
+/// Returns an untolerated taint that a user set. Kubernetes would add its own taints back.
 fn removable<'a>(node: &'a Node, pod: &'a Pod) -> Option<&'a Taint> {
     refusing(node, pod).find(|taint| !taint.key.starts_with("node.kubernetes.io/"))
 }
 
-/// The labels that a pod asks of its node, as `kubectl label` takes them.
+/// Returns the node labels that a Pod requires, as arguments for `kubectl label`.
 fn wanted_labels(pod: &Pod) -> Option<String> {
     let mut words: Vec<String> = pod
         .spec

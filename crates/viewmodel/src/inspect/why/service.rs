@@ -1,4 +1,4 @@
-//! Why a Service answers, or does not; and who listens to an Ingress.
+//! Explains whether a Service routes to its Pods, and why not.
 
 use api::Kind as _;
 use api::core::v1::{Pod, Service};
@@ -16,7 +16,7 @@ use crate::inspect::Source;
 use crate::item::short_name;
 use crate::status::pod_state;
 
-/// Why a Service is as it is.
+/// Explains a Service's state.
 pub fn of(service: &Service, source: &dyn Source) -> Answer {
     let (meta, spec) = (&service.metadata, &service.spec);
     if spec.type_ == "ExternalName" {
@@ -73,7 +73,7 @@ pub fn of(service: &Service, source: &dyn Source) -> Answer {
     Answer { why, ..says(mark, text) }
 }
 
-/// No pod has the labels that the Service selects: says which pods come closest.
+/// Explains a selector that matches no Pod, and names the Pod that comes closest.
 fn nobody(service: &Service, source: &dyn Source) -> Answer {
     let (meta, selector) = (&service.metadata, &service.spec.selector);
     let wanted: Vec<Str> =
@@ -125,7 +125,7 @@ fn nobody(service: &Service, source: &dyn Source) -> Answer {
     Answer { why, help: cure.into_iter().collect(), ..says(StatusIcon::NotReady, text) }
 }
 
-/// A port that goes by a name which no container gives to one of its own.
+/// Explains a named `targetPort` that no container defines.
 fn unnamed_port(service: &Service, pod: &Pod) -> Option<Answer> {
     let ports = || pod.spec.containers.iter().flat_map(|container| container.ports.iter());
     let targets = service.spec.ports.iter().enumerate();
@@ -143,7 +143,7 @@ fn unnamed_port(service: &Service, pod: &Pod) -> Option<Answer> {
     })
 }
 
-/// A port at which no container says that it listens.
+/// Explains a numeric `targetPort` that no container declares.
 fn wrong_port(service: &Service, pod: &Pod) -> Option<Answer> {
     let ports: Vec<i32> = pod
         .spec

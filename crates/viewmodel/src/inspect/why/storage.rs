@@ -1,4 +1,4 @@
-//! Why a claim waits, and what is kept of a volume.
+//! Explanations for PersistentVolumeClaims and PersistentVolumes.
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use api::object::Key;
@@ -15,7 +15,7 @@ use crate::inspect::Source;
 
 const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 
-/// Why a claim or a volume is as it is; none for other kinds.
+/// Explains the state of a PVC or PersistentVolume. Returns `None` for other kinds.
 pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
     if let Some(claim) = object.get::<PersistentVolumeClaim>() {
         return Some(of_claim(claim, source));
@@ -87,7 +87,7 @@ fn of_claim(claim: &PersistentVolumeClaim, source: &dyn Source) -> Answer {
     }
 }
 
-/// The names of the pods that use a claim.
+/// Returns the names of the Pods that use a PVC.
 pub fn users(claim: &PersistentVolumeClaim, source: &dyn Source) -> Vec<base::Str> {
     let pods = source.select(Pod::INFO, &claim.metadata.namespace, &Selector::default());
     let uses = |pod: &&Pod| claims(pod).any(|name| *name == claim.metadata.name);
@@ -105,7 +105,7 @@ fn claims(pod: &Pod) -> impl Iterator<Item = &base::Str> {
         .filter_map(|volume| Some(&volume.persistent_volume_claim.as_ref()?.claim_name))
 }
 
-/// What a pod without a node waits for, if that is one of its claims.
+/// Explains an unscheduled Pod that is blocked by one of its PVCs.
 pub fn waits_for(pod: &Pod, source: &dyn Source) -> Option<Answer> {
     claims(pod).find_map(|name| {
         let key = Key::new(pod.metadata.namespace.clone(), name.clone());
@@ -115,7 +115,7 @@ pub fn waits_for(pod: &Pod, source: &dyn Source) -> Option<Answer> {
         let claim =
             object.get::<PersistentVolumeClaim>().filter(|claim| claim.status.phase != "Bound")?;
         let told = of_claim(claim, source);
-        // A claim that waits for this very pod is not what holds it up.
+        // A PVC that is only waiting for this Pod to be scheduled is not the blocker.
         (told.mark != StatusIcon::Creating).then(|| {
             let text = t!("why-storage-pod-unbound-pvc", name);
             Answer { why: told.text, help: told.help, ..says(StatusIcon::Pending, text) }

@@ -1,4 +1,4 @@
-//! Each typical trouble of somebody who learns Kubernetes: the sentence, and the command that helps.
+//! Tests of the explanation and suggested fix for common beginner problems.
 
 use api::core::v1::Event;
 use api::object::{Key, KindInfo};
@@ -10,7 +10,7 @@ use crate::infra::Infra;
 use crate::inspect::{Source, Write, explain};
 use crate::item::reference;
 
-/// A cluster that holds these objects, and what a container last printed.
+/// A fake cluster with fixed objects and a fixed container log.
 struct Shelf {
     objects: Vec<Object>,
     log: &'static str,
@@ -76,7 +76,8 @@ impl Source for Shelf {
     }
 }
 
-/// What is said of the object, and the first command that would help; empty if there is none.
+/// Checks an object's explanation and its first suggested command. `line` is empty if there should
+/// be none.
 fn check(shelf: &Shelf, key: &str, text: &str, line: &str) {
     let (info, name) = reference(key).expect("a key");
     let object = shelf.object(info, &name).expect("it is on the shelf");
@@ -97,7 +98,8 @@ status: {allocatable: {cpu: '2', memory: 4Gi}}
 ---
 ";
 
-/// A Deployment with one pod `web-a-1`, whose status and further spec are given.
+/// Returns the manifests of a Deployment with one Pod, `web-a-1`, with the given extra spec and
+/// status.
 fn deployed(spec: &str, status: &str) -> String {
     format!(
         "{NODES}

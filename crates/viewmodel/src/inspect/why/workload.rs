@@ -1,4 +1,4 @@
-//! Why there are too few pods, or none: Deployments, sets, Jobs and what scales them.
+//! Explanations for Deployments, ReplicaSets, StatefulSets, DaemonSets, Jobs, CronJobs and HPAs.
 
 use api::Object;
 use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
@@ -14,16 +14,16 @@ use crate::inspect::Source;
 use crate::item::short_name;
 use crate::status::pod_state;
 
-/// How many pods are wanted, there and good.
+/// A workload's desired, current, ready and updated replicas.
 struct Numbers {
     wanted: usize,
     there: usize,
     ready: usize,
-    /// Of the newest version.
+    /// The replicas of the newest revision.
     updated: usize,
 }
 
-/// Why a workload is as it is; none for other kinds.
+/// Explains a workload's state. Returns `None` for other kinds.
 pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
     let number = |n: i32| n.max(0) as usize;
     if let Some(deployment) = object.get::<Deployment>() {
@@ -134,13 +134,13 @@ fn replicas(
         return says(StatusIcon::Ready, text);
     }
     let mut pods = workload.pods(source);
-    // The newest version is what somebody waits for.
+    // Look at the newest Pods first, because a rollout waits for them.
     base::sort::by_key(&mut pods, |pod| std::cmp::Reverse(pod.metadata.creation_timestamp));
     let stuck =
         [StatusIcon::CrashLoop, StatusIcon::Failed, StatusIcon::Pending, StatusIcon::Unknown];
     let worst = pods.iter().find(|pod| stuck.contains(&pod_state(pod).mark));
     let told = worst.map(|pod| (pod, pod::of(pod, source)));
-    // A pod that runs is in trouble if something says why it is not ready.
+    // A running Pod counts as a problem only if there is a known reason that it is not ready.
     let unready = || {
         let unready = pods.iter().filter(|pod| pod_state(pod).mark == StatusIcon::NotReady);
         unready
@@ -165,7 +165,7 @@ fn replicas(
     Answer { why, help: told.help, ..says(StatusIcon::NotReady, text) }
 }
 
-/// What the API server said when it refused a pod of a set that has no condition for it.
+/// Returns the newest FailedCreate message, for workloads without a ReplicaFailure condition.
 fn failed_create(object: &Object, source: &dyn Source) -> Option<String> {
     let events = source.events(object);
     let newest =
