@@ -249,7 +249,7 @@ mod tests {
         check("+a +b +a", "n1:ab n2:");
     }
     #[test]
-    fn nobody_moves_up_when_a_neighbour_goes() {
+    fn removing_an_item_moves_no_other() {
         check("+a +b +c -a", "n1:_bc n2:");
     }
     #[test]

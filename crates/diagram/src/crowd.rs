@@ -140,7 +140,7 @@ mod tests {
         assert_eq!(nodes(14).merged(), nodes(14).parts);
     }
     #[test]
-    fn in_a_crowd_those_of_a_node_are_a_path_for_each_stroke() {
+    fn batches_the_chips_of_a_node_into_one_path_per_stroke() {
         let merged = nodes(15).merged();
         assert_eq!(merged.len(), 2 * 15);
         let Part::Loose(ink) = &merged[3] else { panic!("{:?}", merged[3]) };
@@ -163,7 +163,7 @@ mod tests {
         assert_eq!(key(40.0, 57.0), None);
     }
     #[test]
-    fn each_chip_is_made_of_paths_that_can_stand_anywhere() {
+    fn chip_symbols_use_only_relative_paths() {
         let symbols = DEFS.lines().filter_map(|line| line.strip_prefix("<symbol id=\"c-"));
         let symbols: Vec<&str> = symbols.collect();
         assert!(!symbols.is_empty());
@@ -180,7 +180,7 @@ mod tests {
         }
     }
     #[test]
-    fn a_smaller_arc_goes_the_same_way() {
+    fn scaling_keeps_arc_flags() {
         assert_eq!(scaled("m 7 1 a 6 6 0 0 1 0 12 z", 0.5), "m 3.5 0.5 a 3 3 0 0 1 0 6 z");
     }
 }

@@ -71,14 +71,14 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
     if kind != Kind::Pod {
         return of_kind(kind).next().map(|like| like.parent.clone());
     }
-    let crowd = |key: &str| board.children(Some(key), Kind::Pod).count();
+    let pod_count = |key: &str| board.children(Some(key), Kind::Pod).count();
     let nodes = of_kind(Kind::Node).filter(|node| node.state.mark == StatusIcon::Ready);
-    if let Some(node) = nodes.min_by_key(|node| crowd(&node.key)) {
+    if let Some(node) = nodes.min_by_key(|node| pod_count(&node.key)) {
         return Some(Some(node.key.clone()));
     }
     // Use the newest parent that has, or will have, this workload's Pods.
-    let own = of_kind(Kind::Pod).filter(|pod| workload(pod) == name);
-    let holders = own.filter_map(|pod| board.item(pod.parent.as_deref()?));
+    let pods = of_kind(Kind::Pod).filter(|pod| workload(pod) == name);
+    let holders = pods.filter_map(|pod| board.item(pod.parent.as_deref()?));
     let sets = of_kind(Kind::ReplicaSet).filter(|set| {
         set.parent.as_deref().and_then(|key| board.item(key)).is_some_and(|of| of.name == name)
     });
@@ -177,13 +177,13 @@ mod tests {
         assert_eq!((outlines.count(), scene.faults()), (2, vec![]));
     }
     #[test]
-    fn what_a_diagram_does_not_show_has_no_outline_there() {
+    fn goals_outside_the_diagram_get_no_outline() {
         let board =
             aims(vec![missing(Kind::Service, "web", 1), missing(Kind::Pod, "db", 1)], web());
         assert_eq!(with_outlines(&board), None);
     }
     #[test]
-    fn what_is_wrong_has_a_mark_at_its_corner() {
+    fn an_item_in_the_wrong_state_is_flagged() {
         let flags = |aims: Vec<GoalMarker>| {
             let scene = layout(View::Deployment, &self::aims(aims, web()), SIZE);
             let loose = scene.parts.iter().filter_map(|part| match part {

@@ -66,8 +66,8 @@ pub fn reworded(board: &Board, words: &str) -> Board {
     });
     let mut grid = (*board.grid).clone();
     grid.blocks.iter_mut().for_each(|block| put(&mut block.name));
-    let own = &board.answer;
-    let answer = Answer { text: words.into(), why: words.into(), ..(**own).clone() };
+    let original = &board.answer;
+    let answer = Answer { text: words.into(), why: words.into(), ..(**original).clone() };
     let mut other = Board::default();
     other.apply(&ViewFrame {
         reset: Some(Reset { focus: board.focus.clone() }),

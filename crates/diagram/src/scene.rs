@@ -330,11 +330,11 @@ impl Scene {
         /// The positions of the first three dots on a segment, as fractions of its length.
         const SHARES: [f64; 3] = [0.5, 0.2, 0.8];
         /// The positions below a Service, chosen to avoid its numbered step badges.
-        const DOORS: [f64; 3] = [0.5, 0.86, 0.2];
+        const SERVICE_SHARES: [f64; 3] = [0.5, 0.86, 0.2];
         let mut scene = self.clone();
         let mut legs: BTreeMap<&[String], usize> = BTreeMap::new();
         let mut dots: Vec<(f64, f64)> = Vec::new();
-        let tickets = self.tickets(pulses);
+        let write_markers = self.write_markers(pulses);
         let seen = pulses.iter().filter(|pulse| pulse.tone != Tone::Watch && pulse.word.is_empty());
         let seen = seen.take(DOTS_MAX).flat_map(|pulse| {
             pulse
@@ -349,11 +349,11 @@ impl Scene {
             let from = self.figure(&leg[0]).and_then(|figure| figure.item.as_ref());
             let shares = match (tone, from.map(|item| item.kind)) {
                 (Tone::Write, _) => &SHARES[..1],
-                (_, Some(Kind::Service)) => &DOORS[..],
+                (_, Some(Kind::Service)) => &SERVICE_SHARES[..],
                 _ => &SHARES[..],
             };
             let share = shares.get(*taken);
-            let Some((x, y)) = share.and_then(|share| self.in_sight(&self.route(leg), *share))
+            let Some((x, y)) = share.and_then(|share| self.visible_point(&self.route(leg), *share))
             else {
                 continue;
             };
@@ -371,7 +371,7 @@ impl Scene {
             };
             scene.pen.circle(x, y, 5.0, class);
         }
-        for (x, y, word, line) in tickets {
+        for (x, y, word, line) in write_markers {
             let half = width_of(word, "t12 b") / 2.0 + 8.0;
             scene.pen.across(line, x, y, "lit");
             scene.pen.rect(x - half, y - 11.0, 2.0 * half, 22.0, 4.0, "ticketf");
@@ -390,7 +390,7 @@ impl Scene {
     }
 
     /// Returns the point at a fraction of the visible part of a route.
-    fn in_sight(&self, way: &[(f64, f64)], share: f64) -> Option<(f64, f64)> {
+    fn visible_point(&self, way: &[(f64, f64)], share: f64) -> Option<(f64, f64)> {
         const STEPS: usize = 100;
         /// The clearance that a pulse needs around its center.
         const HALF: f64 = 10.0;
@@ -409,16 +409,16 @@ impl Scene {
 
     /// Returns the non-overlapping write markers as center x, y, label and the x of their line.
     /// Each is placed on the first segment of its path, and duplicate labels are skipped.
-    fn tickets<'a>(&self, pulses: &'a [Pulse]) -> Vec<(f64, f64, &'a str, f64)> {
+    fn write_markers<'a>(&self, pulses: &'a [Pulse]) -> Vec<(f64, f64, &'a str, f64)> {
         let mut found: Vec<(f64, f64, &str, f64)> = Vec::new();
         for pulse in pulses.iter().filter(|pulse| !pulse.word.is_empty()) {
             let Some((line, y)) = along(&self.route(&pulse.path[..2]), 0.5) else { continue };
             let half = |word: &str| width_of(word, "t12 b") / 2.0 + 12.0;
-            let own = half(&pulse.word);
-            let x = self.beside(line, own);
+            let half_w = half(&pulse.word);
+            let x = self.beside(line, half_w);
             let covers = |(other_x, other_y, word, _): &(f64, f64, &str, f64)| {
                 *word == pulse.word
-                    || (x - other_x).abs() < own + half(word) && (y - other_y).abs() < 26.0
+                    || (x - other_x).abs() < half_w + half(word) && (y - other_y).abs() < 26.0
             };
             if !found.iter().any(covers) {
                 found.push((x, y, &pulse.word, line));
@@ -470,7 +470,7 @@ impl Scene {
     pub fn neighbour(&self, key: Option<&str>, dx: f64, dy: f64) -> Option<&Rc<Figure>> {
         let mut items = self.figures().filter(|figure| figure.item.is_some());
         let Some(from) = key.and_then(|key| self.figure(key)) else { return items.next() };
-        let own = from.item.as_ref()?;
+        let current = from.item.as_ref()?;
         let (x, y) = from.centre();
         let score = |figure: &Figure| {
             let (px, py) = figure.centre();
@@ -480,9 +480,9 @@ impl Scene {
             .filter(|figure| {
                 // Skip the parent and the children, which other keys navigate to.
                 figure.item.as_ref().is_some_and(|item| {
-                    item.key != own.key
-                        && item.parent.as_ref() != Some(&own.key)
-                        && own.parent.as_ref() != Some(&item.key)
+                    item.key != current.key
+                        && item.parent.as_ref() != Some(&current.key)
+                        && current.parent.as_ref() != Some(&item.key)
                 })
             })
             .filter_map(|figure| score(figure).map(|score| (score, figure)))
@@ -566,7 +566,7 @@ mod tests {
     }
 
     #[test]
-    fn the_longer_one_of_two_texts_gives_way() {
+    fn the_longer_of_two_overlapping_texts_is_shortened() {
         let mut scene = Scene::default();
         scene.pen().text(0.0, 20.0, "a name that is much too long for it", "t12");
         scene.pen().text(200.0, 20.0, "3 pods", "t12 e");
@@ -577,7 +577,7 @@ mod tests {
         assert!(words(&scene)[0].starts_with("a name") && words(&scene)[0].contains('…'));
     }
     #[test]
-    fn an_item_holds_its_words() {
+    fn text_is_shortened_to_fit_its_item() {
         let mut scene = Scene::default();
         let pod = Rc::new(item("pod/a", Kind::Pod, None));
         scene.item(&pod, [10.0, 10.0, 60.0, 20.0, 4.0], "capsule", |pen| {
@@ -600,14 +600,14 @@ mod tests {
     }
 
     #[test]
-    fn what_one_item_stands_for_is_reached_once() {
+    fn a_route_visits_a_stand_in_once() {
         let mut scene = two();
         scene.stand_in("end", "b");
         let path = ["a", "end", "b"].map(String::from);
         assert_eq!(scene.route(&path), [(0.0, 0.0), (100.0, 0.0)]);
     }
     #[test]
-    fn a_way_of_its_own_comes_before_that_of_what_holds_it() {
+    fn a_direct_route_is_preferred_over_the_parents_route() {
         let mut scene = Scene::default();
         scene.route_only("a", "b", &[(0.0, 0.0), (10.0, 0.0)]);
         scene.route_only("b", "c", &[(10.0, 0.0), (20.0, 0.0)]);
@@ -618,13 +618,13 @@ mod tests {
         assert_eq!(scene.route(&["b", "c"].map(String::from)), [(10.0, 0.0), (20.0, 0.0)]);
     }
     #[test]
-    fn what_travels_passes_behind_what_covers_its_way() {
+    fn covers_hide_pulses() {
         let mut scene = two();
         scene.cover([40.0, -10.0, 20.0, 20.0]);
         assert!(scene.is_covered((50.0, 0.0)) && !scene.is_covered((30.0, 0.0)));
     }
     #[test]
-    fn a_still_picture_has_what_travels_on_its_way() {
+    fn a_static_image_shows_pulses_on_their_routes() {
         let scene = two();
         let pulse = |tone| Pulse {
             path: vec!["a".into(), "b".into()],
@@ -642,6 +642,6 @@ mod tests {
                 .collect()
         };
         assert_eq!(dots(Tone::Request), [50.0]);
-        assert_eq!(dots(Tone::Watch), [0.0; 0], "news are too many to be seen");
+        assert_eq!(dots(Tone::Watch), [0.0; 0], "watch events are not drawn");
     }
 }

@@ -30,8 +30,8 @@ impl Painter {
     /// Draws a Pod as a capsule with its status icon and name.
     pub fn pod(&mut self, x: f64, y: f64, w: f64, h: f64, item: &Item, look: PodLook<'_>) {
         let mark = item.state.mark;
-        let own = if look.own && mark == StatusIcon::Ready { " sel" } else { "" };
-        self.rect(x, y, w, h, h / 2.0, format!("pod p-{}{own}", mark_name(mark)));
+        let selected = if look.own && mark == StatusIcon::Ready { " sel" } else { "" };
+        self.rect(x, y, w, h, h / 2.0, format!("pod p-{}{selected}", mark_name(mark)));
         // Use less padding in small capsules, to leave space for the name.
         let [pad, size, gap, end] = match w {
             _ if h > 36.0 => [14.0, 16.0, 7.0, 12.0],

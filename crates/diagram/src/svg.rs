@@ -67,7 +67,7 @@ pub fn markup(title: &str, ink: &[Shape]) -> String {
 }
 
 fn write(out: &mut String, what: std::fmt::Arguments<'_>) {
-    out.write_fmt(what).expect("a string takes all");
+    out.write_fmt(what).expect("writing to a String cannot fail");
 }
 
 fn put(out: &mut String, ink: &Shape) {
@@ -166,7 +166,7 @@ mod tests {
         check(340.0, "-25");
     }
     #[test]
-    fn what_users_write_stays_text() {
+    fn user_text_is_escaped() {
         let mut scene = Scene::default();
         scene.pen().text(10.0, 20.0, "<script>alert(1)</script>\u{1}", "t13");
         scene.close(Size { w: 900.0, h: 400.0 });

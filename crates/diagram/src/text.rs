@@ -24,7 +24,7 @@ pub fn size_of(class: &str) -> f64 {
 
 /// Returns a conservative estimate of a text's width with these classes.
 pub fn width_of(text: &str, class: &str) -> f64 {
-    let has = |word: &str| class.split(' ').any(|own| own == word);
+    let has = |word: &str| class.split(' ').any(|name| name == word);
     let size = size_of(class);
     if has("mono") {
         return text.chars().map(|c| if c.is_ascii() { MONO } else { 1.0 }).sum::<f64>() * size;
@@ -87,10 +87,10 @@ fn first_of(text: &str, width: f64, class: &str) -> String {
 pub fn lines(text: &str, width: f64, class: &str, most: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     for word in text.split_whitespace() {
-        let last = lines.last_mut().expect("there is a line from the start");
+        let last = lines.last_mut().expect("lines is never empty");
         let longer = if last.is_empty() { word.to_owned() } else { format!("{last} {word}") };
         if last.is_empty() || width_of(&longer, class) <= width || lines.len() == most {
-            *lines.last_mut().expect("as above") = longer;
+            *lines.last_mut().expect("lines is never empty") = longer;
         } else {
             lines.push(word.into());
         }
@@ -125,7 +125,7 @@ mod tests {
         assert_eq!(begin("ingress-nginx-controller", 90.0, "t12"), "ingress-nginx-…");
     }
     #[test]
-    fn a_tiny_room_holds_what_it_can() {
+    fn a_tiny_width_keeps_what_fits() {
         check("node-1", 20.0, "n…");
         check("名前名前名前", 30.0, "名…");
         check("node-1", 5.0, "");

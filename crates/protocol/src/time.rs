@@ -217,7 +217,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn branches_parted_where_the_first_of_them_left_the_other_or_what_both_come_from() {
+    fn branches_diverge_at_their_earliest_fork() {
         let from = |id: u32| [None, Some((0, 20)), Some((1, 15)), Some((0, 30))][id as usize];
         let found = [(0, 1), (0, 2), (2, 1), (3, 2)].map(|(one, other)| parted(from, one, other));
         assert_eq!(found, [20, 15, 15, 15]);

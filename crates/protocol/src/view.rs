@@ -237,7 +237,7 @@ impl View {
     /// Returns the diagram's entry in [`ROWS`].
     pub fn row(self) -> &'static Row {
         let found = ROWS.iter().find(|row| row.view == self);
-        found.expect("a test holds that every diagram has a row")
+        found.expect("a test checks that every diagram has a row")
     }
 
     /// Returns the diagram with this current or former name.
@@ -315,7 +315,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_lead_to_their_diagrams_and_back() {
+    fn diagram_names_round_trip() {
         for row in &ROWS {
             assert_eq!(View::named(row.name), Some(row.view));
             assert_eq!(row.view.row(), row);
@@ -332,7 +332,7 @@ mod tests {
     }
 
     #[test]
-    fn the_diagrams_of_a_group_stand_together() {
+    fn diagrams_of_a_group_are_adjacent() {
         let groups: Vec<&str> = View::groups().collect();
         let mut once = groups.clone();
         once.sort_unstable();

@@ -9,7 +9,7 @@ use protocol::{Grid, Item, Key, Op, Pulse, Reset, View, ViewFrame};
 const PULSES_MAX: usize = 48;
 /// From this many items on, a frame carries at most `CHANGES_MAX` changes or one `CHANGES_SHARE`th
 /// of the backlog, whichever is larger, to keep rendering fast.
-const CROWD_FROM: usize = 150;
+const THROTTLE_FROM: usize = 150;
 const CHANGES_MAX: usize = 40;
 const CHANGES_SHARE: usize = 4;
 
@@ -26,7 +26,7 @@ pub struct Canvas {
     pulses: Vec<Pulse>,
     reset: Option<Reset>,
     grid: Option<Grid>,
-    grid_news: Option<Grid>,
+    grid_update: Option<Grid>,
 }
 
 impl Canvas {
@@ -41,7 +41,7 @@ impl Canvas {
             pulses: Vec::new(),
             reset: Some(Reset { focus }),
             grid: None,
-            grid_news: None,
+            grid_update: None,
         }
     }
 
@@ -96,7 +96,7 @@ impl Canvas {
     /// Takes the operations for the next frame, up to the per-frame limit.
     fn ops(&mut self) -> Vec<Op> {
         let waiting = self.changed.len();
-        let whole = std::mem::take(&mut self.whole) || self.items.len() < CROWD_FROM;
+        let whole = std::mem::take(&mut self.whole) || self.items.len() < THROTTLE_FROM;
         let most = if whole { waiting } else { CHANGES_MAX.max(waiting / CHANGES_SHARE) };
         let next: Vec<Key> = self.changed.drain(..most.min(waiting)).collect();
         next.into_iter().filter_map(|key| self.op(key)).collect()
@@ -125,7 +125,7 @@ impl Canvas {
     /// Sets the grid.
     pub fn cells(&mut self, grid: Option<Grid>) {
         if self.grid != grid {
-            self.grid_news = Some(grid.clone().unwrap_or_default());
+            self.grid_update = Some(grid.clone().unwrap_or_default());
             self.grid = grid;
         }
     }
@@ -149,7 +149,7 @@ impl Canvas {
     pub fn take(&mut self) -> Option<ViewFrame> {
         let mut ops = self.ops();
         let still = ops.is_empty() && self.pulses.is_empty();
-        if still && self.reset.is_none() && self.grid_news.is_none() {
+        if still && self.reset.is_none() && self.grid_update.is_none() {
             return None;
         }
         ops.extend(self.pulses.drain(..).map(Op::Pulse));
@@ -157,7 +157,7 @@ impl Canvas {
             view: self.view,
             reset: self.reset.take(),
             answer: None,
-            grid: self.grid_news.take(),
+            grid: self.grid_update.take(),
             choices: None,
             ops,
         })
@@ -222,16 +222,16 @@ mod tests {
         check("+a@n1", "+a@n2", ">a");
     }
     #[test]
-    fn what_was_never_sent_is_not_removed() {
+    fn an_unsent_item_is_not_removed() {
         check("+a", "-a -b", "-a");
     }
     #[test]
-    fn what_is_again_as_it_was_is_not_sent() {
+    fn a_reverted_change_is_not_sent() {
         check("+a@n1", "+a@n2 +a@n1", "");
         check("", "+a -a", "");
     }
     #[test]
-    fn a_crowd_changes_a_little_at_a_time_until_all_is_told() {
+    fn many_changes_are_spread_over_several_frames() {
         let mut canvas = Canvas::new(View::Cluster, None);
         let put = |canvas: &mut Canvas, label: &str| {
             for i in 0..1_000 {
@@ -240,7 +240,7 @@ mod tests {
         };
         let told = |canvas: &mut Canvas| canvas.take().map_or(0, |frame| frame.ops.len());
         put(&mut canvas, "a");
-        assert_eq!(told(&mut canvas), 1_000, "the first frame has all");
+        assert_eq!(told(&mut canvas), 1_000, "the first frame is complete");
         put(&mut canvas, "b");
         let frames: Vec<_> =
             std::iter::from_fn(|| Some(told(&mut canvas)).filter(|n| *n > 0)).collect();
@@ -248,7 +248,7 @@ mod tests {
         assert!(frames.len() < 20 && frames.iter().all(|n| *n <= 250), "{frames:?}");
         put(&mut canvas, "c");
         canvas.turn();
-        assert_eq!(told(&mut canvas), 1_000, "so has another moment");
+        assert_eq!(told(&mut canvas), 1_000, "a frame after a time jump is complete");
     }
     #[test]
     fn equal_pulses_are_counted() {

@@ -27,9 +27,9 @@ pub fn find(world: &World, text: &str) -> Found {
             return !matches!(mark, StatusIcon::Plain | StatusIcon::Ready | StatusIcon::Succeeded);
         }
         let has = |(name, value): &(&str, &str)| {
-            object.meta().labels.get(name).is_some_and(|own| value.is_empty() || own == value)
+            object.meta().labels.get(name).is_some_and(|actual| value.is_empty() || actual == value)
         };
-        labels.iter().all(has) && words.iter().all(|word| names(world, key, object, word))
+        labels.iter().all(has) && words.iter().all(|word| matches_word(world, key, object, word))
     };
     let (mut best, mut count) = (Vec::<(&Key, &Object)>::new(), 0);
     for found in world.kinds().flat_map(|kind| world.all_of(kind)).filter(fits) {
@@ -52,7 +52,7 @@ pub fn find(world: &World, text: &str) -> Found {
 
 /// Returns whether a word is a substring of an object's name, equals its namespace or kind, or is a
 /// prefix of its status.
-fn names(world: &World, key: &Key, object: &Object, word: &str) -> bool {
+fn matches_word(world: &World, key: &Key, object: &Object, word: &str) -> bool {
     let info = object.info();
     key.name.contains(word)
         || [key.namespace.as_str(), info.singular, info.plural].contains(&word)

@@ -54,7 +54,7 @@ pub fn subject_of(key: &str) -> Option<Subject> {
         return Some(Subject { kind: info.kind, key });
     }
     let (singular, rest) = key.split('#').next()?.split_once('/')?;
-    let (kind, _) = DEFINED.iter().find(|(_, own)| *own == singular)?;
+    let (kind, _) = DEFINED.iter().find(|(_, known)| *known == singular)?;
     let (namespace, name) = rest.split_once('/')?;
     Some(Subject { kind, key: ObjectKey::new(namespace, name) })
 }
@@ -166,7 +166,7 @@ pub fn short_name(pod: &Pod) -> String {
     let name = &pod.metadata.name;
     let Some(owner) = pod.metadata.owner_references.iter().find(|o| o.controller == Some(true))
     else {
-        return left_alone(pod).unwrap_or_else(|| name.to_string());
+        return released_name(pod).unwrap_or_else(|| name.to_string());
     };
     // A static Pod's name ends in its node's name.
     if owner.kind == "Node"
@@ -187,7 +187,7 @@ pub fn short_name(pod: &Pod) -> String {
 }
 
 /// Returns the short name of a Pod that its ReplicaSet has released.
-fn left_alone(pod: &Pod) -> Option<String> {
+fn released_name(pod: &Pod) -> Option<String> {
     let meta = &pod.metadata;
     let tail = meta.name.strip_prefix(meta.generate_name.as_str())?;
     let hash = meta.labels.get("pod-template-hash")?;
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_lead_back_to_their_objects() {
+    fn object_keys_parse() {
         check("pod/default/web", Some(("Pod", "default/web")));
         check("node/node-1", Some(("Node", "node-1")));
         check("replicaset/shop/web-1", Some(("ReplicaSet", "shop/web-1")));
@@ -229,7 +229,7 @@ mod tests {
         assert!(subject_of("widget/shop/front").is_none());
     }
     #[test]
-    fn parts_and_lanes_are_no_objects() {
+    fn component_and_lane_keys_are_not_objects() {
         check("part/etcd", None);
         check("lane/waiting", None);
         assert_eq!(part_of_key("part/kubelet/node-1"), Some(("kubelet", "node-1")));

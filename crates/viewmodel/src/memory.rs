@@ -18,7 +18,7 @@ const PODS_MAX: usize = 300;
 /// The maximum number of runs recorded per container.
 const RUNS_MAX: usize = 6;
 /// The maximum number of ConfigMaps with recorded changes, and of changes per key.
-const SETTINGS_MAX: usize = 200;
+const CONFIG_MAPS_MAX: usize = 200;
 const CHANGES_MAX: usize = 4;
 /// The maximum length of a value preview, in characters.
 const VALUE_MAX: usize = 24;
@@ -26,7 +26,7 @@ const VALUE_MAX: usize = 24;
 const SCALED_MAX: usize = 32;
 /// The maximum number of HPAs with recorded history, and of samples per HPA.
 const SCALERS_MAX: usize = 128;
-const COURSE_MAX: usize = 240;
+const SAMPLES_MAX: usize = 240;
 
 /// A finished run of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,7 +45,7 @@ pub struct Run {
 
 /// The history of one container.
 #[derive(Clone, Debug, Default)]
-struct Past {
+struct ContainerHistory {
     runs: VecDeque<Run>,
     answers: BTreeMap<Probe, Answers>,
 }
@@ -85,10 +85,10 @@ pub fn preview(value: &str) -> String {
 /// The recorded history, shared by all diagrams.
 #[derive(Clone, Debug, Default)]
 pub struct Memory {
-    runs: BTreeMap<Key, BTreeMap<Str, Past>>,
+    runs: BTreeMap<Key, BTreeMap<Str, ContainerHistory>>,
     order: VecDeque<Key>,
     changed: BTreeMap<Key, BTreeMap<Str, VecDeque<Change>>>,
-    courses: BTreeMap<Key, VecDeque<Point>>,
+    hpa_samples: BTreeMap<Key, VecDeque<Point>>,
     /// Recent replica changes, as the revision and the previous replica count.
     scaled: VecDeque<(Str, usize)>,
 }
@@ -110,7 +110,7 @@ impl Memory {
         {
             self.settings(now, key, old, new);
         } else if let Some(scaler) = after.get::<HorizontalPodAutoscaler>() {
-            self.course(now, key, scaler);
+            self.record_hpa(now, key, scaler);
         }
     }
 
@@ -143,7 +143,7 @@ impl Memory {
     }
 
     /// Returns the history of a Pod's containers, evicting the oldest Pod if the limit is reached.
-    fn containers(&mut self, key: &Key) -> &mut BTreeMap<Str, Past> {
+    fn containers(&mut self, key: &Key) -> &mut BTreeMap<Str, ContainerHistory> {
         if !self.runs.contains_key(key) {
             if self.order.len() == PODS_MAX
                 && let Some(oldest) = self.order.pop_front()
@@ -161,7 +161,7 @@ impl Memory {
         if changed.is_empty() {
             return;
         }
-        if self.changed.len() == SETTINGS_MAX && !self.changed.contains_key(key) {
+        if self.changed.len() == CONFIG_MAPS_MAX && !self.changed.contains_key(key) {
             self.changed.pop_first();
         }
         let all = self.changed.entry(key.clone()).or_default();
@@ -175,7 +175,7 @@ impl Memory {
         }
     }
 
-    fn course(&mut self, now: Instant, key: &Key, scaler: &HorizontalPodAutoscaler) {
+    fn record_hpa(&mut self, now: Instant, key: &Key, scaler: &HorizontalPodAutoscaler) {
         let status = &scaler.status;
         let resource = status.current_metrics.iter().find_map(|metric| metric.resource.as_ref());
         let point = Point {
@@ -186,23 +186,26 @@ impl Memory {
                 .and_then(|resource| resource.current.average_utilization)
                 .map(|percent| percent.max(0) as u32),
         };
-        if self.courses.len() == SCALERS_MAX && !self.courses.contains_key(key) {
-            let quiet = self.courses.iter().min_by_key(|(_, course)| course.back().map(|p| p.at));
+        if self.hpa_samples.len() == SCALERS_MAX && !self.hpa_samples.contains_key(key) {
+            let quiet = self
+                .hpa_samples
+                .iter()
+                .min_by_key(|(_, record_hpa)| record_hpa.back().map(|p| p.at));
             if let Some(quiet) = quiet.map(|(key, _)| key.clone()) {
-                self.courses.remove(&quiet);
+                self.hpa_samples.remove(&quiet);
             }
         }
-        let course = self.courses.entry(key.clone()).or_default();
-        if course.len() == COURSE_MAX {
-            course.pop_front();
+        let record_hpa = self.hpa_samples.entry(key.clone()).or_default();
+        if record_hpa.len() == SAMPLES_MAX {
+            record_hpa.pop_front();
         }
-        course.push_back(point);
+        record_hpa.push_back(point);
     }
 
     /// Returns a workload's replica count before `revision`, if that revision recently changed it.
     pub fn pods_before(&self, revision: i64) -> Option<usize> {
         let revision = revision.to_string();
-        self.scaled.iter().find(|(own, _)| own.as_str() == revision).map(|(_, was)| *was)
+        self.scaled.iter().find(|(recorded, _)| recorded.as_str() == revision).map(|(_, was)| *was)
     }
 
     /// Discards everything recorded after `now`.
@@ -214,7 +217,9 @@ impl Memory {
         for changes in self.changed.values_mut().flat_map(|all| all.values_mut()) {
             changes.retain(|change| change.at <= now);
         }
-        self.courses.values_mut().for_each(|course| course.retain(|point| point.at <= now));
+        self.hpa_samples
+            .values_mut()
+            .for_each(|record_hpa| record_hpa.retain(|point| point.at <= now));
         self
     }
 
@@ -229,7 +234,7 @@ impl Memory {
         all.map(|(probe, answers)| (*probe, answers))
     }
 
-    fn past(&self, pod: &Key, container: &str) -> Option<&Past> {
+    fn past(&self, pod: &Key, container: &str) -> Option<&ContainerHistory> {
         self.runs.get(pod)?.get(container)
     }
 
@@ -246,7 +251,7 @@ impl Memory {
 
     /// Returns an HPA's samples, oldest first.
     pub fn course_of(&self, scaler: &Key) -> impl Iterator<Item = &Point> {
-        self.courses.get(scaler).into_iter().flatten()
+        self.hpa_samples.get(scaler).into_iter().flatten()
     }
 }
 
@@ -289,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn the_wait_is_read_from_the_kubelets_message() {
+    fn parses_the_back_off_from_the_kubelet_message() {
         check("back-off 10s restarting failed container=a pod=b", Some(10));
         check("back-off 1m20s restarting failed container=a pod=b", Some(80));
         check("back-off 5m0s restarting failed container=a", Some(300));

@@ -21,7 +21,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_counted() {
+    fn names_sort_in_natural_order() {
         let mut names = ["node-10", "web", "node-2", "control-plane", "node-100", "node-1"];
         names.sort_by(|a, b| counted(a, b));
         assert_eq!(names, ["control-plane", "node-1", "node-2", "node-10", "node-100", "web"]);

@@ -164,22 +164,22 @@ mod tests {
     }
 
     #[test]
-    fn equal_answers_are_one_row() {
+    fn equal_results_form_one_streak() {
         check("1+ 3+ 5+ 7- 9- 11!", "+[1, 3, 5] ![7, 9, 11]");
         check("1+ 3+ 9+", "+[1, 3] +[9]");
     }
     #[test]
-    fn after_the_last_failure_a_row_begins_anew() {
+    fn a_fatal_failure_ends_the_streak() {
         check("1- 2! 3- 4!", "![1, 2] ![3, 4]");
     }
     #[test]
-    fn answers_that_are_not_told_go_on_until_the_next_one() {
+    fn unreported_results_repeat_until_the_next_report() {
         check("8+4", "+[8, 12, 16, 20]");
         check("8+4 18-", "+[8, 12, 16] -[18]");
         check("4+ 8+4 18-", "+[4, 8, 12, 16] -[18]");
     }
     #[test]
-    fn the_past_knows_no_later_answer() {
+    fn rewinding_discards_later_results() {
         let mut answers = Answers::default();
         let told = Probed {
             container: "web".into(),

@@ -285,7 +285,7 @@ mod tests {
         );
     }
     #[test]
-    fn an_ended_pod_says_how() {
+    fn a_finished_pod_shows_its_reason() {
         check(
             r#"{"phase":"Succeeded","containerStatuses":[{"state":{"terminated":{"exitCode":0,"reason":"Completed"}}}]}"#,
             "Completed",

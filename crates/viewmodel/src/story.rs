@@ -24,7 +24,7 @@ use crate::words;
 /// The maximum number of steps. Later effects appear only in the closing summary.
 const STOPS_MAX: usize = 24;
 /// How long after the last step further writes still count toward the final state.
-const SETTLES: Duration = Duration::secs(15);
+const SETTLE_TIME: Duration = Duration::secs(15);
 
 /// The last known name and node of a Pod, for describing it after its deletion.
 #[derive(Clone, Default)]
@@ -39,14 +39,14 @@ pub struct Thread {
     /// The revisions whose effects may become steps.
     known: BTreeSet<i64>,
     /// All revisions caused by the command, including those that are only counted.
-    family: BTreeSet<i64>,
-    kin: BTreeSet<ObjectKey>,
+    caused: BTreeSet<i64>,
+    related_pods: BTreeSet<ObjectKey>,
     /// The time of the latest write in `family`.
     last: Instant,
     /// The Pods being followed. Timer-triggered writes to them also belong to the command.
     pods: BTreeMap<ObjectKey, Seen>,
     /// The index of the first step for each category of write.
-    told: BTreeMap<String, usize>,
+    first_steps: BTreeMap<String, usize>,
     /// The number of further writes similar to each step.
     more: BTreeMap<usize, usize>,
     /// The last seen number of ready endpoints in each EndpointSlice.
@@ -72,11 +72,11 @@ impl Thread {
             number,
             ready: ready.collect(),
             known: BTreeSet::new(),
-            family: BTreeSet::new(),
-            kin: BTreeSet::new(),
+            caused: BTreeSet::new(),
+            related_pods: BTreeSet::new(),
             last: Instant::START,
             pods: BTreeMap::new(),
-            told: BTreeMap::new(),
+            first_steps: BTreeMap::new(),
             more: BTreeMap::new(),
             root: None,
             stops: Vec::new(),
@@ -91,14 +91,14 @@ impl Thread {
             return false;
         }
         let related = match write.trigger {
-            Trigger::Revision(revision) => self.family.contains(&revision),
-            _ => asked || (by_itself && self.kin.contains(&write.key)),
+            Trigger::Revision(revision) => self.caused.contains(&revision),
+            _ => asked || (by_itself && self.related_pods.contains(&write.key)),
         };
         if related {
-            self.family.insert(write.revision);
+            self.caused.insert(write.revision);
             self.last = write.at;
             if write.kind.kind == "Pod" {
-                self.kin.insert(write.key.clone());
+                self.related_pods.insert(write.key.clone());
             }
         }
         let belongs = match write.trigger {
@@ -109,14 +109,14 @@ impl Thread {
             return false;
         }
         let object = source.object(write.kind, &write.key);
-        let told =
+        let first_steps =
             if asked { self.asked(write, &object) } else { self.followed(write, &object, source) };
-        let Some((sort, stop)) = told else {
+        let Some((sort, stop)) = first_steps else {
             // The write gets no step, but its effects may.
             self.known.insert(write.revision);
             return false;
         };
-        if let Some(&first) = self.told.get(&sort) {
+        if let Some(&first) = self.first_steps.get(&sort) {
             let another = self.stops[first].about != stop.about;
             *self.more.entry(first).or_default() += usize::from(another);
             return false;
@@ -133,7 +133,7 @@ impl Thread {
             self.begin(write, &object);
         } else {
             self.news(write);
-            self.told.insert(sort, self.stops.len());
+            self.first_steps.insert(sort, self.stops.len());
             self.stops.push(stop);
         }
         true
@@ -156,14 +156,14 @@ impl Thread {
     /// Adds a step for the watch event, before the first reaction to the command's write.
     fn news(&mut self, write: &Write) {
         let Some((kind, _, revision)) = &self.root else { return };
-        if write.trigger != Trigger::Revision(*revision) || self.told.contains_key("news") {
+        if write.trigger != Trigger::Revision(*revision) || self.first_steps.contains_key("news") {
             return;
         }
         let text = t!("follow-step-watch", kinds = plural(kind), actor = who(&write.actor));
         let to = sender(write, None).unwrap_or_else(|| key_of_part("kube-controller-manager", ""));
         let path = vec![key_of_part("kube-apiserver", ""), to];
         let word = t!("follow-step-revision", revision);
-        self.told.insert("news".into(), self.stops.len());
+        self.first_steps.insert("news".into(), self.stops.len());
         self.stops.push(Stop { path, word, tone: Tone::Watch, ..stop(write, text) });
     }
 
@@ -288,8 +288,8 @@ impl Thread {
     /// Returns the time of the last write caused by the command, capped at shortly after the last
     /// step.
     pub fn ended(&self) -> Instant {
-        let told = self.stops.last().map_or(0, |stop| stop.at);
-        self.last.min(Instant::START + Duration::micros(told as i64) + SETTLES)
+        let first_steps = self.stops.last().map_or(0, |stop| stop.at);
+        self.last.min(Instant::START + Duration::micros(first_steps as i64) + SETTLE_TIME)
     }
 
     /// Returns all steps plus a closing summary. `source` is the cluster after the effects have

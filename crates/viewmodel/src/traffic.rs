@@ -172,7 +172,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_client_is_one_for_half_a_minute_and_its_request_counts_for_a_second() {
+    fn clients_expire_after_30_seconds_and_rates_after_one() {
         let mut traffic = Traffic::default();
         let (from, to) = (Key::new("default", "client"), Key::new("default", "web"));
         let at = |seconds| Instant::START + Duration::secs(seconds);

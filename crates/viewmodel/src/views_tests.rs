@@ -64,7 +64,7 @@ fn ops(frames: &[ViewFrame], view: View) -> Vec<String> {
 }
 
 #[test]
-fn a_pod_waits_in_the_lane_and_moves_to_its_node() {
+fn a_scheduled_pod_moves_from_the_queue_to_its_node() {
     let mut views = subscribed(View::Cluster);
     change(&mut views, Change::Added, node("node-1"));
     change(&mut views, Change::Added, pod("a", ""));
@@ -86,7 +86,7 @@ fn a_frame_without_a_change_is_empty() {
     views.frame(&NoFacts);
     assert_eq!(views.frame(&NoFacts).0, vec![]);
     change(&mut views, Change::Modified, node("node-1"));
-    assert_eq!(views.frame(&NoFacts).0, vec![], "the same again is nothing new");
+    assert_eq!(views.frame(&NoFacts).0, vec![], "an unchanged object produces no frame");
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn a_deployment_brings_its_sets_and_pods_and_nothing_else() {
 }
 
 #[test]
-fn a_write_becomes_a_ticket_and_news_for_those_who_can_hear() {
+fn a_write_sends_watch_pulses_only_to_running_components() {
     let check = |scheduler: bool, want: &[&str]| {
         let mut views = subscribed(View::Cluster);
         let part = |kind, name: &str, running| Component {
@@ -178,7 +178,7 @@ fn a_write_becomes_a_ticket_and_news_for_those_who_can_hear() {
 }
 
 #[test]
-fn a_ticket_tells_how_many_pods_there_were() {
+fn a_write_marker_shows_the_previous_replica_count() {
     let mut views = subscribed(View::Cluster);
     let web = |revision: i64, pods: usize| {
         object(&format!(
@@ -209,7 +209,7 @@ fn a_ticket_tells_how_many_pods_there_were() {
 }
 
 #[test]
-fn the_news_tell_of_pods_in_sentences() {
+fn the_activity_log_reports_pod_changes() {
     let mut views = Views::default();
     change(&mut views, Change::Added, pod("a", ""));
     change(&mut views, Change::Modified, pod("a", "node-1"));
@@ -246,12 +246,12 @@ fn opens_on(maps: &[&str], used: &str) -> Option<String> {
 }
 
 #[test]
-fn settings_that_a_pod_uses_are_shown_first() {
-    let own = ["default/kube-root-ca.crt", "kube-system/a", "kube-system/coredns"];
-    let shown = opens_on(&own, "kube-system/coredns");
+fn config_maps_in_use_are_shown_first() {
+    let system = ["default/kube-root-ca.crt", "kube-system/a", "kube-system/coredns"];
+    let shown = opens_on(&system, "kube-system/coredns");
     assert_eq!(shown.as_deref(), Some("configmap/kube-system/coredns"));
     let made = ["default/a", "default/web", "kube-system/coredns"];
     assert_eq!(opens_on(&made, "default/web").as_deref(), Some("configmap/default/web"));
     let idle = opens_on(&made, "kube-system/coredns");
-    assert_eq!(idle.as_deref(), Some("configmap/default/a"), "what somebody made comes first");
+    assert_eq!(idle.as_deref(), Some("configmap/default/a"), "user objects come first");
 }

@@ -54,7 +54,8 @@ impl World {
         if !gone {
             self.memory.note(now, &key, before.as_ref(), &event.object);
         }
-        let (was, is) = (before.as_ref().and_then(holder), holder(&event.object));
+        let (was, is) =
+            (before.as_ref().and_then(controlling_owner), controlling_owner(&event.object));
         if let Some(was) = was
             && (gone || is.as_ref() != Some(&was))
         {
@@ -136,7 +137,7 @@ impl World {
 
     /// Returns an object's controlling owner.
     pub fn controller(&self, of: &Subject) -> Option<Subject> {
-        let (kind, key) = holder(self.object(of.kind, &of.key)?)?;
+        let (kind, key) = controlling_owner(self.object(of.kind, &of.key)?)?;
         Some(Subject { kind, key })
     }
 
@@ -150,7 +151,7 @@ impl World {
 }
 
 /// Returns the kind and key of an object's controlling owner.
-fn holder(object: &Object) -> Option<(&'static str, Key)> {
+fn controlling_owner(object: &Object) -> Option<(&'static str, Key)> {
     let meta = object.meta();
     let owner = meta.owner_references.iter().find(|owner| owner.controller == Some(true))?;
     let kind = api::KINDS.iter().find(|info| owner.kind == info.kind)?.kind;

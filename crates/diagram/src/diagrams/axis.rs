@@ -53,16 +53,16 @@ impl Axis {
 
     /// Returns ticks counted from the left end, each as its time and its offset from that end.
     pub fn steps(&self, least: f64) -> Vec<(f64, f64)> {
-        let own =
+        let shifted =
             Axis { from: (0.0, self.from.1), to: (self.to.0 - self.from.0, self.to.1), now: 0.0 };
-        own.ticks(least).into_iter().map(|after| (self.from.0 + after, after)).collect()
+        shifted.ticks(least).into_iter().map(|after| (self.from.0 + after, after)).collect()
     }
 
     /// Returns ticks counted back from the current time, each as its time and its age.
     pub fn ago(&self, least: f64) -> Vec<(f64, f64)> {
         let ends = (self.from.0 - self.now, self.to.0 - self.now);
-        let own = Axis { from: (ends.0, self.from.1), to: (ends.1, self.to.1), now: 0.0 };
-        let past = own.ticks(least).into_iter().filter(|at| *at < 0.0);
+        let shifted = Axis { from: (ends.0, self.from.1), to: (ends.1, self.to.1), now: 0.0 };
+        let past = shifted.ticks(least).into_iter().filter(|at| *at < 0.0);
         past.map(|at| (self.now + at, -at)).collect()
     }
 

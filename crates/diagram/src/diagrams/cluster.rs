@@ -21,7 +21,7 @@ const NARROW: f64 = 700.0;
 const TILES_FROM: usize = 13;
 
 /// The dimensions of the regular or the narrow layout.
-struct Form {
+struct Dimensions {
     narrow: bool,
     margin: f64,
     gap: f64,
@@ -39,10 +39,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let narrow = size.w < NARROW;
     let form = if narrow {
         let (margin, gap, part_h, lane, api_h) = (12.0, 8.0, 32.0, 28.0, 32.0);
-        Form { narrow, margin, gap, part_h, lane, api_h, fall: 24.0, foot: 6.0 }
+        Dimensions { narrow, margin, gap, part_h, lane, api_h, fall: 24.0, foot: 6.0 }
     } else {
         let (margin, gap, part_h, lane, api_h) = (MARGIN, GAP, 52.0, 32.0, 36.0);
-        Form { narrow, margin, gap, part_h, lane, api_h, fall: 20.0, foot: 14.0 }
+        Dimensions { narrow, margin, gap, part_h, lane, api_h, fall: 20.0, foot: 14.0 }
     };
     let w = size.w.max(340.0);
     let top = TOP + 8.0;

@@ -32,7 +32,7 @@ const BESIDE: f64 = 216.0;
 
 /// The arrangement of cells and blocks.
 #[derive(Clone, Copy)]
-struct Field {
+struct GridLayout {
     /// The number of cells per block row, and the distance between them.
     across: usize,
     pitch: f64,
@@ -43,16 +43,16 @@ struct Field {
     columns: bool,
 }
 
-impl Field {
+impl GridLayout {
     /// Returns the arrangement with the largest cells that fits.
-    fn of(grid: &Grid, size: Size) -> Field {
+    fn of(grid: &Grid, size: Size) -> GridLayout {
         let (w, h) = match size.w < WIDE {
             // The node list goes below the grid.
             true => (size.w - 2.0 * EDGE, ((size.h - TOP) * 0.6).max(300.0)),
             false => (size.w - 2.0 * MARGIN - BESIDE, size.h - TOP - 46.0),
         };
         let most = grid.blocks.iter().map(|block| block.keys.len()).max().unwrap_or(0);
-        let zone = of_a_zone(grid);
+        let zone = blocks_per_zone(grid);
         let with = |across: usize, pitch: f64| {
             let high = most.div_ceil(across) as f64 * pitch + NAME;
             let cols = ((w + GAP) / (across as f64 * pitch + GAP)).floor().max(1.0) as usize;
@@ -60,7 +60,7 @@ impl Field {
             let cols = (1..=cols)
                 .rev()
                 .find(|cols| cols.is_multiple_of(zone) || zone.is_multiple_of(*cols));
-            Field { across, pitch, cols: cols.unwrap_or(1), high, columns: false }
+            GridLayout { across, pitch, cols: cols.unwrap_or(1), high, columns: false }
         };
         // One column per zone, if all columns fit.
         let in_columns = |across: usize, pitch: f64| {
@@ -68,18 +68,18 @@ impl Field {
             let cols = grid.blocks.len() / zone;
             let fits = cols as f64 * (across as f64 * pitch + GAP) <= w + GAP;
             let is_apt = zone > 1 && cols > 1 && fits;
-            is_apt.then_some(Field { across, pitch, cols, high, columns: true })
+            is_apt.then_some(GridLayout { across, pitch, cols, high, columns: true })
         };
-        let fits = |field: &Field| {
+        let fits = |field: &GridLayout| {
             field.across as f64 * field.pitch <= w && field.lines(grid) as f64 * field.high <= h
         };
         // Among equal cell sizes, prefer the fewest empty block positions.
-        let free = |field: &Field| field.cols * field.lines(grid) - grid.blocks.len();
+        let free = |field: &GridLayout| field.cols * field.lines(grid) - grid.blocks.len();
         // Distribute the leftover height between the rows.
-        let spread = |field: Field| {
+        let spread = |field: GridLayout| {
             let lines = field.lines(grid) as f64;
             let left = (h - lines * field.high) / lines;
-            Field { high: field.high + left.clamp(0.0, 18.0), ..field }
+            GridLayout { high: field.high + left.clamp(0.0, 18.0), ..field }
         };
         let found = PITCHES.into_iter().find_map(|pitch| {
             let usual = ACROSS.into_iter().map(|across| with(across, pitch));
@@ -109,7 +109,7 @@ impl Field {
 }
 
 /// Returns the number of blocks per zone, or 1 if the zones differ.
-fn of_a_zone(grid: &Grid) -> usize {
+fn blocks_per_zone(grid: &Grid) -> usize {
     let zone = |block: &GridBlock| block.name.rsplit_once(' ').map(|(zone, _)| zone.to_owned());
     let runs: Vec<usize> =
         grid.blocks.chunk_by(|a, b| zone(a) == zone(b)).map(<[GridBlock]>::len).collect();
@@ -124,7 +124,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         return super::trays::layout(board, size);
     }
     let mut scene = Scene::default();
-    let field = Field::of(grid, size);
+    let field = GridLayout::of(grid, size);
     let margin = if size.w < WIDE { EDGE } else { MARGIN };
     let corner = |block: usize| {
         let (col, row) = field.place(block, grid);
@@ -187,9 +187,9 @@ fn paint(scene: &mut Scene, cells: &Cells) {
     let side = pitch as i32 - if pitch > 12.0 { 2 } else { 1 };
     let square = format!("h{side}v{side}h-{side}z");
     for (at, shade) in grid.shades.iter().enumerate() {
-        let own = cells.all().filter(|cell| cell.shade == at);
+        let shaded = cells.all().filter(|cell| cell.shade == at);
         let path: String =
-            own.map(|cell| format!("M{} {}{square}", cell.x as i32, cell.y as i32)).collect();
+            shaded.map(|cell| format!("M{} {}{square}", cell.x as i32, cell.y as i32)).collect();
         pen.path(path, format!("cells {}", fill(at, shade)));
     }
     for cell in cells.all().filter(|_| pitch >= NAMED) {
@@ -238,19 +238,19 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
     let down =
         board.grid.shades.iter().find(|shade| shows_nodes && shade.mark == StatusIcon::Failed);
     let all = down.map_or(seats.len(), |down| down.number as usize + usize::from(is_well));
-    let own = lens_h(board, &first.item, w);
-    let free = foot - y - own - 8.0;
+    let card_h = node_card_h(board, &first.item, w);
+    let free = foot - y - card_h - 8.0;
     // If not all nodes fit, reserve a line for the count of the rest.
     let left = if all <= seats.len() && others.len() as f64 * ROW_H <= free { 0.0 } else { 28.0 };
     let room = ((free - left) / ROW_H).floor().max(1.0) as usize;
     let shown = &others[..others.len().min(room)];
     let more = all.saturating_sub(1 + shown.len());
-    let h = own + shown.len() as f64 * ROW_H + if more > 0 { 30.0 } else { 8.0 };
-    let h = if others.is_empty() { own } else { h.max(least) };
+    let h = card_h + shown.len() as f64 * ROW_H + if more > 0 { 30.0 } else { 8.0 };
+    let h = if others.is_empty() { card_h } else { h.max(least) };
     scene.pen().rect(x, y, w, h, 14.0, if is_well { "card" } else { "card bad" });
-    lens(scene, board, &first.item, [x, y, w, own]);
+    node_card(scene, board, &first.item, [x, y, w, card_h]);
     for (i, seat) in shown.iter().enumerate() {
-        let (item, top) = (&seat.item, y + own + i as f64 * ROW_H);
+        let (item, top) = (&seat.item, y + card_h + i as f64 * ROW_H);
         scene.item(item, [x + 8.0, top, w - 16.0, ROW_H - 4.0, 6.0], "node", |pen| {
             pen.rect(0.0, 0.0, w - 16.0, ROW_H - 4.0, 6.0, "hit");
             pen.mark(StatusIcon::Failed, 8.0, 4.0, 14.0);
@@ -278,13 +278,13 @@ fn chips(w: f64) -> usize {
     ((w - 29.0) / CHIP_PITCH.0).floor().max(1.0) as usize
 }
 
-fn lens_h(board: &Board, node: &Item, w: f64) -> f64 {
+fn node_card_h(board: &Board, node: &Item, w: f64) -> f64 {
     let rows = board.capacity(Some(&node.key), Kind::Pod).div_ceil(chips(w));
     112.0 + rows as f64 * CHIP_PITCH.1 + if rows > 0 { 14.0 } else { 0.0 }
 }
 
 /// Draws a node's card with its Pods and, if it is NotReady, the time until their eviction.
-fn lens(scene: &mut Scene, board: &Board, node: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
+fn node_card(scene: &mut Scene, board: &Board, node: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
     let foot = h - 42.0;
     scene.item(node, [x + 4.0, y + 4.0, w - 8.0, h - 8.0, 10.0], "node", |pen| {
         pen.rect(0.0, 0.0, w - 8.0, h - 8.0, 10.0, "hit");

@@ -140,7 +140,7 @@ fn every_member_of_etcd_is_drawn() {
     }
 }
 #[test]
-fn a_write_goes_to_the_member_that_leads() {
+fn a_write_goes_to_the_etcd_leader() {
     let size = Size { w: 994.0, h: 580.0 };
     let scene = layout(View::Cluster, &board(members(3, 2)), size);
     let way = scene.route(&["part/kube-apiserver", "part/etcd"].map(String::from));
@@ -162,7 +162,7 @@ fn nodes(count: usize, pods: usize) -> Vec<Op> {
 }
 
 #[test]
-fn a_few_nodes_are_tidy_and_fill_the_stage() {
+fn a_few_nodes_are_tidy_and_fill_the_viewport() {
     for (count, pods) in [(1, 0), (1, 30), (3, 5), (4, 6), (7, 12), (24, 1), (24, 30)] {
         check(View::Dense, nodes(count, pods));
         let size = Size { w: 994.0, h: 580.0 };
@@ -201,7 +201,7 @@ fn check_still(view: View, before: Vec<Op>, new: Item) {
 }
 
 #[test]
-fn what_is_added_moves_nothing() {
+fn adding_an_item_moves_no_other() {
     let pod = item("pod/default/new", Kind::Pod, Some("node/node-0"));
     check_still(View::Cluster, cluster(3, 7), pod);
     let pod = item("pod/new", Kind::Pod, Some("replicaset/web-0"));
@@ -219,7 +219,7 @@ fn a_pod_that_waits_alone_stays_when_another_comes() {
 }
 
 #[test]
-fn nobody_is_hidden_while_a_place_is_free() {
+fn no_item_is_hidden_while_a_position_is_free() {
     let mut ops = ["a", "b", "c", "d"].map(|key| up(item(key, Kind::Pod, None))).to_vec();
     ops.push(Op::Remove("a".into()));
     let board = board(ops);

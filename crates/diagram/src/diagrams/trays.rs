@@ -29,7 +29,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let (w, h) = (wide / cols as f64 - GAP, (high / count.div_ceil(cols) as f64 - GAP).max(70.0));
     let seats: Vec<&Slot> = board.children(None, Kind::Node).collect();
     let pods = seats.iter().map(|seat| board.capacity(Some(&seat.item.key), Kind::Pod));
-    let room = Room::of(pods.max().unwrap_or(0), (w, h));
+    let room = PodLayout::of(pods.max().unwrap_or(0), (w, h));
     // If the Pods need more height than is available, the diagram scrolls.
     let h = h.max(HEAD + LIP + room.rows as f64 * room.pitch.1);
     for seat in seats {
@@ -52,7 +52,7 @@ fn columns(count: usize, wide: f64, high: f64) -> usize {
 }
 
 /// The arrangement of Pods in every node, either with names or as chips.
-struct Room {
+struct PodLayout {
     named: bool,
     cols: usize,
     rows: usize,
@@ -60,9 +60,9 @@ struct Room {
     pod: (f64, f64),
 }
 
-impl Room {
+impl PodLayout {
     /// Returns the largest Pod size at which `most` Pods fit in a node.
-    fn of(most: usize, (w, h): (f64, f64)) -> Room {
+    fn of(most: usize, (w, h): (f64, f64)) -> PodLayout {
         let (w, h) = (w - 20.0, h - HEAD - LIP);
         let fitting = |(across, down): (f64, f64)| {
             ((w / across).floor().max(1.0) as usize, (h / down).floor().max(1.0) as usize)
@@ -71,7 +71,7 @@ impl Room {
         if cols * rows >= most && w >= STRIP.0 - 12.0 {
             let pitch = (w / cols as f64, (h / rows as f64).min(44.0));
             let pod = (pitch.0 - 6.0, (pitch.1 - 5.0).min(36.0));
-            return Room { named: true, cols, rows, pitch, pod };
+            return PodLayout { named: true, cols, rows, pitch, pod };
         }
         let sizes = [2.0, 1.5, 1.25, 1.0].map(|k| (CHIP_PITCH.0 * k, CHIP_PITCH.1 * k, k));
         let fits = |(across, down, _): &(f64, f64, f64)| {
@@ -81,11 +81,17 @@ impl Room {
         let (across, down, k) = sizes.into_iter().find(fits).unwrap_or(sizes[3]);
         let (cols, rows) = fitting((across, down));
         let rows = rows.max(most.div_ceil(cols));
-        Room { named: false, cols, rows, pitch: (across, down), pod: (CHIP.0 * k, CHIP.1 * k) }
+        PodLayout { named: false, cols, rows, pitch: (across, down), pod: (CHIP.0 * k, CHIP.1 * k) }
     }
 }
 
-fn tray(scene: &mut Scene, board: &Board, node: &Rc<Item>, room: &Room, [x, y, w, h]: [f64; 4]) {
+fn tray(
+    scene: &mut Scene,
+    board: &Board,
+    node: &Rc<Item>,
+    room: &PodLayout,
+    [x, y, w, h]: [f64; 4],
+) {
     let place = |slot: usize| {
         let (row, col) = ((slot / room.cols) as f64, (slot % room.cols) as f64);
         (13.0 + col * room.pitch.0, HEAD + row * room.pitch.1)

@@ -42,33 +42,33 @@ pub struct Cluster {
     dirty_nodes: BTreeSet<Str>,
     services_changed: bool,
     /// The name of a Service without ready endpoints.
-    silent: Option<Str>,
+    without_endpoints: Option<Str>,
     infra_changed: bool,
     /// Whether the initial scan of all objects is done.
     begun: bool,
     /// Whether the initial nodes may still be registering.
-    is_young: bool,
+    is_starting: bool,
     /// The nodes that are drawn.
     nodes: HashSet<Str>,
     /// The nodes that exist but are not drawn.
     nodes_hidden: BTreeSet<Str>,
     /// The Pods on each node. Unscheduled Pods are under the empty name.
-    rooms: HashMap<Str, Room>,
+    by_node: HashMap<Str, NodePods>,
     /// Each Pod's last known node, requests and status.
-    known: HashMap<Key, Known>,
+    known: HashMap<Key, PodRecord>,
     shown: usize,
     counts: BTreeMap<(StatusIcon, String), u32>,
 }
 
 /// The Pods on one node, and their total requests.
 #[derive(Clone, Default)]
-struct Room {
+struct NodePods {
     shown: BTreeSet<Key>,
     hidden: BTreeSet<Key>,
-    asked: Ask,
+    asked: Requests,
 }
 
-impl Room {
+impl NodePods {
     fn is_empty(&self) -> bool {
         self.shown.len() + self.hidden.len() == 0
     }
@@ -76,15 +76,15 @@ impl Room {
 
 /// Resource requests: CPU in millicores and memory in bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Ask {
+struct Requests {
     cpu: u64,
     memory: u64,
 }
 
 #[derive(Clone)]
-struct Known {
+struct PodRecord {
     room: Str,
-    ask: Ask,
+    ask: Requests,
     status: (StatusIcon, String),
 }
 
@@ -94,13 +94,13 @@ impl Default for Cluster {
             dirty_pods: BTreeSet::new(),
             dirty_nodes: BTreeSet::new(),
             services_changed: true,
-            silent: None,
+            without_endpoints: None,
             infra_changed: true,
             begun: false,
-            is_young: false,
+            is_starting: false,
             nodes: HashSet::default(),
             nodes_hidden: BTreeSet::new(),
-            rooms: HashMap::default(),
+            by_node: HashMap::default(),
             known: HashMap::default(),
             shown: 0,
             counts: BTreeMap::new(),
@@ -124,7 +124,7 @@ impl Diagram for Cluster {
 
     fn draw(&mut self, look: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
         let world = look.world;
-        self.is_young = look.now < Instant::START + JOINING;
+        self.is_starting = look.now < Instant::START + JOINING;
         if !std::mem::replace(&mut self.begun, true) {
             self.dirty_pods = world.keys("Pod").cloned().collect();
             self.dirty_nodes = world.keys("Node").map(|key| key.name.clone()).collect();
@@ -134,7 +134,7 @@ impl Diagram for Cluster {
             });
         }
         if std::mem::take(&mut self.infra_changed) {
-            world.infra.parts.iter().for_each(|part| canvas.put(part_item(part)));
+            world.infra.parts.iter().for_each(|part| canvas.put(component_item(part)));
             self.dirty_nodes.extend(self.nodes.iter().cloned());
             // `machines` lists only nodes with a fault.
             self.dirty_nodes.extend(world.infra.machines.keys().cloned());
@@ -146,20 +146,20 @@ impl Diagram for Cluster {
         for name in nodes {
             self.update_node(world, &name, canvas);
         }
-        let mut rooms = BTreeSet::from([Str::new()]);
+        let mut by_node = BTreeSet::from([Str::new()]);
         for key in std::mem::take(&mut self.dirty_pods) {
-            self.update_pod(world, &key, &mut rooms, canvas);
+            self.update_pod(world, &key, &mut by_node, canvas);
         }
-        for room in &rooms {
+        for room in &by_node {
             self.settle(world, room, canvas);
         }
         // A node's gauges depend on its Pods' requests.
-        self.dirty_nodes.extend(rooms.into_iter().filter(|room| !room.is_empty()));
+        self.dirty_nodes.extend(by_node.into_iter().filter(|room| !room.is_empty()));
         for name in std::mem::take(&mut self.dirty_nodes) {
             self.update_node(world, &name, canvas);
         }
         if std::mem::take(&mut self.services_changed) {
-            self.silent = services(world, canvas);
+            self.without_endpoints = services(world, canvas);
         }
         if look.traffic.is_visited() {
             canvas.put(visits::item(look.traffic.visits_per_second(look.now)));
@@ -184,7 +184,7 @@ impl Cluster {
         let node = world.get::<Node>(&Key::new("", name.clone()));
         // The control plane is drawn above the nodes. Its own node appears only if other Pods run
         // there.
-        let Some(node) = node.filter(|node| !has_parts(node) || self.rooms.contains_key(name))
+        let Some(node) = node.filter(|node| !has_parts(node) || self.by_node.contains_key(name))
         else {
             self.nodes_hidden.remove(name);
             if self.nodes.remove(name) {
@@ -202,7 +202,7 @@ impl Cluster {
         let state = node_state(node, machine.powered);
         // The initial nodes register in any order, so each takes the slot of its number.
         let number = name.strip_prefix("node-").and_then(|number| number.parse::<usize>().ok());
-        let place = number.filter(|_| self.is_young).and_then(|number| number.checked_sub(1));
+        let place = number.filter(|_| self.is_starting).and_then(|number| number.checked_sub(1));
         if !self.nodes.contains(name) {
             // Draw failed nodes beyond the limit, so that users can find and repair them.
             let more = if is_down(&state) { TROUBLED_MAX } else { 0 };
@@ -224,7 +224,7 @@ impl Cluster {
             state,
             seat: place.filter(|place| *place < NODES_MAX).map(|place| place as u8),
             ties: vec![joined],
-            gauges: gauges(node, self.rooms.get(name).map(|room| room.asked).unwrap_or_default()),
+            gauges: gauges(node, self.by_node.get(name).map(|room| room.asked).unwrap_or_default()),
             ..of_object(node, &Key::new("", name.clone()))
         });
         let mut parts = vec![("kubelet", Kind::Kubelet, machine.kubelet)];
@@ -243,10 +243,10 @@ impl Cluster {
         &mut self,
         world: &World,
         key: &Key,
-        rooms: &mut BTreeSet<Str>,
+        by_node: &mut BTreeSet<Str>,
         canvas: &mut Canvas,
     ) {
-        let pod = world.get::<Pod>(key).filter(|pod| !is_part(pod));
+        let pod = world.get::<Pod>(key).filter(|pod| !is_component_pod(pod));
         let now = pod.map(known);
         let was = match &now {
             Some(now) => self.known.insert(key.clone(), now.clone()),
@@ -254,25 +254,25 @@ impl Cluster {
         };
         self.tally(was.as_ref(), now.as_ref());
         if let Some(was) = was {
-            let room = self.rooms.entry(was.room.clone()).or_default();
+            let room = self.by_node.entry(was.room.clone()).or_default();
             room.asked.cpu = room.asked.cpu.saturating_sub(was.ask.cpu);
             room.asked.memory = room.asked.memory.saturating_sub(was.ask.memory);
             if now.as_ref().is_none_or(|now| now.room != was.room) {
                 room.hidden.remove(key);
                 self.shown -= usize::from(room.shown.remove(key));
-                rooms.insert(was.room);
+                by_node.insert(was.room);
             }
         }
         let (Some(pod), Some(now)) = (pod, now) else { return canvas.remove(&pod_key(key)) };
-        if self.rooms.entry(now.room.clone()).or_default().is_empty() {
+        if self.by_node.entry(now.room.clone()).or_default().is_empty() {
             self.update_node(world, &now.room, canvas);
         }
         let limit = self.limit(&now.room);
-        let room = self.rooms.entry(now.room.clone()).or_default();
+        let room = self.by_node.entry(now.room.clone()).or_default();
         room.asked.cpu += now.ask.cpu;
         room.asked.memory += now.ask.memory;
         if !room.shown.contains(key) {
-            rooms.insert(now.room.clone());
+            by_node.insert(now.room.clone());
             if room.shown.len() >= limit || self.shown >= PODS_MAX {
                 room.hidden.insert(key.clone());
                 return canvas.remove(&pod_key(key));
@@ -285,7 +285,7 @@ impl Cluster {
     }
 
     /// Moves a Pod from the count of its old status to that of its new one.
-    fn tally(&mut self, was: Option<&Known>, now: Option<&Known>) {
+    fn tally(&mut self, was: Option<&PodRecord>, now: Option<&PodRecord>) {
         if was.map(|was| &was.status) == now.map(|now| &now.status) {
             return;
         }
@@ -320,7 +320,7 @@ impl Cluster {
     fn answer(&self, look: &DiagramContext<'_>) -> Answer {
         let (world, now) = (look.world, look.now);
         let served = matches!(look.traffic.visits_per_second(now), (1.., 0));
-        let waiting = self.rooms.get("").map_or(0, |room| room.shown.len() + room.hidden.len());
+        let waiting = self.by_node.get("").map_or(0, |room| room.shown.len() + room.hidden.len());
         let all = self.known.len();
         if let Some(answer) = unplugged(&world.infra, waiting, all, served) {
             return answer;
@@ -336,8 +336,8 @@ impl Cluster {
         match *down {
             [] => {}
             [(name, node)] => {
-                let holds = self.rooms.contains_key(name);
-                let text = match borne(node, now).filter(|_| holds) {
+                let holds = self.by_node.contains_key(name);
+                let text = match time_to_eviction(node, now).filter(|_| holds) {
                     None => t!("cluster-view-node-down", name),
                     Some(Duration::ZERO) => t!("cluster-view-node-down-evicted", name),
                     Some(left) => t!("cluster-view-node-down-evicting", name, time = spoken(left)),
@@ -356,7 +356,7 @@ impl Cluster {
         let starting = of(&[StatusIcon::Creating]) as usize;
         match (waiting, crashing, starting) {
             (0, 0, 0) if all == 0 => says(t!("cluster-view-no-pods")),
-            (0, 0, 0) => match &self.silent {
+            (0, 0, 0) => match &self.without_endpoints {
                 Some(name) => marked(StatusIcon::NotReady, t!("cluster-view-no-endpoints", name)),
                 None => says(t!("cluster-view-healthy")),
             },
@@ -380,7 +380,7 @@ impl Cluster {
     /// Fills a node's free slots with hidden Pods, and updates the count of those still hidden.
     fn settle(&mut self, world: &World, name: &Str, canvas: &mut Canvas) {
         let limit = self.limit(name);
-        let room = self.rooms.entry(name.clone()).or_default();
+        let room = self.by_node.entry(name.clone()).or_default();
         while room.shown.len() < limit && self.shown < PODS_MAX {
             let Some(key) = room.hidden.pop_first() else { break };
             if let (Some(pod), Some(known)) = (world.get::<Pod>(&key), self.known.get(&key)) {
@@ -391,7 +391,7 @@ impl Cluster {
         }
         let (shown, hidden) = (room.shown.len(), room.hidden.len());
         if shown + hidden == 0 && !name.is_empty() {
-            self.rooms.remove(name);
+            self.by_node.remove(name);
         }
         let more = format!("more/{name}");
         if name.is_empty() {
@@ -419,12 +419,12 @@ impl Cluster {
 
 /// Returns the time until the Pods of a NotReady node are evicted, assuming the default toleration
 /// of five minutes.
-pub fn borne(node: &Node, now: Instant) -> Option<Duration> {
-    const BORNE: Duration = Duration::mins(5);
+pub fn time_to_eviction(node: &Node, now: Instant) -> Option<Duration> {
+    const DEFAULT_TOLERATION: Duration = Duration::mins(5);
     let taint = node.spec.taints.iter().find(|taint| {
         taint.effect == "NoExecute" && taint.key.starts_with("node.kubernetes.io/")
     })?;
-    Some(Duration((BORNE.0 - now.since(taint.time_added?.instant()).0).max(0)))
+    Some(Duration((DEFAULT_TOLERATION.0 - now.since(taint.time_added?.instant()).0).max(0)))
 }
 
 /// Returns whether a node is a control plane node.
@@ -433,28 +433,29 @@ pub fn has_parts(node: &Node) -> bool {
 }
 
 /// Returns whether a Pod is a control plane component or kube-proxy, which are drawn separately.
-fn is_part(pod: &Pod) -> bool {
+fn is_component_pod(pod: &Pod) -> bool {
     let label = |name| pod.metadata.labels.text(name);
-    let own = label("tier") == Some("control-plane") || label("k8s-app") == Some("kube-proxy");
-    own && pod.metadata.namespace == "kube-system"
+    let is_component =
+        label("tier") == Some("control-plane") || label("k8s-app") == Some("kube-proxy");
+    is_component && pod.metadata.namespace == "kube-system"
 }
 
 fn pod_key(key: &Key) -> String {
     format!("pod/{}/{}", key.namespace, key.name)
 }
 
-fn known(pod: &Pod) -> Known {
+fn known(pod: &Pod) -> PodRecord {
     let (requests, _) = api::quota::pod_totals(&pod.spec);
     let of = |name: &str| requests.get(name);
-    let ask = Ask {
+    let ask = Requests {
         cpu: of("cpu").map_or(0, |quantity| quantity.milli_value().max(0) as u64),
         memory: of("memory").map_or(0, |quantity| quantity.value().max(0) as u64),
     };
     let status = pod_state(pod);
-    Known { room: pod.spec.node_name.clone(), ask, status: (status.mark, status.word) }
+    PodRecord { room: pod.spec.node_name.clone(), ask, status: (status.mark, status.word) }
 }
 
-fn pod_item(pod: &Pod, room: &Str, ask: Ask) -> Item {
+fn pod_item(pod: &Pod, room: &Str, ask: Requests) -> Item {
     let parent = if room.is_empty() { WAITING.to_owned() } else { format!("node/{room}") };
     let gauges = [("CPU", ask.cpu), ("Memory", ask.memory)]
         .into_iter()
@@ -463,7 +464,7 @@ fn pod_item(pod: &Pod, room: &Str, ask: Ask) -> Item {
 }
 
 /// Returns a node's CPU and memory gauges: requested of allocatable.
-fn gauges(node: &Node, asked: Ask) -> Vec<Gauge> {
+fn gauges(node: &Node, asked: Requests) -> Vec<Gauge> {
     let has = &node.status.allocatable;
     let cpu = has.get("cpu").map_or(0, |quantity| quantity.milli_value().max(0) as u64);
     let memory = has.get("memory").map_or(0, |quantity| quantity.value().max(0) as u64);
@@ -502,9 +503,10 @@ fn rounded(number: f64) -> String {
 /// Draws the Services, system Services last. Returns the first user Service without ready
 /// endpoints.
 fn services(world: &World, canvas: &mut Canvas) -> Option<Str> {
-    let own = |key: &Key| key.namespace.starts_with("kube-") || &*key.name == "kubernetes";
+    let is_system = |key: &Key| key.namespace.starts_with("kube-") || &*key.name == "kubernetes";
     let all = || world.all::<Service>();
-    let order = all().filter(|(key, _)| !own(key)).chain(all().filter(|(key, _)| own(key)));
+    let order =
+        all().filter(|(key, _)| !is_system(key)).chain(all().filter(|(key, _)| is_system(key)));
     let shown: Vec<Item> = order
         .take(SERVICES_MAX)
         .map(|(key, service)| {
@@ -535,11 +537,11 @@ fn services(world: &World, canvas: &mut Canvas) -> Option<Str> {
         .cloned()
         .collect();
     gone.iter().for_each(|key| canvas.remove(key));
-    let silent = all()
-        .filter(|(key, _)| !own(key))
+    let without_endpoints = all()
+        .filter(|(key, _)| !is_system(key))
         .find(|(key, service)| !service.spec.selector.is_empty() && endpoints(world, key).0 == 0);
     shown.into_iter().for_each(|item| canvas.put(item));
-    silent.map(|(key, _)| key.name.clone())
+    without_endpoints.map(|(key, _)| key.name.clone())
 }
 
 /// Returns the number of ready endpoints of a Service, and the total.
@@ -582,7 +584,7 @@ fn is_lost(part: &Component) -> bool {
     !part.running || part.member.is_some_and(|member| !member.joined)
 }
 
-fn part_item(part: &Component) -> Item {
+fn component_item(part: &Component) -> Item {
     let member = part.member.filter(|_| part.running);
     let joined = |member: Member| Edge {
         to: key_of_part("kube-apiserver", ""),

@@ -13,7 +13,7 @@ use base::{Duration, Instant};
 use i18n::t;
 use protocol::{Answer, GridOptions, Grouping, Item, StatusIcon};
 
-use super::cluster::borne;
+use super::cluster::time_to_eviction;
 use super::config::spoken;
 use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
@@ -45,7 +45,7 @@ impl Diagram for Dense {
         let few =
             look.sight == GridOptions::default() && look.world.keys("Node").nth(FEW).is_none();
         let (grid, tally) = cells::grid(look, &self.0);
-        canvas.replace(self.told(look, few));
+        canvas.replace(self.listed_nodes(look, few));
         canvas.cells((!few).then_some(grid));
         sentence(&tally, look.sight.group, self.0.failing())
     }
@@ -53,7 +53,7 @@ impl Diagram for Dense {
 
 impl Dense {
     /// Returns the items for the listed nodes, ranked, and for their Pods.
-    fn told(&self, look: &DiagramContext<'_>, all: bool) -> Vec<Item> {
+    fn listed_nodes(&self, look: &DiagramContext<'_>, all: bool) -> Vec<Item> {
         let world = look.world;
         let state = |key: &Key, node| node_state(node, world.infra.machine(&key.name).powered);
         let pod =
@@ -61,8 +61,8 @@ impl Dense {
         let node = look.wanted.filter(|one| one.kind == "Node").map(|one| &one.key.name);
         let asked = node.or(pod.map(|pod| &pod.spec.node_name)).filter(|_| !all);
         let other = |key: &Key| asked != Some(&key.name);
-        let is_told = |&(key, node): &(&Key, _)| all || !other(key) || is_down(&state(key, node));
-        let mut nodes: Vec<(&Key, &Node)> = world.all::<Node>().filter(is_told).collect();
+        let is_listed = |&(key, node): &(&Key, _)| all || !other(key) || is_down(&state(key, node));
+        let mut nodes: Vec<(&Key, &Node)> = world.all::<Node>().filter(is_listed).collect();
         base::sort::by(&mut nodes, |(a, _), (b, _)| {
             other(a).cmp(&other(b)).then_with(|| counted(&a.name, &b.name))
         });
@@ -71,21 +71,24 @@ impl Dense {
         for (rank, (key, node)) in (0..).zip(nodes) {
             let mut item = Item { state: state(key, node), rank, ..of_object(node, key) };
             if is_down(&item.state) {
-                item.state.note = silence(node, look.now);
+                item.state.note = downtime(node, look.now);
             }
             let load = self.0.load(&key.name);
 
             // The layout reads these facts by position.
             let pods = t!("grid-pod-count", count = load.pods.len());
             item.facts.push(fact(t!("grid-hosts"), pods));
-            item.facts.extend(borne(node, look.now).map(|left| fact("Pods", replaced(left))));
+            item.facts.extend(
+                time_to_eviction(node, look.now).map(|left| fact("Pods", eviction_text(left))),
+            );
             let parent = Some(item.key.clone());
             items.push(item);
             // Always include the selected Pod, however many Pods the node has.
-            let own = pod.filter(|pod| pod.spec.node_name == key.name);
+            let selected = pod.filter(|pod| pod.spec.node_name == key.name);
             let others = load.pods.iter().filter_map(|key| world.get::<Pod>(key));
-            let others = others.filter(|pod| own.is_none_or(|own| !std::ptr::eq(own, *pod)));
-            let pods = own.into_iter().chain(others).take(PODS_MAX);
+            let others =
+                others.filter(|pod| selected.is_none_or(|selected| !std::ptr::eq(selected, *pod)));
+            let pods = selected.into_iter().chain(others).take(PODS_MAX);
             items.extend(pods.map(|pod| Item { parent: parent.clone(), ..of_pod(pod) }));
         }
         items
@@ -117,7 +120,7 @@ fn sentence(tally: &Tally, group: Grouping, failing: usize) -> Answer {
 }
 
 /// Formats the time until the Pods of a NotReady node are evicted.
-fn replaced(left: Duration) -> String {
+fn eviction_text(left: Duration) -> String {
     match left {
         Duration::ZERO => t!("grid-evicted").into(),
         left => t!("grid-evicted-in", time = spoken(left)),
@@ -125,7 +128,7 @@ fn replaced(left: Duration) -> String {
 }
 
 /// Formats how long a node has been NotReady, counted from when the control plane noticed.
-fn silence(node: &Node, now: Instant) -> String {
+fn downtime(node: &Node, now: Instant) -> String {
     let ready = node.status.conditions.iter().find(|c| c.type_ == "Ready" && c.status != "True");
     let since = ready.and_then(|c| c.last_transition_time).map(|at| at.instant());
     match since.map(|at| now.since(at).as_secs_f64() as u64 / 60) {

@@ -335,7 +335,7 @@ pub static ENTRIES: &[Entry] = &[
 /// Returns a diagram's registration.
 pub fn entry(view: View) -> &'static Entry {
     let found = ENTRIES.iter().find(|entry| entry.view == view);
-    found.expect("a test holds that every diagram has an entry")
+    found.expect("a test checks that every diagram has an entry")
 }
 
 impl Entry {
@@ -346,7 +346,7 @@ impl Entry {
         };
         let all = self.about.iter().flat_map(|kind| of(kind));
         let mut all: Vec<Subject> = all.take(LOOKED_AT_MAX).collect();
-        base::sort::by_cached_key(&mut all, |subject| strangeness(world, subject));
+        base::sort::by_cached_key(&mut all, |subject| system_rank(world, subject));
         all.truncate(CHOICES_MAX);
         all
     }
@@ -395,7 +395,7 @@ const LOOKED_AT_MAX: usize = 5_000;
 
 /// Returns a sort key for subjects: 0 for user objects, 1 for system objects, and 2 for built-in
 /// ones that are rarely of interest.
-fn strangeness(world: &World, subject: &Subject) -> u8 {
+fn system_rank(world: &World, subject: &Subject) -> u8 {
     let key = &subject.key;
     let node = || world.get::<api::core::v1::Node>(key);
     match subject.kind {

@@ -27,7 +27,7 @@ const ROUND: Duration = Duration::secs(15);
 const STEPS_MAX: usize = 10;
 
 /// A filter for the Pods to consider.
-type Among<'a> = &'a dyn Fn(&Pod) -> bool;
+type PodFilter<'a> = &'a dyn Fn(&Pod) -> bool;
 
 /// Builds the Pod timeline.
 pub fn draw(look: &DiagramContext<'_>) -> Picture {
@@ -36,7 +36,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         return Picture::default();
     }
     let service = look.world.get::<Service>(key).filter(|_| kind == "Service");
-    let own = |pod: &Pod| match service {
+    let is_subject = |pod: &Pod| match service {
         Some(service) => picks(service, pod),
         None if kind == "Namespace" => pod.metadata.namespace == key.name,
         None => pod.metadata.namespace == key.namespace && pod.metadata.name == key.name,
@@ -45,7 +45,9 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         let stretch = look.races.stretch.as_ref()?;
         story(look, None, &|_| true).or_else(|| writes::draw(look, stretch))
     };
-    story(look, service, &own).or_else(elsewhere).unwrap_or_else(|| end::draw(look, service, None))
+    story(look, service, &is_subject)
+        .or_else(elsewhere)
+        .unwrap_or_else(|| end::draw(look, service, None))
 }
 
 /// Builds the timeline of the most relevant startup or termination among some Pods, if there is
@@ -53,7 +55,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
 fn story(
     look: &DiagramContext<'_>,
     service: Option<&Service>,
-    among: Among<'_>,
+    among: PodFilter<'_>,
 ) -> Option<Picture> {
     let round = Round::last(look, service, among);
     let service = round.as_ref().map_or(service, |round| round.service);
@@ -98,7 +100,7 @@ fn seconds(time: Duration) -> String {
     }
 }
 
-/// Returns an actor's name as the two lines of a lane heading.
+/// Returns an actor's name as the heading and subheading of a lane.
 fn writer(actor: &str) -> (String, &'static str) {
     match (actor, actor.strip_suffix("-controller")) {
         (_, Some(name)) => (plain_kind(name), t!("pod-timeline-controller")),

@@ -41,7 +41,7 @@ pub fn of(object: &Object, key: &Key, source: &dyn Source) -> Vec<Action> {
                 }
                 None => t!("object-action-delete-effect").into(),
             };
-        out.push(harm(
+        out.push(destructive(
             t!("object-action-delete"),
             UserAction::Run(format!("kubectl delete {kind} {name}{on} --wait=false")),
             &expect,
@@ -55,7 +55,7 @@ fn run(label: &str, line: String) -> Action {
     Action { label: label.into(), deed: UserAction::Run(line), expect: String::new(), undo: None }
 }
 
-fn harm(label: &str, deed: UserAction, expect: &str, undo: Option<UserAction>) -> Action {
+fn destructive(label: &str, deed: UserAction, expect: &str, undo: Option<UserAction>) -> Action {
     Action { label: label.into(), deed, expect: expect.into(), undo }
 }
 
@@ -70,7 +70,7 @@ fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
     }
     if statuses.iter().any(|c| c.state.running.is_some()) {
         let expect = t!("object-action-kill-effect");
-        out.push(harm(
+        out.push(destructive(
             t!("object-action-kill"),
             UserAction::Fault(Fault::KillPod(key.clone())),
             expect,
@@ -94,7 +94,7 @@ fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
             ))
         };
         let expect = t!("object-action-relabel-effect");
-        out.push(harm(t!("object-action-relabel"), to("other"), expect, Some(to(value))));
+        out.push(destructive(t!("object-action-relabel"), to("other"), expect, Some(to(value))));
     }
     out
 }
@@ -113,13 +113,18 @@ fn of_deployment(deployment: &Deployment) -> Vec<Action> {
         let image = nonexistent(&container.image);
         let line = format!("kubectl set image deployment {name}{on} {}={image}", container.name);
         let expect = t!("object-action-bad-image-effect");
-        out.push(harm(t!("object-action-bad-image"), UserAction::Run(line), expect, undo()));
+        out.push(destructive(t!("object-action-bad-image"), UserAction::Run(line), expect, undo()));
         let line = format!(
             "kubectl set resources deployment {name}{on} -c {} --limits=memory=4Mi",
             container.name
         );
         let expect = t!("object-action-low-memory-effect");
-        out.push(harm(t!("object-action-low-memory"), UserAction::Run(line), expect, undo()));
+        out.push(destructive(
+            t!("object-action-low-memory"),
+            UserAction::Run(line),
+            expect,
+            undo(),
+        ));
     }
     out
 }
@@ -140,7 +145,7 @@ fn of_service(service: &Service) -> Vec<Action> {
             UserAction::Run(patch("service", &meta.name, &meta.namespace, &body))
         };
         let expect = t!("object-action-bad-selector-effect");
-        out.push(harm(
+        out.push(destructive(
             t!("object-action-bad-selector"),
             select(&format!("{value}x")),
             expect,
@@ -153,7 +158,7 @@ fn of_service(service: &Service) -> Vec<Action> {
             .as_ref()
             .map_or_else(|| port.port.to_string(), |target| target.to_string());
         let target = if target.parse::<i32>().is_ok() { target } else { format!("\"{target}\"") };
-        let lead = |to: &str| {
+        let set_target_port = |to: &str| {
             UserAction::Run(format!(
                 "kubectl patch service {}{} --type=json -p '[{{\"op\":\"replace\",\"path\":\
                  \"/spec/ports/0/targetPort\",\"value\":{to}}}]'",
@@ -162,7 +167,12 @@ fn of_service(service: &Service) -> Vec<Action> {
             ))
         };
         let expect = t!("object-action-bad-port-effect");
-        out.push(harm(t!("object-action-bad-port"), lead("9999"), expect, Some(lead(&target))));
+        out.push(destructive(
+            t!("object-action-bad-port"),
+            set_target_port("9999"),
+            expect,
+            Some(set_target_port(&target)),
+        ));
     }
     out
 }
@@ -176,7 +186,7 @@ fn of_node(node: &Node) -> Vec<Action> {
         out.push(run(t!("object-action-uncordon"), uncordon.clone()));
     } else {
         let expect = t!("object-action-cordon-effect");
-        out.push(harm(
+        out.push(destructive(
             t!("object-action-cordon"),
             UserAction::Run(format!("kubectl cordon {name}")),
             expect,
@@ -184,7 +194,7 @@ fn of_node(node: &Node) -> Vec<Action> {
         ));
     }
     let expect = t!("object-action-drain-effect");
-    out.push(harm(
+    out.push(destructive(
         t!("object-action-drain"),
         UserAction::Run(drain),
         expect,

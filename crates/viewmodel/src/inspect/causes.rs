@@ -215,7 +215,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_container_is_quoted_with_the_head_of_its_last_message() {
+    fn quotes_the_first_line_of_the_last_log_message() {
         assert_eq!(last_message("up\nno password\n    set one of:\n    - A\n\n"), "no password");
         assert_eq!(last_message("Traceback:\n  app.py\nKeyError: 'A'\n"), "KeyError: 'A'");
     }

@@ -39,7 +39,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Vec<Fact> {
             .take(EACH_MAX)
             .map(|service| link(Service::INFO, &service.metadata.name))
             .collect();
-        let own = pod.spec.volumes.iter().filter_map(|volume| {
+        let mounted = pod.spec.volumes.iter().filter_map(|volume| {
             let claim = volume.persistent_volume_claim.as_ref();
             let claim = claim.map(|claim| (PersistentVolumeClaim::INFO, &claim.claim_name));
             let map = || volume.config_map.as_ref().map(|map| (ConfigMap::INFO, &map.name));
@@ -47,7 +47,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Vec<Fact> {
                 .or_else(map)
                 .or_else(|| volume.secret.as_ref().map(|s| (Secret::INFO, &s.secret_name)))
         });
-        out.extend(own.take(EACH_MAX).map(|(info, name)| link(info, name)));
+        out.extend(mounted.take(EACH_MAX).map(|(info, name)| link(info, name)));
         return out;
     }
     if let Some(claim) = object.get::<PersistentVolumeClaim>() {

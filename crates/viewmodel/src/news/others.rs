@@ -37,8 +37,8 @@ const ROOT_CERTIFICATE: &str = "kube-root-ca.crt";
 pub fn of_others(now: Instant, before: Option<&Object>, after: Option<&Object>) -> Option<LogLine> {
     let object = after.or(before)?;
     let (info, meta) = (object.info(), object.meta());
-    let own = meta.namespace.starts_with("kube-") || meta.name == ROOT_CERTIFICATE;
-    if own || !KINDS.contains(&info.kind) {
+    let is_system = meta.namespace.starts_with("kube-") || meta.name == ROOT_CERTIFICATE;
+    if is_system || !KINDS.contains(&info.kind) {
         return None;
     }
     let (kind, key) = (info.kind, Key::of(meta));
@@ -92,7 +92,7 @@ fn changed(old: &Object, new: &Object) -> Option<(String, bool)> {
             new.status.phase == "Lost",
         ));
     }
-    is_other(old, new).then(|| (t!("activity-updated", kind, name), false))
+    spec_changed(old, new).then(|| (t!("activity-updated", kind, name), false))
 }
 
 /// Returns the desired replicas of a Deployment or StatefulSet.
@@ -116,7 +116,7 @@ fn new_image<'a>(old: &PodSpec, new: &'a PodSpec) -> Option<&'a str> {
 }
 
 /// Returns whether an object's spec or data changed. Not every kind has a `generation`.
-fn is_other(old: &Object, new: &Object) -> bool {
+fn spec_changed(old: &Object, new: &Object) -> bool {
     if let (Some(old), Some(new)) = (old.get::<ConfigMap>(), new.get::<ConfigMap>()) {
         return old.data != new.data || old.binary_data != new.binary_data;
     }
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn a_workload_says_what_is_wanted_of_it() {
+    fn logs_workload_spec_changes() {
         let of = |before: &str, after: &str, want| check("Deployment", before, after, want);
         of("-", &pods(1, "a"), "Deployment shop/a was created.");
         of(&pods(1, "a"), &pods(5, "a"), "Deployment shop/a was scaled to 5 replicas.");
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn a_job_says_how_it_ended_and_data_that_it_is_other() {
+    fn logs_job_results_and_data_changes() {
         let end = |word: &str| {
             format!(r#""status":{{"conditions":[{{"type":"{word}","status":"True"}}]}}"#)
         };

@@ -215,7 +215,7 @@ impl Starts {
     /// Records the first occurrence of an Event.
     pub fn event(&mut self, at: Instant, event: &Event) {
         if let Some(start) = self.0.get_mut(&event.involved_object.uid)
-            && let Some(step) = told(&start.pod, event)
+            && let Some(step) = wait_of_event(&start.pod, event)
             // A crashing container reports `Pulled` again at every restart.
             && !(event.reason == "Pulled" && start.fails(at))
         {
@@ -288,7 +288,7 @@ fn trouble(container: &ContainerStatus) -> Option<Step> {
 }
 
 /// Returns the wait that an Event begins, if any.
-fn told(pod: &Pod, event: &Event) -> Option<Step> {
+fn wait_of_event(pod: &Pod, event: &Event) -> Option<Step> {
     if matches!(event.reason.as_str(), "FailedMount" | "FailedAttachVolume") {
         return Some((Wait::Mount, Str::new()));
     }

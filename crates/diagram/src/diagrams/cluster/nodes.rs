@@ -5,7 +5,7 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Item, Kind};
 
-use super::{Form, TILES_FROM, chip, pod, runs, street};
+use super::{Dimensions, TILES_FROM, chip, pod, runs, street};
 use crate::board::{Board, Slot};
 use crate::pen::Painter;
 use crate::scene::Scene;
@@ -19,7 +19,7 @@ const WIDE_NODE: f64 = 180.0;
 
 /// The arrangement of Pods, shared by all nodes.
 #[derive(Clone, Copy)]
-struct Room {
+struct PodLayout {
     chips: bool,
     cols: usize,
     rows: usize,
@@ -29,10 +29,10 @@ struct Room {
     lip: f64,
 }
 
-impl Room {
+impl PodLayout {
     /// Returns the most spacious arrangement in which `slots` Pods fit, stretched to the available
     /// height.
-    fn of(form: &Form, nodes: usize, slots: usize, node_w: f64, height: f64) -> Room {
+    fn of(form: &Dimensions, nodes: usize, slots: usize, node_w: f64, height: f64) -> PodLayout {
         let tiles = nodes >= TILES_FROM;
         let (head, lip) = match (tiles, form.narrow) {
             (false, false) => (42.0, 30.0),
@@ -46,7 +46,7 @@ impl Room {
             // Distribute the leftover height, so that the nodes fill the viewport.
             let pitch = pitch.max(free / rows as f64);
             let pod_h = (pitch - between).min(36.0);
-            Room { chips: false, cols, rows, pod_h, pitch, head, lip }
+            PodLayout { chips: false, cols, rows, pod_h, pitch, head, lip }
         };
         let columns: &[usize] = match form.narrow {
             _ if tiles => &[],
@@ -70,7 +70,7 @@ impl Room {
         let cols = ((node_w - 20.0) / CHIP_PITCH.0).floor().max(1.0) as usize;
         let least = if tiles { 1 } else { (free / CHIP_PITCH.1).floor().max(1.0) as usize };
         let rows = slots.div_ceil(cols).max(least);
-        Room { chips: true, cols, rows, pod_h: 14.0, pitch: CHIP_PITCH.1, head, lip }
+        PodLayout { chips: true, cols, rows, pod_h: 14.0, pitch: CHIP_PITCH.1, head, lip }
     }
 
     fn height(&self) -> f64 {
@@ -82,7 +82,7 @@ impl Room {
 pub(super) fn nodes(
     scene: &mut Scene,
     board: &Board,
-    form: &Form,
+    form: &Dimensions,
     api: &str,
     (w, top, stage_h): (f64, f64, f64),
 ) -> f64 {
@@ -104,7 +104,7 @@ pub(super) fn nodes(
     let lines = count.div_ceil(cols);
     let between = form.gap + 6.0;
     let height = (stage_h - top - street::HEIGHT - form.foot + between) / lines as f64 - between;
-    let room = Room::of(form, count, slots.max().unwrap_or(0), node_w, height);
+    let room = PodLayout::of(form, count, slots.max().unwrap_or(0), node_w, height);
     let pitch = room.height() + between;
     for seat in seats {
         let (line, col) = (seat.slot / cols, seat.slot % cols);
@@ -113,16 +113,16 @@ pub(super) fn nodes(
         let item = &seat.item;
         node(scene, board, item, (x, y, node_w), &room);
         if line == 0 {
-            let parts = if room.head < 40.0 { Vec::new() } else { own_parts(board, &item.key) };
+            let parts = if room.head < 40.0 { Vec::new() } else { components(board, &item.key) };
             let hears = board.item(api).is_none_or(|api| runs(api));
-            cables(scene, &parts, item, (api, hears), [x, y, node_w, form.fall]);
+            api_links(scene, &parts, item, (api, hears), [x, y, node_w, form.fall]);
         }
     }
     top + lines as f64 * pitch - between
 }
 
 /// Draws the lines from a node's components to the API server.
-fn cables(
+fn api_links(
     scene: &mut Scene,
     parts: &[Rc<Item>],
     node: &Item,
@@ -147,7 +147,7 @@ fn cables(
     scene.route_only(api, &node.key, &[(cx, up), (cx, y + PARTS_Y)]);
 }
 
-fn own_parts(board: &Board, node: &str) -> Vec<Rc<Item>> {
+fn components(board: &Board, node: &str) -> Vec<Rc<Item>> {
     let kinds = [Kind::Kubelet, Kind::KubeProxy].into_iter();
     let first = kinds.filter_map(|kind| board.children(Some(node), kind).next());
     first.map(|seat| seat.item.clone()).collect()
@@ -158,7 +158,7 @@ fn node(
     board: &Board,
     item: &Rc<Item>,
     (x, y, w): (f64, f64, f64),
-    room: &Room,
+    room: &PodLayout,
 ) {
     let h = room.height();
     let (inner, gap) = (w - 20.0, 6.0);
@@ -177,7 +177,7 @@ fn node(
         }
         lip(pen, item, more, (w, h), room);
     });
-    let parts = own_parts(board, &item.key);
+    let parts = components(board, &item.key);
     let half = (inner - gap) / 2.0;
     for (i, part) in parts.iter().enumerate() {
         if room.head < 40.0 {
@@ -208,7 +208,7 @@ fn node(
 }
 
 /// Draws a node's footer: its status, its name, the number of hidden Pods and the resource gauges.
-fn lip(pen: &mut Painter, item: &Item, more: Option<&Item>, (w, h): (f64, f64), room: &Room) {
+fn lip(pen: &mut Painter, item: &Item, more: Option<&Item>, (w, h): (f64, f64), room: &PodLayout) {
     let base = h - room.lip / 2.0 + 4.5;
     pen.mark(item.state.mark, 10.0, h - room.lip / 2.0 - 7.0, 14.0);
     let bars = if w < WIDE_NODE {

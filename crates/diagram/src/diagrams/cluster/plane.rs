@@ -6,7 +6,7 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Item, Kind};
 
-use super::{Form, chip, pod, runs};
+use super::{Dimensions, chip, pod, runs};
 use crate::board::Board;
 use crate::diagrams::places;
 use crate::pen::{Painter, n};
@@ -21,7 +21,7 @@ const ETCD: &str = "part/etcd";
 pub(super) fn parts(
     scene: &mut Scene,
     board: &Board,
-    form: &Form,
+    form: &Dimensions,
     api: &Rc<Item>,
     (w, top, api_y): (f64, f64, f64),
 ) {
@@ -43,7 +43,7 @@ pub(super) fn parts(
         items.append(&mut etcd);
     }
     let lane = board.root(Kind::Waiting).map(|seat| seat.item.clone());
-    let wish = |item: &Item| match item.kind {
+    let weight = |item: &Item| match item.kind {
         _ if form.narrow => 1.0,
         Kind::Client => 104.0,
         Kind::Scheduler => 286.0,
@@ -51,32 +51,32 @@ pub(super) fn parts(
         Kind::CloudControllerManager => 176.0,
         _ => 118.0,
     };
-    let sum: f64 = items.iter().map(|item| wish(item)).sum();
+    let sum: f64 = items.iter().map(|item| weight(item)).sum();
     let taken = members_w(form, etcd.len());
     let room = w - 2.0 * form.margin - form.gap * (items.len() as f64 - 1.0) - taken;
     let mut x = form.margin;
     for item in &items {
-        let own = room * wish(item) / sum;
+        let width = room * weight(item) / sum;
         let foot = top + form.part_h;
         let scheduler = item.kind == Kind::Scheduler;
         let lane = lane.as_ref().filter(|_| scheduler && !form.narrow);
-        let body = if lane.is_some() { own * 0.5 } else { own };
+        let body = if lane.is_some() { width * 0.5 } else { width };
         let cx = match item.kind {
             Kind::Client if !form.narrow => x + 14.0,
             // A stopped scheduler shares one box with the Pod queue.
-            Kind::Scheduler if !runs(item) => x + own / 2.0,
+            Kind::Scheduler if !runs(item) => x + width / 2.0,
             _ => x + body / 2.0,
         };
-        cable(scene, api, item, (cx, foot, api_y));
+        api_link(scene, api, item, (cx, foot, api_y));
         // Draw the queue inside the stopped scheduler's empty box.
         if lane.is_some() && !runs(item) {
-            scene.pen().rect(x, top, own, form.part_h, 4.0, "machine off");
+            scene.pen().rect(x, top, width, form.part_h, 4.0, "machine off");
         }
         part(scene, form, item, [x, top, body], lane.is_some());
         if let Some(lane) = lane {
-            waiting(scene, board, lane, [x + body, top, own - body, form.part_h], runs(item));
+            waiting(scene, board, lane, [x + body, top, width - body, form.part_h], runs(item));
         }
-        x += own + form.gap;
+        x += width + form.gap;
     }
     members(scene, form, api, &etcd, (x, top, api_y));
     // A narrow layout has no space for the queue. Its Pods still appear in the object tree and the
@@ -90,7 +90,7 @@ pub(super) fn parts(
 }
 
 /// Draws the line from a component to the API server, or a pulled plug if either is stopped.
-fn cable(scene: &mut Scene, api: &Item, item: &Item, (x, foot, api_y): (f64, f64, f64)) {
+fn api_link(scene: &mut Scene, api: &Item, item: &Item, (x, foot, api_y): (f64, f64, f64)) {
     let way = [(x, foot), (x, api_y)];
     let joined = item.ties.iter().find(|tie| tie.to == api.key).is_none_or(|tie| tie.live);
     match (runs(item) && runs(api), item.kind) {
@@ -114,7 +114,7 @@ const MEMBER_GAP: f64 = 4.0;
 
 /// Returns the width of the etcd members, including the gap before them. A single member is drawn
 /// as an ordinary component, so the width is 0.
-fn members_w(form: &Form, count: usize) -> f64 {
+fn members_w(form: &Dimensions, count: usize) -> f64 {
     let each = match (form.narrow, count) {
         (_, 0..=1) => return 0.0,
         (true, _) => 30.0,
@@ -127,7 +127,7 @@ fn members_w(form: &Form, count: usize) -> f64 {
 /// Draws the etcd members side by side, each with its Raft role.
 fn members(
     scene: &mut Scene,
-    form: &Form,
+    form: &Dimensions,
     api: &Rc<Item>,
     members: &[Rc<Item>],
     (x, y, api_y): (f64, f64, f64),
@@ -137,7 +137,7 @@ fn members(
     let each = pitch - MEMBER_GAP;
     for (i, item) in members.iter().enumerate() {
         let left = x + i as f64 * pitch;
-        cable(scene, api, item, (left + each / 2.0, y + h, api_y));
+        api_link(scene, api, item, (left + each / 2.0, y + h, api_y));
         let (on, leads) = (runs(item), is_leader(item));
         let (ink, quiet) = if on { ("inv", "invq") } else { ("", "q") };
         let says = if on { item.state.word.as_str() } else { t!("plane-off") };
@@ -184,7 +184,7 @@ fn plug(pen: &mut Painter, x: f64, foot: f64, socket: f64) {
 }
 
 /// Returns a short description of a component's role.
-fn does(item: &Item) -> &str {
+fn role(item: &Item) -> &str {
     match item.kind {
         _ if !runs(item) => t!("plane-unplugged"),
         Kind::ControllerManager => t!("plane-controller-manager-role"),
@@ -211,7 +211,7 @@ fn short(item: &Item) -> &str {
 }
 
 /// Draws a component. `open` is set if the Pod queue adjoins it on the right.
-fn part(scene: &mut Scene, form: &Form, item: &Rc<Item>, [x, y, w]: [f64; 3], open: bool) {
+fn part(scene: &mut Scene, form: &Dimensions, item: &Rc<Item>, [x, y, w]: [f64; 3], open: bool) {
     let h = form.part_h;
     if item.kind == Kind::Client && !form.narrow {
         return scene.item(item, [x, y, w, h, 4.0], "client", |pen| {
@@ -233,9 +233,9 @@ fn part(scene: &mut Scene, form: &Form, item: &Rc<Item>, [x, y, w]: [f64; 3], op
             let name = if long { item.label.as_str() } else { short(item) };
             if open && !runs(item) {
                 pen.rect(0.0, 0.0, w, h, 4.0, "hit");
-                return pen.plate([0.0, 0.0, w, h], name, does(item), false);
+                return pen.plate([0.0, 0.0, w, h], name, role(item), false);
             }
-            pen.machine([0.0, 0.0, w, h], name, does(item), runs(item));
+            pen.machine([0.0, 0.0, w, h], name, role(item), runs(item));
         }
     });
 }
@@ -286,7 +286,7 @@ fn waiting(
     hidden.iter().for_each(|item| scene.stand_in(&item.key, &lane.key));
 }
 
-pub(super) fn api_server(scene: &mut Scene, form: &Form, api: &Rc<Item>, w: f64, y: f64) {
+pub(super) fn api_server(scene: &mut Scene, form: &Dimensions, api: &Rc<Item>, w: f64, y: f64) {
     let (wide, h) = (w - 2.0 * form.margin, form.api_h);
     scene.item(api, [form.margin, y, wide, h, 4.0], "part", |pen| {
         let on = runs(api);

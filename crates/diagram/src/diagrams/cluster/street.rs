@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use protocol::{Item, Kind, StatusIcon};
 
-use super::{Form, TILES_FROM};
+use super::{Dimensions, TILES_FROM};
 use crate::board::Board;
 use crate::diagrams::{fact_at, places};
 use crate::pen::Painter;
@@ -23,21 +23,21 @@ const SERVICE_W: (f64, f64) = (168.0, 104.0);
 const VISITORS: &str = "client/visitors";
 
 /// The route from the bus up to one node.
-struct Ramp {
+struct Uplink {
     node: Rc<str>,
     way: Vec<(f64, f64)>,
     /// Whether other nodes lie below this one, so that the route passes between them.
     above: bool,
 }
 
-impl Ramp {
+impl Uplink {
     /// Returns the routes to all nodes, from a bus that starts at the given point.
-    fn all(scene: &Scene, form: &Form, (left, street): (f64, f64)) -> Vec<Ramp> {
+    fn all(scene: &Scene, form: &Dimensions, (left, street): (f64, f64)) -> Vec<Uplink> {
         const AWAY: f64 = 20.0;
         let is_node = |item: &Rc<Item>| item.kind == Kind::Node;
         let nodes = || scene.figures().filter(|figure| figure.item.as_ref().is_some_and(is_node));
         let last = nodes().map(|node| node.y + node.h).fold(0.0, f64::max);
-        let ramp = |node: &Rc<Figure>| {
+        let uplink = |node: &Rc<Figure>| {
             let (centre, y, first) = (node.centre().0, node.y + node.h, left + AWAY);
             let above = y < last;
             // A node that is only partly above the bus still gets a straight line.
@@ -50,44 +50,49 @@ impl Ramp {
                 way.extend([(first, last + 8.0), (x, last + 8.0)]);
             }
             way.push((x, if above { y + 4.0 } else { y }));
-            Ramp { node: Rc::from(node.key().unwrap_or_default()), way, above }
+            Uplink { node: Rc::from(node.key().unwrap_or_default()), way, above }
         };
-        nodes().map(ramp).collect()
+        nodes().map(uplink).collect()
     }
 }
 
 /// Draws the network below nodes that end at `top`. Returns its bottom edge.
-pub(super) fn street(scene: &mut Scene, board: &Board, form: &Form, w: f64, top: f64) -> f64 {
+pub(super) fn street(scene: &mut Scene, board: &Board, form: &Dimensions, w: f64, top: f64) -> f64 {
     let outside = board.item(VISITORS);
     if board.root(Kind::Service).is_none() && outside.is_none() {
         return top + form.foot;
     }
     let (y, begin) = (top + DROP, form.margin + if form.narrow { 64.0 } else { 196.0 });
-    let ramps = Ramp::all(scene, form, (outside.map_or(form.margin, |_| begin), y));
+    let uplinks = Uplink::all(scene, form, (outside.map_or(form.margin, |_| begin), y));
     let (mut left, mut right) = (outside.map_or(w, |_| begin), 0.0_f64);
-    for (i, ramp) in ramps.iter().enumerate() {
+    for (i, uplink) in uplinks.iter().enumerate() {
         if outside.is_some() {
-            scene.route_only(VISITORS, &ramp.node, &[&[(begin, y)], &ramp.way[..]].concat());
+            scene.route_only(VISITORS, &uplink.node, &[&[(begin, y)], &uplink.way[..]].concat());
         }
-        for other in ramps[i + 1..].iter().filter(|_| ramps.len() < TILES_FROM) {
-            let all: Vec<(f64, f64)> = ramp.way.iter().rev().chain(&other.way).copied().collect();
-            scene.route_only(&ramp.node, &other.node, &all);
+        for other in uplinks[i + 1..].iter().filter(|_| uplinks.len() < TILES_FROM) {
+            let all: Vec<(f64, f64)> = uplink.way.iter().rev().chain(&other.way).copied().collect();
+            scene.route_only(&uplink.node, &other.node, &all);
         }
-        if !ramp.above {
-            scene.pen().line(&ramp.way, "edge");
+        if !uplink.above {
+            scene.pen().line(&uplink.way, "edge");
         }
-        (left, right) = (left.min(ramp.way[0].0), right.max(ramp.way[0].0));
+        (left, right) = (left.min(uplink.way[0].0), right.max(uplink.way[0].0));
     }
     scene.pen().across(left, right.max(left), y, "edge");
     if let Some(item) = outside {
-        visitors(scene, form, item, (y, begin - form.margin - 4.0));
+        external_clients(scene, form, item, (y, begin - form.margin - 4.0));
     }
-    services(scene, board, form, &ramps, [form.margin, top, w - form.margin]);
+    services(scene, board, form, &uplinks, [form.margin, top, w - form.margin]);
     top + HEIGHT + form.foot
 }
 
 /// Draws the external clients at the start of the bus, with their request rate.
-fn visitors(scene: &mut Scene, form: &Form, item: &Rc<Item>, (street, w): (f64, f64)) {
+fn external_clients(
+    scene: &mut Scene,
+    form: &Dimensions,
+    item: &Rc<Item>,
+    (street, w): (f64, f64),
+) {
     const H: f64 = 36.0;
     let class = match item.state.mark {
         StatusIcon::Failed => "t12 b badt",
@@ -109,8 +114,8 @@ fn visitors(scene: &mut Scene, form: &Form, item: &Rc<Item>, (street, w): (f64, 
 fn services(
     scene: &mut Scene,
     board: &Board,
-    form: &Form,
-    ramps: &[Ramp],
+    form: &Dimensions,
+    uplinks: &[Uplink],
     [left, top, right]: [f64; 3],
 ) {
     let (room, y) = (right - left, top + HEIGHT - SERVICE_H);
@@ -120,7 +125,7 @@ fn services(
     let Some(last) = shown.iter().flatten().next_back() else { return };
     hidden.iter().for_each(|item| scene.stand_in(&item.key, &last.key));
     // All Services share one box, connected to the bus by one line.
-    let hook = match ramps {
+    let hook = match uplinks {
         // Connect between two nodes. A straight line would suggest that a Service belongs to one
         // node.
         [.., one, other] if board.item(VISITORS).is_some() => (one.way[0].0 + other.way[0].0) / 2.0,
@@ -128,15 +133,16 @@ fn services(
     };
     let street = top + DROP;
     // Draw only the missing part of the bus, because a line drawn twice looks thicker.
-    let from = ramps.iter().map(|ramp| ramp.way[0].0.min(hook)).reduce(f64::max).unwrap_or(hook);
+    let from =
+        uplinks.iter().map(|uplink| uplink.way[0].0.min(hook)).reduce(f64::max).unwrap_or(hook);
     scene.pen().line(&[(from, street), (hook, street), (hook, y)], "edge");
     scene.pen().rect(left, y, room, SERVICE_H, 4.0, "card edged");
     for (place, item) in shown.into_iter().enumerate() {
         let Some(item) = item else { continue };
         let x = left + place as f64 * w;
         let up = [(hook, y), (hook, street)];
-        for ramp in ramps {
-            scene.route_only(&item.key, &ramp.node, &[&up, &ramp.way[..]].concat());
+        for uplink in uplinks {
+            scene.route_only(&item.key, &uplink.node, &[&up, &uplink.way[..]].concat());
         }
         if place > 0 {
             scene.pen().down(x, y + 6.0, y + SERVICE_H - 6.0, "edge hair");

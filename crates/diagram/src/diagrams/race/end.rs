@@ -42,7 +42,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
     let proxies = board.children(Some(&head.key), Kind::KubeProxy);
     let mut proxies: Vec<Rc<Item>> = proxies.map(|seat| seat.item.clone()).collect();
     // Sort by update time, so that arrows to later nodes only cross lanes that are already updated.
-    base::sort::by_key(&mut proxies, |proxy| learnt(proxy).unwrap_or(u64::MAX));
+    base::sort::by_key(&mut proxies, |proxy| rules_updated_at(proxy).unwrap_or(u64::MAX));
     lanes.extend(proxies.into_iter().enumerate().map(|(i, proxy)| (SINGLE.len() + i, proxy)));
     let last = SINGLE.len() + board.capacity(Some(&head.key), Kind::KubeProxy).max(NODES);
     lanes.push((last, head.clone()));
@@ -62,13 +62,13 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
         let tells = matches!(item.kind, Kind::ControllerManager | Kind::KubeProxy);
         let below = lanes.iter().filter(|(other, _)| tells && other > lane);
         let passes = below.filter(|(_, other)| other.kind == Kind::KubeProxy);
-        let passes = passes.filter_map(|(_, other)| learnt(other));
+        let passes = passes.filter_map(|(_, other)| rules_updated_at(other));
         let passes: Vec<f64> = passes.map(|at| axis.x(at as f64) - MARGIN).collect();
         let end = if *lane == button { helped } else { right };
         draw_lane(&mut scene, &axis, (rows, *lane), item, (end, &passes));
     }
     if find(&lanes, Kind::Pod).is_none() {
-        to_come(scene.pen(), rows, (left, helped, right));
+        placeholder(scene.pen(), rows, (left, helped, right));
     }
     hops(&mut scene, &axis, rows, &lanes);
     scale(&mut scene, &axis, foot);
@@ -82,7 +82,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
 }
 
 /// Draws placeholder lanes that describe what happens when a Pod terminates.
-fn to_come(pen: &mut Painter, rows: Rows, (left, helped, right): (f64, f64, f64)) {
+fn placeholder(pen: &mut Painter, rows: Rows, (left, helped, right): (f64, f64, f64)) {
     let steps = [
         ("Pod", t!("lane-preview-pod")),
         ("kubelet", t!("lane-preview-kubelet")),
@@ -114,7 +114,7 @@ fn find(lanes: &[(usize, Rc<Item>)], kind: Kind) -> Option<&(usize, Rc<Item>)> {
 }
 
 /// Returns the time at which a node updated its rules.
-fn learnt(proxy: &Item) -> Option<u64> {
+fn rules_updated_at(proxy: &Item) -> Option<u64> {
     proxy.spans.get(1).map(|span| span.from)
 }
 
@@ -160,7 +160,7 @@ fn hops(scene: &mut Scene, axis: &Axis, rows: Rows, lanes: &[(usize, Rc<Item>)])
         hop(scene, (&server, x, y + 9.0), (&endpoints, to, down), -9.0);
     }
     for (lane, proxy) in lanes.iter().filter(|(_, item)| item.kind == Kind::KubeProxy) {
-        let Some(known) = learnt(proxy).map(|at| axis.x(at as f64)) else { continue };
+        let Some(known) = rules_updated_at(proxy).map(|at| axis.x(at as f64)) else { continue };
         let top = rows.y_of(*lane) - BAR / 2.0 - 3.0;
         let way = match known - to < 12.0 {
             true => vec![(known.max(to), down + 9.0), (known.max(to), top)],

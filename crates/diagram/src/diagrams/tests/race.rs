@@ -46,7 +46,7 @@ fn race(nodes: usize, lost: u64, closed: u64) -> Vec<Op> {
 }
 
 #[test]
-fn a_race_of_any_length_is_tidy() {
+fn a_pod_timeline_of_any_length_is_tidy() {
     for (nodes, lost, closed) in [(0, 0, 1_004), (1, 3, 1_004), (3, 120, 1_100), (2, 4, 9_950)] {
         check(View::Race, race(nodes, lost, closed));
     }

@@ -32,7 +32,7 @@ const MARKS: [StatusIcon; 4] =
 /// memory requests.
 const AGES: [u64; 3] = [60, 600, 3_600];
 const SHARES: [u64; 3] = [25, 50, 80];
-const ASKS: [[u64; 3]; 2] = [[1, 250, 1_000], [1, 256 << 20, 1 << 30]];
+const REQUESTS: [[u64; 3]; 2] = [[1, 250, 1_000], [1, 256 << 20, 1 << 30]];
 
 /// The counts for the summary.
 #[derive(Default)]
@@ -50,7 +50,7 @@ pub struct Tally {
 
 /// A node or Pod in the grid.
 #[derive(Clone)]
-struct Thing<'a> {
+struct Entry<'a> {
     key: &'a Key,
     shade: usize,
     /// The index into [`MARKS`] if the object is unhealthy, otherwise 0.
@@ -58,7 +58,7 @@ struct Thing<'a> {
 }
 
 /// The objects of each group, with the group's name.
-type Groups<'a> = Vec<(String, Vec<Thing<'a>>)>;
+type Groups<'a> = Vec<(String, Vec<Entry<'a>>)>;
 
 /// Builds the grid and its counts with the selected options.
 pub fn grid(look: &DiagramContext<'_>, census: &Census) -> (Grid, Tally) {
@@ -91,7 +91,7 @@ pub fn grid(look: &DiagramContext<'_>, census: &Census) -> (Grid, Tally) {
 }
 
 fn nodes<'a>(look: &DiagramContext<'a>, census: &Census) -> Groups<'a> {
-    let mut zones: BTreeMap<&str, Vec<Thing>> = BTreeMap::new();
+    let mut zones: BTreeMap<&str, Vec<Entry>> = BTreeMap::new();
     for (key, node) in look.world.all::<Node>() {
         let (load, has) = (census.load(&key.name), &node.status.allocatable);
         let down = is_down(&node_state(node, look.world.infra.machine(&key.name).powered));
@@ -102,18 +102,20 @@ fn nodes<'a>(look: &DiagramContext<'a>, census: &Census) -> Groups<'a> {
             Colour::Status if down => 3,
             Colour::Status if load.failing > 0 => 2,
             Colour::Status => usize::from(load.moving > 0),
-            Colour::Age => youth(look.now, node.metadata.creation_timestamp.map(|at| at.instant())),
+            Colour::Age => {
+                age_shade(look.now, node.metadata.creation_timestamp.map(|at| at.instant()))
+            }
             Colour::Cpu => full(load.asks[0], has.get("cpu").map_or(0, milli)),
             Colour::Memory => full(load.asks[1], has.get("memory").map_or(0, bytes)),
         };
         let zone = node.metadata.labels.get(ZONE).map_or("", |zone| zone.as_str());
-        zones.entry(zone).or_default().push(Thing {
+        zones.entry(zone).or_default().push(Entry {
             key,
             shade,
             trouble: if down { 3 } else { 0 },
         });
     }
-    let named = |(zone, mut nodes): (&str, Vec<Thing<'a>>)| {
+    let named = |(zone, mut nodes): (&str, Vec<Entry<'a>>)| {
         base::sort::by(&mut nodes, |a, b| counted(&a.key.name, &b.key.name));
         (if zone.is_empty() { String::new() } else { t!("grid-zone", zone) }, nodes)
     };
@@ -126,7 +128,7 @@ fn nodes<'a>(look: &DiagramContext<'a>, census: &Census) -> Groups<'a> {
 }
 
 fn pods<'a>(look: &DiagramContext<'_>, census: &'a Census) -> Groups<'a> {
-    let mut groups: BTreeMap<(&str, &str), Vec<Thing>> = BTreeMap::new();
+    let mut groups: BTreeMap<(&str, &str), Vec<Entry>> = BTreeMap::new();
     for (key, pod) in &census.pods {
         let trouble = match pod.mark {
             StatusIcon::Ready | StatusIcon::Succeeded => 0,
@@ -136,12 +138,12 @@ fn pods<'a>(look: &DiagramContext<'_>, census: &'a Census) -> Groups<'a> {
         };
         let shade = match look.sight.colour {
             Colour::Status => trouble,
-            Colour::Age => youth(look.now, pod.born),
-            Colour::Cpu => step(pod.asks[0], ASKS[0]),
-            Colour::Memory => step(pod.asks[1], ASKS[1]),
+            Colour::Age => age_shade(look.now, pod.born),
+            Colour::Cpu => step(pod.asks[0], REQUESTS[0]),
+            Colour::Memory => step(pod.asks[1], REQUESTS[1]),
         };
         let owner = if look.sight.group == Grouping::Owner { pod.owner.as_str() } else { "" };
-        groups.entry((&key.namespace, owner)).or_default().push(Thing { key, shade, trouble });
+        groups.entry((&key.namespace, owner)).or_default().push(Entry { key, shade, trouble });
     }
     let mut namesakes: BTreeMap<&str, usize> = BTreeMap::new();
     groups.keys().for_each(|(_, owner)| *namesakes.entry(owner).or_default() += 1);
@@ -158,7 +160,7 @@ fn step(amount: u64, borders: [u64; 3]) -> usize {
 }
 
 /// Returns the shade for an object's age. Newer objects get stronger shades.
-fn youth(now: Instant, born: Option<Instant>) -> usize {
+fn age_shade(now: Instant, born: Option<Instant>) -> usize {
     born.map_or(0, |born| 3 - step(now.since(born).as_secs_f64() as u64, AGES))
 }
 
@@ -212,7 +214,7 @@ fn shades(GridOptions { colour, group }: GridOptions) -> Vec<Count> {
 
 fn tally(groups: &Groups) -> Tally {
     let things = || groups.iter().flat_map(|(_, things)| things);
-    let is_bad = |thing: &&Thing| thing.trouble > 0;
+    let is_bad = |thing: &&Entry| thing.trouble > 0;
     let mut places = groups.iter().filter(|(_, things)| things.iter().any(|one| is_bad(&one)));
     let only = places.next().filter(|_| groups.len() > 1 && places.next().is_none());
     Tally {

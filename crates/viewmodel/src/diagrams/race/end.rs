@@ -15,7 +15,7 @@ use i18n::t;
 use network::IpAddr;
 use protocol::{Answer, Edge, Help, Item, Kind, StatusIcon, TimeRange};
 
-use super::{Among, ROUND, axis, seconds, stretch};
+use super::{PodFilter, ROUND, axis, seconds, stretch};
 use crate::diagrams::{DiagramContext, Picture, Subject, help, in_namespace, marked, says};
 use crate::item::{fact, key_of_part, of_object, of_pod, plain, short_name};
 use crate::races::{Asked, Left, picks};
@@ -57,10 +57,10 @@ pub(super) fn draw(
     let within = within(look, round.as_ref());
     let (from, all) = (within.start, asked(look, service, &within));
     let ip = round.as_ref().and_then(|round| round.chosen.ip);
-    let own = all.iter().copied().filter(|asked| ip.is_some() && asked.to == ip).collect();
+    let to_pod = all.iter().copied().filter(|asked| ip.is_some() && asked.to == ip).collect();
     // If only requests to other Pods failed, show all of the Service's requests.
-    let is_own = round.is_some() && lost(&own) > 0 || round.is_some() && lost(&all) == 0;
-    let asked = if is_own { own } else { all.clone() };
+    let shows_pod = round.is_some() && lost(&to_pod) > 0 || round.is_some() && lost(&all) == 0;
+    let asked = if shows_pod { to_pod } else { all.clone() };
     let mut head = match service {
         Some(service) => of_object(service, key),
         None => plain("lane/requests", Kind::Object, t!("pod-timeline-requests")),
@@ -71,7 +71,7 @@ pub(super) fn draw(
         // The layout reads the first fact.
         fact(
             t!("pod-timeline-fact-to"),
-            if is_own { t!("pod-timeline-this-pod") } else { key.name.as_str() },
+            if shows_pod { t!("pod-timeline-this-pod") } else { key.name.as_str() },
         ),
         fact(t!("pod-timeline-fact-succeeded"), (asked.len() - lost(&asked)).to_string()),
         fact(t!("pod-timeline-failed"), lost(&asked).to_string()),
@@ -95,8 +95,8 @@ pub(super) fn draw(
         return Picture { items: vec![head], answer, ..Picture::default() };
     };
     // Once the last node has updated its rules, responses come from other Pods.
-    let moved = round.knows().filter(|at| {
-        is_own && all.iter().any(|asked| asked.answered && asked.at > *at && asked.to != ip)
+    let moved = round.rules_updated().filter(|at| {
+        shows_pod && all.iter().any(|asked| asked.answered && asked.at > *at && asked.to != ip)
     });
     head.spans
         .extend(moved.map(|at| stretch(at, None, StatusIcon::Plain, t!("pod-timeline-rerouted"))));
@@ -145,7 +145,7 @@ impl<'a> Round<'a> {
     pub fn last(
         look: &DiagramContext<'a>,
         service: Option<&'a Service>,
-        among: Among<'_>,
+        among: PodFilter<'_>,
     ) -> Option<Self> {
         let stretch = look.races.stretch.as_ref();
         let asked_for = |left: &&Left| {
@@ -176,19 +176,20 @@ impl<'a> Round<'a> {
         let steps = nodes.iter().map(|(_, known)| *known).chain([chosen.closed.or(chosen.gone)]);
         let end = steps.map(|at| at.unwrap_or(look.now)).max().unwrap_or(look.now);
         let from = chosen.deleted.0 - BEFORE;
-        let within = stretch.cloned().unwrap_or_else(|| from..from + whole(end.since(from)));
+        let within =
+            stretch.cloned().unwrap_or_else(|| from..from + window_length(end.since(from)));
         Some(Round { service, within, all, chosen, nodes })
     }
 
     /// Returns the time at which the last node stopped routing to the Pod, or `None` if one still
     /// does.
-    fn knows(&self) -> Option<Instant> {
+    fn rules_updated(&self) -> Option<Instant> {
         self.nodes.last().and_then(|(_, known)| *known)
     }
 }
 
 /// Returns the length of the visible range for a termination of this duration, in whole seconds.
-fn whole(story: Duration) -> Duration {
+fn window_length(story: Duration) -> Duration {
     let seconds = Duration::secs((story + AFTER).as_secs_f64().ceil() as i64);
     seconds.max(WINDOW_MIN).min(WINDOW)
 }
@@ -311,11 +312,11 @@ fn answer(
     if all.is_empty() {
         return says(t!("pod-timeline-terminated", pod = who));
     }
-    let knows = round.knows();
-    let late = knows.map_or(Duration::ZERO, |at| at.since(closed)).max(Duration::ZERO);
+    let rules_updated = round.rules_updated();
+    let late = rules_updated.map_or(Duration::ZERO, |at| at.since(closed)).max(Duration::ZERO);
     let lost = lost(asked);
     if lost == 0 {
-        let ahead = (knows.is_some() || round.nodes.is_empty()) && late == Duration::ZERO;
+        let ahead = (rules_updated.is_some() || round.nodes.is_empty()) && late == Duration::ZERO;
         let text = if ahead {
             t!("pod-timeline-none-failed")
         } else {
@@ -325,7 +326,7 @@ fn answer(
     }
     let gone = asked.iter().any(|one| !one.answered && one.to.is_some() && one.to == left.ip);
 
-    let text = match (gone, knows) {
+    let text = match (gone, rules_updated) {
         (false, _) => t!("pod-timeline-failed-elsewhere", lost),
         (_, None) => t!("pod-timeline-failed-stale", lost),
         _ => t!("pod-timeline-failed-late", lost, seconds = seconds(late)),
@@ -338,12 +339,12 @@ fn answer(
         0 => String::new(),
         more => t!("pod-timeline-failed-others", more),
     };
-    let cure = if gone { wait(look, left) } else { None };
-    Answer { why, help: cure.into_iter().collect(), ..marked(StatusIcon::Failed, text) }
+    let fix = if gone { add_pre_stop(look, left) } else { None };
+    Answer { why, help: fix.into_iter().collect(), ..marked(StatusIcon::Failed, text) }
 }
 
 /// Suggests adding a preStop sleep to the Pod's workload, unless it already has a preStop hook.
-fn wait(look: &DiagramContext<'_>, left: &Left) -> Option<Help> {
+fn add_pre_stop(look: &DiagramContext<'_>, left: &Left) -> Option<Help> {
     let mut top = Subject { kind: "Pod", key: left.key.clone() };
     // The Pod may no longer exist, so read the owner from the recorded copy.
     let owner = left.pod.metadata.owner_references.iter().find(|o| o.controller == Some(true))?;

@@ -9,7 +9,7 @@ use base::{Duration, Instant};
 use i18n::t;
 use protocol::{Answer, Edge, Item, Kind, StatusIcon, TimeRange};
 
-use super::{Among, ROUND, STEPS_MAX, axis, end, seconds, stretch, writer};
+use super::{PodFilter, ROUND, STEPS_MAX, axis, end, seconds, stretch, writer};
 use crate::diagrams::{DiagramContext, Picture, marked};
 use crate::item::{of_pod, plain, short_name, state};
 use crate::races::KEPT;
@@ -29,7 +29,7 @@ struct Lane<'a> {
 /// startups there.
 pub(super) fn slowest<'a>(
     look: &DiagramContext<'a>,
-    among: Among<'_>,
+    among: PodFilter<'_>,
 ) -> Option<(&'a Start, usize)> {
     let (now, stretch) = (look.now, look.races.stretch.as_ref());
     let counts = |start: &&Start| {

@@ -54,13 +54,14 @@ pub(super) fn draw(look: &DiagramContext<'_>, within: &Range<Instant>) -> Option
     };
     let each = writes.iter().rev().map(|write| stretch(write.at, None, StatusIcon::Plain, ""));
     head.spans.extend(each);
-    let items = std::iter::once(head).chain(lanes.iter().map(|own| lane(own, &lanes))).collect();
+    let items =
+        std::iter::once(head).chain(lanes.iter().map(|writes| lane(writes, &lanes))).collect();
     Some(Picture { items, answer, ..Picture::default() })
 }
 
-fn lane(own: &[&Write], all: &[Vec<&Write>]) -> Item {
+fn lane(writes: &[&Write], all: &[Vec<&Write>]) -> Item {
     let key = |first: &Write| format!("{}#{}", key_of(first.kind, &first.key), first.revision);
-    let first = own[0];
+    let first = writes[0];
     let (who, below) = writer(&first.actor);
     let from = all.iter().find(|lane| lane.iter().any(|w| Some(w.revision) == cause(first)));
     let tie = from.map(|lane| Edge {
@@ -71,11 +72,12 @@ fn lane(own: &[&Write], all: &[Vec<&Write>]) -> Item {
     let mut item = Item {
         parent: Some(HEAD.into()),
         rank: -first.revision,
-        spans: own.iter().map(|write| stretch(write.at, None, StatusIcon::Plain, "")).collect(),
+        spans: writes.iter().map(|write| stretch(write.at, None, StatusIcon::Plain, "")).collect(),
         ties: tie.into_iter().collect(),
         ..plain(&key(first), Kind::Cell, &who)
     };
-    (item.spans[0].word, item.state.word, item.state.note) = (did(first), did(first), below.into());
+    (item.spans[0].word, item.state.word, item.state.note) =
+        (describe(first), describe(first), below.into());
     item
 }
 
@@ -88,6 +90,6 @@ fn cause(write: &Write) -> Option<i64> {
 }
 
 /// Describes a write, such as `created Service web`.
-fn did(write: &Write) -> String {
+fn describe(write: &Write) -> String {
     t!("pod-timeline-write", verb = write.verb, kind = write.kind.kind, name = write.key.name)
 }

@@ -8,7 +8,7 @@ use api::{Json, Kind as _, Object};
 use i18n::t;
 use protocol::{Action, UserAction};
 
-use super::{harm, nonexistent};
+use super::{destructive, nonexistent};
 use crate::inspect::Source;
 use crate::inspect::why::{quoted, within};
 
@@ -18,26 +18,26 @@ const IMAGE: &str = "/spec/template/spec/containers/0/image";
 
 /// The command that makes a mistake and the one that reverts it. `None` if it does not apply to the
 /// object.
-type Lines = Option<(String, String)>;
+type Commands = Option<(String, String)>;
 /// A mistake's label, expected effect and commands.
-type Offer = (&'static str, &'static str, Lines);
+type Mistake = (&'static str, &'static str, Commands);
 
 /// The object to break, with its JSON for lookups by JSON Pointer.
-struct Victim<'a>(&'a Object, Json);
+struct Target<'a>(&'a Object, Json);
 
 /// Returns the mistakes that apply to an object.
 pub fn of(object: &Object, source: &dyn Source) -> Vec<Action> {
-    let it = Victim(object, object.to_json());
-    let all = of_workload(&it).into_iter().chain(of_settings(&it, source)).chain(of_access(&it));
-    let action = |(label, expect, lines): Offer| {
+    let it = Target(object, object.to_json());
+    let all = of_workload(&it).into_iter().chain(of_config(&it, source)).chain(of_access(&it));
+    let action = |(label, expect, lines): Mistake| {
         lines.map(|(deed, undo)| {
-            harm(label, UserAction::Run(deed), expect, Some(UserAction::Run(undo)))
+            destructive(label, UserAction::Run(deed), expect, Some(UserAction::Run(undo)))
         })
     };
     all.filter(|_| object.meta().deletion_timestamp.is_none()).filter_map(action).collect()
 }
 
-fn of_workload(it: &Victim<'_>) -> Vec<Offer> {
+fn of_workload(it: &Target<'_>) -> Vec<Mistake> {
     let rolls = it.text("/spec/updateStrategy/type") == Some("RollingUpdate");
     let image = || it.set(IMAGE, Json::str(nonexistent(it.text(IMAGE).filter(|_| rolls)?)));
     let suspend = || it.set("/spec/suspend", Json::Bool(true));
@@ -45,7 +45,7 @@ fn of_workload(it: &Victim<'_>) -> Vec<Offer> {
         "StatefulSet" => vec![(
             t!("object-action-bad-image"),
             t!("object-action-statefulset-bad-image-effect"),
-            image().and_then(|lines| unstuck(it.0.get()?, lines)),
+            image().and_then(|lines| with_pod_deletion(it.0.get()?, lines)),
         )],
         "DaemonSet" => vec![
             (
@@ -78,7 +78,7 @@ fn of_workload(it: &Victim<'_>) -> Vec<Offer> {
     }
 }
 
-fn of_settings(it: &Victim<'_>, source: &dyn Source) -> Vec<Offer> {
+fn of_config(it: &Target<'_>, source: &dyn Source) -> Vec<Mistake> {
     match (it.0.info().kind, it.text("/type")) {
         _ if it.at("/immutable") == Some(&Json::Bool(true)) => Vec::new(),
         // Its controller would revert the change immediately.
@@ -99,7 +99,7 @@ fn of_settings(it: &Victim<'_>, source: &dyn Source) -> Vec<Offer> {
         ("PersistentVolumeClaim", _) => vec![(
             t!("object-action-cordon-volume-nodes"),
             t!("object-action-cordon-volume-nodes-effect"),
-            it.0.get().and_then(|claim| strand(claim, source)),
+            it.0.get().and_then(|claim| cordon_volume_nodes(claim, source)),
         )],
         ("Namespace", _) => {
             let quota = format!("quota no-pods -n {}", it.0.name());
@@ -116,8 +116,8 @@ fn of_settings(it: &Victim<'_>, source: &dyn Source) -> Vec<Offer> {
     }
 }
 
-fn of_access(it: &Victim<'_>) -> Vec<Offer> {
-    let shut = |rules| it.at(rules).and_then(|_| it.set(rules, Json::Array(Vec::new())));
+fn of_access(it: &Target<'_>) -> Vec<Mistake> {
+    let clear = |rules| it.at(rules).and_then(|_| it.set(rules, Json::Array(Vec::new())));
     match it.0.info().kind {
         "Ingress" => vec![
             (
@@ -145,12 +145,12 @@ fn of_access(it: &Victim<'_>) -> Vec<Offer> {
             (
                 t!("object-action-no-ingress-rules"),
                 t!("object-action-no-ingress-rules-effect"),
-                shut("/spec/ingress"),
+                clear("/spec/ingress"),
             ),
             (
                 t!("object-action-no-egress-rules"),
                 t!("object-action-no-egress-rules-effect"),
-                shut("/spec/egress"),
+                clear("/spec/egress"),
             ),
             (
                 t!("object-action-bad-pod-selector"),
@@ -164,7 +164,7 @@ fn of_access(it: &Victim<'_>) -> Vec<Offer> {
 
 /// Extends the undo to delete the broken Pod, which a StatefulSet keeps waiting for even after its
 /// template is fixed.
-fn unstuck(set: &StatefulSet, (deed, undo): (String, String)) -> Lines {
+fn with_pod_deletion(set: &StatefulSet, (deed, undo): (String, String)) -> Commands {
     let first = set.spec.ordinals.as_ref().map_or(0, |ordinals| ordinals.start);
     let last = first.checked_add(set.spec.replicas.filter(|pods| *pods > 0)? - 1)?;
     let pod = format!("{}-{last}{}", set.metadata.name, within(&set.metadata.namespace));
@@ -173,10 +173,10 @@ fn unstuck(set: &StatefulSet, (deed, undo): (String, String)) -> Lines {
 
 /// Returns commands that cordon and uncordon the schedulable nodes in the node affinity of a PVC's
 /// volume.
-fn strand(claim: &PersistentVolumeClaim, source: &dyn Source) -> Lines {
+fn cordon_volume_nodes(claim: &PersistentVolumeClaim, source: &dyn Source) -> Commands {
     let key = Key::new("", claim.spec.volume_name.clone());
     let volume = source.object(PersistentVolume::INFO, &key)?;
-    let volume = Victim(&volume, volume.to_json());
+    let volume = Target(&volume, volume.to_json());
     let tie = volume.at("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0")?;
     let values: Vec<&str> = tie.get("values")?.items().iter().filter_map(Json::as_str).collect();
     let (label, how) = (tie.get("key")?.as_str()?, tie.get("operator")?.as_str()?.to_lowercase());
@@ -194,7 +194,7 @@ fn pair(name: &str, value: Json) -> Json {
     json
 }
 
-impl Victim<'_> {
+impl Target<'_> {
     fn at(&self, pointer: &str) -> Option<&Json> {
         pointer.split('/').skip(1).try_fold(&self.1, |value, step| match step.parse::<usize>() {
             Ok(at) => value.items().get(at),
@@ -213,18 +213,18 @@ impl Victim<'_> {
     }
 
     /// Returns commands that set and restore a field, or `None` if it already has the value.
-    fn set(&self, pointer: &str, value: Json) -> Lines {
+    fn set(&self, pointer: &str, value: Json) -> Commands {
         let add = |value: &Json| format!(r#"{{"op":"add","path":"{pointer}","value":{value}}}"#);
         let was = self.at(pointer);
         let undo = was.map_or_else(|| format!(r#"{{"op":"remove","path":"{pointer}"}}"#), add);
         (was != Some(&value)).then(|| (self.patch(&add(&value)), self.patch(&undo)))
     }
 
-    fn misspell(&self, pointer: &str) -> Lines {
+    fn misspell(&self, pointer: &str) -> Commands {
         self.set(pointer, Json::str(format!("{}x", self.text(pointer)?)))
     }
 
-    fn misspell_key(&self) -> Lines {
+    fn misspell_key(&self) -> Commands {
         let data = self.at("/data")?;
         let mut keys = data.fields().iter().map(|(key, _)| (key, format!("{key}x")));
         let (key, wrong) = keys.find(|(_, wrong)| data.get(wrong).is_none())?;

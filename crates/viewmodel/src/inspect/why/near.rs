@@ -1,25 +1,25 @@
 //! Suggests the intended name for a misspelled one.
 
 /// The maximum edit distance of a suggestion.
-const DIFFERENCE_MAX: usize = 2;
+const DISTANCE_MAX: usize = 2;
 
 /// Returns the name most similar to `wrong`, or `None` if none is close.
 pub fn nearest<'a>(wrong: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let close = names.filter(|name| *name != wrong).filter_map(|name| {
-        let difference = difference(wrong, name);
+        let edit_distance = edit_distance(wrong, name);
         // In a short name, more than half of the characters must match.
-        let most = DIFFERENCE_MAX.min(wrong.len().saturating_sub(1) / 2).max(1);
+        let most = DISTANCE_MAX.min(wrong.len().saturating_sub(1) / 2).max(1);
         let longer = name.len() > 3 && (wrong.starts_with(name) || name.starts_with(wrong));
-        (difference <= most || (longer && wrong.len() > 3)).then_some((difference, name))
+        (edit_distance <= most || (longer && wrong.len() > 3)).then_some((edit_distance, name))
     });
     close.min().map(|(_, name)| name)
 }
 
 /// Returns the edit distance, counting substitutions, insertions, deletions and adjacent
 /// transpositions.
-fn difference(a: &str, b: &str) -> usize {
+fn edit_distance(a: &str, b: &str) -> usize {
     let (a, b) = (a.as_bytes(), b.as_bytes());
-    if a.len().abs_diff(b.len()) > 2 * DIFFERENCE_MAX {
+    if a.len().abs_diff(b.len()) > 2 * DISTANCE_MAX {
         return usize::MAX;
     }
     let mut before = vec![0; b.len() + 1];
@@ -48,13 +48,13 @@ mod tests {
     }
 
     #[test]
-    fn slips_of_the_hand_are_found() {
+    fn suggests_names_for_typos() {
         check("wep", "api web db", Some("web"));
         check("ngnix", "redis nginx", Some("nginx"));
         check("app-config", "app-conf other", Some("app-conf"));
     }
     #[test]
-    fn other_words_are_not_meant() {
+    fn does_not_suggest_unrelated_names() {
         check("cart", "shop web", None);
         check("a", "bcd", None);
         check("web", "web", None);

@@ -108,13 +108,13 @@ pub fn other(object: &Object, source: &dyn Source) -> Option<Answer> {
         .iter()
         .find(|pod| started(pod).zip(changed).is_some_and(|(start, change)| start < change));
     if let Some(old) = old {
-        let cure = Workload::of(old, source).filter(Workload::can_change);
-        let cure = cure.map(|workload| {
+        let fix = Workload::of(old, source).filter(Workload::can_change);
+        let fix = fix.map(|workload| {
             help(t!("why-config-restart"), workload.command("rollout restart", ""))
         });
         let text = t!("why-config-stale", pod = crate::item::short_name(old));
         return Some(Answer {
-            help: cure.into_iter().collect(),
+            help: fix.into_iter().collect(),
             ..says(StatusIcon::NotReady, text)
         });
     }

@@ -34,7 +34,7 @@ const IMAGES: [&str; 14] = [
 ];
 
 /// The smallest memory limit to suggest, in bytes.
-const LITTLE: i64 = 64 << 20;
+const MEMORY_LIMIT_MIN: i64 = 64 << 20;
 
 /// Explains a Pod's state.
 pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
@@ -60,17 +60,17 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
         return answer;
     }
     let events = source.events(&Object::new(pod.clone()));
-    let case = Case { pod, source, events };
+    let case = PodDiagnosis { pod, source, events };
     let inits =
         pod.spec.init_containers.iter().map(|spec| (spec, &pod.status.init_container_statuses));
-    let own = pod.spec.containers.iter().map(|spec| (spec, &pod.status.container_statuses));
-    for (spec, statuses) in inits.chain(own) {
+    let apps = pod.spec.containers.iter().map(|spec| (spec, &pod.status.container_statuses));
+    for (spec, statuses) in inits.chain(apps) {
         let status = statuses.iter().find(|status| status.name == spec.name);
         if let Some(answer) = status.and_then(|status| case.trouble(spec, status)) {
             return answer;
         }
     }
-    case.quiet()
+    case.without_errors()
 }
 
 /// Explains why a deleted Pod still exists.
@@ -111,13 +111,13 @@ fn unreachable(pod: &Pod, source: &dyn Source) -> Option<Answer> {
     Some(says(StatusIcon::Unknown, why))
 }
 
-struct Case<'a> {
+struct PodDiagnosis<'a> {
     pod: &'a Pod,
     source: &'a dyn Source,
     events: Vec<Event>,
 }
 
-impl Case<'_> {
+impl PodDiagnosis<'_> {
     fn trouble(&self, spec: &Container, status: &ContainerStatus) -> Option<Answer> {
         let waits = status.state.waiting.as_deref();
         let reason = waits.map_or("", |waiting| waiting.reason.as_str());
@@ -128,8 +128,8 @@ impl Case<'_> {
                 Some(self.image(spec, reason, words))
             }
             "CreateContainerConfigError" | "CreateContainerError" => {
-                let cure = refused::config(self.pod, words, self.source);
-                Some(cure.unwrap_or_else(|| {
+                let fix = refused::config(self.pod, words, self.source);
+                Some(fix.unwrap_or_else(|| {
                     says(
                         StatusIcon::CrashLoop,
                         t!("why-pod-cannot-start", message = sentence(words)),
@@ -164,10 +164,10 @@ impl Case<'_> {
             () => ("", None),
         };
         let why = if why.is_empty() { sentence(words) } else { why.to_owned() };
-        let mut cures = Vec::new();
+        let mut fixes = Vec::new();
         let workload = Workload::of(self.pod, self.source);
-        cures.extend(workload.as_ref().and_then(|workload| workload.undo(self.source)));
-        if let Some(instead) = instead.filter(|_| cures.is_empty()) {
+        fixes.extend(workload.as_ref().and_then(|workload| workload.undo(self.source)));
+        if let Some(instead) = instead.filter(|_| fixes.is_empty()) {
             let path = image.rsplit_once('/').map_or(String::new(), |(path, _)| format!("{path}/"));
             let path = if has("no such host") || has("denied") { String::new() } else { path };
             let to = match workload.filter(Workload::can_change) {
@@ -179,10 +179,10 @@ impl Case<'_> {
                 ),
             };
             let line = format!("kubectl set image {to} {}={path}{instead}", spec.name);
-            cures.push(help(t!("why-pod-use-image", image = format!("{path}{instead}")), line));
+            fixes.push(help(t!("why-pod-use-image", image = format!("{path}{instead}")), line));
         }
         let text = t!("why-pod-image-pull", image);
-        Answer { why, help: cures, ..says(StatusIcon::CrashLoop, text) }
+        Answer { why, help: fixes, ..says(StatusIcon::CrashLoop, text) }
     }
 
     fn crash(
@@ -208,7 +208,8 @@ impl Case<'_> {
             let more = limit.zip(changeable).map(|(limit, workload)| {
                 let mut more = limit.clone();
                 more.mul_i64(2);
-                let more = if more.value() < LITTLE { "64Mi".into() } else { more.to_string() };
+                let more =
+                    if more.value() < MEMORY_LIMIT_MIN { "64Mi".into() } else { more.to_string() };
                 let line = format!(
                     "kubectl set resources {workload} -c {} --limits=memory={more}",
                     spec.name
@@ -217,10 +218,10 @@ impl Case<'_> {
             });
             return answer(text, more);
         }
-        if let Some(told) =
+        if let Some(event) =
             self.newest(|e| e.reason == "Unhealthy" && e.message.starts_with("Liveness"))
         {
-            let text = t!("why-pod-liveness", message = probe_words(&told.message));
+            let text = t!("why-pod-liveness", message = probe_message(&event.message));
             return answer(text, self.probe(spec, "livenessProbe", spec.liveness_probe.as_deref()));
         }
         if matches!(ended.reason.as_str(), "StartError" | "ContainerCannotRun") {
@@ -254,7 +255,7 @@ impl Case<'_> {
     }
 
     /// Explains a Pod in which no container has an error.
-    fn quiet(&self) -> Answer {
+    fn without_errors(&self) -> Answer {
         let (pod, node) = (self.pod, &self.pod.spec.node_name);
         let state = pod_state(pod);
         match state.mark {
@@ -276,27 +277,27 @@ impl Case<'_> {
                 }
             }
             StatusIcon::NotReady => {
-                let told =
+                let event =
                     self.newest(|e| e.reason == "Unhealthy" && !e.message.starts_with("Liveness"));
-                let Some(told) = told else {
+                let Some(event) = event else {
                     return says(StatusIcon::NotReady, t!("why-pod-not-ready"));
                 };
                 let text = t!("why-pod-readiness");
                 let probed = pod.spec.containers.iter().find(|c| c.readiness_probe.is_some());
-                let cure = probed
+                let fix = probed
                     .and_then(|c| self.probe(c, "readinessProbe", c.readiness_probe.as_deref()));
-                let why = sentence(&probe_words(&told.message));
-                Answer { why, help: cure.into_iter().collect(), ..says(StatusIcon::NotReady, text) }
+                let why = sentence(&probe_message(&event.message));
+                Answer { why, help: fix.into_iter().collect(), ..says(StatusIcon::NotReady, text) }
             }
             mark => {
-                if let Some(told) =
+                if let Some(event) =
                     self.newest(|e| e.type_ == "Warning" && e.reason.starts_with("Failed"))
                 {
-                    let cure = refused::config(pod, &told.message, self.source);
-                    return cure.unwrap_or_else(|| {
+                    let fix = refused::config(pod, &event.message, self.source);
+                    return fix.unwrap_or_else(|| {
                         says(
                             mark,
-                            t!("why-pod-cannot-start-yet", message = sentence(&told.message)),
+                            t!("why-pod-cannot-start-yet", message = sentence(&event.message)),
                         )
                     });
                 }
@@ -341,7 +342,7 @@ impl Case<'_> {
 
 /// Strips the prefix from a message such as `Readiness probe failed: HTTP probe failed with
 /// statuscode: 503`.
-fn probe_words(message: &str) -> String {
+fn probe_message(message: &str) -> String {
     sentence(message.split_once(": ").map_or(message, |(_, words)| words))
 }
 

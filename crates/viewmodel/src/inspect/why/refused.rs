@@ -40,12 +40,12 @@ pub fn config(pod: &Pod, words: &str, source: &dyn Source) -> Option<Answer> {
     }
     if words.contains("runAsNonRoot") {
         let text = t!("why-config-non-root");
-        let cure = Workload::of(pod, source).filter(Workload::can_change).map(|workload| {
+        let fix = Workload::of(pod, source).filter(Workload::can_change).map(|workload| {
             let body = r#"'{"spec":{"template":{"spec":{"securityContext":{"runAsUser":1000}}}}}'"#;
             help(t!("why-config-run-as-user"), workload.command("patch", &format!("-p {body}")))
         });
         return Some(Answer {
-            help: cure.into_iter().collect(),
+            help: fix.into_iter().collect(),
             ..says(StatusIcon::CrashLoop, text)
         });
     }
@@ -65,7 +65,7 @@ fn missing(pod: &Pod, info: &'static KindInfo, name: &str, source: &dyn Source) 
         (None, Some(near)) => t!("why-did-you-mean", near),
         (None, None) => String::new(),
     };
-    let keys = asked_keys(pod, info.kind, name);
+    let keys = referenced_keys(pod, info.kind, name);
     let pairs = keys.iter().map(|key| format!(" --from-literal={key}=value"));
     let what = if info.kind == "Secret" { "secret generic" } else { "configmap" };
     let line =
@@ -108,7 +108,7 @@ fn missing_key(
 }
 
 /// Returns the keys of a ConfigMap or Secret that a Pod references.
-fn asked_keys(pod: &Pod, kind: &str, of: &str) -> Vec<String> {
+fn referenced_keys(pod: &Pod, kind: &str, of: &str) -> Vec<String> {
     let containers = pod.spec.init_containers.iter().chain(pod.spec.containers.iter());
     let sources = containers
         .flat_map(|container| container.env.iter())
@@ -157,12 +157,12 @@ pub fn pods(
 ) -> Answer {
     let missing = wanted.saturating_sub(there).max(1);
     let refused = words.split_once(" is forbidden: ").map_or(words, |(_, why)| why);
-    let (text, cure) = if let Some(rest) =
+    let (text, fix) = if let Some(rest) =
         refused.split_once("exceeded quota: ").map(|(_, rest)| rest)
     {
         let quota = rest.split(',').next().unwrap_or(rest);
         let text = t!("why-admission-quota", missing, wanted, quota);
-        (text, larger(quota, rest, missing as i64, namespace))
+        (text, raise_quota(quota, rest, missing as i64, namespace))
     } else if let Some((quota, asked)) = refused
         .split_once("failed quota: ")
         .and_then(|(_, rest)| rest.split_once(": must specify "))
@@ -205,12 +205,12 @@ pub fn pods(
     } else {
         (t!("why-admission-rejected", message = sentence(refused)), None)
     };
-    Answer { help: cure.into_iter().collect(), ..says(StatusIcon::Failed, text) }
+    Answer { help: fix.into_iter().collect(), ..says(StatusIcon::Failed, text) }
 }
 
 /// Suggests raising a quota to fit the missing Pods. `words` looks like `q, requested: pods=1,
 /// used: pods=3, limited: pods=3`.
-fn larger(quota: &str, words: &str, missing: i64, namespace: &str) -> Option<Help> {
+fn raise_quota(quota: &str, words: &str, missing: i64, namespace: &str) -> Option<Help> {
     let amounts = |before: &str, after: &str| -> Option<Vec<(String, api::Quantity)>> {
         let (_, rest) = words.split_once(before)?;
         let part = if after.is_empty() { rest } else { rest.split_once(after)?.0 };

@@ -8,7 +8,7 @@ use crate::inspect::Source;
 
 /// Returns a request that fits on the node with the most free capacity, twice if possible. `None`
 /// if all nodes are full.
-pub fn room_for(resource: &str, source: &dyn Source) -> Option<String> {
+pub fn fitting_request(resource: &str, source: &dyn Source) -> Option<String> {
     let amount = |list: &api::Map<api::Quantity>| list.get(resource).map_or(0, |q| q.milli_value());
     let mut taken: HashMap<Str, i64> = HashMap::default();
     for pod in
@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn amounts_are_those_that_people_write() {
+    fn rounds_to_conventional_quantities() {
         check("cpu", 1_930, Some("1"));
         check("cpu", 930, Some("900m"));
         check("cpu", 5, None);

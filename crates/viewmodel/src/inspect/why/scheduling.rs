@@ -6,7 +6,7 @@ use base::Str;
 use i18n::{Message, msg, t};
 use protocol::{Answer, Help, Kind, StatusIcon};
 
-use super::room::room_for;
+use super::room::fitting_request;
 use super::{help, quoted, says, sentence, storage, within};
 use crate::inspect::Source;
 use crate::inspect::why::pod::Workload;
@@ -125,17 +125,17 @@ pub fn of(pod: &Pod, source: &dyn Source) -> Answer {
             t!("why-scheduling-unschedulable", reasons = words.join(", "))
         }
     };
-    let mut cures = Vec::new();
+    let mut fixes = Vec::new();
     for refusal in &refusals {
-        cures.extend(cure(pod, &refusal.reason, source));
+        fixes.extend(fix(pod, &refusal.reason, source));
     }
-    cures.dedup();
-    cures.truncate(2);
-    Answer { help: cures, ..says(StatusIcon::Pending, text) }
+    fixes.dedup();
+    fixes.truncate(2);
+    Answer { help: fixes, ..says(StatusIcon::Pending, text) }
 }
 
 /// Suggests a fix for one of the scheduler's reasons.
-fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
+fn fix(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
     let (namespace, name) = (&pod.metadata.namespace, &pod.metadata.name);
     let nodes = source.select(Node::INFO, "", &Default::default());
     let nodes = || nodes.iter().filter_map(|node| node.get::<Node>());
@@ -143,9 +143,10 @@ fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
     if reason.starts_with("had untolerated taint") {
         // Control plane nodes are tainted on purpose. Suggest them only if there are no other
         // nodes.
-        let is_meant = |node: &&Node| node.spec.taints.iter().any(|t| t.key == CONTROL_PLANE);
-        let only = nodes().all(|node| is_meant(&node));
-        let mut open = nodes().filter(|node| only || !is_meant(node));
+        let is_control_plane =
+            |node: &&Node| node.spec.taints.iter().any(|t| t.key == CONTROL_PLANE);
+        let only = nodes().all(|node| is_control_plane(&node));
+        let mut open = nodes().filter(|node| only || !is_control_plane(node));
         let (node, taint) = open.find_map(|node| Some((node, removable(node, pod)?)))?;
         let node = &node.metadata.name;
         let value =
@@ -162,7 +163,9 @@ fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
         || reason.starts_with("didn't match node sel")
     {
         let wanted = wanted_labels(pod)?;
-        let free = |node: &&Node| !node.spec.unschedulable && refusing(node, pod).next().is_none();
+        let free = |node: &&Node| {
+            !node.spec.unschedulable && untolerated_taints(node, pod).next().is_none()
+        };
         let node = nodes().find(free).or_else(|| nodes().next())?;
         let node = &node.metadata.name;
         let line = format!("kubectl label nodes {node} {wanted} --overwrite");
@@ -170,7 +173,7 @@ fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
     }
     for (what, resource) in [("Insufficient cpu", "cpu"), ("Insufficient memory", "memory")] {
         if reason.starts_with(what) {
-            let fits = room_for(resource, source)?;
+            let fits = fitting_request(resource, source)?;
             return Some(match workload {
                 Some(workload) if workload.can_change() => {
                     let line =
@@ -202,7 +205,7 @@ fn cure(pod: &Pod, reason: &str, source: &dyn Source) -> Option<Help> {
 }
 
 /// Returns the node's taints that prevent scheduling the Pod.
-fn refusing<'a>(node: &'a Node, pod: &'a Pod) -> impl Iterator<Item = &'a Taint> {
+fn untolerated_taints<'a>(node: &'a Node, pod: &'a Pod) -> impl Iterator<Item = &'a Taint> {
     node.spec.taints.iter().filter(|taint| {
         taint.effect != "PreferNoSchedule"
             && !pod.spec.tolerations.iter().any(|toleration| node_fit::tolerates(toleration, taint))
@@ -211,7 +214,7 @@ fn refusing<'a>(node: &'a Node, pod: &'a Pod) -> impl Iterator<Item = &'a Taint>
 
 /// Returns an untolerated taint that a user set. Kubernetes would add its own taints back.
 fn removable<'a>(node: &'a Node, pod: &'a Pod) -> Option<&'a Taint> {
-    refusing(node, pod).find(|taint| !taint.key.starts_with("node.kubernetes.io/"))
+    untolerated_taints(node, pod).find(|taint| !taint.key.starts_with("node.kubernetes.io/"))
 }
 
 /// Returns the node labels that a Pod requires, as arguments for `kubectl label`.

@@ -44,17 +44,17 @@ pub fn of(service: &Service, source: &dyn Source) -> Answer {
         source.select(Pod::INFO, &meta.namespace, &Selector::from_labels(spec.selector.iter()));
     let pods: Vec<&Pod> = pods.iter().filter_map(|pod| pod.get()).collect();
     if pods.is_empty() {
-        return nobody(service, source);
+        return no_matching_pods(service, source);
     }
     if ready == 0 {
         let Some(worst) = pods.iter().find(|pod| pod_state(pod).mark != StatusIcon::Ready) else {
             return unnamed_port(service, pods[0])
                 .unwrap_or_else(|| says(StatusIcon::Creating, t!("why-service-syncing")));
         };
-        let told = pod::of(worst, source);
+        let explanation = pod::of(worst, source);
         let text = t!("why-service-none-ready", pods = pods.len());
-        let why = format!("{}: {}", short_name(worst), told.text);
-        return Answer { why, help: told.help, ..says(StatusIcon::NotReady, text) };
+        let why = format!("{}: {}", short_name(worst), explanation.text);
+        return Answer { why, help: explanation.help, ..says(StatusIcon::NotReady, text) };
     }
     if let Some(answer) = wrong_port(service, pods[0]) {
         return answer;
@@ -74,7 +74,7 @@ pub fn of(service: &Service, source: &dyn Source) -> Answer {
 }
 
 /// Explains a selector that matches no Pod, and names the Pod that comes closest.
-fn nobody(service: &Service, source: &dyn Source) -> Answer {
+fn no_matching_pods(service: &Service, source: &dyn Source) -> Answer {
     let (meta, selector) = (&service.metadata, &service.spec.selector);
     let wanted: Vec<Str> =
         selector.iter().map(|(key, value)| format!("{key}={value}").into()).collect();
@@ -118,11 +118,11 @@ fn nobody(service: &Service, source: &dyn Source) -> Answer {
     }
     let left = selector.iter().filter(|(key, _)| labels.get(key.as_str()).is_some()).count();
     let why = t!("why-service-closest-pod", pod = short_name(pod), labels = listed(&has));
-    let cure = (left > 0).then(|| {
+    let fix = (left > 0).then(|| {
         let body = format!(r#"{{"spec":{{"selector":{{{}}}}}}}"#, pairs.join(","));
         help(t!("why-service-fix-selector"), patch("service", &meta.name, &meta.namespace, &body))
     });
-    Answer { why, help: cure.into_iter().collect(), ..says(StatusIcon::NotReady, text) }
+    Answer { why, help: fix.into_iter().collect(), ..says(StatusIcon::NotReady, text) }
 }
 
 /// Explains a named `targetPort` that no container defines.
@@ -136,7 +136,7 @@ fn unnamed_port(service: &Service, pod: &Pod) -> Option<Answer> {
     Some(Answer {
         help: ports()
             .next()
-            .map(|port| lead(service, at, port.container_port))
+            .map(|port| set_target_port(service, at, port.container_port))
             .into_iter()
             .collect(),
         ..says(StatusIcon::NotReady, text)
@@ -162,10 +162,13 @@ fn wrong_port(service: &Service, pod: &Pod) -> Option<Answer> {
         (!ports.contains(&target)).then_some((at, target))
     })?;
     let text = t!("why-service-wrong-port", port, actual = first);
-    Some(Answer { help: vec![lead(service, at, first)], ..says(StatusIcon::NotReady, text) })
+    Some(Answer {
+        help: vec![set_target_port(service, at, first)],
+        ..says(StatusIcon::NotReady, text)
+    })
 }
 
-fn lead(service: &Service, at: usize, port: i32) -> Help {
+fn set_target_port(service: &Service, at: usize, port: i32) -> Help {
     let key = Key::of(&service.metadata);
     let line = format!(
         "kubectl patch service {}{} --type=json -p '[{{\"op\":\"replace\",\"path\":\"/spec/ports/{at}/targetPort\",\

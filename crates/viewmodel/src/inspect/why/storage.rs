@@ -58,11 +58,11 @@ fn of_claim(claim: &PersistentVolumeClaim, source: &dyn Source) -> Answer {
         } else {
             t!("why-storage-no-default-class")
         };
-        let cure = names().next().filter(|_| spec.storage_class_name.is_none()).map(|class| {
+        let fix = names().next().filter(|_| spec.storage_class_name.is_none()).map(|class| {
             let body = format!(r#"{{"metadata":{{"annotations":{{"{DEFAULT_CLASS}":"true"}}}}}}"#);
             help(t!("why-storage-set-default", class), patch("storageclass", class, "", &body))
         });
-        return Answer { help: cure.into_iter().collect(), ..says(StatusIcon::Pending, text) };
+        return Answer { help: fix.into_iter().collect(), ..says(StatusIcon::Pending, text) };
     };
     let Some(class) = source.object(StorageClass::INFO, &Key::new("", wanted)) else {
         let near = nearest(wanted, names()).or_else(|| names().next());
@@ -114,11 +114,15 @@ pub fn waits_for(pod: &Pod, source: &dyn Source) -> Option<Answer> {
         };
         let claim =
             object.get::<PersistentVolumeClaim>().filter(|claim| claim.status.phase != "Bound")?;
-        let told = of_claim(claim, source);
+        let explanation = of_claim(claim, source);
         // A PVC that is only waiting for this Pod to be scheduled is not the blocker.
-        (told.mark != StatusIcon::Creating).then(|| {
+        (explanation.mark != StatusIcon::Creating).then(|| {
             let text = t!("why-storage-pod-unbound-pvc", name);
-            Answer { why: told.text, help: told.help, ..says(StatusIcon::Pending, text) }
+            Answer {
+                why: explanation.text,
+                help: explanation.help,
+                ..says(StatusIcon::Pending, text)
+            }
         })
     })
 }

@@ -11,14 +11,14 @@ use crate::inspect::{Source, Write, explain};
 use crate::item::reference;
 
 /// A fake cluster with fixed objects and a fixed container log.
-struct Shelf {
+struct FakeCluster {
     objects: Vec<Object>,
     log: &'static str,
 }
 
-impl Shelf {
-    fn of(yaml: &str) -> Shelf {
-        let documents = manifest::parse(yaml).expect("the test's own text");
+impl FakeCluster {
+    fn of(yaml: &str) -> FakeCluster {
+        let documents = manifest::parse(yaml).expect("the test manifest is valid");
         let object = |document: &manifest::Document| {
             let json: Json = document.value.clone();
             let kind = json.get("kind").and_then(Json::as_str).expect("a kind").to_owned();
@@ -30,11 +30,11 @@ impl Shelf {
             }
             object
         };
-        Shelf { objects: documents.iter().map(object).collect(), log: "" }
+        FakeCluster { objects: documents.iter().map(object).collect(), log: "" }
     }
 }
 
-impl Source for Shelf {
+impl Source for FakeCluster {
     fn object(&self, kind: &'static KindInfo, key: &Key) -> Option<Object> {
         let is = |object: &&Object| object.info() == kind && Key::of(object.meta()) == *key;
         self.objects.iter().find(is).cloned()
@@ -78,10 +78,10 @@ impl Source for Shelf {
 
 /// Checks an object's explanation and its first suggested command. `line` is empty if there should
 /// be none.
-fn check(shelf: &Shelf, key: &str, text: &str, line: &str) {
+fn check(cluster: &FakeCluster, key: &str, text: &str, line: &str) {
     let (info, name) = reference(key).expect("a key");
-    let object = shelf.object(info, &name).expect("it is on the shelf");
-    let answer = explain(shelf, &object);
+    let object = cluster.object(info, &name).expect("it is on the shelf");
+    let answer = explain(cluster, &object);
     let first = answer.help.first().map_or("", |help| help.line.as_str());
     assert_eq!((answer.text.as_str(), first), (text, line));
 }
@@ -119,26 +119,26 @@ status: {status}
     )
 }
 
-fn pending(spec: &str, message: &str) -> Shelf {
+fn pending(spec: &str, message: &str) -> FakeCluster {
     let tail = "no new claims to deallocate, preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.";
     let condition = format!(
         "{{type: PodScheduled, status: 'False', reason: Unschedulable, message: \"{message} {tail}\"}}"
     );
-    Shelf::of(&deployed(spec, &format!("{{phase: Pending, conditions: [{condition}]}}")))
+    FakeCluster::of(&deployed(spec, &format!("{{phase: Pending, conditions: [{condition}]}}")))
 }
 
-fn waiting(reason: &str, message: &str, last: &str) -> Shelf {
+fn waiting(reason: &str, message: &str, last: &str) -> FakeCluster {
     let state = format!("{{waiting: {{reason: {reason}, message: '{message}'}}}}");
     let spec = "{nodeName: node-1, containers: [{name: nginx, image: 'nginx:1.99', resources: {limits: {memory: 64Mi}}, \
                 env: [{name: L, valueFrom: {configMapKeyRef: {name: conf, key: level}}}]}]}";
     let status = format!(
         "{{phase: Pending, containerStatuses: [{{name: nginx, restartCount: 3, state: {state}, lastState: {last}}}]}}"
     );
-    Shelf::of(&deployed(spec, &status))
+    FakeCluster::of(&deployed(spec, &status))
 }
 
 #[test]
-fn a_pending_pod_says_which_nodes_refuse_it_and_why() {
+fn explains_why_nodes_reject_a_pending_pod() {
     check(
         &pending(
             "{containers: [{name: c}]}",
@@ -157,7 +157,7 @@ fn a_pending_pod_says_which_nodes_refuse_it_and_why() {
 }
 
 #[test]
-fn a_taint_is_taken_off_and_a_label_given() {
+fn suggests_removing_a_taint_or_adding_a_label() {
     check(
         &pending(
             "{containers: [{name: c}]}",
@@ -179,25 +179,25 @@ fn a_taint_is_taken_off_and_a_label_given() {
 }
 
 #[test]
-fn a_crash_is_told_by_its_exit_code_and_mended_by_what_the_log_misses() {
+fn explains_a_crash_and_suggests_the_missing_variable() {
     let last = "{terminated: {exitCode: 1, reason: Error}}";
-    let mut shelf = waiting("CrashLoopBackOff", "back-off 40s restarting failed container", last);
-    shelf.log = "starting\nDB_URL is not set\n";
+    let mut cluster = waiting("CrashLoopBackOff", "back-off 40s restarting failed container", last);
+    cluster.log = "starting\nDB_URL is not set\n";
     let text = "Its program ends with exit code 1 each time it starts.";
-    check(&shelf, "pod/default/web-a-1", text, "kubectl set env deployment/web DB_URL=value");
-    shelf.log = "Error: Database is uninitialized\n You need to specify MYSQL_ROOT_PASSWORD\n";
+    check(&cluster, "pod/default/web-a-1", text, "kubectl set env deployment/web DB_URL=value");
+    cluster.log = "Error: Database is uninitialized\n You need to specify MYSQL_ROOT_PASSWORD\n";
     check(
-        &shelf,
+        &cluster,
         "pod/default/web-a-1",
         text,
         "kubectl set env deployment/web MYSQL_ROOT_PASSWORD=secret",
     );
-    shelf.log = "panic";
-    check(&shelf, "pod/default/web-a-1", text, "");
+    cluster.log = "panic";
+    check(&cluster, "pod/default/web-a-1", text, "");
 }
 
 #[test]
-fn a_limit_that_is_too_low_is_no_full_node() {
+fn blames_an_oom_kill_on_the_memory_limit() {
     let last = "{terminated: {exitCode: 137, reason: OOMKilled}}";
     check(
         &waiting("CrashLoopBackOff", "back-off", last),
@@ -208,24 +208,24 @@ fn a_limit_that_is_too_low_is_no_full_node() {
 }
 
 #[test]
-fn an_image_that_cannot_be_pulled_says_what_the_registry_lacks() {
+fn explains_image_pull_errors() {
     let words = "Back-off pulling image \"nginx:1.99\": ErrImagePull: rpc error: code = NotFound desc = docker.io/library/nginx:1.99: not found";
-    let shelf = waiting("ImagePullBackOff", words, "{}");
+    let cluster = waiting("ImagePullBackOff", words, "{}");
     check(
-        &shelf,
+        &cluster,
         "pod/default/web-a-1",
         "Its image nginx:1.99 cannot be pulled.",
         "kubectl set image deployment/web nginx=nginx",
     );
     let (info, key) = reference("pod/default/web-a-1").unwrap();
     assert_eq!(
-        explain(&shelf, &shelf.object(info, &key).unwrap()).why,
+        explain(&cluster, &cluster.object(info, &key).unwrap()).why,
         "The registry has no such tag."
     );
 }
 
 #[test]
-fn what_a_pod_reads_and_nobody_made_is_made() {
+fn suggests_creating_missing_config() {
     check(
         &waiting("CreateContainerConfigError", "configmap \"conf\" not found", "{}"),
         "pod/default/web-a-1",
@@ -245,8 +245,8 @@ fn what_a_pod_reads_and_nobody_made_is_made() {
 }
 
 #[test]
-fn a_quota_refuses_at_the_set_and_is_told_at_the_deployment() {
-    let shelf = Shelf::of(
+fn explains_a_quota_rejection_at_the_deployment() {
+    let cluster = FakeCluster::of(
         "
 kind: Deployment
 metadata: {name: web, namespace: shop}
@@ -262,7 +262,7 @@ status:
 ",
     );
     check(
-        &shelf,
+        &cluster,
         "deployment/shop/web",
         "2 of its 5 pods may not be made: the quota few is used up.",
         r#"kubectl patch resourcequota few -n shop --type=merge -p '{"spec":{"hard":{"pods":"5"}}}'"#,
@@ -277,7 +277,9 @@ fn a_service_without_endpoints_names_the_label_that_differs() {
         ready,
     );
     let service = |spec: &str| {
-        Shelf::of(&format!("{yaml}---\nkind: Service\nmetadata: {{name: web}}\nspec: {spec}\n"))
+        FakeCluster::of(&format!(
+            "{yaml}---\nkind: Service\nmetadata: {{name: web}}\nspec: {spec}\n"
+        ))
     };
     check(
         &service("{selector: {app: wep}, ports: [{port: 80}]}"),
@@ -304,7 +306,8 @@ volumeBindingMode: WaitForFirstConsumer
 kind: PersistentVolumeClaim
 metadata: {name: data}
 spec: ";
-    let claim = |spec: &str| Shelf::of(&format!("{class}{spec}\nstatus: {{phase: Pending}}\n"));
+    let claim =
+        |spec: &str| FakeCluster::of(&format!("{class}{spec}\nstatus: {{phase: Pending}}\n"));
     check(
         &claim("{storageClassName: standard}"),
         "persistentvolumeclaim/default/data",
@@ -320,15 +323,15 @@ spec: ";
 }
 
 #[test]
-fn what_a_finalizer_holds_says_so() {
-    let shelf = Shelf::of(
+fn explains_deletion_blocked_by_a_finalizer() {
+    let cluster = FakeCluster::of(
         "
 kind: ConfigMap
 metadata: {name: kept, deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: [example.com/lock]}
 ",
     );
     check(
-        &shelf,
+        &cluster,
         "configmap/default/kept",
         "It was deleted, but stays until example.com/lock is taken off: somebody has to tidy up first.",
         r#"kubectl patch configmap kept --type=merge -p '{"metadata":{"finalizers":null}}'"#,

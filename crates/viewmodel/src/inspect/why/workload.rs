@@ -15,9 +15,9 @@ use crate::item::short_name;
 use crate::status::pod_state;
 
 /// A workload's desired, current, ready and updated replicas.
-struct Numbers {
+struct ReplicaCounts {
     wanted: usize,
-    there: usize,
+    current: usize,
     ready: usize,
     /// The replicas of the newest revision.
     updated: usize,
@@ -28,9 +28,9 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
     let number = |n: i32| n.max(0) as usize;
     if let Some(deployment) = object.get::<Deployment>() {
         let (spec, status) = (&deployment.spec, &deployment.status);
-        let numbers = Numbers {
+        let numbers = ReplicaCounts {
             wanted: number(spec.replicas.unwrap_or(1)),
-            there: number(status.replicas),
+            current: number(status.replicas),
             ready: number(status.ready_replicas),
             updated: number(status.updated_replicas),
         };
@@ -54,7 +54,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
             let text = t!("why-workload-old-revision");
             return Some(says(StatusIcon::Plain, text));
         }
-        let (there, ready) = (number(set.status.replicas), number(set.status.ready_replicas));
+        let (current, ready) = (number(set.status.replicas), number(set.status.ready_replicas));
         let refusal = set
             .status
             .conditions
@@ -63,17 +63,17 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
         let refusal = refusal.map(|condition| condition.message.as_str());
         return Some(replicas(
             object,
-            &Numbers { wanted, there, ready, updated: there },
+            &ReplicaCounts { wanted, current, ready, updated: current },
             refusal,
             source,
         ));
     }
     if let Some(set) = object.get::<StatefulSet>() {
         let wanted = number(set.spec.replicas.unwrap_or(1));
-        let (there, ready) = (number(set.status.replicas), number(set.status.ready_replicas));
+        let (current, ready) = (number(set.status.replicas), number(set.status.ready_replicas));
         return Some(replicas(
             object,
-            &Numbers { wanted, there, ready, updated: there },
+            &ReplicaCounts { wanted, current, ready, updated: current },
             None,
             source,
         ));
@@ -84,10 +84,11 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
         if wanted == 0 {
             return Some(says(StatusIcon::NotReady, t!("why-workload-no-eligible-nodes")));
         }
-        let (there, ready) = (number(status.current_number_scheduled), number(status.number_ready));
+        let (current, ready) =
+            (number(status.current_number_scheduled), number(status.number_ready));
         return Some(replicas(
             object,
-            &Numbers { wanted, there, ready, updated: there },
+            &ReplicaCounts { wanted, current, ready, updated: current },
             None,
             source,
         ));
@@ -103,13 +104,13 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
 
 fn replicas(
     object: &Object,
-    numbers: &Numbers,
+    numbers: &ReplicaCounts,
     refusal: Option<&str>,
     source: &dyn Source,
 ) -> Answer {
-    let Numbers { wanted, there, ready, updated } = *numbers;
+    let ReplicaCounts { wanted, current, ready, updated } = *numbers;
     let workload = Workload::named(object);
-    if wanted == 0 && there == 0 {
+    if wanted == 0 && current == 0 {
         let line = workload.command("scale", "--replicas=1");
         let text = t!("why-workload-scaled-to-zero");
         return Answer {
@@ -118,18 +119,18 @@ fn replicas(
         };
     }
     let infra = source.infra();
-    if there != wanted && !infra.parts.is_empty() && !infra.runs(Kind::ControllerManager) {
+    if current != wanted && !infra.parts.is_empty() && !infra.runs(Kind::ControllerManager) {
         return says(StatusIcon::Pending, t!("why-workload-controller-manager-off"));
     }
-    if let Some(words) = refusal.filter(|_| there < wanted) {
-        return refused::pods(&workload, wanted, there, words, object.namespace());
+    if let Some(words) = refusal.filter(|_| current < wanted) {
+        return refused::pods(&workload, wanted, current, words, object.namespace());
     }
-    if there < wanted
+    if current < wanted
         && let Some(words) = failed_create(object, source)
     {
-        return refused::pods(&workload, wanted, there, &words, object.namespace());
+        return refused::pods(&workload, wanted, current, &words, object.namespace());
     }
-    if ready == wanted && there == wanted && updated == wanted {
+    if ready == wanted && current == wanted && updated == wanted {
         let text = t!("why-workload-ready", wanted);
         return says(StatusIcon::Ready, text);
     }
@@ -139,16 +140,16 @@ fn replicas(
     let stuck =
         [StatusIcon::CrashLoop, StatusIcon::Failed, StatusIcon::Pending, StatusIcon::Unknown];
     let worst = pods.iter().find(|pod| stuck.contains(&pod_state(pod).mark));
-    let told = worst.map(|pod| (pod, pod::of(pod, source)));
+    let explanation = worst.map(|pod| (pod, pod::of(pod, source)));
     // A running Pod counts as a problem only if there is a known reason that it is not ready.
     let unready = || {
         let unready = pods.iter().filter(|pod| pod_state(pod).mark == StatusIcon::NotReady);
         unready
             .take(1)
             .map(|pod| (pod, pod::of(pod, source)))
-            .find(|(_, told)| !told.why.is_empty())
+            .find(|(_, explanation)| !explanation.why.is_empty())
     };
-    let Some((worst, told)) = told.or_else(unready) else {
+    let Some((worst, explanation)) = explanation.or_else(unready) else {
         let text = if updated < wanted && object.get::<Deployment>().is_some() {
             t!("why-workload-rolling-out", updated, wanted)
         } else {
@@ -161,8 +162,8 @@ fn replicas(
     } else {
         t!("why-workload-not-ready", ready, wanted)
     };
-    let why = format!("{}: {}", short_name(worst), told.text);
-    Answer { why, help: told.help, ..says(StatusIcon::NotReady, text) }
+    let why = format!("{}: {}", short_name(worst), explanation.text);
+    Answer { why, help: explanation.help, ..says(StatusIcon::NotReady, text) }
 }
 
 /// Returns the newest FailedCreate message, for workloads without a ReplicaFailure condition.
@@ -221,9 +222,9 @@ fn of_job(object: &Object, job: &Job, source: &dyn Source) -> Answer {
         .into_iter()
         .find(|pod| pod_state(pod).mark == StatusIcon::CrashLoop);
     match bad.map(|pod| (short_name(&pod), pod::of(&pod, source))) {
-        Some((name, told)) => {
-            let why = format!("{name}: {}", told.text);
-            Answer { why, help: told.help, ..says(StatusIcon::NotReady, text) }
+        Some((name, explanation)) => {
+            let why = format!("{name}: {}", explanation.text);
+            Answer { why, help: explanation.help, ..says(StatusIcon::NotReady, text) }
         }
         None => says(StatusIcon::Creating, text),
     }
