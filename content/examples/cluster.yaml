@@ -1,10 +1,10 @@
 # after: 40s
-# says: The scheduler is unplugged: 1 pod waits, visitors are still served.
+# says: The scheduler is unplugged: 1 Pod is Pending, clients are still served.
 # symptom: deployment/web status.unavailableReplicas
 # cause: the scheduler stops, then kubectl scale deployment web --replicas=4
 # act: kube-scheduler is unplugged
 # repair: mend part/kube-scheduler
-# then: Everything is as you asked for it.
+# then: The cluster matches the desired state.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:

@@ -1,9 +1,9 @@
 # after: 2m
-# says: node-2 does not answer: its pods are given up in …
+# says: node-2 is down: its Pods will be evicted in …
 # symptom: node/node-2 Ready
-# cause: node-2 loses its power
+# cause: node-2 loses power
 # repair: mend node/node-2
-# then: Everything is as you asked for it.
+# then: The cluster matches the desired state.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:

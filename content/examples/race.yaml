@@ -1,10 +1,10 @@
 # after: 40s
-# says: … requests were lost: the pod closed … s before the last node knew.
+# says: … requests failed: the Pod stopped … s before all rules were updated.
 # symptom: endpointslice/web-* endpoints
-# cause: a rollout ends pods at once, and nodes go on sending to them for a moment
+# cause: a rollout stops Pods immediately, and nodes keep routing to them for a moment
 # act: kubectl rollout restart deployment web
 # repair: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"terminationGracePeriodSeconds":30,"containers":[{"name":"nginx","lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
-# then: No request was lost: every node knew before the pod closed.
+# then: No request failed: all nodes updated their rules before the Pod stopped.
 apiVersion: orrery.dev/v1
 kind: Scenario
 metadata:

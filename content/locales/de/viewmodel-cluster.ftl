@@ -197,3 +197,7 @@ grid-memory-small = unter 256 MiB
 grid-memory-medium = unter 1 GiB
 grid-memory-large = 1 GiB oder mehr
 grid-others = andere
+
+## The preview of a multi-line ConfigMap value.
+
+value-line-count = { $lines } Zeilen

@@ -197,3 +197,7 @@ grid-memory-small = under 256 MiB
 grid-memory-medium = under 1 GiB
 grid-memory-large = 1 GiB or more
 grid-others = others
+
+## The preview of a multi-line ConfigMap value.
+
+value-line-count = { $lines } lines

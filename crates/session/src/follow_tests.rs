@@ -110,7 +110,7 @@ fn check(before: &[&str], line: &str, want: &[&str]) {
 }
 
 /// From the person to etcd: so begins every change.
-const ASKED: &str = "The API server checks it, and etcd keeps it";
+const ASKED: &str = "The API server validates the change, and etcd stores it";
 
 #[test]
 fn a_new_deployment_goes_through_every_hand_until_its_pods_are_ready() {
@@ -120,13 +120,13 @@ fn a_new_deployment_goes_through_every_hand_until_its_pods_are_ready() {
         &[
             "kubectl asks the API server to create Deployment shop.",
             ASKED,
-            "Whoever watches Deployments is told. The Deployment controller has something to do.",
-            "makes ReplicaSet shop-",
-            "The ReplicaSet controller makes pod shop ·",
-            "The scheduler hears of a pod without a node, and picks node-",
-            "The kubelet of node-",
+            "everything that watches Deployments. The Deployment controller reacts.",
+            "creates ReplicaSet shop-",
+            "The ReplicaSet controller creates Pod shop ·",
+            "The scheduler sees an unscheduled Pod and binds shop ·",
+            "The kubelet on node-",
             "is ready.",
-            "Deployment shop: All 3 pods that it asks for are ready.",
+            "Deployment shop: All 3 desired Pods are ready.",
         ],
     );
 }
@@ -139,14 +139,14 @@ fn a_deleted_pod_of_a_deployment_ends_and_another_takes_its_place() {
         &[
             "kubectl asks the API server to delete Pod web ·",
             ASKED,
-            "Whoever watches Pods is told.",
-            "The ReplicaSet controller makes pod web ·",
-            "Service web sends requests to 2 pods",
+            "notifies everything that watches Pods.",
+            "The ReplicaSet controller creates Pod web ·",
+            "Service web, which now has 2 ready endpoints",
             "The scheduler",
-            "asks the program of web ·",
+            "stops the containers of web ·",
             "is ready.",
-            "Service web sends requests to 3 pods",
-            "Nothing of web ·",
+            "Service web, which now has 3 ready endpoints",
+            "All containers of web ·",
             "and is ready.",
         ],
     );
@@ -158,20 +158,20 @@ fn scaling_tells_of_one_pod_and_counts_the_others() {
         &[],
         "kubectl scale deployment web --replicas=6",
         &[
-            "to keep 6 pods of Deployment web.",
+            "to scale Deployment web to 6 replicas.",
             ASKED,
-            "The Deployment controller tells ReplicaSet web-",
-            "makes pod web ·",
+            "The Deployment controller scales ReplicaSet web-",
+            "creates Pod web ·",
             "The scheduler",
             "is ready.",
-            "All 6 pods that it asks for are ready.",
+            "All 6 desired Pods are ready.",
         ],
     );
     let mut page = Page::open();
     page.run("kubectl scale deployment web --replicas=6");
     page.follow(FollowCommand::Change(None));
     let stops = page.story.unwrap().stops;
-    assert!(stops.iter().any(|stop| stop.text.ends_with("2 more like it follow.")), "{stops:?}");
+    assert!(stops.iter().any(|stop| stop.text.ends_with("2 similar changes follow.")), "{stops:?}");
     assert_eq!(stops.iter().filter(|stop| stop.text.contains("The scheduler")).count(), 1);
 }
 
@@ -182,13 +182,13 @@ fn a_change_that_fails_on_its_way_ends_with_the_reason() {
         "kubectl set image deployment web nginx=nginx:nonexistent",
         &[
             "The scheduler",
-            "is ErrImagePull. Its image nginx:nonexistent cannot be pulled.",
-            "the old one goes on",
+            "has the status ErrImagePull. The image nginx:nonexistent can't be pulled.",
+            "the old one keeps running",
         ],
     );
     let large = r#"{"spec":{"containers":[{"name":"a","image":"a","resources":{"requests":{"cpu":"99"}}}]}}"#;
     let line = format!("kubectl run big --image=nginx --overrides='{large}'");
-    check(&[], &line, &[ASKED, "The scheduler finds no node for big.", "big: No node takes it"]);
+    check(&[], &line, &[ASKED, "The scheduler finds no node for big.", "big: The Pod fits no node"]);
 }
 
 #[test]
@@ -224,7 +224,7 @@ fn a_request_is_told_from_the_name_to_the_answer() {
         story
     };
     let told = [
-        "asks for http://web/",
+        "requests http://web/",
         "says web is",
         "This time they pick",
         "accepts it from",
@@ -235,9 +235,9 @@ fn a_request_is_told_from_the_name_to_the_answer() {
     assert!(story.stops[3].path[1].starts_with("pod/default/web-"));
     assert_eq!(story.stops[4].path[1], from);
     let story =
-        follow("http://nobody/", &["asks for", "has no address for nobody", "no such host"]);
+        follow("http://nobody/", &["requests", "has no address for nobody", "no such host"]);
     assert!(story.stops[1..].iter().all(|stop| stop.tone == Tone::Failed));
-    follow("http://web:81/", &["asks for", "says web is", "Nobody answers", "i/o timeout"]);
+    follow("http://web:81/", &["requests", "says web is", "Nobody answers", "i/o timeout"]);
 }
 
 #[test]
@@ -253,7 +253,7 @@ fn a_request_of_the_terminal_is_followed_like_one_of_the_page() {
         }
         page.follow(FollowCommand::End);
     };
-    follow("curl http://172.18.0.11:9/", &["The terminal asks for http://172.18.0.11:9/"]);
+    follow("curl http://172.18.0.11:9/", &["The terminal requests http://172.18.0.11:9/"]);
     // Only the cluster knows the name, so one of its pods has asked.
     let told = ["client-", "says web is", "This time they pick", "accepts it from", "200 OK"];
     follow("wget -qO- http://web/", &told);

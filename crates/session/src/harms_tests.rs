@@ -58,7 +58,7 @@ fn a_stateful_set_and_its_claim() {
     check(&mut page, "statefulset/default/db", "image", ask, says);
     let ask = "kubectl delete pod db-0; sleep 30; kubectl get pod db-0";
     let claim = "persistentvolumeclaim/default/data-db-0";
-    check(&mut page, claim, "Close", ask, ["Running", "Pending"]);
+    check(&mut page, claim, "Cordon", ask, ["Running", "Pending"]);
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn a_daemon_set() {
     let (mut page, key) = (situation("daemonset", 40), "daemonset/default/fluent-bit");
     let ask = "sleep 20; kubectl get daemonset fluent-bit";
     check(&mut page, key, "image", ask, ["4 4 4 4 4", "4 4 3 1 3"]);
-    check(&mut page, key, "label", ask, ["4 4 4 4 4", "0 0 0 0 0"]);
+    check(&mut page, key, "nodeSelector", ask, ["4 4 4 4 4", "0 0 0 0 0"]);
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn an_ingress_and_its_certificate() {
         after(r#"kubectl patch ingress shop -p '{"spec":{"ingressClassName":"nginx"}}'"#);
     let (key, ask) = ("ingress/default/shop", "curl -si http://shop.example/ | head -n 1");
     check(&mut page, key, "Service", ask, ["200", "503"]);
-    check(&mut page, key, "class", ask, ["200", "404"]);
+    check(&mut page, key, "IngressClass", ask, ["200", "404"]);
     let tls = r#"{"spec":{"tls":[{"hosts":["shop.example"],"secretName":"shop-tls"}]}}"#;
     succeed(&mut page, &format!("kubectl patch ingress shop -p '{tls}'"));
     let ask = "curl https://shop.example/";
@@ -111,7 +111,7 @@ fn a_config_map_and_a_secret() {
 #[test]
 fn a_namespace() {
     let ask = "kubectl run new --image=nginx && kubectl delete pod new";
-    check(&mut after("true"), "namespace/default", "room", ask, ["created", "exceeded quota"]);
+    check(&mut after("true"), "namespace/default", "quota", ask, ["created", "exceeded quota"]);
 }
 
 #[test]
@@ -139,7 +139,7 @@ fn a_network_policy() {
     );
     let key = "networkpolicy/default/p";
     let ask = |pod| format!("kubectl exec {pod} -- wget -q -T 1 -O - http://web/");
-    check(&mut page, key, "lets in", &ask("friend"), ["Welcome", "timed out"]);
-    check(&mut page, key, "lets out", &ask("friend"), ["Welcome", "exit code 1"]);
-    check(&mut page, key, "no pod", &ask("other"), ["timed out", "Welcome"]);
+    check(&mut page, key, "ingress rules", &ask("friend"), ["Welcome", "timed out"]);
+    check(&mut page, key, "egress rules", &ask("friend"), ["Welcome", "exit code 1"]);
+    check(&mut page, key, "no Pod", &ask("other"), ["timed out", "Welcome"]);
 }

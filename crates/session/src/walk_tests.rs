@@ -352,7 +352,7 @@ fn the_log_holds_what_a_person_looks_for() {
     for (text, about) in [
         ("Your action: kubectl scale deployment web --replicas=4", None),
         ("ConfigMap default/a was created.", Some("configmap/default/a")),
-        ("Deployment default/web is to have 4 pods.", Some("deployment/default/web")),
+        ("Deployment default/web was scaled to 4 replicas.", Some("deployment/default/web")),
     ] {
         let has = |line: &protocol::LogLine| line.text == text && line.about.as_deref() == about;
         assert!(page.log.iter().any(has), "{text}: {:#?}", page.log);

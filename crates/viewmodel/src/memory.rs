@@ -9,6 +9,7 @@ use api::core::v1::{ConfigMap, ContainerStatus, Pod};
 use api::object::Key;
 use api::{Object, time::Time};
 use base::{BTreeMap, Duration, Instant, Str};
+use i18n::t;
 
 use crate::probes::{Answers, Probe, Probed};
 use crate::words::replicas;
@@ -75,7 +76,7 @@ struct Change {
 pub fn preview(value: &str) -> String {
     let lines = value.lines().count();
     if lines > 1 {
-        return format!("{lines} lines");
+        return t!("value-line-count", lines);
     }
     let short: String = value.trim_end().chars().take(VALUE_MAX).collect();
     let more = if value.trim_end().chars().nth(VALUE_MAX).is_some() { "…" } else { "" };

@@ -18,17 +18,6 @@ pub enum Probe {
     Ready,
 }
 
-impl Probe {
-    /// As the diagrams ask it.
-    pub fn question(self) -> &'static str {
-        match self {
-            Probe::Started => "started?",
-            Probe::Alive => "alive?",
-            Probe::Ready => "ready?",
-        }
-    }
-}
-
 /// One probe result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Probed {

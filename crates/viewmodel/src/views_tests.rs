@@ -188,7 +188,7 @@ fn a_write_marker_shows_the_previous_replica_count() {
     };
     change(&mut views, Change::Added, web(4, 3));
     change(&mut views, Change::Modified, web(5, 4));
-    for (revision, word) in [(5, "web: 3 → 4"), (6, "web: 4 pods")] {
+    for (revision, word) in [(5, "web: 3 → 4"), (6, "web: 4 Pods")] {
         views.write(&Write {
             revision,
             kind: api::KINDS.iter().find(|info| info.kind == "Deployment").unwrap(),
@@ -217,7 +217,11 @@ fn the_activity_log_reports_pod_changes() {
     let text: Vec<String> = views.frame(&NoFacts).1.into_iter().map(|line| line.text).collect();
     assert_eq!(
         text,
-        ["Pod default/a was created.", "Pod default/a goes to node-1.", "Pod default/a is gone."]
+        [
+            "Pod default/a was created.",
+            "Pod default/a was scheduled on node-1.",
+            "Pod default/a was deleted."
+        ]
     );
 }
 

@@ -65,7 +65,7 @@ fn check(make: &str, free: &str, what: &str) {
 #[test]
 fn what_keeps_a_pod_from_a_node_is_named() {
     let label = "kubectl label node node-1 disk=ssd";
-    check(&pod("nodeSelector: {disk: ssd},", ""), label, "a node that takes it");
+    check(&pod("nodeSelector: {disk: ssd},", ""), label, "a suitable node");
     let ungate = r#"kubectl patch pod p --type=merge -p '{"spec":{"schedulingGates":null}}'"#;
     check(&pod("schedulingGates: [{name: a}],", ""), ungate, "its scheduling gate");
 }
@@ -74,12 +74,12 @@ fn what_keeps_a_pod_from_a_node_is_named() {
 fn what_keeps_a_container_from_running_is_named() {
     let settings = "kubectl create configmap a";
     let mount = "volumeMounts: [{name: v, mountPath: /v}],";
-    check(&pod("volumes: [{name: v, configMap: {name: a}}],", mount), settings, "its volumes");
-    check(&pod("", "envFrom: [{configMapRef: {name: a}}],"), settings, "a missing setting");
+    check(&pod("volumes: [{name: v, configMap: {name: a}}],", mount), settings, "volume mounts");
+    check(&pod("", "envFrom: [{configMapRef: {name: a}}],"), settings, "missing config");
     check("kubectl run p --image=ngnix", "kubectl set image pod/p p=nginx", "a missing image");
     let init = "initContainers: [{name: i, image: busybox, command: [nslookup, db.default.svc.cluster.local]}],";
     let db = "kubectl create service clusterip db --tcp=80";
-    check(&pod(init, ""), db, "a container that fails");
+    check(&pod(init, ""), db, "a crashing container");
 }
 
 #[test]
@@ -113,9 +113,9 @@ fn each_stretch_has_its_own_story_however_long_ago() {
     page.until(Duration::secs(70));
     page.run("kubectl delete service,deployment web -n shop").unwrap();
     page.until(Duration::secs(500));
-    page.says("No pod has started or left here of late.");
+    page.says("No Pod has started or terminated here recently.");
     page.choose(28, 50);
-    page.says("web … took … s to start: it waited … s for an image.");
+    page.says("web … took … s to start: it waited … s for an image pull.");
     let whole = (page.answer().clone(), page.steps());
     assert_eq!(whole.1, ("ReplicaSet scheduler kubelet image container".into(), 4));
     page.choose(31, 50);
@@ -123,10 +123,10 @@ fn each_stretch_has_its_own_story_however_long_ago() {
     page.choose(28, 31);
     page.says("web … is not ready after …");
     page.choose(59, 63);
-    page.says("kubectl made …; no pod started or left.");
+    page.says("kubectl created …. No Pod started or terminated.");
     assert!(page.steps().1 >= 2, "{:?}", page.steps());
     page.choose(69, 75);
-    page.says("web … has left; nobody asked meanwhile.");
+    page.says("web … terminated. No requests arrived in that time.");
     page.choose(200, 203);
     page.says("Nothing changed in these 3.0 s.");
 }
@@ -150,7 +150,7 @@ fn requests_are_counted_over_the_length_of_the_stretch() {
     let mut page = Page::open(&std::fs::read_to_string(file).unwrap());
     page.until(Duration::secs(60));
     page.choose(52, 55);
-    page.says("… requests in 3.0 s, and every one was answered.");
+    page.says("… requests in 3.0 s, and none failed.");
     page.choose(25, 55);
-    page.says("… requests were lost: the pod closed …");
+    page.says("… requests failed: the Pod stopped …");
 }

@@ -80,14 +80,14 @@ impl Stage {
 #[test]
 fn one_failing_pod_of_150000_has_its_cell() {
     let mut stage = Stage::of(5_000, 150_000);
-    stage.check(Grouping::Zone, Colour::Status, None, "4999 ready, 1 with failing pods");
-    assert_eq!(stage.board.answer.text, "5000 nodes are ready, but pods fail on 1.");
-    stage.check(Grouping::Zone, Colour::Cpu, None, "5000 under 80 %");
-    let scene = stage.check(Grouping::Owner, Colour::Status, None, "149999 ready or done, 1 fail");
-    assert_eq!(stage.board.answer.text, "1 of 150000 pods is not ready, in web-1.");
+    stage.check(Grouping::Zone, Colour::Status, None, "4999 ready, 1 with failing Pods");
+    assert_eq!(stage.board.answer.text, "5000 nodes are ready, but Pods are failing on 1 node.");
+    stage.check(Grouping::Zone, Colour::Cpu, None, "5000 under 80%");
+    let scene = stage.check(Grouping::Owner, Colour::Status, None, "149999 ready or completed, 1 failing");
+    assert_eq!(stage.board.answer.text, "1 of 150000 Pods is not ready, in web-1.");
     assert!(scene.h <= 600.0 && scene.parts.len() < 10, "{} high", scene.h);
     let cells = scene.cells.unwrap();
-    assert_eq!((cells.all().count(), &*cells.grid.note), (6_000, "A cell is 25 pods."));
+    assert_eq!((cells.all().count(), &*cells.grid.note), (6_000, "Each cell is 25 Pods."));
     assert_eq!(cells.of("pod/default/web-1-7").unwrap().shade, 3);
     assert_eq!(stage.find("crash"), "pod/default/web-1-7 of 1");
 }
@@ -95,12 +95,12 @@ fn one_failing_pod_of_150000_has_its_cell() {
 #[test]
 fn shades_follow_the_pods() {
     let mut stage = Stage::of(30, 300);
-    stage.check(Grouping::Zone, Colour::Cpu, None, "30 under 50 %");
+    stage.check(Grouping::Zone, Colour::Cpu, None, "30 under 50%");
     stage.pod(Change::Deleted, 7);
     stage.pod(Change::Modified, 8);
-    stage.check(Grouping::Zone, Colour::Cpu, None, "1 under 25 % full, 29 under 50 %");
+    stage.check(Grouping::Zone, Colour::Cpu, None, "1 under 25% requested, 29 under 50%");
     stage.check(Grouping::Zone, Colour::Status, None, "30 ready");
-    stage.check(Grouping::Namespace, Colour::Memory, None, "299 ask for none");
+    stage.check(Grouping::Namespace, Colour::Memory, None, "299 no request");
 }
 
 #[test]

@@ -131,26 +131,26 @@ fn check(trouble: &str, key: &str, says: &str, well: &str) {
 
 /// Of a pod, and of a Deployment with one.
 const READY: &str = "is ready.";
-const ONE: &str = "The pod that it asks for is ready.";
+const ONE: &str = "The desired Pod is ready.";
 
 #[test]
 fn an_image_that_does_not_exist() {
     let trouble = "kubectl create deployment shop --image=nginx:nonexistent --replicas=2";
-    let well = "Both pods that it asks for are ready.";
-    check(trouble, "deployment/default/shop", "0 of 2 pods are ready.", well);
+    let well = "Both desired Pods are ready.";
+    check(trouble, "deployment/default/shop", "0 of 2 Pods are ready.", well);
 }
 
 #[test]
 fn a_bad_rollout_is_undone() {
     let trouble = "kubectl set image deployment/web nginx=nginx:nonexistent";
-    let well = "All 3 pods that it asks for are ready.";
-    check(trouble, "deployment/default/web", "The new version does not start", well);
+    let well = "All 3 desired Pods are ready.";
+    check(trouble, "deployment/default/web", "The new revision fails to start", well);
 }
 
 #[test]
 fn a_request_that_fits_nowhere() {
     let trouble = "kubectl create deployment big --image=nginx\nkubectl set resources deployment big --requests=cpu=64";
-    check(trouble, "deployment/default/big", "0 of 1 pod is ready.", ONE);
+    check(trouble, "deployment/default/big", "0 of 1 Pod is ready.", ONE);
 }
 
 #[test]
@@ -161,7 +161,7 @@ kind: Pod
 metadata: {name: big}
 spec: {containers: [{name: c, image: nginx, resources: {requests: {memory: 900Gi}}}]}
 ";
-    check(trouble, "pod/default/big", "too little free memory", READY);
+    check(trouble, "pod/default/big", "insufficient memory", READY);
 }
 
 #[test]
@@ -172,15 +172,15 @@ kind: Pod
 metadata: {name: fast}
 spec: {nodeSelector: {disk: ssd}, containers: [{name: c, image: nginx}]}
 ";
-    check(trouble, "pod/default/fast", "lack the labels", READY);
+    check(trouble, "pod/default/fast", "nodeSelector or affinity mismatch", READY);
 }
 
 #[test]
 fn nodes_that_are_tainted_or_cordoned() {
     let taint = "kubectl taint nodes --all only=gpu:NoSchedule\nkubectl run p --image=nginx";
-    check(taint, "pod/default/p", "a taint that it does not tolerate", READY);
+    check(taint, "pod/default/p", "untolerated taint", READY);
     let cordon = "kubectl cordon node-1 node-2 node-3\nkubectl run p --image=nginx";
-    check(cordon, "pod/default/p", "are cordoned", READY);
+    check(cordon, "pod/default/p", "cordoned (all", READY);
 }
 
 #[test]
@@ -195,8 +195,8 @@ spec: {{containers: [{{name: c, image: nginx, env: [{{name: A, valueFrom: {{{kin
 "
         )
     };
-    check(&trouble("configMapKeyRef"), "pod/default/p", "there is no ConfigMap app", READY);
-    check(&trouble("secretKeyRef"), "pod/default/p", "there is no Secret app", READY);
+    check(&trouble("configMapKeyRef"), "pod/default/p", "ConfigMap app doesn't exist", READY);
+    check(&trouble("secretKeyRef"), "pod/default/p", "Secret app doesn't exist", READY);
 }
 
 #[test]
@@ -209,7 +209,7 @@ spec:
   containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /etc/app}]}]
   volumes: [{name: v, configMap: {name: app}}]
 ";
-    check(trouble, "pod/default/p", "there is no ConfigMap app", READY);
+    check(trouble, "pod/default/p", "ConfigMap app doesn't exist", READY);
 }
 
 #[test]
@@ -220,35 +220,35 @@ fn a_database_without_its_password() {
 #[test]
 fn a_selector_that_is_misspelt() {
     let trouble = r#"kubectl patch service web -p '{"spec":{"selector":{"app":"wep"}}}'"#;
-    check(trouble, "service/default/web", "no pod has app=wep", "All 3 of its pods answer.");
+    check(trouble, "service/default/web", "no Pod matches the selector app=wep", "The Service routes to all 3 of its Pods.");
 }
 
 #[test]
 fn a_service_that_leads_to_a_wrong_port() {
     let trouble = r#"kubectl patch service web --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":9999}]'"#;
-    check(trouble, "service/default/web", "but they listen at 80", "All 3 of its pods answer.");
+    check(trouble, "service/default/web", "but its Pods listen on 80", "The Service routes to all 3 of its Pods.");
 }
 
 #[test]
 fn a_quota_that_is_used_up() {
     let trouble =
         "kubectl create quota few --hard=pods=4\nkubectl scale deployment web --replicas=6";
-    let well = "All 6 pods that it asks for are ready.";
-    check(trouble, "deployment/default/web", "the quota few is used up", well);
+    let well = "All 6 desired Pods are ready.";
+    check(trouble, "deployment/default/web", "ResourceQuota few is used up", well);
 }
 
 #[test]
 fn a_probe_that_asks_at_a_wrong_port() {
     let trouble = r#"kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/port","value":81}]'"#;
-    let well = "All 3 pods that it asks for are ready.";
-    check(trouble, "deployment/default/web", "the old one goes on", well);
+    let well = "All 3 desired Pods are ready.";
+    check(trouble, "deployment/default/web", "the old one keeps running", well);
 }
 
 #[test]
 fn a_container_with_too_little_memory() {
     let trouble = "kubectl set resources deployment web --limits=memory=4Mi";
-    let well = "All 3 pods that it asks for are ready.";
-    check(trouble, "deployment/default/web", "the old one goes on", well);
+    let well = "All 3 desired Pods are ready.";
+    check(trouble, "deployment/default/web", "the old one keeps running", well);
 }
 
 #[test]
@@ -261,7 +261,7 @@ fn an_object_that_a_finalizer_holds() {
     page.run("kubectl delete configmap kept --wait=false");
     let seen = page.until("configmap/default/kept", "example.com/lock");
     page.run(&seen.answer.help[0].line.clone());
-    assert!(page.until("configmap/default/kept", "There is no ConfigMap").gone);
+    assert!(page.until("configmap/default/kept", "This ConfigMap no longer exists").gone);
 }
 
 #[test]
@@ -270,10 +270,10 @@ fn a_deleted_pod_says_who_deleted_it_and_what_came_instead() {
     page.run("kubectl get pods -l app=web -o name");
     let name = page.printed.lines().next().expect("a pod").to_owned();
     page.run(&format!("kubectl delete {name}"));
-    let seen = page.until(&name.replace('/', "/default/"), "There is no Pod");
+    let seen = page.until(&name.replace('/', "/default/"), "This Pod no longer exists");
     let told: Vec<String> =
         seen.causes.iter().map(|cause| format!("{} {}", cause.text, cause.said)).collect();
-    assert!(told[0].starts_with("The ReplicaSet controller made web-"), "{told:?}");
+    assert!(told[0].starts_with("The ReplicaSet controller created web-"), "{told:?}");
     assert!(told[1].contains("kubectl delete"), "{told:?}");
 }
 

@@ -11,7 +11,7 @@ use i18n::t;
 use protocol::{Answer, Edge, Fit, Help, Item, Kind, StatusIcon, Tag};
 
 use super::service::alike;
-use super::{DiagramContext, Picture, Subject, help, in_namespace, marked, says, strangeness};
+use super::{DiagramContext, Picture, Subject, help, in_namespace, marked, says, system_rank};
 use crate::item::{fact, key_of, of_object, of_pod, plain, short_name, state};
 use crate::memory::preview;
 use crate::world::World;
@@ -66,7 +66,7 @@ pub fn shown<'a>(world: &World, list: &'a [Subject]) -> Option<&'a Subject> {
         "Secret" => true,
         _ => return None,
     };
-    let user_count = list.iter().take_while(|subject| strangeness(world, subject) == 0).count();
+    let user_count = list.iter().take_while(|subject| system_rank(world, subject) == 0).count();
     let is_used = |subject: &&Subject| {
         let mut pods = world.within::<Pod>(&subject.key.namespace).take(PODS_MAX);
         pods.any(|(_, pod)| !uses(pod, &subject.key.name, secret, &[]).is_empty())

@@ -452,20 +452,6 @@ pub fn in_namespace(namespace: &Str) -> String {
     }
 }
 
-/// `third`; none for what is said with a number.
-pub fn nth(number: usize) -> Option<&'static str> {
-    const NAMES: [&str; 10] = [
-        "first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth",
-        "tenth",
-    ];
-    NAMES.get(number.checked_sub(1)?).copied()
-}
-
-/// `1 pod`, `3 pods`.
-pub fn count(number: usize, one: &str) -> String {
-    if number == 1 { format!("1 {one}") } else { format!("{number} {one}s") }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -145,13 +145,13 @@ fn explains_why_nodes_reject_a_pending_pod() {
             "0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s).",
         ),
         "pod/default/web-a-1",
-        "No node takes it: 1 has too little free CPU, 1 has a taint that it does not tolerate.",
+        "The Pod fits no node: insufficient CPU (1 node), untolerated taint (1 node).",
         "kubectl set resources deployment/web --requests=cpu=1",
     );
     check(
         &pending("{containers: [{name: c}]}", "0/2 nodes are available: 2 Insufficient memory."),
         "pod/default/web-a-1",
-        "No node takes it: all 2 have too little free memory.",
+        "The Pod fits no node: insufficient memory (all 2 nodes).",
         "kubectl set resources deployment/web --requests=memory=2Gi",
     );
 }
@@ -164,7 +164,7 @@ fn suggests_removing_a_taint_or_adding_a_label() {
             "0/2 nodes are available: 2 node(s) had untolerated taint(s).",
         ),
         "pod/default/web-a-1",
-        "No node takes it: all 2 have a taint that it does not tolerate.",
+        "The Pod fits no node: untolerated taint (all 2 nodes).",
         "kubectl taint nodes node-1 only=gpu:NoSchedule-",
     );
     check(
@@ -173,7 +173,7 @@ fn suggests_removing_a_taint_or_adding_a_label() {
             "0/2 nodes are available: 2 node(s) didn't match Pod's node affinity/selector.",
         ),
         "pod/default/web-a-1",
-        "No node takes it: all 2 lack the labels that it asks for.",
+        "The Pod fits no node: nodeSelector or affinity mismatch (all 2 nodes).",
         "kubectl label nodes node-2 disk=ssd --overwrite",
     );
 }
@@ -183,7 +183,7 @@ fn explains_a_crash_and_suggests_the_missing_variable() {
     let last = "{terminated: {exitCode: 1, reason: Error}}";
     let mut cluster = waiting("CrashLoopBackOff", "back-off 40s restarting failed container", last);
     cluster.log = "starting\nDB_URL is not set\n";
-    let text = "Its program ends with exit code 1 each time it starts.";
+    let text = "Container nginx exits with code 1 each time it starts.";
     check(&cluster, "pod/default/web-a-1", text, "kubectl set env deployment/web DB_URL=value");
     cluster.log = "Error: Database is uninitialized\n You need to specify MYSQL_ROOT_PASSWORD\n";
     check(
@@ -202,7 +202,7 @@ fn blames_an_oom_kill_on_the_memory_limit() {
     check(
         &waiting("CrashLoopBackOff", "back-off", last),
         "pod/default/web-a-1",
-        "Its program needs more memory than its limit of 64Mi and is killed for it.",
+        "OOMKilled: container nginx exceeded its memory limit of 64Mi.",
         "kubectl set resources deployment/web -c nginx --limits=memory=128Mi",
     );
 }
@@ -214,7 +214,7 @@ fn explains_image_pull_errors() {
     check(
         &cluster,
         "pod/default/web-a-1",
-        "Its image nginx:1.99 cannot be pulled.",
+        "The image nginx:1.99 can't be pulled.",
         "kubectl set image deployment/web nginx=nginx",
     );
     let (info, key) = reference("pod/default/web-a-1").unwrap();
@@ -229,7 +229,7 @@ fn suggests_creating_missing_config() {
     check(
         &waiting("CreateContainerConfigError", "configmap \"conf\" not found", "{}"),
         "pod/default/web-a-1",
-        "It cannot start, because there is no ConfigMap conf.",
+        "The Pod can't start because ConfigMap conf doesn't exist.",
         "kubectl create configmap conf --from-literal=level=value",
     );
     check(
@@ -239,7 +239,7 @@ fn suggests_creating_missing_config() {
             "{}",
         ),
         "pod/default/web-a-1",
-        "It cannot start, because the ConfigMap conf has no key level.",
+        "The Pod can't start because ConfigMap conf has no key level.",
         r#"kubectl patch configmap conf --type=merge -p '{"data":{"level":"value"}}'"#,
     );
 }
@@ -264,7 +264,7 @@ status:
     check(
         &cluster,
         "deployment/shop/web",
-        "2 of its 5 pods may not be made: the quota few is used up.",
+        "2 of 5 Pods can't be created: ResourceQuota few is used up.",
         r#"kubectl patch resourcequota few -n shop --type=merge -p '{"spec":{"hard":{"pods":"5"}}}'"#,
     );
 }
@@ -284,13 +284,13 @@ fn a_service_without_endpoints_names_the_label_that_differs() {
     check(
         &service("{selector: {app: wep}, ports: [{port: 80}]}"),
         "service/default/web",
-        "Nobody answers: no pod has app=wep.",
+        "No endpoints: no Pod matches the selector app=wep.",
         r#"kubectl patch service web --type=merge -p '{"spec":{"selector":{"app":"web"}}}'"#,
     );
     check(
         &service("{selector: {app: web}, ports: [{port: 80, targetPort: http}]}"),
         "service/default/web",
-        "Nobody answers: no container of its pods has a port named http.",
+        "No endpoints: no container in the Pods has a port named http.",
         r#"kubectl patch service web --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":80}]'"#,
     );
 }
@@ -311,13 +311,13 @@ spec: ";
     check(
         &claim("{storageClassName: standard}"),
         "persistentvolumeclaim/default/data",
-        "It gets its volume as soon as a pod uses it, on that pod's node. That is no error.",
+        "The PVC stays Pending until a Pod uses it (WaitForFirstConsumer). This is normal.",
         "",
     );
     check(
         &claim("{}"),
         "persistentvolumeclaim/default/data",
-        "It names no storage class, and the cluster has no default one.",
+        "The PVC names no StorageClass, and the cluster has no default.",
         r#"kubectl patch storageclass standard --type=merge -p '{"metadata":{"annotations":{"storageclass.kubernetes.io/is-default-class":"true"}}}'"#,
     );
 }
@@ -333,7 +333,7 @@ metadata: {name: kept, deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: [e
     check(
         &cluster,
         "configmap/default/kept",
-        "It was deleted, but stays until example.com/lock is taken off: somebody has to tidy up first.",
+        "Deletion is blocked until the finalizer example.com/lock is removed.",
         r#"kubectl patch configmap kept --type=merge -p '{"metadata":{"finalizers":null}}'"#,
     );
 }
