@@ -8,9 +8,9 @@
 //! Lengths are in CSS pixels, and text is at least 12 pixels high. The classes are defined in
 //! `web/styles/stage.css`.
 
+mod batch;
 mod board;
 mod cells;
-mod crowd;
 pub mod diagrams;
 mod goals;
 mod marks;
@@ -21,9 +21,9 @@ mod shapes;
 mod svg;
 mod text;
 
+pub use batch::{CHIPS, CROWD_FROM};
 pub use board::{Board, Slot};
 pub use cells::{Cell, Cells};
-pub use crowd::{CHIPS, CROWD_FROM};
 pub use diagrams::{layout, legend, whole};
 pub use marks::{DEFS, glyph_of, mark_name};
 pub use pen::{Class, Painter, Run, Shape};

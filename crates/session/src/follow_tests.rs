@@ -188,7 +188,11 @@ fn a_change_that_fails_on_its_way_ends_with_the_reason() {
     );
     let large = r#"{"spec":{"containers":[{"name":"a","image":"a","resources":{"requests":{"cpu":"99"}}}]}}"#;
     let line = format!("kubectl run big --image=nginx --overrides='{large}'");
-    check(&[], &line, &[ASKED, "The scheduler finds no node for big.", "big: The Pod fits no node"]);
+    check(
+        &[],
+        &line,
+        &[ASKED, "The scheduler finds no node for big.", "big: The Pod fits no node"],
+    );
 }
 
 #[test]

@@ -420,7 +420,8 @@ fn the_inspector_leads_from_a_pod_back_to_its_deployment() {
     assert!(!seen.events.is_empty() && !seen.actions.is_empty());
     let causes: Vec<&str> = seen.causes.iter().map(|cause| cause.text.as_str()).collect();
     let all = causes.join("\n");
-    for part in ["The scheduler picked node-", "created it from its template", "cluster was set up"] {
+    for part in ["The scheduler picked node-", "created it from its template", "cluster was set up"]
+    {
         assert!(all.contains(part), "{part} is not in\n{all}");
     }
 }

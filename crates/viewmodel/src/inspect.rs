@@ -18,9 +18,9 @@ use protocol::{Answer, EventRow, Inspection, Kind, Log, State, StatusIcon, Verdi
 
 pub use causes::who;
 
+use crate::changes::micros;
 use crate::infra::Infra;
 use crate::item::{kind_of, reference, short_name, state, subject_of};
-use crate::news::micros;
 use crate::status::{node_state, pod_state};
 
 /// The maximum number of Events listed.

@@ -9,28 +9,28 @@
 //! [`Views`] and provides a [`Source`] to [`inspect`].
 
 mod canvas;
+mod changes;
 mod diagrams;
+mod external;
 mod facts;
 mod find;
 mod infra;
 mod inspect;
 mod item;
 mod memory;
-mod news;
 mod order;
 mod probes;
 mod races;
 mod status;
 mod story;
-mod tickets;
 mod trace;
 mod traffic;
 mod views;
 #[cfg(test)]
 mod views_tests;
-mod visits;
 mod words;
 mod world;
+mod write_markers;
 
 pub use facts::{Facts, NoFacts, Usage};
 pub use infra::{Component, Infra, Machine, Member};

@@ -13,13 +13,13 @@ use i18n::t;
 use network::{Outcome, Response, Trace, Verdict, What};
 use protocol::{Key, StatusIcon, Stop, Tone};
 
+use crate::changes::micros;
 use crate::inspect::causes::who;
 use crate::inspect::{Source, Write, explain};
 use crate::item::{key_of, key_of_part, short_name, title};
-use crate::news::micros;
 use crate::status::pod_state;
-use crate::tickets::sender;
 use crate::words;
+use crate::write_markers::sender;
 
 /// The maximum number of steps. Later effects appear only in the closing summary.
 const STOPS_MAX: usize = 24;
@@ -132,7 +132,7 @@ impl Thread {
         if self.root.is_none() {
             self.begin(write, &object);
         } else {
-            self.news(write);
+            self.add_watch_step(write);
             self.first_steps.insert(sort, self.stops.len());
             self.stops.push(stop);
         }
@@ -154,7 +154,7 @@ impl Thread {
     }
 
     /// Adds a step for the watch event, before the first reaction to the command's write.
-    fn news(&mut self, write: &Write) {
+    fn add_watch_step(&mut self, write: &Write) {
         let Some((kind, _, revision)) = &self.root else { return };
         if write.trigger != Trigger::Revision(*revision) || self.first_steps.contains_key("news") {
             return;

@@ -5,8 +5,8 @@ use i18n::t;
 use network::{Outcome as End, Trace, What};
 use protocol::{Hop, Key, Outcome};
 
-use crate::news::micros;
-use crate::visits::is_answered;
+use crate::changes::micros;
+use crate::external::is_answered;
 
 /// The maximum number of response body characters sent to the page.
 const BODY_MAX: usize = 2_000;

@@ -82,7 +82,7 @@ impl Traffic {
     }
 
     /// Returns whether there has ever been an external request.
-    pub fn is_visited(&self) -> bool {
+    pub fn has_external(&self) -> bool {
         self.visited
     }
 
@@ -162,7 +162,7 @@ impl Traffic {
     }
 
     /// Returns the total and failed external requests in the last second.
-    pub fn visits_per_second(&self, now: Instant) -> (usize, usize) {
+    pub fn external_per_second(&self, now: Instant) -> (usize, usize) {
         self.visits.per_second(now)
     }
 }

@@ -27,10 +27,10 @@ use crate::probes::Probed;
 use crate::races::{LifecycleEvent, Races};
 use crate::traffic::Traffic;
 use crate::world::World;
-use crate::{news, tickets, visits};
+use crate::{changes, external, write_markers};
 
 /// The maximum number of activity log entries buffered between frames.
-const NEWS_MAX: usize = 100;
+const CHANGES_MAX: usize = 100;
 
 /// The view models of all diagrams for one cluster.
 #[derive(Default)]
@@ -41,7 +41,7 @@ pub struct Views {
     /// The subscribed diagrams, sorted by [`View`].
     open: Vec<Open>,
     choices_changed: bool,
-    news: VecDeque<LogLine>,
+    changes: VecDeque<LogLine>,
     now: Instant,
 }
 
@@ -76,17 +76,17 @@ impl Views {
         let line = match touched.kind {
             "Pod" => {
                 let pod = |object: Option<&api::Object>| object.and_then(|o| o.get()).cloned();
-                news::of_pods(now, pod(before.as_ref()).as_ref(), after.and_then(|o| o.get()))
+                changes::of_pods(now, pod(before.as_ref()).as_ref(), after.and_then(|o| o.get()))
             }
             "Node" => {
                 let node = before.as_ref().and_then(|object| object.get());
-                news::of_nodes(now, node, after.and_then(|object| object.get()))
+                changes::of_nodes(now, node, after.and_then(|object| object.get()))
             }
-            _ => news::of_others(now, before.as_ref(), after),
+            _ => changes::of_others(now, before.as_ref(), after),
         };
-        self.news.extend(line);
-        let excess = self.news.len().saturating_sub(NEWS_MAX);
-        self.news.drain(..excess);
+        self.changes.extend(line);
+        let excess = self.changes.len().saturating_sub(CHANGES_MAX);
+        self.changes.drain(..excess);
         let (came, went) = (before.is_none(), after.is_none());
         for open in &mut self.open {
             open.diagram.touched(&touched);
@@ -98,13 +98,13 @@ impl Views {
     /// Handles the first occurrence of a Kubernetes Event.
     pub fn event(&mut self, now: Instant, event: &Event) {
         self.races.starts.event(now, event);
-        self.news.extend(news::of_events(now, event));
+        self.changes.extend(changes::of_events(now, event));
     }
 
     /// Animates an API write in the cluster diagram.
     pub fn write(&mut self, write: &Write) {
         if let Some(open) = find(&mut self.open, View::Cluster) {
-            for pulse in tickets::of_write(&self.world, write) {
+            for pulse in write_markers::of_write(&self.world, write) {
                 open.canvas.pulse(pulse);
             }
         }
@@ -149,7 +149,7 @@ impl Views {
     pub fn visit(&mut self, now: Instant, story: &Trace) {
         self.now = now;
         self.traffic.note_refusal(now, None, story);
-        let Some(pulse) = visits::pulse(story) else { return };
+        let Some(pulse) = external::pulse(story) else { return };
         self.traffic.visit(now, pulse.tone == Tone::Request);
         if let Some(open) = find(&mut self.open, View::Cluster) {
             open.canvas.pulse(pulse);
@@ -244,7 +244,7 @@ impl Views {
 
     /// Discards the activity log entries and pulses queued since the last frame.
     pub fn hush(&mut self) {
-        self.news.clear();
+        self.changes.clear();
         self.still();
     }
 
@@ -342,7 +342,7 @@ impl Views {
             let choices = list.map(|list| list.iter().filter_map(choice).collect());
             frames.push(ViewFrame { answer, choices, ..frame });
         }
-        (frames, self.news.drain(..).collect())
+        (frames, self.changes.drain(..).collect())
     }
 }
 

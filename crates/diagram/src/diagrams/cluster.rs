@@ -1,9 +1,9 @@
 //! The layout of the cluster diagram. From top to bottom: the control plane components, the API
 //! server, the nodes with their Pods, and the network with external clients and Services.
 
+mod network;
 mod nodes;
 mod plane;
-mod street;
 
 use std::rc::Rc;
 
@@ -54,8 +54,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     plane::api_server(&mut scene, &form, &api, w, api_y);
     let nodes_y = api_y + form.api_h + form.fall;
     let bottom = nodes::nodes(&mut scene, board, &form, &api.key, (w, nodes_y, size.h));
-    let free = size.h - street::HEIGHT - form.foot;
-    scene.h = street::street(&mut scene, board, &form, w, bottom.max(free));
+    let free = size.h - network::HEIGHT - form.foot;
+    scene.h = network::network(&mut scene, board, &form, w, bottom.max(free));
     scene
 }
 

@@ -83,7 +83,8 @@ fn one_failing_pod_of_150000_has_its_cell() {
     stage.check(Grouping::Zone, Colour::Status, None, "4999 ready, 1 with failing Pods");
     assert_eq!(stage.board.answer.text, "5000 nodes are ready, but Pods are failing on 1 node.");
     stage.check(Grouping::Zone, Colour::Cpu, None, "5000 under 80%");
-    let scene = stage.check(Grouping::Owner, Colour::Status, None, "149999 ready or completed, 1 failing");
+    let scene =
+        stage.check(Grouping::Owner, Colour::Status, None, "149999 ready or completed, 1 failing");
     assert_eq!(stage.board.answer.text, "1 of 150000 Pods is not ready, in web-1.");
     assert!(scene.h <= 600.0 && scene.parts.len() < 10, "{} high", scene.h);
     let cells = scene.cells.unwrap();

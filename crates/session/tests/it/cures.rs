@@ -220,13 +220,23 @@ fn a_database_without_its_password() {
 #[test]
 fn a_selector_that_is_misspelt() {
     let trouble = r#"kubectl patch service web -p '{"spec":{"selector":{"app":"wep"}}}'"#;
-    check(trouble, "service/default/web", "no Pod matches the selector app=wep", "The Service routes to all 3 of its Pods.");
+    check(
+        trouble,
+        "service/default/web",
+        "no Pod matches the selector app=wep",
+        "The Service routes to all 3 of its Pods.",
+    );
 }
 
 #[test]
 fn a_service_that_leads_to_a_wrong_port() {
     let trouble = r#"kubectl patch service web --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":9999}]'"#;
-    check(trouble, "service/default/web", "but its Pods listen on 80", "The Service routes to all 3 of its Pods.");
+    check(
+        trouble,
+        "service/default/web",
+        "but its Pods listen on 80",
+        "The Service routes to all 3 of its Pods.",
+    );
 }
 
 #[test]

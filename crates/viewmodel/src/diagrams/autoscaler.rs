@@ -7,8 +7,8 @@ use i18n::t;
 use protocol::{Answer, Gauge, Item, Kind, StatusIcon, TimeRange};
 
 use super::{DiagramContext, Picture, help, in_namespace, marked};
+use crate::changes::micros;
 use crate::item::{fact, of_object, plain};
-use crate::news::micros;
 
 /// The time range of the chart.
 const CHART_RANGE: Duration = Duration::secs(600);

@@ -12,11 +12,11 @@ use protocol::{Answer, Count, Edge, Gauge, Item, Kind, StatusIcon};
 use super::config::spoken;
 use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
+use crate::external;
 use crate::infra::{Component, Infra, Member};
 use crate::item::{fact, key_of_part, of_object, of_pod, plain, state};
 use crate::order::counted;
 use crate::status::{is_down, node_state, pod_state, running};
-use crate::visits;
 use crate::world::{Touched, World};
 
 /// The key of the item that holds unscheduled Pods.
@@ -161,8 +161,8 @@ impl Diagram for Cluster {
         if std::mem::take(&mut self.services_changed) {
             self.without_endpoints = services(world, canvas);
         }
-        if look.traffic.is_visited() {
-            canvas.put(visits::item(look.traffic.visits_per_second(look.now)));
+        if look.traffic.has_external() {
+            canvas.put(external::item(look.traffic.external_per_second(look.now)));
         }
         let mut counts = self.counts();
         let (all, lost) = look.traffic.per_second(look.now);
@@ -319,7 +319,7 @@ impl Cluster {
     /// Pods.
     fn answer(&self, look: &DiagramContext<'_>) -> Answer {
         let (world, now) = (look.world, look.now);
-        let served = matches!(look.traffic.visits_per_second(now), (1.., 0));
+        let served = matches!(look.traffic.external_per_second(now), (1.., 0));
         let waiting = self.by_node.get("").map_or(0, |room| room.shown.len() + room.hidden.len());
         let all = self.known.len();
         if let Some(answer) = unplugged(&world.infra, waiting, all, served) {

@@ -12,8 +12,8 @@ use protocol::{Answer, Item, Kind, StatusIcon, TimeRange};
 
 use super::job::outcome;
 use super::{DiagramContext, Picture, help, in_namespace, marked};
+use crate::changes::micros;
 use crate::item::{fact, of_object, plain, state};
-use crate::news::micros;
 use crate::world::World;
 
 /// The number of scheduled times on the timeline.

@@ -22,7 +22,7 @@ use crate::order::counted;
 use crate::status::{is_down, node_state};
 use crate::world::Touched;
 use cells::Tally;
-use census::Census;
+use census::PodStats;
 
 /// Up to this many nodes are drawn as items instead of a grid.
 const FEW: usize = 24;
@@ -33,7 +33,7 @@ const PODS_MAX: usize = 30;
 
 /// The state of the All nodes diagram.
 #[derive(Default)]
-pub struct Dense(Census);
+pub struct Dense(PodStats);
 
 impl Diagram for Dense {
     fn touched(&mut self, touched: &Touched) {

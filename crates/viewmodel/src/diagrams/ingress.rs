@@ -19,8 +19,8 @@ use protocol::{Answer, Edge, Fit, Gauge, Item, Kind, Pulse, StatusIcon, Tag, Ton
 
 use super::service::alike;
 use super::{DiagramContext, Picture, marked, shortened};
+use crate::external::{VISITORS, is_answered};
 use crate::item::{fact, key_of, of_object, plain, short_name, state};
-use crate::visits::{VISITORS, is_answered};
 use crate::world::World;
 use routing::{PathRule, Routing, TlsHost};
 

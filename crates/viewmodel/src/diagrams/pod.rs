@@ -9,9 +9,9 @@ use protocol::{Answer, Item, Kind, StatusIcon, TimeRange};
 
 use super::config::spoken;
 use super::{DiagramContext, Picture, help, in_namespace, marked, says};
+use crate::changes::micros;
 use crate::item::{fact, of_pod, plain, state};
 use crate::memory::back_off;
-use crate::news::micros;
 use crate::probes::Probe;
 use crate::status::{pod_state, waiting_message};
 

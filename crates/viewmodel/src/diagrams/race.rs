@@ -16,8 +16,8 @@ use i18n::t;
 use protocol::{StatusIcon, TimeRange};
 
 use super::{DiagramContext, Picture};
+use crate::changes::micros;
 use crate::inspect::causes::plain_kind;
-use crate::news::micros;
 use crate::races::picks;
 use end::Round;
 

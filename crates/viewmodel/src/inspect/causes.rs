@@ -10,8 +10,8 @@ use protocol::{Cause, Key};
 
 use super::why::seen;
 use super::{Source, Write};
+use crate::changes::micros;
 use crate::item::{key_of, title};
-use crate::news::micros;
 
 /// The maximum number of causes listed.
 const CAUSES_MAX: usize = 5;

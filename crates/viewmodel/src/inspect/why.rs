@@ -3,14 +3,14 @@
 //! Explanations are rules over statuses, conditions, Events and related objects. If no rule matches
 //! a problem, the reporting component's message is shown without a fix.
 
-mod near;
+mod capacity;
 mod objects;
 mod pod;
 mod refused;
-mod room;
 mod scheduling;
 mod service;
 mod storage;
+mod suggest;
 #[cfg(test)]
 mod tests;
 mod workload;

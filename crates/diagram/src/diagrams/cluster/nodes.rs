@@ -5,7 +5,7 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Item, Kind};
 
-use super::{Dimensions, TILES_FROM, chip, pod, runs, street};
+use super::{Dimensions, TILES_FROM, chip, network, pod, runs};
 use crate::board::{Board, Slot};
 use crate::pen::Painter;
 use crate::scene::Scene;
@@ -103,7 +103,7 @@ pub(super) fn nodes(
     let slots = seats.iter().map(|seat| board.capacity(Some(&seat.item.key), Kind::Pod));
     let lines = count.div_ceil(cols);
     let between = form.gap + 6.0;
-    let height = (stage_h - top - street::HEIGHT - form.foot + between) / lines as f64 - between;
+    let height = (stage_h - top - network::HEIGHT - form.foot + between) / lines as f64 - between;
     let room = PodLayout::of(form, count, slots.max().unwrap_or(0), node_w, height);
     let pitch = room.height() + between;
     for seat in seats {

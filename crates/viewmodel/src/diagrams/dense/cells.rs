@@ -11,7 +11,7 @@ use base::{BTreeMap, Instant};
 use i18n::t;
 use protocol::{Colour, Count, Grid, GridBlock, GridOptions, Grouping, StatusIcon};
 
-use super::census::Census;
+use super::census::PodStats;
 use crate::diagrams::DiagramContext;
 use crate::diagrams::node_resources::{bytes, milli};
 use crate::item::key_of;
@@ -61,7 +61,7 @@ struct Entry<'a> {
 type Groups<'a> = Vec<(String, Vec<Entry<'a>>)>;
 
 /// Builds the grid and its counts with the selected options.
-pub fn grid(look: &DiagramContext<'_>, census: &Census) -> (Grid, Tally) {
+pub fn grid(look: &DiagramContext<'_>, census: &PodStats) -> (Grid, Tally) {
     let (info, groups) = match look.sight.group {
         Grouping::Zone => (Node::INFO, nodes(look, census)),
         Grouping::Owner | Grouping::Namespace => (Pod::INFO, pods(look, census)),
@@ -90,7 +90,7 @@ pub fn grid(look: &DiagramContext<'_>, census: &Census) -> (Grid, Tally) {
     (grid, tally)
 }
 
-fn nodes<'a>(look: &DiagramContext<'a>, census: &Census) -> Groups<'a> {
+fn nodes<'a>(look: &DiagramContext<'a>, census: &PodStats) -> Groups<'a> {
     let mut zones: BTreeMap<&str, Vec<Entry>> = BTreeMap::new();
     for (key, node) in look.world.all::<Node>() {
         let (load, has) = (census.load(&key.name), &node.status.allocatable);
@@ -127,7 +127,7 @@ fn nodes<'a>(look: &DiagramContext<'a>, census: &Census) -> Groups<'a> {
     groups
 }
 
-fn pods<'a>(look: &DiagramContext<'_>, census: &'a Census) -> Groups<'a> {
+fn pods<'a>(look: &DiagramContext<'_>, census: &'a PodStats) -> Groups<'a> {
     let mut groups: BTreeMap<(&str, &str), Vec<Entry>> = BTreeMap::new();
     for (key, pod) in &census.pods {
         let trouble = match pod.mark {

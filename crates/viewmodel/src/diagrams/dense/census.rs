@@ -12,7 +12,7 @@ use crate::world::{Touched, World};
 
 /// A record of every Pod, and the totals for each node.
 #[derive(Default)]
-pub struct Census {
+pub struct PodStats {
     /// The Pods, by namespace and name.
     pub pods: BTreeMap<Key, Counted>,
     loads: HashMap<Str, Load>,
@@ -50,7 +50,7 @@ pub struct Load {
     pub failing: i32,
 }
 
-impl Census {
+impl PodStats {
     /// Marks a changed Pod for the next update.
     pub fn touched(&mut self, touched: &Touched) {
         if let Some(changed) = self.changed.as_mut().filter(|_| touched.kind == "Pod") {

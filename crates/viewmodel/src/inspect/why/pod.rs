@@ -10,7 +10,7 @@ use api::{Kind as _, KindInfo, Object};
 use i18n::t;
 use protocol::{Answer, Help, StatusIcon};
 
-use super::near::nearest;
+use super::suggest::nearest;
 use super::{help, owner, quoted, refused, says, scheduling, seen, sentence, within};
 use crate::inspect::Source;
 use crate::status::pod_state;

@@ -7,8 +7,8 @@ use api::{Kind as _, KindInfo, Object};
 use i18n::t;
 use protocol::{Answer, Help, StatusIcon};
 
-use super::near::nearest;
 use super::pod::{Workload, between, patch};
+use super::suggest::nearest;
 use super::{help, says, sentence, within};
 use crate::inspect::Source;
 

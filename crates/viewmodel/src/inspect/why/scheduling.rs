@@ -6,7 +6,7 @@ use base::Str;
 use i18n::{Message, msg, t};
 use protocol::{Answer, Help, Kind, StatusIcon};
 
-use super::room::fitting_request;
+use super::capacity::fitting_request;
 use super::{help, quoted, says, sentence, storage, within};
 use crate::inspect::Source;
 use crate::inspect::why::pod::Workload;

@@ -9,8 +9,8 @@ use base::Str;
 use i18n::t;
 use protocol::{Answer, Help, Kind, StatusIcon};
 
-use super::near::nearest;
 use super::pod::patch;
+use super::suggest::nearest;
 use super::{help, listed, pod, says};
 use crate::inspect::Source;
 use crate::item::short_name;

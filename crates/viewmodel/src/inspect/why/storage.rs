@@ -8,8 +8,8 @@ use api::{Kind as _, Object};
 use i18n::t;
 use protocol::{Answer, StatusIcon};
 
-use super::near::nearest;
 use super::pod::patch;
+use super::suggest::nearest;
 use super::{help, says, sentence};
 use crate::inspect::Source;
 

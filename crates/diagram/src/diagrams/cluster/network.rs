@@ -32,7 +32,7 @@ struct Uplink {
 
 impl Uplink {
     /// Returns the routes to all nodes, from a bus that starts at the given point.
-    fn all(scene: &Scene, form: &Dimensions, (left, street): (f64, f64)) -> Vec<Uplink> {
+    fn all(scene: &Scene, form: &Dimensions, (left, network): (f64, f64)) -> Vec<Uplink> {
         const AWAY: f64 = 20.0;
         let is_node = |item: &Rc<Item>| item.kind == Kind::Node;
         let nodes = || scene.figures().filter(|figure| figure.item.as_ref().is_some_and(is_node));
@@ -45,7 +45,7 @@ impl Uplink {
             let aside = node.x - form.gap / 2.0;
             let aside = if aside < left { node.x + node.w + form.gap / 2.0 } else { aside };
             let x = if above { aside } else { straight };
-            let mut way = vec![(x.max(first), street)];
+            let mut way = vec![(x.max(first), network)];
             if first > x {
                 way.extend([(first, last + 8.0), (x, last + 8.0)]);
             }
@@ -57,7 +57,13 @@ impl Uplink {
 }
 
 /// Draws the network below nodes that end at `top`. Returns its bottom edge.
-pub(super) fn street(scene: &mut Scene, board: &Board, form: &Dimensions, w: f64, top: f64) -> f64 {
+pub(super) fn network(
+    scene: &mut Scene,
+    board: &Board,
+    form: &Dimensions,
+    w: f64,
+    top: f64,
+) -> f64 {
     let outside = board.item(VISITORS);
     if board.root(Kind::Service).is_none() && outside.is_none() {
         return top + form.foot;
@@ -91,7 +97,7 @@ fn external_clients(
     scene: &mut Scene,
     form: &Dimensions,
     item: &Rc<Item>,
-    (street, w): (f64, f64),
+    (network, w): (f64, f64),
 ) {
     const H: f64 = 36.0;
     let class = match item.state.mark {
@@ -99,7 +105,7 @@ fn external_clients(
         StatusIcon::Ready => "t12 b okt",
         _ => "t12 q",
     };
-    scene.item(item, [form.margin, street - H / 2.0, w, H, 4.0], "client", |pen| {
+    scene.item(item, [form.margin, network - H / 2.0, w, H, 4.0], "client", |pen| {
         pen.rect(0.0, 0.0, w, H, 4.0, "hit");
         if form.narrow {
             return pen.fitted(0.0, H / 2.0 + 4.5, w, &item.label, class);
@@ -131,16 +137,16 @@ fn services(
         [.., one, other] if board.item(VISITORS).is_some() => (one.way[0].0 + other.way[0].0) / 2.0,
         _ => (left + right) / 2.0,
     };
-    let street = top + DROP;
+    let network = top + DROP;
     // Draw only the missing part of the bus, because a line drawn twice looks thicker.
     let from =
         uplinks.iter().map(|uplink| uplink.way[0].0.min(hook)).reduce(f64::max).unwrap_or(hook);
-    scene.pen().line(&[(from, street), (hook, street), (hook, y)], "edge");
+    scene.pen().line(&[(from, network), (hook, network), (hook, y)], "edge");
     scene.pen().rect(left, y, room, SERVICE_H, 4.0, "card edged");
     for (place, item) in shown.into_iter().enumerate() {
         let Some(item) = item else { continue };
         let x = left + place as f64 * w;
-        let up = [(hook, y), (hook, street)];
+        let up = [(hook, y), (hook, network)];
         for uplink in uplinks {
             scene.route_only(&item.key, &uplink.node, &[&up, &uplink.way[..]].concat());
         }
