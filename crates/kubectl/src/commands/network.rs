@@ -379,7 +379,7 @@ fn ask(cx: &mut Cx<'_>, question: &Question, told: &mut String) -> Reply {
                 cx.server.curl(&pod, &Question { url, ..question.clone() })
             }
             None => {
-                let credentials = held.credentials.clone();
+                let credentials = forwarded.credentials.clone();
                 through_proxy(cx, question, path, &credentials)
             }
         };
