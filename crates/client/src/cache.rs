@@ -1,4 +1,4 @@
-//! What a part knows of the cluster: its watched objects, ordered by key and indexed.
+//! Informer caches: the objects that a component watches, ordered by key and indexed.
 
 use std::marker::PhantomData;
 use std::sync::Arc;
@@ -10,30 +10,31 @@ use api::selector::Selector;
 use api::wire::{Change, WatchEvent};
 use base::{BTreeMap, BTreeSet, HashMap, Str};
 
-/// Every watched kind's objects. Changed only by lists and watch events, never by the part itself.
+/// The cached objects of every watched kind. Only lists and watch events update them, never the
+/// component's writes.
 #[derive(Clone, Default)]
 pub struct Caches {
-    /// What the metrics API says, where there is one.
+    /// The latest data from the metrics API, if the cluster has one.
     pub measured: Option<Arc<api::usage::Measurements>>,
     places: HashMap<&'static KindInfo, usize>,
     stores: Vec<Store>,
 }
 
-/// A change of one cached object.
+/// A change to one cached object.
 #[derive(Clone, Debug)]
 pub struct Delta {
     /// The object's kind.
     pub kind: &'static KindInfo,
-    /// The state known before; `None` if it is new.
+    /// The previous state, or `None` if the object was added.
     pub old: Option<Object>,
-    /// The state known now; `None` if it is gone.
+    /// The new state, or `None` if the object was deleted.
     pub new: Option<Object>,
     /// The revision of the change.
     pub revision: i64,
 }
 
 impl Delta {
-    /// The newest known state: the new one, or the last before it went.
+    /// Returns the new state, or the last state of a deleted object.
     pub fn object(&self) -> &Object {
         self.new.as_ref().or(self.old.as_ref()).expect("a delta has a side")
     }
@@ -48,7 +49,7 @@ impl Delta {
         self.object().meta()
     }
 
-    /// Whether it is about an object of kind `K`.
+    /// Whether the changed object is of kind `K`.
     pub fn is<K: Kind>(&self) -> bool {
         self.kind == K::INFO
     }
@@ -58,12 +59,12 @@ impl Delta {
         self.object().get()
     }
 
-    /// The state before, if it is of kind `K`.
+    /// Returns the previous state, if it is of kind `K`.
     pub fn before<K: Kind>(&self) -> Option<&K> {
         self.old.as_ref().and_then(Object::get)
     }
 
-    /// The state now, if it is of kind `K`.
+    /// Returns the new state, if it is of kind `K`.
     pub fn after<K: Kind>(&self) -> Option<&K> {
         self.new.as_ref().and_then(Object::get)
     }
@@ -73,7 +74,7 @@ impl Delta {
         self.old.is_none()
     }
 
-    /// Whether the object is gone.
+    /// Whether the object was deleted.
     pub fn deleted(&self) -> bool {
         self.new.is_none()
     }
@@ -83,7 +84,7 @@ impl Delta {
 struct Store {
     kind: &'static KindInfo,
     objects: BTreeMap<Key, Object>,
-    /// By the uid of any owner; those without a controller under the empty uid too.
+    /// Index by owner UID. Objects without a controller are also listed under the empty UID.
     by_owner: HashMap<Str, BTreeMap<Key, Object>>,
     /// Pods by node name; unbound ones under the empty name.
     by_node: BTreeMap<Str, BTreeSet<Key>>,
@@ -165,7 +166,7 @@ impl Store {
     }
 }
 
-/// Under which uids an object is found.
+/// Returns the keys of an object in the owner index.
 fn owner_uids(object: &Object) -> impl Iterator<Item = Str> {
     let owners = &object.meta().owner_references;
     let orphan = !owners.iter().any(|owner| owner.controller == Some(true));
@@ -211,7 +212,8 @@ impl Caches {
         &mut self.stores[at]
     }
 
-    /// Takes over a whole list; says what is new, different and gone, in key order.
+    /// Replaces a kind's cache with a list result. Returns the added, changed and deleted objects
+    /// in key order.
     pub fn listed(
         &mut self,
         kind: &'static KindInfo,
@@ -239,7 +241,7 @@ impl Caches {
         deltas
     }
 
-    /// Takes over one watch event; `None` if nothing changed by it.
+    /// Applies one watch event. Returns `None` if it changed nothing.
     pub fn watched(&mut self, kind: &'static KindInfo, event: WatchEvent) -> Option<Delta> {
         let store = self.store_mut(kind);
         if event.revision < store.revision {
@@ -252,7 +254,7 @@ impl Caches {
             Change::Bookmark => None,
             Change::Deleted => {
                 let old = store.remove(&key)?;
-                // The last state may be newer than what was known of it.
+                // The deletion event may carry a newer state than the cache had.
                 Some(Delta { kind, old: Some(newest(old, event.object)), new: None, revision })
             }
             Change::Added | Change::Modified => {
@@ -263,7 +265,7 @@ impl Caches {
         }
     }
 
-    /// The highest revision seen of a kind; 0 where it is not watched.
+    /// Returns the highest revision seen for a kind, or 0 if it isn't watched.
     pub fn revision(&self, kind: &'static KindInfo) -> i64 {
         self.store(kind).map_or(0, |store| store.revision)
     }
@@ -297,7 +299,7 @@ impl Caches {
         self.store(kind).into_iter().flat_map(move |store| range(store, namespace))
     }
 
-    /// Objects of any cached kind that name the owner with this uid, by kind, then key.
+    /// Returns the objects with an owner reference to this UID, ordered by kind and then key.
     pub fn dependents<'a>(&'a self, uid: &'a str) -> impl Iterator<Item = &'a Object> {
         self.stores
             .iter()
@@ -327,7 +329,7 @@ fn newest(a: Object, b: Object) -> Object {
     if revision_of(b.meta()) >= revision_of(a.meta()) { b } else { a }
 }
 
-/// An object's own revision as a number; 0 if it has none.
+/// Returns an object's resourceVersion as a number, or 0 if it has none.
 pub fn revision_of(meta: &ObjectMeta) -> i64 {
     meta.resource_version.parse().unwrap_or(0)
 }
@@ -352,7 +354,7 @@ impl<'a, K: Kind> Lister<'a, K> {
         self.object(key)?.get()
     }
 
-    /// The object with this key, shared.
+    /// Returns a shared pointer to the object with this key.
     pub fn arc(self, key: &Key) -> Option<Arc<K>> {
         self.object(key)?.arc()
     }
@@ -387,7 +389,7 @@ impl<'a, K: Kind> Lister<'a, K> {
         })
     }
 
-    /// The objects that name the owner with this uid, as controller or not, ordered by key.
+    /// Returns the objects with any owner reference to this UID, ordered by key.
     pub fn dependents_of(self, uid: &str) -> impl Iterator<Item = &'a K> {
         let owned = self.store.and_then(|store| store.by_owner.get(uid));
         owned.into_iter().flat_map(BTreeMap::values).filter_map(Object::get)
@@ -414,14 +416,14 @@ impl<'a, K: Kind> Lister<'a, K> {
         index.into_iter().flat_map(BTreeMap::keys).filter(|node| !node.is_empty())
     }
 
-    /// How many pods are bound to a node.
+    /// Returns the number of Pods bound to a node.
     pub fn count_on_node(self, node: &str) -> usize {
         self.store.and_then(|store| store.by_node.get(node)).map_or(0, BTreeSet::len)
     }
 
-    /// The objects of a namespace whose labels match, ordered by name.
+    /// Returns the objects in a namespace that match the selector, ordered by name.
     ///
-    /// Pods are found through their labels; work is proportional to the rarest label asked for.
+    /// Pods use the label index, so the cost is proportional to the selector's rarest label.
     pub fn selected(
         self,
         namespace: &'a str,

@@ -1,7 +1,7 @@
-//! What parts ask of the cloud provider, and what it answers: the interfaces of k8s.io/cloud-provider.
+//! Cloud provider requests and responses, modeled on the interfaces of k8s.io/cloud-provider.
 //!
-//! A part puts a [`CloudRequest`] into its outbox and gets a [`CloudReply`] as an input some time later; the provider
-//! itself is a machine of its own in the cluster.
+//! A component puts a [`CloudRequest`] into its outbox and later receives a [`CloudReply`] as an
+//! input. The provider is a separate state machine in the simulation.
 
 use std::sync::Arc;
 
@@ -12,65 +12,65 @@ use base::{Duration, List, Str};
 /// A request to the provider.
 #[derive(Clone, Debug, PartialEq)]
 pub enum CloudRequest {
-    /// What is known of a machine, by its provider ID, or where that is empty by its node's name.
+    /// Looks up a VM by provider ID, or by node name if the ID is empty.
     Machine {
-        /// `aws:///us-east-1a/i-0123`
+        /// The provider ID, such as `aws:///us-east-1a/i-0123`.
         provider_id: Str,
         /// The node's name.
         node: Str,
     },
-    /// There must be such a load balancer.
+    /// Creates or updates a load balancer.
     EnsureBalancer(Box<BalancerSpec>),
-    /// A load balancer's traffic goes to these nodes from now on.
+    /// Sets a load balancer's backend nodes.
     UpdateBalancer {
         /// The load balancer's name.
         name: Str,
         /// The nodes, in order.
         nodes: Arc<[Str]>,
     },
-    /// Whether there is a load balancer of this name.
+    /// Looks up a load balancer by name.
     FindBalancer(Str),
-    /// There must be no load balancer of this name.
+    /// Deletes the named load balancer, if it exists.
     DeleteBalancer(Str),
-    /// All routes to nodes.
+    /// Lists the routes to nodes.
     Routes,
-    /// There must be such a route.
+    /// Creates a route, unless it exists.
     CreateRoute(Route),
-    /// There must be no such route.
+    /// Deletes a route, if it exists.
     DeleteRoute(Route),
-    /// All groups of machines.
+    /// Lists the node groups.
     Groups,
-    /// A group must have so many machines; it only grows by this.
+    /// Scales a node group up. Never scales it down.
     Grow {
         /// The group's name.
         group: Str,
-        /// How many machines it shall have.
+        /// The target number of VMs.
         size: usize,
     },
-    /// A machine shall go, and its group shall be smaller by one.
+    /// Terminates a VM and reduces its group's size by one.
     Terminate {
         /// The machine's node.
         node: Str,
     },
-    /// There must be a disk of this name.
+    /// Creates a disk, unless one with this name exists.
     CreateDisk(Box<DiskSpec>),
-    /// There must be no disk with this ID.
+    /// Deletes the disk with this ID, if it exists.
     DeleteDisk(Str),
-    /// A disk must be attached to a node's machine.
+    /// Attaches a disk to a node's VM.
     AttachDisk {
         /// The disk's ID.
         disk: Str,
         /// The node's name.
         node: Str,
     },
-    /// A disk must not be attached to a node's machine.
+    /// Detaches a disk from a node's VM.
     DetachDisk {
         /// The disk's ID.
         disk: Str,
         /// The node's name.
         node: Str,
     },
-    /// A disk must have this size or more.
+    /// Expands a disk to at least this size.
     GrowDisk {
         /// The disk's ID.
         disk: Str,
@@ -80,7 +80,7 @@ pub enum CloudRequest {
 }
 
 impl CloudRequest {
-    /// What is asked, in one word.
+    /// Returns the name of the operation.
     pub fn name(&self) -> &'static str {
         match self {
             CloudRequest::Machine { .. } => "Machine",
@@ -103,79 +103,79 @@ impl CloudRequest {
     }
 }
 
-/// What the provider answers.
+/// The provider's response.
 pub type CloudReply = Result<CloudAnswer, CloudError>;
 
-/// An answer that is no refusal.
+/// A successful response.
 #[derive(Clone, Debug, PartialEq)]
 pub enum CloudAnswer {
-    /// It is so.
+    /// The operation succeeded.
     Done,
-    /// A machine; `None` if there is none.
+    /// The VM, or `None` if it doesn't exist.
     Machine(Option<Box<MachineFacts>>),
-    /// A load balancer; `None` if there is none.
+    /// The load balancer, or `None` if it doesn't exist.
     Balancer(Option<BalancerAddress>),
-    /// Routes, by their destinations.
+    /// Routes, ordered by destination.
     Routes(Vec<Route>),
-    /// Groups, by their names.
+    /// Node groups, ordered by name.
     Groups(Vec<GroupFacts>),
     /// A disk.
     Disk(Box<DiskFacts>),
 }
 
-/// The provider's refusal, or the lack of an answer. Nothing was changed by it.
+/// A provider error or timeout. The request had no effect.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CloudError {
-    /// What it says.
+    /// The error message.
     pub message: Str,
-    /// When to ask again; without, after a backoff.
+    /// When to retry. `None` means normal backoff.
     pub retry_after: Option<Duration>,
 }
 
 impl CloudError {
-    /// A refusal.
+    /// Creates an error that is retried with backoff.
     pub fn new(message: impl Into<Str>) -> CloudError {
         CloudError { message: message.into(), retry_after: None }
     }
 }
 
-/// A machine, as the cloud node controllers see it.
+/// VM metadata, as the cloud node controllers see it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MachineFacts {
-    /// `aws:///us-east-1a/i-0123`
+    /// The provider ID, such as `aws:///us-east-1a/i-0123`.
     pub provider_id: Str,
-    /// `c5.xlarge`
+    /// The instance type, such as `c5.xlarge`.
     pub instance_type: Str,
-    /// Its region.
+    /// The VM's region.
     pub region: Str,
-    /// Its zone; empty where the provider knows none.
+    /// The VM's zone. Empty if the provider has no zones.
     pub zone: Str,
-    /// Its addresses and names.
+    /// The VM's IP addresses and hostnames.
     pub addresses: Vec<NodeAddress>,
-    /// Labels of the provider's own.
+    /// Provider-specific node labels.
     pub labels: Map<Str>,
-    /// It is stopped: it may be started again.
+    /// Whether the VM is stopped. A stopped VM can be started again.
     pub stopped: bool,
 }
 
 /// A load balancer for a Service.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BalancerSpec {
-    /// Its name.
+    /// The load balancer's name.
     pub name: Str,
     /// The Service, as `namespace/name`.
     pub service: Str,
-    /// The address that the user asks for; empty for any.
+    /// The requested IP address. Empty lets the provider choose.
     pub address: Str,
-    /// Its ports.
+    /// The ports to forward.
     pub ports: Vec<BalancerPort>,
-    /// The nodes that it sends traffic to.
+    /// The backend nodes.
     pub nodes: Arc<[Str]>,
-    /// The port on which nodes say whether they have endpoints; 0 to try the first node port.
+    /// The Service's `healthCheckNodePort`, or 0 to probe the first node port.
     pub health_port: u16,
-    /// Who may use it, as address ranges; all if empty.
+    /// The allowed source CIDRs. Empty allows all clients.
     pub ranges: Vec<Str>,
-    /// Clients stick to their endpoint.
+    /// Whether session affinity is on.
     pub sticky: bool,
     /// The Service's annotations.
     pub annotations: Map<Str>,
@@ -184,52 +184,53 @@ pub struct BalancerSpec {
 /// A port of a load balancer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BalancerPort {
-    /// Where it listens.
+    /// The port that the load balancer listens on.
     pub port: u16,
-    /// The port on nodes.
+    /// The node port that it forwards to.
     pub node_port: u16,
-    /// `TCP`, `UDP`
+    /// The protocol, such as `TCP` or `UDP`.
     pub protocol: Str,
 }
 
-/// Where a load balancer is reached.
+/// The external address of a load balancer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BalancerAddress {
-    /// Its name; empty where it is known by address.
+    /// The hostname. Empty if the provider assigns an IP address instead.
     pub hostname: Str,
-    /// Its address; empty where it is known by name.
+    /// The IP address. Empty if the provider assigns a hostname instead.
     pub ip: Str,
-    /// Packets reach nodes with the node's address as destination (`Proxy`), or with the balancer's own (`VIP`).
+    /// The `ipMode`: packets arrive addressed to the node (`Proxy`) or to the load balancer
+    /// (`VIP`).
     pub ip_mode: Option<Str>,
 }
 
 /// A route to the pods of a node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Route {
-    /// The range of pod addresses.
+    /// The node's Pod CIDR.
     pub destination: Str,
     /// The node.
     pub node: Str,
 }
 
-/// A group of equal machines.
+/// A node group: a set of identical VMs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GroupFacts {
-    /// Its name.
+    /// The group's name.
     pub name: Str,
-    /// How many machines it shall have.
+    /// The target number of VMs.
     pub size: usize,
-    /// It never has fewer …
+    /// The minimum size.
     pub min: usize,
-    /// … nor more.
+    /// The maximum size.
     pub max: usize,
-    /// The nodes of its machines, those that still boot included.
+    /// The node names of the group's VMs, including VMs that are still booting.
     pub nodes: Vec<Str>,
-    /// What a new machine offers: thousandths of a core.
+    /// The CPU of a new node, in millicores.
     pub cpu_milli: i64,
-    /// Bytes.
+    /// The memory of a new node, in bytes.
     pub memory: i64,
-    /// Pods.
+    /// The Pod capacity of a new node.
     pub pods: i64,
     /// Labels of a new machine's node.
     pub labels: Map<Str>,
@@ -237,16 +238,16 @@ pub struct GroupFacts {
     pub taints: List<Taint>,
 }
 
-/// A disk to make.
+/// The parameters of a new disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DiskSpec {
-    /// Its name: a second request with this name makes no second disk.
+    /// The disk's name, which makes creation idempotent.
     pub name: Str,
     /// Its size in GiB.
     pub gib: i64,
-    /// The zone that it shall lie in; empty for any.
+    /// The zone to create the disk in. Empty lets the provider choose.
     pub zone: Str,
-    /// `gp3`; empty for the usual.
+    /// The disk type, such as `gp3`. Empty selects the default.
     pub kind: Str,
 }
 
@@ -257,10 +258,10 @@ pub struct DiskFacts {
     pub id: Str,
     /// Its size in GiB.
     pub gib: i64,
-    /// The zone that it lies in; empty where the whole region reaches it.
+    /// The disk's zone. Empty for a regional disk.
     pub zone: Str,
-    /// Its region.
+    /// The disk's region.
     pub region: Str,
-    /// The device as which a node sees it; empty while it is not attached.
+    /// The device path on the node. Empty while the disk is detached.
     pub device: Str,
 }

@@ -1,4 +1,4 @@
-//! What every part of the cluster looks like from outside: a machine without I/O that speaks the API.
+//! The interface of a cluster component: a sans-IO state machine that talks to the API server.
 
 use api::object::{KindInfo, Object};
 use api::wire::{Reply, Request, WatchEvent, WatchSpec};
@@ -7,39 +7,39 @@ use network::{Call, Trace};
 
 use crate::cloud::{CloudReply, CloudRequest};
 
-/// A part of the cluster: the scheduler, a kubelet, the controller manager.
+/// A cluster component, such as the scheduler, a kubelet or the controller manager.
 ///
-/// The cluster calls [`Component::handle`] with what arrived and carries out what the part put into the outbox.
-/// A part never blocks, never reads a clock and never sees another part.
+/// The cluster passes each input to [`Component::handle`] and then sends whatever is in the outbox.
+/// A component never blocks, reads a clock or accesses another component.
 pub trait Component {
-    /// The name it uses as user agent and field manager: `kube-scheduler`.
+    /// Returns the user agent and field manager name, such as `kube-scheduler`.
     fn name(&self) -> &str;
 
-    /// What it watches, in the order of watch numbers.
+    /// Returns the component's watches. Inputs refer to them by index.
     fn interests(&self) -> Vec<WatchSpec>;
 
-    /// A custom kind is served. A part that follows every kind says that it wants to watch it, under the next number;
-    /// from then on it is one of its interests, until the process starts anew.
+    /// Called when a custom kind starts being served. A component that watches all kinds returns a
+    /// watch for it, which takes the next index and lasts until the process restarts.
     fn served(&mut self, _kind: &'static KindInfo) -> Option<WatchSpec> {
         None
     }
 
-    /// Takes one input. `now` never goes backwards.
+    /// Handles one input. `now` never decreases.
     fn handle(&mut self, now: Instant, input: Input, out: &mut Outbox);
 
-    /// The process is told to end, and may still send something; it hears of no answer.
+    /// Called on graceful shutdown. The component can still send requests, but gets no replies.
     fn shut_down(&mut self, _now: Instant, _out: &mut Outbox) {}
 
-    /// When it wants [`Input::Wake`] next, if at all. Asked after every `handle`.
+    /// Returns when the component next needs [`Input::Wake`]. Called after every `handle`.
     fn next_wake(&self) -> Option<Instant>;
 }
 
-/// What arrives at a part.
+/// An input to a component.
 #[derive(Clone, Debug)]
 pub enum Input {
-    /// The process (re)starts with empty memory; lists of its watches follow.
+    /// The process starts or restarts with no state. A list result for each watch follows.
     Start,
-    /// The first contents of watch number `watch`, at a revision. Replaces all that was known of it.
+    /// The list result for watch number `watch`. Replaces everything cached from that watch.
     Listed {
         /// The position in [`Component::interests`].
         watch: usize,
@@ -55,26 +55,26 @@ pub enum Input {
         /// The events.
         events: Vec<WatchEvent>,
     },
-    /// The answer to the request with this number.
+    /// The API server's reply to the request with this ID.
     Reply(u64, Reply),
-    /// The outcome of the network call with this number.
+    /// The result of the network call with this ID.
     Called(u64, Box<Trace>),
-    /// The cloud provider's answer to the request with this number.
+    /// The cloud provider's reply to the request with this ID.
     Cloud(u64, CloudReply),
-    /// The asked-for time has come.
+    /// The time returned by `next_wake` has arrived.
     Wake,
 }
 
-/// Where a part puts what it wants done.
+/// A component's outgoing requests.
 #[derive(Debug, Default)]
 pub struct Outbox {
-    /// Requests to the API server with the numbers under which their replies come back.
+    /// API requests, each with the ID that its reply will carry.
     pub requests: Vec<(u64, Request)>,
-    /// Calls over the cluster's network with the numbers under which their results come back.
+    /// Calls over the cluster network, each with the ID that its result will carry.
     pub calls: Vec<(u64, Call)>,
-    /// Requests to the cloud provider with the numbers under which its answers come back.
+    /// Cloud provider requests, each with the ID that its reply will carry.
     pub cloud: Vec<(u64, CloudRequest)>,
-    /// The process ends by itself; whoever runs it starts it anew.
+    /// Set when the process exits and should be restarted.
     pub exits: bool,
 }
 

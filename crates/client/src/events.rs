@@ -1,8 +1,8 @@
-//! The event recorder: client-go's correlation of events, without the network.
+//! The event recorder, modeled on client-go's `EventCorrelator`.
 //!
 //! Known deviations:
-//! - Where client-go forgets an arbitrary message of an aggregate, this forgets the newest.
-//! - A series of events.k8s.io events is written when it begins, not again when it ends.
+//! - Where client-go evicts an arbitrary message from an aggregate, this evicts the newest.
+//! - An events.k8s.io series is written when it begins, but not again when it ends.
 
 use api::core::v1::{Event, EventSeries, EventSource, ObjectReference};
 use api::json::Json;
@@ -15,19 +15,19 @@ use std::sync::Arc;
 
 use crate::plan::EventSpec;
 
-/// Events of one reason about one object with so many different messages are combined.
+/// Events with the same object and reason are aggregated at this many distinct messages.
 const MESSAGES_MAX: usize = 10;
 /// Similar events further apart than this are not combined.
 const AGGREGATION: Duration = Duration::secs(600);
-/// So many events about one object may be recorded at once …
+/// The spam filter's burst size, in events per object.
 const BURST: f64 = 25.0;
-/// … and one more in each such span.
+/// The spam filter allows one more event per interval.
 const REFILL: Duration = Duration::secs(300);
-/// How many different events are remembered.
+/// The default size of the event cache.
 const REMEMBERED_MAX: usize = 4096;
 
-/// Turns what a part has to say into few requests: repeated events are counted, similar ones combined and
-/// floods cut. Its requests never hold up anything else.
+/// Turns a component's events into API requests. It counts repeats, aggregates similar events and
+/// drops spam. Its requests never block other work.
 #[derive(Clone, Debug)]
 pub struct Recorder {
     component: Str,
@@ -42,7 +42,7 @@ pub struct Recorder {
     outgoing: Vec<(u64, Request)>,
 }
 
-/// An event that was written, or is about to be. Its text is kept only as long as a request may need it.
+/// A cached event, written or pending. Its text is kept only while a request may need it.
 #[derive(Clone, Debug)]
 struct Known {
     name: Str,
@@ -69,7 +69,8 @@ struct Budget {
 }
 
 impl Recorder {
-    /// A recorder for `component` on `host` (empty if it runs on no node), writing as field manager `manager`.
+    /// Creates a recorder for `component` on `host` (empty if it isn't on a node), with field
+    /// manager `manager`.
     pub fn new(
         component: impl Into<Str>,
         host: impl Into<Str>,
@@ -90,8 +91,8 @@ impl Recorder {
         }
     }
 
-    /// A recorder in the manner of events.k8s.io, as the scheduler uses it: with an action and microseconds,
-    /// without counts, source or combination.
+    /// Creates an events.k8s.io-style recorder, as the scheduler uses. Its events have an action
+    /// and microsecond timestamps, but no count, source or aggregation.
     pub fn with_series(
         controller: impl Into<Str>,
         instance: impl Into<Str>,
@@ -100,18 +101,19 @@ impl Recorder {
         Recorder { series: true, ..Recorder::new(controller, instance, manager) }
     }
 
-    /// The same, remembering at most so many different events: a repeated one that was forgotten begins anew.
+    /// Limits the event cache to `max` entries. An event that repeats after eviction is recorded as
+    /// new.
     pub fn remembering(mut self, max: usize) -> Recorder {
         (self.known.max, self.groups.max, self.budgets.max) = (max, max, max);
         self
     }
 
-    /// Records a note.
+    /// Records an event.
     pub fn record(&mut self, now: Instant, note: &EventSpec, trigger: Trigger) {
         self.record_action(now, note, "", None, trigger);
     }
 
-    /// Records a note with the action taken and another object that matters.
+    /// Records an event with an action and a related object.
     pub fn record_action(
         &mut self,
         now: Instant,
@@ -131,7 +133,8 @@ impl Recorder {
         }
     }
 
-    /// The next request to send; give its reply to [`Recorder::answered`] with the number beside it.
+    /// Returns the next request to send and a token. Pass the token and the reply to
+    /// [`Recorder::answered`].
     pub fn poll(&mut self) -> Option<(u64, Request)> {
         if self.outgoing.is_empty() { None } else { Some(self.outgoing.remove(0)) }
     }
@@ -141,13 +144,13 @@ impl Recorder {
         std::mem::take(&mut self.outgoing)
     }
 
-    /// Takes the reply to a request of [`Recorder::poll`].
+    /// Handles the reply to a request from [`Recorder::poll`].
     pub fn answered(&mut self, token: u64, reply: &Reply) {
         let Some(known) = self.known.get(token) else { return };
         known.busy = false;
         match reply {
             Ok(Answer::Object(..)) => {}
-            // It has expired in the store: write it anew.
+            // The Event has expired from the store, so recreate it.
             Err(status) if status.reason == "NotFound" && known.count > 1 => {
                 known.busy = true;
                 known.stale = false;
@@ -197,7 +200,7 @@ impl Recorder {
         }
     }
 
-    /// Combines the event with similar ones and drops it if there were too many about the object.
+    /// Aggregates the event with similar ones. Returns `None` if the spam filter drops it.
     fn admit(&mut self, now: Instant, mut event: Event) -> Option<Event> {
         let group =
             self.groups.entry(group_key(&event), || Group { messages: List::new(), last: now });
@@ -352,7 +355,7 @@ fn hash(parts: &[&Str]) -> u64 {
     hash_more(base::fnv::OFFSET_64, parts)
 }
 
-/// FNV-1a over the parts, each ended by a byte that no text has.
+/// Hashes the strings with FNV-1a, terminating each with a byte that is invalid in UTF-8.
 fn hash_more(start: u64, parts: &[&Str]) -> u64 {
     let mut hash = start;
     for part in parts {
@@ -362,7 +365,7 @@ fn hash_more(start: u64, parts: &[&Str]) -> u64 {
     hash ^ (hash >> 29).wrapping_mul(0xbf58_476d_1ce4_e5b9)
 }
 
-/// The most recently used values, at most `max` of them.
+/// An LRU cache with at most `max` entries.
 #[derive(Clone, Debug)]
 struct Lru<V> {
     values: HashMap<u64, (u64, V)>,

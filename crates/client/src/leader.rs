@@ -1,11 +1,10 @@
-//! Leader election through a Lease, as client-go's `leaderelection` does it for the controller manager and the
-//! scheduler.
+//! Lease-based leader election, following client-go's `leaderelection` package.
 //!
-//! A leader that is shut down may release its Lease. In v1.36 the scheduler does; the controller manager does so only
-//! behind a feature gate that is off.
+//! A leader may release its Lease on shutdown. In v1.36 the scheduler does. The controller manager
+//! does so only behind a feature gate that is off by default.
 //!
 //! Known deviations:
-//! - A leader that ends does not say that it stopped leading.
+//! - A leader that exits records no "stopped leading" event.
 
 use std::sync::Arc;
 
@@ -21,16 +20,16 @@ use crate::plan::EventSpec;
 const LEASE_DURATION: Duration = Duration::secs(15);
 const RENEW_DEADLINE: Duration = Duration::secs(10);
 const RETRY_PERIOD: Duration = Duration::secs(2);
-/// A candidate that does not lead waits for up to so much longer, by chance: 120 % of the period.
+/// The maximum random jitter added to a non-leader's retry period: 120% of the period.
 const JITTER_MAX: Duration = Duration::millis(2_400);
 
-/// One candidate for the lead.
+/// One candidate in a leader election.
 #[derive(Clone, Debug)]
 pub struct Elector {
     lease: Key,
     identity: Str,
     known: Option<Arc<Lease>>,
-    /// When `known` was first seen in this state, by this candidate's own clock.
+    /// When the cached Lease last changed, by this candidate's clock.
     known_since: Instant,
     renewed: Option<Instant>,
     next: Instant,
@@ -40,9 +39,9 @@ pub struct Elector {
 }
 
 impl Elector {
-    /// A candidate for the Lease `name` in `kube-system`.
+    /// Creates a candidate for the Lease `name` in `kube-system`.
     ///
-    /// Its identity is drawn by chance, and what else is left to chance follows from it.
+    /// The identity is random, and also seeds the jitter.
     pub fn new(name: impl Into<Str>, identity: impl Into<Str>) -> Elector {
         let identity = identity.into();
         Elector {
@@ -58,17 +57,17 @@ impl Elector {
         }
     }
 
-    /// Forgets everything: the process starts anew.
+    /// Clears all state after a process restart.
     pub fn reset(&mut self) {
         *self = Elector::new(self.lease.name.clone(), self.identity.clone());
     }
 
-    /// Whether this candidate leads.
+    /// Whether this candidate is the leader.
     pub fn leads(&self, now: Instant) -> bool {
         self.renewed.is_some_and(|at| now - at < RENEW_DEADLINE)
     }
 
-    /// When it has something to do next.
+    /// Returns the time of the next timer.
     pub fn next_wake(&self) -> Option<Instant> {
         let deadline = self.renewed.map(|at| at + RENEW_DEADLINE);
         if self.busy { deadline } else { Some(self.next) }
@@ -94,7 +93,7 @@ impl Elector {
         }
     }
 
-    /// Takes the reply to the last request; may give another request to send at once.
+    /// Handles the reply to the last request. May return a follow-up request to send immediately.
     pub fn answered(&mut self, now: Instant, reply: &Reply) -> Option<Request> {
         self.busy = false;
         match reply {
@@ -131,7 +130,7 @@ impl Elector {
         }
     }
 
-    /// The request by which a leader gives its Lease up; none for who does not lead.
+    /// Returns the request that releases the Lease, or `None` if this candidate isn't the leader.
     pub fn release(&mut self, now: Instant) -> Option<Request> {
         let lease = self.known.clone().filter(|_| self.leads(now))?;
         self.renewed = None;
@@ -144,12 +143,13 @@ impl Elector {
         Some(Request::update(Object::new(free)))
     }
 
-    /// The event of having won, once.
+    /// Takes the pending "became leader" event, if any.
     pub fn take_note(&mut self) -> Option<EventSpec> {
         self.note.take()
     }
 
-    /// Notes a write of our own coming back; false if it only shows an older one.
+    /// Handles the response to this candidate's write. Returns `false` if it reflects an older
+    /// write.
     fn wrote(&mut self, lease: &Lease, now: Instant) -> bool {
         let Some(at) = lease.spec.renew_time.map(MicroTime::instant) else { return false };
         if now - at >= RENEW_DEADLINE
@@ -207,14 +207,14 @@ mod tests {
         Instant::START + Duration::millis(millis)
     }
 
-    /// A Lease that somebody holds, or nobody.
+    /// Returns a reply with a Lease that has the given holder, or none.
     fn lease(holder: Option<&'static str>) -> Reply {
         let mut lease = Elector::new("test", holder.unwrap_or("nobody")).fresh(at(0));
         Arc::make_mut(&mut lease.spec).holder_identity = holder.map(Str::from);
         Ok(Answer::Object(Object::new(lease), false))
     }
 
-    /// The times between a candidate's first looks at a Lease that another one holds.
+    /// Returns the intervals between a candidate's first reads of a Lease held by another.
     fn waits(identity: &'static str) -> Vec<Duration> {
         let mut elector = Elector::new("test", identity);
         let mut looks = vec![at(0)];
@@ -223,7 +223,7 @@ mod tests {
             assert!(matches!(elector.poll(now).map(|r| r.verb), Some(Verb::Get)));
             elector.answered(now, &lease(Some("other")));
             looks.push(elector.next_wake().expect("it looks again"));
-            // Somebody renews the Lease all the time.
+            // Simulate a holder that keeps renewing the Lease.
             elector.known = None;
         }
         looks.windows(2).map(|pair| pair[1] - pair[0]).collect()

@@ -1,4 +1,5 @@
-//! Reflectors, indexed caches, work queue, expectations, event recorder, the Reconcile trait and its runner.
+//! The controller framework, modeled on client-go: informer caches, work queue, expectations, event
+//! recorder, leader election, and the `Reconcile` trait with its runner.
 
 pub mod cache;
 pub mod cloud;

@@ -1,4 +1,4 @@
-//! What controllers read from and write to metadata: owners and references.
+//! Helpers for owner references and object references.
 
 use api::core::v1::ObjectReference;
 use api::meta::v1::{ObjectMeta, OwnerReference};
@@ -15,12 +15,12 @@ pub fn is_controlled_by(meta: &ObjectMeta, owner: &ObjectMeta) -> bool {
     controller_of(meta).is_some_and(|reference| reference.uid == owner.uid)
 }
 
-/// Whether the labels of an object are selected.
+/// Whether the selector matches the object's labels.
 pub fn selects(selector: &Selector, meta: &ObjectMeta) -> bool {
     selector.matches(|label| meta.labels.text(label))
 }
 
-/// The reference that makes `owner` the controller of an object, and its deletion wait for it.
+/// Returns an owner reference to `owner` with `controller` and `blockOwnerDeletion` set.
 pub fn controller_reference(owner: &dyn Resource) -> OwnerReference {
     OwnerReference {
         block_owner_deletion: Some(true),
@@ -41,7 +41,7 @@ pub fn owner_reference(owner: &dyn Resource) -> OwnerReference {
     }
 }
 
-/// A reference to the object, as events hold it.
+/// Returns a reference to the object, for use in an Event.
 pub fn reference_to(object: &dyn Resource) -> ObjectReference {
     let (info, meta) = (object.info(), object.meta());
     ObjectReference {

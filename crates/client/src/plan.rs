@@ -1,4 +1,4 @@
-//! A plan: the writes a controller has decided on, what it wants to say, and when it will look again.
+//! The result of a reconcile: the writes to send, the events to record and when to requeue.
 
 use api::core::v1::ObjectReference;
 use api::json::Json;
@@ -10,9 +10,9 @@ use base::{Duration, Str};
 use crate::cloud::CloudRequest;
 use crate::owner::reference_to;
 
-/// What to do about one key: ordered steps, events, and when to look again.
+/// The result of reconciling one key: ordered steps, events and a requeue time.
 ///
-/// Steps are sent one after the other; the first failure ends the plan.
+/// Steps run in sequence. The first failure aborts the plan.
 #[derive(Clone, Debug, Default)]
 pub struct Plan {
     pub(crate) steps: Vec<Step>,
@@ -21,14 +21,14 @@ pub struct Plan {
     pub(crate) retry: bool,
 }
 
-/// Writes that are sent at once, or a question to the cloud provider.
+/// A batch of concurrent writes, or one cloud provider request.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Step {
     pub writes: Vec<Write>,
     pub ask: Option<Ask>,
 }
 
-/// A request to the cloud provider, with what to say if it is refused.
+/// A cloud provider request, with the event to record if it fails.
 #[derive(Clone, Debug)]
 pub struct Ask {
     pub(crate) request: CloudRequest,
@@ -36,7 +36,7 @@ pub struct Ask {
     or_failed: bool,
 }
 
-/// One write, with what to say of its outcome.
+/// An API write, with the events to record on success or failure.
 #[derive(Clone, Debug)]
 pub struct Write {
     pub(crate) request: Request,
@@ -50,23 +50,23 @@ pub struct Write {
 /// An event to record.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventSpec {
-    /// The object it is about.
+    /// The involved object.
     pub about: ObjectReference,
     /// `Normal` or `Warning`.
     pub type_: Str,
     /// The machine-readable reason.
     pub reason: Str,
-    /// The sentence. In a write's note `{name}` stands for the written object's name, `{error}` for the
-    /// error's message.
+    /// The message. In an event attached to a write, `{name}` expands to the written object's name
+    /// and `{error}` to the error message.
     pub message: Str,
 }
 
 /// A write that failed.
 #[derive(Clone, Debug)]
 pub struct Failure {
-    /// What was asked.
+    /// The request that failed.
     pub request: Request,
-    /// The answer.
+    /// The API server's error.
     pub status: Box<Status>,
 }
 
@@ -100,27 +100,27 @@ impl EventSpec {
 }
 
 impl Plan {
-    /// Nothing to do.
+    /// Returns an empty plan.
     pub fn settled() -> Plan {
         Plan::default()
     }
 
-    /// Nothing to do now; look again after a while.
+    /// Returns an empty plan that requeues the key after `wait`.
     pub fn after(wait: Duration) -> Plan {
         Plan { again: Some(wait), ..Plan::default() }
     }
 
-    /// Nothing can be done now; look again with growing backoff.
+    /// Returns an empty plan that requeues the key with exponential backoff.
     pub fn retry() -> Plan {
         Plan { retry: true, ..Plan::default() }
     }
 
-    /// Whether there is nothing to write and nothing to say.
+    /// Whether the plan has no steps and no events.
     pub fn is_empty(&self) -> bool {
         self.steps.is_empty() && self.notes.is_empty()
     }
 
-    /// Adds a write as a step of its own.
+    /// Adds a write as a separate step.
     pub fn write(&mut self, request: Request) -> &mut Write {
         self.batch(vec![Write::new(request)]);
         self.last()
@@ -141,7 +141,7 @@ impl Plan {
         self.write(Request::update_status(object.into()))
     }
 
-    /// Deletes this very object (and no later one of its name).
+    /// Deletes the object, with a UID precondition.
     pub fn delete(&mut self, object: &dyn Resource, options: DeleteOptions) -> &mut Write {
         self.write(delete(object, options))
     }
@@ -151,7 +151,7 @@ impl Plan {
         self.patch_of(object, Subresource::None, Patch::Strategic(body))
     }
 
-    /// Changes an object or a part of it by a patch.
+    /// Patches an object or one of its subresources.
     pub fn patch_of(
         &mut self,
         object: &dyn Resource,
@@ -162,27 +162,30 @@ impl Plan {
         self.write(Request { subresource, ..request })
     }
 
-    /// Goes on only if the API server itself says that the object with this uid is gone: caches may lag.
+    /// Continues only if a live read confirms that the object with this UID is gone, because caches
+    /// can be stale.
     pub fn only_if_gone(&mut self, kind: &'static KindInfo, key: &Key, uid: Str) {
         let write = self.write(Request::new(kind, key, Verb::Get));
         write.unless = Some(uid);
     }
 
-    /// Sends several writes at once, as one step.
+    /// Sends several writes concurrently, as one step.
     pub fn batch(&mut self, writes: Vec<Write>) {
         if !writes.is_empty() {
             self.steps.push(Step { writes, ask: None });
         }
     }
 
-    /// Asks the cloud provider. What `Reconcile::answered` makes of the answer comes before the steps planned after.
+    /// Adds a cloud provider request. The plan that `Reconcile::answered` returns runs before the
+    /// remaining steps.
     pub fn ask(&mut self, request: CloudRequest) -> &mut Ask {
         self.steps.push(Step { writes: Vec::new(), ask: Some(Ask::new(request)) });
         let step = self.steps.last_mut().expect("a step was just added");
         step.ask.as_mut().expect("it asks")
     }
 
-    /// Sends writes in batches of 1, 2, 4, 8 …, so that a common error is met once, not a hundred times.
+    /// Sends writes in batches of 1, 2, 4, 8 and so on, so that an error that affects them all
+    /// stops the plan early. Follows `slowStartBatch`.
     pub fn slow_start(&mut self, writes: Vec<Write>) {
         let mut rest = writes.into_iter();
         let mut size = 1;
@@ -207,22 +210,22 @@ impl Plan {
         self.notes.push(EventSpec::new(about, type_, reason, message));
     }
 
-    /// Records a note before the first write.
+    /// Records a prepared event before the first write.
     pub fn note(&mut self, note: EventSpec) {
         self.notes.push(note);
     }
 
-    /// Looks again after `wait`, or earlier if it was so planned before.
+    /// Requeues the key after `wait`, unless an earlier requeue is already planned.
     pub fn again(&mut self, wait: Duration) {
         self.again = Some(self.again.map_or(wait, |known| known.min(wait)));
     }
 
-    /// Looks again with growing backoff once the plan is carried out.
+    /// Requeues the key with exponential backoff once the plan has run.
     pub fn again_with_backoff(&mut self) {
         self.retry = true;
     }
 
-    /// Goes on with the steps of another plan.
+    /// Appends another plan.
     pub fn then(&mut self, other: Plan) {
         self.steps.extend(other.steps);
         self.notes.extend(other.notes);
@@ -248,19 +251,19 @@ impl Ask {
         Ask { request, or_said: None, or_failed: false }
     }
 
-    /// Records an event if the request is refused; `{took}` stands for the time that it took.
+    /// Records an event if the request fails. `{took}` expands to the request's duration.
     pub fn or_said(&mut self, note: EventSpec) -> &mut Ask {
         self.or_said = Some(Box::new(note));
         self
     }
 
-    /// Goes on with the plan even if the request is refused.
+    /// Continues the plan even if the request fails.
     pub fn or_failed(&mut self) -> &mut Ask {
         self.or_failed = true;
         self
     }
 
-    /// Whether a refusal ends the plan.
+    /// Whether a failure aborts the plan.
     pub(crate) fn is_needed(&self) -> bool {
         !self.or_failed
     }
@@ -275,7 +278,7 @@ fn with_error(note: &EventSpec, error: &str) -> EventSpec {
     EventSpec { message: note.message.replace("{error}", error).into(), ..note.clone() }
 }
 
-/// The request to delete this very object.
+/// Returns a delete request with a UID precondition.
 pub fn delete(object: &dyn Resource, mut options: DeleteOptions) -> Request {
     let meta = object.meta();
     if options.preconditions.is_none() && !meta.uid.is_empty() {
@@ -286,7 +289,7 @@ pub fn delete(object: &dyn Resource, mut options: DeleteOptions) -> Request {
 }
 
 impl Write {
-    /// A write with nothing to say.
+    /// Creates a write with no events attached.
     pub fn new(request: Request) -> Write {
         Write {
             request,
@@ -298,12 +301,12 @@ impl Write {
         }
     }
 
-    /// The creation of an object.
+    /// Returns a write that creates the object.
     pub fn create(object: impl Into<Object>) -> Write {
         Write::new(Request::create(object.into()))
     }
 
-    /// The deletion of this very object.
+    /// Returns a write that deletes the object, with a UID precondition.
     pub fn delete(object: &dyn Resource, options: DeleteOptions) -> Write {
         Write::new(delete(object, options))
     }
@@ -326,13 +329,13 @@ impl Write {
         self
     }
 
-    /// Goes on with the plan even if this write fails.
+    /// Continues the plan even if this write fails.
     pub fn or_failed(&mut self) -> &mut Write {
         self.or_failed = true;
         self
     }
 
-    /// Addresses another part of the object.
+    /// Targets a subresource.
     pub fn on(&mut self, subresource: Subresource) -> &mut Write {
         self.request.subresource = subresource;
         self
@@ -343,7 +346,8 @@ impl Write {
         self.request.kind
     }
 
-    /// Whether an error needs no attention: the object to delete is gone, or its namespace is going.
+    /// Whether an error can be ignored, such as when the object is already deleted or its namespace
+    /// is terminating.
     pub(crate) fn tolerates(&self, status: &Status) -> bool {
         let deletes = matches!(self.request.verb, Verb::Delete(_) | Verb::DeleteCollection(..));
         let creates = matches!(self.request.verb, Verb::Create(_));
@@ -355,7 +359,7 @@ impl Write {
             || creates && namespace_terminating(status)
     }
 
-    /// Whether this successful answer forbids to go on.
+    /// Whether this response aborts the plan because the object that should be gone still exists.
     pub(crate) fn is_stopped_by(&self, meta: &ObjectMeta) -> bool {
         self.unless.as_ref().is_some_and(|uid| *uid == meta.uid)
     }

@@ -8,7 +8,7 @@ use std::hash::Hash;
 
 use base::{BTreeSet, Duration, HashMap, HashSet, Instant};
 
-/// A queue in which an item is at most once, and never with two workers.
+/// A deduplicating work queue. An item is never processed by two workers at once.
 #[derive(Clone, Debug)]
 pub struct WorkQueue<T> {
     ready: VecDeque<T>,
@@ -22,14 +22,14 @@ pub struct WorkQueue<T> {
 }
 
 impl<T> Default for WorkQueue<T> {
-    /// A queue whose first retry comes after 5 ms, doubling, and none later than 1,000 seconds.
+    /// Creates a queue whose retry backoff doubles from 5 ms up to 1,000 s.
     fn default() -> WorkQueue<T> {
         WorkQueue::new((Duration::millis(5), Duration::secs(1_000)))
     }
 }
 
 impl<T> WorkQueue<T> {
-    /// A queue with these first and longest waits before a retry.
+    /// Creates a queue with the given initial and maximum retry backoff.
     pub fn new(backoff: (Duration, Duration)) -> WorkQueue<T> {
         WorkQueue {
             backoff,
@@ -45,7 +45,7 @@ impl<T> WorkQueue<T> {
 }
 
 impl<T: Clone + Ord + Hash> WorkQueue<T> {
-    /// Marks the item as needing work. An item in work comes back when that work is done.
+    /// Enqueues the item. If it is being processed, it is requeued when that finishes.
     pub fn add(&mut self, item: T) {
         if !self.dirty.insert(item.clone()) || self.processing.contains(&item) {
             return;
@@ -53,7 +53,7 @@ impl<T: Clone + Ord + Hash> WorkQueue<T> {
         self.ready.push_back(item);
     }
 
-    /// Adds the item at `at`; of several delays the earliest counts.
+    /// Enqueues the item at `at`. If it is already delayed, the earlier time wins.
     pub fn add_at(&mut self, item: T, at: Instant) {
         if let Some(known) = self.due.get(&item).copied() {
             if known.0 <= at {
@@ -66,7 +66,7 @@ impl<T: Clone + Ord + Hash> WorkQueue<T> {
         self.waiting.insert((at, self.sequence, item));
     }
 
-    /// Adds the item after its backoff, which doubles with each call; says when.
+    /// Enqueues the item after its backoff, which doubles with each call. Returns the due time.
     pub fn add_rate_limited(&mut self, item: T, now: Instant) -> Instant {
         let failures = self.failures.entry(item.clone()).or_insert(0);
         let (first, longest) = self.backoff;
@@ -77,17 +77,17 @@ impl<T: Clone + Ord + Hash> WorkQueue<T> {
         at
     }
 
-    /// Forgets the item's failures.
+    /// Resets the item's backoff.
     pub fn forget(&mut self, item: &T) {
         self.failures.remove(item);
     }
 
-    /// How often the item was added with backoff since it was last forgotten.
+    /// Returns the item's retry count since the last `forget`.
     pub fn retries(&self, item: &T) -> u32 {
         self.failures.get(item).copied().unwrap_or(0)
     }
 
-    /// Moves items whose time has come to the ready ones.
+    /// Moves delayed items that are due to the ready queue.
     pub fn advance(&mut self, now: Instant) {
         while let Some(first) = self.waiting.first()
             && first.0 <= now
@@ -98,7 +98,7 @@ impl<T: Clone + Ord + Hash> WorkQueue<T> {
         }
     }
 
-    /// The next item to work on; tell [`WorkQueue::done`] afterwards.
+    /// Takes the next ready item. Call [`WorkQueue::done`] after processing it.
     pub fn take(&mut self) -> Option<T> {
         let item = self.ready.pop_front()?;
         self.dirty.remove(&item);
@@ -106,7 +106,7 @@ impl<T: Clone + Ord + Hash> WorkQueue<T> {
         Some(item)
     }
 
-    /// Ends the work on an item; it is ready again if it was added meanwhile.
+    /// Marks an item as processed, and requeues it if it was added in the meantime.
     pub fn done(&mut self, item: &T) {
         if self.processing.remove(item) && self.dirty.contains(item) {
             self.ready.push_back(item.clone());

@@ -1,4 +1,4 @@
-//! The trait of a controller: it reads caches and decides; it never calls.
+//! The controller trait. A controller reads caches and returns plans, and does no I/O.
 
 use api::apps::v1::{ControllerRevision, DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::batch::v1::{CronJob, Job};
@@ -17,50 +17,52 @@ use crate::cache::{Caches, Delta, Lister};
 use crate::cloud::{CloudAnswer, CloudError};
 use crate::plan::{Failure, Plan};
 
-/// A controller: maps changes to keys, and a key to what should be written.
+/// A controller: maps changes to work queue keys, and reconciles each key into a [`Plan`].
 pub trait Reconcile: CloneReconcile {
-    /// The name in causes: `replicaset-controller`.
+    /// Returns the name shown in causal traces, such as `replicaset-controller`.
     fn name(&self) -> &'static str;
 
-    /// The source of its events, where it is not the name.
+    /// Returns the event source. Defaults to the name.
     fn source(&self) -> &'static str {
         self.name()
     }
 
-    /// The kinds it reads. Its caches hold all objects of these, in all namespaces.
+    /// Returns the kinds to watch. The caches hold all their objects, in all namespaces.
     fn watches(&self) -> Vec<&'static KindInfo>;
 
-    /// Whether it reads every custom kind as well, from when the kind is served.
+    /// Whether the controller also watches every custom kind once it is served.
     fn follows_custom_kinds(&self) -> bool {
         false
     }
 
-    /// Maps a change to the keys that must be looked at.
+    /// Enqueues the keys that a change affects.
     fn on_delta(&mut self, cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue);
 
     /// Decides what to write for a key.
     fn reconcile(&mut self, cx: &Cx<'_>, key: &Key) -> Plan;
 
-    /// Adds keys that no change brings. Called when all caches are full, and then every [`Reconcile::resync`].
+    /// Enqueues keys independently of changes. Called once the caches have synced, and then every
+    /// [`Reconcile::resync`].
     fn on_start(&mut self, _cx: &Cx<'_>, _queue: &mut Enqueue) {}
 
-    /// What to write after a write for this key failed (not for conflicts); it is retried with backoff anyway.
+    /// Returns the plan to run after a write fails with anything but a conflict. The key is retried
+    /// with backoff regardless.
     fn failed(&mut self, _cx: &Cx<'_>, _key: &Key, _failure: &Failure) -> Plan {
         Plan::settled()
     }
 
-    /// What to do once the cloud provider has answered what a plan for this key asked: the steps come before
-    /// those that the plan still has.
+    /// Handles a successful cloud provider response. The returned steps run before the rest of the
+    /// current plan.
     fn answered(&mut self, _cx: &Cx<'_>, _key: &Key, _answer: CloudAnswer) -> Plan {
         Plan::settled()
     }
 
-    /// What to write after the cloud provider has refused what a plan for this key asked; it is retried anyway.
+    /// Returns the plan to run after a cloud provider error. The key is retried regardless.
     fn refused(&mut self, _cx: &Cx<'_>, _key: &Key, _error: &CloudError) -> Plan {
         Plan::settled()
     }
 
-    /// Forgets everything: the process starts anew.
+    /// Clears all state after a process restart.
     fn reset(&mut self) {}
 
     /// How often [`Reconcile::on_start`] is repeated, if at all.
@@ -68,20 +70,20 @@ pub trait Reconcile: CloneReconcile {
         None
     }
 
-    /// How long a key waits before its first retry, and at most; the wait doubles each time.
+    /// Returns the initial and maximum retry backoff. The delay doubles with each retry.
     fn backoff(&self) -> (Duration, Duration) {
         (Duration::millis(5), Duration::secs(1_000))
     }
 
-    /// How many keys are in work at once.
+    /// Returns the number of keys that can be processed concurrently.
     fn workers(&self) -> usize {
         5
     }
 }
 
-/// Copying of boxed controllers, for checkpoints. Every `Clone` controller has it.
+/// Clones boxed controllers, for checkpoints. Implemented for every `Clone` controller.
 pub trait CloneReconcile: Send {
-    /// A copy behind a new box.
+    /// Returns a boxed clone.
     fn clone_box(&self) -> Box<dyn Reconcile>;
 }
 
@@ -97,14 +99,14 @@ impl Clone for Box<dyn Reconcile> {
     }
 }
 
-/// What a controller sees while it decides.
+/// The context passed to a controller.
 #[derive(Clone, Copy)]
 pub struct Cx<'a> {
-    /// The moment.
+    /// The current virtual time.
     pub now: Instant,
-    /// What is known of the cluster.
+    /// The informer caches.
     pub caches: &'a Caches,
-    /// What brought this up.
+    /// The cause of this reconcile.
     pub trigger: Trigger,
 }
 
@@ -163,7 +165,7 @@ impl<'a> Cx<'a> {
     }
 }
 
-/// Collects the keys that a change concerns.
+/// Collects the keys that a change affects.
 #[derive(Debug, Default)]
 pub struct Enqueue {
     pub(crate) now: Vec<Key>,
@@ -171,27 +173,27 @@ pub struct Enqueue {
 }
 
 impl Enqueue {
-    /// This key must be looked at.
+    /// Enqueues a key.
     pub fn add(&mut self, key: Key) {
         self.now.push(key);
     }
 
-    /// The object with this metadata must be looked at.
+    /// Enqueues the object with this metadata.
     pub fn of(&mut self, meta: &ObjectMeta) {
         self.add(Key::of(meta));
     }
 
-    /// The object called `name` in `namespace` must be looked at.
+    /// Enqueues the object called `name` in `namespace`.
     pub fn named(&mut self, namespace: impl Into<Str>, name: impl Into<Str>) {
         self.add(Key::new(namespace, name));
     }
 
-    /// This key must be looked at after a while.
+    /// Enqueues a key after a delay.
     pub fn after(&mut self, key: Key, wait: Duration) {
         self.later.push((key, wait));
     }
 
-    /// Takes out the keys that must be looked at now, so that they can be delayed or mapped further.
+    /// Removes and returns the undelayed keys, so that the caller can delay or remap them.
     pub fn drain(&mut self) -> impl Iterator<Item = Key> {
         self.now.drain(..)
     }

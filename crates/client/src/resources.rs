@@ -1,26 +1,25 @@
-//! What pods ask for and nodes have, as plain numbers.
+//! Resource requests and node capacity as integers.
 
 use api::core::v1::{Container, PodSpec};
 use api::{Map, Quantity};
 use base::{BTreeMap, Str};
 
-/// Amounts of resources: CPU in thousandths of a core, memory and storage in bytes, the rest by
-/// name.
+/// Resource amounts: CPU in millicores, memory and storage in bytes, and other resources by name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Resources {
-    /// Thousandths of a core.
+    /// CPU in millicores.
     pub cpu: i64,
-    /// Bytes.
+    /// Memory in bytes.
     pub memory: i64,
-    /// Bytes.
+    /// Ephemeral storage in bytes.
     pub ephemeral_storage: i64,
     /// Extended resources, huge pages and attachable volumes, in units.
     pub scalars: BTreeMap<Str, i64>,
 }
 
-/// What scoring assumes for a container that asks for no CPU: 100m.
+/// The CPU request that scoring assumes for a container without one: 100m.
 pub const CPU_ASSUMED: i64 = 100;
-/// What scoring assumes for a container that asks for no memory: 200 MiB.
+/// The memory request that scoring assumes for a container without one: 200 MiB.
 pub const MEMORY_ASSUMED: i64 = 200 * 1024 * 1024;
 
 impl Resources {
@@ -40,7 +39,7 @@ impl Resources {
         resources
     }
 
-    /// Adds what `other` has.
+    /// Adds `other`.
     pub fn add(&mut self, other: &Resources) {
         self.cpu += other.cpu;
         self.memory += other.memory;
@@ -50,7 +49,7 @@ impl Resources {
         }
     }
 
-    /// Takes away what `other` has.
+    /// Subtracts `other`.
     pub fn sub(&mut self, other: &Resources) {
         self.cpu -= other.cpu;
         self.memory -= other.memory;
@@ -82,12 +81,12 @@ impl Resources {
     }
 }
 
-/// What a pod needs at its busiest: its containers and sidecars together, or an init container's
-/// moment.
+/// Returns a Pod's effective requests: the larger of its containers plus sidecars, and its peak
+/// during initialization.
 ///
-/// Resources given for the whole pod replace the sum. `assumed` fills in CPU and memory of
-/// containers that ask for none, as scoring does. Follows the documentation of init and sidecar
-/// containers' resource sharing.
+/// Pod-level resources replace the sum. `assumed` applies the scoring defaults to containers
+/// without CPU or memory requests. Follows the documented resource sharing rules for init and
+/// sidecar containers.
 pub fn of_pod(spec: &PodSpec, assumed: bool) -> Resources {
     let of = |container: &Container| {
         let mut own = Resources::of(&container.resources.requests);

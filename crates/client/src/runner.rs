@@ -1,4 +1,4 @@
-//! The runner: carries out the plans of a set of controllers that share caches, as one process does.
+//! Runs a set of controllers that share caches in one process, and executes their plans.
 
 use std::collections::VecDeque;
 
@@ -19,15 +19,16 @@ mod expect;
 
 use expect::{Expectation, Expectations};
 
-/// A process of controllers: the controller manager, the cloud controller manager, an ingress controller.
+/// A process that hosts controllers, such as the controller manager or an ingress controller.
 ///
-/// It keeps the caches, the work queues and the plans in progress. A key whose plan wrote something is looked at
-/// again only when the caches show those writes, so a controller never decides on what it knows to be old.
+/// It owns the caches, work queues and running plans. After a plan writes, its key isn't reconciled
+/// again until the caches reflect those writes, so a controller never acts on data that it knows is
+/// stale.
 #[derive(Clone)]
 pub struct Runner {
     name: Str,
     kinds: Vec<&'static KindInfo>,
-    /// How many kinds the controllers name; custom kinds follow.
+    /// The number of watches that the controllers declare. Watches of custom kinds come after them.
     named: usize,
     /// For each watch, the controllers that read it.
     readers: Vec<Vec<usize>>,
@@ -40,7 +41,7 @@ pub struct Runner {
     elector: Option<Elector>,
     recorder: Recorder,
     working: bool,
-    /// The lead was lost: the process has ended and only waits to be started anew.
+    /// Leadership was lost, so the process has exited and awaits a restart.
     exited: bool,
 }
 
@@ -52,15 +53,15 @@ struct Slot {
     runs: BTreeMap<Key, Run>,
     recorder: Recorder,
     resync: Option<Instant>,
-    /// Keys looked at lately: until when their looks are paid for.
+    /// Per-key rate limiter state: the time at which each key's burst allowance is full again.
     looks: HashMap<Key, Instant>,
 }
 
-/// In the long run a key is looked at this often at most.
+/// The minimum average interval between reconciles of one key.
 const LOOK_EVERY: Duration = Duration::millis(50);
-/// After a quiet time so many looks may follow each other at once.
+/// The rate limiter's burst size.
 const LOOKS_AT_ONCE: i64 = 32;
-/// So many keys are counted before those that are paid for are dropped.
+/// Expired rate limiter entries are pruned at this many keys.
 const LOOKED_AT_MAX: usize = 4_096;
 
 /// A plan in progress.
@@ -68,14 +69,14 @@ const LOOKED_AT_MAX: usize = 4_096;
 struct Run {
     steps: VecDeque<Step>,
     writes: Vec<Option<Write>>,
-    /// What the cloud provider was asked and has not answered yet.
+    /// The pending cloud provider request.
     ask: Option<Ask>,
     open: usize,
     failure: Option<Failure>,
     /// Whether these are the steps that follow a failure.
     failing: bool,
     waits: Vec<Expectation>,
-    /// Revisions of what this plan has updated itself.
+    /// The new resourceVersions of the objects that this plan has updated.
     updated: Vec<(&'static KindInfo, Key, Str)>,
     again: Option<Duration>,
     retry: bool,
@@ -103,7 +104,7 @@ impl Component for Runner {
         let followers = self.slots.iter().enumerate();
         let followers = followers.filter(|(_, slot)| slot.logic.follows_custom_kinds());
         let readers: Vec<usize> = followers.map(|(at, _)| at).collect();
-        // Other versions show the same objects.
+        // Other API versions serve the same objects.
         let is_known = |known: &&KindInfo| (known.group, known.kind) == (kind.group, kind.kind);
         if readers.is_empty() || self.kinds.iter().copied().any(|known| is_known(&known)) {
             return None;
@@ -189,29 +190,29 @@ impl Runner {
         }
     }
 
-    /// The same process, which works only while it leads.
+    /// Enables leader election, so that the controllers run only in the leader.
     pub fn with_election(mut self, elector: Elector) -> Runner {
         self.elector = Some(elector);
         self
     }
 
-    /// What the process knows of the cluster.
+    /// Returns the informer caches.
     pub fn caches(&self) -> &Caches {
         &self.caches
     }
 
-    /// Takes what the metrics API says from now on.
+    /// Replaces the metrics API data.
     pub fn set_measured(&mut self, measured: Option<std::sync::Arc<api::usage::Measurements>>) {
         self.caches.measured = measured;
     }
 
-    /// Whether nothing is queued, in work or waited for (delayed keys aside).
+    /// Whether no key is queued, running or waiting on expectations. Delayed keys don't count.
     pub fn is_idle(&self) -> bool {
         self.expectations.is_empty()
             && self.slots.iter().all(|slot| slot.queue.is_empty() && slot.runs.is_empty())
     }
 
-    /// For each controller: its name, ready keys, keys in work.
+    /// Returns each controller's name and its numbers of ready and running keys.
     pub fn load(&self) -> impl Iterator<Item = (&'static str, usize, usize)> {
         self.slots.iter().map(|slot| (slot.logic.name(), slot.queue.len(), slot.runs.len()))
     }
@@ -249,7 +250,7 @@ impl Runner {
         self.release(ready);
     }
 
-    /// Tells the controllers that read the watch of a change.
+    /// Notifies the watch's controllers of a change.
     fn tell(&mut self, now: Instant, watch: usize, delta: &Delta) {
         let trigger = Trigger::Revision(delta.revision);
         let cx = Cx { now, caches: &self.caches, trigger };
@@ -269,7 +270,7 @@ impl Runner {
         }
     }
 
-    /// Does all that can be done now.
+    /// Runs all the work that is due.
     fn turn(&mut self, now: Instant, out: &mut Outbox) {
         let leads = self.elect(now, out);
         let works = leads && self.listed.iter().all(|listed| *listed);
@@ -351,7 +352,7 @@ impl Runner {
         }
     }
 
-    /// Sends the next step of a plan, or ends it.
+    /// Sends the next step of a plan, or finishes the plan.
     fn proceed(&mut self, now: Instant, at: usize, key: &Key, out: &mut Outbox) {
         let slot = &mut self.slots[at];
         let run = slot.runs.get_mut(key).expect("the key is in work");
@@ -377,7 +378,7 @@ impl Runner {
 
     fn answer(&mut self, now: Instant, id: u64, reply: Reply, out: &mut Outbox) {
         match self.flights.remove(&id) {
-            // A reply to an earlier life of the process.
+            // The reply is to a request sent before the last restart.
             None | Some(Flight::Cloud { .. }) => {}
             Some(Flight::Lease) => {
                 let Some(elector) = &mut self.elector else { return };
@@ -398,7 +399,7 @@ impl Runner {
         }
     }
 
-    /// The cloud provider has answered.
+    /// Handles a cloud provider reply.
     fn told(&mut self, now: Instant, id: u64, reply: CloudReply, out: &mut Outbox) {
         let flight = self.flights.remove(&id);
         let Some(Flight::Cloud { slot: at, key, since }) = flight else { return };
@@ -515,9 +516,11 @@ impl Slot {
         }
     }
 
-    /// Until when a key that was looked at often of late is left alone; else counts one look more.
+    /// Rate-limits reconciles of a key. Returns when to retry if it is throttled, and otherwise
+    /// counts one reconcile.
     ///
-    /// A flood of changes is taken in a few times instead of change by change, as it is where a look takes time.
+    /// This coalesces a burst of changes into a few reconciles, as happens in a real controller,
+    /// where reconciling takes time.
     fn rests(&mut self, now: Instant, key: &Key) -> Option<Instant> {
         if self.looks.len() >= LOOKED_AT_MAX {
             self.looks.retain(|_, paid_until| *paid_until > now);
@@ -551,7 +554,7 @@ impl Slot {
         self.runs.insert(key.clone(), run);
     }
 
-    /// Notes the outcome of a write; true when it was the last of its step.
+    /// Records the result of a write. Returns `true` if it was the last one in its step.
     fn written(&mut self, now: Instant, key: &Key, at: usize, reply: Reply) -> bool {
         let Some(run) = self.runs.get_mut(key) else { return false };
         let Some(write) = run.writes.get_mut(at).and_then(Option::take) else { return false };
@@ -591,7 +594,7 @@ impl Slot {
 }
 
 impl Run {
-    /// Notes what the caches must show before the key is looked at again.
+    /// Records what the caches must reflect before the key is reconciled again.
     fn succeeded(&mut self, request: &Request, answer: &Answer) {
         let kind = request.kind;
         if let Verb::Delete(options) = &request.verb {
@@ -614,7 +617,7 @@ impl Run {
     }
 }
 
-/// An update of what the plan itself has updated before goes on from there.
+/// Gives an update the latest resourceVersion if this plan has already updated the object.
 fn with_own_revision(mut request: Request, updated: &[(&'static KindInfo, Key, Str)]) -> Request {
     let Verb::Update(object) = &mut request.verb else { return request };
     if !matches!(

@@ -1,4 +1,5 @@
-//! A fake API server and a bench on which parts run in tests: no admission, no latency, no watch cache.
+//! A fake API server and a test harness for components, without admission, latency or a watch
+//! cache.
 
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -32,7 +33,7 @@ pub fn caches(objects: impl IntoIterator<Item = Object>) -> Caches {
     caches
 }
 
-/// A typed object from JSON text. Panics on text that the kind cannot read.
+/// Parses a typed object from JSON. Panics on invalid input.
 pub fn object<K: Kind>(json: &str) -> K {
     let mut cx = Decode::new();
     let json = Json::parse(json.as_bytes()).expect("it is JSON");
@@ -41,7 +42,8 @@ pub fn object<K: Kind>(json: &str) -> K {
     object.get::<K>().expect("it is of this kind").clone()
 }
 
-/// What a plan would do, in short: `+Pod web-`, `~Pod a`, `Pod a status`, `-Pod b`, steps parted by `; `.
+/// Summarizes a plan's writes, such as `+Pod web-`, `~Pod a`, `Pod a status` or `-Pod b`. Steps are
+/// separated by `; `.
 pub fn print(plan: &Plan) -> String {
     let mut text = String::new();
     for (i, step) in plan.steps.iter().enumerate() {
@@ -63,7 +65,7 @@ pub fn print(plan: &Plan) -> String {
     text
 }
 
-/// A request in short.
+/// Returns a one-line summary of a request.
 pub fn short(request: &Request) -> String {
     let (sign, name) = match &request.verb {
         Verb::Create(object) if object.name().is_empty() => {
@@ -92,12 +94,12 @@ pub struct Api {
 }
 
 impl Api {
-    /// All writes whose short form starts with `prefix` get this answer from now on.
+    /// Fails every later write whose summary starts with `prefix` with this status.
     pub fn refuse(&mut self, prefix: &'static str, status: Box<Status>) {
         self.refusals.push((prefix, status));
     }
 
-    /// Ends all refusals.
+    /// Clears all injected failures.
     pub fn allow(&mut self) {
         self.refusals.clear();
     }
@@ -116,7 +118,7 @@ impl Api {
             .collect()
     }
 
-    /// Stores an object as it is, whatever was there.
+    /// Stores an object unchecked, replacing any existing one.
     pub fn put(&mut self, now: Instant, object: impl Into<Object>) {
         let mut object = object.into();
         let key = (object.info(), Key::of(object.meta()));
@@ -130,7 +132,7 @@ impl Api {
         self.store(change, object);
     }
 
-    /// Removes an object without grace.
+    /// Removes an object immediately.
     pub fn remove(&mut self, kind: &'static KindInfo, namespace: &str, name: &str) {
         if let Some(object) = self.objects.remove(&(kind, Key::new(namespace, name))) {
             self.revision += 1;
@@ -243,7 +245,7 @@ impl Api {
         Ok(Answer::Object(self.store(Change::Added, object), true))
     }
 
-    /// Gives a pod the node that its binding names.
+    /// Assigns a Pod to the node in its Binding.
     fn bind(&mut self, key: &Key, binding: &Object) -> Reply {
         let target = binding.get::<Binding>().map(|b| b.target.name.clone()).unwrap_or_default();
         let known = self.objects.get(&(Pod::INFO, key.clone())).cloned();
@@ -320,7 +322,7 @@ fn spec_of(object: &Object) -> Option<Json> {
     object.to_json().get("spec").cloned()
 }
 
-/// Merge patch.
+/// Applies a JSON merge patch.
 fn merge(target: &mut Json, patch: &Json) {
     for (key, value) in patch.fields() {
         match value {
@@ -336,26 +338,27 @@ fn merge(target: &mut Json, patch: &Json) {
     }
 }
 
-/// A part on the fake API server: inputs arrive at once, time passes only when told to.
+/// Runs a component against the fake API server. Inputs arrive instantly, and the test controls the
+/// clock.
 #[derive(Clone)]
 pub struct Bench<P> {
-    /// The part.
+    /// The component under test.
     pub part: P,
     /// The server.
     pub api: Api,
-    /// The moment.
+    /// The current virtual time.
     pub now: Instant,
-    /// All writes so far (events of kind Event apart), in short form.
+    /// Summaries of all writes so far, except Events.
     pub log: Vec<String>,
     /// All recorded events so far: `Normal Reason: message`.
     pub events: Vec<String>,
-    /// What the cloud provider was asked and has not answered: see [`Bench::told`].
+    /// Pending cloud provider requests. Reply with [`Bench::told`].
     pub asked: Vec<(u64, CloudRequest)>,
     interests: Vec<WatchSpec>,
 }
 
 impl<P: Component> Bench<P> {
-    /// Starts the part on a server with these objects and lets it settle.
+    /// Starts the component with these objects and runs it until it is idle.
     pub fn new(part: P, objects: impl IntoIterator<Item = Object>) -> Bench<P> {
         let interests = part.interests();
         let mut bench = Bench {
@@ -374,7 +377,7 @@ impl<P: Component> Bench<P> {
         bench
     }
 
-    /// Starts the part anew and lets it settle.
+    /// Restarts the component and runs it until it is idle.
     pub fn restart(&mut self) {
         self.api.events.clear();
         let mut out = Outbox::default();
@@ -390,33 +393,33 @@ impl<P: Component> Bench<P> {
         self.settle(out);
     }
 
-    /// Stores an object (as a user or another part) and lets the part react.
+    /// Stores an object and lets the component react.
     pub fn put(&mut self, object: impl Into<Object>) {
         self.api.put(self.now, object);
         self.settle(Outbox::default());
     }
 
-    /// Changes a stored object and lets the part react.
+    /// Changes a stored object and lets the component react.
     pub fn edit<K: Kind>(&mut self, namespace: &str, name: &str, change: impl FnOnce(&mut K)) {
         let mut object = (*self.api.get::<K>(namespace, name).expect("it exists")).clone();
         change(&mut object);
         self.put(object);
     }
 
-    /// Removes an object without grace and lets the part react.
+    /// Removes an object immediately and lets the component react.
     pub fn remove<K: Kind>(&mut self, namespace: &str, name: &str) {
         self.api.remove(K::INFO, namespace, name);
         self.settle(Outbox::default());
     }
 
-    /// Sends a request as a user would and lets the part react.
+    /// Sends a request as a user and lets the component react.
     pub fn ask(&mut self, request: &Request) -> Reply {
         let reply = self.api.handle(self.now, request);
         self.settle(Outbox::default());
         reply
     }
 
-    /// Lets time pass, waking the part when it wants it.
+    /// Advances the clock, firing the component's timers.
     pub fn run(&mut self, span: Duration) {
         let end = self.now + span;
         while let Some(at) = self.part.next_wake()
@@ -430,7 +433,7 @@ impl<P: Component> Bench<P> {
         self.now = end;
     }
 
-    /// The log since the last call, one write per word group, joined by `; `.
+    /// Takes the writes logged since the last call, joined by `; `.
     pub fn take_log(&mut self) -> String {
         std::mem::take(&mut self.log).join("; ")
     }
@@ -440,7 +443,7 @@ impl<P: Component> Bench<P> {
         std::mem::take(&mut self.events).join("; ")
     }
 
-    /// The cloud provider answers.
+    /// Delivers a cloud provider reply.
     pub fn told(&mut self, id: u64, reply: CloudReply) {
         let mut out = Outbox::default();
         self.part.handle(self.now, Input::Cloud(id, reply), &mut out);

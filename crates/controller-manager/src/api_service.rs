@@ -1,9 +1,11 @@
-//! The availability of API groups that others serve: `Available` in the status of each APIService.
+//! kube-aggregator's remote availability controller: sets the `Available` condition of each
+//! APIService.
 //!
-//! Stands for the remote availability controller of kube-aggregator, which upstream runs in kube-apiserver.
+//! Upstream, it runs in kube-apiserver.
 //!
 //! Known deviations:
-//! - The server behind a Service is not asked; that of metrics answers, and no other does.
+//! - Backends aren't probed. The metrics server is assumed to respond, and all others are assumed
+//!   not to.
 
 use std::sync::Arc;
 
@@ -16,11 +18,11 @@ use api::wire::time_of;
 use base::lit;
 use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
-/// The controller.
+/// The APIService availability controller.
 #[derive(Clone, Default)]
 pub struct ApiServices;
 
-/// The group whose server the model knows.
+/// The only aggregated API group that is simulated.
 const METRICS: &str = "metrics.k8s.io";
 
 impl Reconcile for ApiServices {
@@ -72,7 +74,7 @@ impl Reconcile for ApiServices {
     }
 }
 
-/// Why the server of a group cannot be reached: reason and message.
+/// Returns the reason and message if the group's backend is unreachable.
 fn obstacle(
     cx: &Cx<'_>,
     known: &APIService,

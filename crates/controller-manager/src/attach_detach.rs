@@ -1,8 +1,9 @@
-//! The attach/detach controller: lets volumes be attached to the nodes whose pods use them, and detached after.
+//! The attach/detach controller: attaches volumes to the nodes whose Pods use them, and detaches
+//! them afterward.
 //!
 //! Known deviations:
-//! - Only CSI volumes are attached; in-tree disks are not translated to them.
-//! - A detachment that its driver refuses is waited for, not retried from the start.
+//! - Only CSI volumes are attached. In-tree volumes aren't migrated to CSI.
+//! - If the driver fails a detach, the controller waits instead of restarting the operation.
 
 use api::core::v1::{AttachedVolume, Node, PersistentVolume, Pod};
 use api::json::Json;
@@ -20,9 +21,9 @@ use crate::pods;
 use crate::taints::OUT_OF_SERVICE;
 use crate::volume_protection::claims_of;
 
-/// A node that does not unmount a volume gets so long before the volume is taken from it, if it is not ready.
+/// How long to wait for a NotReady node to unmount a volume before force-detaching it.
 const UNMOUNT_MAX: Duration = Duration::mins(6);
-/// What is not in the caches yet is looked for again after this time.
+/// The retry delay when an object isn't in the caches yet.
 const RECHECK: Duration = Duration::secs(2);
 
 /// The attach/detach controller. Its keys are nodes.
@@ -30,13 +31,13 @@ const RECHECK: Duration = Duration::secs(2);
 pub struct AttachDetach {
     /// Attachments by node.
     of_node: BTreeMap<Str, BTreeSet<Str>>,
-    /// Nodes that have or want a volume.
+    /// For each volume, the nodes that have or need it.
     of_volume: BTreeMap<Str, BTreeSet<Str>>,
-    /// Since when an attachment is not wanted any more.
+    /// When each attachment stopped being needed.
     unwanted: HashMap<Str, Instant>,
-    /// Volumes and nodes of which it was told that another node has the volume.
+    /// The volume and node pairs for which a Multi-Attach error was reported.
     told: BTreeSet<(Str, Str)>,
-    /// When drivers failed to attach, as far as it was told.
+    /// The time of the last reported attach error of each attachment.
     failed: HashMap<Str, Option<Time>>,
 }
 
@@ -128,7 +129,7 @@ impl Reconcile for AttachDetach {
             if is_complete {
                 self.detach(cx, attachment, &mut attached, &mut plan);
             } else if attachment.status.attached {
-                // Perhaps a claim that is not seen yet is what it is for.
+                // The attachment may belong to a PVC that isn't in the cache yet.
                 let volume = volume_name(attachment).and_then(|name| cx.volumes().named("", name));
                 attached.extend(volume.and_then(unique_name));
             }
@@ -168,7 +169,8 @@ impl AttachDetach {
         }
     }
 
-    /// A wanted volume that has its attachment: it counts once the driver has attached it.
+    /// Handles a needed volume that has a VolumeAttachment. It counts as attached once the driver
+    /// confirms.
     fn keep(
         &mut self,
         attachment: &VolumeAttachment,
@@ -230,7 +232,7 @@ impl AttachDetach {
         }
     }
 
-    /// Whether another node has the volume.
+    /// Whether the volume is attached to another node.
     fn is_elsewhere(&self, cx: &Cx<'_>, volume: &Str, node: &Str) -> bool {
         self.of_volume.get(volume).into_iter().flatten().filter(|other| *other != node).any(
             |other| {
@@ -242,7 +244,7 @@ impl AttachDetach {
         )
     }
 
-    /// Takes a volume from a node that needs it no more, once the node has unmounted it.
+    /// Detaches a volume that the node no longer needs, once it is unmounted.
     fn detach(
         &mut self,
         cx: &Cx<'_>,
@@ -265,7 +267,7 @@ impl AttachDetach {
         let at_once = node.is_some_and(|node| lost && is_out_of_service(node));
         let waits = in_use || node.is_none();
         if waits && !at_once && !(lost && left <= Duration::ZERO) {
-            // A node that is well unmounts it and says so.
+            // A healthy node will unmount the volume and report that.
             attached.extend(unique.filter(|_| attachment.status.attached));
             if lost {
                 plan.again(left);
@@ -275,7 +277,8 @@ impl AttachDetach {
         plan.delete(attachment, Default::default());
     }
 
-    /// Tells the node what is attached to it: what is to be detached goes from the list first.
+    /// Updates the node's `status.volumesAttached`. A volume is removed from the list before it is
+    /// detached.
     fn report(
         &self,
         cx: &Cx<'_>,
@@ -347,7 +350,7 @@ fn is_attachable(cx: &Cx<'_>, volume: &PersistentVolume) -> bool {
     })
 }
 
-/// Whether only one node at a time may have the volume.
+/// Whether the volume can be attached to only one node at a time.
 fn is_exclusive(volume: &PersistentVolume) -> bool {
     let modes = &volume.spec.access_modes;
     !modes.is_empty() && !modes.iter().any(|m| m == "ReadWriteMany" || m == "ReadOnlyMany")
@@ -357,7 +360,7 @@ fn volume_name(attachment: &VolumeAttachment) -> Option<&Str> {
     attachment.spec.source.persistent_volume_name.as_ref()
 }
 
-/// The name under which nodes speak of a volume: `kubernetes.io/csi/disk.example.com^vol-1`.
+/// Returns the volume's name in node status, such as `kubernetes.io/csi/disk.example.com^vol-1`.
 fn unique_name(volume: &PersistentVolume) -> Option<Str> {
     let csi = volume.spec.csi.as_ref()?;
     Some(format!("kubernetes.io/csi/{}^{}", csi.driver, csi.volume_handle).into())
@@ -370,7 +373,7 @@ fn attachment_name(handle: &str, driver: &str, node: &str) -> Str {
     format!("csi-{digits}").into()
 }
 
-/// Why the volume cannot be attached here: who uses it elsewhere.
+/// Returns the Multi-Attach error message, which names the volume's other users.
 fn multi_attach(cx: &Cx<'_>, volume: &PersistentVolume, pod: &Pod, node: &Str) -> String {
     let name = &volume.metadata.name;
     let (mut near, mut far) = (Vec::new(), 0);

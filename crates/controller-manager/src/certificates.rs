@@ -1,4 +1,5 @@
-//! Certificate signing requests: what is asked for, and the controllers that approve, sign and remove them.
+//! Validation of CertificateSigningRequests (CSRs), and the controllers that approve, sign and
+//! delete them.
 
 use api::certificates::v1::{CertificateSigningRequest, CertificateSigningRequestCondition};
 use api::wire::time_of;
@@ -9,20 +10,20 @@ pub mod approver;
 pub mod cleaner;
 pub mod signer;
 
-/// The signer of certificates by which kubelets are known to the API server.
+/// The signer of kubelet client certificates.
 pub const KUBELET_CLIENT: &str = "kubernetes.io/kube-apiserver-client-kubelet";
-/// The signer of certificates by which kubelets are known to those who call them.
+/// The signer of kubelet serving certificates.
 pub const KUBELET_SERVING: &str = "kubernetes.io/kubelet-serving";
 /// The signer of certificates for other clients of the API server.
 pub const CLIENT: &str = "kubernetes.io/kube-apiserver-client";
-/// The signer that promises nothing.
+/// The legacy signer, which makes no guarantees.
 pub const LEGACY: &str = "kubernetes.io/legacy-unknown";
 
-/// What a kubelet's signer looks at in a request.
+/// A certificate request to validate against the kubelet signers' rules.
 struct Asked<'a>(&'a pki::Request);
 
 impl Asked<'_> {
-    /// Why a kubelet cannot be known to the API server by it.
+    /// Validates a request for a kubelet client certificate.
     fn check_kubelet_client(&self, usages: &[Str]) -> Result<(), String> {
         self.check_node()?;
         self.check_no_names(&["DNS", "Email", "IP", "URI"])?;
@@ -30,7 +31,7 @@ impl Asked<'_> {
         check_usages(usages, &required, &["key encipherment"])
     }
 
-    /// Why a kubelet cannot be known to its clients by it.
+    /// Validates a request for a kubelet serving certificate.
     fn check_kubelet_serving(&self, usages: &[Str]) -> Result<(), String> {
         self.check_node()?;
         if !self.has("DNS") && !self.has("IP") {
@@ -51,7 +52,7 @@ impl Asked<'_> {
         Ok(())
     }
 
-    /// Whether one of the alternative names is of this sort.
+    /// Whether the request has a subject alternative name of this type.
     fn has(&self, sort: &str) -> bool {
         self.0.names.iter().any(|name| {
             let own = match name {
@@ -72,7 +73,7 @@ impl Asked<'_> {
     }
 }
 
-/// All required usages must be there, and no others than these and the optional ones.
+/// Checks that all required usages are present and that any others are in `optional`.
 fn check_usages(usages: &[Str], required: &[&str], optional: &[&str]) -> Result<(), String> {
     let has = |usage: &&str| usages.iter().any(|known| known == *usage);
     let allowed = |usage: &Str| required.contains(&&**usage) || optional.contains(&&**usage);

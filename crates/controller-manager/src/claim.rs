@@ -1,4 +1,5 @@
-//! Who owns what: adoption of matching orphans and release of what no longer matches.
+//! Adopts matching orphans and releases objects that no longer match. Follows
+//! `ControllerRefManager`.
 
 use api::json::Json;
 use api::meta::v1::ObjectMeta;
@@ -7,7 +8,7 @@ use api::selector::Selector;
 use client::owner::{controller_of, controller_reference, selects};
 use client::{Cx, Delta, Enqueue, Write};
 
-/// What belongs to a controller after claiming, and the writes that make it so.
+/// The objects that a controller owns, and the writes needed to adopt or release them.
 pub struct Claim<'a, K> {
     /// The owner's objects, ordered by name.
     pub owned: Vec<&'a K>,
@@ -15,7 +16,7 @@ pub struct Claim<'a, K> {
     pub writes: Vec<Write>,
 }
 
-/// Finds the objects of `owner`: its own that match, and orphans that match and are adopted.
+/// Returns the matching objects that `owner` already controls or will adopt.
 pub fn claim<'a, K: Kind>(
     cx: &Cx<'a>,
     owner: &'a dyn Resource,
@@ -54,7 +55,7 @@ fn adopt(object: &dyn Resource, owner: &dyn Resource) -> Write {
     change_owner(object, reference)
 }
 
-/// Takes `owner` from the owners of an object.
+/// Removes `owner` from the object's owner references.
 fn release(object: &dyn Resource, owner: &dyn Resource) -> Write {
     let mut reference = Json::object();
     reference.set("$patch", Json::str("delete"));
@@ -74,8 +75,8 @@ fn change_owner(object: &dyn Resource, reference: Json) -> Write {
     plan.patch(object, body).clone()
 }
 
-/// Enqueues the owners of kind `O` that a change of a dependent concerns: its controller, the one it had before,
-/// and, for an orphan, those whose selector matches it.
+/// Enqueues the owners of kind `O` affected by a change to a dependent: its current and previous
+/// controllers and, for an orphan, every owner whose selector matches.
 pub fn owners_of<O: Kind>(
     cx: &Cx<'_>,
     delta: &Delta,

@@ -1,4 +1,5 @@
-//! The ClusterRole aggregation controller: fills roles that are made up of others.
+//! The ClusterRole aggregation controller: fills in the rules of ClusterRoles that have an
+//! `aggregationRule`.
 
 use api::object::{Key, Kind, KindInfo};
 use api::rbac::v1::{ClusterRole, PolicyRule};

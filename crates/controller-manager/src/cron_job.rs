@@ -1,8 +1,9 @@
 //! The CronJob controller: creates Jobs on a schedule.
 //!
 //! Known deviations:
-//! - The new Job is noted among the active ones when the cache shows it, not by the answer to its creation.
-//! - A Job that the cache does not show counts as missing without another look at the API server.
+//! - A new Job is added to `status.active` when it appears in the cache, not from the create
+//!   response.
+//! - A Job that isn't in the cache counts as missing, without a live read.
 
 use std::sync::Arc;
 
@@ -22,7 +23,7 @@ use missed::{Missed, most_recent};
 
 pub mod missed;
 
-/// The annotation with the time for which a Job was made.
+/// The annotation that holds a Job's scheduled time.
 const SCHEDULED: &str = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
 /// The CronJob controller.
@@ -76,7 +77,7 @@ impl Reconcile for CronJobs {
     }
 }
 
-/// One look at one CronJob.
+/// The state of one CronJob reconcile.
 struct Sync<'a> {
     cx: Cx<'a>,
     cron: &'a CronJob,
@@ -89,7 +90,7 @@ struct Sync<'a> {
 }
 
 impl Sync<'_> {
-    /// Reads the schedule; says what is wrong with it.
+    /// Parses the schedule, recording an event if it is invalid.
     fn parse(&mut self) -> Option<Schedule> {
         let (cron, spec) = (self.cron, &self.cron.spec);
         if cron.metadata.deletion_timestamp.is_some() || spec.suspend == Some(true) {
@@ -124,7 +125,7 @@ impl Sync<'_> {
         self.status.active.iter().position(|active| active.uid == job.uid)
     }
 
-    /// Brings the list of active Jobs in line with the Jobs.
+    /// Syncs `status.active` with the actual Jobs.
     fn follow(&mut self, schedule: Option<&Schedule>) {
         let due = schedule.and_then(|schedule| self.due(schedule, false));
         for job in self.jobs.clone() {
@@ -163,14 +164,15 @@ impl Sync<'_> {
         self.status.active.retain(|active| known.contains(&active.uid));
     }
 
-    /// The Job that an earlier plan created has come: it is active from now on.
+    /// Marks a Job that an earlier reconcile created as active.
     fn note_started(&mut self, job: &Job, at: Instant) {
         let reference = reference_to(job);
         self.status.active.push(ObjectReference { ..reference });
         self.status.last_schedule_time = Some(Time::from(at));
     }
 
-    /// The latest time for which a Job should have been started; with `tell` also what is wrong.
+    /// Returns the most recent scheduled time that is due. With `tell`, also records events for
+    /// problems.
     fn due(&mut self, schedule: &Schedule, tell: bool) -> Option<Instant> {
         let cron = self.cron;
         match most_recent(cron, &self.status, self.cx.now, schedule, true) {
@@ -194,7 +196,7 @@ impl Sync<'_> {
         }
     }
 
-    /// Starts the Job that is due and plans the next look.
+    /// Starts the Job that is due and requeues for the next run.
     fn start(&mut self, schedule: &Schedule) {
         let (cron, now) = (self.cron, self.cx.now);
         let Some(at) = self.due(schedule, true) else {
@@ -203,12 +205,13 @@ impl Sync<'_> {
             }
             return;
         };
-        // A start before the deadline is not found to begin with, so that upstream's event MissSchedule never comes up.
+        // Times that have missed the starting deadline are never returned, so upstream's
+        // MissSchedule event can't occur.
         let name = self.job_name(at);
         let is_done = self.status.active.iter().any(|active| active.name == name)
             || self.status.last_schedule_time == Some(Time::from(at));
         if is_done {
-            // The Job of this time has been started before.
+            // The Job for this time was already started.
         } else if cron.spec.concurrency_policy == "Forbid" && !self.status.active.is_empty() {
             let message = "Not starting job because prior execution is running and concurrency \
                            policy is Forbid";
@@ -238,7 +241,7 @@ impl Sync<'_> {
         }
         let known = self.cx.jobs().named(&cron.metadata.namespace, &name);
         if known.is_some() {
-            // Made by someone else: it is theirs to note.
+            // Another actor created the Job and is responsible for recording it.
             return;
         }
         let write = self.plan.create(job_for(cron, at, name));
@@ -267,7 +270,7 @@ impl Sync<'_> {
         self.plan.batch(vec![write]);
     }
 
-    /// Deletes the oldest finished Jobs beyond the limits of the history.
+    /// Deletes the oldest finished Jobs beyond the history limits.
     fn clean_up(&mut self) {
         let spec = &self.cron.spec;
         let limits = [
@@ -293,7 +296,7 @@ impl Sync<'_> {
     }
 }
 
-/// The Job of a scheduled time.
+/// Builds the Job for a scheduled time.
 fn job_for(cron: &CronJob, at: Instant, name: Str) -> Job {
     let template = &cron.spec.job_template;
     let zone = cron.spec.time_zone.as_ref().and_then(|name| Zone::named(name).ok());

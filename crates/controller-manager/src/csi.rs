@@ -1,11 +1,11 @@
-//! Modelled CSI drivers: what the helpers of an installed driver do, that is provisioner, attacher, resizer and registrar.
+//! Simulated CSI drivers and their sidecars: provisioner, attacher, resizer and registrar.
 //!
-//! A CSIDriver object stands for a driver whose pods run. Annotations of it say what the driver can do:
-//! [`TOPOLOGY`] and [`VOLUMES_MAX`].
+//! A CSIDriver object represents a running driver. The annotations [`TOPOLOGY`] and [`VOLUMES_MAX`]
+//! configure it.
 //!
 //! Known deviations:
-//! - They run in the controller manager, not in pods of their own, and nothing that they do fails by chance.
-//! - Their work takes a fixed time, save for disks of a cloud, about which the cloud is asked.
+//! - The sidecars run in the controller manager instead of in Pods, and never fail at random.
+//! - Operations take a fixed time, except on cloud disks, which go through the cloud provider.
 
 use api::storage::v1::CSIDriver;
 use base::{Duration, Str};
@@ -16,17 +16,18 @@ pub mod provisioner;
 pub mod registrar;
 pub mod resizer;
 
-/// The annotation that names the node labels, parted by commas, within which the driver's volumes can be used.
+/// The annotation that lists the driver's topology keys (node labels), separated by commas.
 pub const TOPOLOGY: &str = "csi.orrery.dev/topology-keys";
 /// The annotation that says how many volumes of the driver a node can attach.
 pub const VOLUMES_MAX: &str = "csi.orrery.dev/volumes-per-node";
 
-/// Making or removing a volume, or making it larger, takes so long.
+/// How long it takes to create, delete or expand a volume.
 const TAKES: Duration = Duration::secs(2);
-/// Attaching or detaching one takes so long.
+/// How long it takes to attach or detach a volume.
 const ATTACHING: Duration = Duration::secs(1);
 
-/// Drivers whose volumes are disks of a cloud: what they do takes as long as the cloud takes, and may fail there.
+/// Drivers backed by cloud disks. The cloud provider determines how long their operations take and
+/// whether they fail.
 const OF_CLOUDS: [&str; 2] = ["ebs.csi.aws.com", "dobs.csi.digitalocean.com"];
 
 /// An installed driver.
@@ -50,17 +51,17 @@ impl<'a> Driver<'a> {
         object.metadata.deletion_timestamp.is_none().then_some(Driver { object })
     }
 
-    /// Whether its volumes are disks of a cloud.
+    /// Whether the driver's volumes are cloud disks.
     pub fn is_of_cloud(&self) -> bool {
         OF_CLOUDS.contains(&&*self.object.metadata.name)
     }
 
-    /// Its name.
+    /// Returns the driver's name.
     pub fn name(&self) -> &'a Str {
         &self.object.metadata.name
     }
 
-    /// The node labels within which its volumes can be used.
+    /// Returns the driver's topology keys.
     pub fn topology(&self) -> impl Iterator<Item = &'a str> {
         let keys = self.object.metadata.annotations.text(TOPOLOGY).unwrap_or("");
         keys.split(',').map(str::trim).filter(|key| !key.is_empty())

@@ -1,8 +1,9 @@
-//! Objects of custom kinds: one event on each says that the model does not act on it, where an operator runs that would.
+//! Records an event on each custom resource whose operator is installed, saying that the operator
+//! isn't simulated.
 //!
-//! No part of kube-controller-manager: on a real cluster the operator itself does something. Without an operator there is
-//! no event, as nothing would happen there either. Only cert-manager is answered for, as pods wait for what it makes: a
-//! Certificate gets its Secret.
+//! This isn't part of the real kube-controller-manager. Without an operator there is no event,
+//! since a real cluster would do nothing either. The one simulated operator is cert-manager,
+//! because Pods depend on it: each Certificate gets its Secret.
 
 use api::apps::v1::Deployment;
 use api::codec::Bytes;
@@ -15,23 +16,23 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
 use crate::kinds;
 
-/// Tells users what no operator will do.
+/// Notifies users that operators aren't simulated.
 #[derive(Clone)]
 pub struct CustomObjects {
     certificate: Str,
     told: HashSet<Str>,
 }
 
-/// So many objects are told of it; who has more knows by then.
+/// The maximum number of objects that get the event.
 const TOLD_MAX: usize = 200;
 
 impl CustomObjects {
-    /// With the certificate, in PEM, that every Certificate gets.
+    /// Creates the controller with the PEM certificate to issue for every Certificate.
     pub fn new(certificate: Str) -> CustomObjects {
         CustomObjects { certificate, told: HashSet::default() }
     }
 
-    /// The Secret that a Certificate of cert-manager names.
+    /// Builds the Secret for a cert-manager Certificate.
     fn issued(&self, object: &Object) -> Option<Secret> {
         let info = object.info();
         let custom = object.custom().filter(|_| info.group == "cert-manager.io")?;
@@ -84,7 +85,7 @@ impl Reconcile for CustomObjects {
         let Some(operator) = operators.next().filter(|_| self.told.len() < TOLD_MAX) else {
             return plan;
         };
-        // The model itself acts on the kinds that Kubernetes' own groups bring.
+        // Custom kinds in Kubernetes' own API groups are simulated.
         let others = kinds::custom(cx).filter(|kind| !kind.group.ends_with("k8s.io"));
         let objects: Vec<&Object> = others.flat_map(|kind| cx.caches.objects(kind)).collect();
         for object in objects.into_iter().take(TOLD_MAX) {

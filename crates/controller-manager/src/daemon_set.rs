@@ -1,7 +1,7 @@
-//! The DaemonSet controller: one pod on every node that fits.
+//! The DaemonSet controller: runs one Pod on every eligible node.
 //!
 //! Known deviations:
-//! - A revision whose name another's data holds is taken for its own.
+//! - On a hash collision, the existing ControllerRevision is used even though its data differs.
 
 use std::sync::Arc;
 
@@ -26,27 +26,27 @@ use placement::node_of;
 
 /// The label with the hash of a pod's template.
 const HASH_LABEL: &str = "controller-revision-hash";
-/// The older way to tell templates apart.
+/// The deprecated annotation that holds the template generation.
 const GENERATION: &str = "deprecated.daemonset.template.generation";
 const GENERATION_LABEL: &str = "pod-template-generation";
-/// At most so many pods are created or deleted in one go.
+/// The maximum number of Pods created or deleted per reconcile.
 const BURST_MAX: usize = 250;
 
 /// The DaemonSet controller.
 #[derive(Clone, Default)]
 pub struct DaemonSets {
-    /// When failed pods were last replaced, by set and node, and how long to wait before the next time.
+    /// The backoff for replacing failed Pods, per DaemonSet and node.
     failures: HashMap<(Key, Str), Failures>,
 }
 
-/// Failed pods of one set on one node.
+/// The failed-Pod backoff of one DaemonSet on one node.
 #[derive(Clone, Copy, Debug)]
 struct Failures {
     last: Instant,
     wait: Duration,
 }
 
-/// How long the controller waits before it replaces a second failed pod; doubles up to the other.
+/// The initial backoff for replacing failed Pods. It doubles up to the maximum below.
 const WAIT_FIRST: Duration = Duration::secs(1);
 const WAIT_MAX: Duration = Duration::mins(15);
 
@@ -100,7 +100,7 @@ impl Reconcile for DaemonSets {
         let nodes = cx.nodes().all().map(|node| (node, placement::verdict(set, node))).collect();
         let mut look = Look { cx: *cx, set, hash, nodes, by_node: BTreeMap::new(), plan, failures };
         for pod in claimed.owned {
-            // An ended pod that is going leaves room at once.
+            // A terminal Pod that is being deleted can be replaced immediately.
             if pods::is_terminal(pod) && pod.metadata.deletion_timestamp.is_some() {
                 continue;
             }
@@ -119,7 +119,7 @@ impl Reconcile for DaemonSets {
     }
 }
 
-/// Only sets for which the change of a node matters look again.
+/// Enqueues only the DaemonSets that the node change affects.
 fn node_changed(cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
     let (before, after) = (delta.before::<Node>(), delta.after::<Node>());
     if let (Some(old), Some(new)) = (before, after) {
@@ -137,7 +137,8 @@ fn node_changed(cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
     }
 }
 
-/// The hash of the present template's revision, which is created or brought forward if need be.
+/// Returns the hash of the current template's ControllerRevision, creating or renumbering the
+/// revision if needed.
 fn current_hash(set: &DaemonSet, history: &[&ControllerRevision], plan: &mut Plan) -> Str {
     let data = revisions::data(&set.spec.template);
     let next = history.last().map_or(0, |last| last.revision) + 1;
@@ -155,12 +156,12 @@ fn current_hash(set: &DaemonSet, history: &[&ControllerRevision], plan: &mut Pla
     hash
 }
 
-/// One look at one set.
+/// The state of one DaemonSet reconcile.
 struct Look<'a> {
     cx: Cx<'a>,
     set: &'a DaemonSet,
     hash: Str,
-    /// All nodes: whether one should run a pod, and whether one that is there may stay.
+    /// Every node, with its eligibility for the DaemonSet's Pod.
     nodes: Vec<(&'a Node, (bool, bool))>,
     by_node: BTreeMap<Str, Vec<&'a Pod>>,
     plan: Plan,
@@ -168,7 +169,8 @@ struct Look<'a> {
 }
 
 impl<'a> Look<'a> {
-    /// Creates and deletes pods so that every node has what it should; true if nothing was to be done.
+    /// Creates and deletes Pods so that each eligible node has one. Returns `true` if nothing had
+    /// to change.
     fn manage(&mut self) -> bool {
         let mut missing = Vec::new();
         let mut surplus: Vec<&Pod> = Vec::new();
@@ -188,7 +190,8 @@ impl<'a> Look<'a> {
         self.nodes = nodes;
         for (name, pods) in &self.by_node {
             let gone = !name.is_empty() && self.cx.nodes().named("", name).is_none();
-            // Pods that were never bound to a node that is gone; bound ones are left to the pod collector.
+            // Delete unscheduled Pods whose node is gone. The Pod garbage collector handles
+            // scheduled ones.
             if gone {
                 surplus.extend(pods.iter().filter(|pod| pod.spec.node_name.is_empty()));
             }
@@ -199,7 +202,7 @@ impl<'a> Look<'a> {
         settled
     }
 
-    /// Of several pods on a node one stays; ended ones go.
+    /// Marks a node's duplicate and terminal Pods for deletion.
     fn tidy(&mut self, node: &Str, pods: Vec<&'a Pod>, surplus: &mut Vec<&'a Pod>) {
         let mut running = Vec::new();
         for pod in pods.into_iter().filter(|pod| pod.metadata.deletion_timestamp.is_none()) {
@@ -243,8 +246,8 @@ impl<'a> Look<'a> {
         surplus.extend(new.into_iter().skip(1).chain(old.into_iter().skip(1)));
     }
 
-    /// How long a failed pod of this node stays, if another was replaced a short time ago; else notes that it is
-    /// replaced now.
+    /// Returns the remaining backoff for replacing a failed Pod on this node. If there is none,
+    /// records the replacement.
     fn must_wait(&mut self, node: &Str) -> Option<Duration> {
         let now = self.cx.now;
         let key = (Key::of(&self.set.metadata), node.clone());
@@ -299,7 +302,7 @@ impl<'a> Look<'a> {
         self.plan.batch(writes);
     }
 
-    /// The pod for any node.
+    /// Builds the Pod, without a target node.
     fn template(&self) -> Pod {
         let mut pod = template::pod(&self.set.spec.template, self.set);
         let meta = Arc::make_mut(&mut pod.metadata);
@@ -326,7 +329,7 @@ impl<'a> Look<'a> {
         pod
     }
 
-    /// Whether the pod is of the present template.
+    /// Whether the Pod was created from the current template.
     fn is_current(&self, pod: &Pod) -> bool {
         let labels = &pod.metadata.labels;
         let generation = self.set.metadata.annotations.get(GENERATION);
@@ -395,7 +398,7 @@ impl<'a> Look<'a> {
     }
 }
 
-/// What the pods of a DaemonSet tolerate in any case.
+/// The tolerations added to every DaemonSet Pod.
 const TOLERATED: [(&str, &str); 7] = [
     (NOT_READY, "NoExecute"),
     (UNREACHABLE, "NoExecute"),

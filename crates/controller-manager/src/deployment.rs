@@ -1,4 +1,4 @@
-//! The Deployment controller: rolls ReplicaSets over from one pod template to the next.
+//! The Deployment controller: rolls out Pod template changes by scaling ReplicaSets.
 //!
 //! Known deviations:
 //! - The rollback annotation of extensions/v1beta1 is ignored.
@@ -89,7 +89,7 @@ impl Reconcile for Deployments {
     }
 }
 
-/// A Recreate rollout waits for the last old pod to go.
+/// Handles a Pod deletion, because a Recreate rollout waits for all old Pods to terminate.
 fn pod_went(cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
     let meta = delta.meta();
     let Some(set) = controller_of(meta).filter(|owner| owner.kind == "ReplicaSet") else { return };
@@ -101,18 +101,19 @@ fn pod_went(cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
     }
 }
 
-/// One look at one Deployment: working copies of it and of its sets, changed along with the plan.
+/// The state of one Deployment reconcile. Its copies of the Deployment and ReplicaSets are updated
+/// as writes are planned.
 struct Rollout<'a> {
     cx: Cx<'a>,
     deployment: Deployment,
-    /// All its sets, until they are told apart.
+    /// All ReplicaSets, before they are split into `new` and `old`.
     sets: Vec<ReplicaSet>,
-    /// The set of the present template.
+    /// The ReplicaSet with the current template.
     new: Option<ReplicaSet>,
-    /// All other sets.
+    /// All other ReplicaSets.
     old: Vec<ReplicaSet>,
     plan: Plan,
-    /// Nothing more can be done before the plan is carried out.
+    /// Whether the reconcile must stop until the planned writes have run.
     given_up: bool,
 }
 
@@ -143,7 +144,7 @@ impl Rollout<'_> {
         }
     }
 
-    /// Follows a change of the replica count, without rolling out a new template.
+    /// Applies a change in replicas without rolling out a new template.
     fn sync_sizes(&mut self) {
         self.tell_apart(false);
         self.scale();
@@ -153,7 +154,8 @@ impl Rollout<'_> {
         self.write_status();
     }
 
-    /// Whether an active set still follows another replica count.
+    /// Whether an active ReplicaSet was sized for a different replica count. Follows
+    /// `isScalingEvent`.
     fn is_resized(&self) -> bool {
         let want = self.want();
         self.sets.iter().filter(|set| replicas(set) > 0).any(|set| {
@@ -193,7 +195,7 @@ impl Rollout<'_> {
     }
 }
 
-/// The replicas asked of a set.
+/// Returns a ReplicaSet's desired replicas.
 fn replicas(set: &ReplicaSet) -> i32 {
     set.spec.replicas.unwrap_or(1)
 }
@@ -219,7 +221,7 @@ fn new_condition(
     }
 }
 
-/// Adds or replaces a condition, unless status and reason are what they were.
+/// Adds or replaces a condition, unless its status and reason are unchanged.
 fn set_condition(conditions: &mut base::List<DeploymentCondition>, mut new: DeploymentCondition) {
     if let Some(known) = conditions.iter().find(|known| known.type_ == new.type_) {
         if known.status == new.status && known.reason == new.reason {
@@ -233,7 +235,7 @@ fn set_condition(conditions: &mut base::List<DeploymentCondition>, mut new: Depl
     conditions.push(new);
 }
 
-/// The sets in the order of their creation, oldest first.
+/// Sorts ReplicaSets by creation time, oldest first.
 fn oldest_first(sets: &mut [ReplicaSet]) {
     base::sort::by(sets, |a, b| {
         let (a, b) = (&a.metadata, &b.metadata);
@@ -241,10 +243,10 @@ fn oldest_first(sets: &mut [ReplicaSet]) {
     });
 }
 
-/// The label that tells the pods of one template from those of another.
+/// The label that identifies a Pod's template.
 const HASH_LABEL: Str = lit!("pod-template-hash");
 
-/// Long enough that a rollout's deadline has passed for certain.
+/// A margin added to the requeue delay, so that the progress deadline has definitely passed.
 const SECOND: Duration = Duration::secs(1);
 
 #[cfg(test)]

@@ -1,7 +1,8 @@
-//! The disruption controller: how many pods of a budget may go right now.
+//! The disruption controller: computes how many disruptions each PodDisruptionBudget allows.
 //!
 //! Known deviations:
-//! - Of owners that are custom resources with a scale, the number of pods is what is there.
+//! - For Pods owned by a custom resource with a scale subresource, the expected count is the actual
+//!   Pod count.
 
 use std::sync::Arc;
 
@@ -18,7 +19,7 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
 use crate::{claim, pods};
 
-/// An evicted pod that is not gone by then counts as there again.
+/// An evicted Pod that isn't deleted within this time no longer counts as disrupted.
 const DELETION_TIMEOUT: Duration = Duration::mins(2);
 
 /// The disruption controller.
@@ -107,7 +108,7 @@ impl Reconcile for Disruption {
     }
 }
 
-/// How many pods there should be, and how many of them must be healthy.
+/// Returns the expected and the desired healthy Pod counts.
 fn expected(
     cx: &Cx<'_>,
     budget: &PodDisruptionBudget,
@@ -126,7 +127,7 @@ fn expected(
     Ok((all, desired as i32))
 }
 
-/// The replicas that the pods' controllers ask for.
+/// Returns the total desired replicas of the Pods' controllers.
 fn scale_of(cx: &Cx<'_>, pods: &[&Pod]) -> Result<i32, String> {
     let mut scales: BTreeMap<Str, i32> = BTreeMap::new();
     for pod in pods {
@@ -143,7 +144,8 @@ fn scale_of(cx: &Cx<'_>, pods: &[&Pod]) -> Result<i32, String> {
     Ok(scales.values().sum())
 }
 
-/// The uid and the replicas of a pod's controller: of the Deployment, where a ReplicaSet is in between.
+/// Returns the UID and desired replicas of a Pod's controller, resolving a ReplicaSet to its
+/// Deployment.
 fn controller_scale(cx: &Cx<'_>, namespace: &Str, owner: &OwnerReference) -> Option<(Str, i32)> {
     let (kind, version) = (&owner.kind, &owner.api_version);
     if claim::is_kind::<ReplicaSet>(kind, version) {
@@ -208,7 +210,7 @@ fn observed(
     status
 }
 
-/// Sets the one condition: whether a disruption is allowed.
+/// Sets the `DisruptionAllowed` condition.
 fn condition(
     cx: &Cx<'_>,
     budget: &PodDisruptionBudget,

@@ -1,10 +1,10 @@
-//! The EndpointSlice controller: shows the pods of a Service as slices of at most a hundred endpoints.
+//! The EndpointSlice controller: publishes a Service's Pods in slices of up to 100 endpoints.
 //!
 //! Known deviations:
-//! - Ports of a slice are ordered by name, not by hash; endpoints by the names of their pods.
-//! - Changes that others make to a slice are undone only with the Service's next change.
-//! - Services that ask for topology-aware routing are looked at whenever a node's readiness, zone or CPU changes, not
-//!   only where a zone has come to have too few endpoints.
+//! - Ports are ordered by name instead of by hash, and endpoints by Pod name.
+//! - External edits to a slice are reverted only when the Service next changes.
+//! - Services with topology-aware routing are reconciled whenever a node's readiness, zone or CPU
+//!   changes, not only when a zone becomes overloaded.
 
 use core::net::IpAddr;
 
@@ -22,11 +22,11 @@ use crate::{pods, services};
 mod fill;
 mod topology;
 
-/// A slice has at most so many endpoints.
+/// The maximum number of endpoints per slice.
 pub const ENDPOINTS_MAX: usize = 100;
 /// The label that names the Service of a slice.
 pub const SERVICE_NAME: &str = "kubernetes.io/service-name";
-/// The label that says who writes a slice.
+/// The label that names the controller managing a slice.
 pub const MANAGED_BY: &str = "endpointslice.kubernetes.io/managed-by";
 const US: &str = "endpointslice-controller.k8s.io";
 const ZONE: &str = "topology.kubernetes.io/zone";
@@ -35,9 +35,9 @@ const ZONE: &str = "topology.kubernetes.io/zone";
 #[derive(Clone, Default)]
 pub struct EndpointSlices {
     times: services::TriggerTimes,
-    /// Services that ask for topology-aware routing.
+    /// The Services that enable topology-aware routing.
     topology: BTreeSet<Key>,
-    /// Those of them whose endpoints are given to zones.
+    /// The Services whose endpoints currently have zone hints.
     hinted: BTreeSet<Key>,
 }
 
@@ -119,7 +119,8 @@ impl Reconcile for EndpointSlices {
 }
 
 impl EndpointSlices {
-    /// Gives endpoints to zones where the Service asks for it, and tells of it where that begins, fails or ends.
+    /// Assigns zone hints if the Service enables them, and records events when hints start, fail or
+    /// stop.
     fn follow_zones(
         &mut self,
         cx: &Cx<'_>,
@@ -191,7 +192,8 @@ type Groups = BTreeMap<Ports, Vec<Endpoint>>;
 /// Name, protocol, number and application protocol of each port, in that order.
 type Ports = Vec<(Str, Str, Option<i32>, Option<Str>)>;
 
-/// What the slices of a family have to show. A pod whose node is unknown makes it incomplete.
+/// Returns the desired endpoints for an address family. The result is incomplete if a Pod's node
+/// isn't cached.
 fn wanted(
     cx: &Cx<'_>,
     service: &Service,

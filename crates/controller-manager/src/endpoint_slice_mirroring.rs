@@ -1,4 +1,4 @@
-//! The EndpointSlice mirroring controller: shows Endpoints that people wrote for a Service as slices.
+//! The EndpointSlice mirroring controller: mirrors user-managed Endpoints to EndpointSlices.
 
 use core::net::IpAddr;
 use std::sync::Arc;
@@ -18,7 +18,7 @@ const US: &str = "endpointslicemirroring-controller.k8s.io";
 const SKIP: &str = "endpointslice.kubernetes.io/skip-mirror";
 const LEADER: &str = "control-plane.alpha.kubernetes.io/leader";
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
-/// So many addresses of a subset are shown.
+/// The maximum number of addresses mirrored per subset.
 const ADDRESSES_MAX: usize = 1000;
 
 /// The EndpointSlice mirroring controller.
@@ -72,7 +72,8 @@ fn is_mirrored(endpoints: &Endpoints) -> bool {
     meta.labels.text(SKIP) != Some("true") && !meta.annotations.contains_key(LEADER)
 }
 
-/// Makes the known slices into the wanted ones; those of the same ports stay the same objects.
+/// Returns the writes that turn the existing slices into the desired ones, reusing slices with the
+/// same ports.
 fn fit(mut known: Vec<&EndpointSlice>, wanted: Vec<EndpointSlice>) -> Vec<Write> {
     let mut writes = Vec::new();
     for mut new in wanted {
@@ -95,7 +96,7 @@ fn fit(mut known: Vec<&EndpointSlice>, wanted: Vec<EndpointSlice>) -> Vec<Write>
     writes
 }
 
-/// The slices for all subsets; says what of them is not shown.
+/// Builds the slices for all subsets, and records events for skipped addresses.
 fn slices(endpoints: &Endpoints, plan: &mut Plan) -> Vec<EndpointSlice> {
     let mut slices = Vec::new();
     let (mut invalid, mut skipped) = (0, 0);
@@ -134,7 +135,7 @@ fn slices(endpoints: &Endpoints, plan: &mut Plan) -> Vec<EndpointSlice> {
 struct Shown<'a> {
     address: &'a EndpointAddress,
     ready: bool,
-    /// `None` if it is no address.
+    /// `None` if the IP address is invalid.
     ip: Option<IpAddr>,
 }
 

@@ -1,4 +1,4 @@
-//! The Endpoints controller: shows the pods of a Service in the older form, one object for each Service.
+//! The Endpoints controller: publishes each Service's Pods in a legacy Endpoints object.
 //!
 //! Known deviations:
 //! - Subsets are ordered by their ports, not by hash.
@@ -18,7 +18,7 @@ use crate::endpoint_slice::target;
 use crate::pods;
 use crate::services::{self, HEADLESS, TRIGGER_TIME};
 
-/// An object shows at most so many addresses.
+/// The maximum number of addresses per Endpoints object.
 const ADDRESSES_MAX: usize = 1000;
 const OVER_CAPACITY: &str = "endpoints.kubernetes.io/over-capacity";
 const MANAGED_BY: &str = "endpoints.kubernetes.io/managed-by";
@@ -50,7 +50,7 @@ impl Reconcile for Endpoints {
         }
     }
 
-    /// A Service may have gone while nobody looked: its Endpoints are left over.
+    /// Cleans up Endpoints whose Service was deleted while the controller was down.
     fn on_start(&mut self, cx: &Cx<'_>, queue: &mut Enqueue) {
         cx.endpoints().all().for_each(|known| queue.of(&known.metadata));
     }
@@ -158,7 +158,7 @@ fn subsets(service: &Service, pods: &[&Pod]) -> List<EndpointSubset> {
     by_ports.into_iter().map(subset).collect()
 }
 
-/// The ports in the Service's own order, as this older form keeps them.
+/// Returns the ports in the Service's order, which Endpoints preserve.
 fn ports(service: &Service, pod: &Pod) -> Ports {
     let of = |port: &api::core::v1::ServicePort| {
         let number = services::target_port(pod, port)?;
@@ -168,7 +168,8 @@ fn ports(service: &Service, pod: &Pod) -> Ports {
     service.spec.ports.iter().filter_map(of).collect()
 }
 
-/// Cuts to the limit, the unready first; says whether anything was cut.
+/// Truncates to the address limit, dropping unready addresses first. Returns whether any were
+/// dropped.
 fn truncate(subsets: &mut List<EndpointSubset>) -> bool {
     let ready: usize = subsets.iter().map(|subset| subset.addresses.len()).sum();
     let unready: usize = subsets.iter().map(|subset| subset.not_ready_addresses.len()).sum();

@@ -1,4 +1,4 @@
-//! The ephemeral volume controller: makes the claims of pods' generic ephemeral volumes.
+//! The ephemeral volume controller: creates the PVCs for generic ephemeral volumes.
 
 use std::sync::Arc;
 

@@ -1,8 +1,8 @@
-//! The garbage collector: deletes what has lost its owners, in the background, in the foreground, or orphans it.
+//! The garbage collector: implements background, foreground and orphan cascading deletion.
 //!
 //! Known deviations:
-//! - Owners of kinds that are not served are taken to exist.
-//! - Absent owners are not told apart by scope (cluster-scoped dependents of namespaced owners).
+//! - Owners of kinds that aren't served are assumed to exist.
+//! - Absent owners aren't distinguished by scope (cluster-scoped dependents of namespaced owners).
 
 use std::collections::VecDeque;
 
@@ -18,7 +18,7 @@ use crate::kinds;
 
 const FOREGROUND: &str = "foregroundDeletion";
 const ORPHAN: &str = "orphan";
-/// So many deleted owners are remembered, which saves asking for them.
+/// The size of the cache of deleted owners, which avoids live reads.
 const REMEMBERED_MAX: usize = 10_000;
 
 /// The garbage collector. Its keys name the kind as well: `Pod.v1./web-1`.
@@ -113,7 +113,8 @@ impl GarbageCollector {
         }
     }
 
-    /// Deletes an object whose owners are all gone or going, or drops the references to those that are.
+    /// Deletes an object whose owners are all deleted or being deleted. Otherwise, removes its
+    /// references to such owners.
     fn collect(&self, cx: &Cx<'_>, object: &Object) -> Plan {
         let meta = object.meta();
         let mut plan = Plan::settled();
@@ -147,7 +148,7 @@ impl GarbageCollector {
             meta.deletion_timestamp.is_some() && has(meta, FOREGROUND)
         };
         if waiting && cx.caches.dependents(&meta.uid).any(going) {
-            // Objects that wait for each other would wait for ever.
+            // Break ownership cycles, which would deadlock foreground deletion.
             plan.batch(unblock(object));
         }
         let policy = if waiting && cx.caches.dependents(&meta.uid).next().is_some() {
@@ -170,13 +171,13 @@ impl GarbageCollector {
     }
 }
 
-/// What is known of an owner.
+/// The state of an owner.
 enum Owner {
-    /// It lives, or nothing is known against it.
+    /// The owner exists, or is assumed to.
     Solid,
-    /// The caches do not have it.
+    /// The owner isn't in the caches.
     Absent(&'static KindInfo),
-    /// It is being deleted and waits for its dependents.
+    /// The owner is in foreground deletion, waiting for its dependents.
     Waiting,
 }
 
@@ -202,7 +203,7 @@ fn has(meta: &ObjectMeta, finalizer: &str) -> bool {
     meta.finalizers.iter().any(|known| known == finalizer)
 }
 
-/// Owners that wait for their dependents look again when one goes or lets go.
+/// Enqueues owners in foreground deletion when a dependent is deleted or stops blocking them.
 fn wake_owners(cx: &Cx<'_>, meta: &ObjectMeta, queue: &mut Enqueue) {
     for reference in &meta.owner_references {
         if let Owner::Waiting = state_of(cx, meta, reference)
@@ -213,7 +214,7 @@ fn wake_owners(cx: &Cx<'_>, meta: &ObjectMeta, queue: &mut Enqueue) {
     }
 }
 
-/// Takes the owner's references from its dependents, then its own finalizer.
+/// Removes the owner's references from its dependents, and then its `orphan` finalizer.
 fn orphan(cx: &Cx<'_>, object: &Object) -> Plan {
     let mut plan = Plan::settled();
     let uid = &object.meta().uid;
@@ -223,7 +224,7 @@ fn orphan(cx: &Cx<'_>, object: &Object) -> Plan {
     plan
 }
 
-/// Lets the owner go once no dependent blocks it.
+/// Removes the `foregroundDeletion` finalizer once no dependent blocks the owner.
 fn finish_foreground(cx: &Cx<'_>, object: &Object) -> Plan {
     let mut plan = Plan::settled();
     let uid = &object.meta().uid;
@@ -247,7 +248,7 @@ fn drop_finalizer(object: &Object, finalizer: &str, plan: &mut Plan) {
     plan.patch_of(object.resource(), Subresource::None, patch);
 }
 
-/// Lets the owners of an object go before it.
+/// Clears `blockOwnerDeletion` on the object's owner references.
 fn unblock(object: &Object) -> Vec<Write> {
     let blocking = object.meta().owner_references.iter();
     if kinds::is_custom(object.info()) {
@@ -292,7 +293,8 @@ fn drop_owners(object: &Object, uids: &[&Str]) -> Write {
     plan.patch(object.resource(), under_metadata(body)).or_failed().clone()
 }
 
-/// What strategic patches say shortly has to be said in full of custom objects, which do not take those.
+/// Writes the full list of owner references, because custom resources don't support strategic merge
+/// patches.
 fn write_owners(
     object: &Object,
     each: impl Fn(&OwnerReference) -> Option<OwnerReference>,
@@ -378,7 +380,7 @@ mod tests {
         bench.ask(&request).expect("it may");
     }
 
-    /// Deletes the Deployment of a family of three and compares the writes.
+    /// Deletes a Deployment that has a ReplicaSet and a Pod, and compares the writes.
     fn check(policy: &str, expect: &str) {
         let mut bench = family();
         assert_eq!(bench.take_log(), "");

@@ -1,7 +1,7 @@
-//! The HorizontalPodAutoscaler controller: sizes a set by the load of its pods.
+//! The HorizontalPodAutoscaler (HPA) controller: scales a workload based on metrics.
 //!
 //! Known deviations:
-//! - Values of custom and external metrics come from annotations (see `metrics`).
+//! - Custom and external metrics come from annotations (see `metrics`).
 //! - Only Deployments, ReplicaSets, StatefulSets and ReplicationControllers are scaled.
 
 use std::sync::Arc;
@@ -26,7 +26,7 @@ pub mod calculator;
 pub mod metrics;
 mod proposal;
 
-/// How often each autoscaler is looked at.
+/// The HPA sync period.
 const PERIOD: Duration = Duration::secs(15);
 
 /// The HorizontalPodAutoscaler controller.
@@ -104,7 +104,7 @@ impl Reconcile for HorizontalPodAutoscalers {
     }
 }
 
-/// One look at one autoscaler.
+/// The state of one HPA reconcile.
 struct Look<'a> {
     cx: Cx<'a>,
     scaler: &'a HorizontalPodAutoscaler,
@@ -113,10 +113,10 @@ struct Look<'a> {
     history: &'a mut History,
 }
 
-/// What is scaled.
+/// The scale target.
 struct Target<'a> {
     object: &'a Object,
-    /// Replicas that are asked for.
+    /// The target's `spec.replicas`.
     wanted: i32,
     pods: Vec<&'a Pod>,
 }
@@ -171,7 +171,8 @@ impl<'a> Look<'a> {
         }
     }
 
-    /// The count by the metrics, smoothed and limited, and why it is another; `None` if it cannot be known.
+    /// Returns the stabilized and limited replica count and the reason for the change, or `None` if
+    /// the metrics are unavailable.
     fn by_metrics(&mut self, target: &Target<'_>) -> Option<(i32, String)> {
         let current = target.wanted;
         let proposal = match self.rivals(target) {
@@ -230,9 +231,9 @@ impl<'a> Look<'a> {
         }
     }
 
-    /// Says who else scales the same pods, if anybody does.
+    /// Returns an error message if other HPAs select the same Pods.
     fn rivals(&self, target: &Target<'_>) -> Option<String> {
-        // Pods of one template are alike: one of them speaks for its neighbours.
+        // Pods from the same template are alike, so checking one of them is enough.
         let mut pods: Vec<&Pod> = target.pods.clone();
         pods.dedup_by(|a, b| a.metadata.labels == b.metadata.labels);
         let all = self.cx.all::<HorizontalPodAutoscaler>();
@@ -274,7 +275,7 @@ fn object_of<'a>(cx: &Cx<'a>, scaler: &HorizontalPodAutoscaler) -> Result<&'a Ob
     object.ok_or_else(|| format!("{} {:?} not found", info.resource(), &*reference.name))
 }
 
-/// The asked-for replica count, and which pods are meant.
+/// Returns the target's desired replicas and Pod selector.
 fn scale_of(object: &Object) -> (i32, Selector) {
     let of = |selector| Selector::of(selector).unwrap_or_default();
     let (wanted, selector) = if let Some(set) = object.get::<Deployment>() {
@@ -317,7 +318,7 @@ fn set(
     }
 }
 
-/// A proposed count, the metric that asks for it, and what was measured.
+/// A proposed replica count, the metric that determined it, and the metric statuses.
 type Proposal = (i32, String, Vec<MetricStatus>);
 
 #[cfg(test)]

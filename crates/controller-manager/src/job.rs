@@ -1,9 +1,9 @@
-//! The Job controller: runs pods until enough of them have succeeded, or too many have failed.
+//! The Job controller: runs Pods until enough have succeeded or too many have failed.
 //!
 //! Known deviations:
-//! - A sync that failed is retried after 5 ms, doubling, not after 1 s.
-//! - Adoption does not first read the Job anew from the API server.
-//! - Workloads and pod groups (alpha) are not made.
+//! - The retry backoff for a failed sync starts at 5 ms instead of 1 s.
+//! - Adoption doesn't first reread the Job from the API server.
+//! - Workloads and PodGroups (alpha) aren't created.
 
 use std::sync::Arc;
 
@@ -28,13 +28,13 @@ mod track;
 
 use indexes::{Indexes, index_of};
 
-/// The finalizer that keeps a pod until its end is counted.
+/// The finalizer that keeps a finished Pod until the Job status counts it.
 pub const TRACKING: &str = "batch.kubernetes.io/job-tracking";
 
-/// At most so many pods are created or deleted in one go.
+/// The maximum number of Pods created or deleted per reconcile.
 const BURST_MAX: usize = 500;
 
-/// Changes of pods and of the status are gathered for so long.
+/// How long Pod and status changes are batched before a reconcile.
 const BATCH: Duration = Duration::secs(1);
 
 /// The Job controller.
@@ -87,7 +87,7 @@ impl Reconcile for Jobs {
 }
 
 impl Jobs {
-    /// Looks at a Job; without `scale` it only counts.
+    /// Reconciles a Job. If `scale` is false, it only counts Pods.
     fn sync(&mut self, cx: &Cx<'_>, key: &Key, scale: bool) -> Plan {
         let Some(job) = cx.jobs().get(key) else {
             self.records.remove(key);
@@ -117,33 +117,34 @@ impl Jobs {
     }
 }
 
-/// One look at one Job.
+/// The state of one Job reconcile.
 struct Sync<'a> {
     cx: Cx<'a>,
-    /// The Job as the cache has it.
+    /// The cached Job.
     known: &'a Job,
-    /// The status to be.
+    /// The new status.
     status: JobStatus,
     pods: Vec<Arc<Pod>>,
-    /// Those of `pods` that have neither ended nor are being deleted.
+    /// The Pods that are neither terminal nor being deleted.
     active: Vec<Arc<Pod>>,
     plan: Plan,
     /// How long to wait before failed pods are replaced.
     wait: Duration,
     succeeded: i32,
     failed: i32,
-    /// The figures of the status, as they will be after the plan.
+    /// The status counts as they will be once the plan has run.
     active_count: i32,
     ready: i32,
     terminating: i32,
-    /// The interim condition (or `Complete`, `Failed`) that the Job has come to.
+    /// The Job's interim or final (`Complete`, `Failed`) condition.
     finished: Option<JobCondition>,
     succeeded_before: Indexes,
     succeeded_indexes: Indexes,
     failed_indexes: Option<Indexes>,
-    /// Failed pods that are kept until another of their index runs, for they hold the failure count.
+    /// Failed Pods that hold their index's failure count. Each is kept until its replacement
+    /// exists.
     kept: BTreeMap<i32, Arc<Pod>>,
-    /// What to say once the status is written.
+    /// The event to record once the status is written.
     note: Option<EventSpec>,
 }
 
@@ -181,7 +182,7 @@ impl<'a> Sync<'a> {
         }
     }
 
-    /// Counts ended pods; gives those whose end is not yet in the status.
+    /// Counts finished Pods, and returns those that the status doesn't include yet.
     fn count(&mut self) -> (Vec<&Pod>, Vec<&Pod>) {
         let job = self.known;
         let none = Default::default();
@@ -229,7 +230,7 @@ impl<'a> Sync<'a> {
         condition(self.cx, type_, "True", reason, message)
     }
 
-    /// Whether the Job has come to its end, by what is known without looking at indexes.
+    /// Returns the interim condition if the Job's outcome is decided, without considering indexes.
     fn interim(&mut self) -> Option<JobCondition> {
         let job = self.known;
         let now = self.cx.now;
@@ -313,7 +314,7 @@ impl<'a> Sync<'a> {
         self.failed_indexes = Some(failed);
     }
 
-    /// Of each index that waits for another try, the last failed pod stays.
+    /// Keeps the last failed Pod of each index that awaits a retry.
     fn keep_last_failed(&mut self) {
         let job = self.known;
         let active: HashSet<i32> = self.active.iter().filter_map(|pod| index_of(pod)).collect();
@@ -337,12 +338,12 @@ impl<'a> Sync<'a> {
     }
 }
 
-/// Whether the Job has a condition that says it is over.
+/// Whether the Job has a `Complete` or `Failed` condition.
 pub fn is_finished(job: &Job) -> bool {
     finished_condition(job).is_some()
 }
 
-/// The condition `Complete` or `Failed` of a Job that is over.
+/// Returns the `Complete` or `Failed` condition of a finished Job.
 pub fn finished_condition(job: &Job) -> Option<&JobCondition> {
     job.status.conditions.iter().find(|condition| {
         matches!(&*condition.type_, "Complete" | "Failed") && condition.status == "True"
@@ -376,7 +377,7 @@ fn is_indexed(job: &Job) -> bool {
     job.spec.completion_mode.as_deref() == Some("Indexed")
 }
 
-/// Whether pods are replaced only when they have ended, not already when they are being deleted.
+/// Whether Pods are replaced only once they have failed, rather than when they start terminating.
 fn only_replaces_failed(job: &Job) -> bool {
     let policy = job.spec.pod_replacement_policy.as_deref();
     policy == Some("Failed") || job.spec.pod_failure_policy.is_some()
@@ -386,7 +387,7 @@ fn is_tracked(pod: &Pod) -> bool {
     pod.metadata.finalizers.iter().any(|finalizer| finalizer == TRACKING)
 }
 
-/// Whether the pod counts: in an Indexed Job only with an index that is asked for.
+/// Whether the Pod's completion index is in range. Always true for a non-indexed Job.
 fn has_valid_index(job: &Job, pod: &Pod) -> bool {
     let end = job.spec.completions.unwrap_or(0);
     !is_indexed(job) || index_of(pod).is_some_and(|index| index < end)

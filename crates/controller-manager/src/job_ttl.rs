@@ -1,7 +1,7 @@
-//! The TTL-after-finished controller: deletes Jobs some time after they are over.
+//! The TTL-after-finished controller: deletes finished Jobs after `ttlSecondsAfterFinished`.
 //!
 //! Known deviations:
-//! - The Job is not first read anew from the API server; the deletion names its uid.
+//! - The Job isn't first reread from the API server. The deletion has a UID precondition.
 
 use api::batch::v1::Job;
 use api::meta::v1::DeleteOptions;
@@ -43,7 +43,7 @@ impl Reconcile for JobTtl {
     }
 }
 
-/// When a Job that is over expires; `None` if it never does or is being deleted.
+/// Returns when a finished Job expires, or `None` if it never does or is being deleted.
 fn expires(job: &Job) -> Option<Instant> {
     let ttl = Duration::secs(job.spec.ttl_seconds_after_finished?.into());
     let end = finished_condition(job)?.last_transition_time?;

@@ -1,9 +1,9 @@
-//! The kinds that live in the store, for controllers that follow all of them.
+//! The stored kinds, for controllers that watch all of them.
 
 use api::object::KindInfo;
 use client::Cx;
 
-/// Kinds that are asked, not stored, and second names of kinds that are.
+/// Virtual kinds that aren't stored, and aliases of stored kinds.
 const NOT_STORED: [(&str, &str); 12] = [
     ("", "Binding"),
     ("", "ComponentStatus"),
@@ -19,7 +19,7 @@ const NOT_STORED: [(&str, &str); 12] = [
     ("policy", "Eviction"),
 ];
 
-/// All stored kinds but events, which nothing owns and of which there are too many.
+/// Returns all stored kinds except Events, which are numerous and have no owners.
 pub fn followed() -> Vec<&'static KindInfo> {
     let stored = |kind: &&'static KindInfo| {
         !NOT_STORED.contains(&(kind.group, kind.kind))
@@ -29,12 +29,12 @@ pub fn followed() -> Vec<&'static KindInfo> {
     api::KINDS.iter().copied().filter(stored).collect()
 }
 
-/// The custom kinds that are followed besides.
+/// Returns the watched custom kinds.
 pub fn custom<'a>(cx: &Cx<'a>) -> impl Iterator<Item = &'static KindInfo> + 'a {
     cx.caches.kinds().filter(|kind| is_custom(kind))
 }
 
-/// Whether a definition makes the kind.
+/// Whether a CustomResourceDefinition defines the kind.
 pub fn is_custom(kind: &'static KindInfo) -> bool {
     !api::KINDS.contains(&kind)
 }

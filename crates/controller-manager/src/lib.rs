@@ -53,14 +53,14 @@ pub mod volume_protection;
 use base::{Str, lit};
 use client::{Reconcile, Runner};
 
-/// How the process is started.
+/// The controller manager's startup options.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// The cluster's certificate, in PEM, which every namespace gets to read.
+    /// The cluster CA certificate in PEM, which is published in every namespace.
     pub root_ca: Str,
-    /// The range of pod addresses.
+    /// The cluster's Pod CIDR.
     pub cluster_range: Str,
-    /// How many bits of it are the network of one node.
+    /// The prefix length of each node's Pod CIDR.
     pub node_prefix: u32,
 }
 
@@ -75,9 +75,10 @@ impl Default for Options {
 }
 
 impl Options {
-    /// The defaults, with a range of pod addresses that is large enough for so many nodes.
+    /// Returns the defaults, with a Pod CIDR large enough for `nodes` nodes.
     ///
-    /// Up to 256 nodes it is that of a usual cluster, 10.244.0.0/16; above, the 8,192 ranges around it.
+    /// Up to 256 nodes use 10.244.0.0/16. Larger clusters use the enclosing CIDR with 8,192 node
+    /// ranges.
     pub fn for_nodes(nodes: usize) -> Options {
         let options = Options::default();
         if nodes <= 256 {
@@ -88,7 +89,7 @@ impl Options {
     }
 }
 
-/// All controllers, in the order in which they take their turns.
+/// Returns all controllers, in the order in which they run.
 pub fn controllers(options: &Options) -> Vec<Box<dyn Reconcile>> {
     vec![
         Box::new(deployment::Deployments),
@@ -146,12 +147,13 @@ pub fn controllers(options: &Options) -> Vec<Box<dyn Reconcile>> {
     ]
 }
 
-/// The process that runs them all.
+/// Creates the kube-controller-manager process.
 pub fn runner(options: &Options) -> Runner {
     Runner::new("kube-controller-manager", controllers(options))
 }
 
-/// The controllers without which a new namespace takes no pods, for an API server that runs alone.
+/// Creates a process with only the controllers that a new namespace needs to accept Pods, for a
+/// standalone API server.
 pub fn namespace_basics(options: &Options) -> Runner {
     let controllers: Vec<Box<dyn Reconcile>> = vec![
         Box::new(service_account::ServiceAccounts),

@@ -1,11 +1,11 @@
-//! A dynamic provisioner: rancher.io/local-path as small clusters have it, with directories on the nodes.
+//! The rancher.io/local-path dynamic provisioner, which backs volumes with directories on nodes.
 //!
-//! It serves every StorageClass that names it; [`STORAGE_CLASS`] is the usual one. Like all external provisioners it
-//! waits for the persistent volume controller to ask, by an annotation of the claim.
+//! It serves every StorageClass that names it, such as [`STORAGE_CLASS`]. Like any external
+//! provisioner, it waits for the persistent volume controller to annotate the PVC.
 //!
 //! Known deviations:
-//! - It runs in the controller manager, not in a pod of its own, and makes no helper pods: a directory takes 2 s.
-//! - Without a selected node the volume lies on the first node by name.
+//! - It runs in the controller manager and creates no helper Pods. Creating a directory takes 2 s.
+//! - Without a selected node, the volume goes on the first node by name.
 
 use std::sync::Arc;
 
@@ -20,9 +20,9 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
 use crate::provisioning::{Wish, Work, is_reclaimable, wish};
 
-/// The name under which StorageClasses call it.
+/// The provisioner name in StorageClasses.
 pub const NAME: &str = "rancher.io/local-path";
-/// What minikube calls its own, which does the same.
+/// The name of minikube's equivalent provisioner.
 pub const MINIKUBE: &str = "k8s.io/minikube-hostpath";
 
 /// The default StorageClass of a small cluster, as a manifest.
@@ -39,7 +39,7 @@ volumeBindingMode: WaitForFirstConsumer
 ";
 
 const PATH: &str = "/var/local-path-provisioner";
-/// Making or removing a directory takes so long.
+/// How long it takes to create or delete a directory.
 const TAKES: Duration = Duration::secs(2);
 
 /// The provisioner. Keys without a namespace are volumes, others claims.
@@ -98,7 +98,7 @@ impl Reconcile for LocalPathProvisioner {
 }
 
 impl LocalPathProvisioner {
-    /// The same under another name.
+    /// Creates the provisioner under a different name.
     pub fn called(name: &'static str) -> LocalPathProvisioner {
         LocalPathProvisioner { name, work: Work::default() }
     }
@@ -119,7 +119,7 @@ impl LocalPathProvisioner {
         plan
     }
 
-    /// Removes a volume that was made here once its claim has given it up.
+    /// Deletes a released volume that this provisioner created.
     fn remove(&mut self, cx: &Cx<'_>, volume: &PersistentVolume) -> Plan {
         let mut plan = Plan::settled();
         let meta = &volume.metadata;

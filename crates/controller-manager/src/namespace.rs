@@ -1,4 +1,5 @@
-//! The namespace controller: empties a namespace that is being deleted, pods first, then lets it go.
+//! The namespace controller: deletes the contents of a terminating namespace, Pods first, and then
+//! finalizes it.
 
 use std::sync::Arc;
 
@@ -11,9 +12,9 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile, Write};
 
 use crate::kinds;
 
-/// The controller waits so long before it begins, for all API servers to see the deletion.
+/// The initial delay, which lets all API servers observe the deletion.
 const GRACE: Duration = Duration::secs(5);
-/// How long a pod's termination takes where nothing else is known.
+/// The default estimate of a Pod's termination time, in seconds.
 const ESTIMATE_S: i64 = 30;
 
 /// The namespace controller.
@@ -59,7 +60,7 @@ impl Reconcile for Namespaces {
         }
         let mut content = Content::of(cx, &key.name);
         let mut plan = Plan::settled();
-        // While pods end, everything else is left alone, and is not counted either.
+        // While Pods are terminating, other resources are neither deleted nor counted.
         let pods = content.objects.get("pods");
         let pods_end = pods.is_some_and(|(_, pods)| !pods.iter().all(|pod| goes_at_once(pod)));
         if pods_end {
@@ -104,7 +105,7 @@ fn is_emptying(namespace: &Namespace, now: Instant) -> bool {
     namespace.metadata.deletion_timestamp.is_some_and(|at| at.instant() + GRACE <= now)
 }
 
-/// Whether an object is gone as soon as it is deleted: nothing holds it, and no node has to end it first.
+/// Whether deletion removes the object immediately, with no finalizer or graceful termination.
 fn goes_at_once(object: &Object) -> bool {
     let meta = object.meta();
     let runs = |pod: &Pod| {
@@ -144,7 +145,7 @@ impl<'a> Content<'a> {
         self.objects.values().flat_map(|(_, objects)| objects)
     }
 
-    /// Half of the longest grace period left, as upstream waits.
+    /// Returns the requeue delay: half of the longest remaining grace period, as upstream.
     fn estimate(&self) -> Duration {
         let grace = self.all().filter_map(|object| object.meta().deletion_grace_period_seconds);
         Duration::secs(grace.max().unwrap_or(ESTIMATE_S) / 2 + 1)

@@ -1,11 +1,13 @@
-//! A dynamic provisioner that users install: nfs-subdir-external-provisioner, with a directory of one share for each claim.
+//! nfs-subdir-external-provisioner: a user-installed provisioner that gives each PVC a directory on
+//! one NFS share.
 //!
-//! It works while a Deployment with its image has an available pod, under the name and with the share that the
-//! variables of that container give.
+//! It is active while a Deployment with its image has an available Pod. That container's
+//! environment variables set the provisioner name and the share.
 //!
 //! Known deviations:
-//! - It runs in the controller manager and needs no rights. The parameters of a class are not read.
-//! - The directories are not seen in the share that its own pod mounts, and none is archived.
+//! - It runs in the controller manager and needs no RBAC permissions. StorageClass parameters are
+//!   ignored.
+//! - The directories don't appear in the share that its Pod mounts, and are never archived.
 
 use std::sync::Arc;
 
@@ -20,14 +22,15 @@ use crate::provisioning::{Wish, is_reclaimable, wish};
 
 const NAME: &str = "nfs-subdir-external-provisioner";
 
-/// All such provisioners. Keys without a namespace are volumes, others claims.
+/// Simulates all installed NFS provisioners. Keys with a namespace are PVCs, and the others are
+/// PVs.
 #[derive(Clone, Default)]
 pub struct NfsProvisioner {
-    /// Those that run, by their Deployments.
+    /// The running provisioners, by Deployment.
     shares: BTreeMap<Key, Share>,
 }
 
-/// What one is started with.
+/// A provisioner's configuration.
 #[derive(Clone)]
 struct Share {
     provisioner: Str,
@@ -82,7 +85,8 @@ impl Reconcile for NfsProvisioner {
 }
 
 impl NfsProvisioner {
-    /// A change in a cluster that has a provisioner; with a share if it is that of one that runs.
+    /// Handles a change in a cluster that has a provisioner. `share` is set if the changed object
+    /// is a running provisioner.
     fn follow(&mut self, cx: &Cx<'_>, delta: &Delta, share: Option<Share>, queue: &mut Enqueue) {
         match share {
             Some(share) => drop(self.shares.insert(delta.key(), share)),

@@ -1,7 +1,7 @@
-//! The node IPAM controller: gives every node its range of pod addresses.
+//! The node IPAM controller: assigns each node a Pod CIDR.
 //!
 //! Known deviations:
-//! - IPv4 only; one cluster range.
+//! - Only one cluster CIDR is supported, and only IPv4.
 
 use core::net::Ipv4Addr;
 use std::sync::Arc;
@@ -23,9 +23,10 @@ pub struct NodeIpam {
 }
 
 impl NodeIpam {
-    /// Gives out parts of `range` (such as `10.244.0.0/16`) with `node_prefix` bits of network each.
+    /// Creates an allocator that splits `range` (such as `10.244.0.0/16`) into subnets of prefix
+    /// length `node_prefix`.
     ///
-    /// Panics on a range that is none: it is part of how the process is started.
+    /// Panics if `range` is invalid, since it is a startup option.
     pub fn new(range: &str, node_prefix: u32) -> NodeIpam {
         let (ip, prefix) = range.split_once('/').expect("a range has a prefix");
         let ip: Ipv4Addr = ip.parse().expect("a range has an IPv4 address");

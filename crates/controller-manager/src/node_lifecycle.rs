@@ -1,7 +1,8 @@
-//! The node lifecycle controller: notices nodes that are no longer heard of, taints them, and marks their pods.
+//! The node lifecycle controller: detects missed heartbeats, taints the nodes and marks their Pods
+//! not ready.
 //!
 //! Known deviations:
-//! - Nodes are looked at when their time is up, not every five seconds.
+//! - A node is checked when its grace period expires, not every five seconds.
 
 use std::sync::Arc;
 
@@ -15,15 +16,15 @@ use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Write};
 
 use crate::taints::{NOT_READY, UNREACHABLE, UNSCHEDULABLE};
 
-/// A node that has not been heard of for so long is taken to be unreachable.
+/// A node is considered unreachable after this long without a heartbeat.
 pub const MONITOR_GRACE: Duration = Duration::secs(50);
-/// Nodes are looked at so often, where nothing else calls for it.
+/// The default interval between checks of a node.
 const MONITOR_PERIOD: Duration = Duration::secs(5);
-/// A node that never reported gets so long.
+/// The grace period for a node that has never reported its status.
 const STARTUP_GRACE: Duration = Duration::secs(60);
-/// Between two NoExecute taints in one zone …
+/// The minimum interval between NoExecute taints in one zone.
 const EVICTION_PAUSE: Duration = Duration::secs(10);
-/// … and where most of a large zone has failed.
+/// The interval between NoExecute taints when most of a large zone is unhealthy.
 const EVICTION_PAUSE_LARGE: Duration = Duration::secs(100);
 /// A zone with more than this share of failed nodes is disrupted.
 const UNHEALTHY_ZONE: f64 = 0.55;
@@ -31,7 +32,7 @@ const UNHEALTHY_ZONE: f64 = 0.55;
 const LARGE_ZONE: usize = 50;
 const LEASE_NAMESPACE: &str = "kube-node-lease";
 
-/// The conditions whose state is unknown once a node is silent, in the order in which they are written.
+/// The conditions set to Unknown when heartbeats stop, in the order in which they are written.
 const CONDITIONS: [&str; 4] = ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"];
 
 /// The node lifecycle controller.
@@ -39,11 +40,11 @@ const CONDITIONS: [&str; 4] = ["Ready", "MemoryPressure", "DiskPressure", "PIDPr
 pub struct NodeLifecycle {
     health: BTreeMap<Str, Health>,
     zones: BTreeMap<Str, Zone>,
-    /// What [`NodeLifecycle::is_all_lost`] said last.
+    /// The last result of [`NodeLifecycle::is_all_lost`].
     all_lost: bool,
 }
 
-/// What is known of a node's signs of life.
+/// The last observed heartbeats of a node.
 #[derive(Clone, Debug)]
 struct Health {
     heard: Instant,
@@ -54,7 +55,7 @@ struct Health {
     zone: Str,
 }
 
-/// How many nodes of a zone are well, and when one may be emptied next.
+/// A zone's node health counts and eviction rate limiter.
 #[derive(Clone, Debug, Default)]
 struct Zone {
     ready: usize,
@@ -174,7 +175,7 @@ impl NodeLifecycle {
             unknown,
             zone: zone.clone(),
         });
-        // What this controller writes itself, is no sign of life.
+        // This controller's own status writes aren't heartbeats.
         if !unknown && (health.heartbeat != heartbeat || health.unknown) {
             health.heard = now;
         }
@@ -196,26 +197,27 @@ impl NodeLifecycle {
         *count = if add { *count + 1 } else { count.saturating_sub(1) };
     }
 
-    /// Whether no zone has a node that is well: then it is the control plane that hears nothing.
+    /// Whether no zone has a healthy node, which suggests that the control plane is the one
+    /// disconnected.
     fn is_all_lost(&self) -> bool {
         self.zones.values().all(|zone| zone.ready == 0)
             && self.zones.values().any(|zone| zone.failed > 0)
     }
 
-    /// After a time in which nobody was heard of, every node gets its full time to speak up.
+    /// Restarts every node's grace period after a full disruption.
     fn begin_anew(&mut self, now: Instant) {
         self.health.values_mut().for_each(|health| health.heard = now);
         self.zones.values_mut().for_each(|zone| zone.next_eviction = now);
     }
 
-    /// How long the node may still be silent.
+    /// Returns the rest of the node's grace period.
     fn silence(&self, now: Instant, node: &Node) -> Duration {
         let Some(health) = self.health.get(&node.metadata.name) else { return MONITOR_GRACE };
         let grace = if condition(node, "Ready").is_some() { MONITOR_GRACE } else { STARTUP_GRACE };
         health.heard + grace - now
     }
 
-    /// Puts on the taints that the node's conditions ask for; may say when to look again.
+    /// Applies the taints for the node's conditions. May return a requeue delay.
     fn taint(&mut self, now: Instant, node: &mut Node) -> Option<Duration> {
         let ready = condition(node, "Ready").map(|ready| ready.status.clone());
         let wanted = match ready.as_deref() {
@@ -266,7 +268,7 @@ impl NodeLifecycle {
         wait
     }
 
-    /// Whether a node of the zone may be emptied now, or when to ask again.
+    /// Applies the zone's eviction rate limit. The error is the time to wait.
     fn may_evict(&mut self, now: Instant, zone: &Str) -> Result<(), Duration> {
         let zone = self.zones.entry(zone.clone()).or_default();
         let all = zone.ready + zone.failed;
@@ -286,7 +288,7 @@ impl NodeLifecycle {
     }
 }
 
-/// Conditions that keep new pods away, with their taints.
+/// The node conditions that block scheduling, with their taints.
 const PRESSURES: [(&str, &str); 4] = [
     ("MemoryPressure", "node.kubernetes.io/memory-pressure"),
     ("DiskPressure", "node.kubernetes.io/disk-pressure"),
@@ -294,7 +296,7 @@ const PRESSURES: [(&str, &str); 4] = [
     ("NetworkUnavailable", "node.kubernetes.io/network-unavailable"),
 ];
 
-/// Whether this controller alone decides about the taint.
+/// Whether this controller manages the taint.
 fn is_ours(taint: &Taint) -> bool {
     let pressure = PRESSURES.iter().any(|(_, key)| taint.key == *key);
     match &*taint.effect {
@@ -322,7 +324,7 @@ fn is_ready(node: &Node) -> bool {
     condition(node, "Ready").is_some_and(|ready| ready.status == "True")
 }
 
-/// Sets the conditions of a silent node to Unknown.
+/// Sets an unreachable node's conditions to Unknown.
 fn declare_unknown(now: Instant, node: &mut Node) {
     let born = node.metadata.creation_timestamp;
     let mut conditions = node.status.conditions.clone();
@@ -378,10 +380,10 @@ fn mark_pods(cx: &Cx<'_>, node: &Node, plan: &mut Plan) {
     plan.batch(writes);
 }
 
-/// Tells of nodes that come and go.
+/// Records events when nodes are registered or removed.
 #[derive(Clone, Default)]
 pub struct NodeAnnouncer {
-    /// Nodes that have just gone, with their UIDs.
+    /// Recently deleted nodes, with their UIDs.
     gone: BTreeMap<Str, Str>,
 }
 

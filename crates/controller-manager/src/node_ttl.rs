@@ -1,4 +1,5 @@
-//! The TTL controller: tells kubelets how long they may keep what they have read, by the size of the cluster.
+//! The TTL controller: annotates nodes with how long kubelets may cache objects, based on cluster
+//! size.
 
 use api::core::v1::Node;
 use api::json::Json;
@@ -8,7 +9,7 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
 const ANNOTATION: &str = "node.alpha.kubernetes.io/ttl";
 
-/// Up to so many nodes (growing), down to so many (shrinking), the kubelets keep things so many seconds.
+/// The TTL tiers: maximum node count when growing, minimum when shrinking, and TTL in seconds.
 const STEPS: [(usize, usize, u32); 6] = [
     (100, 0, 0),
     (500, 90, 15),

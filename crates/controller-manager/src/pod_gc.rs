@@ -1,4 +1,5 @@
-//! The pod garbage collector: removes pods that nobody will remove, such as those of nodes that are gone.
+//! The Pod garbage collector: deletes Pods that nothing else cleans up, such as those on deleted
+//! nodes.
 
 use std::sync::Arc;
 
@@ -12,21 +13,21 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile, Write};
 use crate::pods;
 use crate::taints::OUT_OF_SERVICE;
 
-/// Between two rounds.
+/// The interval between collections.
 const PERIOD: Duration = Duration::secs(20);
-/// A node must be gone for so long.
+/// How long a node must be missing before its Pods are deleted.
 const QUARANTINE: Duration = Duration::secs(40);
-/// So many ended pods are kept.
+/// The default number of terminated Pods to keep.
 const TERMINATED_MAX: usize = 12_500;
 
-/// The pod garbage collector. Its one key stands for a round.
+/// The Pod garbage collector. It has a single key, which triggers a collection.
 #[derive(Clone)]
 pub struct PodGc {
-    /// More ended pods than this are deleted, oldest first.
+    /// The number of terminated Pods to keep. The oldest are deleted first.
     terminated_max: usize,
-    /// Ended pods by age.
+    /// Terminated Pods, ordered by age.
     ended: BTreeSet<(Option<api::time::Time>, Key)>,
-    /// Nodes that pods name but that are not there, and since when.
+    /// Missing nodes that Pods are bound to, with the time each was first missed.
     missing: BTreeMap<Str, Instant>,
 }
 
@@ -107,7 +108,7 @@ impl Reconcile for PodGc {
 }
 
 impl PodGc {
-    /// One that keeps so many ended pods.
+    /// Creates a collector that keeps `terminated_max` terminated Pods.
     pub fn keeping(terminated_max: usize) -> PodGc {
         PodGc { terminated_max, ended: BTreeSet::new(), missing: BTreeMap::new() }
     }
@@ -130,7 +131,7 @@ impl PodGc {
     }
 }
 
-/// Deletes a pod for good; one that had not ended is declared failed first.
+/// Force-deletes a Pod, first marking it Failed if it isn't terminal.
 fn delete(now: Instant, pod: &Pod, why: Option<&'static str>, writes: &mut Vec<Write>) {
     if !pods::is_terminal(pod) {
         let mut new = pod.clone();
@@ -164,7 +165,7 @@ mod tests {
     use client::Runner;
     use client::testing::{Bench, object};
 
-    /// Runs so many seconds with one pod on node `n1` and compares the writes.
+    /// Runs for `seconds` with one Pod on node `n1`, and compares the writes.
     fn check(pod: &str, with_node: bool, seconds: i64, expect: &str) {
         let pod: Pod = object(&format!(
             r#"{{"metadata": {{"name": "p", "namespace": "d"}}, "spec": {{{pod}}}}}"#

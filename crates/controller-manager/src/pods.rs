@@ -1,19 +1,19 @@
-//! What several controllers ask of pods.
+//! Pod status helpers shared by the controllers.
 
 use api::core::v1::{Pod, PodCondition};
 use base::{Duration, Instant};
 
-/// Whether the pod has ended, for good.
+/// Whether the Pod's phase is Succeeded or Failed.
 pub fn is_terminal(pod: &Pod) -> bool {
     matches!(&*pod.status.phase, "Succeeded" | "Failed")
 }
 
-/// Whether the pod still counts: it has neither ended nor is it being deleted.
+/// Whether the Pod is neither terminal nor being deleted.
 pub fn is_active(pod: &Pod) -> bool {
     !is_terminal(pod) && pod.metadata.deletion_timestamp.is_none()
 }
 
-/// Whether the pod is being deleted and has not yet ended.
+/// Whether the Pod is being deleted and isn't terminal yet.
 pub fn is_terminating(pod: &Pod) -> bool {
     !is_terminal(pod) && pod.metadata.deletion_timestamp.is_some()
 }
@@ -28,13 +28,13 @@ pub fn is_ready(pod: &Pod) -> bool {
     condition(pod, "Ready").is_some_and(|ready| ready.status == "True")
 }
 
-/// Since when the pod has been ready.
+/// Returns when the Pod became ready.
 pub fn ready_since(pod: &Pod) -> Option<Instant> {
     let ready = condition(pod, "Ready").filter(|ready| ready.status == "True")?;
     ready.last_transition_time.map(|time| time.instant())
 }
 
-/// Whether the pod has been ready for long enough.
+/// Whether the Pod has been ready for `min_ready_seconds`.
 pub fn is_available(pod: &Pod, min_ready_seconds: i32, now: Instant) -> bool {
     is_ready(pod) && available_in(pod, min_ready_seconds, now).is_none()
 }

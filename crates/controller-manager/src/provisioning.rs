@@ -1,4 +1,5 @@
-//! What external provisioners have in common: when they are asked, what they say, and what a volume has from its claim.
+//! Logic shared by external provisioners: finding PVCs to provision, recording events and building
+//! PVs.
 
 use std::sync::Arc;
 
@@ -10,50 +11,51 @@ use base::{Duration, HashMap, Instant, Str, lit};
 use client::owner::reference_to;
 use client::{Cx, EventSpec, Plan};
 
-/// The annotation by which the persistent volume controller asks a provisioner.
+/// The annotation with which the persistent volume controller assigns a PVC to a provisioner.
 pub const ASKED: &str = "volume.kubernetes.io/storage-provisioner";
 /// The annotation in which the scheduler names the node of the claim's first pod.
 pub const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 /// The annotation of a volume that names its provisioner.
 pub const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
 
-/// Work that takes a while, by the uid of what it is for.
+/// Timers for simulated operations in progress, by object UID.
 #[derive(Clone, Debug, Default)]
 pub struct Work {
     begun: HashMap<Str, Instant>,
 }
 
 impl Work {
-    /// Begins the work if need be and then says so; and how long it still takes.
+    /// Starts the operation if it isn't running. Returns whether it just started, and the remaining
+    /// time.
     pub fn left(&mut self, now: Instant, uid: &Str, takes: Duration) -> (bool, Option<Duration>) {
         let is_new = !self.begun.contains_key(uid);
         let end = *self.begun.entry(uid.clone()).or_insert(now) + takes;
         (is_new, (end > now).then(|| end - now))
     }
 
-    /// The work is done, or of no use any more.
+    /// Removes a finished or canceled operation.
     pub fn forget(&mut self, uid: &str) {
         self.begun.remove(uid);
     }
 
-    /// Forgets all work.
+    /// Removes all operations.
     pub fn clear(&mut self) {
         self.begun.clear();
     }
 }
 
-/// A volume that a provisioner is to make.
+/// A request to provision a volume.
 #[derive(Clone, Copy, Debug)]
 pub struct Wish<'a> {
-    /// For which claim.
+    /// The PVC to provision for.
     pub claim: &'a PersistentVolumeClaim,
-    /// Of which class.
+    /// The PVC's StorageClass.
     pub class: &'a StorageClass,
-    /// For pods on which node; `None` if that does not matter.
+    /// The node that the scheduler selected, if any.
     pub node: Option<&'a Str>,
 }
 
-/// What a claim asks a provisioner for, if it asks now.
+/// Returns the provisioning request for a PVC, if it is ready to be provisioned.
 pub fn wish<'a>(
     cx: &Cx<'a>,
     claim: &'a PersistentVolumeClaim,
@@ -81,21 +83,21 @@ impl Wish<'_> {
         format!("pvc-{}", self.claim.metadata.uid).into()
     }
 
-    /// Says that the work begins.
+    /// Records the event for the start of provisioning.
     pub fn announce(&self, plan: &mut Plan) {
         let key = Key::of(&self.claim.metadata);
         let message = format!("External provisioner is provisioning volume for claim \"{key}\"");
         plan.event(self.claim, "Normal", "Provisioning", message);
     }
 
-    /// Says that the work failed.
+    /// Records the event for a provisioning failure.
     pub fn fail(&self, why: &str, plan: &mut Plan) {
         let class = &self.class.metadata.name;
         let message = format!("failed to provision volume with StorageClass {:?}: {why}", &**class);
         plan.event(self.claim, "Warning", "ProvisioningFailed", message);
     }
 
-    /// Hands the volume over.
+    /// Creates the provisioned PV.
     pub fn fulfil(&self, volume: PersistentVolume, plan: &mut Plan) {
         let class = &self.class.metadata.name;
         let done = format!("Successfully provisioned volume {}", volume.metadata.name);
@@ -107,7 +109,7 @@ impl Wish<'_> {
         write.or_said(EventSpec::new(self.claim, "Warning", "ProvisioningFailed", failed));
     }
 
-    /// The volume as far as claim and class say how it is; what holds the data is still missing.
+    /// Builds the PV from the PVC and StorageClass, without a volume source.
     pub fn volume(&self, provisioner: &Str) -> PersistentVolume {
         let (claim, class) = (self.claim, self.class);
         let mut annotations = api::Map::new();
@@ -135,7 +137,7 @@ impl Wish<'_> {
     }
 }
 
-/// Whether a volume was made by the provisioner, and its claim has given it up for good.
+/// Whether this provisioner created the PV and should delete it now that it is released.
 pub fn is_reclaimable(volume: &PersistentVolume, provisioner: &str) -> bool {
     volume.metadata.annotations.text(PROVISIONED_BY) == Some(provisioner)
         && volume.status.phase == "Released"

@@ -1,7 +1,7 @@
-//! The ReplicaSet controller: keeps as many pods as asked for.
+//! The ReplicaSet controller: maintains the desired number of Pods.
 //!
 //! Known deviations:
-//! - Adoption does not first read the owner anew from the API server.
+//! - Adoption doesn't first reread the owner from the API server.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ use crate::{claim, pods, template};
 
 pub mod rank;
 
-/// At most so many pods are created or deleted in one go.
+/// The maximum number of Pods created or deleted per reconcile.
 pub const BURST_MAX: usize = 500;
 
 /// The ReplicaSet controller.
@@ -70,7 +70,8 @@ fn write_status(set: &ReplicaSet, status: ReplicaSetStatus, plan: &mut Plan) {
     }
 }
 
-/// What to do for a set of replicas, and what its status is. `owner` is the set as it is stored, of whatever kind.
+/// Plans the Pod changes for a ReplicaSet and computes its status. `owner` is the stored ReplicaSet
+/// or ReplicationController.
 pub(crate) fn sync(
     cx: &Cx<'_>,
     set: &ReplicaSet,
@@ -91,7 +92,7 @@ pub(crate) fn sync(
     (plan, status)
 }
 
-/// The status of a set for which a pod could not be created or deleted.
+/// Returns the status after a Pod creation or deletion has failed.
 pub(crate) fn after_failure(
     cx: &Cx<'_>,
     set: &ReplicaSet,
@@ -114,7 +115,7 @@ pub(crate) fn after_failure(
     Some(observed(cx.now, set, &owned, &active, Some(condition)))
 }
 
-/// Creates what is missing or deletes what is too much.
+/// Creates missing Pods or deletes excess ones.
 fn scale(cx: &Cx<'_>, set: &ReplicaSet, owner: &dyn Resource, active: &[&Pod], plan: &mut Plan) {
     let want = usize::try_from(set.spec.replicas.unwrap_or(1)).unwrap_or(0);
     if active.len() < want {
@@ -144,7 +145,8 @@ fn delete(set: &dyn Resource, pod: &Pod) -> Write {
     write
 }
 
-/// The active pods of all sets of the same Deployment: a node that runs several of them gives one up first.
+/// Returns the active Pods of all ReplicaSets of the same Deployment. Scale-down prefers nodes that
+/// run several of them.
 fn related<'a>(cx: &Cx<'a>, set: &'a ReplicaSet) -> Vec<&'a Pod> {
     let siblings: Vec<&ReplicaSet> = match controller_of(&set.metadata) {
         Some(owner) if claim::is_kind::<Deployment>(&owner.kind, &owner.api_version) => {

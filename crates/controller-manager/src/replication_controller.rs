@@ -1,4 +1,4 @@
-//! The ReplicationController controller: the older ReplicaSet.
+//! The controller for ReplicationControllers, the predecessor of ReplicaSets.
 
 use std::sync::Arc;
 
@@ -68,7 +68,7 @@ fn selector_of(owner: &ReplicationController) -> Selector {
     Selector::from_labels(owner.spec.selector.iter())
 }
 
-/// The ReplicaSet that asks for the same.
+/// Converts a ReplicationController to the equivalent ReplicaSet.
 fn as_set(owner: &ReplicationController) -> ReplicaSet {
     let (spec, status) = (&owner.spec, &owner.status);
     let condition = |known: &ReplicationControllerCondition| ReplicaSetCondition {

@@ -1,4 +1,5 @@
-//! The resource quota controller: counts anew what a namespace uses, above all after something was freed.
+//! The ResourceQuota controller: recalculates a namespace's usage, especially after resources are
+//! freed.
 
 use std::sync::Arc;
 
@@ -12,7 +13,7 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
 use crate::{kinds, pods};
 
-/// All quotas are counted anew so often.
+/// The interval between full recalculations.
 const PERIOD: Duration = Duration::mins(5);
 
 /// The resource quota controller.
@@ -68,7 +69,7 @@ impl Reconcile for ResourceQuotas {
     }
 }
 
-/// Whether the change may have freed something. What is taken is counted on admission.
+/// Whether the change may have freed quota. Admission accounts for increases.
 fn frees(delta: &Delta) -> bool {
     if delta.deleted() {
         return true;
@@ -83,7 +84,7 @@ fn frees(delta: &Delta) -> bool {
     matches!(claims, (Some(old), Some(new)) if old.spec.resources != new.spec.resources)
 }
 
-/// What the namespace uses, of what the quota limits.
+/// Returns the namespace's usage of the resources that the quota limits.
 fn used(cx: &Cx<'_>, quota: &ResourceQuota) -> Map<Quantity> {
     let hard = &quota.spec.hard;
     let mut used: Map<Quantity> =
@@ -107,7 +108,7 @@ fn used(cx: &Cx<'_>, quota: &ResourceQuota) -> Map<Quantity> {
     used
 }
 
-/// Whether objects of the kind can use something of this name.
+/// Whether objects of the kind can consume the named quota resource.
 fn concerns(name: &str, kind: &KindInfo) -> bool {
     if let Some(resource) = name.strip_prefix("count/") {
         return resource == kind.resource();

@@ -1,4 +1,4 @@
-//! Controller revisions: the history of templates that StatefulSets and DaemonSets keep.
+//! ControllerRevisions: the template history of StatefulSets and DaemonSets.
 
 use std::sync::Arc;
 

@@ -1,4 +1,5 @@
-//! The root CA publisher: every namespace has the cluster's certificate in `kube-root-ca.crt`.
+//! The root CA publisher: keeps the cluster CA certificate in every namespace's `kube-root-ca.crt`
+//! ConfigMap.
 
 use std::sync::Arc;
 
@@ -16,7 +17,8 @@ such as the internal service IP or kubernetes.default.svc. No other usage is gua
 of Kubernetes clusters."
 );
 
-/// The cluster's certificate, in PEM. It holds for ten years from the first moment that a cluster can have.
+/// Returns the cluster CA certificate in PEM. It is valid for ten years from the earliest simulated
+/// time.
 pub fn certificate() -> Str {
     let end = Instant::START + Duration::secs(10 * 365 * 86_400);
     pki::to_pem(&pki::authority(Instant::START, end), pki::CERTIFICATE).into()

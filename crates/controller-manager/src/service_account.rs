@@ -1,4 +1,4 @@
-//! The service account controller: every namespace has the account `default`.
+//! The ServiceAccount controller: creates the `default` ServiceAccount in every namespace.
 
 use std::sync::Arc;
 

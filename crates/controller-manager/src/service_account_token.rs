@@ -1,4 +1,5 @@
-//! The tokens controller: fills Secrets that ask for a service account's token, and removes those whose account is gone.
+//! The token controller: populates ServiceAccount token Secrets, and deletes those whose
+//! ServiceAccount is gone.
 
 use std::sync::Arc;
 
@@ -82,7 +83,7 @@ impl ServiceAccountTokens {
     }
 }
 
-/// A token without an end, as such Secrets hold.
+/// Returns a legacy token, which never expires.
 fn token(secret: &Secret, account: &ServiceAccount) -> String {
     let (namespace, name) = (&account.metadata.namespace, &account.metadata.name);
     let claims = format!(

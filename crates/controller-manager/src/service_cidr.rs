@@ -1,4 +1,5 @@
-//! The service CIDR controller: ServiceCIDRs are ready once they are known, and go when no address needs them.
+//! The ServiceCIDR controller: marks ServiceCIDRs ready, and finalizes them once no IPAddress
+//! depends on them.
 
 use core::net::IpAddr;
 use std::sync::Arc;
@@ -10,7 +11,7 @@ use base::{Duration, Str, lit};
 use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
 const FINALIZER: &str = "networking.k8s.io/service-cidr-finalizer";
-/// How long a deleted range waits for addresses that are being given out.
+/// How long a deleted ServiceCIDR waits for IP allocations in flight.
 const GRACE: Duration = Duration::secs(10);
 
 /// The controller of ServiceCIDRs.
@@ -30,7 +31,7 @@ impl Reconcile for ServiceCidrs {
         if delta.is::<ServiceCIDR>() {
             queue.add(delta.key());
         }
-        // Ranges wait for addresses to go, and for ranges that hold their addresses too.
+        // A deleted IPAddress or a new overlapping ServiceCIDR can unblock a deletion.
         let freed = delta.is::<IPAddress>() && delta.deleted();
         if freed || delta.is::<ServiceCIDR>() && delta.before::<ServiceCIDR>().is_none() {
             for range in cx.all::<ServiceCIDR>().all() {
@@ -76,7 +77,7 @@ impl Reconcile for ServiceCidrs {
     }
 }
 
-/// Says in the status how the range stands, where that is new.
+/// Updates the Ready condition if it has changed.
 fn note(
     plan: &mut Plan,
     cx: &Cx<'_>,
@@ -104,7 +105,7 @@ fn note(
     plan.status(new);
 }
 
-/// Whether an address lies in the range and in no other that stays.
+/// Whether the range contains an IPAddress that no remaining ServiceCIDR covers.
 fn is_needed(cx: &Cx<'_>, range: &ServiceCIDR) -> bool {
     let others: Vec<&Str> = cx
         .all::<ServiceCIDR>()

@@ -1,4 +1,5 @@
-//! What the controllers of endpoints share: which pods a Service means, at which ports, since when.
+//! Helpers shared by the Endpoints and EndpointSlice controllers: Pod selection, target ports and
+//! trigger times.
 
 use api::core::v1::{Pod, Service, ServicePort};
 use api::int_or_string::IntOrString;
@@ -10,12 +11,13 @@ use client::{Cx, Delta, Enqueue};
 
 use crate::pods;
 
-/// Set on slices and Endpoints for the time it takes to program the network.
+/// The annotation on EndpointSlices and Endpoints that is used to measure network programming
+/// latency.
 pub const TRIGGER_TIME: &str = "endpoints.kubernetes.io/last-change-trigger-time";
-/// Marks what belongs to a Service without an address of its own.
+/// The label on the endpoints of a headless Service.
 pub const HEADLESS: &str = "service.kubernetes.io/headless";
 
-/// Enqueues the Services that a change of a pod or a Service concerns.
+/// Enqueues the Services affected by a change to a Pod or Service.
 pub fn concerned(cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
     if delta.is::<Service>() {
         return queue.add(delta.key());
@@ -36,7 +38,7 @@ pub fn concerned(cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
     }
 }
 
-/// All that endpoints show of a pod.
+/// Returns the Pod fields that affect its endpoints.
 fn view(pod: &Pod) -> impl PartialEq + '_ {
     let (meta, spec, status) = (&pod.metadata, &pod.spec, &pod.status);
     (
@@ -46,23 +48,23 @@ fn view(pod: &Pod) -> impl PartialEq + '_ {
     )
 }
 
-/// Whether the Service's selector means an object with this metadata.
+/// Whether the Service's selector matches the object.
 pub fn selects(service: &Service, meta: &ObjectMeta) -> bool {
     let selector = &service.spec.selector;
     !selector.is_empty() && selector.iter().all(|(key, value)| meta.labels.text(key) == Some(value))
 }
 
-/// Whether the Service has endpoints that follow pods.
+/// Whether the Service's endpoints come from a Pod selector.
 pub fn follows_pods(service: &Service) -> bool {
     !service.spec.selector.is_empty() && service.spec.type_ != "ExternalName"
 }
 
-/// Whether the Service has no address of its own.
+/// Whether the Service is headless.
 pub fn is_headless(service: &Service) -> bool {
     matches!(&*service.spec.cluster_ip, "None" | "")
 }
 
-/// The number of the pod's port that the Service's port leads to.
+/// Resolves the Service's `targetPort` to a port number on the Pod.
 pub fn target_port(pod: &Pod, port: &ServicePort) -> Option<i32> {
     let name = match &port.target_port {
         None | Some(IntOrString::Int(0)) => return Some(port.port),
@@ -86,7 +88,7 @@ pub fn protocol(given: &str) -> &str {
     if given.is_empty() { "TCP" } else { given }
 }
 
-/// The name by which the Service's DNS domain knows the pod.
+/// Returns the Pod's hostname in the Service's DNS domain.
 pub fn hostname<'a>(service: &Service, pod: &'a Pod) -> Option<&'a Str> {
     let named = !pod.spec.hostname.is_empty()
         && pod.spec.subdomain == service.metadata.name
@@ -94,7 +96,7 @@ pub fn hostname<'a>(service: &Service, pod: &'a Pod) -> Option<&'a Str> {
     named.then_some(&pod.spec.hostname)
 }
 
-/// Remembers what was seen of Services and pods, to tell when a change that has to be shown began.
+/// Tracks when the change behind an endpoints update happened. Follows `TriggerTimeTracker`.
 #[derive(Clone, Debug, Default)]
 pub struct TriggerTimes {
     services: BTreeMap<Key, (Option<Time>, BTreeMap<Str, Time>)>,

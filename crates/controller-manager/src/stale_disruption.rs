@@ -1,5 +1,5 @@
-//! The part of the disruption controller that takes back what was announced and did not come: pods that were to be
-//! disrupted and are still there.
+//! Resets the DisruptionTarget condition of Pods that were never deleted. Part of the disruption
+//! controller.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
 use crate::pods;
 
-/// A pod that is not being deleted by then will not be.
+/// The condition is stale if the Pod isn't being deleted after this long.
 const STALE: Duration = Duration::mins(2);
 
 /// The controller of stale disruptions. Its keys are pods.
@@ -63,7 +63,7 @@ impl Reconcile for StaleDisruption {
     }
 }
 
-/// How long a pod that was to be disrupted still has to be deleted.
+/// Returns the time until the Pod's DisruptionTarget condition is stale.
 fn left(cx: &Cx<'_>, pod: &Pod) -> Option<Duration> {
     let target = pods::condition(pod, "DisruptionTarget").filter(|known| known.status == "True")?;
     let since = target.last_transition_time?.instant();
@@ -77,7 +77,7 @@ mod tests {
 
     use super::*;
 
-    /// The status and reason of the condition after so many seconds.
+    /// Checks the condition's status and reason after `seconds`.
     fn check(pod: &str, seconds: i64, expect: &str) {
         let pod: Pod = object(&format!(
             r#"{{"metadata": {{"name": "p", "namespace": "d"}}, "spec": {{"nodeName": "n", "containers": []}},

@@ -1,8 +1,9 @@
-//! The StatefulSet controller: pods with names and volumes of their own, one after the other.
+//! The StatefulSet controller: manages ordered Pods with stable names and volumes.
 //!
 //! Known deviations:
-//! - A claim that lost its labels or owners is corrected only for the retention policy.
-//! - `maxUnavailable` is followed where a set has it. The API server drops it, as v1.36 does, whose feature gate is off.
+//! - A PVC that lost its labels or owners is repaired only for the retention policy.
+//! - `maxUnavailable` is honored if set. The API server drops the field, because its feature gate
+//!   is off in v1.36.
 
 use std::sync::Arc;
 
@@ -69,22 +70,22 @@ impl Reconcile for StatefulSets {
     }
 }
 
-/// A revision as far as a look needs it.
+/// The fields of a ControllerRevision that a reconcile needs.
 #[derive(Clone)]
 struct Revision {
     name: Str,
     template: PodTemplateSpec,
 }
 
-/// One look at one set.
+/// The state of one StatefulSet reconcile.
 struct Look<'a> {
     cx: Cx<'a>,
     set: &'a StatefulSet,
     current: Revision,
     update: Revision,
-    /// Pods by ordinal within the wanted range.
+    /// The Pods in the desired ordinal range, by ordinal.
     replicas: BTreeMap<i32, &'a Pod>,
-    /// Pods beyond the wanted range, highest ordinal first.
+    /// The Pods outside the desired range, highest ordinal first.
     condemned: Vec<&'a Pod>,
     status: StatefulSetStatus,
     plan: Plan,
@@ -161,7 +162,7 @@ impl<'a> Look<'a> {
         self.set.spec.pod_management_policy != "Parallel"
     }
 
-    /// Tells wanted pods from surplus ones and counts them all.
+    /// Splits the Pods into `replicas` and `condemned`, and counts them.
     fn sort(&mut self, owned: &[&'a Pod]) {
         let wanted = self.ordinals();
         let mut condemned = BTreeMap::new();
@@ -205,7 +206,7 @@ impl<'a> Look<'a> {
         pod.status.phase == "Running" && pods::is_ready(pod)
     }
 
-    /// Ready for long enough, and staying.
+    /// Whether the Pod is available and not terminating.
     fn is_healthy(&mut self, pod: &Pod) -> bool {
         let min = self.set.spec.min_ready_seconds;
         if let Some(wait) = pods::available_in(pod, min, self.cx.now) {
@@ -230,7 +231,8 @@ impl<'a> Look<'a> {
                 if pod.metadata.deletion_timestamp.is_none() {
                     self.recreate(pod);
                 }
-                // It is created anew once it is gone; only where order counts do the others wait for that.
+                // The Pod is recreated once it is gone. Only OrderedReady makes the others wait for
+                // that.
                 if self.in_order() {
                     return;
                 }
@@ -304,7 +306,7 @@ impl<'a> Look<'a> {
         write.said(EventSpec::new(self.set, "Normal", "SuccessfulCreate", message));
         let message = format!("Create Pod {name} in StatefulSet {set} failed error: {{error}}");
         write.or_said(EventSpec::new(self.set, "Warning", "FailedCreate", message));
-        // The status counts it once the cache shows it.
+        // The status counts the Pod once it appears in the cache.
         self.plan.batch(vec![write]);
     }
 

@@ -1,4 +1,5 @@
-//! The taint eviction controller: deletes pods that do not tolerate their node's NoExecute taints (any longer).
+//! The taint eviction controller: deletes Pods that don't tolerate their node's NoExecute taints,
+//! or whose toleration has expired.
 
 use std::sync::Arc;
 
@@ -13,7 +14,7 @@ use crate::taints::{Stay, stay};
 /// The taint eviction controller.
 #[derive(Clone, Default)]
 pub struct TaintEviction {
-    /// Since when a pod's days are counted.
+    /// When each Pod's toleration period started.
     since: BTreeMap<Key, Instant>,
 }
 
@@ -122,7 +123,7 @@ mod tests {
     use client::Runner;
     use client::testing::{Bench, object};
 
-    /// Taints the node of a pod that tolerates the taint for so many seconds, waits, and compares the writes.
+    /// Taints the node of a Pod with the given `tolerationSeconds`, waits, and compares the writes.
     fn check(tolerates: Option<i64>, wait_s: i64, expect: &str) -> Bench<Runner> {
         let seconds = tolerates.map_or(String::new(), |s| format!(r#", "tolerationSeconds": {s}"#));
         let toleration = match tolerates {

@@ -1,4 +1,4 @@
-//! Taints that controllers put on nodes, and what pods tolerate.
+//! Well-known node taints and toleration matching.
 
 use api::core::v1::{Taint, Toleration};
 use api::node_fit::tolerates;
@@ -6,7 +6,7 @@ use base::Duration;
 
 /// The node does not report ready.
 pub const NOT_READY: &str = "node.kubernetes.io/not-ready";
-/// The node is not heard of.
+/// The node has stopped sending heartbeats.
 pub const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 /// The node is shut down and will not come back by itself.
 pub const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
@@ -16,9 +16,9 @@ pub const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 /// How long pods with these tolerations may stay under NoExecute taints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stay {
-    /// For good.
+    /// Indefinitely.
     Forever,
-    /// For a while.
+    /// For the given time.
     For(Duration),
     /// Some taint is not tolerated at all.
     No,

@@ -1,4 +1,4 @@
-//! Pods made from a template.
+//! Builds Pods from a Pod template.
 
 use std::sync::Arc;
 

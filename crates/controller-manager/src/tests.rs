@@ -1,4 +1,4 @@
-//! All controllers together, on the fake API server: what they do to one another.
+//! Integration tests that run all controllers together on the fake API server.
 
 use std::sync::Arc;
 
@@ -48,7 +48,7 @@ fn world() -> World {
     Bench::new(runner(&Options::default()), all)
 }
 
-/// Plays the scheduler and the kubelets of the living nodes for so many seconds.
+/// Simulates the scheduler and the kubelets of the `alive` nodes for `seconds`.
 fn run(world: &mut World, seconds: i64, alive: &[&str]) {
     for second in 0..seconds {
         world.run(Duration::secs(1));

@@ -1,9 +1,9 @@
-//! The persistent volume controller: binds claims to volumes, and frees volumes when their claim is gone.
+//! The persistent volume controller: binds PVCs to PVs, and reclaims PVs whose PVC was deleted.
 //!
 //! Known deviations:
-//! - Volumes are not made here: that is left to external provisioners.
-//! - A `hostPath` volume below `/tmp` is removed without its directory.
-//! - The recycler frees a volume without a pod that scrubs it.
+//! - Only external provisioners create volumes.
+//! - Deleting a `hostPath` PV under `/tmp` doesn't delete its directory.
+//! - Recycling a PV doesn't run a scrubber Pod.
 
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ const PROVISIONER: &str = "volume.kubernetes.io/storage-provisioner";
 const PROVISIONER_BETA: &str = "volume.beta.kubernetes.io/storage-provisioner";
 const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 const YES: Str = lit!("yes");
-/// All claims and volumes that are not settled are looked at so often.
+/// The resync period for PVCs and PVs that still need work.
 const PERIOD: Duration = Duration::secs(15);
 
 /// The persistent volume controller. Keys without a namespace are volumes, others claims.
@@ -71,7 +71,7 @@ impl Reconcile for VolumeBinder {
             if let Some(claim) = &volume.spec.claim_ref {
                 queue.named(claim.namespace.clone(), claim.name.clone());
             } else if delta.added() {
-                // A new volume may be what pending claims wait for.
+                // A new PV may satisfy pending PVCs.
                 for claim in cx.claims().all().filter(|claim| claim.spec.volume_name.is_empty()) {
                     queue.of(&claim.metadata);
                 }
@@ -105,7 +105,7 @@ fn sync_volume(cx: &Cx<'_>, volume: &PersistentVolume, plan: &mut Plan) {
     if claim.spec.volume_name == volume.metadata.name {
         return set_phase(cx.now, volume.clone(), "Bound", plan);
     }
-    // The claim went elsewhere; a claim without a volume will come here by itself.
+    // The PVC is bound to another PV. An unbound PVC is handled by its own reconcile.
     if !claim.spec.volume_name.is_empty()
         && volume.metadata.annotations.contains_key(BOUND_BY_CONTROLLER)
     {
@@ -113,7 +113,7 @@ fn sync_volume(cx: &Cx<'_>, volume: &PersistentVolume, plan: &mut Plan) {
     }
 }
 
-/// The claim is gone: the volume keeps its data, or is freed, or waits for its provisioner to remove it.
+/// Applies the reclaim policy to a PV whose PVC was deleted.
 fn release(cx: &Cx<'_>, volume: &PersistentVolume, plan: &mut Plan) {
     if volume.spec.persistent_volume_reclaim_policy == "Recycle"
         && volume.status.phase == "Released"
@@ -131,7 +131,7 @@ fn release(cx: &Cx<'_>, volume: &PersistentVolume, plan: &mut Plan) {
     }
 }
 
-/// Removes a volume whose claim is gone; one that nothing can remove has failed, which is said once.
+/// Deletes a released PV. If nothing can delete it, marks it Failed and records one event.
 fn remove(now: Instant, volume: &PersistentVolume, plan: &mut Plan) {
     let why = match deletion(volume) {
         Deletion::Elsewhere => return,
@@ -147,17 +147,17 @@ fn remove(now: Instant, volume: &PersistentVolume, plan: &mut Plan) {
     }
 }
 
-/// Who removes a volume.
+/// Which component deletes a PV.
 enum Deletion {
-    /// The external provisioner that made it.
+    /// The external provisioner that created the PV.
     Elsewhere,
     /// This controller.
     Here,
-    /// Nobody, with the reason.
+    /// No component can delete the PV, for the given reason.
     Impossible(String),
 }
 
-/// Only what a provisioner made, and what lies in a host's `/tmp`, can be removed.
+/// Only dynamically provisioned PVs and `hostPath` PVs under `/tmp` can be deleted.
 fn deletion(volume: &PersistentVolume) -> Deletion {
     if volume.metadata.annotations.text(PROVISIONED_BY).is_some_and(|name| !name.is_empty()) {
         return Deletion::Elsewhere;
@@ -180,14 +180,14 @@ fn deletion(volume: &PersistentVolume) -> Deletion {
     ))
 }
 
-/// Takes the claim from a volume.
+/// Unbinds a PV from its PVC.
 fn free(now: Instant, volume: &PersistentVolume, plan: &mut Plan) {
     let mut new = volume.clone();
     let by_controller = volume.metadata.annotations.contains_key(BOUND_BY_CONTROLLER);
     Arc::make_mut(&mut new.metadata).annotations.remove(BOUND_BY_CONTROLLER);
     let spec = Arc::make_mut(&mut new.spec);
     match &mut spec.claim_ref {
-        // Made for this claim by a person: the name stays.
+        // A user pre-bound the PV, so keep the PVC's name.
         Some(reference) if !by_controller => {
             reference.uid = Str::new();
             reference.resource_version = Str::new();
@@ -219,7 +219,8 @@ fn set_phase_with(
     plan.status(volume);
 }
 
-/// Binds a claim to a volume: the volume first, for if the controller dies in between, the next look goes on.
+/// Binds a PVC to a PV. The PV is written first, so that the next reconcile can finish after a
+/// crash.
 fn bind(now: Instant, volume: &PersistentVolume, claim: &PersistentVolumeClaim, plan: &mut Plan) {
     let mut volume = volume.clone();
     let known = volume.spec.claim_ref.as_deref();
@@ -256,7 +257,7 @@ fn bind(now: Instant, volume: &PersistentVolume, claim: &PersistentVolumeClaim, 
     }
 }
 
-/// Whether the reference means this very claim, or its name before it existed.
+/// Whether the reference points to this PVC, by UID or (if pre-bound) by name alone.
 fn means(reference: &ObjectReference, claim: &PersistentVolumeClaim) -> bool {
     reference.name == claim.metadata.name
         && reference.namespace == claim.metadata.namespace

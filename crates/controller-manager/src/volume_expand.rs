@@ -1,6 +1,6 @@
-//! The volume expand controller: tells who has to make a volume larger.
+//! The volume expand controller: hands volume expansion off to the external resizer.
 //!
-//! All volumes that can grow belong to CSI drivers, so others do the work.
+//! Only CSI volumes can be expanded, so this controller resizes nothing itself.
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim};
 use api::object::{Key, Kind, KindInfo};
@@ -58,7 +58,7 @@ mod tests {
 
     use super::*;
 
-    /// A claim of 2Gi whose request becomes `wanted`; what is said then.
+    /// Changes a 2Gi PVC's request to `wanted` and compares the events.
     fn check(wanted: &str, expect: &str) {
         let volume: PersistentVolume = object(r#"{"metadata": {"name": "v"}, "spec": {}}"#);
         let claim: PersistentVolumeClaim = object(

@@ -1,5 +1,5 @@
-//! Protection of storage in use: claims stay while pods use them, volumes while claims are bound to them, classes of
-//! attributes while volumes have them.
+//! Storage object in use protection: finalizers that block the deletion of PVCs, PVs and
+//! VolumeAttributesClasses that are in use.
 
 use std::sync::Arc;
 
@@ -92,7 +92,7 @@ impl Reconcile for VolumeProtection {
     }
 }
 
-/// The controller that protects classes of volume attributes.
+/// The controller that protects VolumeAttributesClasses.
 #[derive(Clone, Default)]
 pub struct AttributesClassProtection;
 
@@ -109,7 +109,7 @@ impl Reconcile for AttributesClassProtection {
         if delta.is::<VolumeAttributesClass>() {
             return queue.add(delta.key());
         }
-        // Whoever had the class or has it: it may be free now.
+        // The class that the object used before or uses now may have become unused.
         for object in [&delta.old, &delta.new].into_iter().flatten() {
             if let Some(claim) = object.get::<PersistentVolumeClaim>() {
                 classes_of(claim).for_each(|name| queue.named("", name.clone()));
@@ -135,7 +135,7 @@ impl Reconcile for AttributesClassProtection {
     }
 }
 
-/// The classes of attributes that a claim has, wants or is being given.
+/// Returns a PVC's current, desired and target VolumeAttributesClasses.
 fn classes_of(claim: &PersistentVolumeClaim) -> impl Iterator<Item = &Str> {
     let (spec, status) = (&claim.spec, &claim.status);
     let target = status.modify_volume_status.iter();
@@ -144,7 +144,7 @@ fn classes_of(claim: &PersistentVolumeClaim) -> impl Iterator<Item = &Str> {
     spec.volume_attributes_class_name.iter().chain(current).chain(target)
 }
 
-/// Gives the finalizer to a living object and takes it from a dying one that is not used.
+/// Adds the finalizer to a live object, and removes it from a terminating object that is unused.
 fn protect<K: Kind>(object: &K, finalizer: &'static str, used: impl Fn() -> bool) -> Plan {
     let mut plan = Plan::settled();
     let meta = object.meta();

@@ -1,4 +1,4 @@
-//! What `cache` promises, as tests.
+//! Tests for the informer caches.
 
 use api::core::v1::{ConfigMap, Pod};
 use api::object::{Kind, Object};
@@ -41,7 +41,7 @@ fn names<'a>(pods: impl Iterator<Item = &'a Pod>) -> String {
     pods.map(|pod| pod.metadata.name.to_string()).collect::<Vec<_>>().join(" ")
 }
 
-/// Lists pods, then changes them (`+`, `~`, `-` and a pod), and asks every index.
+/// Lists Pods, applies changes (`+`, `~` or `-` followed by a Pod) and queries every index.
 fn check(listed: &str, changes: &str, expect: [(&str, &str); 5]) {
     let mut caches = Caches::new();
     caches.listed(Pod::INFO, listed.split_whitespace().map(pod).collect(), 1);

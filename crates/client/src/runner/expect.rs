@@ -1,19 +1,19 @@
-//! Read your writes: which keys wait until the caches show what was written for them.
+//! Controller expectations: holds back a key until the caches reflect the writes made for it.
 
 use api::object::{Key, KindInfo};
 use base::{BTreeMap, Duration, HashMap, Instant, Str};
 
 use crate::cache::{Caches, Delta};
 
-/// A key waits no longer than this for the caches, whatever was lost.
+/// Expectations expire after this long, in case a watch event was lost.
 const PATIENCE: Duration = Duration::mins(5);
 
-/// What the caches must show.
+/// A state that the caches must reach.
 #[derive(Clone, Debug)]
 pub(super) enum Expectation {
-    /// All of a kind up to a revision.
+    /// The kind's cache has reached this revision.
     Revision(&'static KindInfo, i64),
-    /// That an object (of this uid, if known) is gone or going.
+    /// The object (with this UID, if known) is deleted or terminating.
     Gone(&'static KindInfo, Key, Option<Str>),
 }
 
@@ -42,7 +42,7 @@ struct Waiting {
 
 type Tokens = Vec<u64>;
 
-/// All keys that wait, found by what they wait for.
+/// The waiting keys, indexed by expectation.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Expectations {
     next: u64,
@@ -56,11 +56,11 @@ impl Expectations {
         self.waiting.is_empty()
     }
 
-    /// Lets a key wait until all is met.
+    /// Holds a key until all its expectations are met.
     pub fn wait(&mut self, now: Instant, slot: usize, key: Key, waits: Vec<Expectation>) {
         self.next += 1;
         let token = self.next;
-        // Of several revisions of a kind the highest decides.
+        // Only the highest revision of each kind matters.
         let mut highest: Vec<(&'static KindInfo, i64)> = Vec::new();
         let mut left = 0;
         for wait in waits {
@@ -84,7 +84,7 @@ impl Expectations {
         self.waiting.insert(token, Waiting { slot, key, left, since: now });
     }
 
-    /// The keys that need wait no more now that a kind is known up to `seen`.
+    /// Returns the keys released by a kind's cache reaching revision `seen`.
     pub fn reached(&mut self, kind: &'static KindInfo, seen: i64) -> Vec<(usize, Key)> {
         let mut ready = Vec::new();
         let Some(mut marks) = self.revisions.remove(kind) else { return ready };
@@ -99,7 +99,7 @@ impl Expectations {
         ready
     }
 
-    /// The keys that need wait no more now that an object has changed.
+    /// Returns the keys released by this change.
     pub fn went(&mut self, delta: &Delta) -> Vec<(usize, Key)> {
         let going = delta.deleted() || delta.meta().deletion_timestamp.is_some();
         if self.gone.is_empty() || !going {
@@ -109,7 +109,7 @@ impl Expectations {
         tokens.into_iter().filter_map(|token| self.met(token)).collect()
     }
 
-    /// The keys that have waited too long.
+    /// Returns the keys whose expectations have expired.
     pub fn expired(&mut self, now: Instant) -> Vec<(usize, Key)> {
         let mut ready = Vec::new();
         while self.deadline().is_some_and(|at| at <= now) {
@@ -119,7 +119,7 @@ impl Expectations {
         ready
     }
 
-    /// When the first key has waited too long.
+    /// Returns the earliest expiry time.
     pub fn deadline(&self) -> Option<Instant> {
         self.waiting.first_key_value().map(|(_, first)| first.since + PATIENCE)
     }

@@ -1,4 +1,4 @@
-//! What `runner` promises, as tests.
+//! Tests for the controller runner.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use crate::plan::{EventSpec, Failure, Plan, Write};
 use crate::reconcile::{Cx, Enqueue, Reconcile};
 use crate::testing::Bench;
 
-/// Wants as many ConfigMaps in a namespace as its label `want` says.
+/// A test controller that keeps as many ConfigMaps in a namespace as its `want` label specifies.
 #[derive(Clone)]
 struct Maps;
 
@@ -201,7 +201,7 @@ fn a_second_candidate_waits_until_the_lease_runs_out() {
     );
     bench.run(Duration::secs(14));
     assert!(!bench.take_log().contains("~Lease"));
-    // It looks every two seconds, and by chance up to 2.4 seconds later.
+    // The candidate retries every 2 s, plus up to 2.4 s of jitter.
     bench.run(Duration::secs(6));
     assert!(bench.take_log().contains("~Lease test; +ConfigMap m-"));
 }

@@ -1,4 +1,4 @@
-//! Schedules, and what the CronJob controller makes of them.
+//! Recorded cases for cron schedules and the CronJob controller.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use controller_manager::cron_job::missed::{Missed, most_recent, until_next};
 
 use crate::{Failure, moment, same, text};
 
-/// The next times of a schedule, or why it is none.
+/// Checks a schedule's next run times or its parse error.
 pub fn next(case: &Json) -> Result<(), Failure> {
     let zone = case.get("timeZone").and_then(Json::as_str).map(Str::from);
     let schedule = match cron::of(text(case, "schedule"), zone.as_ref()) {
@@ -39,7 +39,7 @@ pub fn next(case: &Json) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The last start that a CronJob should have had, or how long it waits for the next.
+/// Checks a CronJob's most recent scheduled time, or the delay until the next one.
 pub fn controller(case: &Json) -> Result<(), Failure> {
     let mut cron = CronJob::default();
     let spec = case.get("spec").expect("it has a spec");

@@ -1,4 +1,4 @@
-//! How a Deployment spreads a change of its size over its ReplicaSets.
+//! Recorded cases for proportional scaling of a Deployment's ReplicaSets.
 
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ fn template(image: &str) -> String {
     )
 }
 
-/// The sizes of all sets after one look. The Deployment is paused, so that it does nothing but follow its size.
+/// Checks the ReplicaSet sizes after one reconcile. The Deployment is paused, so it only scales.
 pub fn scale(case: &Json) -> Result<(), Failure> {
     let wanted = case.get("deployment").expect("it has a deployment");
     let deployment: Deployment = object(&format!(

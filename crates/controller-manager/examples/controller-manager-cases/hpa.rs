@@ -1,4 +1,4 @@
-//! What the autoscaler's arithmetic makes of recorded loads.
+//! Recorded cases for the HPA replica calculator.
 
 use std::sync::Arc;
 
@@ -13,7 +13,8 @@ use controller_manager::horizontal_pod_autoscaler::calculator::{
 
 use crate::{Failure, same, text};
 
-/// The recording has lost which pods were young; its result shows that here the first was.
+/// The recording omits Pod start times. The result of this case shows that its first Pod had just
+/// started.
 const FIRST_IS_YOUNG: &str = "TestReplicaCalcScaleUpContainerHotCpuLessScale";
 
 fn number(case: &Json, field: &str) -> i64 {
@@ -24,7 +25,7 @@ fn words<'a>(case: &'a Json, field: &str) -> Vec<&'a str> {
     case.get(field).map(Json::items).unwrap_or_default().iter().filter_map(Json::as_str).collect()
 }
 
-/// The replica count and the present value for a recorded load.
+/// Checks the replica count and current metric value of a recorded case.
 pub fn replicas(case: &Json) -> Result<(), Failure> {
     let now = Instant::START;
     let seconds = |field| Duration::secs(number(case, field));
@@ -69,13 +70,13 @@ pub fn replicas(case: &Json) -> Result<(), Failure> {
     same(case, &number(case, "expectedReplicas").to_string(), &got.to_string())
 }
 
-/// What an autoscaler looks at.
+/// A metric that an HPA scales on.
 enum Load<'a> {
     Resource(&'a Json),
     Metric(&'a Json),
 }
 
-/// One load or several, of which the one that asks for most replicas counts.
+/// Returns the case's metrics. The one that needs the most replicas wins.
 fn loads(case: &Json) -> Vec<Load<'_>> {
     let all = |names: [&'static str; 2]| {
         let found = names.into_iter().filter_map(|name| case.get(name));
@@ -140,7 +141,7 @@ fn samples(now: Instant, names: &[&str], levels: impl Iterator<Item = i64>) -> S
     levels.enumerate().map(named).collect()
 }
 
-/// The pods: two containers each, started long ago but for a known exception.
+/// Builds the Pods, each with two containers. All started long ago, except in one known case.
 fn pods(case: &Json) -> Vec<Pod> {
     let (phases, ready) = (words(case, "podPhase"), words(case, "podReadiness"));
     let requests =

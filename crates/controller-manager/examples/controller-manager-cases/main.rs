@@ -1,6 +1,7 @@
-//! Runs recorded answers of real controllers against ours: `controller-manager-cases [DIR] [--show N]`.
+//! Compares our controllers with results recorded from the real ones: `controller-manager-cases
+//! [DIR] [--show N]`.
 //!
-//! Prints `name passed/total` for every file it knows and finds in DIR. `cargo xtask cases` calls it.
+//! Prints `name passed/total` for each known file in DIR. `cargo xtask cases` runs it.
 
 mod cron;
 mod deployment;
@@ -13,7 +14,7 @@ use api::Json;
 use api::time::Time;
 use base::Instant;
 
-/// What one case got wrong: the input, what was expected, what came out.
+/// A failed case: its input, expected output and actual output.
 pub struct Failure {
     input: String,
     expected: String,
@@ -40,12 +41,12 @@ pub fn same(input: &Json, expected: &str, got: &str) -> Result<(), Failure> {
     Err(Failure { input: input.to_string(), expected: expected.into(), got: got.into() })
 }
 
-/// The text of a field; empty where it is missing or no text.
+/// Returns a string field, or `""` if it is missing or not a string.
 pub fn text<'a>(case: &'a Json, field: &str) -> &'a str {
     case.get(field).and_then(Json::as_str).unwrap_or("")
 }
 
-/// The moment in a field.
+/// Parses a timestamp field.
 pub fn moment(case: &Json, field: &str) -> Option<Instant> {
     Time::parse(case.get(field)?.as_str()?).ok().map(Time::instant)
 }

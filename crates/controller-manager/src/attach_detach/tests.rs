@@ -1,4 +1,4 @@
-//! What `attach_detach` promises, as tests.
+//! Tests for the attach/detach controller.
 
 use api::core::v1::{Event, NodeCondition, PersistentVolumeClaim, Taint};
 use api::object::Object;
@@ -40,7 +40,7 @@ fn start(world: &mut World, name: &str, node: &str) {
     )));
 }
 
-/// Plays the driver: what is to be attached is attached.
+/// Simulates the CSI driver by completing all pending attachments.
 fn serve(world: &mut World) {
     for attachment in world.api.all::<VolumeAttachment>() {
         world.edit::<VolumeAttachment>("", &attachment.metadata.name, |attachment| {
@@ -49,7 +49,7 @@ fn serve(world: &mut World) {
     }
 }
 
-/// Plays the kubelet: the node says whether it has mounted the volume.
+/// Simulates the kubelet reporting whether the volume is mounted.
 fn mount(world: &mut World, node: &str, is_mounted: bool) {
     world.edit::<Node>("", node, |node| {
         let names: &[Str] = &[lit!("kubernetes.io/csi/disk.example.com^h")];
@@ -69,7 +69,7 @@ fn lose(world: &mut World, node: &str) {
     });
 }
 
-/// Compares which nodes the volume is attached to: by attachments, and by what the nodes were told (`*`).
+/// Compares the nodes that have a VolumeAttachment. `*` marks those whose status lists the volume.
 fn check(world: &World, expect: &str) {
     let attachments = world.api.all::<VolumeAttachment>();
     let row = |attachment: &Arc<VolumeAttachment>| {
@@ -111,7 +111,7 @@ fn a_volume_is_attached_to_the_node_of_its_pod_and_the_node_is_told_once_it_is()
     assert!(name.starts_with("csi-") && name.len() == 68, "{name}");
 }
 
-/// Plays a driver that cannot attach anything, and says so at this minute.
+/// Simulates a driver that reports an attach error at this minute.
 fn refuse(world: &mut World, minute: i64) {
     let name = world.api.all::<VolumeAttachment>()[0].metadata.name.clone();
     world.edit::<VolumeAttachment>("", &name, |attachment| {

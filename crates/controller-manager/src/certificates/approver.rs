@@ -1,7 +1,8 @@
-//! The CSR approving controller: approves the certificates by which kubelets are known to the API server.
+//! The CSR approving controller: approves kubelet client certificates.
 //!
 //! Known deviations:
-//! - Who may ask is told by groups, as the bindings of a usual cluster say, not by a SubjectAccessReview.
+//! - Requesters are authorized by group, matching the usual role bindings, instead of by a
+//!   SubjectAccessReview.
 
 use std::sync::Arc;
 
@@ -48,7 +49,7 @@ impl Reconcile for CsrApprover {
     }
 }
 
-/// Why the request may be approved, if it may.
+/// Returns the approval message if the request qualifies for automatic approval.
 fn approval(request: &CertificateSigningRequest) -> Option<&'static str> {
     let spec = &request.spec;
     if spec.signer_name != KUBELET_CLIENT {

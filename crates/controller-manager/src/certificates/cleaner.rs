@@ -1,4 +1,4 @@
-//! The CSR cleaner: removes requests that are settled, or that nobody settled.
+//! The CSR cleaner: deletes old CertificateSigningRequests.
 
 use api::certificates::v1::CertificateSigningRequest;
 use api::object::{Key, Kind, KindInfo};
@@ -8,14 +8,14 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile, Write};
 
 use super::{is, signer};
 
-/// Between two rounds.
+/// The interval between cleanups.
 const PERIOD: Duration = Duration::mins(60);
-/// What is approved, denied or failed is kept so long …
+/// How long approved, denied and failed requests are kept.
 const SETTLED: Duration = Duration::mins(60);
-/// … and what nobody decided, so long.
+/// How long pending requests are kept.
 const PENDING: Duration = Duration::mins(24 * 60);
 
-/// The CSR cleaner. Its one key stands for a round.
+/// The CSR cleaner. It has a single key, which triggers a cleanup.
 #[derive(Clone, Default)]
 pub struct CsrCleaner;
 
@@ -60,7 +60,7 @@ fn is_old(now: Instant, request: &CertificateSigningRequest) -> bool {
         return born.is_some_and(|born| now - born > PENDING);
     }
     let expired = signer::not_after(certificate).is_some_and(|end| now > end);
-    // An approved request waits for its certificate for ever.
+    // An approved request is kept until its certificate is issued.
     let counts = |type_: &str| type_ != "Approved" || !certificate.is_empty();
     let mut conditions = request.status.conditions.iter().filter(|known| counts(&known.type_));
     expired

@@ -1,7 +1,7 @@
-//! The CSR signing controllers: give approved requests their certificates.
+//! The CSR signing controllers: issue certificates for approved requests.
 //!
 //! Known deviations:
-//! - There is no key: [`pki::issue`] tells what stands for the signature.
+//! - There is no private key. See [`pki::issue`] for how the signature is simulated.
 
 use std::sync::Arc;
 
@@ -13,9 +13,9 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
 use super::{Asked, CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY, check_usages, condition, is};
 
-/// A certificate holds so long, unless a shorter time is asked for.
+/// The certificate lifetime, unless the request specifies a shorter one.
 const DURATION_MAX: Duration = Duration::secs(365 * 24 * 3600);
-/// It holds from so long before it is signed: clocks differ.
+/// Certificates are backdated by this much to allow for clock skew.
 const BACKDATE: Duration = Duration::mins(5);
 
 /// The CSR signing controllers of all signers.
@@ -69,7 +69,7 @@ impl Reconcile for CsrSigner {
     }
 }
 
-/// Why the signer does not sign.
+/// Validates the request against its signer's rules.
 fn check(request: &CertificateSigningRequest, asked: &pki::Request) -> Result<(), String> {
     let usages = &request.spec.usages;
     match &*request.spec.signer_name {
@@ -101,7 +101,7 @@ fn certificate(
     pem.into_bytes().into_iter().collect()
 }
 
-/// Until when a certificate that was signed here holds.
+/// Returns the expiry time of a certificate issued by this controller.
 pub(super) fn not_after(certificate: &[u8]) -> Option<Instant> {
     pki::Certificate::of_pem(certificate).map(|certificate| certificate.not_after)
 }

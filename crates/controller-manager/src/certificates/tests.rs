@@ -1,4 +1,4 @@
-//! What `certificates` promises, as tests. The requests were made with openssl.
+//! Tests for the CSR controllers. The requests were generated with openssl.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ Odg7St6KLmI++S14wsmQGwIhAKItntwRvpK0rIBf0/RQNQMbaZsu2hDP3eEKQBUO
 uBr5
 -----END CERTIFICATE REQUEST-----
 ";
-/// The same, with DNS:node-9 and IP:10.0.0.9
+/// Like `NODE`, with the alternative names DNS:node-9 and IP:10.0.0.9.
 const NODE_SERVING: &str = "\
 -----BEGIN CERTIFICATE REQUEST-----
 MIIBGTCBwAIBADA0MRUwEwYDVQQKDAxzeXN0ZW06bm9kZXMxGzAZBgNVBAMMEnN5

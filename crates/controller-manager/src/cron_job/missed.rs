@@ -1,4 +1,4 @@
-//! Which start a CronJob should have had last, and when the next is.
+//! Computes a CronJob's most recent and next scheduled times.
 
 use api::batch::v1::{CronJob, CronJobStatus};
 use api::cron::Schedule;
@@ -12,35 +12,37 @@ pub enum Missed {
     None,
     /// Up to a hundred.
     Few,
-    /// More.
+    /// More than a hundred.
     Many,
 }
 
-/// The starts up to now.
+/// A summary of the scheduled times up to now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recent {
-    /// From when on starts count.
+    /// The start of the period considered.
     pub earliest: Instant,
-    /// The last of them, if any.
+    /// The most recent scheduled time, if any.
     pub time: Option<Instant>,
-    /// How many there were.
+    /// Roughly how many scheduled times were missed.
     pub missed: Missed,
 }
 
-/// The schedule never comes to pass.
+/// The schedule never fires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("time difference between two schedules is less than 1 second")]
 pub struct Never;
 
-/// So much after a start the controller looks.
+/// How long after a scheduled time the controller reconciles.
 const DELAY: Duration = Duration::millis(100);
 
-/// More missed starts than these are many.
+/// The threshold between `Few` and `Many`.
 const FEW_MAX: i64 = 100;
 
-/// Finds the last start before now; with `deadline` none before the starting deadline.
+/// Finds the most recent scheduled time. With `deadline`, ignores times that have missed the
+/// starting deadline.
 ///
-/// The number of missed starts is an estimate from the first two; for uneven schedules the last start may be missed.
+/// The missed count is estimated from the first interval, so an irregular schedule can skip its
+/// most recent time.
 pub fn most_recent(
     cron: &CronJob,
     status: &CronJobStatus,
@@ -77,7 +79,7 @@ pub fn most_recent(
     found(time, missed)
 }
 
-/// How long until the controller must look again; `None` if no start ever comes.
+/// Returns the delay until the next reconcile, or `None` if the schedule never fires.
 pub fn until_next(
     cron: &CronJob,
     status: &CronJobStatus,

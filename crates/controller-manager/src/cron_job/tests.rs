@@ -1,4 +1,4 @@
-//! What `cron_job` promises, as tests.
+//! Tests for the CronJob controller.
 
 use base::Duration;
 use client::Runner;
@@ -17,7 +17,7 @@ fn world(spec: &str) -> World {
     Bench::new(Runner::new("kcm", vec![Box::new(CronJobs)]), [cron.into()])
 }
 
-/// Ends the Job of the `minute`th minute of the model's time.
+/// Finishes the Job scheduled for this minute of virtual time.
 fn end(world: &mut World, minute: i64, type_: &str) {
     let at = Time::from(world.now);
     let name = format!("tick-{}", Instant::START.unix_seconds() / 60 + minute);
@@ -167,7 +167,7 @@ fn a_schedule_that_missed_too_many_starts_says_so() {
 
 #[test]
 fn a_schedule_follows_its_time_zone() {
-    // 09:30 in Kolkata is 04:00 of universal time.
+    // 09:30 in Kolkata is 04:00 UTC.
     let mut world = world(r#""timeZone": "Asia/Kolkata", "suspend": true,"#);
     world.edit::<CronJob>("d", "tick", |cron| {
         let spec = Arc::make_mut(&mut cron.spec);

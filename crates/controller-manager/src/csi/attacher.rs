@@ -19,7 +19,7 @@ pub struct CsiAttacher {
     detaching: Work,
 }
 
-/// Marks keys of volumes: both kinds have no namespace.
+/// The pseudo-namespace of PV keys, needed because both kinds are cluster-scoped.
 const VOLUME: &str = "volume";
 
 impl Reconcile for CsiAttacher {
@@ -174,14 +174,14 @@ impl CsiAttacher {
     }
 }
 
-/// The cloud's disk that is attached, if it is one.
+/// Returns the attachment's cloud disk ID, if it has one.
 fn disk_of(cx: &Cx<'_>, attachment: &VolumeAttachment, driver: Driver<'_>) -> Option<Str> {
     let name = attachment.spec.source.persistent_volume_name.as_deref().unwrap_or("");
     let volume = cx.volumes().named("", name).filter(|_| driver.is_of_cloud())?;
     Some(volume.spec.csi.as_ref()?.volume_handle.clone())
 }
 
-/// Lets a volume go that is being deleted and is not attached anywhere any more.
+/// Removes the finalizer from a terminating PV that has no attachments left.
 fn release(cx: &Cx<'_>, name: &str) -> Plan {
     let mut plan = Plan::settled();
     let Some(volume) = cx.volumes().named("", name) else { return plan };
@@ -197,14 +197,14 @@ fn release(cx: &Cx<'_>, name: &str) -> Plan {
     plan
 }
 
-/// Whether some node has the volume, or is to have it.
+/// Whether any VolumeAttachment refers to the PV.
 fn is_attached(cx: &Cx<'_>, volume: &str) -> bool {
     cx.all::<VolumeAttachment>()
         .all()
         .any(|known| known.spec.source.persistent_volume_name.as_deref() == Some(volume))
 }
 
-/// `external-attacher/disk-example-com`
+/// Returns the finalizer name, such as `external-attacher/disk-example-com`.
 fn finalizer(driver: &str) -> Str {
     let plain = |c: char| if c.is_ascii_alphanumeric() { c } else { '-' };
     format!("external-attacher/{}", driver.chars().map(plain).collect::<String>()).into()
@@ -234,7 +234,7 @@ mod tests {
         Bench::new(Runner::new("csi", vec![Box::new(CsiAttacher::default())]), all)
     }
 
-    /// Runs for so many seconds and compares the writes.
+    /// Runs for `seconds` and compares the writes.
     fn check(world: &mut World, seconds: i64, expect: &str) {
         world.run(Duration::secs(seconds));
         assert_eq!(world.take_log(), expect);

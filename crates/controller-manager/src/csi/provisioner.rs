@@ -1,8 +1,9 @@
-//! The external-provisioner: makes volumes for claims whose class names a CSI driver, and removes them.
+//! The CSI external-provisioner: creates and deletes volumes for PVCs whose StorageClass names a
+//! CSI driver.
 //!
 //! Known deviations:
-//! - A claim without a selected node gets its volume in one of the driver's topologies, by the claim's name.
-//! - Storage capacity is not published.
+//! - Without a selected node, the PVC's name determines which topology segment is used.
+//! - Storage capacity isn't published.
 
 use std::sync::Arc;
 
@@ -20,7 +21,7 @@ use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 use super::{Driver, TAKES};
 use crate::provisioning::{ASKED, PROVISIONED_BY, Wish, Work, is_reclaimable, wish};
 
-/// Keeps a volume object until what it stands for is removed.
+/// The finalizer that keeps a PV until its backing storage is deleted.
 const FINALIZER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
 const GIB: i64 = 1 << 30;
 const FS_TYPE: &str = "csi.storage.k8s.io/fstype";
@@ -125,7 +126,7 @@ impl CsiProvisioner {
         plan
     }
 
-    /// Removes what a volume stands for once its claim has given it up; then the volume may go.
+    /// Deletes a released PV's backing storage, and then the PV.
     fn remove(&mut self, cx: &Cx<'_>, volume: &PersistentVolume) -> Plan {
         let mut plan = Plan::settled();
         let meta = &volume.metadata;
@@ -172,7 +173,7 @@ fn nowhere(wish: &Wish<'_>, why: &str, plan: &mut Plan) {
     plan.again_with_backoff();
 }
 
-/// Asks the cloud for a disk; see [`hand_over`].
+/// Requests a cloud disk. [`hand_over`] handles the response.
 fn ask_for_disk(cx: &Cx<'_>, wish: &Wish<'_>, driver: Driver<'_>, plan: &mut Plan) {
     let segment = match segment(cx, wish, driver) {
         Ok(segment) => segment,
@@ -192,7 +193,7 @@ fn ask_for_disk(cx: &Cx<'_>, wish: &Wish<'_>, driver: Driver<'_>, plan: &mut Pla
     plan.ask(CloudRequest::CreateDisk(Box::new(spec))).or_said(failed);
 }
 
-/// Makes the volume object of a cloud's disk.
+/// Creates the PV for a cloud disk.
 fn hand_over(cx: &Cx<'_>, claim: &PersistentVolumeClaim, facts: &DiskFacts, plan: &mut Plan) {
     let name = claim.metadata.annotations.text(ASKED).unwrap_or("");
     let Some(driver) = Driver::named(cx, name) else { return };
@@ -208,17 +209,18 @@ fn hand_over(cx: &Cx<'_>, claim: &PersistentVolumeClaim, facts: &DiskFacts, plan
     wish.fulfil(volume, plan);
 }
 
-/// Lets the cloud delete a volume's disk.
+/// Deletes a PV's cloud disk.
 fn give_back_disk(volume: &PersistentVolume, plan: &mut Plan) {
     let Some(csi) = &volume.spec.csi else { return };
     let failed = EventSpec::new(volume, "Warning", "VolumeFailedDelete", "{error}");
     plan.ask(CloudRequest::DeleteDisk(csi.volume_handle.clone())).or_said(failed);
 }
 
-/// Label values within which a volume can be used, by label.
+/// A topology segment: the node labels and values from which a volume is accessible.
 type Segment = Vec<(Str, Str)>;
 
-/// Where the volume is to be: with the selected node, or in one of the places that class and driver allow.
+/// Chooses the volume's topology: the selected node's, or one that the StorageClass and driver
+/// allow.
 fn segment(cx: &Cx<'_>, wish: &Wish<'_>, driver: Driver<'_>) -> Result<Segment, String> {
     if driver.topology().next().is_none() {
         return Ok(Segment::new());

@@ -1,7 +1,7 @@
-//! The node-driver-registrar: tells in each node's CSINode which drivers run on it.
+//! The node-driver-registrar: lists each node's CSI drivers in its CSINode.
 //!
 //! Known deviations:
-//! - The kubelet does not write the entry itself.
+//! - The kubelet doesn't write the entry itself.
 
 use std::sync::Arc;
 
@@ -46,7 +46,8 @@ impl Reconcile for CsiRegistrar {
                 .map(|count| Box::new(VolumeNodeResources { count: Some(count) })),
         };
         let ours: List<CSINodeDriver> = Driver::all(cx).map(entry).collect();
-        // Entries of drivers that are not modelled here stay; those of drivers that are gone do not.
+        // Keep the entries of drivers that aren't simulated here, and drop those of uninstalled
+        // drivers.
         let others = known.spec.drivers.iter().filter(|driver| {
             ours.iter().all(|own| own.name != driver.name)
                 && cx.all::<CSIDriver>().named("", &driver.name).is_some()

@@ -1,8 +1,9 @@
-//! The external-resizer, and the node's part in it: makes volumes as large as their claims ask, and gives them other
-//! attributes.
+//! The CSI external-resizer and node expansion: expands volumes and applies VolumeAttributesClass
+//! changes.
 //!
 //! Known deviations:
-//! - What a kubelet does (growing the file system) is done here, one second after a pod runs with the volume.
+//! - The file system is expanded here instead of by the kubelet, one second after a Pod runs with
+//!   the volume.
 
 use std::sync::Arc;
 
@@ -23,7 +24,7 @@ use crate::provisioning::Work;
 use crate::volume_protection::claims_of;
 
 const STORAGE: &str = "storage";
-/// Growing a file system takes so long.
+/// How long a file system expansion takes.
 const GROWING: Duration = Duration::secs(1);
 
 /// The resizer. Its keys are claims.
@@ -106,7 +107,7 @@ impl Reconcile for CsiResizer {
     }
 }
 
-/// One look at one claim.
+/// The state of one PVC reconcile.
 struct Look<'a> {
     cx: &'a Cx<'a>,
     claim: &'a PersistentVolumeClaim,
@@ -196,7 +197,7 @@ impl<'a> Look<'a> {
         self.plan
     }
 
-    /// Asks the cloud for a larger disk; false where the volume is none.
+    /// Requests a cloud disk expansion. Returns `false` if the volume isn't a cloud disk.
     fn asks_cloud(&mut self, wanted: &Quantity) -> bool {
         let Some(csi) = &self.volume.spec.csi else { return false };
         let driver = Driver::named(self.cx, &csi.driver);
@@ -221,7 +222,7 @@ impl<'a> Look<'a> {
         self.status.conditions = self.with_condition("Resizing", "");
     }
 
-    /// The volume is larger; what is on it is not yet.
+    /// Records that the volume is expanded and its file system resize is pending.
     fn grown(&mut self, wanted: &Quantity) {
         let mut new = self.volume.clone();
         Arc::make_mut(&mut new.spec).capacity.insert(STORAGE, wanted.clone());
@@ -275,7 +276,7 @@ impl<'a> Look<'a> {
         }
     }
 
-    /// The conditions with this one in place of those that tell of resizing.
+    /// Returns the conditions, with the resize conditions replaced by this one.
     fn with_condition(
         &self,
         type_: &'static str,
@@ -351,7 +352,7 @@ mod tests {
         ));
     }
 
-    /// Runs for so many seconds; compares the volume's and the claim's size, the stage and the conditions.
+    /// Runs for `seconds`, and compares the PV and PVC sizes, the resize status and the conditions.
     fn check(world: &mut World, seconds: i64, expect: &str) {
         world.run(Duration::secs(seconds));
         let volume = world.api.get::<PersistentVolume>("", "v").expect("it exists");

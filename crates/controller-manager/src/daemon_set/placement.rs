@@ -1,4 +1,4 @@
-//! Which node a DaemonSet's pod is for, and whether the node should have one.
+//! Node eligibility and node affinity for DaemonSet Pods.
 
 use api::apps::v1::DaemonSet;
 use api::core::v1::{Node, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod};
@@ -9,7 +9,8 @@ use super::tolerated;
 
 const NAME_FIELD: &str = "metadata.name";
 
-/// Whether the node should run a pod of the set, and whether one that is there may stay.
+/// Returns whether the node should get a Pod and whether an existing one may stay. Follows
+/// `NodeShouldRunDaemonPod`.
 pub fn verdict(set: &DaemonSet, node: &Node) -> (bool, bool) {
     let spec = &set.spec.template.spec;
     let named = spec.node_name.is_empty() || spec.node_name == node.metadata.name;
@@ -22,7 +23,7 @@ pub fn verdict(set: &DaemonSet, node: &Node) -> (bool, bool) {
     (false, tolerated(set, node, &["NoExecute"]))
 }
 
-/// The pod, meant for one node: the scheduler binds it there.
+/// Pins the Pod to one node with node affinity.
 pub fn bound_to(mut pod: Pod, node: &Str) -> Pod {
     let rule = NodeSelectorRequirement {
         key: NAME_FIELD.into(),
@@ -39,7 +40,7 @@ pub fn bound_to(mut pod: Pod, node: &Str) -> Pod {
     pod
 }
 
-/// The node that the pod runs on or is meant for; empty if it is meant for none.
+/// Returns the node that the Pod is bound or pinned to, or an empty name.
 pub fn node_of(pod: &Pod) -> Str {
     if !pod.spec.node_name.is_empty() {
         return pod.spec.node_name.clone();

@@ -1,4 +1,4 @@
-//! Rolling updates of DaemonSets: node by node, within surge and shortfall.
+//! DaemonSet rolling updates, node by node, within maxSurge and maxUnavailable.
 
 use api::apps::v1::DaemonSet;
 use api::core::v1::Pod;
@@ -6,7 +6,7 @@ use base::Str;
 
 use super::Look;
 
-/// How many pods more and less than `desired` there may be; at least one of them is not 0.
+/// Resolves maxSurge and maxUnavailable to Pod counts. At least one is nonzero.
 pub fn fenceposts(set: &DaemonSet, desired: i64) -> (i32, i32) {
     let rolling = set.spec.update_strategy.rolling_update.as_ref();
     let scaled = |value: Option<&api::int_or_string::IntOrString>| {
@@ -29,7 +29,7 @@ impl Look<'_> {
         if surge == 0 { self.replace(&wanted, unavailable) } else { self.surge(&wanted, surge) }
     }
 
-    /// Deletes old pods, as many as may be missing; the next look creates new ones.
+    /// Deletes old Pods up to maxUnavailable. The next reconcile creates their replacements.
     fn replace(&mut self, wanted: &[Str], unavailable_max: i32) {
         let (mut useless, mut candidates): (Vec<&Pod>, Vec<&Pod>) = (Vec::new(), Vec::new());
         let mut unavailable = 0;
@@ -70,7 +70,7 @@ impl Look<'_> {
             match new {
                 Some(new) if self.is_available(new) => retired.push(old),
                 Some(_) => surging += 1,
-                // What does not work is replaced without regard to the limit.
+                // An unavailable Pod is replaced regardless of maxSurge.
                 None if !self.is_available(old) => at_once.push(node.clone()),
                 None => candidates.push(node.clone()),
             }

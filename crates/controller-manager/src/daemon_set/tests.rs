@@ -1,4 +1,4 @@
-//! What `daemon_set` promises, as tests.
+//! Tests for the DaemonSet controller.
 
 use api::core::v1::PodCondition;
 use base::list;
@@ -25,7 +25,7 @@ fn world(nodes: &[&str], spec: &str) -> World {
     Bench::new(Runner::new("kcm", vec![Box::new(DaemonSets::default())]), nodes.chain([set.into()]))
 }
 
-/// Plays scheduler and kubelet: pods are bound to the node that they are meant for and become ready.
+/// Simulates the scheduler and kubelet: binds Pods to their target nodes and marks them ready.
 fn settle(world: &mut World) {
     for _ in 0..100 {
         let pods = world.api.all::<Pod>();
@@ -226,7 +226,7 @@ fn revisions_beyond_the_limit_are_forgotten() {
     assert_eq!(left, [3, 4]);
 }
 
-/// Begins an update with this strategy on four settled nodes; how many pods are going, and how many there are.
+/// Starts a rolling update on four nodes. Returns the terminating and total Pod counts.
 fn begin_update(surge: &str, unavailable: &str) -> (usize, usize) {
     let mut world = world(&["a", "b", "c", "d"], "");
     settle(&mut world);
@@ -266,7 +266,7 @@ fn an_update_goes_on_only_when_the_new_pod_has_been_ready_for_its_minimum() {
         spec.min_ready_seconds = 30;
         spec.template.spec.containers[0].image = lit!("v2");
     });
-    // The first of the old pods goes and its successor becomes ready.
+    // The first old Pod terminates and its replacement becomes ready.
     let going = world.api.all::<Pod>();
     let going = going.iter().find(|pod| pod.metadata.deletion_timestamp.is_some());
     world.remove::<Pod>("d", &going.expect("one goes").metadata.name);

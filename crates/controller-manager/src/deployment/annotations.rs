@@ -1,4 +1,4 @@
-//! What a Deployment writes into the annotations of its sets.
+//! The annotations that a Deployment sets on its ReplicaSets.
 
 use std::sync::Arc;
 
@@ -7,14 +7,14 @@ use base::Str;
 
 /// The revision of a rollout.
 pub const REVISION: &str = "deployment.kubernetes.io/revision";
-/// Earlier revisions of a set that came back, parted by commas.
+/// The previous revisions of a reused ReplicaSet, separated by commas.
 pub const HISTORY: &str = "deployment.kubernetes.io/revision-history";
 /// The Deployment's replica count when the set was last sized.
 pub const DESIRED: &str = "deployment.kubernetes.io/desired-replicas";
-/// The same with the surge.
+/// The desired replicas plus maxSurge.
 pub const MAX: &str = "deployment.kubernetes.io/max-replicas";
 
-/// The revision history grows no longer than this.
+/// The maximum length of the revision history annotation.
 const HISTORY_LEN_MAX: usize = 2000;
 
 /// Annotations that are not copied from the Deployment to its sets.
@@ -27,7 +27,7 @@ const SKIPPED: [&str; 6] = [
     "deprecated.deployment.rollback.to",
 ];
 
-/// An annotation's number.
+/// Parses an annotation as an integer.
 pub fn number(set: &ReplicaSet, annotation: &str) -> Option<i32> {
     set.metadata.annotations.text(annotation)?.parse().ok()
 }
@@ -37,7 +37,7 @@ pub fn revision(set: &ReplicaSet) -> i64 {
     set.metadata.annotations.text(REVISION).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
-/// Writes the counts that a set follows; false if they were so already.
+/// Sets the desired and maximum replica annotations. Returns `false` if they are unchanged.
 pub fn set_counts(set: &mut ReplicaSet, desired: i32, max: i32) -> bool {
     let desired = write(set, DESIRED, desired.to_string().into());
     write(set, MAX, max.to_string().into()) || desired

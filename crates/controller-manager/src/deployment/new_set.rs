@@ -1,4 +1,4 @@
-//! The set of the present template: found, kept up to date, or created.
+//! Finds, updates or creates the ReplicaSet for a Deployment's current template.
 
 use std::sync::Arc;
 
@@ -17,7 +17,8 @@ use super::{
 };
 
 impl Rollout<'_> {
-    /// Tells the new set from the old ones; creates it if it is missing and `create` says so.
+    /// Splits the ReplicaSets into new and old. With `create`, creates the new one if it is
+    /// missing.
     pub(super) fn tell_apart(&mut self, create: bool) {
         let mut sets = std::mem::take(&mut self.sets);
         oldest_first(&mut sets);
@@ -32,7 +33,7 @@ impl Rollout<'_> {
         }
     }
 
-    /// Creates the new set after all, once the old pods are gone.
+    /// Creates the new ReplicaSet once the old Pods are gone.
     pub(super) fn create_missing(&mut self) {
         if self.new.is_none() {
             self.create_new();
@@ -69,7 +70,7 @@ impl Rollout<'_> {
         self.new = Some(set);
     }
 
-    /// Shows the revision in the Deployment's own annotations; false if it does already.
+    /// Sets the Deployment's revision annotation. Returns `false` if it is unchanged.
     fn take_revision(&mut self, revision: i64) -> bool {
         let text: Str = revision.to_string().into();
         if self.deployment.metadata.annotations.get(annotations::REVISION) == Some(&text) {
@@ -118,7 +119,8 @@ impl Rollout<'_> {
         self.new = Some(set);
     }
 
-    /// Another set has the name: ours seen late, or a collision of hashes.
+    /// Handles an existing ReplicaSet with the same name: either ours, seen late, or a hash
+    /// collision.
     fn name_is_taken(&mut self, known: ReplicaSet) {
         let template = &self.deployment.spec.template;
         if is_controlled_by(&known.metadata, &self.deployment.metadata)
@@ -134,7 +136,7 @@ impl Rollout<'_> {
     }
 }
 
-/// The set of the present template, without a size.
+/// Builds the ReplicaSet for the current template, without a replica count.
 fn fresh(deployment: &Deployment) -> ReplicaSet {
     let (meta, spec) = (&deployment.metadata, &deployment.spec);
     let hash: Str =
@@ -176,7 +178,7 @@ pub(super) fn same_template(a: &PodTemplateSpec, b: &PodTemplateSpec) -> bool {
         && a.spec == b.spec
 }
 
-/// What to write after the set could not be created.
+/// Returns the plan to run after ReplicaSet creation fails.
 pub(super) fn creation_failed(
     cx: &Cx<'_>,
     deployment: &Deployment,

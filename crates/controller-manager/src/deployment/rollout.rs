@@ -1,4 +1,4 @@
-//! The two ways from old pods to new ones: rolling over, and all at once.
+//! The RollingUpdate and Recreate strategies.
 
 use api::apps::v1::ReplicaSet;
 use client::Write;
@@ -7,7 +7,7 @@ use super::{Rollout, annotations, oldest_first, replicas, status};
 use crate::pods;
 
 impl Rollout<'_> {
-    /// A rolling update: up with the new and down with the old, within surge and shortfall.
+    /// Scales the new ReplicaSet up and the old ones down, within maxSurge and maxUnavailable.
     pub(super) fn roll(&mut self) {
         self.tell_apart(true);
         if self.given_up {
@@ -78,7 +78,7 @@ impl Rollout<'_> {
         unhealthy + self.shrink_healthy(floor) > 0
     }
 
-    /// Old pods that are not available go first: they are of no use anyway.
+    /// Scales down unavailable old Pods first, since that doesn't reduce availability.
     fn shrink_unhealthy(&mut self, most: i32) -> i32 {
         let mut total = 0;
         for at in 0..self.old.len() {

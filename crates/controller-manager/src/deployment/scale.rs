@@ -1,4 +1,4 @@
-//! Sizes: surge and shortfall, proportional scaling, and the write that resizes a set.
+//! Deployment scaling: maxSurge, maxUnavailable, proportional scaling and ReplicaSet resizing.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use client::EventSpec;
 
 use super::{Rollout, annotations, replicas};
 
-/// How many pods a rolling update may have above and below the count asked for; at least one of them is not 0.
+/// Resolves maxSurge and maxUnavailable to Pod counts. At least one is nonzero.
 pub(super) fn fenceposts(deployment: &Deployment) -> (i32, i32) {
     let want = i64::from(deployment.spec.replicas.unwrap_or(1));
     if deployment.spec.strategy.type_ == "Recreate" {
@@ -35,12 +35,12 @@ impl Rollout<'_> {
         if want == 0 { 0 } else { fenceposts(&self.deployment).1.min(want) }
     }
 
-    /// The replicas asked of all sets together.
+    /// Returns the total desired replicas of all ReplicaSets.
     pub(super) fn total(&self) -> i32 {
         self.new.iter().chain(&self.old).map(replicas).sum()
     }
 
-    /// How many replicas the new set, which has `have`, may have now.
+    /// Returns the size that the new ReplicaSet can scale to from `have` replicas.
     pub(super) fn new_count(&self, have: i32) -> i32 {
         let want = self.want();
         if self.deployment.spec.strategy.type_ == "Recreate" {
@@ -50,7 +50,7 @@ impl Rollout<'_> {
         if room <= 0 { have } else { have + room.min(want - have) }
     }
 
-    /// Spreads a changed replica count over the sets.
+    /// Distributes a change in replicas across the ReplicaSets.
     pub(super) fn scale(&mut self) {
         let want = self.want();
         let active = self.old.iter().chain(&self.new).filter(|set| replicas(set) > 0).count();
@@ -73,7 +73,7 @@ impl Rollout<'_> {
         }
     }
 
-    /// Resizes the one active set or, if none is, the newest.
+    /// Resizes the only active ReplicaSet, or the newest if none is active.
     fn scale_the_only(&mut self, want: i32) {
         let only = self.old.iter().position(|set| replicas(set) > 0);
         if self.new.is_some() && only.is_none() {
@@ -96,7 +96,7 @@ impl Rollout<'_> {
         base::sort::by(&mut active, |a, b| {
             let age = (a.metadata.creation_timestamp, &a.metadata.name);
             let age = age.cmp(&(b.metadata.creation_timestamp, &b.metadata.name));
-            // Of equals the newer grows first and the older shrinks first.
+            // On a tie, the newer ReplicaSet grows first and the older one shrinks first.
             replicas(b).cmp(&replicas(a)).then(if to_add > 0 { age.reverse() } else { age })
         });
         let mut added = 0;
@@ -154,7 +154,7 @@ impl Rollout<'_> {
     }
 }
 
-/// The set's share of what is left to add or to take away.
+/// Returns the ReplicaSet's share of the replicas still to add or remove.
 fn proportion(
     set: &ReplicaSet,
     deployment: &Deployment,

@@ -7,7 +7,7 @@ use base::{Duration, Str};
 
 use super::{Rollout, SECOND, condition, new_condition, replicas, set_condition};
 
-/// Whether the Deployment limits how long it may stand still.
+/// Whether the Deployment has a progress deadline.
 pub(super) fn has_deadline(deployment: &Deployment) -> bool {
     deployment.spec.progress_deadline_seconds.is_some_and(|seconds| seconds != i32::MAX)
 }
@@ -35,7 +35,7 @@ impl Rollout<'_> {
         self.store(status);
     }
 
-    /// Writes the counts and how the rollout gets on.
+    /// Writes the replica counts and the Progressing condition.
     pub(super) fn write_rollout_status(&mut self) {
         let mut status = self.observed();
         if !has_deadline(&self.deployment) {
@@ -64,7 +64,8 @@ impl Rollout<'_> {
         if is_complete(&self.deployment, status) {
             set(status, "True", "NewReplicaSetAvailable", "has successfully progressed.");
         } else if has_progressed(&self.deployment.status, status) {
-            // Taken out first, so that the time of this progress is noted even if the reason stays.
+            // Remove the condition first, so that its update time changes even if the reason
+            // doesn't.
             status.conditions.retain(|condition| condition.type_ != "Progressing");
             set(status, "True", "ReplicaSetUpdated", "is progressing.");
             if let Some(known) = known.filter(|known| known.status == "True")
@@ -98,7 +99,7 @@ impl Rollout<'_> {
         Some(known.last_update_time?.instant() + Duration::secs(seconds.into()) - self.cx.now)
     }
 
-    /// Comes back when the deadline will have passed.
+    /// Requeues the Deployment for just after its progress deadline.
     fn look_again(&mut self, status: &DeploymentStatus) {
         let known = status.conditions.iter().find(|condition| condition.type_ == "Progressing");
         let Some(known) = known.filter(|_| has_deadline(&self.deployment)) else { return };
@@ -112,7 +113,7 @@ impl Rollout<'_> {
         }
     }
 
-    /// The failure that the sets report, the new one first.
+    /// Returns the ReplicaFailure condition of the ReplicaSets, preferring the new one's.
     fn set_failure(&self) -> Option<DeploymentCondition> {
         let failures = self.new.iter().chain(&self.old).filter_map(|set| {
             let mut conditions = set.status.conditions.iter();
@@ -167,7 +168,7 @@ impl Rollout<'_> {
     }
 }
 
-/// The pods that are going, unless a set does not know its own.
+/// Sums the terminating replicas. Returns `None` if a ReplicaSet hasn't reported its count.
 fn terminating<'a>(sets: impl Iterator<Item = &'a ReplicaSet>) -> Option<i32> {
     let mut sum = 0;
     for set in sets {

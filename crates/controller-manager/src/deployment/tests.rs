@@ -1,4 +1,4 @@
-//! What `deployment` promises, as tests.
+//! Tests for the Deployment controller.
 
 use api::core::v1::PodCondition;
 use api::object::Object;
@@ -27,7 +27,7 @@ fn world(replicas: i32) -> World {
     Bench::new(runner, [Object::new(deployment(replicas, "v1", ""))])
 }
 
-/// Plays the kubelet until nothing changes: pods become ready, one after the other.
+/// Simulates the kubelet, marking Pods ready one at a time until nothing changes.
 fn settle(world: &mut World) {
     for _ in 0..200 {
         let pods = world.api.all::<Pod>();
@@ -254,7 +254,7 @@ fn the_template_hash_is_that_of_a_real_cluster() {
     assert_eq!(world.api.all::<ReplicaSet>()[0].metadata.name, "web-6b78dbb95b");
 }
 
-/// How many pods a rolling update of ten may have too many and too few.
+/// Checks the resolved maxSurge and maxUnavailable for ten replicas.
 fn check_fenceposts(surge: &str, unavailable: &str, expect: (i32, i32)) {
     let mut deployment = deployment(10, "v1", "");
     let rolling: api::apps::v1::Deployment = object(&format!(

@@ -1,4 +1,4 @@
-//! How wanted endpoints are put into slices with as few writes as can be.
+//! Packs the desired endpoints into EndpointSlices with as few writes as possible.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -15,7 +15,7 @@ use client::{Plan, Write};
 use super::{ENDPOINTS_MAX, Family, Groups, MANAGED_BY, Ports, SERVICE_NAME, US, ports_of};
 use crate::services::{HEADLESS, TRIGGER_TIME, is_headless};
 
-/// The slices of one Service in the making.
+/// The pending changes to one Service's slices.
 pub(super) struct Work<'a> {
     service: &'a Service,
     changed_at: Option<Time>,
@@ -29,7 +29,7 @@ impl<'a> Work<'a> {
         Work { service, changed_at, updates: vec![], creates: vec![], deletes: vec![] }
     }
 
-    /// Fits the known slices of a family to what is wanted.
+    /// Reconciles the existing slices of an address family with the desired endpoints.
     pub fn reconcile(&mut self, family: Family, known: Vec<&'a EndpointSlice>, groups: Groups) {
         let mut by_ports: BTreeMap<Ports, Vec<&'a EndpointSlice>> = BTreeMap::new();
         for slice in known {
@@ -43,7 +43,7 @@ impl<'a> Work<'a> {
         }
         let stale: Vec<&EndpointSlice> = by_ports.into_values().flatten().collect();
         if kept == 0 && self.creates.len() == creates {
-            // One empty slice shows that the Service is known.
+            // A Service without endpoints keeps one empty placeholder slice.
             let empty =
                 stale.iter().position(|slice| slice.endpoints.is_empty() && slice.ports.is_empty());
             match empty {
@@ -58,7 +58,7 @@ impl<'a> Work<'a> {
         self.deletes.extend(stale);
     }
 
-    /// Fits the slices of one set of ports; says how many stay.
+    /// Reconciles the slices for one set of ports. Returns how many remain.
     fn fill(
         &mut self,
         family: Family,
@@ -128,7 +128,7 @@ impl<'a> Work<'a> {
         kept
     }
 
-    /// Keeps a slice as it is, but for labels that follow the Service.
+    /// Keeps a slice, updating only the labels copied from the Service.
     fn touch(&mut self, slice: &EndpointSlice) {
         let metadata = self.metadata(Some(slice), false);
         if metadata.labels != slice.metadata.labels {
@@ -180,7 +180,7 @@ impl<'a> Work<'a> {
         Arc::new(meta)
     }
 
-    /// Plans the writes; a slice that is not needed any more takes the place of one that is.
+    /// Plans the writes, reusing obsolete slices instead of creating new ones.
     pub fn finish(mut self, strays: Vec<&'a EndpointSlice>, plan: &mut Plan) {
         self.deletes.extend(strays);
         let mut creates = Vec::new();

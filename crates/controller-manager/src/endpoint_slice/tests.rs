@@ -1,4 +1,4 @@
-//! What `endpoint_slice` promises, as tests.
+//! Tests for the EndpointSlice controller.
 
 use std::sync::Arc;
 
@@ -195,7 +195,7 @@ fn zoned(nodes: &str, pods: &str) -> Bench<Runner> {
     bench
 }
 
-/// The zones for which endpoints are, in the order of their pods; `-` for none.
+/// Returns each endpoint's zone hint in Pod order, with `-` for none.
 fn zones(bench: &Bench<Runner>) -> String {
     let slices = bench.api.all::<EndpointSlice>();
     let zone = |endpoint: &Endpoint| match &endpoint.hints {
@@ -209,7 +209,7 @@ fn zones(bench: &Bench<Runner>) -> String {
 const ON: &str =
     "Normal TopologyAwareHintsEnabled: Topology Aware Hints has been enabled, addressType: IPv4";
 
-/// The zones for which endpoints are, and what the Service is told; `why` is a reason without a family.
+/// Checks the zone hints and the Service's event. `why` is the message without the address family.
 fn check_zones(nodes: &str, pods: &str, expect: &str, why: &str) {
     let mut bench = zoned(nodes, pods);
     assert_eq!(zones(&bench), expect, "{nodes}; {pods}");

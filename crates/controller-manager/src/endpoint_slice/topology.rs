@@ -1,8 +1,8 @@
-//! Topology-aware routing: which zone shall use which endpoint, by the zones' shares of CPU.
+//! Topology-aware routing: assigns endpoints to zones in proportion to each zone's CPU.
 //!
-//! Models the heuristic `Auto` of the annotation `service.kubernetes.io/topology-mode`. Known deviations:
-//! - Hints are worked out anew for all endpoints of a Service, in the order of their pods; upstream keeps what slices
-//!   say that need no other change.
+//! Simulates the `Auto` value of `service.kubernetes.io/topology-mode`. Known deviations:
+//! - Hints are recomputed for all of a Service's endpoints, in Pod order. Upstream keeps the hints
+//!   in otherwise unchanged slices.
 
 use api::Quantity;
 use api::core::v1::{Node, Service};
@@ -12,22 +12,23 @@ use base::{BTreeMap, Str, list};
 use super::{Groups, ZONE};
 
 const MODE: &str = "service.kubernetes.io/topology-mode";
-/// What the annotation was called once; it counts first.
+/// The deprecated annotation, which takes precedence.
 const OLD_MODE: &str = "service.kubernetes.io/topology-aware-hints";
-/// Nodes with these labels take no part.
+/// Nodes with these labels are excluded.
 const LEFT_OUT: [&str; 2] =
     ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
-/// An endpoint may get so many times of what would be its share.
+/// The maximum load on an endpoint, as a multiple of its fair share.
 const LOAD_MAX: f64 = 1.2;
 
-/// Whether the Service asks for hints by zones' shares of CPU.
+/// Whether the Service enables topology-aware routing.
 pub(super) fn is_asked_for(service: &Service) -> bool {
     let annotations = &service.metadata.annotations;
     let mode = annotations.text(OLD_MODE).or_else(|| annotations.text(MODE));
     matches!(mode, Some("Auto" | "auto"))
 }
 
-/// What matters of a node: its zone and thousandths of a core, or that they are not known. `None` if it takes no part.
+/// Returns a node's zone and CPU in millicores: `Some(None)` if either is missing, and `None` if
+/// the node is excluded.
 pub(super) fn share(node: &Node) -> Option<Option<(&Str, i64)>> {
     let labels = &node.metadata.labels;
     let ready = node.status.conditions.iter().any(|c| c.type_ == "Ready" && c.status == "True");
@@ -39,7 +40,7 @@ pub(super) fn share(node: &Node) -> Option<Option<(&Str, i64)>> {
     Some(zone.filter(|_| cpu > 0).map(|zone| (zone, cpu)))
 }
 
-/// Gives each ready endpoint to a zone, or says why that cannot be done.
+/// Assigns a zone hint to each ready endpoint, or returns why it can't.
 pub(super) fn give_hints<'a>(
     nodes: impl Iterator<Item = &'a Node>,
     groups: &mut Groups,
@@ -72,7 +73,7 @@ pub(super) fn give_hints<'a>(
     Ok(())
 }
 
-/// How many of so many endpoints each zone should have, by its share of the CPU of all.
+/// Returns how many endpoints each zone should get, by its share of the total CPU.
 fn allocations<'a>(
     nodes: impl Iterator<Item = &'a Node>,
     endpoints: usize,
@@ -107,16 +108,17 @@ fn allocations<'a>(
 
 type Counts = BTreeMap<Str, u32>;
 
-/// How many endpoints zones give away, and how many they receive, for what each has too many (or, below zero, too few).
+/// Returns how many endpoints each zone gives and receives, given its surplus (negative for a
+/// deficit).
 ///
-/// One goes at a time, from the zone with the most to the zone that misses most, while that is at least half of one for
-/// both and a whole one for either.
+/// Endpoints move one at a time from the largest surplus to the largest deficit, while both are at
+/// least 0.5 and one is at least 1.
 fn moves(surplus: impl Iterator<Item = (Str, f64)>) -> (Counts, Counts) {
     let (mut many, mut few): (Vec<(Str, f64)>, Vec<(Str, f64)>) =
         surplus.filter(|(_, n)| *n != 0.0).partition(|(_, n)| *n > 0.0);
     few.iter_mut().for_each(|(_, n)| *n = -*n);
     let (mut giving, mut receiving) = (Counts::new(), Counts::new());
-    // Among equals the first by name.
+    // Break ties by name.
     let most = |zones: &[(Str, f64)]| {
         (0..zones.len()).rev().max_by(|a, b| zones[*a].1.total_cmp(&zones[*b].1))
     };

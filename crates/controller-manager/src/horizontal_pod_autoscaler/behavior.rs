@@ -1,17 +1,17 @@
-//! How fast a wanted replica count may be followed: stabilization, policies, and the bounds.
+//! HPA scaling behavior: stabilization windows, scaling policies and replica bounds.
 
 use api::autoscaling::v2::{HPAScalingRules, HorizontalPodAutoscalerBehavior};
 use base::{Duration, Instant};
 
-/// Without a behaviour, a set shrinks to the most that was wanted in this time.
+/// The scale-down stabilization window when `behavior` is unset.
 const WINDOW_DOWN: Duration = Duration::mins(5);
 
-/// What happened to one autoscaler's target.
+/// The recent recommendations and scale events of one HPA.
 #[derive(Clone, Debug, Default)]
 pub struct History {
-    /// Replica counts that were wanted.
+    /// The recommended replica counts.
     wanted: Vec<(Instant, i32)>,
-    /// Changes up and down, by how many replicas.
+    /// Scale-up and scale-down events, with the number of replicas changed.
     ups: Vec<(Instant, i32)>,
     downs: Vec<(Instant, i32)>,
 }
@@ -27,14 +27,14 @@ pub struct Choice {
     pub message: &'static str,
 }
 
-/// The bounds of a target.
+/// The target's replica bounds and current size.
 #[derive(Clone, Copy, Debug)]
 pub struct Bounds {
-    /// No fewer replicas.
+    /// `minReplicas`.
     pub min: i32,
-    /// No more replicas.
+    /// `maxReplicas`.
     pub max: i32,
-    /// What there is.
+    /// The current replica count.
     pub current: i32,
 }
 
@@ -53,21 +53,21 @@ const TOO_FAST_DOWN: (&str, &str) = (
 );
 
 impl History {
-    /// Notes what there was at first, as if it had been wanted.
+    /// Records the initial replica count as the first recommendation.
     pub fn begin(&mut self, now: Instant, replicas: i32) {
         if self.wanted.is_empty() {
             self.wanted.push((now, replicas));
         }
     }
 
-    /// Notes a change of the target.
+    /// Records a scale event.
     pub fn changed(&mut self, now: Instant, from: i32, to: i32) {
         let (list, by) =
             if to > from { (&mut self.ups, to - from) } else { (&mut self.downs, from - to) };
         list.push((now, by));
     }
 
-    /// Smooths a wanted count by those of the recent past, and notes it.
+    /// Records a recommendation and applies the stabilization window to it.
     pub fn stabilize(
         &mut self,
         now: Instant,
@@ -108,7 +108,7 @@ impl History {
         Choice { replicas, reason, message }
     }
 
-    /// Keeps a wanted count within the bounds and the speed that is allowed.
+    /// Clamps a replica count to the bounds and the scaling policies.
     pub fn limit(
         &self,
         now: Instant,
@@ -136,7 +136,7 @@ impl History {
         choice(wanted, ("DesiredWithinRange", "the desired count is within the acceptable range"))
     }
 
-    /// The furthest count that the policies of one direction allow.
+    /// Returns the replica limit that the policies allow in one direction.
     fn fastest(
         &self,
         now: Instant,
@@ -164,7 +164,8 @@ impl History {
                 (_, false) => (f64::from(start) * (1.0 - part)) as i32,
             }
         });
-        // The greatest change is the highest count upwards and the lowest downwards.
+        // The largest change is the highest count when scaling up, and the lowest when scaling
+        // down.
         let highest = up == (select != "Min");
         let found = if highest { allowed.max() } else { allowed.min() };
         found.unwrap_or(if highest { i32::MIN } else { i32::MAX })
@@ -186,7 +187,7 @@ mod tests {
         hpa.spec.behavior.as_deref().cloned().unwrap_or_default()
     }
 
-    /// What becomes of a wanted count, with the reason.
+    /// Checks the limited replica count and its reason.
     fn check(rules: &str, wanted: i32, expect: &str) {
         let behavior = Some(rules).filter(|rules| !rules.is_empty()).map(behavior);
         let mut history = History::default();

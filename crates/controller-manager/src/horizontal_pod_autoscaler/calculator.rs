@@ -1,4 +1,4 @@
-//! How many replicas a measured load calls for.
+//! Computes replica counts from metrics. Follows upstream's `ReplicaCalculator`.
 
 use api::core::v1::Pod;
 use api::time::Time;
@@ -6,26 +6,26 @@ use base::{BTreeMap, BTreeSet, Duration, Instant, Str};
 
 use crate::pods;
 
-/// A measured value of one pod, in thousandths.
+/// One Pod's metric sample, in milli-units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sample {
     /// The value.
     pub milli: i64,
-    /// When it was taken.
+    /// The sample's timestamp.
     pub at: Instant,
-    /// Over which time before that.
+    /// The measurement window, which ends at the timestamp.
     pub window: Duration,
 }
 
 /// Measured values by pod.
 pub type Samples = BTreeMap<Str, Sample>;
 
-/// How far a ratio may be from 1 before anything is done.
+/// How far the usage ratio can differ from 1 without causing scaling.
 #[derive(Clone, Copy, Debug)]
 pub struct Tolerance {
-    /// Below 1.
+    /// The scale-down tolerance.
     pub down: f64,
-    /// Above 1.
+    /// The scale-up tolerance.
     pub up: f64,
 }
 
@@ -41,12 +41,14 @@ impl Tolerance {
     }
 }
 
-/// From when on the processor time of a young pod counts.
+/// The periods during which a new Pod's CPU samples may be ignored.
 #[derive(Clone, Copy, Debug)]
 pub struct Youth {
-    /// Until this age a pod counts only while it is ready and was so all the time it was measured.
+    /// The CPU initialization period. During it, a Pod counts only if it has been ready for the
+    /// whole sample window.
     pub initialization: Duration,
-    /// A pod that was last ready within this age never really was.
+    /// The initial readiness delay. An unready Pod whose readiness last changed within it counts as
+    /// never ready.
     pub initial_readiness: Duration,
 }
 
@@ -56,20 +58,21 @@ impl Default for Youth {
     }
 }
 
-/// What all calculations need to know.
+/// The inputs shared by all calculations.
 #[derive(Clone, Copy, Debug)]
 pub struct Setting {
-    /// The moment.
+    /// The current virtual time.
     pub now: Instant,
-    /// The present replica count.
+    /// The current replica count.
     pub replicas: i32,
-    /// What is left as it is.
+    /// The scaling tolerance.
     pub tolerance: Tolerance,
-    /// What is too young to count.
+    /// The startup periods for CPU samples.
     pub youth: Youth,
 }
 
-/// The replica count for a resource: with it the present utilization in percent and the average value.
+/// Returns the replica count for a utilization target, the current utilization in percent, and the
+/// average value.
 pub fn utilization(
     setting: &Setting,
     target: i32,
@@ -85,14 +88,14 @@ pub fn utilization(
     if groups.are_complete(ratio) {
         return found(groups.by_ready(setting, ratio));
     }
-    // What is missing is taken to make the change smaller.
+    // For missing metrics, assume values that dampen the change.
     let full = i64::from(target.max(100));
     groups.fill(ratio, |pod| requests.get(pod).copied().unwrap_or(0) * full / 100);
     let (new, ..) = ratio_to_requests(&groups.samples, &requests, target)?;
     found(groups.cautious(setting, ratio, new))
 }
 
-/// The replica count for a value per pod, and the present average value.
+/// Returns the replica count for a per-Pod average target, and the current average.
 pub fn average(
     setting: &Setting,
     target: i64,
@@ -110,7 +113,7 @@ pub fn average(
     Ok((groups.cautious(setting, ratio, new), usage))
 }
 
-/// The replica count for one value of all pods together.
+/// Returns the replica count for a `Value` target.
 pub fn total(setting: &Setting, usage: i64, target: i64, pods: &[&Pod]) -> i32 {
     let ratio = usage as f64 / target as f64;
     if setting.replicas == 0 {
@@ -124,7 +127,8 @@ pub fn total(setting: &Setting, usage: i64, target: i64, pods: &[&Pod]) -> i32 {
     (ratio * ready as f64).ceil() as i32
 }
 
-/// The replica count for one value that is shared by all pods, and the present share. `replicas` is what there is.
+/// Returns the replica count for an `AverageValue` target on a single metric, and the current value
+/// per Pod. `replicas` is the actual count.
 pub fn share(setting: &Setting, replicas: i32, usage: i64, target: i64) -> (i32, i64) {
     let ratio = usage as f64 / (target as f64 * f64::from(replicas));
     let wanted = match setting.tolerance.allows(ratio) {
@@ -134,7 +138,7 @@ pub fn share(setting: &Setting, replicas: i32, usage: i64, target: i64) -> (i32,
     (wanted, (usage as f64 / f64::from(replicas)).ceil() as i64)
 }
 
-/// Pods by what is known of them.
+/// Pods grouped by readiness and by whether they have metrics.
 struct Groups {
     /// The values of the pods that count.
     samples: Samples,
@@ -190,7 +194,7 @@ impl Groups {
         }
     }
 
-    /// Adds values for the pods that have none: `full` where the set would shrink, 0 where it would grow.
+    /// Fills in missing samples with `full` on scale-down and 0 on scale-up.
     fn fill(&mut self, ratio: f64, full: impl Fn(&Str) -> i64) {
         let at = Instant::START;
         let mut put = |pod: &Str, milli| {
@@ -204,7 +208,8 @@ impl Groups {
         }
     }
 
-    /// The count by the filled-in values, unless that would turn the direction of the change.
+    /// Returns the replica count for the filled-in samples, unless it would reverse the scaling
+    /// direction.
     fn cautious(&self, setting: &Setting, before: f64, ratio: f64) -> i32 {
         let turns = before < 1.0 && ratio > 1.0 || before > 1.0 && ratio < 1.0;
         if setting.tolerance.allows(ratio) || turns {
@@ -217,7 +222,7 @@ impl Groups {
     }
 }
 
-/// Whether the processor time of a running pod does not count yet.
+/// Whether a running Pod's CPU sample should be ignored because the Pod is still starting.
 fn is_unready(setting: &Setting, pod: &Pod, sample: &Sample) -> bool {
     let Some(ready) = pods::condition(pod, "Ready") else { return true };
     let Some(start) = pod.status.start_time.map(Time::instant) else { return true };
@@ -229,7 +234,7 @@ fn is_unready(setting: &Setting, pod: &Pod, sample: &Sample) -> bool {
     !is_ready && start + setting.youth.initial_readiness > since
 }
 
-/// What the pods ask of a resource, in thousandths.
+/// Returns the Pods' requests for a resource, in milli-units.
 fn requests(
     pods: &[&Pod],
     resource: &str,
@@ -256,7 +261,8 @@ fn requests(
     Ok(requests)
 }
 
-/// The ratio of use to target, the use in percent of what is asked for, and the average use.
+/// Returns the ratio of usage to target, the utilization in percent of requests, and the average
+/// usage.
 fn ratio_to_requests(
     samples: &Samples,
     requests: &BTreeMap<Str, i64>,
@@ -287,7 +293,8 @@ mod tests {
 
     const NOW: Instant = Instant(3_600_000_000);
 
-    /// A pod from a sentence such as `a=600`, `b:pending`, `c=900:young`, `d=1:dying`, with what it uses.
+    /// Builds a Pod and its sample from a spec such as `a=600`, `b:pending`, `c=900:young` or
+    /// `d=1:dying`.
     fn pod(text: &str) -> (Pod, Option<Sample>) {
         let (known, words) = text.split_once(':').unwrap_or((text, ""));
         let (name, milli) = known.split_once('=').unwrap_or((known, ""));
@@ -316,7 +323,7 @@ mod tests {
         (pod, sample.map(|milli| Sample { milli, at: NOW, window: Duration::secs(60) }))
     }
 
-    /// The count for half of what is asked for, by the utilization and by the value of 500m.
+    /// Checks the replica count for both a 50% utilization target and a 500m average target.
     fn check(resource: &str, pods: &str, expect: i32) {
         let pods: Vec<(Pod, Option<Sample>)> = pods.split_whitespace().map(pod).collect();
         let samples: Samples = pods

@@ -1,16 +1,16 @@
-//! Where the autoscaler gets its measured values.
+//! The HPA's metric sources.
 //!
-//! A pod's use is what its annotation `metrics.orrery.dev/cpu` (or `…/memory`) says. Without it, the pod has its share
-//! of the load that the annotation `load.orrery.dev/cpu` of the scaled object says, spread over all its ready pods, so
-//! that more pods have less to do each. Where neither is set, it is what the cluster's metrics server has measured; and
-//! without such a server nothing is known.
+//! A Pod's usage comes from its `metrics.orrery.dev/cpu` (or `…/memory`) annotation. Failing that,
+//! the scale target's `load.orrery.dev/cpu` annotation is divided among its ready Pods, so more
+//! Pods means less load on each. If neither is set, usage comes from the metrics server, and is
+//! unknown without one.
 //!
-//! Metrics of other names are read in the same way: those of pods from pods, those of an object from the object, and
-//! external ones from the namespace.
+//! Other metrics also come from annotations: on the Pods for Pods metrics, on the object for Object
+//! metrics, and on the namespace for External metrics.
 //!
 //! Known deviations:
-//! - The use that an annotation tells is spread evenly over the pod's containers.
-//! - Selectors of metrics are not looked at.
+//! - Usage from an annotation is split evenly across the Pod's containers.
+//! - Metric selectors are ignored.
 
 use api::core::v1::Pod;
 use api::meta::v1::ObjectMeta;
@@ -24,16 +24,17 @@ use crate::pods;
 
 /// Prefix of the annotation with a pod's use of a resource.
 pub const USE: &str = "metrics.orrery.dev/";
-/// Prefix of the annotation with the load of a whole set.
+/// The prefix of the annotation that holds a workload's total load.
 pub const LOAD: &str = "load.orrery.dev/";
 
-/// The value that an object, or a namespace for what is outside, has for a metric, in thousandths.
+/// Returns a metric from an object's annotation (a namespace's, for External metrics), in
+/// milli-units.
 pub fn of_object(object: &ObjectMeta, metric: &str) -> Option<i64> {
     let text = object.annotations.text(&format!("{USE}{metric}"))?;
     Some(Quantity::parse(text).ok()?.milli_value())
 }
 
-/// What the pods use of a resource, or why that is not known.
+/// Returns the Pods' usage of a resource, or an error message.
 pub fn of_resource(
     cx: &Cx<'_>,
     target: &ObjectMeta,
@@ -82,7 +83,7 @@ pub fn of_resource(
     Err(format!("unable to get metrics for resource {resource}: {why}"))
 }
 
-/// What the metrics server says of a pod: nothing, if it has not measured it yet.
+/// Returns a Pod's sample from the metrics server, or `None` if it hasn't been scraped yet.
 fn served(
     cx: &Cx<'_>,
     pod: &Pod,
@@ -104,7 +105,7 @@ fn served(
         },
     };
     let milli = match resource {
-        // As a quantity is rounded: up.
+        // Round up, as quantities do.
         "cpu" => (usage.cpu + 999_999) / 1_000_000,
         "memory" => usage.memory * 1_000,
         _ => return Ok(None),

@@ -1,4 +1,4 @@
-//! What each metric of an autoscaler asks for.
+//! Computes the replica count that each HPA metric proposes.
 
 use api::autoscaling::v2::{
     ContainerResourceMetricStatus, ExternalMetricSource, ExternalMetricStatus, HPAScalingRules,
@@ -11,7 +11,7 @@ use api::quantity::Quantity;
 use super::calculator::{self, Setting, Tolerance, Youth};
 use super::{Look, Proposal, Target, metrics};
 
-/// Why a metric asks for nothing: the reason of the condition, the message, and what the metric is called.
+/// A metric failure: the condition reason, the message and the metric's name.
 struct Unknown {
     reason: &'static str,
     message: String,
@@ -19,7 +19,7 @@ struct Unknown {
 }
 
 impl Look<'_> {
-    /// The highest count that a metric asks for, or why none can be trusted.
+    /// Returns the highest proposed replica count, or an error if no proposal is reliable.
     pub(super) fn propose(&mut self, target: &Target<'_>) -> Result<Proposal, String> {
         let specs = &self.scaler.spec.metrics;
         let (mut best, mut statuses) = (None::<(i32, String)>, Vec::new());
@@ -100,7 +100,7 @@ impl Look<'_> {
         found.ok_or_else(|| self.not_served(spec))
     }
 
-    /// A metric that every pod has: the count, its name, and what was found.
+    /// Evaluates a Pods metric. Returns the replica count and the metric's name and status.
     fn of_pods(
         &self,
         target: &Target<'_>,
@@ -122,7 +122,7 @@ impl Look<'_> {
         Some((count, format!("pods metric {name}"), status))
     }
 
-    /// A metric of one object: the count, its name, and what was found.
+    /// Evaluates an Object metric. Returns the replica count and the metric's name and status.
     fn of_object(
         &self,
         target: &Target<'_>,
@@ -147,7 +147,7 @@ impl Look<'_> {
         Some((count, format!("{} metric {}", about.kind, source.metric.name), status))
     }
 
-    /// A metric of what is outside: the count, its name, and what was found.
+    /// Evaluates an External metric. Returns the replica count and the metric's name and status.
     fn of_outside(
         &self,
         target: &Target<'_>,
@@ -170,7 +170,7 @@ impl Look<'_> {
         Some((count, format!("external metric {name}({selector})"), status))
     }
 
-    /// The count for one value, as such or as each pod's share of it; and what to show of it.
+    /// Returns the replica count and status for a `Value` or `AverageValue` target.
     fn by_value(
         &self,
         target: &Target<'_>,
@@ -189,7 +189,8 @@ impl Look<'_> {
         Some((count, current))
     }
 
-    /// The count for a resource, how it was measured, and what was found.
+    /// Evaluates a resource metric. Returns the replica count and the metric's description and
+    /// status.
     fn resource(
         &self,
         target: &Target<'_>,
@@ -246,7 +247,7 @@ impl Look<'_> {
         Setting { now: self.cx.now, replicas, tolerance, youth: Youth::default() }
     }
 
-    /// Metrics that nobody serves: the cluster is one without an adapter for them.
+    /// Returns the error that a cluster without a metrics adapter gives.
     fn not_served(&self, spec: &MetricSpec) -> Unknown {
         let custom = "unable to fetch metrics from custom metrics API: no custom metrics API \
                       (custom.metrics.k8s.io) registered";
@@ -287,7 +288,7 @@ fn unknown(reason: &'static str, what: String, message: String) -> Unknown {
     Unknown { reason, message, what }
 }
 
-/// A quantity of so many thousandths.
+/// Converts milli-units to a quantity.
 fn milli(value: i64) -> Quantity {
     let text = if value % 1000 == 0 { (value / 1000).to_string() } else { format!("{value}m") };
     Quantity::parse(&text).unwrap_or_default()

@@ -1,4 +1,4 @@
-//! What `horizontal_pod_autoscaler` promises, as tests.
+//! Tests for the HPA controller.
 
 use client::Runner;
 use client::testing::{Bench, object};
@@ -7,7 +7,8 @@ use super::*;
 
 type World = Bench<Runner>;
 
-/// A Deployment of two ready pods that ask for one core each, and an autoscaler that wants half of that used.
+/// Creates a Deployment of two ready Pods that request one core each, and an HPA that targets 50%
+/// CPU.
 fn world(annotations: &str, spec: &str) -> World {
     let deployment: Deployment = object(&format!(
         r#"{{"metadata": {{"name": "web", "namespace": "d", "annotations": {{{annotations}}}}}, "spec": {{"replicas": 2,
@@ -33,7 +34,7 @@ fn pod(n: i32) -> Pod {
     ))
 }
 
-/// The asked-for replicas, the conditions and the events after some seconds.
+/// Checks the desired replicas, conditions and events after `seconds`.
 fn check(annotations: &str, spec: &str, seconds: i64, expect: &str, events: &str) {
     let mut world = world(annotations, spec);
     world.run(Duration::secs(seconds));

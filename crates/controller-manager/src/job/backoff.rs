@@ -1,4 +1,5 @@
-//! How long a Job waits before it replaces failed pods: 10 s, doubling to 10 min, from the last failure on.
+//! The backoff for replacing a Job's failed Pods: 10 s from the last failure, doubling up to 10
+//! min.
 
 use api::core::v1::{ContainerStatus, Pod};
 use api::time::Time;
@@ -8,7 +9,7 @@ use crate::pods;
 
 /// The wait after the first failure.
 const WAIT_FIRST: Duration = Duration::secs(10);
-/// No wait is longer.
+/// The maximum backoff.
 const WAIT_MAX: Duration = Duration::mins(10);
 
 /// The failures of a Job since its last success.
@@ -18,12 +19,12 @@ pub struct Record {
     pub uid: Str,
     failures: u32,
     last: Option<Instant>,
-    /// Finished pods that have been taken into account and still can be seen.
+    /// The finished Pods that are already counted and still in the cache.
     seen: HashSet<Str>,
 }
 
 impl Record {
-    /// The record of a Job that has just been met.
+    /// Creates an empty record for a Job.
     pub fn new(uid: Str) -> Record {
         Record { uid, ..Record::default() }
     }
@@ -61,7 +62,8 @@ pub fn remaining(failures: u32, last: Instant, now: Instant) -> Duration {
     (last + wait).since(now)
 }
 
-/// When the pod ended: by its containers, else by its readiness, its deletion, its creation.
+/// Returns when the Pod finished, from its containers or else its readiness, deletion or creation
+/// time.
 pub fn finished_at(pod: &Pod) -> Instant {
     let not_ready = || {
         let ready = pods::condition(pod, "Ready").filter(|ready| ready.status == "False")?;

@@ -67,7 +67,7 @@ fn release(pod: &Pod, job: &Job) -> Write {
     write
 }
 
-/// Takes the tracking finalizer from a pod.
+/// Removes the tracking finalizer from a Pod.
 pub fn untrack(pod: &Pod) -> Write {
     let mut meta = Json::object();
     without_finalizer(&mut meta);

@@ -6,12 +6,12 @@ use base::{BTreeSet, Str};
 /// Annotation and label that hold a pod's completion index.
 pub const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 
-/// Completion indexes as ordered intervals, which do not touch.
+/// A set of completion indexes, stored as sorted, non-adjacent intervals.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Indexes(Vec<(i32, i32)>);
 
 impl Indexes {
-    /// Reads `1,3-5,7`; what is no number is skipped, what is not below `end` cut off.
+    /// Parses a list such as `1,3-5,7`. Skips invalid entries and drops indexes at or above `end`.
     pub fn parse(text: &str, end: i32) -> Indexes {
         let mut indexes = Indexes::default();
         for part in text.split(',').filter(|part| !part.is_empty()) {
@@ -27,7 +27,7 @@ impl Indexes {
         indexes
     }
 
-    /// The set with further indexes.
+    /// Returns the set with `more` added.
     pub fn with(&self, more: &BTreeSet<i32>) -> Indexes {
         self.union(&Indexes(more.iter().map(|index| (*index, *index)).collect()))
     }
@@ -90,7 +90,7 @@ impl Indexes {
         missing
     }
 
-    /// `1,3-5,7`; two neighbours are written `1,2`.
+    /// Formats the set, such as `1,3-5,7`. Two consecutive indexes are written `1,2`.
     pub fn text(&self) -> Str {
         let mut parts = Vec::new();
         for &(first, last) in &self.0 {
@@ -104,7 +104,7 @@ impl Indexes {
     }
 }
 
-/// The completion index of a pod, if it has a sound one.
+/// Returns the Pod's completion index, if it is valid.
 pub fn index_of(pod: &Pod) -> Option<i32> {
     let index: i32 = pod.metadata.annotations.text(INDEX)?.parse().ok()?;
     (index >= 0).then_some(index)

@@ -1,4 +1,5 @@
-//! The part of the Job controller that frees pods whose Job is gone or over from the tracking finalizer.
+//! Removes the tracking finalizer from Pods whose Job is deleted or finished. Part of the Job
+//! controller.
 
 use api::batch::v1::Job;
 use api::core::v1::Pod;
@@ -9,7 +10,7 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 use super::{claimed, is_finished, is_tracked};
 use crate::claim::is_kind;
 
-/// Frees orphaned pods. Its keys are those of pods.
+/// Removes the finalizer from orphaned Pods. Its keys are Pods.
 #[derive(Clone, Default)]
 pub struct JobOrphans;
 
@@ -53,7 +54,7 @@ impl Reconcile for JobOrphans {
     }
 }
 
-/// Whether a Job that is not over controls the pod, or the Job may not have been seen yet.
+/// Whether an unfinished Job controls the Pod, or its Job may not be in the cache yet.
 fn has_running_job(cx: &Cx<'_>, pod: &Pod) -> bool {
     let Some(owner) = controller_of(&pod.metadata) else { return false };
     if !is_kind::<Job>(&owner.kind, &owner.api_version) || !cx.caches.synced(Job::INFO) {

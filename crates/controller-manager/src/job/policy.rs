@@ -1,4 +1,4 @@
-//! What a Job makes of the end of its pods: failure policy, success policy, failures per index.
+//! A Job's Pod failure policy, success policy and per-index backoff limit.
 
 use api::batch::v1::{Job, PodFailurePolicyOnExitCodesRequirement, PodFailurePolicyRule};
 use api::core::v1::{ContainerStatus, Pod};
@@ -6,9 +6,9 @@ use api::core::v1::{ContainerStatus, Pod};
 use super::indexes::Indexes;
 use super::only_replaces_failed;
 
-/// How often the pods of this index failed before this pod.
+/// The annotation that counts the earlier failures of a Pod's index.
 pub const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
-/// How often they failed in ways that the failure policy ignores.
+/// The annotation that counts the index's failures that the failure policy ignored.
 pub const INDEX_IGNORED: &str = "batch.kubernetes.io/job-index-ignored-failure-count";
 
 /// Whether the pod failed, or will be replaced as if it had.
@@ -20,20 +20,20 @@ pub fn has_failed(job: &Job, pod: &Pod) -> bool {
             && phase != "Succeeded"
 }
 
-/// What the pod failure policy says about a failed pod.
+/// The Pod failure policy's action for a failed Pod.
 #[derive(Debug, PartialEq)]
 pub enum Verdict {
-    /// It counts towards the backoff limit.
+    /// The failure counts toward the backoff limit.
     Count,
-    /// It does not count.
+    /// The failure is ignored.
     Ignore,
-    /// Its index fails without another try.
+    /// The Pod's index fails without a retry.
     FailIndex,
     /// The whole Job fails, for this reason.
     FailJob(String),
 }
 
-/// What the first matching rule says.
+/// Returns the action of the first matching rule.
 pub fn verdict(job: &Job, pod: &Pod) -> Verdict {
     let rules = job.spec.pod_failure_policy.iter().flat_map(|policy| &policy.rules).enumerate();
     for (at, rule) in rules {
@@ -52,7 +52,7 @@ pub fn verdict(job: &Job, pod: &Pod) -> Verdict {
     Verdict::Count
 }
 
-/// What of the pod a rule matches, in words.
+/// Returns a description of how the rule matches the Pod, if it does.
 fn matched(rule: &PodFailurePolicyRule, pod: &Pod) -> Option<String> {
     let (namespace, name) = (&pod.metadata.namespace, &pod.metadata.name);
     if let Some(codes) = &rule.on_exit_codes {
@@ -87,7 +87,7 @@ fn matched_exit<'a>(
     (code != 0 && named && wanted).then_some((status, code))
 }
 
-/// Why the whole Job must fail, if a failed pod says so.
+/// Returns the failure message if a failed Pod matches a `FailJob` rule.
 pub fn job_failure<'a>(job: &Job, pods: impl Iterator<Item = &'a Pod>) -> Option<String> {
     job.spec.pod_failure_policy.as_ref()?;
     pods.filter(|pod| has_failed(job, pod)).find_map(|pod| match verdict(job, pod) {
@@ -96,7 +96,7 @@ pub fn job_failure<'a>(job: &Job, pods: impl Iterator<Item = &'a Pod>) -> Option
     })
 }
 
-/// Which rule of the success policy is met, in words.
+/// Returns a message that names the success policy rule that is met, if any.
 pub fn success(job: &Job, succeeded: &Indexes) -> Option<String> {
     let completions = job.spec.completions.unwrap_or(0);
     let rules = job.spec.success_policy.iter().flat_map(|policy| &policy.rules).enumerate();
@@ -116,13 +116,13 @@ pub fn success(job: &Job, succeeded: &Indexes) -> Option<String> {
     None
 }
 
-/// Failures of the pod's index before it: counted and ignored ones.
+/// Returns the counted and ignored failures of the Pod's index, excluding this Pod.
 pub fn index_failures(pod: &Pod) -> (i32, i32) {
     let number = |key| pod.metadata.annotations.text(key).and_then(|text| text.parse().ok());
     (number(INDEX_FAILURES).unwrap_or(0), number(INDEX_IGNORED).unwrap_or(0))
 }
 
-/// Failures of the index after this pod has failed too.
+/// Returns the counted and ignored failures of the index, including this Pod.
 pub fn index_failures_with(job: &Job, pod: Option<&Pod>) -> (i32, i32) {
     let Some(pod) = pod else { return (0, 0) };
     let (counted, ignored) = index_failures(pod);

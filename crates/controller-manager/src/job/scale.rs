@@ -1,4 +1,4 @@
-//! How many pods of a Job run at once.
+//! Creates and deletes Pods to match a Job's parallelism.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use crate::{pods, template};
 const INDEX_ENV: Str = lit!("JOB_COMPLETION_INDEX");
 
 impl Sync<'_> {
-    /// Deletes all active pods, as the Job has come to its end. They count as failed if it has failed.
+    /// Deletes all active Pods of a finishing Job. They count as failed if the Job failed.
     pub(super) fn delete_active(&mut self) {
         let pods = std::mem::take(&mut self.active);
         self.gone(&pods);
@@ -30,7 +30,7 @@ impl Sync<'_> {
         self.ready -= pods.iter().filter(|pod| pods::is_ready(pod)).count() as i32;
     }
 
-    /// Creates or deletes pods, and sees whether that was all.
+    /// Creates or deletes Pods, and checks whether more work remains.
     pub(super) fn scale(&mut self, allowed: bool) {
         let job = self.known;
         let allowed = allowed && job.metadata.deletion_timestamp.is_none();
@@ -96,7 +96,8 @@ impl Sync<'_> {
         }
     }
 
-    /// Pods to give up: those with a superfluous index and, if `count` is more, the least useful others.
+    /// Returns the Pods to delete: those with an invalid or duplicate index, then the lowest-ranked
+    /// others up to `count`.
     fn surplus(&self, count: usize) -> Vec<Arc<Pod>> {
         let (mut going, left) = match is_indexed(self.known) {
             true => self.duplicates(),
@@ -117,7 +118,7 @@ impl Sync<'_> {
         ranked.into_iter().map(|pod| by_uid[&pod.metadata.uid].clone()).collect()
     }
 
-    /// Active pods without a valid index or with one that another pod has, and all others.
+    /// Splits the active Pods into those with an invalid or duplicate index, and the rest.
     fn duplicates(&self) -> (Vec<Arc<Pod>>, Vec<Arc<Pod>>) {
         let end = self.known.spec.completions.unwrap_or(0);
         let mut by_index: BTreeMap<i32, Vec<Arc<Pod>>> = Default::default();
@@ -139,8 +140,8 @@ impl Sync<'_> {
         (going, left)
     }
 
-    /// Creates pods unless the Job waits after a failure; while it waits, its status shows no active pods, whatever
-    /// runs, as upstream's does.
+    /// Creates Pods unless the Job is in backoff. As upstream, the status shows no active Pods
+    /// during backoff, even if some are running.
     fn create(&mut self, count: usize) {
         let job = self.known;
         let per_index = job.spec.backoff_limit_per_index.is_some();
@@ -187,7 +188,7 @@ impl Sync<'_> {
         taken.first_missing(count, job.spec.completions.unwrap_or(0))
     }
 
-    /// How long an index must wait for its next try.
+    /// Returns the remaining backoff of an index.
     fn wait_of(&self, index: i32) -> Duration {
         let Some(pod) = self.kept.get(&index) else { return Duration::ZERO };
         let (counted, ignored) = policy::index_failures(pod);
@@ -219,7 +220,7 @@ fn parallelism(job: &Job) -> i32 {
     job.spec.parallelism.unwrap_or(1)
 }
 
-/// The template with what all pods of the Job get.
+/// Returns the template with the fields that are added to every Pod of the Job.
 fn prepared(job: &Job) -> PodTemplateSpec {
     let mut template = job.spec.template.clone();
     let finalizers = &mut template.metadata.finalizers;

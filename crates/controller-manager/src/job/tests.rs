@@ -1,4 +1,4 @@
-//! What `job` promises, as tests.
+//! Tests for the Job controller.
 
 use client::Runner;
 use client::testing::{Bench, object};
@@ -229,7 +229,7 @@ fn containers_that_restart_too_often_end_the_job() {
     assert_eq!(describe(&world), format!("active=0 succeeded=0 failed=1 {failed}"));
 }
 
-/// Begins to delete a running pod of a Job with this policy; how many pods are there then.
+/// Starts deleting a running Pod under this replacement policy, and checks the Pod count.
 fn check_replacement(policy: &str, expect: usize) {
     let spec = format!(r#""completions": 1, "parallelism": 1, "podReplacementPolicy": "{policy}""#);
     let mut world = world(&spec);
@@ -287,7 +287,7 @@ fn the_success_policy_may_count() {
     check(spec, "ss", &format!("active=0 succeeded=2 failed=0 done=0,1 {done}"));
 }
 
-/// Runs a Job of one try whose failure policy has this rule through a script.
+/// Runs a script on a Job with no retries and this Pod failure policy rule.
 fn check_rule(rule: &str, script: &str, expect: &str) {
     let policy = format!(r#""podFailurePolicy": {{"rules": [{rule}]}}"#);
     let spec = format!(r#""completions": 1, "parallelism": 1, "backoffLimit": 0, {policy}"#);

@@ -1,4 +1,5 @@
-//! Counting ended pods exactly once: their uids go to the status before their finalizer goes.
+//! Counts finished Pods exactly once, by adding their UIDs to the Job status before removing their
+//! finalizers.
 
 use std::sync::Arc;
 
@@ -11,11 +12,11 @@ use super::indexes::index_of;
 use super::policy::{self, Verdict};
 use super::{Sync, claimed, condition, find, has_valid_index, is_indexed, is_tracked};
 
-/// At most so many pods are counted in one go.
+/// The maximum number of Pods counted per reconcile.
 const UNCOUNTED_MAX: usize = 500;
 
 impl Sync<'_> {
-    /// Writes the status with the pods to be counted, frees those pods, and counts them.
+    /// Writes the uncounted Pods to the status, removes their finalizers and then counts them.
     pub(super) fn track(&mut self) {
         let tracked = self.pods.iter().filter(|pod| is_tracked(pod));
         let mut tracked: HashSet<Str> = tracked.map(|pod| pod.metadata.uid.clone()).collect();
@@ -49,7 +50,8 @@ impl Sync<'_> {
         }
     }
 
-    /// Notes in the status which pods have ended; gives all pods to free, and whether there may be more.
+    /// Adds finished Pods to `uncountedTerminatedPods`. Returns the Pods whose finalizer to remove,
+    /// and whether there may be more.
     fn register(&mut self) -> (Vec<Arc<Pod>>, bool) {
         let job = self.known;
         let mut pods = self.pods.clone();
@@ -104,7 +106,7 @@ impl Sync<'_> {
         }
     }
 
-    /// Shows what the Job is coming to, before it has come to it.
+    /// Sets the interim condition, `FailureTarget` or `SuccessCriteriaMet`.
     fn set_interim(&mut self) {
         let Some(finished) = self.finished.take() else { return };
         let last = match &*finished.type_ {
@@ -119,7 +121,7 @@ impl Sync<'_> {
         self.finished = Some(end);
     }
 
-    /// Shows that the Job is over, once all pods are counted and none is terminating.
+    /// Sets the final condition, once all Pods are counted and none is terminating.
     fn set_finished(&mut self) {
         let uncounted = self.status.uncounted_terminated_pods.as_deref();
         let is_open =
@@ -144,7 +146,7 @@ impl Sync<'_> {
     }
 }
 
-/// Counts the noted pods that are free of the finalizer.
+/// Moves Pods whose finalizer is gone from `uncountedTerminatedPods` to the counters.
 fn count_freed(status: &mut JobStatus, tracked: &HashSet<Str>) {
     let Some(uncounted) = &mut status.uncounted_terminated_pods else { return };
     let count = |uids: &mut base::List<Str>| {

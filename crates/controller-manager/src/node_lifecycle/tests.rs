@@ -1,4 +1,4 @@
-//! What `node_lifecycle` promises, as tests.
+//! Tests for the node lifecycle controller.
 
 use client::Runner;
 use client::testing::{Bench, object};
@@ -116,7 +116,8 @@ fn where_all_nodes_fall_silent_evictions_are_taken_back() {
     assert_eq!(describe(&bench, "n1"), emptied);
 }
 
-/// How many of `failed` out of `all` nodes are emptied so many seconds after they fell silent.
+/// Checks how many nodes are tainted for eviction `seconds` after `failed` of `all` nodes stop
+/// sending heartbeats.
 fn check_rate(all: usize, failed: usize, seconds: i64, expect: std::ops::RangeInclusive<usize>) {
     let names: Vec<String> = (1..=all).map(|n| format!("n{n}")).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
@@ -164,7 +165,8 @@ fn nodes_are_told_of_as_they_come_and_go() {
     );
 }
 
-/// How many nodes of zones `FAILED/ALL` are emptied so many seconds after the failed ones fell silent.
+/// Checks how many nodes per zone (`FAILED/ALL`) are tainted for eviction `seconds` after the
+/// failures.
 fn check_zones(zones: &[(usize, usize)], seconds: i64, expect: &[std::ops::RangeInclusive<usize>]) {
     let name = |zone: usize, n: usize| format!("z{zone}-{n}");
     let mut bench = bench(&[]);

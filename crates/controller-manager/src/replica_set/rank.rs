@@ -1,4 +1,4 @@
-//! Which pods a shrinking set gives up first.
+//! The order in which a ReplicaSet deletes Pods on scale-down.
 
 use std::cmp::Ordering;
 
@@ -10,11 +10,11 @@ use crate::pods;
 
 const COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 
-/// Pods in the order a shrinking set gives them up.
+/// Sorts Pods into deletion order. Follows `ActivePodsWithRanks`.
 ///
-/// Unbound before bound, pending before running, unready before ready, cheap before costly, from crowded nodes
-/// first, then young before old (in powers of two) and often restarted before others. `related` are the pods that
-/// crowd a node. The order is total, or replay would diverge.
+/// The criteria are: unscheduled, pending, unready, lower deletion cost, more `related` Pods on the
+/// same node, younger (on a log2 scale), and more restarts. The order is total, which replay
+/// requires.
 pub fn deletion_order<'a>(active: &[&'a Pod], related: &[&Pod], now: Instant) -> Vec<&'a Pod> {
     let mut crowd: HashMap<&Str, usize> = HashMap::default();
     for pod in related {
@@ -63,13 +63,14 @@ impl Ranked<'_> {
     }
 }
 
-/// The power of two that an age lies in, then the least uid of all pods since the same moment. None is the least.
+/// An age sort key: the age's log2 bucket, then the smallest UID among Pods with the same
+/// timestamp. `None` sorts first.
 ///
-/// Ages within the same power of two count as equal and leave it to the uid, the same moment leaves it to what is
-/// compared next. Were each pod's own uid compared, three pods could each come before the next, and there would be no order.
+/// Ages in one bucket are ordered by UID, while equal timestamps fall through to the next
+/// criterion. Using each Pod's own UID would make the comparison non-transitive.
 type Age<'a> = Option<(i64, &'a str)>;
 
-/// The least uid of the pods of each moment.
+/// The smallest Pod UID for each timestamp.
 struct Ages<'a>(HashMap<Instant, &'a str>);
 
 impl<'a> Ages<'a> {

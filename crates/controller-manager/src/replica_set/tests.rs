@@ -1,4 +1,4 @@
-//! What `replica_set` promises, as tests.
+//! Tests for the ReplicaSet controller.
 
 use api::meta::v1::OwnerReference;
 use api::object::Object;
@@ -17,7 +17,8 @@ fn set(replicas: i32) -> ReplicaSet {
     ))
 }
 
-/// A pod from a sentence such as `a:ready,node=n1,cost=5,age=60,restarts=3,orphan,label=db,set=uid`.
+/// Builds a Pod from a spec such as
+/// `a:ready,node=n1,cost=5,age=60,restarts=3,orphan,label=db,set=uid`.
 fn pod(text: &str) -> Pod {
     let (name, words) = text.split_once(':').expect("name:words");
     let mut pod: Pod = object(&format!(
@@ -78,7 +79,7 @@ fn world(replicas: i32, pods: &str) -> Vec<Object> {
     [Object::new(set(replicas))].into_iter().chain(pods).collect()
 }
 
-/// What the controller writes for a set that wants `replicas` and sees `pods`.
+/// Checks the writes for a ReplicaSet with these `replicas` and `pods`.
 fn check(replicas: i32, pods: &str, expect: &str) {
     let caches = caches(world(replicas, pods));
     let cx = Cx { now: Instant::START, caches: &caches, trigger: Default::default() };

@@ -21,7 +21,7 @@ pub const REVISION_LABEL: &str = "controller-revision-hash";
 const NAME_LABEL: &str = "statefulset.kubernetes.io/pod-name";
 const INDEX_LABEL: &str = "apps.kubernetes.io/pod-index";
 
-/// The ordinal of a pod of this name, if the set could have made it.
+/// Parses the ordinal from a Pod name, if the name belongs to this StatefulSet.
 pub fn ordinal_in(set: &StatefulSet, name: &str) -> Option<i32> {
     let (parent, ordinal) = name.rsplit_once('-')?;
     if parent != set.metadata.name || ordinal.starts_with('+') {
@@ -100,7 +100,7 @@ fn deletes(
 }
 
 impl Look<'_> {
-    /// Gives back to a pod the labels that make it a member of the set.
+    /// Restores the Pod's StatefulSet identity labels.
     pub(super) fn keep_identity(&mut self, pod: &Pod, ordinal: i32) {
         let (name, index) = (&pod.metadata.name, ordinal.to_string());
         let labels = &pod.metadata.labels;
@@ -120,7 +120,8 @@ impl Look<'_> {
         self.plan.batch(vec![write]);
     }
 
-    /// Creates claims that a pending pod lacks, and keeps the owners of the others as the policy says.
+    /// Creates a pending Pod's missing PVCs, and sets the owners of existing ones by the retention
+    /// policy.
     pub(super) fn keep_claims(&mut self, pod: &Pod, ordinal: i32) {
         for claim in claims(self.set, ordinal) {
             let known = self.cx.claims().get(&Key::of(&claim.metadata));
@@ -137,7 +138,7 @@ impl Look<'_> {
         }
     }
 
-    /// Hands the claims of a surplus pod to it, if they are to go with it.
+    /// Makes a scaled-down Pod the owner of its PVCs, if the retention policy deletes them.
     pub(super) fn release_claims(&mut self, pod: &Pod) {
         if !deletes(self.set, |policy| &policy.when_scaled) {
             return;
@@ -150,7 +151,7 @@ impl Look<'_> {
         }
     }
 
-    /// Makes `owner` the only one of set and pod that owns the claim.
+    /// Replaces the PVC's owner references to the StatefulSet and the Pod with `owner`.
     fn own(&mut self, claim: &PersistentVolumeClaim, owner: Option<OwnerReference>, pod_uid: &Str) {
         let ours =
             |known: &OwnerReference| known.uid == self.set.metadata.uid || known.uid == *pod_uid;

@@ -31,7 +31,7 @@ impl Look<'_> {
         if rolls && keeps { self.current.clone() } else { self.update.clone() }
     }
 
-    /// Replaces outdated pods, as many at once as may be missing.
+    /// Replaces outdated Pods, up to maxUnavailable at a time.
     pub(super) fn roll(&mut self) {
         let partition = self.partition();
         let max = self.unavailable_max();
@@ -60,7 +60,8 @@ impl Look<'_> {
             .map(|((_, pod), unhealthy)| (pod, unhealthy))
             .collect();
         let parallel = !self.in_order();
-        // What does not work cannot get worse: where order does not count it is replaced first and at once.
+        // With Parallel Pod management, unhealthy Pods are replaced first and immediately, since
+        // they are already unavailable.
         for (pod, _) in old.iter().filter(|(_, unhealthy)| parallel && *unhealthy) {
             self.delete(pod);
         }
@@ -72,14 +73,14 @@ impl Look<'_> {
         }
     }
 
-    /// Whether a rollout replaces this pod. One that has ended is made anew in any case.
+    /// Whether the rollout should replace this Pod. Terminal Pods are recreated regardless.
     fn is_outdated(&self, pod: &Pod) -> bool {
         pod.metadata.deletion_timestamp.is_none()
             && !pods::is_terminal(pod)
             && identity::revision_of(pod) != Some(&*self.update.name)
     }
 
-    /// Once all pods have it and are ready, the new revision is the current one.
+    /// Makes the update revision current once all Pods are updated and ready.
     pub(super) fn complete_rollout(&mut self) {
         let status = &mut self.status;
         let done = self.set.spec.update_strategy.type_ != "OnDelete"

@@ -1,4 +1,4 @@
-//! What `stateful_set` promises, as tests.
+//! Tests for the StatefulSet controller.
 
 use api::core::v1::PodCondition;
 use base::{Duration, Instant, list, lit};
@@ -19,7 +19,7 @@ fn world(spec: &str) -> World {
     Bench::new(Runner::new("kcm", vec![Box::new(StatefulSets)]), [set.into()])
 }
 
-/// Plays the kubelet: pods that are not ready become so, one in each round.
+/// Simulates the kubelet, marking one Pod ready per round.
 fn settle(world: &mut World) {
     for _ in 0..100 {
         let pods = world.api.all::<Pod>();
@@ -261,7 +261,7 @@ fn an_ordered_set_waits_for_a_pod_that_is_not_ready() {
     assert_eq!(describe(&world), "db-0* data-db-0[]");
 }
 
-/// Ends a pod that its node does not let go.
+/// Fails a Pod and leaves it stuck terminating.
 fn fail_and_hang(world: &mut World, name: &str) {
     world.edit::<Pod>("d", name, |pod| {
         pod.spec.node_name = lit!("dead");
@@ -291,7 +291,8 @@ fn a_failed_pod_is_deleted_once_though_a_rollout_wants_it_gone_too() {
         "updateStrategy": {"type": "RollingUpdate"}"#;
     let mut world = world(spec);
     settle(&mut world);
-    // The template changes, and the pod that a rollout would replace first fails, before the controller looks.
+    // Before the controller reconciles, the template changes and the first Pod to be replaced
+    // fails.
     let mut set = (*world.api.get::<StatefulSet>("d", "db").expect("it exists")).clone();
     Arc::make_mut(&mut set.spec).template.spec.containers[0].image = lit!("v2");
     let mut last = (*world.api.get::<Pod>("d", "db-1").expect("it exists")).clone();

@@ -1,4 +1,4 @@
-//! What becomes of a claim.
+//! Reconciles PersistentVolumeClaims.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use client::{Cx, Plan};
 
 use super::{BIND_COMPLETED, PROVISIONER, PROVISIONER_BETA, SELECTED_NODE, bind, matching, means};
 
-/// Binds a claim, or says why it waits.
+/// Binds a PVC, or records why it is pending.
 pub(super) fn sync(cx: &Cx<'_>, claim: &PersistentVolumeClaim, plan: &mut Plan) {
     if claim.metadata.annotations.contains_key(BIND_COMPLETED) {
         return sync_bound(cx, claim, plan);
@@ -42,7 +42,7 @@ pub(super) fn sync(cx: &Cx<'_>, claim: &PersistentVolumeClaim, plan: &mut Plan) 
     set_phase(claim, "Pending", plan);
 }
 
-/// Gives a claim that names no class the default one, which may have come after it.
+/// Retroactively assigns the default StorageClass to a PVC that has none.
 fn gets_default(cx: &Cx<'_>, claim: &PersistentVolumeClaim, plan: &mut Plan) -> bool {
     if claim.spec.storage_class_name.is_some()
         || claim.metadata.annotations.contains_key(CLASS_BETA)
@@ -56,7 +56,7 @@ fn gets_default(cx: &Cx<'_>, claim: &PersistentVolumeClaim, plan: &mut Plan) -> 
     true
 }
 
-/// The claim's class; empty if it wants none.
+/// Returns the PVC's StorageClass name, which may be empty.
 pub(super) fn class_of(claim: &PersistentVolumeClaim) -> Str {
     claim.spec.storage_class_name.clone().unwrap_or_default()
 }
@@ -87,7 +87,7 @@ fn provision(claim: &PersistentVolumeClaim, class: Option<&StorageClass>, plan: 
     }
 }
 
-/// A claim that names its volume.
+/// Reconciles a PVC that sets `volumeName`.
 fn sync_wanted(cx: &Cx<'_>, claim: &PersistentVolumeClaim, name: &str, plan: &mut Plan) {
     let Some(volume) = cx.volumes().named("", name) else {
         return set_phase(claim, "Pending", plan);
@@ -110,7 +110,7 @@ fn sync_wanted(cx: &Cx<'_>, claim: &PersistentVolumeClaim, name: &str, plan: &mu
     }
 }
 
-/// A claim that was bound: its volume may have gone, or may belong to another.
+/// Reconciles a bound PVC, whose PV may have been deleted or bound to another PVC.
 fn sync_bound(cx: &Cx<'_>, claim: &PersistentVolumeClaim, plan: &mut Plan) {
     let name = &claim.spec.volume_name;
     let lost = |plan: &mut Plan, reason: &'static str, message: &'static str| {

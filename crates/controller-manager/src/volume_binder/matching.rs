@@ -1,4 +1,4 @@
-//! Which volume suits a claim: the smallest that is large enough.
+//! Finds the smallest PV that satisfies a PVC.
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim};
 use api::quantity::Quantity;
@@ -8,7 +8,8 @@ use client::owner::selects;
 
 use super::claims::class_of;
 
-/// The volume for a claim. One that was made for it comes first; with `only_reserved` no other is given.
+/// Returns the best PV for a PVC, preferring a pre-bound one. With `only_reserved`, only a
+/// pre-bound PV qualifies.
 pub(super) fn find<'a>(
     cx: &Cx<'a>,
     claim: &PersistentVolumeClaim,
@@ -35,7 +36,7 @@ pub(super) fn find<'a>(
     best
 }
 
-/// Whether the volume is what the claim asks for; else why not.
+/// Checks that the PV satisfies the PVC. The error gives the reason.
 pub(super) fn fits(
     claim: &PersistentVolumeClaim,
     volume: &PersistentVolume,

@@ -1,4 +1,4 @@
-//! What `volume_binder` promises, as tests.
+//! Tests for the persistent volume controller.
 
 use api::core::v1::Event;
 use client::Runner;
@@ -171,7 +171,7 @@ fn a_recycled_volume_is_free_again() {
     assert!(world.take_events().contains("Normal VolumeRecycled: Volume recycled"));
 }
 
-/// What becomes of a volume with reclaim policy Delete once its claim is gone: its phase and the events.
+/// Deletes the PVC of a PV with reclaim policy Delete. Returns the PV's phase and the events.
 fn released(source: &str, annotations: &str) -> (String, String) {
     let mut world = world();
     let mut volume = volume("v", "1Gi", "manual", source);
