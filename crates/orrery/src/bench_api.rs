@@ -142,7 +142,10 @@ impl Server {
         let account = "/api/v1/namespaces/default/serviceaccounts/default";
         let end = WallInstant::now() + std::time::Duration::from_secs(10);
         while server.connect()?.ask("GET", account, b"")?.0 != 200 {
-            anyhow::ensure!(WallInstant::now() < end, "timed out waiting for the default ServiceAccount");
+            anyhow::ensure!(
+                WallInstant::now() < end,
+                "timed out waiting for the default ServiceAccount"
+            );
             std::thread::sleep(std::time::Duration::from_millis(20));
         }
         Ok(server)

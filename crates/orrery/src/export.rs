@@ -79,7 +79,10 @@ fn accepted(scenario: &Scenario) -> Result<()> {
         }
         let id =
             format!("{} {kind} {}/{name}", text(&["apiVersion"]), text(&["metadata", "namespace"]));
-        ensure!(name.is_empty() || !names.contains(&id), "kustomize rejects duplicate objects: {id}");
+        ensure!(
+            name.is_empty() || !names.contains(&id),
+            "kustomize rejects duplicate objects: {id}"
+        );
         names.push(id);
     }
     let mut cluster = Cluster::new(scenario.config());
@@ -220,7 +223,7 @@ mod tests {
     use super::*;
 
     fn lesson(name: &str) -> Scenario {
-        scenario::catalogue::lesson(name).expect("it is built in")
+        scenario::catalogue::lesson(name).expect("a built-in lesson")
     }
 
     #[test]

@@ -108,8 +108,11 @@ fn collect(path: &Path, files: &mut Vec<File>) -> Result<()> {
     let entries = std::fs::read_dir(path).with_context(|| format!("reading {}", path.display()))?;
     let mut paths: Vec<PathBuf> = entries.map(|entry| Ok(entry?.path())).collect::<Result<_>>()?;
     paths.sort();
-    let is_lesson =
-        |text: &str| text.lines().filter_map(|line| line.strip_prefix("kind:")).any(|kind| kind.contains("Lesson"));
+    let is_lesson = |text: &str| {
+        text.lines()
+            .filter_map(|line| line.strip_prefix("kind:"))
+            .any(|kind| kind.contains("Lesson"))
+    };
     for path in paths {
         if path.is_dir() {
             if let Err(error) = collect(&path, files) {
@@ -162,7 +165,10 @@ fn prove_file(path: &Path, text: &str) -> Result<Proof, String> {
         let fit =
             said.and_then(|said| lesson.clone().say(&said).map_err(|error| error.to_string()));
         let name = texts.file_name().unwrap_or_default().to_string_lossy();
-        let flaw = |why| Flaw { step: "".into(), what: format!("translation {name} doesn't match the lesson: {why}") };
+        let flaw = |why| Flaw {
+            step: "".into(),
+            what: format!("translation {name} doesn't match the lesson: {why}"),
+        };
         proof.flaws.extend(fit.err().map(flaw));
     }
     Ok(proof)

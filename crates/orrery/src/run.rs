@@ -120,7 +120,11 @@ fn play(path: &Path) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     let same = written.lines().zip(played.text.lines()).take_while(|(a, b)| a == b).count();
-    eprintln!("{}: the output differs from the script, starting at line {}", path.display(), same + 1);
+    eprintln!(
+        "{}: the output differs from the script, starting at line {}",
+        path.display(),
+        same + 1
+    );
     Ok(ExitCode::from(1))
 }
 

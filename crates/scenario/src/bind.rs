@@ -371,7 +371,7 @@ mod tests {
         cluster.run_for(Duration::secs(20));
         let fault = |component: &str, node: &str| {
             Command::Fault(cluster::Fault::Unplug(
-                ComponentKind::parse(component).expect("a known part"),
+                ComponentKind::parse(component).expect("a known component"),
                 node.into(),
             ))
         };

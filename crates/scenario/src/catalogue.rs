@@ -272,7 +272,10 @@ mod tests {
         for (file, texts) in lessons::all() {
             let (name, language) = file.split_once('.').unwrap_or((file, ""));
             let known = name.split('@').next();
-            assert!(names().any(|name| Some(name) == known), "{file}.yaml is in no list");
+            assert!(
+                names().any(|name| Some(name) == known),
+                "{file}.yaml isn't in COURSE or INCIDENTS"
+            );
             let mut lesson = lesson(name).unwrap_or_else(|| panic!("{file} cannot be read"));
             if !language.is_empty() {
                 lesson.say(texts).unwrap_or_else(|error| panic!("{file}:\n{error}"));
@@ -282,9 +285,9 @@ mod tests {
 
     #[test]
     fn a_lesson_speaks_the_languages_that_stand_beside_it() {
-        let german = lesson("self-heal.de").expect("there is a file of texts");
+        let german = lesson("self-heal.de").expect("a German translation");
         assert_eq!(cards()[0].languages, [("de".to_owned(), german.title.to_string())]);
-        assert_eq!(german.manifests, lesson("self-heal").expect("it is read above").manifests);
+        assert_eq!(german.manifests, lesson("self-heal").expect("a built-in lesson").manifests);
     }
 
     #[test]
@@ -298,11 +301,11 @@ mod tests {
     #[test]
     fn steps_have_names_of_their_own() {
         for name in names() {
-            let lesson = lesson(name).expect("it is read above");
+            let lesson = lesson(name).expect("a built-in lesson");
             let mut names: Vec<_> = lesson.steps.iter().map(|step| &step.name).collect();
             names.sort();
             names.dedup();
-            assert_eq!(names.len(), lesson.steps.len(), "{name}: two steps have one name");
+            assert_eq!(names.len(), lesson.steps.len(), "{name}: duplicate step name");
         }
     }
 

@@ -60,7 +60,7 @@ mod tests {
     #[test]
     fn a_name_draws_a_variant_that_stays() {
         let address = |address: &str, name: &str| {
-            let lesson = catalogue::lesson(address).expect("it is built in");
+            let lesson = catalogue::lesson(address).expect("a built-in lesson");
             match seat(&Origin::Lesson(address.into()), &lesson, name) {
                 Origin::Lesson(address) => address.to_string(),
                 other => panic!("{other:?}"),
@@ -79,10 +79,10 @@ mod tests {
 
     #[test]
     fn a_lesson_file_gets_its_variant_too() {
-        let text = catalogue::text("never-the-same").expect("it is built in");
-        let lesson = Scenario::parse(&text).expect("it is built in");
+        let text = catalogue::text("never-the-same").expect("a built-in lesson");
+        let lesson = Scenario::parse(&text).expect("a built-in lesson");
         let Origin::File(own) = seat(&Origin::File(text.into()), &lesson, "Ben") else { panic!() };
-        let other = Scenario::parse(&own).expect("it is a lesson still");
+        let other = Scenario::parse(&own).expect("the variant parses");
         assert_eq!(other.variant.count(), lesson.variant.count());
         assert_eq!(seat(&Origin::File(own.clone()), &other, "Anna"), Origin::File(own));
     }

@@ -31,9 +31,7 @@ pub fn main(args: &Args) -> Result<()> {
         });
         println!("{figures}");
     } else {
-        println!(
-            "{requests:.0} requests/s to {PODS} Pods, {traced:.0}/s with iptables tracing"
-        );
+        println!("{requests:.0} requests/s to {PODS} Pods, {traced:.0}/s with iptables tracing");
     }
     Ok(())
 }

@@ -22,7 +22,10 @@ pub fn main(files: &[PathBuf], csv: bool) -> Result<ExitCode> {
         text.push('\n');
     }
     let report = repeat(&text)?;
-    ensure!(!report.all.is_empty(), "no submissions found; a submission code starts with \"handin:\"");
+    ensure!(
+        !report.all.is_empty(),
+        "no submissions found; a submission code starts with \"handin:\""
+    );
     print!("{}", if csv { report.csv } else { table(&report) });
     Ok(ExitCode::SUCCESS)
 }

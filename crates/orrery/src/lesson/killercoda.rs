@@ -56,8 +56,7 @@ struct Imported {
 
 /// Converts a scenario. `read` returns the contents of one of its files by name.
 fn import(read: &dyn Fn(&str) -> Option<String>) -> Result<Imported> {
-    let index =
-        read("index.json").ok_or_else(|| anyhow!("index.json is missing or unreadable"))?;
+    let index = read("index.json").ok_or_else(|| anyhow!("index.json is missing or unreadable"))?;
     let index = Json::parse(index.as_bytes()).map_err(|error| anyhow!("index.json: {error}"))?;
     let details = index.get("details").ok_or_else(|| anyhow!("index.json has no \"details\""))?;
     let mut maker = Maker { read, left: Vec::new() };
@@ -73,9 +72,9 @@ fn import(read: &dyn Fn(&str) -> Option<String>) -> Result<Imported> {
     }
     let image = text_at(&index, &["backend", "imageid"]).unwrap_or_default();
     if !image.starts_with("kubernetes") {
-        maker.left.push(format!(
-            "backend image {image:?}: Orrery simulates a cluster, not a Linux VM"
-        ));
+        maker
+            .left
+            .push(format!("backend image {image:?}: Orrery simulates a cluster, not a Linux VM"));
     }
     if details.get("assets").is_some() {
         maker.left.push("assets: files that are copied to the VM".into());
@@ -96,8 +95,7 @@ fn import(read: &dyn Fn(&str) -> Option<String>) -> Result<Imported> {
     lesson.set("steps", steps);
     lesson.set("next", next);
     let lesson = manifest::to_yaml(&lesson);
-    Scenario::parse(&lesson)
-        .map_err(|error| anyhow!("the imported lesson is invalid: {error}"))?;
+    Scenario::parse(&lesson).map_err(|error| anyhow!("the imported lesson is invalid: {error}"))?;
     Ok(Imported { lesson, left: maker.left })
 }
 
@@ -124,11 +122,12 @@ impl Maker<'_> {
         match self.script(step, &["verify"]) {
             Some(script) => made.set(
                 "checks",
-                vec![object([("script", script.into()), ("text", "The verify script succeeds".into())])],
+                vec![object([
+                    ("script", script.into()),
+                    ("text", "The verify script succeeds".into()),
+                ])],
             ),
-            None => {
-                self.left.push(format!("step {number}: no verify script; add checks by hand"))
-            }
+            None => self.left.push(format!("step {number}: no verify script; add checks by hand")),
         }
         let hints = prose.hints.iter().enumerate().map(|(at, hint)| {
             object([
@@ -141,7 +140,9 @@ impl Maker<'_> {
             made.set("hints", hints);
         }
         if prose.solution.is_empty() {
-            self.left.push(format!("step {number}: no solution; add one so that `orrery lesson check` can validate it"));
+            self.left.push(format!(
+                "step {number}: no solution; add one so that `orrery lesson check` can validate it"
+            ));
         } else {
             made.set("solution", prose.solution.into_iter().map(Json::from).collect::<Vec<_>>());
         }

@@ -87,7 +87,10 @@ fn hand_in(args: &Args, lesson: &Scenario, name: String) -> Result<HandIn> {
     cluster.run_until(at);
     let solution: Vec<Command> = last.solution.iter().filter_map(|what| what.command()).collect();
     let known = cluster.log().len() + solution.len();
-    ensure!(known <= args.commands, "--commands must be at least {known}, the length of the solution");
+    ensure!(
+        known <= args.commands,
+        "--commands must be at least {known}, the length of the solution"
+    );
     let tries = TRIES.iter().cycle().take(args.commands - known);
     let tries = tries.map(|line| Command::Terminal((*line).into()));
     let pause = Duration(args.duration.0 / (args.commands as i64 + 1));

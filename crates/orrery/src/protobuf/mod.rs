@@ -1,12 +1,14 @@
-//! Request bodies in Kubernetes' protobuf encoding, as the JSON that they stand for.
+//! Converts request bodies from Kubernetes' protobuf encoding to JSON.
 //!
-//! Models `application/vnd.kubernetes.protobuf` of apimachinery: `k8s\0`, then a message that names the kind and
-//! holds the object. kubectl's typed generators and client-go's typed clients send it. The field numbers lie in
-//! `fields.txt`, which `cargo xtask protobuf` writes.
+//! Implements apimachinery's `application/vnd.kubernetes.protobuf`: the prefix `k8s\0`, then an
+//! envelope with the kind and the object. kubectl's generators and client-go's typed clients send
+//! this format. The field numbers are in `fields.txt`, which `cargo xtask protobuf` generates.
 //!
 //! Known deviations:
-//! - Answers are JSON, which every such client accepts too; but for the OpenAPI document ([`openapi`]).
-//! - Seven fields that came with v1.36 have no number here and are left out; `cargo xtask protobuf` names them.
+//! - Responses are JSON, which all of these clients accept. The exception is the OpenAPI document
+//!   ([`openapi`]).
+//! - Seven fields added in v1.36 have no number here and are dropped. `cargo xtask protobuf` lists
+//!   them.
 
 pub mod openapi;
 pub mod order;
@@ -22,11 +24,11 @@ use reader::{Reader, Wire};
 use table::Table;
 
 const MEDIA_TYPE: &str = "application/vnd.kubernetes.protobuf";
-/// What every body begins with.
+/// The prefix of every protobuf body.
 const MAGIC: &[u8] = b"k8s\0";
 
-/// Turns a protobuf body into a JSON body. Requests of other types, and of kinds that have no protobuf form, stay as
-/// they are. A body that cannot be read is refused.
+/// Replaces a protobuf request body with JSON. Other content types, and kinds without a protobuf
+/// form, are left unchanged. Fails if the body is malformed.
 pub fn to_json(request: &mut HttpRequest) -> Result<(), Box<Status>> {
     let media = request.value("content-type").unwrap_or_default();
     let is_protobuf = media.split(';').next().unwrap_or_default().trim() == MEDIA_TYPE;
@@ -46,15 +48,15 @@ pub fn to_json(request: &mut HttpRequest) -> Result<(), Box<Status>> {
     Ok(())
 }
 
-/// What is wrong with a body.
+/// A decoding error.
 #[derive(Debug, PartialEq, Eq)]
 struct Malformed {
-    /// Kind and version, where they could be read.
+    /// The kind and version, if they could be decoded.
     object: Option<(String, String)>,
     text: String,
 }
 
-/// The object of a body; `None` where its kind is not known here.
+/// Decodes the object in a body. Returns `None` if its kind is unknown.
 fn decode(body: &[u8]) -> Result<Option<Json>, Malformed> {
     let Some(envelope) = body.strip_prefix(MAGIC) else {
         let text = "provided data does not appear to be a protobuf message, expected prefix \
@@ -115,7 +117,7 @@ fn refusal(request: &HttpRequest, error: &Malformed) -> Box<Status> {
     failure(400, "BadRequest", text)
 }
 
-/// The kind that a path is about.
+/// Returns the kind of the resource in a request path.
 fn kind_of_path(path: &str) -> &'static str {
     let words: Vec<&str> = path.split('/').collect();
     let of = |word: &&str| api::KINDS.iter().find(|kind| kind.plural == *word);

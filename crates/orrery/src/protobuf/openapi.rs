@@ -1,35 +1,36 @@
-//! The OpenAPI document of version 2 in protobuf, which is the only form in which kubectl asks for it.
+//! Encodes the OpenAPI v2 document as protobuf, the only format in which kubectl requests it.
 //!
-//! Models kube-openapi's handlers and the message `openapi.v2.Document` of gnostic. The document is the one that is
-//! answered as JSON, field for field.
+//! Follows kube-openapi's handlers and gnostic's `openapi.v2.Document` message. The contents are
+//! the same as in the JSON document.
 //!
 //! Known deviations:
-//! - The documents of version 3 are given as JSON alone, which kubectl takes.
+//! - OpenAPI v3 documents are served only as JSON, which kubectl accepts.
 
 use api::Json;
 use apiserver::http::{HttpRequest, Response, accepted};
 
-/// In which form a document is wanted.
+/// The format in which a client wants an OpenAPI document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// As the API server makes it.
+    /// JSON, as the API server produces it.
     Json,
-    /// As a message.
+    /// The protobuf encoding.
     Protobuf,
-    /// In none that there is.
+    /// An unsupported format.
     Unknown,
 }
 
-/// What clients ask for: today's name, and the older one that is no media type by the letter.
+/// The media types that clients request: the current one, and an older one that isn't strictly
+/// valid.
 const ASKED: [&str; 2] = [ANSWERED, "application/com.github.proto-openapi.spec.v2@v1.0+protobuf"];
-/// The header with the tags of what a client has.
+/// The request header with the ETags that the client has cached.
 const KNOWN: &str = "if-none-match";
-/// Tells the tags of messages from those of the same documents in JSON.
+/// The ETag suffix that distinguishes a protobuf document from its JSON form.
 const TAG_END: &str = "-P\"";
 const ANSWERED: &str = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
 
-/// The form that a request for an OpenAPI document wants; `None` for any other request. The API server is asked
-/// for JSON in either case.
+/// Returns the format that an OpenAPI request accepts, or `None` for other requests. Rewrites the
+/// request to ask the API server for JSON.
 pub fn negotiate(request: &mut HttpRequest) -> Option<Form> {
     let is_second = request.path == "/openapi/v2";
     if !is_second && !request.path.starts_with("/openapi/v3/") {
@@ -51,7 +52,7 @@ pub fn negotiate(request: &mut HttpRequest) -> Option<Form> {
 }
 
 impl Form {
-    /// Puts an answer in JSON into this form. Answers other than a document stay.
+    /// Converts a JSON response to this format. Responses without a document are left unchanged.
     pub fn shape(self, response: &mut Response) {
         if !matches!(response.code, 200 | 304) {
             return;
@@ -77,7 +78,8 @@ impl Form {
     }
 }
 
-/// A message: names of JSON, numbers and types of its fields. What begins with `x-` goes to one field of pairs.
+/// A message schema: the JSON name, number and type of each field. `x-` extensions go into one
+/// repeated field of pairs.
 struct Message {
     fields: &'static [(&'static str, u32, Type)],
     extensions: u32,
@@ -89,18 +91,18 @@ enum Type {
     Int,
     Double,
     Texts,
-    /// Any value, as YAML.
+    /// An arbitrary value, encoded as YAML.
     Any,
     Anys,
-    /// A message of one repeated text.
+    /// A message with one repeated string field.
     Types,
     One(&'static Message),
     Many(&'static Message),
-    /// A message of pairs of a name and a message.
+    /// A message of name and message pairs.
     Named(&'static Message),
-    /// A message that holds a list of messages.
+    /// A message that wraps a list of messages.
     Items(&'static Message),
-    /// A message, or true or false.
+    /// Either a message or a boolean.
     OrFlag(&'static Message),
 }
 
@@ -129,7 +131,7 @@ static INFO: Message = Message {
     extensions: 7,
 };
 
-/// The document names no operations.
+/// The document lists no operations.
 static PATHS: Message = Message { fields: &[], extensions: 1 };
 
 static SCHEMA: Message = Message {
@@ -171,7 +173,7 @@ static EXTERNAL_DOCS: Message =
     Message { fields: &[("description", 1, Type::Text), ("url", 2, Type::Text)], extensions: 3 };
 
 impl Message {
-    /// An object as bytes. Fields that the message has not are left out.
+    /// Encodes a JSON object, skipping fields that aren't in the schema.
     fn write(&self, json: &Json) -> Vec<u8> {
         let mut out = Vec::new();
         for (name, number, ty) in self.fields {
@@ -187,7 +189,7 @@ impl Message {
 }
 
 impl Type {
-    /// A field; what is empty, false or zero is not written.
+    /// Encodes a field, omitting empty, false and zero values.
     fn write(&self, number: u32, value: &Json, out: &mut Vec<u8>) {
         let text = |value: &Json, out: &mut Vec<u8>| {
             bytes(number, value.as_str().unwrap_or_default().as_bytes(), out);
@@ -239,7 +241,7 @@ impl Type {
             Type::OrFlag(message) => {
                 let mut either = Vec::new();
                 match value.as_bool() {
-                    // One of two is said even where it is false.
+                    // A `oneof` member is written even if it is false.
                     Some(flag) => either.extend([2 << 3, u8::from(flag)]),
                     None => bytes(1, &message.write(value), &mut either),
                 }
@@ -249,7 +251,7 @@ impl Type {
     }
 }
 
-/// A pair of a name and a message.
+/// Encodes a name and message pair.
 fn named(name: &str, message: &[u8]) -> Vec<u8> {
     let mut pair = Vec::with_capacity(name.len() + message.len() + 8);
     bytes(1, name.as_bytes(), &mut pair);
@@ -257,7 +259,7 @@ fn named(name: &str, message: &[u8]) -> Vec<u8> {
     pair
 }
 
-/// A message that holds any value as YAML; JSON is that too.
+/// Encodes an arbitrary value as a message that holds YAML, of which JSON is a subset.
 fn any(value: &Json) -> Vec<u8> {
     let mut yaml = Vec::new();
     value.write(&mut yaml);
@@ -281,7 +283,7 @@ fn integer(number: u32, value: impl Into<u64>, out: &mut Vec<u8>) {
     }
 }
 
-/// Seven bits a byte, the lowest first.
+/// Writes a base-128 varint.
 fn varint(mut value: u64, out: &mut Vec<u8>) {
     while value >= 0x80 {
         out.push(value as u8 | 0x80);
@@ -298,7 +300,7 @@ mod tests {
     fn fields(message: &[u8]) -> Vec<(u32, Wire<'_>)> {
         let mut reader = Reader::new(message);
         let mut found = Vec::new();
-        while let Some(field) = reader.field().expect("sound") {
+        while let Some(field) = reader.field().expect("valid input") {
             found.push(field);
         }
         found
@@ -311,7 +313,7 @@ mod tests {
         }
     }
 
-    /// The messages of a list of pairs, by name.
+    /// Decodes a list of name and message pairs.
     fn pairs(message: &[u8]) -> Vec<(String, &[u8])> {
         fn pair((_, wire): (u32, Wire<'_>)) -> (String, &[u8]) {
             match wire {

@@ -1,7 +1,8 @@
-//! The order in which Go declares the fields of its structs, which is that of upstream's `.proto` files.
+//! The declaration order of the fields of Kubernetes' Go structs, taken from the upstream `.proto`
+//! files.
 //!
 //! Known deviations:
-//! - The fields that came with v1.36 and have no number here come last.
+//! - Fields added in v1.36 that have no number here come last.
 
 use std::collections::HashMap;
 use std::sync::OnceLock;
@@ -10,7 +11,7 @@ use super::table::FIELDS;
 
 type Fields = Vec<(&'static str, &'static str)>;
 
-/// The names of the fields of a struct, by the name of its OpenAPI definition.
+/// Returns a struct's field names in declaration order, given its OpenAPI definition name.
 pub fn declared(definition: &str) -> Option<&'static [&'static str]> {
     static ORDER: OnceLock<HashMap<&'static str, Vec<&'static str>>> = OnceLock::new();
     let order = ORDER.get_or_init(|| {
@@ -22,7 +23,7 @@ pub fn declared(definition: &str) -> Option<&'static [&'static str]> {
         };
         messages.keys().map(names).collect()
     });
-    // Group, version and kind.
+    // The last three segments are the group, version and kind.
     let start = definition.rmatch_indices('.').nth(2).map_or(0, |(at, _)| at + 1);
     order.get(&definition[start..]).map(Vec::as_slice)
 }
@@ -47,7 +48,7 @@ fn messages() -> HashMap<&'static str, Fields> {
 fn gather(messages: &HashMap<&'static str, Fields>, name: &str, names: &mut Vec<&'static str>) {
     for (field, ty) in messages.get(name).into_iter().flatten() {
         match *field {
-            // The fields of the message inside stand here.
+            // An embedded struct's fields are inlined.
             "-" => gather(messages, ty, names),
             field => names.push(field),
         }
@@ -61,7 +62,7 @@ mod tests {
 
     use super::*;
 
-    /// What is shown of a Deployment that a patch has spoilt.
+    /// Returns the error for a patch that makes a Deployment invalid, which quotes the object.
     fn shown(media: &str, patch: &str) -> String {
         let mut config = Config::default();
         assert!(config.restrict_to(&["apiserver".to_string()]).is_ok());
@@ -90,7 +91,7 @@ mod tests {
         text[1..end].replace("\\\"", "\"")
     }
 
-    /// The fragments are in the text, one after the other.
+    /// Asserts that `text` contains the fragments in order.
     fn check(text: &str, fragments: &[&str]) {
         let mut rest = text;
         for fragment in fragments {

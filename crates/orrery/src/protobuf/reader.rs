@@ -1,30 +1,30 @@
-//! The protobuf wire format: numbered fields, one after the other.
+//! A reader for the protobuf wire format.
 
 use super::table::CUT_OFF;
 
-/// A value as it lies on the wire.
+/// A field value in wire format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wire<'a> {
-    /// A number of any length; negative ones take all 64 bits.
+    /// A varint. Negative numbers use all 64 bits.
     Number(u64),
-    /// Eight bytes.
+    /// A fixed 64-bit value.
     Fixed(u64),
-    /// Text, bytes, or a message.
+    /// A length-delimited value: a string, bytes or a message.
     Bytes(&'a [u8]),
 }
 
-/// Reads one message.
+/// Reads the fields of one message.
 pub struct Reader<'a> {
     rest: &'a [u8],
 }
 
 impl<'a> Reader<'a> {
-    /// A message.
+    /// Creates a reader for an encoded message.
     pub fn new(bytes: &'a [u8]) -> Reader<'a> {
         Reader { rest: bytes }
     }
 
-    /// The next field, unless the message is over.
+    /// Returns the next field's number and value, or `None` at the end.
     pub fn field(&mut self) -> Result<Option<(u32, Wire<'a>)>, &'static str> {
         let Some(tag) = self.number()? else { return Ok(None) };
         let number = u32::try_from(tag >> 3).ok().filter(|number| *number > 0);
@@ -43,7 +43,7 @@ impl<'a> Reader<'a> {
         Ok(Some((number, value)))
     }
 
-    /// A number: seven bits a byte, the lowest first.
+    /// Reads a base-128 varint.
     pub fn number(&mut self) -> Result<Option<u64>, &'static str> {
         if self.rest.is_empty() {
             return Ok(None);
@@ -71,7 +71,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Text; what is no UTF-8 becomes question marks.
+/// Decodes a string, replacing invalid UTF-8.
 pub fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }

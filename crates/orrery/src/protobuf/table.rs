@@ -1,4 +1,4 @@
-//! Which number of which message is which field, and how its value is written in JSON.
+//! The protobuf schema of Kubernetes types, and the conversion of messages to JSON.
 
 use std::collections::HashMap;
 use std::sync::OnceLock;
@@ -10,10 +10,10 @@ use base::{Duration, Str};
 
 use super::reader::{Reader, Wire, text};
 
-/// The table as text, the fields of each message in the order of their declaration.
+/// The schema as text, with each message's fields in declaration order.
 pub const FIELDS: &str = include_str!("fields.txt");
 
-/// All messages by name: `apps.v1.Deployment`.
+/// All messages by name, such as `apps.v1.Deployment`.
 pub struct Table(HashMap<&'static str, Message>);
 
 /// The fields of a message by number.
@@ -37,7 +37,7 @@ enum Type {
 }
 
 impl Table {
-    /// The table, read when it is first asked for.
+    /// Returns the schema, parsing it on first use.
     pub fn shared() -> &'static Table {
         static TABLE: OnceLock<Table> = OnceLock::new();
         TABLE.get_or_init(|| Table::parse(FIELDS))
@@ -77,7 +77,8 @@ impl Table {
         Table(messages)
     }
 
-    /// Messages that fields name and the table has not; those that are written in a way of their own aside.
+    /// Returns the message types that fields refer to but the schema lacks, except those with a
+    /// custom JSON form.
     #[cfg(test)]
     pub fn missing(&self) -> Vec<&'static str> {
         let fields = self.0.values().flat_map(|message| message.0.values());
@@ -88,7 +89,8 @@ impl Table {
         named.filter(|name| !is_special(name)).collect()
     }
 
-    /// The message of a kind. Options come in the version of whatever they are about.
+    /// Returns the message for a kind. Options kinds arrive with the API version of the resource
+    /// that they apply to.
     pub fn of_kind(&self, group: &str, version: &str, kind: &str) -> Option<&Message> {
         if kind == "DeleteOptions" {
             return self.0.get("meta.v1.DeleteOptions");
@@ -104,12 +106,12 @@ impl Table {
     }
 }
 
-/// What is said of a message that ends too early.
+/// The error for a truncated message.
 pub const CUT_OFF: &str = "unexpected EOF";
 const TOO_DEEP: &str = "exceeded max depth";
 
 impl Message {
-    /// A message as a JSON object. Fields that are not known are left out.
+    /// Decodes a message into a JSON object, skipping unknown fields.
     pub fn read(&self, bytes: &[u8], depth: usize) -> Result<Json, &'static str> {
         let mut json = Json::object();
         self.read_into(bytes, depth, &mut json)?;
@@ -160,7 +162,7 @@ fn push(list: &mut Json, value: Json) {
 }
 
 impl Field {
-    /// A key and its value.
+    /// Decodes a map entry.
     fn entry(&self, bytes: &[u8], depth: usize) -> Result<(Str, Json), &'static str> {
         let mut key = Str::new();
         let mut value = self.value(Wire::Bytes(&[]), depth)?;
@@ -191,7 +193,7 @@ impl Field {
     }
 }
 
-/// A message as JSON: most are objects of their fields, some are written in a way of their own.
+/// Decodes a message to JSON. Most become objects, but some have a custom JSON form.
 fn message(name: &str, bytes: &[u8], depth: usize) -> Result<Json, &'static str> {
     let inner = |name: &str, bytes| match Table::shared().0.get(name) {
         Some(message) => message.read(bytes, depth),
@@ -270,7 +272,7 @@ impl<'a> Parts<'a> {
 
     fn time(&self) -> Result<Time, &'static str> {
         let seconds = self.number(1);
-        // The years 1 to 9999, which is what RFC 3339 can write.
+        // RFC 3339 can only represent the years 1 to 9999.
         let can_be_written = (-62_135_596_800..253_402_300_800).contains(&seconds);
         if can_be_written { Ok(Time::from_unix(seconds)) } else { Err("time out of range") }
     }

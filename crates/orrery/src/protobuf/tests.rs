@@ -1,8 +1,8 @@
-//! Bodies as clients send them, put together by hand, and what becomes of them.
+//! Tests of protobuf decoding, with hand-assembled request bodies.
 
 use super::*;
 
-/// A field with its tag: `key(3, 2)` is the tag of field 3 with bytes.
+/// Encodes a field tag. For example, `key(3, 2)` is length-delimited field 3.
 fn key(number: u32, wire: u32) -> Vec<u8> {
     number_bytes(u64::from(number << 3 | wire))
 }
@@ -35,7 +35,8 @@ fn envelope(api_version: &str, kind: &str, raw: &[u8]) -> Vec<u8> {
 }
 
 fn check(api_version: &str, kind: &str, raw: &[u8], expected: &str) {
-    let read = decode(&envelope(api_version, kind, raw)).expect("sound").expect("a known kind");
+    let read =
+        decode(&envelope(api_version, kind, raw)).expect("valid input").expect("a known kind");
     let expected = Json::parse(expected.as_bytes()).expect("JSON");
     let mut whole = Json::object();
     whole.set("apiVersion", api_version);

@@ -1,4 +1,4 @@
-//! The cluster with its clock's relation to the wall, and what it has to say to the open connections.
+//! Runs the cluster in step with the wall clock, and delivers its output to open connections.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap};
@@ -13,22 +13,22 @@ use cluster::{Cluster, StreamId};
 use history::RunHistory;
 use tokio::sync::mpsc;
 
-/// How long the model may work before waiting connections are looked at.
+/// How long the simulator may run before yielding to connections.
 const SLICE: Wall = Wall::from_millis(10);
-/// So many streams into containers may be open; the next one is refused.
+/// Maximum number of open streams to containers. Further ones are rejected.
 const STREAMS_MAX: usize = 1_000;
-/// So many pieces wait for a client that does not read. What comes after them waits in the cluster.
+/// How many chunks to queue for a slow client. Further output stays buffered in the cluster.
 const WAITING_MAX: usize = 16;
 
-/// Shared by all connections of the one thread.
+/// The server state, shared by all connections on the single thread.
 pub struct Host {
-    /// The model.
+    /// The simulated cluster.
     pub cluster: Cluster,
-    /// Where it has been.
-    pub past: RunHistory,
+    /// The cluster's history.
+    pub past: Past,
     pub watches: HashMap<WatchId, mpsc::UnboundedSender<Bytes>>,
     streams: BTreeMap<StreamId, mpsc::Sender<Said>>,
-    /// Virtual seconds for each second on the wall.
+    /// Virtual seconds per wall-clock second.
     pub speed: f64,
     wall_start: WallInstant,
     virtual_start: Instant,
@@ -36,10 +36,10 @@ pub struct Host {
 
 pub type Shared = Rc<RefCell<Host>>;
 
-/// What came out of a stream: pieces with their channels.
+/// Output from a stream: chunks of bytes, each with its channel number.
 pub type Said = (StreamId, Vec<(u8, Vec<u8>)>);
 
-/// Where the streams of one connection say what they have to say.
+/// Creates the queue that carries stream output to one connection.
 pub fn outlet() -> (mpsc::Sender<Said>, mpsc::Receiver<Said>) {
     mpsc::channel(WAITING_MAX)
 }
@@ -59,13 +59,14 @@ impl Host {
         }))
     }
 
-    /// The virtual time that it is by the wall clock.
+    /// Returns the virtual time that corresponds to the current wall-clock time.
     fn due(&self) -> Instant {
         let micros = self.wall_start.elapsed().as_secs_f64() * 1e6 * self.speed;
         self.virtual_start + Duration::micros(micros as i64)
     }
 
-    /// Lets the model catch up with the wall clock, for one slice at most; true if it did.
+    /// Runs the simulator toward the wall clock for at most one time slice. Returns whether it
+    /// caught up.
     pub fn catch_up(&mut self) -> bool {
         let due = self.due();
         let begun = WallInstant::now();
@@ -79,7 +80,7 @@ impl Host {
         if caught_up {
             self.cluster.run_until(due);
         } else {
-            // The model cannot keep up: virtual time falls behind instead of jumping later.
+            // The simulator can't keep up. Let virtual time lag, rather than jump ahead later.
             self.virtual_start = self.cluster.now();
             self.wall_start = WallInstant::now();
         }
@@ -88,7 +89,7 @@ impl Host {
         caught_up
     }
 
-    /// Sends what the watches have seen.
+    /// Sends pending watch events to their clients.
     pub fn flush(&mut self) {
         for (watch, lines) in self.cluster.take_outside() {
             let open =
@@ -100,7 +101,7 @@ impl Host {
         }
     }
 
-    /// Sends what has come out of the streams to those clients that read.
+    /// Sends pending stream output to the clients that have capacity for it.
     fn flush_streams(&mut self) {
         for (id, outlet) in &self.streams {
             if let Ok(place) = outlet.try_reserve() {
@@ -113,7 +114,7 @@ impl Host {
     }
 }
 
-/// Keeps the model in step with the wall clock for ever.
+/// Keeps the simulator in step with the wall clock. Never returns.
 pub async fn pace(host: Shared) {
     loop {
         let wait = {
@@ -130,14 +131,14 @@ pub async fn pace(host: Shared) {
     }
 }
 
-/// A stream into a container, which is closed when this goes.
+/// An open stream to a container, closed on drop.
 pub struct Open {
     host: Shared,
     pub id: StreamId,
 }
 
 impl Open {
-    /// Opens what a request asks for; the error is the answer for the client.
+    /// Opens the stream that a request asks for. The error is the response to send.
     pub fn new(
         host: &Shared,
         request: &HttpRequest,
@@ -155,7 +156,7 @@ impl Open {
         Ok(Open { host: host.clone(), id })
     }
 
-    /// Passes on what the client sent in a channel.
+    /// Forwards client input on a channel.
     pub fn feed(&self, channel: u8, bytes: &[u8]) {
         self.host.borrow_mut().cluster.feed_stream(self.id, channel, bytes);
     }

@@ -1,4 +1,5 @@
-//! `orrery serve`: the cluster behind HTTP and HTTPS on loopback, paced by the wall clock.
+//! `orrery serve`: serves the simulated cluster's API over HTTP and HTTPS on loopback, paced by the
+//! wall clock.
 
 mod certificates;
 mod host;
@@ -22,68 +23,67 @@ use crate::protobuf;
 use certificates::Certificates;
 use host::Host;
 
-/// `orrery serve`
+/// Arguments of `orrery serve`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// The port on 127.0.0.1; 0 takes a free one.
+    /// Port to listen on at 127.0.0.1. Use 0 for any free port.
     #[arg(long, default_value_t = 6443)]
     port: u16,
-    /// How many nodes the cluster starts with.
+    /// Initial number of nodes.
     #[arg(long, default_value_t = 3)]
     nodes: usize,
-    /// Virtual seconds for each second on the wall.
+    /// Simulated seconds per real second.
     #[arg(long, default_value_t = 1.0)]
     speed: f64,
-    /// What time it is in the cluster when it starts, such as 2026-01-01T00:00:00Z; this machine's time if it is not
-    /// given.
+    /// Initial time in the cluster, such as 2026-01-01T00:00:00Z [default: the current time].
     #[arg(long, value_name = "TIME", value_parser = moment)]
     start_time: Option<Instant>,
-    /// Where chance comes from.
+    /// Random seed.
     #[arg(long, default_value_t = 1)]
     seed: u64,
-    /// Whose machines the nodes are: none, aws or digitalocean.
+    /// Cloud provider: none, aws or digitalocean.
     #[arg(long)]
     provider: Option<String>,
-    /// A group of other machines beside the nodes, as a scenario file gives it, such as
-    /// '{name: memory, type: r5.xlarge, max: 3, labels: {disk: ssd}}'. May be given several times.
+    /// Additional node group in scenario file syntax, such as '{name: memory, type: r5.xlarge, max:
+    /// 3, labels: {disk: ssd}}'. Can be repeated.
     #[arg(long, value_name = "GROUP")]
     node_group: Vec<String>,
-    /// A scenario file to start from.
+    /// Scenario file to start from.
     #[arg(long)]
     scenario: Option<PathBuf>,
-    /// A KubeSchedulerConfiguration in YAML or JSON.
+    /// KubeSchedulerConfiguration file in YAML or JSON.
     #[arg(long)]
     scheduler_config: Option<PathBuf>,
-    /// How many controller managers and schedulers there are; of several one leads.
+    /// Number of kube-controller-manager and kube-scheduler replicas, with leader election.
     #[arg(long, value_parser = clap::value_parser!(u8).range(1..=7))]
     control_plane_replicas: Option<u8>,
-    /// How many members etcd has, which agree on every write.
+    /// Number of etcd members.
     #[arg(long, value_name = "MEMBERS", value_parser = clap::value_parser!(u8).range(1..=i64::from(cluster::MEMBERS_MAX)))]
     etcd: Option<u8>,
-    /// The only parts to run, such as `apiserver` or `apiserver,kube-scheduler`.
+    /// Run only these components, such as `apiserver` or `apiserver,kube-scheduler`.
     #[arg(long, value_delimiter = ',')]
     only: Vec<String>,
-    /// Lets every image be pulled in so many virtual milliseconds, whatever its size.
+    /// Fixed image pull time in simulated milliseconds, regardless of image size.
     #[arg(long)]
     pull_ms: Option<u32>,
-    /// Admission plugins to leave out, such as `ServiceAccount,LimitRanger`.
+    /// Admission plugins to disable, such as `ServiceAccount,LimitRanger`.
     #[arg(long, alias = "disable-admission-plugins", value_name = "NAME", value_delimiter = ',')]
     disable_admission: Vec<String>,
-    /// The block from which Services get their addresses; 10.96.0.0/12 if it is not given.
+    /// IP range for Service ClusterIPs [default: 10.96.0.0/12].
     #[arg(long, alias = "service-cluster-ip-range", value_name = "CIDR")]
     service_cidr: Option<String>,
-    /// The block from which nodes get the addresses of their pods; 10.244.0.0/16 for up to 256 nodes.
+    /// IP range for Pods [default: 10.244.0.0/16 for up to 256 nodes].
     #[arg(long, value_name = "CIDR")]
     cluster_cidr: Option<String>,
-    /// Who decides what users may do; RBAC, but AlwaysAllow, as kube-apiserver by itself, with `--only apiserver`.
+    /// Authorization mode [default: RBAC, or AlwaysAllow with `--only apiserver`].
     #[arg(long, value_name = "RBAC|AlwaysAllow")]
     authorization_mode: Option<String>,
-    /// Writes a kubeconfig for this server.
+    /// Write a kubeconfig for this server to the given file.
     #[arg(long)]
     kubeconfig_out: Option<PathBuf>,
 }
 
-/// Runs until it is interrupted.
+/// Serves until interrupted.
 pub fn main(args: Args) -> Result<ExitCode> {
     anyhow::ensure!(
         args.speed.is_finite() && args.speed > 0.0,
@@ -148,7 +148,7 @@ fn config_of(args: &Args) -> Result<cluster::Config> {
     Ok(config)
 }
 
-/// The time of this machine, in whole seconds.
+/// Returns the system time, in whole seconds.
 fn now() -> Instant {
     let since = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
     Time::from_unix(since.as_secs() as i64).instant()
@@ -163,7 +163,7 @@ fn node_group(text: &str, provider: cluster::Provider) -> Result<cluster::NodeGr
     let documents = manifest::parse(text).map_err(|why| why.to_string())?;
     match &documents[..] {
         [one] => cluster::NodeGroup::from_json(&one.value, provider),
-        _ => Err("one group is wanted".to_owned()),
+        _ => Err("expected exactly one node group".to_owned()),
     }
 }
 
@@ -173,7 +173,7 @@ fn scheduler_config(path: &std::path::Path) -> Result<cluster::SchedulerConfig> 
     let documents = manifest::parse(&text).with_context(|| format!("{name}"))?;
     anyhow::ensure!(
         documents.len() == 1,
-        "{name}: one document is wanted, not {}",
+        "{name}: expected one YAML document, found {}",
         documents.len()
     );
     cluster::SchedulerConfig::from_json(&documents[0].value)
@@ -182,25 +182,27 @@ fn scheduler_config(path: &std::path::Path) -> Result<cluster::SchedulerConfig> 
 
 fn api_server_options(args: &Args) -> Result<apiserver::Options> {
     let disabled = apiserver::admission::Plugins::named(&args.disable_admission)
-        .map_err(|name| anyhow::anyhow!("--disable-admission: plugin {name:?} is unknown"))?;
+        .map_err(|name| anyhow::anyhow!("--disable-admission: unknown plugin {name:?}"))?;
     let service_range = match args.service_cidr.as_deref() {
         None => apiserver::ServiceRange::default(),
         Some(text) => apiserver::ServiceRange::parse(text).with_context(|| {
-            format!("--service-cidr must be a block of at least 16 IPv4 addresses, not {text:?}")
+            format!("--service-cidr must be a CIDR with at least 16 IPv4 addresses, not {text:?}")
         })?,
     };
     let is_bare = args.only.iter().all(|name| name.ends_with("apiserver")) && !args.only.is_empty();
     let authorization = match args.authorization_mode.as_deref() {
         Some("RBAC" | "Node,RBAC") => apiserver::Authorization::Rbac,
         Some("AlwaysAllow") => apiserver::Authorization::AlwaysAllow,
-        Some(other) => anyhow::bail!("--authorization-mode: unknown mode {other:?}; use RBAC or AlwaysAllow"),
+        Some(other) => {
+            anyhow::bail!("--authorization-mode: unknown mode {other:?}; use RBAC or AlwaysAllow")
+        }
         None if is_bare => apiserver::Authorization::AlwaysAllow,
         None => apiserver::Authorization::Rbac,
     };
     Ok(apiserver::Options { disabled, service_range, authorization })
 }
 
-/// The network of a node has 24 bits, so the block must have room for all nodes.
+/// Parses `--cluster-cidr`, which must be large enough to give each node a /24.
 fn cluster_range(text: &str, nodes: usize) -> Result<network::Cidr> {
     let block: Option<network::Cidr> = text.parse().ok();
     let room = |block: &network::Cidr| match block.family() {
@@ -208,14 +210,16 @@ fn cluster_range(text: &str, nodes: usize) -> Result<network::Cidr> {
         _ => 0,
     };
     block.filter(|block| room(block) >= nodes.max(1)).with_context(|| {
-        format!("--cluster-cidr must be an IPv4 block with a /24 for each of {nodes} nodes, not {text:?}")
+        format!(
+            "--cluster-cidr must be an IPv4 CIDR with a /24 for each of {nodes} nodes, not {text:?}"
+        )
     })
 }
 
 async fn serve(args: Args, config: cluster::Config) -> Result<ExitCode> {
     let listener = TcpListener::bind(SocketAddr::from((Ipv4Addr::LOCALHOST, args.port)))
         .await
-        .with_context(|| format!("port {} on 127.0.0.1", args.port))?;
+        .with_context(|| format!("listening on 127.0.0.1:{}", args.port))?;
     let address = listener.local_addr()?;
     let mut cluster = Cluster::new(config);
     cluster.set_field_order(protobuf::order::declared);

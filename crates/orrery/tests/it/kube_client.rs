@@ -1,4 +1,4 @@
-//! The `kube` crate, which shares no code with us, as a client of `orrery serve`.
+//! Tests `orrery serve` with the `kube` crate, an independent client implementation.
 
 use crate::server;
 
@@ -40,7 +40,7 @@ fn deployment(name: &str, replicas: i32) -> Deployment {
     }
 }
 
-/// Runs a conversation with a server; it may take a minute.
+/// Runs a client test against a new server, with a one-minute timeout.
 fn check<F: Future<Output = kube::Result<()>>>(name: &str, talk: impl FnOnce(Client) -> F) {
     let server = Server::start(name, &[]);
     let url = format!("http://{}", server.address).parse().expect("a URL");
@@ -48,7 +48,7 @@ fn check<F: Future<Output = kube::Result<()>>>(name: &str, talk: impl FnOnce(Cli
     runtime.expect("a runtime").block_on(async {
         let client = Client::try_from(Config::new(url)).expect("a client");
         let talk = tokio::time::timeout(Duration::from_secs(60), talk(client));
-        talk.await.expect("it takes no minute").expect("no request fails");
+        talk.await.expect("the test timed out").expect("no request fails");
     });
 }
 
@@ -118,7 +118,7 @@ fn a_watcher_sees_pods_begin_to_run() {
                 phases.push(phase);
             }
         }
-        // A list that comes late may find a pod running.
+        // If the initial list is late, a Pod may already be Running.
         for (name, phases) in &phases {
             assert!(
                 ["Pending", "Running"]
@@ -130,7 +130,7 @@ fn a_watcher_sees_pods_begin_to_run() {
     });
 }
 
-/// Gives every ConfigMap with the label `copy=yes` a Secret of its own that says the same.
+/// Reconciles a ConfigMap labeled `copy=yes` by creating an owned Secret with the same data.
 async fn copy(settings: Arc<ConfigMap>, client: Arc<Client>) -> kube::Result<Action> {
     let name = settings.metadata.name.clone().unwrap_or_default();
     let owner = settings.controller_owner_ref(&()).expect("it has a name and a uid");
@@ -178,7 +178,7 @@ fn a_controller_brings_about_what_is_wanted_and_repairs_it() {
         secrets.delete("settings", &DeleteParams::default()).await?;
         wait_for_colour(&secrets, b"green").await?;
 
-        // With its owner the copy goes too, by the garbage collector.
+        // Deleting the owner makes the garbage collector delete the copy.
         settings.delete("settings", &DeleteParams::default()).await?;
         while secrets.get_opt("settings").await?.is_some() {
             tokio::time::sleep(Duration::from_millis(20)).await;

@@ -1,5 +1,6 @@
 //! Integration tests of `orrery`, in one binary so that they link once.
 
+mod cli;
 mod kube_client;
 mod real_kubectl;
 mod replay;

@@ -1,6 +1,6 @@
-//! A tour through `orrery serve` with the real kubectl, as `kubectl/tour.txt` tells it.
+//! Runs the commands in `kubectl/tour.txt` with the real kubectl against `orrery serve`.
 //!
-//! Runs where a kubectl is on the path, and says so where there is none.
+//! Reports itself as skipped if kubectl isn't on the `PATH`.
 
 use crate::server;
 
@@ -10,13 +10,13 @@ use std::time::{Duration, Instant};
 
 use server::Server;
 
-/// No command may take longer.
+/// The timeout for each command.
 const COMMAND_MAX: Duration = Duration::from_secs(150);
 
-/// A command of the tour, and what is expected of it.
+/// A command of the tour and its expected result.
 struct Step<'a> {
     line: &'a str,
-    /// When it is interrupted.
+    /// How long to let the command run before interrupting it.
     limit: Option<Duration>,
     exit: i32,
     fragments: Vec<&'a str>,
@@ -44,7 +44,7 @@ fn steps(text: &str) -> Vec<Step<'_>> {
     steps
 }
 
-/// Runs a command; its exit code (`None` if it was ended) and what it printed.
+/// Runs a command, and returns its exit code (`None` if it was killed) and output.
 fn kubectl(server: &Server, step: &Step) -> (Option<i32>, String) {
     let file = server.dir.join("printed");
     let out = std::fs::File::create(&file).expect("a file for the output");
@@ -75,7 +75,7 @@ fn kubectl(server: &Server, step: &Step) -> (Option<i32>, String) {
     (code, String::from_utf8_lossy(&std::fs::read(&file).expect("its output")).into_owned())
 }
 
-/// What is wrong with what a command did.
+/// Runs a command, and describes how its result differs from the expected one.
 fn problem(server: &Server, step: &Step) -> Option<String> {
     let (code, printed) = kubectl(server, step);
     let ended_as_expected =

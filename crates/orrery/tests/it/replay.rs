@@ -1,4 +1,4 @@
-//! `orrery run --replay` with the report of a crash, as the page shows it to be copied.
+//! Tests `orrery run --replay` with crash reports as the page shows them.
 
 use std::path::PathBuf;
 use std::process::{Command, Output};
@@ -22,7 +22,7 @@ const REPORT: &str = "\
 
 fn run(name: &str, report: &str, flags: &[&str]) -> Output {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("{name}.log"));
-    std::fs::write(&path, report).expect("the folder of tests can be written");
+    std::fs::write(&path, report).expect("failed to write a test file");
     let mut orrery = Command::new(env!("CARGO_BIN_EXE_orrery"));
     orrery.args(["run", "--replay"]).arg(path).args(flags).output().expect("orrery starts")
 }

@@ -1,4 +1,4 @@
-//! The flags of `orrery serve`, and what it does with bodies that are too large.
+//! Tests the flags of `orrery serve` and its request size limit.
 
 use crate::server;
 
@@ -61,7 +61,7 @@ fn more_than_three_megabytes_are_not_read() {
     let server = Server::start("large", &["--only=apiserver"]);
     let body = vec![b' '; 4 << 20];
     let path = "/api/v1/namespaces/default/configmaps";
-    // The answer may come before all was sent.
+    // The response may arrive before the whole body is sent.
     for media in ["application/json", "application/vnd.kubernetes.protobuf"] {
         let answer = server.ask_in("POST", path, media, &body[..(3 << 20) + 1]).expect("an answer");
         assert!(answer.starts_with("HTTP/1.1 413"), "{answer}");
@@ -78,7 +78,7 @@ fn flags_that_make_no_sense_are_refused() {
         ("--authorization-mode=Never", "no mode \"Never\""),
     ] {
         let mut serve = Command::new(env!("CARGO_BIN_EXE_orrery"));
-        let out = serve.args(["serve", "--port=0", flag]).output().expect("it ends");
+        let out = serve.args(["serve", "--port=0", flag]).output().expect("the command finishes");
         assert_eq!(out.status.code(), Some(2));
         let said = String::from_utf8_lossy(&out.stderr);
         assert!(said.contains(text), "{said}");

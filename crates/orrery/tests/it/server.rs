@@ -1,4 +1,4 @@
-//! An `orrery serve` for a test, ended with it.
+//! Starts `orrery serve` for a test, and stops it on drop.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
@@ -9,14 +9,14 @@ use std::time::{Duration, Instant};
 /// A running server.
 pub struct Server {
     process: Child,
-    /// `127.0.0.1:` and its port.
+    /// The listening address, `127.0.0.1:PORT`.
     pub address: String,
-    /// A directory of its own, with the kubeconfig in it; removed in the end.
+    /// A temporary directory with the kubeconfig, removed on drop.
     pub dir: PathBuf,
 }
 
 impl Server {
-    /// Starts a server whose time goes twenty times as fast, and waits until it is ready.
+    /// Starts a server at 20× speed and waits until it is ready.
     pub fn start(name: &str, flags: &[&str]) -> Server {
         let own = format!("orrery-{name}-{}", std::process::id());
         let dir = std::env::temp_dir().join(own);
@@ -30,7 +30,7 @@ impl Server {
             .expect("the server starts");
         let mut line = String::new();
         let out = process.stdout.take().expect("the server's stdout isn't piped");
-        BufReader::new(out).read_line(&mut line).expect("it says where it serves");
+        BufReader::new(out).read_line(&mut line).expect("the server prints its address");
         let address = line.trim().rsplit("http://").next().unwrap_or_default().to_owned();
         let server = Server { process, address, dir };
         let end = Instant::now() + Duration::from_secs(60);
@@ -45,12 +45,12 @@ impl Server {
         self.ask("GET", "/readyz", b"").is_ok_and(|answer| answer.starts_with("HTTP/1.1 200"))
     }
 
-    /// The head and the body of an answer.
+    /// Sends a request and returns the raw response, including headers.
     pub fn ask(&self, method: &str, path: &str, body: &[u8]) -> std::io::Result<String> {
         self.ask_in(method, path, "application/json", body)
     }
 
-    /// The same with a body of another type.
+    /// Like [`Server::ask`], with a custom content type.
     pub fn ask_in(
         &self,
         method: &str,

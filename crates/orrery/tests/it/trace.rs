@@ -1,4 +1,4 @@
-//! The way of a request and the cause of a value, on the command line and over HTTP.
+//! Tests request tracing and `why`, on the command line and over HTTP.
 
 use crate::server;
 
@@ -7,17 +7,17 @@ use std::process::Command;
 use serde_json::Value;
 use server::Server;
 
-/// A cluster with DNS.
+/// A scenario with cluster DNS.
 const SCENARIO: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../content/examples/service.yaml");
 
-/// The exit code of `orrery trace`, and all that it prints.
+/// Runs `orrery trace` and returns its exit code and output.
 fn trace(args: &[&str]) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_orrery"));
-    let out = command.args(["trace", SCENARIO]).args(args).output().expect("it ends");
+    let out = command.args(["trace", SCENARIO]).args(args).output().expect("the command finishes");
     (out.status.code(), String::from_utf8_lossy(&[out.stdout, out.stderr].concat()).into())
 }
 
-/// The body of an answer that has this status.
+/// Sends a request, asserts the response status, and returns the body.
 fn ask(server: &Server, method: &str, path: &str, body: &str, status: u16) -> String {
     let answer = server.ask(method, path, body.as_bytes()).expect("an answer");
     assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{path} {body}: {answer}");

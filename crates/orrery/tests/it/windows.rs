@@ -1,4 +1,4 @@
-//! Files as programs on Windows save them give what clean ones give.
+//! Tests that files with Windows encodings and line endings give the same results as plain UTF-8.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -19,7 +19,7 @@ steps:
 const INDEX: &str = r#"{"title": "Grüße", "backend": {"imageid": "kubernetes-kubeadm-1node"},
   "details": {"steps": [{"text": "one.md", "verify": "one.sh"}]}}"#;
 
-/// A way to save a text.
+/// Encodes text as the bytes of a file.
 type Save = fn(&str) -> Vec<u8>;
 
 const WAYS: [(&str, Save); 3] = [
@@ -36,14 +36,14 @@ fn crlf(text: &str) -> String {
 
 fn folder(name: &str, files: &[(&str, &str)], save: Save) -> PathBuf {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("windows").join(name);
-    std::fs::create_dir_all(&folder).expect("the folder of tests can be written");
+    std::fs::create_dir_all(&folder).expect("failed to write a test file");
     for (name, text) in files {
-        std::fs::write(folder.join(name), save(text)).expect("the folder of tests can be written");
+        std::fs::write(folder.join(name), save(text)).expect("failed to write a test file");
     }
     folder
 }
 
-/// The exit code, and what was printed.
+/// Runs `orrery` in `folder` and returns its exit code and output.
 fn orrery(folder: &Path, line: &str) -> (Option<i32>, String) {
     let mut orrery = Command::new(env!("CARGO_BIN_EXE_orrery"));
     let output = orrery.current_dir(folder).args(line.split(' ')).output().expect("orrery starts");

@@ -128,7 +128,7 @@ steps:
             "steps:\n- name: kill\n  text: Lösche {app}.\n  checks: [{why: Noch nicht.}]\n  hints: [Tu es.]\n  \
              quiz: {ask: Wer?, options: [c, d]}\n",
         );
-        let lesson = lesson.expect("they fit");
+        let lesson = lesson.expect("a matching translation");
         let step = &lesson.steps[0];
         assert_eq!(
             (&*lesson.title, &*step.text, &*step.hints[0].text),
@@ -140,7 +140,7 @@ steps:
 
     #[test]
     fn texts_that_do_not_fit_are_told_with_their_place() {
-        let told = |steps: &str| said(steps).expect_err("they do not fit");
+        let told = |steps: &str| said(steps).expect_err("a mismatched translation");
         assert_eq!(told("steps: [{name: heal}]\n"), "4:10: x has no step \"heal\"");
         assert_eq!(
             told("steps: [{name: kill, hints: []}]\n"),

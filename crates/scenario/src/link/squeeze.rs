@@ -24,13 +24,13 @@ pub(super) fn pack(data: &[u8]) -> Vec<u8> {
     let flags = create_comp_flags_from_zip_params(LEVEL, WINDOW_BITS, 0);
     let mut compressor = CompressorOxide::new(flags);
     let (status, _) = compress_to_output(&mut compressor, DICTIONARY, TDEFLFlush::Sync, |_| true);
-    assert_eq!(status, TDEFLStatus::Okay, "the dictionary is taken whole");
+    assert_eq!(status, TDEFLStatus::Okay, "the compressor must consume the whole dictionary");
     let mut out = Vec::new();
     let (status, _) = compress_to_output(&mut compressor, data, TDEFLFlush::Finish, |bytes| {
         out.extend_from_slice(bytes);
         true
     });
-    assert_eq!(status, TDEFLStatus::Done, "the data is taken whole");
+    assert_eq!(status, TDEFLStatus::Done, "the compressor must consume all input");
     out
 }
 

@@ -39,13 +39,13 @@ The end.
 ";
 
 fn check(text: &str) {
-    let script = Script::parse("page", text).expect("it can be read");
-    let played = script.play().expect("it can be played");
+    let script = Script::parse("page", text).expect("the input parses");
+    let played = script.play().expect("the script runs");
     assert_eq!(played.text, text);
 }
 
 fn check_wrong(text: &str, why: &str) {
-    let error = Script::parse("page", text).expect_err("it is wrong");
+    let error = Script::parse("page", text).expect_err("an invalid script");
     assert_eq!(error.to_string(), why);
 }
 
@@ -57,7 +57,7 @@ fn a_script_prints_itself_with_what_its_commands_print() {
 #[test]
 fn what_was_recorded_wrong_is_put_right() {
     let script = Script::parse("page", &SCRIPT.replace("other created", "other: who knows"));
-    assert_eq!(script.expect("it can be read").play().expect("it plays").text, SCRIPT);
+    assert_eq!(script.expect("the input parses").play().expect("the script runs").text, SCRIPT);
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! What people kept of earlier versions opens whole: files, logs, crash reports and share links as the first release
-//! wrote them. A fixture in `tests/compat` is never rewritten; a new format gets new ones.
+//! Backward compatibility: files, logs, crash reports and share links written by earlier releases
+//! must still open. Fixtures in `tests/compat` are never rewritten. A new format gets new fixtures.
 
 use api::Kind as _;
 use api::apps::v1::Deployment;
@@ -10,7 +10,7 @@ use scenario::{Fragment, Origin, Report, Scenario, Share, ViewSpec, catalogue, p
 const SCENARIO: &str = include_str!("../../../../tests/compat/scenario.yaml");
 const LESSON: &str = include_str!("../../../../tests/compat/lesson.yaml");
 const LOG: &str = include_str!("../../../../tests/compat/log.txt");
-/// One from a cluster and manifests, one from a file, one from a lesson.
+/// Three links: one from a cluster with manifests, one from a file and one from a lesson.
 const LINKS: &str = include_str!("../../../../tests/compat/links.txt");
 
 const MANIFESTS: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n";
@@ -48,7 +48,7 @@ fn a_lesson_file_keeps_its_steps() {
 #[test]
 fn a_published_lesson_starts_the_cluster_that_links_to_it_were_made_with() {
     let then = Scenario::parse(LESSON).unwrap_or_else(|why| panic!("{why}"));
-    let now = catalogue::lesson("self-heal").expect("it is built in");
+    let now = catalogue::lesson("self-heal").expect("a built-in lesson");
     assert_eq!((now.cluster, now.seed, now.opens), (then.cluster, then.seed, then.opens));
     assert_eq!(
         (now.manifests, now.timeline, now.images),
@@ -100,10 +100,11 @@ fn links_run_up_to_their_moment() {
     }
 }
 
-/// One for each published lesson as the first version with editions made it, and a number that its start has.
+/// A link to each published lesson, from the first release with editions, and a hash of the
+/// lesson's starting state.
 const LESSONS: &str = include_str!("../../../../tests/compat/lessons.txt");
 
-/// A number that another start of a lesson would change: all that a run depends on.
+/// Hashes everything in a lesson that a run depends on.
 fn start_of(text: &str) -> String {
     let fields = ["cluster", "seed", "variants", "images", "outside", "manifests", "timeline"];
     let document = manifest::parse(text).unwrap_or_else(|why| panic!("{why}")).remove(0);
@@ -145,10 +146,10 @@ fn a_link_to_a_lesson_finds_the_start_that_it_was_made_with() {
     );
 }
 
-/// Every text that a lesson ever had, by the address that links to it keep: a number for each.
+/// A hash of every published edition of each lesson, keyed by the address stored in links.
 const TEXTS: &str = include_str!("../../../../tests/compat/texts.txt");
 
-/// What an address in a link opens today, and a number for all that it says, in the language of the address.
+/// Resolves an address from a link, and hashes the lesson's text in the address's language.
 fn opens(address: &str) -> (Str, String) {
     let link = Share::new(Origin::Lesson(address.into())).to_fragment();
     let Ok(Fragment::Share(share)) = parse_fragment(&link) else { panic!("{address}: {link}") };
@@ -208,9 +209,10 @@ fn a_lesson_without_a_number_opens_the_cluster_that_it_always_opened() {
     }
 }
 
-/// Links with a question and with an answer, and one whose log names pods that are called otherwise now.
+/// Links with a question and with an answer, and one whose log names Pods that now have different
+/// names.
 const TALKS: &str = include_str!("../../../../tests/compat/talks.txt");
-/// A run that somebody saved.
+/// A saved run file.
 const RUN: &str = include_str!("../../../../tests/compat/run.txt");
 
 #[test]
@@ -235,13 +237,13 @@ fn a_saved_run_keeps_its_moment() {
     assert!(Report::is_saved(RUN) && Report::is_whole(RUN));
     let (scenario, seen) = Report::read(RUN);
     let scenario =
-        Scenario::parse(&scenario.expect("it is there")).unwrap_or_else(|why| panic!("{why}"));
-    let seen = seen.expect("it is there");
+        Scenario::parse(&scenario.expect("the value exists")).unwrap_or_else(|why| panic!("{why}"));
+    let seen = seen.expect("the value exists");
     let log = read_log(RUN).unwrap_or_else(|why| panic!("{why}"));
     assert_eq!((scenario.steps.len(), log.len(), seen.done), (3, 1, 1));
 }
 
-/// What a browser has kept: a lesson whose first step is done, and a recording of one step.
+/// Browser storage contents: a lesson with its first step complete, and a recording with one step.
 const LEFT: &str = include_str!("../../../../tests/compat/left.txt");
 
 #[test]

@@ -1,5 +1,5 @@
-//! Every built-in lesson and incident is proven: it can be done as it says, and no step is done before somebody does
-//! something. `LESSON=WORD` proves those with that word in their names.
+//! Validates every built-in lesson and incident: the solutions work, and no step passes without
+//! action. `LESSON=WORD` limits this to lessons with that word in their name.
 
 use std::sync::Mutex;
 
@@ -30,7 +30,7 @@ fn every_lesson_and_incident_is_proven() {
 fn every_lesson_of_the_course_has_all_that_a_lesson_needs() {
     let (cards, mut lacks) = (catalogue::cards(), Vec::new());
     for (name, _) in catalogue::COURSE {
-        let lesson = catalogue::lesson(name).expect("it is built in");
+        let lesson = catalogue::lesson(name).expect("a built-in lesson");
         let card = cards.iter().find(|card| card.name == *name).expect("it has a card");
         let steps = || lesson.steps.iter();
         let diagram = lesson.view.as_ref().and_then(|view| protocol::View::named(&view.diagram));

@@ -1,7 +1,7 @@
 //! Integration tests of `scenario`, in one binary so that they link once.
 
 mod compat;
-mod conformance;
+mod conformance_index;
 mod lessons;
 mod pages;
 mod proof;

@@ -1,9 +1,11 @@
-//! Pages of the Kubernetes documentation, step by step: the scripts of `tests/k8s-docs` print what they say they print.
+//! Runs the scripts in `tests/k8s-docs`, which follow pages of the Kubernetes documentation, and
+//! checks their output.
 //!
-//! Each does in our own words and manifests what the page of the same path tells its readers to do. A script that stops
-//! before its page ends says so in its head: `Not whole: …`.
+//! Each script does what the page at the same path describes, in our own words and manifests. A
+//! script that covers only part of its page says so in its header: `Not whole: …`.
 //!
-//! `UPDATE_EXPECT=1` rewrites those that print something else. `PAGE=word` plays those with the word in their path.
+//! `UPDATE_EXPECT=1` rewrites the scripts whose output differs. `PAGE=word` runs only those with
+//! that word in their path.
 
 mod likeness;
 
@@ -14,16 +16,16 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use likeness::difference;
 use scenario::Script;
 
-/// How many pages have to run whole.
+/// Minimum number of pages that must be covered completely.
 const WHOLE_MIN: usize = 90;
 const MARK: &str = "Not whole: ";
 
-/// What came of a page.
+/// The result of running one page's script.
 struct Outcome {
     name: String,
-    /// Why the script ends before its page, if it does.
+    /// Why the script covers only part of its page, if it does.
     stops: Option<String>,
-    /// What is wrong.
+    /// The failure, if any.
     wrong: Option<String>,
 }
 
@@ -97,7 +99,8 @@ fn play(root: &Path, path: &Path) -> Outcome {
     Outcome { name, stops, wrong }
 }
 
-/// A line which says that a step is not there: no page that runs whole has one.
+/// Finds an output line that reports an unsupported feature. A completely covered page must have
+/// none.
 fn missing(text: &str) -> Option<String> {
     let signs = ["not part of this terminal", "command not found", "(exit 127)"];
     let line = text.lines().find(|line| signs.iter().any(|sign| line.contains(sign)))?;

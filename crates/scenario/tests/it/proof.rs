@@ -1,4 +1,4 @@
-//! What is wrong with a lesson is found.
+//! Tests that validation finds the problems in faulty lessons.
 
 use scenario::prove;
 
@@ -26,7 +26,7 @@ steps:
 const THREE: &str = "expect: {kind: Deployment, metadata: {name: web}, status: {readyReplicas: 3}}";
 const UP: &str = "kubectl scale deployment web --replicas=3";
 
-/// The flaws of a lesson whose only step has these further fields.
+/// Asserts the problems found in a lesson whose only step has these extra fields.
 fn check(step: &str, expected: &[&str]) {
     let text = format!("{HEAD}{step}");
     let proof = prove(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));

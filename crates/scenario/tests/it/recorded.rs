@@ -1,4 +1,4 @@
-//! Whatever somebody records is a lesson that can be proven: it passes `orrery lesson check`.
+//! Tests that recorded lessons pass `orrery lesson check`.
 
 use base::Duration;
 use cluster::{Cluster, Command, ComponentKind, Fault};
@@ -6,7 +6,7 @@ use scenario::{Recorder, Scenario, prove};
 
 const FILE: &str = include_str!("../../../session/src/default.yaml");
 
-/// The cluster that the page opens on, as a visitor finds it.
+/// Returns the default cluster, as the page first shows it.
 fn sample() -> Cluster {
     let scenario = Scenario::parse(FILE).unwrap();
     let mut cluster = Cluster::new(scenario.config());
@@ -15,7 +15,7 @@ fn sample() -> Cluster {
     cluster
 }
 
-/// Does what each step says, a line a command, and records it. `before` was done before the recording.
+/// Runs and records each step's commands. `before` runs before recording starts.
 fn record(before: &[Command], steps: &[&[Command]]) -> String {
     let mut cluster = sample();
     let act = |cluster: &mut Cluster, command: &Command| {
@@ -55,7 +55,7 @@ fn a_pod_with_a_made_up_name_is_deleted() {
     let cluster = sample();
     let pods = cluster.server().writes().filter(|write| write.kind.kind == "Pod");
     let pod = pods.map(|write| write.key.name.to_string()).find(|name| name.starts_with("web-"));
-    let pod = pod.expect("there are pods of web");
+    let pod = pod.expect("the web Pods exist");
     let file = check(&[], &[&[run(&format!("kubectl delete pod {pod} --wait=false"))]]);
     assert!(!file.contains(&pod), "others have other names:\n{file}");
 }
@@ -100,7 +100,7 @@ fn no_check_asks_for_what_belongs_to_one_run() {
     let cluster = sample();
     let pods = cluster.server().writes().filter(|write| write.kind.kind == "Pod");
     let pod = pods.map(|write| write.key.name.to_string()).find(|name| name.starts_with("web-"));
-    let pod = pod.expect("there are pods of web");
+    let pod = pod.expect("the web Pods exist");
     let lines = [
         &format!("kubectl label pod {pod} seen=yes"),
         "kubectl cordon node-1",

@@ -1,11 +1,14 @@
-//! Killing and restarting a part of the control plane at any moment of any scenario ends in the same settled state.
+//! Tests that restarting a control plane component at any time in any scenario leads to the same
+//! settled state.
 //!
-//! Every scenario is played once, with a checkpoint at every command. Then chance picks a scenario, a part and a moment,
-//! again and again: from the checkpoint before it the run goes on to the moment, the part is killed, stays away for some
-//! seconds, and is started anew with empty memory. The commands come when they came before. Wherever the scenario rests
-//! long enough, and at its end, the objects must be what they were without the restart.
+//! Each scenario runs once, with a checkpoint at every command. Each trial then picks a scenario, a
+//! random component and a random time. It resumes from the preceding checkpoint, kills the
+//! component, and restarts it a few seconds later with empty memory. Commands run at their original
+//! times. After every long enough pause, and at the end, the objects must match the run without the
+//! restart.
 //!
-//! `SWEEP=1000` takes so many moments, `SWEEP_SEED=7` others; `SCENARIO=name` stays with one scenario.
+//! `SWEEP=1000` sets the number of trials, `SWEEP_SEED=7` the seed, and `SCENARIO=name` selects one
+//! scenario.
 
 use crate::scripts;
 use crate::settled;
@@ -15,41 +18,42 @@ use cluster::{Cluster, Command, ComponentKind, Entry, Fault};
 
 use settled::{Ranges, Settled, difference};
 
-/// So many moments are tried.
+/// The default number of trials.
 const MOMENTS: usize = 240;
-/// The longest time for which a part is away.
+/// The longest downtime of a component.
 const AWAY_MAX: Duration = Duration::secs(5);
-/// A scenario rests where nothing is done for so long.
+/// A pause at least this long counts as a settled state.
 const REST: Duration = Duration::secs(30);
-/// After a part was started anew, so much time is given before objects are compared.
+/// How long to wait after a restart before comparing objects.
 const PATIENCE: Duration = Duration::secs(25);
 
-/// Compared at their end alone. When a node fails, upstream counts the time that pods tolerate it anew after a
-/// restart, and it is chance on which node a pod was. A Job that gives up at so many failures counts those that were there
-/// by then.
+/// Scenarios that are compared only at the end. After a node failure, a restart resets the Pods'
+/// toleration timers, as it does upstream, and Pod placement is random. A Job that reaches its
+/// backoff limit counts however many Pods had failed by then.
 const AT_THE_END: &[&str] = &["node", "autoscaling", "metrics", "job-questions"];
 
-/// An autoscaler forgets what it wanted in the last five minutes: there the end comes so much later than any restart.
+/// Scenarios with an autoscaler. A restart clears its five-minute stabilization window, so these
+/// need that long to settle after the last restart.
 const AUTOSCALED: &[&str] = &["autoscaling", "metrics"];
 const FORGOTTEN: Duration = Duration::mins(6);
 
-/// What is restarted; the last only where there is a cloud.
+/// The components to restart. The last one exists only with a cloud provider.
 const PARTS: &[ComponentKind] = &[
     ComponentKind::ControllerManager,
     ComponentKind::Scheduler,
     ComponentKind::CloudControllerManager,
 ];
 
-/// A scenario as it went without a restart.
+/// The baseline run of a scenario, without a restart.
 struct Run {
     name: String,
     log: Vec<Entry>,
-    /// The cluster before each command of the log, and where it stands in the log.
+    /// A snapshot before each command, with its time and log index.
     checkpoints: Vec<(Instant, usize, Cluster)>,
-    /// What there was at each rest.
+    /// The settled state at each pause.
     rests: Vec<(Instant, Settled)>,
     begin: Instant,
-    /// Nothing is restarted from here on.
+    /// No restarts happen after this time.
     calm: Instant,
     end: Instant,
 }
@@ -85,7 +89,8 @@ impl Run {
         Run { name: written.name.clone(), log, checkpoints, rests, begin, calm, end }
     }
 
-    /// Whether the scenario itself leaves the part alone, and running, from `moment` on for a while.
+    /// Returns whether the scenario itself leaves the component running and untouched for a while
+    /// from `moment`.
     fn is_running(&self, part: ComponentKind, moment: Instant, away: Duration) -> bool {
         let touched = |entry: &&Entry| matches!(&entry.command, Command::Fault(Fault::Unplug(c, _) | Fault::ShutDown(c, _) | Fault::Plug(c, _)) if *c == part);
         let runs = |entry: &Entry| matches!(entry.command, Command::Fault(Fault::Plug(..)));
@@ -96,7 +101,7 @@ impl Run {
         last.is_none_or(runs) && !later
     }
 
-    /// What differs after `part` was away from `moment` on for a while.
+    /// Stops `part` at `moment` for `away`, and returns the first difference from the baseline.
     fn restarted(&self, part: ComponentKind, moment: Instant, away: Duration) -> Option<String> {
         let before = self.checkpoints.iter().rev().find(|(at, ..)| *at <= moment)?;
         let (mut cluster, back) = (before.2.clone(), moment + away);
@@ -144,7 +149,7 @@ impl Run {
     }
 }
 
-/// A node that was there before and has another range of pod addresses now.
+/// Finds an existing node whose Pod CIDR has changed.
 fn moved(before: &Ranges, cluster: &Cluster) -> Option<String> {
     let now = settled::ranges(cluster);
     let moved = |(uid, range): (&Str, &Str)| {
@@ -166,7 +171,7 @@ fn a_restart_at_any_moment_ends_in_the_same_settled_state() {
     let mut wrong = Vec::new();
     let mut done = 0;
     while done < moments {
-        // All scenarios in turn, so that each gets its share.
+        // Use the scenarios in turn, so that each gets the same number of trials.
         let run = &runs[done as usize % runs.len()];
         let has_cloud = run.checkpoints.iter().any(|(.., cluster)| cluster.cloud().is_some());
         let parts = PARTS.len() - usize::from(!has_cloud);

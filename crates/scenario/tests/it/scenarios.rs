@@ -1,6 +1,6 @@
-//! The scripts of `tests/scenarios` print what they say they print.
+//! Runs the scripts in `tests/scenarios` and compares their output with the recorded output.
 //!
-//! `UPDATE_EXPECT=1` rewrites them. `SCENARIO=name` plays one alone.
+//! `UPDATE_EXPECT=1` rewrites them. `SCENARIO=name` runs only one.
 
 use crate::scripts;
 
@@ -21,7 +21,7 @@ fn every_scenario_prints_what_it_says() {
     assert!(wrong.is_empty(), "{}\nUPDATE_EXPECT=1 rewrites them.", wrong.join("\n"));
 }
 
-/// The first lines that differ.
+/// Formats the first lines that differ.
 fn difference(written: &str, told: &str) -> String {
     let same = written.lines().zip(told.lines()).take_while(|(a, b)| a == b).count();
     let from = |text: &str| text.lines().skip(same).take(6).collect::<Vec<_>>().join("\n  ");

@@ -1,22 +1,22 @@
-//! The scripts in `tests/scenarios`.
+//! Loads the scripts in `tests/scenarios`.
 
 use std::path::{Path, PathBuf};
 
 use scenario::Script;
 
-/// A script with where it comes from.
+/// A script and its source file.
 pub struct Written {
-    /// The file's name without its ending.
+    /// The file name without the extension.
     pub name: String,
-    /// The file.
+    /// The path of the file.
     pub path: PathBuf,
-    /// What is written there.
+    /// The contents of the file.
     pub text: String,
-    /// What that means.
+    /// The parsed script.
     pub script: Script,
 }
 
-/// All scripts in the order of their names, or the one that `SCENARIO` names.
+/// Loads all scripts in name order, or only the one named by `SCENARIO`.
 pub fn all() -> Vec<Written> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/scenarios");
     let files = std::fs::read_dir(folder).expect("the folder of scenarios");

@@ -1,4 +1,4 @@
-//! The state of a cluster without what chance and the clock decide.
+//! Normalizes cluster state for comparison by masking random and time-dependent values.
 
 use api::core::v1::Node;
 use api::wire::WatchSpec;
@@ -6,9 +6,9 @@ use api::{Json, Kind as _};
 use base::{BTreeMap, BTreeSet, Str};
 use cluster::Cluster;
 
-/// What comes and goes by itself, or says when something happened.
+/// Kinds that are ignored, because they change constantly or record timing.
 const LEFT_OUT: &[&str] = &["Event", "Lease"];
-/// Fields that say when, or that are drawn by chance.
+/// Fields that hold timestamps or random values.
 const MASKED: &[&str] = &[
     "uid",
     "resourceVersion",
@@ -34,12 +34,12 @@ const MASKED: &[&str] = &[
     "timeAdded",
 ];
 
-/// All objects, each in one line, without what may differ.
+/// A normalized cluster state, with one line per object.
 #[derive(Debug, PartialEq)]
 pub struct Settled(Vec<String>);
 
 impl Settled {
-    /// The state of a cluster now.
+    /// Captures the cluster's current state.
     pub fn of(cluster: &Cluster) -> Settled {
         let kinds = api::KINDS.iter().filter(|kind| !LEFT_OUT.contains(&kind.kind));
         let stored = kinds
@@ -56,10 +56,10 @@ impl Settled {
     }
 }
 
-/// The ranges of pod addresses of nodes, by their UIDs.
+/// The Pod CIDR of each node, by node UID.
 pub type Ranges = BTreeMap<Str, Str>;
 
-/// Which range of pod addresses each node has now.
+/// Returns the current Pod CIDR of each node.
 pub fn ranges(cluster: &Cluster) -> Ranges {
     let list = cluster.server().list(&WatchSpec::all(Node::INFO)).map(|list| list.items);
     let range = |node: &Node| (node.metadata.uid.clone(), node.spec.pod_cidr.clone());
@@ -67,7 +67,7 @@ pub fn ranges(cluster: &Cluster) -> Ranges {
     nodes.iter().filter_map(|node| node.get::<Node>().map(range)).collect()
 }
 
-/// The first objects that differ.
+/// Describes the first objects that differ.
 pub fn difference(expected: &Settled, found: &Settled) -> Option<String> {
     let count = |lines: &[String]| {
         let mut counts: BTreeMap<String, i64> = BTreeMap::new();
@@ -105,7 +105,7 @@ pub fn difference(expected: &Settled, found: &Settled) -> Option<String> {
     Some(text)
 }
 
-/// Names that chance had a part in, longest first, with what stands for them.
+/// Randomly generated names and their placeholders, longest first.
 struct Names(Vec<(String, String)>);
 
 impl Names {
@@ -123,8 +123,8 @@ impl Names {
                 if let Some((_, id)) = machine.rsplit_once('/') {
                     drawn.insert((usize::MAX - id.len(), id.to_string(), "MACHINE".to_string()));
                 }
-                // Which of the free ranges a new node gets, depends on what was given out since the controller
-                // manager started. That nobody else has it, does not.
+                // A new node's Pod CIDR depends on the allocations since kube-controller-manager
+                // started. Only its uniqueness is stable.
                 if let Some(range) = spec("podCIDR")
                     && ranges.iter().filter(|(_, known)| **known == range).count() == 1
                 {
@@ -152,7 +152,7 @@ impl Names {
     }
 }
 
-/// The object without the fields that may differ.
+/// Returns the object without the fields that may differ between runs.
 fn masked(value: &Json) -> Json {
     match value {
         Json::Object(fields) => {
@@ -178,8 +178,8 @@ fn masked(value: &Json) -> Json {
     }
 }
 
-/// Whether this is the status of a container that ends again and again, or whose image is asked for in vain. When that
-/// happens depends on when its pod was placed: a moment shows it just ended or refused, or waiting for a time that grows.
+/// Returns whether this is the status of a container in a crash loop or an image pull loop. Its
+/// position in the backoff cycle depends on when the Pod was scheduled.
 fn is_crashing(value: &Json) -> bool {
     let again = value.get("restartCount").and_then(Json::as_i64).is_some_and(|count| count > 0);
     let waits = value.at(&["state", "waiting", "reason"]).and_then(Json::as_str);

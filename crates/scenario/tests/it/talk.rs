@@ -1,4 +1,4 @@
-//! How long the links are that people ask and answer with, for each built-in incident.
+//! Checks the length of question and answer links for each built-in incident.
 
 use std::rc::Rc;
 
@@ -6,13 +6,14 @@ use base::{Duration, Instant, lit};
 use cluster::write_log;
 use scenario::{Meter, Origin, Share, Talk, ViewSpec, catalogue, way_to};
 
-/// As long as the address of a page tends to be.
+/// A page URL of typical length.
 const ADDRESS: &str = "https://orrery.example/play/";
 const QUESTION: &str = "I have looked at the pods and the Service. Why does nobody get an answer?";
 
-/// The link of a question at the start of an incident, and that of an answer with its solution.
+/// Returns the lengths of two links: a question at the start of an incident, and an answer with its
+/// solution.
 fn links(name: &'static str) -> (usize, usize) {
-    let lesson = Rc::new(catalogue::lesson(name).expect("it is built in"));
+    let lesson = Rc::new(catalogue::lesson(name).expect("a built-in lesson"));
     let way = way_to(&lesson, 1).unwrap_or_else(|| panic!("{name} cannot be repaired"));
     let view = lesson.view.clone();
     let moment = lesson.opens + Duration::millis(12_345);

@@ -100,7 +100,9 @@ fn converted(text: &str, left: &mut Vec<String>) -> String {
             }
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))) => {
                 let code = code_block(events.by_ref().map(|(event, _)| event));
-                let Some((name, rest)) = after.strip_prefix('\n').and_then(action) else { continue };
+                let Some((name, rest)) = after.strip_prefix('\n').and_then(action) else {
+                    continue;
+                };
                 match name == "exec" && code.lines().count() == 1 && !code.contains('`') {
                     true => (format!("`{}`{{run}}", code.trim()), rest),
                     false => (text[range.clone()].to_owned(), rest),

@@ -1,6 +1,6 @@
-//! The text that both sides of SPDY/3 know before the first header is compressed.
+//! The preset zlib dictionary for SPDY/3 header compression.
 
-/// Each stands after its length in four bytes, the highest first.
+/// The first part of the dictionary. Each entry is prefixed with its length as a big-endian `u32`.
 const NAMES: &str = "options,head,post,put,delete,trace,accept,accept-charset,accept-encoding,\
     accept-language,accept-ranges,age,allow,authorization,cache-control,connection,content-base,\
     content-encoding,content-language,content-length,content-location,content-md5,content-range,\
@@ -10,7 +10,7 @@ const NAMES: &str = "options,head,post,put,delete,trace,accept,accept-charset,ac
     user-agent,vary,via,warning,www-authenticate,method,get,status,200 OK,version,HTTP/1.1,url,public,\
     set-cookie,keep-alive,origin";
 
-/// This follows as it is.
+/// The second part of the dictionary, included verbatim.
 const REST: &str = "100101201202205206300302303304305306307402405406407408409410411412413414415416417\
     502504505203 Non-Authoritative Information204 No Content301 Moved Permanently400 Bad Request401 \
     Unauthorized403 Forbidden404 Not Found500 Internal Server Error501 Not Implemented503 Service \
@@ -19,7 +19,7 @@ const REST: &str = "100101201202205206300302303304305306307402405406407408409410
     text/plain,text/javascript,publicprivatemax-age=gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,\
     utf-,*,enq=0.";
 
-/// The whole dictionary.
+/// Returns the complete dictionary.
 pub fn bytes() -> Vec<u8> {
     let mut text = Vec::with_capacity(1_500);
     for name in NAMES.split(',') {
@@ -32,7 +32,7 @@ pub fn bytes() -> Vec<u8> {
 
 #[cfg(test)]
 mod tests {
-    /// Adler-32, by which a compressed stream names its dictionary.
+    /// Computes Adler-32, which a zlib stream uses to identify its dictionary.
     fn checksum(bytes: &[u8]) -> u32 {
         let step = |(a, b): (u32, u32), byte: &u8| {
             let a = (a + u32::from(*byte)) % 65_521;

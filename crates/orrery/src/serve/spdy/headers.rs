@@ -1,30 +1,30 @@
-//! Header blocks: compressed names and values.
+//! SPDY header block compression.
 //!
-//! All blocks of a connection are one zlib stream, cut where the frames end. What is sent is not compressed: it goes
-//! in stored blocks, which every reader takes.
+//! All header blocks of a connection form one zlib stream, split at frame boundaries. Outgoing
+//! headers use stored (uncompressed) deflate blocks, which every decoder accepts.
 
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress, inflate_flags};
 
 use super::{Broken, dictionary};
 
-/// Names in lower case, and values.
+/// Header names, in lowercase, and their values.
 pub type Headers = Vec<(String, String)>;
 
-/// How far back a compressed stream refers at most.
+/// The size of the deflate window.
 const WINDOW: usize = 32 * 1024;
-/// No header block is longer than this once it is unpacked.
+/// Maximum size of a decompressed header block.
 const BLOCK_MAX: usize = 64 * 1024;
-/// In the second byte of a zlib stream: the dictionary's checksum follows.
+/// The FDICT flag in the zlib header, which means that a dictionary checksum follows.
 const HAS_DICTIONARY: u8 = 0x20;
 
-/// Unpacks what the other side sends.
+/// Decompresses incoming header blocks.
 pub struct Reader {
     inflate: Box<DecompressorOxide>,
-    /// The last bytes that came out, the dictionary before all.
+    /// The most recent output, initialized with the dictionary.
     window: Vec<u8>,
     at: usize,
-    /// The zlib stream has begun.
+    /// Whether the zlib header has been read.
     begun: bool,
 }
 
@@ -36,7 +36,7 @@ impl Reader {
         Reader { inflate: Box::default(), window, at, begun: false }
     }
 
-    /// The headers in the block of one frame.
+    /// Decodes the header block of one frame.
     pub fn read(&mut self, mut block: &[u8]) -> Result<Headers, Broken> {
         if !self.begun {
             let flags = *block.get(1).ok_or(Broken("a header block without a beginning"))?;
@@ -91,14 +91,14 @@ fn text(bytes: &mut &[u8]) -> Option<String> {
     Some(String::from_utf8_lossy(text).into_owned())
 }
 
-/// Packs what is sent.
+/// Encodes outgoing header blocks.
 #[derive(Default)]
 pub struct Writer {
     begun: bool,
 }
 
 impl Writer {
-    /// The block of one frame. Headers are short here: a reply has none.
+    /// Encodes the header block of one frame. Blocks are small, because replies carry no headers.
     pub fn write(&mut self, headers: &[(&str, &str)]) -> Vec<u8> {
         let mut plain = (headers.len() as u32).to_be_bytes().to_vec();
         for text in headers.iter().flat_map(|(name, value)| [name, value]) {
@@ -109,7 +109,7 @@ impl Writer {
         if !std::mem::replace(&mut self.begun, true) {
             block.extend_from_slice(&[0x78, 0x01]);
         }
-        // Readers hand out what they have at an empty block alone, so one stands at the end.
+        // End with an empty block, because decoders only flush their output there.
         for part in plain.chunks(usize::from(u16::MAX)).chain([&[][..]]) {
             let length = part.len() as u16;
             block.push(0);

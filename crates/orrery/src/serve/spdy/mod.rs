@@ -1,9 +1,9 @@
-//! SPDY/3.1 as Kubernetes' clients speak it, as a machine without I/O: bytes go in and events come out, answers go in
-//! and bytes come out.
+//! A sans-IO SPDY/3.1 server connection, as Kubernetes clients use the protocol.
 //!
 //! Known deviations:
-//! - There is no flow control: windows are neither announced nor kept, as in the library that kubectl uses.
-//! - Priorities and settings are read and not used. Streams are begun by the other side alone.
+//! - There is no flow control. Windows are neither announced nor enforced, as in the library that
+//!   kubectl uses.
+//! - Priorities and settings are parsed but ignored. Only the client opens streams.
 
 mod dictionary;
 mod headers;
@@ -14,22 +14,22 @@ use std::collections::BTreeMap;
 
 pub use headers::Headers;
 
-/// What the other side did.
+/// An event caused by the client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event {
-    /// It began a stream, which waits for [`Connection::accept`] or [`Connection::refuse`].
+    /// The client opened a stream. Respond with [`Connection::accept`] or [`Connection::refuse`].
     Opened(u32, Headers),
-    /// It sent bytes in a stream.
+    /// The client sent data on a stream.
     Data(u32, Vec<u8>),
-    /// It will send no more in a stream.
+    /// The client half-closed a stream.
     Ended(u32),
-    /// It gave a stream up.
+    /// The client reset a stream.
     Reset(u32),
-    /// It will begin no more streams.
+    /// The client sent GOAWAY and will open no more streams.
     Leaving,
 }
 
-/// Why a connection cannot go on.
+/// A fatal protocol error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct Broken(pub &'static str);
@@ -41,24 +41,25 @@ const PING: u16 = 6;
 const GOAWAY: u16 = 7;
 const HEADERS: u16 = 8;
 const VERSION: u16 = 3;
-/// The flag of the last frame of a stream.
+/// The flag that marks the last frame of a stream.
 const FIN: u8 = 1;
-/// The status of a stream that is not taken.
+/// The REFUSED_STREAM status code.
 const REFUSED: u32 = 3;
-/// The status of a frame for a stream that there is not.
+/// The INVALID_STREAM status code, for a frame on an unknown stream.
 const INVALID: u32 = 2;
 
 const HEAD: usize = 8;
-/// A control frame is not longer than this. Data may be: it is passed on as it comes.
+/// Maximum size of a control frame. Data frames may be larger, because they are forwarded as they
+/// arrive.
 const CONTROL_MAX: usize = 64 * 1024;
-/// So much is sent in one frame of data.
+/// Maximum payload of an outgoing data frame.
 const DATA_MAX: usize = 32 * 1024;
 
-/// One connection, from the side of the server.
+/// The server side of a SPDY connection.
 pub struct Connection {
-    /// The beginning of a frame of which more must come.
+    /// The buffered start of an incomplete frame.
     partial: Vec<u8>,
-    /// Data that is being passed on: its stream, how much is left of the frame, and whether it ends the stream.
+    /// The data frame being forwarded: its stream ID, remaining length and FIN flag.
     data: Option<(u32, usize, bool)>,
     reader: headers::Reader,
     writer: headers::Writer,
@@ -66,7 +67,7 @@ pub struct Connection {
     output: Vec<u8>,
 }
 
-/// Which sides of a stream may still send.
+/// Which directions of a stream are still open.
 #[derive(Clone, Copy, Debug)]
 struct Sides {
     theirs: bool,
@@ -74,7 +75,7 @@ struct Sides {
 }
 
 impl Connection {
-    /// A connection on which nothing was said.
+    /// Creates a connection in its initial state.
     pub fn new() -> Connection {
         Connection {
             partial: Vec::new(),
@@ -86,12 +87,12 @@ impl Connection {
         }
     }
 
-    /// How many streams are open.
+    /// Returns the number of open streams.
     pub fn streams(&self) -> usize {
         self.streams.len()
     }
 
-    /// Takes bytes as they come. After an error nothing more can be understood.
+    /// Processes received bytes. After an error, the connection is unusable.
     pub fn receive(&mut self, mut bytes: &[u8]) -> Result<Vec<Event>, Broken> {
         let mut events = Vec::new();
         while !bytes.is_empty() {
@@ -114,7 +115,7 @@ impl Connection {
         Ok(events)
     }
 
-    /// How long the frame that has begun is, as far as it is needed whole.
+    /// Returns how many bytes of the current frame must be buffered before it can be processed.
     fn wanted(&self) -> Result<usize, Broken> {
         let Some(head) = self.partial.get(..HEAD) else { return Ok(HEAD) };
         if head[0] & 0x80 == 0 {
@@ -154,7 +155,7 @@ impl Connection {
                     events.push(Event::Ended(stream));
                 }
             }
-            // Nothing is done with more headers, but they are part of the compressed stream.
+            // These headers are ignored, but must be decompressed to keep the zlib stream in sync.
             SYN_REPLY | HEADERS => {
                 self.reader.read(body.get(4..).ok_or(Broken("a frame that is cut off"))?)?;
             }
@@ -164,7 +165,7 @@ impl Connection {
                     events.push(Event::Reset(stream));
                 }
             }
-            // Ours would have even numbers.
+            // Only answer client pings, which have odd IDs.
             PING if number(body)? % 2 == 1 => self.control(PING, 0, &body[..4]),
             GOAWAY => events.push(Event::Leaving),
             _ => {}
@@ -184,31 +185,31 @@ impl Connection {
                     self.forget(stream);
                 }
             }
-            // What was given up may still have been under way.
+            // Frames for a stream that was reset may still be in flight.
             _ if ends => self.reset(stream, INVALID),
             _ => {}
         }
     }
 
-    /// Agrees to a stream.
+    /// Accepts a stream.
     pub fn accept(&mut self, stream: u32) {
         let block = self.writer.write(&[]);
         self.control(SYN_REPLY, 0, &[&stream.to_be_bytes()[..], &block].concat());
     }
 
-    /// Does not agree to a stream.
+    /// Rejects a stream.
     pub fn refuse(&mut self, stream: u32) {
         self.reset(stream, REFUSED);
     }
 
-    /// Sends bytes in a stream, unless it was ended or given up.
+    /// Sends data on a stream, unless it is closed or reset.
     pub fn send(&mut self, stream: u32, bytes: &[u8]) {
         if self.streams.get(&stream).is_some_and(|sides| sides.ours) {
             bytes.chunks(DATA_MAX).for_each(|part| self.data_frame(stream, 0, part));
         }
     }
 
-    /// Says that no more comes in a stream.
+    /// Half-closes a stream.
     pub fn end(&mut self, stream: u32) {
         if let Some(sides) = self.streams.get_mut(&stream)
             && std::mem::replace(&mut sides.ours, false)
@@ -218,12 +219,12 @@ impl Connection {
         }
     }
 
-    /// Takes the bytes that are to be sent.
+    /// Returns and clears the bytes waiting to be sent.
     pub fn take_output(&mut self) -> Vec<u8> {
         std::mem::take(&mut self.output)
     }
 
-    /// A stream that both sides have ended is over.
+    /// Removes a stream once both sides have closed it.
     fn forget(&mut self, stream: u32) {
         if self.streams.get(&stream).is_some_and(|sides| !sides.ours && !sides.theirs) {
             self.streams.remove(&stream);
@@ -253,12 +254,12 @@ impl Connection {
     }
 }
 
-/// The length in a frame's head.
+/// Reads the length field of a frame header.
 fn length(head: &[u8]) -> usize {
     u32::from_be_bytes([0, head[5], head[6], head[7]]) as usize
 }
 
-/// The number with which a frame begins; its highest bit says something else.
+/// Reads the 31-bit number at the start of `bytes`, masking the top bit.
 fn number(bytes: &[u8]) -> Result<u32, Broken> {
     let first = bytes.first_chunk::<4>().ok_or(Broken("a frame that is cut off"))?;
     Ok(u32::from_be_bytes(*first) & 0x7fff_ffff)

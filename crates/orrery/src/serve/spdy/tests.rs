@@ -1,8 +1,8 @@
-//! SPDY frames as kubectl sends them, whole, in pieces and damaged.
+//! Tests with SPDY frames as kubectl sends them: complete, fragmented and corrupted.
 
 use super::*;
 
-/// Two streams of a port-forward, `error` and `data`, as a client compresses them.
+/// The frames that open a port-forward's `error` and `data` streams, as a client compresses them.
 const OPENED: [&str; 2] = [
     "800300010100003e0000000100000000000078f9e3c6a7c202253a50ca0a2e294a4dcc851625aca9a08006a5fc80fc22 \
     501266b23000929cd048cc04256e460300000000ffff",
@@ -14,7 +14,7 @@ fn bytes(hex: &str) -> Vec<u8> {
     digits.chunks(2).map(|pair| (pair[0] << 4 | pair[1]) as u8).collect()
 }
 
-/// What a connection makes of bytes, a word an event, however they are cut.
+/// Asserts the events that `input` produces, however it is split into reads.
 fn check(input: &[u8], expected: &str) {
     for size in [1, 3, 7, input.len().max(1)] {
         let mut connection = Connection::new();
@@ -29,7 +29,7 @@ fn check(input: &[u8], expected: &str) {
     }
 }
 
-/// Data that was cut is one word again.
+/// Formats events as words, merging data that was split.
 fn words(events: &[Event]) -> String {
     let mut words: Vec<String> = Vec::new();
     let mut last = None;
@@ -93,7 +93,7 @@ fn what_is_no_spdy_ends_the_connection() {
     let mut damaged = bytes(OPENED[0]);
     damaged[30..].fill(0xff);
     check(&damaged, "a header block that is cut off");
-    // The first block of the packed headers, of a type that does not exist.
+    // Give the first deflate block of the headers an invalid type.
     damaged[24] = 7;
     check(&damaged, "a header block that cannot be unpacked");
 }
@@ -117,11 +117,11 @@ fn the_other_side_understands_what_is_sent() {
     here.send(3, b"too late");
     here.end(1);
     let sent = here.take_output();
-    // Replies are read as headers are; the streams are those of the other side.
+    // Parse the replies with a second connection. The streams are the ones that the client opened.
     let mut there = Connection::new();
     there.streams.insert(1, Sides { theirs: true, ours: true });
     there.streams.insert(3, Sides { theirs: true, ours: true });
-    let told = there.receive(&sent).expect("it can be read");
+    let told = there.receive(&sent).expect("the input parses");
     assert_eq!(words(&told), "3:HTTP/1.1 200 OK 3. 1.");
     assert_eq!(here.streams(), 1, "the client may still send data");
 }

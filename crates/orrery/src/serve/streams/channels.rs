@@ -1,4 +1,4 @@
-//! exec and attach over a WebSocket: the first byte of each message names its channel.
+//! exec and attach over WebSocket, where the first byte of each message is the channel number.
 
 use tokio::sync::mpsc::Receiver;
 
@@ -6,7 +6,7 @@ use super::STATUS;
 use super::wire::{Gone, Wire};
 use crate::serve::host::{Open, Said};
 
-/// Carries what is said both ways until the command has ended or the client is gone.
+/// Relays data in both directions until the command exits or the client disconnects.
 pub async fn run(open: Open, mut said: Receiver<Said>, mut wire: Wire) {
     if carry(&open, &mut said, &mut wire).await.is_ok() {
         drop(open);
@@ -14,7 +14,7 @@ pub async fn run(open: Open, mut said: Receiver<Said>, mut wire: Wire) {
     }
 }
 
-/// Says why there is no stream after all.
+/// Sends an error status on a connection whose stream couldn't be opened.
 pub async fn refuse(mut status: Vec<u8>, mut wire: Wire) {
     status.insert(0, STATUS);
     if wire.write(status).await.is_ok() {

@@ -1,5 +1,6 @@
-//! A port-forward over a WebSocket without SPDY, as the Python and JavaScript clients do it: each port of the query has
-//! two channels, one for its bytes and one for errors, and each begins with the number of the port.
+//! port-forward over WebSocket without SPDY, as the Python and JavaScript clients use it. Each port
+//! in the query gets a data channel and an error channel, and each channel starts with the port
+//! number.
 
 use std::collections::BTreeMap;
 
@@ -11,17 +12,17 @@ use super::wire::{Gone, Wire};
 use super::{ERRORS, INPUT, OUTPUT, STATUS, message_of};
 use crate::serve::host::{Open, Said, Shared, outlet};
 
-/// So many ports may be named.
+/// Maximum number of ports in one request.
 const PORTS_MAX: usize = 100;
 
-/// One connection to each port that a request names.
+/// One connection for each port in a request.
 pub struct Ports {
     ports: Vec<(u16, Open)>,
     said: Receiver<Said>,
 }
 
 impl Ports {
-    /// Connects; the error is the answer for the client.
+    /// Connects to the ports. The error is the response to send.
     pub fn open(host: &Shared, request: &HttpRequest) -> Result<Ports, Response> {
         let refuse = |why: &str| {
             let status = apiserver::errors::bad_request(why);
@@ -41,7 +42,7 @@ impl Ports {
         Ok(Ports { ports: numbers.into_iter().map(open).collect::<Result<_, _>>()?, said })
     }
 
-    /// Carries bytes both ways until all connections have ended or the client is gone.
+    /// Relays data in both directions until all connections close or the client disconnects.
     pub async fn run(mut self, mut wire: Wire) {
         if self.carry(&mut wire).await.is_ok() {
             drop(self);
@@ -93,7 +94,7 @@ impl Ports {
     }
 }
 
-/// The request for one connection to a port.
+/// Builds the request that opens one connection to `port`.
 pub fn connect(request: &HttpRequest, port: u16) -> HttpRequest {
     HttpRequest { query: format!("port={port}").into(), ..request.clone() }
 }

@@ -1,9 +1,9 @@
-//! Streams into containers over an upgraded connection: which protocol is agreed on, and who speaks it.
+//! Streaming to containers over upgraded connections: protocol negotiation and dispatch.
 //!
-//! Models what kube-apiserver and the kubelet's streaming server do together.
+//! Simulates kube-apiserver and the kubelet's streaming server together.
 //!
 //! Known deviations:
-//! - Of the channel protocols there are v4 and v5, not the older ones nor those in base64.
+//! - Only channel protocols v4 and v5 are supported, not the older or base64 ones.
 
 mod channels;
 mod forward;
@@ -21,17 +21,17 @@ use super::host::{Open, Shared, outlet};
 pub use tell::tell;
 use wire::Wire;
 
-/// What a client sends to a container.
+/// The stdin channel.
 pub const INPUT: u8 = 0;
-/// What a container prints.
+/// The stdout channel.
 pub const OUTPUT: u8 = 1;
-/// What it prints as errors.
+/// The stderr channel.
 pub const ERRORS: u8 = 2;
-/// How it ended: a `v1.Status` as JSON.
+/// The channel for the exit status, a `v1.Status` in JSON.
 pub const STATUS: u8 = 3;
-/// The size of the client's window.
+/// The channel for terminal resize events.
 pub const SIZE: u8 = 4;
-/// The client will send no more in the channel that the byte names.
+/// Signals that the client has closed the channel given in the next byte.
 pub const CLOSE: u8 = 255;
 
 const V4: &str = "v4.channel.k8s.io";
@@ -39,16 +39,16 @@ const V5: &str = "v5.channel.k8s.io";
 const FORWARD: &str = "portforward.k8s.io";
 const TUNNEL: &str = "SPDY/3.1+portforward.k8s.io";
 
-/// What a client would change over to, with the protocols that it speaks there, best first.
+/// A requested connection upgrade, with the client's subprotocols in order of preference.
 pub enum Upgrade {
-    /// A WebSocket; `key` is to be answered.
+    /// WebSocket. `key` is the client's `Sec-WebSocket-Key`.
     WebSocket { key: String, protocols: Vec<String> },
-    /// SPDY/3.1
+    /// SPDY/3.1.
     Spdy { protocols: Vec<String> },
 }
 
 impl Upgrade {
-    /// What the headers of a request ask for.
+    /// Parses the upgrade headers of a request.
     pub fn wanted(headers: &HeaderMap) -> Option<Upgrade> {
         let words = |name: &str| {
             let values = headers.get_all(name).into_iter().filter_map(|value| value.to_str().ok());
@@ -68,7 +68,7 @@ impl Upgrade {
         }
     }
 
-    /// Whether it is one to a WebSocket.
+    /// Returns whether this is a WebSocket upgrade.
     pub fn is_socket(&self) -> bool {
         matches!(self, Upgrade::WebSocket { .. })
     }
@@ -79,13 +79,13 @@ impl Upgrade {
         }
     }
 
-    /// The first protocol of the client that the server speaks too.
+    /// Returns the client's first subprotocol that is in `known`.
     fn choose(&self, known: &[&'static str]) -> Option<&'static str> {
         let mut wanted = self.protocols().iter();
         wanted.find_map(|wanted| known.iter().find(|known| *known == wanted).copied())
     }
 
-    /// The head of the answer that agrees to it.
+    /// Builds the 101 Switching Protocols response.
     fn agreed(&self, protocol: &str) -> Response<()> {
         let response = Response::builder().status(101).header("connection", "Upgrade");
         let response = match self {
@@ -102,17 +102,18 @@ impl Upgrade {
                 response.header("upgrade", "SPDY/3.1").header("x-stream-protocol-version", protocol)
             }
         };
-        response.body(()).expect("the headers are sound")
+        response.body(()).expect("valid headers")
     }
 }
 
-/// Whether a path is that of a stream into a pod.
+/// Returns whether `path` is a streaming subresource of a Pod.
 pub fn is_stream(path: &str) -> bool {
     let last = path.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
     matches!(last, "exec" | "attach" | "portforward")
 }
 
-/// Checks a request for streams, agrees to it, and lets it go on by itself. The error is the answer for the client.
+/// Validates a streaming request, accepts the upgrade and spawns a task for the stream. The error
+/// is the response to send.
 pub fn begin(
     host: &Shared,
     request: HttpRequest,
@@ -168,7 +169,7 @@ pub fn begin(
     Ok(agreed)
 }
 
-/// Speaks on the connection once the client has read that it is agreed to.
+/// Spawns a task that serves the connection once the upgrade completes.
 fn go_on<F: Future<Output = ()> + 'static>(
     upgrade: &Upgrade,
     upgraded: OnUpgrade,
@@ -182,7 +183,7 @@ fn go_on<F: Future<Output = ()> + 'static>(
     });
 }
 
-/// What a refusal says, a `v1.Status` or plain text; nothing if it is a success.
+/// Extracts the error message from a `v1.Status` or plain text body. Empty for a success.
 fn message_of(body: &[u8]) -> String {
     let Ok(json) = api::Json::parse(body) else {
         return String::from_utf8_lossy(body).trim_end().to_owned();

@@ -1,4 +1,4 @@
-//! An answer that goes on, sent over a WebSocket: what a container prints, or the changes of a watch.
+//! Sends a streaming response over WebSocket: container logs or watch events.
 
 use http_body_util::BodyExt as _;
 use hyper::Response;
@@ -7,10 +7,10 @@ use hyper::upgrade::OnUpgrade;
 use super::{Upgrade, go_on};
 use crate::serve::http::Answer;
 
-/// The protocol of pieces of bytes.
+/// The subprotocol for binary messages.
 const BINARY: &str = "binary.k8s.io";
 
-/// Agrees to the upgrade and sends the answer in messages, of a watch one for each change.
+/// Accepts the upgrade and sends the response as messages. A watch sends one message per event.
 pub fn tell(
     upgrade: &Upgrade,
     upgraded: OnUpgrade,

@@ -1,5 +1,5 @@
-//! Streams over SPDY, plain or inside a WebSocket: exec and attach with a stream a channel, and port-forward with two
-//! streams a connection.
+//! Streaming over SPDY, directly or tunneled in a WebSocket. exec and attach use one stream per
+//! channel, and port-forward uses two per connection.
 
 use std::collections::BTreeMap;
 
@@ -13,14 +13,14 @@ use super::{CLOSE, ERRORS, INPUT, OUTPUT, SIZE, STATUS, message_of};
 use crate::serve::host::{Open, Said, Shared, outlet};
 use crate::serve::spdy::{Connection, Event, Headers};
 
-/// So many streams may be open on one connection, two for each that is forwarded.
+/// Maximum number of open streams on one connection. Each forwarded connection uses two.
 const STREAMS_MAX: usize = 1_000;
 
 fn value<'a>(headers: &'a Headers, name: &str) -> &'a str {
     headers.iter().find(|(own, _)| own == name).map_or("", |(_, value)| value)
 }
 
-/// The channels for which a client of exec or attach opens streams.
+/// Returns the channels for which an exec or attach client will open streams.
 pub fn channels(query: &str) -> Vec<u8> {
     let has = |name: &str| {
         let mut pairs = query.split('&').filter_map(|pair| pair.split_once('='));
@@ -37,7 +37,8 @@ pub fn channels(query: &str) -> Vec<u8> {
     all.into_iter().filter(|(_, wanted)| *wanted).map(|(channel, _)| channel).collect()
 }
 
-/// exec and attach: passes on what is said once the client has a stream for each wanted channel.
+/// Serves exec or attach. Relaying starts once the client has opened a stream for every `wanted`
+/// channel.
 pub async fn run(open: Open, said: Receiver<Said>, wanted: Vec<u8>, mut wire: Wire) {
     let mut command = Command { open, said, wanted, streams: BTreeMap::new() };
     let mut spdy = Connection::new();
@@ -51,7 +52,7 @@ struct Command {
     open: Open,
     said: Receiver<Said>,
     wanted: Vec<u8>,
-    /// The stream of each channel.
+    /// The stream ID of each channel.
     streams: BTreeMap<u8, u32>,
 }
 
@@ -123,12 +124,13 @@ impl Command {
     }
 }
 
-/// port-forward: one connection into the pod for each pair of streams with the same `requestid`.
+/// Serves port-forward, with one connection to the Pod for each pair of streams that share a
+/// `requestid`.
 pub async fn forward(host: Shared, request: HttpRequest, mut wire: Wire) {
     let (sender, mut said) = outlet();
     let mut pairs = Pairs { host, request, sender, begun: BTreeMap::new(), open: BTreeMap::new() };
     let mut spdy = Connection::new();
-    // It ends when the client is gone.
+    // This only returns when the client disconnects.
     let _ = pairs.carry(&mut spdy, &mut said, &mut wire).await;
 }
 
@@ -136,7 +138,7 @@ struct Pairs {
     host: Shared,
     request: HttpRequest,
     sender: Sender<Said>,
-    /// Streams for errors that wait for the one with the data, by their request.
+    /// Error streams that are waiting for their data stream, by request ID.
     begun: BTreeMap<String, u32>,
     open: BTreeMap<StreamId, Pair>,
 }
@@ -145,7 +147,7 @@ struct Pair {
     open: Open,
     data: u32,
     errors: u32,
-    /// The client was told what went wrong.
+    /// Whether an error has been sent to the client.
     told: bool,
 }
 

@@ -1,4 +1,4 @@
-//! An upgraded connection that carries pieces of bytes: the messages of a WebSocket, or whatever comes.
+//! An upgraded connection that carries chunks of bytes, as WebSocket messages or as a raw stream.
 
 use std::time::Duration;
 
@@ -12,11 +12,11 @@ use tokio_tungstenite::tungstenite::protocol::frame::CloseFrame;
 use tokio_tungstenite::tungstenite::protocol::frame::coding::CloseCode;
 use tokio_tungstenite::tungstenite::protocol::{Role, WebSocketConfig};
 
-/// No message of a client may be longer.
+/// Maximum size of a message from the client.
 const MESSAGE_MAX: usize = 16 * 1024 * 1024;
-/// So much is read at once.
+/// The size of the read buffer.
 const PIECE: usize = 32 * 1024;
-/// A client has so long to close its side.
+/// How long to wait for the client to close its side.
 const FAREWELL: Duration = Duration::from_secs(5);
 
 type Io = TokioIo<Upgraded>;
@@ -26,7 +26,7 @@ pub enum Wire {
     Plain(Box<Io>),
 }
 
-/// The other side is gone, or says what cannot be understood.
+/// The peer disconnected or violated the protocol.
 pub struct Gone;
 
 impl Wire {
@@ -42,7 +42,7 @@ impl Wire {
         ))
     }
 
-    /// The next piece. Nothing is lost if this is given up before it is ready.
+    /// Reads the next chunk. This is cancel-safe.
     pub async fn read(&mut self) -> Result<Vec<u8>, Gone> {
         match self {
             Wire::Plain(io) => {
@@ -56,7 +56,7 @@ impl Wire {
                 match socket.next().await {
                     Some(Ok(Message::Binary(bytes))) => return Ok(bytes.into()),
                     Some(Ok(Message::Text(text))) => return Ok(text.as_bytes().to_vec()),
-                    // A ping is answered with the next thing that is sent, or read.
+                    // The reply to a ping is sent with the next read or write.
                     Some(Ok(Message::Ping(_) | Message::Pong(_))) => {}
                     _ => return Err(Gone),
                 }
@@ -64,7 +64,7 @@ impl Wire {
         }
     }
 
-    /// Sends a text as such, where there is a difference.
+    /// Sends text, as a text message if the transport distinguishes them.
     pub async fn say(&mut self, text: &str) -> Result<(), Gone> {
         match self {
             Wire::Plain(_) => self.write(text.as_bytes().to_vec()).await,
@@ -84,7 +84,8 @@ impl Wire {
         }
     }
 
-    /// Says farewell and waits a moment for the other side: what it has not read yet would be lost otherwise.
+    /// Closes the connection and briefly waits for the peer, which could otherwise lose unread
+    /// data.
     pub async fn close(mut self) {
         match &mut self {
             Wire::Plain(io) => drop(io.flush().await),

@@ -1,9 +1,9 @@
-//! Whether two runs of a script printed the same, chance and seconds aside.
+//! Compares the output of two runs of a script, ignoring random values and timing.
 
-/// The letters of random suffixes and of the hashes of templates.
+/// The alphabet of generated name suffixes and template hashes.
 const LETTERS: &str = "bcdfghjklmnpqrstvwxz2456789";
 
-/// The first command whose output is another; none where all are alike.
+/// Describes the first command whose output differs, if any.
 pub fn difference(written: &str, told: &str) -> Option<String> {
     let (written, told) = (turns(written), turns(told));
     if written.len() != told.len() {
@@ -16,7 +16,7 @@ pub fn difference(written: &str, told: &str) -> Option<String> {
     })
 }
 
-/// The commands of a script, each with the lines below it.
+/// Splits a script into commands, each with its output lines.
 fn turns(text: &str) -> Vec<(&str, Vec<&str>)> {
     let mut turns = vec![("", Vec::new())];
     for line in text.lines() {
@@ -29,7 +29,8 @@ fn turns(text: &str) -> Vec<(&str, Vec<&str>)> {
     turns
 }
 
-/// Rows come in the order of names, which are chance; how often somebody waits depends on who is quicker.
+/// Normalizes output lines. Row order depends on random names, and the number of waiting messages
+/// depends on timing.
 fn masked(lines: &[&str]) -> Vec<String> {
     let kept = lines.iter().filter(|line| {
         let line = line.trim();
@@ -44,7 +45,7 @@ fn masked(lines: &[&str]) -> Vec<String> {
     lines
 }
 
-/// A line with single blanks, and `?` for what is chance or time.
+/// Collapses whitespace in a line, and replaces random values and times with `?`.
 pub fn mask(line: &str) -> String {
     let words: Vec<String> = line.split_whitespace().map(word).collect();
     words.join(" ").replace("(? ago)", "").replace("(x? over ?)", "")
@@ -75,7 +76,8 @@ fn piece(text: &str) -> String {
     if times {
         return "x?".into();
     }
-    // `web-7c979b5db5-8rcw4`, `pvc-2671f16f-bb59-4712-8195-f7c67d4a067a`
+    // Generated names, such as `web-7c979b5db5-8rcw4` or
+    // `pvc-2671f16f-bb59-4712-8195-f7c67d4a067a`.
     let parts: Vec<&str> = text.split('-').collect();
     let random = |part: &&str| part.len() == 5 && part.chars().all(|c| LETTERS.contains(c));
     let hash = |part: &&str| {
@@ -94,7 +96,7 @@ fn piece(text: &str) -> String {
     kept.collect::<Vec<_>>().join("-")
 }
 
-/// `5s`, `2m10s`, `1.3s`, `350ms`
+/// Returns whether `text` is a duration such as `5s`, `2m10s`, `1.3s` or `350ms`.
 fn is_span(text: &str) -> bool {
     text.starts_with(|c: char| c.is_ascii_digit())
         && text.ends_with(['s', 'm', 'h', 'd'])
@@ -105,12 +107,12 @@ fn is_address(text: &str) -> bool {
     text.trim_end_matches('.').parse::<std::net::IpAddr>().is_ok()
 }
 
-/// One that the cluster has chosen.
+/// Returns whether `text` is a port that the cluster allocated.
 fn is_port(text: &str) -> bool {
     text.len() == 5 && text.parse::<u16>().is_ok_and(|port| (30_000..32_768).contains(&port))
 }
 
-/// `2026-01-01T00:01:00Z` in its parts.
+/// Returns whether `text` is part of a timestamp such as `2026-01-01T00:01:00Z`.
 fn is_date(text: &str) -> bool {
     text.len() > 9 && text.starts_with("20") && text.contains('T') && text.matches('-').count() == 2
 }

@@ -1,0 +1,81 @@
+//! Tests of behavior that all commands share: closed pipes, file names and aliases.
+
+use std::path::PathBuf;
+use std::process::Command;
+
+const SCENARIO: &str = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: x}\n\
+                        manifests: '{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}'\n";
+
+/// Creates a fresh directory that contains one file.
+fn directory(test: &str, name: &str, text: &str) -> PathBuf {
+    let dir = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("cli").join(test);
+    let _ = std::fs::remove_dir_all(&dir);
+    std::fs::create_dir_all(&dir).unwrap();
+    std::fs::write(dir.join(name), text).unwrap();
+    dir
+}
+
+fn orrery(line: &str) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_orrery"));
+    command.args(line.split(' '));
+    command
+}
+
+fn stdout(line: &str) -> String {
+    let output = orrery(line).output().unwrap();
+    assert!(output.status.success(), "{line}: {output:?}");
+    String::from_utf8(output.stdout).unwrap()
+}
+
+#[test]
+fn a_closed_pipe_does_not_change_the_result() {
+    let dir = directory("pipe", "a.yaml", SCENARIO);
+    let closed = || std::io::pipe().unwrap().1;
+    let cases = [
+        ("link a.yaml", 0),
+        ("run a.yaml --until 1s", 0),
+        ("export a.yaml out", 0),
+        ("lesson check a.yaml", 1),
+        ("run missing.yaml", 2),
+        ("--help", 0),
+    ];
+    for (line, code) in cases {
+        let status = orrery(line).current_dir(&dir).stdout(closed()).stderr(closed()).status();
+        assert_eq!(status.unwrap().code(), Some(code), "{line}");
+    }
+    assert!(dir.join("out/manifests.yaml").exists(), "the export must run to the end");
+    let output = orrery("link a.yaml").current_dir(&dir).stdout(closed()).output().unwrap();
+    assert_eq!(String::from_utf8_lossy(&output.stderr), "");
+}
+
+#[test]
+fn a_script_runs_whatever_its_file_name() {
+    let script = "```console\n$ echo hi\nhi\n```\n";
+    for name in ["README.md", "my_test.md", "yes.md", "NOTES.MD", "a.markdown"] {
+        let dir = directory("names", name, script);
+        let output = orrery(&format!("run {name}")).current_dir(dir).output().unwrap();
+        assert!(
+            output.status.success() && output.stdout == script.as_bytes(),
+            "{name}: {output:?}"
+        );
+    }
+}
+
+#[test]
+fn a_directory_check_reports_a_lesson_with_a_no_break_space() {
+    let dir = directory("space", "a.yml", &SCENARIO.replace(" Scenario", "\u{a0}Lesson"));
+    let output = orrery("lesson check .").current_dir(dir).output().unwrap();
+    assert!(
+        String::from_utf8_lossy(&output.stdout).contains("2:6: found a no-break space"),
+        "{output:?}"
+    );
+}
+
+#[test]
+fn older_names_are_hidden_aliases() {
+    let codes = stdout("lesson students --students 2 --duration 30s --codes");
+    assert_eq!(codes.lines().count(), 2);
+    assert_eq!(stdout("lesson pupils --pupils 2 --during 30s --codes"), codes);
+    let help = stdout("lesson --help") + &stdout("lesson students --help");
+    assert!(!help.contains("pupils") && !help.contains("during"), "{help}");
+}
