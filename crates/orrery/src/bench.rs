@@ -104,14 +104,14 @@ fn table() -> Result<()> {
     Ok(())
 }
 
-struct Figures {
+struct Measurements {
     wall_s: f64,
     virtual_s: f64,
     peak_bytes: u64,
     idle_speed: f64,
 }
 
-impl Figures {
+impl Measurements {
     fn line(&self, nodes: usize, pods: usize) -> String {
         serde_json::json!({
             "nodes": nodes,
@@ -130,7 +130,7 @@ fn round(value: f64) -> f64 {
     (value * 1e3).round() / 1e3
 }
 
-fn measure(nodes: usize, pods: usize, seed: u64) -> Result<Figures> {
+fn measure(nodes: usize, pods: usize, seed: u64) -> Result<Measurements> {
     let mut bench = Scale::new(nodes, pods, seed);
     let begun = WallInstant::now();
     let virtual_s = fill(&mut bench).map_err(|why| anyhow::anyhow!(why))?.as_secs_f64();
@@ -143,7 +143,7 @@ fn measure(nodes: usize, pods: usize, seed: u64) -> Result<Figures> {
         span = span + Duration::secs(10);
     }
     let idle_speed = span.as_secs_f64() / idle.elapsed().as_secs_f64();
-    Ok(Figures { wall_s, virtual_s, peak_bytes, idle_speed })
+    Ok(Measurements { wall_s, virtual_s, peak_bytes, idle_speed })
 }
 
 /// Returns this process's peak resident set size in bytes, or 0 if the OS doesn't report it.

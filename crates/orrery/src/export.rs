@@ -133,7 +133,7 @@ fn timeline(scenario: &Scenario) -> String {
             TimelineEvent::Apply(yaml) => {
                 text.push_str(&format!("kubectl apply -f - <<'END'\n{}\nEND\n", yaml.trim_end()));
             }
-            TimelineEvent::Fail(_) | TimelineEvent::Mend(_) => {
+            TimelineEvent::Fail(_) | TimelineEvent::Fix(_) => {
                 text.push_str(&format!(
                     "echo {}\n",
                     checks::quote(&format!("Manual step: {}", event.what.words()))
@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn the_nodes_of_kind_are_called_as_those_of_the_model() {
+    fn kind_nodes_have_the_simulated_names() {
         let mut with_control_plane = lesson("self-heal");
         with_control_plane.cluster.control_plane_node = true;
         let all = scenario::catalogue::names().map(lesson);
@@ -265,28 +265,29 @@ mod tests {
                 config.get("nodes").unwrap().items().iter().filter_map(name).collect();
             let bare = Scenario::bare(scenario.cluster.clone(), 1, "".into());
             let objects = scenario::run(&bare, &[], base::Duration::secs(5)).unwrap().objects;
-            let own = objects.iter().filter(|object| object.get("kind") == Some(&"Node".into()));
-            let own: Vec<Json> =
-                own.filter_map(|node| node.at(&["metadata", "name"]).cloned()).collect();
-            assert_eq!(named, own, "{}", scenario.name);
+            let simulated =
+                objects.iter().filter(|object| object.get("kind") == Some(&"Node".into()));
+            let simulated: Vec<Json> =
+                simulated.filter_map(|node| node.at(&["metadata", "name"]).cloned()).collect();
+            assert_eq!(named, simulated, "{}", scenario.name);
         }
     }
 
     #[test]
-    fn what_happens_by_itself_is_a_script() {
+    fn exports_the_timeline_as_a_script() {
         let files = files(&lesson("one-too-many")).unwrap();
         let script = &files.iter().find(|(name, _)| *name == "timeline.sh").unwrap().1;
         assert!(script.contains("\nsleep 25\nkubectl label "), "{script}");
     }
 
     #[test]
-    fn a_certificate_without_its_key_is_told_of() {
+    fn the_readme_mentions_a_missing_private_key() {
         let told = |name| readme(&lesson(name)).contains("The Secret shop-tls has no private key");
         assert!(told("ingress") && !told("self-heal"));
     }
 
     #[test]
-    fn what_kustomize_refuses_is_refused_here() {
+    fn rejects_manifests_that_kustomize_would_reject() {
         let twice = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\n".repeat(2);
         let scenario = Scenario::bare(Default::default(), 1, twice.into());
         assert_eq!(

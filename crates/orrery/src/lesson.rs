@@ -2,8 +2,8 @@
 
 mod grade;
 mod killercoda;
-mod pupils;
 mod scorm;
+mod students;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -13,7 +13,7 @@ use std::time::Instant;
 use anyhow::{Context as _, Result, ensure};
 use api::Json;
 use clap::Subcommand;
-use scenario::{Flaw, Kind, Proof, Scenario, prove};
+use scenario::{Finding, Kind, Scenario, Validation, validate};
 
 use crate::files::{has_extension, read, text_of};
 
@@ -21,11 +21,11 @@ use crate::files::{has_extension, read, text_of};
 #[derive(clap::Args)]
 pub struct Args {
     #[command(subcommand)]
-    what: What,
+    what: Action,
 }
 
 #[derive(Subcommand)]
-enum What {
+enum Action {
     /// Validate lessons by running their solutions. Exits with code 1 if any lesson is invalid.
     Check {
         /// Lesson files, or directories to search for them.
@@ -54,7 +54,7 @@ enum What {
     },
     /// Benchmark grading with simulated student submissions.
     #[command(alias = "pupils")]
-    Students(pupils::Args),
+    Students(students::Args),
     /// Package a lesson and the web app as SCORM 1.2, for a learning management system (LMS).
     Scorm(scorm::Args),
 }
@@ -62,18 +62,18 @@ enum What {
 /// Runs the subcommand.
 pub fn main(args: Args) -> Result<ExitCode> {
     match args.what {
-        What::Check { paths, json } => check(&paths, json),
-        What::Import { dir, output } => killercoda::main(&dir, output.as_deref()),
-        What::Grade { files, csv } => grade::main(&files, csv),
-        What::Students(args) => pupils::main(&args),
-        What::Scorm(args) => scorm::main(&args),
+        Action::Check { paths, json } => check(&paths, json),
+        Action::Import { dir, output } => killercoda::main(&dir, output.as_deref()),
+        Action::Grade { files, csv } => grade::main(&files, csv),
+        Action::Students(args) => students::main(&args),
+        Action::Scorm(args) => scorm::main(&args),
     }
 }
 
 /// A lesson file and its validation result, or the reason it couldn't be loaded.
 struct Checked {
     path: PathBuf,
-    proof: Result<Proof, String>,
+    validation: Result<Validation, String>,
 }
 
 /// A file's path and its contents or read error.
@@ -87,7 +87,7 @@ fn check(paths: &[PathBuf], json: bool) -> Result<ExitCode> {
     }
     ensure!(!files.is_empty(), "no lesson files found in {}", paths[0].display());
     let checked = check_all(files);
-    let flawed = checked.iter().filter(|checked| !checked.is_proven()).count();
+    let flawed = checked.iter().filter(|checked| !checked.is_valid()).count();
     if json {
         println!("{}", Json::Array(checked.iter().map(Checked::to_json).collect()).pretty());
     } else {
@@ -141,9 +141,9 @@ fn check_all(files: Vec<File>) -> Vec<Checked> {
             let next = left.lock().map(|mut left| left.pop());
             let Ok(Some((at, (path, text)))) = next else { return };
             let text = text.map_err(|error| format!("{error:#}"));
-            let proof = text.and_then(|text| prove_file(&path, &text));
+            let validation = text.and_then(|text| validate_file(&path, &text));
             if let Ok(mut done) = done.lock() {
-                done.push((at, Checked { path, proof }));
+                done.push((at, Checked { path, validation }));
             }
         }
     };
@@ -154,28 +154,28 @@ fn check_all(files: Vec<File>) -> Vec<Checked> {
 }
 
 /// Validates a lesson and its translations.
-fn prove_file(path: &Path, text: &str) -> Result<Proof, String> {
+fn validate_file(path: &Path, text: &str) -> Result<Validation, String> {
     let lesson = Scenario::parse(text).map_err(|error| error.to_string())?;
     if lesson.kind != Kind::Lesson {
         return Err("this file is a Scenario; only a Lesson can be validated".into());
     }
-    let mut proof = prove(text).map_err(|error| error.to_string())?;
-    for texts in texts_beside(path) {
+    let mut validation = validate(text).map_err(|error| error.to_string())?;
+    for texts in translations_of(path) {
         let said = text_of(&texts).map_err(|error| format!("{error:#}"));
         let fit =
             said.and_then(|said| lesson.clone().say(&said).map_err(|error| error.to_string()));
         let name = texts.file_name().unwrap_or_default().to_string_lossy();
-        let flaw = |why| Flaw {
+        let flaw = |why| Finding {
             step: "".into(),
             what: format!("translation {name} doesn't match the lesson: {why}"),
         };
-        proof.flaws.extend(fit.err().map(flaw));
+        validation.findings.extend(fit.err().map(flaw));
     }
-    Ok(proof)
+    Ok(validation)
 }
 
 /// Finds the translation files `NAME.LANGUAGE.yaml` next to `NAME.yaml`.
-fn texts_beside(path: &Path) -> Vec<PathBuf> {
+fn translations_of(path: &Path) -> Vec<PathBuf> {
     let stem = path.file_stem().unwrap_or_default().to_string_lossy().into_owned() + ".";
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
     let entries = std::fs::read_dir(folder.unwrap_or(Path::new(".")));
@@ -191,46 +191,49 @@ fn texts_beside(path: &Path) -> Vec<PathBuf> {
 }
 
 impl Checked {
-    fn is_proven(&self) -> bool {
-        self.proof.as_ref().is_ok_and(|proof| proof.flaws.is_empty())
+    fn is_valid(&self) -> bool {
+        self.validation.as_ref().is_ok_and(|validation| validation.findings.is_empty())
     }
 
     fn print(&self) {
         let name = self.path.display();
-        match &self.proof {
+        match &self.validation {
             Err(why) => println!("{name}: {why}"),
-            Ok(proof) if proof.flaws.is_empty() => {
+            Ok(validation) if validation.findings.is_empty() => {
                 let count = |count: usize, one: &str| {
                     format!("{count} {one}{}", if count == 1 { "" } else { "s" })
                 };
-                let mut parts = vec![count(proof.steps, "step"), count(proof.hints, "hint")];
-                if proof.wrong > 0 {
-                    parts.push(count(proof.wrong, "wrong solution"));
+                let mut parts =
+                    vec![count(validation.steps, "step"), count(validation.hints, "hint")];
+                if validation.wrong > 0 {
+                    parts.push(count(validation.wrong, "wrong solution"));
                 }
-                if proof.variants > 0 {
-                    parts.push(count(proof.variants as usize, "variant"));
+                if validation.variants > 0 {
+                    parts.push(count(validation.variants as usize, "variant"));
                 }
                 println!("{name}: valid, {}", parts.join(", "));
             }
-            Ok(proof) => proof.flaws.iter().for_each(|flaw| println!("{name}: {flaw}")),
+            Ok(validation) => {
+                validation.findings.iter().for_each(|flaw| println!("{name}: {flaw}"))
+            }
         }
     }
 
     fn to_json(&self) -> Json {
-        let flaw = |flaw: &Flaw| {
+        let flaw = |flaw: &Finding| {
             let mut json = Json::object();
             json.set("step", flaw.step.clone());
             json.set("what", flaw.what.as_str());
             json
         };
-        let flaws = match &self.proof {
-            Ok(proof) => proof.flaws.iter().map(flaw).collect(),
-            Err(why) => vec![flaw(&Flaw { step: "".into(), what: why.clone() })],
+        let findings = match &self.validation {
+            Ok(validation) => validation.findings.iter().map(flaw).collect(),
+            Err(why) => vec![flaw(&Finding { step: "".into(), what: why.clone() })],
         };
         let mut json = Json::object();
         json.set("file", self.path.display().to_string());
-        json.set("proven", self.is_proven());
-        json.set("flaws", flaws);
+        json.set("proven", self.is_valid());
+        json.set("flaws", findings);
         json
     }
 }

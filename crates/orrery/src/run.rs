@@ -12,7 +12,7 @@ use scenario::{Report, Scenario, Script, Seen};
 /// The default duration of a run.
 const UNTIL: Duration = Duration::secs(300);
 /// How long a replay continues after its last command or checkpoint.
-const BEHIND: Duration = Duration::secs(60);
+const REPLAY_TAIL: Duration = Duration::secs(60);
 
 /// Arguments of `orrery run`.
 #[derive(clap::Args)]
@@ -56,11 +56,11 @@ pub fn main(args: Args) -> Result<ExitCode> {
         None => String::new(),
         Some(path) => crate::files::read(path)?,
     };
-    let (own, seen) = Report::read(&text);
-    let scenario = match (&args.file, own) {
+    let (embedded, seen) = Report::read(&text);
+    let scenario = match (&args.file, embedded) {
         (Some(path), _) => read_scenario(path)?,
-        (None, Some(own)) => {
-            Scenario::parse(&own).map_err(|e| anyhow!("the scenario in the log: {e}"))?
+        (None, Some(embedded)) => {
+            Scenario::parse(&embedded).map_err(|e| anyhow!("the scenario in the log: {e}"))?
         }
         (None, None) => bail!("the log doesn't include a scenario; pass the scenario file too"),
     };
@@ -71,7 +71,7 @@ pub fn main(args: Args) -> Result<ExitCode> {
     let until = args.until.unwrap_or_else(|| {
         let done = log.iter().map(|entry| entry.at - Instant::START);
         let known = done.chain(seen.map(|seen| seen.at)).max();
-        known.map_or(UNTIL, |known| UNTIL.max(known + BEHIND))
+        known.map_or(UNTIL, |known| UNTIL.max(known + REPLAY_TAIL))
     });
     let outcome = scenario::run(&scenario, &log, until).map_err(|e| anyhow!("{e}"))?;
     let list = Json::Object(vec![

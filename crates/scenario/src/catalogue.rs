@@ -82,8 +82,10 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 
 /// Returns the ID of a lesson (even) or incident (odd) in progress codes.
 pub(crate) fn number(name: &str) -> u32 {
-    let lesson = COURSE.iter().find(|(own, _)| *own == name).map(|(_, number)| number * 2);
-    let incident = || INCIDENTS.iter().position(|own| *own == name).map(|at| at as u32 * 2 + 1);
+    let lesson =
+        COURSE.iter().find(|(candidate, _)| *candidate == name).map(|(_, number)| number * 2);
+    let incident =
+        || INCIDENTS.iter().position(|candidate| *candidate == name).map(|at| at as u32 * 2 + 1);
     lesson.or_else(incident).unwrap_or_default()
 }
 
@@ -121,14 +123,14 @@ pub(crate) fn is_address(text: &str) -> bool {
 }
 
 /// Returns the file names of archived editions, without the extension.
-fn kept() -> impl Iterator<Item = &'static str> {
+fn archived() -> impl Iterator<Item = &'static str> {
     lessons::cards().lines().filter_map(|line| line.strip_prefix(lessons::EDITION))
 }
 
 /// Returns the number of a lesson's latest archived edition, or `None` if it has never changed.
 fn editions(name: &str) -> Option<u32> {
     let numbers =
-        kept().filter_map(|file| file.strip_prefix(name)?.strip_prefix('@')?.parse().ok());
+        archived().filter_map(|file| file.strip_prefix(name)?.strip_prefix('@')?.parse().ok());
     numbers.max()
 }
 
@@ -136,7 +138,7 @@ fn editions(name: &str) -> Option<u32> {
 /// changes.
 pub fn for_link(address: &str) -> String {
     let name = Address::parse(address).map_or("", |address| address.name);
-    of_edition(address, name, editions(name))
+    pin_edition(address, name, editions(name))
 }
 
 /// Resolves an address stored in a link. `first` marks links from the first release, which had no
@@ -145,15 +147,15 @@ pub(crate) fn from_link(address: &str, first: bool) -> String {
     let name = Address::parse(address).map_or("", |address| address.name);
     let oldest = format!("{name}@0");
     match address.strip_prefix(name) {
-        Some(rest) if first && !rest.starts_with('@') && kept().any(|file| file == oldest) => {
+        Some(rest) if first && !rest.starts_with('@') && archived().any(|file| file == oldest) => {
             oldest + rest
         }
-        _ => today(address, name, editions(name)),
+        _ => resolve_edition(address, name, editions(name)),
     }
 }
 
 /// Adds the current edition's number to an address, unless there is only one edition.
-fn of_edition(address: &str, name: &str, former: Option<u32>) -> String {
+fn pin_edition(address: &str, name: &str, former: Option<u32>) -> String {
     match (address.strip_prefix(name), former) {
         (Some(rest), Some(former)) if !rest.starts_with('@') => {
             format!("{name}@{}{rest}", former + 1)
@@ -162,8 +164,8 @@ fn of_edition(address: &str, name: &str, former: Option<u32>) -> String {
     }
 }
 
-/// The inverse of [`of_edition`]. An address without a number refers to the first edition.
-fn today(address: &str, name: &str, former: Option<u32>) -> String {
+/// The inverse of [`pin_edition`]. An address without a number refers to the first edition.
+fn resolve_edition(address: &str, name: &str, former: Option<u32>) -> String {
     let former = former.unwrap_or_default();
     match address.strip_prefix(name) {
         Some(rest) if former > 0 && !rest.starts_with('@') => format!("{name}@1{rest}"),
@@ -197,7 +199,7 @@ pub fn texts(address: &str) -> Option<String> {
     let Address { name, edition, language, .. } = Address::parse(address)?;
     let language = language?;
     let then = edition.map(|edition| format!("{name}@{edition}.{language}"));
-    let then = then.filter(|then| kept().any(|file| file == then));
+    let then = then.filter(|then| archived().any(|file| file == then));
     lessons::lesson(&then.unwrap_or_else(|| format!("{name}.{language}")))
 }
 
@@ -225,10 +227,10 @@ pub fn cards() -> Vec<LessonCard> {
 /// Builds a lesson's card from the metadata of the lesson and its translations.
 fn card(name: &str, heads: &[&Json]) -> Option<LessonCard> {
     let text = |head: &Json, field: &str| head.get(field).and_then(Json::as_str).map(str::to_owned);
-    let own = heads.iter().filter(|head| text(head, "name").as_deref() == Some(name));
-    let (others, own): (Vec<&Json>, Vec<&Json>) =
-        own.partition(|head| head.get("language").is_some());
-    let head = own.first()?;
+    let matching = heads.iter().filter(|head| text(head, "name").as_deref() == Some(name));
+    let (others, matching): (Vec<&Json>, Vec<&Json>) =
+        matching.partition(|head| head.get("language").is_some());
+    let head = matching.first()?;
     let title = |head: &Json| text(head, "title").unwrap_or_else(|| name.to_owned());
     let concepts = head.get("concepts").map(Json::items).unwrap_or_default();
     Some(LessonCard {
@@ -268,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn every_file_of_a_lesson_is_in_the_catalogue_and_its_texts_fit() {
+    fn every_lesson_file_is_listed_and_its_translation_matches() {
         for (file, texts) in lessons::all() {
             let (name, language) = file.split_once('.').unwrap_or((file, ""));
             let known = name.split('@').next();
@@ -284,14 +286,14 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_speaks_the_languages_that_stand_beside_it() {
+    fn a_lesson_loads_its_translation() {
         let german = lesson("self-heal.de").expect("a German translation");
         assert_eq!(cards()[0].languages, [("de".to_owned(), german.title.to_string())]);
         assert_eq!(german.manifests, lesson("self-heal").expect("a built-in lesson").manifests);
     }
 
     #[test]
-    fn every_lesson_has_a_number_of_its_own() {
+    fn lesson_ids_are_unique() {
         let mut numbers: Vec<u32> = names().map(number).collect();
         numbers.sort();
         numbers.dedup();
@@ -299,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn steps_have_names_of_their_own() {
+    fn step_names_are_unique() {
         for name in names() {
             let lesson = lesson(name).expect("a built-in lesson");
             let mut names: Vec<_> = lesson.steps.iter().map(|step| &step.name).collect();
@@ -312,8 +314,8 @@ mod tests {
     #[test]
     fn a_link_keeps_the_edition_that_it_was_made_with() {
         let check = |today_is: &str, former: Option<u32>, link: &str| {
-            assert_eq!(of_edition(today_is, "quota", former), link);
-            assert_eq!(today(link, "quota", former), today_is);
+            assert_eq!(pin_edition(today_is, "quota", former), link);
+            assert_eq!(resolve_edition(link, "quota", former), today_is);
         };
         check("quota", None, "quota");
         check("quota~17.de", None, "quota~17.de");
@@ -322,7 +324,7 @@ mod tests {
         check("quota~17.de", Some(2), "quota@3~17.de");
         check("quota@1", Some(2), "quota@1");
         // A link created before editions existed refers to the first edition.
-        assert_eq!(today("quota~17", "quota", Some(1)), "quota@1~17");
+        assert_eq!(resolve_edition("quota~17", "quota", Some(1)), "quota@1~17");
         assert_eq!(from_link("self-heal.de", true), "self-heal@0.de");
         assert!(is_address("quota@1~17.de") && !is_address("quota@x"));
         assert_eq!(text("self-heal@7"), None);

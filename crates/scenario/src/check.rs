@@ -1,15 +1,15 @@
 //! Checks: conditions on the cluster that a lesson step or scenario requires.
 
 mod describe;
-mod lack;
-mod look;
+mod evaluate;
+mod gaps;
 mod pattern;
 
 use api::json::Json;
 use base::{Duration, Instant, Str};
 use i18n::t;
 
-pub use lack::Lack;
+pub use gaps::Lack;
 
 use crate::span::format_span;
 use crate::world::{ChangeKind, World};

@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_draws_a_variant_that_stays() {
+    fn a_name_always_selects_the_same_variant() {
         let address = |address: &str, name: &str| {
             let lesson = catalogue::lesson(address).expect("a built-in lesson");
             match seat(&Origin::Lesson(address.into()), &lesson, name) {
@@ -81,9 +81,11 @@ mod tests {
     fn a_lesson_file_gets_its_variant_too() {
         let text = catalogue::text("never-the-same").expect("a built-in lesson");
         let lesson = Scenario::parse(&text).expect("a built-in lesson");
-        let Origin::File(own) = seat(&Origin::File(text.into()), &lesson, "Ben") else { panic!() };
-        let other = Scenario::parse(&own).expect("the variant parses");
+        let Origin::File(assigned) = seat(&Origin::File(text.into()), &lesson, "Ben") else {
+            panic!()
+        };
+        let other = Scenario::parse(&assigned).expect("the variant parses");
         assert_eq!(other.variant.count(), lesson.variant.count());
-        assert_eq!(seat(&Origin::File(own.clone()), &other, "Anna"), Origin::File(own));
+        assert_eq!(seat(&Origin::File(assigned.clone()), &other, "Anna"), Origin::File(assigned));
     }
 }

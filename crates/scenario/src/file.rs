@@ -1,12 +1,12 @@
 //! The scenario and lesson file format.
 
 mod checks;
+mod environment;
 mod lesson;
-mod outfit;
 mod paste;
 mod spec;
-mod texts;
 mod timeline;
+mod translation;
 mod variants;
 
 use base::{Duration, Str};
@@ -16,8 +16,8 @@ use network::outside::Host;
 use crate::check::Check;
 use crate::read::{Fields, Invalid, Problem, Reader};
 
-pub use lesson::{Failed, Hint, Leads, Predict, Quiz, Step, Truth, Wrong};
-pub use outfit::{Image, ViewSpec};
+pub use environment::{Image, ViewSpec};
+pub use lesson::{Failed, Feedback, Hint, Predict, PredictionAnswer, Quiz, Step, WrongSolution};
 pub use spec::{Addon, ClusterSpec};
 pub(crate) use spec::{PROXY_DELAY_MAX, REPLICAS_MAX, bare_text, groups_of};
 pub use timeline::{Event, Fault, TimelineEvent};
@@ -142,29 +142,29 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
     if root.has("base") {
         root.any("base");
         let why = "\"base\" refers to another file, so it only works with the `orrery` CLI and in built-in lessons";
-        root.complain("base", why);
+        root.report_error("base", why);
     }
     variants::check(&root);
     let manifests = root.text("manifests").unwrap_or_default();
     check_manifests(&root, &manifests, document);
     let steps: Vec<Step> = root.objects("steps").into_iter().filter_map(lesson::step).collect();
     match kind {
-        Some(Kind::Lesson) if !root.has("steps") => root.complain("", "a Lesson needs steps"),
+        Some(Kind::Lesson) if !root.has("steps") => root.report_error("", "a Lesson needs steps"),
         Some(Kind::Scenario) if root.has("steps") => {
-            root.complain("steps", "a Scenario can't have steps; set \"kind: Lesson\"");
+            root.report_error("steps", "a Scenario can't have steps; set \"kind: Lesson\"");
         }
         _ => {}
     }
     let cluster = root.object("cluster").map(spec::cluster).unwrap_or_default();
-    let seed = root.whole("seed", 0, i64::MAX).unwrap_or(1) as u64;
+    let seed = root.integer("seed", 0, i64::MAX).unwrap_or(1) as u64;
     let opens = root.span("opens").unwrap_or(OPENS);
     if opens > OPENS_MAX {
-        root.complain("opens", "\"opens\" must be at most 1h");
+        root.report_error("opens", "\"opens\" must be at most 1h");
     }
-    let images = root.objects("images").into_iter().filter_map(outfit::image).collect();
-    let outside = root.objects("outside").into_iter().filter_map(outfit::host).collect();
+    let images = root.objects("images").into_iter().filter_map(environment::image).collect();
+    let outside = root.objects("outside").into_iter().filter_map(environment::host).collect();
     let timeline = root.objects("timeline").into_iter().filter_map(timeline::event).collect();
-    let view = root.object("view").and_then(outfit::view);
+    let view = root.object("view").and_then(environment::view);
     let next = root.text("next").unwrap_or_default();
     let checks = root.objects("checks").into_iter().filter_map(checks::check).collect();
     root.finish();
@@ -198,7 +198,7 @@ fn check_manifests(root: &Fields<'_>, manifests: &Str, document: &Document) {
     let Problem { position, message } = paste::syntax_error(manifests, &error);
     let line = position.map_or(1, |at| at.line);
     let first = document.locate("manifests").map_or(0, |place| place.value.line);
-    root.complain(
+    root.report_error(
         "manifests",
         format!("invalid YAML in \"manifests\": line {}: {message}", first + line),
     );
@@ -211,13 +211,13 @@ fn head(fields: Fields<'_>) -> Option<Head> {
     if let Some(name) = &name
         && !is_name(name)
     {
-        fields.complain(
+        fields.report_error(
             "name",
             format!("{:?} is not a valid name: use a-z, 0-9 and dashes", &**name),
         );
     }
     let title = fields.text("title");
-    let minutes = fields.whole("minutes", 1, 600).unwrap_or(5) as u32;
+    let minutes = fields.integer("minutes", 1, 600).unwrap_or(5) as u32;
     let concepts = fields.texts("concepts");
     fields.finish();
     let name = name?;

@@ -10,50 +10,50 @@
 //!
 //! Checks read the cluster through the [`World`] trait and never modify it.
 
-mod bind;
+mod actions;
 pub mod catalogue;
 mod check;
 mod class;
-mod deeds;
 mod file;
+mod import;
 mod link;
+mod markdown;
 mod names;
 mod outcome;
-mod proof;
-mod prose;
 mod read;
-mod real;
 mod record;
 mod report;
 mod script;
 mod session;
 mod short;
+mod simulation;
 mod span;
 mod template;
-mod typing;
+mod terminal;
+mod validation;
 mod world;
 
 i18n::catalog!("../..", "scenario");
 
-pub use bind::{History, Looking};
+pub use actions::remedy;
 pub use check::{Check, Goal, Lack, Progress, Verdict};
 pub use class::{Grader, HandIn, Rows, plain_name, seat, table};
-pub use deeds::remedy;
 pub use file::{
-    Addon, ClusterSpec, Event, Failed, Fault, Hint, Image, Kind, Leads, Predict, Quiz, Scenario,
-    Step, TimelineEvent, Truth, Variant, ViewSpec, Wrong,
+    Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
+    PredictionAnswer, Quiz, Scenario, Step, TimelineEvent, Variant, ViewSpec, WrongSolution,
 };
-pub use link::{Fragment, LinkError, Meter, Origin, Share, Talk, Unrepeatable, parse_fragment};
+pub use import::{ImportedCluster, copy};
+pub use link::{Fragment, LinkError, LinkSize, Origin, ReplayError, Share, Talk, parse_fragment};
+pub use markdown::blocks;
 pub use names::{Names, places};
-pub use outcome::{Follower, Outcome, run};
-pub use proof::{Flaw, Proof, Way, prove, way_to};
-pub use prose::blocks;
+pub use outcome::{HistoryRecorder, Outcome, run};
 pub use read::{Invalid, Problem, distance};
-pub use real::{Copied, copy};
 pub use record::Recorder;
 pub use report::{Report, Seen};
-pub use script::{Played, Script, ScriptError};
+pub use script::{Script, ScriptError, ScriptOutput};
 pub use session::{LessonProgress, Session};
 pub use short::short;
+pub use simulation::{History, Looking};
 pub use span::{format_span, parse_span};
+pub use validation::{Finding, Validation, Way, validate, way_to};
 pub use world::{Answer, Ask, Change, ChangeKind, Query, World};

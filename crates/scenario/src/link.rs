@@ -10,9 +10,9 @@
 //! [`Share`] and call [`Share::to_fragment`]. [`parse_fragment`] reads it back, with or without the
 //! `#`. The `by` field names the author, and [`Share::done_since`] returns their actions.
 
+mod compress;
 mod fields;
-mod squeeze;
-mod talk;
+mod question;
 
 use base::{Duration, Instant, Str};
 use base64::Engine as _;
@@ -25,7 +25,7 @@ use crate::file::{ClusterSpec, Scenario, ViewSpec};
 use crate::read::{Invalid, distance};
 use crate::session::LessonProgress;
 
-pub use talk::Talk;
+pub use question::Talk;
 
 /// Maximum length of a link, in characters. Longer runs must be shared as files.
 pub const LINK_CHARS_MAX: usize = 200_000;
@@ -155,7 +155,7 @@ pub enum LinkError {
 
 /// Why the run in a link can't be replayed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Unrepeatable {
+pub enum ReplayError {
     /// The command log can't be parsed.
     #[error("{}", t!("replay-error-log", reason = .0))]
     Damaged(String),
@@ -172,7 +172,7 @@ pub enum Unrepeatable {
 
 /// A rating of how reliably a link of a given length can be shared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Meter {
+pub enum LinkSize {
     /// Works everywhere, including QR codes.
     Green,
     /// Works in most applications.
@@ -185,15 +185,15 @@ pub enum Meter {
     File,
 }
 
-impl Meter {
+impl LinkSize {
     /// Rates a link that is `chars` characters long.
-    pub fn of(chars: usize) -> Meter {
+    pub fn of(chars: usize) -> LinkSize {
         match chars {
-            0..=300 => Meter::Green,
-            301..=1_900 => Meter::Amber,
-            1_901..=8_000 => Meter::Red,
-            8_001..=30_000 => Meter::Long,
-            _ => Meter::File,
+            0..=300 => LinkSize::Green,
+            301..=1_900 => LinkSize::Amber,
+            1_901..=8_000 => LinkSize::Red,
+            8_001..=30_000 => LinkSize::Long,
+            _ => LinkSize::File,
         }
     }
 }
@@ -228,24 +228,24 @@ impl Share {
 
     /// Encodes the share as a URL fragment, including the `#`.
     pub fn to_fragment(&self) -> String {
-        let payload = URL_SAFE_NO_PAD.encode(squeeze::pack(&fields::write(self)));
+        let payload = URL_SAFE_NO_PAD.encode(compress::deflate(&fields::write(self)));
         let body = format!("{VERSION}{}.{payload}", payload.len());
         format!("#{body}.{}", checksum(&body))
     }
 
     /// Returns the commands to replay and the time at which the replay ends.
-    pub fn run(&self) -> Result<(Vec<Entry>, Instant), Unrepeatable> {
-        let log = read_log(&self.log).map_err(|why| Unrepeatable::Damaged(why.to_string()))?;
+    pub fn run(&self) -> Result<(Vec<Entry>, Instant), ReplayError> {
+        let log = read_log(&self.log).map_err(|why| ReplayError::Damaged(why.to_string()))?;
         if log.iter().any(|entry| matches!(entry.command, Command::Panic(_))) {
-            return Err(Unrepeatable::Stops);
+            return Err(ReplayError::Stops);
         }
         if !log.is_sorted_by_key(|entry| entry.at) {
-            return Err(Unrepeatable::Disordered);
+            return Err(ReplayError::Disordered);
         }
         let moment = Instant::START + self.moment.unwrap_or_default();
         let end = log.last().map_or(moment, |last| last.at.max(moment));
         if end - Instant::START > RUN_MAX {
-            return Err(Unrepeatable::Long);
+            return Err(ReplayError::Long);
         }
         Ok((log, end))
     }
@@ -273,7 +273,7 @@ pub fn parse_fragment(text: &str) -> Result<Fragment, LinkError> {
     if text.len() > LINK_CHARS_MAX {
         return Err(LinkError::Refused(t!("link-reason-too-long", max = LINK_CHARS_MAX)));
     }
-    let text = without_marks(text);
+    let text = trim_punctuation(text);
     match text.strip_prefix("lesson/") {
         Some(rest) => lesson(rest),
         None => share(text).map(|share| Fragment::Share(Box::new(share))),
@@ -282,7 +282,7 @@ pub fn parse_fragment(text: &str) -> Result<Fragment, LinkError> {
 
 /// Strips trailing punctuation that was copied with a link, such as a period, a bracket or a
 /// percent-encoded quote.
-fn without_marks(mut text: &str) -> &str {
+fn trim_punctuation(mut text: &str) -> &str {
     loop {
         text = text.trim_end_matches(|c: char| !c.is_ascii_alphanumeric() && !"-_/".contains(c));
         match text.as_bytes() {
@@ -349,7 +349,7 @@ fn share(text: &str) -> Result<Share, LinkError> {
         return Err(LinkError::Damaged);
     }
     let packed = URL_SAFE_NO_PAD.decode(&body[head..]).map_err(|_| LinkError::Damaged)?;
-    let unpacked = squeeze::unpack(&packed, UNPACKED_BYTES_MAX)
+    let unpacked = compress::inflate(&packed, UNPACKED_BYTES_MAX)
         .map_err(|reason| LinkError::Refused(reason.to_owned()))?;
     let share = fields::read(&unpacked).map_err(LinkError::Refused)?;
     if let Origin::Lesson(address) = &share.origin

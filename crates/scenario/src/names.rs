@@ -28,23 +28,23 @@ pub(crate) type Role<'a> = (&'static str, &'a str);
 /// the ReplicaSet `web-7d876db474`. Returns `None` for names that don't look generated.
 pub(crate) fn role(name: &str) -> Option<Role<'_>> {
     let (rest, end) = name.rsplit_once('-')?;
-    if end.len() == SUFFIX && is_made_up(end) {
+    if end.len() == SUFFIX && is_generated(end) {
         return Some((Pod::INFO.kind, without_hash(rest).unwrap_or(rest)));
     }
     without_hash(name).map(|owner| (ReplicaSet::INFO.kind, owner))
 }
 
-fn is_made_up(end: &str) -> bool {
+fn is_generated(end: &str) -> bool {
     end.chars().all(|letter| LETTERS.contains(letter))
 }
 
 fn without_hash(name: &str) -> Option<&str> {
     let (rest, hash) = name.rsplit_once('-')?;
-    (HASH.contains(&hash.len()) && is_made_up(hash)).then_some(rest)
+    (HASH.contains(&hash.len()) && is_generated(hash)).then_some(rest)
 }
 
 /// Returns the distinct generated names in `text`, in order of appearance.
-pub(crate) fn made_up(text: &str) -> Vec<&str> {
+pub(crate) fn generated_names(text: &str) -> Vec<&str> {
     let mut found = Vec::new();
     for word in text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '.') {
         if role(word).is_some() && !found.contains(&word) {
@@ -97,15 +97,16 @@ impl<'a> NameMap<'a> {
 /// can't be determined.
 pub fn places(log: &[Entry], cluster: &Cluster) -> Vec<u32> {
     let text = write_log(log);
-    let names = made_up(&text);
+    let names = generated_names(&text);
     // A long run drops its oldest writes, and positions can't be counted without them.
     let first = cluster.server().writes().last().map(|write| write.time);
     let is_whole = first.is_some_and(|first| first <= Instant::START + BEGINNING);
     if names.is_empty() || !is_whole {
         return Vec::new();
     }
-    let cast = NameMap::of(cluster);
-    let place = |name: &str| cast.like(name).iter().position(|own| own.name == *name);
+    let by_owner = NameMap::of(cluster);
+    let place =
+        |name: &str| by_owner.like(name).iter().position(|candidate| candidate.name == *name);
     names.into_iter().map(|name| place(name).map_or(0, |at| at as u32 + 1)).collect()
 }
 
@@ -121,7 +122,7 @@ pub struct Names {
 impl Names {
     /// Creates a resolver from a log and the positions stored with it.
     pub fn new(log: &str, places: &[u32]) -> Names {
-        let names = made_up(log).into_iter().map(Str::from);
+        let names = generated_names(log).into_iter().map(Str::from);
         Names { places: names.zip(places.iter().copied()).collect(), found: BTreeMap::new() }
     }
 
@@ -129,14 +130,14 @@ impl Names {
     /// position stays unchanged if it also occurs in this run.
     pub fn put(&mut self, entry: &mut Entry, cluster: &Cluster) {
         let text = write_log(std::slice::from_ref(entry));
-        let names = made_up(&text);
+        let names = generated_names(&text);
         if names.is_empty() {
             return;
         }
-        let cast = NameMap::of(cluster);
+        let by_owner = NameMap::of(cluster);
         let mut changed = text.clone();
         for name in names {
-            if let Some(now) = self.now(name, cast.like(name), cluster) {
+            if let Some(now) = self.now(name, by_owner.like(name), cluster) {
                 changed = with_word(&changed, name, &now);
             }
         }
@@ -155,7 +156,7 @@ impl Names {
         }
         let found = match self.places.get(name) {
             Some(place) => all.get((*place as usize).checked_sub(1)?)?,
-            None if all.iter().any(|own| own.name == *name) => return None,
+            None if all.iter().any(|candidate| candidate.name == *name) => return None,
             None => {
                 let kind =
                     if role(name)?.0 == Pod::INFO.kind { Pod::INFO } else { ReplicaSet::INFO };
@@ -180,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn a_made_up_name_tells_its_owner() {
+    fn a_generated_name_implies_its_owner() {
         check("web-7d876db474-x5tc4", Some(("Pod", "web")));
         check("web-7d876db474", Some(("ReplicaSet", "web")));
         check("node-logs-h5k26", Some(("Pod", "node-logs")));
@@ -212,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn who_has_the_same_place_is_meant_in_another_run() {
+    fn names_map_to_the_same_position_in_another_run() {
         let (one, names) = web(1);
         let (other, now) = web(2);
         assert_ne!(names, now);
@@ -228,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_that_keeps_no_places_means_one_after_the_other() {
+    fn names_without_positions_map_in_creation_order() {
         let (cluster, now) = web(2);
         let mut known = Names::default();
         for (now, name) in now.iter().zip(["web-b2c4d6f8-bbbbb", "web-ccccc", "web-ddddd"]) {
@@ -252,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_that_nobody_ever_had_is_left_alone() {
+    fn an_unknown_name_is_unchanged() {
         let (one, _) = web(1);
         let entry = delete(&one, "web-7d876db474-zzzzz");
         let places = places(std::slice::from_ref(&entry), &one);

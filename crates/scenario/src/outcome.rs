@@ -27,18 +27,18 @@ pub struct Outcome {
 /// The interval between check evaluations.
 const LOOK_EVERY: Duration = Duration::millis(200);
 /// Kinds that change constantly, even in an idle cluster.
-const RESTLESS: &[&str] = &["Event", "Lease"];
+const HIGH_CHURN: &[&str] = &["Event", "Lease"];
 
 /// Returns whether objects of `kind` change constantly, even in an idle cluster.
-pub(crate) fn is_restless(kind: &str) -> bool {
-    RESTLESS.contains(&kind)
+pub(crate) fn is_high_churn(kind: &str) -> bool {
+    HIGH_CHURN.contains(&kind)
 }
 
 /// Runs a scenario for `until` of virtual time, replaying the commands in `log`.
 ///
 /// Fails if the manifests are rejected.
 pub fn run(scenario: &Scenario, log: &[Entry], until: Duration) -> Result<Outcome, String> {
-    let (mut cluster, mut follower) = Follower::start(scenario)?;
+    let (mut cluster, mut recorder) = HistoryRecorder::start(scenario)?;
     let end = Instant::START + until;
     let mut progress = vec![Progress::default(); scenario.checks.len()];
     let mut log = log.iter().peekable();
@@ -49,8 +49,8 @@ pub fn run(scenario: &Scenario, log: &[Entry], until: Duration) -> Result<Outcom
             cluster.command(entry.command.clone());
         }
         cluster.run_until(next);
-        follower.follow(&mut cluster);
-        let world = Looking { cluster: &cluster, history: &follower.history };
+        recorder.follow(&mut cluster);
+        let world = Looking { cluster: &cluster, history: &recorder.history };
         for (progress, check) in progress.iter_mut().zip(&scenario.checks) {
             progress.look(check, &world, Instant::START);
         }
@@ -68,26 +68,26 @@ pub fn run(scenario: &Scenario, log: &[Entry], until: Duration) -> Result<Outcom
 
 /// Watches every kind except Events and Leases, to build the [`History`] that checks read.
 #[derive(Clone, Debug)]
-pub struct Follower {
+pub struct HistoryRecorder {
     watches: Vec<apiserver::WatchId>,
     /// The changes recorded so far.
     pub history: History,
 }
 
-impl Follower {
+impl HistoryRecorder {
     /// Starts a scenario's cluster and begins watching it. Fails if the manifests are rejected.
-    pub fn start(scenario: &Scenario) -> Result<(Cluster, Follower), String> {
+    pub fn start(scenario: &Scenario) -> Result<(Cluster, HistoryRecorder), String> {
         let mut cluster = Cluster::new(scenario.config());
         cluster.apply_start(&scenario.manifests)?;
-        let follower = Follower::new(&mut cluster);
-        Ok((cluster, follower))
+        let recorder = HistoryRecorder::new(&mut cluster);
+        Ok((cluster, recorder))
     }
 
     /// Starts watching. Existing objects are recorded as added.
-    pub fn new(cluster: &mut Cluster) -> Follower {
-        let kinds = api::KINDS.iter().filter(|kind| !is_restless(kind.kind));
+    pub fn new(cluster: &mut Cluster) -> HistoryRecorder {
+        let kinds = api::KINDS.iter().filter(|kind| !is_high_churn(kind.kind));
         let watches = kinds.filter_map(|kind| cluster.watch(WatchSpec::all(kind))).collect();
-        Follower { watches, history: History::default() }
+        HistoryRecorder { watches, history: History::default() }
     }
 
     /// Records the changes since the last call.
@@ -107,7 +107,7 @@ impl Follower {
 /// Lists all objects except Events and Leases.
 pub(crate) fn objects(cluster: &Cluster) -> Vec<Json> {
     let mut objects = Vec::new();
-    for kind in api::KINDS.iter().filter(|kind| !is_restless(kind.kind)) {
+    for kind in api::KINDS.iter().filter(|kind| !is_high_churn(kind.kind)) {
         // List a kind that has several versions only in its storage version.
         if apiserver::registry::of(kind).is_none_or(|row| row.stored.is_some()) {
             continue;

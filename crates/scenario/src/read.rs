@@ -79,7 +79,7 @@ impl<'d> Reader<'d> {
 struct Diagnostics<'r>(&'r Reader<'r>);
 
 impl Diagnostics<'_> {
-    fn complain(self, path: &str, message: String) {
+    fn report_error(self, path: &str, message: String) {
         let position = self.0.document.locate(path).map(|place| place.mark());
         self.0.problems.borrow_mut().push(Problem { position, message });
     }
@@ -104,8 +104,8 @@ pub(crate) struct Fields<'r> {
 
 impl<'r> Fields<'r> {
     /// Reports an error at a field, or at the object itself if `key` is empty.
-    pub fn complain(&self, key: &str, message: impl Into<String>) {
-        self.reader.complain(&self.below(key), message.into());
+    pub fn report_error(&self, key: &str, message: impl Into<String>) {
+        self.reader.report_error(&self.below(key), message.into());
     }
 
     /// Returns the whole document, for fields that depend on another section.
@@ -152,14 +152,14 @@ impl<'r> Fields<'r> {
                 Json::Object(_) => "an object".to_owned(),
                 other => other.to_string(),
             };
-            self.complain(key, format!("{:?} must be {wanted}, not {found}", self.below(key)));
+            self.report_error(key, format!("{:?} must be {wanted}, not {found}", self.below(key)));
         }
         typed
     }
 
     fn required<T>(&self, key: &'static str, value: Option<T>) -> Option<T> {
         if value.is_none() && !self.has(key) {
-            self.complain("", format!("{:?} is missing", self.below(key)));
+            self.report_error("", format!("{:?} is missing", self.below(key)));
         }
         value
     }
@@ -175,7 +175,7 @@ impl<'r> Fields<'r> {
         self.required(key, self.text(key))
     }
 
-    pub fn whole(&self, key: &'static str, low: i64, high: i64) -> Option<i64> {
+    pub fn integer(&self, key: &'static str, low: i64, high: i64) -> Option<i64> {
         let wanted = match high {
             i64::MAX => format!("an integer of at least {low}"),
             high => format!("an integer from {low} to {high}"),
@@ -256,7 +256,7 @@ impl<'r> Fields<'r> {
         for (i, item) in items.iter().enumerate() {
             match read(item) {
                 Some(value) => out.push(value),
-                None => self.reader.complain(
+                None => self.reader.report_error(
                     &format!("{}[{i}]", self.below(key)),
                     format!("{:?} must be {wanted}, but contains {item}", self.below(key)),
                 ),
@@ -300,9 +300,9 @@ impl<'r> Fields<'r> {
             let path = format!("{}[{i}]", self.below(key));
             match read(path.clone(), item) {
                 Some(element) => out.push(element),
-                None => {
-                    self.reader.complain(&path, format!("{path:?} must be {wanted}, not {item}"))
-                }
+                None => self
+                    .reader
+                    .report_error(&path, format!("{path:?} must be {wanted}, not {item}")),
             }
         }
         out
@@ -324,7 +324,7 @@ impl<'r> Fields<'r> {
                 Some(name) => format!("did you mean {name:?}?"),
                 None => format!("expected one of {}", known.join(", ")),
             };
-            self.complain(key, format!("unknown field {:?}; {hint}", self.below(key)));
+            self.report_error(key, format!("unknown field {:?}; {hint}", self.below(key)));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Records a lesson as its author performs it. The author's commands become the solutions, and
 //! their effects become the checks.
 
-mod chance;
+mod run_specific;
 
 use api::Key;
 use api::json::Json;
@@ -10,19 +10,19 @@ use api::wire::Trigger;
 use base::{Instant, Str};
 use cluster::{Cluster, Command, Entry, Fault};
 
-use crate::bind::{History, Looking};
 use crate::check::{Goal, Verdict};
 use crate::file::{Scenario, TimelineEvent, Variant, ViewSpec};
-use crate::names::{made_up, role};
+use crate::import::{make_portable, user_created};
+use crate::names::{generated_names, role};
 use crate::outcome::objects;
-use crate::real::{loosen, wished_for};
+use crate::simulation::{History, Looking};
 
 /// Maximum number of checks generated for a step.
 const CHECKS_MAX: usize = 4;
 /// The `hold` time of generated checks on an object's status.
 const HOLD: &str = "2s";
 /// Labels that controllers add.
-const OWN_LABELS: [&str; 3] =
+const CONTROLLER_LABELS: [&str; 3] =
     ["pod-template-hash", "controller-revision-hash", "pod-template-generation"];
 /// The file fields that describe a lesson's starting state.
 const START: [&str; 6] = ["cluster", "seed", "images", "outside", "manifests", "timeline"];
@@ -46,8 +46,8 @@ impl Recorder {
             manifest::parse(file).ok().and_then(|documents| documents.into_iter().next());
         let mut value = document.map_or_else(Json::object, |document| document.value);
         Variant::draw(&value, None).fill(&mut value);
-        let own = value.fields().iter().filter(|(name, _)| START.contains(&&**name));
-        let mut start: Vec<(Str, Json)> = own.cloned().collect();
+        let inherited = value.fields().iter().filter(|(name, _)| START.contains(&&**name));
+        let mut start: Vec<(Str, Json)> = inherited.cloned().collect();
         if !touched(cluster, 0).is_empty() || !faults(cluster.log()).is_empty() {
             start.retain(|(name, _)| !["manifests", "timeline"].contains(&&**name));
             start.push(("manifests".into(), Json::str(manifests(cluster, &value))));
@@ -119,18 +119,18 @@ impl Recorder {
         }
         let did: Vec<TimelineEvent> =
             did.into_iter().filter_map(|entry| TimelineEvent::of(&entry.command)).collect();
-        let solution: Vec<Json> = did.iter().map(|what| self.told(what)).collect();
-        let said = Json::Array(solution.clone()).to_string();
-        let mut checks = if reads { Vec::new() } else { self.checks(cluster, &said) };
+        let solution: Vec<Json> = did.iter().map(|what| self.portable_action(what)).collect();
+        let commands = Json::Array(solution.clone()).to_string();
+        let mut checks = if reads { Vec::new() } else { self.checks(cluster, &commands) };
         let mut step = Json::object();
         step.set("name", Json::str(format!("step-{}", self.steps.len() + 1)));
-        let told = if text.trim().is_empty() {
+        let portable_action = if text.trim().is_empty() {
             prose(&solution, &did)
         } else {
             text.trim().to_owned() + "\n"
         };
-        step.set("text", Json::str(told));
-        checks.retain(|check| self.tells(&step, check, &solution, cluster));
+        step.set("text", Json::str(portable_action));
+        checks.retain(|check| self.detects_change(&step, check, &solution, cluster));
         checks.truncate(CHECKS_MAX);
         // The step only read from the cluster, or all of its changes differ between runs.
         if let Some(TimelineEvent::Run(line)) = did.last().filter(|_| checks.is_empty()) {
@@ -152,7 +152,13 @@ impl Recorder {
     }
 
     /// Returns whether a check fails at the start of the step and passes now.
-    fn tells(&self, step: &Json, check: &Json, solution: &[Json], cluster: &Cluster) -> bool {
+    fn detects_change(
+        &self,
+        step: &Json,
+        check: &Json,
+        solution: &[Json],
+        cluster: &Cluster,
+    ) -> bool {
         let mut step = step.clone();
         step.set("checks", Json::Array(vec![check.clone()]));
         step.set("solution", Json::Array(solution.to_vec()));
@@ -176,10 +182,10 @@ impl Recorder {
 
     /// Serializes a solution action. Generated names differ between runs, so they are replaced with
     /// label lookups.
-    fn told(&self, what: &TimelineEvent) -> Json {
+    fn portable_action(&self, what: &TimelineEvent) -> Json {
         let TimelineEvent::Run(line) = what else { return what.to_json() };
         let mut line = line.to_string();
-        for name in made_up(&line).into_iter().map(str::to_owned).collect::<Vec<_>>() {
+        for name in generated_names(&line).into_iter().map(str::to_owned).collect::<Vec<_>>() {
             if let Some(found) = self.by_labels(&name) {
                 line = line.replace(&name, &found);
             }
@@ -205,13 +211,13 @@ impl Recorder {
 
     /// Generates checks for the changes made in the current step. `said` is the text of its
     /// commands.
-    fn checks(&self, cluster: &Cluster, said: &str) -> Vec<Json> {
+    fn checks(&self, cluster: &Cluster, commands: &str) -> Vec<Json> {
         let objects = touched(cluster, self.begun.log().len()).into_iter();
         let of_objects = objects.filter_map(|(kind, key)| {
             let get = |cluster: &Cluster| {
                 cluster.server().get(kind, &key.namespace, &key.name).map(|object| object.to_json())
             };
-            of_object(kind, &key, [get(&self.begun).as_ref(), get(cluster).as_ref()], said)
+            of_object(kind, &key, [get(&self.begun).as_ref(), get(cluster).as_ref()], commands)
         });
         let broken = self.done(cluster).iter().filter_map(|entry| of_fault(&entry.command));
         of_objects.chain(broken).collect()
@@ -239,15 +245,15 @@ fn manifests(cluster: &Cluster, file: &Json) -> String {
     };
     let kind = |object: &Json| object.get("kind").and_then(Json::as_str).map(str::to_owned);
     let name = |object: &Json| (kind(object), text(object, "namespace"), text(object, "name"));
-    let own = file.get("manifests").and_then(Json::as_str).unwrap_or_default();
-    let own = manifest::parse(own).unwrap_or_default();
-    let mut known: Vec<_> = own.iter().map(|document| name(&document.value)).collect();
+    let initial = file.get("manifests").and_then(Json::as_str).unwrap_or_default();
+    let initial = manifest::parse(initial).unwrap_or_default();
+    let mut known: Vec<_> = initial.iter().map(|document| name(&document.value)).collect();
     known.extend(touched(cluster, 0).into_iter().map(|(info, key)| {
         let namespace = if key.namespace.is_empty() { "default" } else { &key.namespace };
         (Some(info.kind.to_owned()), namespace.to_owned(), key.name.to_string())
     }));
     let there = objects(cluster).into_iter().filter(|object| known.contains(&name(object)));
-    let all = wished_for(there.collect()).into_iter().map(loosen);
+    let all = user_created(there.collect()).into_iter().map(make_portable);
     all.map(|object| manifest::to_yaml(&object)).collect::<Vec<_>>().join("---\n")
 }
 
@@ -287,8 +293,8 @@ fn name_of(title: &str) -> String {
 /// Generates default step text that lists the step's commands.
 fn prose(solution: &[Json], did: &[TimelineEvent]) -> String {
     let mut text = String::from("Follow these steps and watch the diagram:\n\n");
-    for (told, what) in solution.iter().zip(did) {
-        let line = told.as_str().map_or_else(|| what.words(), str::to_owned);
+    for (portable_action, what) in solution.iter().zip(did) {
+        let line = portable_action.as_str().map_or_else(|| what.words(), str::to_owned);
         let way = if matches!(what, TimelineEvent::Run(_)) { "{run}" } else { "{do}" };
         match what {
             TimelineEvent::Apply(yaml) => text += &format!("```\n{}\n```\n", yaml.trim_end()),
@@ -302,7 +308,7 @@ fn prose(solution: &[Json], did: &[TimelineEvent]) -> String {
 /// Builds a `ran` check from the first words of a command.
 fn ran(line: &str) -> Json {
     let is_plain =
-        |word: &&str| !word.starts_with('-') && !word.split('/').any(chance::is_of_one_run);
+        |word: &&str| !word.starts_with('-') && !word.split('/').any(run_specific::is_run_specific);
     let words = line.split_whitespace().take_while(is_plain).take(3);
     let mut check = Json::object();
     check.set("ran", Json::str(words.collect::<Vec<_>>().join(" ")));
@@ -312,16 +318,18 @@ fn ran(line: &str) -> Json {
 /// Returns an object's labels, without those that controllers add.
 fn labels(object: &Json) -> Option<Json> {
     let all = object.at(&["metadata", "labels"])?.fields().iter();
-    let own = all.filter(|(name, _)| !OWN_LABELS.contains(&&**name));
-    chance::without(&own.cloned().collect(), "").filter(|own| !own.fields().is_empty())
+    let user_labels = all.filter(|(name, _)| !CONTROLLER_LABELS.contains(&&**name));
+    run_specific::without(&user_labels.cloned().collect(), "")
+        .filter(|user_labels| !user_labels.fields().is_empty())
 }
 
 /// Returns the result of [`labels`] as a label selector.
 fn selector(object: &Json) -> Option<String> {
     let labels = labels(object)?;
-    let own = labels.fields().iter();
-    let pairs: Vec<String> =
-        own.map(|(name, value)| format!("{name}={}", value.as_str().unwrap_or_default())).collect();
+    let fields = labels.fields().iter();
+    let pairs: Vec<String> = fields
+        .map(|(name, value)| format!("{name}={}", value.as_str().unwrap_or_default()))
+        .collect();
     Some(pairs.join(","))
 }
 
@@ -330,15 +338,15 @@ fn of_object(
     kind: &'static KindInfo,
     key: &Key,
     [before, after]: [Option<&Json>; 2],
-    said: &str,
+    commands: &str,
 ) -> Option<Json> {
     let leaves = |object: &&Json| object.at(&["metadata", "deletionTimestamp"]).is_none();
     let (mut check, mut pattern) = (Json::object(), Json::object());
     pattern.set("apiVersion", Json::str(kind.api_version()));
     pattern.set("kind", Json::str(kind.kind));
     // Match an object with a generated name by its labels.
-    let is_made_up = chance::is_of_one_run(&key.name) && !said.contains(&*key.name);
-    match is_made_up {
+    let is_generated = run_specific::is_run_specific(&key.name) && !commands.contains(&*key.name);
+    match is_generated {
         true => pattern.entry("metadata").set("labels", labels(after.or(before)?)?),
         false => pattern.entry("metadata").set("name", Json::str(key.name.clone())),
     }
@@ -346,7 +354,7 @@ fn of_object(
         pattern.entry("metadata").set("namespace", Json::str(key.namespace.clone()));
     }
     match (before, after.filter(leaves)) {
-        (Some(before), None) if is_made_up => {
+        (Some(before), None) if is_generated => {
             let history = check.entry("history");
             history.set("event", Json::str("Deleted"));
             history.set("kind", Json::str(kind.kind));
@@ -363,13 +371,13 @@ fn of_object(
             return Some(check);
         }
         (_, None) => return None,
-        (None, Some(_)) if is_made_up => return None,
+        (None, Some(_)) if is_generated => return None,
         (None, Some(_)) => {}
         (Some(before), Some(after)) => {
             let parts = ["spec", "data", "rules", "subjects", "roleRef"];
             let changed = parts.iter().filter_map(|part| {
                 let (old, new) = (before.get(part)?, after.get(part)?);
-                Some((*part, chance::without(&difference(old, new)?, said)?))
+                Some((*part, run_specific::without(&difference(old, new)?, commands)?))
             });
             let changed: Vec<(&str, Json)> = changed.collect();
             changed.into_iter().for_each(|(part, value)| pattern.set(part, value));

@@ -160,7 +160,7 @@ mod tests {
         check("kind: Scenario\n", "");
     }
     #[test]
-    fn a_run_that_goes_well_is_told_from_a_crash() {
+    fn distinguishes_a_saved_run_from_a_crash_report() {
         assert!(Report::is_saved(&Report::default().write()));
         let crash = Report { message: "x".into(), ..Report::default() };
         assert!(!Report::is_saved(&crash.write()) && !Report::is_saved("kind: Scenario\n"));

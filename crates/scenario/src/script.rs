@@ -22,13 +22,13 @@
 //! | `request URL [from POD]` | Sends a request over the cluster network |
 //! | `interrupt` | Sends Ctrl-C to the background commands |
 
+mod command;
 mod play;
-mod word;
 
 use base::Str;
 
-pub use play::Played;
-pub(crate) use word::Act;
+pub(crate) use command::ScriptCommand;
+pub use play::ScriptOutput;
 
 use crate::Scenario;
 
@@ -64,7 +64,7 @@ enum Block {
 struct Turn {
     /// The text after `$ `, including any heredoc.
     command: String,
-    act: Act,
+    act: ScriptCommand,
 }
 
 impl Script {
@@ -183,8 +183,8 @@ fn turns(first: usize, body: &[&str]) -> Result<Vec<Turn>, ScriptError> {
                 }
             }
         }
-        let act =
-            Act::of(&command).map_err(|reason| ScriptError { line: first + i + 1, reason })?;
+        let act = ScriptCommand::of(&command)
+            .map_err(|reason| ScriptError { line: first + i + 1, reason })?;
         turns.push(Turn { command, act });
     }
     Ok(turns)

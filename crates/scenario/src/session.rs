@@ -1,8 +1,8 @@
 //! Tracks a learner's progress through a lesson.
 
 mod choices;
-mod opened;
-mod standing;
+mod progress;
+mod step;
 
 use std::rc::Rc;
 
@@ -12,11 +12,11 @@ use protocol::{LessonCard, LessonState};
 use crate::catalogue;
 use crate::check::Lack;
 use crate::file::Scenario;
-use crate::prose;
+use crate::markdown;
 use crate::world::World;
-use opened::Opened;
+use step::OpenStep;
 
-pub use standing::LessonProgress;
+pub use progress::LessonProgress;
 
 /// A lesson in progress.
 ///
@@ -27,7 +27,7 @@ pub use standing::LessonProgress;
 pub struct Session {
     scenario: Rc<Scenario>,
     at: usize,
-    steps: Vec<Opened>,
+    steps: Vec<OpenStep>,
     /// The step at which the learner started, and when.
     begun: (usize, Instant),
 }
@@ -36,7 +36,7 @@ impl Session {
     /// Opens the first step at time `at`, which may be in the future. Returns `None` for a scenario
     /// without steps.
     pub fn start(scenario: Rc<Scenario>, at: Instant) -> Option<Session> {
-        let first = Opened::new(scenario.steps.first()?, at);
+        let first = OpenStep::new(scenario.steps.first()?, at);
         Some(Session { scenario, at: 0, steps: vec![first], begun: (0, at) })
     }
 
@@ -45,7 +45,7 @@ impl Session {
     pub fn open(&mut self, at: usize, now: Instant) {
         let at = at.min(self.scenario.steps.len() - 1);
         while self.steps.len() <= at {
-            self.steps.push(Opened::new(&self.scenario.steps[self.steps.len()], now));
+            self.steps.push(OpenStep::new(&self.scenario.steps[self.steps.len()], now));
         }
         self.at = at;
     }
@@ -82,7 +82,7 @@ impl Session {
         let opened =
             opened.map(
                 |(old, step)| {
-                    if old.fits(step) { old.clone() } else { Opened::new(step, old.at()) }
+                    if old.fits(step) { old.clone() } else { OpenStep::new(step, old.at()) }
                 },
             );
         self.steps = opened.collect();
@@ -137,8 +137,8 @@ impl Session {
     }
 
     /// Returns whether the outcome of the current step's prediction is known.
-    pub fn has_come(&self) -> bool {
-        self.steps[self.at].has_come()
+    pub fn has_outcome(&self) -> bool {
+        self.steps[self.at].has_outcome()
     }
 
     /// Returns the indexes of the hints to show for the current step.
@@ -197,7 +197,7 @@ impl Session {
             at: self.at as u32,
             steps: shown.map(|(step, opened)| opened.state(step, now)).collect(),
             count: self.scenario.steps.len() as u32,
-            next: prose::blocks(&self.scenario.next),
+            next: markdown::blocks(&self.scenario.next),
             done: self.is_done(),
             aims: Vec::new(),
             effort: (0, 0),

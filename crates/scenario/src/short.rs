@@ -17,7 +17,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_long_value_ends_with_a_mark() {
+    fn truncates_with_an_ellipsis() {
         let check = |value: Json, want: &str| assert_eq!(short(&value, 5), want);
         check(Json::from("äöüäö"), "äöüäö");
         check(Json::from("äöüäöü"), "äöüä…");

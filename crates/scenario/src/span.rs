@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn spans_are_read_and_written() {
+    fn parses_and_formats_durations() {
         check("0", 0, "0s");
         check("30s", 30_000_000, "30s");
         check("90s", 90_000_000, "1m30s");
@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn other_texts_are_no_spans() {
+    fn rejects_invalid_durations() {
         for text in ["", "30", "s", "-1s", "1x", "1s ", "1..5s", ".s", "99999999999999h"] {
             assert_eq!(parse_span(text), None, "{text}");
         }

@@ -61,8 +61,10 @@ impl Change {
     }
 
     /// Returns whether the object's labels matched `selector`.
-    pub fn is_picked(&self, selector: &Selector) -> bool {
-        selector.matches(|key| self.labels.iter().find(|(own, _)| own == key).map(|(_, v)| &**v))
+    pub fn matches_selector(&self, selector: &Selector) -> bool {
+        selector.matches(|key| {
+            self.labels.iter().find(|(candidate, _)| candidate == key).map(|(_, v)| &**v)
+        })
     }
 }
 

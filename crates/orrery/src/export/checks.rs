@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn the_past_and_requests_have_functions() {
+    fn history_and_request_checks_call_helpers() {
         check(
             "history: {event: Deleted, kind: Pod, selector: app=web}",
             "deleted pods 'default' 'app=web' '' 1",
@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_the_model_knows_is_left_to_the_reader() {
+    fn component_checks_are_manual() {
         check("part: {name: kube-scheduler}", "");
     }
 }

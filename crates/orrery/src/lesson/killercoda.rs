@@ -33,15 +33,15 @@ pub fn main(dir: &Path, output: Option<&Path>) -> Result<ExitCode> {
             .all(|part| matches!(part, std::path::Component::Normal(_)));
         inside.then(|| crate::files::read(&dir.join(name)).ok()).flatten()
     };
-    let Imported { lesson, mut left } = import(&read)?;
-    left.extend(unknown_programs(&lesson)?);
+    let Imported { lesson, mut skipped } = import(&read)?;
+    skipped.extend(unknown_programs(&lesson)?);
     match output {
         Some(path) => {
             std::fs::write(path, &lesson).with_context(|| format!("writing {}", path.display()))?
         }
         None => print!("{lesson}"),
     }
-    for what in &left {
+    for what in &skipped {
         eprintln!("not imported: {what}");
     }
     Ok(ExitCode::SUCCESS)
@@ -51,7 +51,7 @@ pub fn main(dir: &Path, output: Option<&Path>) -> Result<ExitCode> {
 #[derive(Debug)]
 struct Imported {
     lesson: String,
-    left: Vec<String>,
+    skipped: Vec<String>,
 }
 
 /// Converts a scenario. `read` returns the contents of one of its files by name.
@@ -59,7 +59,7 @@ fn import(read: &dyn Fn(&str) -> Option<String>) -> Result<Imported> {
     let index = read("index.json").ok_or_else(|| anyhow!("index.json is missing or unreadable"))?;
     let index = Json::parse(index.as_bytes()).map_err(|error| anyhow!("index.json: {error}"))?;
     let details = index.get("details").ok_or_else(|| anyhow!("index.json has no \"details\""))?;
-    let mut maker = Maker { read, left: Vec::new() };
+    let mut maker = Importer { read, skipped: Vec::new() };
     let title = text_at(&index, &["title"]).unwrap_or("A lesson");
     let intro = maker.prose(details, &["intro", "text"]).unwrap_or_default();
     let mut steps = Vec::new();
@@ -73,11 +73,11 @@ fn import(read: &dyn Fn(&str) -> Option<String>) -> Result<Imported> {
     let image = text_at(&index, &["backend", "imageid"]).unwrap_or_default();
     if !image.starts_with("kubernetes") {
         maker
-            .left
+            .skipped
             .push(format!("backend image {image:?}: Orrery simulates a cluster, not a Linux VM"));
     }
     if details.get("assets").is_some() {
-        maker.left.push("assets: files that are copied to the VM".into());
+        maker.skipped.push("assets: files that are copied to the VM".into());
     }
     let scripts = ["background", "foreground"].map(|kind| maker.script(details, &["intro", kind]));
     let setup: Vec<Json> = scripts.into_iter().flatten().map(|text| setup(&text)).collect();
@@ -96,20 +96,20 @@ fn import(read: &dyn Fn(&str) -> Option<String>) -> Result<Imported> {
     lesson.set("next", next);
     let lesson = manifest::to_yaml(&lesson);
     Scenario::parse(&lesson).map_err(|error| anyhow!("the imported lesson is invalid: {error}"))?;
-    Ok(Imported { lesson, left: maker.left })
+    Ok(Imported { lesson, skipped: maker.skipped })
 }
 
-struct Maker<'a> {
+struct Importer<'a> {
     read: &'a dyn Fn(&str) -> Option<String>,
-    left: Vec<String>,
+    skipped: Vec<String>,
 }
 
-impl Maker<'_> {
+impl Importer<'_> {
     fn step(&mut self, at: usize, step: &Json, before: &str) -> Json {
         let number = at + 1;
         for kind in ["background", "foreground"] {
             if step.get(kind).is_some() {
-                self.left.push(format!("step {number}: its {kind} script"));
+                self.skipped.push(format!("step {number}: its {kind} script"));
             }
         }
         let prose = self.prose(step, &["text"]).unwrap_or_default();
@@ -127,7 +127,9 @@ impl Maker<'_> {
                     ("text", "The verify script succeeds".into()),
                 ])],
             ),
-            None => self.left.push(format!("step {number}: no verify script; add checks by hand")),
+            None => {
+                self.skipped.push(format!("step {number}: no verify script; add checks by hand"))
+            }
         }
         let hints = prose.hints.iter().enumerate().map(|(at, hint)| {
             object([
@@ -140,7 +142,7 @@ impl Maker<'_> {
             made.set("hints", hints);
         }
         if prose.solution.is_empty() {
-            self.left.push(format!(
+            self.skipped.push(format!(
                 "step {number}: no solution; add one so that `orrery lesson check` can validate it"
             ));
         } else {
@@ -153,7 +155,7 @@ impl Maker<'_> {
         let text = self.file(json, path)?;
         let prose = markdown::read(&text);
         let name = text_at(json, path).unwrap_or_default();
-        self.left.extend(prose.left.iter().map(|what| format!("{name}: {what}")));
+        self.skipped.extend(prose.skipped.iter().map(|what| format!("{name}: {what}")));
         Some(prose)
     }
 
@@ -165,7 +167,7 @@ impl Maker<'_> {
         let name = text_at(json, path)?;
         let text = (self.read)(name);
         if text.is_none() {
-            self.left.push(format!("{name}: the file is missing or unreadable"));
+            self.skipped.push(format!("{name}: the file is missing or unreadable"));
         }
         text
     }
@@ -245,8 +247,8 @@ mod tests {
     }
 
     #[test]
-    fn what_fits_is_a_lesson_that_can_be_proven() {
-        let Imported { lesson, left } = import(&read).unwrap();
+    fn imports_supported_content_and_lists_the_rest() {
+        let Imported { lesson, skipped } = import(&read).unwrap();
         let read = Scenario::parse(&lesson).unwrap();
         assert_eq!(
             (&*read.name, read.steps.len(), &*read.next),
@@ -255,7 +257,7 @@ mod tests {
         assert_eq!(read.steps[0].text, "Welcome.\n# Scale\n\nThree of them, please.\n");
         assert_eq!(read.steps[1].text, "# Look\n\nLook at `kubectl get pods`{run}\n");
         assert_eq!(
-            left,
+            skipped,
             [
                 "step 2: its foreground script",
                 "step 2: no verify script; add checks by hand",
@@ -266,12 +268,12 @@ mod tests {
     }
 
     #[test]
-    fn a_step_with_its_script_and_solution_can_be_proven() {
+    fn an_imported_step_with_a_solution_is_valid() {
         let (first, rest) = INDEX.split_once(",\n          {\"title\": \"Look\"").unwrap();
         let index = format!("{first}]{}", rest.split_once(']').unwrap().1);
         let one = |name: &str| if name == "index.json" { Some(index.clone()) } else { read(name) };
-        let proof = scenario::prove(&import(&one).unwrap().lesson).unwrap();
-        assert_eq!((proof.steps, &proof.flaws[..]), (1, &[][..]));
+        let proof = scenario::validate(&import(&one).unwrap().lesson).unwrap();
+        assert_eq!((proof.steps, &proof.findings[..]), (1, &[][..]));
     }
 
     #[test]

@@ -373,7 +373,7 @@ mod tests {
     }
 
     #[test]
-    fn a_client_that_has_the_document_is_told_so_in_either_form() {
+    fn etags_work_in_both_formats() {
         let tag = |response: &Response| {
             let found = response.headers.iter().find(|(name, _)| name == "Etag");
             found.map(|(_, tag)| tag.to_string()).expect("a tag")
@@ -408,7 +408,7 @@ mod tests {
     }
 
     #[test]
-    fn forms_that_nobody_can_give_are_not_acceptable() {
+    fn unknown_formats_are_not_acceptable() {
         let response = ask("application/xml");
         assert_eq!((response.code, response.body.len()), (406, 0));
         assert_eq!(ask("application/xml, application/json;q=0.1").code, 200);

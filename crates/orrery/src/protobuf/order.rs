@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_json_patch_leaves_alone_is_shown_as_go_declares_it() {
+    fn unpatched_fields_keep_declaration_order() {
         let patch = r#"[{"op":"replace","path":"/spec/replicas","value":"x"}]"#;
         let text = shown("application/json-patch+json", patch);
         check(
@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_patch_takes_apart_is_shown_by_name() {
+    fn patched_fields_are_sorted_by_name() {
         let patch = r#"{"spec":{"replicas":"x","strategy":{"type":"RollingUpdate"}}}"#;
         let text = shown("application/merge-patch+json", patch);
         check(

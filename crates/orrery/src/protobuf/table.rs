@@ -244,9 +244,10 @@ fn message(name: &str, bytes: &[u8], depth: usize) -> Result<Json, &'static str>
 
 #[cfg(test)]
 fn is_special(name: &str) -> bool {
-    let own = ["Time", "MicroTime", "FieldsV1", "RawExtension", "JSON", "Quantity", "IntOrString"];
+    let custom =
+        ["Time", "MicroTime", "FieldsV1", "RawExtension", "JSON", "Quantity", "IntOrString"];
     let word = name.rsplit('.').next().unwrap_or_default();
-    own.contains(&word) || word.starts_with("JSONSchemaPropsOr") || word == "ExtraValue"
+    custom.contains(&word) || word.starts_with("JSONSchemaPropsOr") || word == "ExtraValue"
 }
 
 /// The fields of a small message, by number.

@@ -57,7 +57,7 @@ fn text_numbers_and_maps_have_their_names() {
 }
 
 #[test]
-fn structs_that_stand_for_their_fields_are_taken_apart() {
+fn embedded_structs_are_inlined() {
     let secret = bytes(6, &text(1, "key"));
     let volume = [text(1, "certs"), bytes(2, &secret)].concat();
     let raw = bytes(2, &bytes(1, &volume));
@@ -104,7 +104,7 @@ fn negative_numbers_and_bytes_come_through() {
 }
 
 #[test]
-fn options_come_in_the_version_of_what_they_are_about() {
+fn options_use_the_api_version_of_their_resource() {
     let raw = [int(1, 0), text(4, "Foreground")].concat();
     let expected = r#"{"gracePeriodSeconds": 0, "propagationPolicy": "Foreground"}"#;
     check("apps/v1", "DeleteOptions", &raw, expected);

@@ -38,9 +38,9 @@ const NAMES: [&str; 5] = [
 
 /// What TLS and the kubeconfig need.
 #[derive(Clone)]
-pub struct Certificates(Arc<Made>);
+pub struct Certificates(Arc<Inner>);
 
-struct Made {
+struct Inner {
     acceptor: TlsAcceptor,
     authority: String,
     admin: CertificateDer<'static>,
@@ -64,7 +64,7 @@ impl Certificates {
         }
         params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
         let key = KeyPair::generate()?;
-        let own = params.signed_by(&key, &authority)?;
+        let server_certificate = params.signed_by(&key, &authority)?;
 
         let user = apiserver::access::admin();
         let mut params = self::params(&user.username, &["system:masters"]);
@@ -76,9 +76,9 @@ impl Certificates {
         #[allow(deprecated)]
         let provider = Arc::new(ring::default_provider());
         let known = Known(provider.signature_verification_algorithms);
-        let mut config = server_config(provider, known, &own, &key)?;
+        let mut config = server_config(provider, known, &server_certificate, &key)?;
         config.alpn_protocols = vec![b"http/1.1".to_vec()];
-        Ok(Certificates(Arc::new(Made {
+        Ok(Certificates(Arc::new(Inner {
             acceptor: TlsAcceptor::from(Arc::new(config)),
             authority: authority.pem(),
             admin: admin.der().clone(),
@@ -99,7 +99,7 @@ impl Certificates {
 
     /// A kubeconfig that makes its reader the administrator.
     pub fn kubeconfig(&self, address: SocketAddr) -> String {
-        let Made { authority, admin_pem, admin_key, .. } = &*self.0;
+        let Inner { authority, admin_pem, admin_key, .. } = &*self.0;
         let [authority, certificate, key] =
             [authority, admin_pem, admin_key].map(|pem| STANDARD.encode(pem));
         format!(

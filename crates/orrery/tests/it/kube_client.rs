@@ -147,7 +147,7 @@ async fn copy(settings: Arc<ConfigMap>, client: Arc<Client>) -> kube::Result<Act
 }
 
 #[test]
-fn a_controller_brings_about_what_is_wanted_and_repairs_it() {
+fn a_controller_reconciles_and_repairs() {
     check("controller", |client| async move {
         let settings: Api<ConfigMap> = Api::default_namespaced(client.clone());
         let secrets: Api<Secret> = Api::default_namespaced(client.clone());
@@ -199,7 +199,7 @@ async fn wait_for_colour(secrets: &Api<Secret>, colour: &[u8]) -> kube::Result<(
 }
 
 #[test]
-fn what_the_server_refuses_is_a_status_with_a_reason() {
+fn errors_are_a_status_with_a_reason() {
     check("errors", |client| async move {
         let namespaces: Api<Namespace> = Api::all(client.clone());
         let Err(kube::Error::Api(missing)) = namespaces.get("nowhere").await else {

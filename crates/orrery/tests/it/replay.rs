@@ -32,7 +32,7 @@ fn errors(output: &Output) -> String {
 }
 
 #[test]
-fn a_report_needs_no_file_besides() {
+fn a_report_replays_without_a_scenario_file() {
     let output = run("whole", REPORT, &["--until", "20s"]);
     let end = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success(), "{}", errors(&output));
@@ -40,7 +40,7 @@ fn a_report_needs_no_file_besides() {
 }
 
 #[test]
-fn a_run_is_told_from_another() {
+fn detects_a_diverging_replay() {
     let first = errors(&run("first", REPORT, &["--until", "20s"]));
     let trace = first.split_whitespace().nth(1).expect("the trace is printed").to_owned();
     for (done, verdict) in [("1", "as reported"), ("0", "differs from the report")] {
@@ -51,7 +51,7 @@ fn a_run_is_told_from_another() {
 }
 
 #[test]
-fn what_crashed_crashes_again() {
+fn a_replay_reproduces_the_crash() {
     let output = run("crash", &format!("{REPORT}12000000 panic \"boo\"\n"), &[]);
     assert_eq!(output.status.code(), Some(101));
     assert!(errors(&output).contains("boo"), "{}", errors(&output));

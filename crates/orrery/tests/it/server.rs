@@ -18,8 +18,8 @@ pub struct Server {
 impl Server {
     /// Starts a server at 20× speed and waits until it is ready.
     pub fn start(name: &str, flags: &[&str]) -> Server {
-        let own = format!("orrery-{name}-{}", std::process::id());
-        let dir = std::env::temp_dir().join(own);
+        let dir_name = format!("orrery-{name}-{}", std::process::id());
+        let dir = std::env::temp_dir().join(dir_name);
         std::fs::create_dir_all(&dir).expect("a directory for the test");
         let mut process = Command::new(env!("CARGO_BIN_EXE_orrery"))
             .args(["serve", "--port", "0", "--speed", "20", "--kubeconfig-out"])

@@ -25,7 +25,7 @@ fn ask(server: &Server, method: &str, path: &str, body: &str, status: u16) -> St
 }
 
 #[test]
-fn the_command_prints_the_way_as_text_or_json() {
+fn the_command_prints_the_path_as_text_or_json() {
     let (code, text) = trace(&["tcp://10.96.0.10:53", "--from=node/node-1"]);
     assert!(code == Some(0) && text.contains("node-1 sends 10.96.0.10:53 to"), "{text}");
     let (_, text) = trace(&["tcp://10.96.0.10:53", "--from=node/node-1", "--json"]);
@@ -54,7 +54,7 @@ fn the_server_traces_a_request() {
 }
 
 #[test]
-fn the_server_tells_who_wrote_a_value() {
+fn the_server_explains_a_value() {
     let server = Server::start("why", &["--nodes=1"]);
     let map = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"tea"},"data":{"sort":"green"}}"#;
     ask(&server, "POST", "/api/v1/namespaces/default/configmaps", map, 201);

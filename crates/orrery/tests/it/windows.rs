@@ -51,7 +51,7 @@ fn orrery(folder: &Path, line: &str) -> (Option<i32>, String) {
 }
 
 #[test]
-fn every_command_reads_them() {
+fn every_command_reads_windows_encodings() {
     let (_, code) = orrery(Path::new("."), "lesson pupils --pupils 1 --during 30s --codes");
     let mail = format!("Grüße\n{code}");
     let files = [

@@ -123,7 +123,7 @@ fn of_lists_each_wanted_element_must_be_there() {
 }
 
 #[test]
-fn the_first_field_that_differs_is_told() {
+fn reports_the_first_mismatch() {
     check(&expect("status: {readyReplicas: 3}"), WEB, "status.readyReplicas is 2, not 3.");
     check(&expect("status: {availableReplicas: 3}"), WEB, "status.availableReplicas is 0, not 3.");
     check(&expect("spec: {paused: true}"), WEB, "spec.paused is not set.");
@@ -146,7 +146,7 @@ fn a_why_is_filled_in() {
 }
 
 #[test]
-fn no_pod_is_new_before_the_template_is() {
+fn no_pod_counts_as_updated_until_the_template_matches() {
     let web = WEB.replace("observed", "updatedReplicas: 3, observed");
     let with = |image: &str| {
         let spec = format!("spec: {{template: {{spec: {{containers: [{{image: {image}}}]}}}}}}");
@@ -245,7 +245,7 @@ fn every_request_must_be_answered_and_by_enough_pods() {
 }
 
 #[test]
-fn a_command_line_is_known_by_how_its_words_begin() {
+fn commands_match_by_word_prefixes() {
     let see = |line: &str| {
         let world = Fake { typed: vec![Str::from(line)], ..Fake::default() };
         say(a_check("ran: kubectl get endpointslice web").verdict(&world, Instant::START))
@@ -256,7 +256,7 @@ fn a_command_line_is_known_by_how_its_words_begin() {
 }
 
 #[test]
-fn a_script_that_ends_well_is_enough() {
+fn a_script_passes_on_exit_code_zero() {
     let see = |text: &str| {
         say(a_check(&format!("script: {text}")).verdict(&Fake::default(), Instant::START))
     };
@@ -264,7 +264,7 @@ fn a_script_that_ends_well_is_enough() {
 }
 
 #[test]
-fn a_part_can_have_to_run_or_to_be_off() {
+fn checks_whether_a_component_is_running() {
     let world = Fake { off: vec![lit!("kube-scheduler")], ..Fake::default() };
     let see = |part: &str| say(a_check(&format!("part: {part}")).verdict(&world, Instant::START));
     assert_eq!(see("{name: kube-scheduler, is: stopped}"), "true");
@@ -273,7 +273,7 @@ fn a_part_can_have_to_run_or_to_be_off() {
 }
 
 #[test]
-fn a_check_that_has_to_hold_starts_anew_when_it_breaks() {
+fn the_hold_time_restarts_when_a_check_fails() {
     let check = a_check(&format!("{}\nhold: 2s", expect("status: {readyReplicas: 3}")));
     let mut progress = Progress::default();
     let mut at = |second: i64, ready: i64| {

@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn codes_are_found_in_a_mail_with_all_that_mail_programs_do() {
+    fn finds_wrapped_and_quoted_codes() {
         let (anna, ben) = (hand_in("Anna <b>"), hand_in("=1+1"));
         let wrapped: Vec<String> = anna
             .to_code()
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn a_code_is_whole_in_whatever_way_it_was_delivered() {
+    fn codes_survive_email_encodings() {
         let anna = hand_in("Anna");
         let code = anna.to_code();
         let lines: Vec<&str> =
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn what_follows_a_cut_code_does_not_make_it_an_edited_one() {
+    fn a_truncated_code_is_not_reported_as_edited() {
         let code = hand_in("Anna").to_code();
         let regards =
             "\n\nBest regards,\nAnna Berg, class 10b. Sent from my telephone, as you see.";

@@ -2,7 +2,7 @@
 
 /// Invisible characters that can appear inside a word. NULs come from UTF-16 that was read as
 /// UTF-8.
-const UNSEEN: [char; 7] =
+const INVISIBLE: [char; 7] =
     ['\0', '\u{ad}', '\u{200b}', '\u{200c}', '\u{200d}', '\u{2060}', '\u{feff}'];
 /// Maximum length of an HTML tag.
 const TAG_MAX: usize = 400;
@@ -12,13 +12,14 @@ const ENTITY_MAX: usize = 8;
 /// Removes quoted-printable encoding, HTML and invisible characters. Characters that can't be part
 /// of a code may become spaces.
 pub(super) fn plain(text: &str) -> String {
-    let text = text.replace("=\r\n", "").replace("=\n", "").replace(UNSEEN, "");
-    let text = without(&text, printable);
-    without(&text, |rest| tag(rest).or_else(|| entity(rest))).replace(['\u{2010}', '\u{2011}'], "-")
+    let text = text.replace("=\r\n", "").replace("=\n", "").replace(INVISIBLE, "");
+    let text = unescape(&text, printable);
+    unescape(&text, |rest| tag(rest).or_else(|| entity(rest)))
+        .replace(['\u{2010}', '\u{2011}'], "-")
 }
 
 /// Replaces escape sequences. `escape` returns the decoded character and the remaining text.
-fn without(mut text: &str, escape: impl Fn(&str) -> Option<(char, &str)>) -> String {
+fn unescape(mut text: &str, escape: impl Fn(&str) -> Option<(char, &str)>) -> String {
     let mut out = String::new();
     while let Some(first) = text.chars().next() {
         let (meant, rest) = escape(text).unwrap_or((first, &text[first.len_utf8()..]));

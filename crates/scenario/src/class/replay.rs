@@ -11,16 +11,16 @@ use i18n::t;
 use super::handin::HandIn;
 use crate::Looking;
 use crate::file::Scenario;
-use crate::link::{Share, Unrepeatable};
+use crate::link::{ReplayError, Share};
 use crate::names::Names;
-use crate::outcome::{Follower, is_restless};
+use crate::outcome::{HistoryRecorder, is_high_churn};
 use crate::session::Session;
 use crate::world::{Answer, Ask, Change, Query, World};
 
 /// The minimum interval between evaluations.
-const LOOK: Duration = Duration::millis(120);
+const INTERVAL_MIN: Duration = Duration::millis(120);
 /// The maximum interval. It doubles up to this limit while the cluster is idle.
-const GAP_MAX: Duration = Duration::secs(64);
+const INTERVAL_MAX: Duration = Duration::secs(64);
 /// Maximum number of simulator events in a replay, about a busy day of a small cluster.
 const EVENTS_MAX: u64 = 20_000_000;
 
@@ -29,25 +29,25 @@ const EVENTS_MAX: u64 = 20_000_000;
 pub struct Seat {
     pub lesson: Rc<Scenario>,
     cluster: Cluster,
-    follower: Follower,
+    recorder: HistoryRecorder,
 }
 
 impl Seat {
     /// Starts a lesson's cluster and runs it until the lesson opens, or to `until` if that is
     /// earlier. Fails if the manifests are rejected.
     pub fn new(lesson: Rc<Scenario>, until: Instant) -> Result<Seat, String> {
-        let (mut cluster, mut follower) = Follower::start(&lesson)?;
+        let (mut cluster, mut recorder) = HistoryRecorder::start(&lesson)?;
         cluster.run_until(until.min(Instant::START + lesson.opens));
-        follower.follow(&mut cluster);
-        Ok(Seat { lesson, cluster, follower })
+        recorder.follow(&mut cluster);
+        Ok(Seat { lesson, cluster, recorder })
     }
 }
 
 /// A cheaper [`World`] for intermediate evaluations: if a check's first request gets no response,
 /// the rest are skipped.
-struct Glance<'a>(Looking<'a>);
+struct QuickWorld<'a>(Looking<'a>);
 
-impl World for Glance<'_> {
+impl World for QuickWorld<'_> {
     fn now(&self) -> Instant {
         self.0.now()
     }
@@ -115,7 +115,7 @@ impl Plan {
 }
 
 /// Formats an error as a sentence.
-fn sentence(why: &Unrepeatable) -> String {
+fn sentence(why: &ReplayError) -> String {
     let mut text = format!("{why}.");
     text.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
     text
@@ -126,7 +126,7 @@ pub struct Replay {
     pub hand_in: HandIn,
     pub session: Session,
     cluster: Cluster,
-    follower: Follower,
+    recorder: HistoryRecorder,
     plan: Plan,
     /// The time of the next evaluation. `gap` is the interval after that.
     look_at: Instant,
@@ -140,17 +140,17 @@ impl Replay {
     /// Starts a replay from a prepared cluster. Returns `None` if the lesson has no steps.
     pub fn new(hand_in: HandIn, seat: Seat, plan: Plan) -> Option<Replay> {
         let opens = Instant::START + seat.lesson.opens;
-        let Seat { lesson, cluster, follower } = seat;
+        let Seat { lesson, cluster, recorder } = seat;
         let session = Session::start(lesson, opens)?;
         let revision = cluster.server().revision();
         let mut replay = Replay {
             hand_in,
             session,
             cluster,
-            follower,
+            recorder,
             plan,
             look_at: opens,
-            gap: LOOK,
+            gap: INTERVAL_MIN,
             revision,
             done_at: None,
         };
@@ -178,7 +178,7 @@ impl Replay {
             self.cluster.command(entry.command);
             // Discard the output, or every copy of the cluster would include it.
             self.cluster.take_printed();
-            (self.look_at, self.gap) = (now + LOOK, LOOK);
+            (self.look_at, self.gap) = (now + INTERVAL_MIN, INTERVAL_MIN);
         }
         if now >= self.look_at || now == self.plan.opened || now >= self.plan.end {
             self.look();
@@ -200,26 +200,26 @@ impl Replay {
             return;
         }
         let mut fresh = server.writes().take_while(|write| write.revision > self.revision);
-        if fresh.any(|write| !is_restless(write.kind.kind)) {
-            self.look_at = self.look_at.min(self.cluster.now() + LOOK);
-            self.gap = LOOK;
+        if fresh.any(|write| !is_high_churn(write.kind.kind)) {
+            self.look_at = self.look_at.min(self.cluster.now() + INTERVAL_MIN);
+            self.gap = INTERVAL_MIN;
         }
         self.revision = revision;
     }
 
     fn look(&mut self) {
         let now = self.cluster.now();
-        self.follower.follow(&mut self.cluster);
+        self.recorder.follow(&mut self.cluster);
         // The page may have seen the checks pass slightly earlier, and the student may have moved
         // on at once.
         if now == self.plan.opened || now >= self.plan.end {
-            self.session.backdate(LOOK);
+            self.session.backdate(INTERVAL_MIN);
         }
         if !self.session.is_step_done() {
-            let world = Looking { cluster: &self.cluster, history: &self.follower.history };
+            let world = Looking { cluster: &self.cluster, history: &self.recorder.history };
             // Only the final evaluation's messages are reported, so earlier ones can be cheaper.
             match now < self.plan.end {
-                true => self.session.look(&Glance(world)),
+                true => self.session.look(&QuickWorld(world)),
                 false => self.session.look(&world),
             };
         }
@@ -236,7 +236,7 @@ impl Replay {
         }
         let again = now + self.gap;
         self.look_at = self.session.next_look(now).map_or(again, |due| due.min(again));
-        self.gap = (self.gap + self.gap).min(GAP_MAX);
+        self.gap = (self.gap + self.gap).min(INTERVAL_MAX);
     }
 
     /// Answers the current step's quiz: correctly for steps that the student moved past, and as

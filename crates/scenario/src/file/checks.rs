@@ -19,25 +19,25 @@ pub(super) fn check(fields: Fields<'_>) -> Option<Check> {
     let component = fields.spelling("component", "part");
     let goals = ["expect", "history", "request", "ran", "script", component];
     if goals.iter().filter(|kind| fields.has(kind)).count() != 1 {
-        fields.complain("", format!("expected exactly one of {}", goals.join(", ")));
+        fields.report_error("", format!("expected exactly one of {}", goals.join(", ")));
     }
     let object = fields.object("expect").and_then(|inner| expected(inner, &fields));
     let expect = object.map(|object| Goal::Expect {
         object,
-        at_least: fields.whole("atLeast", 0, 1_000_000).map_or(1, |n| n as u32),
-        at_most: fields.whole("atMost", 0, 1_000_000).map(|n| n as u32),
+        at_least: fields.integer("atLeast", 0, 1_000_000).map_or(1, |n| n as u32),
+        at_most: fields.integer("atMost", 0, 1_000_000).map(|n| n as u32),
     });
     let history = fields.object("history").and_then(history);
     let request = fields.object("request").and_then(request);
     let ran = fields.text("ran").map(|words| Goal::Ran { words });
     let script = fields.text("script").map(|text| Goal::Script { text });
-    let part = fields.object(component).and_then(part);
+    let component_goal = fields.object(component).and_then(component_goal);
     let hold = fields.span("hold").unwrap_or(Duration::ZERO);
     let keep = fields.flag("keep");
     let why = fields.text("why");
     let text = fields.text("text");
     fields.finish();
-    let goal = expect.or(history).or(request).or(ran).or(script).or(part)?;
+    let goal = expect.or(history).or(request).or(ran).or(script).or(component_goal)?;
     Some(Check { goal, hold, keep, why, text })
 }
 
@@ -53,7 +53,7 @@ fn history(fields: Fields<'_>) -> Option<Goal> {
     let selector = selector(&fields);
     let namespace = fields.text("namespace").unwrap_or_else(|| Str::from("default"));
     let name = fields.text("name");
-    let at_least = fields.whole("atLeast", 1, 1_000_000).map_or(1, |n| n as u32);
+    let at_least = fields.integer("atLeast", 1, 1_000_000).map_or(1, |n| n as u32);
     fields.finish();
     Some(Goal::History { event: event?, kind: kind?, selector, namespace, name, at_least })
 }
@@ -62,7 +62,7 @@ fn history(fields: Fields<'_>) -> Option<Goal> {
 pub(super) fn selector(fields: &Fields<'_>) -> Str {
     let selector = fields.text("selector").unwrap_or_default();
     if let Err(error) = api::selector::Selector::parse(&selector) {
-        fields.complain("selector", error.to_string());
+        fields.report_error("selector", error.to_string());
     }
     selector
 }
@@ -75,16 +75,17 @@ fn request(fields: Fields<'_>) -> Option<Goal> {
         url.strip_prefix("http://").is_some_and(|rest| rest.contains('/') && !rest.contains(':'))
     });
     if !host.is_empty() && !plain {
-        fields.complain("get", "with \"host\" set, the URL must have the form http://NAME/PATH");
+        fields
+            .report_error("get", "with \"host\" set, the URL must have the form http://NAME/PATH");
     }
-    let times = fields.whole("times", 1, 100).map_or(1, |n| n as u32);
-    let status = fields.whole("status", 100, 599).map_or(200, |n| n as u16);
-    let distinct_pods = fields.whole("distinctPods", 1, 100).map_or(0, |n| n as u32);
+    let times = fields.integer("times", 1, 100).map_or(1, |n| n as u32);
+    let status = fields.integer("status", 100, 599).map_or(200, |n| n as u16);
+    let distinct_pods = fields.integer("distinctPods", 1, 100).map_or(0, |n| n as u32);
     fields.finish();
     Some(Goal::Request { url: url?, from, host, times, status, distinct_pods })
 }
 
-fn part(fields: Fields<'_>) -> Option<Goal> {
+fn component_goal(fields: Fields<'_>) -> Option<Goal> {
     let known = [COMPONENTS, &members(&fields)].concat();
     let names: Vec<(&str, &'static str)> = known.iter().map(|name| (*name, *name)).collect();
     let name = fields.required_word("name", &names);

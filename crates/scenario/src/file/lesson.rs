@@ -7,7 +7,7 @@ use crate::read::{Entry, Fields};
 use crate::world::ChangeKind;
 
 use super::checks::{self, CHANGES};
-use super::timeline::{TimelineEvent, happening};
+use super::timeline::{TimelineEvent, action};
 
 /// One step of a lesson.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,7 +27,7 @@ pub struct Step {
     /// The actions that complete the step, in order.
     pub solution: Vec<TimelineEvent>,
     /// Common mistakes, each with the feedback that it must trigger.
-    pub wrong: Vec<Wrong>,
+    pub wrong: Vec<WrongSolution>,
     /// A multiple-choice question.
     pub quiz: Option<Quiz>,
 }
@@ -52,12 +52,12 @@ pub struct Predict {
     /// component.
     pub pick: Str,
     /// The correct answer.
-    pub truth: Truth,
+    pub answer: PredictionAnswer,
 }
 
 /// The source of a prediction's correct answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Truth {
+pub enum PredictionAnswer {
     /// A fixed name.
     Given(Str),
     /// The first object with a matching change since the step opened. If the question asks for a
@@ -74,10 +74,10 @@ pub enum Truth {
     },
 }
 
-impl Truth {
+impl PredictionAnswer {
     /// Returns whether the answer depends on what happens in the run.
-    pub fn is_of_run(&self) -> bool {
-        matches!(self, Truth::First { .. })
+    pub fn depends_on_run(&self) -> bool {
+        matches!(self, PredictionAnswer::First { .. })
     }
 }
 
@@ -92,16 +92,16 @@ pub struct Failed {
 
 /// A common wrong solution, used to validate the lesson's feedback.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Wrong {
+pub struct WrongSolution {
     /// The mistaken action.
     pub what: TimelineEvent,
     /// The feedback that it must trigger.
-    pub leads: Leads,
+    pub feedback: Feedback,
 }
 
 /// The feedback that a wrong solution triggers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Leads {
+pub enum Feedback {
     /// The step's hint with this index.
     Hint(usize),
     /// The step's `failed` condition.
@@ -126,20 +126,21 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
     let hints: Vec<Hint> = fields.objects("hints").into_iter().filter_map(hint).collect();
     let predict = fields.object("predict").and_then(predict);
     let failed = fields.object("failed").and_then(failed);
-    let solution = fields.entries("solution").into_iter().filter_map(deed).collect();
+    let solution = fields.entries("solution").into_iter().filter_map(solution_action).collect();
     let wrong = fields.objects("wrong").into_iter();
-    let wrong = wrong.filter_map(|fields| wrong_way(fields, &hints, failed.is_some())).collect();
+    let wrong =
+        wrong.filter_map(|fields| wrong_solution(fields, &hints, failed.is_some())).collect();
     let quiz = fields.object("quiz").and_then(quiz);
     fields.finish();
     Some(Step { name: name?, text: text?, checks, hints, predict, failed, solution, wrong, quiz })
 }
 
 /// Parses a solution entry: a command line, or an object for any other action.
-fn deed(entry: Entry<'_>) -> Option<TimelineEvent> {
+fn solution_action(entry: Entry<'_>) -> Option<TimelineEvent> {
     match entry {
         Entry::Text(line) => Some(TimelineEvent::Run(line)),
         Entry::Object(fields) => {
-            let what = happening(&fields);
+            let what = action(&fields);
             fields.finish();
             what
         }
@@ -151,7 +152,7 @@ fn hint(fields: Fields<'_>) -> Option<Hint> {
     let when = fields.object("when").map(checks::check);
     let text = fields.required_text("text");
     if !fields.has("after") && !fields.has("when") {
-        fields.complain("", "a hint needs \"after\", a duration, or \"when\", a check");
+        fields.report_error("", "a hint needs \"after\", a duration, or \"when\", a check");
     }
     fields.finish();
     let when = match when {
@@ -163,32 +164,32 @@ fn hint(fields: Fields<'_>) -> Option<Hint> {
 
 /// The `pick` value for cluster components, as in diagram keys. Files may also spell it
 /// `component`.
-const PART: &str = "part";
+const COMPONENT: &str = "part";
 
 fn predict(fields: Fields<'_>) -> Option<Predict> {
     let ask = fields.required_text("ask");
     let pick = fields.required_text("pick");
-    let pick = pick.map(|pick| if pick == "component" { Str::from(PART) } else { pick });
+    let pick = pick.map(|pick| if pick == "component" { Str::from(COMPONENT) } else { pick });
     let kind = pick.as_ref().and_then(|pick| kind_of(pick));
-    if let Some(pick) = pick.as_ref().filter(|pick| **pick != PART && kind.is_none()) {
+    if let Some(pick) = pick.as_ref().filter(|pick| **pick != COMPONENT && kind.is_none()) {
         let why = format!(
             "{:?} is not a valid \"pick\": use component, or a kind in lowercase such as node or pod",
             &**pick
         );
-        fields.complain("pick", why);
+        fields.report_error("pick", why);
     }
-    let answer = fields.text("answer").map(Truth::Given);
+    let answer = fields.text("answer").map(PredictionAnswer::Given);
     let first = fields.object("first").map(|first| happens_first(first, kind));
     if answer.is_some() && first.is_some() {
-        fields.complain("first", "set either \"answer\" or \"first\", not both");
+        fields.report_error("first", "set either \"answer\" or \"first\", not both");
     }
-    if pick.as_ref().is_some_and(|pick| *pick == PART) && answer.is_none() {
-        fields.complain("", "\"pick: component\" needs the component's name in \"answer\"");
+    if pick.as_ref().is_some_and(|pick| *pick == COMPONENT) && answer.is_none() {
+        fields.report_error("", "\"pick: component\" needs the component's name in \"answer\"");
     }
     fields.finish();
-    let usual = || kind.map(first_of);
-    let truth = answer.or(first.flatten()).or_else(usual)?;
-    Some(Predict { ask: ask?, pick: pick?, truth })
+    let default_answer = || kind.map(first_of);
+    let answer = answer.or(first.flatten()).or_else(default_answer)?;
+    Some(Predict { ask: ask?, pick: pick?, answer })
 }
 
 fn kind_of(pick: &str) -> Option<&'static str> {
@@ -198,12 +199,12 @@ fn kind_of(pick: &str) -> Option<&'static str> {
 
 /// Returns the default answer: the node of the next new Pod, or for other kinds the first object
 /// deleted.
-fn first_of(kind: &str) -> Truth {
+fn first_of(kind: &str) -> PredictionAnswer {
     let (event, kind) = match kind {
         "Node" => (ChangeKind::Added, "Pod"),
         kind => (ChangeKind::Deleted, kind),
     };
-    Truth::First {
+    PredictionAnswer::First {
         event,
         kind: Str::from(kind),
         selector: Str::new(),
@@ -211,14 +212,14 @@ fn first_of(kind: &str) -> Truth {
     }
 }
 
-fn happens_first(fields: Fields<'_>, pick: Option<&str>) -> Option<Truth> {
+fn happens_first(fields: Fields<'_>, pick: Option<&str>) -> Option<PredictionAnswer> {
     let event = fields.required_word("event", CHANGES);
     let kind = fields.text("kind").or_else(|| pick.map(Str::from));
     if let (Some(kind), Some(pick)) = (&kind, pick)
         && **kind != *pick
         && !(**kind == *"Pod" && pick == "Node")
     {
-        fields.complain(
+        fields.report_error(
             "kind",
             format!("\"pick\" asks for a {pick}, so the answer can't be a {kind}"),
         );
@@ -226,7 +227,7 @@ fn happens_first(fields: Fields<'_>, pick: Option<&str>) -> Option<Truth> {
     let selector = checks::selector(&fields);
     let namespace = fields.text("namespace").unwrap_or_else(|| Str::from("default"));
     fields.finish();
-    Some(Truth::First { event: event?, kind: kind?, selector, namespace })
+    Some(PredictionAnswer::First { event: event?, kind: kind?, selector, namespace })
 }
 
 fn failed(fields: Fields<'_>) -> Option<Failed> {
@@ -236,15 +237,15 @@ fn failed(fields: Fields<'_>) -> Option<Failed> {
     Some(Failed { when: when?, text: text? })
 }
 
-fn wrong_way(fields: Fields<'_>, hints: &[Hint], can_fail: bool) -> Option<Wrong> {
-    let what = happening(&fields);
+fn wrong_solution(fields: Fields<'_>, hints: &[Hint], can_fail: bool) -> Option<WrongSolution> {
+    let what = action(&fields);
     let hint = fields.text("hint").map(|start| {
         let fitting = hints.iter().enumerate().filter(|(_, hint)| hint.text.starts_with(&*start));
         match &fitting.map(|(at, _)| at).collect::<Vec<_>>()[..] {
-            [at] => Some(Leads::Hint(*at)),
+            [at] => Some(Feedback::Hint(*at)),
             found => {
                 let why = format!("{} hints of this step begin with {:?}", found.len(), &*start);
-                fields.complain("hint", why);
+                fields.report_error("hint", why);
                 None
             }
         }
@@ -253,16 +254,19 @@ fn wrong_way(fields: Fields<'_>, hints: &[Hint], can_fail: bool) -> Option<Wrong
     match (hint.is_some(), fails) {
         (true, true) | (false, false) => {
             let why = "a \"wrong\" entry needs either \"hint\" (the first words of a hint) or \"failed: true\"";
-            fields.complain("", why);
+            fields.report_error("", why);
         }
         (false, true) if !can_fail => {
-            fields.complain("failed", "\"failed: true\" needs a \"failed\" condition on the step");
+            fields.report_error(
+                "failed",
+                "\"failed: true\" needs a \"failed\" condition on the step",
+            );
         }
         _ => {}
     }
     fields.finish();
-    let leads = hint.unwrap_or(Some(Leads::Failed))?;
-    Some(Wrong { what: what?, leads })
+    let feedback = hint.unwrap_or(Some(Feedback::Failed))?;
+    Some(WrongSolution { what: what?, feedback })
 }
 
 fn quiz(fields: Fields<'_>) -> Option<Quiz> {
@@ -270,15 +274,15 @@ fn quiz(fields: Fields<'_>) -> Option<Quiz> {
     let options = fields.texts("options");
     let last = options.len().saturating_sub(1) as i64;
     if options.len() < 2 {
-        fields.complain("options", "a quiz needs at least two options");
+        fields.report_error("options", "a quiz needs at least two options");
     }
     if !fields.has("answer") {
-        fields.complain(
+        fields.report_error(
             "",
             "\"answer\" is missing: set it to the zero-based index of the correct option",
         );
     }
-    let answer = fields.whole("answer", 0, last);
+    let answer = fields.integer("answer", 0, last);
     fields.finish();
     Some(Quiz { ask: ask?, options, answer: answer? as usize })
 }

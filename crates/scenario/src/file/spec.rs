@@ -98,16 +98,16 @@ pub(crate) const REPLICAS_MAX: u32 = 7;
 pub(crate) const PROXY_DELAY_MAX: Duration = Duration::secs(60);
 
 pub(super) fn cluster(fields: Fields<'_>) -> ClusterSpec {
-    let usual = ClusterSpec::default();
-    let nodes = fields.whole("nodes", 0, NODES_MAX).map_or(usual.nodes, |n| n as u32);
+    let defaults = ClusterSpec::default();
+    let nodes = fields.integer("nodes", 0, NODES_MAX).map_or(defaults.nodes, |n| n as u32);
     let provider = fields.word("provider", Provider::ALL).unwrap_or_default();
     let autoscale = fields.object("autoscale").map(|limits| autoscale(limits, nodes));
     if autoscale.is_some() && provider == Provider::None {
-        fields.complain("autoscale", "\"autoscale\" needs a cloud provider; set \"provider\"");
+        fields.report_error("autoscale", "\"autoscale\" needs a cloud provider; set \"provider\"");
     }
     let groups = fields.any("groups").map_or_else(Vec::new, |given| {
         groups_of(given, provider).unwrap_or_else(|why| {
-            fields.complain("groups", why);
+            fields.report_error("groups", why);
             Vec::new()
         })
     });
@@ -119,39 +119,42 @@ pub(super) fn cluster(fields: Fields<'_>) -> ClusterSpec {
                 let known: Vec<&str> = Addon::ALL.iter().map(|(name, _)| *name).collect();
                 let message =
                     format!("{:?} is not an add-on; expected one of {}", &**name, known.join(", "));
-                fields.complain("addons", message);
+                fields.report_error("addons", message);
             }
             addon.map(|(_, addon)| *addon)
         };
         names.iter().filter_map(find).collect()
     } else {
-        usual.addons
+        defaults.addons
     };
     let cpu_milli = fields.milli("cpu");
     let memory = fields.milli("memory").map(|milli| milli / 1_000);
-    let pods = fields.whole("pods", 1, 10_000);
+    let pods = fields.integer("pods", 1, 10_000);
     let zones = fields.texts("zones");
     let scheduler = fields.any("scheduler").cloned();
     if let Some(given) = &scheduler
         && let Err(why) = cluster::SchedulerConfig::from_json(given)
     {
-        fields.complain("scheduler", why);
+        fields.report_error("scheduler", why);
     }
-    let replicas = fields.whole("controlPlaneReplicas", 1, i64::from(REPLICAS_MAX));
-    let control_plane_replicas = replicas.map_or(usual.control_plane_replicas, |n| n as u32);
-    let etcd = fields.whole("etcd", 1, MEMBERS_MAX.into()).map_or(usual.etcd, |n| n as u8);
+    let replicas = fields.integer("controlPlaneReplicas", 1, i64::from(REPLICAS_MAX));
+    let control_plane_replicas = replicas.map_or(defaults.control_plane_replicas, |n| n as u32);
+    let etcd = fields.integer("etcd", 1, MEMBERS_MAX.into()).map_or(defaults.etcd, |n| n as u8);
     let proxy_delay = fields.span("proxyDelay").unwrap_or_default();
     if proxy_delay > PROXY_DELAY_MAX {
-        fields.complain("proxyDelay", "\"proxyDelay\" must be at most 60s");
+        fields.report_error("proxyDelay", "\"proxyDelay\" must be at most 60s");
     }
     let places = [("hidden", false), ("node", true)];
     let control_plane_node = fields.word("controlPlane", &places).unwrap_or_default();
     if control_plane_node && provider != Provider::None {
         fields
-            .complain("controlPlane", "\"controlPlane: node\" can't be used with a cloud provider, which hosts the control plane");
+            .report_error("controlPlane", "\"controlPlane: node\" can't be used with a cloud provider, which hosts the control plane");
     }
     if control_plane_node && etcd > 1 {
-        fields.complain("etcd", "a control plane node runs a single etcd member, as a static Pod");
+        fields.report_error(
+            "etcd",
+            "a control plane node runs a single etcd member, as a static Pod",
+        );
     }
     fields.finish();
     ClusterSpec {
@@ -187,10 +190,10 @@ pub(crate) fn groups_of(given: &Json, provider: Provider) -> Result<Vec<NodeGrou
 }
 
 fn autoscale(fields: Fields<'_>, nodes: u32) -> (u32, u32) {
-    let min = fields.whole("min", 0, NODES_MAX).map_or(nodes, |n| n as u32);
-    let max = fields.whole("max", 0, NODES_MAX).map_or(nodes.max(min), |n| n as u32);
+    let min = fields.integer("min", 0, NODES_MAX).map_or(nodes, |n| n as u32);
+    let max = fields.integer("max", 0, NODES_MAX).map_or(nodes.max(min), |n| n as u32);
     if max < min {
-        fields.complain("max", format!("max is {max}, which is less than min, {min}"));
+        fields.report_error("max", format!("max is {max}, which is less than min, {min}"));
     }
     fields.finish();
     (min, max)

@@ -75,7 +75,7 @@ steps:
     let faults: Vec<_> =
         lesson.timeline.iter().map(|event| (event.at.as_secs(), &event.what)).collect();
     assert_eq!(faults[0], (30, &TimelineEvent::Fail(Fault::Node(lit!("node-2")))));
-    assert_eq!(faults[1], (60, &TimelineEvent::Mend(Fault::Node(lit!("node-2")))));
+    assert_eq!(faults[1], (60, &TimelineEvent::Fix(Fault::Node(lit!("node-2")))));
     assert_eq!(faults[2], (90, &TimelineEvent::Run(lit!("kubectl get pods"))));
     assert_eq!(
         faults[3].1,
@@ -93,15 +93,18 @@ steps:
     assert_eq!(step.checks[0].hold, Duration::secs(2));
     assert_eq!(step.hints[0].after, Duration::secs(60));
     assert!(step.hints[0].when.is_none() && step.hints[1].when.is_some());
-    let first = Truth::First {
+    let first = PredictionAnswer::First {
         event: crate::ChangeKind::Added,
         kind: lit!("Pod"),
         selector: Str::new(),
         namespace: lit!("default"),
     };
-    assert_eq!(step.predict.as_ref().map(|predict| &predict.truth), Some(&first));
+    assert_eq!(step.predict.as_ref().map(|predict| &predict.answer), Some(&first));
     assert!(step.failed.is_some());
-    assert_eq!((step.wrong[0].leads, step.wrong[1].leads), (Leads::Hint(1), Leads::Failed));
+    assert_eq!(
+        (step.wrong[0].feedback, step.wrong[1].feedback),
+        (Feedback::Hint(1), Feedback::Failed)
+    );
     assert_eq!(step.quiz.as_ref().map(|quiz| quiz.answer), Some(1));
 }
 
@@ -154,7 +157,7 @@ fn a_cluster_may_run_on_the_machines_of_a_provider() {
 }
 
 #[test]
-fn a_file_says_what_there_is_outside() {
+fn parses_external_hosts() {
     let hosts = "outside:\n- {name: api.partner.com}\n- {name: old.io, address: 198.51.100.7, listens: [443], status: 503, says: busy}\n";
     let outside = Scenario::parse(&format!("{HEAD}{hosts}")).unwrap().outside;
     assert_eq!(outside[0], Host::new("api.partner.com"));
@@ -164,7 +167,7 @@ fn a_file_says_what_there_is_outside() {
 }
 
 #[test]
-fn unknown_fields_are_named_with_their_place() {
+fn reports_unknown_fields_with_their_position() {
     check("cluster: {node: 3}\n", r#"4:11: unknown field "cluster.node"; did you mean "nodes"?"#);
     check(
         "view:\n  diagram: pod\n  zoom: 2\n",
@@ -193,7 +196,7 @@ fn wrong_types_are_named_with_what_was_found() {
 }
 
 #[test]
-fn everything_wrong_is_told_at_once_in_order() {
+fn reports_all_errors_in_line_order() {
     check(
         "seed: -1\ntimeline:\n- {run: x}\ncluster: {provider: gcp, addons: [ingres]}\n",
         concat!(
@@ -255,7 +258,7 @@ fn check_step(fields: &str, expected: &str) {
 }
 
 #[test]
-fn what_helps_in_a_step_is_checked_as_well() {
+fn validates_hints_predictions_and_wrong_solutions() {
     check_step("solution: [a, {fail: {component: kubelet, node: node-1}}]", "fine");
     check_step(
         "hints: [{text: c}]",
@@ -300,7 +303,7 @@ fn a_base_is_only_read_from_a_folder() {
 }
 
 #[test]
-fn a_check_looks_at_one_thing_that_is_named() {
+fn a_check_needs_exactly_one_goal() {
     check(
         "checks: [{hold: 2s}]\n",
         "4:10: expected exactly one of expect, history, request, ran, script, component",
@@ -314,7 +317,7 @@ fn a_check_looks_at_one_thing_that_is_named() {
 }
 
 #[test]
-fn yaml_errors_and_repeated_keys_have_a_place() {
+fn yaml_errors_and_duplicate_keys_have_a_position() {
     check("a: b: c\n", "4:5: mapping values are not allowed in this context");
     check("seed: 1\nseed: 2\n", "5:1: \"seed\" is set twice");
     assert_eq!(
@@ -328,7 +331,7 @@ fn yaml_errors_and_repeated_keys_have_a_place() {
 }
 
 #[test]
-fn manifests_that_cannot_be_read_are_told_at_their_line() {
+fn manifest_errors_use_the_outer_line_number() {
     check(
         "manifests: |\n  a: 1\n  b: [\n",
         "4:1: invalid YAML in \"manifests\": line 7: did not find expected node content",
@@ -348,7 +351,7 @@ fn names_are_fit_for_links() {
 fn standard_spellings_equal_the_older_ones() {
     let lesson = |fix: &str, component: &str, body: &str| {
         let step = format!(
-            "{{name: a, text: b, checks: [{{{component}: {{name: kubelet}}}}], solution: [{{{fix}: {{node: n}}}}], \
+            "{{name: a, text: b, checks: [{{{component}: {{name: kubelet}}}}], solution: [{{{fix}: {{node: node-1}}}}], \
              predict: {{ask: c, pick: {component}, answer: kubelet}}}}"
         );
         let head = HEAD.replace("Scenario", "Lesson");

@@ -25,7 +25,7 @@ pub enum TimelineEvent {
     /// Injects a fault.
     Fail(Fault),
     /// Fixes a fault.
-    Mend(Fault),
+    Fix(Fault),
 }
 
 /// A failure that can be injected.
@@ -40,7 +40,7 @@ pub enum Fault {
     /// A node's cloud VM is stopped.
     Machine(Str),
     /// A node's cloud VM is terminated. This can't be undone.
-    MachineGone(Str),
+    MachineTerminated(Str),
     /// The cloud provider's API is unreachable.
     Cloud,
     /// A container's main process exits. There is no fix action, because the kubelet handles the
@@ -63,24 +63,24 @@ const AT_MAX: Duration = Duration::secs(7 * 24 * 3600);
 pub(super) fn event(fields: Fields<'_>) -> Option<Event> {
     let at = fields.required_span("at");
     if at.is_some_and(|at| at > AT_MAX) {
-        fields.complain("at", "\"at\" must be at most 168h (seven days)");
+        fields.report_error("at", "\"at\" must be at most 168h (seven days)");
     }
-    let what = happening(&fields);
+    let what = action(&fields);
     fields.finish();
     Some(Event { at: at?, what: what? })
 }
 
 /// Parses an entry's action. Exactly one must be set.
-pub(super) fn happening(fields: &Fields<'_>) -> Option<TimelineEvent> {
+pub(super) fn action(fields: &Fields<'_>) -> Option<TimelineEvent> {
     let fix = fields.spelling("fix", "mend");
     let actions = ["apply", "run", "fail", fix];
     if actions.iter().filter(|kind| fields.has(kind)).count() != 1 {
-        fields.complain("", format!("expected exactly one of {}", actions.join(", ")));
+        fields.report_error("", format!("expected exactly one of {}", actions.join(", ")));
     }
     let apply = fields.text("apply").map(TimelineEvent::Apply);
     let run = fields.text("run").map(TimelineEvent::Run);
     let fail = fields.object("fail").and_then(|f| fault(f, false)).map(TimelineEvent::Fail);
-    let mend = fields.object(fix).and_then(|f| fault(f, true)).map(TimelineEvent::Mend);
+    let mend = fields.object(fix).and_then(|f| fault(f, true)).map(TimelineEvent::Fix);
     apply.or(run).or(fail).or(mend)
 }
 
@@ -92,7 +92,7 @@ impl TimelineEvent {
             TimelineEvent::Run(line) => return Json::str(line.clone()),
             TimelineEvent::Apply(manifests) => json.set("apply", Json::str(manifests.clone())),
             TimelineEvent::Fail(fault) => json.set("fail", fault.to_json()),
-            TimelineEvent::Mend(fault) => json.set("fix", fault.to_json()),
+            TimelineEvent::Fix(fault) => json.set("fix", fault.to_json()),
         }
         json
     }
@@ -106,7 +106,7 @@ impl Fault {
             Fault::Link(name) => vec![("link", node(name))],
             Fault::ComponentKind(name, on) => vec![("component", node(name)), ("node", node(on))],
             Fault::Machine(name) => vec![("machine", node(name))],
-            Fault::MachineGone(name) => {
+            Fault::MachineTerminated(name) => {
                 vec![("machine", node(name)), ("how", Some("terminate".into()))]
             }
             Fault::Cloud => vec![("cloud", Some("api".into()))],
@@ -149,7 +149,7 @@ fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
     let link = fields.text("link");
     let pod = if mend { None } else { fields.text("pod") };
     let container = if mend { None } else { fields.text("container") };
-    let exit_code = if mend { None } else { fields.whole("exitCode", 0, 255) };
+    let exit_code = if mend { None } else { fields.integer("exitCode", 0, 255) };
     let node = fields.text("node");
     if let Some(fault) = cloud_fault(&fields, mend) {
         fields.finish();
@@ -160,7 +160,7 @@ fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
             let known = [COMPONENTS, &members(&fields)].concat();
             if !known.contains(&&*name) {
                 let known = known.join(", ");
-                fields.complain(
+                fields.report_error(
                     "component",
                     format!("{:?} is not a component; expected one of {known}", &*name),
                 );
@@ -182,7 +182,7 @@ fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
             let pod = if mend { "" } else { " or pod" };
             let text =
                 format!("expected exactly one of node, link, component, machine, cloud{pod}");
-            fields.complain("", text);
+            fields.report_error("", text);
             None
         }
     };
@@ -200,7 +200,7 @@ fn cloud_fault(fields: &Fields<'_>, mend: bool) -> Option<Fault> {
         false => fields.word("how", &[("stop", false), ("terminate", true)]),
     };
     match (machine, cloud, how) {
-        (Some(node), None, Some(true)) => Some(Fault::MachineGone(node)),
+        (Some(node), None, Some(true)) => Some(Fault::MachineTerminated(node)),
         (Some(node), None, _) => Some(Fault::Machine(node)),
         (None, Some(()), None) => Some(Fault::Cloud),
         _ => None,

@@ -16,13 +16,13 @@ const VALUES_MAX: usize = 100;
 /// The values selected for a file's variables. Empty if it has no variants.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Variant {
-    drawn: Vec<(Str, Json)>,
+    selected: Vec<(Str, Json)>,
     /// The number of possible values of each variable.
     lengths: Vec<u64>,
 }
 
 /// Returns the index into each variable's list for variant `number`.
-fn places(lengths: &[u64], number: u64) -> Vec<u64> {
+fn indexes(lengths: &[u64], number: u64) -> Vec<u64> {
     let (mut rest, mut place) = (number, 0);
     let draw = |length: &u64| {
         place += rest % length;
@@ -50,7 +50,7 @@ impl Variant {
         // Every value has appeared by the time any two adjacent lists have been fully enumerated.
         for number in 0..count.min((VALUES_MAX * VALUES_MAX) as u64) {
             let before = seen.len();
-            seen.extend(places(&self.lengths, number).into_iter().enumerate());
+            seen.extend(indexes(&self.lengths, number).into_iter().enumerate());
             if seen.len() > before {
                 sample.insert(number);
             }
@@ -68,17 +68,17 @@ impl Variant {
     /// where a list wraps around. A value may refer to earlier variables. Invalid lists are
     /// reported by [`check`].
     pub(crate) fn draw(file: &Json, number: Option<u64>) -> Variant {
-        let own = file.get("variant").and_then(Json::as_i64).unwrap_or_default();
+        let default_number = file.get("variant").and_then(Json::as_i64).unwrap_or_default();
         let lists = file.get("variants").map(Json::fields).unwrap_or_default();
         let lists = || lists.iter().filter(|(_, list)| !list.items().is_empty());
         let lengths = lists().map(|(_, list)| list.items().len() as u64).collect();
-        let mut variant = Variant { drawn: Vec::new(), lengths };
-        let room = Cell::new(manifest::TEXT_BYTES_MAX);
-        let places = places(&variant.lengths, number.unwrap_or(own.max(0) as u64));
-        for ((name, list), place) in lists().zip(places) {
+        let mut variant = Variant { selected: Vec::new(), lengths };
+        let budget = Cell::new(manifest::TEXT_BYTES_MAX);
+        let indexes = indexes(&variant.lengths, number.unwrap_or(default_number.max(0) as u64));
+        for ((name, list), place) in lists().zip(indexes) {
             let mut value = list.items()[place as usize].clone();
-            variant.fill_value(&mut value, &room);
-            variant.drawn.push((name.clone(), value));
+            variant.fill_value(&mut value, &budget);
+            variant.selected.push((name.clone(), value));
         }
         variant
     }
@@ -86,32 +86,32 @@ impl Variant {
     /// Substitutes the selected values everywhere in the file except in `variants` itself.
     pub(crate) fn fill(&self, file: &mut Json) {
         // Limit the total size of the substituted text, however often a placeholder repeats.
-        let room = Cell::new(manifest::TEXT_BYTES_MAX);
-        if !self.drawn.is_empty() {
+        let budget = Cell::new(manifest::TEXT_BYTES_MAX);
+        if !self.selected.is_empty() {
             let parts = file.fields_mut().iter_mut().filter(|(key, _)| *key != "variants");
-            parts.for_each(|(_, value)| self.fill_value(value, &room));
+            parts.for_each(|(_, value)| self.fill_value(value, &budget));
         }
     }
 
-    fn fill_value(&self, value: &mut Json, room: &Cell<usize>) {
+    fn fill_value(&self, value: &mut Json, budget: &Cell<usize>) {
         let whole = match value {
             Json::Str(text) => {
                 let name = text.strip_prefix('{').and_then(|text| text.strip_suffix('}'));
                 let whole = name.and_then(|name| self.get(name)).cloned();
                 if whole.is_none() && text.contains('{') {
-                    *text = template::fill(text, |name| self.words(name, room)).into();
+                    *text = template::fill(text, |name| self.words(name, budget)).into();
                 }
                 whole
             }
             Json::Array(items) => {
-                items.iter_mut().for_each(|item| self.fill_value(item, room));
+                items.iter_mut().for_each(|item| self.fill_value(item, budget));
                 None
             }
             // YAML parses an unquoted `{name}` as a mapping with a null value.
             Json::Object(fields) => match &fields[..] {
                 [(name, Json::Null)] if self.get(name).is_some() => self.get(name).cloned(),
                 _ => {
-                    fields.iter_mut().for_each(|(_, value)| self.fill_value(value, room));
+                    fields.iter_mut().for_each(|(_, value)| self.fill_value(value, budget));
                     None
                 }
             },
@@ -125,17 +125,17 @@ impl Variant {
     /// Returns the scalar value of `name`, or of `name.field` if the values are objects.
     fn get(&self, path: &str) -> Option<&Json> {
         let (name, field) = path.split_once('.').map_or((path, None), |(n, f)| (n, Some(f)));
-        let value = &self.drawn.iter().find(|(own, _)| *own == name)?.1;
+        let value = &self.selected.iter().find(|(key, _)| *key == name)?.1;
         let value = field.map_or(Some(value), |field| value.get(field))?;
         is_plain(value).then_some(value)
     }
 
-    fn words(&self, path: &str, room: &Cell<usize>) -> Option<String> {
+    fn words(&self, path: &str, budget: &Cell<usize>) -> Option<String> {
         let words = match self.get(path)? {
             Json::Str(text) => text.to_string(),
             other => other.to_string(),
         };
-        room.set(room.get().checked_sub(words.len())?);
+        budget.set(budget.get().checked_sub(words.len())?);
         Some(words)
     }
 }
@@ -146,10 +146,13 @@ fn is_plain(value: &Json) -> bool {
 
 /// Validates the `variant` and `variants` fields.
 pub(super) fn check(root: &Fields<'_>) {
-    root.whole("variant", 0, i64::MAX);
+    root.integer("variant", 0, i64::MAX);
     let Some(lists) = root.any("variants") else { return };
     if !lists.is_object() {
-        root.complain("variants", "\"variants\" must map each variable name to a list of values");
+        root.report_error(
+            "variants",
+            "\"variants\" must map each variable name to a list of values",
+        );
     }
     for (name, list) in lists.fields() {
         let place = format!("variants.{name}");
@@ -158,7 +161,7 @@ pub(super) fn check(root: &Fields<'_>) {
                 "{:?} is not a valid variable name: use letters and digits; run and copy are reserved",
                 &**name
             );
-            root.complain(&place, why);
+            root.report_error(&place, why);
         }
         let fine = |item: &Json| match item {
             Json::Object(fields) => fields.iter().all(|(_, value)| is_plain(value)),
@@ -167,7 +170,7 @@ pub(super) fn check(root: &Fields<'_>) {
         if !(1..=VALUES_MAX).contains(&list.items().len()) || !list.items().iter().all(fine) {
             let why =
                 "expected a list of 1 to 100 values: strings, numbers, or objects with such fields";
-            root.complain(&place, why);
+            root.report_error(&place, why);
         }
     }
 }
@@ -186,7 +189,7 @@ b: {spec: {replicas: {count}}}
 c: \"{app}-{count} {spot.port} {spot} {other} {run}\"
 ";
 
-    fn drawn(number: u64) -> String {
+    fn selected(number: u64) -> String {
         let mut file = manifest::parse(FILE).expect("it is YAML")[0].value.clone();
         let variant = Variant::draw(&file, Some(number));
         assert_eq!(variant.count(), 12);
@@ -196,19 +199,19 @@ c: \"{app}-{count} {spot.port} {spot} {other} {run}\"
     }
 
     #[test]
-    fn names_in_braces_become_what_was_drawn() {
+    fn substitutes_placeholders() {
         let first =
             r#"{"a":"web","b":{"spec":{"replicas":3}},"c":"web-3 80 {spot} {other} {run}"}"#;
-        assert_eq!(drawn(0), first);
+        assert_eq!(selected(0), first);
         let next =
             r#"{"a":"shop","b":{"spec":{"replicas":4}},"c":"shop-4 8080 {spot} {other} {run}"}"#;
-        assert_eq!(drawn(1), next);
+        assert_eq!(selected(1), next);
     }
 
     #[test]
     fn every_combination_comes_up_once_and_then_again() {
-        let mut all: Vec<String> = (0..12).map(drawn).collect();
-        assert_eq!(drawn(12), all[0]);
+        let mut all: Vec<String> = (0..12).map(selected).collect();
+        assert_eq!(selected(12), all[0]);
         all.sort();
         all.dedup();
         assert_eq!(all.len(), 12);
@@ -226,7 +229,7 @@ c: \"{app}-{count} {spot.port} {spot} {other} {run}\"
     #[test]
     fn a_sample_shows_every_value() {
         let check = |lengths: &[u64], most: u64, sample: &[u64]| {
-            let variant = Variant { drawn: Vec::new(), lengths: lengths.to_vec() };
+            let variant = Variant { selected: Vec::new(), lengths: lengths.to_vec() };
             assert_eq!(variant.sample(most), sample, "{lengths:?}");
         };
         check(&[], 4, &[]);

@@ -121,13 +121,13 @@ pub(super) fn write(share: &Share) -> Vec<u8> {
     if let Some(opened) = share.opened {
         out.number(OPENED, opened.as_micros().max(0) as u64);
     }
-    write_people(&mut out, share);
-    write_desk(&mut out, share);
+    write_annotations(&mut out, share);
+    write_resume_state(&mut out, share);
     out.0
 }
 
 /// Writes the state needed to resume a lesson or a recording.
-fn write_desk(out: &mut Out, share: &Share) {
+fn write_resume_state(out: &mut Out, share: &Share) {
     if let Some(standing) = &share.standing {
         out.text(STANDING, &standing.to_string());
     }
@@ -137,7 +137,7 @@ fn write_desk(out: &mut Out, share: &Share) {
 }
 
 /// Writes the positions of generated names, the author, and the question and answer.
-fn write_people(out: &mut Out, share: &Share) {
+fn write_annotations(out: &mut Out, share: &Share) {
     share.places.iter().take(PLACES_MAX).for_each(|place| out.number(PLACE, (*place).into()));
     if !share.by.is_empty() {
         out.text(BY, &share.by);
@@ -156,8 +156,8 @@ fn write_people(out: &mut Out, share: &Share) {
     }
 }
 
-/// Reads a field written by [`write_people`].
-fn read_people(share: &mut Share, tag: u8, input: &mut Input<'_>) -> Result<(), String> {
+/// Reads a field written by [`write_annotations`].
+fn read_annotation(share: &mut Share, tag: u8, input: &mut Input<'_>) -> Result<(), String> {
     match tag {
         PLACE if share.places.len() < PLACES_MAX => {
             share.places.push(input.number(u32::MAX.into())? as u32);
@@ -189,11 +189,11 @@ fn read_people(share: &mut Share, tag: u8, input: &mut Input<'_>) -> Result<(), 
 }
 
 fn write_cluster(out: &mut Out, cluster: &ClusterSpec) {
-    let usual = ClusterSpec::default();
-    if cluster.nodes != usual.nodes {
+    let defaults = ClusterSpec::default();
+    if cluster.nodes != defaults.nodes {
         out.number(NODES, cluster.nodes.into());
     }
-    if cluster.addons != usual.addons {
+    if cluster.addons != defaults.addons {
         let name =
             |addon: &Addon| Addon::ALL.iter().find(|(_, a)| a == addon).map(|(name, _)| *name);
         let names: Vec<&str> = cluster.addons.iter().filter_map(name).collect();
@@ -301,7 +301,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Share, String> {
             ETCD => cluster.etcd = (input.number(MEMBERS_MAX.into())? as u8).max(1),
             STANDING => share.standing = LessonProgress::parse(&input.text()?),
             RECORDING => share.recording = input.text()?,
-            other => read_people(&mut share, other, &mut input)?,
+            other => read_annotation(&mut share, other, &mut input)?,
         }
     }
     share.view = diagram.map(|diagram| ViewSpec { diagram, focus });

@@ -26,7 +26,7 @@ fn check_round_trip(share: Share) -> usize {
 }
 
 #[test]
-fn what_goes_in_comes_out() {
+fn shares_round_trip() {
     check_round_trip(bare(""));
     check_round_trip(bare("a:  1 # kept\r\n\n---\n\tb"));
     check_round_trip(Share {
@@ -115,22 +115,22 @@ fn a_deployment_and_a_command_make_a_short_link() {
     share.moment = Some(Duration::secs(20));
     share.view = Some(ViewSpec { diagram: lit!("deployment"), focus: None });
     let chars = check_round_trip(share);
-    assert_eq!(Meter::of(chars), Meter::Green, "{chars} characters");
+    assert_eq!(LinkSize::of(chars), LinkSize::Green, "{chars} characters");
 }
 
 #[test]
-fn lengths_have_colours() {
+fn rates_link_lengths() {
     let expected = [
-        (300, Meter::Green),
-        (301, Meter::Amber),
-        (1_900, Meter::Amber),
-        (8_000, Meter::Red),
-        (8_001, Meter::Long),
-        (30_000, Meter::Long),
-        (30_001, Meter::File),
+        (300, LinkSize::Green),
+        (301, LinkSize::Amber),
+        (1_900, LinkSize::Amber),
+        (8_000, LinkSize::Red),
+        (8_001, LinkSize::Long),
+        (30_000, LinkSize::Long),
+        (30_001, LinkSize::File),
     ];
     for (chars, meter) in expected {
-        assert_eq!(Meter::of(chars), meter, "{chars}");
+        assert_eq!(LinkSize::of(chars), meter, "{chars}");
     }
 }
 
@@ -139,7 +139,7 @@ fn check_error(text: &str, expected: &str) {
 }
 
 #[test]
-fn a_cut_link_says_how_much_arrived() {
+fn a_truncated_link_reports_its_length() {
     let link = bare("kind: Pod\n").to_fragment();
     let body = &link[1..];
     for arrived in [body.len() - 1, body.len() - 7, body.len() / 2, 5] {
@@ -155,7 +155,7 @@ fn a_cut_link_says_how_much_arrived() {
 }
 
 #[test]
-fn characters_behind_a_link_do_no_harm() {
+fn ignores_trailing_characters() {
     let link = bare("kind: Pod\n").to_fragment();
     for tail in [".", ")", ">,", " ", "\"!"] {
         assert!(parse_fragment(&format!("{link}{tail}")).is_ok(), "{tail}");
@@ -199,7 +199,7 @@ fn other_texts_are_refused_with_a_reason() {
 
 /// Wraps an arbitrary payload in a valid header and checksum.
 fn framed(payload: &[u8]) -> String {
-    let payload = URL_SAFE_NO_PAD.encode(squeeze::pack(payload));
+    let payload = URL_SAFE_NO_PAD.encode(compress::deflate(payload));
     let body = format!("1{}.{payload}", payload.len());
     format!("{body}.{}", checksum(&body))
 }
@@ -351,7 +351,7 @@ proptest! {
 }
 
 #[test]
-fn what_a_sentence_puts_behind_a_link_is_not_its_own() {
+fn strips_trailing_punctuation() {
     let shared = Share::new(Origin::Lesson("labels".into())).to_fragment();
     for link in ["#lesson/self-heal", "#lesson/self-heal/2", "#lesson/self-heal.de", &shared] {
         let plain = parse_fragment(link).unwrap();

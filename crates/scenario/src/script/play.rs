@@ -3,9 +3,9 @@
 use base::{BTreeSet, Duration, Instant};
 use cluster::{Cluster, Command};
 
-use super::word::Act;
+use super::command::ScriptCommand;
 use super::{Block, Script};
-use crate::typing::Typing;
+use crate::terminal::RunningCommand;
 
 /// How long the cluster runs before the first command.
 const AGE: Duration = Duration::secs(60);
@@ -14,7 +14,7 @@ const LINE_MAX: Duration = Duration::mins(10);
 
 /// The result of executing a script.
 #[derive(Clone)]
-pub struct Played {
+pub struct ScriptOutput {
     /// The script's text, with the actual output of each command.
     pub text: String,
     /// The final cluster. Its log contains the commands.
@@ -37,7 +37,7 @@ impl Script {
     }
 
     /// Executes the script. Fails if its cluster can't be started.
-    pub fn play(&self) -> Result<Played, String> {
+    pub fn play(&self) -> Result<ScriptOutput, String> {
         let mut player =
             Player { cluster: self.start()?, background: BTreeSet::new(), runs: Vec::new() };
         let mut text = String::new();
@@ -58,7 +58,7 @@ impl Script {
                 }
             }
         }
-        Ok(Played { text, cluster: player.cluster, runs: player.runs })
+        Ok(ScriptOutput { text, cluster: player.cluster, runs: player.runs })
     }
 }
 
@@ -71,31 +71,32 @@ struct Player {
 
 impl Player {
     /// Executes a command and returns the output printed meanwhile.
-    fn act(&mut self, act: &Act) -> String {
+    fn act(&mut self, act: &ScriptCommand) -> String {
         match act {
-            Act::Run(span) => {
+            ScriptCommand::Run(span) => {
                 self.cluster.run_for(*span);
                 self.runs.push((self.cluster.now(), *span));
             }
-            Act::Faults(faults) => {
+            ScriptCommand::Faults(faults) => {
                 for fault in faults {
                     self.cluster.command(Command::Fault(fault.clone()));
                 }
             }
-            Act::Request { from, url } => {
+            ScriptCommand::Request { from, url } => {
                 let answered = self.cluster.ask(from, url);
                 return self.printed() + &told(answered);
             }
-            Act::Type { line, stays } => {
+            ScriptCommand::Type { line, background } => {
                 let number = self.cluster.sessions();
-                let typing = Typing::start(&mut self.cluster, Command::Terminal(line.clone()));
-                if *stays {
+                let typing =
+                    RunningCommand::start(&mut self.cluster, Command::Terminal(line.clone()));
+                if *background {
                     self.background.insert(number);
                 } else {
                     return self.follow(typing, number);
                 }
             }
-            Act::Interrupt => {
+            ScriptCommand::Interrupt => {
                 for number in std::mem::take(&mut self.background) {
                     self.cluster.command(Command::Interrupt(number));
                 }
@@ -105,10 +106,10 @@ impl Player {
     }
 
     /// Waits for a terminal command to finish and returns its output.
-    fn follow(&mut self, mut typing: Typing, number: usize) -> String {
+    fn follow(&mut self, mut typing: RunningCommand, number: usize) -> String {
         let end = self.cluster.now() + LINE_MAX;
         loop {
-            match typing.hear(&mut self.cluster) {
+            match typing.poll(&mut self.cluster) {
                 Some(0) => return typing.text,
                 Some(code) => {
                     let mut text = typing.text;

@@ -55,13 +55,13 @@ fn a_script_prints_itself_with_what_its_commands_print() {
 }
 
 #[test]
-fn what_was_recorded_wrong_is_put_right() {
+fn replaces_outdated_output() {
     let script = Script::parse("page", &SCRIPT.replace("other created", "other: who knows"));
     assert_eq!(script.expect("the input parses").play().expect("the script runs").text, SCRIPT);
 }
 
 #[test]
-fn what_goes_on_in_the_background_prints_while_time_passes() {
+fn background_commands_print_as_time_advances() {
     check(
         "\
 ```console
@@ -133,6 +133,6 @@ fn standard_fault_commands_equal_the_older_ones() {
         ("cloud reconnect", "cloud mend"),
     ];
     for (standard, older) in pairs {
-        assert_eq!(Act::of(standard).unwrap(), Act::of(older).unwrap());
+        assert_eq!(ScriptCommand::of(standard).unwrap(), ScriptCommand::of(older).unwrap());
     }
 }

@@ -4,13 +4,13 @@ use api::json::Json;
 use api::selector::Selector;
 use base::Str;
 
-use crate::file::{Predict, Truth};
+use crate::file::{Predict, PredictionAnswer};
 use crate::world::{Query, World};
 
 /// Maximum number of options listed. Others can still be selected in the diagram.
 const CHOICES_MAX: usize = 12;
 /// The components that every cluster has.
-const PARTS: [&str; 6] = [
+const COMPONENTS: [&str; 6] = [
     "kube-apiserver",
     "etcd",
     "kube-controller-manager",
@@ -25,15 +25,15 @@ const CLOUD: &str = "cloud-controller-manager";
 /// doesn't give it away.
 pub(super) fn of(predict: &Predict, world: &dyn World) -> Vec<Str> {
     let pick = &*predict.pick;
-    let mut keys = match (&predict.truth, pick) {
-        (Truth::Given(answer), "part") => parts(answer, world),
-        (Truth::Given(answer), _) => {
+    let mut keys = match (&predict.answer, pick) {
+        (PredictionAnswer::Given(answer), "part") => components(answer, world),
+        (PredictionAnswer::Given(answer), _) => {
             let all = objects(world, pick, "");
             let meant = all.iter().find(|object| text(object, "name") == &**answer);
             let namespace = meant.map_or("default", |object| text(object, "namespace"));
             objects(world, pick, namespace).iter().map(|object| key(pick, object)).collect()
         }
-        (Truth::First { kind, selector, namespace, .. }, _) => {
+        (PredictionAnswer::First { kind, selector, namespace, .. }, _) => {
             // If the question asks for a Pod's node, the selector applies to the Pod and not to the
             // options.
             let selector = if kind.eq_ignore_ascii_case(pick) { &**selector } else { "" };
@@ -45,8 +45,8 @@ pub(super) fn of(predict: &Predict, world: &dyn World) -> Vec<Str> {
             all.iter().map(|object| key(pick, object)).collect()
         }
     };
-    if let Truth::Given(answer) = &predict.truth {
-        let at = keys.iter().position(|key| means(key, answer));
+    if let PredictionAnswer::Given(answer) = &predict.answer {
+        let at = keys.iter().position(|key| refers_to(key, answer));
         if at.is_none_or(|at| at >= CHOICES_MAX) {
             let right = at.map_or_else(|| format!("{pick}/{answer}").into(), |at| keys[at].clone());
             keys.truncate(CHOICES_MAX - 1);
@@ -60,7 +60,7 @@ pub(super) fn of(predict: &Predict, world: &dyn World) -> Vec<Str> {
 
 /// Returns whether `key` refers to an item called `name`, or to a component on the node called
 /// `name`.
-pub(super) fn means(key: &str, name: &str) -> bool {
+pub(super) fn refers_to(key: &str, name: &str) -> bool {
     match key.split_once('/') {
         Some(("part", rest)) => rest.split('/').any(|word| word == name),
         _ => key.rsplit('/').next() == Some(name),
@@ -68,13 +68,13 @@ pub(super) fn means(key: &str, name: &str) -> bool {
 }
 
 /// Returns the keys of the cluster's components, or of its kubelets if the answer is a node.
-fn parts(answer: &str, world: &dyn World) -> Vec<Str> {
+fn components(answer: &str, world: &dyn World) -> Vec<Str> {
     let nodes = objects(world, "node", "");
     if nodes.iter().any(|node| text(node, "name") == answer) {
         return nodes.iter().map(|node| key("part/kubelet", node)).collect();
     }
     let cloud = (answer == CLOUD || world.runs(CLOUD, "")).then_some(CLOUD);
-    let (plane, of_nodes) = PARTS.split_at(4);
+    let (plane, of_nodes) = COMPONENTS.split_at(4);
     plane.iter().chain(&cloud).chain(of_nodes).map(|name| format!("part/{name}").into()).collect()
 }
 

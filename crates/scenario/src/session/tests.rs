@@ -116,7 +116,7 @@ fn hints_look_at_the_cluster() {
 }
 
 #[test]
-fn a_step_that_cannot_be_won_says_so_until_it_can() {
+fn a_failed_step_can_recover() {
     let mut session = session();
     let mut world = world(1, 3, None);
     world.objects[0].entry("spec").set("paused", true);
@@ -128,7 +128,7 @@ fn a_step_that_cannot_be_won_says_so_until_it_can() {
 }
 
 #[test]
-fn the_run_answers_what_was_foretold() {
+fn the_run_resolves_a_prediction() {
     let mut told = session();
     assert!(!told.predict("node/node-1") && told.predict("pod/default/a"));
     told.look(&world(2, 3, Some(1)));

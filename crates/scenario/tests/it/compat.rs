@@ -108,8 +108,8 @@ const LESSONS: &str = include_str!("../../../../tests/compat/lessons.txt");
 fn start_of(text: &str) -> String {
     let fields = ["cluster", "seed", "variants", "images", "outside", "manifests", "timeline"];
     let document = manifest::parse(text).unwrap_or_else(|why| panic!("{why}")).remove(0);
-    let own = fields.map(|field| document.value.get(field).cloned().map(|value| value.sorted()));
-    hash(&own.map(|value| value.map_or_else(String::new, |value| value.to_string())).concat())
+    let values = fields.map(|field| document.value.get(field).cloned().map(|value| value.sorted()));
+    hash(&values.map(|value| value.map_or_else(String::new, |value| value.to_string())).concat())
 }
 
 /// FNV-1a, in hexadecimal.
@@ -134,7 +134,8 @@ fn a_link_to_a_lesson_finds_the_start_that_it_was_made_with() {
         );
         known.push(address.to_string());
     }
-    let missing = catalogue::names().filter(|name| !known.iter().any(|own| own == name));
+    let missing =
+        catalogue::names().filter(|name| !known.iter().any(|candidate| candidate == name));
     let lines = missing.map(|name| {
         let share = Share::new(Origin::Lesson(name.into()));
         format!("{} {}\n", share.to_fragment(), start_of(&share.origin.file()))
@@ -177,7 +178,7 @@ fn a_link_to_a_lesson_opens_the_text_that_it_was_made_for() {
         languages.map(move |(language, _)| format!("{}.{language}", card.name))
     });
     let all = catalogue::names().map(str::to_owned).chain(translated);
-    let missing = all.filter(|address| !known.iter().any(|own| **own == **address));
+    let missing = all.filter(|address| !known.iter().any(|candidate| **candidate == **address));
     let lines = missing.map(|address| {
         let link = catalogue::for_link(&address);
         let (name, language) =
@@ -247,7 +248,7 @@ fn a_saved_run_keeps_its_moment() {
 const LEFT: &str = include_str!("../../../../tests/compat/left.txt");
 
 #[test]
-fn a_run_that_was_left_keeps_its_answer_and_its_recording() {
+fn a_stored_run_keeps_its_answer_and_recording() {
     let share = |line| match parse_fragment(line) {
         Ok(Fragment::Share(share)) => *share,
         other => panic!("{line}: {other:?}"),

@@ -7,13 +7,13 @@
 //! `UPDATE_EXPECT=1` rewrites the scripts whose output differs. `PAGE=word` runs only those with
 //! that word in their path.
 
-mod likeness;
+mod compare;
 
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use likeness::difference;
+use compare::difference;
 use scenario::Script;
 
 /// Minimum number of pages that must be covered completely.

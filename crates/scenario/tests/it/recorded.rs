@@ -2,7 +2,7 @@
 
 use base::Duration;
 use cluster::{Cluster, Command, ComponentKind, Fault};
-use scenario::{Recorder, Scenario, prove};
+use scenario::{Recorder, Scenario, validate};
 
 const FILE: &str = include_str!("../../../session/src/default.yaml");
 
@@ -33,8 +33,8 @@ fn record(before: &[Command], steps: &[&[Command]]) -> String {
 
 fn check(before: &[Command], steps: &[&[Command]]) -> String {
     let file = record(before, steps);
-    let proof = prove(&file).unwrap_or_else(|why| panic!("{why}\n{file}"));
-    assert_eq!((proof.flaws, proof.steps), (vec![], steps.len()), "{file}");
+    let proof = validate(&file).unwrap_or_else(|why| panic!("{why}\n{file}"));
+    assert_eq!((proof.findings, proof.steps), (vec![], steps.len()), "{file}");
     file
 }
 
@@ -51,7 +51,7 @@ fn scaling_and_a_new_image() {
 }
 
 #[test]
-fn a_pod_with_a_made_up_name_is_deleted() {
+fn a_pod_with_a_generated_name_is_deleted() {
     let cluster = sample();
     let pods = cluster.server().writes().filter(|write| write.kind.kind == "Pod");
     let pod = pods.map(|write| write.key.name.to_string()).find(|name| name.starts_with("web-"));
@@ -72,7 +72,7 @@ fn objects_that_are_made_changed_and_deleted() {
 }
 
 #[test]
-fn a_part_that_is_unplugged() {
+fn a_component_is_unplugged() {
     let unplug = Command::Fault(Fault::Unplug(ComponentKind::Scheduler, "".into()));
     let plug = Command::Fault(Fault::Plug(ComponentKind::Scheduler, "".into()));
     check(&[], &[&[unplug], &[plug]]);
@@ -91,12 +91,12 @@ fn a_cluster_that_was_prepared_before() {
 }
 
 #[test]
-fn a_step_that_only_looks_asks_for_the_look() {
+fn a_read_only_step_checks_the_command() {
     check(&[], &[&[run("kubectl get endpointslices -o yaml")]]);
 }
 
 #[test]
-fn no_check_asks_for_what_belongs_to_one_run() {
+fn checks_omit_run_specific_values() {
     let cluster = sample();
     let pods = cluster.server().writes().filter(|write| write.kind.kind == "Pod");
     let pod = pods.map(|write| write.key.name.to_string()).find(|name| name.starts_with("web-"));
@@ -117,7 +117,7 @@ fn no_check_asks_for_what_belongs_to_one_run() {
 }
 
 #[test]
-fn a_value_that_somebody_chose_is_asked_for() {
+fn checks_include_values_that_the_author_chose() {
     let patch = r#"{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}"#;
     let file = check(&[], &[&[run(&format!("kubectl patch service web -p '{patch}'"))]]);
     assert!(file.contains("nodePort: 30080"), "{file}");

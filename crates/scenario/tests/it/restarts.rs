@@ -19,13 +19,13 @@ use cluster::{Cluster, Command, ComponentKind, Entry, Fault};
 use settled::{Ranges, Settled, difference};
 
 /// The default number of trials.
-const MOMENTS: usize = 240;
+const TRIALS: usize = 240;
 /// The longest downtime of a component.
-const AWAY_MAX: Duration = Duration::secs(5);
+const DOWNTIME_MAX: Duration = Duration::secs(5);
 /// A pause at least this long counts as a settled state.
 const REST: Duration = Duration::secs(30);
 /// How long to wait after a restart before comparing objects.
-const PATIENCE: Duration = Duration::secs(25);
+const RECOVERY_TIME: Duration = Duration::secs(25);
 
 /// Scenarios that are compared only at the end. After a node failure, a restart resets the Pods'
 /// toleration timers, as it does upstream, and Pod placement is random. A Job that reaches its
@@ -38,7 +38,7 @@ const AUTOSCALED: &[&str] = &["autoscaling", "metrics"];
 const FORGOTTEN: Duration = Duration::mins(6);
 
 /// The components to restart. The last one exists only with a cloud provider.
-const PARTS: &[ComponentKind] = &[
+const COMPONENTS: &[ComponentKind] = &[
     ComponentKind::ControllerManager,
     ComponentKind::Scheduler,
     ComponentKind::CloudControllerManager,
@@ -128,9 +128,9 @@ impl Run {
                 1 => {
                     let (at, expected) = rests.next()?;
                     let is_end = *at == self.end;
-                    let is_quiet = self.last_command(*at) + PATIENCE <= *at
+                    let is_quiet = self.last_command(*at) + RECOVERY_TIME <= *at
                         && !AT_THE_END.contains(&self.name.as_str());
-                    if back + PATIENCE <= *at && is_quiet || is_end {
+                    if back + RECOVERY_TIME <= *at && is_quiet || is_end {
                         let found = Settled::of(&cluster);
                         let moved = known.as_ref().and_then(|known| moved(known, &cluster));
                         if let Some(why) = moved.or_else(|| difference(expected, &found)) {
@@ -166,7 +166,7 @@ fn number(variable: &str, usual: u64) -> u64 {
 #[test]
 fn a_restart_at_any_moment_ends_in_the_same_settled_state() {
     let runs: Vec<Run> = scripts::all().iter().map(Run::of).collect();
-    let (moments, seed) = (number("SWEEP", MOMENTS as u64), number("SWEEP_SEED", 1));
+    let (moments, seed) = (number("SWEEP", TRIALS as u64), number("SWEEP_SEED", 1));
     let mut rng = Rng::stream(seed, "restarts");
     let mut wrong = Vec::new();
     let mut done = 0;
@@ -174,11 +174,11 @@ fn a_restart_at_any_moment_ends_in_the_same_settled_state() {
         // Use the scenarios in turn, so that each gets the same number of trials.
         let run = &runs[done as usize % runs.len()];
         let has_cloud = run.checkpoints.iter().any(|(.., cluster)| cluster.cloud().is_some());
-        let parts = PARTS.len() - usize::from(!has_cloud);
-        let part = PARTS[rng.below(parts as u64) as usize];
+        let parts = COMPONENTS.len() - usize::from(!has_cloud);
+        let part = COMPONENTS[rng.below(parts as u64) as usize];
         let span = (run.calm - run.begin).as_micros();
         let moment = run.begin + Duration::micros(rng.between(0, span - 1));
-        let away = Duration::micros(rng.between(0, AWAY_MAX.as_micros()));
+        let away = Duration::micros(rng.between(0, DOWNTIME_MAX.as_micros()));
         if !run.is_running(part, moment, away) {
             continue;
         }

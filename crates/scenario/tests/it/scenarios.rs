@@ -5,7 +5,7 @@
 use crate::scripts;
 
 #[test]
-fn every_scenario_prints_what_it_says() {
+fn every_scenario_matches_its_recorded_output() {
     let mut wrong = Vec::new();
     for script in scripts::all() {
         let played = script.script.play().unwrap_or_else(|why| panic!("{}: {why}", script.name));

@@ -13,7 +13,7 @@ pub struct Prose {
     /// The commands from collapsed sections whose summary contains "solution".
     pub solution: Vec<String>,
     /// Content that couldn't be converted.
-    pub left: Vec<String>,
+    pub skipped: Vec<String>,
 }
 
 /// Converts one Markdown file.
@@ -27,12 +27,12 @@ pub fn read(text: &str) -> Prose {
         if summary.to_lowercase().contains("solution") {
             prose.solution.extend(commands(folded));
         } else {
-            prose.hints.push(converted(folded, &mut prose.left).trim().to_owned());
+            prose.hints.push(converted(folded, &mut prose.skipped).trim().to_owned());
         }
         rest = after.trim_start_matches('\n');
     }
     prose.text.push_str(rest);
-    prose.text = converted(&std::mem::take(&mut prose.text), &mut prose.left);
+    prose.text = converted(&std::mem::take(&mut prose.text), &mut prose.skipped);
     prose
 }
 
@@ -82,7 +82,7 @@ fn action(text: &str) -> Option<(&str, &str)> {
 }
 
 /// Rewrites Killercoda's code actions as those of a lesson. Unsupported content stays as text and is added to `left`.
-fn converted(text: &str, left: &mut Vec<String>) -> String {
+fn converted(text: &str, skipped: &mut Vec<String>) -> String {
     let text = normalize_fences(text);
     let (mut out, mut copied) = (String::new(), 0);
     let mut events = Parser::new(&text).into_offset_iter();
@@ -109,7 +109,7 @@ fn converted(text: &str, left: &mut Vec<String>) -> String {
                 }
             }
             Event::Start(Tag::Image { .. }) => {
-                left.push("an image".into());
+                skipped.push("an image".into());
                 continue;
             }
             _ => continue,
@@ -121,7 +121,7 @@ fn converted(text: &str, left: &mut Vec<String>) -> String {
         }
     }
     if text.contains("{{TRAFFIC") {
-        left.push("a link to a port of the VM".into());
+        skipped.push("a link to a port of the VM".into());
     }
     out + &text[copied..]
 }
@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_folded_away_becomes_hints_and_a_solution() {
+    fn details_become_hints_and_a_solution() {
         let text = "Do it.\n<details><summary>Tip</summary>\nThink.\n</details>\n<details><summary>The Solution</summary>\n\n\
                     ```plain\n# first\nkubectl a \\\n  -b\nkubectl c\n```{{exec}}\n</details>\nThen go on.\n";
         let prose = read(text);
@@ -159,8 +159,8 @@ mod tests {
     }
 
     #[test]
-    fn what_is_lost_is_told() {
-        assert_eq!(read("![x](x.png)\n{{TRAFFIC_HOST1_80}}\n").left.len(), 2);
+    fn reports_unsupported_content() {
+        assert_eq!(read("![x](x.png)\n{{TRAFFIC_HOST1_80}}\n").skipped.len(), 2);
         assert_eq!(read("<details>").hints, [""]);
     }
 }

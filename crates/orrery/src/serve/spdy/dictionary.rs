@@ -43,7 +43,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_the_one_that_clients_name() {
+    fn the_checksum_matches_the_one_clients_send() {
         assert_eq!(checksum(&super::bytes()), 0xe3c6_a7c2);
     }
 }

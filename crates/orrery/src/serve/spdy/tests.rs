@@ -80,13 +80,13 @@ fn streams_are_opened_used_and_ended() {
 }
 
 #[test]
-fn what_belongs_to_no_stream_is_dropped() {
+fn drops_data_for_unknown_streams() {
     check(&data(7, 0, "late"), "");
     check(&[0x80, 3, 0, 9, 0, 0, 0, 8, 0, 0, 0, 0, 0, 0, 255, 255], "");
 }
 
 #[test]
-fn what_is_no_spdy_ends_the_connection() {
+fn invalid_input_ends_the_connection() {
     check(b"\x80\x02\0\x01\0\0\0\0", "another version of SPDY");
     check(b"\x80\x03\0\x01\0\xff\0\0", "a control frame that is too long");
     check(b"\x80\x03\0\x01\0\0\0\x02ab", "a frame that is cut off");

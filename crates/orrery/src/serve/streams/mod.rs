@@ -7,7 +7,7 @@
 
 mod channels;
 mod forward;
-mod tell;
+mod response;
 mod tunnel;
 mod wire;
 
@@ -18,7 +18,7 @@ use hyper::upgrade::OnUpgrade;
 use tokio_tungstenite::tungstenite::handshake::derive_accept_key;
 
 use super::host::{Open, Shared, outlet};
-pub use tell::tell;
+pub use response::tell;
 use wire::Wire;
 
 /// The stdin channel.
@@ -139,14 +139,14 @@ pub fn begin(
     let agreed = upgrade.agreed(protocol);
     if protocol == V4 && is_forward {
         let ports = forward::Ports::open(host, &request)?;
-        go_on(upgrade, upgraded, |wire| ports.run(wire));
+        spawn_upgraded(upgrade, upgraded, |wire| ports.run(wire));
     } else if is_forward {
         {
             let host = host.borrow();
             host.cluster.server().allows_stream(host.cluster.now(), &request)?;
         }
         let host = host.clone();
-        go_on(upgrade, upgraded, |wire| tunnel::forward(host, request, wire));
+        spawn_upgraded(upgrade, upgraded, |wire| tunnel::forward(host, request, wire));
     } else {
         let (sender, said) = outlet();
         let open = match Open::new(host, &request, &sender) {
@@ -154,15 +154,17 @@ pub fn begin(
             Err(refusal) => {
                 let late = if is_socket { cluster::refused_late(&refusal) } else { None };
                 let Some(status) = late else { return Err(refusal) };
-                go_on(upgrade, upgraded, |wire| channels::refuse(status, wire));
+                spawn_upgraded(upgrade, upgraded, |wire| channels::refuse(status, wire));
                 return Ok(agreed);
             }
         };
         match is_socket {
-            true => go_on(upgrade, upgraded, move |wire| channels::run(open, said, wire)),
+            true => spawn_upgraded(upgrade, upgraded, move |wire| channels::run(open, said, wire)),
             false => {
                 let wanted = tunnel::channels(&request.query);
-                go_on(upgrade, upgraded, move |wire| tunnel::run(open, said, wanted, wire));
+                spawn_upgraded(upgrade, upgraded, move |wire| {
+                    tunnel::run(open, said, wanted, wire)
+                });
             }
         }
     }
@@ -170,7 +172,7 @@ pub fn begin(
 }
 
 /// Spawns a task that serves the connection once the upgrade completes.
-fn go_on<F: Future<Output = ()> + 'static>(
+fn spawn_upgraded<F: Future<Output = ()> + 'static>(
     upgrade: &Upgrade,
     upgraded: OnUpgrade,
     speak: impl FnOnce(Wire) -> F + 'static,

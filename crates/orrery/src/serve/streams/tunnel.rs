@@ -17,7 +17,7 @@ use crate::serve::spdy::{Connection, Event, Headers};
 const STREAMS_MAX: usize = 1_000;
 
 fn value<'a>(headers: &'a Headers, name: &str) -> &'a str {
-    headers.iter().find(|(own, _)| own == name).map_or("", |(_, value)| value)
+    headers.iter().find(|(candidate, _)| candidate == name).map_or("", |(_, value)| value)
 }
 
 /// Returns the channels for which an exec or attach client will open streams.
@@ -91,7 +91,10 @@ impl Command {
 
     fn heard(&mut self, spdy: &mut Connection, event: Event) {
         let channel_of = |stream: u32| {
-            self.streams.iter().find(|(_, own)| **own == stream).map(|(channel, _)| *channel)
+            self.streams
+                .iter()
+                .find(|(_, candidate)| **candidate == stream)
+                .map(|(channel, _)| *channel)
         };
         match event {
             Event::Opened(stream, headers) => {

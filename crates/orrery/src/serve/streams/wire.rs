@@ -15,9 +15,9 @@ use tokio_tungstenite::tungstenite::protocol::{Role, WebSocketConfig};
 /// Maximum size of a message from the client.
 const MESSAGE_MAX: usize = 16 * 1024 * 1024;
 /// The size of the read buffer.
-const PIECE: usize = 32 * 1024;
+const READ_BUFFER: usize = 32 * 1024;
 /// How long to wait for the client to close its side.
-const FAREWELL: Duration = Duration::from_secs(5);
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(5);
 
 type Io = TokioIo<Upgraded>;
 
@@ -46,7 +46,7 @@ impl Wire {
     pub async fn read(&mut self) -> Result<Vec<u8>, Gone> {
         match self {
             Wire::Plain(io) => {
-                let mut bytes = Vec::with_capacity(PIECE);
+                let mut bytes = Vec::with_capacity(READ_BUFFER);
                 match io.read_buf(&mut bytes).await {
                     Ok(1..) => Ok(bytes),
                     _ => Err(Gone),
@@ -95,6 +95,6 @@ impl Wire {
             }
         }
         let rest = async { while self.read().await.is_ok() {} };
-        let _ = tokio::time::timeout(FAREWELL, rest).await;
+        let _ = tokio::time::timeout(CLOSE_TIMEOUT, rest).await;
     }
 }

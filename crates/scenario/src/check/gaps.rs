@@ -5,7 +5,7 @@ use base::Str;
 
 use super::Goal;
 use super::describe::text_at;
-use super::look::query_of;
+use super::evaluate::query_of;
 use super::pattern::mismatch;
 use crate::world::{Query, World};
 
@@ -20,7 +20,7 @@ const COUNTS: [&str; 7] = [
     "desiredNumberScheduled",
 ];
 /// Status fields that count existing Pods, ready or not.
-const THERE: [&str; 2] = ["replicas", "currentNumberScheduled"];
+const EXISTING: [&str; 2] = ["replicas", "currentNumberScheduled"];
 
 /// Something that is missing or doesn't match a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,7 +77,7 @@ fn objects(world: &dyn World, pattern: &Json, at_least: u32, at_most: Option<u32
     let asks_more =
         query.name.is_empty() && pattern.get("spec").or(pattern.get("status")).is_some();
     if let Some(labels) = pattern.at(&["metadata", "labels"]).filter(|_| asks_more) {
-        let has = |own: &Json| mismatch(labels, own).is_none();
+        let has = |candidate: &Json| mismatch(labels, candidate).is_none();
         found.retain(|object| object.at(&["metadata", "labels"]).is_some_and(has));
     }
     let (other, fitting): (Vec<&Json>, Vec<&Json>) =
@@ -105,7 +105,7 @@ fn objects(world: &dyn World, pattern: &Json, at_least: u32, at_most: Option<u32
 fn differs(query: &Query, pattern: &Json, object: &Json) -> Option<Lack> {
     let number = |from: &Json, field: &&str| from.at(&["status", field]).and_then(Json::as_i64);
     let wanted = COUNTS.iter().filter_map(|field| number(pattern, field)).max();
-    let there = THERE.iter().find_map(|field| number(object, field)).unwrap_or(0);
+    let there = EXISTING.iter().find_map(|field| number(object, field)).unwrap_or(0);
     if let Some(count) = wanted.map(|wanted| wanted - there).filter(|count| *count > 0) {
         return Some(Lack::Missing {
             kind: "Pod".into(),
@@ -165,23 +165,23 @@ mod tests {
         check("{apiVersion: v1, kind: Service, metadata: {name: web}}", &[], "1 Service web");
     }
     #[test]
-    fn pods_that_nobody_has_made_yet_are_missing() {
+    fn uncreated_pods_are_missing() {
         let five = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 5}}";
         check(five, &[WEB], "2 Pod web");
     }
     #[test]
-    fn what_is_on_its_way_is_neither_missing_nor_wrong() {
+    fn unready_pods_are_neither_missing_nor_wrong() {
         let three = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, status: {readyReplicas: 3}}";
         check(three, &[WEB], "");
     }
     #[test]
-    fn another_wish_is_wrong() {
+    fn a_different_spec_is_wrong() {
         let paused =
             "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {paused: true}}";
         check(paused, &[WEB], "wrong Deployment web");
     }
     #[test]
-    fn who_has_other_labels_is_not_meant() {
+    fn labels_select_the_candidates() {
         let other = "{apiVersion: v1, kind: Pod, metadata: {name: db, namespace: default, labels: {app: db}}}";
         let fails =
             "{apiVersion: v1, kind: Pod, metadata: {labels: {app: web}}, status: {phase: Failed}}";

@@ -2,7 +2,7 @@
 //! without action, and each wrong solution must trigger its hint.
 
 mod learner;
-mod way;
+mod skip;
 
 use std::fmt;
 use std::rc::Rc;
@@ -10,14 +10,14 @@ use std::rc::Rc;
 use base::{BTreeSet, Duration, Str};
 
 use crate::check::Verdict;
-use crate::file::{Leads, Scenario, Step};
-use crate::prose;
+use crate::file::{Feedback, Scenario, Step};
+use crate::markdown;
 use crate::read::Invalid;
 use crate::session::Session;
 use crate::span::format_span;
-use learner::{Learner, Pace};
+use learner::{Learner, Speed};
 
-pub use way::{Way, way_to};
+pub use skip::{Way, way_to};
 
 /// How long to wait to confirm that a step doesn't pass without action.
 const WAIT: Duration = Duration::secs(300);
@@ -26,13 +26,13 @@ const HINT_MAX: Duration = Duration::secs(900);
 /// How long to let the cluster settle after a step.
 const SETTLE: Duration = Duration::secs(60);
 /// How long a wrong solution may take to trigger its hint.
-const ASTRAY: Duration = Duration::secs(180);
+const FEEDBACK_MAX: Duration = Duration::secs(180);
 /// How many variants to test. More are tested if that's needed to cover every value once.
 const VARIANTS: u64 = 6;
 
 /// The result of validating a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Proof {
+pub struct Validation {
     /// The number of steps.
     pub steps: usize,
     /// The number of hints.
@@ -42,19 +42,19 @@ pub struct Proof {
     /// The number of variants tested, or 0 if the lesson has none.
     pub variants: u64,
     /// The problems found. Empty if the lesson is valid.
-    pub flaws: Vec<Flaw>,
+    pub findings: Vec<Finding>,
 }
 
 /// A problem found by validation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Flaw {
+pub struct Finding {
     /// The step name, or empty for the lesson as a whole.
     pub step: Str,
     /// A description of the problem.
     pub what: String,
 }
 
-impl fmt::Display for Flaw {
+impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if !self.step.is_empty() {
             write!(f, "step {}: ", self.step)?;
@@ -64,41 +64,47 @@ impl fmt::Display for Flaw {
 }
 
 /// Validates a lesson file. Fails if the file can't be parsed.
-pub fn prove(text: &str) -> Result<Proof, Invalid> {
+pub fn validate(text: &str) -> Result<Validation, Invalid> {
     let lesson = Rc::new(Scenario::parse(text)?);
     let variants = lesson.variant.sample(VARIANTS);
     let count = |of: fn(&Step) -> usize| lesson.steps.iter().map(of).sum();
-    let mut flaws: Vec<Flaw> = lesson.steps.iter().flat_map(unfinished).collect();
-    flaws.extend(walk(&lesson, Pace::USUAL, true));
+    let mut findings: Vec<Finding> = lesson.steps.iter().flat_map(static_findings).collect();
+    findings.extend(play(&lesson, Speed::NORMAL, true));
     // Only try other speeds and variants if the lesson works at normal speed.
-    if flaws.is_empty() {
-        flaws.extend([Pace::SLOW, Pace::FAST].into_iter().flat_map(|p| walk(&lesson, p, false)));
+    if findings.is_empty() {
+        findings
+            .extend([Speed::SLOW, Speed::FAST].into_iter().flat_map(|p| play(&lesson, p, false)));
         for number in variants.iter().skip(1) {
             let other = Rc::new(Scenario::parse_variant(text, *number)?);
-            let found = walk(&other, Pace::USUAL, true).into_iter();
-            let told =
-                |flaw: Flaw| Flaw { what: format!("in variant {number}, {}", flaw.what), ..flaw };
-            flaws.extend(found.map(told));
+            let found = play(&other, Speed::NORMAL, true).into_iter();
+            let told = |flaw: Finding| Finding {
+                what: format!("in variant {number}, {}", flaw.what),
+                ..flaw
+            };
+            findings.extend(found.map(told));
         }
     }
-    Ok(Proof {
+    Ok(Validation {
         steps: lesson.steps.len(),
         hints: count(|step| step.hints.len()),
         wrong: count(|step| step.wrong.len()),
         variants: variants.len() as u64,
-        flaws,
+        findings,
     })
 }
 
 /// Returns the problems in a step that can be found without running it.
-fn unfinished(step: &Step) -> Vec<Flaw> {
+fn static_findings(step: &Step) -> Vec<Finding> {
     let late = step.hints.iter().any(|hint| hint.after > HINT_MAX);
-    let fails = step.wrong.iter().any(|wrong| wrong.leads == Leads::Failed);
+    let fails = step.wrong.iter().any(|wrong| wrong.feedback == Feedback::Failed);
     let lacks = [
         (step.checks.is_empty(), "no checks are defined".to_owned()),
         (step.solution.is_empty(), "no solution is defined".to_owned()),
         (late, format!("a hint's \"after\" is longer than {}", format_span(HINT_MAX))),
-        (!prose::can_be_done(&step.text), "the text has a {do} with an unknown action".to_owned()),
+        (
+            !markdown::has_valid_actions(&step.text),
+            "the text has a {do} with an unknown action".to_owned(),
+        ),
         (
             step.failed.is_some() && !fails,
             "the \"failed\" condition is untested: add a \"wrong\" entry with \"failed: true\""
@@ -106,28 +112,28 @@ fn unfinished(step: &Step) -> Vec<Flaw> {
         ),
     ];
     let lacks = lacks.into_iter().filter(|(is_so, _)| *is_so);
-    lacks.map(|(_, what)| Flaw { step: step.name.clone(), what }).collect()
+    lacks.map(|(_, what)| Finding { step: step.name.clone(), what }).collect()
 }
 
 /// Plays the lesson's solutions. With `closely`, also tests waiting, wrong solutions and hints.
-fn walk(lesson: &Rc<Scenario>, pace: Pace, closely: bool) -> Vec<Flaw> {
-    let mut flaws = Vec::new();
-    let mut learner = match Learner::sit_down(lesson, pace) {
+fn play(lesson: &Rc<Scenario>, pace: Speed, thorough: bool) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    let mut learner = match Learner::start(lesson, pace) {
         Ok(learner) => learner,
         Err(why) => {
-            return vec![Flaw {
+            return vec![Finding {
                 step: Str::new(),
                 what: format!("the manifests were rejected: {why}"),
             }];
         }
     };
     for step in &lesson.steps {
-        let mut note = |what: String| flaws.push(Flaw { step: step.name.clone(), what });
+        let mut note = |what: String| findings.push(Finding { step: step.name.clone(), what });
         let mut seen = BTreeSet::new();
-        if closely {
-            already(&learner, step).into_iter().for_each(&mut note);
+        if thorough {
+            check_initial_state(&learner, step).into_iter().for_each(&mut note);
             wait(&learner, step, &mut seen).into_iter().for_each(&mut note);
-            stray(&learner, step, &mut seen).into_iter().for_each(&mut note);
+            check_wrong_solutions(&learner, step, &mut seen).into_iter().for_each(&mut note);
         }
         let printed = learner.solve(step);
         if !learner.session.is_step_done() {
@@ -136,28 +142,28 @@ fn walk(lesson: &Rc<Scenario>, pace: Pace, closely: bool) -> Vec<Flaw> {
                 "at {}, the solution doesn't pass the checks. {missing} Output:\n{printed}",
                 pace.name
             ));
-            return flaws;
+            return findings;
         }
-        if closely {
+        if thorough {
             learner.rest(SETTLE);
             seen.extend(&learner.seen);
             let unseen = (0..step.hints.len()).filter(|number| !seen.contains(number));
             unseen
                 .map(|number| format!("nothing triggers the hint {:?}", &*step.hints[number].text))
                 .for_each(&mut note);
-            if matches!(&step.predict, Some(p) if p.truth.is_of_run())
-                && !learner.session.has_come()
+            if matches!(&step.predict, Some(p) if p.answer.depends_on_run())
+                && !learner.session.has_outcome()
             {
                 note("the event that the prediction asks about never happens".into());
             }
         }
         learner.next();
     }
-    flaws
+    findings
 }
 
 /// Reports checks that already pass when the step opens, and `keep` checks that don't.
-fn already(learner: &Learner, step: &Step) -> Vec<String> {
+fn check_initial_state(learner: &Learner, step: &Step) -> Vec<String> {
     let told = step.checks.iter().filter_map(|check| {
         let is_true = learner.verdict(check) == Verdict::True;
         let what = check.describe();
@@ -188,27 +194,31 @@ fn wait(learner: &Learner, step: &Step, seen: &mut BTreeSet<usize>) -> Vec<Strin
 }
 
 /// Runs each wrong solution, and reports those that don't trigger their hint or failure.
-fn stray(learner: &Learner, step: &Step, seen: &mut BTreeSet<usize>) -> Vec<String> {
-    let mut flaws = Vec::new();
+fn check_wrong_solutions(
+    learner: &Learner,
+    step: &Step,
+    seen: &mut BTreeSet<usize>,
+) -> Vec<String> {
+    let mut findings = Vec::new();
     for wrong in &step.wrong {
         let mut learner = learner.clone();
         learner.answer(step);
         let printed = learner.act(&wrong.what);
         let way = wrong.what.words();
-        let told = match wrong.leads {
-            Leads::Hint(number) => learner.until_hint(ASTRAY, number),
-            Leads::Failed => learner.until(ASTRAY, Session::has_failed).is_some(),
+        let told = match wrong.feedback {
+            Feedback::Hint(number) => learner.until_hint(FEEDBACK_MAX, number),
+            Feedback::Failed => learner.until(FEEDBACK_MAX, Session::has_failed).is_some(),
         };
         if !told {
-            let aim = match wrong.leads {
-                Leads::Hint(number) => format!("the hint {:?}", &*step.hints[number].text),
-                Leads::Failed => "the \"failed\" condition".into(),
+            let aim = match wrong.feedback {
+                Feedback::Hint(number) => format!("the hint {:?}", &*step.hints[number].text),
+                Feedback::Failed => "the \"failed\" condition".into(),
             };
-            flaws.push(format!("`{way}` doesn't trigger {aim}. Output:\n{printed}"));
+            findings.push(format!("`{way}` doesn't trigger {aim}. Output:\n{printed}"));
         } else if learner.session.is_step_done() {
-            flaws.push(format!("`{way}` is listed under \"wrong\" but completes the step"));
+            findings.push(format!("`{way}` is listed under \"wrong\" but completes the step"));
         }
         seen.extend(&learner.seen);
     }
-    flaws
+    findings
 }

@@ -44,18 +44,18 @@ pub(super) fn host(fields: Fields<'_>) -> Option<Host> {
     let address = fields.text("address").and_then(|text| {
         let ip = text.parse().ok();
         if ip.is_none() {
-            fields.complain("address", format!("{:?} is not an IP address", &*text));
+            fields.report_error("address", format!("{:?} is not an IP address", &*text));
         }
         ip
     });
     let ports = fields.has("listens").then(|| fields.ports("listens"));
-    let status = fields.whole("status", 100, 599);
+    let status = fields.integer("status", 100, 599);
     let says = fields.text(fields.spelling("body", "says")).unwrap_or_default();
     fields.finish();
-    let usual = Host::new(name?);
-    let ports = ports.unwrap_or_else(|| usual.ports.clone());
-    let status = status.map_or(usual.status, |status| status as u16);
-    Some(Host { address, ports, status, says, ..usual })
+    let defaults = Host::new(name?);
+    let ports = ports.unwrap_or_else(|| defaults.ports.clone());
+    let status = status.map_or(defaults.status, |status| status as u16);
+    Some(Host { address, ports, status, says, ..defaults })
 }
 
 pub(super) fn view(fields: Fields<'_>) -> Option<ViewSpec> {

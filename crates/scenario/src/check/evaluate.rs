@@ -75,7 +75,7 @@ impl Goal {
                     change.event == *event
                         && change.is_in(namespace)
                         && name.as_ref().is_none_or(|name| *name == change.name)
-                        && change.is_picked(&selector)
+                        && change.matches_selector(&selector)
                 };
                 let count = world.history(kind, opened).iter().filter(|c| fits(c)).count() as u32;
                 Outcome {
@@ -93,7 +93,7 @@ impl Goal {
                     .typed(opened)
                     .iter()
                     .flat_map(|typed| typed.lines())
-                    .any(|line| says(line, words)),
+                    .any(|line| matches_command(line, words)),
                 words: t!("check-not-run").into(),
                 ..Outcome::default()
             },
@@ -115,7 +115,7 @@ impl Goal {
 }
 
 /// Returns whether each word of `wanted` is a prefix of a word of `line`, in order.
-fn says(line: &str, wanted: &str) -> bool {
+fn matches_command(line: &str, wanted: &str) -> bool {
     let mut words = line.split_whitespace();
     wanted.split_whitespace().all(|start| words.any(|word| word.starts_with(start)))
 }

@@ -6,15 +6,15 @@ use base::{Duration, Instant, Str};
 use protocol::{CheckState, Prediction, Quiz, StepState};
 
 use super::{LessonProgress, choices};
+use crate::actions;
 use crate::check::{Check, Goal, Lack, Progress, Verdict};
-use crate::deeds;
-use crate::file::{Predict, Step, Truth};
-use crate::prose;
+use crate::file::{Predict, PredictionAnswer, Step};
+use crate::markdown;
 use crate::world::{Change, Query, World};
 
 /// The learner's progress in one step.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Opened {
+pub(super) struct OpenStep {
     at: Instant,
     progress: Vec<Progress>,
     all_true_since: Option<Instant>,
@@ -31,9 +31,9 @@ pub(super) struct Opened {
     came: Option<Str>,
 }
 
-impl Opened {
-    pub fn new(step: &Step, at: Instant) -> Opened {
-        Opened {
+impl OpenStep {
+    pub fn new(step: &Step, at: Instant) -> OpenStep {
+        OpenStep {
             at,
             progress: vec![Progress::default(); step.checks.len()],
             all_true_since: None,
@@ -61,7 +61,7 @@ impl Opened {
     }
 
     /// Returns whether the outcome of the prediction is known.
-    pub fn has_come(&self) -> bool {
+    pub fn has_outcome(&self) -> bool {
         self.came.is_some()
     }
 
@@ -99,7 +99,7 @@ impl Opened {
         let counts = fits && self.came.is_none();
         if counts {
             self.picked = Some(key);
-            if let Truth::Given(name) = &predict.truth {
+            if let PredictionAnswer::Given(name) = &predict.answer {
                 self.came = Some(name.clone());
             }
         }
@@ -186,15 +186,16 @@ impl Opened {
             kept: check.keep && progress.is_true() && !self.checked,
             why: progress.why.clone(),
         });
-        let hints = self.hints(step, now).into_iter().map(|at| prose::spans(&step.hints[at].text));
+        let hints =
+            self.hints(step, now).into_iter().map(|at| markdown::spans(&step.hints[at].text));
         StepState {
             name: step.name.to_string(),
-            text: prose::blocks(&step.text),
+            text: markdown::blocks(&step.text),
             checks: checks.collect(),
             hints: hints.collect(),
             predict: step.predict.as_ref().map(|predict| self.prediction(predict)),
-            failed: step.failed.as_ref().filter(|_| self.failed).map(|f| prose::spans(&f.text)),
-            solution: step.solution.iter().map(deeds::remedy).collect(),
+            failed: step.failed.as_ref().filter(|_| self.failed).map(|f| markdown::spans(&f.text)),
+            solution: step.solution.iter().map(actions::remedy).collect(),
             quiz: step.quiz.as_ref().map(|quiz| Quiz {
                 ask: quiz.ask.to_string(),
                 options: quiz.options.iter().map(|option| option.to_string()).collect(),
@@ -216,7 +217,7 @@ impl Opened {
                 .picked
                 .as_ref()
                 .zip(self.came.as_ref())
-                .is_some_and(|(key, name)| choices::means(key, name)),
+                .is_some_and(|(key, name)| choices::refers_to(key, name)),
         }
     }
 }
@@ -228,10 +229,12 @@ fn hold(step: &Step) -> Duration {
 
 /// Returns the outcome of a prediction once it has happened in the cluster.
 fn came(predict: &Predict, world: &dyn World, opened: Instant) -> Option<Str> {
-    let Truth::First { event, kind, selector, namespace } = &predict.truth else { return None };
+    let PredictionAnswer::First { event, kind, selector, namespace } = &predict.answer else {
+        return None;
+    };
     let selector = Selector::parse(selector).unwrap_or_default();
     let fits = |change: &&Change| {
-        change.event == *event && change.is_in(namespace) && change.is_picked(&selector)
+        change.event == *event && change.is_in(namespace) && change.matches_selector(&selector)
     };
     let changes = world.history(kind, opened);
     let mut fitting = changes.iter().filter(fits);

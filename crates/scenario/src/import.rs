@@ -26,7 +26,7 @@ const SECRET_WORDS: [&str; 6] = ["PASSWORD", "PASSWD", "SECRET", "TOKEN", "CREDE
 
 /// Kinds that are skipped, because the cluster creates them itself or they depend on software that
 /// isn't simulated.
-const OWN_KINDS: &[&str] = &[
+const SKIPPED_KINDS: &[&str] = &[
     "APIService",
     "CSIDriver",
     "CSINode",
@@ -52,7 +52,7 @@ const OWN_KINDS: &[&str] = &[
     "VolumeAttachment",
 ];
 /// Objects that every cluster already has, by kind and name.
-const OWN_NAMES: &[(&str, &str)] = &[
+const BUILT_IN_OBJECTS: &[(&str, &str)] = &[
     ("ConfigMap", "kube-root-ca.crt"),
     ("Service", "kubernetes"),
     ("ServiceAccount", "default"),
@@ -64,7 +64,7 @@ const OWN_NAMES: &[(&str, &str)] = &[
     ("ClusterRoleBinding", "cluster-admin"),
 ];
 /// Metadata fields that are removed from every object.
-const OWN_META: &[&str] = &[
+const SERVER_METADATA: &[&str] = &[
     "creationTimestamp",
     "deletionGracePeriodSeconds",
     "deletionTimestamp",
@@ -77,7 +77,7 @@ const OWN_META: &[&str] = &[
     "uid",
 ];
 /// Prefixes of annotations that Kubernetes sets, which are removed.
-const OWN_ANNOTATIONS: &[&str] = &[
+const SERVER_ANNOTATIONS: &[&str] = &[
     "kubectl.kubernetes.io/last-applied-configuration",
     "deployment.kubernetes.io/",
     "deprecated.daemonset",
@@ -89,7 +89,7 @@ const OWN_ANNOTATIONS: &[&str] = &[
 
 /// The result of importing a real cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Copied {
+pub struct ImportedCluster {
     /// The generated scenario file.
     pub file: String,
     /// The number of objects in its manifests.
@@ -100,7 +100,7 @@ pub struct Copied {
 
 /// Creates a scenario from a real cluster's objects in YAML or JSON. The error says why nothing
 /// could be imported.
-pub fn copy(text: &str) -> Result<Copied, String> {
+pub fn copy(text: &str) -> Result<ImportedCluster, String> {
     let documents = manifest::parse(text).map_err(|error| error.to_string())?;
     let mut objects = Vec::new();
     documents.into_iter().for_each(|document| flatten(document.value, &mut objects));
@@ -115,15 +115,16 @@ pub fn copy(text: &str) -> Result<Copied, String> {
     let (known, foreign): (Vec<Json>, Vec<Json>) = objects.into_iter().partition(is_known);
     let mut left_out: BTreeSet<String> =
         foreign.iter().map(|object| text_at(object, &["kind"]).to_owned()).collect();
-    let mut own: Vec<Json> = wished_for(known).into_iter().map(blank).map(loosen).collect();
-    own.splice(0..0, namespaces(&own));
+    let mut imported: Vec<Json> =
+        user_created(known).into_iter().map(redact).map(make_portable).collect();
+    imported.splice(0..0, namespaces(&imported));
     // Drop the objects that the simulator rejects, so that the rest can still be opened.
-    let file = file_of(&spec, &own);
-    let refused = refused_of(&file, &own)?;
-    own.retain(|object| !refused.contains(&name_of(object)));
+    let file = file_of(&spec, &imported);
+    let refused = rejected_objects(&file, &imported)?;
+    imported.retain(|object| !refused.contains(&name_of(object)));
     left_out.extend(refused);
-    let (file, objects) = (file_of(&spec, &own), own.len());
-    Ok(Copied { file, objects, left_out: left_out.into_iter().collect() })
+    let (file, objects) = (file_of(&spec, &imported), imported.len());
+    Ok(ImportedCluster { file, objects, left_out: left_out.into_iter().collect() })
 }
 
 /// Appends `value` to `objects`, expanding arrays and `List` objects.
@@ -159,19 +160,19 @@ fn info_of(object: &Json) -> Option<&'static api::KindInfo> {
 }
 
 fn is_known(object: &Json) -> bool {
-    info_of(object).is_some() || OWN_KINDS.contains(&text_at(object, &["kind"]))
+    info_of(object).is_some() || SKIPPED_KINDS.contains(&text_at(object, &["kind"]))
 }
 
 /// Keeps only user-created objects. Namespaces come first, because other objects need them.
-pub(crate) fn wished_for(objects: Vec<Json>) -> Vec<Json> {
+pub(crate) fn user_created(objects: Vec<Json>) -> Vec<Json> {
     let is_space = |object: &Json| text_at(object, &["kind"]) == "Namespace";
-    let own = objects.into_iter().filter(is_somebodys);
-    let (spaces, others): (Vec<Json>, Vec<Json>) = own.partition(is_space);
+    let created = objects.into_iter().filter(is_user_created);
+    let (spaces, others): (Vec<Json>, Vec<Json>) = created.partition(is_space);
     [spaces, others].concat()
 }
 
 /// Returns whether a user created the object, rather than a controller or the cluster setup.
-fn is_somebodys(object: &Json) -> bool {
+fn is_user_created(object: &Json) -> bool {
     let kind = text_at(object, &["kind"]);
     let name = text_at(object, &["metadata", "name"]);
     let namespace = text_at(object, &["metadata", "namespace"]);
@@ -188,12 +189,12 @@ fn is_somebodys(object: &Json) -> bool {
     !(controlled
         || of_system
         || machine_made
-        || OWN_KINDS.contains(&kind)
-        || OWN_NAMES.contains(&(kind, name)))
+        || SKIPPED_KINDS.contains(&kind)
+        || BUILT_IN_OBJECTS.contains(&(kind, name)))
 }
 
 /// Redacts Secret data and secret-looking environment variables.
-fn blank(mut object: Json) -> Json {
+fn redact(mut object: Json) -> Json {
     if text_at(&object, &["kind"]) == "Secret" {
         for field in ["data", "stringData"] {
             let Some(data) = object.get_mut(field).filter(|data| data.is_object()) else {
@@ -212,26 +213,26 @@ fn blank(mut object: Json) -> Json {
             meta.remove("annotations");
         }
     }
-    blank_variables(&mut object);
+    redact_env_vars(&mut object);
     object
 }
 
-fn blank_variables(value: &mut Json) {
+fn redact_env_vars(value: &mut Json) {
     match value {
-        Json::Array(items) => items.iter_mut().for_each(blank_variables),
+        Json::Array(items) => items.iter_mut().for_each(redact_env_vars),
         Json::Object(fields) => {
             for (key, inner) in fields {
                 if &**key == "env" {
-                    inner.as_array_mut().into_iter().flatten().for_each(blank_variable);
+                    inner.as_array_mut().into_iter().flatten().for_each(redact_env_var);
                 }
-                blank_variables(inner);
+                redact_env_vars(inner);
             }
         }
         _ => {}
     }
 }
 
-fn blank_variable(variable: &mut Json) {
+fn redact_env_var(variable: &mut Json) {
     let name = text_at(variable, &["name"]).to_ascii_uppercase();
     if SECRET_WORDS.iter().any(|word| name.contains(word)) && variable.get("value").is_some() {
         variable.set("value", Json::str(BLANKED));
@@ -239,15 +240,16 @@ fn blank_variable(variable: &mut Json) {
 }
 
 /// Removes the status and the fields that tie an object to its original cluster.
-pub(crate) fn loosen(mut object: Json) -> Json {
+pub(crate) fn make_portable(mut object: Json) -> Json {
     object.remove("status");
     if let Some(meta) = object.get_mut("metadata") {
-        OWN_META.iter().for_each(|field| {
+        SERVER_METADATA.iter().for_each(|field| {
             meta.remove(field);
         });
         if let Some(annotations) = meta.get_mut("annotations").filter(|a| a.is_object()) {
-            let own = |key: &str| OWN_ANNOTATIONS.iter().any(|start| key.starts_with(start));
-            annotations.fields_mut().retain(|(key, _)| !own(key));
+            let is_server_set =
+                |key: &str| SERVER_ANNOTATIONS.iter().any(|start| key.starts_with(start));
+            annotations.fields_mut().retain(|(key, _)| !is_server_set(key));
             if annotations.fields().is_empty() {
                 meta.remove("annotations");
             }
@@ -296,8 +298,8 @@ pub(crate) fn loosen(mut object: Json) -> Json {
 fn without_job_labels(template: Option<&mut Json>) {
     let labels = template.and_then(|t| t.get_mut("metadata")).and_then(|m| m.get_mut("labels"));
     if let Some(labels) = labels.filter(|labels| labels.is_object()) {
-        let own = ["controller-uid", "job-name"];
-        labels.fields_mut().retain(|(key, _)| !own.iter().any(|end| key.ends_with(end)));
+        let job_labels = ["controller-uid", "job-name"];
+        labels.fields_mut().retain(|(key, _)| !job_labels.iter().any(|end| key.ends_with(end)));
     }
 }
 
@@ -384,7 +386,7 @@ fn file_of(spec: &Json, objects: &[Json]) -> String {
 }
 
 /// Applies the manifests to a new cluster, and returns the names of the objects that were rejected.
-fn refused_of(file: &str, own: &[Json]) -> Result<BTreeSet<String>, String> {
+fn rejected_objects(file: &str, objects: &[Json]) -> Result<BTreeSet<String>, String> {
     let scenario = Scenario::parse(file).map_err(|error| error.to_string())?;
     let mut cluster = Cluster::new(scenario.config());
     let Err(said) = cluster.apply_start(&scenario.manifests) else {
@@ -400,7 +402,7 @@ fn refused_of(file: &str, own: &[Json]) -> Result<BTreeSet<String>, String> {
         cluster.server().get(info, namespace, text_at(object, &["metadata", "name"])).is_some()
     };
     let refused: BTreeSet<String> =
-        own.iter().filter(|object| !is_there(object)).map(name_of).collect();
+        objects.iter().filter(|object| !is_there(object)).map(name_of).collect();
     if refused.is_empty() { Err(said) } else { Ok(refused) }
 }
 
@@ -410,7 +412,7 @@ mod tests {
 
     const CLUSTER: &str = include_str!("../tests/real/cluster.yaml");
 
-    fn copied() -> (Copied, Scenario) {
+    fn copied() -> (ImportedCluster, Scenario) {
         let copied = copy(CLUSTER).unwrap_or_else(|why| panic!("{why}"));
         let scenario =
             Scenario::parse(&copied.file).unwrap_or_else(|why| panic!("{why}\n{}", copied.file));
@@ -418,7 +420,7 @@ mod tests {
     }
 
     #[test]
-    fn what_people_wished_for_opens_as_a_scenario() {
+    fn imports_user_created_objects() {
         let (copied, scenario) = copied();
         let names: Vec<String> = manifest::parse(&scenario.manifests)
             .unwrap()
@@ -451,7 +453,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_secret_is_left_of_it() {
+    fn redacts_secrets() {
         let (copied, _) = copied();
         let secrets = ["hunter2", "aHVudGVyMg==", "s3cr3t", "10.96.11.12", "ip-10-0-1-7"];
         assert!(secrets.iter().all(|word| CLUSTER.contains(word)));

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use base::{Duration, Instant, lit};
 use cluster::write_log;
-use scenario::{Meter, Origin, Share, Talk, ViewSpec, catalogue, way_to};
+use scenario::{LinkSize, Origin, Share, Talk, ViewSpec, catalogue, way_to};
 
 /// A page URL of typical length.
 const ADDRESS: &str = "https://orrery.example/play/";
@@ -40,12 +40,12 @@ fn links(name: &'static str) -> (usize, usize) {
 }
 
 #[test]
-fn questions_fit_anywhere_and_answers_into_mail() {
+fn question_and_answer_links_stay_short() {
     let all: Vec<_> = catalogue::INCIDENTS.iter().map(|name| (*name, links(name))).collect();
     for (name, (question, answer)) in &all {
         println!("{name}: question {question}, answer {answer} characters");
     }
-    let green = all.iter().filter(|(_, (question, _))| Meter::of(*question) == Meter::Green);
+    let green = all.iter().filter(|(_, (question, _))| LinkSize::of(*question) == LinkSize::Green);
     let long = all.iter().filter(|(_, (_, answer))| *answer > 1_900);
     assert!(green.count() >= 20 && long.count() == 0, "{all:#?}");
 }

@@ -13,7 +13,7 @@ use scenario::{
 };
 
 /// Typical commands that students try before they find the solution.
-const TRIES: &[&str] = &[
+const DETOURS: &[&str] = &[
     "kubectl get pods -o wide",
     "kubectl describe pods",
     "kubectl get events",
@@ -52,7 +52,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     let lesson = catalogue::lesson(&args.lesson);
     let lesson = lesson.with_context(|| format!("there is no lesson {:?}", args.lesson))?;
     let names = (1..=args.students).map(|number| format!("Student {number}"));
-    let codes = names.map(|name| Ok(hand_in(args, &lesson, name)?.to_code()));
+    let codes = names.map(|name| Ok(submission(args, &lesson, name)?.to_code()));
     let codes = codes.collect::<Result<Vec<String>>>()?.join("\n");
     if args.codes {
         println!("{codes}");
@@ -71,15 +71,15 @@ pub fn main(args: &Args) -> Result<ExitCode> {
 }
 
 /// Generates the submission of a student who tries other commands before solving the last step.
-fn hand_in(args: &Args, lesson: &Scenario, name: String) -> Result<HandIn> {
+fn submission(args: &Args, lesson: &Scenario, name: String) -> Result<HandIn> {
     let origin = seat(&Origin::Lesson(args.lesson.as_str().into()), lesson, &name);
-    let own = Rc::new(Share::new(origin.clone()).scenario()?);
-    let last = own.steps.last().context("the lesson has no steps")?;
-    let opens = Instant::START + own.opens;
+    let variant = Rc::new(Share::new(origin.clone()).scenario()?);
+    let last = variant.steps.last().context("the lesson has no steps")?;
+    let opens = Instant::START + variant.opens;
     let Way { log, at } =
-        way_to(&own, own.steps.len() - 1).unwrap_or(Way { log: Vec::new(), at: opens });
-    let mut cluster = Cluster::new(own.config());
-    cluster.apply_start(&own.manifests).map_err(|why| anyhow!(why))?;
+        way_to(&variant, variant.steps.len() - 1).unwrap_or(Way { log: Vec::new(), at: opens });
+    let mut cluster = Cluster::new(variant.config());
+    cluster.apply_start(&variant.manifests).map_err(|why| anyhow!(why))?;
     for entry in log {
         cluster.run_until(entry.at);
         cluster.command(entry.command);
@@ -91,7 +91,7 @@ fn hand_in(args: &Args, lesson: &Scenario, name: String) -> Result<HandIn> {
         known <= args.commands,
         "--commands must be at least {known}, the length of the solution"
     );
-    let tries = TRIES.iter().cycle().take(args.commands - known);
+    let tries = DETOURS.iter().cycle().take(args.commands - known);
     let tries = tries.map(|line| Command::Terminal((*line).into()));
     let pause = Duration(args.duration.0 / (args.commands as i64 + 1));
     for command in tries.chain(solution) {
@@ -102,7 +102,7 @@ fn hand_in(args: &Args, lesson: &Scenario, name: String) -> Result<HandIn> {
     let share = Share {
         log: write_log(cluster.log()).into(),
         moment: Some(cluster.now() - Instant::START),
-        step: Some(own.steps.len() as u32),
+        step: Some(variant.steps.len() as u32),
         opened: Some(at - Instant::START),
         trace: Some(cluster.trace_hash()),
         places: places(cluster.log(), &cluster),
@@ -122,7 +122,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn thirty_hand_ins_of_twenty_commands_are_checked() {
+    fn grades_thirty_submissions_of_twenty_commands() {
         let (lesson, duration) = ("nobody-answers".to_owned(), Duration::secs(360));
         let args = Args { lesson, students: 30, commands: 20, duration, codes: false };
         let lesson = catalogue::lesson(&args.lesson).unwrap();
@@ -131,18 +131,19 @@ mod tests {
             // Each student takes a different time, and every fifth one omits the solution.
             let duration = duration + Duration::secs(number as i64);
             let args = Args { lesson: args.lesson.clone(), duration, ..args };
-            let mut hand_in = hand_in(&args, &lesson, name(number)).unwrap();
+            let mut submission = submission(&args, &lesson, name(number)).unwrap();
             if number.is_multiple_of(5) {
-                let Ok(scenario::Fragment::Share(share)) = scenario::parse_fragment(&hand_in.link)
+                let Ok(scenario::Fragment::Share(share)) =
+                    scenario::parse_fragment(&submission.link)
                 else {
-                    panic!("{}", hand_in.link)
+                    panic!("{}", submission.link)
                 };
                 let (mut log, _) = share.run().unwrap();
-                log.last_mut().unwrap().command = Command::Terminal(TRIES[0].into());
+                log.last_mut().unwrap().command = Command::Terminal(DETOURS[0].into());
                 let log = write_log(&log).into();
-                hand_in.link = Share { log, trace: None, ..*share }.to_fragment();
+                submission.link = Share { log, trace: None, ..*share }.to_fragment();
             }
-            hand_in.to_code()
+            submission.to_code()
         };
         let codes: Vec<String> = (1..=args.students).map(code).collect();
         let report = crate::lesson::grade::repeat(&codes.join("\n")).unwrap();

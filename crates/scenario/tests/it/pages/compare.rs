@@ -118,7 +118,7 @@ fn is_date(text: &str) -> bool {
 }
 
 #[test]
-fn chance_and_time_make_no_difference() {
+fn ignores_random_values_and_times() {
     let check = |a: &str, b: &str, alike: bool| assert_eq!(mask(a) == mask(b), alike, "{a} / {b}");
     check(
         "web-7c979b5db5-8rcw4   1/1  Running 0  5s",

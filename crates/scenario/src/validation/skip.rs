@@ -5,7 +5,7 @@ use std::rc::Rc;
 use base::Instant;
 use cluster::Entry;
 
-use super::learner::{Learner, Pace};
+use super::learner::{Learner, Speed};
 use crate::file::Scenario;
 
 /// The commands that lead to a step.
@@ -21,7 +21,7 @@ pub struct Way {
 /// solution doesn't work.
 pub fn way_to(lesson: &Rc<Scenario>, step: usize) -> Option<Way> {
     let before = lesson.steps.get(..step).filter(|before| !before.is_empty())?;
-    let mut learner = Learner::sit_down(lesson, Pace::BRISK).ok()?;
+    let mut learner = Learner::start(lesson, Speed::SKIP).ok()?;
     for step in before {
         learner.solve(step);
         if !learner.session.is_step_done() {
@@ -38,7 +38,7 @@ mod tests {
     use crate::catalogue;
 
     #[test]
-    fn a_step_opens_with_what_those_before_it_did() {
+    fn skipping_runs_the_earlier_solutions() {
         let lesson = Rc::new(catalogue::lesson("self-heal").unwrap());
         assert_eq!(way_to(&lesson, 0), None);
         let way = way_to(&lesson, 2).unwrap();
@@ -55,7 +55,7 @@ mod tests {
             let Some(last) = lesson.steps.iter().rposition(|step| step.predict.is_some()) else {
                 continue;
             };
-            let mut learner = Learner::sit_down(&lesson, Pace::BRISK).unwrap();
+            let mut learner = Learner::start(&lesson, Speed::SKIP).unwrap();
             let told = |learner: &Learner| {
                 learner.session.state(learner.cluster().now()).steps.pop().unwrap().predict
             };
@@ -65,7 +65,7 @@ mod tests {
                 let is_right = |key: &&String| {
                     let mut learner = learner.clone();
                     assert!(learner.session.predict(key), "{name}: {key}");
-                    if !learner.session.has_come() {
+                    if !learner.session.has_outcome() {
                         learner.solve(step);
                     }
                     told(&learner).unwrap().right

@@ -11,7 +11,7 @@ use std::ops::Range;
 use protocol::{Block, Span};
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
-use crate::deeds;
+use crate::actions;
 
 /// The URL schemes that become links. Others could run a script or open a local file.
 const SCHEMES: [&str; 2] = ["https://", "http://"];
@@ -38,10 +38,10 @@ pub(crate) fn spans(text: &str) -> Vec<Span> {
 }
 
 /// Returns whether every `{do}` in `text` names a known action.
-pub(crate) fn can_be_done(text: &str) -> bool {
+pub(crate) fn has_valid_actions(text: &str) -> bool {
     text.match_indices("`{do}").all(|(end, _)| {
         let action = text[..end].rsplit('`').next().unwrap_or_default();
-        deeds::fault(action).is_some()
+        actions::fault(action).is_some()
     })
 }
 
@@ -130,7 +130,7 @@ impl<'a> Builder<'a> {
         let (Span::Code(code), Some((suffix, rest))) = (&*last, text.split_once('}')) else {
             return text;
         };
-        *last = match (suffix, deeds::fault(code)) {
+        *last = match (suffix, actions::fault(code)) {
             ("{run", _) => Span::Run(code.clone()),
             ("{copy", _) => Span::Copy(code.clone()),
             ("{do", Some(fault)) => Span::Do(code.clone(), fault),
@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn prose_is_taken_apart() {
+    fn parses_blocks() {
         check("Delete one\npod.\n\nWatch.\n", "P Delete one pod. | P Watch.");
         check("# Self-healing\nText", "H Self-healing | P Text");
         check("- a\n- b\n  more\n1. c\n", "L a/b more | 1 c");
@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn words_are_stressed_and_stars_stay() {
+    fn parses_emphasis_and_keeps_literal_asterisks() {
         check("It *is*, and **so *it* is**.", "P It <i is>, and <b so *it* is>.");
         for stars in ["Five: * * * * *", "2*3*4", "*.a.example and *.b.example", "a ** b"] {
             check(stars, &format!("P {stars}"));
@@ -265,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn links_lead_to_the_web_and_nowhere_else() {
+    fn only_http_urls_become_links() {
         check("See [`pods`](https://a.example/b_(c)).", "P See <a pods https://a.example/b_(c)>.");
         for other in ["[a](javascript:alert(1))", "[a](data:text/html,b)", "[a](//b)", "a[0](b"] {
             check(other, &format!("P {other}"));
@@ -281,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_command_can_be_done_too() {
+    fn parses_do_actions() {
         check(
             "`Unplug kube-scheduler`{do}, `Fly`{do}",
             "P <do Unplug kube-scheduler>, <c Fly>{do}",
@@ -289,7 +289,7 @@ mod tests {
     }
 
     #[test]
-    fn marks_without_an_end_and_html_are_text() {
+    fn unclosed_markup_and_html_are_text() {
         check("a ` b ** c <b>d</b> {run}", "P a ` b ** c <b>d</b> {run}");
     }
 

@@ -7,7 +7,7 @@ use api::time::Time;
 use crate::names::role;
 
 /// Fields whose values the cluster assigns.
-const GIVEN: [&str; 9] = [
+const ASSIGNED: [&str; 9] = [
     "clusterIP",
     "clusterIPs",
     "nodePort",
@@ -24,7 +24,7 @@ const UID: [usize; 5] = [8, 4, 4, 4, 12];
 const MINUTES_DIGITS: usize = 8;
 
 /// Returns whether `text` is a timestamp, contains a UID, or is a generated name.
-pub(super) fn is_of_one_run(text: &str) -> bool {
+pub(super) fn is_run_specific(text: &str) -> bool {
     let parts: Vec<&str> = text.split('-').collect();
     let is_hex = |(part, length): (&&str, usize)| {
         part.len() == length && part.bytes().all(|byte| byte.is_ascii_hexdigit())
@@ -39,26 +39,28 @@ pub(super) fn is_of_one_run(text: &str) -> bool {
 
 /// Removes run-specific values from a pattern, except those that occur in the commands `said`.
 /// Returns `None` if nothing remains.
-pub(super) fn without(pattern: &Json, said: &str) -> Option<Json> {
-    below(pattern, false, said)
+pub(super) fn without(pattern: &Json, commands: &str) -> Option<Json> {
+    below(pattern, false, commands)
 }
 
-fn below(value: &Json, is_given: bool, said: &str) -> Option<Json> {
+fn below(value: &Json, is_given: bool, commands: &str) -> Option<Json> {
     match value {
         Json::Object(fields) if !fields.is_empty() => {
             let left = fields.iter().filter_map(|(name, value)| {
-                Some((name.clone(), below(value, GIVEN.contains(&&**name), said)?))
+                Some((name.clone(), below(value, ASSIGNED.contains(&&**name), commands)?))
             });
             Some(left.collect::<Json>()).filter(|left| !left.fields().is_empty())
         }
         Json::Array(items) if !items.is_empty() => {
-            let left = items.iter().filter_map(|item| below(item, is_given, said));
+            let left = items.iter().filter_map(|item| below(item, is_given, commands));
             Some(left.collect::<Json>()).filter(|left| !left.items().is_empty())
         }
-        Json::Str(text) if is_given || is_of_one_run(text) => {
-            said.contains(&**text).then(|| value.clone())
+        Json::Str(text) if is_given || is_run_specific(text) => {
+            commands.contains(&**text).then(|| value.clone())
         }
-        Json::Int(number) if is_given => said.contains(&number.to_string()).then(|| value.clone()),
+        Json::Int(number) if is_given => {
+            commands.contains(&number.to_string()).then(|| value.clone())
+        }
         _ => Some(value.clone()),
     }
 }

@@ -1,6 +1,6 @@
 //! Tests that validation finds the problems in faulty lessons.
 
-use scenario::prove;
+use scenario::validate;
 
 const HEAD: &str = "\
 apiVersion: orrery.dev/v1
@@ -29,15 +29,15 @@ const UP: &str = "kubectl scale deployment web --replicas=3";
 /// Asserts the problems found in a lesson whose only step has these extra fields.
 fn check(step: &str, expected: &[&str]) {
     let text = format!("{HEAD}{step}");
-    let proof = prove(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    let found: Vec<String> = proof.flaws.iter().map(|flaw| flaw.to_string()).collect();
+    let proof = validate(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let found: Vec<String> = proof.findings.iter().map(|flaw| flaw.to_string()).collect();
     let fits = found.len() == expected.len()
         && found.iter().zip(expected).all(|(found, start)| found.starts_with(start));
     assert!(fits, "{found:#?}\nis not\n{expected:#?}");
 }
 
 #[test]
-fn a_lesson_that_keeps_its_promises_is_proven() {
+fn accepts_a_correct_lesson() {
     let none = "expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: 0}}";
     check(
         &format!(
@@ -49,7 +49,7 @@ fn a_lesson_that_keeps_its_promises_is_proven() {
 }
 
 #[test]
-fn what_is_true_already_or_comes_by_itself_is_found() {
+fn finds_steps_that_pass_without_action() {
     let two = THREE.replace("3", "2");
     check(
         &format!("  checks: [{{{two}}}]\n  solution: [{UP}]\n"),
@@ -71,7 +71,7 @@ fn a_solution_that_does_not_solve_is_found() {
 }
 
 #[test]
-fn hints_that_nobody_sees_and_wrong_ways_that_lead_nowhere_are_found() {
+fn finds_hints_that_are_never_triggered() {
     let wrong = "wrong: [{run: kubectl get pods, hint: Gone}]";
     let gone = "{when: {expect: {kind: Deployment}, atLeast: 0, atMost: 0}, text: Gone.}";
     check(

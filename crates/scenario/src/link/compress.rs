@@ -20,7 +20,7 @@ const LEVEL: i32 = 10;
 const WINDOW_BITS: i32 = -15;
 
 /// Compresses `data`.
-pub(super) fn pack(data: &[u8]) -> Vec<u8> {
+pub(super) fn deflate(data: &[u8]) -> Vec<u8> {
     let flags = create_comp_flags_from_zip_params(LEVEL, WINDOW_BITS, 0);
     let mut compressor = CompressorOxide::new(flags);
     let (status, _) = compress_to_output(&mut compressor, DICTIONARY, TDEFLFlush::Sync, |_| true);
@@ -34,8 +34,8 @@ pub(super) fn pack(data: &[u8]) -> Vec<u8> {
     out
 }
 
-/// Decompresses the output of [`pack`]. Fails if the result exceeds `max` bytes.
-pub(super) fn unpack(packed: &[u8], max: usize) -> Result<Vec<u8>, &'static str> {
+/// Decompresses the output of [`deflate`]. Fails if the result exceeds `max` bytes.
+pub(super) fn inflate(packed: &[u8], max: usize) -> Result<Vec<u8>, &'static str> {
     let start = DICTIONARY.len();
     let mut out = DICTIONARY.to_vec();
     let (mut read, mut written) = (0, start);
@@ -77,35 +77,35 @@ mod tests {
     }
 
     #[test]
-    fn what_the_dictionary_holds_packs_to_almost_nothing() {
+    fn dictionary_text_compresses_to_a_few_bytes() {
         let part = &DICTIONARY[DICTIONARY.len() - 400..];
-        assert!(pack(part).len() < 20, "{}", pack(part).len());
+        assert!(deflate(part).len() < 20, "{}", deflate(part).len());
     }
 
     #[test]
     fn a_bomb_is_stopped_at_the_limit() {
-        let packed = pack(&vec![b'x'; 50_000_000]);
+        let packed = deflate(&vec![b'x'; 50_000_000]);
         assert!(packed.len() < 100_000);
-        assert_eq!(unpack(&packed, 1 << 20), Err(t!("link-reason-too-large")));
+        assert_eq!(inflate(&packed, 1 << 20), Err(t!("link-reason-too-large")));
     }
 
     #[test]
     fn exactly_the_limit_fits() {
         for size in [0, 1, 8 * 1024, 100_000] {
             let data: Vec<u8> = (0..size).map(|i| (i * i % 251) as u8).collect();
-            assert_eq!(unpack(&pack(&data), size).as_deref(), Ok(&data[..]));
+            assert_eq!(inflate(&deflate(&data), size).as_deref(), Ok(&data[..]));
         }
     }
 
     proptest! {
         #[test]
-        fn what_is_packed_unpacks(data in prop::collection::vec(any::<u8>(), 0..5_000)) {
-            prop_assert_eq!(unpack(&pack(&data), 5_000), Ok(data));
+        fn compression_round_trips(data in prop::collection::vec(any::<u8>(), 0..5_000)) {
+            prop_assert_eq!(inflate(&deflate(&data), 5_000), Ok(data));
         }
 
         #[test]
         fn no_bytes_make_it_panic(data in prop::collection::vec(any::<u8>(), 0..300)) {
-            if let Ok(out) = unpack(&data, 10_000) {
+            if let Ok(out) = inflate(&data, 10_000) {
                 prop_assert!(out.len() <= 10_000);
             }
         }

@@ -14,9 +14,10 @@ impl Scenario {
         let mut document = single(texts, "a translation file")?;
         self.variant.fill(&mut document.value);
         let reader = Reader::new(&document);
-        let mut said = self.clone();
-        lesson(reader.root(), &mut said);
-        *self = reader.finish(Some(said)).map_err(|invalid| paste::explain(texts, invalid))?;
+        let mut translated = self.clone();
+        lesson(reader.root(), &mut translated);
+        *self =
+            reader.finish(Some(translated)).map_err(|invalid| paste::explain(texts, invalid))?;
         Ok(())
     }
 }
@@ -27,7 +28,7 @@ fn lesson(root: Fields<'_>, lesson: &mut Scenario) {
     if let Some(metadata) = root.required_object("metadata") {
         let name = metadata.required_text("name");
         if name.is_some_and(|name| name != lesson.name) {
-            metadata.complain(
+            metadata.report_error(
                 "name",
                 format!("the name must match the lesson's name, {}", lesson.name),
             );
@@ -40,8 +41,10 @@ fn lesson(root: Fields<'_>, lesson: &mut Scenario) {
     for fields in root.objects("steps") {
         let name = fields.required_text("name").unwrap_or_default();
         match lesson.steps.iter_mut().find(|step| step.name == name) {
-            Some(own) => step(&fields, own),
-            None => fields.complain("name", format!("{} has no step {:?}", lesson.name, &*name)),
+            Some(original) => step(&fields, original),
+            None => {
+                fields.report_error("name", format!("{} has no step {:?}", lesson.name, &*name))
+            }
         }
         fields.finish();
     }
@@ -86,11 +89,11 @@ fn put(fields: &Fields<'_>, key: &'static str, place: &mut Str) {
 
 /// Returns whether the list `key` is present and as long as the lesson's. Reports an error if the
 /// lengths differ.
-fn same(fields: &Fields<'_>, key: &str, count: usize, own: usize) -> bool {
-    if fields.has(key) && count != own {
-        fields.complain(key, format!("expected {own} to match the lesson, found {count}"));
+fn same(fields: &Fields<'_>, key: &str, count: usize, original: usize) -> bool {
+    if fields.has(key) && count != original {
+        fields.report_error(key, format!("expected {original} to match the lesson, found {count}"));
     }
-    fields.has(key) && count == own
+    fields.has(key) && count == original
 }
 
 #[cfg(test)]
@@ -112,7 +115,7 @@ steps:
     const HEAD: &str =
         "apiVersion: orrery.dev/v1\nkind: Texts\nmetadata: {name: x, language: de, title: Eins}\n";
 
-    fn said(steps: &str) -> Result<Scenario, String> {
+    fn translated(steps: &str) -> Result<Scenario, String> {
         let mut lesson = Scenario::parse(LESSON).expect("the test's own lesson");
         let before = lesson.clone();
         let result = lesson.say(&format!("{HEAD}{steps}"));
@@ -123,8 +126,8 @@ steps:
     }
 
     #[test]
-    fn texts_take_the_places_of_the_lessons_own() {
-        let lesson = said(
+    fn a_translation_replaces_the_text() {
+        let lesson = translated(
             "steps:\n- name: kill\n  text: Lösche {app}.\n  checks: [{why: Noch nicht.}]\n  hints: [Tu es.]\n  \
              quiz: {ask: Wer?, options: [c, d]}\n",
         );
@@ -139,8 +142,8 @@ steps:
     }
 
     #[test]
-    fn texts_that_do_not_fit_are_told_with_their_place() {
-        let told = |steps: &str| said(steps).expect_err("a mismatched translation");
+    fn reports_a_mismatched_translation() {
+        let told = |steps: &str| translated(steps).expect_err("a mismatched translation");
         assert_eq!(told("steps: [{name: heal}]\n"), "4:10: x has no step \"heal\"");
         assert_eq!(
             told("steps: [{name: kill, hints: []}]\n"),

@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_is_read_as_it_was_written() {
+    fn progress_round_trips() {
         let (picked, came) = (Some("pod/default/a".into()), Some("b".into()));
         let begun = Duration::secs(20);
         let far = LessonProgress { first: 1, begun, checked: true, answer: Some(0), picked, came };

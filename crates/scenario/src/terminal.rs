@@ -3,21 +3,21 @@
 use cluster::{Cluster, Command};
 
 /// A running terminal command, and all terminal output since it started.
-pub(crate) struct Typing {
+pub(crate) struct RunningCommand {
     number: usize,
     pub text: String,
 }
 
-impl Typing {
+impl RunningCommand {
     /// Starts a terminal command or a manifest apply.
-    pub fn start(cluster: &mut Cluster, command: Command) -> Typing {
+    pub fn start(cluster: &mut Cluster, command: Command) -> RunningCommand {
         let number = cluster.sessions();
         cluster.command(command);
-        Typing { number, text: String::new() }
+        RunningCommand { number, text: String::new() }
     }
 
     /// Collects new output. Returns the exit code once the command has finished.
-    pub fn hear(&mut self, cluster: &mut Cluster) -> Option<i32> {
+    pub fn poll(&mut self, cluster: &mut Cluster) -> Option<i32> {
         let mut code = None;
         for output in cluster.take_printed() {
             self.text.push_str(&output.text);

@@ -8,9 +8,9 @@ use cluster::{Cluster, Command};
 use crate::Looking;
 use crate::check::{Check, Verdict};
 use crate::file::{Scenario, Step, TimelineEvent};
-use crate::outcome::Follower;
+use crate::outcome::HistoryRecorder;
 use crate::session::Session;
-use crate::typing::Typing;
+use crate::terminal::RunningCommand;
 
 /// How long a step's checks may take to pass after its solution has run.
 const SOLVE_MAX: Duration = Duration::secs(600);
@@ -21,7 +21,7 @@ const PRINTED_MAX: usize = 600;
 
 /// The timing of a lesson at one clock speed.
 #[derive(Clone, Copy)]
-pub(super) struct Pace {
+pub(super) struct Speed {
     pub name: &'static str,
     /// The virtual time between the page's check evaluations.
     look: Duration,
@@ -29,42 +29,42 @@ pub(super) struct Pace {
     think: Duration,
 }
 
-impl Pace {
-    pub const SLOW: Pace =
-        Pace { name: "0.25×", look: Duration::millis(30), think: Duration::ZERO };
-    pub const USUAL: Pace =
-        Pace { name: "1×", look: Duration::millis(120), think: Duration::secs(2) };
-    pub const FAST: Pace =
-        Pace { name: "64×", look: Duration::millis(7_680), think: Duration::secs(120) };
+impl Speed {
+    pub const SLOW: Speed =
+        Speed { name: "0.25×", look: Duration::millis(30), think: Duration::ZERO };
+    pub const NORMAL: Speed =
+        Speed { name: "1×", look: Duration::millis(120), think: Duration::secs(2) };
+    pub const FAST: Speed =
+        Speed { name: "64×", look: Duration::millis(7_680), think: Duration::secs(120) };
     /// The pace for skipping ahead to a later step.
-    pub const BRISK: Pace =
-        Pace { name: "4×", look: Duration::millis(500), think: Duration::secs(1) };
+    pub const SKIP: Speed =
+        Speed { name: "4×", look: Duration::millis(500), think: Duration::secs(1) };
 }
 
 /// A cluster and a simulated learner's progress in its lesson.
 #[derive(Clone)]
 pub(super) struct Learner {
     cluster: Cluster,
-    follower: Follower,
+    recorder: HistoryRecorder,
     pub session: Session,
     /// The indexes of the hints shown so far in the current step.
     pub seen: BTreeSet<usize>,
-    pace: Pace,
+    pace: Speed,
     looked: i64,
     due: Option<Instant>,
 }
 
 impl Learner {
     /// Starts a lesson. Fails if the manifests are rejected or there are no steps.
-    pub fn sit_down(lesson: &Rc<Scenario>, pace: Pace) -> Result<Learner, String> {
-        let (mut cluster, mut follower) = Follower::start(lesson)?;
+    pub fn start(lesson: &Rc<Scenario>, pace: Speed) -> Result<Learner, String> {
+        let (mut cluster, mut recorder) = HistoryRecorder::start(lesson)?;
         cluster.run_until(Instant::START + lesson.opens);
-        follower.follow(&mut cluster);
+        recorder.follow(&mut cluster);
         let session =
             Session::start(lesson.clone(), cluster.now()).ok_or("the lesson has no steps")?;
         Ok(Learner {
             cluster,
-            follower,
+            recorder,
             session,
             seen: BTreeSet::new(),
             pace,
@@ -84,7 +84,7 @@ impl Learner {
     }
 
     fn world(&self) -> Looking<'_> {
-        Looking { cluster: &self.cluster, history: &self.follower.history }
+        Looking { cluster: &self.cluster, history: &self.recorder.history }
     }
 
     /// Runs until hint `number` is shown. Returns false if that takes longer than `most`.
@@ -115,10 +115,10 @@ impl Learner {
 
     /// Evaluates the step when the page would: after a write, or when a timer is due.
     fn look(&mut self) {
-        self.follower.follow(&mut self.cluster);
+        self.recorder.follow(&mut self.cluster);
         let (now, revision) = (self.cluster.now(), self.cluster.server().revision());
         if revision != self.looked || self.due.is_some_and(|due| due <= now) {
-            let world = Looking { cluster: &self.cluster, history: &self.follower.history };
+            let world = Looking { cluster: &self.cluster, history: &self.recorder.history };
             self.session.look(&world);
             (self.looked, self.due) = (revision, self.session.next_look(now));
         }
@@ -134,9 +134,9 @@ impl Learner {
         let Some(command) = what.command() else { return String::new() };
         let is_fault = matches!(command, Command::Fault(_));
         self.cluster.take_printed();
-        let mut typing = Typing::start(&mut self.cluster, command);
+        let mut typing = RunningCommand::start(&mut self.cluster, command);
         let end = self.cluster.now() + LINE_MAX;
-        while !is_fault && typing.hear(&mut self.cluster).is_none() && self.cluster.now() < end {
+        while !is_fault && typing.poll(&mut self.cluster).is_none() && self.cluster.now() < end {
             self.rest(self.pace.look);
         }
         typing.text.chars().take(PRINTED_MAX).collect()

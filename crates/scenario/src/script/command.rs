@@ -7,7 +7,7 @@ use crate::parse_span;
 
 /// A parsed script command.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Act {
+pub(crate) enum ScriptCommand {
     /// Advances virtual time.
     Run(Duration),
     /// Injects or fixes faults.
@@ -15,14 +15,14 @@ pub(crate) enum Act {
     /// Sends a request from a Pod, or from outside the cluster if `from` is empty.
     Request { from: Str, url: Str },
     /// Runs a command in the terminal, optionally in the background.
-    Type { line: Str, stays: bool },
+    Type { line: Str, background: bool },
     /// Interrupts the background commands.
     Interrupt,
 }
 
-impl Act {
+impl ScriptCommand {
     /// Parses a command. The error is a usage message.
-    pub fn of(command: &str) -> Result<Act, String> {
+    pub fn of(command: &str) -> Result<ScriptCommand, String> {
         let words: Vec<&str> = command.split_whitespace().collect();
         let (&word, args) = words.split_first().ok_or("a command is missing after `$ `")?;
         let usage = |form: &str| format!("usage: `{word} {form}`");
@@ -33,23 +33,25 @@ impl Act {
         Ok(match word {
             "run" => {
                 let span = args.first().and_then(|span| parse_span(span));
-                Act::Run(span.filter(|_| args.len() == 1).ok_or_else(|| usage("30s"))?)
+                ScriptCommand::Run(span.filter(|_| args.len() == 1).ok_or_else(|| usage("30s"))?)
             }
-            "off" => Act::Faults(vec![Fault::NodeOff(node()?)]),
-            "on" => Act::Faults(vec![Fault::NodeOn(node()?)]),
+            "off" => ScriptCommand::Faults(vec![Fault::NodeOff(node()?)]),
+            "on" => ScriptCommand::Faults(vec![Fault::NodeOn(node()?)]),
             "cut" if args.first().is_none_or(|arg| !arg.starts_with('-')) => {
-                Act::Faults(vec![Fault::CutLink(node()?)])
+                ScriptCommand::Faults(vec![Fault::CutLink(node()?)])
             }
-            "partition" => Act::Faults(vec![Fault::CutLink(node()?)]),
-            "reconnect" | "mend" => Act::Faults(vec![Fault::MendLink(node()?)]),
-            "stop" | "start" | "restart" | "shutdown" => Act::Faults(process(word, args)?),
-            "machine" => Act::Faults(vec![match args {
+            "partition" => ScriptCommand::Faults(vec![Fault::CutLink(node()?)]),
+            "reconnect" | "mend" => ScriptCommand::Faults(vec![Fault::MendLink(node()?)]),
+            "stop" | "start" | "restart" | "shutdown" => {
+                ScriptCommand::Faults(process(word, args)?)
+            }
+            "machine" => ScriptCommand::Faults(vec![match args {
                 ["stop", node] => Fault::StopMachine((*node).into()),
                 ["start", node] => Fault::StartMachine((*node).into()),
                 ["terminate", node] => Fault::TerminateMachine((*node).into()),
                 _ => return Err(usage("stop|start|terminate NODE")),
             }]),
-            "cloud" => Act::Faults(vec![match args {
+            "cloud" => ScriptCommand::Faults(vec![match args {
                 ["partition" | "cut"] => Fault::CutCloud,
                 ["reconnect" | "mend"] => Fault::MendCloud,
                 _ => return Err(usage("partition|reconnect")),
@@ -58,7 +60,7 @@ impl Act {
                 let pod = args.first().ok_or_else(|| usage("POD [CONTAINER [CODE]]"))?;
                 let (namespace, pod) = pod.split_once('/').unwrap_or(("default", pod));
                 let code = args.get(2).map_or(Ok(137), |code| code.parse());
-                Act::Faults(vec![Fault::Crash {
+                ScriptCommand::Faults(vec![Fault::Crash {
                     namespace: namespace.into(),
                     pod: pod.into(),
                     container: args.get(1).copied().unwrap_or_default().into(),
@@ -66,16 +68,18 @@ impl Act {
                 }])
             }
             "request" => match args {
-                [url] => Act::Request { from: Str::new(), url: (*url).into() },
-                [url, "from", pod] => Act::Request { from: (*pod).into(), url: (*url).into() },
+                [url] => ScriptCommand::Request { from: Str::new(), url: (*url).into() },
+                [url, "from", pod] => {
+                    ScriptCommand::Request { from: (*pod).into(), url: (*url).into() }
+                }
                 _ => return Err(usage("URL [from POD]")),
             },
-            "interrupt" if args.is_empty() => Act::Interrupt,
+            "interrupt" if args.is_empty() => ScriptCommand::Interrupt,
             "interrupt" => return Err("`interrupt` takes no arguments".into()),
             _ => {
-                let stays = command.ends_with(" &");
+                let background = command.ends_with(" &");
                 let line = command.strip_suffix(" &").unwrap_or(command);
-                Act::Type { line: line.into(), stays }
+                ScriptCommand::Type { line: line.into(), background }
             }
         })
     }

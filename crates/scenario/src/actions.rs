@@ -15,7 +15,7 @@ pub fn remedy(what: &TimelineEvent) -> Remedy {
         TimelineEvent::Apply(yaml) => {
             Some(UserAction::Run(format!("kubectl apply -f - <<'EOF'\n{}\nEOF", yaml.trim_end())))
         }
-        TimelineEvent::Fail(_) | TimelineEvent::Mend(_) => {
+        TimelineEvent::Fail(_) | TimelineEvent::Fix(_) => {
             fault(&what.words()).map(UserAction::Fault)
         }
     };
@@ -35,17 +35,17 @@ impl TimelineEvent {
                 Fault::ComponentKind(name, node) => t!("solution-unplug-on-node", name, node),
                 Fault::Pod { namespace, name, .. } => t!("solution-kill", namespace, name),
                 Fault::Machine(node) => t!("solution-vm-stop", node),
-                Fault::MachineGone(node) => t!("solution-vm-terminate", node),
+                Fault::MachineTerminated(node) => t!("solution-vm-terminate", node),
                 Fault::Cloud => t!("solution-cloud-disconnect").into(),
             },
-            TimelineEvent::Mend(fault) => match fault {
+            TimelineEvent::Fix(fault) => match fault {
                 Fault::Node(node) => t!("solution-node-on", node),
                 Fault::Link(node) => t!("solution-reconnect", node),
                 Fault::ComponentKind(name, node) if node.is_empty() => t!("solution-plug", name),
                 Fault::ComponentKind(name, node) => t!("solution-plug-on-node", name, node),
                 Fault::Machine(node) => t!("solution-vm-start", node),
                 Fault::Cloud => t!("solution-cloud-reconnect").into(),
-                Fault::Pod { .. } | Fault::MachineGone(_) => t!("solution-wait").into(),
+                Fault::Pod { .. } | Fault::MachineTerminated(_) => t!("solution-wait").into(),
             },
         }
     }
@@ -66,16 +66,16 @@ impl TimelineEvent {
                 Fault::ComponentKind(name, node) => format!("Unplug {}", part(name, node)),
                 Fault::Pod { namespace, name, .. } => format!("Kill {namespace}/{name}"),
                 Fault::Machine(node) => format!("Stop the VM of {node}"),
-                Fault::MachineGone(node) => format!("Terminate the VM of {node}"),
+                Fault::MachineTerminated(node) => format!("Terminate the VM of {node}"),
                 Fault::Cloud => "Disconnect the cloud provider".into(),
             },
-            TimelineEvent::Mend(fault) => match fault {
+            TimelineEvent::Fix(fault) => match fault {
                 Fault::Node(node) => format!("Switch on {node}"),
                 Fault::Link(node) => format!("Reconnect {node}"),
                 Fault::ComponentKind(name, node) => format!("Plug in {}", part(name, node)),
                 Fault::Machine(node) => format!("Start the VM of {node}"),
                 Fault::Cloud => "Reconnect the cloud provider".into(),
-                Fault::Pod { .. } | Fault::MachineGone(_) => "Wait".into(),
+                Fault::Pod { .. } | Fault::MachineTerminated(_) => "Wait".into(),
             },
         }
     }
@@ -115,10 +115,10 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_command_can_be_done_by_a_button() {
+    fn faults_become_page_actions() {
         let kubelet = Fault::ComponentKind("kubelet".into(), "node-2".into());
         let deed = UserAction::Fault(Broken::Plug("part/kubelet/node-2".into()));
-        check(TimelineEvent::Mend(kubelet), "Plug in kubelet on node-2", Some(deed));
+        check(TimelineEvent::Fix(kubelet), "Plug in kubelet on node-2", Some(deed));
         let deed = UserAction::Fault(Broken::NodeOff("node/node-1".into()));
         check(TimelineEvent::Fail(Fault::Node("node-1".into())), "Switch off node-1", Some(deed));
         check(
@@ -141,11 +141,11 @@ mod tests {
         for (standard, older) in pairs {
             assert_eq!(fault(standard).unwrap(), fault(older).unwrap());
         }
-        check(TimelineEvent::Mend(Fault::Cloud), "Reconnect the cloud provider", None);
+        check(TimelineEvent::Fix(Fault::Cloud), "Reconnect the cloud provider", None);
     }
 
     #[test]
-    fn what_only_a_provider_does_has_words_alone() {
+    fn cloud_faults_have_only_a_label() {
         check(TimelineEvent::Fail(Fault::Cloud), "Disconnect the cloud provider", None);
     }
 }

@@ -4,7 +4,7 @@ use http_body_util::BodyExt as _;
 use hyper::Response;
 use hyper::upgrade::OnUpgrade;
 
-use super::{Upgrade, go_on};
+use super::{Upgrade, spawn_upgraded};
 use crate::serve::http::Answer;
 
 /// The subprotocol for binary messages.
@@ -17,7 +17,7 @@ pub fn tell(
     mut answer: Answer,
     is_watch: bool,
 ) -> Response<()> {
-    go_on(upgrade, upgraded, move |mut wire| async move {
+    spawn_upgraded(upgrade, upgraded, move |mut wire| async move {
         while let Some(Ok(frame)) = answer.frame().await {
             let Ok(bytes) = frame.into_data() else { continue };
             let lines =

@@ -14,7 +14,7 @@ use i18n::t;
 use kubelet::{DefaultResponse, Image as KubeletImage, Server};
 use network::{Call, HttpRequest, Outcome, Outside, Payload, To, Trace};
 
-use crate::typing::Typing;
+use crate::terminal::RunningCommand;
 use crate::{
     Addon, Answer, Ask, Change, ChangeKind, Event, Fault, Image, Query, Scenario, TimelineEvent,
     World,
@@ -28,9 +28,9 @@ const SCRIPT_MAX: Duration = Duration::secs(10);
 impl Scenario {
     /// Returns the configuration of the scenario's cluster. The manifests are applied separately.
     pub fn config(&self) -> Config {
-        let usual = Config::default();
+        let defaults = Config::default();
         let spec = &self.cluster;
-        let mut parts = usual.parts;
+        let mut parts = defaults.parts;
         parts.dns = spec.addons.contains(&Addon::Dns);
         parts.ingress = spec.addons.contains(&Addon::Ingress);
         parts.gateway = spec.addons.contains(&Addon::Gateway);
@@ -39,9 +39,9 @@ impl Scenario {
         Config {
             seed: self.seed,
             nodes: spec.nodes as usize,
-            node_cpu_milli: spec.cpu_milli.unwrap_or(usual.node_cpu_milli),
-            node_memory: spec.memory.unwrap_or(usual.node_memory),
-            node_pods: spec.pods.unwrap_or(usual.node_pods),
+            node_cpu_milli: spec.cpu_milli.unwrap_or(defaults.node_cpu_milli),
+            node_memory: spec.memory.unwrap_or(defaults.node_memory),
+            node_pods: spec.pods.unwrap_or(defaults.node_pods),
             zones: spec.zones.clone(),
             scheduler: scheduler_of(spec.scheduler.as_ref()),
             provider: spec.provider,
@@ -56,7 +56,7 @@ impl Scenario {
             control_plane_node: spec.control_plane_node,
             etcd_members: spec.etcd,
             parts,
-            ..usual
+            ..defaults
         }
     }
 }
@@ -92,7 +92,7 @@ impl TimelineEvent {
             TimelineEvent::Apply(manifests) => Command::Apply(manifests.clone()),
             TimelineEvent::Run(line) => Command::Terminal(line.clone()),
             TimelineEvent::Fail(fault) => Command::Fault(fault_of(fault, true)?),
-            TimelineEvent::Mend(fault) => Command::Fault(fault_of(fault, false)?),
+            TimelineEvent::Fix(fault) => Command::Fault(fault_of(fault, false)?),
         })
     }
 
@@ -104,7 +104,7 @@ impl TimelineEvent {
             Command::Terminal(line) => TimelineEvent::Run(line.clone()),
             Command::Fault(fault) => match fault_from(fault)? {
                 (fault, true) => TimelineEvent::Fail(fault),
-                (fault, false) => TimelineEvent::Mend(fault),
+                (fault, false) => TimelineEvent::Fix(fault),
             },
             _ => return None,
         })
@@ -122,7 +122,7 @@ fn fault_from(fault: &cluster::Fault) -> Option<(Fault, bool)> {
         F::MendLink(node) => (Fault::Link(node.clone()), false),
         F::StopMachine(node) => (Fault::Machine(node.clone()), true),
         F::StartMachine(node) => (Fault::Machine(node.clone()), false),
-        F::TerminateMachine(node) => (Fault::MachineGone(node.clone()), true),
+        F::TerminateMachine(node) => (Fault::MachineTerminated(node.clone()), true),
         F::CutCloud => (Fault::Cloud, true),
         F::MendCloud => (Fault::Cloud, false),
         F::Unplug(part, node) => (Fault::ComponentKind(part.as_str().into(), node.clone()), true),
@@ -145,7 +145,7 @@ fn fault_of(fault: &Fault, fails: bool) -> Option<cluster::Fault> {
         (Fault::Link(node), false) => F::MendLink(node.clone()),
         (Fault::Machine(node), true) => F::StopMachine(node.clone()),
         (Fault::Machine(node), false) => F::StartMachine(node.clone()),
-        (Fault::MachineGone(node), true) => F::TerminateMachine(node.clone()),
+        (Fault::MachineTerminated(node), true) => F::TerminateMachine(node.clone()),
         (Fault::Cloud, true) => F::CutCloud,
         (Fault::Cloud, false) => F::MendCloud,
         (Fault::ComponentKind(name, node), true) => {
@@ -160,7 +160,7 @@ fn fault_of(fault: &Fault, fails: bool) -> Option<cluster::Fault> {
             container: container.clone(),
             code: *exit_code,
         },
-        (Fault::Pod { .. } | Fault::MachineGone(_), false) => return None,
+        (Fault::Pod { .. } | Fault::MachineTerminated(_), false) => return None,
     })
 }
 
@@ -235,10 +235,10 @@ impl World for Looking<'_> {
     fn requests(&self, ask: Ask<'_>, times: u32) -> Vec<Answer> {
         let mut copy = self.cluster.clone();
         let sender = match ask.from {
-            "" => somebody(&copy, &Selector::default()),
+            "" => find_client(&copy, &Selector::default()),
             "outside" => Some(Str::new()),
             labels if labels.contains('=') => {
-                Selector::parse(labels).ok().and_then(|labels| somebody(&copy, &labels))
+                Selector::parse(labels).ok().and_then(|labels| find_client(&copy, &labels))
             }
             name => Some(Str::from(name)),
         };
@@ -246,7 +246,7 @@ impl World for Looking<'_> {
         (0..times)
             .map(|_| match ask.host {
                 "" => copy.curl(&sender, ask.url),
-                _ => ask_site(&mut copy, &sender, ask),
+                _ => request_with_host(&mut copy, &sender, ask),
             })
             .map(|sent| sent.map_or_else(problem, |trace| answer(&trace)))
             .collect()
@@ -255,10 +255,10 @@ impl World for Looking<'_> {
     fn script(&self, text: &str) -> Result<(), String> {
         let mut copy = self.cluster.clone();
         copy.take_printed();
-        let mut typing = Typing::start(&mut copy, Command::Terminal(text.into()));
+        let mut typing = RunningCommand::start(&mut copy, Command::Terminal(text.into()));
         let end = copy.now() + SCRIPT_MAX;
         loop {
-            match typing.hear(&mut copy) {
+            match typing.poll(&mut copy) {
                 Some(0) => return Ok(()),
                 Some(code) => {
                     let last = typing.text.lines().rfind(|line| !line.trim().is_empty());
@@ -303,15 +303,15 @@ impl World for Looking<'_> {
                 _ => false,
             };
         }
-        let meant = |process: &&Process| {
+        let is_target = |process: &&Process| {
             process.component == component && (node.is_empty() || process.node == node)
         };
-        self.cluster.processes().iter().filter(meant).any(|process| process.running)
+        self.cluster.processes().iter().filter(is_target).any(|process| process.running)
     }
 }
 
 /// Sends a request with a custom Host header, like `curl --header Host:…`.
-fn ask_site(cluster: &mut Cluster, sender: &str, ask: Ask<'_>) -> Result<Trace, String> {
+fn request_with_host(cluster: &mut Cluster, sender: &str, ask: Ask<'_>) -> Result<Trace, String> {
     let parts = ask.url.strip_prefix("http://").and_then(|url| url.split_once('/'));
     let (to, path) = parts.ok_or(t!("check-bad-url"))?;
     let from = cluster.origin(sender).ok_or(t!("check-no-client"))?;
@@ -333,7 +333,7 @@ fn kind_of(query: &Query) -> Option<&'static KindInfo> {
 }
 
 /// Finds a running Pod in the default namespace that matches `labels`, to use as a client.
-fn somebody(cluster: &Cluster, labels: &Selector) -> Option<Str> {
+fn find_client(cluster: &Cluster, labels: &Selector) -> Option<Str> {
     let interest = WatchSpec {
         namespace: "default".into(),
         labels: labels.clone(),
@@ -365,7 +365,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_part_runs_where_nobody_has_stopped_it() {
+    fn a_component_runs_unless_it_was_stopped() {
         let config = Config { nodes: 3, etcd_members: 3, ..Config::default() };
         let mut cluster = Cluster::new(config);
         cluster.run_for(Duration::secs(20));
