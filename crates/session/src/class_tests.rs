@@ -198,7 +198,10 @@ fn a_pupil_has_one_row_however_many_codes_arrive() {
     let told = rows(&[&hand_in(&mut page, "Anna"), &first]);
     assert!(matches!(&told[..], [(1, note)] if note.starts_with("Another run")), "{told:?}");
     let told = rows(&[&second[..second.len() - 40], &first]);
-    assert!(matches!(&told[..], [(1, note)] if note.contains("rejected. It was cut")), "{told:?}");
+    assert!(
+        matches!(&told[..], [(1, note)] if note.contains("rejected. The code is truncated")),
+        "{told:?}"
+    );
 }
 
 #[test]
@@ -250,12 +253,15 @@ fn what_would_break_a_teachers_page_is_refused() {
         hand_in.link = share.to_fragment();
         grade(&hand_in.to_code()).all.remove(0).notes.join(" ")
     };
-    assert_eq!(with_log("30000000 panic \"boom\"\n"), "It would stop the model on purpose.");
+    assert_eq!(
+        with_log("30000000 panic \"boom\"\n"),
+        "The run contains a command that deliberately crashes the simulator."
+    );
     assert_eq!(
         with_log("90000000000000 terminal \"ls\"\n"),
-        "It takes more than a day of the cluster."
+        "The run is longer than 24 hours of simulated time."
     );
-    assert!(with_log("x\n").starts_with("Its log is damaged"));
+    assert!(with_log("x\n").starts_with("The command log is corrupted"));
     assert_eq!(grade("hello").all, []);
 }
 

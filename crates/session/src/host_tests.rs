@@ -595,7 +595,7 @@ fn a_link_that_would_stop_the_model_is_refused() {
     let Ok(Fragment::Share(share)) = parse_fragment(&page.fragment) else { panic!("a link") };
     let log = "21000000 panic \"boo\"\n";
     let page = Page::open(Start::Share(Share { log: log.into(), ..*share }.to_fragment()));
-    assert!(page.refused.contains("on purpose"), "{}", page.refused);
+    assert!(page.refused.contains("deliberately crashes"), "{}", page.refused);
 }
 
 #[test]

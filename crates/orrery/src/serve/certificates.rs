@@ -1,6 +1,8 @@
-//! The certificates of one run of `orrery serve`: an authority of its own, the server's and the administrator's.
+//! The TLS certificates of `orrery serve`: a private CA, a server certificate and an
+//! administrator's client certificate.
 //!
-//! They are made anew at each start and never come into the cluster, whose own authority signs without a key.
+//! They are generated at each start and never enter the simulated cluster, whose own CA signs
+//! without a real key.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::sync::Arc;
@@ -25,9 +27,9 @@ use tokio_rustls::rustls::{
 };
 
 const DAY: Duration = Duration::from_secs(86_400);
-/// Some clients take no certificate that holds longer than 825 days.
+/// The validity period. Some clients reject certificates that are valid for more than 825 days.
 const DAYS: u32 = 800;
-/// By what names the server may be called, besides the loopback addresses.
+/// The server's DNS names, in addition to the loopback addresses.
 const NAMES: [&str; 5] = [
     "localhost",
     "kubernetes",
@@ -36,7 +38,7 @@ const NAMES: [&str; 5] = [
     "kubernetes.default.svc.cluster.local",
 ];
 
-/// What TLS and the kubeconfig need.
+/// The certificates and keys for TLS and the kubeconfig.
 #[derive(Clone)]
 pub struct Certificates(Arc<Inner>);
 
@@ -49,7 +51,7 @@ struct Inner {
 }
 
 impl Certificates {
-    /// Makes them, with new keys.
+    /// Generates new keys and certificates.
     pub fn make() -> Result<Certificates> {
         let mut params = params("orrery", &[]);
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
@@ -72,7 +74,8 @@ impl Certificates {
         let admin_key = KeyPair::generate()?;
         let admin = params.signed_by(&admin_key, &authority)?;
 
-        // What lasts against quantum computers would need a C library, for connections that do not leave the machine.
+        // Post-quantum key exchange would need a C library, and these connections never leave the
+        // machine.
         #[allow(deprecated)]
         let provider = Arc::new(ring::default_provider());
         let known = Known(provider.signature_verification_algorithms);
@@ -87,17 +90,17 @@ impl Certificates {
         })))
     }
 
-    /// What speaks TLS for the server.
+    /// Returns the server's TLS acceptor.
     pub fn acceptor(&self) -> &TlsAcceptor {
         &self.0.acceptor
     }
 
-    /// Whether this is the certificate in the kubeconfig.
+    /// Returns whether `certificate` is the administrator's certificate from the kubeconfig.
     pub fn is_admin(&self, certificate: &[u8]) -> bool {
         *self.0.admin == *certificate
     }
 
-    /// A kubeconfig that makes its reader the administrator.
+    /// Returns a kubeconfig with administrator credentials.
     pub fn kubeconfig(&self, address: SocketAddr) -> String {
         let Inner { authority, admin_pem, admin_key, .. } = &*self.0;
         let [authority, certificate, key] =
@@ -139,8 +142,8 @@ fn server_config(
     Ok(config)
 }
 
-/// Takes the certificate of any client that has its key. Whom it makes known is settled for each request, as in
-/// kube-apiserver: who is not, hears 401.
+/// Accepts any client certificate whose key the client holds. As in kube-apiserver, the user is
+/// authenticated per request, and an unknown one gets 401.
 #[derive(Debug)]
 struct Known(WebPkiSupportedAlgorithms);
 

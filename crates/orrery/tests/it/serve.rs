@@ -72,7 +72,7 @@ fn more_than_three_megabytes_are_not_read() {
 #[test]
 fn flags_that_make_no_sense_are_refused() {
     for (flag, text) in [
-        ("--disable-admission=Nonsense", "plugin \"Nonsense\" is unknown"),
+        ("--disable-admission=Nonsense", "unknown plugin \"Nonsense\""),
         ("--service-cidr=10.0.0.0/30", "--service-cidr must be"),
         ("--cluster-cidr=10.0.0.0/26", "--cluster-cidr must be"),
         ("--authorization-mode=Never", "no mode \"Never\""),
