@@ -223,7 +223,7 @@ mod tests {
     use super::*;
 
     fn lesson(name: &str) -> Scenario {
-        scenario::catalogue::lesson(name).expect("a built-in lesson")
+        scenario::catalog::lesson(name).expect("a built-in lesson")
     }
 
     #[test]
@@ -251,7 +251,7 @@ mod tests {
     fn kind_nodes_have_the_simulated_names() {
         let mut with_control_plane = lesson("self-heal");
         with_control_plane.cluster.control_plane_node = true;
-        let all = scenario::catalogue::names().map(lesson);
+        let all = scenario::catalog::names().map(lesson);
         for scenario in all.chain([with_control_plane]) {
             let config = manifest::parse(&nodes(&scenario)).unwrap().remove(0).value;
             let name = |node: &Json| {

@@ -2,20 +2,20 @@
 //! submits a code that contains their whole run. The teacher grades the codes by replaying them.
 
 mod grade;
-mod handin;
 mod mail;
 mod replay;
-mod sheet;
+mod submission;
+mod table;
 
 use base::Str;
 
-use crate::catalogue;
+use crate::catalog;
 use crate::file::Scenario;
 use crate::link::Origin;
 
 pub use grade::{Grader, Rows};
-pub use handin::HandIn;
-pub use sheet::table;
+pub use submission::HandIn;
+pub use table::table;
 
 /// Normalizes a student's name for display: one line of at most 60 characters, without invisible or
 /// bidirectional control characters.
@@ -37,7 +37,7 @@ pub fn seat(origin: &Origin, lesson: &Scenario, name: &str) -> Origin {
     let number = base::fnv::fnv32a(plain_name(name).to_lowercase().as_bytes());
     let number = u64::from(number) % count;
     match origin {
-        Origin::Lesson(address) => Origin::Lesson(catalogue::with_variant(address, number)),
+        Origin::Lesson(address) => Origin::Lesson(catalog::with_variant(address, number)),
         Origin::File(text) if !text.lines().any(|line| line.starts_with("variant:")) => {
             Origin::File(Str::from(format!("variant: {number}\n{text}")))
         }
@@ -60,7 +60,7 @@ mod tests {
     #[test]
     fn a_name_always_selects_the_same_variant() {
         let address = |address: &str, name: &str| {
-            let lesson = catalogue::lesson(address).expect("a built-in lesson");
+            let lesson = catalog::lesson(address).expect("a built-in lesson");
             match seat(&Origin::Lesson(address.into()), &lesson, name) {
                 Origin::Lesson(address) => address.to_string(),
                 other => panic!("{other:?}"),
@@ -79,7 +79,7 @@ mod tests {
 
     #[test]
     fn a_lesson_file_gets_its_variant_too() {
-        let text = catalogue::text("never-the-same").expect("a built-in lesson");
+        let text = catalog::text("never-the-same").expect("a built-in lesson");
         let lesson = Scenario::parse(&text).expect("a built-in lesson");
         let Origin::File(assigned) = seat(&Origin::File(text.into()), &lesson, "Ben") else {
             panic!()

@@ -11,7 +11,7 @@
 //! Checks read the cluster through the [`World`] trait and never modify it.
 
 mod actions;
-pub mod catalogue;
+pub mod catalog;
 mod check;
 mod class;
 mod file;
@@ -36,6 +36,7 @@ mod world;
 i18n::catalog!("../..", "scenario");
 
 pub use actions::remedy;
+pub use catalog as catalogue;
 pub use check::{Check, Goal, Lack, Progress, Verdict};
 pub use class::{Grader, HandIn, Rows, plain_name, seat, table};
 pub use file::{

@@ -20,7 +20,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use cluster::{Command, Entry, read_log};
 use i18n::t;
 
-use crate::catalogue;
+use crate::catalog;
 use crate::file::{ClusterSpec, Scenario, ViewSpec};
 use crate::read::{Invalid, distance};
 use crate::session::LessonProgress;
@@ -46,7 +46,7 @@ pub enum Fragment {
     Nothing,
     /// A step of a built-in lesson.
     Lesson {
-        /// The address of an existing lesson. See [`catalogue`].
+        /// The address of an existing lesson. See [`catalog`].
         address: Str,
         /// The number of an existing step, starting at 1.
         step: usize,
@@ -108,7 +108,7 @@ impl Origin {
     /// Returns a scenario file that starts the same run.
     pub fn file(&self) -> String {
         match self {
-            Origin::Lesson(address) => catalogue::text(address).unwrap_or_default(),
+            Origin::Lesson(address) => catalog::text(address).unwrap_or_default(),
             Origin::File(text) => text.to_string(),
             Origin::Bare { cluster, seed, manifests } => {
                 crate::file::bare_text(cluster, *seed, manifests)
@@ -253,7 +253,7 @@ impl Share {
     /// Loads the scenario that the run starts from.
     pub fn scenario(&self) -> Result<Scenario, LinkError> {
         match &self.origin {
-            Origin::Lesson(address) => catalogue::lesson(address).ok_or_else(|| no_lesson(address)),
+            Origin::Lesson(address) => catalog::lesson(address).ok_or_else(|| no_lesson(address)),
             Origin::File(text) => Ok(Scenario::parse(text)?),
             Origin::Bare { cluster, seed, manifests } => {
                 Ok(Scenario::bare(cluster.clone(), *seed, manifests.clone()))
@@ -295,7 +295,7 @@ fn trim_punctuation(mut text: &str) -> &str {
 fn lesson(rest: &str) -> Result<Fragment, LinkError> {
     let (name, step) = rest.split_once('/').unwrap_or((rest, "1"));
     let step = step.trim_end_matches('/');
-    let Some(lesson) = catalogue::lesson(name) else { return Err(no_lesson(name)) };
+    let Some(lesson) = catalog::lesson(name) else { return Err(no_lesson(name)) };
     let count = lesson.steps.len();
     let step = match step {
         "" => Some(1),
@@ -315,7 +315,7 @@ fn unknown_lesson(name: &str, suggestion: &str) -> String {
 }
 
 fn no_lesson(name: &str) -> LinkError {
-    let near = catalogue::names().map(|known| (distance(known, name), known));
+    let near = catalog::names().map(|known| (distance(known, name), known));
     let hint = match near.min().filter(|(distance, _)| *distance <= 4) {
         Some((_, known)) => known.to_owned(),
         None => String::new(),
@@ -353,7 +353,7 @@ fn share(text: &str) -> Result<Share, LinkError> {
         .map_err(|reason| LinkError::Refused(reason.to_owned()))?;
     let share = fields::read(&unpacked).map_err(LinkError::Refused)?;
     if let Origin::Lesson(address) = &share.origin
-        && !catalogue::is_address(address)
+        && !catalog::is_address(address)
     {
         return Err(LinkError::Refused(t!("link-reason-lesson-name").into()));
     }

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use base::{Duration, Instant, Str};
 use protocol::{LessonCard, LessonState};
 
-use crate::catalogue;
+use crate::catalog;
 use crate::check::Lack;
 use crate::file::Scenario;
 use crate::markdown;
@@ -212,8 +212,8 @@ pub(crate) fn card(scenario: &Scenario) -> LessonCard {
         title: scenario.title.to_string(),
         minutes: scenario.minutes,
         concepts: scenario.concepts.iter().map(|c| c.to_string()).collect(),
-        incident: catalogue::INCIDENTS.contains(&&*scenario.name),
-        number: catalogue::number(&scenario.name),
+        incident: catalog::INCIDENTS.contains(&&*scenario.name),
+        number: catalog::number(&scenario.name),
         languages: Vec::new(),
     }
 }

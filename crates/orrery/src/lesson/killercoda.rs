@@ -272,8 +272,8 @@ mod tests {
         let (first, rest) = INDEX.split_once(",\n          {\"title\": \"Look\"").unwrap();
         let index = format!("{first}]{}", rest.split_once(']').unwrap().1);
         let one = |name: &str| if name == "index.json" { Some(index.clone()) } else { read(name) };
-        let proof = scenario::validate(&import(&one).unwrap().lesson).unwrap();
-        assert_eq!((proof.steps, &proof.findings[..]), (1, &[][..]));
+        let validation = scenario::validate(&import(&one).unwrap().lesson).unwrap();
+        assert_eq!((validation.steps, &validation.findings[..]), (1, &[][..]));
     }
 
     #[test]

@@ -10,7 +10,7 @@ use std::process::ExitCode;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use api::Json;
 use protocol::{ClassLink, Locks};
-use scenario::{Scenario, catalogue};
+use scenario::{Scenario, catalog};
 use zip::write::{SimpleFileOptions, ZipWriter};
 
 /// The SCORM adapter: identifies the student, reports the score and saves the run in the LMS.
@@ -60,8 +60,8 @@ fn lesson(name: &str) -> Result<(Scenario, String)> {
     if path.exists() {
         return Ok((crate::run::read_scenario(path)?, crate::fragment(path)?));
     }
-    let lesson = catalogue::lesson(name);
-    let lesson = lesson.ok_or_else(|| anyhow!("no built-in lesson or file is named {name:?}"))?;
+    let lesson = catalog::lesson(name);
+    let lesson = lesson.ok_or_else(|| anyhow!("there is neither a lesson nor a file {name:?}"))?;
     Ok((lesson, format!("lesson/{name}")))
 }
 

@@ -8,9 +8,7 @@ use anyhow::{Context as _, Result, anyhow, ensure};
 use base::{Duration, Instant};
 use cluster::{Cluster, Command, write_log};
 use protocol::Locks;
-use scenario::{
-    HandIn, Origin, Scenario, Share, Way, catalogue, format_span, places, seat, way_to,
-};
+use scenario::{HandIn, Origin, Scenario, Share, Way, catalog, format_span, places, seat, way_to};
 
 /// Typical commands that students try before they find the solution.
 const DETOURS: &[&str] = &[
@@ -49,7 +47,7 @@ pub struct Args {
 
 /// Generates the submissions, grades them and prints the elapsed time.
 pub fn main(args: &Args) -> Result<ExitCode> {
-    let lesson = catalogue::lesson(&args.lesson);
+    let lesson = catalog::lesson(&args.lesson);
     let lesson = lesson.with_context(|| format!("there is no lesson {:?}", args.lesson))?;
     let names = (1..=args.students).map(|number| format!("Student {number}"));
     let codes = names.map(|name| Ok(submission(args, &lesson, name)?.to_code()));
@@ -125,7 +123,7 @@ mod tests {
     fn grades_thirty_submissions_of_twenty_commands() {
         let (lesson, duration) = ("nobody-answers".to_owned(), Duration::secs(360));
         let args = Args { lesson, students: 30, commands: 20, duration, codes: false };
-        let lesson = catalogue::lesson(&args.lesson).unwrap();
+        let lesson = catalog::lesson(&args.lesson).unwrap();
         let name = |number: usize| format!("Student {number}");
         let code = |number: usize| {
             // Each student takes a different time, and every fifth one omits the solution.

@@ -75,7 +75,7 @@ fn flags_that_make_no_sense_are_refused() {
         ("--disable-admission=Nonsense", "unknown plugin \"Nonsense\""),
         ("--service-cidr=10.0.0.0/30", "--service-cidr must be"),
         ("--cluster-cidr=10.0.0.0/26", "--cluster-cidr must be"),
-        ("--authorization-mode=Never", "no mode \"Never\""),
+        ("--authorization-mode=Never", "unknown mode \"Never\""),
     ] {
         let mut serve = Command::new(env!("CARGO_BIN_EXE_orrery"));
         let out = serve.args(["serve", "--port=0", flag]).output().expect("the command finishes");

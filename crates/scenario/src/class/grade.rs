@@ -6,9 +6,9 @@ use std::rc::Rc;
 use base::{BTreeMap, Instant};
 use protocol::{ClassReport, Graded, Locks, Stopped};
 
-use super::handin::{HandIn, Unread};
-use super::replay::{Plan, Replay, Seat};
-use super::sheet;
+use super::replay::{Plan, Replay, StartState};
+use super::submission::{DecodeError, HandIn};
+use super::table;
 use crate::link::{Fragment, Origin, Share, parse_fragment};
 
 /// Maximum number of prepared lesson clusters cached for reuse between students.
@@ -22,9 +22,9 @@ const VERSION_CHARS_MAX: usize = 40;
 pub struct Grader {
     /// The version of the running binary.
     version: &'static str,
-    left: VecDeque<Result<HandIn, Unread>>,
+    left: VecDeque<Result<HandIn, DecodeError>>,
     count: usize,
-    seats: VecDeque<(Origin, Seat)>,
+    seats: VecDeque<(Origin, StartState)>,
     replay: Option<(Replay, Share)>,
     done: Rows,
 }
@@ -71,30 +71,31 @@ impl Grader {
             {
                 self.done.0.push(match went {
                     Ok(_) => row(&replay, share, self.version),
-                    Err(why) => rejected(replay.hand_in.name, why),
+                    Err(why) => refused(replay.submission.name, why),
                 });
             }
             return true;
         }
         let Some(next) = self.left.pop_front() else { return false };
         let row = match next {
-            Ok(hand_in) => {
-                let name = hand_in.name.clone();
-                self.begin(hand_in).err().map(|why| rejected(name, why))
+            Ok(submission) => {
+                let name = submission.name.clone();
+                self.begin(submission).err().map(|why| refused(name, why))
             }
-            Err(Unread { name, why }) => Some(rejected(name, why)),
+            Err(DecodeError { name, why }) => Some(refused(name, why)),
         };
         self.done.0.extend(row);
         true
     }
 
     /// Starts replaying a submission, or returns the reason for rejecting it.
-    fn begin(&mut self, hand_in: HandIn) -> Result<(), String> {
+    fn begin(&mut self, submission: HandIn) -> Result<(), String> {
         let sentence = |why: String| format!("The submission can't be opened: {why}.");
-        let share = match parse_fragment(&hand_in.link).map_err(|why| sentence(why.to_string()))? {
-            Fragment::Share(share) => *share,
-            _ => return Err("The submission doesn't contain a run.".into()),
-        };
+        let share =
+            match parse_fragment(&submission.link).map_err(|why| sentence(why.to_string()))? {
+                Fragment::Share(share) => *share,
+                _ => return Err("The submission doesn't contain a run.".into()),
+            };
         let known = self.seats.iter().find(|(origin, _)| *origin == share.origin);
         let lesson = match known {
             Some((_, seat)) => seat.lesson.clone(),
@@ -103,11 +104,11 @@ impl Grader {
         let plan = Plan::new(&share, &lesson)?;
         let refuse = |why| format!("The lesson's manifests were rejected: {why}");
         let seat = if plan.begins() < Instant::START + lesson.opens {
-            Seat::new(lesson, plan.begins()).map_err(refuse)?
+            StartState::new(lesson, plan.begins()).map_err(refuse)?
         } else if let Some((_, seat)) = known {
             seat.clone()
         } else {
-            let seat = Seat::new(lesson, Instant(i64::MAX)).map_err(refuse)?;
+            let seat = StartState::new(lesson, Instant(i64::MAX)).map_err(refuse)?;
             self.seats.push_back((share.origin.clone(), seat.clone()));
             if self.seats.len() > SEATS_MAX {
                 self.seats.pop_front();
@@ -115,7 +116,7 @@ impl Grader {
             seat
         };
         let replay =
-            Replay::new(hand_in, seat, plan).ok_or("The submission isn't for a lesson.")?;
+            Replay::new(submission, seat, plan).ok_or("The submission isn't for a lesson.")?;
         self.replay = Some((replay, share));
         Ok(())
     }
@@ -150,14 +151,14 @@ impl Rows {
         let mut all: Vec<Graded> = Vec::new();
         for submissions in self.students() {
             // Break ties by the number of commands, then prefer the later submission.
-            let progress = |row: &&&Row| (row.run.is_some(), row.graded.done, row.graded.deeds);
-            let Some(row) = submissions.iter().max_by_key(progress) else { continue };
+            let far = |row: &&&Row| (row.run.is_some(), row.graded.done, row.graded.deeds);
+            let Some(row) = submissions.iter().max_by_key(far) else { continue };
             let mut graded = row.graded.clone();
-            graded.notes.extend(self.notes_from_other_students(row));
-            graded.notes.extend(notes_from_same_student(row, &submissions));
+            graded.notes.extend(self.beside_others(row));
+            graded.notes.extend(resubmission_notes(row, &submissions));
             all.push(graded);
         }
-        ClassReport { stopped: stopped(&all), csv: sheet::csv(&all), all }
+        ClassReport { stopped: stopped(&all), csv: table::csv(&all), all }
     }
 
     /// Groups the submissions by student and lesson, in order of first appearance.
@@ -188,7 +189,7 @@ impl Rows {
         if !of.locks.solution && same().any(|row| row.locks.solution) {
             notes.push("Solutions were available, but were locked for other students.".into());
         }
-        // Identical commands at identical times don't happen by chance.
+        // Identical commands at identical times don't happen by coincidence.
         let is_copy = |other: &Share| other.log == run.log && other.origin == run.origin;
         let others = self.0.iter().filter(|row| !run.log.is_empty() && !row.has_name_of(of));
         let mut copies: Vec<&str> = Vec::new();
@@ -213,18 +214,18 @@ impl Row {
 }
 
 /// Returns notes about the student's other submissions, which the report omits.
-fn notes_from_same_student(shown: &Row, submissions: &[&Row]) -> Vec<String> {
+fn resubmission_notes(shown: &Row, submissions: &[&Row]) -> Vec<String> {
     let Some(run) = &shown.run else { return Vec::new() };
     let mut notes = Vec::new();
-    let extends = |one: &Share, other: &Share| one.log.starts_with(&*other.log);
+    let goes_on = |one: &Share, other: &Share| one.log.starts_with(&*other.log);
     let mut runs = submissions.iter().filter_map(|row| row.run.as_ref());
-    if runs.any(|other| !extends(run, other) && !extends(other, run)) {
+    if runs.any(|other| !goes_on(run, other) && !goes_on(other, run)) {
         notes.push("Another run was submitted under this name. This row shows the one with the most progress.".into());
     }
     // A rejected submission may have had more progress than the one shown.
-    let rejected =
+    let refused =
         submissions.iter().rfind(|row| row.run.is_none() && shown.graded.done < shown.graded.steps);
-    let why = rejected.map(|row| row.graded.notes.join(" "));
+    let why = refused.map(|row| row.graded.notes.join(" "));
     notes.extend(why.map(|why| format!("Another submission under this name was rejected. {why}")));
     notes
 }
@@ -239,14 +240,14 @@ fn rejected(name: String, why: String) -> Row {
 /// The same commands can lead to a different state in another version, so a mismatch is evidence of
 /// editing only when both versions are known to be equal.
 fn mismatch(replay: &Replay, version: &str) -> Option<String> {
-    let edited = match replay.is_same() {
+    let edited = match replay.matches_trace() {
         Some(false) => "The submission was edited: its commands don't produce the state it claims.",
-        _ if replay.claims_more() => {
+        _ if replay.claims_later_step() => {
             "The submission was edited: its commands don't reach the step it claims."
         }
         _ => return None,
     };
-    let made_with = &replay.hand_in.build;
+    let made_with = &replay.submission.build;
     if made_with == version && made_with != UNVERSIONED {
         return Some(edited.into());
     }
@@ -259,7 +260,7 @@ fn mismatch(replay: &Replay, version: &str) -> Option<String> {
 }
 
 fn row(replay: &Replay, share: Share, version: &str) -> Row {
-    let (session, hand_in) = (&replay.session, &replay.hand_in);
+    let (session, submission) = (&replay.session, &replay.submission);
     let steps = session.scenario().steps.len() as u32;
     let missing = match session.missing().into_iter().next() {
         _ if session.is_step_done() => String::new(),
@@ -268,7 +269,7 @@ fn row(replay: &Replay, share: Share, version: &str) -> Row {
         None => "The question wasn't answered correctly.".into(),
     };
     let graded = Graded {
-        name: hand_in.name.clone(),
+        name: submission.name.clone(),
         lesson: session.scenario().title.to_string(),
         steps,
         done: session.at() as u32 + u32::from(session.is_step_done()),
@@ -276,9 +277,9 @@ fn row(replay: &Replay, share: Share, version: &str) -> Row {
         deeds: share.log.lines().count() as u32,
         took: replay.took().as_micros().max(0) as u64,
         notes: mismatch(replay, version).into_iter().collect(),
-        link: hand_in.link.clone(),
+        link: submission.link.clone(),
     };
-    Row { graded, locks: hand_in.locks, run: Some(share) }
+    Row { graded, locks: submission.locks, run: Some(share) }
 }
 
 /// Returns the steps at which students stopped, most common first.

@@ -8,7 +8,7 @@ use base::{Duration, Instant, Str};
 use cluster::{Cluster, Entry};
 use i18n::t;
 
-use super::handin::HandIn;
+use super::submission::HandIn;
 use crate::Looking;
 use crate::file::Scenario;
 use crate::link::{ReplayError, Share};
@@ -26,20 +26,20 @@ const EVENTS_MAX: u64 = 20_000_000;
 
 /// A lesson's cluster in its starting state, which can be cloned for each submission.
 #[derive(Clone)]
-pub struct Seat {
+pub struct StartState {
     pub lesson: Rc<Scenario>,
     cluster: Cluster,
     recorder: HistoryRecorder,
 }
 
-impl Seat {
+impl StartState {
     /// Starts a lesson's cluster and runs it until the lesson opens, or to `until` if that is
     /// earlier. Fails if the manifests are rejected.
-    pub fn new(lesson: Rc<Scenario>, until: Instant) -> Result<Seat, String> {
+    pub fn new(lesson: Rc<Scenario>, until: Instant) -> Result<StartState, String> {
         let (mut cluster, mut recorder) = HistoryRecorder::start(&lesson)?;
         cluster.run_until(until.min(Instant::START + lesson.opens));
         recorder.follow(&mut cluster);
-        Ok(Seat { lesson, cluster, recorder })
+        Ok(StartState { lesson, cluster, recorder })
     }
 }
 
@@ -123,7 +123,7 @@ fn sentence(why: &ReplayError) -> String {
 
 /// A replay in progress.
 pub struct Replay {
-    pub hand_in: HandIn,
+    pub submission: HandIn,
     pub session: Session,
     cluster: Cluster,
     recorder: HistoryRecorder,
@@ -138,13 +138,13 @@ pub struct Replay {
 
 impl Replay {
     /// Starts a replay from a prepared cluster. Returns `None` if the lesson has no steps.
-    pub fn new(hand_in: HandIn, seat: Seat, plan: Plan) -> Option<Replay> {
+    pub fn new(submission: HandIn, seat: StartState, plan: Plan) -> Option<Replay> {
         let opens = Instant::START + seat.lesson.opens;
-        let Seat { lesson, cluster, recorder } = seat;
+        let StartState { lesson, cluster, recorder } = seat;
         let session = Session::start(lesson, opens)?;
         let revision = cluster.server().revision();
         let mut replay = Replay {
-            hand_in,
+            submission,
             session,
             cluster,
             recorder,
@@ -245,7 +245,7 @@ impl Replay {
         let quiz = self.session.scenario().steps[self.session.at()].quiz.as_ref();
         let right = quiz.map(|quiz| quiz.answer);
         let is_last = self.session.at() == self.plan.step;
-        let given = if is_last { self.hand_in.answer } else { right };
+        let given = if is_last { self.submission.answer } else { right };
         if let Some(option) = given {
             self.session.answer(option);
         }
@@ -258,13 +258,13 @@ impl Replay {
     }
 
     /// Returns whether the submission claims a later step than the replay reached.
-    pub fn claims_more(&self) -> bool {
+    pub fn claims_later_step(&self) -> bool {
         self.session.at() < self.plan.step
     }
 
     /// Returns whether the replay's trace hash matches the submission's, or `None` if the link has
     /// no hash.
-    pub fn is_same(&self) -> Option<bool> {
+    pub fn matches_trace(&self) -> Option<bool> {
         self.plan.trace.map(|trace| trace == self.cluster.trace_hash())
     }
 }

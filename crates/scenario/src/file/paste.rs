@@ -1,4 +1,4 @@
-//! Explains errors caused by text that was pasted from a chat or a web page: Markdown fences, tabs and Unicode spaces.
+//! Explains errors caused by text that was pasted from a chat or a web page: a Markdown code fence, a tab or a Unicode space.
 //!
 //! The YAML parser reports these in terms of its own tokens, and often on a later line.
 

@@ -8,7 +8,7 @@ use i18n::t;
 use super::{Origin, Share, Talk};
 use cluster::{MEMBERS_MAX, NodeGroup, Provider};
 
-use crate::catalogue;
+use crate::catalog;
 use crate::file::{Addon, ClusterSpec, PROXY_DELAY_MAX, REPLICAS_MAX, ViewSpec, groups_of};
 use crate::session::LessonProgress;
 
@@ -60,7 +60,7 @@ const NODES_MAX: u64 = 5_000;
 pub(super) fn write(share: &Share) -> Vec<u8> {
     let mut out = Out(Vec::new());
     match &share.origin {
-        Origin::Lesson(address) => out.text(LESSON, &catalogue::for_link(address)),
+        Origin::Lesson(address) => out.text(LESSON, &catalog::for_link(address)),
         Origin::File(text) => out.text(FILE, text),
         Origin::Bare { cluster, seed, manifests } => {
             out.number(SEED, *seed);
@@ -309,7 +309,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Share, String> {
     let first = share.step.is_some() && share.opened.is_none();
     share.origin = match (lesson, file, seed, manifests) {
         (Some(address), None, None, None) => {
-            Origin::Lesson(catalogue::from_link(&address, first).into())
+            Origin::Lesson(catalog::from_link(&address, first).into())
         }
         (None, Some(text), None, None) => Origin::File(text),
         (None, None, Some(seed), Some(manifests)) => Origin::Bare { cluster, seed, manifests },

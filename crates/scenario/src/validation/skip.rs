@@ -35,11 +35,11 @@ pub fn way_to(lesson: &Rc<Scenario>, step: usize) -> Option<Way> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::catalogue;
+    use crate::catalog;
 
     #[test]
     fn skipping_runs_the_earlier_solutions() {
-        let lesson = Rc::new(catalogue::lesson("self-heal").unwrap());
+        let lesson = Rc::new(catalog::lesson("self-heal").unwrap());
         assert_eq!(way_to(&lesson, 0), None);
         let way = way_to(&lesson, 2).unwrap();
         let did: Vec<String> = way.log.iter().map(|entry| entry.command.words()).collect();
@@ -50,8 +50,8 @@ mod tests {
 
     #[test]
     fn every_prediction_offers_its_answer_among_others() {
-        for name in catalogue::names() {
-            let lesson = Rc::new(catalogue::lesson(name).unwrap());
+        for name in catalog::names() {
+            let lesson = Rc::new(catalog::lesson(name).unwrap());
             let Some(last) = lesson.steps.iter().rposition(|step| step.predict.is_some()) else {
                 continue;
             };
@@ -82,8 +82,8 @@ mod tests {
 
     #[test]
     fn every_step_of_the_course_can_be_reached() {
-        for (name, _) in catalogue::COURSE {
-            let lesson = Rc::new(catalogue::lesson(name).unwrap());
+        for (name, _) in catalog::COURSE {
+            let lesson = Rc::new(catalog::lesson(name).unwrap());
             let last = lesson.steps.len() - 1;
             assert!(last == 0 || way_to(&lesson, last).is_some(), "{name}");
         }

@@ -5,7 +5,7 @@ use api::Kind as _;
 use api::apps::v1::Deployment;
 use base::{Duration, Instant, Str, lit};
 use cluster::{Cluster, Provider, read_log, write_log};
-use scenario::{Fragment, Origin, Report, Scenario, Share, ViewSpec, catalogue, parse_fragment};
+use scenario::{Fragment, Origin, Report, Scenario, Share, ViewSpec, catalog, parse_fragment};
 
 const SCENARIO: &str = include_str!("../../../../tests/compat/scenario.yaml");
 const LESSON: &str = include_str!("../../../../tests/compat/lesson.yaml");
@@ -48,7 +48,7 @@ fn a_lesson_file_keeps_its_steps() {
 #[test]
 fn a_published_lesson_starts_the_cluster_that_links_to_it_were_made_with() {
     let then = Scenario::parse(LESSON).unwrap_or_else(|why| panic!("{why}"));
-    let now = catalogue::lesson("self-heal").expect("a built-in lesson");
+    let now = catalog::lesson("self-heal").expect("a built-in lesson");
     assert_eq!((now.cluster, now.seed, now.opens), (then.cluster, then.seed, then.opens));
     assert_eq!(
         (now.manifests, now.timeline, now.images),
@@ -134,8 +134,7 @@ fn a_link_to_a_lesson_finds_the_start_that_it_was_made_with() {
         );
         known.push(address.to_string());
     }
-    let missing =
-        catalogue::names().filter(|name| !known.iter().any(|candidate| candidate == name));
+    let missing = catalog::names().filter(|name| !known.iter().any(|candidate| candidate == name));
     let lines = missing.map(|name| {
         let share = Share::new(Origin::Lesson(name.into()));
         format!("{} {}\n", share.to_fragment(), start_of(&share.origin.file()))
@@ -155,7 +154,7 @@ fn opens(address: &str) -> (Str, String) {
     let link = Share::new(Origin::Lesson(address.into())).to_fragment();
     let Ok(Fragment::Share(share)) = parse_fragment(&link) else { panic!("{address}: {link}") };
     let Origin::Lesson(opens) = &share.origin else { panic!("{address}: {link}") };
-    let said = catalogue::texts(opens).unwrap_or_default();
+    let said = catalog::texts(opens).unwrap_or_default();
     (opens.clone(), hash(&(share.origin.file() + &said)))
 }
 
@@ -173,14 +172,14 @@ fn a_link_to_a_lesson_opens_the_text_that_it_was_made_for() {
         );
         known.push(opens);
     }
-    let translated = catalogue::cards().into_iter().flat_map(|card| {
+    let translated = catalog::cards().into_iter().flat_map(|card| {
         let languages = card.languages.into_iter();
         languages.map(move |(language, _)| format!("{}.{language}", card.name))
     });
-    let all = catalogue::names().map(str::to_owned).chain(translated);
+    let all = catalog::names().map(str::to_owned).chain(translated);
     let missing = all.filter(|address| !known.iter().any(|candidate| **candidate == **address));
     let lines = missing.map(|address| {
-        let link = catalogue::for_link(&address);
+        let link = catalog::for_link(&address);
         let (name, language) =
             address.split_once('.').map_or((&*address, ""), |(n, _)| (n, &address[n.len()..]));
         let link = if link.contains('@') { link } else { format!("{name}@1{language}") };
@@ -193,14 +192,14 @@ fn a_link_to_a_lesson_opens_the_text_that_it_was_made_for() {
 #[test]
 fn a_lesson_without_a_number_opens_the_cluster_that_it_always_opened() {
     let seen = |address: &str| {
-        let lesson = catalogue::lesson(address).unwrap_or_else(|| panic!("{address}"));
+        let lesson = catalog::lesson(address).unwrap_or_else(|| panic!("{address}"));
         let mut cluster = Cluster::new(lesson.config());
         cluster.apply_start(&lesson.manifests).unwrap_or_else(|why| panic!("{address}: {why}"));
         cluster.run_until(Instant::START + lesson.opens);
         (lesson.steps.len(), cluster.trace_hash())
     };
-    for name in catalogue::names() {
-        let link = catalogue::for_link(name);
+    for name in catalog::names() {
+        let link = catalog::for_link(name);
         let edition = link.split_once('@').and_then(|(_, edition)| edition.parse::<u32>().ok());
         let Some(before) = edition.filter(|edition| *edition > 1) else { continue };
         let (steps, trace) = seen(&format!("{name}@{}", before - 1));

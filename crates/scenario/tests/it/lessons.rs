@@ -3,19 +3,19 @@
 
 use std::sync::Mutex;
 
-use scenario::{catalogue, validate};
+use scenario::{catalog, validate};
 
 #[test]
 fn every_lesson_and_incident_is_valid() {
     let only = std::env::var("LESSON").unwrap_or_default();
-    let names = catalogue::names().filter(|name| name.contains(&only));
+    let names = catalog::names().filter(|name| name.contains(&only));
     let (left, findings) = (Mutex::new(names.collect::<Vec<_>>()), Mutex::new(Vec::new()));
     let work = || {
         loop {
             let Some(name) = left.lock().unwrap().pop() else { return };
-            let text = catalogue::text(name).expect("every name has a file");
-            let proof = validate(&text).unwrap_or_else(|error| panic!("{name}:\n{error}"));
-            let found = proof.findings.iter().map(|flaw| format!("{name}: {flaw}"));
+            let text = catalog::text(name).expect("every name has a file");
+            let validation = validate(&text).unwrap_or_else(|error| panic!("{name}:\n{error}"));
+            let found = validation.findings.iter().map(|flaw| format!("{name}: {flaw}"));
             findings.lock().unwrap().extend(found);
         }
     };
@@ -28,9 +28,9 @@ fn every_lesson_and_incident_is_valid() {
 
 #[test]
 fn every_lesson_of_the_course_has_all_that_a_lesson_needs() {
-    let (cards, mut lacks) = (catalogue::cards(), Vec::new());
-    for (name, _) in catalogue::COURSE {
-        let lesson = catalogue::lesson(name).expect("a built-in lesson");
+    let (cards, mut lacks) = (catalog::cards(), Vec::new());
+    for (name, _) in catalog::COURSE {
+        let lesson = catalog::lesson(name).expect("a built-in lesson");
         let card = cards.iter().find(|card| card.name == *name).expect("it has a card");
         let steps = || lesson.steps.iter();
         let diagram = lesson.view.as_ref().and_then(|view| protocol::View::named(&view.diagram));

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use base::{Duration, Instant, lit};
 use cluster::write_log;
-use scenario::{LinkSize, Origin, Share, Talk, ViewSpec, catalogue, way_to};
+use scenario::{LinkSize, Origin, Share, Talk, ViewSpec, catalog, way_to};
 
 /// A page URL of typical length.
 const ADDRESS: &str = "https://orrery.example/play/";
@@ -13,7 +13,7 @@ const QUESTION: &str = "I have looked at the pods and the Service. Why does nobo
 /// Returns the lengths of two links: a question at the start of an incident, and an answer with its
 /// solution.
 fn links(name: &'static str) -> (usize, usize) {
-    let lesson = Rc::new(catalogue::lesson(name).expect("a built-in lesson"));
+    let lesson = Rc::new(catalog::lesson(name).expect("a built-in lesson"));
     let way = way_to(&lesson, 1).unwrap_or_else(|| panic!("{name} cannot be repaired"));
     let view = lesson.view.clone();
     let moment = lesson.opens + Duration::millis(12_345);
@@ -41,7 +41,7 @@ fn links(name: &'static str) -> (usize, usize) {
 
 #[test]
 fn question_and_answer_links_stay_short() {
-    let all: Vec<_> = catalogue::INCIDENTS.iter().map(|name| (*name, links(name))).collect();
+    let all: Vec<_> = catalog::INCIDENTS.iter().map(|name| (*name, links(name))).collect();
     for (name, (question, answer)) in &all {
         println!("{name}: question {question}, answer {answer} characters");
     }

@@ -33,8 +33,8 @@ fn record(before: &[Command], steps: &[&[Command]]) -> String {
 
 fn check(before: &[Command], steps: &[&[Command]]) -> String {
     let file = record(before, steps);
-    let proof = validate(&file).unwrap_or_else(|why| panic!("{why}\n{file}"));
-    assert_eq!((proof.findings, proof.steps), (vec![], steps.len()), "{file}");
+    let validation = validate(&file).unwrap_or_else(|why| panic!("{why}\n{file}"));
+    assert_eq!((validation.findings, validation.steps), (vec![], steps.len()), "{file}");
     file
 }
 

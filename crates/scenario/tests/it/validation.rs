@@ -29,8 +29,8 @@ const UP: &str = "kubectl scale deployment web --replicas=3";
 /// Asserts the problems found in a lesson whose only step has these extra fields.
 fn check(step: &str, expected: &[&str]) {
     let text = format!("{HEAD}{step}");
-    let proof = validate(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    let found: Vec<String> = proof.findings.iter().map(|flaw| flaw.to_string()).collect();
+    let validation = validate(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let found: Vec<String> = validation.findings.iter().map(|flaw| flaw.to_string()).collect();
     let fits = found.len() == expected.len()
         && found.iter().zip(expected).all(|(found, start)| found.starts_with(start));
     assert!(fits, "{found:#?}\nis not\n{expected:#?}");

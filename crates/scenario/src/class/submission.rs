@@ -40,7 +40,7 @@ pub struct HandIn {
 
 /// A submission code that can't be decoded.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unread {
+pub struct DecodeError {
     /// The student's name if it could be recovered, otherwise empty.
     pub name: String,
     /// The error message.
@@ -58,7 +58,7 @@ impl HandIn {
     }
 
     /// Decodes every code in `text`, in order. Duplicates, such as quoted replies, appear once.
-    pub fn read_all(text: &str) -> Vec<Result<HandIn, Unread>> {
+    pub fn read_all(text: &str) -> Vec<Result<HandIn, DecodeError>> {
         let text = mail::plain(text);
         // Mobile keyboards capitalize the first letter of a line.
         let marks: Vec<usize> =
@@ -76,12 +76,12 @@ impl HandIn {
 }
 
 /// Decodes the text after a prefix. Returns `None` if it isn't a code.
-fn read(text: &str) -> Option<Result<HandIn, Unread>> {
+fn read(text: &str) -> Option<Result<HandIn, DecodeError>> {
     let mut chars = words(text).flat_map(str::chars).peekable();
     let digits = std::iter::from_fn(|| chars.next_if(char::is_ascii_digit));
     let digits: String = digits.take(DIGITS_MAX).collect();
     let length = digits.parse::<usize>().ok().filter(|length| *length >= LENGTH_MIN)?;
-    let unread = |name: String, why: String| Some(Err(Unread { name, why }));
+    let unread = |name: String, why: String| Some(Err(DecodeError { name, why }));
     if chars.next() != Some('.') {
         return unread(String::new(), t!("submission-bad-checksum").into())
             .filter(|_| text.starts_with(&digits));
@@ -149,7 +149,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    fn hand_in(name: &str) -> HandIn {
+    fn submission(name: &str) -> HandIn {
         HandIn {
             name: name.into(),
             locks: Locks { hints: true, solution: false },
@@ -161,13 +161,13 @@ mod tests {
 
     fn why(code: &str) -> (String, String) {
         let read = HandIn::read_all(code);
-        let [Err(Unread { name, why })] = &read[..] else { panic!("{read:?}") };
+        let [Err(DecodeError { name, why })] = &read[..] else { panic!("{read:?}") };
         (name.clone(), why.clone())
     }
 
     #[test]
     fn finds_wrapped_and_quoted_codes() {
-        let (anna, ben) = (hand_in("Anna <b>"), hand_in("=1+1"));
+        let (anna, ben) = (submission("Anna <b>"), submission("=1+1"));
         let wrapped: Vec<String> = anna
             .to_code()
             .as_bytes()
@@ -184,7 +184,7 @@ mod tests {
 
     #[test]
     fn codes_survive_email_encodings() {
-        let anna = hand_in("Anna");
+        let anna = submission("Anna");
         let code = anna.to_code();
         let lines: Vec<&str> =
             code.as_bytes().chunks(25).map(|line| str::from_utf8(line).unwrap()).collect();
@@ -228,7 +228,7 @@ mod tests {
 
     #[test]
     fn a_truncated_code_is_not_reported_as_edited() {
-        let code = hand_in("Anna").to_code();
+        let code = submission("Anna").to_code();
         let regards =
             "\n\nBest regards,\nAnna Berg, class 10b. Sent from my telephone, as you see.";
         for lost in 1..36 {
@@ -247,7 +247,7 @@ mod tests {
 
     #[test]
     fn a_code_that_was_changed_or_cut_is_refused_with_its_name_and_the_reason() {
-        let code = hand_in("Anna").to_code();
+        let code = submission("Anna").to_code();
         let (name, told) = why(&code[..code.len() - 9]);
         assert_eq!(name, "Anna");
         assert!(told.starts_with("The code is truncated: "), "{told}");
@@ -259,7 +259,7 @@ mod tests {
 
     #[test]
     fn every_changed_character_is_noticed() {
-        let code = hand_in("Anna").to_code();
+        let code = submission("Anna").to_code();
         for at in MARK.len()..code.len() {
             let mut other = code.clone().into_bytes();
             other[at] = if other[at] == b'A' { b'B' } else { b'A' };
