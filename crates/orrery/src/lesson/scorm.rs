@@ -61,7 +61,7 @@ fn lesson(name: &str) -> Result<(Scenario, String)> {
         return Ok((crate::run::read_scenario(path)?, crate::fragment(path)?));
     }
     let lesson = catalog::lesson(name);
-    let lesson = lesson.ok_or_else(|| anyhow!("there is neither a lesson nor a file {name:?}"))?;
+    let lesson = lesson.ok_or_else(|| anyhow!("no built-in lesson or file is named {name:?}"))?;
     Ok((lesson, format!("lesson/{name}")))
 }
 

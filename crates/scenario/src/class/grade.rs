@@ -71,7 +71,7 @@ impl Grader {
             {
                 self.done.0.push(match went {
                     Ok(_) => row(&replay, share, self.version),
-                    Err(why) => refused(replay.submission.name, why),
+                    Err(why) => rejected(replay.submission.name, why),
                 });
             }
             return true;
@@ -80,9 +80,9 @@ impl Grader {
         let row = match next {
             Ok(submission) => {
                 let name = submission.name.clone();
-                self.begin(submission).err().map(|why| refused(name, why))
+                self.begin(submission).err().map(|why| rejected(name, why))
             }
-            Err(DecodeError { name, why }) => Some(refused(name, why)),
+            Err(DecodeError { name, why }) => Some(rejected(name, why)),
         };
         self.done.0.extend(row);
         true
@@ -151,11 +151,11 @@ impl Rows {
         let mut all: Vec<Graded> = Vec::new();
         for submissions in self.students() {
             // Break ties by the number of commands, then prefer the later submission.
-            let far = |row: &&&Row| (row.run.is_some(), row.graded.done, row.graded.deeds);
-            let Some(row) = submissions.iter().max_by_key(far) else { continue };
+            let progress = |row: &&&Row| (row.run.is_some(), row.graded.done, row.graded.deeds);
+            let Some(row) = submissions.iter().max_by_key(progress) else { continue };
             let mut graded = row.graded.clone();
-            graded.notes.extend(self.beside_others(row));
-            graded.notes.extend(resubmission_notes(row, &submissions));
+            graded.notes.extend(self.notes_from_other_students(row));
+            graded.notes.extend(notes_from_same_student(row, &submissions));
             all.push(graded);
         }
         ClassReport { stopped: stopped(&all), csv: table::csv(&all), all }
@@ -214,18 +214,18 @@ impl Row {
 }
 
 /// Returns notes about the student's other submissions, which the report omits.
-fn resubmission_notes(shown: &Row, submissions: &[&Row]) -> Vec<String> {
+fn notes_from_same_student(shown: &Row, submissions: &[&Row]) -> Vec<String> {
     let Some(run) = &shown.run else { return Vec::new() };
     let mut notes = Vec::new();
-    let goes_on = |one: &Share, other: &Share| one.log.starts_with(&*other.log);
+    let extends = |one: &Share, other: &Share| one.log.starts_with(&*other.log);
     let mut runs = submissions.iter().filter_map(|row| row.run.as_ref());
-    if runs.any(|other| !goes_on(run, other) && !goes_on(other, run)) {
+    if runs.any(|other| !extends(run, other) && !extends(other, run)) {
         notes.push("Another run was submitted under this name. This row shows the one with the most progress.".into());
     }
     // A rejected submission may have had more progress than the one shown.
-    let refused =
+    let rejected =
         submissions.iter().rfind(|row| row.run.is_none() && shown.graded.done < shown.graded.steps);
-    let why = refused.map(|row| row.graded.notes.join(" "));
+    let why = rejected.map(|row| row.graded.notes.join(" "));
     notes.extend(why.map(|why| format!("Another submission under this name was rejected. {why}")));
     notes
 }
