@@ -120,3 +120,20 @@ submission-too-expensive = Der Lauf hat zu viele Ereignisse, um ihn abzuspielen.
 
 import-no-objects = der Text enthält keine Kubernetes-Objekte
 import-too-many-objects = der Text enthält { $count } Objekte, das Limit liegt bei { $max }
+
+## Notes in the class report
+
+grade-other-version = Die Abgabe wurde mit einer anderen Version von Orrery ({ $version }) erstellt und konnte nicht geprüft werden. Möglicherweise wurden mehr Schritte gelöst als angezeigt.
+grade-copied = Dieselben Befehle zu denselben Zeiten wie { $names }.
+grade-unreadable = Die Abgabe lässt sich nicht öffnen: { $why }.
+grade-no-run = Die Abgabe enthält keinen Lauf.
+grade-manifests-rejected = Die Manifeste der Lektion wurden abgelehnt: { $why }
+grade-no-lesson = Die Abgabe gehört zu keiner Lektion.
+grade-hints-unlocked = Hinweise waren verfügbar, für andere aber gesperrt.
+grade-solutions-unlocked = Lösungen waren verfügbar, für andere aber gesperrt.
+grade-other-run = Unter diesem Namen wurde ein weiterer Lauf abgegeben. Diese Zeile zeigt den mit dem größten Fortschritt.
+grade-other-rejected = Eine weitere Abgabe unter diesem Namen wurde abgelehnt. { $why }
+grade-edited-state = Die Abgabe wurde verändert: Ihre Befehle führen nicht zum angegebenen Zustand.
+grade-edited-step = Die Abgabe wurde verändert: Ihre Befehle erreichen den angegebenen Schritt nicht.
+grade-step-failed = Der Schritt ließ sich nicht mehr abschließen.
+grade-quiz-wrong = Die Frage wurde nicht richtig beantwortet.

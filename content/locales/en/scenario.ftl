@@ -120,3 +120,20 @@ submission-too-expensive = The run has too many events to replay.
 
 import-no-objects = the text contains no Kubernetes objects
 import-too-many-objects = the text contains { $count } objects, and the limit is { $max }
+
+## Notes in the class report
+
+grade-other-version = The submission was made with another version of Orrery ({ $version }) and couldn't be verified. The student may have completed more steps than shown.
+grade-copied = Same commands at the same times as { $names }.
+grade-unreadable = The submission can't be opened: { $why }.
+grade-no-run = The submission doesn't contain a run.
+grade-manifests-rejected = The lesson's manifests were rejected: { $why }
+grade-no-lesson = The submission isn't for a lesson.
+grade-hints-unlocked = Hints were available, but were locked for other students.
+grade-solutions-unlocked = Solutions were available, but were locked for other students.
+grade-other-run = Another run was submitted under this name. This row shows the one with the most progress.
+grade-other-rejected = Another submission under this name was rejected. { $why }
+grade-edited-state = The submission was edited: its commands don't produce the state it claims.
+grade-edited-step = The submission was edited: its commands don't reach the step it claims.
+grade-step-failed = The step could no longer be completed.
+grade-quiz-wrong = The question wasn't answered correctly.

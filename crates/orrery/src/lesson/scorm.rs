@@ -46,7 +46,10 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     let mut files = Vec::new();
     collect(&args.page, "", &mut files)?;
     let package = package(&lesson, &link, files).with_context(|| {
-        format!("{} doesn't contain a built page; run `cargo xtask build` first", args.page.display())
+        format!(
+            "{} doesn't contain a built page; run `cargo xtask build` first",
+            args.page.display()
+        )
     })?;
     let (name, size) = (args.output.display(), package.len() / 1_000);
     std::fs::write(&args.output, package).with_context(|| format!("writing {name}"))?;

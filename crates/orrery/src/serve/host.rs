@@ -25,7 +25,7 @@ pub struct Host {
     /// The simulated cluster.
     pub cluster: Cluster,
     /// The cluster's history.
-    pub past: Past,
+    pub past: RunHistory,
     pub watches: HashMap<WatchId, mpsc::UnboundedSender<Bytes>>,
     streams: BTreeMap<StreamId, mpsc::Sender<Said>>,
     /// Virtual seconds per wall-clock second.

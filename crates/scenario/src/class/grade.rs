@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use base::{BTreeMap, Instant};
+use i18n::t;
 use protocol::{ClassReport, Graded, Locks, Stopped};
 
 use super::replay::{Plan, Replay, StartState};
@@ -90,11 +91,11 @@ impl Grader {
 
     /// Starts replaying a submission, or returns the reason for rejecting it.
     fn begin(&mut self, submission: HandIn) -> Result<(), String> {
-        let sentence = |why: String| format!("The submission can't be opened: {why}.");
+        let sentence = |why: String| t!("grade-unreadable", why);
         let share =
             match parse_fragment(&submission.link).map_err(|why| sentence(why.to_string()))? {
                 Fragment::Share(share) => *share,
-                _ => return Err("The submission doesn't contain a run.".into()),
+                _ => return Err(t!("grade-no-run").into()),
             };
         let known = self.seats.iter().find(|(origin, _)| *origin == share.origin);
         let lesson = match known {
@@ -102,7 +103,7 @@ impl Grader {
             None => Rc::new(share.scenario().map_err(|why| sentence(why.to_string()))?),
         };
         let plan = Plan::new(&share, &lesson)?;
-        let refuse = |why| format!("The lesson's manifests were rejected: {why}");
+        let refuse = |why: String| t!("grade-manifests-rejected", why);
         let seat = if plan.begins() < Instant::START + lesson.opens {
             StartState::new(lesson, plan.begins()).map_err(refuse)?
         } else if let Some((_, seat)) = known {
@@ -115,8 +116,7 @@ impl Grader {
             }
             seat
         };
-        let replay =
-            Replay::new(submission, seat, plan).ok_or("The submission isn't for a lesson.")?;
+        let replay = Replay::new(submission, seat, plan).ok_or(t!("grade-no-lesson"))?;
         self.replay = Some((replay, share));
         Ok(())
     }
@@ -184,10 +184,10 @@ impl Rows {
         let same = || self.0.iter().filter(|row| row.graded.lesson == of.graded.lesson);
         let mut notes = Vec::new();
         if !of.locks.hints && same().any(|row| row.locks.hints) {
-            notes.push("Hints were available, but were locked for other students.".into());
+            notes.push(t!("grade-hints-unlocked").into());
         }
         if !of.locks.solution && same().any(|row| row.locks.solution) {
-            notes.push("Solutions were available, but were locked for other students.".into());
+            notes.push(t!("grade-solutions-unlocked").into());
         }
         // Identical commands at identical times don't happen by coincidence.
         let is_copy = |other: &Share| other.log == run.log && other.origin == run.origin;
@@ -199,7 +199,7 @@ impl Rows {
             }
         }
         if !copies.is_empty() {
-            notes.push(format!("Same commands at the same times as {}.", copies.join(", ")));
+            notes.push(t!("grade-copied", names = copies.join(", ")));
         }
         notes
     }
@@ -220,13 +220,13 @@ fn notes_from_same_student(shown: &Row, submissions: &[&Row]) -> Vec<String> {
     let extends = |one: &Share, other: &Share| one.log.starts_with(&*other.log);
     let mut runs = submissions.iter().filter_map(|row| row.run.as_ref());
     if runs.any(|other| !extends(run, other) && !extends(other, run)) {
-        notes.push("Another run was submitted under this name. This row shows the one with the most progress.".into());
+        notes.push(t!("grade-other-run").into());
     }
     // A rejected submission may have had more progress than the one shown.
     let rejected =
         submissions.iter().rfind(|row| row.run.is_none() && shown.graded.done < shown.graded.steps);
     let why = rejected.map(|row| row.graded.notes.join(" "));
-    notes.extend(why.map(|why| format!("Another submission under this name was rejected. {why}")));
+    notes.extend(why.map(|why| t!("grade-other-rejected", why)));
     notes
 }
 
@@ -241,9 +241,9 @@ fn rejected(name: String, why: String) -> Row {
 /// editing only when both versions are known to be equal.
 fn mismatch(replay: &Replay, version: &str) -> Option<String> {
     let edited = match replay.matches_trace() {
-        Some(false) => "The submission was edited: its commands don't produce the state it claims.",
+        Some(false) => t!("grade-edited-state"),
         _ if replay.claims_later_step() => {
-            "The submission was edited: its commands don't reach the step it claims."
+            t!("grade-edited-step")
         }
         _ => return None,
     };
@@ -253,10 +253,7 @@ fn mismatch(replay: &Replay, version: &str) -> Option<String> {
     }
     let printable = made_with.chars().filter(char::is_ascii_graphic);
     let made_with: String = printable.take(VERSION_CHARS_MAX).collect();
-    Some(format!(
-        "The submission was made with another version of Orrery ({made_with}) and couldn't be \
-         verified. The student may have completed more steps than shown."
-    ))
+    Some(t!("grade-other-version", version = made_with))
 }
 
 fn row(replay: &Replay, share: Share, version: &str) -> Row {
@@ -264,9 +261,9 @@ fn row(replay: &Replay, share: Share, version: &str) -> Row {
     let steps = session.scenario().steps.len() as u32;
     let missing = match session.missing().into_iter().next() {
         _ if session.is_step_done() => String::new(),
-        _ if session.has_failed() => "The step could no longer be completed.".into(),
+        _ if session.has_failed() => t!("grade-step-failed").into(),
         Some(missing) => missing,
-        None => "The question wasn't answered correctly.".into(),
+        None => t!("grade-quiz-wrong").into(),
     };
     let graded = Graded {
         name: submission.name.clone(),
