@@ -1,4 +1,4 @@
-//! HTTP on a connection: requests to the API server, its answers, and the watches and logs that go on.
+//! Serves HTTP connections: API requests, and streaming responses for watches and logs.
 
 use std::convert::Infallible;
 use std::pin::Pin;
@@ -23,18 +23,19 @@ use super::identity::Peer;
 use super::streams;
 use crate::protobuf;
 
-/// A body larger than this is refused.
+/// Maximum size of a request body.
 const BODY_MAX: usize = 3 * 1024 * 1024;
-/// So much of it is read all the same: a client that is still sending does not hear the refusal.
+/// How much of an oversized body to drain. A client that is still sending wouldn't see the error
+/// response.
 const BODY_READ_MAX: usize = 64 * 1024 * 1024;
-/// The first byte of a TLS handshake. No method of HTTP begins so.
+/// The first byte of a TLS handshake. No HTTP method starts with it.
 const HANDSHAKE: u8 = 0x16;
-/// So often a request that waits is looked at.
+/// The polling interval for a pending request.
 const LOOK_AGAIN: Wall = Wall::from_millis(1);
-/// A client may take so long for it.
+/// The timeout for the TLS handshake.
 const HANDSHAKE_MAX: Wall = Wall::from_secs(10);
 
-/// Serves a connection, over TLS if the client begins with that.
+/// Serves a connection, using TLS if the client starts with a handshake.
 pub async fn connection(host: Shared, certificates: Certificates, stream: TcpStream) {
     let mut first = [0];
     match stream.peek(&mut first).await {
@@ -62,7 +63,7 @@ async fn serve(
         .serve_connection(TokioIo::new(stream), service)
         .with_upgrades()
         .await;
-    // A client that goes away in the middle of an answer is nothing to report.
+    // A client that disconnects during a response isn't worth reporting.
     drop(served);
 }
 
@@ -101,7 +102,7 @@ async fn answer(
             Err(refusal) => whole(refusal),
         });
     }
-    // A log or a watch may come over a WebSocket too.
+    // Logs and watches can also be requested over WebSocket.
     let is_log = request.path.ends_with("/log");
     let response = plain(&host, request).await;
     let is_watch = matches!(response.body(), Answer::Watch(_));
@@ -113,7 +114,7 @@ async fn answer(
     Ok(agreed.map(|()| Answer::Whole(None)))
 }
 
-/// The answer to a request that stays one.
+/// Handles a request without a connection upgrade.
 async fn plain(host: &Shared, request: HttpRequest) -> Response<Answer> {
     if follows_log(&request) {
         let (sender, said) = host::outlet();
@@ -143,7 +144,7 @@ fn is_admin(host: &Shared, request: &HttpRequest) -> bool {
     user.is_ok_and(|user| user.groups.iter().any(|group| group == "system:masters"))
 }
 
-/// The body of a request; of one that is too large only as much as tells that.
+/// Reads a request body. Of an oversized one, keeps only enough to show that it exceeds the limit.
 async fn read(mut body: Incoming) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut length = 0;
@@ -159,7 +160,7 @@ async fn read(mut body: Incoming) -> Vec<u8> {
     bytes
 }
 
-/// Whether a request is for a log that goes on.
+/// Returns whether the request follows a container's log.
 fn follows_log(request: &HttpRequest) -> bool {
     let follow = |pair: &str| matches!(pair, "follow=true" | "follow=1");
     request.method == "GET"
@@ -167,7 +168,7 @@ fn follows_log(request: &HttpRequest) -> bool {
         && request.query.split('&').any(follow)
 }
 
-/// `POST /orrery/trace`: what becomes of one request over the cluster's network.
+/// Handles `POST /orrery/trace`, which traces one request through the cluster network.
 fn trace(host: &Shared, request: &HttpRequest) -> apiserver::http::Response {
     let mut shared = host.borrow_mut();
     shared.catch_up();
@@ -176,7 +177,7 @@ fn trace(host: &Shared, request: &HttpRequest) -> apiserver::http::Response {
     own_answer(answer)
 }
 
-/// `GET /orrery/why?object=…&field=…`: who wrote a value, and why.
+/// Handles `GET /orrery/why?object=…&field=…`, which returns the causes of a field's value.
 fn why(host: &Shared, request: &HttpRequest) -> apiserver::http::Response {
     let mut shared = host.borrow_mut();
     shared.catch_up();
@@ -185,7 +186,7 @@ fn why(host: &Shared, request: &HttpRequest) -> apiserver::http::Response {
     own_answer(links.map(|links| crate::why::json(&links)).map_err(|why| why.to_string()))
 }
 
-/// The answer to a request that only this host knows.
+/// Builds the response for an `/orrery/` route.
 fn own_answer(answer: Result<api::Json, String>) -> apiserver::http::Response {
     let (code, kind, body) = match answer {
         Ok(json) => (200, "application/json", format!("{json}\n")),
@@ -195,14 +196,14 @@ fn own_answer(answer: Result<api::Json, String>) -> apiserver::http::Response {
     apiserver::http::Response { code, headers, body: body.into_bytes() }
 }
 
-/// Lets the cluster answer.
+/// Passes a request to the cluster and returns its response.
 async fn ask(host: &Shared, mut request: HttpRequest) -> Response<Answer> {
-    // What is too large was cut off, and is refused for its size.
+    // An oversized body was truncated, and will be rejected for its size.
     let is_whole = request.body.len() <= BODY_MAX;
     let readable = if is_whole {
         protobuf::to_json(&mut request)
     } else {
-        // Whatever it was written in: nobody reads it.
+        // The body won't be parsed, so its content type doesn't matter.
         request.headers.retain(|(name, _)| !name.eq_ignore_ascii_case("content-type"));
         Ok(())
     };
@@ -240,7 +241,7 @@ async fn ask(host: &Shared, mut request: HttpRequest) -> Response<Answer> {
     }
 }
 
-/// The cluster's answer, which may take until the members of etcd have agreed.
+/// Waits for the cluster's response, which may require an etcd quorum.
 async fn answered(host: &Shared, request: HttpRequest) -> HttpAnswer {
     let asked = |shared: &mut Host| {
         shared.catch_up();
@@ -260,7 +261,7 @@ async fn answered(host: &Shared, request: HttpRequest) -> HttpAnswer {
     }
 }
 
-/// An answer that is there as a whole.
+/// Converts a complete, non-streaming response.
 fn whole(answer: apiserver::http::Response) -> Response<Answer> {
     let mut response = Response::builder().status(answer.code);
     for (name, value) in &answer.headers {
@@ -278,13 +279,13 @@ fn finish(response: hyper::http::response::Builder, body: Answer) -> Response<An
     })
 }
 
-/// The body of an answer.
+/// A response body.
 pub enum Answer {
-    /// All at once.
+    /// A complete body.
     Whole(Option<Bytes>),
-    /// Line after line until it ends.
+    /// A stream of watch events, one per line.
     Watch(Watch),
-    /// What a container prints, until it ends.
+    /// A stream of container log output.
     Log(Log),
 }
 
@@ -302,7 +303,8 @@ pub struct Log {
 
 impl Drop for Watch {
     fn drop(&mut self) {
-        // The client went away, or the time is up. While the host is busy it notices by itself.
+        // The client disconnected or the watch timed out. If the host is already borrowed, it
+        // notices this itself.
         if let Ok(mut host) = self.host.try_borrow_mut() {
             host.watches.remove(&self.id);
             host.cluster.close_outside(self.id);
