@@ -1,10 +1,11 @@
-//! Cluster DNS: the zone of Services and Pods, and the process that serves it.
+//! Cluster DNS: CoreDNS with the kubernetes, forward, cache and loadbalance plugins, as kubeadm
+//! configures it.
 //!
-//! Models CoreDNS with the kubernetes, forward, cache and loadbalance plugins as kubeadm configures them.
 //! Known deviations:
-//! - Answers are not cached, so a change is seen as soon as its watch event arrives.
-//! - `pods verified`, endpoint pod names, zone transfers and multi-cluster Services are not there.
-//! - A reverse lookup of an endpoint's address reads all EndpointSlices.
+//! - Answers aren't cached, so a change is visible as soon as its watch event arrives.
+//! - `pods verified`, `endpoint_pod_names`, zone transfers and multi-cluster Services aren't
+//!   supported.
+//! - A reverse lookup of an endpoint's address scans all EndpointSlices.
 
 pub mod name;
 pub mod zone;
@@ -25,12 +26,12 @@ pub use zone::Zone;
 /// The label of an EndpointSlice that names its Service.
 const SERVICE_NAME_LABEL: &str = "kubernetes.io/service-name";
 
-/// The cluster's DNS servers. All replicas know the same, so there is one of these.
+/// The cluster DNS server. One instance represents all replicas.
 #[derive(Clone, Debug)]
 pub struct Dns {
-    /// What is served.
+    /// The cluster's zone.
     pub zone: Zone,
-    /// Who is asked for all other names.
+    /// The upstream resolver for all other names.
     pub outside: Outside,
     listed: [bool; 3],
     turn: usize,
@@ -43,17 +44,17 @@ impl Default for Dns {
 }
 
 impl Dns {
-    /// A server that knows nothing yet.
+    /// Creates a server that hasn't synced yet.
     pub fn new(zone: Zone) -> Dns {
         Dns { zone, outside: Outside::default(), listed: [false; 3], turn: 0 }
     }
 
-    /// Whether the server has seen the API once; until then it cannot answer for the cluster.
+    /// Whether the initial sync is done. Until then, the server can't resolve cluster names.
     pub fn is_ready(&self) -> bool {
         self.listed == [true; 3]
     }
 
-    /// Answers a question; `name` is fully qualified.
+    /// Answers a query. `name` must be fully qualified.
     pub fn query(&self, name: &str, kind: Type) -> Answer {
         let name = name::normal(name);
         let ours = self.zone.serves(&name);
@@ -67,7 +68,7 @@ impl Dns {
         }
     }
 
-    /// All addresses of a name. Answers take turns in being first.
+    /// Resolves a name to all its addresses, rotating their order on each call.
     pub fn addresses(&mut self, name: &str) -> DnsReply {
         let mut found = Vec::new();
         for kind in [Type::A, Type::Aaaa] {
@@ -88,7 +89,7 @@ impl Dns {
         DnsReply::Addresses(found)
     }
 
-    /// What the servers outside say.
+    /// Forwards a query to the upstream resolver.
     fn ask_outside(&self, name: &str, kind: Type) -> Answer {
         let question = Question { name: name.into(), kind };
         self.outside.answer(&question, self.zone.ttl)

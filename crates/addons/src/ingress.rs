@@ -1,10 +1,10 @@
-//! The ingress controller: routes HTTP requests from outside to Services, as Ingresses say.
+//! The ingress controller, modeled on ingress-nginx: routes external HTTP requests to Services.
 //!
-//! Models ingress-nginx.
 //! Known deviations:
-//! - Of its annotations only those count that [`routes`] reads.
-//! - No client outside trusts the certificates of Secrets, whoever signed them: `curl --cacert` does.
-//! - One replica's round-robin is shared by all replicas.
+//! - Only the annotations listed in [`routes`] are supported.
+//! - External clients don't trust certificates from Secrets, whoever signed them, unless given
+//!   `curl --cacert`.
+//! - All replicas share one round-robin counter.
 
 pub mod certificate;
 pub mod config;
@@ -32,13 +32,13 @@ pub use routes::{Backend, PortRef, Route, Routes};
 
 /// The label of an EndpointSlice that names its Service.
 const SERVICE_NAME_LABEL: &str = "kubernetes.io/service-name";
-/// How Ingresses named their class before there was a field for it.
+/// The deprecated annotation that preceded `ingressClassName`.
 const CLASS_ANNOTATION: &str = "kubernetes.io/ingress.class";
-/// After a failed write the status is tried again this much later.
+/// The retry delay after a failed status write.
 const RETRY_AFTER: Duration = Duration::secs(5);
-/// Working time for one request.
+/// The processing time of one request.
 const WORK: Duration = Duration::micros(400);
-/// Numbers of requests for events have this bit.
+/// The bit set in the IDs of requests that write Events.
 const EVENT_BIT: u64 = 1 << 63;
 
 /// The ingress controller. A copy is cheap.
@@ -49,9 +49,9 @@ pub struct IngressController {
     ingresses: BTreeMap<Key, Arc<Ingress>>,
     services: Shards<Key, Arc<Service>>,
     slices: Shards<Key, Arc<BTreeMap<Str, Arc<EndpointSlice>>>>,
-    /// What is in the Secrets that hold a certificate and its key.
+    /// The certificates from TLS Secrets.
     certificates: Shards<Key, Arc<Certificate>>,
-    /// Shown to those for whom there is no other.
+    /// The self-signed fallback certificate.
     fake: Arc<Certificate>,
     routes: Arc<Routes>,
     stale: bool,
@@ -66,7 +66,7 @@ pub struct IngressController {
 }
 
 impl IngressController {
-    /// A controller that knows nothing yet.
+    /// Creates a controller that hasn't synced yet.
     pub fn new(config: Config) -> IngressController {
         IngressController {
             config,
@@ -88,18 +88,18 @@ impl IngressController {
         }
     }
 
-    /// Where requests go.
+    /// Returns the routing table.
     pub fn routes(&self) -> &Arc<Routes> {
         &self.routes
     }
 
-    /// What the controller was started with.
+    /// Returns the controller's configuration.
     pub fn config(&self) -> &Config {
         &self.config
     }
 
-    /// The certificate for who greets with this name: that of its Ingress or Gateway if it is for the name, or else the
-    /// default.
+    /// Returns the certificate for an SNI name: the Ingress's or Gateway's if it covers the name,
+    /// and otherwise the default.
     pub fn certificate(&self, server_name: &str) -> &Arc<Certificate> {
         let own = self.routes.secret(server_name).or_else(|| self.gateways.secret(server_name));
         let own = own.and_then(|key| self.certificates.get(key));
@@ -107,7 +107,7 @@ impl IngressController {
         own.filter(|own| own.is_for(server_name)).or_else(default).unwrap_or(&self.fake)
     }
 
-    /// Handles a request that arrived at port 80 or 443 of one of the controller's pods.
+    /// Handles a request that arrived at port 80 or 443 of one of the controller's Pods.
     pub fn answer_on(&mut self, port: u16, request: &HttpRequest, client: IpAddr) -> Reply {
         match (port, request.tls) {
             (443, false) => respond(page::plain_on_tls()),
@@ -116,7 +116,7 @@ impl IngressController {
         }
     }
 
-    /// Handles a request that came the way that its scheme asks for.
+    /// Handles a request that arrived on the right port for its scheme.
     pub fn answer(&mut self, request: &HttpRequest, client: IpAddr) -> Reply {
         if let Some(reply) = self.through_gateway(request, client) {
             return reply;
@@ -149,7 +149,7 @@ impl IngressController {
         self.hand_on(&next, client, &route.backend, route.https)
     }
 
-    /// Sends a request on to one of a backend's pods.
+    /// Proxies a request to one of a backend's Pods.
     fn hand_on(&mut self, request: &HttpRequest, client: IpAddr, to: &Backend, tls: bool) -> Reply {
         let Some((to, port)) = self.pick(to) else { return respond(page::error(503)) };
         let mut next = HttpRequest { tls, ..request.clone() };
@@ -173,7 +173,7 @@ impl IngressController {
         !request.tls && (wanted && secured || route.force_ssl_redirect)
     }
 
-    /// The next endpoint of a backend, in turn.
+    /// Picks a backend's next endpoint, round-robin.
     fn pick(&mut self, backend: &Backend) -> Option<(To, u16)> {
         let service = self.services.get(&backend.service)?;
         let port = service.spec.ports.iter().find(|port| match &backend.port {
@@ -328,7 +328,7 @@ impl IngressController {
         }
     }
 
-    /// Makes the routes anew if something changed that they are made of.
+    /// Rebuilds the routing table if its inputs have changed.
     fn refresh(&mut self) {
         if std::mem::take(&mut self.stale) {
             let ours = self.ingresses.values().filter(|ingress| self.is_ours(ingress));
@@ -367,7 +367,7 @@ impl IngressController {
         }
     }
 
-    /// Writes the status of Ingresses that have another one than they should.
+    /// Updates the Ingresses whose status is out of date.
     fn write_status(&mut self, out: &mut Outbox) {
         if self.unsure.is_empty() || self.retry_at.is_some() {
             return;
@@ -438,7 +438,7 @@ const INGRESSES: usize = 1;
 const SERVICES: usize = 2;
 const SLICES: usize = 3;
 const SECRETS: usize = 4;
-/// So many kinds are watched from the start; those of the Gateway API follow once they are served.
+/// The number of initial watches. Gateway API watches follow once those kinds are served.
 const OWN: usize = 5;
 
 impl Component for IngressController {

@@ -1,4 +1,5 @@
-//! Cluster DNS, network policies and the ingress controller: parts of a cluster that usually run as pods.
+//! Cluster add-ons that usually run as Pods: DNS, NetworkPolicy enforcement and the ingress
+//! controller.
 
 pub mod dns;
 pub mod ingress;
@@ -13,7 +14,7 @@ pub use dns::Dns;
 pub use ingress::IngressController;
 pub use policy::Policies;
 
-/// One of the parts that a cluster may have beside its DNS.
+/// An optional add-on, other than DNS.
 #[derive(Clone, Debug)]
 pub enum Addon {
     /// The agents of the network plugin that enforce policies, on all nodes.

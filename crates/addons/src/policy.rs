@@ -1,9 +1,8 @@
-//! NetworkPolicies: which connections pods may make and take.
+//! NetworkPolicy enforcement, as a network plugin's agent does it on every node.
 //!
-//! Models the policy agent that a network plugin runs on every node.
 //! Known deviations:
-//! - All nodes learn of a policy at the same moment, and of a pod's labels at once.
-//! - Only TCP, UDP and SCTP are asked about: a ping goes where a connection goes.
+//! - All nodes see a policy change at the same time, and Pod label changes immediately.
+//! - Only TCP, UDP and SCTP are evaluated. A ping is treated like a connection.
 
 mod rules;
 
@@ -20,69 +19,70 @@ use network::{IpAddr, Protocol};
 
 use rules::Policy;
 
-/// The policies of a cluster, ready to be asked about connections.
+/// A cluster's compiled NetworkPolicies.
 #[derive(Clone, Debug, Default)]
 pub struct Policies {
-    /// By namespace and name.
+    /// The policies, by namespace and name.
     policies: BTreeMap<Str, BTreeMap<Str, Arc<Policy>>>,
     namespaces: BTreeMap<Str, Map<Str>>,
-    /// What applies to the pods that were last asked about, by address.
+    /// A cache of the policies that select each Pod, by Pod IP.
     known: HashMap<IpAddr, Applied>,
-    /// What leaves pods is not looked at: see [`Policies::for_trial`].
+    /// Whether egress rules are skipped. See [`Policies::for_trial`].
     egress_open: bool,
 }
 
-/// So many pods are remembered with what applies to them.
+/// The maximum number of Pods in the cache.
 const KNOWN_MAX: usize = 20_000;
 
-/// The policies that select a pod, as long as it has this metadata.
+/// The policies that select a Pod. Valid until the Pod's metadata changes.
 #[derive(Clone, Debug)]
 struct Applied {
     of: Arc<ObjectMeta>,
-    /// Those that restrict what comes in, and what goes out.
+    /// The ingress policies and the egress policies.
     ways: [Arc<[Arc<Policy>]>; 2],
 }
 
-/// Which way a policy looks at a connection.
+/// The direction of traffic that a policy restricts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Way {
-    /// What comes into the pods that it selects.
+    /// Traffic into the selected Pods.
     Ingress,
-    /// What leaves them.
+    /// Traffic out of the selected Pods.
     Egress,
 }
 
 /// One end of a connection, as a node sees it.
 #[derive(Clone, Copy)]
 pub struct End<'a> {
-    /// Its address.
+    /// The IP address.
     pub ip: IpAddr,
-    /// The pod that has the address; `None` for nodes, pods in their node's network, and the outside.
+    /// The Pod with this address. `None` for nodes, host-network Pods and external hosts.
     pub pod: Option<&'a Pod>,
 }
 
-/// A connection about to be opened, after the translation of Services.
+/// A connection attempt, after Service DNAT.
 #[derive(Clone, Copy)]
 pub struct Connection<'a> {
-    /// Who opens it.
+    /// The source.
     pub from: End<'a>,
-    /// The same as the receiver's node sees it: a node on the way may have put its own address there.
+    /// The source as the destination node sees it, which may be after SNAT.
     pub seen: End<'a>,
-    /// Who is to take it.
+    /// The destination.
     pub to: End<'a>,
-    /// The port there.
+    /// The destination port.
     pub port: u16,
     /// The protocol.
     pub protocol: Protocol,
 }
 
 impl Policies {
-    /// Whether there is any policy at all.
+    /// Whether there are no policies.
     pub fn is_empty(&self) -> bool {
         self.policies.is_empty()
     }
 
-    /// The same policies for connections that are only thought of; without `egress` they look only at what comes in.
+    /// Returns a copy for evaluating hypothetical connections. If `egress` is false, only ingress
+    /// rules apply.
     pub fn for_trial(&self, egress: bool) -> Policies {
         Policies {
             policies: self.policies.clone(),
@@ -92,9 +92,10 @@ impl Policies {
         }
     }
 
-    /// The policies that let a connection through, if it needs one; or else those that apply and do not.
+    /// Evaluates a connection. `Ok` names the policies that allow it, if any apply. `Err` names
+    /// those that isolate the Pod without allowing it.
     ///
-    /// Traffic between a pod and its own node, or itself, is always allowed: do not ask about it.
+    /// Don't call this for traffic between a Pod and itself or its node, which is always allowed.
     pub fn admits(&mut self, connection: &Connection<'_>) -> Result<Option<Str>, Str> {
         if self.is_empty() {
             return Ok(None);
@@ -107,7 +108,7 @@ impl Policies {
         })
     }
 
-    /// Whether a connection passes, without the words of [`Policies::admits`].
+    /// Like [`Policies::admits`], without naming the policies.
     pub fn allows(&mut self, connection: &Connection<'_>) -> bool {
         [Way::Egress, Way::Ingress].into_iter().all(|way| self.judge(connection, way).is_ok())
     }
@@ -127,7 +128,8 @@ impl Policies {
         }
     }
 
-    /// The policy that lets a connection pass one way, if it needs one; or else all that apply.
+    /// Evaluates one direction. Returns the policy that allows the connection, if any applies, or
+    /// else all that apply.
     fn judge(
         &mut self,
         connection: &Connection<'_>,
@@ -151,7 +153,7 @@ impl Policies {
         }
     }
 
-    /// Notes the policies that select a pod.
+    /// Caches the policies that select a Pod.
     fn learn(&mut self, ip: IpAddr, pod: &Pod) {
         let all = self.policies.get(&pod.metadata.namespace);
         let all = all.iter().flat_map(|all| all.values());
@@ -221,7 +223,7 @@ impl Component for Policies {
             Input::Watch { watch, events } => {
                 events.into_iter().for_each(|event| self.apply(watch, event));
             }
-            // What the nodes have been told stays in force while the agents start anew.
+            // Existing rules stay in force while the agents restart.
             Input::Start
             | Input::Wake
             | Input::Reply(..)

@@ -382,7 +382,7 @@ impl<'a, K: Kind> Lister<'a, K> {
             .filter_map(Object::get)
     }
 
-    /// The objects whose controller is the owner with this uid, ordered by key.
+    /// The objects whose controller is the owner with this UID, ordered by key.
     pub fn owned_by(self, uid: &'a str) -> impl Iterator<Item = &'a K> {
         self.dependents_of(uid).filter(move |object| {
             crate::owner::controller_of(object.meta()).is_some_and(|owner| owner.uid == uid)
@@ -410,7 +410,7 @@ impl<'a, K: Kind> Lister<'a, K> {
         self.keyed(self.store.and_then(|store| store.by_node.get(node)))
     }
 
-    /// The names of the nodes that pods are bound to, in order.
+    /// The names of the nodes that Pods are bound to, in order.
     pub fn nodes_with_pods(self) -> impl Iterator<Item = &'a Str> {
         let index = self.store.map(|store| &store.by_node);
         index.into_iter().flat_map(BTreeMap::keys).filter(|node| !node.is_empty())

@@ -204,7 +204,7 @@ pub struct BalancerAddress {
     pub ip_mode: Option<Str>,
 }
 
-/// A route to the pods of a node.
+/// A route to the Pods of a node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Route {
     /// The node's Pod CIDR.

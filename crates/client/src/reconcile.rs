@@ -126,7 +126,7 @@ impl<'a> Cx<'a> {
     }
 
     shorthands! {
-        /// The pods.
+        /// The Pods.
         pods: Pod,
         /// The nodes.
         nodes: Node,

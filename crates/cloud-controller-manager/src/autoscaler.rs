@@ -1,14 +1,15 @@
-//! The cluster autoscaler: adds machines for pods that fit nowhere, and removes machines that are hardly used.
+//! The cluster autoscaler: adds nodes for unschedulable Pods and removes underutilized nodes.
 //!
 //! Known deviations:
-//! - Of several groups the one grows that least would be left idle of, as the expander `least-waste` has it; among
-//!   equals it is the first by name, where upstream draws. Similar groups are not balanced, and price plays no part.
-//! - Where pods fit is judged by names, labels, taints, ports, resources, and by anti-affinity and hard spreading
-//!   among the pods of one node; affinity to other pods, volumes and wider topologies are taken to fit.
-//! - The ConfigMap `cluster-autoscaler-status` is not written, though events are about it.
-//! - A group grows although many of its nodes are not ready, and machines that never became nodes are called by the
-//!   names their nodes would have, not by their provider IDs.
-//! - Unneeded nodes are not marked with the soft taint `DeletionCandidateOfClusterAutoscaler`.
+//! - The expander is always `least-waste`, with ties broken by name instead of at random. Similar
+//!   groups aren't balanced, and price is ignored.
+//! - The scheduling simulation checks node names, labels, taints, ports, resources, and per-node
+//!   anti-affinity and hard topology spread. Pod affinity, volumes and wider topologies are assumed
+//!   to fit.
+//! - The `cluster-autoscaler-status` ConfigMap isn't written, although events refer to it.
+//! - A group scales up even if many of its nodes are NotReady. Unregistered VMs are identified by
+//!   node name instead of provider ID.
+//! - Unneeded nodes don't get the soft taint `DeletionCandidateOfClusterAutoscaler`.
 
 mod down;
 mod drain;
@@ -30,35 +31,35 @@ use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use missing::{Growing, Rest};
 
-/// The cluster autoscaler. Its one key stands for a round.
+/// The cluster autoscaler. It has a single key, which triggers a scan.
 #[derive(Clone, Default)]
 pub struct Autoscaler {
-    /// Nodes that could be done without, and since when.
+    /// The unneeded nodes, with the time each became unneeded.
     unneeded: BTreeMap<Str, Instant>,
     /// Nodes that are being removed.
     leaving: BTreeMap<Str, Leaving>,
-    /// When a group last grew.
+    /// The time of the last scale-up.
     grown: Option<Instant>,
-    /// When a removal last failed.
+    /// The time of the last failed scale-down.
     failed: Option<Instant>,
-    /// What was said of pods that no machine helps, and when.
+    /// The last message and its time for each Pod that didn't trigger a scale-up.
     said: BTreeMap<Key, (Str, Instant)>,
-    /// Machines that are no nodes, and since when.
+    /// VMs that haven't registered as nodes, with the time each was first seen.
     missing: BTreeMap<Str, Instant>,
-    /// Groups that were told to grow and do not have all their nodes yet.
+    /// Groups with a scale-up in progress.
     growing: BTreeMap<Str, Growing>,
-    /// Groups that failed to grow lately.
+    /// Groups in backoff after a failed scale-up.
     rests: BTreeMap<Str, Rest>,
-    /// What follows once the provider has done what it was asked, in the order of asking.
+    /// The follow-ups of pending cloud requests, in request order.
     after: VecDeque<After>,
 }
 
-/// What follows once the provider has done what it was asked.
+/// What to do once a cloud request succeeds.
 #[derive(Clone, Debug)]
 struct After {
-    /// What to say.
+    /// The events to record.
     notes: Vec<EventSpec>,
-    /// The group that was to grow, if that was it.
+    /// The group being scaled up, if the request is a scale-up.
     grown: Option<Str>,
 }
 
@@ -66,13 +67,13 @@ struct After {
 #[derive(Clone, Debug)]
 struct Leaving {
     since: Instant,
-    /// It had no pods to move.
+    /// Whether the node had no Pods to evict.
     empty: bool,
-    /// The provider was asked to take its machine away.
+    /// Whether the VM's termination has been requested.
     handed_over: bool,
 }
 
-/// Between two rounds.
+/// The scan interval.
 const PERIOD: Duration = Duration::secs(10);
 
 impl Reconcile for Autoscaler {
@@ -155,7 +156,7 @@ impl Autoscaler {
     }
 }
 
-/// Something to say of the autoscaler as a whole.
+/// Builds an event on the autoscaler's status ConfigMap.
 fn status_note(type_: &'static str, reason: &'static str, message: String) -> EventSpec {
     EventSpec {
         about: ObjectReference {
@@ -171,7 +172,7 @@ fn status_note(type_: &'static str, reason: &'static str, message: String) -> Ev
     }
 }
 
-/// Whether the pod has ended.
+/// Whether the Pod has ended.
 fn has_ended(pod: &Pod) -> bool {
     matches!(&*pod.status.phase, "Succeeded" | "Failed")
 }

@@ -1,7 +1,8 @@
-//! The provider's side: its machines, load balancers, disks and routes as one deterministic state machine.
+//! The simulated cloud provider: a deterministic state machine of VMs, load balancers, disks and
+//! routes.
 //!
-//! The cluster hands it requests and time, carries out its [`Change`]s (a machine has booted, a load balancer's
-//! nodes are others) and makes its health checks. It knows nothing of Kubernetes beyond the names of nodes.
+//! The cluster passes in requests and the time, applies the resulting [`Change`]s and runs the
+//! health checks. The provider knows nothing about Kubernetes except node names.
 
 mod balancers;
 mod disks;
@@ -19,52 +20,52 @@ pub use machines::{Machine, MachineState};
 use crate::group::NodeGroup;
 use crate::provider::{MachineType, Model, Provider, Span};
 
-/// What a cloud is set up with.
+/// The configuration of a simulated cloud.
 #[derive(Clone, Debug)]
 pub struct Setup {
-    /// Whose it is.
+    /// The provider to simulate.
     pub provider: Provider,
-    /// Where chance comes from.
+    /// The RNG seed.
     pub seed: u64,
-    /// How many machines are there from the start: `node-1` and so on.
+    /// The initial number of VMs, named `node-1` and so on.
     pub machines: usize,
-    /// The fewest machines that the first group may have.
+    /// The minimum size of the default node group.
     pub min: usize,
-    /// The most.
+    /// The maximum size of the default node group.
     pub max: usize,
-    /// What a machine of the first group must have at least: thousandths of a core …
+    /// The minimum CPU of a VM in the default group, in millicores.
     pub cpu_milli: i64,
-    /// … and bytes of memory.
+    /// The minimum memory of a VM in the default group, in bytes.
     pub memory: i64,
-    /// Pods that a node takes.
+    /// The Pod capacity of each node.
     pub pods: i64,
-    /// Zones over which machines are spread; empty for the provider's own.
+    /// The zones to spread VMs over. Empty uses the provider's zones.
     pub zones: Vec<Str>,
-    /// Groups beside the first, whose machines come after those of the first.
+    /// Additional node groups. Their VMs are numbered after the default group's.
     pub groups: Vec<NodeGroup>,
-    /// The address of the machine with a number.
+    /// Maps a VM's number to its IP address.
     pub node_ip: fn(usize) -> IpAddr,
 }
 
-/// The provider with all that it runs for the cluster.
+/// A cloud provider and all the resources that it runs for the cluster.
 #[derive(Clone, Debug)]
 pub struct Cloud {
     setup: Setup,
     model: &'static dyn Model,
-    /// The first is the one that the cluster's first nodes form.
+    /// The node groups. The first is the default group, which holds the initial nodes.
     groups: Vec<Group>,
     rng: Rng,
     reachable: bool,
-    /// How many machines there ever were.
+    /// The total number of VMs ever created.
     numbers: usize,
-    /// By the names of their nodes.
+    /// The VMs, by node name.
     machines: BTreeMap<Str, Machine>,
-    /// What machines that are gone have cost, in millionths of a dollar.
+    /// The total cost of terminated VMs, in millionths of a dollar.
     spent_micros: i64,
     balancers: BTreeMap<Str, Balancer>,
-    /// How many load balancers there ever were.
+    /// The total number of load balancers ever created.
     balancer_numbers: u32,
-    /// By their IDs.
+    /// The disks, by ID.
     disks: BTreeMap<Str, Disk>,
     routes: BTreeSet<Route>,
     due: BTreeMap<(Instant, u64), Due>,
@@ -72,55 +73,55 @@ pub struct Cloud {
     changes: Vec<Change>,
 }
 
-/// A group as it stands.
+/// The state of a node group.
 #[derive(Clone, Debug)]
 struct Group {
     known: NodeGroup,
     type_: &'static MachineType,
-    /// How many machines it shall have.
+    /// The target number of VMs.
     size: usize,
-    /// How many machines it ever had.
+    /// The total number of VMs ever created in the group.
     made: usize,
 }
 
-/// What happens by itself after some time.
+/// A scheduled event in the cloud.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Due {
-    /// A machine of this node has booted.
+    /// This node's VM finishes booting.
     Up(Str),
-    /// A machine of this node is down.
+    /// This node's VM finishes shutting down.
     Down(Str),
-    /// A load balancer works.
+    /// A load balancer becomes active.
     Active(Str),
-    /// A load balancer checks its nodes.
+    /// A load balancer runs its health checks.
     Check(Str),
 }
 
-/// What the cluster has to do because of something in the cloud.
+/// A change in the cloud that the cluster must apply.
 #[derive(Clone, Debug)]
 pub enum Change {
-    /// A machine runs: its kubelet starts.
+    /// A VM is running, so its kubelet should start.
     Up(Box<Machine>),
-    /// A node's machine is stopped: it may come back.
+    /// A node's VM has stopped, and can be started again.
     Down(Str),
-    /// A node's machine is gone for good.
+    /// A node's VM was terminated.
     Gone(Str),
-    /// What is behind a load balancer's address; `None` if it is gone.
+    /// The load balancer at this IP address changed, or was deleted (`None`).
     Balancer(IpAddr, Option<Site>),
-    /// A load balancer checks its nodes: tell [`Cloud::checked`] which passed.
+    /// A load balancer is due for health checks. Report the results to [`Cloud::checked`].
     Check {
         /// The load balancer's name.
         balancer: Str,
-        /// What it tries, one for each node.
+        /// The probes to run, one per node.
         probes: Vec<Probe>,
     },
 }
 
-/// When the cluster gives up on a request that nobody answers.
+/// The timeout of a request to an unreachable API.
 const PATIENCE: Duration = Duration::secs(10);
 
 impl Cloud {
-    /// A cloud in which the cluster's first machines run.
+    /// Creates a cloud with the initial VMs already running.
     pub fn new(setup: Setup) -> Cloud {
         let model = setup.provider.model();
         let first = NodeGroup {
@@ -162,7 +163,7 @@ impl Cloud {
         cloud
     }
 
-    /// Whose it is.
+    /// Returns the simulated provider.
     pub fn provider(&self) -> Provider {
         self.setup.provider
     }
@@ -172,17 +173,17 @@ impl Cloud {
         self.machine(node).map(|machine| &self.groups[machine.group].known)
     }
 
-    /// Whether its API answers.
+    /// Whether the cloud API is reachable.
     pub fn is_reachable(&self) -> bool {
         self.reachable
     }
 
-    /// Lets its API answer, or not.
+    /// Starts or ends a cloud API outage.
     pub fn set_reachable(&mut self, reachable: bool) {
         self.reachable = reachable;
     }
 
-    /// How long a request is under way, there and back.
+    /// Samples the round-trip time of an API request.
     pub fn call_delay(&mut self) -> Duration {
         if !self.reachable {
             return PATIENCE;
@@ -190,7 +191,7 @@ impl Cloud {
         self.draw(self.model.times().call)
     }
 
-    /// Answers a request. The answer is known after the returned time.
+    /// Handles a request. Returns the response and its latency.
     pub fn handle(&mut self, now: Instant, request: CloudRequest) -> (Duration, CloudReply) {
         if !self.reachable {
             return (Duration::ZERO, Err(self.unreachable()));
@@ -230,12 +231,12 @@ impl Cloud {
         (Duration::ZERO, reply)
     }
 
-    /// When the next thing happens by itself.
+    /// Returns the time of the next scheduled event.
     pub fn next_wake(&self) -> Option<Instant> {
         self.due.first_key_value().map(|((at, _), _)| *at)
     }
 
-    /// Carries out all that is due.
+    /// Processes all events that are due.
     pub fn advance(&mut self, now: Instant) {
         while let Some(first) = self.due.first_entry()
             && first.key().0 <= now
@@ -249,7 +250,7 @@ impl Cloud {
         }
     }
 
-    /// Takes what the cluster has to do.
+    /// Takes the pending changes for the cluster to apply.
     pub fn take_changes(&mut self) -> Vec<Change> {
         std::mem::take(&mut self.changes)
     }

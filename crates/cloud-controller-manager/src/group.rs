@@ -1,4 +1,4 @@
-//! Groups of equal machines, between which the autoscaler chooses.
+//! Node groups: sets of identical VMs that the cluster autoscaler can scale.
 
 use api::Map;
 use api::core::v1::Taint;
@@ -7,20 +7,20 @@ use base::{List, Str};
 
 use crate::provider::{MachineType, Provider, type_for};
 
-/// A group of machines beside the one that the cluster's first nodes form.
+/// An additional node group, besides the default one.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NodeGroup {
-    /// Its name.
+    /// The group's name.
     pub name: Str,
-    /// The type of its machines, as the provider calls it; empty for that of the cluster's first nodes.
+    /// The provider's instance type. Empty uses the default group's.
     pub machine_type: Str,
-    /// Zones over which its machines are spread; empty for those of the cluster.
+    /// The zones to spread VMs over. Empty uses the cluster's zones.
     pub zones: Vec<Str>,
-    /// How many machines it starts with.
+    /// The initial size.
     pub nodes: usize,
-    /// The fewest machines that it may have.
+    /// The minimum size.
     pub min: usize,
-    /// The most.
+    /// The maximum size.
     pub max: usize,
     /// Labels with which its nodes register.
     pub labels: Map<Str>,
@@ -28,16 +28,16 @@ pub struct NodeGroup {
     pub taints: List<Taint>,
 }
 
-/// A group has so many machines at most.
+/// The upper limit on a group's size.
 const MACHINES_MAX: i64 = 5_000;
 const FIELDS: [&str; 8] = ["name", "type", "zones", "nodes", "min", "max", "labels", "taints"];
 const EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
 impl NodeGroup {
-    /// Reads a group as files and command lines give it, such as
-    /// `{"name": "memory", "type": "r5.xlarge", "max": 3, "labels": {"disk": "ssd"}}`.
+    /// Parses a group from a file or command line, such as `{"name": "memory", "type": "r5.xlarge",
+    /// "max": 3, "labels": {"disk": "ssd"}}`.
     ///
-    /// The error says what is wrong with it.
+    /// The error describes the invalid field.
     pub fn from_json(given: &Json, provider: Provider) -> Result<NodeGroup, String> {
         if let Some((key, _)) = given.fields().iter().find(|(key, _)| !FIELDS.contains(&&**key)) {
             return Err(format!("unknown field {key:?}; known are {}", FIELDS.join(", ")));
@@ -108,7 +108,7 @@ impl NodeGroup {
         out
     }
 
-    /// What its machines are, where those of the cluster's first nodes have so much of both.
+    /// Returns the group's instance type, given the CPU and memory of the default group's nodes.
     pub(crate) fn type_of(
         &self,
         provider: Provider,
@@ -164,7 +164,7 @@ fn written(taint: &Taint) -> Json {
 mod tests {
     use super::*;
 
-    /// What reading a group comes to: its fields, or what is wrong with it.
+    /// Parses a group and compares its fields or the error.
     fn check(given: &str, expect: &str) {
         let given = Json::parse(given.as_bytes()).expect("it is JSON");
         let found = match NodeGroup::from_json(&given, Provider::Aws) {

@@ -1,11 +1,11 @@
-//! Provider models (machines, load balancers, disks) and the cloud controllers.
+//! cloud-controller-manager, and the simulated cloud providers that it talks to.
 //!
-//! Two machines that meet through `client::cloud` only: [`Cloud`] is the provider's side, [`runner`] the process of
-//! controllers, which read caches and return plans (see `client::Reconcile`). To add a provider: write its module
-//! and add a line to [`Provider::ALL`] and to [`Provider::model`].
+//! [`Cloud`] is the provider, and [`runner`] creates the controller process (see
+//! `client::Reconcile`). They communicate only through `client::cloud`. To add a provider, write
+//! its module and add it to [`Provider::ALL`] and [`Provider::model`].
 //!
 //! Known deviations:
-//! - The cluster autoscaler, a program of its own, runs in this process.
+//! - The cluster autoscaler runs in this process instead of its own.
 
 pub mod autoscaler;
 pub mod cloud;
@@ -24,16 +24,16 @@ pub use cloud::{Change, Cloud, Machine, MachineState, Setup};
 pub use group::NodeGroup;
 pub use provider::Provider;
 
-/// How the process is started.
+/// The cloud controller manager's startup options.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// Whose machines the cluster runs on.
+    /// The cloud provider.
     pub provider: Provider,
-    /// Under which name it takes part in leader election; `None` to do without.
+    /// The leader election identity, or `None` to disable leader election.
     pub identity: Option<Str>,
 }
 
-/// The controllers that make sense with the provider, in the order in which they take their turns.
+/// Returns the controllers that the provider supports, in the order in which they run.
 pub fn controllers(options: &Options) -> Vec<Box<dyn Reconcile>> {
     if options.provider == Provider::None {
         return Vec::new();
@@ -50,7 +50,7 @@ pub fn controllers(options: &Options) -> Vec<Box<dyn Reconcile>> {
     all
 }
 
-/// The process that runs them all; with an identity it works only while it leads.
+/// Creates the controller process, with leader election if an identity is set.
 pub fn runner(options: &Options) -> Runner {
     let runner = Runner::new("cloud-controller-manager", controllers(options));
     match &options.identity {

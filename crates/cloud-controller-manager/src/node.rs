@@ -1,7 +1,8 @@
-//! The cloud node controller: tells new nodes what their machines are, and keeps their addresses and labels.
+//! The cloud node controller: initializes new nodes from VM metadata, and keeps their addresses and
+//! labels current.
 //!
 //! Known deviations:
-//! - Machines are asked about one by one, and 30 nodes are in work at once; upstream's default is one.
+//! - VMs are queried individually by 30 workers. Upstream's default is one worker.
 
 use std::sync::Arc;
 
@@ -17,9 +18,9 @@ use crate::nodes::{UNINITIALIZED, is_tainted, untainted};
 #[derive(Clone)]
 pub struct CloudNodes;
 
-/// Between two looks at all addresses and labels of the provider's own.
+/// The interval between refreshes of addresses and provider labels.
 const PERIOD: Duration = Duration::mins(5);
-/// Labels of the same meaning: of each pair the first, which is deprecated, is the one that counts.
+/// Pairs of equivalent labels. The first, deprecated label is authoritative.
 const PAIRS: [(&str, &str); 3] = [
     ("beta.kubernetes.io/instance-type", "node.kubernetes.io/instance-type"),
     ("failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"),
@@ -72,14 +73,14 @@ impl Reconcile for CloudNodes {
         match (facts, is_tainted(node, UNINITIALIZED)) {
             (Some(facts), true) => initialize(node, &facts),
             (Some(facts), false) => refresh(node, &facts),
-            // The machine may be too new for the provider's lists.
+            // The VM may be too new to appear in the provider's API.
             (None, true) => Plan::retry(),
             (None, false) => Plan::settled(),
         }
     }
 }
 
-/// The question about a node's machine.
+/// Returns the request that looks up a node's VM.
 pub(crate) fn machine_of(node: &Node) -> CloudRequest {
     let (provider_id, node) = (node.spec.provider_id.clone(), node.metadata.name.clone());
     CloudRequest::Machine { provider_id, node }
@@ -107,8 +108,8 @@ fn initialize(node: &Node, facts: &MachineFacts) -> Plan {
     plan
 }
 
-/// Labels that contradict the deprecated labels of the same meaning, or are missing beside them, with what they
-/// should say.
+/// Returns the labels that are missing or disagree with their deprecated equivalents, with the
+/// correct values.
 fn strays(node: &Node) -> Vec<(Str, Str)> {
     let labels = &node.metadata.labels;
     let stray = |(beta, stable): (&'static str, &'static str)| {
@@ -127,7 +128,8 @@ fn labelled(node: &Node, labels: Vec<(Str, Str)>) -> Node {
     new
 }
 
-/// Restores the addresses and the provider's own labels; type, zone and region are told only once.
+/// Restores the addresses and provider labels. Instance type, zone and region are set only at
+/// initialization.
 fn refresh(node: &Node, facts: &MachineFacts) -> Plan {
     let mut plan = Plan::settled();
     if !facts.addresses.is_empty() && *node.status.addresses != *facts.addresses {
@@ -155,7 +157,7 @@ mod tests {
     use crate::Provider;
     use crate::testing::World;
 
-    /// A new node of the provider's, and what its labels, addresses and events are a second later.
+    /// Registers a node with these labels and addresses, and runs for one second.
     fn check(provider: Provider, labels: &str, addresses: &str) -> World {
         let mut world = World::new(provider, 1);
         world.add_node(1, true);

@@ -1,7 +1,8 @@
-//! The cloud node lifecycle controller: removes nodes whose machines are gone, and taints those that are stopped.
+//! The cloud node lifecycle controller: deletes nodes whose VM is gone, and taints those whose VM
+//! is stopped.
 //!
 //! Known deviations:
-//! - Only nodes that are not ready are looked at; upstream walks all of them every five seconds to find these.
+//! - Only NotReady nodes are checked. Upstream scans all nodes every five seconds to find them.
 
 use api::core::v1::{Node, ObjectReference};
 use api::meta::v1::DeleteOptions;
@@ -17,7 +18,7 @@ use crate::nodes::{SHUTDOWN, condition, is_ready, is_tainted, tainted, untainted
 #[derive(Clone)]
 pub struct CloudNodeLifecycle;
 
-/// Between two looks at a node that is not ready.
+/// The interval between checks of a NotReady node.
 const PERIOD: Duration = Duration::secs(5);
 
 impl Reconcile for CloudNodeLifecycle {
@@ -90,7 +91,7 @@ mod tests {
     use crate::Provider;
     use crate::testing::World;
 
-    /// Two settled nodes of which the first has just fallen silent.
+    /// Creates two initialized nodes, of which the first has just become unreachable.
     fn silent() -> World {
         let mut world = World::new(Provider::Aws, 2);
         world.add_node(1, false);

@@ -1,14 +1,14 @@
-//! What the cloud controllers ask of nodes.
+//! Node taint and condition helpers shared by the cloud controllers.
 
 use api::core::v1::{Node, NodeCondition, Taint};
 use api::time::Time;
 use base::Str;
 
-/// Nobody at the provider has looked at the node yet.
+/// The taint on a node that the cloud node controller hasn't initialized yet.
 pub const UNINITIALIZED: &str = "node.cloudprovider.kubernetes.io/uninitialized";
-/// The node's machine is stopped.
+/// The taint on a node whose VM is stopped.
 pub const SHUTDOWN: &str = "node.cloudprovider.kubernetes.io/shutdown";
-/// The autoscaler is about to remove the node.
+/// The taint on a node that the cluster autoscaler is about to remove.
 pub const TO_BE_DELETED: &str = "ToBeDeletedByClusterAutoscaler";
 
 /// The condition of this type.
@@ -26,7 +26,7 @@ pub fn is_tainted(node: &Node, key: &str) -> bool {
     node.spec.taints.iter().any(|taint| taint.key == key)
 }
 
-/// A copy of the node with a NoSchedule taint more.
+/// Returns a copy of the node with a NoSchedule taint added.
 pub fn tainted(node: &Node, key: &str, value: Str, at: Option<Time>) -> Node {
     let mut new = node.clone();
     let (key, effect) = (key.into(), base::lit!("NoSchedule"));

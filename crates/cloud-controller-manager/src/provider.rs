@@ -1,4 +1,4 @@
-//! The cloud providers: one module a provider, each a table of facts and a few rules behind [`Model`].
+//! The cloud providers. Each has a module that implements [`Model`].
 
 pub mod aws;
 pub mod digitalocean;
@@ -11,10 +11,10 @@ use client::cloud::{BalancerSpec, CloudError};
 
 use crate::cloud::Machine;
 
-/// Whose machines the cluster runs on.
+/// The cloud provider that hosts the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Provider {
-    /// Nobody's: there are no load balancers and no machines to add.
+    /// No provider, so no load balancers or node groups.
     #[default]
     None,
     /// Amazon Web Services.
@@ -36,12 +36,12 @@ impl Provider {
         Self::ALL.iter().find(|(known, _)| *known == name).map(|(_, provider)| *provider)
     }
 
-    /// Its name.
+    /// Returns the provider's name.
     pub fn name(self) -> &'static str {
         Self::ALL.iter().find(|(_, known)| *known == self).map_or("", |(name, _)| name)
     }
 
-    /// What is special about it.
+    /// Returns the provider-specific behavior.
     pub fn model(self) -> &'static dyn Model {
         match self {
             Provider::None => &none::None,
@@ -51,30 +51,30 @@ impl Provider {
     }
 }
 
-/// A span of time, from the shortest to the longest.
+/// A range of durations: minimum and maximum.
 pub type Span = (Duration, Duration);
 
-/// What is special about a provider.
+/// Provider-specific data and behavior.
 pub trait Model: Sync + std::fmt::Debug {
-    /// The region in which everything lies.
+    /// Returns the region of all resources.
     fn region(&self) -> &'static str;
 
-    /// The zones of the region; none where the provider does not tell.
+    /// Returns the region's zones, which are empty if the provider has none.
     fn zones(&self) -> &'static [&'static str];
 
-    /// The types of machines, by price.
+    /// Returns the instance types, ordered by price.
     fn types(&self) -> &'static [MachineType];
 
-    /// How long things take.
+    /// Returns the latencies of cloud operations.
     fn times(&self) -> &'static Times;
 
-    /// The name of the group of machines that the cluster's nodes form.
+    /// Returns the name of the default node group.
     fn group(&self) -> &'static str;
 
-    /// Where its API is.
+    /// Returns the API endpoint.
     fn endpoint(&self) -> &'static str;
 
-    /// A machine's ID.
+    /// Generates a VM ID.
     fn machine_id(&self, rng: &mut Rng) -> String;
 
     /// `spec.providerID` of a machine's node.
@@ -83,18 +83,18 @@ pub trait Model: Sync + std::fmt::Debug {
     /// The addresses and names of a machine, in the provider's order.
     fn addresses(&self, machine: &Machine) -> Vec<NodeAddress>;
 
-    /// Labels of the provider's own for a machine's node.
+    /// Returns the provider-specific labels of a VM's node.
     fn labels(&self, _machine: &Machine) -> Map<Str> {
         Map::new()
     }
 
-    /// Whether packets to pods need routes of the provider's network.
+    /// Whether Pod traffic needs routes in the provider's network.
     fn has_routes(&self) -> bool;
 
-    /// How a load balancer works, or why there can be none.
+    /// Validates a load balancer request and returns the load balancer's behavior.
     fn balancer(&self, spec: &BalancerSpec, rng: &mut Rng) -> Result<BalancerShape, CloudError>;
 
-    /// Its disks.
+    /// Returns the disk types and limits.
     fn disks(&self) -> &'static Disks;
 
     /// The CSI driver for its disks and the StorageClass that clusters start with, as a manifest.
@@ -102,23 +102,23 @@ pub trait Model: Sync + std::fmt::Debug {
         ""
     }
 
-    /// A disk's ID.
+    /// Generates a disk ID.
     fn disk_id(&self, rng: &mut Rng) -> String;
 
-    /// The device as which the `nth` disk of a machine appears.
+    /// Returns the device path of a VM's `nth` disk.
     fn device(&self, disk_name: &str, nth: usize) -> String;
 }
 
-/// A type of machine.
+/// An instance type.
 #[derive(Debug, PartialEq, Eq)]
 pub struct MachineType {
-    /// `c5.xlarge`
+    /// The name, such as `c5.xlarge`.
     pub name: &'static str,
-    /// Thousandths of a core.
+    /// CPU in millicores.
     pub cpu_milli: i64,
-    /// Bytes.
+    /// Memory in bytes.
     pub memory: i64,
-    /// Its price for an hour, in millionths of a dollar.
+    /// The hourly price, in millionths of a dollar.
     pub price_micros: i64,
 }
 
@@ -133,7 +133,7 @@ impl MachineType {
     }
 }
 
-/// The cheapest type that has so much of both, or else the largest there is.
+/// Returns the cheapest type with enough CPU and memory, or else the largest.
 pub fn type_for(model: &dyn Model, cpu_milli: i64, memory: i64) -> &'static MachineType {
     let types = model.types();
     let fits = |t: &&MachineType| t.cpu_milli >= cpu_milli && t.memory >= memory;
@@ -141,7 +141,7 @@ pub fn type_for(model: &dyn Model, cpu_milli: i64, memory: i64) -> &'static Mach
     cheapest.or(types.last()).unwrap_or(&none::ANY)
 }
 
-/// How long things take.
+/// The latencies of cloud operations.
 #[derive(Debug)]
 pub struct Times {
     /// A request to the API.
@@ -150,49 +150,49 @@ pub struct Times {
     pub boot: Span,
     /// From the request to stop or terminate a machine until it is down.
     pub halt: Span,
-    /// Making a disk.
+    /// Creating a disk.
     pub disk: Span,
     /// Attaching a disk, or detaching it.
     pub attach: Span,
 }
 
-/// How a load balancer works.
+/// The provider-specific behavior of a load balancer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BalancerShape {
-    /// The name it is known by, where it is not known by its address.
+    /// The hostname, if the provider publishes one instead of an IP address.
     pub hostname: Option<Str>,
-    /// What `ipMode` says of it.
+    /// The `ipMode` in the Service status.
     pub ip_mode: Option<Str>,
-    /// The request for it is refused, with a time to ask again, until it works.
+    /// If set, requests fail with this retry delay until the load balancer is active.
     pub waits: Option<Duration>,
-    /// Nodes see its own address as the client's.
+    /// Whether nodes see the load balancer's address as the source instead of the client's.
     pub hides_client: bool,
     /// Where no node passes the health check, traffic goes to all of them.
     pub fails_open: bool,
-    /// From the first request for it until it works.
+    /// The time from the first request until the load balancer is active.
     pub provisioning: Span,
-    /// Between two health checks of a node.
+    /// The health check interval.
     pub check_every: Duration,
-    /// A node that has passed so many checks in a row is used again.
+    /// The number of consecutive successes that marks a node healthy.
     pub passes: u32,
-    /// A node that has failed so many checks in a row is not used.
+    /// The number of consecutive failures that marks a node unhealthy.
     pub fails: u32,
 }
 
 /// The limits of a provider's disks.
 #[derive(Debug)]
 pub struct Disks {
-    /// The kinds of disks with their smallest and largest sizes in GiB, the usual one first.
+    /// The disk types with their minimum and maximum sizes in GiB. The first is the default.
     pub kinds: &'static [(&'static str, i64, i64)],
-    /// How many a machine takes.
+    /// The maximum number of disks per VM.
     pub per_machine: usize,
     /// A disk can be attached only to machines of its own zone.
     pub zonal: bool,
-    /// Between two requests for a larger size.
+    /// The minimum interval between expansions of a disk.
     pub grow_pause: Duration,
 }
 
-/// So many hexadecimal digits.
+/// Generates `digits` random hexadecimal digits.
 pub(crate) fn hex(rng: &mut Rng, digits: usize) -> String {
     let (high, low) = (rng.next_u64(), rng.next_u64());
     format!("{high:016x}{low:016x}")[..digits].to_owned()

@@ -1,8 +1,8 @@
-//! The route controller: gives the provider's network a route to the pods of every node.
+//! The route controller: creates a cloud route to each node's Pod CIDR.
 //!
 //! Known deviations:
-//! - Routes are made and deleted one after the other, where upstream has up to 200 requests under way.
-//! - Packets in the model find their way without routes too.
+//! - Routes are created and deleted sequentially. Upstream sends up to 200 requests at once.
+//! - Simulated packets are delivered even without routes.
 
 use api::core::v1::Node;
 use api::json::Json;
@@ -14,14 +14,14 @@ use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use crate::nodes::condition;
 
-/// The route controller. Its one key stands for a round.
+/// The route controller. It has a single key, which triggers a sync.
 #[derive(Clone, Default)]
 pub struct Routes {
-    /// This round's routes are made: what the provider lists now decides what nodes are told.
+    /// Whether this sync has created its routes, so that the next listing sets the node conditions.
     made: bool,
 }
 
-/// Between two rounds.
+/// The sync interval.
 const PERIOD: Duration = Duration::secs(10);
 const CONDITION: &str = "NetworkUnavailable";
 
@@ -79,7 +79,7 @@ impl Reconcile for Routes {
     }
 }
 
-/// Makes what is missing, deletes what is left over, and looks at the outcome.
+/// Creates missing routes, deletes stale ones and lists the routes again.
 fn changes(cx: &Cx<'_>, known: &BTreeMap<Str, Str>) -> Plan {
     let mut plan = Plan::settled();
     for (destination, node) in known {
@@ -108,7 +108,7 @@ fn changes(cx: &Cx<'_>, known: &BTreeMap<Str, Str>) -> Plan {
     plan
 }
 
-/// Tells nodes whether they have their routes.
+/// Sets each node's NetworkUnavailable condition.
 fn conditions(cx: &Cx<'_>, known: &BTreeMap<Str, Str>) -> Plan {
     let mut plan = Plan::settled();
     for node in cx.nodes().all().filter(|node| !node.spec.pod_cidr.is_empty()) {

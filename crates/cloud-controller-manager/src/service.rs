@@ -1,8 +1,10 @@
-//! The service controller: gives Services of type LoadBalancer a load balancer, and its nodes to it.
+//! The service controller: creates load balancers for LoadBalancer Services and syncs their backend
+//! nodes.
 //!
 //! Known deviations:
-//! - Services that lost their finalizer by force leave their load balancers behind.
-//! - After a restart every load balancer is ensured once more, as upstream does, but nodes are not sent again.
+//! - Force-removing a Service's finalizer leaks its load balancer.
+//! - After a restart, every load balancer is ensured again as upstream does, but nodes aren't
+//!   resynced.
 
 mod spec;
 #[cfg(test)]
@@ -21,21 +23,21 @@ use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use crate::nodes::{TO_BE_DELETED, is_tainted};
 
-/// Keeps a Service until its load balancer is gone.
+/// The finalizer that keeps a Service until its load balancer is deleted.
 pub const FINALIZER: &str = "service.kubernetes.io/load-balancer-cleanup";
 /// Nodes with this label get no traffic from load balancers.
 pub const EXCLUDE: &str = "node.kubernetes.io/exclude-from-external-load-balancers";
-/// The key of a Service's nodes is that of the Service with this at its end; no name has a slash.
+/// The suffix of the work queue key for a Service's node sync. Names can't contain a slash.
 const NODES: &str = "/nodes";
-/// So many nodes are named in an event.
+/// The maximum number of nodes listed in an event.
 const NAMED_MAX: usize = 20;
 
 /// The service controller.
 #[derive(Clone, Default)]
 pub struct Services {
-    /// The nodes that each Service's load balancer was last told of.
+    /// The backend nodes last sent for each Service's load balancer.
     told: BTreeMap<Key, Arc<[Str]>>,
-    /// What changed about Services and has not been said yet.
+    /// The pending events about Service changes.
     notes: BTreeMap<Key, Vec<EventSpec>>,
 }
 
@@ -147,7 +149,7 @@ impl Services {
         plan.ask(CloudRequest::EnsureBalancer(spec)).or_said(failed);
     }
 
-    /// Tells the load balancer of its nodes, if they are others than before.
+    /// Updates the load balancer's backend nodes if they have changed.
     fn update(&mut self, cx: &Cx<'_>, key: &Key, service: &Service) -> Plan {
         let mut plan = Plan::settled();
         let nodes = nodes_in_use(cx);
@@ -169,7 +171,7 @@ impl Services {
     }
 }
 
-/// What is said once the load balancer has its new nodes.
+/// Returns the events to record after a node update.
 fn updated(service: &Service, nodes: usize) -> Plan {
     let mut plan = Plan::settled();
     if nodes == 0 {
@@ -181,7 +183,7 @@ fn updated(service: &Service, nodes: usize) -> Plan {
     plan
 }
 
-/// What is written once the load balancer is there.
+/// Returns the writes to make once the load balancer exists.
 fn ensured(service: &Service, address: &BalancerAddress) -> Plan {
     let mut plan = Plan::settled();
     plan.event(service, "Normal", "EnsuredLoadBalancer", "Ensured load balancer");
@@ -198,7 +200,7 @@ fn ensured(service: &Service, address: &BalancerAddress) -> Plan {
     plan
 }
 
-/// Deletes the load balancer, if there is one, and lets the Service go.
+/// Deletes the load balancer, if it exists, and removes the finalizer.
 fn clean_up(service: &Service, exists: bool) -> Plan {
     let mut plan = Plan::settled();
     if exists {
@@ -257,7 +259,8 @@ fn unavailable(service: &Service) -> EventSpec {
     EventSpec::new(service, "Warning", "UnAvailableLoadBalancer", text)
 }
 
-/// Whether the Service is to have a load balancer of the provider's: one with a class is somebody else's.
+/// Whether the Service needs a cloud load balancer. One with a `loadBalancerClass` belongs to
+/// another controller.
 fn wants_balancer(service: &Service) -> bool {
     service.spec.type_ == "LoadBalancer" && service.spec.load_balancer_class.is_none()
 }
@@ -266,7 +269,7 @@ fn has_finalizer(service: &Service) -> bool {
     service.metadata.finalizers.iter().any(|finalizer| finalizer == FINALIZER)
 }
 
-/// Whether a load balancer that the Service may have must go.
+/// Whether the Service's load balancer, if any, must be deleted.
 fn needs_cleanup(service: &Service) -> bool {
     let unwanted =
         service.metadata.deletion_timestamp.is_some() || service.spec.type_ != "LoadBalancer";
@@ -285,7 +288,7 @@ fn nodes_in_use(cx: &Cx<'_>) -> Arc<[Str]> {
     nodes.map(|node| node.metadata.name.clone()).collect()
 }
 
-/// Whether load balancers must hear of a node's change.
+/// Whether a node change requires updating load balancers.
 fn matters(old: Option<&Node>, new: Option<&Node>) -> bool {
     let (Some(old), Some(new)) = (old, new) else { return true };
     let excluded = |node: &Node| node.metadata.labels.contains_key(EXCLUDE);

@@ -1,4 +1,4 @@
-//! The cloud controllers on the fake API server, with a cloud beside it.
+//! A test harness that connects the cloud controllers to the fake API server and a simulated cloud.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ pub struct World {
     pub bench: Bench<Runner>,
     /// The provider.
     pub cloud: Cloud,
-    /// What the cloud asked the cluster to do, health checks aside.
+    /// The changes that the cloud has emitted, except health checks.
     pub changes: Vec<Change>,
     /// Nodes that fail their health checks.
     pub sick: BTreeSet<Str>,
@@ -30,7 +30,7 @@ enum Letter {
 }
 
 impl World {
-    /// A cloud with so many machines, of which at most 4 more may be made, and an empty API server.
+    /// Creates an empty API server and a cloud with `machines` VMs, which can grow by 4.
     pub fn new(provider: Provider, machines: usize) -> World {
         let setup = Setup {
             provider,
@@ -69,7 +69,7 @@ impl World {
             "spec": {{{taints}}}, "status": {{"allocatable": {{"cpu": "4", "memory": "8Gi", "pods": "110"}},
             "conditions": [{{"type": "Ready", "status": "True"}}]}}}}"#
         ));
-        // Labels of an empty map would differ from none.
+        // An empty label map would compare unequal to an absent one.
         let mut node = node;
         if uninitialized {
             Arc::make_mut(&mut node.metadata).labels = Default::default();
@@ -96,7 +96,7 @@ impl World {
         });
     }
 
-    /// Lets time pass for both sides.
+    /// Advances the clock for the controllers and the cloud.
     pub fn run(&mut self, span: Duration) {
         let end = self.bench.now + span;
         loop {

@@ -143,7 +143,7 @@ impl Reconcile for AttachDetach {
     }
 }
 
-/// A volume that pods of a node need.
+/// A volume that Pods of a node need.
 #[derive(Clone)]
 struct Wanted<'a> {
     volume: &'a PersistentVolume,

@@ -84,7 +84,7 @@ struct Sync<'a> {
     status: CronJobStatus,
     /// Its Jobs, oldest first.
     jobs: Vec<&'a Job>,
-    /// Uids of the Jobs that the plan deletes.
+    /// UIDs of the Jobs that the plan deletes.
     deleted: HashSet<Str>,
     plan: Plan,
 }

@@ -24,7 +24,7 @@ mod rollout;
 
 use placement::node_of;
 
-/// The label with the hash of a pod's template.
+/// The label with the hash of a Pod's template.
 const HASH_LABEL: &str = "controller-revision-hash";
 /// The deprecated annotation that holds the template generation.
 const GENERATION: &str = "deprecated.daemonset.template.generation";
@@ -409,12 +409,12 @@ const TOLERATED: [(&str, &str); 7] = [
     ("node.kubernetes.io/network-unavailable", "NoSchedule"),
 ];
 
-/// Whether a DaemonSet controls the pod.
+/// Whether a DaemonSet controls the Pod.
 pub fn owns(pod: &Pod) -> bool {
     controller_of(&pod.metadata).is_some_and(|owner| owner.kind == "DaemonSet")
 }
 
-/// Whether the tolerations of the set's pods accept the node's taints with these effects.
+/// Whether the tolerations of the set's Pods accept the node's taints with these effects.
 fn tolerated(set: &DaemonSet, node: &Node, effects: &[&str]) -> bool {
     let spec = &set.spec.template.spec;
     let rest = node.spec.taints.iter().filter(|taint| {

@@ -245,7 +245,7 @@ mod tests {
     use client::Runner;
     use client::testing::{Bench, object};
 
-    /// A budget over a ReplicaSet of four with the pods `r` (ready), `u` (unready), `d` (ready, being deleted), `e`
+    /// A budget over a ReplicaSet of four with the Pods `r` (ready), `u` (unready), `d` (ready, being deleted), `e`
     /// (ready, evicted just now); compares `healthy/desired of expected, allowed`.
     fn check(spec: &str, pods: &str, expect: &str) -> Bench<Runner> {
         let evicted: Vec<String> = pods

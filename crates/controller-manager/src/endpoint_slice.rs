@@ -187,7 +187,7 @@ fn families(service: &Service) -> Vec<Family> {
     if families.is_empty() { vec![Family::V4] } else { families }
 }
 
-/// Endpoints by the ports that they serve; each list is ordered by the names of the pods.
+/// Endpoints by the ports that they serve; each list is ordered by the names of the Pods.
 type Groups = BTreeMap<Ports, Vec<Endpoint>>;
 /// Name, protocol, number and application protocol of each port, in that order.
 type Ports = Vec<(Str, Str, Option<i32>, Option<Str>)>;
@@ -282,7 +282,7 @@ fn hints(service: &Service, ready: bool, zone: Option<&Str>, node: &Str) -> Opti
     }
 }
 
-/// The reference from an endpoint to its pod.
+/// The reference from an endpoint to its Pod.
 pub fn target(pod: &Pod) -> ObjectReference {
     ObjectReference {
         kind: lit!("Pod"),

@@ -210,7 +210,7 @@ mod tests {
         ))
     }
 
-    /// Adds the pods (`1` ready, `!2` not) and compares `ready|unready`.
+    /// Adds the Pods (`1` ready, `!2` not) and compares `ready|unready`.
     fn check(pods: &str, expect: &str) {
         let mut bench = bench();
         for text in pods.split_whitespace() {

@@ -128,7 +128,7 @@ struct Sync<'a> {
     /// The Pods that are neither terminal nor being deleted.
     active: Vec<Arc<Pod>>,
     plan: Plan,
-    /// How long to wait before failed pods are replaced.
+    /// How long to wait before failed Pods are replaced.
     wait: Duration,
     succeeded: i32,
     failed: i32,

@@ -236,7 +236,7 @@ mod tests {
     use api::core::v1::ConfigMap;
     use client::testing::{caches, object, print};
 
-    /// The plan for a namespace deleted long ago that holds objects such as `Pod:a`, `ConfigMap:b`, `Pod:c,dying`; pods
+    /// The plan for a namespace deleted long ago that holds objects such as `Pod:a`, `ConfigMap:b`, `Pod:c,dying`; Pods
     /// run on a node.
     fn check(content: &str, expect: &str) {
         let namespace: Namespace = object(

@@ -357,7 +357,7 @@ fn declare_unknown(now: Instant, node: &mut Node) {
     }
 }
 
-/// Marks the pods of a node that is not ready as not ready.
+/// Marks the Pods of a node that is not ready as not ready.
 fn mark_pods(cx: &Cx<'_>, node: &Node, plan: &mut Plan) {
     let mut writes = Vec::new();
     for pod in cx.pods().on_node(&node.metadata.name) {

@@ -113,7 +113,7 @@ impl PodGc {
         PodGc { terminated_max, ended: BTreeSet::new(), missing: BTreeMap::new() }
     }
 
-    /// Deletes the pods of nodes that have been gone for a while.
+    /// Deletes the Pods of nodes that have been gone for a while.
     fn orphans(&mut self, cx: &Cx<'_>, writes: &mut Vec<Write>) {
         let gone = |node: &&Str| cx.nodes().named("", node).is_none();
         let missing: Vec<Str> = cx.pods().nodes_with_pods().filter(gone).cloned().collect();
@@ -216,7 +216,7 @@ mod tests {
         assert_eq!(bench.take_log(), "-Pod p1; -Pod p2");
     }
 
-    /// A pod that is being deleted on a node with this taint and state.
+    /// A Pod that is being deleted on a node with this taint and state.
     fn check_out_of_service(taint: &str, ready: &str, expect: &str) {
         let pod: Pod = object(
             r#"{"metadata": {"name": "p", "namespace": "d", "deletionTimestamp": "2026-01-01T00:00:00Z"},

@@ -23,7 +23,7 @@ pub fn condition<'a>(pod: &'a Pod, type_: &str) -> Option<&'a PodCondition> {
     pod.status.conditions.iter().find(|condition| condition.type_ == type_)
 }
 
-/// Whether the pod is ready.
+/// Whether the Pod is ready.
 pub fn is_ready(pod: &Pod) -> bool {
     condition(pod, "Ready").is_some_and(|ready| ready.status == "True")
 }
@@ -39,7 +39,7 @@ pub fn is_available(pod: &Pod, min_ready_seconds: i32, now: Instant) -> bool {
     is_ready(pod) && available_in(pod, min_ready_seconds, now).is_none()
 }
 
-/// How long until a ready pod counts as available; `None` if it does, or is not ready.
+/// How long until a ready Pod counts as available; `None` if it does, or is not ready.
 pub fn available_in(pod: &Pod, min_ready_seconds: i32, now: Instant) -> Option<Duration> {
     if min_ready_seconds == 0 {
         return None;
@@ -48,7 +48,7 @@ pub fn available_in(pod: &Pod, min_ready_seconds: i32, now: Instant) -> Option<D
     (at > now).then(|| at - now)
 }
 
-/// The highest restart count of the pod's containers.
+/// The highest restart count of the Pod's containers.
 pub fn restarts(pod: &Pod) -> i32 {
     pod.status.container_statuses.iter().map(|status| status.restart_count).max().unwrap_or(0)
 }

@@ -13,7 +13,7 @@ use client::{Cx, EventSpec, Plan};
 
 /// The annotation with which the persistent volume controller assigns a PVC to a provisioner.
 pub const ASKED: &str = "volume.kubernetes.io/storage-provisioner";
-/// The annotation in which the scheduler names the node of the claim's first pod.
+/// The annotation in which the scheduler names the node of the claim's first Pod.
 pub const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 /// The annotation of a volume that names its provisioner.
 pub const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";

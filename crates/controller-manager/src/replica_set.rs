@@ -191,7 +191,7 @@ fn observed(
     status
 }
 
-/// When the next ready pod becomes available, if all pods are ready.
+/// When the next ready Pod becomes available, if all Pods are ready.
 fn next_available(now: Instant, set: &ReplicaSet, active: &[&Pod]) -> Option<Duration> {
     let min = set.spec.min_ready_seconds;
     active.iter().filter_map(|pod| pods::available_in(pod, min, now)).min()

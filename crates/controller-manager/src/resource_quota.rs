@@ -146,7 +146,7 @@ mod tests {
         ))
     }
 
-    /// Counts three pods (of 100m and 300m, one without requests), one that has ended, and a NodePort Service.
+    /// Counts three Pods (of 100m and 300m, one without requests), one that has ended, and a NodePort Service.
     fn check(spec: &str, expect: &str) {
         let quota: ResourceQuota = object(&format!(
             r#"{{"metadata": {{"name": "q", "namespace": "d"}}, "spec": {{{spec}}}}}"#

@@ -45,7 +45,7 @@ pub fn history<'a>(
     revisions
 }
 
-/// A new revision of `owner`, labelled with its hash under `label`.
+/// A new revision of `owner`, labeled with its hash under `label`.
 pub fn new(
     owner: &dyn Resource,
     template: &PodTemplateSpec,

@@ -103,7 +103,7 @@ pub struct TriggerTimes {
 }
 
 impl TriggerTimes {
-    /// The earliest change among the Service and its pods since the last call.
+    /// The earliest change among the Service and its Pods since the last call.
     pub fn changed(&mut self, service: &Service, pods: &[&Pod]) -> Option<Time> {
         let state = self.services.entry(Key::of(&service.metadata)).or_default();
         let mut changed = None;

@@ -14,7 +14,7 @@ use crate::pods;
 /// The condition is stale if the Pod isn't being deleted after this long.
 const STALE: Duration = Duration::mins(2);
 
-/// The controller of stale disruptions. Its keys are pods.
+/// The controller of stale disruptions. Its keys are Pods.
 #[derive(Clone, Default)]
 pub struct StaleDisruption;
 

@@ -217,7 +217,7 @@ impl<'a> Look<'a> {
             && pod.metadata.deletion_timestamp.is_none()
     }
 
-    /// Creates missing pods, then removes surplus ones, then replaces outdated ones.
+    /// Creates missing Pods, then removes surplus ones, then replaces outdated ones.
     fn establish(&mut self) {
         for ordinal in self.ordinals() {
             let Some(pod) = self.replicas.get(&ordinal).copied() else {
@@ -249,7 +249,7 @@ impl<'a> Look<'a> {
         }
     }
 
-    /// Removes surplus pods, highest first; false if the rest has to wait.
+    /// Removes surplus Pods, highest first; false if the rest has to wait.
     fn remove_condemned(&mut self) -> bool {
         let condemned = std::mem::take(&mut self.condemned);
         let replicas: Vec<&Pod> = self.replicas.values().copied().collect();

@@ -13,7 +13,7 @@ pub const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 /// The node is cordoned.
 pub const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 
-/// How long pods with these tolerations may stay under NoExecute taints.
+/// How long Pods with these tolerations may stay under NoExecute taints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stay {
     /// Indefinitely.
@@ -24,7 +24,7 @@ pub enum Stay {
     No,
 }
 
-/// How long a pod may stay under the NoExecute taints among `taints`.
+/// How long a Pod may stay under the NoExecute taints among `taints`.
 pub fn stay(taints: &[Taint], tolerations: &[Toleration]) -> Stay {
     let mut shortest: Option<i64> = None;
     for taint in taints.iter().filter(|taint| taint.effect == "NoExecute") {

@@ -9,7 +9,7 @@ use api::placed::PlacedSpec;
 use base::list;
 use client::owner::controller_reference;
 
-/// A pod of `owner` with a name yet to be generated. Clones share the spec.
+/// A Pod of `owner` with a name yet to be generated. Clones share the spec.
 pub fn pod(template: &PodTemplateSpec, owner: &dyn Resource) -> Pod {
     let meta = owner.meta();
     Pod {

@@ -58,7 +58,7 @@ impl Reconcile for ClaimProtection {
     }
 }
 
-/// The names of the claims that a pod mounts, those of its ephemeral volumes included.
+/// The names of the claims that a Pod mounts, those of its ephemeral volumes included.
 pub(crate) fn claims_of(pod: &Pod) -> impl Iterator<Item = Str> {
     pod.spec.volumes.iter().filter_map(|volume| {
         if let Some(claim) = &volume.persistent_volume_claim {

@@ -1,6 +1,6 @@
-//! Runs recorded packets through kube-proxy's tables: `cases [DIR] [--show N]`.
+//! Runs recorded packets through kube-proxy's iptables rules: `cases [DIR] [--show N]`.
 //!
-//! Prints `name passed/total`. `cargo xtask cases` calls it.
+//! Prints `name passed/total`. `cargo xtask cases` runs it.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -15,13 +15,13 @@ use kube_proxy::{Config, Proxy};
 use network::evaluate::{Entry, reachable};
 use network::{Cidr, IpAddr, Packet, Protocol};
 
-/// Takes the name of a case and what went wrong with it, if anything did.
+/// A callback that receives each case's name and result.
 pub type Report<'a> = dyn FnMut(&str, Result<(), String>) + 'a;
 
-/// Plays every case of a document.
+/// Runs every case in a document.
 type Run = fn(&Json, &mut Report<'_>);
 
-/// File names and who plays them.
+/// The case files, each with the function that runs it.
 const FILES: &[(&str, Run)] = &[("kubeproxy_flows", run)];
 
 fn main() -> ExitCode {
@@ -87,7 +87,8 @@ fn check(case: &Json, proxy: &Proxy, flow: &Json) -> Result<(), String> {
     if got == want { Ok(()) } else { Err(format!("want {want:?}, got {got:?}")) }
 }
 
-/// The proxy of a case. Block lists are not in the document; the names of the cases tell which were given.
+/// Builds a case's proxy. The document omits the CIDR settings, so they are inferred from the case
+/// name.
 fn proxy_of(case: &Json, test: &str) -> Proxy {
     let flag = |key| case.at(&["config", key]).and_then(Json::as_bool).unwrap_or(false);
     let blocks = |list: &[&str]| -> Vec<Cidr> {
@@ -139,12 +140,12 @@ fn object<K: Kind>(json: &Json) -> Arc<K> {
     object.arc().expect("the kind asked for")
 }
 
-/// The text at `key`, empty if there is none.
+/// Returns the string at `key`, or `""` if there is none.
 fn text<'j>(json: &'j Json, key: &str) -> &'j str {
     json.get(key).and_then(Json::as_str).unwrap_or("")
 }
 
-/// The texts in the list at `key`.
+/// Returns the strings in the array at `key`.
 fn strings<'j>(json: &'j Json, key: &str) -> impl Iterator<Item = &'j str> {
     json.get(key).map(Json::items).unwrap_or_default().iter().filter_map(Json::as_str)
 }

@@ -1,8 +1,7 @@
-//! The rules of one Service port.
+//! The iptables rules for one Service port, as kube-proxy writes them in iptables mode.
 //!
-//! Models what kube-proxy in iptables mode writes for it.
 //! Known deviations:
-//! - The counter rules for node ports on loopback are left out.
+//! - The counter rules for node ports on loopback are omitted.
 
 use std::cell::OnceCell;
 use std::sync::Arc;
@@ -19,21 +18,23 @@ use crate::service::PortFacts;
 /// The rules of one Service port, by the fixed chain that holds them.
 #[derive(Clone, Debug, Default)]
 pub struct Block {
-    /// nat, KUBE-SERVICES.
+    /// Rules in the nat table's KUBE-SERVICES chain.
     pub services: Vec<Arc<Rule>>,
-    /// nat, KUBE-NODEPORTS.
+    /// Rules in the nat table's KUBE-NODEPORTS chain.
     pub node_ports: Vec<Arc<Rule>>,
-    /// filter, KUBE-SERVICES: cluster addresses without endpoints.
+    /// Rules in the filter table's KUBE-SERVICES chain, for cluster IPs without endpoints.
     pub refused: Vec<Arc<Rule>>,
-    /// filter, KUBE-EXTERNAL-SERVICES: other addresses without endpoints.
+    /// Rules in the filter table's KUBE-EXTERNAL-SERVICES chain, for external addresses without
+    /// endpoints.
     pub refused_external: Vec<Arc<Rule>>,
-    /// filter, KUBE-PROXY-FIREWALL: what the source ranges did not let through.
+    /// Rules in the filter table's KUBE-PROXY-FIREWALL chain, for sources outside
+    /// `loadBalancerSourceRanges`.
     pub firewall: Vec<Arc<Rule>>,
-    /// filter, KUBE-NODEPORTS: health checks.
+    /// Rules in the filter table's KUBE-NODEPORTS chain, for health checks.
     pub health: Vec<Arc<Rule>>,
 }
 
-/// The chain of one endpoint: hides the sender where it is the endpoint itself, then sends the packet there.
+/// Builds an endpoint's chain, which masquerades hairpin traffic and then DNATs to the endpoint.
 pub fn endpoint_rules(facts: &PortFacts, endpoint: &Endpoint) -> Arc<Chain> {
     let at = endpoint.at.to_string();
     let name = endpoint_chain(&facts.name, facts.protocol, &at);
@@ -48,7 +49,8 @@ pub fn endpoint_rules(facts: &PortFacts, endpoint: &Endpoint) -> Arc<Chain> {
     Chain::new(name, vec![hairpin, go])
 }
 
-/// The rules that one node has for a port. `chains` are those of all `endpoints`, in the same order.
+/// Builds one node's rules for a port. `chains` holds the chain of each of `endpoints`, in the same
+/// order.
 pub fn rules_of(
     facts: &PortFacts,
     chains: &[Arc<Chain>],
@@ -121,7 +123,7 @@ impl Writer<'_> {
         Match::Comment(text.into())
     }
 
-    /// Why there is nowhere to go, and what happens then.
+    /// Returns the comment and target of the rule for a port without usable endpoints.
     fn refusal(&self) -> (&'static str, Target) {
         if self.choice.any {
             ("has no local endpoints", Target::Drop)
@@ -146,7 +148,7 @@ impl Writer<'_> {
         if self.facts.internal_local { self.local_chain() } else { self.cluster_chain() }
     }
 
-    /// A chain that picks one of the endpoints: the one a client last used, or else any, with equal chances.
+    /// Builds a chain that picks an endpoint by session affinity, or else uniformly at random.
     fn spread(&self, purpose: Purpose, picked: &[usize], hides: bool) -> Arc<Chain> {
         let facts = self.facts;
         let mut rules = Vec::new();
@@ -171,7 +173,7 @@ impl Writer<'_> {
         Chain::new(service_chain(purpose, &facts.name, facts.protocol), rules)
     }
 
-    /// Hides the sender of packets to the cluster address that do not come from a pod.
+    /// Masquerades traffic to the cluster IP that doesn't come from a Pod.
     fn hide_strangers(&self) -> Option<Arc<Rule>> {
         let facts = self.facts;
         let from = if self.config.masquerade_all {
@@ -188,7 +190,7 @@ impl Writer<'_> {
         Some(Rule::new(from.into_iter().chain(at).collect(), mark()))
     }
 
-    /// The chain for traffic from outside.
+    /// Builds the chain for external traffic.
     fn external_chain(&self, has_endpoints: bool) -> Arc<Chain> {
         let (facts, mut rules) = (self.facts, Vec::new());
         let note =
@@ -212,7 +214,7 @@ impl Writer<'_> {
         Chain::new(service_chain(Purpose::External, &facts.name, facts.protocol), rules)
     }
 
-    /// The chain that lets only the source ranges through to load balancer addresses.
+    /// Builds the chain that enforces `loadBalancerSourceRanges`.
     fn firewall_chain(&self, outside: &Arc<Chain>, node_ips: &[IpAddr]) -> Arc<Chain> {
         let facts = self.facts;
         let name = service_chain(Purpose::Firewall, &facts.name, facts.protocol);
@@ -268,7 +270,8 @@ fn mark() -> Target {
     Target::jump(lit!("KUBE-MARK-MASQ"))
 }
 
-/// The last rules of KUBE-SERVICES: packets to this node's own addresses go on to node ports.
+/// Returns the last rules of KUBE-SERVICES, which send packets for the node's own addresses to
+/// KUBE-NODEPORTS.
 pub fn node_port_jumps(config: &Config, family: Family, node_ips: &[IpAddr]) -> Vec<Arc<Rule>> {
     let text = "kubernetes service nodeports; NOTE: this must be the last rule in this chain";
     let comment = Match::Comment(Str::from(text));

@@ -1,22 +1,22 @@
-//! Settings of kube-proxy that shape its rules.
+//! The kube-proxy settings that affect its rules.
 
 use base::Duration;
 use network::{Cidr, Family};
 
-/// The settings; defaults are kube-proxy's own, with the cluster's pod block as kubeadm sets it.
+/// kube-proxy's settings. The defaults are upstream's, with the cluster CIDR set as kubeadm does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// Pod addresses: what comes from them is local traffic. Without any, no traffic is known as local.
+    /// The Pod CIDRs, used to detect local traffic. If empty, no traffic is detected as local.
     pub cluster_cidrs: Vec<Cidr>,
-    /// Hides the sender of all traffic to cluster addresses.
+    /// Whether to masquerade all traffic to cluster IPs.
     pub masquerade_all: bool,
-    /// The mark of packets whose sender is to be hidden.
+    /// The fwmark of packets to masquerade.
     pub masquerade_mark: u32,
-    /// Node ports also answer on the IPv4 loopback address.
+    /// Whether node ports are reachable on the IPv4 loopback address.
     pub localhost_node_ports: bool,
-    /// Node ports answer on node addresses of these blocks only; on all if empty.
+    /// The CIDRs of the node addresses that serve node ports. Empty means all.
     pub node_port_addresses: Vec<Cidr>,
-    /// The longest time that a node takes to put new rules in place; each takes its own.
+    /// The maximum time that a node takes to apply new rules. The actual delay varies by node.
     pub delay: Duration,
 }
 
@@ -34,7 +34,7 @@ impl Default for Config {
 }
 
 impl Config {
-    /// The block of pod addresses of a family.
+    /// Returns the Pod CIDR of an address family.
     pub fn pod_block(&self, family: Family) -> Option<Cidr> {
         self.cluster_cidrs.iter().find(|block| block.family() == family).copied()
     }

@@ -15,30 +15,31 @@ use crate::service::PortFacts;
 /// One endpoint of a Service port.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Endpoint {
-    /// Address and port.
+    /// The IP address and port.
     pub at: SocketAddr,
-    /// Its node; empty if the slice does not say.
+    /// The endpoint's node. Empty if the slice doesn't specify one.
     pub node: Str,
-    /// It wants traffic.
+    /// The `ready` condition.
     pub ready: bool,
-    /// It could take traffic.
+    /// The `serving` condition.
     pub serving: bool,
-    /// It is going away.
+    /// The `terminating` condition.
     pub terminating: bool,
-    /// Zones that should use it.
+    /// The `forZones` hints.
     pub zones: Vec<Str>,
-    /// Nodes that should use it.
+    /// The `forNodes` hints.
     pub nodes: Vec<Str>,
 }
 
 impl Endpoint {
-    /// Going away, but still able to take what nobody else takes.
+    /// Whether the endpoint is terminating but still serving, and so usable as a fallback.
     fn is_last_resort(&self) -> bool {
         self.serving && self.terminating
     }
 }
 
-/// Endpoints of one port from all slices of its Service, ordered by their text; the first of equal ones counts.
+/// Collects a port's endpoints from all of the Service's slices, sorted as strings. Of duplicates,
+/// the first is kept.
 pub fn endpoints_of(
     facts: &PortFacts,
     slices: &BTreeMap<Str, Arc<EndpointSlice>>,
@@ -83,16 +84,16 @@ fn read(endpoint: &api::discovery::v1::Endpoint, port: u16, family: Family) -> O
     })
 }
 
-/// Positions of the endpoints that one node uses.
+/// The indexes of the endpoints that one node uses.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Choice {
-    /// For traffic that may leave the node.
+    /// The endpoints for the Cluster traffic policy.
     pub cluster: Vec<usize>,
-    /// For traffic that must not.
+    /// The endpoints for the Local traffic policy.
     pub local: Vec<usize>,
-    /// Both, in order.
+    /// The sorted union of `cluster` and `local`.
     pub reachable: Vec<usize>,
-    /// There is a usable endpoint somewhere.
+    /// Whether any node has a usable endpoint.
     pub any: bool,
 }
 
@@ -144,7 +145,7 @@ pub fn choose(facts: &PortFacts, endpoints: &[Endpoint], node: &str, zone: &str)
     choice
 }
 
-/// Hints count only where every ready endpoint has them and one of them is for here.
+/// Hints apply only if every ready endpoint has them and at least one matches this node or zone.
 fn preferred<'a>(endpoints: &[Endpoint], node: &'a str, zone: &'a str) -> Topology<'a> {
     let mut ready = endpoints.iter().filter(|e| e.ready).peekable();
     if ready.peek().is_none() {

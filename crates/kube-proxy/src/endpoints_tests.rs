@@ -22,7 +22,8 @@ fn facts(flags: &str) -> PortFacts {
     }
 }
 
-/// `a@here`, `b@there:terminating`, `c@there:dead`, `d@there:zone=z1`, `e@here:node=here`
+/// Parses an endpoint such as `a@here`, `b@there:terminating`, `c@there:dead`, `d@there:zone=z1` or
+/// `e@here:node=here`.
 fn endpoint(text: &str) -> Endpoint {
     let (name, rest) = text.split_once('@').unwrap();
     let mut words = rest.split(':');

@@ -1,4 +1,4 @@
-//! The chains that every node has, whatever Services there are.
+//! The base iptables chains, which every node has regardless of Services.
 
 use std::sync::Arc;
 
@@ -81,7 +81,7 @@ impl Fixed {
     }
 }
 
-/// Rules of KUBE-POSTROUTING: packets that carry the mark get the node's address.
+/// Returns the KUBE-POSTROUTING rules, which masquerade marked packets.
 pub fn masquerading(config: &Config) -> Vec<Arc<Rule>> {
     let mark = config.masquerade_mark;
     let text = lit!("kubernetes service traffic requiring SNAT");
@@ -107,7 +107,8 @@ fn forwarding(config: &Config) -> Vec<Arc<Rule>> {
     ]
 }
 
-/// Loopback addresses are reachable from other machines once node ports answer there; this keeps them out.
+/// Drops remote traffic to loopback addresses, which serving node ports on localhost would
+/// otherwise expose.
 fn martians(config: &Config, family: Family) -> Vec<Arc<Rule>> {
     if family == Family::V6 || !config.localhost_node_ports {
         return Vec::new();

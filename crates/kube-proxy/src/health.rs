@@ -1,9 +1,9 @@
-//! What a node answers on a Service's health check node port.
+//! The response on a Service's `healthCheckNodePort`.
 
 use base::lit;
 use network::HttpResponse;
 
-/// The answer of a node with `local` usable endpoints of a Service.
+/// Builds the response of a node that has `local` usable endpoints of the Service.
 pub fn response(namespace: &str, name: &str, local: usize) -> HttpResponse {
     let status = if local == 0 { 503 } else { 200 };
     let body = format!(

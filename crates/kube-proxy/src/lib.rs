@@ -1,7 +1,7 @@
-//! Services and EndpointSlices to packet tables, as kube-proxy in iptables mode makes them.
+//! kube-proxy in iptables mode: turns Services and EndpointSlices into iptables rules.
 //!
-//! One [`Proxy`] follows the API for all nodes; a [`RuleSet`] is an immutable, shared picture of it, and a
-//! [`NodeView`] is that picture with one node's own addresses and its local endpoints.
+//! One [`Proxy`] watches the API for all nodes. A [`RuleSet`] is an immutable, shared snapshot of
+//! the rules, and a [`NodeView`] combines it with one node's addresses and local endpoints.
 
 pub mod block;
 pub mod config;

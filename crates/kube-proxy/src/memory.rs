@@ -1,4 +1,4 @@
-//! What all nodes remember of connections, beside the rules that they share.
+//! Per-node connection tracking (conntrack) state.
 
 use base::{HashMap, Instant, Shared, Str};
 use network::tables::Tables;
@@ -6,19 +6,19 @@ use network::{NodeState, NodeTables};
 
 use crate::proxy::{Proxy, Synced};
 
-/// The connection memory of every node that ever passed a packet.
+/// The conntrack state of every node that has handled a packet.
 #[derive(Clone, Debug, Default)]
 pub struct Memories {
     nodes: HashMap<Str, Shared<NodeState>>,
 }
 
 impl Memories {
-    /// The memories with the rules of `proxy` at a moment: what [`network::request`] asks for.
+    /// Combines the state with the rules of `proxy` at `now`, as [`network::request`] needs.
     pub fn with_proxy<'a>(&'a mut self, proxy: &'a Proxy, now: Instant) -> Passages<'a> {
         Passages { proxy, now, memories: self }
     }
 
-    /// Forgets the flows to endpoints that are gone.
+    /// Clears the conntrack entries of removed endpoints.
     pub fn forget(&mut self, synced: &Synced) {
         for state in self.nodes.values_mut() {
             for (endpoint, protocol) in &synced.stale {
@@ -32,13 +32,13 @@ impl Memories {
         self.nodes.remove(node);
     }
 
-    /// How many connections all nodes remember.
+    /// Returns the number of tracked connections on all nodes.
     pub fn tracked(&self) -> usize {
         self.nodes.values().map(|state| state.tracked()).sum()
     }
 }
 
-/// Rules and memories of all nodes for the length of one request.
+/// The rules and conntrack state of all nodes, borrowed for one request.
 #[derive(Debug)]
 pub struct Passages<'a> {
     proxy: &'a Proxy,

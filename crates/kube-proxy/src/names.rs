@@ -10,13 +10,13 @@ use sha2::{Digest, Sha256};
 /// What a chain is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// Picks one of all endpoints.
+    /// KUBE-SVC: load-balances over all endpoints.
     Cluster,
-    /// Picks one of the endpoints of this node.
+    /// KUBE-SVL: load-balances over this node's endpoints.
     Local,
-    /// Takes traffic from outside.
+    /// KUBE-EXT: handles external traffic.
     External,
-    /// Lets only some senders through to a load balancer address.
+    /// KUBE-FW: restricts the sources that can reach a load balancer IP.
     Firewall,
 }
 

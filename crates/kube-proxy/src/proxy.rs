@@ -1,10 +1,10 @@
-//! kube-proxy of all nodes: follows Services, EndpointSlices and Nodes and publishes rules.
+//! kube-proxy in iptables mode, for all nodes: watches Services, EndpointSlices and Nodes, and
+//! publishes rules.
 //!
-//! Models kube-proxy in iptables mode.
 //! Known deviations:
-//! - All nodes whose kube-proxy runs hear of changes at the same moment and put them in place after a time of their
-//!   own, see [`Config::delay`]; a stopped one keeps its last rules.
-//! - An EndpointSlice belongs to one Service for its whole life.
+//! - All running kube-proxies see a change at the same time, and each applies it after its own
+//!   delay (see [`Config::delay`]). A stopped one keeps its last rules.
+//! - An EndpointSlice can't move to another Service.
 //! - No events are recorded.
 
 use std::collections::VecDeque;
@@ -31,23 +31,25 @@ pub const SERVICE_NAME_LABEL: &str = "kubernetes.io/service-name";
 const ZONE_LABEL: &str = "topology.kubernetes.io/zone";
 /// Rules are not published more often than this.
 const SYNC_PERIOD_MIN: Duration = Duration::secs(1);
-/// Rules that every node has replaced are remembered for so long.
+/// How long a rule set is kept after every node has replaced it.
 const REMEMBERED: Duration = Duration::secs(12);
 
 /// The kube-proxies of a cluster. A copy is cheap.
 #[derive(Clone, Debug)]
 pub struct Proxy {
-    /// The newest knowledge, not yet published.
+    /// The pending rules, which aren't published yet.
     next: RuleSet,
     slices: Shards<Key, Slices>,
     nodes: Shards<Str, Arc<NodeInfo>>,
     published: Arc<RuleSet>,
     delay: Duration,
-    /// What was published of late, oldest first: nodes that have not put the newest in place have one of these.
+    /// Recently published rule sets, oldest first. Nodes that haven't applied the latest still use
+    /// one of these.
     recent: VecDeque<Published>,
-    /// What nodes still have whose kube-proxy does not run.
+    /// The rules of the nodes whose kube-proxy is stopped.
     frozen: BTreeMap<Str, Arc<RuleSet>>,
-    /// Services and EndpointSlices were listed since the last start; before that nothing is published.
+    /// Whether Services and EndpointSlices have been listed since startup. Nothing is published
+    /// until both are.
     listed: [bool; 2],
     dirty: bool,
     synced: Option<Instant>,
@@ -63,15 +65,15 @@ struct Published {
     rules: Arc<RuleSet>,
 }
 
-/// What publishing did.
+/// The side effects of publishing rules.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Synced {
-    /// Datagram endpoints that are gone: nodes forget their flows.
+    /// Removed datagram endpoints, whose conntrack entries must be cleared.
     pub stale: Vec<(SocketAddr, Protocol)>,
 }
 
 impl Proxy {
-    /// The kube-proxies of a cluster, before they know anything.
+    /// Creates the proxy with no Services or nodes.
     pub fn new(config: Config) -> Proxy {
         let delay = config.delay;
         let next = RuleSet::new(config);
@@ -93,12 +95,12 @@ impl Proxy {
         }
     }
 
-    /// The newest rules that a node has heard of.
+    /// Returns the latest rules that a node has received.
     pub fn rules(&self, node: &str) -> &Arc<RuleSet> {
         self.frozen.get(node).unwrap_or(&self.published)
     }
 
-    /// The rules that a node has in place at a moment.
+    /// Returns the rules in effect on a node at `now`.
     fn in_place(&self, node: &str, now: Instant) -> &Arc<RuleSet> {
         if self.delay == Duration::ZERO || self.frozen.contains_key(node) {
             return self.rules(node);
@@ -108,7 +110,7 @@ impl Proxy {
         newest.map_or(&self.published, |known| &known.rules)
     }
 
-    /// How long a node takes to put a publication in place: between a tenth of the longest time and all of it.
+    /// Returns a node's delay in applying a rule set, between 10% and 100% of the maximum.
     fn takes(&self, node: &str, number: u64) -> Duration {
         let seed = number.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ base::fnv::OFFSET_64;
         let hash = base::fnv::extend(seed, node.as_bytes());
@@ -116,8 +118,8 @@ impl Proxy {
         Duration(self.delay.0 / 1_000 * share)
     }
 
-    /// Since when a node sends no packet for `to` to the endpoint `ip` any more; `None` while it does, or if nobody
-    /// remembers.
+    /// Returns when a node stopped routing traffic for `to` to the endpoint `ip`. Returns `None` if
+    /// it still does, or if the history has expired.
     pub fn let_go(&self, node: &str, to: SocketAddr, ip: IpAddr) -> Option<Instant> {
         let info = self.nodes.get(node)?;
         if self.frozen.contains_key(node) {
@@ -139,12 +141,12 @@ impl Proxy {
         self.nodes.get(name)
     }
 
-    /// The newest tables that a node has heard of; `None` for unknown nodes.
+    /// Returns a node's latest iptables rules, or `None` for an unknown node.
     pub fn view<'a>(&'a self, node: &str) -> Option<NodeView<'a>> {
         Some(self.rules(node).view(self.nodes.get(node)?))
     }
 
-    /// The tables that a node has in place at a moment; `None` for unknown nodes.
+    /// Returns the iptables rules in effect on a node at `now`, or `None` for an unknown node.
     pub fn view_at<'a>(&'a self, node: &str, now: Instant) -> Option<NodeView<'a>> {
         Some(self.in_place(node, now).view(self.nodes.get(node)?))
     }
@@ -160,13 +162,13 @@ impl Proxy {
         self.frozen.contains_key(node)
     }
 
-    /// Starts the kube-proxy of a node again: it has the newest rules at once.
+    /// Restarts a node's kube-proxy, which applies the latest rules immediately.
     pub fn resume(&mut self, node: &str) {
         self.frozen.remove(node);
     }
 
-    /// What the kube-proxy of a node says of itself: its mode to whoever is on the node, its health to all. The
-    /// `iptables-save` of a container asks here too, for what a real one reads from the kernel.
+    /// Serves kube-proxy's HTTP endpoints: the proxy mode on localhost, and health to any client.
+    /// The simulated `iptables-save` also gets its rules here, instead of from the kernel.
     pub fn tells(
         &self,
         node: &str,
@@ -197,7 +199,8 @@ impl Proxy {
         self.publications
     }
 
-    /// Datagram endpoints that went away since the last call: nodes must forget their flows.
+    /// Takes the datagram endpoints removed since the last call, whose conntrack entries must be
+    /// cleared.
     pub fn take_synced(&mut self) -> Synced {
         Synced { stale: std::mem::take(&mut self.stale) }
     }
@@ -270,7 +273,7 @@ impl Proxy {
         self.frozen.remove(name);
     }
 
-    /// Publishes what is new, unless rules were published a moment ago.
+    /// Publishes pending changes, unless the minimum sync period hasn't elapsed.
     pub fn sync(&mut self, now: Instant) {
         let due = self.synced.is_none_or(|last| now >= last + SYNC_PERIOD_MIN);
         if self.dirty && due {
@@ -314,7 +317,7 @@ impl Proxy {
         }
     }
 
-    /// Replaces all that was known of a watch.
+    /// Replaces the cached objects of a watch with a list result.
     fn replace(&mut self, watch: usize, objects: Vec<Object>) {
         match watch {
             SERVICES => {
@@ -383,7 +386,7 @@ fn service_of(slice: &EndpointSlice) -> Option<Key> {
     wanted.then(|| Key::new(slice.metadata.namespace.clone(), name.clone()))
 }
 
-/// Datagram endpoints that were serving and are no more.
+/// Returns the datagram endpoints that have stopped serving.
 fn gone(facts: &PortFacts, old: &Slices, new: &Slices) -> Vec<(SocketAddr, Protocol)> {
     if facts.protocol != Protocol::Udp {
         return Vec::new();

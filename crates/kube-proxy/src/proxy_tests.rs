@@ -1,4 +1,4 @@
-//! Tests of the rules as packets meet them, and of how little a change recomputes.
+//! Tests of how the rules route packets, and of incremental updates.
 
 use super::*;
 use crate::memory::Memories;
@@ -73,7 +73,8 @@ fn proxy(change: impl FnOnce(&mut ServiceSpec), endpoints: &str) -> Proxy {
     proxy
 }
 
-/// Checks where a packet to `to` may go from `from` at node-1: endpoints or a word, `+masq` if hidden.
+/// Checks the possible destinations of a packet from `from` to `to` on node-1. `+masq` marks
+/// masquerading.
 fn check(proxy: &Proxy, from: &str, to: &str, want: &str) {
     let (from, to): (IpAddr, SocketAddr) = (from.parse().unwrap(), to.parse().unwrap());
     let packet = Packet::new(Protocol::Tcp, from, 12345, to.ip(), to.port());

@@ -1,7 +1,7 @@
-//! The rules of all Services, shared by all nodes, and one node's view of them.
+//! The iptables rules of all Services, shared by all nodes, and one node's view of them.
 //!
-//! A change touches one Service: its rules are made anew when somebody next asks for them, and everything else
-//! stays shared with the picture before. Packets find their Service by address, port and protocol.
+//! A change invalidates only one Service's rules, which are rebuilt lazily. The rest is shared with
+//! the previous snapshot. Services are looked up by IP address, port and protocol.
 
 use std::sync::{Arc, OnceLock};
 
@@ -49,23 +49,23 @@ struct PortRules {
     compiled: OnceLock<Compiled>,
 }
 
-/// What is made of a port's slices when it is first asked for.
+/// A port's endpoints and rules, built lazily from its slices.
 #[derive(Debug)]
 struct Compiled {
     endpoints: Vec<Endpoint>,
     chains: Vec<Arc<Chain>>,
-    /// The rules, where all nodes have the same.
+    /// The rules, if they are identical on all nodes.
     shared: Option<Arc<Block>>,
 }
 
 /// What the rules need to know of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct NodeInfo {
-    /// Its name.
+    /// The node's name.
     pub name: Str,
-    /// Its zone; empty if it has none.
+    /// The node's zone, or empty.
     pub zone: Str,
-    /// Its addresses.
+    /// The node's IP addresses.
     pub ips: Vec<IpAddr>,
 }
 
@@ -154,13 +154,13 @@ impl RuleSet {
         self.services.len()
     }
 
-    /// The Service behind an address, with the port's facts.
+    /// Looks up the Service port at an address.
     pub fn service_at(&self, ip: IpAddr, port: u16, protocol: Protocol) -> Option<&PortFacts> {
         let (key, i) = self.by_address.get(&(ip, port, protocol))?.first()?;
         self.services.get(key).map(|service| &*service.ports[*i].facts)
     }
 
-    /// Whether two pictures have the very same rules of a Service.
+    /// Whether two snapshots share the same allocation for a Service's rules.
     pub fn shares(&self, other: &RuleSet, key: &Key) -> bool {
         match (self.services.get(key), other.services.get(key)) {
             (Some(a), Some(b)) => Arc::ptr_eq(a, b),
@@ -181,7 +181,7 @@ impl RuleSet {
         Some(health::response(&key.namespace, &key.name, local.len()))
     }
 
-    /// Endpoints of a Service port on the given node's own machine or anywhere; for views.
+    /// Returns the endpoints of a Service port, for display.
     pub fn endpoints(&self, key: &Key, port_name: &str) -> Vec<Endpoint> {
         let Some(service) = self.services.get(key) else { return Vec::new() };
         let port = service.ports.iter().find(|port| port.facts.port_name == port_name);

@@ -1,15 +1,15 @@
-//! What kube-proxy takes from a Service: one set of facts for each port and address family.
+//! Extracts kube-proxy's view of a Service, per port and address family.
 
 use api::core::v1::{Service, ServicePort};
 use base::Str;
 use network::{Cidr, Family, IpAddr, Protocol};
 
-/// Services with this label are somebody else's to proxy.
+/// The label that assigns a Service to another proxy.
 pub const PROXY_NAME_LABEL: &str = "service.kubernetes.io/service-proxy-name";
 /// Services and EndpointSlices with this label need no proxy.
 pub const HEADLESS_LABEL: &str = "service.kubernetes.io/headless";
 
-/// Seconds that a client sticks to an endpoint if the Service does not say.
+/// The default session affinity timeout, in seconds.
 const AFFINITY_SECONDS: i32 = 10_800;
 
 /// One port of a Service in one address family.
@@ -23,25 +23,25 @@ pub struct PortFacts {
     pub family: Family,
     /// The protocol.
     pub protocol: Protocol,
-    /// The address inside the cluster.
+    /// The cluster IP.
     pub cluster_ip: IpAddr,
     /// The port.
     pub port: u16,
     /// The port on every node; 0 if there is none.
     pub node_port: u16,
-    /// Addresses from outside that nodes accept.
+    /// The Service's `externalIPs`.
     pub external_ips: Vec<IpAddr>,
-    /// Addresses of load balancers that leave the destination as it is.
+    /// The IP addresses of load balancers that preserve the destination address (`ipMode: VIP`).
     pub balancer_ips: Vec<IpAddr>,
-    /// Who may use the load balancer; all if empty.
+    /// `loadBalancerSourceRanges`. Empty allows all sources.
     pub source_ranges: Vec<Cidr>,
-    /// The port on which nodes tell the load balancer whether they have endpoints; 0 if there is none.
+    /// The `healthCheckNodePort`, or 0 if there is none.
     pub health_check_port: u16,
-    /// Traffic from inside stays on its node.
+    /// Whether `internalTrafficPolicy` is Local.
     pub internal_local: bool,
-    /// Traffic from outside stays on its node.
+    /// Whether `externalTrafficPolicy` is Local.
     pub external_local: bool,
-    /// Seconds that a client sticks to its endpoint.
+    /// The session affinity timeout in seconds, if affinity is on.
     pub affinity_seconds: Option<u32>,
 }
 

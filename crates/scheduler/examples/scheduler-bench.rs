@@ -1,4 +1,5 @@
-//! Measures the scheduler alone: `scheduler-bench [--nodes N] [--pods N]`; a table of sizes without them.
+//! Benchmarks the scheduler: `scheduler-bench [--nodes N] [--pods N]`. Without flags, it runs a
+//! range of sizes.
 
 use std::time::Instant;
 

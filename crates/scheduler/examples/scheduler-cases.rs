@@ -1,6 +1,7 @@
-//! Runs recorded verdicts and scores through the plugins: `scheduler-cases [DIR] [--show N]`.
+//! Compares the plugins with recorded filter results and scores: `scheduler-cases [DIR] [--show
+//! N]`.
 //!
-//! Prints `name passed/total`. `cargo xtask cases` calls it.
+//! Prints `name passed/total`. `cargo xtask cases` runs it.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -15,10 +16,10 @@ use scheduler::plugins::resources_fit::NodeResourcesFit;
 use scheduler::plugins::{Incoming, Plugin, Prepared, State, Verdict};
 use scheduler::profile::{Profile, configured};
 
-/// Plays a case; the error says what went wrong.
+/// Runs one case. The error describes the mismatch.
 type Check = fn(&Json) -> Result<(), String>;
 
-/// File names and who plays a case.
+/// The case files, each with the function that runs its cases.
 const FILES: &[(&str, Check)] =
     &[("scheduler_filter", filter_case), ("scheduler_score", score_case)];
 
@@ -57,7 +58,7 @@ fn main() -> ExitCode {
     if all_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// The cluster of a case, its plugin and its pod.
+/// The cluster of a case, its plugin and its Pod.
 struct Scene {
     cache: Cache,
     plugin: Arc<dyn Plugin>,
@@ -85,7 +86,7 @@ fn scene(case: &Json) -> Scene {
     let mut pod = with_namespace(object(case.get("pod").expect("a pod")));
     let is_on = |gate: &Json| gate.as_str() == Some("TaintTolerationComparisonOperators");
     if case.get("featureGates").is_some_and(|gates| !gates.items().iter().any(is_on)) {
-        // Where the gates are told and this one is off, the scheduler does not look at these.
+        // If the case turns this feature gate off, the scheduler ignores these fields.
         let spec = Arc::make_mut(&mut pod).spec.edit();
         spec.tolerations.retain(|one| !matches!(one.operator.as_str(), "Gt" | "Lt"));
     }
@@ -99,13 +100,13 @@ fn scene(case: &Json) -> Scene {
     Scene { cache, plugin: plugin(case), pod }
 }
 
-/// Whether the system's defaults hold for it.
+/// Whether the default topology spread constraints apply to the Pod.
 fn spreads_by_default(pod: &Pod) -> bool {
     pod.spec.topology_spread_constraints.is_empty()
 }
 
-/// The pods were given the namespace `default` when they were written down; terms that mean them by the empty
-/// namespace, in which they had been, are given it too.
+/// The recording moved Pods from the empty namespace to `default`, so do the same in their affinity
+/// terms.
 fn with_namespace(mut pod: Arc<Pod>) -> Arc<Pod> {
     let namespace = pod.metadata.namespace.clone();
     let spec = Arc::make_mut(&mut pod).spec.edit();
@@ -126,7 +127,7 @@ fn with_namespace(mut pod: Arc<Pod>) -> Arc<Pod> {
     pod
 }
 
-/// The plugin of a case, with its arguments brought into the form of a configuration.
+/// Creates the case's plugin, converting its arguments to the configuration format.
 fn plugin(case: &Json) -> Arc<dyn Plugin> {
     let name = text(case, "plugin");
     let mut args = Json::object();
@@ -240,7 +241,7 @@ fn object<K: Kind>(json: &Json) -> Arc<K> {
     object.arc().expect("the kind asked for")
 }
 
-/// The text at `key`, empty if there is none.
+/// Returns the string at `key`, or `""` if there is none.
 fn text<'j>(json: &'j Json, key: &str) -> &'j str {
     json.get(key).and_then(Json::as_str).unwrap_or("")
 }

@@ -1,7 +1,7 @@
-//! A load for measuring the scheduler: a cluster of equal nodes and the pods of ten workloads.
+//! A scheduler benchmark: a cluster of identical nodes and the Pods of ten workloads.
 //!
-//! Pure: the caller holds the clock. Requests are answered at once, and bound pods come back
-//! through the watch.
+//! The caller measures wall time. Requests succeed instantly, and bound Pods come back through the
+//! watch.
 
 use std::sync::Arc;
 
@@ -18,21 +18,21 @@ use client::{Component as _, Input, Outbox};
 
 use crate::Scheduler;
 
-/// What the pods ask for besides CPU and memory.
+/// The Pods' scheduling constraints, besides CPU and memory requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wish {
-    /// Nothing.
+    /// No constraints.
     Plain,
-    /// Nothing, but Services select them, so that system-default spreading applies.
+    /// No constraints, but Services select the Pods, so the default topology spread applies.
     Served,
-    /// Topology spread over zones, at most one pod apart.
+    /// Topology spread over zones with a maxSkew of 1.
     Spread,
-    /// No node with a pod of the same workload.
+    /// Anti-affinity: at most one Pod of a workload per node.
     AntiAffinity,
 }
 
 impl Wish {
-    /// All of them with their names.
+    /// All variants with their names.
     pub const ALL: [(&'static str, Wish); 4] = [
         ("plain", Wish::Plain),
         ("served", Wish::Served),
@@ -43,10 +43,10 @@ impl Wish {
 
 /// How many workloads there are.
 const WORKLOADS: usize = 10;
-/// So many pods are created at one moment.
+/// The number of Pods created per batch.
 const CHUNK: usize = 100;
 
-/// A scheduler with a cluster, ready for pods.
+/// A scheduler with a cluster, ready for Pods.
 pub struct Load {
     scheduler: Scheduler,
     pods: Vec<Arc<Pod>>,
@@ -55,19 +55,19 @@ pub struct Load {
     now: Instant,
 }
 
-/// What was done.
+/// The result of a benchmark run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Done {
-    /// Pods that got a node.
+    /// The number of Pods that were scheduled.
     pub placed: usize,
-    /// Virtual time that it took.
+    /// The elapsed virtual time.
     pub took: Duration,
-    /// A number that is the same whenever every pod got the same node.
+    /// A hash of all Pod-to-node assignments.
     pub fingerprint: u64,
 }
 
 impl Load {
-    /// Builds the cluster and the pods.
+    /// Builds the cluster and the Pods.
     pub fn new(seed: u64, nodes: usize, pods: usize, wish: Wish) -> Load {
         let mut scheduler = Scheduler::new(seed);
         let mut out = Outbox::default();
@@ -90,12 +90,12 @@ impl Load {
         Load { scheduler, pods: (0..pods).map(pod).collect(), pod_watch, revision: 1, now }
     }
 
-    /// Creates the pods, a hundred at a time, and lets the scheduler place them all.
+    /// Creates the Pods, a hundred at a time, and lets the scheduler place them all.
     pub fn run(&mut self) -> Done {
         self.run_with(|_| {})
     }
 
-    /// The same, with something done to the scheduler after each hundred.
+    /// Like `run`, but calls `between` after each batch.
     fn run_with(&mut self, between: impl Fn(&mut Scheduler)) -> Done {
         let start = self.now;
         let mut done = Done { placed: 0, took: Duration::ZERO, fingerprint: 0 };
@@ -125,7 +125,7 @@ impl Load {
         WatchEvent { change, object: Object::from_arc(pod), revision: self.revision }
     }
 
-    /// Answers requests; bound pods come back in one watch input.
+    /// Answers requests; bound Pods come back in one watch input.
     fn answer(&mut self, out: Outbox, done: &mut Done) {
         let mut events = Vec::new();
         let mut more = Outbox::default();
@@ -256,7 +256,7 @@ mod tests {
     #[test]
     fn a_copy_of_a_scheduler_goes_on_exactly_like_the_original() {
         for (name, wish) in Wish::ALL {
-            // Some pods of the last wish find no node: failures are remembered too.
+            // In the last variant some Pods are unschedulable, which covers cached failures too.
             let load = || Load::new(7, 30, 600, wish);
             let copied = load().run_with(|scheduler| *scheduler = scheduler.clone());
             assert_eq!(copied, load().run(), "{name}");

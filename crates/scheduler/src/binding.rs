@@ -1,7 +1,8 @@
-//! Binding: volumes first, then the pod; and what becomes of the requests.
+//! The binding cycle: binds a Pod's volumes and then the Pod, and handles the API replies.
 //!
-//! Models the binding cycle with the VolumeBinding and DefaultBinder plugins. Known deviations:
-//! - A provisioner that takes back the chosen node is noticed only when the wait for volumes ends.
+//! Simulates the VolumeBinding and DefaultBinder plugins. Known deviations:
+//! - If a provisioner rejects the selected node, this is noticed only when the wait for volumes
+//!   ends.
 
 use std::sync::Arc;
 
@@ -17,27 +18,27 @@ use crate::report;
 use crate::scheduler::Scheduler;
 use crate::volumes::{BOUND_BY_CONTROLLER, SELECTED_NODE, Step, is_bound};
 
-/// How long a pod waits for its volumes.
+/// How long a Pod waits for its volumes.
 const VOLUMES_MAX: Duration = Duration::mins(10);
 
-/// What a request under way is about.
+/// The purpose of an API request in flight.
 #[derive(Clone, Debug)]
 pub(crate) enum Asked {
-    /// A pod's binding.
+    /// A Pod's binding.
     Bind { key: Key, pod: Arc<Pod>, node: Str, trigger: Trigger },
-    /// A step towards the volumes of a pod.
+    /// Binding or provisioning one of a Pod's volumes.
     Volume(Key),
     /// An event of a profile's recorder.
     EventSpec(Str, u64),
-    /// The Lease of the election.
+    /// The leader election Lease.
     Lease,
-    /// An event of the election.
+    /// A leader election event.
     LeaseNote(u64),
-    /// Something whose outcome shows in the watches.
+    /// A write whose result is observed through the watches.
     Other,
 }
 
-/// A pod that has a node and waits for volumes.
+/// A Pod that has a node and waits for volumes.
 #[derive(Clone, Debug)]
 pub(crate) struct Pending {
     pub pod: Arc<Pod>,
@@ -48,7 +49,7 @@ pub(crate) struct Pending {
 }
 
 impl Scheduler {
-    /// Binds a pod to its node, once its volumes are there.
+    /// Binds a Pod to its node once its volumes are bound.
     pub(crate) fn begin_binding(
         &mut self,
         now: Instant,
@@ -62,7 +63,7 @@ impl Scheduler {
         if steps.is_empty() {
             return self.bind(key, pod, node, trigger, out);
         }
-        // Others can see where the pod will be while its volumes are made.
+        // Publish the chosen node while the volumes are being provisioned.
         if pod.status.nominated_node_name != node {
             let request = self.signed(report::nominated(&pod, &node), &pod, trigger);
             self.send(out, Asked::Other, request);
@@ -79,7 +80,7 @@ impl Scheduler {
         self.deadlines.push_back((deadline, key.clone()));
     }
 
-    /// The request that takes a step, and the claim it is for.
+    /// Returns the PVC of a volume step and the request that performs the step.
     fn request_of(&self, step: &Step, node: &Str) -> (Key, Request) {
         let mut body = Json::object();
         let mut annotations = Json::object();
@@ -116,7 +117,7 @@ impl Scheduler {
         }
     }
 
-    /// Binds pods whose volumes have come, and gives up on those that waited too long.
+    /// Binds Pods whose volumes are ready, and fails those that have timed out.
     pub(crate) fn check_deadlines(&mut self, now: Instant, out: &mut Outbox) {
         let mut due: Vec<Key> = Vec::new();
         if std::mem::take(&mut self.claims_changed) {
@@ -192,7 +193,7 @@ impl Scheduler {
         }
     }
 
-    /// A pod could not be bound: it leaves its node and is tried again after its backoff.
+    /// Handles a failed binding: removes the Pod from its node and retries it after backoff.
     fn unbind(&mut self, now: Instant, key: &Key, why: &str, out: &mut Outbox) {
         let Some(Pending { pod, trigger, claims, .. }) = self.pending.remove(key) else { return };
         claims.iter().for_each(|claim| self.cache.volumes.forget_promises(claim));

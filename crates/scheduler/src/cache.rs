@@ -1,9 +1,8 @@
-//! The scheduler's picture of the cluster: nodes, and pods grouped into classes.
+//! The scheduler cache and snapshot: nodes, and Pods grouped into equivalence classes.
 //!
-//! Models the scheduler cache and its snapshot. Pods that share namespace, labels and spec form a
-//! class; what looks for pods (spreading, pod affinity) matches classes and multiplies by their
-//! counts. Whoever remembers something about nodes compares generations; whoever counts pods
-//! follows the log of moves.
+//! Pods with the same namespace, labels and spec form a class. Topology spread and Pod affinity
+//! match each class once and multiply by its Pod count. Cached per-node results are invalidated by
+//! generation, and cached Pod counts are updated from the log of [`Move`]s.
 
 use std::cell::RefCell;
 use std::hash::BuildHasher as _;
@@ -20,115 +19,114 @@ use crate::topology::Domains;
 use crate::volumes::{self, Volumes};
 use client::resources::Resources;
 
-/// The number of a node in [`Cache::nodes`].
+/// An index into [`Cache::nodes`].
 pub type NodeId = u32;
-/// The number of a class in [`Cache::classes`].
+/// An index into [`Cache::classes`].
 pub type ClassId = u32;
 
 /// A node as the plugins see it.
 #[derive(Clone, Debug)]
 pub struct NodeInfo {
-    /// Its name.
+    /// The node's name.
     pub name: Str,
-    /// The object; `None` while only pods of it are known.
+    /// The Node object, or `None` if the node is known only from its Pods.
     pub node: Option<Arc<Node>>,
-    /// What its pods may use.
+    /// The node's allocatable resources.
     pub allocatable: Resources,
-    /// How many pods it takes.
+    /// The maximum number of Pods.
     pub pods_max: i64,
-    /// What its pods ask for.
+    /// The total requests of the node's Pods.
     pub requested: Resources,
-    /// CPU of its pods, with assumed values.
+    /// The total CPU requests, with scoring defaults for missing ones.
     pub assumed_cpu: i64,
-    /// Memory of its pods, with assumed values.
+    /// The total memory requests, with scoring defaults for missing ones.
     pub assumed_memory: i64,
-    /// Its pods.
+    /// The Pods on the node.
     pub pods: BTreeMap<Key, Placed>,
-    /// Host ports in use, with how many pods use each.
+    /// Host ports in use, with how many Pods use each.
     pub ports: BTreeMap<(Str, Str, i32), u32>,
-    /// Sizes of its images by name.
+    /// The sizes of the node's images, by name.
     pub images: BTreeMap<Str, i64>,
 }
 
-/// A pod on a node.
+/// A Pod on a node.
 #[derive(Clone, Debug)]
 pub struct Placed {
-    /// Its class.
+    /// The Pod's equivalence class.
     pub class: ClassId,
-    /// Whether it is being deleted.
+    /// Whether the Pod is being deleted.
     pub terminating: bool,
-    /// Whether it is being deleted to make room for another pod.
+    /// Whether the Pod is being deleted by preemption.
     pub preempted: bool,
-    /// Its priority.
+    /// The Pod's priority.
     pub priority: i32,
-    /// Its uid.
+    /// The Pod's UID.
     pub uid: Str,
-    /// When it started, in microseconds; later for those that have not.
+    /// The start time in microseconds. Pods that haven't started sort later.
     pub start: i64,
 }
 
-/// Pods alike to the scheduler.
+/// An equivalence class: Pods that the scheduler treats identically.
 #[derive(Clone, Debug)]
 pub struct Class {
-    /// Their namespace.
+    /// The Pods' namespace.
     pub namespace: Str,
-    /// Their labels.
+    /// The Pods' labels.
     pub labels: Map<Str>,
-    /// Their needs.
+    /// The Pods' scheduling requirements.
     pub needs: Arc<Needs>,
-    /// Their pod affinity.
+    /// The Pods' affinity and anti-affinity terms.
     pub terms: Arc<Terms>,
-    /// How many there are on each node: all, and those not being deleted.
+    /// The Pod counts per node: total, and not terminating.
     pub on_node: BTreeMap<NodeId, (u32, u32)>,
 }
 
-/// A pod came to a node or went from it.
+/// A log entry for a Pod added to or removed from a node.
 #[derive(Clone, Copy, Debug)]
 pub struct Move {
-    /// Its class.
+    /// The Pod's equivalence class.
     pub class: ClassId,
     /// The node.
     pub node: NodeId,
-    /// 1 if it came, -1 if it went.
+    /// The change in the total Pod count: 1 or -1.
     pub all: i64,
-    /// The same for pods that are not being deleted.
+    /// The change in the count of Pods that aren't terminating.
     pub live: i64,
 }
 
-/// Everything the plugins look at.
+/// The cluster state that the plugins read.
 #[derive(Clone, Debug, Default)]
 pub struct Cache {
-    /// The nodes. A removed node's place is taken by the next new one.
+    /// The nodes. A removed node's slot is reused.
     pub nodes: Vec<NodeInfo>,
-    /// A number for each node that is new whenever something of it or its pods changes.
+    /// Each node's generation, which changes whenever the node or its Pods do.
     pub generations: Vec<u64>,
     /// Nodes by name.
     pub by_name: BTreeMap<Str, NodeId>,
-    /// The classes.
+    /// The Pod equivalence classes.
     pub classes: Vec<Class>,
     /// Labels of namespaces.
     pub namespaces: BTreeMap<Str, Map<Str>>,
-    /// The nodes that have objects, in the order in which they are tried: zone by zone in turn.
-    /// Up to date after [`Cache::refresh`].
+    /// The order in which nodes are evaluated, round-robin across zones. Includes only nodes with a
+    /// Node object. Updated by [`Cache::refresh`].
     pub order: Vec<NodeId>,
-    /// Classes with required anti-affinity that have pods.
+    /// Classes with required anti-affinity that have Pods.
     pub anti_affine: BTreeSet<ClassId>,
-    /// Classes with any pod affinity, required or preferred, that have pods.
+    /// Classes with any Pod affinity, required or preferred, that have Pods.
     pub affine: BTreeSet<ClassId>,
     /// How many nodes hold an image.
     pub image_nodes: HashMap<Str, u32>,
-    /// Changes with nodes' labels and taints, with nodes that come and go, and with labels of
-    /// namespaces.
+    /// A version that changes with the set of nodes, their labels and taints, and namespace labels.
     pub topology: u64,
-    /// Changes when classes are numbered anew.
+    /// A version that changes when classes are renumbered.
     pub numbering: u64,
-    /// Pods that wait for room, by node.
+    /// Nominated Pods, by node.
     pub nominees: BTreeMap<NodeId, Vec<Nominee>>,
-    /// Claims, volumes and what belongs to them.
+    /// PVCs, PVs and related storage objects.
     pub volumes: Volumes,
-    /// How many placed pods use a claim.
+    /// The number of scheduled Pods that use each PVC.
     pub claim_users: HashMap<Key, u32>,
-    /// How many placed pods there are of each priority.
+    /// The number of scheduled Pods at each priority.
     pub priorities: BTreeMap<i32, u32>,
     pub(crate) domains: RefCell<HashMap<Str, Arc<Domains>>>,
     pub(crate) nominated: HashMap<Key, NodeId>,
@@ -143,23 +141,23 @@ pub struct Cache {
     classes_max: usize,
 }
 
-/// So many moves are remembered.
+/// The maximum length of the move log.
 const MOVES_MAX: usize = 1 << 16;
-/// So many classes there may be before those without pods are forgotten.
+/// Empty classes are dropped once there are more classes than this.
 const CLASSES_MAX: usize = 4_096;
 
-/// What changed of a node, as far as it can matter to scheduling.
+/// The changes to a node that affect scheduling.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NodeChange {
-    /// It is new.
+    /// The node was added.
     pub added: bool,
-    /// Labels.
+    /// The labels changed.
     pub labels: bool,
-    /// Taints, or whether it is cordoned.
+    /// The taints or `spec.unschedulable` changed.
     pub taints: bool,
-    /// What it offers.
+    /// The allocatable resources changed.
     pub allocatable: bool,
-    /// Images.
+    /// The images changed.
     pub images: bool,
 }
 
@@ -171,14 +169,14 @@ impl NodeChange {
 }
 
 impl Cache {
-    /// What a spec needs, worked out once.
+    /// Returns a spec's scheduling requirements, computed once per spec.
     pub fn needs_of(&mut self, spec: &Arc<PodSpec>) -> Arc<Needs> {
         // The address identifies the spec as long as `Needs` keeps it alive.
         let address = Arc::as_ptr(spec) as usize;
         self.needs.entry(address).or_insert_with(|| Arc::new(Needs::of(spec))).clone()
     }
 
-    /// The class of a pod.
+    /// The class of a Pod.
     pub fn class_of(&mut self, namespace: &Str, labels: &Map<Str>, spec: &PlacedSpec) -> ClassId {
         let address = Arc::as_ptr(spec.shared()) as usize;
         let hash = self.class_ids.hasher().hash_one((address, namespace, labels));
@@ -201,7 +199,7 @@ impl Cache {
         id
     }
 
-    /// A number that is new whenever anything of any node or its pods changes.
+    /// Returns the cache's generation, which changes whenever any node or its Pods do.
     pub fn generation(&self) -> u64 {
         self.generation
     }
@@ -216,7 +214,7 @@ impl Cache {
         self.domains.borrow_mut().clear();
     }
 
-    /// The node's number; a place is made for it if it is new.
+    /// Returns the node's ID, allocating one if the node is new.
     fn node_id(&mut self, name: &Str) -> NodeId {
         if let Some(id) = self.by_name.get(name) {
             return *id;
@@ -297,7 +295,7 @@ impl Cache {
         change
     }
 
-    /// Removes a node. Pods that it still has stay known.
+    /// Removes a node. Its remaining Pods stay in the cache.
     pub fn remove_node(&mut self, name: &str) {
         let Some(id) = self.by_name.get(name).copied() else { return };
         let images = std::mem::take(&mut self.nodes[id as usize].images);
@@ -328,9 +326,8 @@ impl Cache {
         }
     }
 
-    /// Brings the order of nodes up to date and forgets classes of which nothing is left. Class
-    /// numbers that were asked for before are not valid any more where [`Cache::numbering`]
-    /// changed.
+    /// Updates the node order and drops empty classes. If [`Cache::numbering`] changes, earlier
+    /// class IDs are invalid.
     pub fn refresh(&mut self) {
         if std::mem::take(&mut self.order_is_stale) {
             let mut zones: BTreeMap<String, Vec<NodeId>> = BTreeMap::new();
@@ -350,7 +347,7 @@ impl Cache {
         }
     }
 
-    /// Numbers the classes anew, leaving out those without pods.
+    /// Renumbers the classes, dropping the empty ones.
     pub(crate) fn compact(&mut self) {
         let mut used: BTreeSet<ClassId> =
             self.nominees.values().flatten().map(|nominee| nominee.placed.class).collect();
@@ -390,13 +387,12 @@ impl Cache {
         self.numbering += 1;
     }
 
-    /// The node a known pod is on.
+    /// The node a known Pod is on.
     pub fn node_of_pod(&self, key: &Key) -> Option<NodeId> {
         self.where_is.get(key).copied()
     }
 
-    /// Puts a pod on a node, or notes what changed of it there; true if it is new there or its
-    /// class changed.
+    /// Adds or updates a Pod on a node. Returns `true` if it is new there or its class changed.
     pub fn place(&mut self, pod: &Pod, node: &Str) -> bool {
         let key = Key::of(&pod.metadata);
         let placed = self.as_placed(pod);
@@ -425,7 +421,7 @@ impl Cache {
         !same
     }
 
-    /// A pod as it is kept on a node.
+    /// Builds the cache entry for a Pod.
     pub fn as_placed(&mut self, pod: &Pod) -> Placed {
         let terminating = pod.metadata.deletion_timestamp.is_some();
         let by_scheduler = |c: &api::core::v1::PodCondition| {
@@ -443,14 +439,14 @@ impl Cache {
         }
     }
 
-    /// Takes a pod off its node for good; says where and what it was.
+    /// Permanently removes a Pod. Returns its node and cache entry.
     pub fn remove_pod(&mut self, key: &Key) -> Option<(NodeId, Placed)> {
         let (id, placed) = self.take(key)?;
         self.forget_if_empty(id);
         Some((id, placed))
     }
 
-    /// Puts a pod on a node.
+    /// Puts a Pod on a node.
     pub fn put(&mut self, key: Key, id: NodeId, placed: Placed) {
         let class = &mut self.classes[placed.class as usize];
         let needs = class.needs.clone();
@@ -482,7 +478,7 @@ impl Cache {
         self.touch(id);
     }
 
-    /// Takes a pod off its node.
+    /// Takes a Pod off its node.
     pub fn take(&mut self, key: &Key) -> Option<(NodeId, Placed)> {
         let id = self.where_is.remove(key)?;
         let info = &mut self.nodes[id as usize];
@@ -544,18 +540,19 @@ impl Cache {
         self.moves.push(Move { class, node, all: by, live: by * i64::from(live) });
     }
 
-    /// The number of the next move.
+    /// Returns the sequence number of the next move.
     pub fn moves_end(&self) -> u64 {
         self.moves_before + self.moves.len() as u64
     }
 
-    /// The moves from number `seen` on; `None` if they are too many or not known any more.
+    /// Returns the moves since sequence number `seen`, or `None` if there are too many or they were
+    /// discarded.
     pub fn moves_since(&self, seen: u64) -> Option<&[Move]> {
         let at = seen.checked_sub(self.moves_before)? as usize;
         self.moves.get(at..).filter(|moves| moves.len() <= MOVES_MAX / 4)
     }
 
-    /// Notes a namespace's labels; true if they are others than before.
+    /// Stores a namespace's labels. Returns `true` if they changed.
     pub fn set_namespace(&mut self, namespace: &Namespace) -> bool {
         let labels = namespace.metadata.labels.clone();
         let name = namespace.metadata.name.clone();
@@ -573,7 +570,7 @@ impl Cache {
         known
     }
 
-    /// Labels of a node; none while it has no object.
+    /// Returns a node's labels, or `None` if it has no Node object.
     pub fn labels(&self, id: NodeId) -> Option<&Map<Str>> {
         self.nodes[id as usize].node.as_ref().map(|node| &node.metadata.labels)
     }
@@ -583,7 +580,7 @@ fn info_pods(nodes: &mut [NodeInfo], id: NodeId) -> &mut BTreeMap<Key, Placed> {
     &mut nodes[id as usize].pods
 }
 
-/// Region and zone of a node, as one word.
+/// Returns a key that combines a node's region and zone.
 fn zone_of(node: &Node) -> String {
     let label = |key: &str| node.metadata.labels.text(key).unwrap_or("");
     format!("{}\0{}", label("topology.kubernetes.io/region"), label("topology.kubernetes.io/zone"))

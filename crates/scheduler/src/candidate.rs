@@ -1,4 +1,4 @@
-//! Schedulers that stand by for each other: the one that holds the Lease places pods.
+//! Leader election for the scheduler: only the Lease holder schedules Pods.
 
 use api::wire::{Reply, Trigger};
 use base::{Instant, lit};
@@ -7,11 +7,11 @@ use client::{Elector, Outbox, Recorder};
 use crate::binding::Asked;
 use crate::scheduler::Scheduler;
 
-/// What one scheduler knows of the election.
+/// One scheduler's leader election state.
 #[derive(Clone)]
 pub(crate) struct Candidate {
     elector: Elector,
-    /// The election's events are of the old kind, with a source and counts.
+    /// Records leader election events, which are core/v1 Events with a source and a count.
     recorder: Recorder,
     leads: bool,
     exited: bool,
@@ -23,7 +23,7 @@ impl Candidate {
         Candidate { elector, recorder, leads: false, exited: false }
     }
 
-    /// The same candidate as its process starts anew.
+    /// Returns this candidate's state after a process restart.
     pub fn anew(&self) -> Candidate {
         let mut elector = self.elector.clone();
         elector.reset();
@@ -44,13 +44,14 @@ impl Candidate {
 }
 
 impl Scheduler {
-    /// The same scheduler, which places pods only while it leads.
+    /// Enables leader election.
     pub fn with_election(mut self, elector: Elector) -> Scheduler {
         self.candidate = Some(Candidate::new(elector));
         self
     }
 
-    /// Takes part in the election; true if it may place pods. A lost lead ends the process.
+    /// Runs leader election. Returns `true` if this scheduler is the leader. Losing leadership
+    /// exits the process.
     pub(crate) fn elect(&mut self, now: Instant, out: &mut Outbox) -> bool {
         let Some(candidate) = &mut self.candidate else { return true };
         let request = candidate.elector.poll(now);
@@ -74,14 +75,14 @@ impl Scheduler {
         leads
     }
 
-    /// The process is told to end: a leader lets others lead at once.
+    /// Releases the Lease on shutdown, so that another candidate can take over immediately.
     pub(crate) fn resign(&mut self, now: Instant, out: &mut Outbox) {
         if let Some(request) = self.candidate.as_mut().and_then(|c| c.elector.release(now)) {
             self.send(out, Asked::Lease, self.sign_lease(request));
         }
     }
 
-    /// The Lease was answered.
+    /// Handles the reply to a Lease request.
     pub(crate) fn lease_answered(&mut self, now: Instant, reply: &Reply, out: &mut Outbox) {
         let candidate = self.candidate.as_mut();
         if let Some(request) = candidate.and_then(|c| c.elector.answered(now, reply)) {
@@ -89,7 +90,7 @@ impl Scheduler {
         }
     }
 
-    /// An event of the election was answered.
+    /// Handles the reply to a leader election event.
     pub(crate) fn lease_note_answered(&mut self, token: u64, reply: &Reply) {
         if let Some(candidate) = &mut self.candidate {
             candidate.recorder.answered(token, reply);

@@ -8,11 +8,11 @@ use crate::memo::Memo;
 use crate::plugins::{Incoming, Prepared, Scope, State, Verdict};
 use crate::profile::Profile;
 
-/// Below this many nodes all are looked at.
+/// In clusters smaller than this, all nodes are evaluated.
 const SAMPLE_MIN: usize = 100;
-/// The least share of nodes that is looked at, in per cent.
+/// The lower bound of the adaptive `percentageOfNodesToScore`.
 const SAMPLE_PERCENT_MIN: usize = 5;
-/// Reports for the page are kept for clusters of at most so many nodes.
+/// Per-node reports for the UI are kept only in clusters up to this size.
 pub const REPORT_NODES_MAX: usize = 100;
 
 /// Where the next search for nodes begins.
@@ -25,25 +25,25 @@ pub struct Cursor {
 pub struct Outcome {
     /// The chosen node, or why there is none.
     pub chosen: Result<NodeId, Diagnosis>,
-    /// What was found on each node, if that was wanted.
+    /// The per-node results, if requested.
     pub reports: Vec<NodeReport>,
 }
 
-/// The plugins that filter for one pod, by place in the profile.
+/// The filter plugins that are active for one Pod, as indexes into the profile.
 #[derive(Clone, Debug, Default)]
 pub struct Filters {
-    /// Those that look at one node only.
+    /// The plugins whose result depends on one node only.
     pub local: Vec<usize>,
-    /// Those that look at the whole cluster.
+    /// The plugins whose result depends on the whole cluster.
     pub wide: Vec<usize>,
-    /// The only nodes that can pass.
+    /// The nodes that PreFilter restricted the search to, if any.
     pub only: Option<Vec<NodeId>>,
-    /// Who said so.
+    /// The plugins that restricted the search.
     pub narrowed_by: Vec<&'static str>,
 }
 
-/// How many feasible nodes are enough in a cluster of `nodes`; a percentage of 0 lets the size
-/// decide.
+/// Returns how many feasible nodes to find among `nodes`. A percentage of 0 adapts to the cluster
+/// size.
 pub fn sample_size(nodes: usize, percentage: usize) -> usize {
     if nodes < SAMPLE_MIN || percentage >= 100 {
         return nodes;
@@ -55,7 +55,7 @@ pub fn sample_size(nodes: usize, percentage: usize) -> usize {
     (nodes * percent / 100).max(SAMPLE_MIN)
 }
 
-/// Lets the plugins prepare; the error says which plugin found that no node will do, and why.
+/// Runs the PreFilter plugins. The error names the plugin that rejected the Pod and its reason.
 pub fn prepare(
     cache: &Cache,
     profile: &Profile,
@@ -84,22 +84,22 @@ pub fn prepare(
     Ok(filters)
 }
 
-/// What a cycle works with.
+/// The inputs of a scheduling cycle.
 pub struct Cycle<'a> {
     /// The cluster.
     pub cache: &'a mut Cache,
     /// The plugins.
     pub profile: &'a Profile,
-    /// What is remembered for the pod's class.
+    /// The cached results for the Pod's class.
     pub memo: &'a mut Memo,
-    /// How many nodes are enough, in per cent; 0 lets the cluster's size decide.
+    /// `percentageOfNodesToScore`. 0 adapts to the cluster size.
     pub percentage: usize,
     /// Whether a report on each node is wanted.
     pub report: bool,
 }
 
 impl Cycle<'_> {
-    /// Looks for the best node for a pod.
+    /// Looks for the best node for a Pod.
     pub fn run(&mut self, cursor: &mut Cursor, rng: &mut Rng, pod: &Incoming) -> Outcome {
         self.memo.fit(self.cache);
         self.memo.state.binding = None;
@@ -131,7 +131,7 @@ impl Cycle<'_> {
         Outcome { chosen, reports }
     }
 
-    /// The nodes that pass all filters, as many as are enough.
+    /// Finds nodes that pass all filters, up to the sample size.
     fn feasible(
         &mut self,
         cursor: &mut Cursor,
@@ -174,9 +174,10 @@ impl Cycle<'_> {
         feasible
     }
 
-    /// The first rejection of a node: one more than its place among the memo's; 0 if there is none.
+    /// Returns a node's first rejection as a 1-based index into the memo's list, or 0 if the node
+    /// passes.
     ///
-    /// Where pods of the same or a higher priority wait for room on the node, the pod must fit with
+    /// If Pods of equal or higher priority are nominated to the node, the Pod must fit both with
     /// and without them.
     fn rejection(&mut self, pod: &Incoming, id: NodeId, filters: &Filters) -> u16 {
         if !self.cache.nominees.is_empty() && self.cache.nominees.contains_key(&id) {
@@ -188,7 +189,8 @@ impl Cycle<'_> {
         self.plain_rejection(pod, id, filters)
     }
 
-    /// Why a pod cannot run on a node as the cache has it now, moves since [`prepare`] included.
+    /// Filters a node against the current cache, including moves since [`prepare`]. Returns the
+    /// rejection, if any.
     pub fn rejects(&mut self, pod: &Incoming, id: NodeId, filters: &Filters) -> Option<Verdict> {
         self.memo.state.follow(self.cache);
         match self.rejection(pod, id, filters) {
@@ -235,7 +237,7 @@ impl Cycle<'_> {
         found
     }
 
-    /// Weighted sums for nodes that pass.
+    /// Computes the weighted total score of each feasible node.
     fn score(
         &mut self,
         pod: &Incoming,
@@ -292,7 +294,7 @@ impl Cycle<'_> {
     }
 }
 
-/// The best; one of the best by chance where there are several.
+/// Returns the index of the highest score, breaking ties at random.
 fn choose(totals: &[i64], rng: &mut Rng) -> usize {
     let best = totals.iter().copied().max().unwrap_or(0);
     let ties = totals.iter().filter(|total| **total == best).count();
@@ -325,7 +327,7 @@ mod tests {
         assert_eq!([50, 1_000].map(|nodes| sample_size(nodes, 20)), [50, 200]);
     }
 
-    /// Places pods one after the other and says where each went.
+    /// Schedules Pods one at a time and returns their nodes.
     fn place(nodes: usize, pods: usize) -> Vec<String> {
         let texts: Vec<String> =
             (0..nodes).map(|i| format!("n{i:03} cpu=10 memory=100Gi")).collect();
@@ -351,7 +353,8 @@ mod tests {
         assert_eq!(used.len(), 20);
     }
 
-    /// Of 300 nodes 144 are looked at: first 0 to 143, then 144 to 287, then the rest and 0 to 131.
+    /// Each cycle evaluates 144 of the 300 nodes: 0 to 143, then 144 to 287, then the rest and 0 to
+    /// 131.
     #[test]
     fn the_next_search_begins_where_the_last_one_ended() {
         let used = place(300, 3);

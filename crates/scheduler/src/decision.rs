@@ -1,58 +1,57 @@
-//! What the scheduler decided and why, kept for whoever asks "why is this pod there, or pending?".
+//! Records of scheduling decisions, which explain why a Pod is on a node or is Pending.
 //!
-//! The newest decision is kept for each of the last 1,000 pods to be tried for the first time, and
-//! of those for the last 100 with reports on nodes. In clusters of more than 100 nodes there are no
-//! reports on decisions; of pods that wait they can still be asked for, by
-//! [`Scheduler::explain`](crate::Scheduler::explain).
+//! The latest decision is kept for each of the last 1,000 Pods to be attempted, and the last 100
+//! include per-node reports. Clusters of more than 100 nodes keep no reports, but
+//! [`Scheduler::explain`](crate::Scheduler::explain) can compute them for pending Pods.
 
 use base::{BTreeMap, Instant, Str};
 
 use crate::cache::NodeId;
 use crate::plugins::{Plugins, Verdict, set_of};
 
-/// One decision about one pod.
+/// One decision about one Pod.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Decision {
-    /// When.
+    /// The time of the decision.
     pub at: Instant,
     /// The chosen node; `None` if there was none.
     pub node: Option<Str>,
-    /// The message, as the event says it.
+    /// The message of the corresponding event.
     pub message: Str,
-    /// What was found on each node, as far as it was kept.
+    /// The per-node results, if they were kept.
     pub nodes: Vec<NodeReport>,
 }
 
-/// What was found on one node.
+/// The filter result and scores of one node.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NodeReport {
     /// The node.
     pub node: Str,
-    /// The filter that turned the pod away, with its reasons; `None` if none did.
+    /// The filter plugin that rejected the node and its reasons, if any.
     pub rejected: Option<(&'static str, Vec<Str>)>,
-    /// Scores: plugin, raw, normalised, weight.
+    /// Each plugin's name, raw score, normalized score and weight.
     pub scores: Vec<(&'static str, i64, i64, i64)>,
     /// The weighted sum.
     pub total: i64,
 }
 
-/// Why no node would do.
+/// Why no node is feasible for a Pod.
 #[derive(Clone, Debug, Default)]
 pub struct Diagnosis {
     /// How many nodes there are.
     pub total: usize,
-    /// For each node that was looked at, the place of its verdict in `rejections`.
+    /// Each evaluated node, with the index of its verdict in `rejections`.
     pub nodes: Vec<(NodeId, u16)>,
-    /// The different verdicts, with who gave them.
+    /// The distinct verdicts, each with its plugin.
     pub rejections: Vec<(&'static str, Verdict)>,
-    /// A verdict on all nodes, given before they were looked at.
+    /// A PreFilter rejection, which applies to all nodes.
     pub before_filtering: Option<(&'static str, Verdict)>,
-    /// Who allowed only the nodes that were looked at; empty if nobody did.
+    /// The PreFilter plugins that restricted which nodes were evaluated.
     pub narrowed_by: Vec<&'static str>,
 }
 
 impl Diagnosis {
-    /// The plugins that turned the pod away somewhere.
+    /// Returns the plugins that rejected at least one node.
     pub fn plugins(&self) -> Plugins {
         let mut set = set_of(&self.narrowed_by);
         if let Some((plugin, _)) = &self.before_filtering {
@@ -68,12 +67,12 @@ impl Diagnosis {
         set
     }
 
-    /// The verdict on a node that was looked at.
+    /// Returns the verdict at this index in `rejections`.
     pub fn verdict(&self, at: u16) -> &Verdict {
         &self.rejections[usize::from(at)].1
     }
 
-    /// The first half of the FailedScheduling text: how many nodes for which reason.
+    /// Returns the first part of the FailedScheduling message: the node count for each reason.
     pub fn message(&self) -> String {
         if self.total == 0 {
             return "no nodes available to schedule pods".into();
@@ -104,7 +103,8 @@ impl Diagnosis {
     }
 }
 
-/// `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) had untolerated taint(s).`
+/// Formats a message such as `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) had
+/// untolerated taint(s).`
 pub fn summary(nodes: usize, counts: BTreeMap<Str, usize>) -> String {
     let mut parts: Vec<String> =
         counts.into_iter().map(|(reason, count)| format!("{count} {reason}")).collect();

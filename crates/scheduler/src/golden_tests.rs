@@ -1,5 +1,5 @@
-//! A recorded run of a real v1.36.2 cluster in which pods fail to be scheduled, step by step: every
-//! text must be the same.
+//! Replays scheduling failures recorded on a real v1.36.2 cluster. Every message must match
+//! exactly.
 
 use std::sync::Arc;
 
@@ -84,7 +84,7 @@ impl Run {
         });
     }
 
-    /// The message of each pending pod.
+    /// The message of each pending Pod.
     fn messages(&self) -> BTreeMap<String, String> {
         let pods = self.bench.api.all::<Pod>();
         let pending = pods.iter().filter(|pod| pod.spec.node_name.is_empty());

@@ -1,14 +1,14 @@
-//! Queueing hints: which changes may let which waiting pods through.
+//! Queueing hints: which cluster changes may make an unschedulable Pod schedulable.
 //!
-//! Models the plugins' EventsToRegister and their hints. Known deviations:
-//! - As observed on a real cluster, new taints or cordons of a node bring back pods that any plugin
-//!   turned away, save those that lack a label for spreading; upstream's sources promise fewer
-//!   retries.
-//! - Coarser than upstream: a new node or new labels bring back all pods that InterPodAffinity
-//!   turned away, whatever their topology keys; a new node, all that NodeVolumeLimits did; a pod
-//!   with volumes that goes, all that VolumeRestrictions or NodeVolumeLimits did; volumes, storage
-//!   classes, CSI nodes, drivers and capacities, all that their plugins did; a namespace's labels,
-//!   all that InterPodAffinity did.
+//! Simulates the plugins' `EventsToRegister`. Known deviations:
+//! - As observed on a real cluster, a new taint or cordon requeues Pods rejected by any plugin,
+//!   except for a missing topology spread label. Upstream's source suggests fewer retries.
+//! - The hints are coarser than upstream's. A new node, new node labels or new namespace labels
+//!   requeue every Pod rejected by InterPodAffinity, whatever its topology keys. A new node
+//!   requeues every Pod rejected by NodeVolumeLimits. Deleting a Pod with volumes requeues every
+//!   Pod rejected by VolumeRestrictions or NodeVolumeLimits. A change to a PV, StorageClass,
+//!   CSINode, CSIDriver or CSIStorageCapacity requeues every Pod rejected by the plugins that read
+//!   it.
 
 use api::Map;
 use api::core::v1::{Node, Pod};
@@ -23,26 +23,26 @@ use crate::plugins::{Plugins, node_affinity, set_of};
 use crate::queue::Waiting;
 use crate::volumes;
 
-/// A change that may make a pod schedulable.
+/// A change that may make a Pod schedulable.
 #[derive(Clone, Copy, Debug)]
 pub enum Change<'a> {
-    /// A node was added or changed, with what it offers.
+    /// A node was added or changed.
     Node(&'a Node, NodeChange, &'a Offers),
-    /// A node went.
+    /// A node was deleted.
     NodeGone,
-    /// A pod was placed on a node, or its labels changed there.
+    /// A Pod was placed on a node, or its labels changed there.
     PodPlaced(&'a Pod),
-    /// A pod went from its node, with its pod affinity.
+    /// A Pod with these affinity terms was removed from its node.
     PodGone(&'a Pod, &'a Terms),
     /// A claim was added or changed.
     Claim(&'a Key),
-    /// Something else was added or changed that these volume plugins look at.
+    /// Another storage object changed, which these volume plugins read.
     Volumes(&'static [&'static str]),
-    /// A namespace came, went, or has other labels.
+    /// A namespace was added, deleted or relabeled.
     Namespaces,
 }
 
-/// What a node offers, and what it offered before it changed.
+/// A node's allocatable resources before and after a change.
 #[derive(Clone, Debug, Default)]
 pub struct Offers {
     now: Offer,
@@ -56,7 +56,7 @@ struct Offer {
 }
 
 impl Offers {
-    /// The offers of a node as it is and as it was, if it was there.
+    /// Reads the allocatable resources of a node's current and previous states.
     pub fn new(now: &Node, before: Option<&Node>) -> Offers {
         let offer = |node: &Node| Offer {
             resources: Resources::of(&node.status.allocatable),
@@ -65,8 +65,7 @@ impl Offers {
         Offers { now: offer(now), before: before.map(offer) }
     }
 
-    /// Whether the node, were it empty, has room for a pod, and more than before of what it asks
-    /// for.
+    /// Whether the Pod would fit on the empty node, and a resource that it requests has increased.
     fn help(&self, needs: &Needs) -> bool {
         let asked = &needs.requests;
         let (now, before) = (&self.now, self.before.as_ref());
@@ -90,7 +89,7 @@ const VOLUME_PLUGINS: [&str; 4] =
     ["VolumeRestrictions", "NodeVolumeLimits", "VolumeBinding", "VolumeZone"];
 
 impl Change<'_> {
-    /// The plugins whose verdicts it may change.
+    /// Returns the plugins whose verdicts this change can affect.
     pub fn plugins(&self) -> Plugins {
         match self {
             Change::Node(_, change, _) if change.added || change.taints || change.labels => {
@@ -114,7 +113,7 @@ impl Change<'_> {
         }
     }
 
-    /// Whether it may help a pod that some of these plugins turned away.
+    /// Whether this change may make a rejected Pod schedulable.
     pub fn may_help(&self, waiting: &Waiting) -> bool {
         let by = waiting.rejected_by & self.plugins();
         let Some(needs) = &waiting.needs else { return true };
@@ -143,7 +142,7 @@ impl Change<'_> {
     }
 }
 
-/// Whether a new or changed node may help a pod that the plugins `by` turned away.
+/// Whether a new or changed node may fit a Pod that the plugins in `by` rejected.
 fn node_may_help(
     by: Plugins,
     needs: &Needs,
@@ -197,7 +196,7 @@ fn shares_port(needs: &Needs, pod: &Pod) -> bool {
     ports.filter(|p| p.host_port > 0).any(|p| needs.ports.iter().any(|own| own.2 == p.host_port))
 }
 
-/// Whether hard spreading of the waiting pod counts the other one.
+/// Whether a hard topology spread constraint of the waiting Pod counts `other`.
 fn spread_means(waiting: &Waiting, other: &Pod) -> bool {
     waiting.pod.metadata.namespace == other.metadata.namespace
         && waiting.pod.spec.topology_spread_constraints.iter().any(|c| {
@@ -207,21 +206,21 @@ fn spread_means(waiting: &Waiting, other: &Pod) -> bool {
         })
 }
 
-/// Whether all affinity terms of the waiting pod mean the other one.
+/// Whether `other` matches all of the waiting Pod's affinity terms.
 fn is_companion(waiting: &Waiting, needs: &Needs, other: &Pod) -> bool {
     let terms = needs.terms_for(&waiting.pod.metadata.labels);
     !terms.affinity.is_empty() && terms.affinity.iter().all(|t| means(t, &waiting.pod, other))
 }
 
-/// Whether anti-affinity of one of the two means the other.
+/// Whether either Pod matches an anti-affinity term of the other.
 fn affinity_between(waiting: &Waiting, needs: &Needs, other: &Pod, others: &Terms) -> bool {
     let own = needs.terms_for(&waiting.pod.metadata.labels);
     own.anti_affinity.iter().any(|term| means(term, &waiting.pod, other))
         || others.anti_affinity.iter().any(|term| means(term, other, &waiting.pod))
 }
 
-/// Whether a term of `owner` means `pod`. Namespaces by label are taken to match: the cycle looks
-/// closer.
+/// Whether `pod` matches a term of `owner`. Namespace selectors are assumed to match, since the
+/// scheduling cycle checks them.
 fn means(term: &Term, owner: &Pod, pod: &Pod) -> bool {
     let (namespace, labels) = (&pod.metadata.namespace, &pod.metadata.labels);
     if term.namespace_selector.is_some() {
@@ -239,7 +238,7 @@ mod tests {
     use base::Instant;
     use std::sync::Arc;
 
-    /// Whether a change lets a pod be tried again that a plugin turned away.
+    /// Checks whether a change requeues a Pod that the plugin `by` rejected.
     fn check(text: &str, by: &str, change: &Change<'_>, expect: bool) {
         let mut queue = Queue::default();
         let pod = Arc::new(pod(text));
@@ -251,7 +250,7 @@ mod tests {
         assert_eq!(queue.lengths().2 == 0, expect, "{text} after {by}");
     }
 
-    /// Whether a node that comes or changes lets a pod be tried again.
+    /// Checks whether a new or changed node requeues a Pod.
     fn check_node(pod: &str, by: &str, before: &str, after: &str, expect: bool) {
         let after = node(after);
         let before = (!before.is_empty()).then(|| node(before));

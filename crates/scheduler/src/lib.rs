@@ -1,9 +1,9 @@
-//! kube-scheduler: queue, cycle, one module per plugin, preemption.
+//! kube-scheduler: the queue, the scheduling cycle, the plugins and preemption.
 //!
-//! Models kube-scheduler. Known deviations:
-//! - DynamicResources, gang scheduling and extenders are absent.
-//! - A cycle takes a fixed time, and up to 64 pods are placed at one moment.
-//! - A pod that is resized in place counts with its new requests at once.
+//! Known deviations:
+//! - DynamicResources, gang scheduling and extenders aren't simulated.
+//! - A cycle takes a fixed time, and up to 64 Pods are scheduled at the same instant.
+//! - A Pod that is resized in place counts with its new requests immediately.
 
 pub mod bench;
 mod binding;

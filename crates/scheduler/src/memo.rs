@@ -1,8 +1,8 @@
-//! What was found out about nodes for the pods of one class, remembered as long as it holds.
+//! Caches filter results and scores for each Pod equivalence class.
 //!
-//! A plugin whose verdict and score depend only on the node and its pods is asked once for each
-//! generation of the node. Results are the same as without the memory, as upstream's opportunistic
-//! batching promises too, but every node of the sample takes part in every cycle.
+//! A plugin that depends only on a node and its Pods runs once per node generation. As with
+//! upstream's opportunistic batching, the results are the same as without the cache, but here every
+//! sampled node takes part in every cycle.
 
 use std::sync::Arc;
 
@@ -14,42 +14,43 @@ use crate::plugins::{Incoming, Scope, State, Verdict};
 use crate::preemption;
 use crate::profile::Profile;
 
-/// So many plugins can score a node by itself.
+/// The maximum number of node-local score plugins.
 pub const LOCAL_MAX: usize = 6;
-/// All memories together remember so many nodes.
+/// The maximum number of node entries across all memos.
 const ENTRIES_MAX: usize = 400_000;
 
-/// What is remembered for one class of pods.
+/// The cached results for one Pod class.
 #[derive(Clone, Default)]
 pub struct Memo {
-    /// What plugins count and follow.
+    /// The plugins' incremental state.
     pub state: State,
-    /// The generation of the node that was looked at, and of the images; zero for none.
+    /// For each node, the node generation and image version of its cached result, or zero if there
+    /// is none.
     looked_at: Vec<(u64, u32)>,
-    /// 0 where the node passed, else one more than the place in `rejections`.
+    /// For each node, a 1-based index into `rejections`, or 0 if it passed.
     verdicts: Vec<u16>,
     scores: Vec<[i32; LOCAL_MAX]>,
-    /// Different rejections: by which plugin, with which verdict.
+    /// The distinct rejections, each with its plugin.
     pub rejections: Vec<(&'static str, Verdict)>,
-    /// How the last pod of the class failed.
+    /// The last scheduling failure in this class.
     pub failure: Option<Failure>,
     last_used: u64,
 }
 
-/// How a pod failed, for other pods of its class as long as nothing changes.
+/// A scheduling failure, reused for other Pods of the class until the cluster changes.
 #[derive(Clone)]
 pub struct Failure {
     /// The generation of the cache, and the number of other changes.
     pub stamp: (u64, u64),
-    /// Why no node would do.
+    /// Why no node is feasible.
     pub diagnosis: Arc<Diagnosis>,
-    /// What came of preemption, if it was tried.
+    /// The preemption result, if preemption ran.
     pub preemption: Option<preemption::Outcome>,
-    /// What was found on each node.
+    /// The per-node results.
     pub reports: Vec<NodeReport>,
 }
 
-/// The memories of the classes used last.
+/// The memos of the most recently used classes.
 #[derive(Default)]
 pub struct Memos {
     by_class: HashMap<(ClassId, Str), Memo>,
@@ -59,15 +60,15 @@ pub struct Memos {
 }
 
 impl Clone for Memos {
-    /// A copy begins without memories, which changes nothing but the time it takes.
+    /// A clone starts empty, which affects only performance.
     fn clone(&self) -> Memos {
         Memos::default()
     }
 }
 
 impl Memos {
-    /// Takes the memory of a class out, to be given back by [`Memos::give`]. `owner` parts pods of
-    /// one class that are spread with different pods.
+    /// Takes a class's memo. Return it with [`Memos::give`]. `owner` distinguishes Pods of one
+    /// class that have different default spread selectors.
     pub fn take(&mut self, cache: &Cache, class: ClassId, owner: &Str) -> Memo {
         if self.numbering != cache.numbering {
             *self = Memos { numbering: cache.numbering, ..Memos::default() };
@@ -77,7 +78,7 @@ impl Memos {
         memo
     }
 
-    /// Gives a memory back.
+    /// Puts a memo back.
     pub fn give(&mut self, cache: &Cache, class: ClassId, owner: &Str, mut memo: Memo) {
         self.uses += 1;
         memo.last_used = self.uses;
@@ -99,7 +100,7 @@ impl Memos {
 }
 
 impl Memo {
-    /// Makes room for every node.
+    /// Resizes the memo to cover every node.
     pub fn fit(&mut self, cache: &Cache) {
         let nodes = cache.nodes.len();
         self.looked_at.resize(nodes, (0, 0));
@@ -107,8 +108,7 @@ impl Memo {
         self.scores.resize(nodes, [0; LOCAL_MAX]);
     }
 
-    /// The first rejection of a node by a plugin that needs to see no other node; 0 if none rejects
-    /// it. `filters` are the active ones among those plugins.
+    /// Returns a node's first rejection by the active node-local `filters`, or 0 if it passes.
     pub fn look(
         &mut self,
         cache: &Cache,
@@ -146,7 +146,7 @@ impl Memo {
         self.verdicts[at]
     }
 
-    /// One more than the place of a rejection in the list of different ones.
+    /// Interns a rejection and returns its 1-based index.
     pub fn number(&mut self, rejection: (&'static str, Verdict)) -> u16 {
         let known = self.rejections.iter().position(|r| *r == rejection);
         let at = known.unwrap_or_else(|| {
@@ -156,12 +156,12 @@ impl Memo {
         at as u16 + 1
     }
 
-    /// The score of a node that passed, by the plugin at a place in [`Profile::local_scorers`].
+    /// Returns a feasible node's score from the plugin at this index in [`Profile::local_scorers`].
     pub fn score(&self, id: NodeId, place: usize) -> i64 {
         i64::from(self.scores[id as usize][place])
     }
 
-    /// Forgets all nodes; for tests and for comparing with a plain evaluation.
+    /// Clears all per-node results, for tests and for comparison with uncached evaluation.
     pub fn forget(&mut self) {
         *self = Memo::default();
     }

@@ -1,5 +1,4 @@
-//! Whatever happens in a cluster, a cycle that uses what is remembered decides like one that
-//! remembers nothing.
+//! Property tests: a scheduling cycle gives the same result with and without cached results.
 
 use std::sync::Arc;
 
@@ -24,7 +23,7 @@ const NODES: [&str; 8] = [
     "cpu=4 memory=4Gi zone=x cordoned",
 ];
 
-/// A required or preferred pod affinity term.
+/// A required or preferred Pod affinity term.
 fn term(app: &str, key: &str) -> String {
     format!(r#"{{"labelSelector":{{"matchLabels":{{"app":"{app}"}}}},"topologyKey":"{key}"}}"#)
 }
@@ -66,19 +65,19 @@ fn templates() -> Vec<String> {
 
 #[derive(Clone, Debug)]
 enum Event {
-    /// A pod of this template is scheduled.
+    /// A Pod of this template is scheduled.
     Schedule(usize),
-    /// A pod goes, by place among those there are.
+    /// The Pod at this index is deleted.
     Remove(usize),
-    /// A pod begins to go.
+    /// A Pod starts terminating.
     Terminate(usize),
-    /// This node becomes like that one.
+    /// The first node is replaced with the spec of the second.
     Node(usize, usize),
-    /// A node goes.
+    /// A node is deleted.
     NodeGone(usize),
-    /// A pod of this template waits for room on this node.
+    /// A Pod of this template is nominated to this node.
     Nominate(usize, usize),
-    /// Classes are numbered anew.
+    /// Classes are renumbered.
     Forget,
 }
 
@@ -95,7 +94,7 @@ fn events() -> impl Strategy<Value = Vec<Event>> {
     prop::collection::vec(event, 1..80)
 }
 
-/// Plays events, and compares every cycle with one that remembers nothing.
+/// Applies the events, comparing every cycle with an uncached one.
 fn play(events: &[Event]) {
     let templates: Vec<_> = templates().iter().map(|t| Arc::new(pod(&format!("t {t}")))).collect();
     let mut cache = Cache::default();

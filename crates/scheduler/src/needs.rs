@@ -1,4 +1,4 @@
-//! What a pod's spec means to the scheduler, worked out once for all pods that share the spec.
+//! The scheduling requirements of a Pod spec, computed once for all Pods that share the spec.
 
 use std::sync::Arc;
 
@@ -13,20 +13,20 @@ use crate::plugins::image_locality;
 use crate::volumes;
 use client::resources::{Resources, of_pod};
 
-/// The scheduling-relevant part of a pod's spec.
+/// The scheduling-relevant part of a Pod's spec.
 #[derive(Debug)]
 pub struct Needs {
     /// The spec.
     pub spec: Arc<PodSpec>,
-    /// What it asks for.
+    /// The Pod's resource requests.
     pub requests: Resources,
-    /// The same with assumed values where nothing is asked, for scoring.
+    /// The requests with scoring defaults filled in for missing ones.
     pub assumed: Resources,
     /// Host ports: protocol, host address, port.
     pub ports: Vec<(Str, Str, i32)>,
-    /// Names of its images, with a tag.
+    /// The image names, each with a tag.
     pub images: Vec<Str>,
-    /// Whether it uses volumes that the scheduler has to look at.
+    /// Whether the Pod has volumes that affect scheduling.
     pub has_volumes: bool,
     terms: Arc<Terms>,
 }
@@ -34,40 +34,40 @@ pub struct Needs {
 /// Pod affinity of a class.
 #[derive(Debug, Clone, Default)]
 pub struct Terms {
-    /// Required pod affinity.
+    /// Required Pod affinity.
     pub affinity: Vec<Term>,
-    /// Required pod anti-affinity.
+    /// Required Pod anti-affinity.
     pub anti_affinity: Vec<Term>,
-    /// Preferred pod affinity, and anti-affinity with negative weight.
+    /// Preferred Pod affinity, and anti-affinity with negative weight.
     pub preferred: Vec<(i64, Term)>,
 }
 
 impl Terms {
-    /// Whether there are any.
+    /// Whether there are no terms.
     pub fn is_empty(&self) -> bool {
         self.affinity.is_empty() && self.anti_affinity.is_empty() && self.preferred.is_empty()
     }
 }
 
-/// A pod affinity term with its selectors made ready.
+/// A Pod affinity term with compiled selectors.
 #[derive(Debug, Clone)]
 pub struct Term {
-    /// Which pods.
+    /// The Pod label selector.
     pub selector: Selector,
-    /// In which namespaces by name; empty with no namespace selector means the pod's own.
+    /// The namespaces to match. If empty with no namespace selector, the Pod's namespace is used.
     pub namespaces: Vec<Str>,
-    /// In which namespaces by label.
+    /// The namespace label selector.
     pub namespace_selector: Option<Selector>,
-    /// What counts as the same place.
+    /// The node label that defines a topology domain.
     pub topology_key: Str,
-    /// Label keys whose values are taken from the incoming pod.
+    /// Label keys whose values are taken from the incoming Pod.
     pub match_keys: Vec<Str>,
-    /// Label keys whose values must differ from the incoming pod's.
+    /// Label keys whose values must differ from the incoming Pod's.
     pub mismatch_keys: Vec<Str>,
 }
 
 impl Needs {
-    /// Works out the needs of a spec.
+    /// Computes the requirements of a spec.
     pub fn of(spec: &Arc<PodSpec>) -> Needs {
         let mut ports = Vec::new();
         let sidecars =
@@ -120,17 +120,17 @@ impl Needs {
         }
     }
 
-    /// Whether there is any pod affinity, required or preferred.
+    /// Whether there is any Pod affinity, required or preferred.
     pub fn has_pod_affinity(&self) -> bool {
         !self.terms.is_empty()
     }
 
-    /// Whether there is required pod anti-affinity.
+    /// Whether there is required Pod anti-affinity.
     pub fn has_anti_affinity(&self) -> bool {
         !self.terms.anti_affinity.is_empty()
     }
 
-    /// The pod affinity of pods with these labels: label keys to match are filled in.
+    /// Returns the affinity terms for Pods with these labels, with `matchLabelKeys` resolved.
     pub fn terms_for(&self, labels: &Map<Str>) -> Arc<Terms> {
         let keyed = |term: &Term| !(term.match_keys.is_empty() && term.mismatch_keys.is_empty());
         let own = &self.terms;
@@ -147,7 +147,7 @@ impl Needs {
         })
     }
 
-    /// Required node affinity terms; `None` if any node will do.
+    /// Returns the required node affinity terms, or `None` if any node matches.
     pub fn node_terms(&self) -> Option<&[NodeSelectorTerm]> {
         let affinity = self.spec.affinity.as_ref()?.node_affinity.as_ref()?;
         let required = affinity.required_during_scheduling_ignored_during_execution.as_ref()?;
@@ -182,7 +182,7 @@ impl Term {
         }
     }
 
-    /// With `matchLabelKeys` and `mismatchLabelKeys` made part of the selector.
+    /// Returns the term with `matchLabelKeys` and `mismatchLabelKeys` merged into the selector.
     fn resolved(&self, labels: &Map<Str>) -> Term {
         let mut term = self.clone();
         let keys = [
@@ -201,7 +201,8 @@ impl Term {
         term
     }
 
-    /// Whether the term of a pod in `owner_namespace` means a pod with these labels in `namespace`.
+    /// Whether this term, on a Pod in `owner_namespace`, matches a Pod with these labels in
+    /// `namespace`.
     pub fn matches(
         &self,
         owner_namespace: &str,

@@ -1,21 +1,21 @@
-//! Nominated pods: those that wait for room which is being made for them on a node.
+//! Nominated Pods: Pods that are waiting for preemption to free resources on a node.
 
 use api::core::v1::Pod;
 use api::object::Key;
 
 use crate::cache::{Cache, Placed};
 
-/// A pod that waits for room on a node.
+/// A Pod nominated to a node.
 #[derive(Clone, Debug)]
 pub struct Nominee {
-    /// The pod.
+    /// The Pod.
     pub key: Key,
-    /// As if it were there.
+    /// The cache entry that the Pod would have on the node.
     pub placed: Placed,
 }
 
 impl Cache {
-    /// Notes that a pod waits for room on a node; an empty name withdraws it.
+    /// Nominates a Pod to a node. An empty name clears the nomination.
     pub fn nominate(&mut self, pod: &Pod, node: &str) {
         let key = Key::of(&pod.metadata);
         let id = self.by_name.get(node).copied();
@@ -30,7 +30,7 @@ impl Cache {
         }
     }
 
-    /// The pod does not wait for room on a node any more.
+    /// Clears a Pod's nomination.
     pub fn withdraw(&mut self, key: &Key) {
         let Some(id) = self.nominated.remove(key) else { return };
         if let Some(nominees) = self.nominees.get_mut(&id) {

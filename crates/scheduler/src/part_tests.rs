@@ -1,4 +1,4 @@
-//! The scheduler on a fake API server: what it writes, says and waits for.
+//! Tests the scheduler's writes, events and retries against a fake API server.
 
 use api::core::v1::{Node, PersistentVolume, PersistentVolumeClaim, Pod};
 use api::object::Object;
@@ -256,7 +256,7 @@ fn the_fewest_and_least_important_victims_go() {
     assert!(log.contains("-Pod x") && !log.contains("-Pod y") && !log.contains("-Pod z"), "{log}");
 }
 
-/// A budget for pods labelled `app=db` that allows so many disruptions.
+/// Returns a PodDisruptionBudget for `app=db` that allows `allowed` disruptions.
 fn budget(allowed: i32) -> PodDisruptionBudget {
     object(&format!(
         r#"{{"metadata":{{"name":"b","namespace":"default"}},
@@ -265,7 +265,8 @@ fn budget(allowed: i32) -> PodDisruptionBudget {
     ))
 }
 
-/// Who goes and where room is made for a pod `vip` of priority 1000: `node: victim victim`.
+/// Checks the nominated node and the victims for a Pod `vip` of priority 1000, as `node: victim
+/// victim`.
 fn check_preemption(nodes: &[&str], there: &[&str], allowed: i32, vip: &str, expect: &str) {
     let mut bench = bench(nodes, there);
     bench.put(Object::new(budget(allowed)));
@@ -293,7 +294,7 @@ fn a_budget_protects_only_as_many_pods_as_it_must() {
         "y on=a cpu=1 app=db priority=2",
         "web on=a cpu=1 app=web priority=3",
     ];
-    // The budget allows the more important one to go, so that the other is the protected one.
+    // The budget's one disruption goes to the higher-priority Pod, so the other Pod is protected.
     check_preemption(&["a cpu=3"], &there, 1, "cpu=1", "a: y");
     check_preemption(&["a cpu=3"], &there, 1, "cpu=2", "a: web y");
 }
@@ -325,7 +326,7 @@ fn a_node_with_fewer_victims_is_chosen_although_each_is_as_important() {
     check_preemption(&["a cpu=4", "b cpu=4"], &there, 0, "cpu=4", "b: b1");
 }
 
-/// The lowest priority there is adds nothing to the sum, so that only the count tells the nodes apart.
+/// The minimum priority adds nothing to the sum, so only the victim count distinguishes the nodes.
 #[test]
 fn of_nodes_with_equal_sums_the_one_with_fewer_victims_is_chosen() {
     let lowest = i32::MIN;
@@ -407,7 +408,7 @@ const WITH_CLAIM: &str =
 #[test]
 fn a_missing_claim_is_named() {
     let mut bench = bench(&["a cpu=4"], &[WITH_CLAIM]);
-    // Nothing could be asked about making room: the second half says that its state is missing.
+    // Preemption couldn't run, so the message ends with an error about its missing state.
     let text = r#"0/1 nodes are available: persistentvolumeclaim "c" not found. not found"#;
     assert_eq!(condition(&bench, "p"), format!("False Unschedulable: {text}"));
     bench.put(Object::new(class("slow", "Immediate", "x")));
@@ -634,8 +635,8 @@ fn what_would_be_decided_can_be_asked_for() {
     assert_eq!(told.node.as_deref(), Some("b"));
 }
 
-/// NodeResourcesFit of `a`: (4000 - 1000) / 4000 = 75 and (8192 - 200) / 8192 = 97, together 86. The
-/// raw score of a taint is how many are not tolerated, the normalised one is the better the fewer.
+/// NodeResourcesFit on `a`: (4000 - 1000) / 4000 = 75 and (8192 - 200) / 8192 = 97, averaging 86.
+/// The raw taint score counts untolerated taints, and normalization reverses it.
 #[test]
 fn every_score_of_a_placed_pod_is_kept() {
     let nodes = ["a cpu=4 memory=8Gi", "b cpu=8 memory=8Gi taint=x:PreferNoSchedule"];

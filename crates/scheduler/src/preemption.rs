@@ -1,8 +1,9 @@
-//! DefaultPreemption: makes room for a pod by taking away pods of lower priority.
+//! The DefaultPreemption PostFilter plugin: evicts lower-priority Pods so that a Pod can be
+//! scheduled.
 //!
-//! Models the PostFilter plugin. Known deviations:
-//! - Nodes are tried one after the other, not side by side.
-//! - Extenders are not known.
+//! Known deviations:
+//! - Nodes are evaluated sequentially, not in parallel.
+//! - Extenders aren't supported.
 
 use std::cmp::Reverse;
 
@@ -16,38 +17,38 @@ use crate::cycle::{Cycle, Filters, prepare};
 use crate::decision::{Diagnosis, summary};
 use crate::plugins::{Incoming, Verdict};
 
-/// A node that could take the pod, and what would have to go.
+/// A node where the Pod would fit after preemption.
 #[derive(Clone, Debug)]
 pub struct Candidate {
     /// The node.
     pub node: NodeId,
     /// The victims, most important first.
     pub victims: Victims,
-    /// How many of them a disruption budget protects.
+    /// The number of victims that would violate a PodDisruptionBudget.
     pub violations: usize,
 }
 
-/// What came of it.
+/// The result of preemption.
 #[derive(Clone, Debug)]
 pub enum Outcome {
-    /// This node, once its victims are gone.
+    /// Nominate this node and preempt its victims.
     Nominate(Candidate),
-    /// Nothing; the second half of the FailedScheduling text.
+    /// Preemption wouldn't help. Holds the second part of the FailedScheduling message.
     Nothing(String),
-    /// Not tried: the pod was turned away before all plugins had prepared what the search needs.
+    /// Preemption didn't run, because the Pod was rejected before all PreFilter plugins had run.
     Unprepared,
-    /// The pod waits for room that is being made already; with the text.
+    /// The victims of an earlier preemption are still terminating. Holds the message.
     Waits(String),
 }
 
 const NOT_HELPFUL: Str = lit!("Preemption is not helpful for scheduling");
 const NO_VICTIMS: Str = lit!("No preemption victims found for incoming pod");
-/// At least so many nodes are tried, if there are so many …
+/// The default `minCandidateNodesAbsolute`.
 const TRIED_MIN: usize = 100;
-/// … and at least such a share, in per cent.
+/// The default `minCandidateNodesPercentage`.
 const TRIED_PERCENT: usize = 10;
 
-/// Looks for the node where taking pods away costs least.
+/// Finds the node where preemption is least disruptive.
 pub fn run(
     cycle: &mut Cycle<'_>,
     pod: &Incoming,
@@ -81,8 +82,8 @@ pub fn run(
         }
     } else if let Ok(filters) = prepare(cycle.cache, cycle.profile, pod, &mut cycle.memo.state) {
         let enough = (may_help.len() * TRIED_PERCENT / 100).max(TRIED_MIN);
-        // Where to begin differs from pod to pod, but uses up no chance: pods alike may share an
-        // answer.
+        // The start offset varies by Pod but doesn't consume the RNG, so that equivalent Pods can
+        // share a result.
         let first =
             pod.key.name.bytes().fold(7usize, |n, byte| (n * 31 + usize::from(byte)) % 65_521);
         for i in 0..may_help.len() {
@@ -105,7 +106,7 @@ pub fn run(
     }
 }
 
-/// Whether the pod already has a node where pods of lower priority are on their way out.
+/// Whether lower-priority Pods are still terminating on the Pod's nominated node.
 fn waits_for_victims(cache: &Cache, pod: &Incoming, diagnosis: &Diagnosis) -> bool {
     let nominated = &pod.pod.status.nominated_node_name;
     let Some(id) = cache.by_name.get(nominated) else { return false };
@@ -145,7 +146,8 @@ fn try_node(
         cycle.memo.state.follow(cycle.cache);
         return Err(verdict.reasons().to_vec());
     }
-    // Give back as many as possible: first those that a budget protects, the most important first.
+    // Reprieve as many victims as possible: those protected by a PodDisruptionBudget first, each
+    // group by importance.
     base::sort::by_key(&mut out, importance);
     let (protected, free) = split_by_budget(cycle.cache, out, budgets);
     let mut victims: Victims = Vec::new();
@@ -173,7 +175,7 @@ fn importance((key, placed): &(Key, Placed)) -> (Reverse<i32>, i64, Key) {
     (Reverse(placed.priority), placed.start, key.clone())
 }
 
-/// Pods with what is known of them on their node.
+/// Victim Pods with their cache entries.
 pub type Victims = Vec<(Key, Placed)>;
 
 fn split_by_budget(
@@ -207,8 +209,8 @@ fn split_by_budget(
     (protected, free)
 }
 
-/// Fewest broken budgets, lowest highest priority, lowest sum of priorities, fewest victims, latest
-/// start.
+/// Picks a node by fewest PDB violations, lowest top victim priority, lowest priority sum, fewest
+/// victims and then latest start time.
 fn best(candidates: Vec<Candidate>) -> Option<Candidate> {
     candidates.into_iter().min_by_key(|candidate| {
         let highest = candidate.victims.first().map_or(i32::MIN, |(_, p)| p.priority);

@@ -1,10 +1,10 @@
-//! Profiles: which plugins run, with which weights and arguments, for pods that ask for a scheduler
-//! by name.
+//! KubeSchedulerConfiguration and its profiles: the plugins, weights and arguments for each
+//! `schedulerName`.
 //!
-//! Models KubeSchedulerConfiguration. Known deviations:
-//! - Plugins cannot be ordered anew, and at the extension points besides multiPoint, filter and score only
-//!   DefaultPreemption (postFilter) can be turned off.
-//! - Extenders and plugins that are not in the tree are refused.
+//! Known deviations:
+//! - Plugins can't be reordered. Outside multiPoint, filter and score, only DefaultPreemption
+//!   (postFilter) can be disabled.
+//! - Extenders and out-of-tree plugins are rejected.
 
 use std::sync::Arc;
 
@@ -31,24 +31,24 @@ use crate::plugins::{
 pub struct Slot {
     /// The plugin.
     pub plugin: Arc<dyn Plugin>,
-    /// How much its score counts; 0 if it does not score.
+    /// The score weight, or 0 if the plugin doesn't score.
     pub weight: i64,
-    /// Whether it filters.
+    /// Whether the plugin runs as a filter.
     pub filters: bool,
 }
 
-/// The plugins for the pods that ask for one scheduler.
+/// A scheduling profile: the plugins for one `schedulerName`.
 #[derive(Clone)]
 pub struct Profile {
-    /// The scheduler's name, as pods ask for it.
+    /// The profile's `schedulerName`.
     pub name: Str,
     /// The plugins in the order in which they filter.
     pub slots: Arc<[Slot]>,
-    /// Those that score a node by itself.
+    /// The indexes of the score plugins that depend on one node only.
     pub local_scorers: Arc<[usize]>,
-    /// Whether pods may take the place of others.
+    /// Whether preemption is enabled.
     pub preempts: bool,
-    /// How many nodes are enough, in per cent, if these pods have a share of their own.
+    /// The profile's override of `percentageOfNodesToScore`.
     pub percentage_of_nodes: Option<usize>,
 }
 
@@ -57,11 +57,11 @@ pub struct Profile {
 pub struct Config {
     /// The profiles, at least one.
     pub profiles: Vec<Profile>,
-    /// How many nodes are enough, in per cent; 0 lets the cluster's size decide.
+    /// `percentageOfNodesToScore`. 0 adapts to the cluster size.
     pub percentage_of_nodes: usize,
-    /// The first wait of a pod that was turned away.
+    /// The initial backoff of an unschedulable Pod.
     pub backoff_first: Duration,
-    /// The longest.
+    /// The maximum backoff.
     pub backoff_max: Duration,
 }
 
@@ -88,7 +88,7 @@ const KIND: &str = "KubeSchedulerConfiguration";
 const PREEMPTION: &str = "DefaultPreemption";
 /// Plugins besides those that filter and score.
 const OTHERS: [&str; 4] = ["PrioritySort", "SchedulingGates", PREEMPTION, "DefaultBinder"];
-/// The fields of a configuration. What concerns the process, not its decisions, is not looked at.
+/// The valid configuration fields. Those that don't affect scheduling decisions are ignored.
 const FIELDS: &[&str] = &[
     "apiVersion",
     "kind",
@@ -230,7 +230,7 @@ impl Profile {
 }
 
 impl Config {
-    /// Reads a `KubeSchedulerConfiguration`. Says what is wrong with it.
+    /// Parses and validates a `KubeSchedulerConfiguration`.
     pub fn from_json(json: &Json) -> Result<Config, String> {
         for (key, expect) in [("apiVersion", API_VERSION), ("kind", KIND)] {
             if json.get(key).is_some_and(|given| given.as_str() != Some(expect)) {
@@ -267,7 +267,7 @@ impl Config {
         Ok(config)
     }
 
-    /// The profile for pods that ask for a scheduler; an empty name means the first.
+    /// Returns the profile for a `schedulerName`. An empty name selects the first.
     pub fn profile(&self, name: &str) -> Option<&Profile> {
         if name.is_empty() {
             return self.profiles.first();
@@ -276,7 +276,7 @@ impl Config {
     }
 }
 
-/// A plugin with arguments; `None` for those that take none.
+/// Creates a plugin from its arguments. Returns `None` for plugins that take none.
 pub fn configured(name: &str, args: &Json) -> Result<Option<Arc<dyn Plugin>>, String> {
     let plugin: Arc<dyn Plugin> = match name {
         "NodeResourcesFit" => Arc::new(fit(args)?),
@@ -384,7 +384,7 @@ fn has_preemption(json: &Json) -> bool {
     is_in("enabled") || !(is_in("disabled") || all_off)
 }
 
-/// Names a field that the configuration does not have.
+/// Returns an error if the JSON has an unknown field.
 fn only(json: &Json, place: &str, known: &[&str]) -> Result<(), String> {
     match json.fields().iter().find(|(key, _)| !known.contains(&key.as_str())) {
         Some((key, _)) => Err(format!("unknown field {:?} in {place}", key.as_str())),

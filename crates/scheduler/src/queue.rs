@@ -1,8 +1,7 @@
-//! The scheduling queue: pods that can be tried now, pods that wait out a backoff, and pods that
-//! wait for a change.
+//! The scheduler's priority queue: active, backoff and unschedulable Pods.
 //!
-//! Models the scheduler's priority queue. Known deviations:
-//! - There are no events in flight: a pod is tried at one moment, so nothing can change meanwhile.
+//! Known deviations:
+//! - In-flight events aren't tracked, because a scheduling attempt is instantaneous.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -16,18 +15,18 @@ use crate::hints::Change;
 use crate::needs::Needs;
 use crate::plugins::Plugins;
 
-/// A pod that waits to be scheduled.
+/// A Pod that waits to be scheduled.
 #[derive(Clone, Debug)]
 pub struct Waiting {
-    /// Its newest known state.
+    /// The Pod's latest state.
     pub pod: Arc<Pod>,
-    /// What brought it here.
+    /// The cause of the Pod being queued.
     pub trigger: Trigger,
-    /// How often it was tried.
+    /// The number of scheduling attempts.
     pub attempts: u32,
-    /// The plugins that turned it away last time.
+    /// The plugins that rejected the Pod in the last attempt.
     pub rejected_by: Plugins,
-    /// Its needs, once it was turned away.
+    /// The Pod's scheduling requirements, set once it has been rejected.
     pub needs: Option<Arc<Needs>>,
     place: Place,
 }
@@ -35,9 +34,9 @@ pub struct Waiting {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Place {
     Active(Rank),
-    /// Until then; the flag says that nothing but the wait can end it.
+    /// In backoff until the given time. The flag is set if the backoff can't be cut short.
     Backoff(Instant, bool, u64),
-    /// Since when, and its number.
+    /// Unschedulable since the given time, with a sequence number.
     Unschedulable(Instant, u64),
     Gated,
     InWork,
@@ -46,7 +45,7 @@ enum Place {
 /// The order of the active queue: priority, then time, then arrival.
 type Rank = (Reverse<i32>, Instant, u64);
 
-/// After this time a pod is tried again even if nothing changed.
+/// After this time a Pod is tried again even if nothing changed.
 const UNSCHEDULABLE_MAX: Duration = Duration::mins(5);
 
 /// The queue.
@@ -56,10 +55,10 @@ pub struct Queue {
     active: BTreeSet<(Rank, Key)>,
     /// Pods whose backoff may be cut short when there is nothing else to do.
     backoff: BTreeMap<(Instant, u64), Key>,
-    /// Pods after an error, whose backoff is always waited out.
+    /// Pods in backoff after an error, which is never cut short.
     backoff_errors: BTreeMap<(Instant, u64), Key>,
     unschedulable: BTreeMap<u64, (Instant, Key)>,
-    /// The same by the plugins that turned them away.
+    /// The unschedulable Pods, indexed by the plugins that rejected them.
     by_rejection: BTreeMap<Plugins, BTreeSet<u64>>,
     arrivals: u64,
     backoff_first: Duration,
@@ -88,7 +87,7 @@ impl Queue {
         }
     }
 
-    /// Adds a pod, or takes note of its change.
+    /// Adds or updates a Pod.
     pub fn add(&mut self, now: Instant, pod: Arc<Pod>, trigger: Trigger) {
         let key = Key::of(&pod.metadata);
         let gated = !pod.spec.scheduling_gates.is_empty();
@@ -111,15 +110,15 @@ impl Queue {
         }
     }
 
-    /// Forgets a pod.
+    /// Forgets a Pod.
     pub fn remove(&mut self, key: &Key) {
         self.unlist(key);
         self.pods.remove(key);
     }
 
-    /// Takes the next pod to try. It stays known until it is removed or turned away.
+    /// Takes the next Pod to schedule. It stays tracked until it is removed or rejected.
     ///
-    /// While no pod is active, one whose backoff is not over yet is taken early.
+    /// If the active queue is empty, a Pod is taken from the backoff queue early.
     pub fn pop(&mut self) -> Option<(Key, Waiting)> {
         let key = match self.active.pop_first() {
             Some((_, key)) => key,
@@ -131,7 +130,7 @@ impl Queue {
         Some((key, waiting.clone()))
     }
 
-    /// The pod found no node: it waits for a change that concerns the plugins in `rejected_by`.
+    /// Marks the Pod unschedulable until a change affects the plugins in `rejected_by`.
     pub fn turn_away(
         &mut self,
         now: Instant,
@@ -148,8 +147,7 @@ impl Queue {
         self.by_rejection.entry(rejected_by).or_default().insert(self.arrivals);
     }
 
-    /// Something went wrong that has nothing to do with nodes: the pod is tried again after its
-    /// backoff.
+    /// Retries the Pod after backoff, following an error unrelated to node fit.
     pub fn fail(&mut self, now: Instant, key: &Key) {
         self.unlist(key);
         let Some(waiting) = self.pods.get_mut(key) else { return };
@@ -160,7 +158,7 @@ impl Queue {
         self.backoff_errors.insert((until, self.arrivals), key.clone());
     }
 
-    /// Something changed: the pods that it may concern are tried again, after their backoff.
+    /// Requeues the Pods that a change may make schedulable, subject to their backoff.
     pub fn changed(&mut self, now: Instant, change: &Change<'_>) {
         let plugins = change.plugins();
         let groups = self.by_rejection.iter().filter(|(set, _)| **set == 0 || *set & plugins != 0);
@@ -177,7 +175,7 @@ impl Queue {
         }
     }
 
-    /// Moves pods whose waiting time is over.
+    /// Moves Pods whose waiting time is over.
     pub fn tick(&mut self, now: Instant) {
         for errors in [false, true] {
             let list = |queue: &Queue| -> Option<(Instant, Key)> {
@@ -204,18 +202,18 @@ impl Queue {
         [errors, flush].into_iter().flatten().min()
     }
 
-    /// Whether there is a pod to try.
+    /// Whether there is a Pod to try.
     pub fn has_work(&self) -> bool {
         !self.active.is_empty() || !self.backoff.is_empty()
     }
 
-    /// How many pods are active, in backoff, and unschedulable.
+    /// How many Pods are active, in backoff, and unschedulable.
     pub fn lengths(&self) -> (usize, usize, usize) {
         let backoff = self.backoff.len() + self.backoff_errors.len();
         (self.active.len(), backoff, self.unschedulable.len())
     }
 
-    /// A waiting pod.
+    /// A waiting Pod.
     pub fn get(&self, key: &Key) -> Option<&Waiting> {
         self.pods.get(key)
     }
@@ -266,7 +264,7 @@ impl Queue {
     }
 }
 
-/// The first wait after the first attempt, doubling up to the longest.
+/// Returns the backoff after `attempts` attempts, doubling from `first` up to `max`.
 fn backoff(attempts: u32, first: Duration, max: Duration) -> Duration {
     let doubled = first * (1 << attempts.saturating_sub(1).min(10));
     doubled.min(max)

@@ -1,4 +1,4 @@
-//! What the scheduler writes into pods' statuses, and about them into events.
+//! Builds the scheduler's Pod status updates and events.
 
 use api::core::v1::{ObjectReference, Pod, PodCondition};
 use api::json::Json;
@@ -8,7 +8,7 @@ use api::wire::{Patch, Request, Subresource, Verb};
 use base::{Instant, lit};
 use client::plan::EventSpec;
 
-/// The condition of a pod that found no node.
+/// The condition of a Pod that found no node.
 pub fn unschedulable(now: Instant, pod: &Pod, reason: &str, message: &str) -> PodCondition {
     PodCondition {
         type_: lit!("PodScheduled"),
@@ -21,7 +21,7 @@ pub fn unschedulable(now: Instant, pod: &Pod, reason: &str, message: &str) -> Po
     }
 }
 
-/// The condition of a pod that is deleted to make room for another.
+/// Returns the condition for a preempted Pod.
 pub fn preempted(now: Instant, pod: &Pod, scheduler: &str) -> PodCondition {
     PodCondition {
         type_: lit!("DisruptionTarget"),
@@ -34,7 +34,7 @@ pub fn preempted(now: Instant, pod: &Pod, scheduler: &str) -> PodCondition {
     }
 }
 
-/// The request that sets a condition and the nominated node; `None` where the pod has both already.
+/// The request that sets a condition and the nominated node; `None` where the Pod has both already.
 pub fn status(pod: &Pod, mut condition: PodCondition, nominated: Option<&str>) -> Option<Request> {
     let known = pod.status.conditions.iter().find(|c| c.type_ == condition.type_);
     if let Some(known) = known
@@ -85,7 +85,7 @@ fn patch(pod: &Pod, status: Json) -> Request {
     request
 }
 
-/// A reference to a pod at its revision.
+/// Returns a reference to the Pod, including its resourceVersion.
 pub fn reference(pod: &Pod) -> ObjectReference {
     ObjectReference {
         api_version: lit!("v1"),
@@ -98,7 +98,7 @@ pub fn reference(pod: &Pod) -> ObjectReference {
     }
 }
 
-/// A note about a pod.
+/// Builds an event for a Pod.
 pub fn note(pod: &Pod, type_: &str, reason: &str, message: &str) -> EventSpec {
     EventSpec {
         about: reference(pod),

@@ -1,4 +1,4 @@
-//! The scheduler as a part of the cluster: what it watches and how it takes note of changes.
+//! The scheduler component: its watches and event handlers.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -28,7 +28,7 @@ use crate::queue::Queue;
 
 /// How many decisions are kept.
 const DECISIONS_MAX: usize = 1_000;
-/// How many of them keep what was found on each node.
+/// How many decisions keep their per-node reports.
 const REPORTS_MAX: usize = 100;
 
 /// kube-scheduler.
@@ -45,11 +45,11 @@ pub struct Scheduler {
     pub(crate) busy_until: Instant,
     pub(crate) asking: BTreeMap<u64, Asked>,
     pub(crate) pending: BTreeMap<Key, Pending>,
-    /// How often something changed that cycles look at and generations of nodes do not show.
+    /// Counts the changes that affect scheduling but not node generations.
     pub(crate) changes: u64,
-    /// When pods give up on their volumes, in order; some of them may have them by now.
+    /// The volume binding deadlines, in order. Some of these Pods may already be bound.
     pub(crate) deadlines: VecDeque<(Instant, Key)>,
-    /// Claims changed since pods that wait for volumes were looked at.
+    /// Whether a PVC has changed since the Pods waiting for volumes were last checked.
     pub(crate) claims_changed: bool,
     pub(crate) candidate: Option<Candidate>,
     selectors: HashMap<(ClassId, Str), Option<Arc<Selector>>>,
@@ -82,12 +82,12 @@ fn kinds() -> [&'static api::KindInfo; KINDS] {
 }
 
 impl Scheduler {
-    /// A scheduler whose choices among equals come from `seed`.
+    /// Creates a scheduler that breaks ties with an RNG seeded by `seed`.
     pub fn new(seed: u64) -> Scheduler {
         Scheduler::with_config(seed, Config::default())
     }
 
-    /// A scheduler with a configuration of its own.
+    /// Creates a scheduler with a custom configuration.
     pub fn with_config(seed: u64, config: Config) -> Scheduler {
         Scheduler::from_parts(Rng::stream(seed, "kube-scheduler"), config)
     }
@@ -123,17 +123,17 @@ impl Scheduler {
         }
     }
 
-    /// The last decision about a pod, if it is still kept.
+    /// The last decision about a Pod, if it is still kept.
     pub fn decision(&self, namespace: &str, name: &str) -> Option<&Decision> {
         self.decisions.get(&Key::new(namespace, name))
     }
 
-    /// How many pods are active, in backoff, and unschedulable.
+    /// How many Pods are active, in backoff, and unschedulable.
     pub fn queue_lengths(&self) -> (usize, usize, usize) {
         self.queue.lengths()
     }
 
-    /// A pod as the scheduler last saw it.
+    /// A Pod as the scheduler last saw it.
     pub(crate) fn known_pod(&self, namespace: &str, name: &str) -> Option<Arc<Pod>> {
         self.caches.all::<Pod>().arc(&Key::new(namespace, name))
     }
@@ -150,13 +150,13 @@ impl Scheduler {
         out.send(self.asked, request);
     }
 
-    /// A request with the scheduler's name and the cause under which it is made for a pod.
+    /// Tags a request for a Pod with the scheduler's name and the request's cause.
     pub(crate) fn signed(&self, request: Request, pod: &Pod, trigger: Trigger) -> Request {
         let actor = self.name_for(pod);
         request.by(lit!("kube-scheduler"), Cause { actor, trigger })
     }
 
-    /// The name of the profile that a pod is scheduled by.
+    /// The name of the profile that a Pod is scheduled by.
     pub(crate) fn name_for(&self, pod: &Pod) -> Str {
         let profile = self.config.profile(&pod.spec.scheduler_name);
         profile.map(|profile| profile.name.clone()).unwrap_or_default()
@@ -204,7 +204,7 @@ impl Scheduler {
         }
     }
 
-    /// Takes note of what volume plugins look at; false if it is something else.
+    /// Handles a change to a storage object. Returns `false` for any other kind.
     fn volume_changed(&mut self, now: Instant, delta: &Delta) -> bool {
         let (key, new) = (delta.key(), &delta.new);
         let volumes = &mut self.cache.volumes;
@@ -254,7 +254,7 @@ impl Scheduler {
         true
     }
 
-    /// Services and controllers decide what system-default spreading counts.
+    /// Tracks Services and controllers, which determine the default topology spread selector.
     fn owner_changed(&mut self, delta: &Delta) {
         let same = match (&delta.old, &delta.new) {
             (Some(old), Some(new)) => {
@@ -308,7 +308,7 @@ impl Scheduler {
         }
     }
 
-    /// The pod is deleted, finished, or not to be scheduled any more.
+    /// Handles a Pod that was deleted, has finished or no longer needs scheduling.
     fn pod_gone(&mut self, now: Instant, key: &Key, pod: Option<&Pod>) {
         self.queue.remove(key);
         self.cache.withdraw(key);
@@ -318,7 +318,7 @@ impl Scheduler {
         self.leave_node(now, key, pod);
     }
 
-    /// Takes a pod off its node, which may make room for others.
+    /// Removes a Pod from its node, which may make other Pods schedulable.
     pub(crate) fn leave_node(&mut self, now: Instant, key: &Key, pod: Option<&Pod>) {
         if let Some((_, placed)) = self.cache.remove_pod(key)
             && let Some(pod) = pod
@@ -344,8 +344,8 @@ impl Scheduler {
         }
     }
 
-    /// What system-default spreading counts for a pod, pods that its Services and its controller
-    /// select; and the name under which pods of one class with the same answer go.
+    /// Returns the default topology spread selector, from the Pod's Services and controller, and a
+    /// memo key shared by Pods with the same selector.
     pub(crate) fn spread_selector(
         &mut self,
         class: ClassId,

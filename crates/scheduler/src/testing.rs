@@ -1,7 +1,7 @@
-//! Clusters in few words, for tests.
+//! A compact notation for test clusters.
 //!
-//! A node: `a cpu=4 zone=x taint=k=v:NoSchedule image=nginx:1=500 cordoned`. A pod: `p on=a cpu=1
-//! app=web priority=5 port=80 ns=other`, followed by ` | ` and JSON for its spec where needed.
+//! A node: `a cpu=4 zone=x taint=k=v:NoSchedule image=nginx:1=500 cordoned`. A Pod: `p on=a cpu=1
+//! app=web priority=5 port=80 ns=other`, optionally followed by ` | ` and JSON for its spec.
 
 use std::sync::Arc;
 
@@ -67,7 +67,7 @@ fn quantity(text: &str) -> Quantity {
     Quantity::parse(text).expect("a quantity")
 }
 
-/// Reads a pod.
+/// Reads a Pod.
 pub fn pod(text: &str) -> Pod {
     let (words, json) = text.split_once(" | ").unwrap_or((text, "{}"));
     let mut spec = PodSpec::default();
@@ -112,7 +112,7 @@ pub fn pod(text: &str) -> Pod {
     pod
 }
 
-/// A cluster of nodes and pods.
+/// A cluster of nodes and Pods.
 pub fn cluster(nodes: &[&str], pods: &[&str]) -> Cache {
     let mut cache = Cache::default();
     for text in nodes {
@@ -126,13 +126,13 @@ pub fn cluster(nodes: &[&str], pods: &[&str]) -> Cache {
     cache
 }
 
-/// What a default plugin says of each node: `a:ok b:Insufficient cpu`, `!` after what taking pods
-/// away cannot help.
+/// Returns a default plugin's verdict on each node, such as `a:ok b:Insufficient cpu`. `!` marks
+/// rejections that preemption can't resolve.
 pub fn verdicts(plugin: &str, nodes: &[&str], pods: &[&str], incoming: &str) -> String {
     verdicts_in(plugin, &mut cluster(nodes, pods), incoming)
 }
 
-/// The same in a cluster that is there.
+/// Like `verdicts`, for an existing cache.
 pub fn verdicts_in(plugin: &str, cache: &mut Cache, incoming: &str) -> String {
     let standard = Profile::standard("default-scheduler".into());
     let slot = standard.slots.iter().find(|slot| slot.plugin.name() == plugin).expect("a plugin");
@@ -165,7 +165,7 @@ fn by_name(cache: &Cache) -> Vec<crate::cache::NodeId> {
     cache.by_name.values().copied().collect()
 }
 
-/// The normalised score that a default plugin gives each node: `a:100 b:0`; nothing if it does not
+/// Returns a default plugin's normalized scores, such as `a:100 b:0`, or nothing if it doesn't
 /// score.
 pub fn scores(plugin: &str, nodes: &[&str], pods: &[&str], incoming: &str) -> String {
     let standard = Profile::standard("default-scheduler".into());
@@ -173,13 +173,13 @@ pub fn scores(plugin: &str, nodes: &[&str], pods: &[&str], incoming: &str) -> St
     scores_by(&*slot.plugin, &mut cluster(nodes, pods), incoming)
 }
 
-/// The same by a plugin with arguments.
+/// Like `scores`, for a configured plugin.
 pub fn scores_by(plugin: &dyn Plugin, cache: &mut Cache, incoming: &str) -> String {
     let incoming = Incoming::new(cache, &Arc::new(pod(incoming)), None);
     scores_for(plugin, cache, &incoming)
 }
 
-/// The same for a pod that is worked out.
+/// Like `scores_by`, for a prepared Pod.
 pub fn scores_for(plugin: &dyn Plugin, cache: &Cache, incoming: &Incoming) -> String {
     let mut state = State::default();
     let nodes = by_name(cache);
@@ -195,7 +195,7 @@ pub fn scores_for(plugin: &dyn Plugin, cache: &Cache, incoming: &Incoming) -> St
     words.collect::<Vec<_>>().join(" ")
 }
 
-/// One cycle with a memory, without moving the cursor or using up chance.
+/// Runs one cycle with a memo, using a fresh cursor and RNG.
 pub fn cycle(cache: &mut Cache, memo: &mut Memo, incoming: &Incoming, seed: u64) -> Outcome {
     let profile = Profile::standard("default-scheduler".into());
     let mut cycle = Cycle { cache, profile: &profile, memo, percentage: 0, report: true };

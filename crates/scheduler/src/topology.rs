@@ -1,4 +1,4 @@
-//! Topology domains: which nodes a label key puts together, and counts for each domain.
+//! Topology domains: groups nodes by the value of a label, and keeps a count per domain.
 
 use std::sync::Arc;
 
@@ -11,12 +11,12 @@ use crate::cache::{Cache, NodeId};
 pub struct Domains {
     /// The label key.
     pub key: Str,
-    /// How many there are.
+    /// The number of domains.
     pub count: usize,
     of: Vec<u32>,
 }
 
-/// Of no domain: the node lacks the label.
+/// The domain index of a node that lacks the label.
 const NOWHERE: u32 = u32::MAX;
 
 impl Domains {
@@ -33,7 +33,7 @@ impl Domains {
         Domains { key: key.clone(), count: numbers.len(), of }
     }
 
-    /// The number of a node's domain.
+    /// Returns the index of a node's domain.
     pub fn of(&self, id: NodeId) -> Option<usize> {
         self.of.get(id as usize).filter(|domain| **domain != NOWHERE).map(|domain| *domain as usize)
     }
@@ -51,17 +51,17 @@ impl Cache {
     }
 }
 
-/// A number for each domain.
+/// A counter for each domain.
 #[derive(Clone, Debug)]
 pub struct Tally {
     /// The domains.
     pub domains: Arc<Domains>,
-    /// The numbers.
+    /// The counts, by domain index.
     pub counts: Vec<i64>,
 }
 
 impl Tally {
-    /// Zero everywhere.
+    /// Creates a tally with all counts at zero.
     pub fn new(domains: Arc<Domains>) -> Tally {
         let counts = vec![0; domains.count];
         Tally { domains, counts }
@@ -74,12 +74,12 @@ impl Tally {
         }
     }
 
-    /// The number for the domain of a node; `None` where it is in no domain.
+    /// Returns the count for a node's domain, or `None` if it has no domain.
     pub fn at(&self, id: NodeId) -> Option<i64> {
         self.domains.of(id).map(|domain| self.counts[domain])
     }
 
-    /// Whether the domain of a node counts anything.
+    /// Whether the count for a node's domain is positive.
     pub fn is_positive(&self, id: NodeId) -> bool {
         self.at(id).is_some_and(|count| count > 0)
     }

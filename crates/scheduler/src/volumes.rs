@@ -1,7 +1,7 @@
-//! Claims, volumes, storage classes and CSI nodes, as the volume plugins look at them.
+//! The scheduler's volume binder, with its cache of PVCs, PVs, StorageClasses and CSI objects.
 //!
-//! Models the scheduler's volume binder. Known deviations:
-//! - In-tree volumes are not translated to CSI.
+//! Known deviations:
+//! - In-tree volumes aren't translated to CSI.
 
 use std::sync::Arc;
 
@@ -12,14 +12,14 @@ use api::selector::Selector;
 use api::storage::v1::{CSIDriver, CSINode, CSIStorageCapacity, StorageClass};
 use base::{BTreeMap, HashMap, Str};
 
-/// The node for which a claim's volume is to be provisioned.
+/// The annotation that names the node to provision a PVC's volume for.
 pub const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
-/// A claim's binding is complete.
+/// The annotation that marks a PVC's binding as complete.
 pub const BIND_COMPLETED: &str = "pv.kubernetes.io/bind-completed";
-/// A volume's claim was chosen by the control plane.
+/// The annotation that marks a binding as chosen by the control plane.
 pub const BOUND_BY_CONTROLLER: &str = "pv.kubernetes.io/bound-by-controller";
 
-/// What is known of volumes.
+/// The cached storage objects.
 #[derive(Clone, Debug, Default)]
 pub struct Volumes {
     /// Claims.
@@ -28,37 +28,37 @@ pub struct Volumes {
     pub volumes: BTreeMap<Str, Arc<PersistentVolume>>,
     /// Storage classes.
     pub classes: BTreeMap<Str, Arc<StorageClass>>,
-    /// What CSI drivers say of each node.
+    /// CSINodes, by node name.
     pub csi_nodes: HashMap<Str, Arc<CSINode>>,
     /// CSI drivers.
     pub drivers: BTreeMap<Str, Arc<CSIDriver>>,
-    /// How much CSI drivers can still make, and where.
+    /// CSIStorageCapacity objects.
     pub capacities: BTreeMap<Key, Arc<CSIStorageCapacity>>,
-    /// Volumes promised to claims, until the claim is seen bound or the promise is taken back.
+    /// PVs assumed for a PVC, until the binding is observed or reverted.
     pub promised: BTreeMap<Str, Key>,
-    /// Nodes promised to claims whose volumes are to be provisioned.
+    /// The selected nodes assumed for PVCs that need provisioning.
     pub chosen: BTreeMap<Key, Str>,
 }
 
 /// How a claim gets its volume once the node is chosen.
 #[derive(Clone, Debug)]
 pub enum Step {
-    /// An existing volume.
+    /// Bind an existing PV.
     Bind(Key, Arc<PersistentVolume>),
-    /// A new one, made for the node.
+    /// Provision a new PV for the node.
     Provision(Key),
 }
 
 /// Why a claim gets no volume on a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lack {
-    /// There is none, and none can be made.
+    /// No PV matches, and none can be provisioned.
     Volume,
-    /// It could be made, but its driver has no room for it there.
+    /// The driver has too little storage capacity for the node.
     Space,
 }
 
-/// Whether the scheduler has to look at a volume.
+/// Whether a volume affects scheduling.
 pub fn matters(volume: &Volume) -> bool {
     volume.persistent_volume_claim.is_some()
         || volume.ephemeral.is_some()
@@ -68,7 +68,7 @@ pub fn matters(volume: &Volume) -> bool {
         || volume.rbd.is_some()
 }
 
-/// The claims of a pod; generic ephemeral volumes have claims named after pod and volume.
+/// The claims of a Pod; generic ephemeral volumes have claims named after Pod and volume.
 pub fn claims_of<'a>(pod: &'a Key, spec: &'a PodSpec) -> impl Iterator<Item = Key> + 'a {
     spec.volumes.iter().filter_map(move |volume| {
         let name = match (&volume.persistent_volume_claim, &volume.ephemeral) {
@@ -80,12 +80,12 @@ pub fn claims_of<'a>(pod: &'a Key, spec: &'a PodSpec) -> impl Iterator<Item = Ke
     })
 }
 
-/// Whether a claim has its volume for good.
+/// Whether a PVC is fully bound.
 pub fn is_bound(claim: &PersistentVolumeClaim) -> bool {
     !claim.spec.volume_name.is_empty() && claim.metadata.annotations.contains_key(BIND_COMPLETED)
 }
 
-/// Whether pods on a node can use a volume.
+/// Whether Pods on a node can use a volume.
 pub fn reaches(volume: &PersistentVolume, node: &Node) -> bool {
     let required = volume.spec.node_affinity.as_ref().and_then(|a| a.required.as_ref());
     required.is_none_or(|selector| {
@@ -101,13 +101,14 @@ fn class_of(claim: &PersistentVolumeClaim) -> &str {
 }
 
 impl Volumes {
-    /// Whether the claim's volume is chosen only when its pod gets a node.
+    /// Whether the PVC's binding mode is WaitForFirstConsumer.
     pub fn waits_for_pod(&self, claim: &PersistentVolumeClaim) -> bool {
         let class = self.classes.get(class_of(claim));
         class.is_some_and(|c| c.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer"))
     }
 
-    /// How the claim would get a volume on a node, those in `taken` left out; or why it cannot.
+    /// Returns how the PVC would get a volume on a node, excluding the PVs in `taken`, or why it
+    /// can't.
     pub fn step(
         &self,
         key: &Key,
@@ -133,7 +134,7 @@ impl Volumes {
         Ok(Step::Provision(key.clone()))
     }
 
-    /// Whether the claim's driver can make so large a volume for the node, as far as it publishes that.
+    /// Whether the PVC's driver has enough storage capacity for the node, if it publishes capacity.
     fn has_space(&self, claim: &PersistentVolumeClaim, node: &Node) -> bool {
         let class = class_of(claim);
         let driver = self.classes.get(class).and_then(|class| self.drivers.get(&class.provisioner));
@@ -207,7 +208,7 @@ impl Volumes {
             })
     }
 
-    /// What attaching a claim's volume would use up: CSI driver and volume.
+    /// Returns the CSI driver and volume ID that the PVC would count against the attach limit.
     pub fn attachment(&self, key: &Key) -> Option<(Str, Str)> {
         let claim = self.claims.get(key)?;
         if let Some(volume) = self.volumes.get(&claim.spec.volume_name) {
@@ -218,7 +219,7 @@ impl Volumes {
         Some((class.provisioner.clone(), key.to_string().into()))
     }
 
-    /// Keeps a promise in mind.
+    /// Assumes a binding or provisioning step in the cache.
     pub fn promise(&mut self, step: &Step, node: &Str) {
         match step {
             Step::Bind(claim, volume) => {
@@ -230,7 +231,7 @@ impl Volumes {
         }
     }
 
-    /// Takes the promises to a claim back, or forgets them because they were kept.
+    /// Clears the assumptions for a PVC, whether they were fulfilled or reverted.
     pub fn forget_promises(&mut self, claim: &Key) {
         self.promised.retain(|_, to| to != claim);
         self.chosen.remove(claim);

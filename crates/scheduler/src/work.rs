@@ -1,5 +1,4 @@
-//! How the scheduler works off its queue: one cycle for each pod, and what follows from its
-//! outcome.
+//! The scheduling loop: runs one cycle for each queued Pod and acts on the result.
 
 use std::sync::Arc;
 
@@ -21,12 +20,12 @@ use crate::queue::Waiting;
 use crate::report;
 use crate::scheduler::Scheduler;
 
-/// What a cycle takes.
+/// The virtual time that one cycle takes.
 const CYCLE: Duration = Duration::micros(300);
-/// How many pods are placed at one moment before the clock goes on.
+/// The maximum number of Pods scheduled before the clock advances.
 const BATCH_MAX: usize = 64;
 
-/// A pod with what its cycle needs.
+/// A Pod with what its cycle needs.
 struct Prepared {
     incoming: Incoming,
     memo: Memo,
@@ -34,7 +33,7 @@ struct Prepared {
 }
 
 impl Scheduler {
-    /// Places pods until the queue is empty or the moment is full.
+    /// Schedules Pods until the queue is empty or the batch is full.
     pub(crate) fn work(&mut self, now: Instant, out: &mut Outbox) {
         if !self.is_synced() {
             return;
@@ -128,8 +127,8 @@ impl Scheduler {
         }
     }
 
-    /// Whether a pod fails like the one before it: nothing changed since, and nothing is special
-    /// about the pod.
+    /// Whether the class's cached failure applies: the cluster is unchanged and the Pod needs no
+    /// individual evaluation.
     fn is_same_failure(&self, failure: &Failure, incoming: &Incoming) -> bool {
         failure.stamp == (self.cache.generation(), self.changes)
             && matches!(
@@ -165,7 +164,8 @@ impl Scheduler {
             Some(preemption::Outcome::Nothing(why)) => {
                 message = format!("{message} no new claims to deallocate, {why}");
             }
-            // The claims of a pod are the first to be asked about freeing them, and are not known then.
+            // Upstream's preemption first looks up the state of the Pod's PVCs, which is missing in
+            // this case.
             Some(preemption::Outcome::Unprepared) => message += " not found",
             Some(preemption::Outcome::Waits(why)) => {
                 message = format!("{message} no new claims to deallocate, {why}");
@@ -204,7 +204,7 @@ impl Scheduler {
         }
     }
 
-    /// Pods of lower priority that wait for room on the node have lost it.
+    /// Clears the nominations of lower-priority Pods on the node.
     fn demote_nominees(&mut self, pod: &Pod, node: u32, trigger: Trigger, out: &mut Outbox) {
         let priority = pod.spec.priority.unwrap_or(0);
         let nominees = self.cache.nominees.get(&node).cloned().unwrap_or_default();
@@ -257,7 +257,7 @@ impl Scheduler {
         self.send(out, Asked::Other, request);
     }
 
-    /// Records an event about a pod: type, reason and message.
+    /// Records an event about a Pod: type, reason and message.
     pub(crate) fn record(
         &mut self,
         now: Instant,
@@ -273,8 +273,8 @@ impl Scheduler {
         }
     }
 
-    /// What the scheduler would decide about a pod that waits, with a report on every node; for
-    /// other pods the decision that is kept. Changes nothing.
+    /// Dry-runs scheduling for a pending Pod, with a report on every node. For other Pods, returns
+    /// the recorded decision.
     pub fn explain(&mut self, now: Instant, namespace: &str, name: &str) -> Option<Decision> {
         let key = Key::new(namespace, name);
         let Some(waiting) = self.queue.get(&key).cloned() else {

@@ -1,4 +1,4 @@
-//! Questions to the cluster's DNS and the records that answer them.
+//! Recorded cluster DNS queries and their expected records.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ use super::{Report, strings, text};
 /// The serial number in the expected answers.
 const SERIAL: i64 = 1_499_347_823;
 
-/// Asks every question of the document.
+/// Runs every query in the document.
 pub fn run(document: &Json, report: &mut Report<'_>) {
     let dns = server(document);
     for case in document.get("cases").map(Json::items).unwrap_or_default() {
@@ -53,7 +53,7 @@ fn same(what: &str, got: &[String], want: &[String]) -> Result<(), String> {
     if got == want { Ok(()) } else { Err(format!("{what}: want {want:?}, got {got:?}")) }
 }
 
-/// A record with its name normalised and without quotes.
+/// Normalizes a record's name and strips its quotes.
 fn line(record: &str) -> String {
     let (name, rest) = record.split_once(' ').unwrap_or((record, ""));
     format!("{} {}", normal(name), rest.replace('"', ""))

@@ -20,7 +20,7 @@ use super::{Report, strings, text};
 /// Pods behind each Service.
 const PODS: u16 = 10;
 
-/// Plays every scenario of the document.
+/// Runs every scenario in the document.
 pub fn run(document: &Json, report: &mut Report<'_>) {
     for feature in document.items() {
         let mut lab = Lab::new(feature);
@@ -31,14 +31,14 @@ pub fn run(document: &Json, report: &mut Report<'_>) {
     }
 }
 
-/// A controller with the feature's Ingresses and a Service with ten pods for each backend.
+/// A controller with the feature's Ingresses and a Service with ten Pods for each backend.
 struct Lab {
     controller: IngressController,
     published: bool,
     service_of: BTreeMap<IpAddr, String>,
 }
 
-/// What a client saw.
+/// The response that a client received.
 struct Seen {
     status: u16,
     pod: Option<IpAddr>,

@@ -1,6 +1,6 @@
-//! Runs recorded questions to cluster DNS and Ingress scenarios: `cases [DIR] [--show N]`.
+//! Runs recorded DNS queries and Ingress scenarios: `cases [DIR] [--show N]`.
 //!
-//! Prints `name passed/total` for every file it knows and finds in DIR. `cargo xtask cases` calls it.
+//! Prints `name passed/total` for each known file in DIR. `cargo xtask cases` runs it.
 
 mod dns;
 mod ingress;
@@ -10,13 +10,13 @@ use std::process::ExitCode;
 
 use api::Json;
 
-/// Takes the name of a case and what went wrong with it, if anything did.
+/// A callback that receives each case's name and result.
 pub type Report<'a> = dyn FnMut(&str, Result<(), String>) + 'a;
 
-/// Plays every case of a document.
+/// Runs every case in a document.
 type Run = fn(&Json, &mut Report<'_>);
 
-/// File names and who plays them.
+/// The case files, each with the function that runs it.
 const FILES: &[(&str, Run)] = &[("dns_coredns", dns::run), ("ingress_conformance", ingress::run)];
 
 fn main() -> ExitCode {
@@ -51,12 +51,12 @@ fn main() -> ExitCode {
     if all_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// The text at `key`, empty if there is none.
+/// Returns the string at `key`, or `""` if there is none.
 pub fn text<'j>(json: &'j Json, key: &str) -> &'j str {
     json.get(key).and_then(Json::as_str).unwrap_or("")
 }
 
-/// The texts in the list at `key`.
+/// Returns the strings in the array at `key`.
 pub fn strings<'j>(json: &'j Json, key: &str) -> impl Iterator<Item = &'j str> {
     json.get(key).map(Json::items).unwrap_or_default().iter().filter_map(Json::as_str)
 }

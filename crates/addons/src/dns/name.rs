@@ -1,8 +1,8 @@
-//! What a name below the cluster's domain asks for.
+//! Parses DNS names in the cluster domain.
 
 use network::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-/// A name of the zone, taken apart.
+/// A parsed name in the cluster's zone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Name<'a> {
     /// The zone itself.
@@ -11,9 +11,9 @@ pub enum Name<'a> {
     Branch,
     /// `namespace.svc` or `namespace.pod`.
     Namespace(&'a str),
-    /// Something of a Service.
+    /// A Service, or one of its ports or endpoints.
     Service {
-        /// `_port._protocol` before it, without underscores; empty if not given.
+        /// The port from a `_port._protocol` prefix, without the underscore. Empty if absent.
         port: &'a str,
         /// The protocol; empty if not given.
         protocol: &'a str,
@@ -24,18 +24,18 @@ pub enum Name<'a> {
         /// Its namespace.
         namespace: &'a str,
     },
-    /// A pod's address in dashes.
+    /// A Pod record, named by its dashed IP address.
     Pod {
-        /// `10-244-1-2`
+        /// The dashed address, such as `10-244-1-2`.
         address: &'a str,
         /// The namespace.
         namespace: &'a str,
     },
-    /// Nothing that the zone can have.
+    /// A name that can't exist in the zone.
     Nothing,
 }
 
-/// Takes a name apart; `rest` is what stands before the zone, without the dot between.
+/// Parses a name. `rest` is the part before the zone, without the trailing dot.
 pub fn parse(rest: &str) -> Name<'_> {
     if rest.is_empty() {
         return Name::Apex;
@@ -70,7 +70,7 @@ pub fn parse(rest: &str) -> Name<'_> {
     }
 }
 
-/// Lower case, with the final dot.
+/// Lowercases a name and adds the trailing dot.
 pub fn normal(name: &str) -> String {
     let mut name = name.to_ascii_lowercase();
     if !name.ends_with('.') {
@@ -96,13 +96,13 @@ pub fn dashed(ip: IpAddr) -> String {
     }
 }
 
-/// The address that a label in dashes stands for.
+/// Parses a dashed label as an IP address.
 pub fn undashed(label: &str) -> Option<IpAddr> {
     let v4 = label.matches('-').count() == 3 && !label.contains("--");
     label.replace('-', if v4 { "." } else { ":" }).parse().ok()
 }
 
-/// The address that a reverse name asks for: `2.1.244.10.in-addr.arpa.`
+/// Parses the IP address from a reverse name such as `2.1.244.10.in-addr.arpa.`
 pub fn reversed(name: &str) -> Option<IpAddr> {
     if let Some(digits) = name.strip_suffix(".in-addr.arpa.") {
         let text: Vec<&str> = digits.split('.').rev().collect();

@@ -1,4 +1,4 @@
-//! Tests of the DNS server: what a pod gets for a name.
+//! Tests of the DNS server: what a Pod gets for a name.
 
 use std::sync::Arc;
 

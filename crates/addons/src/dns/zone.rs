@@ -12,22 +12,22 @@ use network::{IpAddr, Shards};
 use super::SERVICE_NAME_LABEL;
 use super::name::{Name, dashed, parse, reversed, undashed};
 
-/// Version of the naming scheme, as `dns-version` tells it.
+/// The DNS schema version, served in the `dns-version` record.
 const SCHEMA_VERSION: &str = "1.1.0";
-/// How long the version may be kept.
+/// The TTL of the `dns-version` record, in seconds.
 const SCHEMA_TTL: u32 = 28_800;
-/// A chain of aliases is followed so far.
+/// The maximum length of a CNAME chain.
 const ALIASES_MAX: usize = 8;
 
-/// Asks servers outside the zone.
+/// A function that queries the upstream resolver.
 pub type Outside<'a> = &'a dyn Fn(&str, Type) -> Answer;
 
-/// Everything that is served, by name. A copy is cheap.
+/// The records of the cluster's zone. Cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Zone {
     /// The domain with its final dot: `cluster.local.`
     pub domain: Str,
-    /// Seconds for which answers may be kept.
+    /// The TTL of answers, in seconds.
     pub ttl: u32,
     /// The only namespaces served; all if `None`.
     pub exposed: Option<Arc<BTreeSet<Str>>>,
@@ -52,9 +52,9 @@ impl Default for Zone {
     }
 }
 
-/// One thing that a name stands for.
+/// One target that a name resolves to.
 struct Found {
-    /// Its own name.
+    /// The target's DNS name.
     name: String,
     host: Host,
     /// `None` where the endpoint has no port.
@@ -66,11 +66,11 @@ enum Host {
     Alias(String),
 }
 
-/// What the zone knows of a name.
+/// The result of looking up a name.
 enum Known {
-    /// The name exists, with these.
+    /// The name exists and has these targets.
     Here(Vec<Found>),
-    /// There is no such name.
+    /// The name doesn't exist (NXDOMAIN).
     Nothing,
 }
 
@@ -118,7 +118,7 @@ impl Zone {
         self.before_domain(name).is_some()
     }
 
-    /// Answers a question; `None` where servers outside must be asked.
+    /// Answers a query. Returns `None` if it must be forwarded upstream.
     pub fn query(&self, name: &str, kind: Type, outside: Outside<'_>) -> Option<Answer> {
         let Some(rest) = self.before_domain(name) else {
             let ip = reversed(name)?;
@@ -147,7 +147,7 @@ impl Zone {
         Some(answer)
     }
 
-    /// What stands before the domain, without the dot between.
+    /// Strips the cluster domain and the dot before it from a name.
     fn before_domain<'n>(&self, name: &'n str) -> Option<&'n str> {
         let rest = name.strip_suffix(self.domain.as_str())?;
         if rest.is_empty() { Some(rest) } else { rest.strip_suffix('.') }
@@ -350,7 +350,7 @@ struct Endpoint {
 }
 
 impl Endpoint {
-    /// What this endpoint adds to the answers for its Service.
+    /// Returns this endpoint's targets for a query on its Service.
     fn found(&self, service: &str, port: (&str, &str)) -> Vec<Found> {
         let fitting = self.ports.iter().filter(|(name, protocol, _)| fits(port, name, protocol));
         let name = format!("{}.{service}", self.hostname);
@@ -391,7 +391,7 @@ fn or_tcp(protocol: &str) -> &str {
     if protocol.is_empty() { "TCP" } else { protocol }
 }
 
-/// Whether a port has the name and protocol asked for; empty ones fit all.
+/// Whether a port matches the queried name and protocol. An empty value matches anything.
 fn fits((port, protocol): (&str, &str), name: &str, of: &str) -> bool {
     let equal = |want: &str, have: &str| want.is_empty() || want.eq_ignore_ascii_case(have);
     equal(port, name) && equal(protocol, of)

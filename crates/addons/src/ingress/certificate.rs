@@ -1,11 +1,11 @@
-//! The certificates that the controller shows.
+//! The TLS certificates that the ingress controller presents.
 
 use api::core::v1::Secret;
 use base::{Duration, Instant, lit};
 use network::Certificate;
 use pki::{AlternativeName, CERTIFICATE, Certificate as Read, pem};
 
-/// How long the controller's own certificate holds.
+/// The lifetime of the self-signed fallback certificate.
 const HOLDS: Duration = Duration::secs(365 * 24 * 3600);
 
 /// The controller's own certificate, which no client trusts.

@@ -1,4 +1,4 @@
-//! What an ingress controller is started with.
+//! The ingress controller's configuration.
 
 use api::Key;
 use base::{Str, lit};
@@ -12,22 +12,22 @@ pub struct Config {
     pub class: Str,
     /// Ingresses without any class are served, too.
     pub watch_without_class: bool,
-    /// What is written into the status of Ingresses.
+    /// The address to publish in Ingress status.
     pub publish: Publish,
-    /// Plain requests to hosts with a certificate are sent to HTTPS.
+    /// Whether HTTP requests to hosts with a certificate are redirected to HTTPS.
     pub ssl_redirect: bool,
     /// The Secret with the certificate for hosts that have none of their own.
     pub default_certificate: Option<Key>,
-    /// The Service that gets the requests that no rule is for.
+    /// The Service for requests that match no rule.
     pub default_backend: Option<Key>,
 }
 
 /// The addresses at which the controller is reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Publish {
-    /// Those of a Service.
+    /// The addresses of a Service.
     Service(Key),
-    /// An address or a name.
+    /// A fixed IP address or hostname.
     Address(Str),
 }
 
@@ -46,7 +46,8 @@ impl Default for Config {
 }
 
 impl Config {
-    /// What the arguments of a container in `namespace` on the node at `node_ip` ask for; others mean nothing here.
+    /// Parses the arguments of a controller container in `namespace` on the node at `node_ip`.
+    /// Unknown arguments are ignored.
     pub fn of_args<'a>(
         args: impl Iterator<Item = &'a Str>,
         namespace: &str,

@@ -1,11 +1,11 @@
-//! Gateways on the controller's pods: HTTPRoutes lead requests as Ingresses do.
+//! A Gateway API controller (standard channel, v1) that runs in the ingress controller's Pods.
 //!
-//! Models a controller of the Gateway API's standard channel, v1.
 //! Known deviations:
-//! - A Gateway has no pods of its own: it shares those, and their address, with the Ingresses. So it listens on 80 and 443.
-//! - There is no ReferenceGrant: a backend or a certificate of another namespace is refused.
-//! - Of the filters it knows RequestHeaderModifier, RequestRedirect and URLRewrite; others change nothing.
-//! - A namespace can be selected by its name label only.
+//! - Gateways share the ingress controller's Pods and address, so they listen only on ports 80 and
+//!   443.
+//! - ReferenceGrant isn't supported, so cross-namespace backends and certificates are rejected.
+//! - Filters other than RequestHeaderModifier, RequestRedirect and URLRewrite are ignored.
+//! - Namespaces can be selected only by their name label.
 
 pub mod filter;
 pub mod status;
@@ -28,33 +28,33 @@ use table::{Given, Rule, Table};
 pub const GROUP: &str = "gateway.networking.k8s.io";
 /// GatewayClasses with this controller are served.
 pub const CONTROLLER: &str = "gateway.nginx.org/nginx-gateway-controller";
-/// Numbers of requests for statuses of Gateways and their kin have this bit.
+/// The bit set in the IDs of requests that write Gateway API statuses.
 pub(super) const BIT: u64 = 1 << 62;
 
 const CLASS: &str = "GatewayClass";
 const GATEWAY: &str = "Gateway";
 const ROUTE: &str = "HTTPRoute";
 
-/// What the controller knows of the Gateway API, once its kinds are served.
+/// The cached Gateway API objects and their routing table.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Gateways {
     /// The kinds in the order in which they are watched, with their objects.
     watched: Vec<(&'static KindInfo, BTreeMap<Key, Object>)>,
     table: Arc<Table>,
-    /// Something changed that the table is made of.
+    /// Set when the routing table must be rebuilt.
     stale: Option<Trigger>,
-    /// Statuses may have to be written.
+    /// Set when statuses may need updating.
     unsure: Option<Trigger>,
     turns: BTreeMap<(Key, usize), usize>,
-    /// Writes under way: the kind's place and the object.
+    /// The status writes in flight, each with its kind index and object key.
     in_flight: BTreeMap<u64, (usize, Key)>,
 }
 
 impl Gateways {
-    /// Whether a custom kind is one to watch; then it is the next one.
+    /// Registers and returns a watch if the custom kind is one of the Gateway API kinds in use.
     pub(super) fn served(&mut self, kind: &'static KindInfo) -> Option<WatchSpec> {
         let ours = kind.group == GROUP && [CLASS, GATEWAY, ROUTE].contains(&kind.kind);
-        // Other versions show the same objects.
+        // Other API versions serve the same objects.
         if !ours || self.watched.iter().any(|(known, _)| known.kind == kind.kind) {
             return None;
         }
@@ -67,7 +67,7 @@ impl Gateways {
         self.watched.iter().filter(move |(known, _)| known.kind == kind).flat_map(|(_, all)| all)
     }
 
-    /// Forgets the objects of the kind at this place.
+    /// Clears the cached objects of the kind at this index.
     pub(super) fn clear(&mut self, at: usize) {
         if let Some((_, all)) = self.watched.get_mut(at) {
             all.clear();
@@ -85,19 +85,19 @@ impl Gateways {
         self.stale = Some(Trigger::Revision(event.revision));
     }
 
-    /// A Service came, went or changed: routes may have a backend now, or have lost it.
+    /// Handles a Service change, which may resolve or break backend references.
     pub(super) fn services_changed(&mut self, trigger: Trigger) {
         if self.all(GATEWAY).next().is_some() {
             self.stale = Some(trigger);
         }
     }
 
-    /// The Secret with the certificate for who greets with this name.
+    /// Returns the certificate Secret for an SNI name.
     pub(super) fn secret(&self, server_name: &str) -> Option<&Key> {
         self.table.secret(server_name)
     }
 
-    /// Whether some class of this controller has the Gateway.
+    /// Whether the Gateway's class belongs to this controller.
     fn is_ours(&self, gateway: &Object) -> bool {
         let class = text(spec(gateway), "gatewayClassName");
         let mut classes = self.all(CLASS).filter(|(key, _)| key.name == class);
@@ -106,7 +106,7 @@ impl Gateways {
 }
 
 impl IngressController {
-    /// What becomes of a request that a rule of an HTTPRoute is for; nothing if it is for none.
+    /// Routes a request by HTTPRoute. Returns `None` if no rule matches.
     pub(super) fn through_gateway(
         &mut self,
         request: &HttpRequest,
@@ -127,7 +127,7 @@ impl IngressController {
         Some(self.hand_on(&next, client, backend, false))
     }
 
-    /// Makes the table anew if something changed that it is made of.
+    /// Rebuilds the routing table if its inputs have changed.
     pub(super) fn refresh_gateways(&mut self) {
         let Some(trigger) = self.gateways.stale.take() else { return };
         let known = &self.gateways;
@@ -146,7 +146,7 @@ impl IngressController {
         self.gateways.unsure = Some(trigger);
     }
 
-    /// Writes the statuses that are others than they should.
+    /// Updates the statuses that are out of date.
     pub(super) fn write_gateways(&mut self, now: Instant, out: &mut Outbox) {
         if self.retry_at.is_some() || !self.gateways.in_flight.is_empty() {
             return;
@@ -176,7 +176,8 @@ impl IngressController {
                 let Some(new) = new.filter(|new| new != old) else { continue };
                 let mut json = object.to_json();
                 json.set("status", new);
-                // What the API server gave out is readable, and so is a status of ours.
+                // Decoding can't fail: the object came from the API server, and we generated the
+                // status.
                 let object = Object::decode(kind, json, &mut Decode::new());
                 wanted.push((place, key.clone(), object));
             }
@@ -190,7 +191,7 @@ impl IngressController {
         }
     }
 
-    /// A status was written, or could not be.
+    /// Handles the reply to a status write.
     pub(super) fn gateway_replied(&mut self, now: Instant, id: u64, reply: &api::wire::Reply) {
         if self.gateways.in_flight.remove(&id).is_some() && reply.is_err() {
             self.gateways.unsure = Some(Trigger::Timer);
@@ -213,7 +214,7 @@ fn given(object: &Object) -> Given<'_> {
     Given { meta: object.meta(), spec: spec(object) }
 }
 
-/// A text field, or an empty one.
+/// Returns a string field, or an empty string.
 fn text(of: &Json, name: &str) -> Str {
     of.get(name).and_then(Json::as_str).unwrap_or_default().into()
 }

@@ -1,4 +1,4 @@
-//! The pages that the controller itself answers with.
+//! The ingress controller's built-in error pages.
 
 use base::lit;
 use network::HttpResponse;
@@ -12,7 +12,7 @@ pub fn error(status: u16) -> HttpResponse {
     titled(status, &format!("{status} {words}"))
 }
 
-/// What somebody is told who speaks no TLS where it is expected.
+/// Returns the page for a plain HTTP request sent to the HTTPS port.
 pub fn plain_on_tls() -> HttpResponse {
     titled(400, "400 The plain HTTP request was sent to HTTPS port")
 }

@@ -1,12 +1,12 @@
-//! The path under which a backend sees a request.
+//! Path rewriting for the `rewrite-target` annotation.
 
 use base::Str;
 use shell::regex::Regex;
 
 use super::routes::Route;
 
-/// Rewrites a request's path as the route's annotation wants it: `$1` stands for what the first group of the rule's path
-/// took. The query stays.
+/// Rewrites a request's path. `$1` expands to the first capture group of the rule's path, and the
+/// query string is preserved.
 pub fn apply(route: &Route, path: &Str) -> Str {
     let Some(target) = &route.rewrite else { return path.clone() };
     let (bare, query) = match path.split_once('?') {

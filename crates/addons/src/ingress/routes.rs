@@ -1,7 +1,8 @@
-//! Which backend a host and a path belong to, and what annotations make of it.
+//! The Ingress routing table: maps a host and path to a backend.
 //!
-//! Read are `rewrite-target`, `use-regex`, `ssl-redirect`, `force-ssl-redirect`, `permanent-redirect` with its code,
-//! `temporal-redirect`, `app-root`, `whitelist-source-range` and `backend-protocol`.
+//! The supported annotations are `rewrite-target`, `use-regex`, `ssl-redirect`,
+//! `force-ssl-redirect`, `permanent-redirect` and its code, `temporal-redirect`, `app-root`,
+//! `whitelist-source-range` and `backend-protocol`.
 
 use api::Key;
 use api::networking::v1::{HTTPIngressPath, Ingress, IngressBackend};
@@ -16,20 +17,20 @@ pub struct Routes {
     hosts: BTreeMap<Str, Host>,
     /// Secrets with certificates by host, plain or wildcard.
     certificates: BTreeMap<Str, Key>,
-    /// Where requests go that no rule is for.
+    /// The route for requests that match no rule.
     fallback: Option<Route>,
 }
 
 #[derive(Clone, Debug, Default)]
 struct Host {
     paths: Vec<Route>,
-    /// The paths as regular expressions, where some path is rewritten or asks for it: then all of the host are such.
-    /// What cannot be read matches nothing.
+    /// The compiled paths. If any path of a host uses a rewrite or regex, all its paths are regular
+    /// expressions. An invalid one matches nothing.
     patterns: Vec<Option<Regex>>,
     fallback: Option<Route>,
 }
 
-/// A path of a host and where it leads.
+/// A route from a host and path to a backend.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Route {
     /// The Ingress.
@@ -38,36 +39,36 @@ pub struct Route {
     pub host: Str,
     /// The rule's path; empty for a default backend.
     pub path: Str,
-    /// How it is compared.
+    /// The `pathType`.
     pub kind: PathKind,
-    /// Where it leads.
+    /// The backend.
     pub backend: Backend,
-    /// The path under which the backend sees it.
+    /// The `rewrite-target` annotation.
     pub rewrite: Option<Str>,
-    /// The Ingress wants plain requests sent to HTTPS, or does not.
+    /// The `ssl-redirect` annotation, if set.
     pub ssl_redirect: Option<bool>,
-    /// Plain requests go to HTTPS even without a certificate.
+    /// Whether HTTP is redirected to HTTPS even without a certificate.
     pub force_ssl_redirect: bool,
     /// The backend speaks TLS.
     pub https: bool,
     /// The path is a regular expression.
     pub regular: bool,
-    /// Requests are sent elsewhere, with this status.
+    /// The status code and URL of a redirect.
     pub redirect: Option<(u16, Str)>,
     /// Requests for `/` are sent to this path.
     pub app_root: Option<Str>,
-    /// Who may ask; everybody if empty.
+    /// The allowed source CIDRs. Empty allows all.
     pub senders: Vec<Cidr>,
 }
 
 /// How a path is compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PathKind {
-    /// The whole path.
+    /// Matches the whole path.
     Exact,
-    /// The first elements between slashes.
+    /// Matches a prefix of the path's segments.
     Prefix,
-    /// The first characters.
+    /// Matches a string prefix.
     ImplementationSpecific,
 }
 
@@ -99,7 +100,8 @@ impl Backend {
 }
 
 impl Routes {
-    /// The routes of these Ingresses. Where two claim the same path of a host, the older one has it.
+    /// Builds the routes of these Ingresses. If two define the same host and path, the older one
+    /// wins.
     pub fn new<'a>(ingresses: impl Iterator<Item = &'a Ingress>) -> Routes {
         let mut all: Vec<&Ingress> = ingresses.collect();
         base::sort::by_key(&mut all, |i| (i.metadata.creation_timestamp, Key::of(&i.metadata)));
@@ -175,7 +177,7 @@ impl Routes {
         hosts.chain(&self.fallback)
     }
 
-    /// The Secret in which an Ingress says that the host's certificate is.
+    /// Returns the TLS Secret that an Ingress specifies for the host.
     pub fn secret(&self, host: &str) -> Option<&Key> {
         let host = host.to_ascii_lowercase();
         let own = self.certificates.get(host.as_str());
@@ -184,7 +186,7 @@ impl Routes {
 }
 
 impl Route {
-    /// Whether a request's path is of this route, where it is no regular expression.
+    /// Whether a request path matches this non-regex route.
     pub fn fits(&self, path: &str) -> bool {
         match self.kind {
             PathKind::Exact => path == self.path,
@@ -201,7 +203,7 @@ pub(super) fn is_below(path: &str, prefix: &str) -> bool {
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-/// The wildcard that covers a host: it stands for exactly one label.
+/// Returns the wildcard that covers a host. A wildcard matches exactly one label.
 fn wildcard(host: &str) -> Option<String> {
     let (label, rest) = host.split_once('.')?;
     (!label.is_empty()).then(|| format!("*.{rest}"))

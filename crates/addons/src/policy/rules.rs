@@ -11,22 +11,23 @@ use network::{Cidr, Protocol};
 
 use super::{Connection, End, Way};
 
-/// A policy as nodes keep it.
+/// A compiled NetworkPolicy.
 #[derive(Clone, Debug)]
 pub struct Policy {
-    /// `namespace/name`
+    /// The policy's `namespace/name`.
     pub name: Str,
-    /// What a trace calls it, for each [`Way`].
+    /// The policy's label in network traces, for each [`Way`].
     pub titles: [Str; 2],
     namespace: Str,
     pods: Selector,
-    /// What may come in; `None` where the policy does not look at it.
+    /// The ingress rules, or `None` if the policy doesn't restrict ingress.
     ingress: Option<Box<[Rule]>>,
-    /// What may go out, likewise.
+    /// The egress rules, or `None` if the policy doesn't restrict egress.
     egress: Option<Box<[Rule]>>,
 }
 
-/// Lets connections through that have one of the peers and one of the ports; an empty list stands for all.
+/// A rule that allows connections matching one of the peers and one of the ports. An empty list
+/// matches all.
 #[derive(Clone, Debug)]
 struct Rule {
     peers: Box<[Peer]>,
@@ -79,12 +80,12 @@ impl Policy {
         }
     }
 
-    /// Whether it is about pods of its namespace with these labels.
+    /// Whether the policy selects a Pod in its namespace with these labels.
     pub fn selects(&self, labels: &Map<Str>) -> bool {
         fits(&self.pods, labels)
     }
 
-    /// Whether it restricts this way.
+    /// Whether the policy restricts this direction.
     pub fn looks(&self, way: Way) -> bool {
         self.rules(way).is_some()
     }
@@ -128,7 +129,7 @@ impl Rule {
 }
 
 impl Peer {
-    /// What cannot be read must not open the rule to everybody.
+    /// An invalid peer must match nothing, rather than open the rule to everyone.
     const NOBODY: Peer = Peer::Pods { namespaces: None, pods: Selector::nothing() };
 
     fn of(peer: &NetworkPolicyPeer) -> Option<Peer> {
@@ -190,7 +191,7 @@ impl Port {
     }
 }
 
-/// Whether a container of the pod calls one of its ports so.
+/// Whether the Pod has a container port with this number, name and protocol.
 fn is_called(pod: &Pod, port: u16, name: &str, protocol: Protocol) -> bool {
     let sidecars = pod.spec.init_containers.iter();
     let mut ports = sidecars.chain(&pod.spec.containers).flat_map(|container| &container.ports);
@@ -201,7 +202,7 @@ fn is_called(pod: &Pod, port: u16, name: &str, protocol: Protocol) -> bool {
     })
 }
 
-/// A selector that cannot be read selects nothing; the API server lets none through.
+/// Compiles a selector. An invalid one, which the API server would reject, selects nothing.
 fn selector(selector: &LabelSelector) -> Selector {
     Selector::of(selector).unwrap_or_else(|_| Selector::nothing())
 }

@@ -1,4 +1,4 @@
-//! Tests of policies: who may talk to whom.
+//! Tests of NetworkPolicy enforcement.
 
 use super::*;
 use api::{Decode, Json};
@@ -8,7 +8,7 @@ fn object(info: &'static api::KindInfo, text: &str) -> Object {
     Object::decode(info, json, &mut Decode::new())
 }
 
-/// A pod written as `namespace/name key=value …`; its address depends on its name. An address stands for itself.
+/// A Pod written as `namespace/name key=value …`; its address depends on its name. An address stands for itself.
 fn end(text: &str) -> (IpAddr, Option<Object>) {
     if let Ok(ip) = text.parse() {
         return (ip, None);

@@ -8,7 +8,7 @@ use api::wire::{Change, WatchEvent};
 use super::*;
 use crate::testing::object;
 
-/// A pod such as `a,node=n1,app=web,owner=u,controller=u,ns=other`.
+/// A Pod such as `a,node=n1,app=web,owner=u,controller=u,ns=other`.
 fn pod(text: &str) -> Object {
     let mut words = text.split(',');
     let name = words.next().expect("a name");

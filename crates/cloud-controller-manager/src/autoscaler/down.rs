@@ -1,4 +1,4 @@
-//! Shrinking: which nodes are not needed, for how long, and how they are emptied and given back.
+//! Scale-down: finds unneeded nodes, drains them and terminates their VMs.
 
 use std::sync::Arc;
 
@@ -16,28 +16,28 @@ use super::room::Room;
 use super::{After, Autoscaler, Leaving, has_ended, status_note};
 use crate::nodes::{TO_BE_DELETED, UNINITIALIZED, is_ready, is_tainted, tainted, untainted};
 
-/// A node is removed after it was not needed for so long …
+/// How long a node must be unneeded before removal (`--scale-down-unneeded-time`).
 const UNNEEDED: Duration = Duration::mins(10);
-/// … or, where it is not ready, so long.
+/// How long a NotReady node must be unneeded before removal (`--scale-down-unready-time`).
 const UNREADY: Duration = Duration::mins(20);
-/// No node is removed for so long after the group grew …
+/// The scale-down delay after a scale-up (`--scale-down-delay-after-add`).
 const AFTER_GROWTH: Duration = Duration::mins(10);
-/// … or a removal failed.
+/// The scale-down delay after a failed removal (`--scale-down-delay-after-failure`).
 const AFTER_FAILURE: Duration = Duration::mins(3);
-/// A node that is used less than this may not be needed.
+/// The utilization below which a node is a scale-down candidate.
 const UTILISATION: f64 = 0.5;
-/// So many empty nodes are removed at once.
+/// The maximum number of empty nodes removed at once.
 const EMPTY_MAX: usize = 10;
-/// How long evictions may be refused …
+/// How long rejected evictions are retried.
 const EVICTION_PATIENCE: Duration = Duration::mins(2);
-/// … and how long pods may take to end.
+/// How long evicted Pods may take to terminate.
 const END_PATIENCE: Duration = Duration::mins(10);
 const DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
 
 impl Autoscaler {
-    /// Goes on with the nodes that are being removed.
+    /// Advances the node removals in progress.
     pub(super) fn let_go(&mut self, cx: &Cx<'_>, groups: &[GroupFacts], plan: &mut Plan) {
-        // Marks of an earlier life of this process are taken back.
+        // Remove taints left over from before a restart.
         for node in cx.nodes().all().filter(|node| is_tainted(node, TO_BE_DELETED)) {
             let name = &node.metadata.name;
             let is_ours = groups.iter().any(|group| group.nodes.contains(name));
@@ -68,9 +68,9 @@ impl Autoscaler {
         }
     }
 
-    /// Finds out which nodes are not needed, and removes those that have not been for long.
+    /// Finds unneeded nodes, and removes those that have been unneeded long enough.
     pub(super) fn shrink(&mut self, cx: &Cx<'_>, groups: &[GroupFacts], plan: &mut Plan) {
-        // Groups that may lose machines, with how many that is.
+        // The groups that can shrink, each with the number of nodes that it can lose.
         let mut budgets: Vec<(&GroupFacts, usize)> = groups
             .iter()
             .map(|group| (group, self.budget(group)))
@@ -113,7 +113,7 @@ impl Autoscaler {
         }
     }
 
-    /// How many machines the group may lose beside those that are on their way.
+    /// Returns how many more nodes the group can lose, besides removals in progress.
     fn budget(&self, group: &GroupFacts) -> usize {
         let leaves =
             |name: &&Str| self.leaving.get(*name).is_some_and(|leaving| !leaving.handed_over);
@@ -121,7 +121,8 @@ impl Autoscaler {
         group.size.saturating_sub(group.min + leaving)
     }
 
-    /// The nodes of the groups that are hardly used and whose pods have room elsewhere, with how many pods that is.
+    /// Returns the underutilized nodes whose Pods fit elsewhere, each with its number of Pods to
+    /// move.
     fn find_unneeded(&self, cx: &Cx<'_>, groups: &[(&GroupFacts, usize)]) -> Vec<(Str, usize)> {
         let mut found: Vec<(Str, usize)> = Vec::new();
         let mut rooms: Option<BTreeMap<Str, Room<'_>>> = None;
@@ -151,7 +152,7 @@ impl Autoscaler {
         found
     }
 
-    /// What ready nodes have room for, apart from those that go.
+    /// Returns the free capacity of the ready nodes that aren't being removed.
     fn rooms<'a>(&self, cx: &Cx<'a>, without: &[(Str, usize)]) -> BTreeMap<Str, Room<'a>> {
         let stays = |node: &&Node| {
             let name = &node.metadata.name;
@@ -198,7 +199,7 @@ impl Autoscaler {
         }
     }
 
-    /// Gives a node's machine back to the provider.
+    /// Requests the termination of a node's VM.
     fn hand_over(&mut self, node: &Node, plan: &mut Plan) {
         let name = &node.metadata.name;
         let Some(leaving) = self.leaving.get_mut(name) else { return };
@@ -216,7 +217,7 @@ impl Autoscaler {
     }
 }
 
-/// Gives all pods a place, or none.
+/// Places either all of the Pods or none.
 fn place_all<'a>(pods: Vec<&'a Pod>, rooms: &mut BTreeMap<Str, Room<'a>>) -> bool {
     let mut placed = Vec::new();
     for pod in pods {
@@ -233,7 +234,7 @@ fn place_all<'a>(pods: Vec<&'a Pod>, rooms: &mut BTreeMap<Str, Room<'a>>) -> boo
     true
 }
 
-/// Evicts the pods that are not on their way out yet.
+/// Evicts the Pods that aren't already terminating.
 fn evict(pods: Vec<&Pod>, plan: &mut Plan) {
     for pod in pods.into_iter().filter(|pod| pod.metadata.deletion_timestamp.is_none()) {
         let mut eviction = Eviction::default();
@@ -250,7 +251,7 @@ fn evict(pods: Vec<&Pod>, plan: &mut Plan) {
     }
 }
 
-/// How much of a node's CPU and memory pods ask for, and the larger share.
+/// Returns the requested fractions of a node's CPU and memory, and the larger of the two.
 fn used(cx: &Cx<'_>, node: &Node) -> (f64, f64, f64) {
     let mut sum = Resources::default();
     for pod in cx.pods().on_node(&node.metadata.name).filter(|pod| !has_ended(pod)) {

@@ -1,4 +1,4 @@
-//! Which pods of a node would have to move, and which forbid it.
+//! Decides which Pods a node drain must evict, and which block scale-down.
 
 use api::core::v1::Pod;
 use api::policy::v1::PodDisruptionBudget;
@@ -13,14 +13,14 @@ const SAFE_TO_EVICT: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 const SAFE_VOLUMES: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 const MIRROR: &str = "kubernetes.io/config.mirror";
 
-/// The pods that would have to move from a node, in order; `None` if one of them must stay.
+/// Returns the Pods to evict from a node, in order, or `None` if one of them blocks scale-down.
 pub(super) fn movable<'a>(cx: &Cx<'a>, node: &str) -> Option<Vec<&'a Pod>> {
     let pods: Vec<&Pod> = to_move(cx, node).collect();
     let free = |pod: &&Pod| !pod_stays(cx, pod);
     (pods.iter().all(free) && budgets_allow(cx, &pods)).then_some(pods)
 }
 
-/// The pods of a node that neither stay nor go with it.
+/// Returns the node's Pods that would need rescheduling.
 pub(super) fn to_move<'a>(cx: &Cx<'a>, node: &str) -> impl Iterator<Item = &'a Pod> {
     cx.pods().on_node(node).filter(|pod| !has_ended(pod) && !goes_with_its_node(pod))
 }
@@ -30,7 +30,7 @@ fn goes_with_its_node(pod: &Pod) -> bool {
         || controller_of(&pod.metadata).is_some_and(|owner| owner.kind == "DaemonSet")
 }
 
-/// Whether the pod keeps its node, by its annotations, owner, namespace or volumes.
+/// Whether the Pod blocks scale-down, because of its annotations, owner, namespace or volumes.
 fn pod_stays(cx: &Cx<'_>, pod: &Pod) -> bool {
     let meta = &pod.metadata;
     if meta.deletion_timestamp.is_some() {
@@ -65,7 +65,7 @@ fn budgets_of<'a>(
     })
 }
 
-/// Whether all these pods may be evicted together.
+/// Whether PodDisruptionBudgets allow evicting all these Pods.
 fn budgets_allow(cx: &Cx<'_>, pods: &[&Pod]) -> bool {
     let mut taken: BTreeMap<(&str, &str), i32> = BTreeMap::new();
     for pod in pods {

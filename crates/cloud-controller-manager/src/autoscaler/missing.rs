@@ -1,4 +1,4 @@
-//! Machines that were asked for and never became nodes: how long they are waited for, and what follows.
+//! Handles VMs that never register as nodes, and backoff after a failed scale-up.
 
 use base::{Duration, Instant, Str};
 use client::cloud::{CloudRequest, GroupFacts};
@@ -7,24 +7,24 @@ use client::{Cx, Plan};
 use super::{After, Autoscaler, status_note};
 use crate::nodes::is_ready;
 
-/// A machine that is no node after so long is given back: upstream's `--max-node-provision-time`.
+/// A VM that hasn't registered after this long is terminated (`--max-node-provision-time`).
 const PROVISION: Duration = Duration::mins(15);
-/// A new node that is not ready still starts for so long.
+/// How long a new NotReady node counts as still starting.
 const STARTUP: Duration = Duration::mins(15);
-/// A group whose growth failed rests so long, …
+/// A group's initial backoff after a failed scale-up.
 const REST_MIN: Duration = Duration::mins(5);
-/// … twice as long each time it fails again, up to this, …
+/// The maximum backoff. It doubles with each failure.
 const REST_MAX: Duration = Duration::mins(30);
-/// … and as at first once so long went by without a failure.
+/// The backoff resets after this long without a failure.
 const REST_FORGOTTEN: Duration = Duration::mins(180);
 
-/// A group that was told to grow and does not have all its nodes yet.
+/// A scale-up in progress.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Growing {
     since: Instant,
 }
 
-/// A group that is not asked to grow for a while, because it failed to.
+/// A group's backoff after a failed scale-up.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rest {
     span: Duration,
@@ -32,7 +32,7 @@ pub(super) struct Rest {
 }
 
 impl Autoscaler {
-    /// Notes which machines are no nodes yet, and gives up those that have not been for too long.
+    /// Tracks unregistered VMs, and terminates those that have timed out.
     pub(super) fn give_up(&mut self, cx: &Cx<'_>, groups: &[GroupFacts], plan: &mut Plan) {
         let before = std::mem::take(&mut self.missing);
         for name in groups.iter().flat_map(|group| &group.nodes) {
@@ -48,29 +48,29 @@ impl Autoscaler {
         }
     }
 
-    /// Whether the machine has not become a node for so long that nobody counts on it any more.
+    /// Whether the VM has exceeded the time allowed to register.
     pub(super) fn is_lost(&self, now: Instant, name: &str) -> bool {
         self.missing.get(name).is_some_and(|since| now > *since + PROVISION)
     }
 
-    /// Whether the group rests after it failed to grow.
+    /// Whether the group is in scale-up backoff.
     pub(super) fn rests(&self, now: Instant, group: &str) -> bool {
         self.rests.get(group).is_some_and(|rest| now < rest.failed + rest.span)
     }
 
-    /// The group was told to grow.
+    /// Records the start of a scale-up.
     pub(super) fn growth_begins(&mut self, now: Instant, group: Str) {
         self.growing.insert(group, Growing { since: now });
     }
 
-    /// The group failed to grow, and rests.
+    /// Records a failed scale-up and starts the group's backoff.
     pub(super) fn growth_failed(&mut self, now: Instant, group: Str) {
         let known = self.rests.get(&group);
         let span = known.map_or(REST_MIN, |rest| (rest.span * 2).min(REST_MAX));
         self.rests.insert(group, Rest { span, failed: now });
     }
 
-    /// Ends the wait for a group's new nodes when they are all there, or when it takes too long.
+    /// Ends a scale-up once all its nodes have started or it times out.
     fn judge_growth(&mut self, cx: &Cx<'_>, group: &GroupFacts, plan: &mut Plan) {
         let Some(growing) = self.growing.get(&group.name) else { return };
         let waited = cx.now - growing.since;
@@ -100,7 +100,7 @@ impl Autoscaler {
     }
 }
 
-/// How many of the group's machines are nodes that have started, or failed to.
+/// Counts the group's nodes that have finished starting, successfully or not.
 fn started(cx: &Cx<'_>, group: &GroupFacts) -> usize {
     let has_started = |name: &&Str| {
         cx.nodes().named("", name).is_some_and(|node| {

@@ -1,4 +1,4 @@
-//! What a node, or a machine that is yet to come, has room for.
+//! Simulates scheduling onto an existing node or a node that a scale-up would add.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -15,18 +15,18 @@ use client::resources::{Resources, of_pod};
 
 use super::has_ended;
 
-/// Taints that go by themselves while a node comes up.
+/// Taints that are removed automatically during node startup.
 const STARTUP_TAINTS: [&str; 4] = [
     crate::nodes::UNINITIALIZED,
     "node.kubernetes.io/not-ready",
     "node.kubernetes.io/unreachable",
     "node.kubernetes.io/network-unavailable",
 ];
-/// Effects of taints that keep pods away.
+/// The taint effects that block scheduling.
 const EFFECTS: [&str; 2] = ["NoSchedule", "NoExecute"];
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
-/// What is left of a node.
+/// A node's remaining capacity in the scheduling simulation.
 #[derive(Clone)]
 pub(super) struct Room<'a> {
     node: Cow<'a, Node>,
@@ -36,7 +36,7 @@ pub(super) struct Room<'a> {
 }
 
 impl<'a> Room<'a> {
-    /// What is left of a node of the cluster, as if it had come up.
+    /// Returns an existing node's remaining capacity, as if it had finished starting.
     pub fn of(cx: &Cx<'a>, node: &'a Node) -> Room<'a> {
         let mut node = Cow::Borrowed(node);
         let starts = |key: &Str| STARTUP_TAINTS.contains(&key.as_str());
@@ -52,7 +52,7 @@ impl<'a> Room<'a> {
         room
     }
 
-    /// What a new machine of the group offers, with the pods of DaemonSets on it.
+    /// Returns the capacity of a new node in the group, less its DaemonSet Pods.
     pub fn new_machine(cx: &Cx<'a>, group: &GroupFacts) -> Room<'a> {
         let mut node = Node::default();
         let labels = &mut Arc::make_mut(&mut node.metadata).labels;
@@ -85,14 +85,14 @@ impl<'a> Room<'a> {
         Room { node, free, pods_left, pods: Vec::new() }
     }
 
-    /// Gives the pod its place.
+    /// Adds the Pod to the node.
     pub fn take(&mut self, pod: &'a Pod) {
         self.free.sub(&of_pod(&pod.spec, false));
         self.pods_left -= 1;
         self.pods.push(pod);
     }
 
-    /// Gives the pod a place if there is room for it.
+    /// Adds the Pod if it fits, and returns whether it did.
     pub fn takes(&mut self, pod: &'a Pod) -> bool {
         let fits = self.refusals(pod).is_empty();
         if fits {
@@ -101,7 +101,7 @@ impl<'a> Room<'a> {
         fits
     }
 
-    /// Undoes what was last taken.
+    /// Removes the most recently added Pod.
     pub fn give_back(&mut self) {
         if let Some(pod) = self.pods.pop() {
             self.free.add(&of_pod(&pod.spec, false));
@@ -109,7 +109,7 @@ impl<'a> Room<'a> {
         }
     }
 
-    /// Why the pod does not fit, in the scheduler's words.
+    /// Returns the reasons why the Pod doesn't fit, in the scheduler's wording.
     pub fn refusals(&self, pod: &Pod) -> Vec<String> {
         let own = |text: &str| vec![text.to_owned()];
         let spec = &pod.spec;
@@ -164,7 +164,8 @@ impl<'a> Room<'a> {
             && self.pods.iter().any(|other| host_ports(other).any(|port| wanted.contains(&port)))
     }
 
-    /// Whether the node would have more pods of a kind than a hard constraint allows where some node has none.
+    /// Whether adding the Pod would violate a hard spread constraint, assuming that some node has
+    /// no matching Pods.
     fn is_unevenly_spread(&self, pod: &Pod) -> bool {
         pod.spec.topology_spread_constraints.iter().any(|rule| {
             let hard = rule.when_unsatisfiable == "DoNotSchedule" && rule.topology_key == HOSTNAME;
@@ -180,7 +181,7 @@ impl<'a> Room<'a> {
     }
 }
 
-/// Whether the pod must fit in by more than its node alone.
+/// Whether the Pod has constraints that depend on more than its own node.
 pub(super) fn is_choosy(pod: &Pod) -> bool {
     let affinity = pod.spec.affinity.as_deref();
     affinity.is_some_and(|a| a.pod_affinity.is_some() || a.pod_anti_affinity.is_some())
@@ -193,7 +194,7 @@ fn host_ports(pod: &Pod) -> impl Iterator<Item = (i32, &Str)> {
     ports.filter(|port| port.host_port != 0).map(|port| (port.host_port, &port.protocol))
 }
 
-/// Whether the pod refuses to share a node with another one.
+/// Whether the Pod's anti-affinity excludes sharing a node with `other`.
 fn avoids(pod: &Pod, other: &Pod) -> bool {
     let affinity = pod.spec.affinity.as_ref().and_then(|a| a.pod_anti_affinity.as_ref());
     let terms = affinity.map(|a| &a.required_during_scheduling_ignored_during_execution);

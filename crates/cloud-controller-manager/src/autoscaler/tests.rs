@@ -1,4 +1,4 @@
-//! Growing and shrinking, on the fake API server.
+//! Tests for scale-up and scale-down, on the fake API server.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ fn world() -> World {
     world
 }
 
-/// A pod of a ReplicaSet that asks for `cpu`; on a node if one is given, else unschedulable.
+/// A Pod of a ReplicaSet that asks for `cpu`; on a node if one is given, else unschedulable.
 fn pod(name: &str, cpu: &str, node: &str, more: &str) -> Pod {
     let state = match node {
         "" => {
@@ -41,7 +41,8 @@ fn size(world: &mut World) -> usize {
     groups[0].size
 }
 
-/// So many unschedulable pods of `cpu` each: the group's size a minute later, and the event of the first pod.
+/// Creates `count` unschedulable Pods that request `cpu`. Checks the group's size after a minute
+/// and the first Pod's event.
 fn check_growth(count: usize, cpu: &str, more: &str, expect: usize, event: &str) {
     let mut world = world();
     for i in 0..count {
@@ -164,8 +165,8 @@ fn a_cloud_that_does_not_answer_is_asked_again() {
     assert_eq!(size(&mut world), 3);
 }
 
-/// A world of one node of 4 cores and 8 GiB, with groups beside it: `big` of 16 cores and 32 GiB, `memory` of 4 cores and
-/// 32 GiB for pods that tolerate it, `far` like the first in another zone; each may have two machines.
+/// Creates one node of 4 cores and 8 GiB, and three groups of up to two nodes: `big` (16 cores, 32
+/// GiB), `memory` (4 cores, 32 GiB, tainted) and `far` (the default type, in another zone).
 fn grouped() -> World {
     let mut world = World::new(Provider::Aws, 1);
     let group = |text: &str| {
@@ -188,7 +189,7 @@ fn grouped() -> World {
     world
 }
 
-/// Unschedulable pods: which groups grow for them within 15 seconds, as `group 0->1`.
+/// Checks which groups scale up for these Pods within 15 seconds, as `group 0->1`.
 fn check_choice(pods: Vec<Pod>, expect: &str) -> World {
     let mut world = grouped();
     pods.into_iter().for_each(|pod| world.bench.put(pod));
@@ -275,7 +276,8 @@ fn each_group_shrinks_to_a_minimum_of_its_own() {
     assert!(matches!(gone[..], [Change::Gone(node)] if node == "node-2"), "{gone:?}");
 }
 
-/// Two nodes where one would do, `pods` on the second; its fate after so many minutes.
+/// Puts `pods` on the second of two underutilized nodes, and checks whether it is removed after
+/// `minutes`.
 fn check_shrinking(pods: Vec<Pod>, minutes: i64, gone: bool) -> World {
     let mut world = World::new(Provider::Aws, 2);
     world.cloud = Cloud::new(Setup { min: 1, ..setup() });
@@ -421,7 +423,7 @@ fn a_node_may_ask_to_be_left_alone() {
     assert!(!is_tainted(&world.node("node-2"), TO_BE_DELETED));
 }
 
-/// Two nodes in full use, and a pod that only a third machine helps.
+/// Creates two full nodes and a Pod that needs a third.
 fn full_world() -> World {
     let mut world = world();
     world.bench.put(pod("keeper-1", "3", "node-1", ""));
@@ -501,7 +503,7 @@ fn a_machine_that_is_no_node_stays_where_the_group_would_go_below_its_minimum() 
 #[test]
 fn a_cloud_that_refuses_to_grow_a_group_is_not_asked_again_for_five_minutes() {
     let mut world = full_world();
-    // The list of groups is answered, the request to grow is not.
+    // Listing the groups succeeds, but the scale-up request gets no response.
     while !world.bench.take_events().contains("size to 3 instead of 2") {
         world.run(Duration::millis(10));
     }

@@ -1,4 +1,4 @@
-//! Growing: which pods wait for a machine, and how many machines help them.
+//! Scale-up: finds unschedulable Pods and estimates how many nodes they need.
 
 use api::core::v1::Pod;
 use api::object::Key;
@@ -11,28 +11,28 @@ use super::room::{Room, is_choosy};
 use super::{After, Autoscaler, status_note};
 use crate::nodes::{UNINITIALIZED, is_ready, is_tainted};
 
-/// The scheduler may need so long to use a node that has just come up.
+/// How long the scheduler may take to use a new node.
 const SETTLING: Duration = Duration::secs(60);
-/// The same is not said again of a pod for so long.
+/// The minimum interval between identical events for a Pod.
 const SAY_AGAIN: Duration = Duration::mins(5);
 const AT_MAX: &str = "max node group size reached";
 const RESTS: &str = "in backoff after failed scale-up";
 
-/// What comes of it if a group grows.
+/// The estimated result of scaling up one group.
 struct Growth<'g, 'a> {
     group: &'g GroupFacts,
-    /// So many machines are added.
+    /// The number of nodes to add.
     count: usize,
-    /// The pods that have room then.
+    /// The Pods that would become schedulable.
     helped: Vec<&'a Pod>,
-    /// The share of the new machines that nobody has asked for: that of CPU and that of memory together.
+    /// The sum of the unrequested CPU and memory fractions of the new nodes.
     waste: f64,
 }
 
 impl Autoscaler {
-    /// Adds machines for the pods that fit nowhere; true if there are any now.
+    /// Adds nodes for unschedulable Pods. Returns `true` if there are any.
     ///
-    /// One group grows at a time. Pods that it does not help wait for the next round.
+    /// One group scales up per scan. Pods that it doesn't help wait for the next scan.
     pub(super) fn grow(&mut self, cx: &Cx<'_>, groups: &[GroupFacts], plan: &mut Plan) -> bool {
         let waiting: Vec<&Pod> =
             cx.pods().on_node("").filter(|pod| is_unschedulable(pod)).collect();
@@ -51,7 +51,7 @@ impl Autoscaler {
         }
         let waiting = self.without_those_that_will_fit(cx, groups, &rooms, waiting);
         let mut best: Option<Growth<'_, '_>> = None;
-        // Why each pod is helped by no group, and whether one would do.
+        // For each Pod, the groups' rejection reasons and whether any group fits.
         let mut verdicts: Vec<(Vec<String>, bool)> = vec![Default::default(); waiting.len()];
         for (group, room) in groups.iter().zip(&rooms) {
             if self.rests(cx.now, &group.name) {
@@ -103,7 +103,7 @@ impl Autoscaler {
         self.grown = Some(cx.now);
     }
 
-    /// The pods for which neither nodes that are there nor machines under way have room.
+    /// Returns the Pods that fit neither on existing nodes nor on upcoming ones.
     fn without_those_that_will_fit<'a>(
         &self,
         cx: &Cx<'a>,
@@ -134,7 +134,7 @@ impl Autoscaler {
         let mut pods: Vec<&Pod> = by_size(first, &pods).into_iter().map(|(_, pod)| pod).collect();
         pods.retain(|pod| {
             let soon = coming.iter_mut().any(|room| room.takes(pod));
-            // Of pods that must fit in with others the scheduler knows more.
+            // Trust the scheduler's result for Pods with inter-Pod constraints.
             !soon && (is_choosy(pod) || !settled.iter_mut().any(|room| room.takes(pod)))
         });
         pods
@@ -151,7 +151,8 @@ impl Autoscaler {
     }
 }
 
-/// How many machines of the group would help which pods, as far as it may grow.
+/// Estimates how many nodes the group should add, within its maximum, and which Pods they would
+/// fit.
 fn estimate<'g, 'a>(
     group: &'g GroupFacts,
     empty: &Room<'a>,
@@ -194,7 +195,8 @@ fn estimate<'g, 'a>(
     Growth { group, count, helped, waste }
 }
 
-/// Pods with their places in the list, those first that take the largest share of a machine.
+/// Returns the Pods with their indexes, ordered by the fraction of a node that they request,
+/// largest first.
 fn by_size<'a>(group: &GroupFacts, pods: &[&'a Pod]) -> Vec<(usize, &'a Pod)> {
     let mut pods: Vec<(usize, &Pod)> = pods.iter().copied().enumerate().collect();
     base::sort::by_key(&mut pods, |(_, pod)| {
@@ -205,14 +207,14 @@ fn by_size<'a>(group: &GroupFacts, pods: &[&'a Pod]) -> Vec<(usize, &'a Pod)> {
     pods
 }
 
-/// Whether the scheduler has found no node for the pod.
+/// Whether the scheduler has found no node for the Pod.
 fn is_unschedulable(pod: &Pod) -> bool {
     let placed = pod.status.conditions.iter().find(|c| c.type_ == "PodScheduled");
     pod.metadata.deletion_timestamp.is_none()
         && placed.is_some_and(|c| c.status == "False" && c.reason == "Unschedulable")
 }
 
-/// What the scheduler has found wrong with the volumes of a pod, where that would be so on a new machine, too.
+/// Returns the scheduler's volume-related failure reason, if a new node would fail in the same way.
 fn lacks_volume(pod: &Pod) -> Option<&str> {
     let placed = pod.status.conditions.iter().find(|c| c.type_ == "PodScheduled")?;
     let (_, why) = placed.message.split_once("nodes are available: ")?;

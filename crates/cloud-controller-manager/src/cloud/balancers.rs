@@ -1,4 +1,4 @@
-//! Load balancers: they come up after a while, check their nodes' health, and send traffic to those that pass.
+//! Simulated load balancers: provisioning, health checks and backend selection.
 
 use core::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
@@ -15,26 +15,26 @@ use crate::provider::BalancerShape;
 /// A load balancer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Balancer {
-    /// What was asked for.
+    /// The requested configuration.
     pub spec: BalancerSpec,
-    /// How it works.
+    /// The provider-specific behavior.
     pub shape: BalancerShape,
-    /// Its address in the world.
+    /// The public IP address.
     pub ip: IpAddr,
-    /// It works.
+    /// Whether provisioning has finished.
     pub active: bool,
-    /// What its checks say of its nodes.
+    /// The health of each backend node.
     health: BTreeMap<Str, Health>,
 }
 
-/// What checks say of a node.
+/// The health check state of one node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Health {
-    /// Traffic goes there.
+    /// Whether the node is healthy and receives traffic.
     good: bool,
-    /// It was checked at all.
+    /// Whether the node has ever passed a check.
     known: bool,
-    /// So many checks in a row said the contrary of `good`.
+    /// The number of consecutive results that contradict `good`.
     contrary: u32,
 }
 
@@ -45,12 +45,12 @@ pub struct Probe {
     pub node: Str,
     /// The port.
     pub port: u16,
-    /// The path that must answer 200; without, a connection is enough.
+    /// The HTTP path that must return 200, or `None` for a TCP check.
     pub path: Option<Str>,
 }
 
 impl Balancer {
-    /// Where it is reached.
+    /// Returns the external address.
     pub fn address(&self) -> BalancerAddress {
         match &self.shape.hostname {
             Some(hostname) => {
@@ -102,7 +102,7 @@ impl Balancer {
         self.spec.nodes.iter().map(probe).collect()
     }
 
-    /// Takes over the results of a round of checks.
+    /// Applies the results of one round of health checks.
     fn judge(&mut self, results: &[(Str, bool)]) {
         let (passes, fails) = (self.shape.passes, self.shape.fails);
         for (node, passed) in results {
@@ -128,7 +128,7 @@ impl Cloud {
         self.balancers.values()
     }
 
-    /// The addresses of a name that the provider serves to the world; `None` if there is no such name.
+    /// Resolves a load balancer's public hostname. Returns `None` if it doesn't exist.
     pub fn resolve(&self, hostname: &str) -> Option<Vec<IpAddr>> {
         let hostname = hostname.trim_end_matches('.');
         let named = |balancer: &&Balancer| {
@@ -193,7 +193,7 @@ impl Cloud {
         self.check(now, name);
     }
 
-    /// Begins a round of checks and plans the next.
+    /// Starts a round of health checks and schedules the next.
     pub(super) fn check(&mut self, now: Instant, name: &str) {
         let Some(balancer) = self.balancers.get(name).filter(|balancer| balancer.active) else {
             return;
@@ -203,7 +203,7 @@ impl Cloud {
         self.plan(now + every, Due::Check(name.into()));
     }
 
-    /// The results of a round of checks, by node.
+    /// Applies a load balancer's health check results, given by node.
     pub fn checked(&mut self, name: &str, results: &[(Str, bool)]) {
         let Some(balancer) = self.balancers.get_mut(name) else { return };
         let before = balancer.in_use();

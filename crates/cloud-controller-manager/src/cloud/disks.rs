@@ -1,4 +1,5 @@
-//! Disks: made, attached to one machine at a time, grown, deleted, within the provider's limits.
+//! Simulated disks: creation, attachment to one VM at a time, expansion and deletion, within the
+//! provider's limits.
 
 use base::{Duration, Instant, Str};
 use client::cloud::{CloudAnswer, CloudError, CloudReply, CloudRequest, DiskFacts, DiskSpec};
@@ -8,15 +9,15 @@ use super::{Cloud, MachineState};
 /// A disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Disk {
-    /// What it is.
+    /// The attributes that the API reports.
     pub facts: DiskFacts,
-    /// The name under which it was asked for.
+    /// The name given at creation.
     pub name: Str,
-    /// `gp3`
+    /// The disk type, such as `gp3`.
     pub kind: &'static str,
-    /// The node to whose machine it is attached.
+    /// The node that the disk is attached to.
     pub node: Option<Str>,
-    /// When its size was last changed.
+    /// When the disk was last resized.
     grown: Option<Instant>,
 }
 
@@ -126,7 +127,7 @@ impl Cloud {
         Ok((self.draw(self.model.times().attach), CloudAnswer::Disk(facts)))
     }
 
-    /// The first device of a machine that no disk has.
+    /// Returns the VM's first unused device path.
     fn free_device(&self, id: &str, node: &str) -> Str {
         let name = &self.disks[id].name;
         let used = |device: &str| {
@@ -165,7 +166,7 @@ impl Cloud {
         Ok((self.draw(self.model.times().disk), CloudAnswer::Disk(facts)))
     }
 
-    /// A machine is gone, and leaves its disks behind.
+    /// Detaches all disks from a terminated VM.
     pub(super) fn release_disks(&mut self, node: &str) {
         for disk in self.disks.values_mut().filter(|disk| disk.node.as_deref() == Some(node)) {
             disk.node = None;

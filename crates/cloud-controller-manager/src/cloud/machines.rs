@@ -1,4 +1,4 @@
-//! Machines: they boot, run, stop and go, and cost money while they are there.
+//! Simulated VMs: their lifecycle and cost.
 
 use core::net::{IpAddr, Ipv4Addr};
 
@@ -9,43 +9,43 @@ use super::{Change, Cloud, Due, Group};
 use crate::group::NodeGroup;
 use crate::provider::MachineType;
 
-/// A machine.
+/// A VM.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Machine {
-    /// Its ID: `i-0123`.
+    /// The instance ID, such as `i-0123`.
     pub id: Str,
-    /// Its node's name.
+    /// The node name.
     pub name: Str,
-    /// Counts machines from 1.
+    /// The VM's sequence number, starting at 1.
     pub number: usize,
-    /// Of what type it is.
+    /// The instance type.
     pub type_: &'static MachineType,
-    /// Which group it belongs to, the first being 0.
+    /// The index of the VM's node group.
     pub group: usize,
-    /// Its zone; empty where the provider has none.
+    /// The zone. Empty if the provider has no zones.
     pub zone: Str,
-    /// Its address in the cluster's network.
+    /// The private IP address.
     pub internal_ip: IpAddr,
-    /// Its address in the world.
+    /// The public IP address.
     pub external_ip: IpAddr,
-    /// What it does.
+    /// The lifecycle state.
     pub state: MachineState,
-    /// Since when it is paid for; `None` while it is stopped.
+    /// When billing started, or `None` while the VM is stopped.
     pub paid_since: Option<Instant>,
 }
 
-/// What a machine does.
+/// The lifecycle state of a VM.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MachineState {
-    /// It boots.
+    /// Booting.
     Pending,
-    /// It runs.
+    /// Running.
     Running,
-    /// It goes down, to come back some day.
+    /// Shutting down, and can be started again afterward.
     Stopping,
-    /// It is down.
+    /// Stopped.
     Stopped,
-    /// It goes down for good.
+    /// Being terminated.
     ShuttingDown,
 }
 
@@ -71,7 +71,7 @@ impl Cloud {
         self.spent_micros + running.sum::<i64>()
     }
 
-    /// What an hour costs as things are, in millionths of a dollar.
+    /// Returns the current hourly cost, in millionths of a dollar.
     pub fn hourly_micros(&self) -> i64 {
         let paid = self.machines.values().filter(|machine| machine.paid_since.is_some());
         paid.map(|machine| machine.type_.price_micros).sum()
@@ -105,7 +105,7 @@ impl Cloud {
         name
     }
 
-    /// The zones that a group was given; none for the provider's own.
+    /// Returns a group's configured zones. Empty means the provider's zones.
     fn zones_of<'a>(&'a self, group: &'a Group) -> &'a [Str] {
         let own = &group.known.zones;
         if own.is_empty() { &self.setup.zones } else { own }
@@ -154,7 +154,7 @@ impl Cloud {
         let mut labels = group.known.labels.clone();
         labels.insert("node.kubernetes.io/instance-type", group.type_.name.into());
         labels.insert("topology.kubernetes.io/region", self.model.region().into());
-        // Of several zones nobody knows which one the next machine comes up in.
+        // With several zones, the next VM's zone isn't known in advance.
         if let [zone] = self.zones_of(group) {
             labels.insert("topology.kubernetes.io/zone", zone.clone());
         }
@@ -191,13 +191,13 @@ impl Cloud {
         Ok(CloudAnswer::Done)
     }
 
-    /// Stops a node's machine, as somebody at the provider's console does.
+    /// Stops a node's VM, as from the provider's console.
     pub fn stop(&mut self, now: Instant, node: &str) {
         self.halt(now, node, MachineState::Stopping);
     }
 
-    /// Ends a node's machine for good, as the autoscaler or somebody at the provider's console does: its group is
-    /// smaller then.
+    /// Terminates a node's VM and shrinks its group, as the autoscaler or the provider's console
+    /// does.
     pub fn end(&mut self, now: Instant, node: &str) {
         let Some(machine) = self.machines.get(node) else { return };
         if machine.state != MachineState::ShuttingDown {

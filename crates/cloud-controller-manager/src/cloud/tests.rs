@@ -1,4 +1,4 @@
-//! The provider's side alone.
+//! Tests for the simulated cloud provider.
 
 use client::cloud::{BalancerPort, BalancerSpec, DiskSpec};
 
@@ -39,7 +39,7 @@ fn disk(name: &str, gib: i64) -> CloudRequest {
     CloudRequest::CreateDisk(Box::new(DiskSpec { name, gib, zone, kind }))
 }
 
-/// The answer to a request, in short.
+/// Sends a request and summarizes the response.
 fn ask(cloud: &mut Cloud, request: CloudRequest) -> String {
     match cloud.handle(Instant::START, request).1 {
         Ok(CloudAnswer::Disk(facts)) => facts.id.to_string(),
@@ -190,7 +190,7 @@ fn the_disks_of_a_machine_that_is_gone_are_free() {
     assert_eq!(cloud.disks().next().unwrap().node, None);
 }
 
-/// Disks of a kind may be as small and as large as that, and no smaller or larger.
+/// Checks the minimum and maximum sizes of a disk type.
 fn check_disks(provider: Provider, kind: &str, sizes: (i64, i64)) {
     let mut cloud = cloud(provider);
     let (smallest, largest) = sizes;
@@ -219,7 +219,7 @@ fn disks_of_every_kind_have_the_sizes_that_the_provider_documents() {
     check_disks(Provider::DigitalOcean, "", (1, 16_384));
 }
 
-/// How long something takes: the shortest and the longest of 200 times, in seconds, rounded down and up.
+/// Samples a duration 200 times. Returns the minimum and maximum in seconds, rounded outward.
 fn spread(mut once: impl FnMut(u64) -> Duration) -> (i64, i64) {
     let times: Vec<Duration> = (0..200).map(&mut once).collect();
     let (least, most) = (times.iter().min().unwrap(), times.iter().max().unwrap());
@@ -259,7 +259,7 @@ fn a_machine_boots_as_long_as_the_provider_needs() {
     assert_eq!(boot(Provider::DigitalOcean, "pool-workers"), (50, 90));
 }
 
-/// Monthly prices of the list, over 672 hours as they are billed at most.
+/// The monthly list prices, which are capped at 672 billed hours.
 #[test]
 fn droplets_cost_what_the_price_list_says() {
     let hourly = |name: &str| {

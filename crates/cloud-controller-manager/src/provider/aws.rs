@@ -1,11 +1,11 @@
-//! Amazon Web Services: EC2 machines in three zones, Elastic Load Balancing, EBS, VPC routes.
+//! Amazon Web Services: EC2 instances in three zones, Elastic Load Balancing, EBS and VPC routes.
 //!
-//! Models what cloud-provider-aws asks of it.
-//! Known deviations:
-//! - One region, on-demand prices, and nodes are called as the cluster calls them, not by their private DNS names.
-//! - Load balancers are classic ones or, with the annotation `aws-load-balancer-type: nlb`, network load balancers;
-//!   internal ones and TLS listeners are not told apart.
-//! - Quotas of an account (machines, routes of a table) are not enforced.
+//! Simulates the APIs that cloud-provider-aws uses. Known deviations:
+//! - There is one region, with on-demand prices. Nodes keep the cluster's names instead of private
+//!   DNS names.
+//! - Load balancers are Classic, or Network with the annotation `aws-load-balancer-type: nlb`.
+//!   Internal load balancers and TLS listeners get no special handling.
+//! - Account quotas (instances, routes per table) aren't enforced.
 
 use api::Map;
 use api::core::v1::NodeAddress;
@@ -47,7 +47,8 @@ static TIMES: Times = Times {
     attach: (Duration::secs(2), Duration::secs(7)),
 };
 
-/// Sizes from the documentation of EBS volume types; 28 attachments of a Nitro machine less root disk and network.
+/// Sizes are from the EBS documentation. A Nitro instance has 28 attachments, less its root disk
+/// and network interface.
 static DISKS: Disks = Disks {
     kinds: &[
         ("gp3", 1, 65_536),

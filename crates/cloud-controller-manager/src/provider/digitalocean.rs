@@ -1,9 +1,9 @@
-//! DigitalOcean: Droplets in one region without zones, load balancers known by address, block storage.
+//! DigitalOcean: Droplets in one region without zones, load balancers with IP addresses, and block
+//! storage.
 //!
-//! Models what digitalocean-cloud-controller-manager asks of it.
-//! Known deviations:
-//! - One region; limits of an account are not enforced.
-//! - Load balancers are regional ones, and forward TCP and UDP only.
+//! Simulates the APIs that digitalocean-cloud-controller-manager uses. Known deviations:
+//! - There is one region, and account limits aren't enforced.
+//! - Load balancers are regional, and forward only TCP and UDP.
 
 use api::core::v1::NodeAddress;
 use base::{Duration, Rng, Str, lit};

@@ -1,4 +1,4 @@
-//! No provider: machines that stand in somebody's own rack, and nobody to ask for more.
+//! No cloud provider: a fixed set of on-premises machines.
 
 use api::core::v1::NodeAddress;
 use base::{Duration, Rng};
@@ -11,7 +11,7 @@ use crate::cloud::Machine;
 #[derive(Debug)]
 pub struct None;
 
-/// The machine that is there.
+/// The placeholder instance type of an on-premises machine.
 pub static ANY: MachineType = MachineType::new("", 4, 8, 0);
 
 static TIMES: Times = Times {

@@ -1,4 +1,4 @@
-//! What a Service asks of its load balancer.
+//! Derives a load balancer's configuration from its Service.
 
 use std::sync::Arc;
 
@@ -6,7 +6,8 @@ use api::core::v1::Service;
 use base::Str;
 use client::cloud::{BalancerPort, BalancerSpec};
 
-/// The name of a Service's load balancer, as cloud providers take it: from the Service's uid, 32 characters at most.
+/// Returns the load balancer's name: derived from the Service's UID and cut to 32 characters, as
+/// upstream does.
 pub(super) fn name(service: &Service) -> Str {
     let digits = service.metadata.uid.chars().filter(|c| *c != '-');
     std::iter::once('a').chain(digits).take(32).collect::<String>().into()

@@ -1,4 +1,4 @@
-//! Which changes of a Service concern its load balancer, and what is said of them.
+//! Detects the Service changes that require a load balancer update, and builds their events.
 
 use api::core::v1::{Service, ServicePort};
 use base::Str;
@@ -6,7 +6,7 @@ use client::EventSpec;
 
 use super::wants_balancer;
 
-/// `None` if the load balancer need not know; else that it must, and perhaps what to say.
+/// Returns `None` if no update is needed, and otherwise the event to record, if any.
 pub(super) fn needed(old: &Service, new: &Service) -> Option<Option<EventSpec>> {
     let (was, is) = (wants_balancer(old), wants_balancer(new));
     if !was && !is {

@@ -83,7 +83,7 @@ fn check(world: &World, expect: &str) {
     assert_eq!(rows.join(" "), expect);
 }
 
-/// A world in which the pod `p` uses the volume on `n1`.
+/// A world in which the Pod `p` uses the volume on `n1`.
 fn used() -> World {
     let mut world = world("ReadWriteOnce", "");
     start(&mut world, "p", "n1");

@@ -301,7 +301,7 @@ impl<'a> Look<'a> {
         }));
     }
 
-    /// A pod that runs with the claim.
+    /// A Pod that runs with the claim.
     fn running_pod(&self) -> Option<&'a Pod> {
         let meta = &self.claim.metadata;
         self.cx.pods().in_namespace(&meta.namespace).find(|pod| {

@@ -21,7 +21,7 @@ pub fn fenceposts(set: &DaemonSet, desired: i64) -> (i32, i32) {
 }
 
 impl Look<'_> {
-    /// Replaces outdated pods.
+    /// Replaces outdated Pods.
     pub(super) fn roll(&mut self) {
         let should_run = self.nodes.iter().filter(|(_, (should_run, _))| *should_run);
         let wanted: Vec<Str> = should_run.map(|(node, _)| node.metadata.name.clone()).collect();
@@ -56,7 +56,7 @@ impl Look<'_> {
         self.delete(useless);
     }
 
-    /// Creates new pods beside old ones, and deletes an old one when its successor is available.
+    /// Creates new Pods beside old ones, and deletes an old one when its successor is available.
     fn surge(&mut self, wanted: &[Str], surge_max: i32) {
         let (mut retired, mut candidates): (Vec<&Pod>, Vec<Str>) = (Vec::new(), Vec::new());
         let mut surging = 0;

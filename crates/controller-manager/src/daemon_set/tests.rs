@@ -51,7 +51,7 @@ fn settle(world: &mut World) {
     panic!("it does not settle");
 }
 
-/// The nodes with pods, `*` where the pod is of the newest template, and desired/available of the status.
+/// The nodes with Pods, `*` where the Pod is of the newest template, and desired/available of the status.
 fn describe(world: &World) -> String {
     let set = world.api.get::<DaemonSet>("d", "agent").expect("it exists");
     let history = world.api.all::<ControllerRevision>();

@@ -22,7 +22,7 @@ impl Rollout<'_> {
         self.write_rollout_status();
     }
 
-    /// Recreate: new pods only when the last old one is gone.
+    /// Recreate: new Pods only when the last old one is gone.
     pub(super) fn recreate(&mut self) {
         self.tell_apart(false);
         let mut shrunk = false;

@@ -12,7 +12,7 @@ pub(super) fn has_deadline(deployment: &Deployment) -> bool {
     deployment.spec.progress_deadline_seconds.is_some_and(|seconds| seconds != i32::MAX)
 }
 
-/// Whether all pods are new and available, and no others are left.
+/// Whether all Pods are new and available, and no others are left.
 pub(super) fn is_complete(deployment: &Deployment, status: &DeploymentStatus) -> bool {
     let want = deployment.spec.replicas.unwrap_or(1);
     status.updated_replicas == want

@@ -19,7 +19,7 @@ fn node() -> Node {
     object(r#"{"metadata": {"name": "n1", "labels": {"topology.kubernetes.io/zone": "z1"}}}"#)
 }
 
-/// A pod such as `1:ready`, `2:unready`, `3:ready,dying`, `4:done`; its number is its address and name.
+/// A Pod such as `1:ready`, `2:unready`, `3:ready,dying`, `4:done`; its number is its address and name.
 fn pod(text: &str) -> Pod {
     let (number, words) = text.split_once(':').expect("number:words");
     let ready = if words.contains("unready") { "False" } else { "True" };
@@ -123,7 +123,7 @@ fn the_empty_slice_takes_the_first_endpoints() {
     assert_eq!(slice.metadata.labels.text(SERVICE_NAME), Some("web"));
 }
 
-/// The hints for the endpoint of one pod, as `zone:z1 node:n1`.
+/// The hints for the endpoint of one Pod, as `zone:z1 node:n1`.
 fn check_hints(wish: &'static str, pod: &str, expect: &str) {
     let mut bench = bench(&[pod.into()]);
     bench.edit::<Service>("d", "web", |service| {
@@ -162,7 +162,7 @@ fn hints_follow_the_wish_for_close_traffic() {
     assert_eq!(slice.endpoints[0].zone.as_deref(), Some("z1"));
 }
 
-/// Nodes such as `a1=z1:4` (name, zone, cores; `-` for none), and pods such as `1@a1`, ready, or `2@a1!`, not ready, of a
+/// Nodes such as `a1=z1:4` (name, zone, cores; `-` for none), and Pods such as `1@a1`, ready, or `2@a1!`, not ready, of a
 /// Service that asks for topology-aware routing.
 fn zoned(nodes: &str, pods: &str) -> Bench<Runner> {
     let mut bench = bench(&[]);

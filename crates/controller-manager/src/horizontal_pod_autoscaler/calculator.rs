@@ -17,7 +17,7 @@ pub struct Sample {
     pub window: Duration,
 }
 
-/// Measured values by pod.
+/// Measured values by Pod.
 pub type Samples = BTreeMap<Str, Sample>;
 
 /// How far the usage ratio can differ from 1 without causing scaling.
@@ -140,7 +140,7 @@ pub fn share(setting: &Setting, replicas: i32, usage: i64, target: i64) -> (i32,
 
 /// Pods grouped by readiness and by whether they have metrics.
 struct Groups {
-    /// The values of the pods that count.
+    /// The values of the Pods that count.
     samples: Samples,
     ready: usize,
     unready: BTreeSet<Str>,

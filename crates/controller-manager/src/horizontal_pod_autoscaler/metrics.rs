@@ -22,7 +22,7 @@ use client::Cx;
 use super::calculator::{Sample, Samples};
 use crate::pods;
 
-/// Prefix of the annotation with a pod's use of a resource.
+/// Prefix of the annotation with a Pod's use of a resource.
 pub const USE: &str = "metrics.orrery.dev/";
 /// The prefix of the annotation that holds a workload's total load.
 pub const LOAD: &str = "load.orrery.dev/";

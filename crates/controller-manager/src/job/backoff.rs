@@ -15,7 +15,7 @@ const WAIT_MAX: Duration = Duration::mins(10);
 /// The failures of a Job since its last success.
 #[derive(Clone, Debug, Default)]
 pub struct Record {
-    /// The uid of the Job.
+    /// The UID of the Job.
     pub uid: Str,
     failures: u32,
     last: Option<Instant>,
@@ -29,7 +29,7 @@ impl Record {
         Record { uid, ..Record::default() }
     }
 
-    /// Takes finished pods into account. `succeeded` and `failed` are those whose end is not yet counted.
+    /// Takes finished Pods into account. `succeeded` and `failed` are those whose end is not yet counted.
     pub fn note(&mut self, succeeded: &[&Pod], failed: &[&Pod]) {
         let fresh = |pods: &[&Pod]| -> Vec<Instant> {
             let fresh = pods.iter().filter(|pod| !self.seen.contains(&pod.metadata.uid));
@@ -47,7 +47,7 @@ impl Record {
         self.seen = succeeded.iter().chain(failed).map(|pod| pod.metadata.uid.clone()).collect();
     }
 
-    /// How long to wait before pods are created.
+    /// How long to wait before Pods are created.
     pub fn remaining(&self, now: Instant) -> Duration {
         self.last.map_or(Duration::ZERO, |last| remaining(self.failures, last, now))
     }

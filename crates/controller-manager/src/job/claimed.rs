@@ -1,4 +1,4 @@
-//! The pods of a Job: adopted ones get the tracking finalizer, released ones lose it.
+//! The Pods of a Job: adopted ones get the tracking finalizer, released ones lose it.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use client::{Cx, Plan, Write};
 
 use super::TRACKING;
 
-/// The pods of a Job, in the order of their names, as they will be once the plan has adopted and released.
+/// The Pods of a Job, in the order of their names, as they will be once the plan has adopted and released.
 pub fn pods(cx: &Cx<'_>, job: &Job, selector: &Selector, plan: &mut Plan) -> Vec<Arc<Pod>> {
     let meta = &job.metadata;
     let lives = meta.deletion_timestamp.is_none();

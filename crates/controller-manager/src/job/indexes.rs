@@ -1,9 +1,9 @@
-//! Sets of completion indexes, and the index of a pod.
+//! Sets of completion indexes, and the index of a Pod.
 
 use api::core::v1::Pod;
 use base::{BTreeSet, Str};
 
-/// Annotation and label that hold a pod's completion index.
+/// Annotation and label that hold a Pod's completion index.
 pub const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 
 /// A set of completion indexes, stored as sorted, non-adjacent intervals.

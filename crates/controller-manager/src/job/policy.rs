@@ -11,7 +11,7 @@ pub const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
 /// The annotation that counts the index's failures that the failure policy ignored.
 pub const INDEX_IGNORED: &str = "batch.kubernetes.io/job-index-ignored-failure-count";
 
-/// Whether the pod failed, or will be replaced as if it had.
+/// Whether the Pod failed, or will be replaced as if it had.
 pub fn has_failed(job: &Job, pod: &Pod) -> bool {
     let phase = &*pod.status.phase;
     phase == "Failed"
@@ -132,7 +132,7 @@ pub fn index_failures_with(job: &Job, pod: Option<&Pod>) -> (i32, i32) {
     }
 }
 
-/// Whether the failure of this pod makes its index fail.
+/// Whether the failure of this Pod makes its index fail.
 pub fn fails_index(job: &Job, pod: &Pod) -> bool {
     let limit = job.spec.backoff_limit_per_index.unwrap_or(i32::MAX);
     match verdict(job, pod) {

@@ -173,7 +173,7 @@ impl Sync<'_> {
         self.plan.slow_start(pods.collect());
     }
 
-    /// The next indexes that need a pod.
+    /// The next indexes that need a Pod.
     fn pending(&self, count: usize) -> Vec<i32> {
         let job = self.known;
         let waits_for = |pod: &&Arc<Pod>| {

@@ -20,7 +20,7 @@ fn world(spec: &str) -> World {
     Bench::new(Runner::new("kcm", controllers), [job.into()])
 }
 
-/// Ends running pods in the order of their names: `s` succeeds, `f` fails, a digit is an exit code.
+/// Ends running Pods in the order of their names: `s` succeeds, `f` fails, a digit is an exit code.
 fn play(world: &mut World, script: &str) {
     for sign in script.chars() {
         if sign == ' ' {

@@ -148,7 +148,7 @@ fn gives_up_young_pods_before_much_older_ones() {
 
 #[test]
 fn pods_of_one_moment_stay_together_among_others_of_like_age() {
-    // By uid alone a comes before b and b before c, but c has restarted and goes before a.
+    // By UID alone a comes before b and b before c, but c has restarted and goes before a.
     let pods = ["a:ready,age=20", "c:ready,age=20,restarts=1", "b:ready,age=21"];
     for order in [[0, 1, 2], [2, 1, 0], [1, 2, 0]] {
         let pods = order.map(|i| pods[i]).join(" ");

@@ -1,4 +1,4 @@
-//! Names, labels and claims of a StatefulSet's pods.
+//! Names, labels and claims of a StatefulSet's Pods.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use client::{EventSpec, Write};
 use super::Look;
 use crate::template;
 
-/// The label with the name of a pod's revision.
+/// The label with the name of a Pod's revision.
 pub const REVISION_LABEL: &str = "controller-revision-hash";
 const NAME_LABEL: &str = "statefulset.kubernetes.io/pod-name";
 const INDEX_LABEL: &str = "apps.kubernetes.io/pod-index";
@@ -30,12 +30,12 @@ pub fn ordinal_in(set: &StatefulSet, name: &str) -> Option<i32> {
     ordinal.parse().ok()
 }
 
-/// The name of the revision that a pod was made from.
+/// The name of the revision that a Pod was made from.
 pub fn revision_of(pod: &Pod) -> Option<&str> {
     pod.metadata.labels.text(REVISION_LABEL)
 }
 
-/// The pod of one ordinal.
+/// The Pod of one ordinal.
 pub fn pod(set: &StatefulSet, template: &PodTemplateSpec, revision: &Str, ordinal: i32) -> Pod {
     let mut pod = template::pod(template, set);
     let name: Str = format!("{}-{ordinal}", set.metadata.name).into();

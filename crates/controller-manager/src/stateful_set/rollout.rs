@@ -20,7 +20,7 @@ impl Look<'_> {
         max.max(1) as i32
     }
 
-    /// The revision that a new pod of this ordinal gets.
+    /// The revision that a new Pod of this ordinal gets.
     pub(super) fn revision_for(&self, ordinal: i32) -> Revision {
         let rolls = self.set.spec.update_strategy.type_ != "OnDelete";
         let strategy = &self.set.spec.update_strategy;

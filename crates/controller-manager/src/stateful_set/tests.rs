@@ -46,7 +46,7 @@ fn edit(world: &mut World, change: impl FnOnce(&mut api::apps::v1::StatefulSetSp
     });
 }
 
-/// The pods' names with `*` for those of the newest revision, and the claims' owners by kind.
+/// The Pods' names with `*` for those of the newest revision, and the claims' owners by kind.
 fn describe(world: &World) -> String {
     let set = world.api.get::<StatefulSet>("d", "db").expect("it exists");
     let pods = world.api.all::<Pod>();

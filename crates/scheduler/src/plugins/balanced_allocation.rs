@@ -24,7 +24,7 @@ impl Plugin for BalancedAllocation {
     }
 
     fn pre_score(&self, pod: &Incoming, _: &Cache, _: &[NodeId], _: &mut State) -> bool {
-        // A pod that asks for nothing changes no balance.
+        // A Pod without requests doesn't affect the balance.
         self.resources.iter().any(|name| pod.needs.requests.get(name) > 0)
     }
 
@@ -46,19 +46,19 @@ impl Plugin for BalancedAllocation {
             }
             fractions
         };
-        // Both lie in 50..=100: a node that becomes more balanced by the pod scores above 75, a node
+        // Both lie in 50..=100: a node that becomes more balanced by the Pod scores above 75, a node
         // that becomes less balanced below.
         let change = evenness(&uses(true)) - evenness(&uses(false));
         SCORE_MAX / 2 + (SCORE_MAX / 2 + change) / 2
     }
 }
 
-/// How evenly resources are used, in whole points, as upstream rounds before it compares.
+/// Returns the balance score, rounded to an integer before comparison as upstream does.
 fn evenness(fractions: &[f64]) -> i64 {
     ((1.0 - spread(fractions)) * SCORE_MAX as f64) as i64
 }
 
-/// The standard deviation of the fractions that are there (not negative).
+/// Returns the standard deviation of the fractions, skipping negative (absent) ones.
 fn spread(fractions: &[f64]) -> f64 {
     let there = || fractions.iter().copied().filter(|f| *f >= 0.0);
     let count = there().count();

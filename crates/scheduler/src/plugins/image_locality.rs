@@ -1,9 +1,9 @@
-//! ImageLocality: prefers nodes that already hold the pod's images.
+//! ImageLocality: prefers nodes that already hold the Pod's images.
 
 use super::{Incoming, Plugin, SCORE_MAX, Scope, State, node};
 use crate::cache::{Cache, NodeId};
 
-/// The plugin.
+/// The ImageLocality plugin.
 pub struct ImageLocality;
 
 const MIB: i64 = 1024 * 1024;
@@ -15,12 +15,12 @@ const SIZE_MAX_PER_CONTAINER: i64 = 1000 * MIB;
 pub struct ImageState {
     holders: Vec<u32>,
     nodes: usize,
-    /// Changes whenever the numbers do.
+    /// A version that changes whenever the counts do.
     pub version: u32,
 }
 
 impl ImageState {
-    /// Brings the numbers up to date.
+    /// Updates the node counts.
     pub fn update(&mut self, pod: &Incoming, cache: &Cache) {
         let count = |name: &base::Str| cache.image_nodes.get(name).copied().unwrap_or(0);
         let images = &pod.needs.images;
@@ -81,7 +81,8 @@ mod tests {
     use super::with_tag;
     use crate::testing::scores;
 
-    /// Half of the nodes hold 523 MiB: 261.5 of them count, of which 23 are free, out of 977.
+    /// Half the nodes have the 523 MiB image, so 261.5 MiB count, less the 23 MiB threshold, out of
+    /// a range of 977.
     #[test]
     fn a_node_that_holds_the_image_scores_by_size_and_by_how_many_nodes_hold_it() {
         let nodes = ["a image=app:1=523", "b"];

@@ -1,4 +1,4 @@
-//! InterPodAffinity: pods that want to be near other pods, or away from them.
+//! The InterPodAffinity plugin: Pod affinity and anti-affinity.
 
 use base::{HashMap, Str};
 
@@ -7,9 +7,9 @@ use crate::cache::{Cache, ClassId, Move, NodeId};
 use crate::needs::Terms;
 use crate::topology::Tally;
 
-/// The plugin.
+/// The InterPodAffinity plugin.
 pub struct InterPodAffinity {
-    /// How much a required affinity of an existing pod counts in scoring.
+    /// How much a required affinity of an existing Pod counts in scoring.
     pub hard_weight: i64,
 }
 
@@ -19,14 +19,14 @@ impl Default for InterPodAffinity {
     }
 }
 
-/// A pod already there keeps this one away.
+/// The reason when an existing Pod's anti-affinity excludes the incoming Pod.
 pub const REASON_EXISTING: &str = "node(s) didn't satisfy existing pods anti-affinity rules";
-/// The pod's own affinity finds no companion.
+/// The reason when the incoming Pod's affinity isn't satisfied.
 pub const REASON_AFFINITY: &str = "node(s) didn't match pod affinity rules";
-/// The pod's own anti-affinity finds somebody to avoid.
+/// The reason when the incoming Pod's anti-affinity isn't satisfied.
 pub const REASON_ANTI: &str = "node(s) didn't match pod anti-affinity rules";
 
-/// What is counted for a class of incoming pods, followed from cycle to cycle.
+/// The affinity counts for a class of incoming Pods, updated incrementally between cycles.
 #[derive(Clone, Debug)]
 pub struct AffinityState {
     topology: u64,
@@ -35,23 +35,23 @@ pub struct AffinityState {
     namespace: Str,
     class: ClassId,
     terms: std::sync::Arc<Terms>,
-    /// For each required affinity term: pods that all of them mean.
+    /// For each required affinity term, the Pods that match all such terms.
     affinity: Vec<Tally>,
-    /// For each required anti-affinity term: pods that it means.
+    /// For each required anti-affinity term, the Pods that match it.
     anti: Vec<Tally>,
-    /// Pods whose anti-affinity means the incoming pod, for each topology key.
+    /// For each topology key, the Pods whose anti-affinity matches the incoming Pod.
     existing: Vec<Tally>,
-    /// What each domain is worth to the pod, for each topology key.
+    /// For each topology key, the score of each domain.
     worth: Vec<Tally>,
-    /// Pods that the affinity terms mean, wherever they are.
+    /// The cluster-wide number of Pods that match the affinity terms.
     companions: i64,
-    /// The pod is one that its own affinity terms mean.
+    /// Whether the incoming Pod matches its own affinity terms.
     own_kind: bool,
-    /// What the pods of a class count for.
+    /// Each class's contribution to the counts.
     relations: HashMap<ClassId, Relation>,
 }
 
-/// What the pods of one class count for.
+/// How the Pods of one class contribute to the counts.
 #[derive(Clone, Debug, Default)]
 struct Relation {
     companion: bool,
@@ -101,7 +101,7 @@ impl AffinityState {
         state
     }
 
-    /// What the pods of a class mean to the incoming pod, and it to them.
+    /// Matches a class against the incoming Pod's terms, and vice versa.
     fn relation(&mut self, cache: &Cache, id: ClassId) -> Relation {
         let class = &cache.classes[id as usize];
         let own = &cache.classes[self.class as usize];
@@ -164,7 +164,7 @@ impl AffinityState {
         }
     }
 
-    /// Takes in what moved since; false if that is not known any more.
+    /// Applies the moves since the last call. Returns `false` if they are no longer available.
     pub fn follow(&mut self, cache: &Cache) -> bool {
         let Some(moves) = cache.moves_since(self.seen) else { return false };
         for Move { class, node, all, .. } in moves {
@@ -183,13 +183,13 @@ impl AffinityState {
         if self.affinity.iter().any(|tally| tally.domains.of(id).is_none()) {
             return false;
         }
-        // The first of a group that wants company of its own kind may start anywhere.
+        // The first Pod of a group with self-affinity can be scheduled anywhere.
         self.affinity.iter().all(|tally| tally.is_positive(id))
             || (self.companions == 0 && self.own_kind)
     }
 }
 
-/// The place of the tally for a topology key; one is made if there is none.
+/// Returns the index of the tally for a topology key, creating it if needed.
 fn tally_of(tallies: &mut Vec<Tally>, cache: &Cache, key: &Str) -> usize {
     if let Some(at) = tallies.iter().position(|tally| tally.domains.key == *key) {
         return at;
@@ -199,7 +199,7 @@ fn tally_of(tallies: &mut Vec<Tally>, cache: &Cache, key: &Str) -> usize {
 }
 
 impl InterPodAffinity {
-    /// Brings the state of a class up to date; false if no pod affinity matters to it.
+    /// Brings the state of a class up to date; false if no Pod affinity matters to it.
     fn update(&self, pod: &Incoming, cache: &Cache, state: &mut State) -> bool {
         if cache.affine.is_empty() && pod.terms.is_empty() {
             state.affinity = None;

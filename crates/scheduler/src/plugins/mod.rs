@@ -29,19 +29,19 @@ use base::Str;
 use crate::cache::{Cache, ClassId, NodeId, NodeInfo};
 use crate::needs::{Needs, Terms};
 
-/// What a filter says of a node.
+/// A filter plugin's result for a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// The pod can run there.
+    /// The Pod fits on the node.
     Pass,
-    /// It cannot, but taking other pods away might help.
+    /// The Pod doesn't fit, but preemption might help.
     Unschedulable(Vec<Str>),
-    /// It cannot, whatever pods are taken away.
+    /// The Pod doesn't fit, and preemption can't help.
     Unresolvable(Vec<Str>),
 }
 
 impl Verdict {
-    /// The reasons why it cannot; none if it can.
+    /// Returns the rejection reasons, which are empty for `Pass`.
     pub fn reasons(&self) -> &[Str] {
         match self {
             Verdict::Pass => &[],
@@ -49,37 +49,36 @@ impl Verdict {
         }
     }
 
-    /// One reason that taking pods away might remove.
+    /// Creates a rejection that preemption might resolve.
     pub fn unschedulable(reason: impl Into<Str>) -> Verdict {
         Verdict::Unschedulable(vec![reason.into()])
     }
 
-    /// One reason that stays whatever pods are taken away.
+    /// Creates a rejection that preemption can't resolve.
     pub fn unresolvable(reason: impl Into<Str>) -> Verdict {
         Verdict::Unresolvable(vec![reason.into()])
     }
 }
 
-/// The pod to be placed, as the plugins see it.
+/// The Pod to be placed, as the plugins see it.
 #[derive(Clone, Debug)]
 pub struct Incoming {
-    /// The pod.
+    /// The Pod.
     pub pod: Arc<Pod>,
-    /// Its name.
+    /// The Pod's namespace and name.
     pub key: Key,
-    /// Its class.
+    /// The Pod's equivalence class.
     pub class: ClassId,
-    /// Its needs.
+    /// The Pod's scheduling requirements.
     pub needs: Arc<Needs>,
-    /// Its pod affinity.
+    /// The Pod's affinity and anti-affinity terms.
     pub terms: Arc<Terms>,
-    /// What system-default spreading counts: the selectors of Services and controllers it belongs
-    /// to.
+    /// The default topology spread selector, from the Pod's Services and controller.
     pub spread: Option<Arc<Selector>>,
 }
 
 impl Incoming {
-    /// A pod with what the cache knows of its class.
+    /// Prepares a Pod for scheduling, looking up its class in the cache.
     pub fn new(cache: &mut Cache, pod: &Arc<Pod>, spread: Option<Arc<Selector>>) -> Incoming {
         let class = cache.class_of(&pod.metadata.namespace, &pod.metadata.labels, &pod.spec);
         let known = &cache.classes[class as usize];
@@ -93,38 +92,37 @@ impl Incoming {
         }
     }
 
-    /// Its namespace.
+    /// Returns the Pod's namespace.
     pub fn namespace(&self) -> &Str {
         &self.pod.metadata.namespace
     }
 
-    /// Its labels.
+    /// Returns the Pod's labels.
     pub fn labels(&self) -> &Map<Str> {
         &self.pod.metadata.labels
     }
 
-    /// Its priority.
+    /// Returns the Pod's priority.
     pub fn priority(&self) -> i32 {
         self.pod.spec.priority.unwrap_or(0)
     }
 }
 
-/// What plugins remember of a class from cycle to cycle; each has its own field and keeps it up to
-/// date.
+/// The plugins' state for one Pod class, kept between cycles. Each plugin maintains its own field.
 #[derive(Clone, Default)]
 pub struct State {
-    /// Of [`topology_spread`].
+    /// The state of [`topology_spread`].
     pub spread: Option<topology_spread::SpreadState>,
-    /// Of [`inter_pod_affinity`].
+    /// The state of [`inter_pod_affinity`].
     pub affinity: Option<inter_pod_affinity::AffinityState>,
-    /// Of [`image_locality`].
+    /// The state of [`image_locality`].
     pub images: image_locality::ImageState,
-    /// Of [`volume_binding`]; of one cycle only.
+    /// The state of [`volume_binding`], valid for one cycle only.
     pub binding: Option<volume_binding::BindingState>,
 }
 
 impl State {
-    /// Follows moves that were logged since the states were brought up to date.
+    /// Applies the moves logged since the last update.
     pub fn follow(&mut self, cache: &Cache) {
         let end = cache.moves_end();
         if let Some(spread) = &mut self.spread {
@@ -137,27 +135,27 @@ impl State {
     }
 }
 
-/// What a verdict or a score of a node depends on, besides the pod.
+/// What a verdict or a score of a node depends on, besides the Pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
-    /// Only on the node and its pods: it is remembered until the node's generation changes.
+    /// Only the node and its Pods. The result is cached until the node's generation changes.
     Node,
-    /// Also on how many nodes hold the pod's images.
+    /// The node, and how many nodes have the Pod's images.
     Images,
-    /// On anything.
+    /// Anything in the cluster.
     Cluster,
 }
 
-/// What a plugin says before nodes are looked at.
+/// The result of PreFilter.
 #[derive(Clone, Debug)]
 pub enum Prepared {
-    /// It has nothing to say about this pod.
+    /// The plugin doesn't apply to this Pod.
     Skip,
-    /// It filters nodes.
+    /// The plugin's filter must run.
     Run,
-    /// It filters nodes, and only these can pass.
+    /// The plugin's filter must run, and only these nodes can pass.
     Only(Vec<NodeId>),
-    /// No node will do.
+    /// No node is feasible.
     Reject(Verdict),
 }
 
@@ -166,23 +164,22 @@ pub trait Plugin: Send + Sync {
     /// The name in configuration and in diagnoses.
     fn name(&self) -> &'static str;
 
-    /// What its verdicts and scores depend on.
+    /// Returns what the plugin's verdicts and scores depend on.
     fn scope(&self) -> Scope {
         Scope::Node
     }
 
-    /// Works out what filtering needs.
+    /// PreFilter: computes the state that `filter` needs.
     fn pre_filter(&self, _pod: &Incoming, _cache: &Cache, _state: &mut State) -> Prepared {
         Prepared::Skip
     }
 
-    /// Whether the pod can run on a node.
+    /// Whether the Pod can run on a node.
     fn filter(&self, _pod: &Incoming, _cache: &Cache, _id: NodeId, _state: &State) -> Verdict {
         Verdict::Pass
     }
 
-    /// Works out what scoring needs on the feasible nodes; false if the plugin does not score this
-    /// pod.
+    /// PreScore: computes the state that `score` needs. Returns `false` to skip scoring this Pod.
     fn pre_score(
         &self,
         _pod: &Incoming,
@@ -198,7 +195,7 @@ pub trait Plugin: Send + Sync {
         0
     }
 
-    /// Brings the scores of all feasible nodes into 0..=100.
+    /// NormalizeScore: scales the scores of all feasible nodes to 0..=100.
     fn normalize(&self, _nodes: &[NodeId], _scores: &mut [i64], _state: &State) {}
 }
 
@@ -238,7 +235,7 @@ pub fn names_of(set: Plugins) -> impl Iterator<Item = &'static str> {
     NAMES.iter().enumerate().filter(move |(bit, _)| set & (1 << bit) != 0).map(|(_, name)| *name)
 }
 
-/// Scales scores so that the largest becomes 100; `reverse` turns them around.
+/// Scales scores so that the largest becomes 100. `reverse` inverts them.
 pub fn normalize_by_max(scores: &mut [i64], reverse: bool) {
     let max = scores.iter().copied().max().unwrap_or(0);
     for score in scores {
@@ -253,7 +250,7 @@ pub fn normalize_by_max(scores: &mut [i64], reverse: bool) {
     }
 }
 
-/// A node's number as its entry.
+/// Looks up a node by ID.
 pub fn node(cache: &Cache, id: NodeId) -> &NodeInfo {
     &cache.nodes[id as usize]
 }

@@ -8,16 +8,16 @@ use base::{BTreeSet, Str};
 use super::{Incoming, Plugin, Prepared, State, Verdict, node, normalize_by_max};
 use crate::cache::{Cache, NodeId};
 
-/// The plugin.
+/// The NodeAffinity plugin.
 #[derive(Clone, Debug, Default)]
 pub struct NodeAffinity {
-    /// What every pod of the profile asks for besides its own.
+    /// `addedAffinity`: node affinity that applies to every Pod of the profile.
     pub added: Option<NodeAffinityRules>,
 }
 
-/// What it says of a node that is not selected.
+/// The reason for a node that doesn't match the Pod's selector or affinity.
 pub const REASON: &str = "node(s) didn't match Pod's node affinity/selector";
-/// What it says of a node that the scheduler's configuration leaves out.
+/// The reason for a node that doesn't match `addedAffinity`.
 pub const REASON_ADDED: &str = "node(s) didn't match scheduler-enforced node affinity";
 
 impl Plugin for NodeAffinity {
@@ -91,7 +91,7 @@ impl NodeAffinity {
     }
 }
 
-/// Whether a node has what the pod's node selector and required node affinity ask for.
+/// Whether a node matches the Pod's node selector and required node affinity.
 pub fn required(needs: &crate::needs::Needs, labels: &Map<Str>, name: &str) -> bool {
     needs.spec.node_selector.iter().all(|(key, value)| labels.text(key) == Some(value))
         && needs

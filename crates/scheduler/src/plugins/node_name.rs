@@ -1,12 +1,12 @@
-//! NodeName: a pod that names its node runs nowhere else.
+//! NodeName: a Pod that names its node runs nowhere else.
 
 use super::{Incoming, Plugin, Prepared, State, Verdict, node};
 use crate::cache::{Cache, NodeId};
 
-/// The plugin.
+/// The NodeName plugin.
 pub struct NodeName;
 
-/// What it says of other nodes.
+/// The reason for rejecting any other node.
 pub const REASON: &str = "node(s) didn't match the requested node name";
 
 impl Plugin for NodeName {

@@ -1,14 +1,14 @@
-//! NodePorts: two pods cannot have the same host port on one node.
+//! NodePorts: two Pods cannot have the same host port on one node.
 
 use base::Str;
 
 use super::{Incoming, Plugin, Prepared, State, Verdict, node};
 use crate::cache::{Cache, NodeId, NodeInfo};
 
-/// The plugin.
+/// The NodePorts plugin.
 pub struct NodePorts;
 
-/// What it says of a node where a port is taken.
+/// The reason for a node with a host port conflict.
 pub const REASON: &str = "node(s) didn't have free ports for the requested pod ports";
 
 impl Plugin for NodePorts {

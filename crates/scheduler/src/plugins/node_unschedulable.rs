@@ -1,4 +1,4 @@
-//! NodeUnschedulable: a cordoned node takes only pods that tolerate it.
+//! NodeUnschedulable: a cordoned node takes only Pods that tolerate it.
 
 use api::node_fit::tolerates;
 use base::lit;
@@ -6,10 +6,10 @@ use base::lit;
 use super::{Incoming, Plugin, Prepared, State, Verdict, node};
 use crate::cache::{Cache, NodeId};
 
-/// The plugin.
+/// The NodeUnschedulable plugin.
 pub struct NodeUnschedulable;
 
-/// What it says of a cordoned node.
+/// The reason for a cordoned node.
 pub const REASON: &str = "node(s) were unschedulable";
 
 impl Plugin for NodeUnschedulable {

@@ -1,4 +1,4 @@
-//! NodeVolumeLimits: a node attaches only so many volumes of a CSI driver.
+//! NodeVolumeLimits: enforces each CSI driver's limit on attached volumes per node.
 
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, Str};
@@ -7,10 +7,10 @@ use super::{Incoming, Plugin, Prepared, Scope, State, Verdict, node};
 use crate::cache::{Cache, NodeId};
 use crate::volumes::claims_of;
 
-/// The plugin.
+/// The NodeVolumeLimits plugin.
 pub struct NodeVolumeLimits;
 
-/// What it says of a node that cannot attach more.
+/// The reason for a node at its attach limit.
 pub const REASON: &str = "node(s) exceed max volume count";
 
 impl Plugin for NodeVolumeLimits {

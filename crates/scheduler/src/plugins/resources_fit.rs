@@ -1,7 +1,7 @@
-//! NodeResourcesFit: a node must have what the pod asks for; the less it is used, the better.
+//! NodeResourcesFit: filters nodes by the Pod's resource requests and scores them by allocation.
 //!
 //! Known deviations:
-//! - Resources that belong to a resource claim are not known.
+//! - Resources provided by a ResourceClaim aren't supported.
 
 use base::{Str, lit};
 
@@ -10,23 +10,23 @@ use crate::cache::{Cache, NodeId, NodeInfo};
 
 /// The plugin with its scoring strategy.
 pub struct NodeResourcesFit {
-    /// How the use of a node becomes a score.
+    /// The scoring strategy.
     pub strategy: Strategy,
     /// Resources with their weights.
     pub resources: Vec<(Str, i64)>,
-    /// Extended resources that are not looked at when filtering.
+    /// Extended resources that filtering ignores.
     pub ignored: Vec<Str>,
-    /// The same for all resources of a group, the part before the slash.
+    /// Resource groups (the prefix before the slash) that filtering ignores.
     pub ignored_groups: Vec<Str>,
 }
 
-/// How the use of a node becomes a score.
+/// How a node's allocation maps to a score.
 pub enum Strategy {
-    /// The less is used, the better.
+    /// Prefers the least allocated nodes.
     LeastAllocated,
-    /// The more is used, the better.
+    /// Prefers the most allocated nodes.
     MostAllocated,
-    /// Points of use in per cent and score from 0 to 100, joined by straight lines.
+    /// A piecewise linear function from utilization in percent to a score from 0 to 100.
     RequestedToCapacityRatio(Vec<(i64, i64)>),
 }
 
@@ -101,7 +101,7 @@ impl Strategy {
     }
 }
 
-/// The score at a use, between the points of a shape. Points are ordered by use.
+/// Interpolates the score at a utilization. The points must be sorted by utilization.
 fn along(shape: &[(i64, i64)], used: i64) -> i64 {
     for (i, (at, score)) in shape.iter().enumerate() {
         if used <= *at {
@@ -112,7 +112,7 @@ fn along(shape: &[(i64, i64)], used: i64) -> i64 {
     shape.last().map_or(0, |(_, score)| *score)
 }
 
-/// Capacity of a resource and its use once the pod is there; `None` if neither node nor pod has it.
+/// Capacity of a resource and its use once the Pod is there; `None` if neither node nor Pod has it.
 fn use_of(pod: &Incoming, info: &NodeInfo, name: &str) -> Option<(i64, i64)> {
     let (capacity, used, asked) = match name {
         "cpu" => (info.allocatable.cpu, info.assumed_cpu, pod.needs.assumed.cpu),
@@ -130,9 +130,9 @@ fn use_of(pod: &Incoming, info: &NodeInfo, name: &str) -> Option<(i64, i64)> {
 }
 
 impl NodeResourcesFit {
-    /// Which resources a node has too little of.
+    /// Checks for insufficient resources on a node.
     ///
-    /// What exceeds the node's whole capacity cannot be helped by taking pods away.
+    /// A request that exceeds the node's total capacity is unresolvable by preemption.
     fn insufficient(&self, pod: &Incoming, info: &NodeInfo) -> Verdict {
         let asked = &pod.needs.requests;
         let (used, capacity) = (&info.requested, &info.allocatable);

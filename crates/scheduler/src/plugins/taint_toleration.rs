@@ -1,14 +1,14 @@
-//! TaintToleration: a tainted node takes only pods that tolerate its taints.
+//! TaintToleration: a tainted node takes only Pods that tolerate its taints.
 
 use api::node_fit::tolerates;
 
 use super::{Incoming, Plugin, Prepared, State, Verdict, node, normalize_by_max};
 use crate::cache::{Cache, NodeId};
 
-/// The plugin.
+/// The TaintToleration plugin.
 pub struct TaintToleration;
 
-/// What it says of a node whose taints the pod does not tolerate.
+/// The reason for a node with an untolerated taint.
 pub const REASON: &str = "node(s) had untolerated taint(s)";
 
 impl Plugin for TaintToleration {

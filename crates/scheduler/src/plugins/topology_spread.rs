@@ -1,7 +1,7 @@
-//! PodTopologySpread: keeps the pods of a group evenly spread over zones, nodes or other domains.
+//! PodTopologySpread: spreads Pods evenly over zones, nodes or other domains.
 //!
-//! Pods without constraints of their own are spread by the system defaults: over hostnames with a
-//! skew of 3 and over zones with a skew of 5, as far as that costs nothing else.
+//! Pods without constraints get the system defaults, which are soft: a maxSkew of 3 over hostnames
+//! and 5 over zones.
 
 use std::sync::Arc;
 
@@ -16,22 +16,23 @@ use crate::cache::{Cache, ClassId, Move, NodeId};
 use crate::plugins::node_affinity;
 use crate::topology::Tally;
 
-/// The plugin, with the constraints of pods that have none of their own.
+/// The PodTopologySpread plugin.
 pub struct PodTopologySpread {
-    /// They count the pods of Services and controllers.
+    /// The constraints for Pods that have none. They select the Pods of the same Services and
+    /// controller.
     pub defaults: Vec<Usual>,
-    /// Whether somebody wrote them. Then nodes need all their labels, as with a pod's own constraints; by the
-    /// system's defaults nodes without zones are spread over too.
+    /// Whether the defaults were configured explicitly. If so, nodes need all the topology labels,
+    /// as with a Pod's own constraints. The system defaults also score nodes without a zone.
     pub strict: bool,
 }
 
-/// A constraint that holds where a pod names none.
+/// A default topology spread constraint.
 pub struct Usual {
-    /// The label whose values make domains.
+    /// The node label that defines the domains.
     pub topology_key: Str,
-    /// How far domains may be apart.
+    /// The maximum difference in Pod count between domains.
     pub max_skew: i64,
-    /// Whether a pod waits rather than break it.
+    /// Whether the constraint is `DoNotSchedule`.
     pub hard: bool,
 }
 
@@ -49,15 +50,15 @@ impl Default for PodTopologySpread {
     }
 }
 
-/// What it says of a node that would make the spread too uneven.
+/// The reason for a node that would violate maxSkew.
 pub const REASON: &str = "node(s) didn't match pod topology spread constraints";
-/// What it says of a node without the label.
+/// The reason for a node without the topology label.
 pub const REASON_NO_LABEL: &str =
     "node(s) didn't match pod topology spread constraints (missing required label)";
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
-/// A constraint made ready.
+/// A compiled constraint.
 #[derive(Clone, Debug)]
 struct Constraint {
     max_skew: i64,
@@ -68,28 +69,28 @@ struct Constraint {
     honor_taints: bool,
 }
 
-/// A constraint and the pods that it counts.
+/// A constraint and the Pods that it counts.
 #[derive(Clone, Debug)]
 struct Counter {
     constraint: Constraint,
-    /// Pods on nodes that count, by domain.
+    /// The matching Pods on eligible nodes, by domain.
     tally: Tally,
-    /// Which nodes count: those where the pod itself could go, as far as the constraint wants that.
+    /// Which nodes are eligible under the constraint's node affinity and taint policies.
     counted: Vec<bool>,
-    /// Which domains have such a node, and how many have.
+    /// Which domains have an eligible node, and how many do.
     present: Vec<bool>,
     present_count: usize,
-    /// Pods on each node; only where scores need them.
+    /// The matching Pods on each node, kept only if scoring needs them.
     per_node: Vec<i64>,
-    /// 1 if the incoming pod counts too.
+    /// 1 if the incoming Pod matches the selector, and otherwise 0.
     own: i64,
-    /// The least count of all domains; for filtering.
+    /// The minimum count across domains, used in filtering.
     least: i64,
-    /// How much a count weighs; for scoring.
+    /// The weight of each matching Pod, used in scoring.
     weight: f64,
 }
 
-/// What is counted for a class of incoming pods, followed from cycle to cycle.
+/// The spread counts for a class of incoming Pods, updated incrementally between cycles.
 #[derive(Clone, Debug)]
 pub struct SpreadState {
     topology: u64,
@@ -100,7 +101,7 @@ pub struct SpreadState {
     soft: Vec<Counter>,
     /// The soft constraints are the system's defaults, for which nodes need not have all labels.
     lenient: bool,
-    /// Which counters count the pods of a class, a bit for each, hard ones first.
+    /// For each class, a bitmask of the counters that match it, with hard constraints first.
     means: HashMap<ClassId, u64>,
     /// Nodes that lack a label of the soft constraints and score nothing.
     ignored: Vec<bool>,
@@ -316,7 +317,7 @@ impl Constraint {
         }
     }
 
-    /// Whether a node's pods count: the pod itself must be able to go there.
+    /// Whether a node is eligible under the node affinity and taint policies.
     fn counts(&self, pod: &Incoming, cache: &Cache, id: NodeId) -> bool {
         let info = node(cache, id);
         let Some(object) = &info.node else { return false };
@@ -336,7 +337,7 @@ impl Constraint {
 }
 
 impl SpreadState {
-    /// Takes in what moved since; false if that is not known any more.
+    /// Applies the moves since the last call. Returns `false` if they are no longer available.
     pub fn follow(&mut self, cache: &Cache) -> bool {
         let Some(moves) = cache.moves_since(self.seen) else { return false };
         for Move { class, node, live, .. } in moves {
@@ -384,7 +385,8 @@ impl SpreadState {
         }
     }
 
-    /// The least count of each hard constraint; zero while there are too few domains.
+    /// Computes each hard constraint's minimum count, which is zero with fewer than `minDomains`
+    /// domains.
     fn find_least(&mut self) {
         for counter in &mut self.hard {
             let counts = counter.tally.counts.iter().zip(&counter.present);
@@ -394,7 +396,8 @@ impl SpreadState {
         }
     }
 
-    /// How much each soft constraint weighs among the feasible nodes: the more domains, the more.
+    /// Computes each soft constraint's weight, which grows with the number of domains among the
+    /// feasible nodes.
     fn weigh(&mut self, nodes: &[NodeId]) {
         self.ignored.clear();
         let mut ignored_count = 0;
@@ -412,7 +415,7 @@ impl SpreadState {
             let size = if counter.constraint.topology_key == HOSTNAME {
                 nodes.len() - ignored_count
             } else {
-                // Nodes without the label are one domain together.
+                // Nodes without the label share one domain.
                 let mut seen = vec![false; domains.count + 1];
                 for id in nodes {
                     if self.ignored.get(*id as usize) != Some(&true) {
@@ -499,7 +502,8 @@ mod tests {
         assert_eq!(got, "a:ok b:ok c:ok");
     }
 
-    /// A pod that wants zone `x` or `y`, in three zones of which `z` is outside and `t` is tainted.
+    /// Checks a Pod that selects zone `x` or `y`, where zone `z` isn't selected and node `t` is
+    /// tainted.
     fn check_policies(more: &str, expect: &str) {
         let nodes = [
             "a zone=x pool=in",
@@ -519,8 +523,8 @@ mod tests {
 
     #[test]
     fn policies_say_which_nodes_make_domains() {
-        // The tainted node's zone counts as an empty one, unless taints are honoured; one outside does not, unless
-        // the node selector is ignored.
+        // The tainted node's zone counts as empty unless taints are honored. An unselected zone
+        // counts only if the node selector is ignored.
         check_policies("", "a:uneven b:uneven o:ok t:ok");
         check_policies(r#","nodeTaintsPolicy":"Honor""#, "a:ok b:ok o:ok t:ok");
         let all = r#","nodeTaintsPolicy":"Honor","nodeAffinityPolicy":"Ignore""#;
@@ -550,14 +554,14 @@ mod tests {
         scores_for(&PodTopologySpread::default(), &cache, &incoming)
     }
 
-    /// Raw: 9 for `a` (a pod on itself, one in its zone), 8 for `b`, 6 for `c`, 2 for `d`, which
+    /// Raw: 9 for `a` (a Pod on itself, one in its zone), 8 for `b`, 6 for `c`, 2 for `d`, which
     /// has no zone.
     #[test]
     fn pods_of_a_service_are_spread_by_default() {
         assert_eq!(defaults(Some("app=w")), "a:22 b:33 c:55 d:100");
     }
 
-    /// As if there were one constraint alone, on hostnames.
+    /// Only the hostname constraint has an effect.
     #[test]
     fn nodes_without_zones_are_spread_over_by_default() {
         let pods = ["1 on=a app=w", "2 on=a app=w", "3 on=b app=w", "4 on=d app=w"];
@@ -568,7 +572,8 @@ mod tests {
         assert_eq!(got, "a:33 b:66 c:100 d:66");
     }
 
-    /// Written defaults: a node without a zone gets nothing, and a hard one turns pods away.
+    /// With configured defaults, a node without a zone scores zero, and a hard constraint rejects
+    /// Pods.
     #[test]
     fn defaults_that_are_written_hold_as_a_pods_own() {
         use crate::plugins::State;

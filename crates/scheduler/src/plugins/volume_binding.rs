@@ -1,4 +1,4 @@
-//! VolumeBinding: a pod's claims must have volumes, or be able to get them, on its node.
+//! VolumeBinding: a Pod's claims must have volumes, or be able to get them, on its node.
 //!
 //! Known deviations:
 //! - It does not score nodes (upstream does only where storage capacity scoring is turned on).
@@ -13,22 +13,22 @@ use super::{Incoming, Plugin, Prepared, Scope, State, Verdict, node};
 use crate::cache::{Cache, NodeId};
 use crate::volumes::{Lack, Step, claims_of, is_bound, reaches};
 
-/// The plugin.
+/// The VolumeBinding plugin.
 pub struct VolumeBinding;
 
-/// A volume cannot be used from the node.
+/// The reason for a node that doesn't match a PV's node affinity.
 pub const REASON_NODE: &str = "node(s) didn't match PersistentVolume's node affinity";
-/// There is no volume for a claim.
+/// The reason when no PV is available for a PVC.
 pub const REASON_BIND: &str = "node(s) didn't find available persistent volumes to bind";
-/// A volume could be made, but not so large a one.
+/// The reason when there is too little storage capacity to provision a volume.
 pub const REASON_SPACE: &str = "node(s) did not have enough free storage";
-/// A claim's volume is gone.
+/// The reason when a PVC's PV no longer exists.
 pub const REASON_LOST: &str =
     "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)";
-/// A claim is bound without regard to pods, and is not bound yet.
+/// The reason when a PVC with Immediate binding is still unbound.
 pub const REASON_IMMEDIATE: &str = "pod has unbound immediate PersistentVolumeClaims";
 
-/// What a pod's claims have and need.
+/// The binding state of a Pod's PVCs.
 #[derive(Clone, Debug, Default)]
 pub struct BindingState {
     bound: Vec<Arc<PersistentVolume>>,
@@ -143,9 +143,9 @@ impl BindingState {
     }
 }
 
-/// How the pod's claims get their volumes on a node, for those that have none yet.
+/// Returns the steps that give the Pod's unbound PVCs volumes on a node.
 ///
-/// One volume is promised to one claim: each step is kept in mind before the next is looked for.
+/// Each step is assumed in the cache before the next is chosen, so no PV goes to two PVCs.
 pub fn steps(pod: &Incoming, cache: &mut Cache, id: NodeId) -> Vec<Step> {
     let Some(node) = node(cache, id).node.clone() else { return Vec::new() };
     let mut steps = Vec::new();

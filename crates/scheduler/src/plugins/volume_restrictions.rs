@@ -1,5 +1,4 @@
-//! VolumeRestrictions: disks that one node may hold but once, and claims that one pod alone may
-//! use.
+//! VolumeRestrictions: prevents conflicting disk mounts on a node, and enforces ReadWriteOncePod.
 
 use api::core::v1::Volume;
 use base::Str;
@@ -8,12 +7,12 @@ use super::{Incoming, Plugin, Prepared, Scope, State, Verdict, node};
 use crate::cache::{Cache, NodeId};
 use crate::volumes::claims_of;
 
-/// The plugin.
+/// The VolumeRestrictions plugin.
 pub struct VolumeRestrictions;
 
-/// What it says of a node that holds the disk for another pod.
+/// The reason for a node where another Pod uses the disk.
 pub const REASON_DISK: &str = "node(s) had no available disk";
-/// What it says while another pod uses a claim of access mode ReadWriteOncePod.
+/// The reason when another Pod uses a ReadWriteOncePod PVC.
 pub const REASON_ONE_POD: &str = "node has pod using PersistentVolumeClaim with the same name and \
                                   ReadWriteOncePod access mode";
 
@@ -56,7 +55,7 @@ fn is_disk(volume: &Volume) -> bool {
         || volume.rbd.is_some()
 }
 
-/// Whether two volumes are the same disk and one of them wants to write.
+/// Whether two volumes are the same disk and at least one is writable.
 fn conflict(a: &Volume, b: &Volume) -> bool {
     if let (Some(a), Some(b)) = (&a.gce_persistent_disk, &b.gce_persistent_disk) {
         return a.pd_name == b.pd_name && !(a.read_only && b.read_only);

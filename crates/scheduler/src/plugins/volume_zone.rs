@@ -1,4 +1,4 @@
-//! VolumeZone: a volume that lies in a zone is used only from nodes in the zone.
+//! VolumeZone: restricts a Pod to the zones of its volumes.
 
 use api::core::v1::PersistentVolume;
 
@@ -6,10 +6,10 @@ use super::{Incoming, Plugin, Prepared, Scope, State, Verdict};
 use crate::cache::{Cache, NodeId};
 use crate::volumes::claims_of;
 
-/// The plugin.
+/// The VolumeZone plugin.
 pub struct VolumeZone;
 
-/// What it says of a node in another zone.
+/// The reason for a node in another zone.
 pub const REASON: &str = "node(s) had no available volume zone";
 
 /// Zone labels of volumes, with the older names.
@@ -43,7 +43,7 @@ impl Plugin for VolumeZone {
             for key in KEYS {
                 let Some(allowed) = volume.metadata.labels.text(key) else { continue };
                 let own = labels.text(key).or_else(|| labels.text(&newer(key)));
-                // Several zones are written with two underlines between them.
+                // Multiple zones are separated by two underscores.
                 if !own.is_some_and(|own| allowed.split("__").any(|zone| zone == own)) {
                     return Verdict::unresolvable(REASON);
                 }

@@ -1,4 +1,4 @@
-//! What an HTTPRoute does to a request before its backend sees it.
+//! HTTPRoute filters: header changes, redirects and rewrites.
 
 use api::json::Json;
 use base::Str;
@@ -9,48 +9,48 @@ use super::text;
 /// A filter of a rule.
 #[derive(Clone, Debug)]
 pub enum Filter {
-    /// RequestHeaderModifier: headers that are set, added and taken away.
+    /// RequestHeaderModifier: sets, adds and removes headers.
     Headers {
-        /// In place of those of the name.
+        /// Headers that replace any with the same name.
         set: Vec<(Str, Str)>,
-        /// Behind those of the name.
+        /// Headers to append.
         add: Vec<(Str, Str)>,
-        /// Names.
+        /// The names of the headers to remove.
         remove: Vec<Str>,
     },
-    /// RequestRedirect: the client is sent elsewhere.
+    /// RequestRedirect: responds with a redirect.
     Redirect {
         /// `http` or `https`; empty for that of the request.
         scheme: Str,
-        /// Empty for that of the request.
+        /// The new hostname. Empty keeps the request's.
         host: Str,
-        /// In place of the scheme's own.
+        /// The port, overriding the scheme's default.
         port: Option<i64>,
         /// The new path.
         path: Option<NewPath>,
-        /// The status of the answer.
+        /// The HTTP status code.
         status: u16,
     },
     /// URLRewrite: the backend sees another host or path.
     Rewrite {
-        /// Empty for that of the request.
+        /// The new hostname. Empty keeps the request's.
         host: Str,
         /// The new path.
         path: Option<NewPath>,
     },
 }
 
-/// Another path.
+/// A path modifier.
 #[derive(Clone, Debug)]
 pub enum NewPath {
-    /// In place of all of it.
+    /// Replaces the whole path.
     Full(Str),
-    /// In place of the prefix that the rule was found by.
+    /// Replaces the matched prefix.
     Prefix(Str),
 }
 
 impl Filter {
-    /// Reads a filter; none for the kinds that change nothing here.
+    /// Parses a filter. Returns `None` for unsupported types.
     pub fn new(given: &Json) -> Option<Filter> {
         match &*text(given, "type") {
             "RequestHeaderModifier" => {
@@ -112,7 +112,7 @@ impl NewPath {
     }
 }
 
-/// Where the client is sent, and with which status, if one of the filters sends it away.
+/// Returns the status code and location if one of the filters redirects.
 pub fn redirect(filters: &[Filter], request: &HttpRequest, prefix: &str) -> Option<(u16, String)> {
     filters.iter().find_map(|filter| {
         let Filter::Redirect { scheme, host, port, path, status } = filter else { return None };

@@ -1,4 +1,4 @@
-//! What the controller writes into GatewayClasses, Gateways and HTTPRoutes.
+//! Builds the statuses of GatewayClasses, Gateways and HTTPRoutes.
 
 use api::Key;
 use api::json::Json;
@@ -11,22 +11,22 @@ use super::{CONTROLLER, GROUP, ROUTE, text};
 /// The addresses of a Gateway: whether it is an IP address, and the address.
 pub type Addresses = Vec<(bool, Str)>;
 
-/// What a new status is made from besides the facts.
+/// The context for building a status.
 #[derive(Debug)]
 pub struct From<'a> {
-    /// The status that the object has.
+    /// The object's current status.
     pub old: &'a Json,
-    /// The generation that was looked at.
+    /// The observed generation.
     pub generation: i64,
-    /// Now.
+    /// The current virtual time.
     pub now: Instant,
 }
 
-/// A condition: its type, and what is wrong, or else the reason and the words for "all is well".
+/// A condition: its type, its problem if any, and the reason and message to use otherwise.
 type Said<'a> = (&'static str, Option<&'a Problem>, &'static str, &'static str);
 
 impl From<'_> {
-    /// Conditions in a list; one that says the same as before keeps its time.
+    /// Builds a condition list. An unchanged condition keeps its transition time.
     fn conditions(&self, old: Option<&Json>, said: &[Said<'_>]) -> Json {
         let condition = |(type_, problem, reason, words): &Said<'_>| {
             let status = if problem.is_none() { "True" } else { "False" };

@@ -1,4 +1,4 @@
-//! Which rule of the HTTPRoutes a request is for, and why a route hangs on no Gateway.
+//! The Gateway API routing table: attaches HTTPRoutes to Gateways and matches requests to rules.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -17,37 +17,38 @@ use crate::ingress::routes::{Backend, PortRef, is_below};
 
 /// The label that every namespace has, with its own name.
 const NAME_LABEL: &str = "kubernetes.io/metadata.name";
-/// A step that shares no factor with usual sums of weights: it mixes the backends, and over a round their shares are exact.
+/// A prime stride through the total weight. It interleaves the backends while keeping their shares
+/// exact over a full cycle.
 const STRIDE: usize = 7_919;
 
 /// An object of the Gateway API as the table reads it.
 #[derive(Clone, Copy, Debug)]
 pub struct Given<'a> {
-    /// Its metadata.
+    /// The object's metadata.
     pub meta: &'a ObjectMeta,
-    /// Its spec.
+    /// The object's spec.
     pub spec: &'a Json,
 }
 
-/// Why something is not as asked for: the reason of a condition, and words.
+/// The reason and message of a failed condition.
 pub type Problem = (&'static str, String);
 
-/// A port of a Gateway, for hosts.
+/// A Gateway listener.
 #[derive(Clone, Debug)]
 pub struct Listener {
-    /// Its name within the Gateway.
+    /// The listener's name.
     pub name: Str,
     /// The port.
     pub port: i64,
-    /// It speaks HTTPS.
+    /// Whether the protocol is HTTPS.
     pub tls: bool,
     /// The host, or `*.example.com`; empty for all.
     pub host: Str,
     /// The Secret with its certificate.
     pub secret: Option<Key>,
-    /// Why it takes no requests.
+    /// Why the listener is invalid, if it is.
     pub problem: Option<Problem>,
-    /// How many routes hang on it.
+    /// The number of attached routes.
     pub routes: usize,
     from: Namespaces,
 }
@@ -59,14 +60,14 @@ enum Namespaces {
     Selected(Selector),
 }
 
-/// What is to be said of a route below one of its parents.
+/// A route's status for one of its parents.
 #[derive(Clone, Debug)]
 pub struct Verdict {
-    /// The reference as the route has it.
+    /// The route's `parentRef`.
     pub parent: Json,
-    /// Why the Gateway does not take the route.
+    /// Why the Gateway doesn't accept the route.
     pub refused: Option<Problem>,
-    /// Why a reference of the route leads nowhere.
+    /// Why one of the route's references can't be resolved.
     pub unresolved: Option<Problem>,
 }
 
@@ -75,25 +76,25 @@ pub struct Verdict {
 pub struct Rule {
     /// The HTTPRoute.
     pub route: Key,
-    /// The rule's place in it.
+    /// The rule's index in the HTTPRoute.
     pub number: usize,
-    /// Where its requests go.
+    /// The weighted backends.
     pub targets: Vec<Target>,
-    /// What happens to a request before.
+    /// The filters to apply before forwarding.
     pub filters: Vec<Filter>,
 }
 
-/// A backend with its share.
+/// A weighted backend.
 #[derive(Clone, Debug)]
 pub struct Target {
-    /// None where the reference leads nowhere.
+    /// The backend, or `None` if the reference can't be resolved.
     pub backend: Option<Backend>,
-    /// Its share of the rule's requests.
+    /// The backend's relative weight.
     pub weight: usize,
 }
 
 impl Rule {
-    /// The target of the rule's request with this number.
+    /// Picks the backend for the rule's request number `turn`.
     pub fn choose(&self, turn: usize) -> Option<&Target> {
         let sum: usize = self.targets.iter().map(|target| target.weight).sum();
         let mut at = turn.wrapping_mul(STRIDE).checked_rem(sum)?;
@@ -174,14 +175,14 @@ impl Entry {
 /// All routes of a controller's Gateways.
 #[derive(Clone, Debug, Default)]
 pub struct Table {
-    /// In the order in which they are tried.
+    /// The matches, in precedence order.
     entries: Vec<Entry>,
     listeners: BTreeMap<Key, Vec<Listener>>,
     verdicts: BTreeMap<Key, Vec<Verdict>>,
 }
 
 impl Table {
-    /// The table of these Gateways; `has_port` says whether a Service has a port.
+    /// Builds the table for these Gateways. `has_port` checks whether a Service has a port.
     pub fn new(
         gateways: &[Given<'_>],
         routes: &[Given<'_>],
@@ -198,7 +199,7 @@ impl Table {
         for route in routes {
             table.add(route, has_port);
         }
-        // The most telling match is tried first; the older route where two tell as much.
+        // The most specific match comes first. On a tie, the older route wins.
         base::sort::by_key(&mut table.entries, |entry| {
             let host = (!entry.host.starts_with('*') && !entry.host.is_empty(), entry.host.len());
             let kind = if entry.exact { 2 } else { usize::from(entry.pattern.is_some()) };
@@ -247,14 +248,14 @@ impl Table {
         self.listeners.get_mut(&Key::new(namespace, text(parent, "name")))
     }
 
-    /// The rule for a request, and the prefix by which its path was found.
+    /// Returns the rule that matches a request, and the matched path prefix.
     pub fn find(&self, request: &HttpRequest) -> Option<(&Rule, &str)> {
         let host = request.hostname().trim_end_matches('.').to_ascii_lowercase();
         let entry = self.entries.iter().find(|entry| entry.fits(request, &host))?;
         Some((&entry.rule, &entry.path))
     }
 
-    /// The Secret of the listener for who greets with this name.
+    /// Returns the certificate Secret of the listener for an SNI name.
     pub fn secret(&self, server_name: &str) -> Option<&Key> {
         let name = server_name.to_ascii_lowercase();
         let all = self.listeners.values().flatten().filter(|l| l.tls && l.problem.is_none());
@@ -267,7 +268,7 @@ impl Table {
         self.listeners.get(gateway).map_or(&[], |all| all)
     }
 
-    /// What is to be said of a route.
+    /// Returns a route's status for each parent.
     pub fn verdicts(&self, route: &Key) -> &[Verdict] {
         self.verdicts.get(route).map_or(&[], |all| all)
     }
@@ -315,7 +316,7 @@ fn listener(gateway: &ObjectMeta, given: &Json) -> Listener {
     }
 }
 
-/// A label selector; one that cannot be read selects nothing.
+/// Parses a label selector. An invalid one selects nothing.
 fn selected(given: &Json) -> Selector {
     let labels = given.get("matchLabels").into_iter().flat_map(Json::fields);
     let labels: Vec<(Str, Str)> = labels
@@ -336,7 +337,7 @@ fn selected(given: &Json) -> Selector {
     selector.unwrap_or(Selector::nothing())
 }
 
-/// The hosts under which a route is reached through a Gateway, each with whether over TLS.
+/// Attaches a route to a Gateway. Returns its hostnames, each with whether it uses TLS.
 fn attach(
     listeners: &mut [Listener],
     parent: &Json,
@@ -387,7 +388,7 @@ fn stays(reference: &Json, own: &Str) -> bool {
     named.is_empty() || named == *own
 }
 
-/// The hosts that two names share: the narrower one.
+/// Intersects two hostnames, returning the more specific one.
 fn common(a: &Str, b: &Str) -> Option<Str> {
     match () {
         () if a.is_empty() || a == b || covers(a, b) => Some(b.clone()),
@@ -396,14 +397,14 @@ fn common(a: &Str, b: &Str) -> Option<Str> {
     }
 }
 
-/// Whether a wildcard stands for a name: for one label or more.
+/// Whether a wildcard matches a name. The `*` covers one or more labels.
 fn covers(wildcard: &str, name: &str) -> bool {
     wildcard.strip_prefix('*').is_some_and(|end| name.len() > end.len() && name.ends_with(end))
 }
 
 type Rules = Vec<(Arc<Rule>, Vec<Json>)>;
 
-/// The rules of a route with their matches, and the first of their references that leads nowhere.
+/// Parses a route's rules and matches, and reports the first unresolved reference.
 fn rules(
     route: &Key,
     spec: &Json,
@@ -470,7 +471,7 @@ fn entry(tls: bool, host: &Str, given: &Json, rule: &Arc<Rule>) -> Option<Entry>
         host: host.clone(),
         exact: kind == "Exact",
         path: value,
-        // A pattern that cannot be read fits nothing.
+        // An invalid pattern matches nothing.
         pattern: pattern.transpose().ok()?,
         method: text(given, "method"),
         headers: pairs("headers")?,

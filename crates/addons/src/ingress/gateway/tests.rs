@@ -1,4 +1,4 @@
-//! Tests of the Gateway API's table: which backend a request reaches, and why a route hangs on nothing.
+//! Tests of Gateway API routing and route attachment.
 
 use api::meta::v1::ObjectMeta;
 
@@ -51,7 +51,8 @@ fn request(url: &str) -> HttpRequest {
     HttpRequest { tls: scheme == "https", ..HttpRequest::get(host, path) }
 }
 
-/// The Service that a request reaches, `500` where a rule leads nowhere, `-` where no rule is for it.
+/// Returns the Service that a request reaches, `500` for an unresolved backend, or `-` if no rule
+/// matches.
 fn reached(table: &Table, request: &HttpRequest) -> String {
     let Some((rule, _)) = table.find(request) else { return "-".into() };
     let backend = rule.choose(0).and_then(|target| target.backend.as_ref());
@@ -108,7 +109,7 @@ fn a_route_says_why_it_is_not_taken() {
     check(&rules("a"), [None, None]);
     check(&rules("none"), [None, Some("BackendNotFound")]);
     let other = format!(r#""hostnames": ["other.org"], {}"#, rules("a"));
-    // The listener on port 8080 would take any host, but is not open.
+    // The listener on port 8080 would match any host, but that port isn't served.
     check(&other, [None, None]);
     check(
         &format!(r#""parentRefs": [{{"name": "front", "sectionName": "http"}}], {other}"#),
