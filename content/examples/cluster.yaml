@@ -3,7 +3,7 @@
 # symptom: deployment/web status.unavailableReplicas
 # cause: the scheduler stops, then kubectl scale deployment web --replicas=4
 # act: kube-scheduler is unplugged
-# repair: mend part/kube-scheduler
+# repair: restore part/kube-scheduler
 # then: The cluster matches the desired state.
 apiVersion: orrery.dev/v1
 kind: Scenario

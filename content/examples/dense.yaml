@@ -2,7 +2,7 @@
 # says: 5 of 1800 nodes are down, all in zone b.
 # symptom: node/node-101 Ready at 90s
 # cause: five nodes in zone b lose power
-# repair: mend node/node-101 node/node-104 node/node-131 node/node-134 node/node-137
+# repair: restore node/node-101 node/node-104 node/node-131 node/node-134 node/node-137
 # then: 1800 nodes are ready.
 apiVersion: orrery.dev/v1
 kind: Scenario

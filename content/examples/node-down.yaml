@@ -2,7 +2,7 @@
 # says: node-2 is down: its Pods will be evicted in …
 # symptom: node/node-2 Ready
 # cause: node-2 loses power
-# repair: mend node/node-2
+# repair: restore node/node-2
 # then: The cluster matches the desired state.
 apiVersion: orrery.dev/v1
 kind: Scenario

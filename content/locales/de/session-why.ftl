@@ -22,4 +22,4 @@ provenance-changed = { $actor } hat { $field } von { $object } von { $previous }
 provenance-cause-command = { $change }. Ausgelöst durch deine Aktion:
 provenance-cause-fault = { $change }. Vorausgegangen ist eine Störung:
 provenance-cause-timer = { $change }. Ein Timer hat das ausgelöst.
-provenance-cause-start = { $change }. Das gehörte zur Einrichtung des Clusters.
+provenance-cause-start = { $change }. Das geschah beim Einrichten des Clusters.

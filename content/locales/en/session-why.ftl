@@ -22,4 +22,4 @@ provenance-changed = { $actor } changed { $field } of { $object } from { $previo
 provenance-cause-command = { $change }. Caused by your action:
 provenance-cause-fault = { $change }. This followed a fault:
 provenance-cause-timer = { $change }. A timer triggered this.
-provenance-cause-start = { $change }. This was part of the cluster's initial setup.
+provenance-cause-start = { $change }. This happened during cluster setup.

@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn items_are_known_by_their_names_whatever_their_order() {
+    fn list_items_are_matched_by_name() {
         check(
             r#"{"c": [{"name": "a", "v": 1}, {"name": "b", "v": 2}]}"#,
             r#"{"c": [{"name": "b", "v": 3}, {"name": "a", "v": 1}]}"#,
@@ -94,12 +94,12 @@ mod tests {
     }
 
     #[test]
-    fn what_only_one_has_is_told_as_a_whole() {
+    fn an_added_or_removed_subtree_is_one_change() {
         check(r#"{"a": {"b": 1}}"#, r#"{"d": [1]}"#, &["d: - [1]", "a: {\"b\":1} -"]);
     }
 
     #[test]
-    fn of_many_the_first_are_told() {
+    fn the_number_of_changes_is_limited() {
         check("[1, 2, 3, 4]", "[5, 6, 7, 8]", &["[0]: 1 5", "[1]: 2 6", "[2]: 3 7"]);
     }
 }

@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn what_names_nothing_says_so() {
+    fn invalid_references_are_explained() {
         check(
             "web",
             "",

@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn leads_to_fields_items_and_keys() {
+    fn resolves_fields_items_and_keys() {
         check("status.conditions[Ready].status", "False");
         check("spec.containers[web].name", "web");
         check(".spec.containers[0].name", "api");
@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_path_is_refused() {
+    fn malformed_paths_are_rejected() {
         for text in ["a..b", "a.", "a[b", "[]", "a[]", &"a.".repeat(100)] {
             assert_eq!(text.parse::<Path>(), Err(PathError), "{text}");
         }

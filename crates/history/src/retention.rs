@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_long_ago_is_kept_further_apart() {
+    fn older_checkpoints_are_sparser() {
         let at = |minute| Instant::START + Duration::mins(minute);
         let mut kept = Vec::new();
         for minute in 0..=600 {
@@ -51,7 +51,10 @@ mod tests {
             }
         }
         assert!(kept.len() < 70, "{} of 601", kept.len());
-        assert!((590..=600).all(|minute| kept.contains(&at(minute))), "of late all are there");
+        assert!(
+            (590..=600).all(|minute| kept.contains(&at(minute))),
+            "recent checkpoints are all kept"
+        );
         assert!(kept[0] == at(0) && kept[2] - kept[1] > Duration::mins(20), "{kept:?}");
     }
 }

@@ -25,7 +25,7 @@ fn at(second: i64) -> Instant {
 }
 
 #[test]
-fn a_moment_is_found_as_it_was() {
+fn seeking_restores_the_exact_state() {
     let (cluster, past) = run(60);
     let (then, _) = run(32);
     let found = past.seek(&cluster, past.live(), at(32)).map(Seek::finish).unwrap();
@@ -35,7 +35,7 @@ fn a_moment_is_found_as_it_was() {
 }
 
 #[test]
-fn what_is_done_in_the_past_begins_a_branch_and_the_old_one_goes_on() {
+fn a_fork_keeps_the_old_branch_resumable() {
     let (mut cluster, mut past) = run(60);
     let main = past.live();
     let mut then = past.seek(&cluster, main, at(30)).map(Seek::finish).unwrap();
@@ -56,7 +56,7 @@ fn what_is_done_in_the_past_begins_a_branch_and_the_old_one_goes_on() {
 }
 
 #[test]
-fn a_branch_that_is_given_up_leaves_what_others_need() {
+fn removing_a_parent_keeps_its_childs_history() {
     let (cluster, mut past) = run(60);
     let main = past.live();
     let mut then = past.seek(&cluster, main, at(30)).map(Seek::finish).unwrap();
@@ -69,7 +69,7 @@ fn a_branch_that_is_given_up_leaves_what_others_need() {
 }
 
 #[test]
-fn there_are_never_too_many_branches() {
+fn the_number_of_branches_is_bounded() {
     let (mut cluster, mut past) = run(10);
     for number in 0..40 {
         let then = past.seek(&cluster, past.live(), at(9)).map(Seek::finish).unwrap();

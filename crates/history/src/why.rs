@@ -114,12 +114,12 @@ pub(crate) fn why(records: &mut Records<'_>, place: &FieldRef) -> Vec<Link> {
     let mut links = vec![first];
     let mut copies = Vec::new();
     while links.len() < STEPS_MAX {
-        let last = links.last().expect("there is one");
+        let last = links.last().expect("the list is never empty");
         let Some(lead) = heuristics::next(records, last) else { break };
         let next = match lead.to {
             heuristics::Next::FieldRef(place, until) => link(records, &place, until),
             heuristics::Next::RootCause(end) => {
-                links.last_mut().expect("there is one").end = Some(end);
+                links.last_mut().expect("the list is never empty").end = Some(end);
                 break;
             }
         };
@@ -127,11 +127,11 @@ pub(crate) fn why(records: &mut Records<'_>, place: &FieldRef) -> Vec<Link> {
             links.iter().any(|link| link.place == next.place && link.revision <= next.revision)
         };
         let Some(next) = next.filter(|next| !known(next)) else { break };
-        links.last_mut().expect("there is one").end = None;
+        links.last_mut().expect("the list is never empty").end = None;
         copies.push(lead.is_copy);
         links.push(next);
     }
-    let last = links.last_mut().expect("there is one");
+    let last = links.last_mut().expect("the list is never empty");
     last.end.get_or_insert_with(|| timer_cause(last.at));
     fold(links, &copies)
 }

@@ -42,7 +42,7 @@ fn kept(nodes: usize, pods: usize, clients: usize) -> (usize, usize) {
 }
 
 #[test]
-fn a_kept_moment_takes_about_what_is_said() {
+fn the_checkpoint_size_estimate_is_accurate() {
     for (nodes, pods, clients) in [(3, 10, 0), (10, 300, 0), (60, 100, 0), (3, 10, 10)] {
         let (takes, said) = kept(nodes, pods, clients);
         println!("{nodes} nodes, {pods} pods: {takes} bytes, said {said}");

@@ -170,25 +170,25 @@ mod tests {
     }
 
     #[test]
-    fn what_was_done_names_its_object() {
+    fn a_result_line_links_to_its_object() {
         check(
             "deployment.apps/web created\n",
             "deployment.apps/web created deployment/default/web",
         );
     }
     #[test]
-    fn a_field_that_is_named_has_its_place() {
+    fn an_error_about_a_field_gets_a_position() {
         check(
             "Error from server (BadRequest): strict decoding error: unknown field \"spec.replica\"\n",
             "6:3 strict decoding error: unknown field \"spec.replica\"",
         );
     }
     #[test]
-    fn a_message_without_a_field_has_no_place() {
+    fn an_error_without_a_field_has_no_position() {
         check("error: no objects passed to apply\n", "0:0 no objects passed to apply");
     }
     #[test]
-    fn a_key_that_is_there_twice_is_refused_with_its_place() {
+    fn a_duplicate_key_is_rejected_with_its_position() {
         let problems = problems("a: b\n---\nc:\n  d: 1\n  d: 2\n");
         let [Problem { line, column, message }] = &problems[..] else { panic!("{problems:?}") };
         assert_eq!((*line, *column), (5, 3));
@@ -197,7 +197,7 @@ mod tests {
         assert_eq!(message, want);
     }
     #[test]
-    fn a_text_that_is_no_yaml_is_refused_with_its_place() {
+    fn invalid_yaml_is_rejected_with_its_position() {
         let problems = problems("a: b\n  c: d\n");
         assert_eq!(problems.len(), 1);
         assert!(problems[0].line > 0, "{problems:?}");

@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_small_cluster_fills_up_and_the_figures_say_so() {
+    fn reports_measurements_for_a_small_cluster() {
         let wall = std::cell::Cell::new(0.0);
         let clock = || {
             wall.set(wall.get() + 500.0);

@@ -1,4 +1,4 @@
-//! Files go from the editor to the terminal and back.
+//! Tests of sharing files between the editor and the terminal.
 
 use protocol::{Ask, Command, EditorCommand, Start};
 
@@ -21,20 +21,20 @@ impl Page {
 }
 
 #[test]
-fn what_vi_has_opened_comes_back_changed() {
+fn edits_to_a_file_opened_with_vi_reach_the_terminal() {
     let mut page = running();
     page.finish("mkdir app && cd app && echo one > note.txt");
     assert!(page.prints("vi note.txt").contains("is open in the editor"));
     assert_eq!(page.edited, "one\n");
     page.writes("app/note.txt", "two\n");
     assert_eq!(page.prints("cat *"), "two\n");
-    // What the terminal writes later is not undone by a text that has not changed since.
+    // An unchanged editor file doesn't overwrite a later write from the terminal.
     page.finish("echo three > note.txt");
     assert_eq!(page.prints("cat note.txt"), "three\n");
 }
 
 #[test]
-fn a_file_of_the_editor_is_applied_by_its_name_and_lies_in_the_link() {
+fn an_editor_file_can_be_applied_by_name_and_is_saved_in_links() {
     let mut page = running();
     page.writes("team.yaml", "{apiVersion: v1, kind: Namespace, metadata: {name: team}}");
     let before = page.entries();
@@ -49,7 +49,7 @@ fn a_file_of_the_editor_is_applied_by_its_name_and_lies_in_the_link() {
 }
 
 #[test]
-fn a_file_of_the_terminal_is_not_written_over_by_a_namesake() {
+fn an_editor_file_does_not_overwrite_a_terminal_file() {
     let mut page = running();
     page.finish("echo mine > web.yaml");
     page.writes("web.yaml", "from yesterday\n");

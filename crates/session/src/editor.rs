@@ -93,7 +93,7 @@ mod tests {
     ];
 
     #[test]
-    fn every_kind_that_people_write_has_a_template() {
+    fn every_user_created_kind_has_a_template() {
         let templates = templates();
         let written = api::KINDS.iter().map(|info| info.kind).filter(|kind| {
             !kind.ends_with("Review") && *kind != "TokenRequest" && !NOT_WRITTEN.contains(kind)
@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_wrong_with_a_template() {
+    fn templates_are_valid() {
         for template in templates() {
             assert_eq!(check::problems(&template.text), [], "{}", template.kind);
         }

@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn faults_name_what_they_break() {
+    fn fault_descriptions_name_their_target() {
         check(Page::NodeOff("node/node-1".into()), "node-1 lost power.");
         check(Page::Unplug("part/kube-scheduler".into()), "kube-scheduler was unplugged.");
         check(Page::Plug("part/kubelet/node-2".into()), "kubelet on node-2 was plugged in.");
@@ -127,7 +127,7 @@ mod tests {
         check(link, "node-3 was partitioned from the control plane.");
     }
     #[test]
-    fn what_cannot_break_is_refused() {
+    fn invalid_fault_targets_are_rejected() {
         check(Page::Unplug("part/etcd".into()), "");
         check(Page::Unplug("part/etcd-2".into()), "etcd-2 was unplugged.");
         let link = Page::CutLink("part/kube-apiserver".into(), "part/etcd-2".into());

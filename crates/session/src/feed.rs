@@ -398,7 +398,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rules_about_a_service_are_told_from_those_of_its_neighbours() {
+    fn selects_only_the_rules_of_the_named_service() {
         let saved = "\
 -A KUBE-SERVICES -d 10.96.0.7/32 -m comment --comment \"default/web cluster IP\" -j KUBE-SVC-A
 -A KUBE-SERVICES -d 10.96.0.8/32 -m comment --comment \"default/web-2 cluster IP\" -j KUBE-SVC-B

@@ -1,4 +1,4 @@
-//! Which hops there are of what is done on the page, and what the clock does meanwhile.
+//! Tests of Follow: the hops of each kind of change, and how the clock behaves meanwhile.
 
 use api::Kind as _;
 use api::core::v1::Pod;
@@ -10,7 +10,7 @@ use protocol::{
 
 use crate::Host;
 
-/// A page that follows.
+/// A headless page that records Follow messages.
 struct Page {
     host: Host,
     wall: f64,
@@ -63,12 +63,12 @@ impl Page {
         while self.wall < end {
             self.wall += 20.0;
             self.host.slice(&|| self.wall);
-            // Any question hands over what was said.
+            // Send any command, to collect the queued messages.
             self.send(Command::Inspect(None));
         }
     }
 
-    /// The time that the page shows.
+    /// Returns the time that the page displays.
     fn at(&mut self) -> u64 {
         self.pass(0.5);
         self.frame.as_ref().map_or(0, |frame| frame.at)
@@ -83,7 +83,7 @@ impl Page {
     }
 }
 
-/// What was typed, and the words that the captions of its hops hold, in order.
+/// Follows `line`, and checks that the captions of its hops contain `want`, in order.
 fn check(before: &[&str], line: &str, want: &[&str]) {
     let mut page = Page::open();
     before.iter().for_each(|line| page.run(line));
@@ -109,11 +109,11 @@ fn check(before: &[&str], line: &str, want: &[&str]) {
     assert!(last.path.is_empty() && ways.len() < 24, "{line}");
 }
 
-/// From the person to etcd: so begins every change.
+/// The caption of the hop to etcd, which every change starts with.
 const ASKED: &str = "The API server validates the change, and etcd stores it";
 
 #[test]
-fn a_new_deployment_goes_through_every_hand_until_its_pods_are_ready() {
+fn follows_a_new_deployment_until_its_pods_are_ready() {
     check(
         &[],
         "kubectl create deployment shop --image=nginx --replicas=3",
@@ -132,7 +132,7 @@ fn a_new_deployment_goes_through_every_hand_until_its_pods_are_ready() {
 }
 
 #[test]
-fn a_deleted_pod_of_a_deployment_ends_and_another_takes_its_place() {
+fn follows_a_deleted_pod_and_its_replacement() {
     check(
         &[],
         "kubectl delete $(kubectl get pods -l app=web -o name | head -1) --wait=false",
@@ -153,7 +153,7 @@ fn a_deleted_pod_of_a_deployment_ends_and_another_takes_its_place() {
 }
 
 #[test]
-fn scaling_tells_of_one_pod_and_counts_the_others() {
+fn scaling_follows_one_pod_and_counts_the_others() {
     check(
         &[],
         "kubectl scale deployment web --replicas=6",
@@ -176,7 +176,7 @@ fn scaling_tells_of_one_pod_and_counts_the_others() {
 }
 
 #[test]
-fn a_change_that_fails_on_its_way_ends_with_the_reason() {
+fn a_failing_change_ends_with_the_reason() {
     check(
         &[],
         "kubectl set image deployment web nginx=nginx:nonexistent",
@@ -196,7 +196,7 @@ fn a_change_that_fails_on_its_way_ends_with_the_reason() {
 }
 
 #[test]
-fn a_change_that_nobody_acts_on_says_who_is_missing() {
+fn a_stalled_change_names_the_missing_component() {
     let mut page = Page::open();
     page.send(Command::Fault(Fault::Unplug("part/kube-scheduler".into())));
     page.run("kubectl run alone --image=nginx");
@@ -208,7 +208,7 @@ fn a_change_that_nobody_acts_on_says_who_is_missing() {
 }
 
 #[test]
-fn a_request_is_told_from_the_name_to_the_answer() {
+fn follows_a_request_from_dns_to_the_response() {
     let mut page = Page::open();
     let pods = page.host.run().unwrap().cluster.server().list(&WatchSpec::all(Pod::INFO)).unwrap();
     let client = pods.items.iter().find(|pod| pod.name().starts_with("client-")).unwrap();
@@ -258,13 +258,13 @@ fn a_request_of_the_terminal_is_followed_like_one_of_the_page() {
         page.follow(FollowCommand::End);
     };
     follow("curl http://172.18.0.11:9/", &["The terminal requests http://172.18.0.11:9/"]);
-    // Only the cluster knows the name, so one of its pods has asked.
+    // The name resolves only inside the cluster, so a Pod sent the request.
     let told = ["client-", "says web is", "This time they pick", "accepts it from", "200 OK"];
     follow("wget -qO- http://web/", &told);
 }
 
 #[test]
-fn the_clock_holds_at_each_hop_and_goes_on_at_its_speed_without_losing_anything() {
+fn the_clock_pauses_at_each_hop_and_resumes_without_losing_state() {
     let mut page = Page::open();
     page.send(Command::Clock(Clock::Speed(Speed::Times(4.0))));
     page.run("kubectl scale deployment web --replicas=4");
@@ -283,7 +283,7 @@ fn the_clock_holds_at_each_hop_and_goes_on_at_its_speed_without_losing_anything(
     }
     page.follow(FollowCommand::End);
     assert!(page.story.is_none());
-    // Looking at it takes a slice.
+    // Reading the time runs one more time slice.
     assert!((live..=live + 80_000).contains(&page.at()), "nothing of what came later is lost");
     page.pass(1_000.0);
     let frame = page.frame.as_ref().unwrap();
@@ -303,7 +303,7 @@ fn the_clock_holds_at_each_hop_and_goes_on_at_its_speed_without_losing_anything(
 }
 
 #[test]
-fn doing_something_or_pressing_play_ends_it_and_a_step_is_a_hop() {
+fn an_action_or_play_ends_following_and_step_moves_one_hop() {
     let mut page = Page::open();
     page.follow(FollowCommand::Change(None));
     assert!(page.story.is_none() && page.notice.contains("no change to follow yet"));

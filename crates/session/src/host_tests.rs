@@ -1,4 +1,4 @@
-//! The worker as the page meets it: commands in, messages out, on a clock of the test's own.
+//! Tests the host through the page's protocol, with a fake wall clock.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -17,7 +17,7 @@ use crate::{CrashRecord, Host, Next};
 /// The version that hosts report in tests.
 pub(crate) const VERSION: &str = "1.0.0+test";
 
-/// A page without a screen: it keeps what it is told and acknowledges every frame.
+/// A headless page that records the host's messages and acknowledges every frame.
 pub(crate) struct Page {
     pub(crate) host: Host,
     wall: Cell<f64>,
@@ -31,12 +31,12 @@ pub(crate) struct Page {
     pub(crate) fragment: String,
     pub(crate) hand_in: String,
     pub(crate) moment: Option<Moment>,
-    /// The question or answer of a link.
+    /// The question or answer that came with the link.
     pub(crate) talk: Option<protocol::Talk>,
-    /// The lesson that is being written, and its file in the editor.
+    /// The state of the lesson recording.
     pub(crate) recording: Option<protocol::Recording>,
     pub(crate) edited: String,
-    /// The run as a file.
+    /// The text of the last saved run.
     pub(crate) saved: String,
     pub(crate) repeated: Option<(Moment, Option<bool>)>,
     pub(crate) record: CrashRecord,
@@ -47,11 +47,11 @@ pub(crate) struct Page {
     pub(crate) look: Option<Look>,
     pub(crate) written: Option<Written>,
     pub(crate) compared: Option<Compared>,
-    /// Lines of the terminal that were ended.
+    /// IDs of the terminal commands that were interrupted.
     pub(crate) ended: Vec<u32>,
-    /// The branch that runs, and all of them.
+    /// The live branch's ID, and all branches.
     pub(crate) branches: (u32, Vec<Branch>),
-    /// What can be taken back, and done again.
+    /// The labels of Undo and Redo.
     pub(crate) undo: [Option<String>; 2],
     pub(crate) requests: Requests,
     pub(crate) log: Vec<LogLine>,
@@ -105,10 +105,10 @@ impl Page {
         self.record.before(&self.host, &command);
         self.host.handle(command, &|| self.wall.get(), &|| 0.0);
         self.record.after(&self.host);
-        self.hear();
+        self.receive();
     }
 
-    fn hear(&mut self) {
+    fn receive(&mut self) {
         for message in self.host.take() {
             match message {
                 Message::Frame(frame) => {
@@ -176,35 +176,35 @@ impl Page {
         }
     }
 
-    /// Lets so many milliseconds of the wall pass, in slices.
+    /// Advances the wall clock by `ms` milliseconds, running time slices.
     pub(crate) fn pass(&mut self, ms: f64) {
         let end = self.wall.get() + ms;
         while self.wall.get() < end {
             self.wall.set(self.wall.get() + 10.0);
             self.host.slice(&|| self.wall.get());
             self.record.after(&self.host);
-            self.hear();
+            self.receive();
         }
     }
 
-    /// A slice of a machine on which every look at the clock takes ten milliseconds.
-    pub(crate) fn creep(&mut self) {
+    /// Runs one time slice on a slow machine, where each read of the clock takes 10 ms.
+    pub(crate) fn run_slow_slice(&mut self) {
         let slow = || self.wall.replace(self.wall.get() + 10.0);
         self.host.slice(&slow);
-        self.hear();
+        self.receive();
     }
 
-    /// Lets such a machine come to the moment that was asked for, and counts the pieces of the way.
-    pub(crate) fn crawl(&mut self) -> u32 {
+    /// Runs slow time slices until the seek finishes, and returns their number.
+    pub(crate) fn finish_seek_slowly(&mut self) -> u32 {
         let mut pieces = 0;
         while self.host.is_seeking() {
-            self.creep();
+            self.run_slow_slice();
             pieces += 1;
         }
         pieces
     }
 
-    /// Lets time pass until something holds.
+    /// Advances time until `holds` is true. Panics after a minute on the fake clock.
     pub(crate) fn until(&mut self, what: &str, holds: impl Fn(&Page) -> bool) {
         for _ in 0..600 {
             if holds(self) {
@@ -220,7 +220,7 @@ impl Page {
         for item in self.items.get(&View::Service).into_iter().flat_map(|items| items.values()) {
             println!("{:?} {} {:?}", item.kind, item.key, item.state);
         }
-        panic!("not after a minute: {what}\n{}\n{}", items.join("\n"), self.terminal);
+        panic!("timed out waiting for: {what}\n{}\n{}", items.join("\n"), self.terminal);
     }
 
     pub(crate) fn words(&self, kind: Kind, prefix: &str) -> Vec<String> {
@@ -246,7 +246,7 @@ impl Page {
         self.send(Command::Terminal(TerminalCommand::Run { id: 1, line: line.into() }));
     }
 
-    /// Runs a line to its end.
+    /// Runs a terminal command until it exits.
     pub(crate) fn finish(&mut self, line: &str) {
         self.run(line);
         self.until(line, |page| page.code.is_some());
@@ -260,7 +260,7 @@ pub(crate) fn running() -> Page {
 }
 
 #[test]
-fn who_leaves_a_link_before_all_of_it_is_repeated_loses_nothing() {
+fn autosave_during_a_link_replay_keeps_the_whole_log() {
     let mut page = Page::open(Start::Default);
     page.run("kubectl create deployment own --image=nginx");
     page.send(Command::Share { from_start: false });
@@ -282,7 +282,7 @@ fn who_leaves_a_link_before_all_of_it_is_repeated_loses_nothing() {
 }
 
 #[test]
-fn a_cluster_that_was_built_before_it_was_asked_for_is_the_same() {
+fn a_preloaded_cluster_is_identical() {
     let opened = |expects: bool| {
         let mut host = Host::default();
         if expects {
@@ -299,14 +299,14 @@ fn a_cluster_that_was_built_before_it_was_asked_for_is_the_same() {
 }
 
 #[test]
-fn a_visitor_meets_a_running_cluster_within_a_second() {
+fn the_default_cluster_runs_within_a_second() {
     let mut page = Page::open(Start::Default);
     page.pass(1_000.0);
     assert!(page.alive(), "{:?}", page.words(Kind::Pod, ""));
 }
 
 #[test]
-fn the_machine_of_the_control_plane_is_drawn_as_its_parts_until_others_run_there() {
+fn the_control_plane_node_is_drawn_only_while_it_runs_other_pods() {
     let mut page = running();
     assert_eq!(page.words(Kind::Node, ""), ["Ready"; 3]);
     let is_part = |key: &String| key.contains("kube-proxy") || key.contains("control-plane");
@@ -318,24 +318,26 @@ fn the_machine_of_the_control_plane_is_drawn_as_its_parts_until_others_run_there
             && page.words(Kind::Node, "control-plane") == ["Ready"]
     });
     page.run("kubectl delete pod guest --wait=false");
-    page.until("it is parts again", |page| page.words(Kind::Node, "").len() == 3);
+    page.until("the control plane node is hidden again", |page| {
+        page.words(Kind::Node, "").len() == 3
+    });
 }
 
 #[test]
-fn a_deleted_pod_comes_back_and_the_frames_tell_it() {
+fn frames_show_a_deleted_pod_being_replaced() {
     let mut page = running();
     let before = page.pods();
     page.run("kubectl delete pod -l app=web --wait=false");
     page.until("three new pods", |page| {
         page.alive() && !page.pods().iter().any(|pod| pod.contains("/web-") && before.contains(pod))
     });
-    assert!(page.pulses > 0, "no ticket travelled");
+    assert!(page.pulses > 0, "no write was animated");
     let deployment = page.items[&View::Deployment].values();
     assert_eq!(deployment.filter(|item| item.kind == Kind::Pod).count(), 3);
 }
 
 #[test]
-fn a_held_clock_holds_and_a_step_moves_it() {
+fn pause_stops_the_clock_and_step_advances_it() {
     let mut page = running();
     page.send(Command::Clock(Clock::Pause));
     page.pass(50.0);
@@ -349,7 +351,7 @@ fn a_held_clock_holds_and_a_step_moves_it() {
 }
 
 #[test]
-fn time_passes_as_fast_as_the_timeline_says() {
+fn the_clock_runs_at_the_selected_speed() {
     let mut page = running();
     page.send(Command::Clock(Clock::Speed(Speed::Times(8.0))));
     let from = page.at;
@@ -372,7 +374,7 @@ fn the_terminal_answers_and_a_watch_is_interrupted() {
 }
 
 #[test]
-fn the_editor_applies_and_places_what_is_wrong() {
+fn the_editor_applies_manifests_and_locates_errors() {
     let mut page = running();
     let map = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  k: v\n";
     page.send(Command::Apply { yaml: map.into() });
@@ -400,7 +402,7 @@ fn an_unplugged_scheduler_leaves_a_pod_waiting() {
 }
 
 #[test]
-fn a_node_without_power_is_not_ready_after_its_grace() {
+fn a_powered_off_node_is_not_ready_after_the_grace_period() {
     let mut page = running();
     page.send(Command::Fault(Fault::NodeOff("node/node-2".into())));
     page.send(Command::Clock(Clock::Speed(Speed::Times(16.0))));
@@ -437,7 +439,7 @@ fn requests_travel_and_one_is_followed_to_its_pod() {
     });
     let before = page.pulses;
     page.pass(3_000.0);
-    assert!(page.pulses > before, "no request travelled");
+    assert!(page.pulses > before, "no request was animated");
     let from = page.pods().into_iter().find(|pod| pod.contains("/client-")).unwrap();
     page.send(Command::Request { from, url: "http://web/".into() });
     let trace = page.trace.clone().unwrap();
@@ -476,7 +478,7 @@ fn a_link_made_between_two_events_of_an_instant_opens_the_same() {
         }
         page.send(Command::Share { from_start: false });
         let mut copy = Page::open(Start::Share(page.fragment.clone()));
-        copy.until("the moment of the link", |copy| copy.repeated.is_some());
+        copy.until("the link to replay", |copy| copy.repeated.is_some());
         assert_eq!(
             copy.repeated,
             page.moment.clone().map(|moment| (moment, Some(true))),
@@ -486,7 +488,7 @@ fn a_link_made_between_two_events_of_an_instant_opens_the_same() {
 }
 
 #[test]
-fn what_ctrl_c_ended_ends_when_the_log_is_repeated() {
+fn an_interrupt_is_replayed() {
     let mut page = running();
     page.run("kubectl drain node-1 --ignore-daemonsets --force --delete-emptydir-data");
     page.pass(20.0);
@@ -494,7 +496,7 @@ fn what_ctrl_c_ended_ends_when_the_log_is_repeated() {
     page.pass(5_000.0);
     page.send(Command::Share { from_start: false });
     let mut copy = Page::open(Start::Share(page.fragment.clone()));
-    copy.until("the moment of the link", |copy| copy.repeated.is_some());
+    copy.until("the link to replay", |copy| copy.repeated.is_some());
     assert_eq!(copy.repeated, page.moment.clone().map(|moment| (moment, Some(true))));
 }
 
@@ -505,17 +507,17 @@ fn a_link_from_another_build_says_that_it_differs() {
     let Ok(Fragment::Share(share)) = parse_fragment(&page.fragment) else { panic!("a link") };
     let other = Share { trace: share.trace.map(|trace| trace ^ 1), ..*share };
     let mut copy = Page::open(Start::Share(other.to_fragment()));
-    copy.until("the moment of the link", |copy| copy.repeated.is_some());
+    copy.until("the link to replay", |copy| copy.repeated.is_some());
     assert_eq!(copy.repeated.unwrap().1, Some(false));
 }
 
-/// Lets the page crash and returns what it would show.
+/// Crashes the host and returns the crash report.
 pub(crate) fn crash(page: &mut Page) -> String {
     let command = Command::Terminal(TerminalCommand::Run { id: 9, line: "orrery crash".into() });
     page.record.before(&page.host, &command);
     let host = &mut page.host;
     let crashed = catch_unwind(AssertUnwindSafe(|| host.handle(command, &|| 0.0, &|| 0.0)));
-    let said = crashed.expect_err("the model stops").downcast::<String>().expect("a sentence");
+    let said = crashed.expect_err("the simulator panics").downcast::<String>().expect("a sentence");
     page.record.report(VERSION, &said).write()
 }
 
@@ -533,7 +535,7 @@ fn check_report(mut page: Page) {
 }
 
 #[test]
-fn the_report_of_a_crash_repeats_the_run_natively() {
+fn a_crash_report_replays_natively() {
     let mut page = running();
     page.run("kubectl create deployment more --image=nginx:1.27 --replicas=2");
     page.pass(3_000.0);
@@ -545,7 +547,7 @@ fn the_report_of_a_crash_repeats_the_run_natively() {
 }
 
 #[test]
-fn after_a_crash_the_run_is_back_as_it_was_just_before() {
+fn recovery_restores_the_state_before_the_crash() {
     let mut page = running();
     page.run("kubectl create deployment more --image=nginx:1.27 --replicas=2");
     page.pass(3_000.0);
@@ -561,7 +563,7 @@ fn after_a_crash_the_run_is_back_as_it_was_just_before() {
 }
 
 #[test]
-fn so_does_that_of_a_lesson_and_of_a_link() {
+fn crash_reports_from_lessons_and_links_replay_natively() {
     let mut page = Page::open(Start::Lesson("self-heal".into()));
     page.until("a running cluster", Page::alive);
     page.run("kubectl delete pod -l app=web --wait=false");
@@ -570,12 +572,12 @@ fn so_does_that_of_a_lesson_and_of_a_link() {
     let fragment = page.fragment.clone();
     check_report(page);
     let mut copy = Page::open(Start::Share(fragment));
-    copy.until("the moment of the link", |copy| copy.repeated.is_some());
+    copy.until("the link to replay", |copy| copy.repeated.is_some());
     check_report(copy);
 }
 
 #[test]
-fn the_buttons_of_a_lesson_split_etcd_and_the_lesson_sees_it_without_a_write() {
+fn a_lesson_detects_an_etcd_partition_without_a_write() {
     let mut page = Page::open(Start::Share("#lesson/etcd-members/4".into()));
     page.until("the step", |page| page.lesson.as_ref().is_some_and(|lesson| lesson.at == 3));
     page.send(Command::Clock(Clock::Play));
@@ -589,7 +591,7 @@ fn the_buttons_of_a_lesson_split_etcd_and_the_lesson_sees_it_without_a_write() {
 }
 
 #[test]
-fn a_link_that_would_stop_the_model_is_refused() {
+fn a_link_that_would_crash_the_simulator_is_rejected() {
     let mut page = running();
     page.send(Command::Share { from_start: false });
     let Ok(Fragment::Share(share)) = parse_fragment(&page.fragment) else { panic!("a link") };
@@ -620,7 +622,7 @@ fn the_first_step_of_the_lesson_is_solved_by_its_solution() {
 }
 
 #[test]
-fn a_lesson_in_the_editor_opens_and_a_wrong_one_is_told_and_changes_nothing() {
+fn applying_a_lesson_file_opens_it_or_reports_its_errors() {
     let mut page = running();
     let text = include_str!("../../../content/lessons/self-heal.yaml");
     page.send(Command::Apply { yaml: text.replace("seed: 7", "seed: x") });
@@ -632,7 +634,7 @@ fn a_lesson_in_the_editor_opens_and_a_wrong_one_is_told_and_changes_nothing() {
 }
 
 #[test]
-fn a_step_that_is_started_over_begins_as_it_began() {
+fn restarting_a_step_restores_its_initial_state() {
     let mut page = Page::open(Start::Lesson("self-heal".into()));
     page.until("a running cluster", Page::alive);
     page.run("kubectl delete deployment web");

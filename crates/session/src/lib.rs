@@ -5,56 +5,56 @@
 
 mod actions;
 mod apply;
-#[cfg(test)]
-mod author_tests;
 mod authoring;
+#[cfg(test)]
+mod authoring_tests;
 mod bench;
 mod branch;
-#[cfg(test)]
-mod class_tests;
 mod classroom;
+#[cfg(test)]
+mod classroom_tests;
 mod comparison;
 mod crash_record;
 #[cfg(test)]
-mod crowds_tests;
+mod cron_job_tests;
 #[cfg(test)]
 mod drafts_tests;
 mod editor;
+#[cfg(test)]
+mod examples_tests;
+#[cfg(test)]
+mod fault_injection_tests;
 mod faults;
 mod feed;
-#[cfg(test)]
-mod firings_tests;
 mod follow;
 #[cfg(test)]
 mod follow_tests;
 mod goal_markers;
-#[cfg(test)]
-mod harms_tests;
 mod history_view;
 mod host;
 #[cfg(test)]
 mod host_tests;
+#[cfg(test)]
+mod large_cluster_tests;
 mod milestones;
 mod playback;
+#[cfg(test)]
+mod pod_timeline_tests;
 mod questions;
 #[cfg(test)]
-mod races_tests;
+mod questions_tests;
 mod requests;
 mod resume;
 mod run;
-#[cfg(test)]
-mod situations_tests;
 mod sliced_seek;
 mod source;
-#[cfg(test)]
-mod talk_tests;
 mod terminal;
 mod time_travel;
+#[cfg(test)]
+mod time_travel_tests;
 mod values;
 #[cfg(test)]
 mod values_tests;
-#[cfg(test)]
-mod walk_tests;
 mod why;
 
 pub use crash_record::CrashRecord;

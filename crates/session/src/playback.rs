@@ -102,14 +102,14 @@ mod tests {
     }
 
     #[test]
-    fn virtual_time_follows_the_wall_at_its_speed() {
+    fn virtual_time_is_wall_time_scaled_by_speed() {
         check(Speed::Times(1.0), 16.0, Some(16));
         check(Speed::Times(0.25), 100.0, Some(25));
         check(Speed::Times(64.0), 100.0, Some(6_400));
         check(Speed::Max, 100.0, None);
     }
     #[test]
-    fn the_wall_is_told_when_virtual_time_arrives() {
+    fn computes_the_wall_time_until_an_instant() {
         let mut playback = Playback::new(1_000.0, Instant::START);
         let at = Instant::START + Duration::secs(2);
         assert_eq!(playback.until(at, 1_500.0), 1_500.0);
@@ -118,11 +118,11 @@ mod tests {
         assert_eq!(playback.until(at, 9_000.0), 0.0);
     }
     #[test]
-    fn a_speed_that_is_no_number_is_normal() {
+    fn a_nan_speed_means_real_time() {
         check(Speed::Times(f64::NAN), 16.0, Some(16));
     }
     #[test]
-    fn the_rate_is_what_passed_in_a_second() {
+    fn the_rate_is_measured_over_one_second() {
         let mut playback = Playback::new(0.0, Instant::START);
         playback.measure(500.0, Instant::START + Duration::secs(20));
         assert_eq!(playback.state().rate, 0.0);

@@ -98,12 +98,12 @@ mod tests {
 
     use crate::host_tests::Page;
 
-    const SITUATION: &str = include_str!("../../../content/examples/service.yaml");
+    const EXAMPLE: &str = include_str!("../../../content/examples/service.yaml");
 
     /// Checks whether the Service diagram reports a single reused connection when clients run
     /// `command`.
     fn check(command: &str, want: bool) {
-        let text = SITUATION.replace("busybox:1.36", "curlimages/curl");
+        let text = EXAMPLE.replace("busybox:1.36", "curlimages/curl");
         let mut page =
             Page::open(Start::File(text.replace("wget -q -O /dev/null http://web/", command)));
         page.look_at(View::Service);
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn the_diagram_tells_of_a_connection_with_several_requests() {
+    fn the_diagram_reports_a_reused_connection() {
         check("curl -s --rate 5/s web/?[1-999]", true);
         check("curl -s web", false);
     }

@@ -130,13 +130,13 @@ impl Run {
 
     /// Creates the default run.
     pub fn default_cluster() -> Run {
-        let scenario = Scenario::parse(DEFAULT).expect("the built-in scenario is read by a test");
+        let scenario = Scenario::parse(DEFAULT).expect("the default scenario is valid");
         let origin = Origin::Bare {
             cluster: scenario.cluster.clone(),
             seed: scenario.seed,
             manifests: scenario.manifests.clone(),
         };
-        Run::of(&scenario, origin).expect("the built-in manifests are applied by a test")
+        Run::of(&scenario, origin).expect("the default manifests are valid")
     }
 
     /// Opens the built-in lesson at address `name`, at `step` (1-based).

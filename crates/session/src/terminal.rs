@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn names_lead_to_their_objects() {
+    fn names_link_to_their_objects() {
         check("service/web created\n", "web=service/default/web");
         check("deployment.apps/web scaled\n", "web=deployment/default/web");
         check("NAME   TYPE   CLUSTER-IP\nweb    x\n", "web=service/default/web");

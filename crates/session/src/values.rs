@@ -142,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_has_a_field() {
+    fn maps_yaml_lines_to_field_paths() {
         let yaml = "kind: Pod\nspec:\n  containers:\n  - image: a\n    ports:\n    - containerPort: 80\n  - image: b\n  nodeName: c\n";
         let want = [
             "kind",

@@ -1,4 +1,4 @@
-//! A click on a value asks for the field that shows it.
+//! Checks that clicking a value asks Why? about the field that holds it.
 
 use api::schema::Ty;
 use protocol::{Clock, Command, Speed, Start, TimeCommand, Value};
@@ -6,8 +6,8 @@ use protocol::{Clock, Command, Speed, Start, TimeCommand, Value};
 use crate::host_tests::Page;
 use crate::values::{columns, kinds_with, of_column, rows};
 
-/// A file of `content/examples` after so many seconds.
-pub(crate) fn situation(name: &str, seconds: u64) -> Page {
+/// Opens a file from `content/examples` and runs it for `seconds`.
+pub(crate) fn example(name: &str, seconds: u64) -> Page {
     let file = format!("{}/../../content/examples/{name}.yaml", env!("CARGO_MANIFEST_DIR"));
     let mut page = Page::open(Start::File(std::fs::read_to_string(file).unwrap()));
     page.send(Command::Clock(Clock::Speed(Speed::Times(8.0))));
@@ -31,17 +31,17 @@ fn named(name: &str) -> Value {
 }
 
 #[test]
-fn the_status_of_a_pod_is_the_word_that_is_shown() {
+fn pod_status_maps_to_the_field_shown() {
     let (web, status) = ("pod/default/web", || cell("pod", "STATUS"));
-    let mut page = situation("pod", 60);
+    let mut page = example("pod", 60);
     page.until("it waits", |page| page.words(protocol::Kind::Pod, "web") == ["CrashLoopBackOff"]);
     let want = "containerStatuses[api].state.waiting.reason is CrashLoopBackOff";
     check(&mut page, web, status(), want);
     check(&mut page, web, cell("pod", "RESTARTS"), "containerStatuses[api].restartCount is ");
     page.finish("kubectl delete pod web --force");
     check(&mut page, web, status(), "web was deleted");
-    check(&mut situation("terminating", 20), web, status(), "phase is Running");
-    let mut page = situation("init", 20);
+    check(&mut example("terminating", 20), web, status(), "phase is Running");
+    let mut page = example("init", 20);
     check(&mut page, web, status(), "Initialized is False");
     check(&mut page, web, named("wait-for-db"), "initContainerStatuses[wait-for-db] as a whole");
     page.finish("kubectl delete pod web --wait=false");
@@ -50,7 +50,7 @@ fn the_status_of_a_pod_is_the_word_that_is_shown() {
 
 #[test]
 fn the_values_of_a_node_have_their_fields() {
-    let (mut page, node) = (situation("shelf", 20), "node/node-1");
+    let (mut page, node) = (example("shelf", 20), "node/node-1");
     check(&mut page, node, cell("node", "STATUS"), "Ready is True");
     page.finish("kubectl cordon node-1; kubectl taint node node-1 gpu=yes:NoSchedule");
     check(&mut page, node, cell("node", "STATUS"), "unschedulable is true");
@@ -62,17 +62,17 @@ fn the_values_of_a_node_have_their_fields() {
 }
 
 #[test]
-fn a_count_on_the_stage_has_the_field_of_its_kind() {
+fn diagram_counts_map_to_fields() {
     for (name, key, want) in [
         ("job", "job/default/import", "succeeded is "),
         ("daemonset", "daemonset/default/fluent-bit", "currentNumberScheduled is "),
         ("statefulset", "statefulset/default/db", "readyReplicas is "),
         ("ingress", "service/default/api#1", "endpoints as a whole"),
     ] {
-        let mut page = situation(name, 40);
+        let mut page = example(name, 40);
         ["Ready", "2 of 3"].into_iter().for_each(|text| check(&mut page, key, named(text), want));
     }
-    let (mut page, quota) = (situation("init", 10), "resourcequota/default/few");
+    let (mut page, quota) = (example("init", 10), "resourcequota/default/few");
     page.finish("kubectl create quota few --hard=pods=1,secrets=9,cpu=1500m,memory=1Gi");
     page.pass(500.0);
     check(&mut page, quota, named("Ready"), "used[pods] is 1");
@@ -82,9 +82,9 @@ fn a_count_on_the_stage_has_the_field_of_its_kind() {
 }
 
 #[test]
-fn every_column_that_is_printed_has_a_field_and_tells_its_kind() {
-    let mut page = situation("statefulset", 20);
-    // Their rows have no name, or no object in the store.
+fn every_printed_column_has_a_field_and_identifies_its_kind() {
+    let mut page = example("statefulset", 20);
+    // These kinds have no NAME column or aren't stored.
     let kinds = api::KINDS.iter().filter(|info| !matches!(info.kind, "Event" | "ComponentStatus"));
     let mut tables = 0;
     for info in kinds {
@@ -106,7 +106,7 @@ fn every_column_that_is_printed_has_a_field_and_tells_its_kind() {
 }
 
 #[test]
-fn every_field_of_a_column_is_one_of_its_kind() {
+fn every_column_field_exists_in_the_schema() {
     let inner = |ty: Ty, step: &history::Step| match ty {
         Ty::Map(item) | Ty::List(item) => Some(*item),
         Ty::Struct(schema) if schema.is_open() => Some(Ty::Open),

@@ -87,7 +87,7 @@ fn command(event: &MessageEvent) {
     let command = match Command::deserialize(serde_wasm_bindgen::Deserializer::from(event.data())) {
         Ok(command) => command,
         Err(error) => {
-            return report(&format!("the page sent what the worker does not know: {error}"));
+            return report(&format!("the worker received an unknown command: {error}"));
         }
     };
     if let Command::Editor(question) = command {
@@ -144,7 +144,7 @@ fn schedule_tick(next: Next) {
 
 fn send(message: &Message) {
     let Ok(value) = message.serialize(&serde_wasm_bindgen::Serializer::new()) else {
-        return report("a message is too large for the page");
+        return report("a message for the page could not be serialized");
     };
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     // Structured cloning of plain data can't fail.

@@ -22,7 +22,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     needs_page()?;
     // The test that plays the situations can write what it sees; what it finds wrong does not stop the pictures.
     let mut situations = process::cargo(["test", "--quiet", "--package", "session", "--lib"]);
-    situations.args(["--", "every_situation"]).env("DRAWINGS", dir.join("diagrams"));
+    situations.args(["--", "every_example"]).env("DRAWINGS", dir.join("diagrams"));
     if let Err(error) = process::run(&mut situations) {
         println!("{error:#}");
     }

@@ -101,7 +101,7 @@ fn split(name: &str) -> Vec<String> {
         if c.is_ascii_uppercase() {
             parts.push(String::new());
         }
-        let last = parts.last_mut().expect("there is one");
+        let last = parts.last_mut().expect("the list is never empty");
         last.push(c.to_ascii_lowercase());
     }
     parts
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_is_about_the_value_that_it_names() {
+    fn a_message_matches_the_field_whose_value_it_quotes() {
         let probe = "Readiness probe failed: Get \"http://10.0.0.5:8080/\": connection refused";
         check(probe, "spec.containers[api].readinessProbe.httpGet.port");
         check("Failed to pull image \"shop/api:2\"", "spec.containers[api].image");

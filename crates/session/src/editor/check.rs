@@ -200,11 +200,11 @@ mod tests {
     }
 
     #[test]
-    fn a_good_text_has_no_problem() {
+    fn a_valid_manifest_has_no_errors() {
         check(POD, &[]);
     }
     #[test]
-    fn an_unknown_field_has_its_place_and_what_was_meant() {
+    fn an_unknown_field_gets_a_position_and_a_suggestion() {
         let text = POD.replace("image", "imgae");
         check(
             &text,
@@ -215,7 +215,7 @@ mod tests {
         );
     }
     #[test]
-    fn a_value_of_a_wrong_type_has_its_place() {
+    fn a_type_error_gets_a_position() {
         let text = format!("{POD}  - name: other\n    image: 5\n");
         check(
             &text,
@@ -225,25 +225,25 @@ mod tests {
         );
     }
     #[test]
-    fn what_the_rules_refuse_has_its_place() {
+    fn a_validation_error_gets_a_position() {
         let text = POD.replace("name: web\nspec", "name: Web_1\nspec");
         let found = problems(&text);
         assert_eq!((found.len(), found[0].line, found[0].column), (1, 4, 3), "{found:?}");
         assert!(found[0].message.starts_with("metadata.name: Invalid value: \"Web_1\""));
     }
     #[test]
-    fn a_kind_in_a_wrong_group_is_told_its_own() {
+    fn a_wrong_api_version_gets_a_suggestion() {
         check(
             "apiVersion: v1\nkind: Deployment\n",
             &["2:1 no matches for kind \"Deployment\" in version \"v1\"; use apiVersion apps/v1"],
         );
     }
     #[test]
-    fn kinds_of_somebodys_own_are_left_to_the_cluster() {
+    fn custom_resources_are_not_validated() {
         check("apiVersion: example.com/v1\nkind: Backup\nspec: {x: 1}\n", &[]);
     }
     #[test]
-    fn what_names_no_kind_is_no_object() {
+    fn api_version_and_kind_are_required() {
         check("a: b\n", &["1:1 apiVersion not set", "1:1 kind not set"]);
     }
 }

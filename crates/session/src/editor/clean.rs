@@ -62,7 +62,7 @@ fn characters(text: &str) -> String {
     out
 }
 
-/// Extracts the manifest from a heredoc, and drops shell command lines and Markdown code fences.
+/// Extracts the manifest from a heredoc, and drops shell command lines and Markdown code block markers.
 fn without_shell(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
     let end_of = |line: &str| {
@@ -91,7 +91,7 @@ fn without_shell(text: &str) -> String {
     text
 }
 
-/// Returns whether `line` is a shell command, with or without a prompt, or a Markdown code fence.
+/// Returns whether `line` is a shell command, with or without a prompt, or a Markdown code block marker.
 fn is_shell(line: &str) -> bool {
     let line = line.trim();
     let prompt = ["$ ", "% ", "❯ ", "PS> "].iter().any(|prompt| line.starts_with(prompt))
@@ -253,13 +253,13 @@ mod tests {
     const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n";
 
     #[test]
-    fn what_people_write_stays_as_it_is() {
+    fn clean_manifests_are_unchanged() {
         let text = "# don’t touch\nkind: ConfigMap\ndata:\n  a: \"it's\" # b\n";
         check(text, text);
         check(POD, POD);
     }
     #[test]
-    fn a_last_line_without_an_end_has_none_afterwards() {
+    fn no_final_newline_is_added() {
         check(POD.trim_end(), POD.trim_end());
         check("$ cat a.yaml\na: 1", "a: 1");
     }
@@ -268,17 +268,17 @@ mod tests {
         check("\u{feff}a: “b”\r\nc:\u{a0}‘d’\r\n", "a: \"b\"\nc: 'd'\n");
     }
     #[test]
-    fn tabs_and_common_indentation_go() {
+    fn removes_tabs_and_common_indentation() {
         check("    a:\n    \tb: 1\n", "a:\n  b: 1\n");
     }
     #[test]
-    fn prompts_commands_and_fences_go() {
+    fn removes_prompts_commands_and_markdown() {
         check(&format!("$ cat pod.yaml\n{POD}"), POD);
         check(&format!("```yaml\n{POD}```\n"), POD);
         check(&format!("me@host:~$ kubectl get pod web -o yaml\n{POD}"), POD);
     }
     #[test]
-    fn a_heredoc_is_what_stands_in_it() {
+    fn extracts_heredoc_contents() {
         check(&format!("kubectl apply -f - <<EOF\n{POD}EOF\n"), POD);
         let shown = POD.lines().map(|line| format!("> {line}\n")).collect::<String>();
         check(
@@ -287,14 +287,14 @@ mod tests {
         );
     }
     #[test]
-    fn what_the_cluster_wrote_goes() {
+    fn removes_server_managed_fields() {
         let live = "apiVersion: v1\nkind: Pod\nmetadata:\n  creationTimestamp: \"2026-01-01T00:00:00Z\"\n  \
             managedFields:\n  - manager: kubectl\n    operation: Update\n  name: web\n  uid: 1-2\nspec:\n  \
             nodeName: node-1\nstatus:\n  phase: Running\n";
         check(live, &format!("{POD}spec:\n  nodeName: node-1\n"));
     }
     #[test]
-    fn what_was_applied_last_goes_with_its_annotations() {
+    fn removes_the_last_applied_annotation() {
         let live = |annotations: &str| {
             format!("metadata:\n  annotations:\n{annotations}  name: web\n  uid: x\n")
         };
@@ -308,7 +308,7 @@ mod tests {
         );
     }
     #[test]
-    fn a_list_of_live_objects_loses_it_in_each() {
+    fn cleans_each_item_of_a_list() {
         let item = "- apiVersion: v1\n  kind: Pod\n  metadata:\n    name: a\n    uid: x\n  status:\n    phase: Running\n";
         let want = "- apiVersion: v1\n  kind: Pod\n  metadata:\n    name: a\n";
         check(

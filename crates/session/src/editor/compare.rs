@@ -108,16 +108,16 @@ mod tests {
     }
 
     #[test]
-    fn what_was_applied_does_not_differ() {
+    fn an_applied_manifest_has_no_differences() {
         check(WEB, &[]);
     }
     #[test]
-    fn a_changed_value_is_told_with_that_of_the_cluster() {
+    fn a_changed_field_shows_the_live_value() {
         check(&WEB.replace("80", "81"), &["9 in the cluster: 80"]);
         check(&WEB.replace("app: web", "tier: web"), &["7 not in the cluster"]);
     }
     #[test]
-    fn an_object_that_is_not_there_is_told() {
+    fn reports_a_missing_object() {
         check(&WEB.replace("name: web", "name: shop"), &["4 not in the cluster yet"]);
     }
 }

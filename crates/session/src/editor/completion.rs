@@ -156,7 +156,7 @@ mod tests {
     const HEAD: &str = "apiVersion: apps/v1\nkind: Deployment\nspec:\n";
 
     #[test]
-    fn the_fields_of_a_struct_are_offered_but_those_that_are_there() {
+    fn offers_fields_that_are_not_yet_set() {
         let (from, hints, _) = at(&format!("{HEAD}  replicas: 2\n  s|\n  paused: true\n"));
         assert_eq!(from, 3);
         let want = [
@@ -170,7 +170,7 @@ mod tests {
         assert_eq!(hints, want);
     }
     #[test]
-    fn what_people_do_not_write_is_not_offered() {
+    fn omits_server_managed_fields() {
         let (_, hints, _) = at(&format!("{HEAD}  replicas: 2\n|"));
         assert_eq!(hints, ["metadata:\n  "]);
     }
@@ -184,12 +184,12 @@ mod tests {
         assert_eq!(at("kind: Deployment\napiVersion: |").1, ["apps/v1"]);
     }
     #[test]
-    fn an_empty_document_can_become_anything() {
+    fn an_empty_document_offers_templates() {
         let (_, hints, _) = at("a: b\n---\n|");
         assert!(hints.iter().any(|text| text.contains("\nkind: Deployment\n")));
     }
     #[test]
-    fn what_has_no_schema_has_no_hints() {
+    fn unknown_kinds_have_no_completions() {
         assert_eq!(at("kind: Own\napiVersion: example.com/v1\nspec:\n  |").1, [""; 0]);
     }
 }

@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_line_is_about_a_field_that_there_is() {
+    fn every_entry_names_an_existing_field() {
         fn walk(schema: &'static Schema, all: &mut Vec<&'static Schema>) {
             if all.iter().any(|known| std::ptr::eq(*known, schema)) {
                 return;

@@ -128,13 +128,13 @@ mod tests {
     }
 
     #[test]
-    fn the_way_to_a_place_is_its_indentation() {
+    fn indentation_determines_the_path() {
         check("spec:\n  a: 1\n  template:\n    |", "spec.template");
         check("spec:\n  template:\n    x: 1\n  |", "spec");
         check("spec:\n  template:\n    x: 1\n|", "");
     }
     #[test]
-    fn items_of_lists_are_passed_through() {
+    fn list_items_are_skipped_in_the_path() {
         check("spec:\n  containers:\n  - name: a\n    |", "spec.containers");
         check(
             "spec:\n  containers:\n    - name: a\n      ports:\n      - |",
@@ -144,11 +144,11 @@ mod tests {
         check("spec:\n  containers:\n  - name: a\n  |", "spec");
     }
     #[test]
-    fn a_key_is_not_above_its_brother() {
+    fn a_sibling_key_is_not_a_parent() {
         check("metadata:\n  labels:\n    a: b\n  |", "metadata");
     }
     #[test]
-    fn each_document_stands_for_itself() {
+    fn documents_are_independent() {
         let (lines, at) = document("a: 1\n---\nkind: Pod\nb: 2", 3);
         assert_eq!((root(&lines, "kind"), at), ("Pod", 1));
     }

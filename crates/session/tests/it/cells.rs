@@ -1,4 +1,4 @@
-//! The largest cluster there may be, as cells and when somebody looks for something in it.
+//! Tests the grid view and search on a cluster of the maximum supported size.
 
 use api::wire::{Change, WatchEvent};
 use api::{Decode, Json, Object};
@@ -12,27 +12,28 @@ const CRASHES: &str =
     r#""containerStatuses":[{"name":"c","state":{"waiting":{"reason":"CrashLoopBackOff"}}}]"#;
 
 #[derive(Default)]
-struct Stage {
+struct Diagram {
     views: Views,
     board: Board,
     nodes: usize,
     now: Instant,
 }
 
-impl Stage {
-    /// Nodes of four cores in two zones, and pods of three workloads that ask for a tenth of a core. `web-1-7` crashes.
-    fn of(nodes: usize, pods: usize) -> Stage {
-        let mut stage = Stage { nodes, now: Instant::START, ..Stage::default() };
+impl Diagram {
+    /// Creates four-core nodes in two zones, and Pods of three workloads that each request 100m
+    /// CPU. `web-1-7` is crashing.
+    fn of(nodes: usize, pods: usize) -> Diagram {
+        let mut diagram = Diagram { nodes, now: Instant::START, ..Diagram::default() };
         for i in 0..nodes {
             let zone = ["a", "b"][i % 2];
             let node = format!(
                 r#"{{"metadata":{{"name":"node-{i}","labels":{{"topology.kubernetes.io/zone":"{zone}"}}}},
                 "status":{{"allocatable":{{"cpu":"4"}},{READY}}}}}"#
             );
-            stage.tell(Change::Added, "Node", &node);
+            diagram.tell(Change::Added, "Node", &node);
         }
-        (0..pods).for_each(|i| stage.pod(Change::Added, i));
-        stage
+        (0..pods).for_each(|i| diagram.pod(Change::Added, i));
+        diagram
     }
 
     fn pod(&mut self, change: Change, i: usize) {
@@ -53,7 +54,7 @@ impl Stage {
         self.views.change(self.now, &WatchEvent { change, object, revision: 1 });
     }
 
-    /// The drawing a second later, in which the shades are counted so.
+    /// Renders the grid one second later, and checks the number of cells of each shade.
     fn check(&mut self, group: Grouping, colour: Colour, focus: Option<&str>, want: &str) -> Scene {
         let (sight, focus) = (GridOptions { colour, group }, focus.map(Into::into));
         self.views.subscribe(&[Subscription { view: View::Dense, focus, sight }]);
@@ -79,35 +80,39 @@ impl Stage {
 
 #[test]
 fn one_failing_pod_of_150000_has_its_cell() {
-    let mut stage = Stage::of(5_000, 150_000);
-    stage.check(Grouping::Zone, Colour::Status, None, "4999 ready, 1 with failing Pods");
-    assert_eq!(stage.board.answer.text, "5000 nodes are ready, but Pods are failing on 1 node.");
-    stage.check(Grouping::Zone, Colour::Cpu, None, "5000 under 80%");
-    let scene =
-        stage.check(Grouping::Owner, Colour::Status, None, "149999 ready or completed, 1 failing");
-    assert_eq!(stage.board.answer.text, "1 of 150000 Pods is not ready, in web-1.");
+    let mut diagram = Diagram::of(5_000, 150_000);
+    diagram.check(Grouping::Zone, Colour::Status, None, "4999 ready, 1 with failing Pods");
+    assert_eq!(diagram.board.answer.text, "5000 nodes are ready, but Pods are failing on 1 node.");
+    diagram.check(Grouping::Zone, Colour::Cpu, None, "5000 under 80%");
+    let scene = diagram.check(
+        Grouping::Owner,
+        Colour::Status,
+        None,
+        "149999 ready or completed, 1 failing",
+    );
+    assert_eq!(diagram.board.answer.text, "1 of 150000 Pods is not ready, in web-1.");
     assert!(scene.h <= 600.0 && scene.parts.len() < 10, "{} high", scene.h);
     let cells = scene.cells.unwrap();
     assert_eq!((cells.all().count(), &*cells.grid.note), (6_000, "Each cell is 25 Pods."));
     assert_eq!(cells.of("pod/default/web-1-7").unwrap().shade, 3);
-    assert_eq!(stage.find("crash"), "pod/default/web-1-7 of 1");
+    assert_eq!(diagram.find("crash"), "pod/default/web-1-7 of 1");
 }
 
 #[test]
 fn shades_follow_the_pods() {
-    let mut stage = Stage::of(30, 300);
-    stage.check(Grouping::Zone, Colour::Cpu, None, "30 under 50%");
-    stage.pod(Change::Deleted, 7);
-    stage.pod(Change::Modified, 8);
-    stage.check(Grouping::Zone, Colour::Cpu, None, "1 under 25% requested, 29 under 50%");
-    stage.check(Grouping::Zone, Colour::Status, None, "30 ready");
-    stage.check(Grouping::Namespace, Colour::Memory, None, "299 no request");
+    let mut diagram = Diagram::of(30, 300);
+    diagram.check(Grouping::Zone, Colour::Cpu, None, "30 under 50%");
+    diagram.pod(Change::Deleted, 7);
+    diagram.pod(Change::Modified, 8);
+    diagram.check(Grouping::Zone, Colour::Cpu, None, "1 under 25% requested, 29 under 50%");
+    diagram.check(Grouping::Zone, Colour::Status, None, "30 ready");
+    diagram.check(Grouping::Namespace, Colour::Memory, None, "299 no request");
 }
 
 #[test]
 fn a_cell_is_reached_by_pointer_and_keys_and_shows_its_pods() {
     let pod = "pod/default/web-1-4";
-    let scene = Stage::of(300, 6).check(Grouping::Zone, Colour::Status, Some(pod), "300 ready");
+    let scene = Diagram::of(300, 6).check(Grouping::Zone, Colour::Status, Some(pod), "300 ready");
     assert_eq!(scene.items().map(|item| &*item.key).collect::<Vec<_>>(), ["node/node-4", pod]);
     let cells = scene.cells.unwrap();
     let cell = cells.of("node/node-4").unwrap();
@@ -118,10 +123,10 @@ fn a_cell_is_reached_by_pointer_and_keys_and_shows_its_pods() {
 
 #[test]
 fn objects_are_found_by_name_kind_label_and_status() {
-    let stage = Stage::of(30, 30);
-    assert_eq!(stage.find(" Node-2 "), "node/node-2 of 11");
-    assert_eq!(stage.find("po/web-2-29"), "pod/default/web-2-29 of 1");
-    assert_eq!(stage.find("app=web-1 running"), "pod/default/web-1-1 of 9");
-    assert_eq!(stage.find(""), "pod/default/web-1-7 of 1");
-    assert_eq!(stage.find("ウェブ"), " of 0");
+    let diagram = Diagram::of(30, 30);
+    assert_eq!(diagram.find(" Node-2 "), "node/node-2 of 11");
+    assert_eq!(diagram.find("po/web-2-29"), "pod/default/web-2-29 of 1");
+    assert_eq!(diagram.find("app=web-1 running"), "pod/default/web-1-1 of 9");
+    assert_eq!(diagram.find(""), "pod/default/web-1-7 of 1");
+    assert_eq!(diagram.find("ウェブ"), " of 0");
 }

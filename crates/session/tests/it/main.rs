@@ -1,4 +1,4 @@
 //! Integration tests of `session`, in one binary so that they link once.
 
 mod cells;
-mod cures;
+mod suggested_fixes;

@@ -1,25 +1,26 @@
-//! The situations of `content/examples`: each is played, looked at on its diagram, and repaired.
+//! Runs each scenario in `content/examples`, checks its diagram, and then fixes its problem.
 //!
-//! The comments at the head of a file say what to expect. In a sentence `…` stands for anything.
+//! A file's header comments hold the expectations. In a summary, `…` matches anything.
 //!
 //! ```text
-//! # after: 40s            when to look, since the start
-//! # says: SENTENCE        what the diagram says then
-//! # symptom: OBJECT FIELD what one sees of it in an object: see [`symptoms`], also for `# act:` and `# gap:`
-//! # cause: WHAT           what leads to it: a command or an entry of the timeline
-//! # repair: COMMAND       a command that puts it right, or `mend KEY…`: what is broken on the stage is mended there
-//! # then: SENTENCE        what the diagram says soon after
+//! # after: 40s            when to check, measured from the start
+//! # says: SUMMARY         the diagram's summary at that time
+//! # symptom: OBJECT FIELD a field that shows the problem; see `symptoms`, also for `# act:` and `# gap:`
+//! # cause: WHAT           the command or timeline entry that causes it
+//! # repair: COMMAND       a command that fixes it, or `restore KEY…` to restart those nodes or components
+//! # then: SUMMARY         the summary soon after the fix
 //! ```
 //!
-//! A file whose diagram the page does not have yet is only read.
+//! A file that names an unknown diagram is only parsed.
 //!
-//! `SITUATIONS=WORD,…` plays only the files with such a word in their names. `DRAWINGS=DIR` writes each diagram as
-//! `DIR/NAME.svg` and, for a phone, as `DIR/narrow/NAME.svg`, and repairs nothing.
+//! `EXAMPLES=WORD,…` runs only the files whose names contain one of the words. `DRAWINGS=DIR` skips
+//! the fixes, and writes each diagram to `DIR/NAME.svg` and, at phone width, to
+//! `DIR/narrow/NAME.svg`.
 
-mod sentences;
-mod slots;
-mod stretches;
+mod layout_stability;
+mod summaries;
 mod symptoms;
+mod time_ranges;
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -35,7 +36,8 @@ use protocol::{
 
 use crate::Host;
 
-/// The stage of the page with its panels open, folded, on a large screen, on a phone and on a tablet.
+/// Diagram sizes: with panels open, with panels collapsed, on a large screen, on a phone and on a
+/// tablet.
 const SIZES: [Size; 5] = [
     Size { w: 860.0, h: 460.0 },
     Size { w: 994.0, h: 580.0 },
@@ -43,29 +45,29 @@ const SIZES: [Size; 5] = [
     NARROW,
     Size { w: 428.0, h: 790.0 },
 ];
-/// The stage of a phone.
+/// The diagram size on a phone.
 const NARROW: Size = Size { w: 390.0, h: 340.0 };
-/// Longer sentences do not fit above the diagram.
+/// Maximum characters in a summary that fits above the diagram.
 const SENTENCE_MAX: usize = 80;
-/// A repair is seen within so much virtual time.
+/// A fix must take effect within this much virtual time.
 const REPAIRED_WITHIN: Duration = Duration::secs(360);
 const STEP: Duration = Duration::millis(500);
 
-/// What the head of a file says.
-struct Head<'a>(BTreeMap<&'a str, &'a str>);
+/// The `# key: value` lines at the top of an example file.
+struct Header<'a>(BTreeMap<&'a str, &'a str>);
 
-impl<'a> Head<'a> {
-    fn of(text: &'a str) -> Head<'a> {
+impl<'a> Header<'a> {
+    fn of(text: &'a str) -> Header<'a> {
         let lines = text.lines().map_while(|line| line.strip_prefix("# "));
-        Head(lines.filter_map(|line| line.split_once(": ")).collect())
+        Header(lines.filter_map(|line| line.split_once(": ")).collect())
     }
 
     fn get(&self, name: &str) -> &'a str {
-        self.0.get(name).unwrap_or_else(|| panic!("the head does not say {name:?}"))
+        self.0.get(name).unwrap_or_else(|| panic!("the header has no {name:?}"))
     }
 }
 
-/// A page that shows one diagram.
+/// A headless page that shows one diagram.
 struct Page {
     host: Host,
     wall: f64,
@@ -105,10 +107,10 @@ impl Page {
     fn send(&mut self, command: Command) {
         let wall = self.wall;
         self.host.handle(command, &|| wall, &|| 0.0);
-        self.hear();
+        self.receive();
     }
 
-    fn hear(&mut self) {
+    fn receive(&mut self) {
         for message in self.host.take() {
             match message {
                 Message::Frame(frame) => {
@@ -123,18 +125,18 @@ impl Page {
                     self.printed.push_str(&text);
                     self.code = code;
                 }
-                Message::Crashed { message, .. } => panic!("the model stopped: {message}"),
+                Message::Crashed { message, .. } => panic!("the simulator crashed: {message}"),
                 _ => {}
             }
         }
     }
 
-    /// Lets time pass up to a moment, in steps.
+    /// Advances virtual time to `at`, in steps.
     fn until(&mut self, at: Duration) {
         loop {
             let wall = self.wall;
             self.host.slice(&|| wall);
-            self.hear();
+            self.receive();
             let left = at.0 - self.at.0;
             if left <= 0 {
                 return;
@@ -143,7 +145,7 @@ impl Page {
         }
     }
 
-    /// Lets time pass until something holds; false if it does not in time.
+    /// Advances time until `holds` is true. Returns false if that takes longer than `most`.
     fn waits(&mut self, most: Duration, holds: impl Fn(&Page) -> bool) -> bool {
         let end = self.at + most;
         while !holds(self) {
@@ -155,7 +157,7 @@ impl Page {
         true
     }
 
-    /// Runs a line in the terminal, to its end.
+    /// Runs a terminal command until it exits. Fails on a nonzero exit code.
     fn run(&mut self, line: &str) -> Result<(), String> {
         (self.printed, self.code) = (String::new(), None);
         self.send(Command::Terminal(TerminalCommand::Run { id: 1, line: line.into() }));
@@ -166,9 +168,9 @@ impl Page {
         }
     }
 
-    /// Carries out a repair.
+    /// Applies the fix from a `# repair:` line.
     fn repair(&mut self, how: &str) -> Result<(), String> {
-        let Some(keys) = how.strip_prefix("mend ") else { return self.run(how) };
+        let Some(keys) = how.strip_prefix("restore ") else { return self.run(how) };
         for key in keys.split(' ') {
             let key = key.to_owned();
             let on = if key.starts_with("node/") { Fault::NodeOn(key) } else { Fault::Plug(key) };
@@ -177,7 +179,7 @@ impl Page {
         Ok(())
     }
 
-    /// Writes the diagram into a folder, wide and narrow.
+    /// Writes the diagram to `dir` as SVG, at desktop and phone width.
     fn draw(&self, dir: &Path, name: &str) {
         for (size, dir) in [(Size { w: 900.0, h: 480.0 }, dir), (NARROW, &dir.join("narrow"))] {
             let scene = layout(self.view, &self.board, size);
@@ -192,8 +194,8 @@ impl Page {
     }
 }
 
-/// What users may write that nobody has in mind when drawing.
-fn odd_words() -> [(&'static str, String); 6] {
+/// Returns unusual names that stress text layout, each with a description.
+fn unusual_names() -> [(&'static str, String); 6] {
     [
         ("with names of 253 characters, ", "w".repeat(253)),
         ("with names of 253 narrow characters, ", "i.".repeat(126)),
@@ -204,8 +206,8 @@ fn odd_words() -> [(&'static str, String); 6] {
     ]
 }
 
-/// Texts of a diagram that cross each other or leave their place.
-fn untidy(what: &str, view: View, board: &Board) -> Vec<String> {
+/// Returns the labels that overlap or overflow, at each size.
+fn layout_errors(what: &str, view: View, board: &Board) -> Vec<String> {
     let at = |size: Size| {
         let faults = layout(view, board, size).faults();
         faults.into_iter().map(move |fault| format!("{what}at {}x{}: {fault}", size.w, size.h))
@@ -213,7 +215,7 @@ fn untidy(what: &str, view: View, board: &Board) -> Vec<String> {
     SIZES.into_iter().flat_map(at).collect()
 }
 
-/// Whether a sentence is the expected one, in which `…` stands for anything.
+/// Returns whether `text` matches `wanted`, in which `…` matches anything.
 fn fits(text: &str, wanted: &str) -> bool {
     let mut parts = wanted.split('…');
     let Some(mut rest) = text.strip_prefix(parts.next().unwrap_or_default()) else { return false };
@@ -225,15 +227,15 @@ fn fits(text: &str, wanted: &str) -> bool {
     rest.is_empty() || wanted.ends_with('…') || (!last.is_empty() && text.ends_with(last))
 }
 
-/// Whether a line only asks.
+/// Returns whether `line` is a read-only kubectl command.
 fn asks(line: &str) -> bool {
     let verb = line.split(' ').nth(1).unwrap_or_default();
     line.starts_with("kubectl ") && matches!(verb, "logs" | "describe" | "get" | "events" | "auth")
 }
 
-/// Plays a file; returns everything that is not as it should be.
+/// Runs an example and returns all failed expectations.
 fn play(name: &str, text: &str, drawings: Option<&Path>) -> Vec<String> {
-    let head = Head::of(text);
+    let head = Header::of(text);
     let scenario = scenario::Scenario::parse(text).unwrap_or_else(|error| panic!("{error}"));
     let shown = scenario.view.expect("the file has a view");
     if View::named(&shown.diagram).is_none() {
@@ -252,14 +254,14 @@ fn play(name: &str, text: &str, drawings: Option<&Path>) -> Vec<String> {
     if answer.text.chars().count() > SENTENCE_MAX {
         wrong.push(format!("{:?} is too long", answer.text));
     }
-    wrong.extend(untidy("", page.view, &page.board));
+    wrong.extend(layout_errors("", page.view, &page.board));
     if let Some(dir) = drawings {
         page.draw(dir, name);
         return wrong;
     }
-    wrong.extend(slots::unsteady(page.view, &page.board));
-    for (what, words) in odd_words() {
-        wrong.extend(untidy(what, page.view, &reworded(&page.board, &words)));
+    wrong.extend(layout_stability::stability_errors(page.view, &page.board));
+    for (what, words) in unusual_names() {
+        wrong.extend(layout_errors(what, page.view, &reworded(&page.board, &words)));
     }
     let scene = layout(page.view, &page.board, SIZES[0]);
     let links = scene.figures().filter_map(|figure| figure.run.as_deref());
@@ -295,7 +297,7 @@ fn play(name: &str, text: &str, drawings: Option<&Path>) -> Vec<String> {
     wrong
 }
 
-/// The style sheets that the classes of drawings need.
+/// Returns the style sheets that diagram SVGs need.
 fn style() -> String {
     let read = |name: &str| std::fs::read_to_string(root().join("web").join(name)).unwrap();
     read("styles/tokens.css") + &read("styles/stage.css")
@@ -306,14 +308,14 @@ fn root() -> PathBuf {
 }
 
 #[test]
-fn every_situation_is_seen_and_can_be_repaired() {
+fn every_example_shows_its_problem_and_can_be_fixed() {
     let drawings = std::env::var_os("DRAWINGS").map(PathBuf::from);
     each(|name, text| play(name, text, drawings.as_deref()));
 }
 
-/// Tries every file; nothing may be found wrong.
+/// Calls `play` on every example in parallel, and asserts that it reports no problems.
 fn each(play: impl Fn(&str, &str) -> Vec<String> + Sync) {
-    let only = std::env::var("SITUATIONS").unwrap_or_default();
+    let only = std::env::var("EXAMPLES").unwrap_or_default();
     let files = std::fs::read_dir(root().join("content/examples")).unwrap();
     let mut files: Vec<PathBuf> = files.map(|entry| entry.unwrap().path()).collect();
     files.retain(|path| path.extension().is_some_and(|end| end == "yaml"));
@@ -328,7 +330,7 @@ fn each(play: impl Fn(&str, &str) -> Vec<String> + Sync) {
             }
             let text = std::fs::read_to_string(&path).unwrap();
             let played = catch_unwind(AssertUnwindSafe(|| play(&name, &text)));
-            let found = played.unwrap_or_else(|_| vec!["stopped, see above".into()]);
+            let found = played.unwrap_or_else(|_| vec!["panicked, see above".into()]);
             wrong.lock().unwrap().extend(found.iter().map(|what| format!("{name}: {what}")));
         }
     };
@@ -340,7 +342,7 @@ fn each(play: impl Fn(&str, &str) -> Vec<String> + Sync) {
 }
 
 #[test]
-fn a_sentence_may_leave_out_what_changes() {
+fn an_ellipsis_matches_anything() {
     assert!(fits("It starts again in 6 s.", "It starts again in … s."));
     assert!(fits("It starts again in 6 s.", "It starts…"));
     assert!(!fits("It starts again in 6 s.", "It starts"));

@@ -1,4 +1,4 @@
-//! Links as people use them: a question goes to somebody else, an answer comes back, and nothing of one's own is lost.
+//! Tests of share links: questions and answers, saved runs, imports and recovery from bad links.
 
 use protocol::{
     Command, Fault, LessonCommand, LinkCommand, Message, Start, Subscription, Talk,
@@ -7,10 +7,10 @@ use protocol::{
 
 use crate::host_tests::{Page, crash, running};
 
-/// Opens a link and waits for its moment.
+/// Opens a link and waits for its replay to finish.
 fn opened(fragment: &str) -> Page {
     let mut page = Page::open(Start::Share(fragment.into()));
-    page.until("the moment of the link", |page| page.repeated.is_some());
+    page.until("the link to replay", |page| page.repeated.is_some());
     page
 }
 
@@ -18,7 +18,7 @@ fn done(talk: &Talk) -> Vec<&str> {
     talk.done.iter().map(|done| &*done.text).collect()
 }
 
-/// A question about an incident, as its link.
+/// Returns a link with a question about an incident.
 fn question() -> String {
     let mut page = Page::open(Start::Lesson("nobody-answers".into()));
     page.until("the incident opens", |page| page.at >= 20_000_000);
@@ -70,7 +70,7 @@ fn a_question_is_answered_and_the_asker_sees_the_cluster_with_and_without() {
 }
 
 #[test]
-fn an_answer_may_be_words_alone() {
+fn an_answer_can_be_text_only() {
     let mut helper = opened(&question());
     helper.send(Command::Link(LinkCommand::Answer { says: "Wait.".into(), by: String::new() }));
     let asker = opened(&helper.fragment);
@@ -83,7 +83,7 @@ fn an_answer_may_be_words_alone() {
 }
 
 #[test]
-fn a_reload_keeps_the_question_and_what_was_done_for_it() {
+fn a_question_and_its_actions_survive_a_reload() {
     let mut helper = opened(&question());
     helper.run("kubectl get service web -o yaml");
     helper.pass(2_000.0);
@@ -115,7 +115,7 @@ fn a_link_opens_on_the_diagram_that_was_shown() {
 }
 
 #[test]
-fn a_step_in_the_middle_opens_with_what_those_before_it_did() {
+fn a_later_step_opens_with_earlier_steps_completed() {
     let mut page = Page::open(Start::Share("#lesson/self-heal/3".into()));
     page.until("the third step", |page| page.lesson.as_ref().is_some_and(|l| l.at == 2));
     page.until("five pods", |page| page.words(protocol::Kind::Pod, "web-") == ["Running"; 5]);
@@ -158,7 +158,7 @@ fn a_copy_of_a_real_cluster_opens_and_keeps_no_secret() {
 }
 
 #[test]
-fn what_cannot_be_opened_leaves_the_cluster_that_runs() {
+fn a_failed_open_keeps_the_current_cluster() {
     let mut page = running();
     page.run("kubectl create deployment own --image=nginx");
     page.until("an own pod", |page| page.words(protocol::Kind::Pod, "own-") == ["Running"]);
@@ -182,19 +182,19 @@ fn what_cannot_be_opened_leaves_the_cluster_that_runs() {
     page.until("it still answers", |page| page.terminal.contains("1/1"));
 }
 
-/// Links and files of earlier versions; `crates/scenario/tests/compat.rs` holds what they say.
+/// Links and files from earlier versions. `crates/scenario` tests their parsed contents.
 const TALKS: &str = include_str!("../../../tests/compat/talks.txt");
 const RUN: &str = include_str!("../../../tests/compat/run.txt");
 
 #[test]
-fn kept_links_lead_to_the_same_situation() {
+fn links_from_earlier_versions_open_the_same_state() {
     let [question, answer, names] = TALKS.lines().collect::<Vec<_>>()[..] else {
         panic!("{TALKS}")
     };
     assert!(opened(question).talk.is_some_and(|talk| talk.asks.contains("nobody")));
     let mut asker = opened(answer);
     asker.until("both stand beside each other", |page| page.compared.is_some());
-    // Somebody deleted the second pod of web, which had another name then.
+    // This link deletes the second `web` Pod, which had a different generated name in that version.
     let mut page = opened(names);
     page.until("it is replaced", Page::alive);
     page.run("kubectl get events --field-selector reason=Killing -o name | wc -l");
@@ -202,7 +202,7 @@ fn kept_links_lead_to_the_same_situation() {
 }
 
 #[test]
-fn a_kept_file_opens_at_its_moment() {
+fn a_file_from_an_earlier_version_opens_at_its_saved_time() {
     let mut page = Page::open(Start::File(RUN.into()));
     page.until("its moment", |page| page.repeated.is_some());
     assert_eq!(page.refused, "");

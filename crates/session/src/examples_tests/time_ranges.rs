@@ -1,9 +1,10 @@
-//! The lanes of the race, without a Service and over any stretch: the sentence names what a pod waited for longest.
+//! Tests the Pod timeline without a Service and over arbitrary time ranges. Its summary names what
+//! a Pod waited for longest.
 
 use base::Duration;
 use protocol::{Command, Kind, Subscription, TimeCommand, View};
 
-use super::{Page, SENTENCE_MAX, fits, untidy};
+use super::{Page, SENTENCE_MAX, fits, layout_errors};
 
 fn open(provider: &str) -> Page {
     let mut page = Page::open(&format!(
@@ -38,10 +39,10 @@ impl Page {
         let said = &self.answer().text;
         assert!(fits(said, want), "says {said:?}, not {want:?}");
         assert!(said.chars().count() <= SENTENCE_MAX, "{said:?} is too long");
-        assert_eq!(untidy("", self.view, &self.board), [""; 0], "{said}");
+        assert_eq!(layout_errors("", self.view, &self.board), [""; 0], "{said}");
     }
 
-    /// The names of the steps, and how many arrows join them.
+    /// Returns the names of the steps and the number of arrows between them.
     fn steps(&self) -> (String, usize) {
         let mut all: Vec<_> = self.board.items().filter(|item| item.kind == Kind::Cell).collect();
         all.sort_by_key(|item| -item.rank);
@@ -50,7 +51,8 @@ impl Page {
     }
 }
 
-/// Makes a pod, and lets it start after 20 seconds with a second line.
+/// Creates a blocked Pod with `make`, unblocks it with `free`, and checks that the summary says it
+/// waited for `what`.
 #[track_caller]
 fn check(make: &str, free: &str, what: &str) {
     let mut page = open("none");
@@ -63,7 +65,7 @@ fn check(make: &str, free: &str, what: &str) {
 }
 
 #[test]
-fn what_keeps_a_pod_from_a_node_is_named() {
+fn names_what_blocks_scheduling() {
     let label = "kubectl label node node-1 disk=ssd";
     check(&pod("nodeSelector: {disk: ssd},", ""), label, "a suitable node");
     let ungate = r#"kubectl patch pod p --type=merge -p '{"spec":{"schedulingGates":null}}'"#;
@@ -71,7 +73,7 @@ fn what_keeps_a_pod_from_a_node_is_named() {
 }
 
 #[test]
-fn what_keeps_a_container_from_running_is_named() {
+fn names_what_blocks_a_container() {
     let settings = "kubectl create configmap a";
     let mount = "volumeMounts: [{name: v, mountPath: /v}],";
     check(&pod("volumes: [{name: v, configMap: {name: a}}],", mount), settings, "volume mounts");
@@ -91,7 +93,7 @@ fn each_probe_is_named() {
 }
 
 #[test]
-fn a_disk_has_lanes_for_being_made_and_for_being_mounted() {
+fn a_volume_has_provisioning_and_mounting_steps() {
     let mut page = open("aws");
     let claim = "echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: \
         {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}' | kubectl apply -f -";
@@ -104,7 +106,7 @@ fn a_disk_has_lanes_for_being_made_and_for_being_mounted() {
 }
 
 #[test]
-fn each_stretch_has_its_own_story_however_long_ago() {
+fn each_time_range_has_its_own_summary() {
     let mut page = open("none");
     page.run("kubectl create ns shop; kubectl create deployment web --image=nginx -n shop")
         .unwrap();
@@ -145,7 +147,7 @@ fn the_slowest_pod_is_shown_unless_another_is_asked_for() {
 }
 
 #[test]
-fn requests_are_counted_over_the_length_of_the_stretch() {
+fn requests_are_counted_over_the_time_range() {
     let file = super::root().join("content/examples/race.yaml");
     let mut page = Page::open(&std::fs::read_to_string(file).unwrap());
     page.until(Duration::secs(60));

@@ -1,11 +1,11 @@
-//! What diagrams say of clusters that differ in one thing: a sentence for each cause.
+//! Checks that a diagram's summary names the right cause, using clusters that differ in one detail.
 
 use base::Duration;
 use diagram::layout;
 
 use super::{Page, SENTENCE_MAX, SIZES, fits};
 
-/// Opens a cluster with a diagram and compares what it says after a while.
+/// Opens a cluster on diagram `view`, runs it for a while and checks the summary.
 pub(super) fn check(view: &str, cluster: &str, manifests: &str, after: i64, want: &str) {
     let text = format!(
         "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {{name: one, title: One}}\n\
@@ -22,7 +22,7 @@ pub(super) fn check(view: &str, cluster: &str, manifests: &str, after: i64, want
     }
 }
 
-/// A Deployment with its Service.
+/// Returns the manifests of a Deployment and its Service.
 pub(super) fn app(name: &str, port: u16) -> String {
     format!(
         "apiVersion: apps/v1
@@ -73,7 +73,7 @@ spec:
     }
 
     #[test]
-    fn a_path_that_leads_nowhere_says_why() {
+    fn a_broken_ingress_path_is_explained() {
         let web = app("web", 80);
         let of = |spec: &str, path: &str, service: &str, port: u16| {
             format!("{web}{}", shop(spec, path, service, port))
@@ -97,7 +97,7 @@ spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress]}
     }
 
     #[test]
-    fn without_a_controller_nobody_listens() {
+    fn a_missing_ingress_controller_is_reported() {
         let text = app("web", 80) + &shop("", "/", "web", 80);
         check("{nodes: 2}", &text, "No controller serves shop: it has no ingressClassName.");
         let text = app("web", 80) + &shop("ingressClassName: nginx", "/", "web", 80);
@@ -145,7 +145,7 @@ spec: {{podSelector: {pods}, {spec}}}
     }
 
     #[test]
-    fn each_kind_of_policy_is_told_by_what_it_shuts() {
+    fn each_policy_is_described_by_what_it_denies() {
         check("", "All traffic is allowed: there is no NetworkPolicy.");
         let deny = policy("deny", "{}", "policyTypes: [Ingress]");
         check(&deny, "4 of 8 connections are denied by deny.");
@@ -173,7 +173,7 @@ spec: {{podSelector: {pods}, {spec}}}
 }
 
 #[test]
-fn crosses_of_a_race_are_what_the_clients_count() {
+fn failure_markers_match_the_clients_counts() {
     let file = super::root().join("content/examples/race.yaml");
     let text = std::fs::read_to_string(file).unwrap();
     for seed in 1..=2 {
@@ -181,17 +181,18 @@ fn crosses_of_a_race_are_what_the_clients_count() {
         page.until(Duration::secs(45));
         let head = page.board.root(protocol::Kind::Service).expect("the Service is drawn");
         let spans = head.item.spans.iter();
-        let crosses = spans.filter(|span| span.mark == protocol::StatusIcon::Failed).count();
+        let failure_markers =
+            spans.filter(|span| span.mark == protocol::StatusIcon::Failed).count();
         page.run("kubectl logs -l app=client --tail=-1 --since=16s").unwrap();
         let counted = page.printed.lines().filter(|line| *line == "lost").count();
-        assert!(crosses > 0);
-        assert_eq!(crosses, counted, "seed {seed}: {}", page.answer().text);
-        assert!(page.answer().text.starts_with(&format!("{crosses} request")));
+        assert!(failure_markers > 0);
+        assert_eq!(failure_markers, counted, "seed {seed}: {}", page.answer().text);
+        assert!(page.answer().text.starts_with(&format!("{failure_markers} request")));
     }
 }
 
 #[test]
-fn the_waits_of_a_crashing_container_double() {
+fn crash_loop_backoff_doubles() {
     let file = super::root().join("content/examples/pod.yaml");
     let mut page = Page::open(&std::fs::read_to_string(file).unwrap());
     page.until(Duration::secs(120));
@@ -216,7 +217,7 @@ spec: {{containers: [{{name: idle, image: busybox, command: [sleep, infinity]}}]
 }
 
 #[test]
-fn the_first_nodes_stand_in_their_order_and_none_looks_broken() {
+fn initial_nodes_are_ordered_and_look_healthy() {
     let text = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: one, title: One}\n\
                 cluster: {nodes: 12}\nseed: 1\nview: {diagram: cluster}\n";
     let mut page = Page::open(text);

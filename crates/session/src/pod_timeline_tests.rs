@@ -1,5 +1,5 @@
-//! A thousand requests a second while a pod leaves: what the diagram draws, what the panel says and what the clients have
-//! counted themselves is the same.
+//! Terminates a Pod under 1,000 requests per second, and checks that the Pod timeline, the traffic
+//! panel and the clients all count the same failures.
 
 use std::time::Instant as Wall;
 
@@ -8,11 +8,11 @@ use protocol::{Command, Op, Start, StatusIcon, TimeCommand, View, ViewFrame};
 
 use crate::host_tests::Page;
 
-/// Clients, and the requests of each: their shells take some 35 ms for one.
+/// The number of clients, and of requests per client. Each request takes about 35 ms.
 const CLIENTS: usize = 40;
 const REQUESTS: usize = 100;
 
-/// One pod of a Service that is replaced while it is asked; nodes hear of it a second and a half later.
+/// A Service's only Pod is replaced under load, and nodes learn of it 1.5 seconds later.
 const RACE: &str = "
 apiVersion: orrery.dev/v1
 kind: Scenario
@@ -54,15 +54,15 @@ manifests: |
             wget -q -T 1 -O /dev/null http://web/ || echo lost; done; sleep 10000']
 ";
 
-/// The crosses in the lane of requests.
-fn crosses(page: &Page) -> usize {
+/// Counts the failed-request markers in the Pod timeline.
+fn failure_markers(page: &Page) -> usize {
     let items = page.items[&View::Race].values();
     let marks = items.filter(|item| item.key == "service/default/web").flat_map(|item| &item.spans);
     marks.filter(|span| span.mark == StatusIcon::Failed).count()
 }
 
 #[test]
-fn lanes_panel_and_clients_count_the_same() {
+fn diagram_panel_and_clients_count_the_same_failures() {
     let text = RACE.replace("CLIENTS", &CLIENTS.to_string());
     let mut page = Page::open(Start::File(text.replace("REQUESTS", &REQUESTS.to_string())));
     page.look_at(View::Race);
@@ -73,14 +73,14 @@ fn lanes_panel_and_clients_count_the_same() {
     let counted = page.terminal.lines().filter(|line| *line == "lost").count();
     assert!(counted >= 500, "{counted} were lost");
     assert_eq!(page.requests.all as usize, CLIENTS * REQUESTS);
-    assert_eq!((crosses(&page), page.requests.lost as usize), (counted, counted));
+    assert_eq!((failure_markers(&page), page.requests.lost as usize), (counted, counted));
 
-    // The same as a stretch that somebody has chosen, which comes in pieces.
+    // A selected time range, which is replayed in slices, gives the same count.
     let stretch = Some((page.at - 12_000_000, page.at));
     page.send(Command::Time(TimeCommand::TimeRange(stretch)));
-    assert!(page.crawl() > 10);
+    assert!(page.finish_seek_slowly() > 10);
     page.pass(200.0);
-    assert_eq!(crosses(&page), counted, "in the stretch");
+    assert_eq!(failure_markers(&page), counted, "in the stretch");
 
     let begun = Wall::now();
     let mut board = Board::default();

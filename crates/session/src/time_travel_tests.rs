@@ -1,4 +1,4 @@
-//! Walking through time as the page does it: what is seen at another moment, and what comes of acting there.
+//! Tests of time travel: viewing history, forking, undo and comparing branches.
 
 use protocol::{
     Clock, Command, Fault, Kind, LessonCommand, Sort, Speed, Start, TerminalCommand, TimeCommand,
@@ -13,13 +13,13 @@ impl Page {
         self.pass(200.0);
     }
 
-    /// Goes to a moment of the branch that is shown.
+    /// Seeks to time `at` of the displayed branch.
     fn go(&mut self, at: u64) {
         self.time(TimeCommand::Go { branch: None, at });
         assert_eq!((self.at, self.look.as_ref().map(|look| look.at)), (at, Some(at)));
     }
 
-    /// The names of all branches, and that of the one that runs.
+    /// Returns the names of all branches, and the name of the live one.
     fn named(&self) -> (Vec<&str>, &str) {
         let all = &self.branches.1;
         let runs = all.iter().find(|branch| branch.id == self.branches.0).unwrap();
@@ -32,7 +32,8 @@ impl Page {
     }
 }
 
-/// A cluster with some seconds after each thing that was done, and when each was that changed something.
+/// Runs `lines` a few seconds apart. Returns the page and the time of each command that changed
+/// something.
 fn done(lines: &[&str]) -> (Page, Vec<u64>) {
     let mut page = running();
     for line in lines {
@@ -44,7 +45,7 @@ fn done(lines: &[&str]) -> (Page, Vec<u64>) {
 }
 
 #[test]
-fn the_past_is_seen_as_it_was_and_the_present_is_back_unchanged() {
+fn viewing_history_leaves_the_present_unchanged() {
     let (mut page, times) = done(&["kubectl scale deployment web --replicas=5"]);
     page.pass(2_000.0);
     let (now, pods) = (page.at, page.pods());
@@ -70,7 +71,7 @@ fn a_watch_in_the_past_ends_and_changes_nothing() {
 }
 
 #[test]
-fn what_is_done_in_the_past_forks_a_branch_named_by_it_and_the_old_one_is_kept() {
+fn a_change_in_the_past_forks_a_named_branch_and_keeps_the_old_one() {
     let (mut page, times) = done(&["kubectl scale deployment web --replicas=5"]);
     page.go(times[0] - 500_000);
     page.run("kubectl scale deployment web --replicas=1");
@@ -91,7 +92,7 @@ fn what_is_done_in_the_past_forks_a_branch_named_by_it_and_the_old_one_is_kept()
 }
 
 #[test]
-fn undo_and_redo_walk_over_what_was_done() {
+fn undo_and_redo_step_through_actions() {
     let (mut page, _) = done(&[
         "kubectl scale deployment web --replicas=4",
         "kubectl get pods",
@@ -114,21 +115,21 @@ fn undo_and_redo_walk_over_what_was_done() {
 }
 
 #[test]
-fn an_undo_and_a_comparison_come_in_pieces() {
+fn undo_and_comparison_run_in_time_slices() {
     let (mut page, _) = done(&["kubectl scale deployment web --replicas=5"]);
     page.pass(20_000.0);
     page.send(Command::Time(TimeCommand::Undo));
-    assert!(page.crawl() > 2);
+    assert!(page.finish_seek_slowly() > 2);
     assert_eq!((page.replicas(), page.branches.1.len()), (3, 2));
     page.pass(20_000.0);
     page.send(Command::Time(TimeCommand::Compare(Some(0))));
-    assert!(page.crawl() > 2);
+    assert!(page.finish_seek_slowly() > 2);
     page.pass(200.0);
     assert!(page.compared.is_some_and(|compared| compared.count > 0));
 }
 
 #[test]
-fn an_undo_under_way_is_done_before_the_next() {
+fn a_pending_undo_finishes_before_the_next() {
     let (mut page, _) = done(&[
         "kubectl scale deployment web --replicas=4",
         "kubectl scale deployment web --replicas=5",
@@ -139,7 +140,7 @@ fn an_undo_under_way_is_done_before_the_next() {
 }
 
 #[test]
-fn the_past_is_played_again_until_it_is_the_present() {
+fn playing_history_catches_up_with_the_present() {
     let (mut page, times) = done(&["kubectl delete pod -l app=web --wait=false"]);
     let now = page.at;
     page.go(times[0] - 1_000_000);
@@ -153,7 +154,7 @@ fn the_past_is_played_again_until_it_is_the_present() {
 }
 
 #[test]
-fn a_step_leads_from_event_to_event_and_to_those_of_one_object() {
+fn stepping_moves_between_writes_and_can_filter_by_object() {
     let (mut page, times) = done(&[
         "kubectl create configmap a --from-literal=k=1",
         "kubectl create configmap b --from-literal=k=1",
@@ -211,7 +212,7 @@ fn a_lesson_follows_its_branch() {
 }
 
 #[test]
-fn a_reload_finds_the_branch_that_runs_whatever_is_looked_at() {
+fn a_reload_restores_the_live_branch() {
     let (mut page, times) = done(&["kubectl scale deployment web --replicas=5"]);
     page.go(times[0] - 500_000);
     page.run("kubectl scale deployment web --replicas=2");
@@ -226,7 +227,7 @@ fn a_reload_finds_the_branch_that_runs_whatever_is_looked_at() {
 }
 
 #[test]
-fn a_line_that_waits_ends_with_its_branch() {
+fn a_running_command_ends_when_its_branch_is_suspended() {
     let (mut page, times) = done(&["kubectl scale deployment web --replicas=5"]);
     page.send(Command::Terminal(TerminalCommand::Run { id: 7, line: "sleep 1000".into() }));
     page.go(times[0] - 500_000);
@@ -236,7 +237,7 @@ fn a_line_that_waits_ends_with_its_branch() {
 }
 
 #[test]
-fn a_value_says_who_wrote_it_in_plain_words() {
+fn why_explains_the_writes_behind_a_value() {
     let (mut page, times) = done(&["kubectl scale deployment web --replicas=5"]);
     let key = "deployment/default/web".to_owned();
     page.send(Command::Inspect(Some(key.clone())));
@@ -254,7 +255,7 @@ fn a_value_says_who_wrote_it_in_plain_words() {
 }
 
 #[test]
-fn two_branches_stand_side_by_side_in_step_and_say_what_differs() {
+fn compared_branches_stay_in_sync_and_list_differences() {
     let (mut page, times) = done(&["kubectl scale deployment web --replicas=5"]);
     page.go(times[0] - 500_000);
     page.run("kubectl scale deployment web --replicas=1");
@@ -280,7 +281,7 @@ fn two_branches_stand_side_by_side_in_step_and_say_what_differs() {
 }
 
 #[test]
-fn two_branches_differ_first_by_a_fault_of_which_no_object_tells_yet() {
+fn a_fault_is_the_first_difference_before_any_write() {
     let (mut page, _) = done(&["kubectl scale deployment web --replicas=5"]);
     let then = page.at - 1_000_000;
     page.go(then);
@@ -293,18 +294,19 @@ fn two_branches_differ_first_by_a_fault_of_which_no_object_tells_yet() {
 }
 
 #[test]
-fn what_is_asked_for_last_is_shown_however_quickly_one_asks() {
+fn the_latest_seek_target_wins() {
     let (mut page, _) = done(&["kubectl scale deployment web --replicas=5"]);
     page.pass(20_000.0);
     let now = page.at;
     let back = |seconds: u64| TimeCommand::Go { branch: None, at: now - seconds * 1_000_000 };
-    // The second waits for the first, and the third takes the place of both: their way has taken too long.
+    // The second seek queues behind the first. The third replaces both if the first has run too
+    // long.
     for pause in [0, 2, 4, 6, 8, 12] {
         page.send(Command::Time(back(2)));
         page.send(Command::Time(back(3)));
-        (0..pause).for_each(|_| page.creep());
+        (0..pause).for_each(|_| page.run_slow_slice());
         page.send(Command::Time(back(9)));
-        page.crawl();
+        page.finish_seek_slowly();
         page.pass(50.0);
         let shown = page.look.as_ref().map(|look| look.at);
         assert_eq!((page.at, shown), (now - 9_000_000, Some(page.at)), "after {pause} pieces");
@@ -312,7 +314,7 @@ fn what_is_asked_for_last_is_shown_however_quickly_one_asks() {
 }
 
 #[test]
-fn steps_begin_where_the_last_one_leads() {
+fn relative_seeks_start_from_the_pending_target() {
     let (mut page, _) = done(&[]);
     page.pass(30_000.0);
     page.send(Command::Clock(Clock::Pause));
@@ -323,13 +325,13 @@ fn steps_begin_where_the_last_one_leads() {
     }
     assert_eq!(page.look.as_ref().map(|look| look.at), Some(now - 11_000_000), "where it leads");
     page.run("kubectl create configmap a");
-    page.crawl();
+    page.finish_seek_slowly();
     page.pass(50.0);
     assert_eq!(page.branches.1[1].from, Some((0, now - 11_000_000)), "what is done, is done there");
 }
 
 #[test]
-fn what_can_be_taken_back_is_told() {
+fn undo_and_redo_are_labeled() {
     let (mut page, times) = done(&["kubectl scale deployment web --replicas=5"]);
     let told = |page: &Page| page.undo.clone().map(Option::unwrap_or_default);
     assert_eq!(told(&page), ["scale deployment web", ""]);
@@ -341,7 +343,7 @@ fn what_can_be_taken_back_is_told() {
 }
 
 #[test]
-fn the_log_holds_what_a_person_looks_for() {
+fn the_event_log_lists_actions_changes_and_warnings() {
     let (mut page, _) = done(&[
         "kubectl create configmap a --from-literal=k=1",
         "kubectl scale deployment web --replicas=4",

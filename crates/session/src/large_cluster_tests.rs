@@ -1,4 +1,4 @@
-//! More than anybody has in mind, on the stage: what is drawn stays bounded, and no text crosses another.
+//! Diagrams of very large inputs: the number of items stays bounded, and no labels overlap.
 
 use api::wire::{Change, WatchEvent};
 use api::{Decode, Json, Object};
@@ -7,19 +7,19 @@ use diagram::{Board, Size, layout};
 use protocol::{Subscription, View};
 use viewmodel::{NoFacts, Views};
 
-/// A diagram of objects that are told as JSON.
-struct Stage {
+/// A diagram fed directly with objects in JSON.
+struct Diagram {
     view: View,
     views: Views,
     board: Board,
     now: Instant,
 }
 
-impl Stage {
-    fn about(view: View, focus: &str) -> Stage {
+impl Diagram {
+    fn about(view: View, focus: &str) -> Diagram {
         let mut views = Views::default();
         views.subscribe(&[Subscription::new(view, Some(focus.into()))]);
-        Stage { view, views, board: Board::default(), now: Instant::START }
+        Diagram { view, views, board: Board::default(), now: Instant::START }
     }
 
     fn tell(&mut self, change: Change, kind: &str, text: &str) {
@@ -29,7 +29,7 @@ impl Stage {
         self.views.change(self.now, &WatchEvent { change, object, revision: 1 });
     }
 
-    /// What is wrong with the drawing. It never has more items than this.
+    /// Asserts that the diagram has no layout errors and at most `items_max` items.
     fn check(&mut self, items_max: usize) {
         for frame in self.views.frame(&NoFacts).0 {
             self.board.apply(&frame);
@@ -61,34 +61,34 @@ fn a_pod_of_forty_containers() {
     let probe =
         r#""livenessProbe":{"tcpSocket":{"port":80}},"readinessProbe":{"tcpSocket":{"port":80}}"#;
     let one = |i| format!(r#"{{"name":"container-{i}-{}","image":"i",{probe}}}"#, "x".repeat(40));
-    let mut stage = Stage::about(View::Pod, "pod/default/big");
+    let mut diagram = Diagram::about(View::Pod, "pod/default/big");
     let spec = format!(r#""containers":[{}]"#, many(40, one));
-    stage.tell(Change::Added, "Pod", &pod("big", "", &spec));
-    stage.check(60);
+    diagram.tell(Change::Added, "Pod", &pod("big", "", &spec));
+    diagram.check(60);
 }
 
 #[test]
 fn a_pod_with_five_hundred_labels() {
     let labels = many(500, |i| format!(r#""example.com/a-label-{i:03}":"{}""#, "v".repeat(63)));
-    let mut stage = Stage::about(View::Labels, "service/default/web");
+    let mut diagram = Diagram::about(View::Labels, "service/default/web");
     let service = r#"{"apiVersion":"v1","kind":"Service","metadata":{"name":"web","namespace":"default"},
         "spec":{"selector":{"example.com/a-label-007":"v"}}}"#;
-    stage.tell(Change::Added, "Service", service);
-    stage.tell(Change::Added, "Pod", &pod("labelled", &labels, r#""containers":[]"#));
-    stage.check(10);
+    diagram.tell(Change::Added, "Service", service);
+    diagram.tell(Change::Added, "Pod", &pod("labelled", &labels, r#""containers":[]"#));
+    diagram.check(10);
 }
 
 #[test]
 fn a_service_with_twenty_thousand_pods_that_then_vanishes() {
     const PODS: usize = 20_000;
     const SLICE: usize = 1_000;
-    let mut stage = Stage::about(View::Service, "service/default/web");
+    let mut diagram = Diagram::about(View::Service, "service/default/web");
     let service = r#"{"apiVersion":"v1","kind":"Service","metadata":{"name":"web","namespace":"default"},
         "spec":{"type":"ClusterIP","clusterIP":"10.96.0.7","selector":{"app":"web"},"ports":[{"port":80}]}}"#;
-    stage.tell(Change::Added, "Service", service);
+    diagram.tell(Change::Added, "Service", service);
     for i in 0..PODS {
         let text = pod(&format!("web-{i}"), r#""app":"web""#, r#""containers":[]"#);
-        stage.tell(Change::Added, "Pod", &text);
+        diagram.tell(Change::Added, "Pod", &text);
     }
     for slice in 0..PODS / SLICE {
         let end = |i: usize| {
@@ -106,16 +106,17 @@ fn a_service_with_twenty_thousand_pods_that_then_vanishes() {
             "endpoints":[{}]}}"#,
             many(SLICE, end)
         );
-        stage.tell(Change::Added, "EndpointSlice", &text);
+        diagram.tell(Change::Added, "EndpointSlice", &text);
     }
-    stage.check(300);
-    assert!(stage.board.answer.text.contains("all 20000 Pods"), "{}", stage.board.answer.text);
-    stage.tell(Change::Deleted, "Service", service);
-    stage.check(0);
+    diagram.check(300);
+    assert!(diagram.board.answer.text.contains("all 20000 Pods"), "{}", diagram.board.answer.text);
+    diagram.tell(Change::Deleted, "Service", service);
+    diagram.check(0);
 }
 
-/// The kinds that come and go, each with the kind of its owner and what it needs to be drawn.
-const RESTLESS: [(&str, &str, &str); 20] = [
+/// The kinds to create and delete, each with its owner's kind and the JSON fields needed to draw
+/// it.
+const CHURN_KINDS: [(&str, &str, &str); 20] = [
     ("Pod", "ReplicaSet", RUNS),
     ("Pod", "DaemonSet", RUNS),
     ("Pod", "StatefulSet", RUNS),
@@ -149,11 +150,13 @@ const SELECTS: &str = r#""spec":{"selector":{"matchLabels":{"app":"web"}}}"#;
 const RUNS: &str = r#""spec":{"nodeName":"default","containers":[{"name":"c","envFrom":[
     {"configMapRef":{"name":"default"}},{"secretRef":{"name":"default"}}]}]},"status":{"phase":"Running"}"#;
 
-impl Stage {
-    /// Tells of an object of [`RESTLESS`] by its number. The first of each kind is called `default`.
-    fn restless(&mut self, change: Change, number: usize) {
-        let (kind, owner, body) = RESTLESS[number % RESTLESS.len()];
-        let name = if number < RESTLESS.len() { "default".into() } else { format!("n{number:05}") };
+impl Diagram {
+    /// Sends a watch event for object `number` of [`CHURN_KINDS`]. The first object of each kind is
+    /// named `default`.
+    fn churn(&mut self, change: Change, number: usize) {
+        let (kind, owner, body) = CHURN_KINDS[number % CHURN_KINDS.len()];
+        let name =
+            if number < CHURN_KINDS.len() { "default".into() } else { format!("n{number:05}") };
         let namespace = if matches!(kind, "Node" | "Namespace") { "" } else { "default" };
         let text = format!(
             r#"{{"metadata":{{"name":"{name}","namespace":"{namespace}","uid":"{name}","labels":{{"app":"web"}},
@@ -164,39 +167,40 @@ impl Stage {
 }
 
 #[test]
-fn a_thousand_objects_a_second_come_and_go_and_nothing_grows() {
-    /// Each lives for so many milliseconds, and so often there is a frame.
+fn state_stays_bounded_under_high_churn() {
+    /// An object's lifetime and the frame interval, in milliseconds.
     const LIFE: usize = 200;
     const FRAME: usize = 100;
     const HALF: usize = 3_000;
     for row in &protocol::ROWS {
-        let mut stage = Stage::about(row.view, "");
-        // In each half, the most of: operations in a frame, the height, and what page and worker keep, as printed.
+        let mut diagram = Diagram::about(row.view, "");
+        // For each half of the run, the maximum operations per frame, diagram height, and `Debug`
+        // size of the page's and the worker's state.
         let mut most = [[0; 4]; 2];
         for ms in 0..2 * HALF {
-            stage.now = Instant::START + Duration::millis(ms as i64);
-            stage.restless(Change::Added, ms);
-            if ms >= LIFE + RESTLESS.len() {
-                stage.restless(Change::Deleted, ms - LIFE);
+            diagram.now = Instant::START + Duration::millis(ms as i64);
+            diagram.churn(Change::Added, ms);
+            if ms >= LIFE + CHURN_KINDS.len() {
+                diagram.churn(Change::Deleted, ms - LIFE);
             }
             if ms % FRAME != FRAME - 1 {
                 continue;
             }
-            let frames = stage.views.frame(&NoFacts).0;
-            frames.iter().for_each(|frame| stage.board.apply(frame));
-            let scene = layout(row.view, &stage.board, Size { w: 994.0, h: 580.0 });
+            let frames = diagram.views.frame(&NoFacts).0;
+            frames.iter().for_each(|frame| diagram.board.apply(frame));
+            let scene = layout(row.view, &diagram.board, Size { w: 994.0, h: 580.0 });
             assert_eq!(scene.faults(), [""; 0], "{}", row.name);
-            // The worker remembers the same whatever is on the stage.
-            let memory = (row.view == View::Race).then(|| stage.views.memory());
+            // The worker's state doesn't depend on the view, so measure it for only one.
+            let memory = (row.view == View::Race).then(|| diagram.views.memory());
             let seen = [
                 frames.iter().map(|frame| frame.ops.len()).sum(),
                 scene.h as usize,
-                format!("{:?}", stage.board).len(),
+                format!("{:?}", diagram.board).len(),
                 format!("{memory:?}").len(),
             ];
             most[ms / HALF].iter_mut().zip(seen).for_each(|(most, now)| *most = now.max(*most));
         }
-        assert!(!stage.board.is_empty(), "{}", row.name);
+        assert!(!diagram.board.is_empty(), "{}", row.name);
         let steady = most[0].iter().zip(most[1]).all(|(first, then)| then <= first + first / 10);
         assert!(steady, "{}: {most:?}", row.name);
     }

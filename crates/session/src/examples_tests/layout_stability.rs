@@ -1,5 +1,5 @@
-//! What every layout promises, on the board of each situation: the same items give the same picture, and one more object
-//! moves no other.
+//! Checks that layouts are stable: the same items give the same picture, and adding an object moves
+//! no other.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,8 @@ use protocol::{Item, Kind, Op, ROWS, View};
 
 use super::SIZES;
 
-/// Layouts that make room when there are more of a kind than ever before. Taking a slot that was freed moves nothing.
+/// Layouts that may grow when a kind reaches a new maximum count. Reusing a freed slot moves
+/// nothing.
 const MAKE_ROOM: &[(View, Kind)] = &[
     (View::Cluster, Kind::Node),
     (View::Cluster, Kind::Pod),
@@ -26,18 +27,18 @@ const MAKE_ROOM: &[(View, Kind)] = &[
     (View::Service, Kind::Pod),
     (View::Storage, Kind::Claim),
 ];
-/// Where moving is the meaning, and the promise does not hold.
+/// Exceptions, where an item's position carries meaning.
 const MOVES: &[(View, Kind)] = &[
-    // The newest version stands on top.
+    // The newest revision is on top.
     (View::Deployment, Kind::ReplicaSet),
-    // A part shows its last two tries, in their order.
+    // Each completion shows its last two attempts, in order.
     (View::Job, Kind::Pod),
-    // Blocks are packed, so that what is free is one length.
+    // Pods are packed together, so that free capacity is one contiguous bar.
     (View::Shelf, Kind::Pod),
 ];
 
-/// Where a diagram breaks these promises.
-pub(super) fn unsteady(view: View, board: &Board) -> Vec<String> {
+/// Returns the diagram's violations of layout stability.
+pub(super) fn stability_errors(view: View, board: &Board) -> Vec<String> {
     let with = |items: Vec<Item>| {
         let mut board = board.clone();
         board.apply(&frame(items.into_iter().rev().map(Box::new).map(Op::Upsert).collect()));
@@ -48,7 +49,7 @@ pub(super) fn unsteady(view: View, board: &Board) -> Vec<String> {
     if SIZES.into_iter().any(|size| layout(view, board, size) != layout(view, &again, size)) {
         wrong.push("the same items give another picture".into());
     }
-    // Of each kind of object in each parent there comes one more, like the last.
+    // For each kind in each parent, add a copy of the last object.
     let objects = board.items().filter(|item| viewmodel::subject_of(&item.key).is_some());
     let last: BTreeMap<_, _> = objects.map(|item| ((&item.parent, item.kind), item)).collect();
     for like in last.into_values().filter(|item| !MOVES.contains(&(view, item.kind))) {
@@ -73,7 +74,7 @@ pub(super) fn unsteady(view: View, board: &Board) -> Vec<String> {
 }
 
 #[test]
-fn every_diagram_has_a_situation() {
+fn every_diagram_has_an_example() {
     let files = std::fs::read_dir(super::root().join("content/examples")).unwrap();
     let texts = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
     let shown =

@@ -1,15 +1,15 @@
-//! From what one sees, at most three questions lead to the act that caused it; and in a fork without that act, in which
-//! everything else is done again, the diagram no longer says what it said.
+//! Checks Why? against each example: at most three queries lead from the symptom to its cause, and
+//! replaying without that cause changes the diagram's summary.
 //!
 //! ```text
-//! # symptom: OBJECT FIELD [at 2m]   the value that is asked about, at the time of `# after:` if none is given
-//! # act: WORDS                      the write of `# cause:`: words of its command or fault, or its object and field
-//! # gap: WHY                        the questions are known not to lead there; the test fails once they do
+//! # symptom: OBJECT FIELD [at 2m]   the value to explain; the time defaults to `# after:`
+//! # act: WORDS                      identifies the cause: words from its command or fault, or its object and field
+//! # gap: WHY                        a known failure to find the cause; the test fails once it is found
 //! ```
 //!
-//! An object is named as for `orrery why`; `pod/app=web` is the first with that label, `pod/web-*` the first whose name
-//! begins so. `# act:` may be left out where the cause is itself the command, or ends as the fault does.
-//! `--nocapture` shows how each went, and how long an answer took.
+//! Objects are named as for `orrery why`. `pod/app=web` is the first Pod with that label, and
+//! `pod/web-*` the first with that prefix. `# act:` is optional if `# cause:` is the command itself
+//! or ends like the fault. `--nocapture` prints each result and how long a query took.
 
 use std::collections::VecDeque;
 use std::time::{Duration as Wall, Instant as Clock};
@@ -24,13 +24,13 @@ use protocol::{Answer, StatusIcon};
 use scenario::{History, Scenario, parse_span};
 use viewmodel::Views;
 
-use super::{Head, STEP, each, fits};
+use super::{Header, STEP, each, fits};
 use crate::feed::{ClusterFacts, Feed};
 
-/// Questions that may be needed.
+/// Maximum number of Why? queries to reach the cause.
 const CLICKS_MAX: usize = 3;
 
-/// What one sees.
+/// The observed value that an example asks about.
 struct Symptom<'a> {
     object: &'a str,
     field: &'a str,
@@ -38,7 +38,7 @@ struct Symptom<'a> {
 }
 
 impl<'a> Symptom<'a> {
-    fn read(head: &Head<'a>) -> Symptom<'a> {
+    fn read(head: &Header<'a>) -> Symptom<'a> {
         let symptom = head.get("symptom");
         let (symptom, at) = symptom.split_once(" at ").unwrap_or((symptom, head.get("after")));
         let (object, field) = symptom.split_once(' ').unwrap_or((symptom, ""));
@@ -64,7 +64,7 @@ impl<'a> Symptom<'a> {
     }
 }
 
-/// A run that the diagrams watch.
+/// A run with its history and diagram state.
 struct Watched {
     cluster: Cluster,
     past: RunHistory,
@@ -73,7 +73,8 @@ struct Watched {
 }
 
 impl Watched {
-    /// Plays a scenario; the error says why it does not begin. What its timeline does is done from outside, as by a person.
+    /// Runs a scenario until `end`, issuing its timeline entries as user commands. Fails if the
+    /// scenario can't start.
     fn play(scenario: &Scenario, end: Instant) -> Result<Watched, String> {
         let mut config = scenario.config();
         let (mut timeline, start) = (std::mem::take(&mut config.timeline), config.start);
@@ -105,14 +106,14 @@ impl Watched {
         }
     }
 
-    /// The cluster at a moment; just before its start it is as it starts.
+    /// Returns the cluster at time `at`, or the initial cluster if `at` precedes the start.
     fn at(&self, at: Instant) -> Cluster {
         let (past, live) = (&self.past, self.past.live());
         let start = || past.kept_at(live, at + Duration::micros(1)).cloned();
         past.seek(&self.cluster, live, at).map(Seek::finish).or_else(start).expect("it is kept")
     }
 
-    /// A fork from just before a command, up to the same moment: everything is done again but that.
+    /// Replays the run without command `number`, up to the same time.
     fn fork(&self, number: u32) -> Watched {
         let (log, place) = (self.cluster.log(), number as usize - 1);
         let mut cluster = self.at(log[place].at - Duration::micros(1));
@@ -125,7 +126,7 @@ impl Watched {
         fork
     }
 
-    /// The sentence of the scenario's diagram.
+    /// Returns the summary of the scenario's diagram.
     fn says(&mut self, scenario: &Scenario) -> Answer {
         let shown = crate::run::show(scenario.view.as_ref().expect("the file has a view"));
         self.views.subscribe(&[shown.expect("there is such a diagram")]);
@@ -134,8 +135,8 @@ impl Watched {
     }
 }
 
-/// Whether a chain ends at the cause that the file names.
-fn is_cause(head: &Head<'_>, link: &Link) -> bool {
+/// Returns whether a chain ends at the cause that the file's header names.
+fn is_cause(head: &Header<'_>, link: &Link) -> bool {
     let Some(end) = &link.end else { return false };
     let last = |text: &str| text.trim_end_matches('.').rsplit(' ').next().map(str::to_owned);
     match (head.0.get("act"), end.act) {
@@ -146,12 +147,13 @@ fn is_cause(head: &Head<'_>, link: &Link) -> bool {
     }
 }
 
-/// Runs without the act that a link ends at, until the diagram no longer `says` so; tells what was left out, and what it
-/// says instead. Of what was there from the start it is first the field alone, then more and more of what holds it.
+/// Reruns without a link's root cause until the summary is no longer `says`. Returns what was
+/// removed and the new summary. For a cause in the initial manifests, removes the field first, then
+/// each enclosing field in turn.
 fn without(scenario: &Scenario, run: &Watched, link: &Link, says: &str) -> Option<String> {
     let gone = |what: &str, mut other: Watched, is_fork: bool| {
         let Answer { text: said, mark, .. } = other.says(scenario);
-        // A manifest that fails in another way without the field proves nothing.
+        // A manifest that fails differently without the field proves nothing.
         (!fits(&said, says) && (mark != StatusIcon::Failed || is_fork))
             .then(|| format!("without {what}: {said:?}"))
     };
@@ -162,13 +164,13 @@ fn without(scenario: &Scenario, run: &Watched, link: &Link, says: &str) -> Optio
     std::iter::successors(Some(link.place.path.clone()), |path| path.parent()).find_map(|path| {
         let manifests = cut(&scenario.manifests, &link.place, path.steps())?;
         let other = Scenario { manifests: manifests.into(), ..scenario.clone() };
-        // A manifest that is refused without the field proves nothing.
+        // A manifest that is rejected without the field proves nothing.
         let other = Watched::play(&other, run.cluster.now()).ok()?;
         gone(&FieldRef { path, ..link.place.clone() }.to_string(), other, false)
     })
 }
 
-/// Manifests without a field of an object, or without the object; none if they do not have it.
+/// Removes a field or a whole object from `manifests`. Returns `None` if it isn't there.
 fn cut(manifests: &str, place: &FieldRef, steps: &[Step]) -> Option<String> {
     let mut found = false;
     let mut documents = Vec::new();
@@ -217,8 +219,9 @@ fn remove(value: &mut Json, steps: &[Step]) -> bool {
     }
 }
 
-/// Asks on from a symptom until its cause is found, and proves that; says how it went.
-fn trace(text: &str, head: &Head<'_>) -> Result<String, String> {
+/// Queries Why? from the symptom until it reaches the cause, then verifies that cause. Returns a
+/// description of the result.
+fn trace(text: &str, head: &Header<'_>) -> Result<String, String> {
     let scenario = Scenario::parse(text).unwrap_or_else(|error| panic!("{error}"));
     let (symptom, says) = (Symptom::read(head), head.get("says"));
     let after = parse_span(head.get("after")).expect("a length of time");
@@ -257,7 +260,7 @@ fn trace(text: &str, head: &Head<'_>) -> Result<String, String> {
 #[test]
 fn every_symptom_leads_to_its_cause() {
     each(|name, text| {
-        let head = Head::of(text);
+        let head = Header::of(text);
         match (trace(text, &head), head.0.get("gap")) {
             (Ok(how), None) => println!("{name}: {how}"),
             (Err(_), Some(gap)) => println!("{name}: not reached: {gap}"),

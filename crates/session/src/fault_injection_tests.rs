@@ -1,11 +1,11 @@
-//! What the inspector offers to break does what it says, and can be taken back.
+//! Checks that each fault that the inspector offers has the described effect and can be undone.
 
 use protocol::{Clock, Command, Speed, Start, UserAction};
 
 use crate::host_tests::Page;
-use crate::values_tests::situation;
+use crate::values_tests::example;
 
-/// A cluster with web and its Service, in which a line has been run.
+/// Opens a cluster with the `web` Deployment and Service, and runs `line`.
 fn after(line: &str) -> Page {
     let mut page = Page::open(Start::Lesson("ingress".into()));
     page.pass(500.0);
@@ -20,7 +20,7 @@ fn succeed(page: &mut Page, line: &str) {
     assert_eq!(page.code, Some(0), "{line}: {}", page.terminal);
 }
 
-/// Asks until the answer has these words.
+/// Repeats command `ask` until its output contains `words`.
 #[track_caller]
 fn see(page: &mut Page, ask: &str, words: &str) {
     for _ in 0..40 {
@@ -33,7 +33,8 @@ fn see(page: &mut Page, ask: &str, words: &str) {
     panic!("{ask} never says {words:?} but {}", page.terminal);
 }
 
-/// A line says `well` before a fault, `ill` after it, and `well` again after the way back.
+/// Checks that `ask` prints `well` before the fault, `ill` after it, and `well` again after the
+/// undo.
 #[track_caller]
 fn check(page: &mut Page, key: &str, label: &str, ask: &str, [well, ill]: [&str; 2]) {
     see(page, ask, well);
@@ -52,7 +53,7 @@ fn check(page: &mut Page, key: &str, label: &str, ask: &str, [well, ill]: [&str;
 
 #[test]
 fn a_stateful_set_and_its_claim() {
-    let mut page = situation("statefulset", 70);
+    let mut page = example("statefulset", 70);
     let ask = "kubectl get pods db-0 db-1 db-2 --no-headers | awk '{print $3}'";
     let says = ["Running Running Running", "Running Running ImagePullBackOff"];
     check(&mut page, "statefulset/default/db", "image", ask, says);
@@ -63,7 +64,7 @@ fn a_stateful_set_and_its_claim() {
 
 #[test]
 fn a_daemon_set() {
-    let (mut page, key) = (situation("daemonset", 40), "daemonset/default/fluent-bit");
+    let (mut page, key) = (example("daemonset", 40), "daemonset/default/fluent-bit");
     let ask = "sleep 20; kubectl get daemonset fluent-bit";
     check(&mut page, key, "image", ask, ["4 4 4 4 4", "4 4 3 1 3"]);
     check(&mut page, key, "nodeSelector", ask, ["4 4 4 4 4", "0 0 0 0 0"]);
@@ -118,7 +119,7 @@ fn a_namespace() {
 fn an_autoscaler() {
     let (key, ask) = ("horizontalpodautoscaler/default/web", "kubectl describe hpa web");
     let says = ["AbleToScale True", "AbleToScale False"];
-    check(&mut situation("autoscaler", 30), key, "Misspell", ask, says);
+    check(&mut example("autoscaler", 30), key, "Misspell", ask, says);
 }
 
 #[test]

@@ -1,10 +1,10 @@
-//! What the diagram of a CronJob says of firings whose Jobs start late.
+//! Tests how the CronJob diagram shows scheduled runs whose Jobs start late.
 
 use protocol::{Kind, Start, View};
 
 use crate::host_tests::Page;
 
-/// Due every minute, one at a time, and each takes a minute and a half.
+/// A CronJob that is due every minute, forbids concurrency and takes 90 seconds per run.
 const FILE: &str = "\
 apiVersion: orrery.dev/v1
 kind: Scenario
@@ -26,7 +26,7 @@ manifests: |
             containers: [{name: report, image: 'busybox:1.36', command: [sleep, '90']}]
 ";
 
-/// The firings without a Job at a moment.
+/// Checks which scheduled runs have no Job at time `at`.
 fn check(at: &str, want: &str) {
     let mut page = Page::open(Start::File(FILE.replace("OPENS", at)));
     page.look_at(View::CronJob);
@@ -39,7 +39,7 @@ fn check(at: &str, want: &str) {
 }
 
 #[test]
-fn a_firing_waits_and_is_skipped_only_when_a_later_one_takes_its_turn() {
+fn a_late_run_is_skipped_only_when_a_later_one_replaces_it() {
     check("2m20s", "00:02 waits, 00:03 next");
     check("2m50s", "00:03 next");
     check("3m20s", "00:03 waits, 00:04 next");

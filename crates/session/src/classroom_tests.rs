@@ -1,4 +1,5 @@
-//! A class from end to end: pupils do a lesson, hand in what they did, and somebody repeats it.
+//! End-to-end classroom tests: students work through a lesson and submit it, and a grader replays
+//! the submissions.
 
 use protocol::{ClassReport, Command, LessonCommand, Locks, Message, Start, TimeCommand};
 use scenario::{Fragment, HandIn, parse_fragment};
@@ -8,8 +9,8 @@ use crate::{Host, Next};
 
 const LOCKS: Locks = Locks { hints: true, solution: false };
 
-/// A pupil who has opened a lesson.
-fn pupil(lesson: &str, name: &str) -> Page {
+/// Opens a lesson as the student called `name`.
+fn open_as_student(lesson: &str, name: &str) -> Page {
     let mut page = Page::open(Start::Pupil { lesson: lesson.into(), name: name.into() });
     page.until("the lesson has opened", |page| page.lesson.is_some() && page.at >= 20_000_000);
     page
@@ -19,9 +20,9 @@ fn open_step(page: &Page) -> bool {
     page.lesson.as_ref().is_some_and(|lesson| lesson.steps[lesson.at as usize].done)
 }
 
-/// Does the first `steps` steps of the lesson about self-healing.
-fn heals(name: &str, steps: u32) -> Page {
-    let mut page = pupil("lesson/self-heal", name);
+/// Completes the first `steps` steps of the self-healing lesson.
+fn complete_self_heal(name: &str, steps: u32) -> Page {
+    let mut page = open_as_student("lesson/self-heal", name);
     for step in 0..steps {
         if step > 0 {
             page.send(Command::Lesson(LessonCommand::Next));
@@ -45,7 +46,7 @@ fn hand_in(page: &mut Page, name: &str) -> String {
     page.hand_in.clone()
 }
 
-/// What a worker without a cluster says of the hand-ins in a text.
+/// Grades the submissions in `text` on a host without a cluster.
 fn grade(text: &str) -> ClassReport {
     grade_with(VERSION, text)
 }
@@ -62,9 +63,9 @@ fn grade_with(version: &'static str, text: &str) -> ClassReport {
 }
 
 #[test]
-fn who_did_all_steps_has_solved_it_and_others_are_where_they_stopped() {
-    let anna = hand_in(&mut heals("Anna", 3), "Anna");
-    let mut page = heals("Ben", 1);
+fn grading_reports_each_students_progress() {
+    let anna = hand_in(&mut complete_self_heal("Anna", 3), "Anna");
+    let mut page = complete_self_heal("Ben", 1);
     page.send(Command::Lesson(LessonCommand::Next));
     page.run("kubectl scale deployment web --replicas=4");
     page.pass(9_000.0);
@@ -79,15 +80,15 @@ fn who_did_all_steps_has_solved_it_and_others_are_where_they_stopped() {
     let [place] = &report.stopped[..] else { panic!("{report:?}") };
     assert_eq!((place.step, &place.names[..]), (2, &["=Ben".to_owned()][..]));
     assert!(report.csv.contains("\r\n\"'=Ben\",\"Self-healing\",1,3,"), "{}", report.csv);
-    // Their clusters can be looked at.
+    // The teacher can open a student's cluster.
     let look = Page::open(Start::Share(ben.link.clone()));
     assert!(look.lesson.is_some_and(|lesson| lesson.at == 1));
 }
 
 #[test]
-fn who_hands_in_the_moment_it_is_done_has_solved_it() {
+fn submitting_right_after_the_last_step_counts_as_complete() {
     for wait in [0.0, 30.0, 60.0, 90.0] {
-        let mut page = pupil("lesson/does-not-start", "Anna");
+        let mut page = open_as_student("lesson/does-not-start", "Anna");
         page.pass(wait);
         page.run(
             "for p in $(kubectl get pods -o name); do kubectl set image $p '*=nginx:1.27'; done",
@@ -101,7 +102,7 @@ fn who_hands_in_the_moment_it_is_done_has_solved_it() {
     }
 }
 
-/// The page after a reload.
+/// Simulates a page reload and returns the new page.
 fn reloaded(page: &mut Page) -> Page {
     page.send(Command::Time(TimeCommand::Keep));
     arrived(Start::Share(page.fragment.clone()))
@@ -113,15 +114,15 @@ fn arrived(start: Start) -> Page {
     page
 }
 
-/// Whether the lesson is done, and with what effort.
+/// Returns whether the lesson is complete, and its action counts.
 fn outcome(page: &Page) -> (bool, (u32, u32)) {
     page.lesson.as_ref().map(|lesson| (lesson.done, lesson.effort)).expect("it is a lesson")
 }
 
 #[test]
-fn a_reload_takes_nothing_away() {
-    let mut page = heals("Anna", 3);
-    // A step that is done stays so, whatever comes after it.
+fn lesson_progress_survives_a_reload() {
+    let mut page = complete_self_heal("Anna", 3);
+    // A completed step remains complete, whatever happens afterward.
     page.finish("kubectl scale deployment web --replicas=1");
     page.pass(3_000.0);
     assert_eq!(outcome(&page), (true, (4, 3)));
@@ -134,13 +135,13 @@ fn a_reload_takes_nothing_away() {
     assert_eq!(outcome(&arrived(Start::File(page.saved.clone()))), (true, (4, 3)));
     let crashed = page.record.report(VERSION, "boom").write();
     assert_eq!(outcome(&arrived(Start::Report(crashed))), (true, (4, 3)));
-    // A link for others gives no answer away.
+    // A share link doesn't reveal quiz answers.
     page.send(Command::Share { from_start: false });
     assert_eq!(outcome(&arrived(Start::Share(page.fragment.clone()))), (false, (4, 3)));
 }
 
 #[test]
-fn who_begins_at_a_later_step_keeps_a_prediction_and_counts_from_there() {
+fn starting_at_a_later_step_keeps_predictions_and_counts_from_there() {
     let predict = |page: &Page| page.lesson.as_ref().unwrap().steps[2].predict.clone().unwrap();
     let mut page = arrived(Start::Share("#lesson/self-heal/3".into()));
     page.send(Command::Lesson(LessonCommand::Again));
@@ -155,8 +156,8 @@ fn who_begins_at_a_later_step_keeps_a_prediction_and_counts_from_there() {
 }
 
 #[test]
-fn a_lesson_is_left_and_taken_up_again_or_begun_anew() {
-    let mut page = heals("Anna", 2);
+fn a_lesson_can_be_left_resumed_and_restarted() {
+    let mut page = complete_self_heal("Anna", 2);
     let at = |page: &Page| page.lesson.as_ref().map(|lesson| (lesson.at, open_step(page)));
     page.send(Command::Lesson(LessonCommand::Leave));
     assert_eq!((at(&page), at(&reloaded(&mut page))), (None, Some((1, true))));
@@ -168,8 +169,8 @@ fn a_lesson_is_left_and_taken_up_again_or_begun_anew() {
 }
 
 #[test]
-fn a_hand_in_is_not_believed_where_it_says_that_checks_were_passed() {
-    let code = hand_in(&mut pupil("lesson/does-not-start", "Eve"), "Eve");
+fn grading_ignores_claimed_check_results() {
+    let code = hand_in(&mut open_as_student("lesson/does-not-start", "Eve"), "Eve");
     let mut forged = HandIn::read_all(&code).remove(0).expect("it is a code");
     let Ok(Fragment::Share(mut share)) = parse_fragment(&forged.link) else { panic!() };
     share.standing.as_mut().expect("it is a lesson").checked = true;
@@ -178,8 +179,8 @@ fn a_hand_in_is_not_believed_where_it_says_that_checks_were_passed() {
 }
 
 #[test]
-fn a_pupil_has_one_row_however_many_codes_arrive() {
-    let mut page = heals("Anna", 1);
+fn a_student_has_one_row_for_multiple_submissions() {
+    let mut page = complete_self_heal("Anna", 1);
     let first = hand_in(&mut page, "Anna");
     page.send(Command::Lesson(LessonCommand::Next));
     page.run("kubectl scale deployment web --replicas=5");
@@ -190,10 +191,10 @@ fn a_pupil_has_one_row_however_many_codes_arrive() {
         all.into_iter().map(|graded| (graded.done, graded.notes.join(" "))).collect::<Vec<_>>()
     };
     assert_eq!(rows(&[&second, &first, &second]), [(2, String::new())]);
-    // What may be somebody else of that name, or may have been further, is told.
-    let other = hand_in(&mut heals("Anna", 0), "Anna");
+    // A note flags a possible namesake, or a rejected submission that may have had more progress.
+    let other = hand_in(&mut complete_self_heal("Anna", 0), "Anna");
     assert_eq!(rows(&[&other, &first]), [(1, String::new())]);
-    let mut page = heals("Anna", 0);
+    let mut page = complete_self_heal("Anna", 0);
     page.run("kubectl get pods");
     let told = rows(&[&hand_in(&mut page, "Anna"), &first]);
     assert!(matches!(&told[..], [(1, note)] if note.starts_with("Another run")), "{told:?}");
@@ -206,7 +207,7 @@ fn a_pupil_has_one_row_however_many_codes_arrive() {
 
 #[test]
 fn a_right_solution_needs_the_right_answer() {
-    let mut page = heals("Anna", 1);
+    let mut page = complete_self_heal("Anna", 1);
     page.send(Command::Lesson(LessonCommand::Answer(0)));
     let report = grade(&hand_in(&mut page, "Anna"));
     assert_eq!(
@@ -216,8 +217,8 @@ fn a_right_solution_needs_the_right_answer() {
 }
 
 #[test]
-fn an_edited_hand_in_is_shown_as_such_and_a_copied_one_too() {
-    let mut page = heals("Anna", 1);
+fn edited_and_copied_submissions_are_flagged() {
+    let mut page = complete_self_heal("Anna", 1);
     let code = hand_in(&mut page, "Anna");
     let edited = |edit: &dyn Fn(&mut HandIn)| {
         let mut hand_in = HandIn::read_all(&code).remove(0).expect("it is a code");
@@ -243,8 +244,8 @@ fn an_edited_hand_in_is_shown_as_such_and_a_copied_one_too() {
 }
 
 #[test]
-fn what_would_break_a_teachers_page_is_refused() {
-    let mut page = pupil("lesson/self-heal", "Eve");
+fn submissions_that_would_crash_or_hang_the_grader_are_rejected() {
+    let mut page = open_as_student("lesson/self-heal", "Eve");
     let code = hand_in(&mut page, "Eve");
     let with_log = |log: &str| {
         let mut hand_in = HandIn::read_all(&code).remove(0).expect("it is a code");
@@ -266,7 +267,7 @@ fn what_would_break_a_teachers_page_is_refused() {
 }
 
 #[test]
-fn each_of_a_class_has_a_variant() {
+fn students_get_different_variants() {
     let titles = ["Anna", "Ben", "Cem", "Dora"].map(|name| {
         let page =
             Page::open(Start::Pupil { lesson: "lesson/never-the-same".into(), name: name.into() });
@@ -277,7 +278,7 @@ fn each_of_a_class_has_a_variant() {
 
 #[test]
 fn a_submission_from_another_version_is_never_reported_as_edited() {
-    let code = hand_in(&mut heals("Anna", 1), "Anna");
+    let code = hand_in(&mut complete_self_heal("Anna", 1), "Anna");
     let notes = |made_with: &str, graded_with, edit: fn(&mut scenario::Share)| {
         let mut submission = HandIn::read_all(&code).remove(0).expect("the code is valid");
         assert_eq!(submission.build, VERSION);

@@ -1,4 +1,4 @@
-//! Writing a lesson on the page: it is recorded, opens, and goes on with what is written in the editor.
+//! Tests of lesson authoring: recording a lesson, opening it and reloading it from the editor.
 
 use protocol::{Command, RecordCommand, Start, TimeCommand};
 
@@ -41,7 +41,7 @@ fn a_recorded_lesson_opens_and_follows_the_editor() {
 }
 
 #[test]
-fn a_step_needs_something_to_ask_for() {
+fn a_recorded_step_needs_a_change() {
     let mut page = running();
     record(&mut page, RecordCommand::Begin);
     record(&mut page, RecordCommand::EndStep { text: "x".into() });
@@ -51,7 +51,7 @@ fn a_step_needs_something_to_ask_for() {
 }
 
 #[test]
-fn the_editor_is_told_why_the_lesson_does_not_follow() {
+fn the_editor_reports_why_a_lesson_cannot_reload() {
     let mut page = running();
     record(&mut page, RecordCommand::Begin);
     page.finish("kubectl create configmap a");
@@ -67,7 +67,7 @@ fn the_editor_is_told_why_the_lesson_does_not_follow() {
 }
 
 #[test]
-fn a_recording_goes_on_after_a_reload() {
+fn a_recording_survives_a_reload() {
     let write = |page: &mut Page| {
         record(page, RecordCommand::Write { title: "Two".into(), text: "Then this.".into() });
         page.edited.clone()

@@ -1,4 +1,5 @@
-//! What the inspector says would help does help: each trouble is made, read, and mended by the offered command.
+//! Checks the inspector's suggested fixes: each test causes a problem, reads the diagnosis and runs
+//! the suggested command.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -9,14 +10,14 @@ use protocol::{
 };
 use session::Host;
 
-/// A page without a screen.
+/// A headless page.
 struct Page {
     host: Host,
     wall: Cell<f64>,
     seen: Option<Inspection>,
     printed: String,
     running: u32,
-    /// What the diagram shows.
+    /// The keys of the items in the diagram.
     drawn: BTreeSet<Key>,
 }
 
@@ -38,10 +39,10 @@ impl Page {
 
     fn send(&mut self, command: Command) {
         self.host.handle(command, &|| self.wall.get(), &|| 0.0);
-        self.hear();
+        self.receive();
     }
 
-    fn hear(&mut self) {
+    fn receive(&mut self) {
         for message in self.host.take() {
             match message {
                 Message::Inspection(seen) => self.seen = Some(*seen),
@@ -79,7 +80,7 @@ impl Page {
         while self.wall.get() < end {
             self.wall.set(self.wall.get() + 20.0);
             self.host.slice(&|| self.wall.get());
-            self.hear();
+            self.receive();
         }
     }
 
@@ -95,7 +96,7 @@ impl Page {
         panic!("{line} does not end: {}", self.printed);
     }
 
-    /// Looks at an object until it is said to be so.
+    /// Inspects an object until its diagnosis contains `says`.
     fn until(&mut self, key: &str, says: &str) -> Inspection {
         self.wait(key, says, |_| true)
     }
@@ -116,7 +117,8 @@ impl Page {
     }
 }
 
-/// Makes a trouble, reads the sentence, runs the first command that would help, and waits for the good end.
+/// Runs `trouble`, waits for the diagnosis `says`, runs the first suggested command and waits for
+/// `well`.
 fn check(trouble: &str, key: &str, says: &str, well: &str) {
     let mut page = Page::open();
     if trouble.starts_with("kubectl") {
@@ -129,7 +131,7 @@ fn check(trouble: &str, key: &str, says: &str, well: &str) {
     page.until(key, well);
 }
 
-/// Of a pod, and of a Deployment with one.
+/// The expected diagnoses of a healthy Pod and of a healthy Deployment with one replica.
 const READY: &str = "is ready.";
 const ONE: &str = "The desired Pod is ready.";
 
@@ -148,13 +150,13 @@ fn a_bad_rollout_is_undone() {
 }
 
 #[test]
-fn a_request_that_fits_nowhere() {
+fn a_resource_request_that_fits_no_node() {
     let trouble = "kubectl create deployment big --image=nginx\nkubectl set resources deployment big --requests=cpu=64";
     check(trouble, "deployment/default/big", "0 of 1 Pod is ready.", ONE);
 }
 
 #[test]
-fn a_pod_that_asks_for_too_much_by_itself() {
+fn a_standalone_pod_that_requests_too_much() {
     let trouble = "
 apiVersion: v1
 kind: Pod
@@ -184,7 +186,7 @@ fn nodes_that_are_tainted_or_cordoned() {
 }
 
 #[test]
-fn settings_that_nobody_made() {
+fn missing_configuration() {
     let trouble = |kind: &str| {
         format!(
             "
@@ -200,7 +202,7 @@ spec: {{containers: [{{name: c, image: nginx, env: [{{name: A, valueFrom: {{{kin
 }
 
 #[test]
-fn a_volume_from_a_config_map_that_nobody_made() {
+fn a_volume_from_a_missing_config_map() {
     let trouble = "
 apiVersion: v1
 kind: Pod
@@ -229,7 +231,7 @@ fn a_selector_that_is_misspelt() {
 }
 
 #[test]
-fn a_service_that_leads_to_a_wrong_port() {
+fn a_service_with_a_wrong_target_port() {
     let trouble = r#"kubectl patch service web --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":9999}]'"#;
     check(
         trouble,
@@ -248,7 +250,7 @@ fn a_quota_that_is_used_up() {
 }
 
 #[test]
-fn a_probe_that_asks_at_a_wrong_port() {
+fn a_probe_on_the_wrong_port() {
     let trouble = r#"kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/port","value":81}]'"#;
     let well = "All 3 desired Pods are ready.";
     check(trouble, "deployment/default/web", "the old one keeps running", well);
@@ -275,7 +277,7 @@ fn an_object_that_a_finalizer_holds() {
 }
 
 #[test]
-fn a_deleted_pod_says_who_deleted_it_and_what_came_instead() {
+fn a_deleted_pod_names_who_deleted_it_and_its_replacement() {
     let mut page = Page::open();
     page.run("kubectl get pods -l app=web -o name");
     let name = page.printed.lines().next().expect("a pod").to_owned();
@@ -288,7 +290,7 @@ fn a_deleted_pod_says_who_deleted_it_and_what_came_instead() {
 }
 
 #[test]
-fn a_diagram_without_objects_offers_a_line_that_makes_one() {
+fn an_empty_diagram_suggests_a_create_command() {
     let blank = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: blank}\ncluster: {nodes: 2, addons: []}\n";
     for row in ROWS.iter().filter(|row| !row.first.is_empty()) {
         let mut page = Page::with(Start::File(blank.into()), row.view);
