@@ -61,10 +61,10 @@ impl Dns {
         if ours && !self.is_ready() {
             return Answer::of(Code::ServerFailure);
         }
-        let found = self.zone.query(&name, kind, &|name, kind| self.ask_outside(name, kind));
+        let found = self.zone.query(&name, kind, &|name, kind| self.forward(name, kind));
         match found {
             Some(answer) => answer,
-            None => self.ask_outside(&name, kind),
+            None => self.forward(&name, kind),
         }
     }
 
@@ -90,7 +90,7 @@ impl Dns {
     }
 
     /// Forwards a query to the upstream resolver.
-    fn ask_outside(&self, name: &str, kind: Type) -> Answer {
+    fn forward(&self, name: &str, kind: Type) -> Answer {
         let question = Question { name: name.into(), kind };
         self.outside.answer(&question, self.zone.ttl)
     }

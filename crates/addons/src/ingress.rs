@@ -59,7 +59,7 @@ pub struct IngressController {
     gateways: Gateways,
     recorder: Recorder,
     /// Ingresses whose status may have to be written.
-    unsure: BTreeMap<Key, Trigger>,
+    status_dirty: BTreeMap<Key, Trigger>,
     in_flight: BTreeMap<u64, Key>,
     sent: u64,
     retry_at: Option<Instant>,
@@ -81,7 +81,7 @@ impl IngressController {
             turns: HashMap::default(),
             gateways: Gateways::default(),
             recorder: Recorder::new("nginx-ingress-controller", "", "nginx-ingress-controller"),
-            unsure: BTreeMap::new(),
+            status_dirty: BTreeMap::new(),
             in_flight: BTreeMap::new(),
             sent: 0,
             retry_at: None,
@@ -101,10 +101,14 @@ impl IngressController {
     /// Returns the certificate for an SNI name: the Ingress's or Gateway's if it covers the name,
     /// and otherwise the default.
     pub fn certificate(&self, server_name: &str) -> &Arc<Certificate> {
-        let own = self.routes.secret(server_name).or_else(|| self.gateways.secret(server_name));
-        let own = own.and_then(|key| self.certificates.get(key));
+        let host_cert =
+            self.routes.secret(server_name).or_else(|| self.gateways.secret(server_name));
+        let host_cert = host_cert.and_then(|key| self.certificates.get(key));
         let default = || self.certificates.get(self.config.default_certificate.as_ref()?);
-        own.filter(|own| own.is_for(server_name)).or_else(default).unwrap_or(&self.fake)
+        host_cert
+            .filter(|host_cert| host_cert.is_for(server_name))
+            .or_else(default)
+            .unwrap_or(&self.fake)
     }
 
     /// Handles a request that arrived at port 80 or 443 of one of the controller's Pods.
@@ -125,7 +129,7 @@ impl IngressController {
         let Some(route) = self.routes.find(host, request.bare_path()) else {
             return match self.config.default_backend.clone() {
                 Some(service) => {
-                    self.hand_on(request, client, &Backend::first_port(service), false)
+                    self.proxy_request(request, client, &Backend::first_port(service), false)
                 }
                 None => respond(page::error(404)),
             };
@@ -134,7 +138,9 @@ impl IngressController {
             let to = format!("https://{host}{}", request.path);
             return redirect(308, to);
         }
-        if !route.senders.is_empty() && !route.senders.iter().any(|block| block.contains(client)) {
+        if !route.source_ranges.is_empty()
+            && !route.source_ranges.iter().any(|block| block.contains(client))
+        {
             return respond(page::error(403));
         }
         if let Some((code, to)) = &route.redirect {
@@ -146,11 +152,17 @@ impl IngressController {
         }
         let mut next = request.clone();
         next.path = rewrite::apply(&route, &request.path);
-        self.hand_on(&next, client, &route.backend, route.https)
+        self.proxy_request(&next, client, &route.backend, route.https)
     }
 
     /// Proxies a request to one of a backend's Pods.
-    fn hand_on(&mut self, request: &HttpRequest, client: IpAddr, to: &Backend, tls: bool) -> Reply {
+    fn proxy_request(
+        &mut self,
+        request: &HttpRequest,
+        client: IpAddr,
+        to: &Backend,
+        tls: bool,
+    ) -> Reply {
         let Some((to, port)) = self.pick(to) else { return respond(page::error(503)) };
         let mut next = HttpRequest { tls, ..request.clone() };
         let proto = if request.tls { lit!("https") } else { lit!("http") };
@@ -262,7 +274,9 @@ impl IngressController {
                     self.certificates.insert(key, Arc::new(certificate));
                 }
             }
-            _ => self.gateways.apply(watch - OWN, WatchEvent { change, object, revision }),
+            _ => self
+                .gateways
+                .apply(watch - BUILTIN_WATCHES, WatchEvent { change, object, revision }),
         }
     }
 
@@ -288,7 +302,7 @@ impl IngressController {
             };
             self.recorder.record(now, &note, trigger);
         }
-        self.unsure.insert(key.clone(), trigger);
+        self.status_dirty.insert(key.clone(), trigger);
         self.ingresses.insert(key, ingress);
     }
 
@@ -296,11 +310,11 @@ impl IngressController {
         let Some(service) = slice.metadata.labels.get(SERVICE_NAME_LABEL) else { return };
         let key = Key::new(slice.metadata.namespace.clone(), service.clone());
         let mut slices = self.slices.remove(&key).unwrap_or_default();
-        let own = Arc::make_mut(&mut slices);
+        let by_name = Arc::make_mut(&mut slices);
         if gone {
-            own.remove(&slice.metadata.name);
+            by_name.remove(&slice.metadata.name);
         } else {
-            own.insert(slice.metadata.name.clone(), slice);
+            by_name.insert(slice.metadata.name.clone(), slice);
         }
         if !slices.is_empty() {
             self.slices.insert(key, slices);
@@ -310,7 +324,7 @@ impl IngressController {
     fn all_unsure(&mut self, trigger: Trigger) {
         self.stale = true;
         let keys = self.ingresses.keys().cloned();
-        self.unsure.extend(keys.map(|key| (key, trigger)));
+        self.status_dirty.extend(keys.map(|key| (key, trigger)));
     }
 
     fn replace(&mut self, now: Instant, watch: usize, objects: Vec<Object>, revision: i64) {
@@ -320,7 +334,7 @@ impl IngressController {
             SERVICES => self.services = Shards::default(),
             SLICES => self.slices = Shards::default(),
             SECRETS => self.certificates = Shards::default(),
-            _ => self.gateways.clear(watch - OWN),
+            _ => self.gateways.clear(watch - BUILTIN_WATCHES),
         }
         self.stale = true;
         for object in objects {
@@ -369,18 +383,18 @@ impl IngressController {
 
     /// Updates the Ingresses whose status is out of date.
     fn write_status(&mut self, out: &mut Outbox) {
-        if self.unsure.is_empty() || self.retry_at.is_some() {
+        if self.status_dirty.is_empty() || self.retry_at.is_some() {
             return;
         }
         let wanted: Vec<_> = self.published();
-        for (key, trigger) in std::mem::take(&mut self.unsure) {
+        for (key, trigger) in std::mem::take(&mut self.status_dirty) {
             let Some(ingress) = self.ingresses.get(&key) else { continue };
             let is_equal = ingress.status.load_balancer.ingress.iter().eq(&wanted);
             if is_equal || !self.is_ours(ingress) {
                 continue;
             }
             if self.in_flight.values().any(|busy| *busy == key) {
-                self.unsure.insert(key, trigger);
+                self.status_dirty.insert(key, trigger);
                 continue;
             }
             let mut new = Ingress::clone(ingress);
@@ -404,7 +418,7 @@ impl IngressController {
         }
         let Some(key) = self.in_flight.remove(&id) else { return };
         if reply.is_err() {
-            self.unsure.insert(key, Trigger::Timer);
+            self.status_dirty.insert(key, Trigger::Timer);
             self.retry_at = Some(now + RETRY_AFTER);
         }
     }
@@ -439,7 +453,7 @@ const SERVICES: usize = 2;
 const SLICES: usize = 3;
 const SECRETS: usize = 4;
 /// The number of initial watches. Gateway API watches follow once those kinds are served.
-const OWN: usize = 5;
+const BUILTIN_WATCHES: usize = 5;
 
 impl Component for IngressController {
     fn name(&self) -> &str {

@@ -24,38 +24,38 @@ pub enum Addon {
 }
 
 impl Addon {
-    fn part(&self) -> &dyn Component {
+    fn component(&self) -> &dyn Component {
         match self {
-            Addon::Policies(part) => part,
-            Addon::Ingress(part) => &**part,
+            Addon::Policies(component) => component,
+            Addon::Ingress(component) => &**component,
         }
     }
 }
 
 impl Component for Addon {
     fn name(&self) -> &str {
-        self.part().name()
+        self.component().name()
     }
 
     fn interests(&self) -> Vec<WatchSpec> {
-        self.part().interests()
+        self.component().interests()
     }
 
     fn served(&mut self, kind: &'static KindInfo) -> Option<WatchSpec> {
         match self {
-            Addon::Policies(part) => part.served(kind),
-            Addon::Ingress(part) => part.served(kind),
+            Addon::Policies(component) => component.served(kind),
+            Addon::Ingress(component) => component.served(kind),
         }
     }
 
     fn handle(&mut self, now: Instant, input: Input, out: &mut Outbox) {
         match self {
-            Addon::Policies(part) => part.handle(now, input, out),
-            Addon::Ingress(part) => part.handle(now, input, out),
+            Addon::Policies(component) => component.handle(now, input, out),
+            Addon::Ingress(component) => component.handle(now, input, out),
         }
     }
 
     fn next_wake(&self) -> Option<Instant> {
-        self.part().next_wake()
+        self.component().next_wake()
     }
 }

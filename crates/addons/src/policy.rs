@@ -32,19 +32,19 @@ pub struct Policies {
 }
 
 /// The maximum number of Pods in the cache.
-const KNOWN_MAX: usize = 20_000;
+const CACHE_SIZE: usize = 20_000;
 
 /// The policies that select a Pod. Valid until the Pod's metadata changes.
 #[derive(Clone, Debug)]
 struct Applied {
     of: Arc<ObjectMeta>,
     /// The ingress policies and the egress policies.
-    ways: [Arc<[Arc<Policy>]>; 2],
+    by_direction: [Arc<[Arc<Policy>]>; 2],
 }
 
 /// The direction of traffic that a policy restricts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Way {
+pub(crate) enum Direction {
     /// Traffic into the selected Pods.
     Ingress,
     /// Traffic out of the selected Pods.
@@ -100,8 +100,8 @@ impl Policies {
         if self.is_empty() {
             return Ok(None);
         }
-        let out = self.passes(connection, Way::Egress)?;
-        let into = self.passes(connection, Way::Ingress)?;
+        let out = self.passes(connection, Direction::Egress)?;
+        let into = self.passes(connection, Direction::Ingress)?;
         Ok(match (out, into) {
             (Some(out), Some(into)) => Some([&*out, " and ", &*into].concat().into()),
             (one, other) => one.or(other),
@@ -110,16 +110,22 @@ impl Policies {
 
     /// Like [`Policies::admits`], without naming the policies.
     pub fn allows(&mut self, connection: &Connection<'_>) -> bool {
-        [Way::Egress, Way::Ingress].into_iter().all(|way| self.judge(connection, way).is_ok())
+        [Direction::Egress, Direction::Ingress]
+            .into_iter()
+            .all(|direction| self.evaluate(connection, direction).is_ok())
     }
 
-    fn passes(&mut self, connection: &Connection<'_>, way: Way) -> Result<Option<Str>, Str> {
-        let word = match way {
-            Way::Ingress => "ingress",
-            Way::Egress => "egress",
+    fn passes(
+        &mut self,
+        connection: &Connection<'_>,
+        direction: Direction,
+    ) -> Result<Option<Str>, Str> {
+        let word = match direction {
+            Direction::Ingress => "ingress",
+            Direction::Egress => "egress",
         };
-        match self.judge(connection, way) {
-            Ok(passing) => Ok(passing.map(|policy| policy.titles[way as usize].clone())),
+        match self.evaluate(connection, direction) {
+            Ok(passing) => Ok(passing.map(|policy| policy.titles[direction as usize].clone())),
             Err(applied) => {
                 let names: Vec<&str> = applied.iter().map(|policy| &*policy.name).collect();
                 let plural = if names.len() == 1 { "y" } else { "ies" };
@@ -130,23 +136,29 @@ impl Policies {
 
     /// Evaluates one direction. Returns the policy that allows the connection, if any applies, or
     /// else all that apply.
-    fn judge(
+    fn evaluate(
         &mut self,
         connection: &Connection<'_>,
-        way: Way,
+        direction: Direction,
     ) -> Result<Option<&Policy>, &[Arc<Policy>]> {
-        let own = match way {
-            Way::Ingress => connection.to,
-            Way::Egress => connection.from,
+        let subject_end = match direction {
+            Direction::Ingress => connection.to,
+            Direction::Egress => connection.from,
         };
-        let Some(pod) = own.pod.filter(|_| way == Way::Ingress || !self.egress_open) else {
+        let Some(pod) =
+            subject_end.pod.filter(|_| direction == Direction::Ingress || !self.egress_open)
+        else {
             return Ok(None);
         };
-        if !self.known.get(&own.ip).is_some_and(|known| Arc::ptr_eq(&known.of, &pod.metadata)) {
-            self.learn(own.ip, pod);
+        if !self
+            .known
+            .get(&subject_end.ip)
+            .is_some_and(|known| Arc::ptr_eq(&known.of, &pod.metadata))
+        {
+            self.learn(subject_end.ip, pod);
         }
-        let applied = &self.known[&own.ip].ways[way as usize];
-        match applied.iter().find(|policy| policy.allows(way, connection, &self.namespaces)) {
+        let applied = &self.known[&subject_end.ip].by_direction[direction as usize];
+        match applied.iter().find(|policy| policy.allows(direction, connection, &self.namespaces)) {
             Some(policy) => Ok(Some(policy)),
             None if applied.is_empty() => Ok(None),
             None => Err(applied),
@@ -158,14 +170,14 @@ impl Policies {
         let all = self.policies.get(&pod.metadata.namespace);
         let all = all.iter().flat_map(|all| all.values());
         let selecting: Vec<_> = all.filter(|policy| policy.selects(&pod.metadata.labels)).collect();
-        let ways = [Way::Ingress, Way::Egress].map(|way| {
-            let looking = selecting.iter().filter(|policy| policy.looks(way));
+        let by_direction = [Direction::Ingress, Direction::Egress].map(|direction| {
+            let looking = selecting.iter().filter(|policy| policy.restricts(direction));
             looking.map(|policy| Arc::clone(policy)).collect::<Arc<[_]>>()
         });
-        if self.known.len() >= KNOWN_MAX {
+        if self.known.len() >= CACHE_SIZE {
             self.known.clear();
         }
-        self.known.insert(ip, Applied { of: pod.metadata.clone(), ways });
+        self.known.insert(ip, Applied { of: pod.metadata.clone(), by_direction });
     }
 
     fn apply(&mut self, watch: usize, event: WatchEvent) {

@@ -36,7 +36,7 @@ pub struct Delta {
 impl Delta {
     /// Returns the new state, or the last state of a deleted object.
     pub fn object(&self) -> &Object {
-        self.new.as_ref().or(self.old.as_ref()).expect("a delta has a side")
+        self.new.as_ref().or(self.old.as_ref()).expect("a delta has an old or a new state")
     }
 
     /// The key of the object.
@@ -113,13 +113,13 @@ impl Store {
             && same_index(old, &object)
         {
             let old = old.clone();
-            self.own(&key, &object);
+            self.index_owners(&key, &object);
             return Some(old);
         }
         if let Some(old) = &old {
             self.unindex(&key, old);
         }
-        self.own(&key, &object);
+        self.index_owners(&key, &object);
         if let Some(pod) = object.get::<Pod>() {
             self.by_node.entry(pod.spec.node_name.clone()).or_default().insert(key.clone());
             for (label, value) in pod.metadata.labels.iter() {
@@ -130,7 +130,7 @@ impl Store {
         old
     }
 
-    fn own(&mut self, key: &Key, object: &Object) {
+    fn index_owners(&mut self, key: &Key, object: &Object) {
         for uid in owner_uids(object) {
             self.by_owner.entry(uid).or_default().insert(key.clone(), object.clone());
         }

@@ -112,15 +112,15 @@ pub enum CloudAnswer {
     /// The operation succeeded.
     Done,
     /// The VM, or `None` if it doesn't exist.
-    Machine(Option<Box<MachineFacts>>),
+    Machine(Option<Box<MachineInfo>>),
     /// The load balancer, or `None` if it doesn't exist.
     Balancer(Option<BalancerAddress>),
     /// Routes, ordered by destination.
     Routes(Vec<Route>),
     /// Node groups, ordered by name.
-    Groups(Vec<GroupFacts>),
+    Groups(Vec<GroupInfo>),
     /// A disk.
-    Disk(Box<DiskFacts>),
+    Disk(Box<DiskInfo>),
 }
 
 /// A provider error or timeout. The request had no effect.
@@ -141,7 +141,7 @@ impl CloudError {
 
 /// VM metadata, as the cloud node controllers see it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MachineFacts {
+pub struct MachineInfo {
     /// The provider ID, such as `aws:///us-east-1a/i-0123`.
     pub provider_id: Str,
     /// The instance type, such as `c5.xlarge`.
@@ -215,7 +215,7 @@ pub struct Route {
 
 /// A node group: a set of identical VMs.
 #[derive(Clone, Debug, PartialEq)]
-pub struct GroupFacts {
+pub struct GroupInfo {
     /// The group's name.
     pub name: Str,
     /// The target number of VMs.
@@ -253,7 +253,7 @@ pub struct DiskSpec {
 
 /// A disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DiskFacts {
+pub struct DiskInfo {
     /// Its ID, which is the volume handle.
     pub id: Str,
     /// Its size in GiB.

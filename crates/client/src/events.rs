@@ -24,7 +24,7 @@ const BURST: f64 = 25.0;
 /// The spam filter allows one more event per interval.
 const REFILL: Duration = Duration::secs(300);
 /// The default size of the event cache.
-const REMEMBERED_MAX: usize = 4096;
+const CACHE_SIZE: usize = 4096;
 
 /// Turns a component's events into API requests. It counts repeats, aggregates similar events and
 /// drops spam. Its requests never block other work.
@@ -36,7 +36,7 @@ pub struct Recorder {
     manager: Str,
     seed: u64,
     said: u64,
-    known: Lru<Known>,
+    known: Lru<CachedEvent>,
     groups: Lru<Group>,
     budgets: Lru<Budget>,
     outgoing: Vec<(u64, Request)>,
@@ -44,7 +44,7 @@ pub struct Recorder {
 
 /// A cached event, written or pending. Its text is kept only while a request may need it.
 #[derive(Clone, Debug)]
-struct Known {
+struct CachedEvent {
     name: Str,
     count: i32,
     busy: bool,
@@ -296,7 +296,7 @@ impl Recorder {
         let first = event.first_timestamp;
         let event = Some(Box::new(event));
         let (busy, stale, in_series) = (true, false, false);
-        let known = Known { name, count: 1, busy, stale, first, in_series, event, cause };
+        let known = CachedEvent { name, count: 1, busy, stale, first, in_series, event, cause };
         let request = create(&known, &self.manager);
         self.known.insert(token, known);
         self.outgoing.push((token, request));
@@ -314,12 +314,12 @@ impl Recorder {
     }
 }
 
-fn create(known: &Known, manager: &Str) -> Request {
+fn create(known: &CachedEvent, manager: &Str) -> Request {
     let event = known.event.as_deref().cloned().unwrap_or_default();
     Request::create(Object::new(event)).by(manager.clone(), known.cause.clone())
 }
 
-fn patch(known: &Known, series: bool, manager: &Str) -> Request {
+fn patch(known: &CachedEvent, series: bool, manager: &Str) -> Request {
     let mut body = Json::object();
     let event = known.event.as_deref().cloned().unwrap_or_default();
     if series {
@@ -376,7 +376,7 @@ struct Lru<V> {
 
 impl<V> Default for Lru<V> {
     fn default() -> Lru<V> {
-        Lru { values: HashMap::default(), order: BTreeMap::new(), clock: 0, max: REMEMBERED_MAX }
+        Lru { values: HashMap::default(), order: BTreeMap::new(), clock: 0, max: CACHE_SIZE }
     }
 }
 
@@ -405,7 +405,7 @@ impl<V> Lru<V> {
         if !self.values.contains_key(&key) {
             self.insert(key, new());
         }
-        self.get(key).expect("it was just put there")
+        self.get(key).expect("the entry was just inserted")
     }
 }
 
@@ -450,7 +450,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_events_are_counted() {
+    fn repeated_events_are_counted() {
         check(&["a", "a", "b", "a"], "+a *2 +b *3");
     }
 
@@ -461,7 +461,7 @@ mod tests {
     }
 
     #[test]
-    fn a_flood_about_one_object_is_cut() {
+    fn spam_filter_drops_event_floods() {
         let expect: Vec<String> =
             ["+a".to_string()].into_iter().chain((2..=25).map(|n| format!("*{n}"))).collect();
         check(&["a"; 40], &expect.join(" "));

@@ -30,7 +30,7 @@ pub struct Elector {
     identity: Str,
     known: Option<Arc<Lease>>,
     /// When the cached Lease last changed, by this candidate's clock.
-    known_since: Instant,
+    observed_at: Instant,
     renewed: Option<Instant>,
     next: Instant,
     busy: bool,
@@ -49,7 +49,7 @@ impl Elector {
             rng: Rng::stream(0, &identity),
             identity,
             known: None,
-            known_since: Instant::default(),
+            observed_at: Instant::default(),
             renewed: None,
             next: Instant::default(),
             busy: false,
@@ -100,7 +100,7 @@ impl Elector {
             Ok(Answer::Object(object, _)) => {
                 let lease = object.arc::<Lease>()?;
                 if self.known.as_ref().is_none_or(|known| known.spec != lease.spec) {
-                    self.known_since = now;
+                    self.observed_at = now;
                 }
                 self.known = Some(lease.clone());
                 if lease.spec.holder_identity.as_ref() == Some(&self.identity)
@@ -113,7 +113,7 @@ impl Elector {
                     .holder_identity
                     .as_ref()
                     .is_none_or(|holder| holder.is_empty() || *holder == self.identity);
-                if free || now - self.known_since >= LEASE_DURATION {
+                if free || now - self.observed_at >= LEASE_DURATION {
                     self.busy = true;
                     return Some(self.claim(&lease, now));
                 }
@@ -144,7 +144,7 @@ impl Elector {
     }
 
     /// Takes the pending "became leader" event, if any.
-    pub fn take_note(&mut self) -> Option<EventSpec> {
+    pub fn take_event(&mut self) -> Option<EventSpec> {
         self.note.take()
     }
 
@@ -222,7 +222,7 @@ mod tests {
             let now = looks[looks.len() - 1];
             assert!(matches!(elector.poll(now).map(|r| r.verb), Some(Verb::Get)));
             elector.answered(now, &lease(Some("other")));
-            looks.push(elector.next_wake().expect("it looks again"));
+            looks.push(elector.next_wake().expect("the key is requeued"));
             // Simulate a holder that keeps renewing the Lease.
             elector.known = None;
         }
@@ -230,9 +230,9 @@ mod tests {
     }
 
     #[test]
-    fn candidates_look_every_two_seconds_and_up_to_120_percent_later() {
+    fn candidates_retry_every_two_seconds_with_jitter() {
         let (one, other) = (waits("one"), waits("two"));
-        assert_ne!(one, other, "each has times of its own");
+        assert_ne!(one, other, "the candidates have different jitter");
         assert_eq!(one, waits("one"), "which repeat");
         let all: Vec<Duration> = one.into_iter().chain(other).collect();
         assert!(all.iter().all(|wait| (RETRY_PERIOD..=RETRY_PERIOD + JITTER_MAX).contains(wait)));
@@ -243,7 +243,8 @@ mod tests {
     fn leader() -> Elector {
         let mut elector = Elector::new("test", "one");
         elector.poll(at(0));
-        let claim = elector.answered(at(10), &lease(None)).expect("it takes what is free");
+        let claim =
+            elector.answered(at(10), &lease(None)).expect("the candidate claims the free Lease");
         let Verb::Update(object) = claim.verb else { panic!("it takes it by an update") };
         assert_eq!(elector.answered(at(20), &Ok(Answer::Object(object, false))).map(|_| ()), None);
         assert!(elector.leads(at(20)));
@@ -256,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn a_leader_that_ends_leaves_its_lease_to_whoever_comes_next() {
+    fn shutdown_releases_the_lease() {
         let mut elector = leader();
         let release = elector.release(at(500)).expect("it holds the Lease");
         let Verb::Update(object) = release.verb else { panic!("it releases it by an update") };
@@ -271,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn who_does_not_lead_has_nothing_to_release() {
+    fn non_leader_releases_nothing() {
         let mut elector = Elector::new("test", "two");
         elector.poll(at(0));
         elector.answered(at(10), &lease(Some("one")));

@@ -20,7 +20,7 @@ pub use cloud::{CloudAnswer, CloudError, CloudReply, CloudRequest};
 pub use component::{Component, Input, Outbox};
 pub use events::Recorder;
 pub use leader::Elector;
-pub use plan::{Ask, EventSpec, Failure, Plan, Write};
+pub use plan::{CloudCall, EventSpec, Failure, Plan, Write};
 pub use queue::WorkQueue;
 pub use reconcile::{Cx, Enqueue, Reconcile};
 pub use runner::Runner;

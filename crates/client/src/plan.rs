@@ -25,25 +25,25 @@ pub struct Plan {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Step {
     pub writes: Vec<Write>,
-    pub ask: Option<Ask>,
+    pub ask: Option<CloudCall>,
 }
 
 /// A cloud provider request, with the event to record if it fails.
 #[derive(Clone, Debug)]
-pub struct Ask {
+pub struct CloudCall {
     pub(crate) request: CloudRequest,
-    or_said: Option<Box<EventSpec>>,
-    or_failed: bool,
+    on_failure: Option<Box<EventSpec>>,
+    ignore_failure: bool,
 }
 
 /// An API write, with the events to record on success or failure.
 #[derive(Clone, Debug)]
 pub struct Write {
     pub(crate) request: Request,
-    said: Option<Box<EventSpec>>,
-    or_said: Option<Box<EventSpec>>,
-    or_exists: bool,
-    or_failed: bool,
+    on_success: Option<Box<EventSpec>>,
+    on_failure: Option<Box<EventSpec>>,
+    ignore_exists: bool,
+    ignore_failure: bool,
     unless: Option<Str>,
 }
 
@@ -178,10 +178,10 @@ impl Plan {
 
     /// Adds a cloud provider request. The plan that `Reconcile::answered` returns runs before the
     /// remaining steps.
-    pub fn ask(&mut self, request: CloudRequest) -> &mut Ask {
-        self.steps.push(Step { writes: Vec::new(), ask: Some(Ask::new(request)) });
+    pub fn ask(&mut self, request: CloudRequest) -> &mut CloudCall {
+        self.steps.push(Step { writes: Vec::new(), ask: Some(CloudCall::new(request)) });
         let step = self.steps.last_mut().expect("a step was just added");
-        step.ask.as_mut().expect("it asks")
+        step.ask.as_mut().expect("the step has a cloud request")
     }
 
     /// Sends writes in batches of 1, 2, 4, 8 and so on, so that an error that affects them all
@@ -246,30 +246,30 @@ impl Plan {
     }
 }
 
-impl Ask {
-    fn new(request: CloudRequest) -> Ask {
-        Ask { request, or_said: None, or_failed: false }
+impl CloudCall {
+    fn new(request: CloudRequest) -> CloudCall {
+        CloudCall { request, on_failure: None, ignore_failure: false }
     }
 
     /// Records an event if the request fails. `{took}` expands to the request's duration.
-    pub fn or_said(&mut self, note: EventSpec) -> &mut Ask {
-        self.or_said = Some(Box::new(note));
+    pub fn on_failure(&mut self, note: EventSpec) -> &mut CloudCall {
+        self.on_failure = Some(Box::new(note));
         self
     }
 
     /// Continues the plan even if the request fails.
-    pub fn or_failed(&mut self) -> &mut Ask {
-        self.or_failed = true;
+    pub fn ignore_failure(&mut self) -> &mut CloudCall {
+        self.ignore_failure = true;
         self
     }
 
     /// Whether a failure aborts the plan.
     pub(crate) fn is_needed(&self) -> bool {
-        !self.or_failed
+        !self.ignore_failure
     }
 
     pub(crate) fn note_of_failure(&self, error: &str, took: Duration) -> Option<EventSpec> {
-        let note = with_error(self.or_said.as_ref()?, error);
+        let note = with_error(self.on_failure.as_ref()?, error);
         Some(EventSpec { message: note.message.replace("{took}", &took.go()).into(), ..note })
     }
 }
@@ -293,10 +293,10 @@ impl Write {
     pub fn new(request: Request) -> Write {
         Write {
             request,
-            said: None,
-            or_said: None,
-            or_exists: false,
-            or_failed: false,
+            on_success: None,
+            on_failure: None,
+            ignore_exists: false,
+            ignore_failure: false,
             unless: None,
         }
     }
@@ -312,26 +312,26 @@ impl Write {
     }
 
     /// Records an event once the write has succeeded.
-    pub fn said(&mut self, note: EventSpec) -> &mut Write {
-        self.said = Some(Box::new(note));
+    pub fn on_success(&mut self, note: EventSpec) -> &mut Write {
+        self.on_success = Some(Box::new(note));
         self
     }
 
     /// Records an event if the write fails.
-    pub fn or_said(&mut self, note: EventSpec) -> &mut Write {
-        self.or_said = Some(Box::new(note));
+    pub fn on_failure(&mut self, note: EventSpec) -> &mut Write {
+        self.on_failure = Some(Box::new(note));
         self
     }
 
     /// Counts "already exists" as success.
-    pub fn or_exists(&mut self) -> &mut Write {
-        self.or_exists = true;
+    pub fn ignore_exists(&mut self) -> &mut Write {
+        self.ignore_exists = true;
         self
     }
 
     /// Continues the plan even if this write fails.
-    pub fn or_failed(&mut self) -> &mut Write {
-        self.or_failed = true;
+    pub fn ignore_failure(&mut self) -> &mut Write {
+        self.ignore_failure = true;
         self
     }
 
@@ -351,11 +351,11 @@ impl Write {
     pub(crate) fn tolerates(&self, status: &Status) -> bool {
         let deletes = matches!(self.request.verb, Verb::Delete(_) | Verb::DeleteCollection(..));
         let creates = matches!(self.request.verb, Verb::Create(_));
-        self.or_failed
+        self.ignore_failure
             || self.unless.is_some() && status.reason == "NotFound"
             || deletes && status.reason == "NotFound"
             || deletes && status.reason == "Conflict"
-            || creates && self.or_exists && status.reason == "AlreadyExists"
+            || creates && self.ignore_exists && status.reason == "AlreadyExists"
             || creates && namespace_terminating(status)
     }
 
@@ -365,13 +365,13 @@ impl Write {
     }
 
     pub(crate) fn note_of_success(&self, name: &str) -> Option<EventSpec> {
-        let mut note = (**self.said.as_ref()?).clone();
+        let mut note = (**self.on_success.as_ref()?).clone();
         note.message = note.message.replace("{name}", name).into();
         Some(note)
     }
 
     pub(crate) fn note_of_failure(&self, error: &str) -> Option<EventSpec> {
-        Some(with_error(self.or_said.as_ref()?, error))
+        Some(with_error(self.on_failure.as_ref()?, error))
     }
 }
 
@@ -405,7 +405,7 @@ mod tests {
     }
 
     #[test]
-    fn the_earliest_look_counts_and_plans_can_be_joined() {
+    fn merged_plans_keep_the_earliest_requeue() {
         let mut plan = Plan::after(Duration::secs(9));
         plan.create(ConfigMap::default());
         let mut other = Plan::after(Duration::secs(3));
@@ -415,7 +415,7 @@ mod tests {
     }
 
     #[test]
-    fn a_delete_means_this_very_object() {
+    fn delete_has_a_uid_precondition() {
         let mut map = ConfigMap::default();
         std::sync::Arc::make_mut(&mut map.metadata).uid = base::lit!("u");
         let request = delete(&map, DeleteOptions::default());
@@ -424,13 +424,13 @@ mod tests {
     }
 
     #[test]
-    fn what_is_gone_already_needs_no_attention() {
+    fn not_found_on_delete_is_tolerated() {
         let status = |reason: &str| api::wire::failure(404, reason, "");
         let delete = Write::delete(&ConfigMap::default(), DeleteOptions::default());
         assert!(delete.tolerates(&status("NotFound")));
         assert!(!delete.tolerates(&status("Forbidden")));
         let mut create = Write::create(ConfigMap::default());
         assert!(!create.tolerates(&status("AlreadyExists")));
-        assert!(create.or_exists().tolerates(&status("AlreadyExists")));
+        assert!(create.ignore_exists().tolerates(&status("AlreadyExists")));
     }
 }

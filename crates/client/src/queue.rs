@@ -92,7 +92,7 @@ impl<T: Clone + Ord + Hash> WorkQueue<T> {
         while let Some(first) = self.waiting.first()
             && first.0 <= now
         {
-            let (_, _, item) = self.waiting.pop_first().expect("there is a first");
+            let (_, _, item) = self.waiting.pop_first().expect("the queue is not empty");
             self.due.remove(&item);
             self.add(item);
         }
@@ -161,17 +161,17 @@ mod tests {
     }
 
     #[test]
-    fn items_come_out_in_order_and_once() {
+    fn items_are_ordered_and_deduplicated() {
         check("add a, add b, add a, take, take, take", "a b -");
     }
 
     #[test]
-    fn an_item_in_work_comes_back_only_after_it_is_done() {
+    fn item_in_progress_is_requeued_after_done() {
         check("add a, take, add a, take, done a, take", "a - a");
     }
 
     #[test]
-    fn a_delayed_item_waits_and_its_earliest_time_counts() {
+    fn earliest_delay_wins() {
         check("delay a 10, delay a 30, wait 9, take, wait 1, take, done a, wait 30, take", "- a -");
         check("delay a 30, delay a 10, wait 10, take, done a, wait 30, take", "a -");
     }

@@ -65,8 +65,8 @@ impl Resources {
         self.memory = self.memory.max(other.memory);
         self.ephemeral_storage = self.ephemeral_storage.max(other.ephemeral_storage);
         for (name, amount) in &other.scalars {
-            let own = self.scalars.entry(name.clone()).or_default();
-            *own = (*own).max(*amount);
+            let current = self.scalars.entry(name.clone()).or_default();
+            *current = (*current).max(*amount);
         }
     }
 
@@ -89,13 +89,13 @@ impl Resources {
 /// sidecar containers.
 pub fn of_pod(spec: &PodSpec, assumed: bool) -> Resources {
     let of = |container: &Container| {
-        let mut own = Resources::of(&container.resources.requests);
+        let mut requested = Resources::of(&container.resources.requests);
         if assumed {
             let asks = |name: &str| container.resources.requests.contains_key(name);
-            own.cpu = if asks("cpu") { own.cpu } else { CPU_ASSUMED };
-            own.memory = if asks("memory") { own.memory } else { MEMORY_ASSUMED };
+            requested.cpu = if asks("cpu") { requested.cpu } else { CPU_ASSUMED };
+            requested.memory = if asks("memory") { requested.memory } else { MEMORY_ASSUMED };
         }
-        own
+        requested
     };
     let mut total = Resources::default();
     for container in &spec.containers {
@@ -104,15 +104,15 @@ pub fn of_pod(spec: &PodSpec, assumed: bool) -> Resources {
     let mut sidecars = Resources::default();
     let mut init = Resources::default();
     for container in &spec.init_containers {
-        let mut own = of(container);
+        let mut requested = of(container);
         if container.restart_policy.as_deref() == Some("Always") {
-            total.add(&own);
-            sidecars.add(&own);
-            own = sidecars.clone();
+            total.add(&requested);
+            sidecars.add(&requested);
+            requested = sidecars.clone();
         } else {
-            own.add(&sidecars);
+            requested.add(&sidecars);
         }
-        init.max(&own);
+        init.max(&requested);
     }
     total.max(&init);
     if let Some(whole) = &spec.resources {
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn requests_of_the_whole_pod_and_overhead() {
+    fn pod_level_requests_and_overhead() {
         check(
             r#"{"resources":{"requests":{"cpu":"2"}},"overhead":{"cpu":"250m"},
                "containers":[{"name":"a","resources":{"requests":{"cpu":"1","memory":"7"}}}]}"#,

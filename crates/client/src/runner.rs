@@ -11,7 +11,7 @@ use crate::cloud::CloudReply;
 use crate::component::{Component, Input, Outbox};
 use crate::events::Recorder;
 use crate::leader::Elector;
-use crate::plan::{Ask, Failure, Plan, Step, Write};
+use crate::plan::{CloudCall, Failure, Plan, Step, Write};
 use crate::queue::WorkQueue;
 use crate::reconcile::{Cx, Enqueue, Reconcile};
 
@@ -35,7 +35,7 @@ pub struct Runner {
     listed: Vec<bool>,
     caches: Caches,
     slots: Vec<Slot>,
-    flights: HashMap<u64, Flight>,
+    flights: HashMap<u64, InFlight>,
     next_id: u64,
     expectations: Expectations,
     elector: Option<Elector>,
@@ -54,15 +54,15 @@ struct Slot {
     recorder: Recorder,
     resync: Option<Instant>,
     /// Per-key rate limiter state: the time at which each key's burst allowance is full again.
-    looks: HashMap<Key, Instant>,
+    rate_limits: HashMap<Key, Instant>,
 }
 
 /// The minimum average interval between reconciles of one key.
-const LOOK_EVERY: Duration = Duration::millis(50);
+const RECONCILE_INTERVAL_MIN: Duration = Duration::millis(50);
 /// The rate limiter's burst size.
-const LOOKS_AT_ONCE: i64 = 32;
+const RECONCILE_BURST: i64 = 32;
 /// Expired rate limiter entries are pruned at this many keys.
-const LOOKED_AT_MAX: usize = 4_096;
+const RATE_LIMITED_KEYS_MAX: usize = 4_096;
 
 /// A plan in progress.
 #[derive(Clone)]
@@ -70,7 +70,7 @@ struct Run {
     steps: VecDeque<Step>,
     writes: Vec<Option<Write>>,
     /// The pending cloud provider request.
-    ask: Option<Ask>,
+    ask: Option<CloudCall>,
     open: usize,
     failure: Option<Failure>,
     /// Whether these are the steps that follow a failure.
@@ -84,7 +84,7 @@ struct Run {
 }
 
 #[derive(Clone, Debug)]
-enum Flight {
+enum InFlight {
     Write { slot: usize, key: Key, at: usize },
     Cloud { slot: usize, key: Key, since: Instant },
     Event { slot: Option<usize>, token: u64 },
@@ -126,7 +126,7 @@ impl Component for Runner {
                 let kind = self.kinds[watch];
                 for event in events {
                     if let Some(delta) = self.caches.watched(kind, event) {
-                        self.tell(now, watch, &delta);
+                        self.notify(now, watch, &delta);
                     }
                 }
                 let seen = self.caches.revision(kind);
@@ -134,10 +134,10 @@ impl Component for Runner {
                 self.release(ready);
             }
             Input::Reply(id, reply) => self.answer(now, id, reply, out),
-            Input::Cloud(id, reply) => self.told(now, id, reply, out),
+            Input::Cloud(id, reply) => self.on_cloud_reply(now, id, reply, out),
             Input::Called(..) | Input::Wake => {}
         }
-        self.turn(now, out);
+        self.run_due_work(now, out);
     }
 
     fn next_wake(&self) -> Option<Instant> {
@@ -233,7 +233,7 @@ impl Runner {
             slot.logic.reset();
             slot.queue = WorkQueue::new(slot.logic.backoff());
             slot.triggers.clear();
-            slot.looks.clear();
+            slot.rate_limits.clear();
             slot.runs.clear();
             slot.resync = None;
         }
@@ -243,7 +243,7 @@ impl Runner {
         let kind = self.kinds[watch];
         let deltas = self.caches.listed(kind, objects, revision);
         for delta in &deltas {
-            self.tell(now, watch, delta);
+            self.notify(now, watch, delta);
         }
         self.listed[watch] = true;
         let ready = self.expectations.reached(kind, self.caches.revision(kind));
@@ -251,7 +251,7 @@ impl Runner {
     }
 
     /// Notifies the watch's controllers of a change.
-    fn tell(&mut self, now: Instant, watch: usize, delta: &Delta) {
+    fn notify(&mut self, now: Instant, watch: usize, delta: &Delta) {
         let trigger = Trigger::Revision(delta.revision);
         let cx = Cx { now, caches: &self.caches, trigger };
         let mut queue = Enqueue::default();
@@ -260,7 +260,7 @@ impl Runner {
             slot.logic.on_delta(&cx, delta, &mut queue);
             slot.enqueue(now, &mut queue, trigger);
         }
-        let ready = self.expectations.went(delta);
+        let ready = self.expectations.on_change(delta);
         self.release(ready);
     }
 
@@ -271,7 +271,7 @@ impl Runner {
     }
 
     /// Runs all the work that is due.
-    fn turn(&mut self, now: Instant, out: &mut Outbox) {
+    fn run_due_work(&mut self, now: Instant, out: &mut Outbox) {
         let leads = self.elect(now, out);
         let works = leads && self.listed.iter().all(|listed| *listed);
         if self.working && !leads {
@@ -295,7 +295,7 @@ impl Runner {
     fn elect(&mut self, now: Instant, out: &mut Outbox) -> bool {
         let Some(elector) = &mut self.elector else { return true };
         let request = elector.poll(now);
-        let (leads, note) = (elector.leads(now), elector.take_note());
+        let (leads, note) = (elector.leads(now), elector.take_event());
         if let Some(note) = note {
             self.recorder.record(now, &note, Trigger::Timer);
         }
@@ -307,11 +307,11 @@ impl Runner {
 
     fn send_lease(&mut self, request: Request, out: &mut Outbox) {
         let cause = Cause { actor: self.name.clone(), trigger: Trigger::Timer };
-        let id = self.fly(Flight::Lease);
+        let id = self.fly(InFlight::Lease);
         out.send(id, request.by(self.name.clone(), cause));
     }
 
-    fn fly(&mut self, flight: Flight) -> u64 {
+    fn fly(&mut self, flight: InFlight) -> u64 {
         self.next_id += 1;
         self.flights.insert(self.next_id, flight);
         self.next_id
@@ -338,7 +338,7 @@ impl Runner {
                 return;
             }
             let Some(key) = slot.queue.take() else { return };
-            if let Some(until) = slot.rests(now, &key) {
+            if let Some(until) = slot.throttled_until(now, &key) {
                 slot.queue.done(&key);
                 slot.queue.add_at(key, until);
                 continue;
@@ -355,23 +355,24 @@ impl Runner {
     /// Sends the next step of a plan, or finishes the plan.
     fn proceed(&mut self, now: Instant, at: usize, key: &Key, out: &mut Outbox) {
         let slot = &mut self.slots[at];
-        let run = slot.runs.get_mut(key).expect("the key is in work");
+        let run = slot.runs.get_mut(key).expect("the key is being processed");
         let Some(step) = run.steps.pop_front() else { return self.finish(now, at, key) };
         run.open = step.writes.len();
         run.writes.clear();
         if let Some(ask) = step.ask {
             let request = ask.request.clone();
             run.ask = Some(ask);
-            let id = self.fly(Flight::Cloud { slot: at, key: key.clone(), since: now });
+            let id = self.fly(InFlight::Cloud { slot: at, key: key.clone(), since: now });
             out.cloud.push((id, request));
             return;
         }
         for (i, write) in step.writes.into_iter().enumerate() {
-            let request = with_own_revision(write.request.clone(), &run.updated);
+            let request = with_latest_revision(write.request.clone(), &run.updated);
             let request = request.by(self.name.clone(), run.cause.clone());
             run.writes.push(Some(write));
             self.next_id += 1;
-            self.flights.insert(self.next_id, Flight::Write { slot: at, key: key.clone(), at: i });
+            self.flights
+                .insert(self.next_id, InFlight::Write { slot: at, key: key.clone(), at: i });
             out.send(self.next_id, request);
         }
     }
@@ -379,18 +380,18 @@ impl Runner {
     fn answer(&mut self, now: Instant, id: u64, reply: Reply, out: &mut Outbox) {
         match self.flights.remove(&id) {
             // The reply is to a request sent before the last restart.
-            None | Some(Flight::Cloud { .. }) => {}
-            Some(Flight::Lease) => {
+            None | Some(InFlight::Cloud { .. }) => {}
+            Some(InFlight::Lease) => {
                 let Some(elector) = &mut self.elector else { return };
                 if let Some(request) = elector.answered(now, &reply) {
                     self.send_lease(request, out);
                 }
             }
-            Some(Flight::Event { slot: None, token }) => self.recorder.answered(token, &reply),
-            Some(Flight::Event { slot: Some(slot), token }) => {
+            Some(InFlight::Event { slot: None, token }) => self.recorder.answered(token, &reply),
+            Some(InFlight::Event { slot: Some(slot), token }) => {
                 self.slots[slot].recorder.answered(token, &reply);
             }
-            Some(Flight::Write { slot, key, at }) => {
+            Some(InFlight::Write { slot, key, at }) => {
                 let was_last = self.slots[slot].written(now, &key, at, reply);
                 if was_last {
                     self.step_done(now, slot, &key, out);
@@ -400,9 +401,9 @@ impl Runner {
     }
 
     /// Handles a cloud provider reply.
-    fn told(&mut self, now: Instant, id: u64, reply: CloudReply, out: &mut Outbox) {
+    fn on_cloud_reply(&mut self, now: Instant, id: u64, reply: CloudReply, out: &mut Outbox) {
         let flight = self.flights.remove(&id);
-        let Some(Flight::Cloud { slot: at, key, since }) = flight else { return };
+        let Some(InFlight::Cloud { slot: at, key, since }) = flight else { return };
         let slot = &mut self.slots[at];
         let Some(run) = slot.runs.get_mut(&key) else { return };
         let Some(ask) = run.ask.take() else { return };
@@ -436,7 +437,7 @@ impl Runner {
 
     fn step_done(&mut self, now: Instant, at: usize, key: &Key, out: &mut Outbox) {
         let slot = &mut self.slots[at];
-        let run = slot.runs.get_mut(key).expect("the key is in work");
+        let run = slot.runs.get_mut(key).expect("the key is being processed");
         if let Some(failure) = run.failure.take() {
             let first = !std::mem::replace(&mut run.failing, true);
             run.steps.clear();
@@ -478,12 +479,12 @@ impl Runner {
 
     fn send_events(&mut self, out: &mut Outbox) {
         for (token, request) in self.recorder.drain() {
-            let id = self.fly(Flight::Event { slot: None, token });
+            let id = self.fly(InFlight::Event { slot: None, token });
             out.send(id, request);
         }
         for at in 0..self.slots.len() {
             for (token, request) in self.slots[at].recorder.drain() {
-                let id = self.fly(Flight::Event { slot: Some(at), token });
+                let id = self.fly(InFlight::Event { slot: Some(at), token });
                 out.send(id, request);
             }
         }
@@ -499,7 +500,7 @@ impl Slot {
             triggers: HashMap::default(),
             runs: BTreeMap::new(),
             resync: None,
-            looks: HashMap::default(),
+            rate_limits: HashMap::default(),
         }
     }
 
@@ -521,14 +522,14 @@ impl Slot {
     ///
     /// This coalesces a burst of changes into a few reconciles, as happens in a real controller,
     /// where reconciling takes time.
-    fn rests(&mut self, now: Instant, key: &Key) -> Option<Instant> {
-        if self.looks.len() >= LOOKED_AT_MAX {
-            self.looks.retain(|_, paid_until| *paid_until > now);
+    fn throttled_until(&mut self, now: Instant, key: &Key) -> Option<Instant> {
+        if self.rate_limits.len() >= RATE_LIMITED_KEYS_MAX {
+            self.rate_limits.retain(|_, paid_until| *paid_until > now);
         }
-        let paid_until = self.looks.entry(key.clone()).or_insert(now);
-        let next = (*paid_until).max(now) + LOOK_EVERY;
-        if next > now + LOOK_EVERY * LOOKS_AT_ONCE {
-            return Some(next - LOOK_EVERY * LOOKS_AT_ONCE);
+        let paid_until = self.rate_limits.entry(key.clone()).or_insert(now);
+        let next = (*paid_until).max(now) + RECONCILE_INTERVAL_MIN;
+        if next > now + RECONCILE_INTERVAL_MIN * RECONCILE_BURST {
+            return Some(next - RECONCILE_INTERVAL_MIN * RECONCILE_BURST);
         }
         *paid_until = next;
         None
@@ -618,7 +619,10 @@ impl Run {
 }
 
 /// Gives an update the latest resourceVersion if this plan has already updated the object.
-fn with_own_revision(mut request: Request, updated: &[(&'static KindInfo, Key, Str)]) -> Request {
+fn with_latest_revision(
+    mut request: Request,
+    updated: &[(&'static KindInfo, Key, Str)],
+) -> Request {
     let Verb::Update(object) = &mut request.verb else { return request };
     if !matches!(
         request.subresource,

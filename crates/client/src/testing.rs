@@ -36,7 +36,7 @@ pub fn caches(objects: impl IntoIterator<Item = Object>) -> Caches {
 /// Parses a typed object from JSON. Panics on invalid input.
 pub fn object<K: Kind>(json: &str) -> K {
     let mut cx = Decode::new();
-    let json = Json::parse(json.as_bytes()).expect("it is JSON");
+    let json = Json::parse(json.as_bytes()).expect("valid JSON");
     let object = Object::decode(K::INFO, json, &mut cx);
     assert!(cx.error.is_none() && cx.strict.is_empty(), "{:?} {:?}", cx.error, cx.strict);
     object.get::<K>().expect("it is of this kind").clone()
@@ -76,11 +76,11 @@ pub fn short(request: &Request) -> String {
         Verb::Delete(_) | Verb::DeleteCollection(..) => ('-', request.name.clone()),
         Verb::Get | Verb::List(_) => ('?', request.name.clone()),
     };
-    let part = match request.subresource {
+    let component = match request.subresource {
         Subresource::None => String::new(),
         other => format!("/{}", format!("{other:?}").to_lowercase()),
     };
-    format!("{sign}{}{part} {name}", request.kind.kind)
+    format!("{sign}{}{component} {name}", request.kind.kind)
 }
 
 /// The fake API server: objects with revisions.
@@ -256,14 +256,14 @@ impl Api {
         Ok(Answer::Object(self.store(Change::Modified, object), true))
     }
 
-    fn replace(&mut self, part: Subresource, known: Object, mut new: Object) -> Reply {
+    fn replace(&mut self, component: Subresource, known: Object, mut new: Object) -> Reply {
         let (old, name) = (known.meta(), known.name().clone());
         let revision = new.meta().resource_version.clone();
         if !revision.is_empty() && revision != old.resource_version {
             return Err(wire::conflict(known.info(), &name, wire::MODIFIED));
         }
         let spec_changed = spec_of(&known) != spec_of(&new);
-        let generation = old.generation + i64::from(part == Subresource::None && spec_changed);
+        let generation = old.generation + i64::from(component == Subresource::None && spec_changed);
         let meta = new.edit().meta_mut();
         meta.uid = old.uid.clone();
         meta.creation_timestamp = old.creation_timestamp;
@@ -275,7 +275,7 @@ impl Api {
         }
         let bound = new.get::<Pod>().is_some_and(|pod| !pod.spec.node_name.is_empty());
         let dying = new.meta().deletion_timestamp.is_some() && !bound;
-        let namespace_done = part == Subresource::Finalize
+        let namespace_done = component == Subresource::Finalize
             && spec_of(&new).is_none_or(|spec| spec.get("finalizers").is_none());
         if dying
             && new.meta().finalizers.is_empty()
@@ -331,7 +331,7 @@ fn merge(target: &mut Json, patch: &Json) {
                 if target.get(key).is_none_or(|known| !known.is_object()) {
                     target.set(key.clone(), Json::object());
                 }
-                merge(target.get_mut(key).expect("it is there"), value);
+                merge(target.get_mut(key).expect("the object exists"), value);
             }
             _ => target.set(key.clone(), value.clone()),
         }
@@ -343,7 +343,7 @@ fn merge(target: &mut Json, patch: &Json) {
 #[derive(Clone)]
 pub struct Bench<P> {
     /// The component under test.
-    pub part: P,
+    pub component: P,
     /// The server.
     pub api: Api,
     /// The current virtual time.
@@ -352,22 +352,22 @@ pub struct Bench<P> {
     pub log: Vec<String>,
     /// All recorded events so far: `Normal Reason: message`.
     pub events: Vec<String>,
-    /// Pending cloud provider requests. Reply with [`Bench::told`].
-    pub asked: Vec<(u64, CloudRequest)>,
+    /// Pending cloud provider requests. Reply with [`Bench::reply_from_cloud`].
+    pub cloud_requests: Vec<(u64, CloudRequest)>,
     interests: Vec<WatchSpec>,
 }
 
 impl<P: Component> Bench<P> {
     /// Starts the component with these objects and runs it until it is idle.
-    pub fn new(part: P, objects: impl IntoIterator<Item = Object>) -> Bench<P> {
-        let interests = part.interests();
+    pub fn new(component: P, objects: impl IntoIterator<Item = Object>) -> Bench<P> {
+        let interests = component.interests();
         let mut bench = Bench {
-            part,
+            component,
             api: Api::default(),
             now: Instant::START,
             log: Vec::new(),
             events: Vec::new(),
-            asked: Vec::new(),
+            cloud_requests: Vec::new(),
             interests,
         };
         for object in objects {
@@ -381,14 +381,14 @@ impl<P: Component> Bench<P> {
     pub fn restart(&mut self) {
         self.api.events.clear();
         let mut out = Outbox::default();
-        self.part.handle(self.now, Input::Start, &mut out);
+        self.component.handle(self.now, Input::Start, &mut out);
         for (watch, interest) in self.interests.clone().iter().enumerate() {
             let objects = self.api.objects.iter();
             let objects =
                 objects.filter(|((kind, _), _)| *kind == interest.kind).map(|(_, o)| o.clone());
             let objects: Vec<Object> = objects.collect();
             let revision = self.api.revision;
-            self.part.handle(self.now, Input::Listed { watch, objects, revision }, &mut out);
+            self.component.handle(self.now, Input::Listed { watch, objects, revision }, &mut out);
         }
         self.settle(out);
     }
@@ -401,7 +401,7 @@ impl<P: Component> Bench<P> {
 
     /// Changes a stored object and lets the component react.
     pub fn edit<K: Kind>(&mut self, namespace: &str, name: &str, change: impl FnOnce(&mut K)) {
-        let mut object = (*self.api.get::<K>(namespace, name).expect("it exists")).clone();
+        let mut object = (*self.api.get::<K>(namespace, name).expect("the object exists")).clone();
         change(&mut object);
         self.put(object);
     }
@@ -422,12 +422,12 @@ impl<P: Component> Bench<P> {
     /// Advances the clock, firing the component's timers.
     pub fn run(&mut self, span: Duration) {
         let end = self.now + span;
-        while let Some(at) = self.part.next_wake()
+        while let Some(at) = self.component.next_wake()
             && at <= end
         {
             self.now = self.now.max(at);
             let mut out = Outbox::default();
-            self.part.handle(self.now, Input::Wake, &mut out);
+            self.component.handle(self.now, Input::Wake, &mut out);
             self.settle(out);
         }
         self.now = end;
@@ -444,14 +444,14 @@ impl<P: Component> Bench<P> {
     }
 
     /// Delivers a cloud provider reply.
-    pub fn told(&mut self, id: u64, reply: CloudReply) {
+    pub fn reply_from_cloud(&mut self, id: u64, reply: CloudReply) {
         let mut out = Outbox::default();
-        self.part.handle(self.now, Input::Cloud(id, reply), &mut out);
+        self.component.handle(self.now, Input::Cloud(id, reply), &mut out);
         self.settle(out);
     }
 
     fn settle(&mut self, out: Outbox) {
-        self.asked.extend(out.cloud);
+        self.cloud_requests.extend(out.cloud);
         let mut requests: std::collections::VecDeque<_> = out.requests.into();
         for _ in 0..100_000 {
             self.deliver(&mut requests);
@@ -459,11 +459,11 @@ impl<P: Component> Bench<P> {
             let reply = self.api.handle(self.now, &request);
             self.note(&request);
             let mut out = Outbox::default();
-            self.part.handle(self.now, Input::Reply(id, reply), &mut out);
-            self.asked.extend(out.cloud);
+            self.component.handle(self.now, Input::Reply(id, reply), &mut out);
+            self.cloud_requests.extend(out.cloud);
             requests.extend(out.requests);
         }
-        panic!("it does not settle: {:?}", &self.log[self.log.len().saturating_sub(20)..]);
+        panic!("the component never became idle: {:?}", &self.log[self.log.len().saturating_sub(20)..]);
     }
 
     fn deliver(&mut self, requests: &mut std::collections::VecDeque<(u64, Request)>) {
@@ -472,8 +472,8 @@ impl<P: Component> Bench<P> {
                 if self.interests[watch].kind == event.object.info() {
                     let mut out = Outbox::default();
                     let events = vec![event.clone()];
-                    self.part.handle(self.now, Input::Watch { watch, events }, &mut out);
-                    self.asked.extend(out.cloud);
+                    self.component.handle(self.now, Input::Watch { watch, events }, &mut out);
+                    self.cloud_requests.extend(out.cloud);
                     requests.extend(out.requests);
                 }
             }

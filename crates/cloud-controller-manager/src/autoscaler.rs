@@ -14,7 +14,7 @@
 mod down;
 mod drain;
 mod missing;
-mod room;
+mod sim_node;
 #[cfg(test)]
 mod tests;
 mod up;
@@ -26,10 +26,10 @@ use api::core::v1::{Node, ObjectReference, Pod};
 use api::object::{Key, Kind, KindInfo};
 use api::policy::v1::PodDisruptionBudget;
 use base::{BTreeMap, Duration, Instant, Str, lit};
-use client::cloud::{CloudAnswer, CloudError, CloudRequest, GroupFacts};
+use client::cloud::{CloudAnswer, CloudError, CloudRequest, GroupInfo};
 use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
-use missing::{Growing, Rest};
+use missing::{Backoff, ScaleUp};
 
 /// The cluster autoscaler. It has a single key, which triggers a scan.
 #[derive(Clone, Default)]
@@ -37,26 +37,26 @@ pub struct Autoscaler {
     /// The unneeded nodes, with the time each became unneeded.
     unneeded: BTreeMap<Str, Instant>,
     /// Nodes that are being removed.
-    leaving: BTreeMap<Str, Leaving>,
+    leaving: BTreeMap<Str, Removal>,
     /// The time of the last scale-up.
     grown: Option<Instant>,
     /// The time of the last failed scale-down.
     failed: Option<Instant>,
     /// The last message and its time for each Pod that didn't trigger a scale-up.
-    said: BTreeMap<Key, (Str, Instant)>,
+    last_messages: BTreeMap<Key, (Str, Instant)>,
     /// VMs that haven't registered as nodes, with the time each was first seen.
     missing: BTreeMap<Str, Instant>,
     /// Groups with a scale-up in progress.
-    growing: BTreeMap<Str, Growing>,
+    growing: BTreeMap<Str, ScaleUp>,
     /// Groups in backoff after a failed scale-up.
-    rests: BTreeMap<Str, Rest>,
+    backoffs: BTreeMap<Str, Backoff>,
     /// The follow-ups of pending cloud requests, in request order.
-    after: VecDeque<After>,
+    after: VecDeque<FollowUp>,
 }
 
 /// What to do once a cloud request succeeds.
 #[derive(Clone, Debug)]
-struct After {
+struct FollowUp {
     /// The events to record.
     notes: Vec<EventSpec>,
     /// The group being scaled up, if the request is a scale-up.
@@ -65,12 +65,12 @@ struct After {
 
 /// A node that is being removed.
 #[derive(Clone, Debug)]
-struct Leaving {
+struct Removal {
     since: Instant,
     /// Whether the node had no Pods to evict.
     empty: bool,
     /// Whether the VM's termination has been requested.
-    handed_over: bool,
+    termination_requested: bool,
 }
 
 /// The scan interval.
@@ -108,7 +108,7 @@ impl Reconcile for Autoscaler {
                     self.leaving.remove(&delta.meta().name);
                 }
                 false => {
-                    self.said.remove(&delta.key());
+                    self.last_messages.remove(&delta.key());
                 }
             }
         }
@@ -126,7 +126,7 @@ impl Reconcile for Autoscaler {
             CloudAnswer::Groups(groups) => self.round(cx, &groups),
             _ => {
                 let mut plan = Plan::settled();
-                if let Some(After { notes, grown }) = self.after.pop_front() {
+                if let Some(FollowUp { notes, grown }) = self.after.pop_front() {
                     notes.into_iter().for_each(|note| plan.note(note));
                     grown.into_iter().for_each(|group| self.growth_begins(cx.now, group));
                 }
@@ -145,10 +145,10 @@ impl Reconcile for Autoscaler {
 }
 
 impl Autoscaler {
-    fn round(&mut self, cx: &Cx<'_>, groups: &[GroupFacts]) -> Plan {
+    fn round(&mut self, cx: &Cx<'_>, groups: &[GroupInfo]) -> Plan {
         let mut plan = Plan::settled();
-        self.give_up(cx, groups, &mut plan);
-        self.let_go(cx, groups, &mut plan);
+        self.remove_unregistered(cx, groups, &mut plan);
+        self.advance_removals(cx, groups, &mut plan);
         if !self.grow(cx, groups, &mut plan) {
             self.shrink(cx, groups, &mut plan);
         }

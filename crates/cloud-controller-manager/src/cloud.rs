@@ -118,7 +118,7 @@ pub enum Change {
 }
 
 /// The timeout of a request to an unreachable API.
-const PATIENCE: Duration = Duration::secs(10);
+const API_TIMEOUT: Duration = Duration::secs(10);
 
 impl Cloud {
     /// Creates a cloud with the initial VMs already running.
@@ -186,7 +186,7 @@ impl Cloud {
     /// Samples the round-trip time of an API request.
     pub fn call_delay(&mut self) -> Duration {
         if !self.reachable {
-            return PATIENCE;
+            return API_TIMEOUT;
         }
         self.draw(self.model.times().call)
     }

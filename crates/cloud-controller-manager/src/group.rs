@@ -166,7 +166,7 @@ mod tests {
 
     /// Parses a group and compares its fields or the error.
     fn check(given: &str, expect: &str) {
-        let given = Json::parse(given.as_bytes()).expect("it is JSON");
+        let given = Json::parse(given.as_bytes()).expect("valid JSON");
         let found = match NodeGroup::from_json(&given, Provider::Aws) {
             Ok(group) => group.to_json().to_string(),
             Err(why) => why,
@@ -175,19 +175,19 @@ mod tests {
     }
 
     #[test]
-    fn a_group_starts_with_the_fewest_machines_it_may_have() {
+    fn group_starts_at_minimum_size() {
         check(r#"{"name": "a"}"#, r#"{"name":"a","nodes":0,"min":0,"max":0}"#);
         check(r#"{"name":"a","min":2,"max":5}"#, r#"{"name":"a","nodes":2,"min":2,"max":5}"#);
     }
 
     #[test]
-    fn what_is_written_is_what_was_read() {
+    fn json_round_trips() {
         let whole = r#"{"name":"a","type":"r5.large","zones":["us-east-1b"],"nodes":1,"min":0,"max":3,"labels":{"disk":"ssd"},"taints":[{"key":"only","value":"big","effect":"NoSchedule"}]}"#;
         check(whole, whole);
     }
 
     #[test]
-    fn what_is_wrong_with_a_group_is_said() {
+    fn reports_invalid_groups() {
         check("{}", "a group has a name");
         check(
             r#"{"name": "a", "size": 3}"#,
@@ -207,7 +207,7 @@ mod tests {
             r#"{"name": "a", "taints": [{"key": "x", "effect": "No"}]}"#,
             "a taint has a key and one of the effects NoSchedule, PreferNoSchedule, NoExecute",
         );
-        let given = Json::parse(br#"{"name": "a", "type": "m1.small"}"#).expect("it is JSON");
+        let given = Json::parse(br#"{"name": "a", "type": "m1.small"}"#).expect("valid JSON");
         let why = NodeGroup::from_json(&given, Provider::DigitalOcean).expect_err("there is none");
         assert!(why.starts_with("there is no machine type \"m1.small\"; use s-"), "{why}");
         let why = NodeGroup::from_json(&given, Provider::None).expect_err("there is none");

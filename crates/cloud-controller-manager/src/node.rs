@@ -9,7 +9,7 @@ use std::sync::Arc;
 use api::core::v1::Node;
 use api::object::{Key, Kind, KindInfo};
 use base::{Duration, Str};
-use client::cloud::{CloudAnswer, CloudRequest, MachineFacts};
+use client::cloud::{CloudAnswer, CloudRequest, MachineInfo};
 use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
 use crate::nodes::{UNINITIALIZED, is_tainted, untainted};
@@ -49,7 +49,8 @@ impl Reconcile for CloudNodes {
     }
 
     fn on_delta(&mut self, _: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
-        let asks = |node: &Node| is_tainted(node, UNINITIALIZED) || !strays(node).is_empty();
+        let asks =
+            |node: &Node| is_tainted(node, UNINITIALIZED) || !mismatched_labels(node).is_empty();
         if delta.after::<Node>().is_some_and(asks) {
             queue.add(delta.key());
         }
@@ -58,11 +59,11 @@ impl Reconcile for CloudNodes {
     fn reconcile(&mut self, cx: &Cx<'_>, key: &Key) -> Plan {
         let mut plan = Plan::settled();
         let Some(node) = cx.nodes().get(key) else { return plan };
-        let strays = strays(node);
-        if is_tainted(node, UNINITIALIZED) || strays.is_empty() {
+        let mismatched_labels = mismatched_labels(node);
+        if is_tainted(node, UNINITIALIZED) || mismatched_labels.is_empty() {
             plan.ask(machine_of(node));
         } else {
-            plan.update(labelled(node, strays));
+            plan.update(labelled(node, mismatched_labels));
         }
         plan
     }
@@ -86,7 +87,7 @@ pub(crate) fn machine_of(node: &Node) -> CloudRequest {
     CloudRequest::Machine { provider_id, node }
 }
 
-fn initialize(node: &Node, facts: &MachineFacts) -> Plan {
+fn initialize(node: &Node, facts: &MachineInfo) -> Plan {
     let mut new = untainted(node, UNINITIALIZED);
     let spec = Arc::make_mut(&mut new.spec);
     if spec.provider_id.is_empty() {
@@ -104,13 +105,13 @@ fn initialize(node: &Node, facts: &MachineFacts) -> Plan {
     let mut plan = Plan::settled();
     plan.update(new.clone());
     let synced = EventSpec::new(node, "Normal", "Synced", "Node synced successfully");
-    plan.status(with_addresses(&new, facts)).said(synced);
+    plan.status(with_addresses(&new, facts)).on_success(synced);
     plan
 }
 
 /// Returns the labels that are missing or disagree with their deprecated equivalents, with the
 /// correct values.
-fn strays(node: &Node) -> Vec<(Str, Str)> {
+fn mismatched_labels(node: &Node) -> Vec<(Str, Str)> {
     let labels = &node.metadata.labels;
     let stray = |(beta, stable): (&'static str, &'static str)| {
         let value = labels.get(beta)?;
@@ -130,22 +131,23 @@ fn labelled(node: &Node, labels: Vec<(Str, Str)>) -> Node {
 
 /// Restores the addresses and provider labels. Instance type, zone and region are set only at
 /// initialization.
-fn refresh(node: &Node, facts: &MachineFacts) -> Plan {
+fn refresh(node: &Node, facts: &MachineInfo) -> Plan {
     let mut plan = Plan::settled();
     if !facts.addresses.is_empty() && *node.status.addresses != *facts.addresses {
         plan.status(with_addresses(node, facts));
     }
     let labels = &node.metadata.labels;
-    let strays = facts.labels.iter().filter(|(label, value)| labels.get(label) != Some(*value));
-    let strays: Vec<(Str, Str)> =
-        strays.map(|(label, value)| (label.clone(), value.clone())).collect();
-    if !strays.is_empty() {
-        plan.update(labelled(node, strays));
+    let mismatched_labels =
+        facts.labels.iter().filter(|(label, value)| labels.get(label) != Some(*value));
+    let mismatched_labels: Vec<(Str, Str)> =
+        mismatched_labels.map(|(label, value)| (label.clone(), value.clone())).collect();
+    if !mismatched_labels.is_empty() {
+        plan.update(labelled(node, mismatched_labels));
     }
     plan
 }
 
-fn with_addresses(node: &Node, facts: &MachineFacts) -> Node {
+fn with_addresses(node: &Node, facts: &MachineInfo) -> Node {
     let mut new = node.clone();
     Arc::make_mut(&mut new.status).addresses = facts.addresses.iter().cloned().collect();
     new
@@ -213,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_that_somebody_changed_are_put_right_within_five_minutes() {
+    fn restores_edited_addresses_within_five_minutes() {
         let mut world = World::new(Provider::Aws, 1);
         world.add_node(1, true);
         world.run(Duration::secs(1));
@@ -240,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn labels_that_contradict_their_deprecated_forms_are_put_right_at_once() {
+    fn reconciles_labels_with_deprecated_forms_immediately() {
         let world = labelled_world(|labels| {
             labels.insert("topology.kubernetes.io/zone", "elsewhere".into());
             labels.insert("topology.kubernetes.io/region", "elsewhere".into());
@@ -252,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn the_deprecated_form_of_a_label_is_what_counts() {
+    fn deprecated_label_is_authoritative() {
         let mut world = labelled_world(|labels| {
             labels.insert("failure-domain.beta.kubernetes.io/zone", "elsewhere".into());
             labels.remove("beta.kubernetes.io/instance-type");
@@ -264,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn labels_of_the_providers_own_are_put_right_within_five_minutes() {
+    fn restores_provider_labels_within_five_minutes() {
         let zone_id = "topology.k8s.aws/zone-id";
         let mut world = labelled_world(|labels| {
             labels.insert(zone_id, "elsewhere".into());

@@ -92,7 +92,7 @@ pub trait Model: Sync + std::fmt::Debug {
     fn has_routes(&self) -> bool;
 
     /// Validates a load balancer request and returns the load balancer's behavior.
-    fn balancer(&self, spec: &BalancerSpec, rng: &mut Rng) -> Result<BalancerShape, CloudError>;
+    fn balancer(&self, spec: &BalancerSpec, rng: &mut Rng) -> Result<BalancerBehavior, CloudError>;
 
     /// Returns the disk types and limits.
     fn disks(&self) -> &'static Disks;
@@ -158,7 +158,7 @@ pub struct Times {
 
 /// The provider-specific behavior of a load balancer.
 #[derive(Clone, Debug, PartialEq)]
-pub struct BalancerShape {
+pub struct BalancerBehavior {
     /// The hostname, if the provider publishes one instead of an IP address.
     pub hostname: Option<Str>,
     /// The `ipMode` in the Service status.

@@ -86,7 +86,7 @@ fn changes(cx: &Cx<'_>, known: &BTreeMap<Str, Str>) -> Plan {
         let owner = cx.nodes().named("", node);
         if owner.is_none_or(|owner| owner.spec.pod_cidr != *destination) {
             let (destination, node) = (destination.clone(), node.clone());
-            plan.ask(CloudRequest::DeleteRoute(Route { destination, node })).or_failed();
+            plan.ask(CloudRequest::DeleteRoute(Route { destination, node })).ignore_failure();
         }
     }
     for node in cx.nodes().all().filter(|node| !node.spec.pod_cidr.is_empty()) {
@@ -100,7 +100,7 @@ fn changes(cx: &Cx<'_>, known: &BTreeMap<Str, Str>) -> Plan {
         );
         let route = Route { destination: destination.clone(), node: name.clone() };
         let failed = EventSpec::new(node, "Warning", "FailedToCreateRoute", text);
-        plan.ask(CloudRequest::CreateRoute(route)).or_said(failed).or_failed();
+        plan.ask(CloudRequest::CreateRoute(route)).on_failure(failed).ignore_failure();
     }
     if !plan.is_empty() {
         plan.ask(CloudRequest::Routes);
@@ -164,12 +164,12 @@ mod tests {
     }
 
     #[test]
-    fn every_node_with_a_pod_range_gets_a_route_and_hears_of_it() {
+    fn creates_route_and_sets_condition_for_each_node() {
         let mut world = world();
         world.run(Duration::secs(15));
         assert_eq!(routes(&mut world), "10.244.1.0/24>node-1 10.244.2.0/24>node-2");
         let node = world.node("node-2");
-        let network = condition(&node, CONDITION).expect("it was told");
+        let network = condition(&node, CONDITION).expect("the condition is set");
         assert_eq!((&*network.status, &*network.reason), ("False", "RouteCreated"));
     }
 
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_without_a_route_has_no_network_and_says_why() {
+    fn node_without_route_is_network_unavailable() {
         let mut world = world();
         world.run(Duration::secs(15));
         world.bench.take_events();
@@ -193,7 +193,7 @@ mod tests {
         });
         world.run(Duration::secs(15));
         let node = world.node("node-9");
-        let network = condition(&node, CONDITION).expect("it was told");
+        let network = condition(&node, CONDITION).expect("the condition is set");
         assert_eq!((&*network.status, &*network.reason), ("True", "NoRouteCreated"));
         let events = world.bench.take_events();
         assert!(events.contains("FailedToCreateRoute: Could not create route"), "{events}");

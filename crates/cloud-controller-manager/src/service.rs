@@ -36,7 +36,7 @@ const NAMED_MAX: usize = 20;
 #[derive(Clone, Default)]
 pub struct Services {
     /// The backend nodes last sent for each Service's load balancer.
-    told: BTreeMap<Key, Arc<[Str]>>,
+    synced_nodes: BTreeMap<Key, Arc<[Str]>>,
     /// The pending events about Service changes.
     notes: BTreeMap<Key, Vec<EventSpec>>,
 }
@@ -74,7 +74,7 @@ impl Reconcile for Services {
         }
         let key = delta.key();
         let Some(service) = delta.after::<Service>() else {
-            self.told.remove(&key);
+            self.synced_nodes.remove(&key);
             self.notes.remove(&key);
             return;
         };
@@ -105,7 +105,7 @@ impl Reconcile for Services {
         if needs_cleanup(service) {
             let failed =
                 sync_failed(service, "failed to check if load balancer exists before cleanup");
-            plan.ask(CloudRequest::FindBalancer(spec::name(service))).or_said(failed);
+            plan.ask(CloudRequest::FindBalancer(spec::name(service))).on_failure(failed);
         } else if wants_balancer(service) {
             self.ensure(cx, key, service, &mut plan);
         }
@@ -115,16 +115,18 @@ impl Reconcile for Services {
     fn answered(&mut self, cx: &Cx<'_>, key: &Key, answer: CloudAnswer) -> Plan {
         if let Some(name) = key.name.strip_suffix(NODES) {
             let key = Key::new(key.namespace.clone(), name);
-            let told = self.told.get(&key);
+            let synced_nodes = self.synced_nodes.get(&key);
             return match (cx.services().get(&key), answer) {
-                (Some(service), CloudAnswer::Done) => updated(service, told.map_or(0, |n| n.len())),
+                (Some(service), CloudAnswer::Done) => {
+                    updated(service, synced_nodes.map_or(0, |n| n.len()))
+                }
                 _ => Plan::settled(),
             };
         }
         let Some(service) = cx.services().get(key) else { return Plan::settled() };
         match answer {
             CloudAnswer::Balancer(found) if needs_cleanup(service) => {
-                self.told.remove(key);
+                self.synced_nodes.remove(key);
                 clean_up(service, found.is_some())
             }
             CloudAnswer::Balancer(Some(address)) => ensured(service, &address),
@@ -143,20 +145,20 @@ impl Services {
         if nodes.is_empty() {
             plan.note(unavailable(service));
         }
-        self.told.insert(key.clone(), nodes.clone());
+        self.synced_nodes.insert(key.clone(), nodes.clone());
         let failed = sync_failed(service, "failed to ensure load balancer");
         let spec = Box::new(spec::of(service, nodes));
-        plan.ask(CloudRequest::EnsureBalancer(spec)).or_said(failed);
+        plan.ask(CloudRequest::EnsureBalancer(spec)).on_failure(failed);
     }
 
     /// Updates the load balancer's backend nodes if they have changed.
     fn update(&mut self, cx: &Cx<'_>, key: &Key, service: &Service) -> Plan {
         let mut plan = Plan::settled();
         let nodes = nodes_in_use(cx);
-        if self.told.get(key).is_some_and(|told| *told == nodes) {
+        if self.synced_nodes.get(key).is_some_and(|synced_nodes| *synced_nodes == nodes) {
             return plan;
         }
-        self.told.insert(key.clone(), nodes.clone());
+        self.synced_nodes.insert(key.clone(), nodes.clone());
         let shown: Vec<&str> = nodes.iter().take(NAMED_MAX).map(Str::as_str).collect();
         let text = format!(
             "Error updating load balancer with new hosts [{}] [node names limited, total number of nodes: {}], \
@@ -166,7 +168,7 @@ impl Services {
         );
         let failed = EventSpec::new(service, "Warning", "UpdateLoadBalancerFailed", text);
         let name = spec::name(service);
-        plan.ask(CloudRequest::UpdateBalancer { name, nodes }).or_said(failed);
+        plan.ask(CloudRequest::UpdateBalancer { name, nodes }).on_failure(failed);
         plan
     }
 }
@@ -206,16 +208,16 @@ fn clean_up(service: &Service, exists: bool) -> Plan {
     if exists {
         plan.event(service, "Normal", "DeletingLoadBalancer", "Deleting load balancer");
         let failed = sync_failed(service, "failed to delete load balancer");
-        plan.ask(CloudRequest::DeleteBalancer(spec::name(service))).or_said(failed);
+        plan.ask(CloudRequest::DeleteBalancer(spec::name(service))).on_failure(failed);
     }
     let deleted = EventSpec::new(service, "Normal", "DeletedLoadBalancer", "Deleted load balancer");
-    plan.patch(service, finalizers("$deleteFromPrimitiveList/finalizers")).said(deleted);
+    plan.patch(service, finalizers("$deleteFromPrimitiveList/finalizers")).on_success(deleted);
     if !service.status.load_balancer.ingress.is_empty() {
         let mut balancer = Json::object();
         balancer.set("ingress", Json::Null);
         let body = Patch::Strategic(in_status(balancer));
         // A Service that was being deleted is gone by now.
-        plan.patch_of(service, Subresource::Status, body).or_failed();
+        plan.patch_of(service, Subresource::Status, body).ignore_failure();
     }
     plan
 }

@@ -19,7 +19,7 @@ pub struct World {
     /// The changes that the cloud has emitted, except health checks.
     pub changes: Vec<Change>,
     /// Nodes that fail their health checks.
-    pub sick: BTreeSet<Str>,
+    pub unhealthy: BTreeSet<Str>,
     under_way: BTreeMap<(Instant, u64), Letter>,
 }
 
@@ -45,12 +45,12 @@ impl World {
             groups: Vec::new(),
             node_ip: |number| [10, 0, 0, number as u8].into(),
         };
-        let part = runner(&Options { provider, identity: None });
+        let component = runner(&Options { provider, identity: None });
         World {
-            bench: Bench::new(part, []),
+            bench: Bench::new(component, []),
             cloud: Cloud::new(setup),
             changes: Vec::new(),
-            sick: BTreeSet::new(),
+            unhealthy: BTreeSet::new(),
             under_way: BTreeMap::new(),
         }
     }
@@ -92,7 +92,7 @@ impl World {
         self.bench.edit::<Node>("", node, |node| {
             let conditions = &mut Arc::make_mut(&mut node.status).conditions;
             let ready = conditions.iter_mut().find(|c| c.type_ == "Ready");
-            ready.expect("it has one").status = status.into();
+            ready.expect("the node has a Ready condition").status = status.into();
         });
     }
 
@@ -102,8 +102,11 @@ impl World {
         loop {
             self.post();
             let first = self.under_way.first_key_value().map(|((at, _), _)| *at);
-            let wakes =
-                [first, self.cloud.next_wake(), client::Component::next_wake(&self.bench.part)];
+            let wakes = [
+                first,
+                self.cloud.next_wake(),
+                client::Component::next_wake(&self.bench.component),
+            ];
             let next = wakes.into_iter().flatten().min().filter(|at| *at <= end);
             let Some(next) = next.map(|at| at.max(self.bench.now)) else { break };
             self.bench.run(next - self.bench.now);
@@ -116,7 +119,7 @@ impl World {
     }
 
     fn post(&mut self) {
-        for (id, request) in std::mem::take(&mut self.bench.asked) {
+        for (id, request) in std::mem::take(&mut self.bench.cloud_requests) {
             let at = self.bench.now + self.cloud.call_delay();
             self.under_way.insert((at, id), Letter::Request(request));
         }
@@ -132,7 +135,7 @@ impl World {
                     let (after, reply) = self.cloud.handle(now, request);
                     self.under_way.insert((now + after, id), Letter::Reply(reply));
                 }
-                Letter::Reply(reply) => self.bench.told(id, reply),
+                Letter::Reply(reply) => self.bench.reply_from_cloud(id, reply),
             }
             self.post();
         }
@@ -141,7 +144,7 @@ impl World {
     fn follow(&mut self) {
         for change in self.cloud.take_changes() {
             if let Change::Check { balancer, probes } = &change {
-                let judge = |node: &Str| (node.clone(), !self.sick.contains(node));
+                let judge = |node: &Str| (node.clone(), !self.unhealthy.contains(node));
                 let results: Vec<_> = probes.iter().map(|probe| judge(&probe.node)).collect();
                 self.cloud.checked(balancer, &results);
             } else {

@@ -52,7 +52,7 @@ impl Reconcile for ApiServices {
         let Some(known) = cx.all::<APIService>().get(key) else { return plan };
         let (status, reason, message) = match known.spec.service.as_deref() {
             None => ("True", "Local", "Local APIServices are always available".to_string()),
-            Some(service) => match obstacle(cx, known, service) {
+            Some(service) => match unavailable_reason(cx, known, service) {
                 Some((reason, message)) => ("False", reason, message),
                 None => ("True", "Passed", "all checks passed".to_string()),
             },
@@ -75,7 +75,7 @@ impl Reconcile for ApiServices {
 }
 
 /// Returns the reason and message if the group's backend is unreachable.
-fn obstacle(
+fn unavailable_reason(
     cx: &Cx<'_>,
     known: &APIService,
     at: &ServiceReference,
@@ -134,8 +134,9 @@ mod tests {
         let runner = Runner::new("kcm", vec![Box::new(ApiServices)]);
         let mut bench = Bench::new(runner, std::iter::once(known.into()).chain(others));
         bench.run(base::Duration::secs(1));
-        let stored = bench.api.get::<APIService>("", &format!("v1.{group}")).expect("it exists");
-        let condition = stored.status.conditions.first().expect("it was judged");
+        let stored =
+            bench.api.get::<APIService>("", &format!("v1.{group}")).expect("the object exists");
+        let condition = stored.status.conditions.first().expect("the condition is set");
         assert_eq!(format!("{} {}", condition.status, condition.reason), expect);
     }
 

@@ -36,7 +36,7 @@ pub struct AttachDetach {
     /// When each attachment stopped being needed.
     unwanted: HashMap<Str, Instant>,
     /// The volume and node pairs for which a Multi-Attach error was reported.
-    told: BTreeSet<(Str, Str)>,
+    reported: BTreeSet<(Str, Str)>,
     /// The time of the last reported attach error of each attachment.
     failed: HashMap<Str, Option<Time>>,
 }
@@ -203,7 +203,7 @@ impl AttachDetach {
         let volume = &wish.volume.metadata.name;
         self.of_volume.entry(volume.clone()).or_default().insert(node.clone());
         if is_exclusive(wish.volume) && self.is_elsewhere(cx, volume, node) {
-            if self.told.insert((volume.clone(), node.clone())) {
+            if self.reported.insert((volume.clone(), node.clone())) {
                 for pod in &wish.pods {
                     let message = multi_attach(cx, wish.volume, pod, node);
                     plan.event(*pod, "Warning", "FailedAttachVolume", message);
@@ -211,7 +211,7 @@ impl AttachDetach {
             }
             return;
         }
-        self.told.remove(&(volume.clone(), node.clone()));
+        self.reported.remove(&(volume.clone(), node.clone()));
         let source = VolumeAttachmentSource {
             persistent_volume_name: Some(volume.clone()),
             ..VolumeAttachmentSource::default()
@@ -226,9 +226,9 @@ impl AttachDetach {
         };
         let failed = format!("AttachVolume.Attach failed for volume {:?} : {{error}}", &**volume);
         let write = plan.create(attachment);
-        write.or_exists();
+        write.ignore_exists();
         if let Some(pod) = wish.pods.first() {
-            write.or_said(EventSpec::new(*pod, "Warning", "FailedAttachVolume", failed));
+            write.on_failure(EventSpec::new(*pod, "Warning", "FailedAttachVolume", failed));
         }
     }
 

@@ -20,9 +20,9 @@ pub const CLIENT: &str = "kubernetes.io/kube-apiserver-client";
 pub const LEGACY: &str = "kubernetes.io/legacy-unknown";
 
 /// A certificate request to validate against the kubelet signers' rules.
-struct Asked<'a>(&'a pki::Request);
+struct ParsedRequest<'a>(&'a pki::Request);
 
-impl Asked<'_> {
+impl ParsedRequest<'_> {
     /// Validates a request for a kubelet client certificate.
     fn check_kubelet_client(&self, usages: &[Str]) -> Result<(), String> {
         self.check_node()?;
@@ -55,13 +55,13 @@ impl Asked<'_> {
     /// Whether the request has a subject alternative name of this type.
     fn has(&self, sort: &str) -> bool {
         self.0.names.iter().any(|name| {
-            let own = match name {
+            let name_type = match name {
                 AlternativeName::Dns(_) => "DNS",
                 AlternativeName::Ip(_) => "IP",
                 AlternativeName::Email(_) => "Email",
                 AlternativeName::Uri(_) => "URI",
             };
-            own == sort
+            name_type == sort
         })
     }
 

@@ -61,7 +61,7 @@ fn release(object: &dyn Resource, owner: &dyn Resource) -> Write {
     reference.set("$patch", Json::str("delete"));
     reference.set("uid", Json::Str(owner.meta().uid.clone()));
     let mut write = change_owner(object, reference);
-    write.or_failed();
+    write.ignore_failure();
     write
 }
 

@@ -65,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn the_rules_of_all_parts_are_put_together() {
+    fn aggregates_rules_of_matching_roles() {
         let whole: ClusterRole = object(
             r#"{"metadata": {"name": "view"}, "rules": null, "aggregationRule": {"clusterRoleSelectors":
             [{"matchLabels": {"to": "view"}}]}}"#,
@@ -76,7 +76,7 @@ mod tests {
         bench.put(part("c", "edit", "update"));
         bench.put(part("d", "view", "get"));
         bench.run(base::Duration::secs(1));
-        let stored = bench.api.get::<ClusterRole>("", "view").expect("it exists");
+        let stored = bench.api.get::<ClusterRole>("", "view").expect("the object exists");
         let verbs: Vec<&str> = stored.rules.iter().map(|rule| &*rule.verbs[0]).collect();
         assert_eq!(verbs, ["get", "list"]);
     }

@@ -173,12 +173,12 @@ impl Sync<'_> {
 
     /// Returns the most recent scheduled time that is due. With `tell`, also records events for
     /// problems.
-    fn due(&mut self, schedule: &Schedule, tell: bool) -> Option<Instant> {
+    fn due(&mut self, schedule: &Schedule, record_events: bool) -> Option<Instant> {
         let cron = self.cron;
         match most_recent(cron, &self.status, self.cx.now, schedule, true) {
             Ok(recent) => {
                 let at = recent.time.filter(|at| *at <= self.cx.now)?;
-                if tell && recent.missed == Missed::Many {
+                if record_events && recent.missed == Missed::Many {
                     let message = "too many missed start times. Set or decrease \
                                    .spec.startingDeadlineSeconds or check clock skew";
                     self.plan.event(cron, "Warning", "TooManyMissedTimes", message);
@@ -186,7 +186,7 @@ impl Sync<'_> {
                 Some(at)
             }
             Err(error) => {
-                if tell {
+                if record_events {
                     let text = &cron.spec.schedule;
                     let message = format!("invalid schedule schedule: {text} : {error}");
                     self.plan.event(cron, "Warning", "InvalidSchedule", message);
@@ -245,8 +245,8 @@ impl Sync<'_> {
             return;
         }
         let write = self.plan.create(job_for(cron, at, name));
-        write.said(EventSpec::new(cron, "Normal", "SuccessfulCreate", "Created job {name}"));
-        write.or_said(EventSpec::new(
+        write.on_success(EventSpec::new(cron, "Normal", "SuccessfulCreate", "Created job {name}"));
+        write.on_failure(EventSpec::new(
             cron,
             "Warning",
             "FailedCreate",
@@ -265,8 +265,13 @@ impl Sync<'_> {
         let options = DeleteOptions { propagation_policy: background, ..Default::default() };
         let mut write = Write::delete(job, options);
         let message = format!("Deleted job {}", job.metadata.name);
-        write.said(EventSpec::new(self.cron, "Normal", "SuccessfulDelete", message));
-        write.or_said(EventSpec::new(self.cron, "Warning", "FailedDelete", "Deleted job: {error}"));
+        write.on_success(EventSpec::new(self.cron, "Normal", "SuccessfulDelete", message));
+        write.on_failure(EventSpec::new(
+            self.cron,
+            "Warning",
+            "FailedDelete",
+            "Deleted job: {error}",
+        ));
         self.plan.batch(vec![write]);
     }
 

@@ -22,13 +22,13 @@ pub const TOPOLOGY: &str = "csi.orrery.dev/topology-keys";
 pub const VOLUMES_MAX: &str = "csi.orrery.dev/volumes-per-node";
 
 /// How long it takes to create, delete or expand a volume.
-const TAKES: Duration = Duration::secs(2);
+const OPERATION_DURATION: Duration = Duration::secs(2);
 /// How long it takes to attach or detach a volume.
-const ATTACHING: Duration = Duration::secs(1);
+const ATTACH_DURATION: Duration = Duration::secs(1);
 
 /// Drivers backed by cloud disks. The cloud provider determines how long their operations take and
 /// whether they fail.
-const OF_CLOUDS: [&str; 2] = ["ebs.csi.aws.com", "dobs.csi.digitalocean.com"];
+const CLOUD_DRIVERS: [&str; 2] = ["ebs.csi.aws.com", "dobs.csi.digitalocean.com"];
 
 /// An installed driver.
 #[derive(Clone, Copy)]
@@ -52,8 +52,8 @@ impl<'a> Driver<'a> {
     }
 
     /// Whether the driver's volumes are cloud disks.
-    pub fn is_of_cloud(&self) -> bool {
-        OF_CLOUDS.contains(&&*self.object.metadata.name)
+    pub fn is_cloud_backed(&self) -> bool {
+        CLOUD_DRIVERS.contains(&&*self.object.metadata.name)
     }
 
     /// Returns the driver's name.

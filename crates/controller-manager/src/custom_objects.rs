@@ -20,16 +20,16 @@ use crate::kinds;
 #[derive(Clone)]
 pub struct CustomObjects {
     certificate: Str,
-    told: HashSet<Str>,
+    reported: HashSet<Str>,
 }
 
 /// The maximum number of objects that get the event.
-const TOLD_MAX: usize = 200;
+const REPORTED_MAX: usize = 200;
 
 impl CustomObjects {
     /// Creates the controller with the PEM certificate to issue for every Certificate.
     pub fn new(certificate: Str) -> CustomObjects {
-        CustomObjects { certificate, told: HashSet::default() }
+        CustomObjects { certificate, reported: HashSet::default() }
     }
 
     /// Builds the Secret for a cert-manager Certificate.
@@ -63,7 +63,7 @@ impl Reconcile for CustomObjects {
     }
 
     fn reset(&mut self) {
-        self.told.clear();
+        self.reported.clear();
     }
 
     fn on_delta(&mut self, _: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
@@ -81,21 +81,22 @@ impl Reconcile for CustomObjects {
 
     fn reconcile(&mut self, cx: &Cx<'_>, _: &Key) -> Plan {
         let mut plan = Plan::settled();
-        let mut operators = cx.all::<Deployment>().all().filter(|own| runs(own) && operates(own));
-        let Some(operator) = operators.next().filter(|_| self.told.len() < TOLD_MAX) else {
+        let mut operators =
+            cx.all::<Deployment>().all().filter(|candidate| runs(candidate) && operates(candidate));
+        let Some(operator) = operators.next().filter(|_| self.reported.len() < REPORTED_MAX) else {
             return plan;
         };
         // Custom kinds in Kubernetes' own API groups are simulated.
         let others = kinds::custom(cx).filter(|kind| !kind.group.ends_with("k8s.io"));
         let objects: Vec<&Object> = others.flat_map(|kind| cx.caches.objects(kind)).collect();
-        for object in objects.into_iter().take(TOLD_MAX) {
-            if !self.told.insert(object.meta().uid.clone()) {
+        for object in objects.into_iter().take(REPORTED_MAX) {
+            if !self.reported.insert(object.meta().uid.clone()) {
                 continue;
             }
             if let Some(secret) = self.issued(object) {
                 let text = "The certificate has been successfully issued";
                 plan.event(object.resource(), "Normal", "Issuing", text);
-                plan.create(secret).or_exists();
+                plan.create(secret).ignore_exists();
             } else {
                 let (kind, name) = (object.info().kind, &operator.metadata.name);
                 let text = format!(
@@ -121,7 +122,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_operator_is_one_that_runs() {
+    fn only_running_operators_count() {
         let mut deployment = Deployment::default();
         assert!(!runs(&deployment) && !operates(&deployment));
         std::sync::Arc::make_mut(&mut deployment.status).available_replicas = 1;

@@ -22,7 +22,7 @@ use crate::{claim, pods, revisions, template};
 mod placement;
 mod rollout;
 
-use placement::node_of;
+use placement::{Eligibility, node_of};
 
 /// The label with the hash of a Pod's template.
 const HASH_LABEL: &str = "controller-revision-hash";
@@ -97,21 +97,23 @@ impl Reconcile for DaemonSets {
         let history = revisions::history(cx.revisions().owned_by(&set.metadata.uid));
         let hash = current_hash(set, &history, &mut plan);
         let failures = &mut self.failures;
-        let nodes = cx.nodes().all().map(|node| (node, placement::verdict(set, node))).collect();
-        let mut look = Look { cx: *cx, set, hash, nodes, by_node: BTreeMap::new(), plan, failures };
+        let nodes =
+            cx.nodes().all().map(|node| (node, placement::eligibility(set, node))).collect();
+        let mut sync =
+            DaemonSetSync { cx: *cx, set, hash, nodes, by_node: BTreeMap::new(), plan, failures };
         for pod in claimed.owned {
             // A terminal Pod that is being deleted can be replaced immediately.
             if pods::is_terminal(pod) && pod.metadata.deletion_timestamp.is_some() {
                 continue;
             }
-            look.by_node.entry(node_of(pod)).or_default().push(pod);
+            sync.by_node.entry(node_of(pod)).or_default().push(pod);
         }
-        if look.manage() && set.spec.update_strategy.type_ != "OnDelete" {
-            look.roll();
+        if sync.manage() && set.spec.update_strategy.type_ != "OnDelete" {
+            sync.roll();
         }
-        look.write_status();
-        look.forget_history(&history);
-        look.plan
+        sync.write_status();
+        sync.forget_history(&history);
+        sync.plan
     }
 
     fn reset(&mut self) {
@@ -129,8 +131,8 @@ fn node_changed(cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
         }
     }
     for set in cx.daemon_sets().all() {
-        let before = before.map(|node| placement::verdict(set, node));
-        let after = after.map(|node| placement::verdict(set, node));
+        let before = before.map(|node| placement::eligibility(set, node));
+        let after = after.map(|node| placement::eligibility(set, node));
         if before != after {
             queue.of(&set.metadata);
         }
@@ -152,30 +154,30 @@ fn current_hash(set: &DaemonSet, history: &[&ControllerRevision], plan: &mut Pla
     }
     let hash: Str =
         pod_template_hash(&set.spec.template.to_json(), set.status.collision_count).into();
-    plan.create(revisions::new(set, &set.spec.template, next, HASH_LABEL, &hash)).or_exists();
+    plan.create(revisions::new(set, &set.spec.template, next, HASH_LABEL, &hash)).ignore_exists();
     hash
 }
 
 /// The state of one DaemonSet reconcile.
-struct Look<'a> {
+struct DaemonSetSync<'a> {
     cx: Cx<'a>,
     set: &'a DaemonSet,
     hash: Str,
     /// Every node, with its eligibility for the DaemonSet's Pod.
-    nodes: Vec<(&'a Node, (bool, bool))>,
+    nodes: Vec<(&'a Node, Eligibility)>,
     by_node: BTreeMap<Str, Vec<&'a Pod>>,
     plan: Plan,
     failures: &'a mut HashMap<(Key, Str), Failures>,
 }
 
-impl<'a> Look<'a> {
+impl<'a> DaemonSetSync<'a> {
     /// Creates and deletes Pods so that each eligible node has one. Returns `true` if nothing had
     /// to change.
     fn manage(&mut self) -> bool {
         let mut missing = Vec::new();
         let mut surplus: Vec<&Pod> = Vec::new();
         let nodes = std::mem::take(&mut self.nodes);
-        for &(node, (should_run, may_stay)) in &nodes {
+        for &(node, Eligibility { should_run, may_stay }) in &nodes {
             let pods = self.by_node.get(&node.metadata.name).cloned().unwrap_or_default();
             if !may_stay {
                 surplus.extend(pods.iter().filter(|pod| pod.metadata.deletion_timestamp.is_none()));
@@ -184,7 +186,7 @@ impl<'a> Look<'a> {
                     missing.push(node.metadata.name.clone());
                 }
             } else {
-                self.tidy(&node.metadata.name, pods, &mut surplus);
+                self.collect_surplus(&node.metadata.name, pods, &mut surplus);
             }
         }
         self.nodes = nodes;
@@ -203,7 +205,7 @@ impl<'a> Look<'a> {
     }
 
     /// Marks a node's duplicate and terminal Pods for deletion.
-    fn tidy(&mut self, node: &Str, pods: Vec<&'a Pod>, surplus: &mut Vec<&'a Pod>) {
+    fn collect_surplus(&mut self, node: &Str, pods: Vec<&'a Pod>, surplus: &mut Vec<&'a Pod>) {
         let mut running = Vec::new();
         for pod in pods.into_iter().filter(|pod| pod.metadata.deletion_timestamp.is_none()) {
             let name = Key::of(&pod.metadata);
@@ -267,13 +269,13 @@ impl<'a> Look<'a> {
         let template = self.template();
         let writes = nodes.iter().take(BURST_MAX).map(|node| {
             let mut write = Write::create(placement::bound_to(template.clone(), node));
-            write.said(EventSpec::new(
+            write.on_success(EventSpec::new(
                 self.set,
                 "Normal",
                 "SuccessfulCreate",
                 "Created pod: {name}",
             ));
-            write.or_said(EventSpec::new(
+            write.on_failure(EventSpec::new(
                 self.set,
                 "Warning",
                 "FailedCreate",
@@ -289,8 +291,8 @@ impl<'a> Look<'a> {
         let writes = pods.into_iter().take(BURST_MAX).map(|pod| {
             let mut write = Write::delete(pod, Default::default());
             let message = format!("Deleted pod: {}", pod.metadata.name);
-            write.said(EventSpec::new(self.set, "Normal", "SuccessfulDelete", message));
-            write.or_said(EventSpec::new(
+            write.on_success(EventSpec::new(self.set, "Normal", "SuccessfulDelete", message));
+            write.on_failure(EventSpec::new(
                 self.set,
                 "Warning",
                 "FailedDelete",
@@ -348,7 +350,7 @@ impl<'a> Look<'a> {
             conditions: self.set.status.conditions.clone(),
             ..DaemonSetStatus::default()
         };
-        for &(node, (should_run, _)) in &self.nodes {
+        for &(node, Eligibility { should_run, .. }) in &self.nodes {
             let pods = self.by_node.get(&node.metadata.name);
             let first = pods.and_then(|pods| {
                 pods.iter().min_by_key(|pod| (pod.metadata.creation_timestamp, &pod.metadata.name))

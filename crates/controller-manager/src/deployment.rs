@@ -43,7 +43,7 @@ impl Reconcile for Deployments {
                 Selector::of(&deployment.spec.selector).is_ok_and(|s| selects(&s, meta))
             });
         } else if delta.deleted() {
-            pod_went(cx, delta, queue);
+            on_pod_deleted(cx, delta, queue);
         }
     }
 
@@ -72,7 +72,7 @@ impl Reconcile for Deployments {
             new: None,
             old: Vec::new(),
             plan,
-            given_up: false,
+            stopped: false,
         };
         rollout.sync();
         rollout.plan
@@ -90,7 +90,7 @@ impl Reconcile for Deployments {
 }
 
 /// Handles a Pod deletion, because a Recreate rollout waits for all old Pods to terminate.
-fn pod_went(cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
+fn on_pod_deleted(cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
     let meta = delta.meta();
     let Some(set) = controller_of(meta).filter(|owner| owner.kind == "ReplicaSet") else { return };
     let set = cx.replica_sets().named(&meta.namespace, &set.name);
@@ -114,7 +114,7 @@ struct Rollout<'a> {
     old: Vec<ReplicaSet>,
     plan: Plan,
     /// Whether the reconcile must stop until the planned writes have run.
-    given_up: bool,
+    stopped: bool,
 }
 
 impl Rollout<'_> {
@@ -128,7 +128,7 @@ impl Rollout<'_> {
 
     fn sync(&mut self) {
         if self.deployment.metadata.deletion_timestamp.is_some() {
-            self.tell_apart(false);
+            self.split_sets(false);
             return self.write_status();
         }
         self.note_pause();
@@ -146,7 +146,7 @@ impl Rollout<'_> {
 
     /// Applies a change in replicas without rolling out a new template.
     fn sync_sizes(&mut self) {
-        self.tell_apart(false);
+        self.split_sets(false);
         self.scale();
         if self.deployment.spec.paused {
             self.clean_up();

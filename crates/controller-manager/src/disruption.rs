@@ -278,7 +278,7 @@ mod tests {
     }
 
     fn describe(bench: &Bench<Runner>) -> String {
-        let budget = bench.api.get::<PodDisruptionBudget>("d", "b").expect("it exists");
+        let budget = bench.api.get::<PodDisruptionBudget>("d", "b").expect("the object exists");
         let status = &budget.status;
         let number = |value: Option<i32>| value.unwrap_or(-1);
         format!(
@@ -292,21 +292,21 @@ mod tests {
     }
 
     #[test]
-    fn a_minimum_leaves_what_is_above_it() {
+    fn min_available_allows_the_surplus() {
         check(r#""minAvailable": 3"#, "rrrr", "4/3 of 4, 1 SufficientPods");
         check(r#""minAvailable": 3"#, "rrru", "3/3 of 4, 0 InsufficientPods");
         check(r#""minAvailable": "50%""#, "rrr", "3/2 of 4, 1 SufficientPods");
     }
 
     #[test]
-    fn a_maximum_counts_from_what_there_should_be() {
+    fn max_unavailable_counts_from_expected_pods() {
         check(r#""maxUnavailable": 1"#, "rrrr", "4/3 of 4, 1 SufficientPods");
         check(r#""maxUnavailable": 1"#, "rrr", "3/3 of 4, 0 InsufficientPods");
         check(r#""maxUnavailable": "30%""#, "rrrr", "4/2 of 4, 2 SufficientPods");
     }
 
     #[test]
-    fn pods_that_go_or_were_just_evicted_are_not_healthy() {
+    fn terminating_and_evicted_pods_are_not_healthy() {
         check(r#""minAvailable": 2"#, "rrde", "2/2 of 4, 0 InsufficientPods");
     }
 

@@ -135,7 +135,7 @@ impl EndpointSlices {
             plan.event(service, type_, reason, text);
         };
         let off = "TopologyAwareHintsDisabled";
-        if !topology::is_asked_for(service) {
+        if !topology::is_enabled(service) {
             self.topology.remove(&key);
             if self.hinted.remove(&key) {
                 say("Warning", off, "Topology Aware Hints has been disabled");
@@ -266,7 +266,7 @@ fn endpoint(service: &Service, pod: &Pod, ip: &Str, node: Option<&Node>) -> Endp
 
 fn hints(service: &Service, ready: bool, zone: Option<&Str>, node: &Str) -> Option<EndpointHints> {
     let wish = service.spec.traffic_distribution.as_deref()?;
-    if !ready || topology::is_asked_for(service) {
+    if !ready || topology::is_enabled(service) {
         return None;
     }
     let for_zones: List<ForZone> =

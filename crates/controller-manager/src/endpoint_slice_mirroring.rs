@@ -132,19 +132,19 @@ fn slices(endpoints: &Endpoints, plan: &mut Plan) -> Vec<EndpointSlice> {
 }
 
 /// An address of a subset.
-struct Shown<'a> {
+struct MirroredAddress<'a> {
     address: &'a EndpointAddress,
     ready: bool,
     /// `None` if the IP address is invalid.
     ip: Option<IpAddr>,
 }
 
-fn addresses(subset: &EndpointSubset) -> Vec<Shown<'_>> {
+fn addresses(subset: &EndpointSubset) -> Vec<MirroredAddress<'_>> {
     let ready = subset.addresses.iter().map(|address| (address, true));
     let unready = subset.not_ready_addresses.iter().map(|address| (address, false));
     ready
         .chain(unready)
-        .map(|(address, ready)| Shown { address, ready, ip: address.ip.parse().ok() })
+        .map(|(address, ready)| MirroredAddress { address, ready, ip: address.ip.parse().ok() })
         .collect()
 }
 
@@ -239,13 +239,13 @@ mod tests {
     }
 
     #[test]
-    fn others_are_not() {
+    fn other_endpoints_are_not_mirrored() {
         check(r#""app": "x""#, "", "10.0.0.1", "");
         check("", r#""endpointslice.kubernetes.io/skip-mirror": "true""#, "10.0.0.1", "");
     }
 
     #[test]
-    fn what_is_not_shown_is_told() {
+    fn reports_skipped_addresses() {
         let mut bench = check("", "", "10.0.0.1 nowhere", "IPv4[10.0.0.1]");
         let told =
             "Warning InvalidIPAddress: Skipped 1 invalid IPs when mirroring to EndpointSlices";
@@ -261,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_goes_into_the_same_slice() {
+    fn updates_reuse_the_slice() {
         let mut bench = check("", "", "10.0.0.1", "IPv4[10.0.0.1]");
         bench.take_log();
         bench.put(endpoints("", "10.0.0.9"));

@@ -217,7 +217,7 @@ mod tests {
             let number = text.trim_start_matches('!').parse().expect("a number");
             bench.put(pod(number, !text.starts_with('!')));
         }
-        let stored = bench.api.get::<Object>("d", "web").expect("it is there");
+        let stored = bench.api.get::<Object>("d", "web").expect("the object exists");
         let show = |addresses: &List<EndpointAddress>| {
             addresses.iter().map(|address| address.ip.to_string()).collect::<Vec<_>>().join(" ")
         };
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_service_left_behind_while_nobody_looked_is_deleted_at_the_start() {
+    fn deletes_leftover_endpoints_on_startup() {
         let left = |name: &str, labels: &str| -> Object {
             object(&format!(
                 r#"{{"metadata": {{"name": "{name}", "namespace": "d", "labels": {{{labels}}}}}}}"#
@@ -242,11 +242,11 @@ mod tests {
         let runner = Runner::new("kcm", vec![Box::new(Endpoints::default())]);
         let bench = Bench::new(runner, [ours.into(), left("own", "").into()]);
         assert!(bench.api.get::<Object>("d", "gone").is_none());
-        assert!(bench.api.get::<Object>("d", "own").is_some(), "somebody else made it");
+        assert!(bench.api.get::<Object>("d", "own").is_some(), "user-managed Endpoints are kept");
     }
 
     #[test]
-    fn addresses_are_sorted_and_told_apart_by_readiness() {
+    fn addresses_are_sorted_and_split_by_readiness() {
         check("2 1 !3", "10.0.0.1 10.0.0.2|10.0.0.3");
     }
 
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn endpoints_go_with_their_service() {
+    fn endpoints_are_deleted_with_their_service() {
         let mut bench = bench();
         bench.take_log();
         bench.remove::<Service>("d", "web");
@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn a_service_may_publish_pods_that_are_not_ready_or_are_going() {
+    fn publish_not_ready_addresses_includes_unready_and_terminating_pods() {
         let mut bench = bench();
         let mut going = pod(3, true);
         Arc::make_mut(&mut going.metadata).deletion_timestamp = Some(base::Instant::START.into());
@@ -272,7 +272,7 @@ mod tests {
         bench.put(pod(2, false));
         bench.put(going);
         let counts = |bench: &Bench<Runner>| {
-            let stored = bench.api.get::<Object>("d", "web").expect("it is there");
+            let stored = bench.api.get::<Object>("d", "web").expect("the object exists");
             let subset = &stored.subsets[0];
             (subset.addresses.len(), subset.not_ready_addresses.len())
         };
@@ -284,20 +284,25 @@ mod tests {
     }
 
     #[test]
-    fn more_than_a_thousand_addresses_are_cut_and_that_is_noted_until_they_fit() {
+    fn truncates_and_annotates_over_capacity_endpoints() {
         let number = |n: usize, ready: bool| {
             let mut pod = pod(n, ready);
             let status = Arc::make_mut(&mut pod.status);
             status.pod_ip = format!("10.0.{}.{}", n / 250, n % 250 + 1).into();
             pod.into()
         };
-        let service: api::object::Object =
-            bench().api.get::<Service>("d", "web").expect("it is there").as_ref().clone().into();
+        let service: api::object::Object = bench()
+            .api
+            .get::<Service>("d", "web")
+            .expect("the object exists")
+            .as_ref()
+            .clone()
+            .into();
         let pods = (0..998).map(|n| number(n, true)).chain((998..1010).map(|n| number(n, false)));
         let runner = Runner::new("kcm", vec![Box::new(Endpoints::default())]);
         let mut bench = Bench::new(runner, pods.chain([service]));
         let check = |bench: &Bench<Runner>, expect: (usize, usize, Option<&str>)| {
-            let stored = bench.api.get::<Object>("d", "web").expect("it is there");
+            let stored = bench.api.get::<Object>("d", "web").expect("the object exists");
             let subset = &stored.subsets[0];
             let note = stored.metadata.annotations.text(OVER_CAPACITY);
             let got = (subset.addresses.len(), subset.not_ready_addresses.len(), note);

@@ -98,13 +98,14 @@ mod tests {
         let runner = Runner::new("kcm", vec![Box::new(EphemeralVolumes)]);
         let mut bench = Bench::new(runner, [pod().into()]);
         assert_eq!(bench.take_log(), "+PersistentVolumeClaim p-tmp");
-        let claim = bench.api.get::<PersistentVolumeClaim>("d", "p-tmp").expect("it was made");
+        let claim =
+            bench.api.get::<PersistentVolumeClaim>("d", "p-tmp").expect("the object was created");
         assert_eq!(claim.metadata.owner_references[0].kind, "Pod");
         assert_eq!(claim.spec.storage_class_name.as_deref(), Some("fast"));
     }
 
     #[test]
-    fn a_foreign_claim_of_the_name_is_left_alone() {
+    fn ignores_same_named_pvc_with_another_owner() {
         let foreign: PersistentVolumeClaim =
             object(r#"{"metadata": {"name": "p-tmp", "namespace": "d"}}"#);
         let runner = Runner::new("kcm", vec![Box::new(EphemeralVolumes)]);

@@ -19,7 +19,7 @@ use crate::kinds;
 const FOREGROUND: &str = "foregroundDeletion";
 const ORPHAN: &str = "orphan";
 /// The size of the cache of deleted owners, which avoids live reads.
-const REMEMBERED_MAX: usize = 10_000;
+const ABSENT_OWNERS_MAX: usize = 10_000;
 
 /// The garbage collector. Its keys name the kind as well: `Pod.v1./web-1`.
 #[derive(Clone, Default)]
@@ -106,7 +106,7 @@ impl GarbageCollector {
         if self.gone.insert(uid.clone()) {
             self.order.push_back(uid);
         }
-        if self.order.len() > REMEMBERED_MAX
+        if self.order.len() > ABSENT_OWNERS_MAX
             && let Some(oldest) = self.order.pop_front()
         {
             self.gone.remove(&oldest);
@@ -253,8 +253,8 @@ fn unblock(object: &Object) -> Vec<Write> {
     let blocking = object.meta().owner_references.iter();
     if kinds::is_custom(object.info()) {
         let unblocked = write_owners(object, |owner| {
-            let own = owner.block_owner_deletion.map(|_| false);
-            Some(OwnerReference { block_owner_deletion: own, ..owner.clone() })
+            let blocks_owner = owner.block_owner_deletion.map(|_| false);
+            Some(OwnerReference { block_owner_deletion: blocks_owner, ..owner.clone() })
         });
         return vec![unblocked];
     }
@@ -273,7 +273,7 @@ fn unblock(object: &Object) -> Vec<Write> {
     let mut body = Json::object();
     body.set("ownerReferences", Json::Array(rows));
     let mut plan = Plan::settled();
-    vec![plan.patch(object.resource(), under_metadata(body)).or_failed().clone()]
+    vec![plan.patch(object.resource(), under_metadata(body)).ignore_failure().clone()]
 }
 
 fn drop_owners(object: &Object, uids: &[&Str]) -> Write {
@@ -290,7 +290,7 @@ fn drop_owners(object: &Object, uids: &[&Str]) -> Write {
     body.set("ownerReferences", Json::Array(deletions.collect()));
     body.set("uid", Json::Str(object.meta().uid.clone()));
     let mut plan = Plan::settled();
-    plan.patch(object.resource(), under_metadata(body)).or_failed().clone()
+    plan.patch(object.resource(), under_metadata(body)).ignore_failure().clone()
 }
 
 /// Writes the full list of owner references, because custom resources don't support strategic merge
@@ -307,7 +307,7 @@ fn write_owners(
     body.set("uid", Json::Str(meta.uid.clone()));
     let patch = Patch::Merge(under_metadata(body));
     let mut plan = Plan::settled();
-    plan.patch_of(object.resource(), Subresource::None, patch).or_failed().clone()
+    plan.patch_of(object.resource(), Subresource::None, patch).ignore_failure().clone()
 }
 
 fn under_metadata(body: Json) -> Json {
@@ -333,8 +333,8 @@ fn find<'a>(cx: &Cx<'a>, key: &Key) -> Option<&'a Object> {
     let (kind, version, group) = (parts.next()?, parts.next()?, parts.next()?);
     let same =
         |info: &&'static KindInfo| (info.kind, info.version, info.group) == (kind, version, group);
-    let own = api::KINDS.iter().copied().find(|info| same(info));
-    let info = own.or_else(|| kinds::custom(cx).find(|info| same(info)))?;
+    let builtin = api::KINDS.iter().copied().find(|info| same(info));
+    let info = builtin.or_else(|| kinds::custom(cx).find(|info| same(info)))?;
     cx.caches.object(info, &Key::new(key.namespace.clone(), name))
 }
 
@@ -377,7 +377,7 @@ mod tests {
         let options =
             DeleteOptions { propagation_policy: Some(policy.into()), ..DeleteOptions::default() };
         let request = api::wire::Request::delete(Deployment::INFO, &Key::new("d", "web"), options);
-        bench.ask(&request).expect("it may");
+        bench.ask(&request).expect("the request succeeds");
     }
 
     /// Deletes a Deployment that has a ReplicaSet and a Pod, and compares the writes.
@@ -389,17 +389,17 @@ mod tests {
     }
 
     #[test]
-    fn in_the_background_dependents_go_after_their_owner() {
+    fn background_deletion_deletes_owner_first() {
         check("Background", "-ReplicaSet set; -Pod pod");
     }
 
     #[test]
-    fn in_the_foreground_the_owner_goes_last() {
+    fn foreground_deletion_deletes_owner_last() {
         check("Foreground", "-ReplicaSet set; -Pod pod; ~ReplicaSet set; ~Deployment web");
     }
 
     #[test]
-    fn orphans_lose_their_owner_and_stay() {
+    fn orphan_deletion_keeps_dependents() {
         check("Orphan", "~ReplicaSet set; ~Deployment web");
     }
 
@@ -412,7 +412,7 @@ mod tests {
     }
 
     #[test]
-    fn events_are_not_followed() {
+    fn events_are_not_watched() {
         assert!(follows::<Pod>() && !follows::<Event>());
     }
 
@@ -434,7 +434,7 @@ mod tests {
     }
 
     #[test]
-    fn owners_of_each_other_go_together() {
+    fn ownership_cycle_is_deleted() {
         let mut bench = family();
         bench.edit::<Deployment>("d", "web", |web| {
             let pod: Pod = object(&meta("x", "ReplicaSet/set", ""));
@@ -448,7 +448,7 @@ mod tests {
     }
 
     #[test]
-    fn an_object_with_an_owner_left_only_loses_the_others() {
+    fn object_with_live_owner_drops_dangling_references() {
         let mut bench = family();
         bench.edit::<Pod>("d", "pod", |pod| {
             let other: Pod = object(&meta("x", "Deployment/web", ""));
@@ -457,7 +457,7 @@ mod tests {
         });
         bench.take_log();
         bench.remove::<ReplicaSet>("d", "set");
-        let pod = bench.api.get::<Pod>("d", "pod").expect("it stays");
+        let pod = bench.api.get::<Pod>("d", "pod").expect("the object still exists");
         assert_eq!(pod.metadata.owner_references.len(), 1);
         assert_eq!(pod.metadata.owner_references[0].kind, "Deployment");
     }

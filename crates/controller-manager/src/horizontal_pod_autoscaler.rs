@@ -69,19 +69,19 @@ impl Reconcile for HorizontalPodAutoscalers {
             return Plan::settled();
         };
         let history = self.histories.entry(key.clone()).or_default();
-        let mut look = Look {
+        let mut sync = HpaSync {
             cx: *cx,
             scaler,
             status: (*scaler.status).clone(),
             plan: Plan::after(PERIOD),
             history,
         };
-        look.run();
-        if *scaler.status != look.status {
-            let status = Arc::new(look.status);
-            look.plan.status(HorizontalPodAutoscaler { status, ..scaler.clone() });
+        sync.run();
+        if *scaler.status != sync.status {
+            let status = Arc::new(sync.status);
+            sync.plan.status(HorizontalPodAutoscaler { status, ..scaler.clone() });
         }
-        look.plan
+        sync.plan
     }
 
     fn failed(&mut self, cx: &Cx<'_>, key: &Key, failure: &Failure) -> Plan {
@@ -105,7 +105,7 @@ impl Reconcile for HorizontalPodAutoscalers {
 }
 
 /// The state of one HPA reconcile.
-struct Look<'a> {
+struct HpaSync<'a> {
     cx: Cx<'a>,
     scaler: &'a HorizontalPodAutoscaler,
     status: HorizontalPodAutoscalerStatus,
@@ -121,7 +121,7 @@ struct Target<'a> {
     pods: Vec<&'a Pod>,
 }
 
-impl<'a> Look<'a> {
+impl<'a> HpaSync<'a> {
     fn set(&mut self, type_: &str, is: bool, reason: &str, message: impl Into<Str>) {
         set(&self.cx, &mut self.status, type_, is, reason, message.into());
     }
@@ -175,7 +175,7 @@ impl<'a> Look<'a> {
     /// the metrics are unavailable.
     fn by_metrics(&mut self, target: &Target<'_>) -> Option<(i32, String)> {
         let current = target.wanted;
-        let proposal = match self.rivals(target) {
+        let proposal = match self.conflicting_hpas(target) {
             None => self.propose(target),
             Some(message) => {
                 let reason = "AmbiguousSelector";
@@ -221,8 +221,8 @@ impl<'a> Look<'a> {
         let write = self.plan.write(Request { subresource: Subresource::Scale, ..request });
         let what = format!("New size: {wanted}; reason: {reason}");
         let failed = format!("{what}; error: {{error}}");
-        write.said(EventSpec::new(self.scaler, "Normal", "SuccessfulRescale", what));
-        write.or_said(EventSpec::new(self.scaler, "Warning", "FailedRescale", failed));
+        write.on_success(EventSpec::new(self.scaler, "Normal", "SuccessfulRescale", what));
+        write.on_failure(EventSpec::new(self.scaler, "Warning", "FailedRescale", failed));
         let message = format!("the HPA controller was able to update the target scale to {wanted}");
         self.set("AbleToScale", true, "SucceededRescale", message);
         self.status.last_scale_time = Some(time_of(self.cx.now));
@@ -232,7 +232,7 @@ impl<'a> Look<'a> {
     }
 
     /// Returns an error message if other HPAs select the same Pods.
-    fn rivals(&self, target: &Target<'_>) -> Option<String> {
+    fn conflicting_hpas(&self, target: &Target<'_>) -> Option<String> {
         // Pods from the same template are alike, so checking one of them is enough.
         let mut pods: Vec<&Pod> = target.pods.clone();
         pods.dedup_by(|a, b| a.metadata.labels == b.metadata.labels);

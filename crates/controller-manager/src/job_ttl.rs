@@ -73,13 +73,13 @@ mod tests {
         r#"{"type": "Complete", "status": "True", "lastTransitionTime": "2026-01-01T00:00:00Z"}"#;
 
     #[test]
-    fn a_job_that_is_over_goes_when_its_time_is_up() {
+    fn deletes_finished_job_after_ttl() {
         check(r#""ttlSecondsAfterFinished": 60,"#, OVER, ["", "-Job work"]);
         check(r#""ttlSecondsAfterFinished": 0,"#, OVER, ["-Job work", ""]);
     }
 
     #[test]
-    fn a_job_that_runs_or_has_no_limit_stays() {
+    fn keeps_running_jobs_and_jobs_without_ttl() {
         check(r#""ttlSecondsAfterFinished": 0,"#, "", ["", ""]);
         check("", OVER, ["", ""]);
     }

@@ -44,6 +44,6 @@ pub fn named(cx: &Cx<'_>, api_version: &str, kind: &str) -> Option<&'static Kind
     let group = api_version.split_once('/').map_or("", |(group, _)| group);
     let known = |info: &&'static KindInfo| info.kind == kind && info.group == group;
     let preferred = |info: &KindInfo| (info.group, info.version) != ("autoscaling", "v1");
-    let own = api::KINDS.iter().copied().filter(known).find(|info| preferred(info));
-    own.or_else(|| custom(cx).find(|info| known(info)))
+    let builtin = api::KINDS.iter().copied().filter(known).find(|info| preferred(info));
+    builtin.or_else(|| custom(cx).find(|info| known(info)))
 }

@@ -18,7 +18,7 @@ use api::storage::v1::StorageClass;
 use base::{Duration, Str, list, lit};
 use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
-use crate::provisioning::{Wish, Work, is_reclaimable, wish};
+use crate::provisioning::{ProvisionRequest, Work, is_reclaimable, provision_request};
 
 /// The provisioner name in StorageClasses.
 pub const NAME: &str = "rancher.io/local-path";
@@ -40,7 +40,7 @@ volumeBindingMode: WaitForFirstConsumer
 
 const PATH: &str = "/var/local-path-provisioner";
 /// How long it takes to create or delete a directory.
-const TAKES: Duration = Duration::secs(2);
+const OPERATION_DURATION: Duration = Duration::secs(2);
 
 /// The provisioner. Keys without a namespace are volumes, others claims.
 #[derive(Clone)]
@@ -105,16 +105,18 @@ impl LocalPathProvisioner {
 
     fn provide(&mut self, cx: &Cx<'_>, claim: &PersistentVolumeClaim) -> Plan {
         let mut plan = Plan::settled();
-        let Some(wish) = wish(cx, claim, self.name) else { return plan };
+        let Some(provision_request) = provision_request(cx, claim, self.name) else { return plan };
         let first = || cx.nodes().all().next().map(|node| &node.metadata.name);
-        let Some(node) = wish.node.or_else(first) else { return plan };
-        let (is_new, wait) = self.work.left(cx.now, &claim.metadata.uid, TAKES);
+        let Some(node) = provision_request.node.or_else(first) else { return plan };
+        let (is_new, wait) = self.work.left(cx.now, &claim.metadata.uid, OPERATION_DURATION);
         if is_new {
-            wish.announce(&mut plan);
+            provision_request.announce(&mut plan);
         }
         match wait {
             Some(wait) => plan.again(wait),
-            None => wish.fulfil(volume(&wish, node, self.name), &mut plan),
+            None => {
+                provision_request.complete(volume(&provision_request, node, self.name), &mut plan)
+            }
         }
         plan
     }
@@ -126,7 +128,7 @@ impl LocalPathProvisioner {
         if !is_reclaimable(volume, self.name) || meta.deletion_timestamp.is_some() {
             return plan;
         }
-        match self.work.left(cx.now, &meta.uid, TAKES).1 {
+        match self.work.left(cx.now, &meta.uid, OPERATION_DURATION).1 {
             Some(wait) => plan.again(wait),
             None => drop(plan.delete(volume, Default::default())),
         }
@@ -134,9 +136,13 @@ impl LocalPathProvisioner {
     }
 }
 
-fn volume(wish: &Wish<'_>, node: &Str, name: &'static str) -> PersistentVolume {
-    let meta = &wish.claim.metadata;
-    let mut volume = wish.volume(&name.into());
+fn volume(
+    provision_request: &ProvisionRequest<'_>,
+    node: &Str,
+    name: &'static str,
+) -> PersistentVolume {
+    let meta = &provision_request.claim.metadata;
+    let mut volume = provision_request.volume(&name.into());
     let path = format!("{PATH}/{}_{}_{}", volume.metadata.name, meta.namespace, meta.name);
     let annotations = &mut Arc::make_mut(&mut volume.metadata).annotations;
     annotations.insert("local.path.provisioner/selected-node", node.clone());
@@ -189,7 +195,7 @@ mod tests {
     fn check(mode: &str, annotations: &str, expect: &str) {
         let mut world = world(mode, annotations);
         world.run(Duration::secs(30));
-        let claim = world.api.get::<PersistentVolumeClaim>("d", "data").expect("it is there");
+        let claim = world.api.get::<PersistentVolumeClaim>("d", "data").expect("the object exists");
         let volumes = world.api.all::<PersistentVolume>();
         let volume = volumes.first().map(|volume| {
             let path = volume.spec.host_path.as_ref().map(|host| host.path.clone());
@@ -215,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn provisioning_is_told_and_takes_a_while() {
+    fn provisioning_records_events_and_takes_time() {
         let mut world = world("Immediate", "");
         world.run(Duration::secs(1));
         assert!(world.api.all::<PersistentVolume>().is_empty());
@@ -228,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn the_volume_goes_after_its_claim() {
+    fn deletes_volume_after_its_pvc() {
         let mut world = world("Immediate", "");
         world.run(Duration::secs(30));
         world.remove::<PersistentVolumeClaim>("d", "data");

@@ -62,7 +62,8 @@ impl Reconcile for Namespaces {
         let mut plan = Plan::settled();
         // While Pods are terminating, other resources are neither deleted nor counted.
         let pods = content.objects.get("pods");
-        let pods_end = pods.is_some_and(|(_, pods)| !pods.iter().all(|pod| goes_at_once(pod)));
+        let pods_end =
+            pods.is_some_and(|(_, pods)| !pods.iter().all(|pod| is_deleted_immediately(pod)));
         if pods_end {
             content.objects.retain(|resource, _| resource == "pods");
         }
@@ -75,7 +76,7 @@ impl Reconcile for Namespaces {
         }
         plan.batch(sweeps);
         content.objects.retain(|_, (_, objects)| {
-            objects.retain(|object| !goes_at_once(object));
+            objects.retain(|object| !is_deleted_immediately(object));
             !objects.is_empty()
         });
         let mut new = namespace.clone();
@@ -106,7 +107,7 @@ fn is_emptying(namespace: &Namespace, now: Instant) -> bool {
 }
 
 /// Whether deletion removes the object immediately, with no finalizer or graceful termination.
-fn goes_at_once(object: &Object) -> bool {
+fn is_deleted_immediately(object: &Object) -> bool {
     let meta = object.meta();
     let runs = |pod: &Pod| {
         !pod.spec.node_name.is_empty() && !matches!(&*pod.status.phase, "Succeeded" | "Failed")
@@ -273,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn pods_go_before_everything_else() {
+    fn deletes_pods_first() {
         check(
             "ConfigMap:b Pod:a",
             "-Pod ; ~Namespace/status a | Some resources are remaining: \
@@ -287,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_going_already_is_waited_for() {
+    fn waits_for_terminating_objects() {
         check(
             "ConfigMap:b Pod:a,dying",
             "~Namespace/status a | Some resources are remaining: pods. has 1 resource instances",
@@ -303,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn conditions_name_what_is_left_and_who_holds_it() {
+    fn conditions_list_remaining_resources_and_finalizers() {
         let namespace: Namespace = object(
             r#"{"metadata": {"name": "a", "deletionTimestamp": "2025-01-01T00:00:00Z"},
             "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Terminating"}}"#,
@@ -315,7 +316,7 @@ mod tests {
         let runner = client::Runner::new("kcm", vec![Box::new(Namespaces)]);
         let mut bench = client::testing::Bench::new(runner, [namespace.into(), held.into()]);
         bench.run(Duration::mins(1));
-        let known = bench.api.get::<Namespace>("", "a").expect("it stays");
+        let known = bench.api.get::<Namespace>("", "a").expect("the object still exists");
         let text: Vec<String> = known
             .status
             .conditions

@@ -18,7 +18,7 @@ use api::storage::v1::StorageClass;
 use base::{BTreeMap, Str};
 use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
-use crate::provisioning::{Wish, is_reclaimable, wish};
+use crate::provisioning::{ProvisionRequest, is_reclaimable, provision_request};
 
 const NAME: &str = "nfs-subdir-external-provisioner";
 
@@ -53,9 +53,16 @@ impl Reconcile for NfsProvisioner {
     }
 
     fn on_delta(&mut self, cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
-        let available = delta.after::<Deployment>().filter(|own| own.status.available_replicas > 0);
+        let available =
+            delta.after::<Deployment>().filter(|candidate| candidate.status.available_replicas > 0);
         let container = available.and_then(|deployment| {
-            deployment.spec.template.spec.containers.iter().find(|own| own.image.contains(NAME))
+            deployment
+                .spec
+                .template
+                .spec
+                .containers
+                .iter()
+                .find(|candidate| candidate.image.contains(NAME))
         });
         if container.is_some() || !self.shares.is_empty() {
             self.follow(cx, delta, container.and_then(Share::of), queue);
@@ -70,11 +77,11 @@ impl Reconcile for NfsProvisioner {
                 plan.delete(volume, Default::default());
             }
         } else if let Some(claim) = cx.claims().get(key)
-            && let Some((share, wish)) =
-                shares.find_map(|share| Some((share, wish(cx, claim, &share.provisioner)?)))
+            && let Some((share, provision_request)) = shares
+                .find_map(|share| Some((share, provision_request(cx, claim, &share.provisioner)?)))
         {
-            wish.announce(&mut plan);
-            wish.fulfil(share.volume(&wish), &mut plan);
+            provision_request.announce(&mut plan);
+            provision_request.complete(share.volume(&provision_request), &mut plan);
         }
         plan
     }
@@ -109,9 +116,9 @@ impl Share {
         Some(Share { provisioner: value("PROVISIONER_NAME")?, server, path })
     }
 
-    fn volume(&self, wish: &Wish<'_>) -> PersistentVolume {
-        let mut volume = wish.volume(&self.provisioner);
-        let (root, claim) = (self.path.trim_end_matches('/'), &wish.claim.metadata);
+    fn volume(&self, provision_request: &ProvisionRequest<'_>) -> PersistentVolume {
+        let mut volume = provision_request.volume(&self.provisioner);
+        let (root, claim) = (self.path.trim_end_matches('/'), &provision_request.claim.metadata);
         let path = format!("{root}/{}-{}-{}", claim.namespace, claim.name, volume.metadata.name);
         let source =
             NFSVolumeSource { server: self.server.clone(), path: path.into(), read_only: false };

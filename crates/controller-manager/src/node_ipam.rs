@@ -158,12 +158,12 @@ mod tests {
     }
 
     #[test]
-    fn nodes_get_ranges_in_turn() {
+    fn allocates_cidrs_sequentially() {
         check("a b c", ("10.244.0.0/16", 24), "a=10.244.0.0/24 b=10.244.1.0/24 c=10.244.2.0/24");
     }
 
     #[test]
-    fn freed_ranges_are_used_again_last() {
+    fn reuses_freed_cidrs_last() {
         check(
             "a b -a c d",
             ("10.244.0.0/22", 24),
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn a_full_range_leaves_nodes_without() {
+    fn exhausted_range_allocates_nothing() {
         check("a b c", ("10.244.0.0/23", 24), "a=10.244.0.0/24 b=10.244.1.0/24 c=");
     }
 }

@@ -40,8 +40,8 @@ const CONDITIONS: [&str; 4] = ["Ready", "MemoryPressure", "DiskPressure", "PIDPr
 pub struct NodeLifecycle {
     health: BTreeMap<Str, Health>,
     zones: BTreeMap<Str, Zone>,
-    /// The last result of [`NodeLifecycle::is_all_lost`].
-    all_lost: bool,
+    /// The last result of [`NodeLifecycle::is_full_disruption`].
+    full_disruption: bool,
 }
 
 /// The last observed heartbeats of a node.
@@ -95,12 +95,12 @@ impl Reconcile for NodeLifecycle {
                 None => self.forget(delta.meta().name.as_str()),
             }
             queue.add(delta.key());
-            let lost = self.is_all_lost();
-            let was_lost = std::mem::replace(&mut self.all_lost, lost);
-            if was_lost != self.all_lost {
+            let lost = self.is_full_disruption();
+            let was_lost = std::mem::replace(&mut self.full_disruption, lost);
+            if was_lost != self.full_disruption {
                 let wait = if was_lost { MONITOR_PERIOD } else { Duration::ZERO };
                 if was_lost {
-                    self.begin_anew(cx.now);
+                    self.reset_grace_periods(cx.now);
                 }
                 cx.nodes().all().for_each(|node| queue.after(Key::of(&node.metadata), wait));
             }
@@ -111,7 +111,7 @@ impl Reconcile for NodeLifecycle {
         let Some(node) = cx.nodes().get(key) else { return Plan::settled() };
         self.observe(cx.now, node);
         let mut plan = Plan::settled();
-        let silent = self.silence(cx.now, node);
+        let silent = self.grace_remaining(cx.now, node);
         let mut new = node.clone();
         if silent <= Duration::ZERO {
             declare_unknown(cx.now, &mut new);
@@ -199,19 +199,19 @@ impl NodeLifecycle {
 
     /// Whether no zone has a healthy node, which suggests that the control plane is the one
     /// disconnected.
-    fn is_all_lost(&self) -> bool {
+    fn is_full_disruption(&self) -> bool {
         self.zones.values().all(|zone| zone.ready == 0)
             && self.zones.values().any(|zone| zone.failed > 0)
     }
 
     /// Restarts every node's grace period after a full disruption.
-    fn begin_anew(&mut self, now: Instant) {
+    fn reset_grace_periods(&mut self, now: Instant) {
         self.health.values_mut().for_each(|health| health.heard = now);
         self.zones.values_mut().for_each(|zone| zone.next_eviction = now);
     }
 
     /// Returns the rest of the node's grace period.
-    fn silence(&self, now: Instant, node: &Node) -> Duration {
+    fn grace_remaining(&self, now: Instant, node: &Node) -> Duration {
         let Some(health) = self.health.get(&node.metadata.name) else { return MONITOR_GRACE };
         let grace = if condition(node, "Ready").is_some() { MONITOR_GRACE } else { STARTUP_GRACE };
         health.heard + grace - now
@@ -251,7 +251,7 @@ impl NodeLifecycle {
         let mut wait = None;
         if let Some(key) = wanted {
             put(key, "NoSchedule");
-            if self.is_all_lost() {
+            if self.is_full_disruption() {
                 wait = Some(EVICTION_PAUSE);
             } else if given(NOT_READY, "NoExecute") || given(UNREACHABLE, "NoExecute") {
                 put(key, "NoExecute");
@@ -374,7 +374,7 @@ fn mark_pods(cx: &Cx<'_>, node: &Node, plan: &mut Plan) {
         }
         plan.event(pod, "Warning", "NodeNotReady", "Node is not ready");
         let mut write = Write::new(api::wire::Request::update_status(new.into()));
-        write.or_failed();
+        write.ignore_failure();
         writes.push(write);
     }
     plan.batch(writes);
@@ -382,12 +382,12 @@ fn mark_pods(cx: &Cx<'_>, node: &Node, plan: &mut Plan) {
 
 /// Records events when nodes are registered or removed.
 #[derive(Clone, Default)]
-pub struct NodeAnnouncer {
+pub struct NodeEventRecorder {
     /// Recently deleted nodes, with their UIDs.
     gone: BTreeMap<Str, Str>,
 }
 
-impl Reconcile for NodeAnnouncer {
+impl Reconcile for NodeEventRecorder {
     fn name(&self) -> &'static str {
         "node-announcer"
     }

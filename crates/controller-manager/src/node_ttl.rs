@@ -94,13 +94,13 @@ mod tests {
     }
 
     #[test]
-    fn large_clusters_read_less_often() {
+    fn large_clusters_get_longer_ttl() {
         check(1, 1, "0");
         check(101, 101, "15");
     }
 
     #[test]
-    fn a_shrinking_cluster_keeps_its_step_for_a_while() {
+    fn ttl_has_hysteresis_when_shrinking() {
         check(101, 95, "15");
         check(101, 80, "0");
     }

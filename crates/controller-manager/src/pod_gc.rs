@@ -150,12 +150,12 @@ fn delete(now: Instant, pod: &Pod, why: Option<&'static str>, writes: &mut Vec<W
             });
         }
         let mut write = Write::new(Request::update_status(new.into()));
-        write.or_failed();
+        write.ignore_failure();
         writes.push(write);
     }
     let options = DeleteOptions { grace_period_seconds: Some(0), ..DeleteOptions::default() };
     let mut write = Write::delete(pod, options);
-    write.or_failed();
+    write.ignore_failure();
     writes.push(write);
 }
 
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn of_too_many_ended_pods_the_oldest_go() {
+    fn deletes_oldest_terminated_pods_over_threshold() {
         let pods = ["3", "1", "2"].map(|day| {
             let pod: Pod = object(&format!(
                 r#"{{"metadata": {{"name": "p{day}", "namespace": "d", "creationTimestamp": "2025-12-0{day}T00:00:00Z"}},

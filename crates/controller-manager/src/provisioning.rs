@@ -12,7 +12,7 @@ use client::owner::reference_to;
 use client::{Cx, EventSpec, Plan};
 
 /// The annotation with which the persistent volume controller assigns a PVC to a provisioner.
-pub const ASKED: &str = "volume.kubernetes.io/storage-provisioner";
+pub const STORAGE_PROVISIONER: &str = "volume.kubernetes.io/storage-provisioner";
 /// The annotation in which the scheduler names the node of the claim's first Pod.
 pub const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 /// The annotation of a volume that names its provisioner.
@@ -46,7 +46,7 @@ impl Work {
 
 /// A request to provision a volume.
 #[derive(Clone, Copy, Debug)]
-pub struct Wish<'a> {
+pub struct ProvisionRequest<'a> {
     /// The PVC to provision for.
     pub claim: &'a PersistentVolumeClaim,
     /// The PVC's StorageClass.
@@ -56,13 +56,13 @@ pub struct Wish<'a> {
 }
 
 /// Returns the provisioning request for a PVC, if it is ready to be provisioned.
-pub fn wish<'a>(
+pub fn provision_request<'a>(
     cx: &Cx<'a>,
     claim: &'a PersistentVolumeClaim,
     provisioner: &str,
-) -> Option<Wish<'a>> {
+) -> Option<ProvisionRequest<'a>> {
     let meta = &claim.metadata;
-    let is_asked = meta.annotations.text(ASKED) == Some(provisioner);
+    let is_asked = meta.annotations.text(STORAGE_PROVISIONER) == Some(provisioner);
     if !is_asked || !claim.spec.volume_name.is_empty() || meta.deletion_timestamp.is_some() {
         return None;
     }
@@ -70,14 +70,14 @@ pub fn wish<'a>(
     let class = cx.all::<StorageClass>().named("", class)?;
     let node = meta.annotations.get(SELECTED_NODE);
     let waits = class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer");
-    let wish = Wish { claim, class, node };
-    (node.is_some() || !waits).then_some(wish).filter(|wish| {
-        let known = cx.volumes().named("", &wish.volume_name());
+    let provision_request = ProvisionRequest { claim, class, node };
+    (node.is_some() || !waits).then_some(provision_request).filter(|provision_request| {
+        let known = cx.volumes().named("", &provision_request.volume_name());
         known.is_none()
     })
 }
 
-impl Wish<'_> {
+impl ProvisionRequest<'_> {
     /// The name of the volume.
     pub fn volume_name(&self) -> Str {
         format!("pvc-{}", self.claim.metadata.uid).into()
@@ -98,15 +98,15 @@ impl Wish<'_> {
     }
 
     /// Creates the provisioned PV.
-    pub fn fulfil(&self, volume: PersistentVolume, plan: &mut Plan) {
+    pub fn complete(&self, volume: PersistentVolume, plan: &mut Plan) {
         let class = &self.class.metadata.name;
         let done = format!("Successfully provisioned volume {}", volume.metadata.name);
         let failed =
             format!("failed to provision volume with StorageClass {:?}: {{error}}", &**class);
         let write = plan.create(volume);
-        write.or_exists();
-        write.said(EventSpec::new(self.claim, "Normal", "ProvisioningSucceeded", done));
-        write.or_said(EventSpec::new(self.claim, "Warning", "ProvisioningFailed", failed));
+        write.ignore_exists();
+        write.on_success(EventSpec::new(self.claim, "Normal", "ProvisioningSucceeded", done));
+        write.on_failure(EventSpec::new(self.claim, "Warning", "ProvisioningFailed", failed));
     }
 
     /// Builds the PV from the PVC and StorageClass, without a volume source.

@@ -132,16 +132,16 @@ fn scale(cx: &Cx<'_>, set: &ReplicaSet, owner: &dyn Resource, active: &[&Pod], p
 
 fn create(set: &dyn Resource, pod: Pod) -> Write {
     let mut write = Write::create(pod);
-    write.said(EventSpec::new(set, "Normal", "SuccessfulCreate", "Created pod: {name}"));
-    write.or_said(EventSpec::new(set, "Warning", "FailedCreate", "Error creating: {error}"));
+    write.on_success(EventSpec::new(set, "Normal", "SuccessfulCreate", "Created pod: {name}"));
+    write.on_failure(EventSpec::new(set, "Warning", "FailedCreate", "Error creating: {error}"));
     write
 }
 
 fn delete(set: &dyn Resource, pod: &Pod) -> Write {
     let mut write = Write::delete(pod, Default::default());
     let message = format!("Deleted pod: {}", pod.metadata.name);
-    write.said(EventSpec::new(set, "Normal", "SuccessfulDelete", message));
-    write.or_said(EventSpec::new(set, "Warning", "FailedDelete", "Error deleting: {error}"));
+    write.on_success(EventSpec::new(set, "Normal", "SuccessfulDelete", message));
+    write.on_failure(EventSpec::new(set, "Warning", "FailedDelete", "Error deleting: {error}"));
     write
 }
 

@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn it_keeps_the_number_of_pods() {
+    fn maintains_desired_replicas() {
         let mut world = world(2);
         assert_eq!(world.api.all::<Pod>().len(), 2);
         let owner = &world.api.all::<Pod>()[0].metadata.owner_references[0];
@@ -146,7 +146,7 @@ mod tests {
         });
         world.run(Duration::secs(1));
         assert_eq!(world.api.all::<Pod>().len(), 0);
-        let stored = world.api.get::<ReplicationController>("d", "web").expect("it exists");
+        let stored = world.api.get::<ReplicationController>("d", "web").expect("the object exists");
         assert_eq!(stored.status.replicas, 0);
     }
 
@@ -158,11 +158,11 @@ mod tests {
             Arc::make_mut(&mut owner.spec).replicas = Some(1);
         });
         world.run(Duration::secs(1));
-        let stored = world.api.get::<ReplicationController>("d", "web").expect("it exists");
+        let stored = world.api.get::<ReplicationController>("d", "web").expect("the object exists");
         assert_eq!(stored.status.conditions[0].reason, "FailedCreate");
         world.api.allow();
         world.run(Duration::mins(10));
-        let stored = world.api.get::<ReplicationController>("d", "web").expect("it exists");
+        let stored = world.api.get::<ReplicationController>("d", "web").expect("the object exists");
         assert!(stored.status.conditions.is_empty());
     }
 }

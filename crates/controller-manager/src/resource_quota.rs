@@ -164,14 +164,14 @@ mod tests {
             quota.into(),
         ];
         let bench = Bench::new(Runner::new("kcm", vec![Box::new(ResourceQuotas)]), objects);
-        let stored = bench.api.get::<ResourceQuota>("d", "q").expect("it exists");
+        let stored = bench.api.get::<ResourceQuota>("d", "q").expect("the object exists");
         let used = stored.status.used.iter().map(|(name, quantity)| format!("{name}={quantity}"));
         assert_eq!(used.collect::<Vec<_>>().join(" "), expect);
         assert_eq!(stored.status.hard, stored.spec.hard);
     }
 
     #[test]
-    fn pods_that_have_not_ended_count() {
+    fn counts_non_terminal_pods() {
         check(
             r#""hard": {"pods": "5", "requests.cpu": "1", "cpu": "1", "limits.cpu": "4"}"#,
             "cpu=400m limits.cpu=2 pods=3 requests.cpu=400m",
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn affinity_across_namespaces_is_a_scope() {
+    fn supports_cross_namespace_affinity_scope() {
         let scope = r#"{"scopeName": "CrossNamespacePodAffinity", "operator": "Exists"}"#;
         let near = |more: &str| -> Pod {
             object(&format!(
@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn attributes_of_volumes_are_a_scope_of_claims() {
+    fn supports_volume_attributes_class_scope() {
         let gold =
             r#"{"scopeName": "VolumeAttributesClass", "operator": "In", "values": ["gold"]}"#;
         let none = r#"{"scopeName": "VolumeAttributesClass", "operator": "DoesNotExist"}"#;
@@ -236,14 +236,14 @@ mod tests {
     }
 
     #[test]
-    fn what_is_freed_is_counted_anew() {
+    fn recalculates_usage_after_deletion() {
         let quota: ResourceQuota = object(
             r#"{"metadata": {"name": "q", "namespace": "d"}, "spec": {"hard": {"pods": "2"}}}"#,
         );
         let runner = Runner::new("kcm", vec![Box::new(ResourceQuotas)]);
         let mut bench = Bench::new(runner, [quota.into(), pod("a", "1", "Running").into()]);
         let used = |bench: &Bench<Runner>| {
-            let quota = bench.api.get::<ResourceQuota>("d", "q").expect("it exists");
+            let quota = bench.api.get::<ResourceQuota>("d", "q").expect("the object exists");
             quota.status.used.get("pods").expect("it is counted").to_string()
         };
         assert_eq!(used(&bench), "1");

@@ -61,7 +61,7 @@ impl Reconcile for RootCa {
                 ..ObjectMeta::default()
             };
             let map = ConfigMap { metadata: Arc::new(meta), ..ConfigMap::default() };
-            plan.create(self.filled(map)).or_exists();
+            plan.create(self.filled(map)).ignore_exists();
             return plan;
         };
         let told = map.metadata.annotations.get(ABOUT) == Some(&DESCRIPTION);

@@ -41,7 +41,7 @@ impl Reconcile for ServiceAccounts {
                 ..ObjectMeta::default()
             };
             let account = ServiceAccount { metadata: Arc::new(meta), ..ServiceAccount::default() };
-            plan.create(account).or_exists();
+            plan.create(account).ignore_exists();
         }
         plan
     }

@@ -125,16 +125,16 @@ mod tests {
     const BOT: &str = r#""kubernetes.io/service-account.name": "bot""#;
 
     #[test]
-    fn a_secret_that_asks_for_a_token_gets_it() {
+    fn populates_token_secret() {
         let mut bench = check(BOT, false, "ca.crt,namespace,token b");
         bench.take_log();
-        let token = bench.api.get::<Secret>("d", "s").expect("it is there");
+        let token = bench.api.get::<Secret>("d", "s").expect("the object exists");
         let token = String::from_utf8(token.data.get("token").expect("a token").0.to_vec());
         assert_eq!(token.expect("text").split('.').count(), 3);
     }
 
     #[test]
-    fn a_secret_goes_with_its_account() {
+    fn deletes_secret_with_its_service_account() {
         check(BOT, true, "gone");
         let mut bench = check(BOT, false, "ca.crt,namespace,token b");
         bench.remove::<ServiceAccount>("d", "bot");
@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_of_an_earlier_account_of_the_name_goes() {
+    fn deletes_secret_with_stale_service_account_uid() {
         let other = format!(r#"{BOT}, "kubernetes.io/service-account.uid": "old""#);
         check(&other, false, "gone");
     }

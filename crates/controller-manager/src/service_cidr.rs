@@ -157,7 +157,7 @@ mod tests {
     }
 
     fn reason(bench: &Bench<Runner>) -> String {
-        let range = bench.api.get::<ServiceCIDR>("", "r").expect("it stays");
+        let range = bench.api.get::<ServiceCIDR>("", "r").expect("the object still exists");
         let ready = range.status.conditions.first().expect("a condition");
         format!("{} {}", ready.status, ready.reason)
     }
@@ -166,7 +166,7 @@ mod tests {
     fn a_range_is_protected_and_ready() {
         let bench = bench(vec![range(false).into()]);
         assert_eq!(reason(&bench), "True ");
-        let range = bench.api.get::<ServiceCIDR>("", "r").expect("it stays");
+        let range = bench.api.get::<ServiceCIDR>("", "r").expect("the object still exists");
         assert_eq!(range.metadata.finalizers.as_slice(), [FINALIZER]);
     }
 

@@ -87,19 +87,19 @@ mod tests {
         let runner = Runner::new("kcm", vec![Box::new(StaleDisruption)]);
         let mut bench = Bench::new(runner, [pod.into()]);
         bench.run(Duration::secs(seconds));
-        let pod = bench.api.get::<Pod>("d", "p").expect("it is there");
+        let pod = bench.api.get::<Pod>("d", "p").expect("the object exists");
         let known = &pod.status.conditions[0];
         assert_eq!(format!("{} {}", known.status, known.reason).trim_end(), expect);
     }
 
     #[test]
-    fn a_pod_that_was_not_deleted_after_all_is_no_target_any_more() {
+    fn resets_stale_disruption_target() {
         check("", 119, "True EvictionByEvictionAPI");
         check("", 121, "False");
     }
 
     #[test]
-    fn the_end_of_a_pod_keeps_its_reason() {
+    fn terminated_pod_keeps_its_disruption_reason() {
         check(r#""phase": "Failed","#, 300, "True EvictionByEvictionAPI");
     }
 }

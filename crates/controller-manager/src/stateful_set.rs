@@ -59,14 +59,14 @@ impl Reconcile for StatefulSets {
             .collect();
         plan.batch(claimed.writes);
         let history = revisions::history(cx.revisions().owned_by(&set.metadata.uid));
-        let mut look = Look::new(cx, set, &history, plan);
-        look.sort(&owned);
+        let mut sync = StatefulSetSync::new(cx, set, &history, plan);
+        sync.sort(&owned);
         if set.metadata.deletion_timestamp.is_none() {
-            look.establish();
+            sync.establish();
         }
-        look.write_status();
-        look.forget_history(&history, &owned);
-        look.plan
+        sync.write_status();
+        sync.forget_history(&history, &owned);
+        sync.plan
     }
 }
 
@@ -78,7 +78,7 @@ struct Revision {
 }
 
 /// The state of one StatefulSet reconcile.
-struct Look<'a> {
+struct StatefulSetSync<'a> {
     cx: Cx<'a>,
     set: &'a StatefulSet,
     current: Revision,
@@ -91,13 +91,13 @@ struct Look<'a> {
     plan: Plan,
 }
 
-impl<'a> Look<'a> {
+impl<'a> StatefulSetSync<'a> {
     fn new(
         cx: &Cx<'a>,
         set: &'a StatefulSet,
         history: &[&ControllerRevision],
         mut plan: Plan,
-    ) -> Look<'a> {
+    ) -> StatefulSetSync<'a> {
         let collisions = set.status.collision_count.unwrap_or(0);
         let next = history.last().map_or(0, |last| last.revision) + 1;
         let data = revisions::data(&set.spec.template);
@@ -115,7 +115,7 @@ impl<'a> Look<'a> {
             }
             None => {
                 let revision = revisions::new(set, &set.spec.template, next, HASH_LABEL, &hash);
-                plan.create(revision).or_exists();
+                plan.create(revision).ignore_exists();
                 name
             }
         };
@@ -138,7 +138,7 @@ impl<'a> Look<'a> {
             conditions: set.status.conditions.clone(),
             ..StatefulSetStatus::default()
         };
-        Look {
+        StatefulSetSync {
             cx: *cx,
             set,
             current,
@@ -303,9 +303,9 @@ impl<'a> Look<'a> {
         let (name, set) = (pod.metadata.name.clone(), &self.set.metadata.name);
         let mut write = Write::create(pod);
         let message = format!("Create Pod {name} in StatefulSet {set} successful");
-        write.said(EventSpec::new(self.set, "Normal", "SuccessfulCreate", message));
+        write.on_success(EventSpec::new(self.set, "Normal", "SuccessfulCreate", message));
         let message = format!("Create Pod {name} in StatefulSet {set} failed error: {{error}}");
-        write.or_said(EventSpec::new(self.set, "Warning", "FailedCreate", message));
+        write.on_failure(EventSpec::new(self.set, "Warning", "FailedCreate", message));
         // The status counts the Pod once it appears in the cache.
         self.plan.batch(vec![write]);
     }
@@ -317,12 +317,12 @@ impl<'a> Look<'a> {
         let (name, set) = (claim.metadata.name.clone(), &self.set.metadata.name);
         let mut write = Write::create(claim);
         let message = format!("Create Claim {name} Pod {pod} in StatefulSet {set} success");
-        write.said(EventSpec::new(self.set, "Normal", "SuccessfulCreate", message));
+        write.on_success(EventSpec::new(self.set, "Normal", "SuccessfulCreate", message));
         let message = format!(
             "Create Claim {name} for Pod {pod} in StatefulSet {set} failed error: {{error}}"
         );
-        write.or_said(EventSpec::new(self.set, "Warning", "FailedCreate", message));
-        write.or_exists();
+        write.on_failure(EventSpec::new(self.set, "Warning", "FailedCreate", message));
+        write.ignore_exists();
         self.plan.batch(vec![write]);
     }
 
@@ -330,9 +330,9 @@ impl<'a> Look<'a> {
         let (name, set) = (&pod.metadata.name, &self.set.metadata.name);
         let mut write = Write::delete(pod, Default::default());
         let message = format!("Delete Pod {name} in StatefulSet {set} successful");
-        write.said(EventSpec::new(self.set, "Normal", "SuccessfulDelete", message));
+        write.on_success(EventSpec::new(self.set, "Normal", "SuccessfulDelete", message));
         let message = format!("Delete Pod {name} in StatefulSet {set} failed error: {{error}}");
-        write.or_said(EventSpec::new(self.set, "Warning", "FailedDelete", message));
+        write.on_failure(EventSpec::new(self.set, "Warning", "FailedDelete", message));
         self.plan.batch(vec![write]);
         self.count_revision(identity::revision_of(pod).unwrap_or(""), -1);
     }

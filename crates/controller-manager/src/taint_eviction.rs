@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn an_intolerant_pod_goes_at_once() {
+    fn evicts_pod_without_toleration_immediately() {
         let mut bench = check(Some(0), 0, "~Pod/status p; -Pod p");
         assert_eq!(
             bench.take_events(),
@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn the_end_of_the_taint_cancels_the_eviction() {
+    fn removing_the_taint_cancels_eviction() {
         let mut bench = check(Some(300), 100, "");
         bench.edit::<Node>("", "n1", |node| Arc::make_mut(&mut node.spec).taints.clear());
         bench.run(Duration::secs(1000));

@@ -68,14 +68,14 @@ mod tests {
     }
 
     #[test]
-    fn only_no_execute_taints_drive_pods_away() {
+    fn only_no_execute_taints_evict() {
         check("a:NoSchedule", "", Stay::Forever);
         check("a:NoExecute", "", Stay::No);
         check("a:NoExecute", "b", Stay::No);
     }
 
     #[test]
-    fn the_shortest_stay_counts() {
+    fn shortest_toleration_wins() {
         check("a:NoExecute b:NoExecute", "a=300 b=20", Stay::For(Duration::secs(20)));
         check("a:NoExecute", "*", Stay::Forever);
         check("a:NoExecute", "a=0", Stay::No);

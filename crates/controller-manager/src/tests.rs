@@ -102,7 +102,7 @@ fn a_deployment_runs_and_its_service_finds_it() {
     let mut world = world();
     run(&mut world, 20, &["n1", "n2"]);
     assert_eq!((count::<ReplicaSet>(&world), count::<Pod>(&world)), (1, 3));
-    let deployment = world.api.get::<Deployment>("d", "web").expect("it exists");
+    let deployment = world.api.get::<Deployment>("d", "web").expect("the object exists");
     assert_eq!(deployment.status.available_replicas, 3);
     let slices = world.api.all::<EndpointSlice>();
     assert_eq!(slices[0].endpoints.len(), 3);
@@ -113,7 +113,7 @@ fn a_deployment_runs_and_its_service_finds_it() {
 }
 
 #[test]
-fn a_settled_cluster_is_left_alone() {
+fn converged_cluster_causes_no_writes() {
     let mut world = world();
     run(&mut world, 60, &["n1", "n2"]);
     world.take_log();
@@ -122,7 +122,7 @@ fn a_settled_cluster_is_left_alone() {
 }
 
 #[test]
-fn the_pods_of_a_dead_node_come_up_elsewhere() {
+fn pods_of_failed_node_are_recreated_elsewhere() {
     let mut world = world();
     run(&mut world, 20, &["n1", "n2"]);
     run(&mut world, 600, &["n2"]);
@@ -142,7 +142,7 @@ fn the_pods_of_a_dead_node_come_up_elsewhere() {
 }
 
 #[test]
-fn a_deleted_deployment_takes_everything_with_it() {
+fn deployment_deletion_cascades() {
     for policy in ["Background", "Foreground"] {
         let mut world = world();
         run(&mut world, 20, &["n1", "n2"]);
@@ -150,7 +150,7 @@ fn a_deleted_deployment_takes_everything_with_it() {
             DeleteOptions { propagation_policy: Some(policy.into()), ..DeleteOptions::default() };
         world
             .ask(&Request::delete(Deployment::INFO, &Key::new("d", "web"), options))
-            .expect("it may");
+            .expect("the request succeeds");
         run(&mut world, 20, &["n1", "n2"]);
         let left = (count::<Deployment>(&world), count::<ReplicaSet>(&world), count::<Pod>(&world));
         assert_eq!(left, (0, 0, 0), "{policy}");
@@ -158,11 +158,11 @@ fn a_deleted_deployment_takes_everything_with_it() {
 }
 
 #[test]
-fn a_deleted_namespace_is_emptied_and_goes() {
+fn deleted_namespace_is_emptied_and_removed() {
     let mut world = world();
     run(&mut world, 20, &["n1", "n2"]);
     let delete = Request::delete(Namespace::INFO, &Key::new("", "d"), DeleteOptions::default());
-    world.ask(&delete).expect("it may");
+    world.ask(&delete).expect("the request succeeds");
     world.edit::<Namespace>("", "d", |namespace| {
         Arc::make_mut(&mut namespace.status).phase = lit!("Terminating");
     });

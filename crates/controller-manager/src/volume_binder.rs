@@ -258,7 +258,7 @@ fn bind(now: Instant, volume: &PersistentVolume, claim: &PersistentVolumeClaim, 
 }
 
 /// Whether the reference points to this PVC, by UID or (if pre-bound) by name alone.
-fn means(reference: &ObjectReference, claim: &PersistentVolumeClaim) -> bool {
+fn refers_to(reference: &ObjectReference, claim: &PersistentVolumeClaim) -> bool {
     reference.name == claim.metadata.name
         && reference.namespace == claim.metadata.namespace
         && (reference.uid.is_empty() || reference.uid == claim.metadata.uid)

@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn a_claim_that_asks_for_more_is_left_to_its_driver() {
+    fn leaves_expansion_to_the_driver() {
         check(
             "3Gi",
             "Normal ExternalExpanding: waiting for an external controller to expand this PVC",
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn a_claim_that_has_what_it_asks_for_is_not_spoken_of() {
+    fn no_event_when_size_is_satisfied() {
         check("2Gi", "");
         check("1Gi", "");
     }

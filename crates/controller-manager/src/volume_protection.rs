@@ -170,7 +170,7 @@ mod tests {
     use client::testing::{Bench, object};
 
     #[test]
-    fn a_claim_stays_while_a_pod_uses_it() {
+    fn protects_pvc_in_use() {
         let claim: PersistentVolumeClaim =
             object(r#"{"metadata": {"name": "c", "namespace": "d"}}"#);
         let pod: Pod = object(
@@ -183,7 +183,7 @@ mod tests {
         let key = Key::new("d", "c");
         let delete =
             api::wire::Request::delete(PersistentVolumeClaim::INFO, &key, Default::default());
-        bench.ask(&delete).expect("it may");
+        bench.ask(&delete).expect("the request succeeds");
         assert_eq!(bench.take_log(), "");
         bench.remove::<Pod>("d", "p");
         assert_eq!(bench.take_log(), "~PersistentVolumeClaim c");
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bound_volume_stays() {
+    fn protects_bound_pv() {
         let volume = |phase: &str| {
             object::<PersistentVolume>(&format!(
                 r#"{{"metadata": {{"name": "v", "deletionTimestamp": "2026-01-01T00:00:00Z",
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn a_class_of_attributes_stays_while_a_volume_has_it() {
+    fn protects_attributes_class_in_use() {
         let class: VolumeAttributesClass = object(
             r#"{"metadata": {"name": "gold", "finalizers": ["kubernetes.io/vac-protection"], "deletionTimestamp":
             "2026-01-01T00:00:00Z"}, "driverName": "disk.example.com"}"#,

@@ -74,9 +74,9 @@ fn check(case: &Json, proxy: &Proxy, flow: &Json) -> Result<(), String> {
     let port = flow.get("destPort").and_then(Json::as_i64).unwrap_or(0) as u16;
     let protocol = Protocol::of(&text(flow, "protocol").to_ascii_uppercase()).unwrap_or_default();
     let packet = Packet::new(protocol, from, 30000, to, port);
-    let own = from.is_loopback() || strings(case, "nodeIPs").any(|ip| ip == from.to_string());
+    let is_node = from.is_loopback() || strings(case, "nodeIPs").any(|ip| ip == from.to_string());
     let view = proxy.view("test-node").ok_or("the node is not known")?;
-    let reach = reachable(&view, &packet, if own { Entry::Local } else { Entry::Arrived });
+    let reach = reachable(&view, &packet, if is_node { Entry::Local } else { Entry::Arrived });
     let mut got: Vec<String> = reach.endpoints.iter().map(|at| at.to_string()).collect();
     if got.is_empty() {
         got.extend(reach.word.map(String::from));
@@ -92,7 +92,7 @@ fn check(case: &Json, proxy: &Proxy, flow: &Json) -> Result<(), String> {
 fn proxy_of(case: &Json, test: &str) -> Proxy {
     let flag = |key| case.at(&["config", key]).and_then(Json::as_bool).unwrap_or(false);
     let blocks = |list: &[&str]| -> Vec<Cidr> {
-        list.iter().map(|block| block.parse().expect("a sound block")).collect()
+        list.iter().map(|block| block.parse().expect("a valid CIDR")).collect()
     };
     let node_ports: &[&str] = if test.contains("localhost_in_nodeport-addresses") {
         &["192.168.0.0/24", "127.0.0.1/32"]

@@ -13,7 +13,7 @@ use network::{Cidr, Family, IpAddr};
 use crate::config::Config;
 use crate::endpoints::{Choice, Endpoint};
 use crate::names::{Purpose, endpoint_chain, service_chain};
-use crate::service::PortFacts;
+use crate::service::ServicePortInfo;
 
 /// The rules of one Service port, by the fixed chain that holds them.
 #[derive(Clone, Debug, Default)]
@@ -35,7 +35,7 @@ pub struct Block {
 }
 
 /// Builds an endpoint's chain, which masquerades hairpin traffic and then DNATs to the endpoint.
-pub fn endpoint_rules(facts: &PortFacts, endpoint: &Endpoint) -> Arc<Chain> {
+pub fn endpoint_rules(facts: &ServicePortInfo, endpoint: &Endpoint) -> Arc<Chain> {
     let at = endpoint.at.to_string();
     let name = endpoint_chain(&facts.name, facts.protocol, &at);
     let comment = Match::Comment(facts.name.clone());
@@ -52,7 +52,7 @@ pub fn endpoint_rules(facts: &PortFacts, endpoint: &Endpoint) -> Arc<Chain> {
 /// Builds one node's rules for a port. `chains` holds the chain of each of `endpoints`, in the same
 /// order.
 pub fn rules_of(
-    facts: &PortFacts,
+    facts: &ServicePortInfo,
     chains: &[Arc<Chain>],
     endpoints: &[Endpoint],
     choice: &Choice,
@@ -98,7 +98,7 @@ pub fn rules_of(
 }
 
 struct Writer<'a> {
-    facts: &'a PortFacts,
+    facts: &'a ServicePortInfo,
     chains: &'a [Arc<Chain>],
     endpoints: &'a [Endpoint],
     choice: &'a Choice,
@@ -133,14 +133,14 @@ impl Writer<'_> {
     }
 
     fn cluster_chain(&self) -> Arc<Chain> {
-        let hides = !self.facts.internal_local;
-        let spread = || self.spread(Purpose::Cluster, &self.choice.cluster, hides);
+        let masquerades = !self.facts.internal_local;
+        let spread = || self.spread(Purpose::Cluster, &self.choice.cluster, masquerades);
         self.cluster.get_or_init(spread).clone()
     }
 
     fn local_chain(&self) -> Arc<Chain> {
-        let hides = self.facts.internal_local;
-        let spread = || self.spread(Purpose::Local, &self.choice.local, hides);
+        let masquerades = self.facts.internal_local;
+        let spread = || self.spread(Purpose::Local, &self.choice.local, masquerades);
         self.local.get_or_init(spread).clone()
     }
 
@@ -149,11 +149,11 @@ impl Writer<'_> {
     }
 
     /// Builds a chain that picks an endpoint by session affinity, or else uniformly at random.
-    fn spread(&self, purpose: Purpose, picked: &[usize], hides: bool) -> Arc<Chain> {
+    fn spread(&self, purpose: Purpose, picked: &[usize], masquerades: bool) -> Arc<Chain> {
         let facts = self.facts;
         let mut rules = Vec::new();
-        if hides {
-            rules.extend(self.hide_strangers());
+        if masquerades {
+            rules.extend(self.masquerade_non_pod_traffic());
         }
         let arrow = |i: usize| self.comment(format!("{} -> {}", facts.name, self.endpoints[i].at));
         if let Some(seconds) = facts.affinity_seconds {
@@ -174,7 +174,7 @@ impl Writer<'_> {
     }
 
     /// Masquerades traffic to the cluster IP that doesn't come from a Pod.
-    fn hide_strangers(&self) -> Option<Arc<Rule>> {
+    fn masquerade_non_pod_traffic(&self) -> Option<Arc<Rule>> {
         let facts = self.facts;
         let from = if self.config.masquerade_all {
             None
@@ -203,9 +203,9 @@ impl Writer<'_> {
                 let from = Match::Source(pods, Sense::Is);
                 rules.push(Rule::new(vec![from, note("pod traffic for")], cluster.clone()));
             }
-            let own = |before| vec![note(before), Match::SourceLocal];
-            rules.push(Rule::new(own("masquerade LOCAL traffic for"), mark()));
-            rules.push(Rule::new(own("route LOCAL traffic for"), cluster));
+            let on_node = |before| vec![note(before), Match::SourceLocal];
+            rules.push(Rule::new(on_node("masquerade LOCAL traffic for"), mark()));
+            rules.push(Rule::new(on_node("route LOCAL traffic for"), cluster));
         }
         if has_endpoints {
             let next = if facts.external_local { self.local_chain() } else { self.cluster_chain() };
@@ -222,8 +222,8 @@ impl Writer<'_> {
         let from =
             |block| Rule::new(vec![Match::Source(block, Sense::Is), text()], Target::to(outside));
         let mut rules: Vec<_> = facts.source_ranges.iter().map(|range| from(*range)).collect();
-        let own = |range: &Cidr| node_ips.iter().any(|ip| range.contains(*ip));
-        if facts.source_ranges.iter().any(own) {
+        let on_node = |range: &Cidr| node_ips.iter().any(|ip| range.contains(*ip));
+        if facts.source_ranges.iter().any(on_node) {
             rules.extend(facts.balancer_ips.iter().map(|ip| from(Cidr::host(*ip))));
         }
         let rest =
@@ -284,7 +284,7 @@ pub fn node_port_jumps(config: &Config, family: Family, node_ips: &[IpAddr]) -> 
                 Family::V4 => "127.0.0.0/8",
                 Family::V6 => "::1/128",
             };
-            let loopback = loopback.parse().expect("a sound block");
+            let loopback = loopback.parse().expect("a valid CIDR");
             matches.insert(0, Match::Destination(loopback, Sense::Not));
         }
         return vec![Rule::new(matches, jump())];

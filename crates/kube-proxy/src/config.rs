@@ -23,7 +23,7 @@ pub struct Config {
 impl Default for Config {
     fn default() -> Config {
         Config {
-            cluster_cidrs: vec!["10.244.0.0/16".parse().expect("a sound block")],
+            cluster_cidrs: vec!["10.244.0.0/16".parse().expect("a valid CIDR")],
             masquerade_all: false,
             masquerade_mark: 1 << 14,
             localhost_node_ports: true,

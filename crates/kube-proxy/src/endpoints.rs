@@ -10,7 +10,7 @@ use api::discovery::v1::EndpointSlice;
 use base::{BTreeMap, Str};
 use network::{Family, SocketAddr};
 
-use crate::service::PortFacts;
+use crate::service::ServicePortInfo;
 
 /// One endpoint of a Service port.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ impl Endpoint {
 /// Collects a port's endpoints from all of the Service's slices, sorted as strings. Of duplicates,
 /// the first is kept.
 pub fn endpoints_of(
-    facts: &PortFacts,
+    facts: &ServicePortInfo,
     slices: &BTreeMap<Str, Arc<EndpointSlice>>,
 ) -> Vec<Endpoint> {
     let family = match facts.family {
@@ -106,7 +106,7 @@ enum Topology<'a> {
 }
 
 /// Chooses the endpoints that a node uses.
-pub fn choose(facts: &PortFacts, endpoints: &[Endpoint], node: &str, zone: &str) -> Choice {
+pub fn choose(facts: &ServicePortInfo, endpoints: &[Endpoint], node: &str, zone: &str) -> Choice {
     let pick = |keep: &dyn Fn(&Endpoint) -> bool| -> Vec<usize> {
         let kept = endpoints.iter().enumerate().filter(|(_, endpoint)| keep(endpoint));
         kept.map(|(i, _)| i).collect()
@@ -176,7 +176,7 @@ fn fits(endpoint: &Endpoint, topology: Topology<'_>) -> bool {
 }
 
 /// Whether the choice is the same on every node.
-pub fn is_everywhere_equal(facts: &PortFacts, endpoints: &[Endpoint]) -> bool {
+pub fn is_everywhere_equal(facts: &ServicePortInfo, endpoints: &[Endpoint]) -> bool {
     let hinted = endpoints.iter().any(|e| !e.zones.is_empty() || !e.nodes.is_empty());
     !facts.uses_local() && !hinted
 }

@@ -3,8 +3,8 @@
 use super::*;
 use network::Protocol;
 
-fn facts(flags: &str) -> PortFacts {
-    PortFacts {
+fn facts(flags: &str) -> ServicePortInfo {
+    ServicePortInfo {
         name: "ns/svc".into(),
         port_name: Str::new(),
         family: Family::V4,
@@ -69,23 +69,23 @@ fn by_default_all_ready_endpoints_serve() {
 }
 
 #[test]
-fn terminating_endpoints_serve_when_nobody_else_does() {
+fn falls_back_to_terminating_endpoints() {
     check("", "a@here:dead b@there:terminating", "b||b");
 }
 
 #[test]
-fn internal_local_traffic_stays_here_and_may_find_nothing() {
+fn internal_local_policy_uses_only_local_endpoints() {
     check("internal", "a@here b@there", "|a|a");
     check("internal", "b@there", "||");
 }
 
 #[test]
-fn external_local_traffic_stays_here_while_cluster_traffic_does_not() {
+fn external_local_policy_does_not_affect_cluster_traffic() {
     check("external nodeport", "a@here b@there", "ab|a|ab");
 }
 
 #[test]
-fn external_policy_without_an_outside_port_changes_nothing() {
+fn external_policy_needs_an_external_port() {
     check("external", "a@here b@there", "ab||ab");
 }
 

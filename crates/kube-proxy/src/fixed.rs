@@ -113,7 +113,7 @@ fn martians(config: &Config, family: Family) -> Vec<Arc<Rule>> {
     if family == Family::V6 || !config.localhost_node_ports {
         return Vec::new();
     }
-    let loopback: Cidr = "127.0.0.0/8".parse().expect("a sound block");
+    let loopback: Cidr = "127.0.0.0/8".parse().expect("a valid CIDR");
     let matches = vec![
         Match::Source(loopback, Sense::Not),
         Match::Destination(loopback, Sense::Is),

@@ -15,6 +15,6 @@ pub mod ruleset;
 pub mod service;
 
 pub use config::Config;
-pub use memory::{Memories, Passages};
+pub use memory::{DataPlane, Memories};
 pub use proxy::{Proxy, Synced};
 pub use ruleset::{NodeInfo, NodeView, RuleSet};

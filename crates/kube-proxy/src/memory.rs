@@ -14,8 +14,8 @@ pub struct Memories {
 
 impl Memories {
     /// Combines the state with the rules of `proxy` at `now`, as [`network::request`] needs.
-    pub fn with_proxy<'a>(&'a mut self, proxy: &'a Proxy, now: Instant) -> Passages<'a> {
-        Passages { proxy, now, memories: self }
+    pub fn with_proxy<'a>(&'a mut self, proxy: &'a Proxy, now: Instant) -> DataPlane<'a> {
+        DataPlane { proxy, now, memories: self }
     }
 
     /// Clears the conntrack entries of removed endpoints.
@@ -40,13 +40,13 @@ impl Memories {
 
 /// The rules and conntrack state of all nodes, borrowed for one request.
 #[derive(Debug)]
-pub struct Passages<'a> {
+pub struct DataPlane<'a> {
     proxy: &'a Proxy,
     now: Instant,
     memories: &'a mut Memories,
 }
 
-impl NodeTables for Passages<'_> {
+impl NodeTables for DataPlane<'_> {
     fn with(&mut self, node: &str, visit: &mut dyn FnMut(&dyn Tables, &mut NodeState)) {
         let Some(view) = self.proxy.view_at(node, self.now) else { return };
         match self.memories.nodes.get_mut(node) {

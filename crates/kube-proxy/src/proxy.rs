@@ -23,7 +23,7 @@ use network::{
 use crate::config::Config;
 use crate::endpoints::endpoints_of;
 use crate::ruleset::{NodeInfo, NodeView, RuleSet, Slices};
-use crate::service::{HEADLESS_LABEL, PortFacts, ports_of};
+use crate::service::{HEADLESS_LABEL, ServicePortInfo, ports_of};
 
 /// The label of an EndpointSlice that names its Service.
 pub const SERVICE_NAME_LABEL: &str = "kubernetes.io/service-name";
@@ -32,7 +32,7 @@ const ZONE_LABEL: &str = "topology.kubernetes.io/zone";
 /// Rules are not published more often than this.
 const SYNC_PERIOD_MIN: Duration = Duration::secs(1);
 /// How long a rule set is kept after every node has replaced it.
-const REMEMBERED: Duration = Duration::secs(12);
+const HISTORY_RETENTION: Duration = Duration::secs(12);
 
 /// The kube-proxies of a cluster. A copy is cheap.
 #[derive(Clone, Debug)]
@@ -283,7 +283,7 @@ impl Proxy {
             self.publications += 1;
             let (number, rules) = (self.publications, self.published.clone());
             self.recent.push_back(Published { at: now, number, rules });
-            let old = |known: &Published| known.at + self.delay + REMEMBERED <= now;
+            let old = |known: &Published| known.at + self.delay + HISTORY_RETENTION <= now;
             while self.recent.get(1).is_some_and(old) {
                 self.recent.pop_front();
             }
@@ -387,7 +387,7 @@ fn service_of(slice: &EndpointSlice) -> Option<Key> {
 }
 
 /// Returns the datagram endpoints that have stopped serving.
-fn gone(facts: &PortFacts, old: &Slices, new: &Slices) -> Vec<(SocketAddr, Protocol)> {
+fn gone(facts: &ServicePortInfo, old: &Slices, new: &Slices) -> Vec<(SocketAddr, Protocol)> {
     if facts.protocol != Protocol::Udp {
         return Vec::new();
     }

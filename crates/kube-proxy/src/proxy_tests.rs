@@ -78,8 +78,8 @@ fn proxy(change: impl FnOnce(&mut ServiceSpec), endpoints: &str) -> Proxy {
 fn check(proxy: &Proxy, from: &str, to: &str, want: &str) {
     let (from, to): (IpAddr, SocketAddr) = (from.parse().unwrap(), to.parse().unwrap());
     let packet = Packet::new(Protocol::Tcp, from, 12345, to.ip(), to.port());
-    let own = from.to_string() == "192.168.0.1";
-    let entry = if own { Entry::Local } else { Entry::Arrived };
+    let is_node = from.to_string() == "192.168.0.1";
+    let entry = if is_node { Entry::Local } else { Entry::Arrived };
     let reach = reachable(&proxy.view("node-1").unwrap(), &packet, entry);
     let mut got: Vec<String> = reach.endpoints.iter().map(|e| e.to_string()).collect();
     got.extend(reach.word.filter(|_| got.is_empty()).map(String::from));
@@ -97,7 +97,7 @@ fn a_pod_reaches_every_endpoint_and_keeps_its_address() {
 }
 
 #[test]
-fn a_pod_that_reaches_itself_is_hidden() {
+fn hairpin_traffic_is_masqueraded() {
     check(
         &proxy(|_| {}, "10.244.1.2@node-1"),
         "10.244.1.2",
@@ -126,7 +126,7 @@ fn external_local_traffic_without_local_endpoints_is_dropped() {
 }
 
 #[test]
-fn source_ranges_let_only_their_senders_through() {
+fn source_ranges_block_other_sources() {
     let ranges = |spec: &mut ServiceSpec| {
         spec.load_balancer_source_ranges = [Str::from("203.0.113.0/24")].into_iter().collect();
     };
@@ -155,7 +155,7 @@ fn a_health_check_port_counts_local_endpoints() {
 }
 
 #[test]
-fn a_sticky_client_stays_with_its_endpoint() {
+fn session_affinity_keeps_the_endpoint() {
     let sticky = |spec: &mut ServiceSpec| spec.session_affinity = "ClientIP".into();
     let proxy = proxy(sticky, BOTH);
     let (view, mut state) = (proxy.view("node-1").unwrap(), NodeState::default());
@@ -212,7 +212,7 @@ fn a_node_whose_proxy_stopped_keeps_its_rules() {
 }
 
 #[test]
-fn a_datagram_endpoint_that_goes_away_is_reported_once() {
+fn removed_datagram_endpoint_is_reported_once() {
     let mut proxy = Proxy::new(Config::default());
     proxy.set_service(&service(|spec| spec.ports[0].protocol = "UDP".into()));
     proxy.set_slice(slice("web", "web-1", "UDP", BOTH));
@@ -262,7 +262,7 @@ fn after_a_start_nothing_is_published_until_both_kinds_were_listed() {
 }
 
 #[test]
-fn nodes_remember_connections_until_their_endpoint_is_gone() {
+fn conntrack_entries_last_until_endpoint_is_removed() {
     let mut proxy = Proxy::new(Config::default());
     proxy.set_node(&node("node-1", "192.168.0.1", "a"));
     proxy.set_service(&service(|spec| spec.ports[0].protocol = "UDP".into()));
@@ -282,7 +282,7 @@ fn nodes_remember_connections_until_their_endpoint_is_gone() {
 }
 
 #[test]
-fn each_node_has_new_rules_after_a_time_of_its_own() {
+fn each_node_applies_rules_after_its_delay() {
     let delay = Duration::secs(2);
     let mut proxy = Proxy::new(Config { delay, ..Config::default() });
     let names: Vec<String> = (0..40).map(|n| format!("node-{n}")).collect();
@@ -303,7 +303,7 @@ fn each_node_has_new_rules_after_a_time_of_its_own() {
     };
     let mut times = Vec::new();
     for name in &names {
-        let since = proxy.let_go(name, to, gone).expect("the node has heard of it");
+        let since = proxy.let_go(name, to, gone).expect("the node has received the rules");
         assert!(
             (Duration::millis(200)..=delay).contains(&(since - change)),
             "{name}: {:?}",

@@ -16,7 +16,7 @@ use crate::config::Config;
 use crate::endpoints::{Endpoint, choose, endpoints_of, is_everywhere_equal};
 use crate::fixed::{CHAINS, Fixed, masquerading};
 use crate::health;
-use crate::service::PortFacts;
+use crate::service::ServicePortInfo;
 
 /// EndpointSlices of one Service by name.
 pub type Slices = Arc<BTreeMap<Str, Arc<EndpointSlice>>>;
@@ -44,7 +44,7 @@ struct ServiceRules {
 
 #[derive(Debug)]
 struct PortRules {
-    facts: Arc<PortFacts>,
+    facts: Arc<ServicePortInfo>,
     slices: Slices,
     compiled: OnceLock<Compiled>,
 }
@@ -84,7 +84,7 @@ impl RuleSet {
     }
 
     /// Sets the ports of a Service; with none, the Service has no rules.
-    pub fn set_service(&mut self, key: &Key, ports: Vec<PortFacts>, slices: Slices) {
+    pub fn set_service(&mut self, key: &Key, ports: Vec<ServicePortInfo>, slices: Slices) {
         let old = self.services.get(key).cloned();
         let same = |old: &Arc<ServiceRules>| {
             old.ports.len() == ports.len()
@@ -144,7 +144,7 @@ impl RuleSet {
     }
 
     /// The ports of a Service.
-    pub fn facts(&self, key: &Key) -> Vec<Arc<PortFacts>> {
+    pub fn facts(&self, key: &Key) -> Vec<Arc<ServicePortInfo>> {
         let service = self.services.get(key);
         service.iter().flat_map(|s| &s.ports).map(|port| port.facts.clone()).collect()
     }
@@ -155,7 +155,12 @@ impl RuleSet {
     }
 
     /// Looks up the Service port at an address.
-    pub fn service_at(&self, ip: IpAddr, port: u16, protocol: Protocol) -> Option<&PortFacts> {
+    pub fn service_at(
+        &self,
+        ip: IpAddr,
+        port: u16,
+        protocol: Protocol,
+    ) -> Option<&ServicePortInfo> {
         let (key, i) = self.by_address.get(&(ip, port, protocol))?.first()?;
         self.services.get(key).map(|service| &*service.ports[*i].facts)
     }
@@ -195,7 +200,7 @@ impl RuleSet {
 }
 
 impl PortRules {
-    fn new(facts: Arc<PortFacts>, slices: &Slices) -> PortRules {
+    fn new(facts: Arc<ServicePortInfo>, slices: &Slices) -> PortRules {
         PortRules { facts, slices: slices.clone(), compiled: OnceLock::new() }
     }
 
@@ -305,7 +310,7 @@ impl NodeView<'_> {
             let chains = names.iter().map(|name| {
                 let mut rules = self.fixed(table, name, family).to_vec();
                 for block in &blocks {
-                    rules.extend(part_of(block, table, name).iter().cloned());
+                    rules.extend(rules_in_chain(block, table, name).iter().cloned());
                 }
                 if (table, *name) == (Table::Nat, "KUBE-SERVICES") {
                     rules.extend(node_port_jumps(&self.set.config, family, &self.node.ips));
@@ -319,7 +324,7 @@ impl NodeView<'_> {
 }
 
 /// The rules of a block that are in a fixed chain.
-fn part_of<'a>(block: &'a Block, table: Table, chain: &str) -> &'a [Arc<Rule>] {
+fn rules_in_chain<'a>(block: &'a Block, table: Table, chain: &str) -> &'a [Arc<Rule>] {
     match (table, chain) {
         (Table::Nat, "KUBE-SERVICES") => &block.services,
         (Table::Nat, "KUBE-NODEPORTS") => &block.node_ports,
@@ -339,7 +344,8 @@ impl Tables for NodeView<'_> {
             out.extend_from_slice(fixed);
             return;
         }
-        let mut collect = |block: &Block| out.extend_from_slice(part_of(block, table, chain));
+        let mut collect =
+            |block: &Block| out.extend_from_slice(rules_in_chain(block, table, chain));
         match (table, chain) {
             (_, "KUBE-SERVICES") | (Table::Filter, "KUBE-PROXY-FIREWALL") => {
                 self.by_address(packet, &mut collect);

@@ -14,7 +14,7 @@ const AFFINITY_SECONDS: i32 = 10_800;
 
 /// One port of a Service in one address family.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PortFacts {
+pub struct ServicePortInfo {
     /// `namespace/name:port`, or without a port name `namespace/name`.
     pub name: Str,
     /// The port's own name, by which EndpointSlices name it.
@@ -45,7 +45,7 @@ pub struct PortFacts {
     pub affinity_seconds: Option<u32>,
 }
 
-impl PortFacts {
+impl ServicePortInfo {
     /// Whether traffic from outside is accepted at all.
     pub fn externally_accessible(&self) -> bool {
         self.node_port != 0 || !self.balancer_ips.is_empty() || !self.external_ips.is_empty()
@@ -69,7 +69,7 @@ impl PortFacts {
 }
 
 /// The ports of a Service that need rules: none for headless and external ones.
-pub fn ports_of(service: &Service) -> Vec<PortFacts> {
+pub fn ports_of(service: &Service) -> Vec<ServicePortInfo> {
     let spec = &*service.spec;
     let labels = &service.metadata.labels;
     let skipped = spec.type_ == "ExternalName"
@@ -89,7 +89,7 @@ pub fn ports_of(service: &Service) -> Vec<PortFacts> {
     ips.iter().flat_map(|ip| spec.ports.iter().filter_map(|p| facts(service, p, *ip))).collect()
 }
 
-fn facts(service: &Service, port: &ServicePort, cluster_ip: IpAddr) -> Option<PortFacts> {
+fn facts(service: &Service, port: &ServicePort, cluster_ip: IpAddr) -> Option<ServicePortInfo> {
     let (spec, meta) = (&*service.spec, &service.metadata);
     let family = Family::of(cluster_ip);
     let parse = |ip: &Str| ip.parse().ok().filter(|ip| Family::of(*ip) == family);
@@ -102,7 +102,7 @@ fn facts(service: &Service, port: &ServicePort, cluster_ip: IpAddr) -> Option<Po
     let outward = matches!(spec.type_.as_str(), "NodePort" | "LoadBalancer") || external;
     let external_local = outward && spec.external_traffic_policy == "Local";
     let needs_health_check = external_local && spec.type_ == "LoadBalancer";
-    Some(PortFacts {
+    Some(ServicePortInfo {
         name: format!("{}/{}{colon}{}", meta.namespace, meta.name, port.name).into(),
         port_name: port.name.clone(),
         family,

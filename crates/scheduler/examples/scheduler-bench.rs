@@ -3,7 +3,7 @@
 
 use std::time::Instant;
 
-use scheduler::bench::{Load, Wish};
+use scheduler::bench::{Constraints, Load};
 
 fn main() {
     let args: Vec<String> = std::env::args().collect();
@@ -17,8 +17,8 @@ fn main() {
     };
     println!("{:>14} {:>6} {:>7} {:>9} {:>8} placed", "wish", "nodes", "pods", "pods/s", "us/pod");
     for (nodes, pods) in sizes {
-        for (name, wish) in Wish::ALL {
-            let mut load = Load::new(1, nodes, pods, wish);
+        for (name, constraints) in Constraints::ALL {
+            let mut load = Load::new(1, nodes, pods, constraints);
             let start = Instant::now();
             let done = load.run();
             let seconds = start.elapsed().as_secs_f64();

@@ -59,13 +59,13 @@ fn main() -> ExitCode {
 }
 
 /// The cluster of a case, its plugin and its Pod.
-struct Scene {
+struct Fixture {
     cache: Cache,
     plugin: Arc<dyn Plugin>,
     pod: Incoming,
 }
 
-fn scene(case: &Json) -> Scene {
+fn scene(case: &Json) -> Fixture {
     let mut cache = Cache::default();
     for namespace in objects::<Namespace>(case, "namespaces") {
         cache.set_namespace(&namespace);
@@ -97,7 +97,7 @@ fn scene(case: &Json) -> Scene {
     let spread =
         spread.map(|service| Arc::new(Selector::from_labels(service.spec.selector.iter())));
     let pod = Incoming::new(&mut cache, &pod, spread.filter(|_| spreads_by_default(&pod)));
-    Scene { cache, plugin: plugin(case), pod }
+    Fixture { cache, plugin: plugin(case), pod }
 }
 
 /// Whether the default topology spread constraints apply to the Pod.
@@ -156,7 +156,7 @@ fn plugin(case: &Json) -> Arc<dyn Plugin> {
         // A configuration would fill in the default resources.
         return Arc::new(NodeResourcesFit { resources: Vec::new(), ..NodeResourcesFit::default() });
     }
-    if let Some(plugin) = configured(name, &args).expect("sound arguments") {
+    if let Some(plugin) = configured(name, &args).expect("valid arguments") {
         return plugin;
     }
     let standard = Profile::standard("default-scheduler".into());
@@ -165,7 +165,7 @@ fn plugin(case: &Json) -> Arc<dyn Plugin> {
 }
 
 fn filter_case(case: &Json) -> Result<(), String> {
-    let Scene { mut cache, plugin, pod } = scene(case);
+    let Fixture { mut cache, plugin, pod } = scene(case);
     cache.refresh();
     let mut state = State::default();
     let prepared = plugin.pre_filter(&pod, &cache, &mut state);
@@ -202,7 +202,7 @@ fn filter_case(case: &Json) -> Result<(), String> {
 }
 
 fn score_case(case: &Json) -> Result<(), String> {
-    let Scene { cache, plugin, pod } = scene(case);
+    let Fixture { cache, plugin, pod } = scene(case);
     let mut state = State::default();
     let names = objects::<Node>(case, "nodes");
     let scored = case.at(&["pluginArgs", "scoredNodes"]).and_then(Json::as_i64);

@@ -20,7 +20,7 @@ use crate::Scheduler;
 
 /// The Pods' scheduling constraints, besides CPU and memory requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wish {
+pub enum Constraints {
     /// No constraints.
     Plain,
     /// No constraints, but Services select the Pods, so the default topology spread applies.
@@ -31,13 +31,13 @@ pub enum Wish {
     AntiAffinity,
 }
 
-impl Wish {
+impl Constraints {
     /// All variants with their names.
-    pub const ALL: [(&'static str, Wish); 4] = [
-        ("plain", Wish::Plain),
-        ("served", Wish::Served),
-        ("spread", Wish::Spread),
-        ("anti-affinity", Wish::AntiAffinity),
+    pub const ALL: [(&'static str, Constraints); 4] = [
+        ("plain", Constraints::Plain),
+        ("served", Constraints::Served),
+        ("spread", Constraints::Spread),
+        ("anti-affinity", Constraints::AntiAffinity),
     ];
 }
 
@@ -68,7 +68,7 @@ pub struct Done {
 
 impl Load {
     /// Builds the cluster and the Pods.
-    pub fn new(seed: u64, nodes: usize, pods: usize, wish: Wish) -> Load {
+    pub fn new(seed: u64, nodes: usize, pods: usize, constraints: Constraints) -> Load {
         let mut scheduler = Scheduler::new(seed);
         let mut out = Outbox::default();
         let now = Instant::START;
@@ -77,14 +77,15 @@ impl Load {
         for (watch, interest) in interests.iter().enumerate() {
             let objects = if interest.kind == Node::INFO {
                 (0..nodes).map(|i| Object::new(node(i))).collect()
-            } else if interest.kind == Service::INFO && wish == Wish::Served {
+            } else if interest.kind == Service::INFO && constraints == Constraints::Served {
                 (0..WORKLOADS).map(|i| Object::new(service(i))).collect()
             } else {
                 Vec::new()
             };
             scheduler.handle(now, Input::Listed { watch, objects, revision: 1 }, &mut out);
         }
-        let specs: Vec<Arc<PodSpec>> = (0..WORKLOADS).map(|i| Arc::new(spec(i, wish))).collect();
+        let specs: Vec<Arc<PodSpec>> =
+            (0..WORKLOADS).map(|i| Arc::new(spec(i, constraints))).collect();
         let pod = |i: usize| Arc::new(pod(i, &specs[i % WORKLOADS]));
         let pod_watch = interests.iter().position(|i| i.kind == Pod::INFO).unwrap_or(0);
         Load { scheduler, pods: (0..pods).map(pod).collect(), pod_watch, revision: 1, now }
@@ -206,7 +207,7 @@ fn pod(i: usize, spec: &Arc<PodSpec>) -> Pod {
     }
 }
 
-fn spec(i: usize, wish: Wish) -> PodSpec {
+fn spec(i: usize, constraints: Constraints) -> PodSpec {
     let mut container = Container { name: lit!("c"), image: lit!("app:1"), ..Container::default() };
     container.resources.requests = quantities(&[("cpu", "100m"), ("memory", "128Mi")]);
     let mut spec = PodSpec::default();
@@ -215,16 +216,16 @@ fn spec(i: usize, wish: Wish) -> PodSpec {
         let labels = [(lit!("app"), Str::from(app(i)))].into_iter().collect();
         Some(Box::new(LabelSelector { match_labels: labels, ..LabelSelector::default() }))
     };
-    match wish {
-        Wish::Plain | Wish::Served => {}
-        Wish::Spread => spec.topology_spread_constraints.push(TopologySpreadConstraint {
+    match constraints {
+        Constraints::Plain | Constraints::Served => {}
+        Constraints::Spread => spec.topology_spread_constraints.push(TopologySpreadConstraint {
             max_skew: 1,
             topology_key: lit!("topology.kubernetes.io/zone"),
             when_unsatisfiable: lit!("DoNotSchedule"),
             label_selector: selector(),
             ..TopologySpreadConstraint::default()
         }),
-        Wish::AntiAffinity => {
+        Constraints::AntiAffinity => {
             let mut anti = PodAntiAffinity::default();
             anti.required_during_scheduling_ignored_during_execution.push(PodAffinityTerm {
                 label_selector: selector(),
@@ -244,9 +245,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_pod_of_every_load_gets_a_node_and_the_same_one_each_time() {
-        for (name, wish) in Wish::ALL {
-            let run = || Load::new(7, 130, 600, wish).run();
+    fn all_loads_schedule_deterministically() {
+        for (name, constraints) in Constraints::ALL {
+            let run = || Load::new(7, 130, 600, constraints).run();
             let done = run();
             assert_eq!(done.placed, 600, "{name}");
             assert_eq!(done, run(), "{name}");
@@ -254,10 +255,10 @@ mod tests {
     }
 
     #[test]
-    fn a_copy_of_a_scheduler_goes_on_exactly_like_the_original() {
-        for (name, wish) in Wish::ALL {
+    fn cloned_scheduler_behaves_identically() {
+        for (name, constraints) in Constraints::ALL {
             // In the last variant some Pods are unschedulable, which covers cached failures too.
-            let load = || Load::new(7, 30, 600, wish);
+            let load = || Load::new(7, 30, 600, constraints);
             let copied = load().run_with(|scheduler| *scheduler = scheduler.clone());
             assert_eq!(copied, load().run(), "{name}");
         }

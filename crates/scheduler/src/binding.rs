@@ -23,7 +23,7 @@ const VOLUMES_MAX: Duration = Duration::mins(10);
 
 /// The purpose of an API request in flight.
 #[derive(Clone, Debug)]
-pub(crate) enum Asked {
+pub(crate) enum InFlight {
     /// A Pod's binding.
     Bind { key: Key, pod: Arc<Pod>, node: Str, trigger: Trigger },
     /// Binding or provisioning one of a Pod's volumes.
@@ -33,7 +33,7 @@ pub(crate) enum Asked {
     /// The leader election Lease.
     Lease,
     /// A leader election event.
-    LeaseNote(u64),
+    LeaseEvent(u64),
     /// A write whose result is observed through the watches.
     Other,
 }
@@ -66,14 +66,14 @@ impl Scheduler {
         // Publish the chosen node while the volumes are being provisioned.
         if pod.status.nominated_node_name != node {
             let request = self.signed(report::nominated(&pod, &node), &pod, trigger);
-            self.send(out, Asked::Other, request);
+            self.send(out, InFlight::Other, request);
         }
         let mut claims = Vec::new();
         for step in &steps {
             let (claim, request) = self.request_of(step, &node);
             claims.push(claim);
             let request = self.signed(request, &pod, trigger);
-            self.send(out, Asked::Volume(key.clone()), request);
+            self.send(out, InFlight::Volume(key.clone()), request);
         }
         let deadline = now + VOLUMES_MAX;
         self.pending.insert(key.clone(), Pending { pod, node, trigger, claims, deadline });
@@ -140,7 +140,7 @@ impl Scheduler {
                 continue;
             }
             if let Some(Pending { pod, node, trigger, claims, .. }) = self.pending.remove(&key) {
-                claims.iter().for_each(|claim| self.cache.volumes.forget_promises(claim));
+                claims.iter().for_each(|claim| self.cache.volumes.forget_assumed(claim));
                 self.bind(&key, pod, node, trigger, out);
             }
         }
@@ -157,12 +157,12 @@ impl Scheduler {
         let mut request = Request::new(Pod::INFO, key, Verb::Create(Object::new(binding)));
         request.subresource = Subresource::Binding;
         let request = self.signed(request, &pod, trigger);
-        self.send(out, Asked::Bind { key: key.clone(), pod, node, trigger }, request);
+        self.send(out, InFlight::Bind { key: key.clone(), pod, node, trigger }, request);
     }
 
     pub(crate) fn reply(&mut self, now: Instant, id: u64, reply: Reply, out: &mut Outbox) {
         match self.asking.remove(&id) {
-            Some(Asked::Bind { key, pod, node, trigger }) => match reply {
+            Some(InFlight::Bind { key, pod, node, trigger }) => match reply {
                 Ok(_) => {
                     let text = format!("Successfully assigned {key} to {node}");
                     self.record(now, &pod, ("Normal", "Scheduled", &text), "Binding", trigger);
@@ -175,28 +175,28 @@ impl Scheduler {
                     self.unbind(now, &key, &why, out);
                 }
             },
-            Some(Asked::Volume(key)) => {
+            Some(InFlight::Volume(key)) => {
                 if let Err(status) = reply {
                     let why =
                         format!("running PreBind plugin \"VolumeBinding\": {}", status.message);
                     self.unbind(now, &key, &why, out);
                 }
             }
-            Some(Asked::EventSpec(name, token)) => {
+            Some(InFlight::EventSpec(name, token)) => {
                 if let Some(recorder) = self.recorders.get_mut(&name) {
                     recorder.answered(token, &reply);
                 }
             }
-            Some(Asked::Lease) => self.lease_answered(now, &reply, out),
-            Some(Asked::LeaseNote(token)) => self.lease_note_answered(token, &reply),
-            Some(Asked::Other) | None => {}
+            Some(InFlight::Lease) => self.lease_answered(now, &reply, out),
+            Some(InFlight::LeaseEvent(token)) => self.on_lease_event_reply(token, &reply),
+            Some(InFlight::Other) | None => {}
         }
     }
 
     /// Handles a failed binding: removes the Pod from its node and retries it after backoff.
     fn unbind(&mut self, now: Instant, key: &Key, why: &str, out: &mut Outbox) {
         let Some(Pending { pod, trigger, claims, .. }) = self.pending.remove(key) else { return };
-        claims.iter().for_each(|claim| self.cache.volumes.forget_promises(claim));
+        claims.iter().for_each(|claim| self.cache.volumes.forget_assumed(claim));
         let known = self.caches.object(Pod::INFO, key).and_then(Object::arc::<Pod>);
         let Some(known) = known.filter(|known| {
             known.metadata.uid == pod.metadata.uid && known.spec.node_name.is_empty()
@@ -208,7 +208,7 @@ impl Scheduler {
         let condition = report::unschedulable(now, &known, "SchedulerError", why);
         if let Some(request) = report::status(&known, condition, Some("")) {
             let request = self.signed(request, &known, trigger);
-            self.send(out, Asked::Other, request);
+            self.send(out, InFlight::Other, request);
         }
         if known.metadata.deletion_timestamp.is_none() {
             self.queue.add(now, known, trigger);

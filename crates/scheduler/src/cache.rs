@@ -13,7 +13,7 @@ use api::object::Key;
 use api::{Map, PlacedSpec};
 use base::{BTreeMap, BTreeSet, HashMap, Str};
 
-use crate::needs::{Needs, Terms};
+use crate::needs::{Requirements, Terms};
 use crate::nominees::Nominee;
 use crate::topology::Domains;
 use crate::volumes::{self, Volumes};
@@ -74,7 +74,7 @@ pub struct Class {
     /// The Pods' labels.
     pub labels: Map<Str>,
     /// The Pods' scheduling requirements.
-    pub needs: Arc<Needs>,
+    pub needs: Arc<Requirements>,
     /// The Pods' affinity and anti-affinity terms.
     pub terms: Arc<Terms>,
     /// The Pod counts per node: total, and not terminating.
@@ -136,7 +136,7 @@ pub struct Cache {
     moves_before: u64,
     free: Vec<NodeId>,
     class_ids: HashMap<u64, Vec<ClassId>>,
-    needs: HashMap<usize, Arc<Needs>>,
+    needs: HashMap<usize, Arc<Requirements>>,
     where_is: HashMap<Key, NodeId>,
     classes_max: usize,
 }
@@ -170,10 +170,10 @@ impl NodeChange {
 
 impl Cache {
     /// Returns a spec's scheduling requirements, computed once per spec.
-    pub fn needs_of(&mut self, spec: &Arc<PodSpec>) -> Arc<Needs> {
-        // The address identifies the spec as long as `Needs` keeps it alive.
+    pub fn needs_of(&mut self, spec: &Arc<PodSpec>) -> Arc<Requirements> {
+        // The address identifies the spec as long as `Requirements` keeps it alive.
         let address = Arc::as_ptr(spec) as usize;
-        self.needs.entry(address).or_insert_with(|| Arc::new(Needs::of(spec))).clone()
+        self.needs.entry(address).or_insert_with(|| Arc::new(Requirements::of(spec))).clone()
     }
 
     /// The class of a Pod.

@@ -4,7 +4,7 @@ use api::wire::{Reply, Trigger};
 use base::{Instant, lit};
 use client::{Elector, Outbox, Recorder};
 
-use crate::binding::Asked;
+use crate::binding::InFlight;
 use crate::scheduler::Scheduler;
 
 /// One scheduler's leader election state.
@@ -24,7 +24,7 @@ impl Candidate {
     }
 
     /// Returns this candidate's state after a process restart.
-    pub fn anew(&self) -> Candidate {
+    pub fn restarted(&self) -> Candidate {
         let mut elector = self.elector.clone();
         elector.reset();
         Candidate::new(elector)
@@ -62,15 +62,15 @@ impl Scheduler {
             return false;
         }
         candidate.leads = leads;
-        if let Some(note) = candidate.elector.take_note() {
+        if let Some(note) = candidate.elector.take_event() {
             candidate.recorder.record(now, &note, Trigger::Timer);
         }
         let notes = candidate.recorder.drain();
         if let Some(request) = request {
-            self.send(out, Asked::Lease, self.sign_lease(request));
+            self.send(out, InFlight::Lease, self.sign_lease(request));
         }
         for (token, request) in notes {
-            self.send(out, Asked::LeaseNote(token), request);
+            self.send(out, InFlight::LeaseEvent(token), request);
         }
         leads
     }
@@ -78,7 +78,7 @@ impl Scheduler {
     /// Releases the Lease on shutdown, so that another candidate can take over immediately.
     pub(crate) fn resign(&mut self, now: Instant, out: &mut Outbox) {
         if let Some(request) = self.candidate.as_mut().and_then(|c| c.elector.release(now)) {
-            self.send(out, Asked::Lease, self.sign_lease(request));
+            self.send(out, InFlight::Lease, self.sign_lease(request));
         }
     }
 
@@ -86,12 +86,12 @@ impl Scheduler {
     pub(crate) fn lease_answered(&mut self, now: Instant, reply: &Reply, out: &mut Outbox) {
         let candidate = self.candidate.as_mut();
         if let Some(request) = candidate.and_then(|c| c.elector.answered(now, reply)) {
-            self.send(out, Asked::Lease, self.sign_lease(request));
+            self.send(out, InFlight::Lease, self.sign_lease(request));
         }
     }
 
     /// Handles the reply to a leader election event.
-    pub(crate) fn lease_note_answered(&mut self, token: u64, reply: &Reply) {
+    pub(crate) fn on_lease_event_reply(&mut self, token: u64, reply: &Reply) {
         if let Some(candidate) = &mut self.candidate {
             candidate.recorder.answered(token, reply);
         }

@@ -200,7 +200,7 @@ impl Cycle<'_> {
     }
 
     fn plain_rejection(&mut self, pod: &Incoming, id: NodeId, filters: &Filters) -> u16 {
-        let local = self.memo.look(self.cache, self.profile, &filters.local, pod, id);
+        let local = self.memo.first_rejection(self.cache, self.profile, &filters.local, pod, id);
         if local != 0 {
             return local;
         }
@@ -215,10 +215,10 @@ impl Cycle<'_> {
     }
 
     fn with_nominees(&mut self, pod: &Incoming, id: NodeId, filters: &Filters) -> u16 {
-        let (priority, own) = (pod.priority(), &pod.key);
+        let (priority, pod_key) = (pod.priority(), &pod.key);
         let nominees: Vec<_> = self.cache.nominees[&id]
             .iter()
-            .filter(|n| n.placed.priority >= priority && n.key != *own)
+            .filter(|n| n.placed.priority >= priority && n.key != *pod_key)
             .filter(|n| self.cache.node_of_pod(&n.key).is_none())
             .cloned()
             .collect();
@@ -317,13 +317,13 @@ mod tests {
     use base::BTreeSet;
 
     #[test]
-    fn the_larger_the_cluster_the_smaller_the_share_that_is_looked_at() {
+    fn sample_percentage_shrinks_with_cluster_size() {
         let sizes = [50, 100, 500, 1_000, 5_000, 10_000].map(|nodes| sample_size(nodes, 0));
         assert_eq!(sizes, [50, 100, 230, 420, 500, 500]);
     }
 
     #[test]
-    fn a_given_share_holds_for_large_clusters_only() {
+    fn configured_percentage_applies_only_to_large_clusters() {
         assert_eq!([50, 1_000].map(|nodes| sample_size(nodes, 20)), [50, 200]);
     }
 
@@ -339,7 +339,7 @@ mod tests {
             let incoming = Incoming::new(&mut cache, &pod, None);
             let (cache, memo, profile) = (&mut cache, &mut memo, &profile);
             let mut cycle = Cycle { cache, profile, memo, percentage: 0, report: false };
-            let id = cycle.run(&mut cursor, &mut rng, &incoming).chosen.expect("room for all");
+            let id = cycle.run(&mut cursor, &mut rng, &incoming).chosen.expect("every Pod fits");
             let name = name_of(cycle.cache, id).clone();
             cycle.cache.place(&pod, &name);
             name.to_string()

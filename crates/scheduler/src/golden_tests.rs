@@ -124,7 +124,7 @@ fn after_start() -> Run {
 }
 
 #[test]
-fn pods_that_fit_nowhere_say_why() {
+fn unschedulable_pods_report_reasons() {
     let affinity = "3 node(s) didn't match Pod's node affinity/selector";
     let ports = "3 node(s) didn't have free ports for the requested pod ports";
     let unlabelled =
@@ -144,7 +144,7 @@ fn pods_that_fit_nowhere_say_why() {
 }
 
 #[test]
-fn a_tainted_node_is_counted_apart_at_the_next_try() {
+fn next_attempt_reports_tainted_node() {
     let mut run = after_start();
     run.taint("node-1", "NoSchedule");
     let one = "1 Preemption is not helpful for scheduling, 2 No preemption victims found for \
@@ -167,7 +167,7 @@ fn a_tainted_node_is_counted_apart_at_the_next_try() {
 }
 
 #[test]
-fn a_cordoned_node_too() {
+fn next_attempt_reports_cordoned_node() {
     let mut run = after_start();
     run.taint("node-1", "NoSchedule");
     run.taint("node-2", "NoExecute");
@@ -183,18 +183,18 @@ fn a_cordoned_node_too() {
     ]);
     run.edit("node-1", |node| Arc::make_mut(&mut node.spec).taints.clear());
     run.bench.run(Duration::secs(1));
-    let tainted = run.bench.api.get::<Pod>("default", "tainted").expect("it is there");
+    let tainted = run.bench.api.get::<Pod>("default", "tainted").expect("the object exists");
     assert_eq!(tainted.spec.node_name, "node-1");
 }
 
 #[test]
-fn a_pod_that_preempts_says_only_what_was_missing() {
+fn preemptor_reports_only_filter_reasons() {
     let mut run = Run::new();
     for i in 1..=3 {
         run.add(&format!("fill-{i} cpu=3"));
     }
     run.add("vip cpu=2 priority=1000");
-    let vip = run.bench.api.get::<Pod>("default", "vip").expect("it is there");
+    let vip = run.bench.api.get::<Pod>("default", "vip").expect("the object exists");
     assert_eq!(run.messages()["vip"], "0/3 nodes are available: 3 Insufficient cpu.");
     let node = vip.status.nominated_node_name.clone();
     let events = run.bench.take_events();

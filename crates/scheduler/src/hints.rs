@@ -18,7 +18,7 @@ use base::Str;
 use client::resources::Resources;
 
 use crate::cache::NodeChange;
-use crate::needs::{Needs, Term, Terms};
+use crate::needs::{Requirements, Term, Terms};
 use crate::plugins::{Plugins, node_affinity, set_of};
 use crate::queue::Waiting;
 use crate::volumes;
@@ -27,7 +27,7 @@ use crate::volumes;
 #[derive(Clone, Copy, Debug)]
 pub enum Change<'a> {
     /// A node was added or changed.
-    Node(&'a Node, NodeChange, &'a Offers),
+    Node(&'a Node, NodeChange, &'a AllocatableChange),
     /// A node was deleted.
     NodeGone,
     /// A Pod was placed on a node, or its labels changed there.
@@ -44,7 +44,7 @@ pub enum Change<'a> {
 
 /// A node's allocatable resources before and after a change.
 #[derive(Clone, Debug, Default)]
-pub struct Offers {
+pub struct AllocatableChange {
     now: Offer,
     before: Option<Offer>,
 }
@@ -55,18 +55,18 @@ struct Offer {
     pods: i64,
 }
 
-impl Offers {
+impl AllocatableChange {
     /// Reads the allocatable resources of a node's current and previous states.
-    pub fn new(now: &Node, before: Option<&Node>) -> Offers {
+    pub fn new(now: &Node, before: Option<&Node>) -> AllocatableChange {
         let offer = |node: &Node| Offer {
             resources: Resources::of(&node.status.allocatable),
             pods: node.status.allocatable.get("pods").map_or(0, |q| q.value()),
         };
-        Offers { now: offer(now), before: before.map(offer) }
+        AllocatableChange { now: offer(now), before: before.map(offer) }
     }
 
     /// Whether the Pod would fit on the empty node, and a resource that it requests has increased.
-    fn help(&self, needs: &Needs) -> bool {
+    fn help(&self, needs: &Requirements) -> bool {
         let asked = &needs.requests;
         let (now, before) = (&self.now, self.before.as_ref());
         let scalars = asked.scalars.iter().map(|(name, amount)| (name.as_str(), *amount));
@@ -121,8 +121,8 @@ impl Change<'_> {
         match self {
             Change::Node(node, change, offers) => node_may_help(by, needs, node, *change, offers),
             Change::PodPlaced(pod) => {
-                (by_any(&["InterPodAffinity"]) && is_companion(waiting, needs, pod))
-                    || (by_any(&["PodTopologySpread"]) && spread_means(waiting, pod))
+                (by_any(&["InterPodAffinity"]) && matches_affinity(waiting, needs, pod))
+                    || (by_any(&["PodTopologySpread"]) && spread_matches(waiting, pod))
             }
             Change::PodGone(pod, terms) => {
                 by_any(&["NodeResourcesFit"])
@@ -131,11 +131,11 @@ impl Change<'_> {
                     || (by_any(&["NodePorts"]) && shares_port(needs, pod))
                     || (by_any(&["InterPodAffinity"])
                         && affinity_between(waiting, needs, pod, terms))
-                    || (by_any(&["PodTopologySpread"]) && spread_means(waiting, pod))
+                    || (by_any(&["PodTopologySpread"]) && spread_matches(waiting, pod))
             }
             Change::Claim(claim) => {
-                let own = Key::of(&waiting.pod.metadata);
-                volumes::claims_of(&own, &needs.spec).any(|key| key == **claim)
+                let pod_key = Key::of(&waiting.pod.metadata);
+                volumes::claims_of(&pod_key, &needs.spec).any(|key| key == **claim)
             }
             Change::NodeGone | Change::Volumes(_) | Change::Namespaces => true,
         }
@@ -145,10 +145,10 @@ impl Change<'_> {
 /// Whether a new or changed node may fit a Pod that the plugins in `by` rejected.
 fn node_may_help(
     by: Plugins,
-    needs: &Needs,
+    needs: &Requirements,
     node: &Node,
     change: NodeChange,
-    offers: &Offers,
+    offers: &AllocatableChange,
 ) -> bool {
     let (spread, fit) = (set_of(&["PodTopologySpread"]), set_of(&["NodeResourcesFit"]));
     let (taints, affinity) =
@@ -172,7 +172,7 @@ fn node_may_help(
         || (by & fit != 0 && offers_anew && offers.help(needs))
 }
 
-fn has_spread_labels(needs: &Needs, labels: &Map<Str>) -> bool {
+fn has_spread_labels(needs: &Requirements, labels: &Map<Str>) -> bool {
     let constraints = &needs.spec.topology_spread_constraints;
     constraints
         .iter()
@@ -180,7 +180,7 @@ fn has_spread_labels(needs: &Needs, labels: &Map<Str>) -> bool {
         .all(|c| labels.contains_key(&c.topology_key))
 }
 
-fn tolerated(needs: &Needs, node: &Node) -> bool {
+fn tolerated(needs: &Requirements, node: &Node) -> bool {
     let hard = node.spec.taints.iter().filter(|t| t.effect != "PreferNoSchedule");
     let cordon = api::core::v1::Taint {
         key: base::lit!("node.kubernetes.io/unschedulable"),
@@ -191,13 +191,15 @@ fn tolerated(needs: &Needs, node: &Node) -> bool {
     hard.chain(cordon).all(|taint| needs.tolerations().iter().any(|t| tolerates(t, taint)))
 }
 
-fn shares_port(needs: &Needs, pod: &Pod) -> bool {
+fn shares_port(needs: &Requirements, pod: &Pod) -> bool {
     let ports = pod.spec.containers.iter().flat_map(|c| &c.ports);
-    ports.filter(|p| p.host_port > 0).any(|p| needs.ports.iter().any(|own| own.2 == p.host_port))
+    ports
+        .filter(|p| p.host_port > 0)
+        .any(|p| needs.ports.iter().any(|host_port| host_port.2 == p.host_port))
 }
 
 /// Whether a hard topology spread constraint of the waiting Pod counts `other`.
-fn spread_means(waiting: &Waiting, other: &Pod) -> bool {
+fn spread_matches(waiting: &Waiting, other: &Pod) -> bool {
     waiting.pod.metadata.namespace == other.metadata.namespace
         && waiting.pod.spec.topology_spread_constraints.iter().any(|c| {
             let selector = c.label_selector.as_deref().map(api::selector::Selector::of);
@@ -207,21 +209,22 @@ fn spread_means(waiting: &Waiting, other: &Pod) -> bool {
 }
 
 /// Whether `other` matches all of the waiting Pod's affinity terms.
-fn is_companion(waiting: &Waiting, needs: &Needs, other: &Pod) -> bool {
+fn matches_affinity(waiting: &Waiting, needs: &Requirements, other: &Pod) -> bool {
     let terms = needs.terms_for(&waiting.pod.metadata.labels);
-    !terms.affinity.is_empty() && terms.affinity.iter().all(|t| means(t, &waiting.pod, other))
+    !terms.affinity.is_empty()
+        && terms.affinity.iter().all(|t| term_matches(t, &waiting.pod, other))
 }
 
 /// Whether either Pod matches an anti-affinity term of the other.
-fn affinity_between(waiting: &Waiting, needs: &Needs, other: &Pod, others: &Terms) -> bool {
-    let own = needs.terms_for(&waiting.pod.metadata.labels);
-    own.anti_affinity.iter().any(|term| means(term, &waiting.pod, other))
-        || others.anti_affinity.iter().any(|term| means(term, other, &waiting.pod))
+fn affinity_between(waiting: &Waiting, needs: &Requirements, other: &Pod, others: &Terms) -> bool {
+    let pod_terms = needs.terms_for(&waiting.pod.metadata.labels);
+    pod_terms.anti_affinity.iter().any(|term| term_matches(term, &waiting.pod, other))
+        || others.anti_affinity.iter().any(|term| term_matches(term, other, &waiting.pod))
 }
 
 /// Whether `pod` matches a term of `owner`. Namespace selectors are assumed to match, since the
 /// scheduling cycle checks them.
-fn means(term: &Term, owner: &Pod, pod: &Pod) -> bool {
+fn term_matches(term: &Term, owner: &Pod, pod: &Pod) -> bool {
     let (namespace, labels) = (&pod.metadata.namespace, &pod.metadata.labels);
     if term.namespace_selector.is_some() {
         return term.selector.matches(|key| labels.text(key));
@@ -244,8 +247,8 @@ mod tests {
         let pod = Arc::new(pod(text));
         queue.add(Instant::START, pod.clone(), Trigger::Timer);
         let (key, _) = queue.pop().expect("active");
-        let needs = Some(Arc::new(Needs::of(pod.spec.shared())));
-        queue.turn_away(Instant::START, &key, set_of(&[by]), needs);
+        let needs = Some(Arc::new(Requirements::of(pod.spec.shared())));
+        queue.mark_unschedulable(Instant::START, &key, set_of(&[by]), needs);
         queue.changed(Instant::START, change);
         assert_eq!(queue.lengths().2 == 0, expect, "{text} after {by}");
     }
@@ -259,18 +262,18 @@ mod tests {
             cache.set_node(Arc::new(node.clone()));
         }
         let change = cache.set_node(Arc::new(after.clone()));
-        let offers = Offers::new(&after, before.as_ref());
+        let offers = AllocatableChange::new(&after, before.as_ref());
         check(pod, by, &Change::Node(&after, change, &offers), expect);
     }
 
     #[test]
-    fn a_new_node_helps_only_pods_that_it_takes() {
+    fn new_node_requeues_only_pods_it_admits() {
         check_node("p", "TaintToleration", "", "a disk=ssd", true);
         check_node("p", "TaintToleration", "", "b taint=x:NoSchedule", false);
     }
 
     #[test]
-    fn a_new_node_helps_pods_that_would_fit_if_it_were_empty() {
+    fn new_node_requeues_pods_that_fit_its_allocatable() {
         check_node("p cpu=2", "NodeResourcesFit", "", "a cpu=2", true);
         check_node("p cpu=2", "NodeResourcesFit", "", "a cpu=1", false);
         check_node("p cpu=2", "NodeResourcesFit", "", "a cpu=4 pods=0", false);
@@ -279,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_that_offers_more_helps_pods_that_ask_for_that() {
+    fn more_allocatable_requeues_pods_that_request_it() {
         let fit = "NodeResourcesFit";
         check_node("p cpu=2", fit, "a cpu=2 memory=1Gi", "a cpu=4 memory=1Gi", true);
         check_node("p cpu=2", fit, "a cpu=2 memory=1Gi", "a cpu=2 memory=4Gi", false);
@@ -289,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn new_labels_help_pods_that_select_them_and_not_those_that_lack_room() {
+    fn new_labels_requeue_selector_but_not_resource_failures() {
         let selective = r#"p | {"nodeSelector":{"disk":"ssd"}}"#;
         check_node(selective, "NodeAffinity", "a", "a disk=ssd", true);
         check_node(selective, "NodeAffinity", "a", "a disk=hdd", false);
@@ -298,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn new_labels_help_those_that_look_for_volumes_or_company_and_not_those_that_want_a_port() {
+    fn new_labels_requeue_volume_and_affinity_but_not_port_failures() {
         for by in ["InterPodAffinity", "VolumeBinding", "VolumeZone"] {
             check_node("p", by, "a", "a zone=x", true);
         }
@@ -309,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn a_taint_that_goes_helps_all_but_those_that_do_not_tolerate_the_rest() {
+    fn removed_taint_requeues_unless_other_taints_block() {
         let before = "a cpu=1 taint=x:NoSchedule taint=y:NoSchedule";
         check_node("p", "TaintToleration", before, "a cpu=1", true);
         check_node("p", "TaintToleration", before, "a cpu=1 taint=y:NoSchedule", false);
@@ -317,12 +320,12 @@ mod tests {
     }
 
     #[test]
-    fn images_help_nobody() {
+    fn image_changes_requeue_nothing() {
         check_node("p", "NodeResourcesFit", "a", "a image=nginx:1=5", false);
     }
 
     #[test]
-    fn a_pod_that_goes_helps_where_its_port_or_its_room_was_wanted() {
+    fn deleted_pod_requeues_port_and_resource_failures() {
         let gone = pod("x on=a port=80");
         check("p port=80", "NodePorts", &Change::PodGone(&gone, &Terms::default()), true);
         check("p port=81", "NodePorts", &Change::PodGone(&gone, &Terms::default()), false);
@@ -331,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pod_with_volumes_that_goes_helps_those_that_lacked_room_for_theirs() {
+    fn deleted_pod_with_volumes_requeues_volume_limit_failures() {
         let gone = |text: &str| {
             let gone = pod(text);
             let change = Change::PodGone(&gone, &Terms::default());
@@ -344,7 +347,7 @@ mod tests {
     }
 
     #[test]
-    fn a_placed_pod_helps_those_that_look_for_its_company() {
+    fn scheduled_pod_requeues_pods_with_affinity_to_it() {
         let near = r#"p | {"affinity":{"podAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":
             [{"labelSelector":{"matchLabels":{"app":"db"}},"topologyKey":"zone"}]}}}"#;
         check(near, "InterPodAffinity", &Change::PodPlaced(&pod("x on=a app=db")), true);
@@ -353,21 +356,21 @@ mod tests {
     }
 
     #[test]
-    fn a_claim_helps_the_pods_that_use_it() {
+    fn pvc_change_requeues_its_pods() {
         let pod = r#"p | {"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"c"}},
-            {"name":"own","ephemeral":{"volumeClaimTemplate":{"spec":{}}}}]}"#;
+            {"name":"pod_terms","ephemeral":{"volumeClaimTemplate":{"spec":{}}}}]}"#;
         let claim = |namespace: &str, name: &str, expect: bool| {
             let key = Key::new(namespace, name);
             check(pod, "VolumeBinding", &Change::Claim(&key), expect);
         };
         claim("default", "c", true);
-        claim("default", "p-own", true);
+        claim("default", "p-pod_terms", true);
         claim("default", "other", false);
         claim("kube-system", "c", false);
     }
 
     #[test]
-    fn volumes_help_those_that_wait_for_volumes() {
+    fn volume_change_requeues_volume_failures() {
         let change = Change::Volumes(&["VolumeBinding", "VolumeZone"]);
         check("p", "VolumeBinding", &change, true);
         check("p", "NodeVolumeLimits", &change, false);

@@ -9,6 +9,8 @@ pub mod bench;
 mod binding;
 pub mod cache;
 mod candidate;
+#[cfg(test)]
+mod component_tests;
 pub mod cycle;
 pub mod decision;
 #[cfg(test)]
@@ -19,8 +21,6 @@ pub mod memo;
 mod memo_tests;
 pub mod needs;
 pub mod nominees;
-#[cfg(test)]
-mod part_tests;
 pub mod plugins;
 pub mod preemption;
 pub mod profile;

@@ -26,7 +26,7 @@ pub struct Memo {
     pub state: State,
     /// For each node, the node generation and image version of its cached result, or zero if there
     /// is none.
-    looked_at: Vec<(u64, u32)>,
+    generations: Vec<(u64, u32)>,
     /// For each node, a 1-based index into `rejections`, or 0 if it passed.
     verdicts: Vec<u16>,
     scores: Vec<[i32; LOCAL_MAX]>,
@@ -103,13 +103,13 @@ impl Memo {
     /// Resizes the memo to cover every node.
     pub fn fit(&mut self, cache: &Cache) {
         let nodes = cache.nodes.len();
-        self.looked_at.resize(nodes, (0, 0));
+        self.generations.resize(nodes, (0, 0));
         self.verdicts.resize(nodes, 0);
         self.scores.resize(nodes, [0; LOCAL_MAX]);
     }
 
     /// Returns a node's first rejection by the active node-local `filters`, or 0 if it passes.
-    pub fn look(
+    pub fn first_rejection(
         &mut self,
         cache: &Cache,
         profile: &Profile,
@@ -119,11 +119,11 @@ impl Memo {
     ) -> u16 {
         let at = id as usize;
         let now = (cache.generations[at], self.state.images.version);
-        let before = self.looked_at[at];
+        let before = self.generations[at];
         if before == now {
             return self.verdicts[at];
         }
-        self.looked_at[at] = now;
+        self.generations[at] = now;
         if before.0 != now.0 {
             let rejection = filters.iter().find_map(|slot| {
                 let plugin = &profile.slots[*slot].plugin;

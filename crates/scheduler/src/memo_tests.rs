@@ -161,7 +161,7 @@ fn play(events: &[Event]) {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 300, failure_persistence: None, ..ProptestConfig::default() })]
     #[test]
-    fn remembering_changes_no_decision(events in events()) {
+    fn caching_changes_no_decision(events in events()) {
         play(&events);
     }
 }

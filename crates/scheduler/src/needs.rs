@@ -15,7 +15,7 @@ use client::resources::{Resources, of_pod};
 
 /// The scheduling-relevant part of a Pod's spec.
 #[derive(Debug)]
-pub struct Needs {
+pub struct Requirements {
     /// The spec.
     pub spec: Arc<PodSpec>,
     /// The Pod's resource requests.
@@ -66,9 +66,9 @@ pub struct Term {
     pub mismatch_keys: Vec<Str>,
 }
 
-impl Needs {
+impl Requirements {
     /// Computes the requirements of a spec.
-    pub fn of(spec: &Arc<PodSpec>) -> Needs {
+    pub fn of(spec: &Arc<PodSpec>) -> Requirements {
         let mut ports = Vec::new();
         let sidecars =
             spec.init_containers.iter().filter(|c| c.restart_policy.as_deref() == Some("Always"));
@@ -109,7 +109,7 @@ impl Needs {
             preferred,
         };
         let containers = spec.init_containers.iter().chain(&spec.containers);
-        Needs {
+        Requirements {
             requests: of_pod(spec, false),
             assumed: of_pod(spec, true),
             ports,
@@ -133,17 +133,17 @@ impl Needs {
     /// Returns the affinity terms for Pods with these labels, with `matchLabelKeys` resolved.
     pub fn terms_for(&self, labels: &Map<Str>) -> Arc<Terms> {
         let keyed = |term: &Term| !(term.match_keys.is_empty() && term.mismatch_keys.is_empty());
-        let own = &self.terms;
-        let any_keyed = own.affinity.iter().chain(&own.anti_affinity).any(keyed)
-            || own.preferred.iter().any(|(_, term)| keyed(term));
+        let base_terms = &self.terms;
+        let any_keyed = base_terms.affinity.iter().chain(&base_terms.anti_affinity).any(keyed)
+            || base_terms.preferred.iter().any(|(_, term)| keyed(term));
         if !any_keyed {
-            return own.clone();
+            return base_terms.clone();
         }
         let all = |terms: &[Term]| terms.iter().map(|t| t.resolved(labels)).collect();
         Arc::new(Terms {
-            affinity: all(&own.affinity),
-            anti_affinity: all(&own.anti_affinity),
-            preferred: own.preferred.iter().map(|(w, t)| (*w, t.resolved(labels))).collect(),
+            affinity: all(&base_terms.affinity),
+            anti_affinity: all(&base_terms.anti_affinity),
+            preferred: base_terms.preferred.iter().map(|(w, t)| (*w, t.resolved(labels))).collect(),
         })
     }
 

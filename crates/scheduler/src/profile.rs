@@ -16,7 +16,7 @@ use crate::memo::LOCAL_MAX;
 use crate::plugins::balanced_allocation::BalancedAllocation;
 use crate::plugins::inter_pod_affinity::InterPodAffinity;
 use crate::plugins::resources_fit::{NodeResourcesFit, Strategy};
-use crate::plugins::topology_spread::{PodTopologySpread, Usual};
+use crate::plugins::topology_spread::{DefaultConstraint, PodTopologySpread};
 use crate::plugins::{Plugin, Scope};
 use crate::plugins::{
     image_locality::ImageLocality, node_affinity::NodeAffinity, node_name::NodeName,
@@ -317,7 +317,7 @@ fn fit(args: &Json) -> Result<NodeResourcesFit, String> {
         words.filter_map(Json::as_str).map(Str::from).collect()
     };
     let scoring = args.get("scoringStrategy");
-    let own = scoring.map(resources).unwrap_or_default();
+    let configured_resources = scoring.map(resources).unwrap_or_default();
     let strategy = match scoring.map_or("LeastAllocated", |s| text(s, "type")) {
         "" | "LeastAllocated" => Strategy::LeastAllocated,
         "MostAllocated" => Strategy::MostAllocated,
@@ -333,7 +333,11 @@ fn fit(args: &Json) -> Result<NodeResourcesFit, String> {
     };
     Ok(NodeResourcesFit {
         strategy,
-        resources: if own.is_empty() { usual.resources } else { own },
+        resources: if configured_resources.is_empty() {
+            usual.resources
+        } else {
+            configured_resources
+        },
         ignored: words("ignoredResources"),
         ignored_groups: words("ignoredResourceGroups"),
     })
@@ -352,7 +356,7 @@ fn spread(args: &Json) -> PodTopologySpread {
     if text(args, "defaultingType") != "List" {
         return PodTopologySpread::default();
     }
-    let usual = |constraint: &Json| Usual {
+    let usual = |constraint: &Json| DefaultConstraint {
         topology_key: text(constraint, "topologyKey").into(),
         max_skew: constraint.get("maxSkew").and_then(Json::as_i64).unwrap_or(1),
         hard: text(constraint, "whenUnsatisfiable") == "DoNotSchedule",
@@ -427,12 +431,12 @@ mod tests {
                          InterPodAffinity=2 NodeResourcesBalancedAllocation=1 ImageLocality=1";
 
     #[test]
-    fn without_profiles_there_is_the_default_one() {
+    fn uses_default_profile_if_none_is_set() {
         check("{}", &format!("default-scheduler: 12 filters, {USUAL}"));
     }
 
     #[test]
-    fn plugins_can_be_turned_off_and_weighed_anew() {
+    fn plugins_can_be_disabled_and_reweighted() {
         check(
             r#"{"profiles":[{"schedulerName":"packer","plugins":{
                 "multiPoint":{"disabled":[{"name":"PodTopologySpread"}]},
@@ -442,7 +446,7 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_are_named() {
+    fn reports_invalid_configuration() {
         check(
             r#"{"profiles":[{},{}]}"#,
             r#"duplicate profile with scheduler name "default-scheduler""#,
@@ -458,7 +462,7 @@ mod tests {
     }
 
     #[test]
-    fn fields_that_nobody_knows_are_refused() {
+    fn rejects_unknown_fields() {
         check(r#"{"extenders":[]}"#, r#"unknown field "extenders" in the configuration"#);
         check(r#"{"kind":"Pod"}"#, "kind must be KubeSchedulerConfiguration");
         check(
@@ -471,7 +475,7 @@ mod tests {
     fn preemption_can_be_turned_off() {
         let preempts = |json: &str| {
             let config = Config::from_json(&Json::parse(json.as_bytes()).expect("JSON"));
-            config.expect("sound").profiles[0].preempts
+            config.expect("valid input").profiles[0].preempts
         };
         assert!(preempts("{}"));
         for point in ["postFilter", "multiPoint"] {
@@ -486,7 +490,7 @@ mod tests {
     #[test]
     fn a_pod_gets_the_profile_that_it_names() {
         let json = Json::parse(br#"{"profiles":[{"schedulerName":"a"},{"schedulerName":"b"}]}"#);
-        let config = Config::from_json(&json.expect("JSON")).expect("sound");
+        let config = Config::from_json(&json.expect("JSON")).expect("valid input");
         let name = |asked: &str| config.profile(asked).map(|profile| profile.name.to_string());
         assert_eq!([name(""), name("b"), name("c")], [Some("a".into()), Some("b".into()), None]);
     }

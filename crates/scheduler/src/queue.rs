@@ -12,7 +12,7 @@ use api::wire::Trigger;
 use base::{BTreeMap, BTreeSet, Duration, Instant};
 
 use crate::hints::Change;
-use crate::needs::Needs;
+use crate::needs::Requirements;
 use crate::plugins::Plugins;
 
 /// A Pod that waits to be scheduled.
@@ -27,19 +27,19 @@ pub struct Waiting {
     /// The plugins that rejected the Pod in the last attempt.
     pub rejected_by: Plugins,
     /// The Pod's scheduling requirements, set once it has been rejected.
-    pub needs: Option<Arc<Needs>>,
-    place: Place,
+    pub needs: Option<Arc<Requirements>>,
+    state: QueueState,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Place {
+enum QueueState {
     Active(Rank),
     /// In backoff until the given time. The flag is set if the backoff can't be cut short.
     Backoff(Instant, bool, u64),
     /// Unschedulable since the given time, with a sequence number.
     Unschedulable(Instant, u64),
     Gated,
-    InWork,
+    Scheduling,
 }
 
 /// The order of the active queue: priority, then time, then arrival.
@@ -95,15 +95,21 @@ impl Queue {
             let spec_changed =
                 known.pod.spec != pod.spec || known.pod.metadata.labels != pod.metadata.labels;
             known.pod = pod;
-            match known.place {
-                Place::Gated if !gated => self.activate(now, &key),
-                Place::Unschedulable(..) if spec_changed => self.retry(now, &key),
+            match known.state {
+                QueueState::Gated if !gated => self.activate(now, &key),
+                QueueState::Unschedulable(..) if spec_changed => self.retry(now, &key),
                 _ => {}
             }
             return;
         }
-        let waiting =
-            Waiting { pod, trigger, attempts: 0, rejected_by: 0, needs: None, place: Place::Gated };
+        let waiting = Waiting {
+            pod,
+            trigger,
+            attempts: 0,
+            rejected_by: 0,
+            needs: None,
+            state: QueueState::Gated,
+        };
         self.pods.insert(key.clone(), waiting);
         if !gated {
             self.activate(now, &key);
@@ -125,24 +131,24 @@ impl Queue {
             None => self.backoff.pop_first()?.1,
         };
         let waiting = self.pods.get_mut(&key)?;
-        waiting.place = Place::InWork;
+        waiting.state = QueueState::Scheduling;
         waiting.attempts += 1;
         Some((key, waiting.clone()))
     }
 
     /// Marks the Pod unschedulable until a change affects the plugins in `rejected_by`.
-    pub fn turn_away(
+    pub fn mark_unschedulable(
         &mut self,
         now: Instant,
         key: &Key,
         rejected_by: Plugins,
-        needs: Option<Arc<Needs>>,
+        needs: Option<Arc<Requirements>>,
     ) {
         let Some(waiting) = self.pods.get_mut(key) else { return };
         self.arrivals += 1;
         waiting.rejected_by = rejected_by;
         waiting.needs = needs;
-        waiting.place = Place::Unschedulable(now, self.arrivals);
+        waiting.state = QueueState::Unschedulable(now, self.arrivals);
         self.unschedulable.insert(self.arrivals, (now, key.clone()));
         self.by_rejection.entry(rejected_by).or_default().insert(self.arrivals);
     }
@@ -154,7 +160,7 @@ impl Queue {
         waiting.rejected_by = 0;
         let until = now + backoff(waiting.attempts, self.backoff_first, self.backoff_max);
         self.arrivals += 1;
-        waiting.place = Place::Backoff(until, true, self.arrivals);
+        waiting.state = QueueState::Backoff(until, true, self.arrivals);
         self.backoff_errors.insert((until, self.arrivals), key.clone());
     }
 
@@ -220,7 +226,7 @@ impl Queue {
 
     fn retry(&mut self, now: Instant, key: &Key) {
         let Some(waiting) = self.pods.get(key) else { return };
-        let Place::Unschedulable(since, _) = waiting.place else { return };
+        let QueueState::Unschedulable(since, _) = waiting.state else { return };
         let until = since + backoff(waiting.attempts, self.backoff_first, self.backoff_max);
         if until <= now {
             return self.activate(now, key);
@@ -228,7 +234,7 @@ impl Queue {
         self.unlist(key);
         self.arrivals += 1;
         if let Some(waiting) = self.pods.get_mut(key) {
-            waiting.place = Place::Backoff(until, false, self.arrivals);
+            waiting.state = QueueState::Backoff(until, false, self.arrivals);
             self.backoff.insert((until, self.arrivals), key.clone());
         }
     }
@@ -238,18 +244,18 @@ impl Queue {
         self.arrivals += 1;
         if let Some(waiting) = self.pods.get_mut(key) {
             let rank = (Reverse(waiting.pod.spec.priority.unwrap_or(0)), now, self.arrivals);
-            waiting.place = Place::Active(rank);
+            waiting.state = QueueState::Active(rank);
             self.active.insert((rank, key.clone()));
         }
     }
 
     fn unlist(&mut self, key: &Key) {
         let Some(waiting) = self.pods.get(key) else { return };
-        match waiting.place {
-            Place::Active(rank) => drop(self.active.remove(&(rank, key.clone()))),
-            Place::Backoff(until, true, n) => drop(self.backoff_errors.remove(&(until, n))),
-            Place::Backoff(until, false, n) => drop(self.backoff.remove(&(until, n))),
-            Place::Unschedulable(_, number) => {
+        match waiting.state {
+            QueueState::Active(rank) => drop(self.active.remove(&(rank, key.clone()))),
+            QueueState::Backoff(until, true, n) => drop(self.backoff_errors.remove(&(until, n))),
+            QueueState::Backoff(until, false, n) => drop(self.backoff.remove(&(until, n))),
+            QueueState::Unschedulable(_, number) => {
                 self.unschedulable.remove(&number);
                 let set = waiting.rejected_by;
                 if let Some(numbers) = self.by_rejection.get_mut(&set) {
@@ -259,7 +265,7 @@ impl Queue {
                     }
                 }
             }
-            Place::Gated | Place::InWork => {}
+            QueueState::Gated | QueueState::Scheduling => {}
         }
     }
 }
@@ -299,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn higher_priority_goes_first_then_who_came_first() {
+    fn orders_by_priority_then_arrival() {
         let mut queue = Queue::default();
         for (name, priority) in [("a", 0), ("b", 5), ("c", 0), ("d", 5)] {
             queue.add(at(0), pod(name, priority), Trigger::Timer);
@@ -311,12 +317,12 @@ mod tests {
         let mut queue = Queue::default();
         queue.add(at(0), pod("a", 0), Trigger::Timer);
         let (key, _) = queue.pop().expect("active");
-        queue.turn_away(at(0), &key, set_of(&[by]), None);
+        queue.mark_unschedulable(at(0), &key, set_of(&[by]), None);
         queue
     }
 
     #[test]
-    fn a_pod_that_found_no_node_waits_for_a_change_that_concerns_it() {
+    fn unschedulable_pod_waits_for_relevant_change() {
         let mut queue = turned_away("NodeResourcesFit");
         let other = pod("b", 0);
         queue.changed(at(0), &Change::PodPlaced(&other));
@@ -338,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn without_any_change_it_is_tried_again_after_five_minutes() {
+    fn retries_unschedulable_pods_after_five_minutes() {
         let mut queue = turned_away("NodeAffinity");
         assert_eq!(queue.next_wake(), Some(at(300)));
         queue.tick(at(300));
@@ -353,13 +359,13 @@ mod tests {
     }
 
     #[test]
-    fn pods_that_were_turned_away_come_back_in_the_order_in_which_they_went() {
+    fn requeues_pods_in_rejection_order() {
         let mut queue = Queue::default();
         for name in ["c", "a", "b"] {
             queue.add(at(0), pod(name, 0), Trigger::Timer);
         }
         while let Some((key, _)) = queue.pop() {
-            queue.turn_away(at(0), &key, set_of(&["NodeResourcesFit"]), None);
+            queue.mark_unschedulable(at(0), &key, set_of(&["NodeResourcesFit"]), None);
         }
         queue.changed(at(20), &Change::PodGone(&pod("x", 0), &Terms::default()));
         assert_eq!(names(&mut queue), "c a b");

@@ -16,12 +16,12 @@ use api::wire::{Cause, Request, Trigger, WatchEvent, WatchSpec};
 use base::{BTreeMap, HashMap, Instant, Rng, Str, lit};
 use client::{Caches, Component, Delta, Input, Outbox, Recorder};
 
-use crate::binding::{Asked, Pending};
+use crate::binding::{InFlight, Pending};
 use crate::cache::{Cache, ClassId};
 use crate::candidate::Candidate;
 use crate::cycle::Cursor;
 use crate::decision::Decision;
-use crate::hints::{Change, Offers};
+use crate::hints::{AllocatableChange, Change};
 use crate::memo::Memos;
 use crate::profile::Config;
 use crate::queue::Queue;
@@ -43,7 +43,7 @@ pub struct Scheduler {
     pub(crate) memos: Memos,
     pub(crate) recorders: BTreeMap<Str, Recorder>,
     pub(crate) busy_until: Instant,
-    pub(crate) asking: BTreeMap<u64, Asked>,
+    pub(crate) asking: BTreeMap<u64, InFlight>,
     pub(crate) pending: BTreeMap<Key, Pending>,
     /// Counts the changes that affect scheduling but not node generations.
     pub(crate) changes: u64,
@@ -140,11 +140,11 @@ impl Scheduler {
 
     fn restart(&mut self) {
         let (rng, asked) = (self.rng.clone(), self.asked);
-        let candidate = self.candidate.as_ref().map(Candidate::anew);
+        let candidate = self.candidate.as_ref().map(Candidate::restarted);
         *self = Scheduler { asked, candidate, ..Scheduler::from_parts(rng, self.config.clone()) };
     }
 
-    pub(crate) fn send(&mut self, out: &mut Outbox, asked: Asked, request: Request) {
+    pub(crate) fn send(&mut self, out: &mut Outbox, asked: InFlight, request: Request) {
         self.asked += 1;
         self.asking.insert(self.asked, asked);
         out.send(self.asked, request);
@@ -196,8 +196,8 @@ impl Scheduler {
         let before = known.and_then(|id| self.cache.nodes[*id as usize].node.clone());
         let change = self.cache.set_node(node.clone());
         let offers = match change.allocatable {
-            true => Offers::new(&node, before.as_deref()),
-            false => Offers::default(),
+            true => AllocatableChange::new(&node, before.as_deref()),
+            false => AllocatableChange::default(),
         };
         if change.any() {
             self.queue.changed(now, &Change::Node(&node, change, &offers));
@@ -313,7 +313,7 @@ impl Scheduler {
         self.queue.remove(key);
         self.cache.withdraw(key);
         if let Some(pending) = self.pending.remove(key) {
-            pending.claims.iter().for_each(|claim| self.cache.volumes.forget_promises(claim));
+            pending.claims.iter().for_each(|claim| self.cache.volumes.forget_assumed(claim));
         }
         self.leave_node(now, key, pod);
     }

@@ -17,12 +17,12 @@ pub struct Domains {
 }
 
 /// The domain index of a node that lacks the label.
-const NOWHERE: u32 = u32::MAX;
+const NO_DOMAIN: u32 = u32::MAX;
 
 impl Domains {
     fn new(key: &Str, cache: &Cache) -> Domains {
         let mut numbers: HashMap<Str, u32> = HashMap::default();
-        let mut of = vec![NOWHERE; cache.nodes.len()];
+        let mut of = vec![NO_DOMAIN; cache.nodes.len()];
         for (slot, info) in of.iter_mut().zip(&cache.nodes) {
             let value = info.node.as_ref().and_then(|node| node.metadata.labels.get(key));
             if let Some(value) = value {
@@ -35,7 +35,10 @@ impl Domains {
 
     /// Returns the index of a node's domain.
     pub fn of(&self, id: NodeId) -> Option<usize> {
-        self.of.get(id as usize).filter(|domain| **domain != NOWHERE).map(|domain| *domain as usize)
+        self.of
+            .get(id as usize)
+            .filter(|domain| **domain != NO_DOMAIN)
+            .map(|domain| *domain as usize)
     }
 }
 

@@ -35,7 +35,7 @@ pub struct Volumes {
     /// CSIStorageCapacity objects.
     pub capacities: BTreeMap<Key, Arc<CSIStorageCapacity>>,
     /// PVs assumed for a PVC, until the binding is observed or reverted.
-    pub promised: BTreeMap<Str, Key>,
+    pub assumed_volumes: BTreeMap<Str, Key>,
     /// The selected nodes assumed for PVCs that need provisioning.
     pub chosen: BTreeMap<Key, Str>,
 }
@@ -51,7 +51,7 @@ pub enum Step {
 
 /// Why a claim gets no volume on a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lack {
+pub enum VolumeShortage {
     /// No PV matches, and none can be provisioned.
     Volume,
     /// The driver has too little storage capacity for the node.
@@ -115,21 +115,25 @@ impl Volumes {
         claim: &PersistentVolumeClaim,
         node: &Node,
         taken: &[Str],
-    ) -> Result<Step, Lack> {
+    ) -> Result<Step, VolumeShortage> {
         let selected = claim.metadata.annotations.text(SELECTED_NODE);
         let selected = selected.or_else(|| self.chosen.get(key).map(|node| &**node));
         if let Some(selected) = selected {
             let here = selected == node.metadata.name;
-            return if here { Ok(Step::Provision(key.clone())) } else { Err(Lack::Volume) };
+            return if here {
+                Ok(Step::Provision(key.clone()))
+            } else {
+                Err(VolumeShortage::Volume)
+            };
         }
         if let Some(volume) = self.match_for(key, claim, node, taken) {
             return Ok(Step::Bind(key.clone(), volume));
         }
         if !self.can_provision(claim, node) {
-            return Err(Lack::Volume);
+            return Err(VolumeShortage::Volume);
         }
         if !self.has_space(claim, node) {
-            return Err(Lack::Space);
+            return Err(VolumeShortage::Space);
         }
         Ok(Step::Provision(key.clone()))
     }
@@ -169,17 +173,17 @@ impl Volumes {
         let fits = |volume: &&Arc<PersistentVolume>| {
             let spec = &volume.spec;
             let owner = spec.claim_ref.as_ref();
-            let own = owner.is_some_and(|r| {
+            let is_reserved = owner.is_some_and(|r| {
                 r.name == key.name
                     && r.namespace == key.namespace
                     && (r.uid.is_empty() || r.uid == claim.metadata.uid)
             });
-            let promised = self.promised.get(&volume.metadata.name);
-            (owner.is_none() || own)
-                && promised.is_none_or(|to| to == key)
+            let assumed_volumes = self.assumed_volumes.get(&volume.metadata.name);
+            (owner.is_none() || is_reserved)
+                && assumed_volumes.is_none_or(|to| to == key)
                 && !taken.contains(&volume.metadata.name)
                 && volume.metadata.deletion_timestamp.is_none()
-                && (own || matches!(volume.status.phase.as_str(), "" | "Available"))
+                && (is_reserved || matches!(volume.status.phase.as_str(), "" | "Available"))
                 && spec.storage_class_name == class_of(claim)
                 && mode(&spec.volume_mode) == mode(&claim.spec.volume_mode)
                 && claim.spec.access_modes.iter().all(|m| spec.access_modes.contains(m))
@@ -220,10 +224,10 @@ impl Volumes {
     }
 
     /// Assumes a binding or provisioning step in the cache.
-    pub fn promise(&mut self, step: &Step, node: &Str) {
+    pub fn assume(&mut self, step: &Step, node: &Str) {
         match step {
             Step::Bind(claim, volume) => {
-                self.promised.insert(volume.metadata.name.clone(), claim.clone());
+                self.assumed_volumes.insert(volume.metadata.name.clone(), claim.clone());
             }
             Step::Provision(claim) => {
                 self.chosen.insert(claim.clone(), node.clone());
@@ -232,8 +236,8 @@ impl Volumes {
     }
 
     /// Clears the assumptions for a PVC, whether they were fulfilled or reverted.
-    pub fn forget_promises(&mut self, claim: &Key) {
-        self.promised.retain(|_, to| to != claim);
+    pub fn forget_assumed(&mut self, claim: &Key) {
+        self.assumed_volumes.retain(|_, to| to != claim);
         self.chosen.remove(claim);
     }
 }

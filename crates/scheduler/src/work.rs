@@ -9,7 +9,7 @@ use api::wire::{Request, Trigger};
 use base::{Duration, Instant, Str};
 use client::Outbox;
 
-use crate::binding::Asked;
+use crate::binding::InFlight;
 use crate::cache::Placed;
 use crate::cycle::{self, Cycle, Outcome, REPORT_NODES_MAX};
 use crate::decision::Decision;
@@ -55,7 +55,7 @@ impl Scheduler {
             events.extend(drained.map(|(token, request)| (name.clone(), token, request)));
         }
         for (name, token, request) in events {
-            self.send(out, Asked::EventSpec(name, token), request);
+            self.send(out, InFlight::EventSpec(name, token), request);
         }
     }
 
@@ -188,13 +188,13 @@ impl Scheduler {
         let condition = report::unschedulable(now, pod, "Unschedulable", &message);
         if let Some(request) = report::status(pod, condition, nominated.as_deref()) {
             let request = self.signed(request, pod, waiting.trigger);
-            self.send(out, Asked::Other, request);
+            self.send(out, InFlight::Other, request);
         }
         if let Some(node) = &nominated {
             self.cache.nominate(pod, node);
         }
         let plugins = diagnosis.plugins();
-        self.queue.turn_away(now, key, plugins, Some(incoming.needs.clone()));
+        self.queue.mark_unschedulable(now, key, plugins, Some(incoming.needs.clone()));
         if let Some(candidate) = candidate {
             self.demote_nominees(pod, candidate.node, waiting.trigger, out);
             let node = nominated.unwrap_or_default();
@@ -213,7 +213,7 @@ impl Scheduler {
             if let Some(waiting) = self.queue.get(&nominee.key) {
                 let request = report::nominated(&waiting.pod, "");
                 let request = self.signed(request, pod, trigger);
-                self.send(out, Asked::Other, request);
+                self.send(out, InFlight::Other, request);
             }
         }
     }
@@ -237,7 +237,7 @@ impl Scheduler {
             let condition = report::preempted(now, &pod, &name);
             if let Some(request) = report::status(&pod, condition, None) {
                 let request = self.signed(request, preemptor, trigger);
-                self.send(out, Asked::Other, request);
+                self.send(out, InFlight::Other, request);
             }
             let text = format!("Preempted by pod {} on node {node}", preemptor.metadata.uid);
             let note = report::note(&pod, "Normal", "Preempted", &text);
@@ -254,7 +254,7 @@ impl Scheduler {
         };
         let request = Request::delete(Pod::INFO, victim, options);
         let request = self.signed(request, preemptor, trigger);
-        self.send(out, Asked::Other, request);
+        self.send(out, InFlight::Other, request);
     }
 
     /// Records an event about a Pod: type, reason and message.

@@ -96,7 +96,7 @@ fn a_headless_service_without_endpoints_does_not_exist() {
 }
 
 #[test]
-fn a_named_port_has_service_records() {
+fn named_port_has_srv_records() {
     let want = "NOERROR 0 50 8080 db-0.db.default.svc.cluster.local., \
                 0 50 8080 db-1.db.default.svc.cluster.local.";
     check("_http._tcp.db.default.svc.cluster.local", "SRV", want);
@@ -104,14 +104,14 @@ fn a_named_port_has_service_records() {
 }
 
 #[test]
-fn a_pod_address_is_a_name_in_existing_namespaces() {
+fn pod_records_resolve_in_existing_namespaces() {
     check("10-244-1-9.default.pod.cluster.local", "A", "NOERROR 10.244.1.9");
     check("10-244-1-9.nowhere.pod.cluster.local", "A", "NXDOMAIN");
     check("nonsense.default.pod.cluster.local", "A", "NXDOMAIN");
 }
 
 #[test]
-fn addresses_have_names() {
+fn reverse_lookups_resolve() {
     let web = "NOERROR web.default.svc.cluster.local.";
     check("1.0.96.10.in-addr.arpa", "PTR", web);
     let endpoint = "NOERROR db-0.db.default.svc.cluster.local.";
@@ -120,14 +120,14 @@ fn addresses_have_names() {
 }
 
 #[test]
-fn other_names_are_asked_outside() {
+fn forwards_external_names() {
     check("example.com", "A", "NOERROR 203.0.113.1");
     check("example.com", "AAAA", "NOERROR");
     check("nowhere.example.org", "A", "NXDOMAIN");
 }
 
 #[test]
-fn before_it_saw_the_api_the_server_fails_for_the_cluster_only() {
+fn only_cluster_names_fail_before_sync() {
     let mut dns = server();
     dns.handle(Instant::START, Input::Start, &mut Outbox::default());
     assert_eq!(dns.addresses("web.default.svc.cluster.local."), DnsReply::ServerFailure);
@@ -135,7 +135,7 @@ fn before_it_saw_the_api_the_server_fails_for_the_cluster_only() {
 }
 
 #[test]
-fn endpoints_take_turns_in_being_first() {
+fn answers_rotate_round_robin() {
     let mut dns = server();
     let mut first = || match dns.addresses("db.default.svc.cluster.local.") {
         DnsReply::Addresses(ips) => ips[0],

@@ -67,9 +67,9 @@ enum Host {
 }
 
 /// The result of looking up a name.
-enum Known {
+enum Lookup {
     /// The name exists and has these targets.
-    Here(Vec<Found>),
+    Exists(Vec<Found>),
     /// The name doesn't exist (NXDOMAIN).
     Nothing,
 }
@@ -138,8 +138,8 @@ impl Zone {
             return Some(Answer { answers: special, ..Answer::of(Code::Success) });
         }
         let mut answer = match self.known(rest) {
-            Known::Nothing => Answer::of(Code::NameError),
-            Known::Here(found) => self.answer(name, kind, &found, outside, 0),
+            Lookup::Nothing => Answer::of(Code::NameError),
+            Lookup::Exists(found) => self.answer(name, kind, &found, outside, 0),
         };
         if answer.answers.is_empty() {
             answer.authority.push(self.authority());
@@ -168,16 +168,16 @@ impl Zone {
         Record { name: self.domain.clone(), ttl: self.ttl, data }
     }
 
-    fn known(&self, rest: &str) -> Known {
-        let nothing_there = Known::Here(Vec::new());
+    fn known(&self, rest: &str) -> Lookup {
+        let nothing_there = Lookup::Exists(Vec::new());
         match parse(rest) {
             Name::Apex | Name::Branch => nothing_there,
             Name::Namespace(namespace) if self.is_exposed(namespace) => nothing_there,
             Name::Pod { address, namespace } if self.is_exposed(namespace) => {
                 let ip = undashed(address);
-                ip.map_or(Known::Nothing, |ip| {
+                ip.map_or(Lookup::Nothing, |ip| {
                     let name = format!("{rest}.{}", self.domain);
-                    Known::Here(vec![Found { name, host: Host::Ip(ip), port: None }])
+                    Lookup::Exists(vec![Found { name, host: Host::Ip(ip), port: None }])
                 })
             }
             Name::Service { port, protocol, endpoint, service, namespace }
@@ -185,13 +185,13 @@ impl Zone {
             {
                 self.service(namespace, service, endpoint, (port, protocol))
             }
-            _ => Known::Nothing,
+            _ => Lookup::Nothing,
         }
     }
 
-    fn service(&self, namespace: &str, name: &str, endpoint: &str, port: (&str, &str)) -> Known {
+    fn service(&self, namespace: &str, name: &str, endpoint: &str, port: (&str, &str)) -> Lookup {
         let key = Key::new(namespace, name);
-        let Some(service) = self.services.get(&key) else { return Known::Nothing };
+        let Some(service) = self.services.get(&key) else { return Lookup::Nothing };
         let spec = &*service.spec;
         let own_name = self.name_of(&key);
         let found: Vec<Found> = if spec.type_ == "ExternalName" {
@@ -210,7 +210,7 @@ impl Zone {
             each.map(|(port, ip)| Found { name: own_name.clone(), host: Host::Ip(ip), port })
                 .collect()
         };
-        if found.is_empty() { Known::Nothing } else { Known::Here(found) }
+        if found.is_empty() { Lookup::Nothing } else { Lookup::Exists(found) }
     }
 
     fn name_of(&self, key: &Key) -> String {
@@ -271,8 +271,10 @@ impl Zone {
                 Host::Alias(to) if depth < ALIASES_MAX && to != name => {
                     let next = match self.before_domain(to) {
                         Some(rest) => match self.known(rest) {
-                            Known::Here(found) => self.answer(to, kind, &found, outside, depth + 1),
-                            Known::Nothing => continue,
+                            Lookup::Exists(found) => {
+                                self.answer(to, kind, &found, outside, depth + 1)
+                            }
+                            Lookup::Nothing => continue,
                         },
                         None => outside(to, kind),
                     };

@@ -6,7 +6,7 @@ use network::Certificate;
 use pki::{AlternativeName, CERTIFICATE, Certificate as Read, pem};
 
 /// The lifetime of the self-signed fallback certificate.
-const HOLDS: Duration = Duration::secs(365 * 24 * 3600);
+const VALIDITY: Duration = Duration::secs(365 * 24 * 3600);
 
 /// The controller's own certificate, which no client trusts.
 pub fn fake(now: Instant) -> Certificate {
@@ -16,7 +16,7 @@ pub fn fake(now: Instant) -> Certificate {
         issuer: name,
         names: vec![lit!("ingress.local")],
         not_before: now,
-        not_after: now + HOLDS,
+        not_after: now + VALIDITY,
         chain: Vec::new(),
         trusted: false,
     }
@@ -26,23 +26,23 @@ pub fn fake(now: Instant) -> Certificate {
 pub fn of_secret(secret: &Secret) -> Option<Certificate> {
     let data = |name: &str| secret.data.get(name).map(|data| &data.0[..]).unwrap_or_default();
     let chain = pem(data("tls.crt"), CERTIFICATE);
-    let own = Read::read(chain.first()?).filter(|_| !data("tls.key").is_empty())?;
+    let leaf = Read::read(chain.first()?).filter(|_| !data("tls.key").is_empty())?;
     let others = chain[1..].iter().filter_map(|der| Read::read(der)).map(|one| seen(&one));
-    Some(Certificate { chain: others.collect(), ..seen(&own) })
+    Some(Certificate { chain: others.collect(), ..seen(&leaf) })
 }
 
-fn seen(own: &Read) -> Certificate {
-    let names = own.names.iter().filter_map(|name| match name {
+fn seen(leaf: &Read) -> Certificate {
+    let names = leaf.names.iter().filter_map(|name| match name {
         AlternativeName::Dns(name) => Some(name.as_str().into()),
         AlternativeName::Ip(ip) => Some(ip.to_string().into()),
         _ => None,
     });
     Certificate {
-        subject: own.subject.to_string().into(),
-        issuer: own.issuer.to_string().into(),
+        subject: leaf.subject.to_string().into(),
+        issuer: leaf.issuer.to_string().into(),
         names: names.collect(),
-        not_before: own.not_before,
-        not_after: own.not_after,
+        not_before: leaf.not_before,
+        not_after: leaf.not_after,
         chain: Vec::new(),
         trusted: false,
     }

@@ -22,7 +22,7 @@ use network::{HttpRequest, IpAddr, Reply};
 
 use super::{IngressController, RETRY_AFTER, page, redirect, respond};
 use status::Addresses;
-use table::{Given, Rule, Table};
+use table::{ObjectView, Rule, Table};
 
 /// The API group.
 pub const GROUP: &str = "gateway.networking.k8s.io";
@@ -44,7 +44,7 @@ pub(super) struct Gateways {
     /// Set when the routing table must be rebuilt.
     stale: Option<Trigger>,
     /// Set when statuses may need updating.
-    unsure: Option<Trigger>,
+    status_dirty: Option<Trigger>,
     turns: BTreeMap<(Key, usize), usize>,
     /// The status writes in flight, each with its kind index and object key.
     in_flight: BTreeMap<u64, (usize, Key)>,
@@ -124,7 +124,7 @@ impl IngressController {
             return Some(respond(page::error(500)));
         };
         let next = filter::changed(&rule.filters, request, prefix);
-        Some(self.hand_on(&next, client, backend, false))
+        Some(self.proxy_request(&next, client, backend, false))
     }
 
     /// Rebuilds the routing table if its inputs have changed.
@@ -132,8 +132,8 @@ impl IngressController {
         let Some(trigger) = self.gateways.stale.take() else { return };
         let known = &self.gateways;
         let gateways = known.all(GATEWAY).map(|(_, one)| one).filter(|one| known.is_ours(one));
-        let gateways: Vec<Given<'_>> = gateways.map(given).collect();
-        let routes: Vec<Given<'_>> = known.all(ROUTE).map(|(_, one)| given(one)).collect();
+        let gateways: Vec<ObjectView<'_>> = gateways.map(given).collect();
+        let routes: Vec<ObjectView<'_>> = known.all(ROUTE).map(|(_, one)| given(one)).collect();
         let has_port = |key: &Key, port: u16| {
             let service = self.services.get(key);
             service.is_some_and(|s| s.spec.ports.iter().any(|p| p.port == i32::from(port)))
@@ -143,7 +143,7 @@ impl IngressController {
         let left: Vec<(Key, usize)> = table.rules().map(left).collect();
         self.gateways.turns.retain(|key, _| left.contains(key));
         self.gateways.table = Arc::new(table);
-        self.gateways.unsure = Some(trigger);
+        self.gateways.status_dirty = Some(trigger);
     }
 
     /// Updates the statuses that are out of date.
@@ -151,7 +151,7 @@ impl IngressController {
         if self.retry_at.is_some() || !self.gateways.in_flight.is_empty() {
             return;
         }
-        let Some(trigger) = self.gateways.unsure.take() else { return };
+        let Some(trigger) = self.gateways.status_dirty.take() else { return };
         let addresses: Addresses = self
             .published()
             .into_iter()
@@ -162,7 +162,7 @@ impl IngressController {
             for (key, object) in all {
                 let old = field(object, "status");
                 let generation = object.meta().generation;
-                let from = status::From { old, generation, now };
+                let from = status::StatusContext { old, generation, now };
                 let new = match kind.kind {
                     CLASS if text(spec(object), "controllerName") == CONTROLLER => {
                         Some(status::of_class(&from))
@@ -194,7 +194,7 @@ impl IngressController {
     /// Handles the reply to a status write.
     pub(super) fn gateway_replied(&mut self, now: Instant, id: u64, reply: &api::wire::Reply) {
         if self.gateways.in_flight.remove(&id).is_some() && reply.is_err() {
-            self.gateways.unsure = Some(Trigger::Timer);
+            self.gateways.status_dirty = Some(Trigger::Timer);
             self.retry_at = Some(now + RETRY_AFTER);
         }
     }
@@ -210,8 +210,8 @@ fn spec(object: &Object) -> &Json {
     field(object, "spec")
 }
 
-fn given(object: &Object) -> Given<'_> {
-    Given { meta: object.meta(), spec: spec(object) }
+fn given(object: &Object) -> ObjectView<'_> {
+    ObjectView { meta: object.meta(), spec: spec(object) }
 }
 
 /// Returns a string field, or an empty string.

@@ -58,7 +58,7 @@ pub struct Route {
     /// Requests for `/` are sent to this path.
     pub app_root: Option<Str>,
     /// The allowed source CIDRs. Empty allows all.
-    pub senders: Vec<Cidr>,
+    pub source_ranges: Vec<Cidr>,
 }
 
 /// How a path is compared.
@@ -180,8 +180,8 @@ impl Routes {
     /// Returns the TLS Secret that an Ingress specifies for the host.
     pub fn secret(&self, host: &str) -> Option<&Key> {
         let host = host.to_ascii_lowercase();
-        let own = self.certificates.get(host.as_str());
-        own.or_else(|| self.certificates.get(wildcard(&host)?.as_str()))
+        let exact_secret = self.certificates.get(host.as_str());
+        exact_secret.or_else(|| self.certificates.get(wildcard(&host)?.as_str()))
     }
 }
 
@@ -241,7 +241,7 @@ fn default_route(ingress: &Ingress, backend: &IngressBackend) -> Option<Route> {
         regular: rewrite.is_some() || flag("use-regex") == Some(true),
         redirect: moved.or(note("temporal-redirect").map(|to| (302, to))),
         app_root: note("app-root"),
-        senders: ranges.collect(),
+        source_ranges: ranges.collect(),
         ingress: Key::of(meta),
         host: Str::new(),
         path: Str::new(),

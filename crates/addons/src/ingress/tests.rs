@@ -90,7 +90,7 @@ fn controller(ingresses: Vec<Object>) -> (IngressController, Outbox) {
     let mut front = service("ingress-nginx", "ingress-nginx-controller", "LoadBalancer");
     let at = LoadBalancerIngress { ip: "203.0.113.10".into(), ..Default::default() };
     Arc::make_mut(&mut front.status).load_balancer.ingress = [at].into_iter().collect();
-    let own = ["a", "b", "none"].map(|name| Object::new(service("shop", name, "ClusterIP")));
+    let fixture = ["a", "b", "none"].map(|name| Object::new(service("shop", name, "ClusterIP")));
     let secret = |name: &str, pem: &str| {
         let bytes = |text: &str| Bytes(text.bytes().collect());
         let data = [("tls.crt", bytes(pem)), ("tls.key", bytes("a key"))].into_iter().collect();
@@ -99,7 +99,7 @@ fn controller(ingresses: Vec<Object>) -> (IngressController, Outbox) {
     let lists = [
         vec![Object::new(class)],
         ingresses,
-        own.into_iter().chain([Object::new(front)]).collect(),
+        fixture.into_iter().chain([Object::new(front)]).collect(),
         vec![slice("a", &["10.244.1.2", "10.244.1.3"]), slice("b", &["10.244.1.4"])],
         vec![
             secret("cert", include_str!("certificates/shop.pem")),
@@ -158,7 +158,7 @@ fn an_implementation_specific_path_is_compared_by_characters() {
 }
 
 #[test]
-fn a_host_without_a_rule_is_not_found_and_one_without_endpoints_not_available() {
+fn unknown_host_is_404_and_no_endpoints_is_503() {
     check(&["shop.io / Prefix a"], &[], "http://other.io/", "404");
     check(&["shop.io / Prefix none"], &[], "http://shop.io/", "503");
     check(&["shop.io / Prefix missing"], &[], "http://shop.io/", "503");
@@ -181,7 +181,7 @@ fn paths_are_rewritten() {
 }
 
 #[test]
-fn one_rewritten_path_makes_all_of_the_host_patterns() {
+fn one_rewrite_makes_all_host_paths_regexes() {
     let notes = ["rewrite-target=/$1"];
     let rules = ["x.io /api/(v[0-9]+/.*) ImplementationSpecific a", "x.io /ap Prefix b"];
     check(&rules, &notes, "http://x.io/api/v2/carts", "10.244.1.2:8080/v2/carts");
@@ -189,7 +189,7 @@ fn one_rewritten_path_makes_all_of_the_host_patterns() {
 }
 
 #[test]
-fn annotations_send_elsewhere_or_away() {
+fn annotations_redirect_or_deny() {
     let rules = ["* / Prefix b"];
     check(&rules, &["permanent-redirect=https://new.io"], "http://x.io/a", "301 https://new.io");
     check(&rules, &["temporal-redirect=https://new.io"], "http://x.io/a", "302 https://new.io");
@@ -200,14 +200,14 @@ fn annotations_send_elsewhere_or_away() {
 }
 
 #[test]
-fn endpoints_take_turns() {
+fn endpoints_are_round_robin() {
     let (mut controller, _) = controller(vec![ingress("web", &["* / Prefix a"], &[], &[])]);
     let three = [(); 3].map(|()| send(&mut controller, "http://x.io/"));
     assert_eq!(three, ["10.244.1.2:8080/", "10.244.1.3:8080/", "10.244.1.2:8080/"]);
 }
 
 #[test]
-fn a_host_with_a_certificate_is_sent_to_https() {
+fn host_with_certificate_redirects_to_https() {
     let rules = ["shop.io / Prefix b"];
     let (mut secure, _) = controller(vec![ingress("web", &rules, &[], &["shop.io"])]);
     assert_eq!(send(&mut secure, "http://shop.io/cart"), "308 https://shop.io/cart");
@@ -218,7 +218,7 @@ fn a_host_with_a_certificate_is_sent_to_https() {
 }
 
 #[test]
-fn the_certificate_is_the_hosts_own_if_it_is_for_the_host() {
+fn uses_host_certificate_only_if_it_covers_the_host() {
     let check = |tls: &[&str], greeted: &str, want: &str| {
         let (controller, _) = controller(vec![ingress("web", &["* / Prefix a"], &[], tls)]);
         assert_eq!(controller.certificate(greeted).subject, want, "{greeted}");
@@ -233,7 +233,7 @@ fn the_certificate_is_the_hosts_own_if_it_is_for_the_host() {
 }
 
 #[test]
-fn a_certificate_that_has_expired_is_shown_and_not_taken() {
+fn expired_certificate_is_presented_but_untrusted() {
     let (controller, _) = controller(vec![ingress("web", &["* / Prefix a"], &[], &["old.io=old"])]);
     let fault = controller.certificate("old.io").fault("old.io", Instant::START, true);
     assert_eq!(fault, Some(network::CertificateError::Expired));

@@ -9,14 +9,14 @@ use api::selector::Selector;
 use base::{BTreeMap, Str};
 use network::{Cidr, Protocol};
 
-use super::{Connection, End, Way};
+use super::{Connection, Direction, End};
 
 /// A compiled NetworkPolicy.
 #[derive(Clone, Debug)]
 pub struct Policy {
     /// The policy's `namespace/name`.
     pub name: Str,
-    /// The policy's label in network traces, for each [`Way`].
+    /// The policy's label in network traces, for each [`Direction`].
     pub titles: [Str; 2],
     namespace: Str,
     pods: Selector,
@@ -64,18 +64,19 @@ impl Policy {
     /// Compiles a policy.
     pub fn of(policy: &NetworkPolicy) -> Policy {
         let (meta, spec) = (&policy.metadata, &policy.spec);
-        let looks = |way: &str| spec.policy_types.iter().any(|known| known == way);
+        let restricts = |direction: &str| spec.policy_types.iter().any(|known| known == direction);
         let untyped = spec.policy_types.is_empty();
         let ingress = spec.ingress.iter().map(|rule| Rule::of(&rule.from, &rule.ports));
         let egress = spec.egress.iter().map(|rule| Rule::of(&rule.to, &rule.ports));
         let name = format!("{}/{}", meta.namespace, meta.name);
         Policy {
-            titles: ["ingress", "egress"].map(|way| format!("{way} policy {name}").into()),
+            titles: ["ingress", "egress"]
+                .map(|direction| format!("{direction} policy {name}").into()),
             name: name.into(),
             namespace: meta.namespace.clone(),
             pods: selector(&spec.pod_selector),
-            ingress: (untyped || looks("Ingress")).then(|| ingress.collect()),
-            egress: (looks("Egress") || untyped && !spec.egress.is_empty())
+            ingress: (untyped || restricts("Ingress")).then(|| ingress.collect()),
+            egress: (restricts("Egress") || untyped && !spec.egress.is_empty())
                 .then(|| egress.collect()),
         }
     }
@@ -86,20 +87,20 @@ impl Policy {
     }
 
     /// Whether the policy restricts this direction.
-    pub fn looks(&self, way: Way) -> bool {
-        self.rules(way).is_some()
+    pub fn restricts(&self, direction: Direction) -> bool {
+        self.rules(direction).is_some()
     }
 
     /// Whether one of its rules lets a connection through.
     pub fn allows(
         &self,
-        way: Way,
+        direction: Direction,
         connection: &Connection<'_>,
         namespaces: &BTreeMap<Str, Map<Str>>,
     ) -> bool {
-        let peer = match way {
-            Way::Ingress => &connection.seen,
-            Way::Egress => &connection.to,
+        let peer = match direction {
+            Direction::Ingress => &connection.seen,
+            Direction::Egress => &connection.to,
         };
         let fits = |rule: &Rule| {
             let mut peers = rule.peers.iter();
@@ -108,13 +109,13 @@ impl Policy {
                 || peers.any(|known| known.is(peer, &self.namespace, namespaces)))
                 && (rule.ports.is_empty() || ports.any(|port| port.is(connection)))
         };
-        self.rules(way).is_some_and(|rules| rules.iter().any(fits))
+        self.rules(direction).is_some_and(|rules| rules.iter().any(fits))
     }
 
-    fn rules(&self, way: Way) -> Option<&[Rule]> {
-        match way {
-            Way::Ingress => self.ingress.as_deref(),
-            Way::Egress => self.egress.as_deref(),
+    fn rules(&self, direction: Direction) -> Option<&[Rule]> {
+        match direction {
+            Direction::Ingress => self.ingress.as_deref(),
+            Direction::Egress => self.egress.as_deref(),
         }
     }
 }
@@ -122,7 +123,7 @@ impl Policy {
 impl Rule {
     fn of(peers: &[NetworkPolicyPeer], ports: &[NetworkPolicyPort]) -> Rule {
         Rule {
-            peers: peers.iter().map(|peer| Peer::of(peer).unwrap_or(Peer::NOBODY)).collect(),
+            peers: peers.iter().map(|peer| Peer::of(peer).unwrap_or(Peer::NO_PEER)).collect(),
             ports: ports.iter().map(|port| Port::of(port).unwrap_or(Port::NONE)).collect(),
         }
     }
@@ -130,7 +131,7 @@ impl Rule {
 
 impl Peer {
     /// An invalid peer must match nothing, rather than open the rule to everyone.
-    const NOBODY: Peer = Peer::Pods { namespaces: None, pods: Selector::nothing() };
+    const NO_PEER: Peer = Peer::Pods { namespaces: None, pods: Selector::nothing() };
 
     fn of(peer: &NetworkPolicyPeer) -> Option<Peer> {
         if let Some(block) = &peer.ip_block {
@@ -142,7 +143,7 @@ impl Peer {
         Some(Peer::Pods { namespaces, pods })
     }
 
-    fn is(&self, end: &End<'_>, own: &str, known: &BTreeMap<Str, Map<Str>>) -> bool {
+    fn is(&self, end: &End<'_>, policy_namespace: &str, known: &BTreeMap<Str, Map<Str>>) -> bool {
         match self {
             Peer::Block { cidr, except } => {
                 cidr.contains(end.ip) && !except.iter().any(|cidr| cidr.contains(end.ip))
@@ -150,7 +151,7 @@ impl Peer {
             Peer::Pods { namespaces, pods } => end.pod.is_some_and(|pod| {
                 let meta = &pod.metadata;
                 let near = match namespaces {
-                    None => meta.namespace == own,
+                    None => meta.namespace == policy_namespace,
                     Some(selector) => {
                         known.get(&meta.namespace).is_some_and(|labels| fits(selector, labels))
                     }
@@ -180,7 +181,7 @@ impl Port {
     fn is(&self, connection: &Connection<'_>) -> bool {
         let port = connection.port;
         let named = |name: &Str| {
-            connection.to.pod.is_some_and(|pod| is_called(pod, port, name, self.protocol))
+            connection.to.pod.is_some_and(|pod| has_named_port(pod, port, name, self.protocol))
         };
         self.protocol == connection.protocol
             && match &self.which {
@@ -192,7 +193,7 @@ impl Port {
 }
 
 /// Whether the Pod has a container port with this number, name and protocol.
-fn is_called(pod: &Pod, port: u16, name: &str, protocol: Protocol) -> bool {
+fn has_named_port(pod: &Pod, port: u16, name: &str, protocol: Protocol) -> bool {
     let sidecars = pod.spec.init_containers.iter();
     let mut ports = sidecars.chain(&pod.spec.containers).flat_map(|container| &container.ports);
     ports.any(|known| {

@@ -73,13 +73,13 @@ const FRIENDS: (&str, &str) = (
 );
 
 #[test]
-fn pods_that_no_policy_selects_are_free() {
+fn unselected_pods_are_not_isolated() {
     check(&[FRIENDS], "shop/a x=y", "shop/db app=db:80", "free");
     check(&[FRIENDS], "shop/a x=y", "lab/web app=web:80", "free");
 }
 
 #[test]
-fn a_selected_pod_takes_only_what_a_rule_allows() {
+fn selected_pod_accepts_only_allowed_traffic() {
     check(&[FRIENDS], "shop/a friend=yes", "shop/web app=web:80", "by ingress policy shop/friends");
     check(&[FRIENDS], "shop/a x=y", "shop/web app=web:80", "not by ingress policy shop/friends");
     check(
@@ -125,7 +125,7 @@ fn selectors_in_one_item_are_and_in_two_are_or() {
 }
 
 #[test]
-fn an_egress_policy_stops_all_that_it_does_not_name() {
+fn egress_policy_denies_unlisted_traffic() {
     let none =
         [("stay", r#"{"podSelector":{"matchLabels":{"app":"a"}},"policyTypes":["Egress"]}"#)];
     check(&none, "shop/a app=a", "lab/web app=web:80", "not by egress policy shop/stay");
@@ -134,7 +134,7 @@ fn an_egress_policy_stops_all_that_it_does_not_name() {
 }
 
 #[test]
-fn blocks_have_holes_and_rules_have_ports() {
+fn supports_ip_block_exceptions_and_ports() {
     let policy = [(
         "out",
         r#"{"podSelector":{},"policyTypes":["Egress"],"egress":[{
@@ -149,7 +149,7 @@ fn blocks_have_holes_and_rules_have_ports() {
 }
 
 #[test]
-fn a_named_port_is_that_of_the_pod_that_is_called() {
+fn named_port_resolves_on_destination_pod() {
     let policy = [(
         "web",
         r#"{"podSelector":{},"policyTypes":["Ingress"],"ingress":[{"ports":[{"port":"web"}]}]}"#,
@@ -159,7 +159,7 @@ fn a_named_port_is_that_of_the_pod_that_is_called() {
 }
 
 #[test]
-fn both_ends_have_a_say() {
+fn both_ingress_and_egress_must_allow() {
     let out = (
         "out",
         r#"{"podSelector":{"matchLabels":{"friend":"yes"}},"policyTypes":["Egress"],"egress":[{}]}"#,

@@ -55,7 +55,7 @@ fn check(listed: &str, changes: &str, expect: [(&str, &str); 5]) {
         caches.watched(Pod::INFO, event(change, text, 2 + at as i64));
     }
     let pods = caches.all::<Pod>();
-    let selector = Selector::parse("app=web").expect("it is one");
+    let selector = Selector::parse("app=web").expect("a valid selector");
     let got = [
         ("all", names(pods.in_namespace("d"))),
         ("on n1", names(pods.on_node("n1"))),
@@ -69,7 +69,7 @@ fn check(listed: &str, changes: &str, expect: [(&str, &str); 5]) {
 }
 
 #[test]
-fn every_index_finds_what_is_listed() {
+fn indexes_contain_listed_objects() {
     check(
         "b,node=n1,app=web a,app=web,controller=u c,owner=u,ns=other",
         "",
@@ -87,7 +87,7 @@ fn indexes_follow_changes() {
 }
 
 #[test]
-fn what_is_deleted_is_in_no_index() {
+fn deleted_objects_leave_all_indexes() {
     check(
         "a,app=web,node=n1,controller=u",
         "-a,app=web,node=n1,controller=u",
@@ -96,7 +96,7 @@ fn what_is_deleted_is_in_no_index() {
 }
 
 #[test]
-fn a_second_list_tells_what_came_changed_and_went() {
+fn relist_reports_added_changed_and_deleted_objects() {
     let mut caches = Caches::new();
     let list = |names: &str| names.split_whitespace().map(pod).collect::<Vec<_>>();
     assert_eq!(caches.listed(Pod::INFO, list("a b"), 1).len(), 2);
@@ -127,7 +127,7 @@ fn other_kinds_are_selected_without_an_index() {
     };
     let caches = crate::testing::caches([map("a", "web"), map("b", "db")]);
     let check = |selector: &str, expect: usize| {
-        let selector = Selector::parse(selector).expect("it is one");
+        let selector = Selector::parse(selector).expect("a valid selector");
         assert_eq!(caches.all::<ConfigMap>().selected("d", &selector).count(), expect);
     };
     check("app=web", 1);

@@ -6,7 +6,7 @@ use base::{BTreeMap, Duration, HashMap, Instant, Str};
 use crate::cache::{Caches, Delta};
 
 /// Expectations expire after this long, in case a watch event was lost.
-const PATIENCE: Duration = Duration::mins(5);
+const EXPECTATIONS_TIMEOUT: Duration = Duration::mins(5);
 
 /// A state that the caches must reach.
 #[derive(Clone, Debug)]
@@ -100,7 +100,7 @@ impl Expectations {
     }
 
     /// Returns the keys released by this change.
-    pub fn went(&mut self, delta: &Delta) -> Vec<(usize, Key)> {
+    pub fn on_change(&mut self, delta: &Delta) -> Vec<(usize, Key)> {
         let going = delta.deleted() || delta.meta().deletion_timestamp.is_some();
         if self.gone.is_empty() || !going {
             return Vec::new();
@@ -121,7 +121,7 @@ impl Expectations {
 
     /// Returns the earliest expiry time.
     pub fn deadline(&self) -> Option<Instant> {
-        self.waiting.first_key_value().map(|(_, first)| first.since + PATIENCE)
+        self.waiting.first_key_value().map(|(_, first)| first.since + EXPECTATIONS_TIMEOUT)
     }
 
     fn met(&mut self, token: u64) -> Option<(usize, Key)> {

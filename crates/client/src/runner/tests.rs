@@ -44,8 +44,8 @@ impl Reconcile for Maps {
         let mut plan = Plan::settled();
         let creates = (maps.len()..want).map(|_| {
             let mut write = Write::create(map(&key.name, "", "m-"));
-            write.said(EventSpec::new(namespace, "Normal", "Created", "Created {name}"));
-            write.or_said(EventSpec::new(
+            write.on_success(EventSpec::new(namespace, "Normal", "Created", "Created {name}"));
+            write.on_failure(EventSpec::new(
                 namespace,
                 "Warning",
                 "FailedCreate",
@@ -98,7 +98,7 @@ fn bench(want: &str) -> Bench<Runner> {
 }
 
 #[test]
-fn a_plan_is_carried_out_once() {
+fn plan_runs_once() {
     let mut bench = bench("3");
     assert_eq!(bench.take_log(), "+ConfigMap m-; +ConfigMap m-; +ConfigMap m-");
     assert_eq!(
@@ -107,11 +107,11 @@ fn a_plan_is_carried_out_once() {
     );
     bench.put(namespace("1"));
     assert_eq!(bench.take_log(), "-ConfigMap m-3; -ConfigMap m-4");
-    assert!(bench.part.is_idle());
+    assert!(bench.component.is_idle());
 }
 
 #[test]
-fn what_goes_missing_is_created_again() {
+fn deleted_object_is_recreated() {
     let mut bench = bench("1");
     bench.take_log();
     bench.remove::<ConfigMap>("a", "m-2");
@@ -185,7 +185,7 @@ fn a_candidate_works_only_while_it_leads() {
     bench.put(namespace("2"));
     bench.run(Duration::secs(20));
     assert_eq!(bench.take_log(), "", "a process that has lost the lead has ended");
-    assert_eq!(bench.part.next_wake(), None);
+    assert_eq!(bench.component.next_wake(), None);
 
     bench.restart();
     bench.run(Duration::secs(20));

@@ -18,7 +18,7 @@ fn world() -> World {
     world
 }
 
-/// A Pod of a ReplicaSet that asks for `cpu`; on a node if one is given, else unschedulable.
+/// A Pod of a ReplicaSet that requests `cpu`; on a node if one is given, else unschedulable.
 fn pod(name: &str, cpu: &str, node: &str, more: &str) -> Pod {
     let state = match node {
         "" => {
@@ -56,7 +56,7 @@ fn check_growth(count: usize, cpu: &str, more: &str, expect: usize, event: &str)
 }
 
 #[test]
-fn a_pod_that_fits_nowhere_gets_a_machine() {
+fn unschedulable_pod_triggers_scale_up() {
     let mut world = world();
     world.bench.put(pod(
         "web-0",
@@ -78,7 +78,7 @@ fn a_pod_that_fits_nowhere_gets_a_machine() {
 }
 
 #[test]
-fn a_pod_that_waits_for_its_volume_gets_no_machine() {
+fn pod_waiting_for_volume_triggers_no_scale_up() {
     for why in [
         "pod has unbound immediate PersistentVolumeClaims",
         "persistentvolumeclaim \"data\" not found",
@@ -99,20 +99,20 @@ fn a_pod_that_waits_for_its_volume_gets_no_machine() {
 
 #[test]
 fn pods_share_new_machines() {
-    let own = r#", "nodeSelector": {"node.kubernetes.io/instance-type": "c5.xlarge"}"#;
+    let fixture = r#", "nodeSelector": {"node.kubernetes.io/instance-type": "c5.xlarge"}"#;
     let event = "Normal TriggeredScaleUp: pod triggered scale-up: [{eks-workers 2->4 (max: 6)}]";
-    check_growth(4, "2", own, 4, event);
+    check_growth(4, "2", fixture, 4, event);
 }
 
 #[test]
 fn a_group_does_not_grow_beyond_its_maximum() {
-    let own = r#", "nodeSelector": {"node.kubernetes.io/instance-type": "c5.xlarge"}"#;
+    let fixture = r#", "nodeSelector": {"node.kubernetes.io/instance-type": "c5.xlarge"}"#;
     let event = "Normal TriggeredScaleUp: pod triggered scale-up: [{eks-workers 2->6 (max: 6)}]";
-    check_growth(9, "3", own, 6, event);
+    check_growth(9, "3", fixture, 6, event);
 }
 
 #[test]
-fn a_pod_that_no_machine_helps_hears_why() {
+fn reports_why_pod_triggers_no_scale_up() {
     let event = "Normal NotTriggerScaleUp: pod didn't trigger scale-up: 1 Insufficient cpu";
     check_growth(1, "5", "", 2, event);
     let elsewhere = r#", "nodeSelector": {"disk": "ssd"}"#;
@@ -122,11 +122,11 @@ fn a_pod_that_no_machine_helps_hears_why() {
 }
 
 #[test]
-fn at_the_maximum_pods_hear_so() {
+fn reports_max_group_size() {
     let mut world = world();
-    let own = r#", "nodeSelector": {"node.kubernetes.io/instance-type": "c5.xlarge"}"#;
+    let fixture = r#", "nodeSelector": {"node.kubernetes.io/instance-type": "c5.xlarge"}"#;
     for i in 0..5 {
-        world.bench.put(pod(&format!("web-{i}"), "3", "", own));
+        world.bench.put(pod(&format!("web-{i}"), "3", "", fixture));
     }
     world.run(Duration::secs(120));
     let events = world.bench.take_events();
@@ -136,7 +136,7 @@ fn at_the_maximum_pods_hear_so() {
 }
 
 #[test]
-fn pods_that_refuse_to_share_a_node_get_a_machine_each() {
+fn anti_affine_pods_get_one_node_each() {
     let alone = r#", "affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution":
         [{"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "web"}}}]}}"#;
     let event = "Normal TriggeredScaleUp: pod triggered scale-up: [{eks-workers 2->5 (max: 6)}]";
@@ -144,12 +144,12 @@ fn pods_that_refuse_to_share_a_node_get_a_machine_each() {
 }
 
 #[test]
-fn a_pod_for_which_a_node_has_room_by_now_is_left_to_the_scheduler() {
+fn no_scale_up_if_pod_fits_existing_node() {
     check_growth(1, "1", "", 2, "");
 }
 
 #[test]
-fn a_cloud_that_does_not_answer_is_asked_again() {
+fn retries_when_cloud_is_unreachable() {
     let mut world = world();
     world.cloud.set_reachable(false);
     world.bench.put(pod(
@@ -170,7 +170,7 @@ fn a_cloud_that_does_not_answer_is_asked_again() {
 fn grouped() -> World {
     let mut world = World::new(Provider::Aws, 1);
     let group = |text: &str| {
-        let given = api::Json::parse(text.as_bytes()).expect("it is JSON");
+        let given = api::Json::parse(text.as_bytes()).expect("valid JSON");
         crate::NodeGroup::from_json(&given, Provider::Aws).expect("it is a group")
     };
     let groups = vec![
@@ -208,14 +208,14 @@ fn pods(count: usize, cpu: &str, more: &str) -> Vec<Pod> {
 }
 
 #[test]
-fn of_groups_that_would_help_the_one_grows_that_is_left_least_idle() {
+fn picks_group_with_least_waste() {
     check_choice(pods(1, "3500m", ""), "eks-workers 1->2");
     check_choice(pods(2, "3500m", ""), "eks-workers 1->3");
     check_choice(pods(1, "15", ""), "big 0->1");
 }
 
 #[test]
-fn pods_that_the_grown_group_does_not_help_get_the_next_one() {
+fn remaining_pods_scale_up_the_next_group() {
     let mut all = pods(1, "3500m", "");
     all.push(pod("huge", "15", "", ""));
     check_choice(all, "eks-workers 1->2, big 0->1");
@@ -230,7 +230,7 @@ fn a_group_with_taints_grows_for_pods_that_tolerate_them() {
 }
 
 #[test]
-fn a_pod_that_asks_for_a_zone_gets_a_group_that_lies_there() {
+fn zonal_pod_scales_up_group_in_its_zone() {
     let zone = r#", "nodeSelector": {"topology.kubernetes.io/zone": "us-east-1c"}"#;
     let world = check_choice(pods(1, "1", zone), "far 0->1");
     let zones: Vec<&str> = world.cloud.machines().map(|machine| &*machine.zone).collect();
@@ -238,20 +238,20 @@ fn a_pod_that_asks_for_a_zone_gets_a_group_that_lies_there() {
 }
 
 #[test]
-fn where_all_machines_lie_in_one_zone_a_pod_may_ask_for_it() {
+fn single_zone_group_matches_zone_selector() {
     for (zones, expect) in [(vec!["us-east-1b"], 3), (vec!["us-east-1a", "us-east-1b"], 2)] {
         let mut world = world();
         let zones = zones.into_iter().map(base::Str::from).collect();
         world.cloud = Cloud::new(Setup { zones, ..setup() });
-        let own = r#", "nodeSelector": {"topology.kubernetes.io/zone": "us-east-1b"}"#;
-        world.bench.put(pod("web-0", "1", "", own));
+        let fixture = r#", "nodeSelector": {"topology.kubernetes.io/zone": "us-east-1b"}"#;
+        world.bench.put(pod("web-0", "1", "", fixture));
         world.run(Duration::secs(15));
         assert_eq!(size(&mut world), expect);
     }
 }
 
 #[test]
-fn a_pod_that_no_group_helps_hears_how_many_have_which_reason() {
+fn reports_group_count_per_reason() {
     let mut world = grouped();
     world.bench.put(pod("web-0", "17", "", ""));
     world.run(Duration::secs(15));
@@ -263,7 +263,7 @@ fn a_pod_that_no_group_helps_hears_how_many_have_which_reason() {
 }
 
 #[test]
-fn each_group_shrinks_to_a_minimum_of_its_own() {
+fn each_group_respects_its_minimum() {
     let mut world = check_choice(pods(1, "15", ""), "big 0->1");
     world.bench.remove::<Pod>("d", "web-0");
     world.run(Duration::secs(70));
@@ -326,7 +326,7 @@ fn an_idle_machine_is_removed_after_ten_minutes() {
 }
 
 #[test]
-fn the_pods_of_a_hardly_used_machine_are_evicted_first() {
+fn drains_underutilized_node_before_removal() {
     let mut world = check_shrinking(vec![pod("web", "500m", "node-2", "")], 11, false);
     let events = world.bench.take_events();
     assert!(events.contains("Normal ScaleDown: deleting pod for node scale down"), "{events}");
@@ -349,12 +349,12 @@ fn a_machine_that_is_half_used_stays() {
 }
 
 #[test]
-fn a_machine_stays_whose_pods_have_room_nowhere_else() {
+fn keeps_node_whose_pods_fit_nowhere_else() {
     check_shrinking(vec![pod("web", "1500m", "node-2", "")], 20, false);
 }
 
 #[test]
-fn a_machine_never_goes_below_the_minimum() {
+fn never_scales_below_minimum() {
     let mut world = world();
     world.run(Duration::mins(20));
     assert_eq!(size(&mut world), 2);
@@ -369,20 +369,20 @@ fn a_pod_that_is_not_safe_to_evict_keeps_its_machine() {
 }
 
 #[test]
-fn a_pod_of_nobody_keeps_its_machine_unless_it_is_safe_to_evict() {
-    let mut own = pod("web", "100m", "node-2", "");
-    let meta = Arc::make_mut(&mut own.metadata);
+fn bare_pod_blocks_scale_down_unless_safe_to_evict() {
+    let mut fixture = pod("web", "100m", "node-2", "");
+    let meta = Arc::make_mut(&mut fixture.metadata);
     meta.owner_references = Default::default();
-    let world = check_shrinking(vec![own.clone()], 11, false);
+    let world = check_shrinking(vec![fixture.clone()], 11, false);
     assert!(!is_tainted(&world.node("node-2"), TO_BE_DELETED));
     let key = "cluster-autoscaler.kubernetes.io/safe-to-evict";
-    Arc::make_mut(&mut own.metadata).annotations.insert(key, "true".into());
-    let world = check_shrinking(vec![own], 11, false);
+    Arc::make_mut(&mut fixture.metadata).annotations.insert(key, "true".into());
+    let world = check_shrinking(vec![fixture], 11, false);
     assert!(is_tainted(&world.node("node-2"), TO_BE_DELETED));
 }
 
 #[test]
-fn pods_with_local_storage_and_of_the_system_keep_their_machine() {
+fn local_storage_and_system_pods_block_scale_down() {
     let scratch = r#", "volumes": [{"name": "scratch", "emptyDir": {}}]"#;
     let world = check_shrinking(vec![pod("web", "100m", "node-2", scratch)], 11, false);
     assert!(!is_tainted(&world.node("node-2"), TO_BE_DELETED));
@@ -393,7 +393,7 @@ fn pods_with_local_storage_and_of_the_system_keep_their_machine() {
 }
 
 #[test]
-fn pods_of_daemon_sets_go_with_their_machine() {
+fn daemon_set_pods_do_not_block_scale_down() {
     let mut daemon = pod("log", "100m", "node-2", "");
     let owners = &mut Arc::make_mut(&mut daemon.metadata).owner_references;
     owners[0].kind = "DaemonSet".into();
@@ -401,7 +401,7 @@ fn pods_of_daemon_sets_go_with_their_machine() {
 }
 
 #[test]
-fn a_disruption_budget_without_room_keeps_the_machine() {
+fn exhausted_pdb_blocks_scale_down() {
     let mut world = check_shrinking(vec![pod("web", "100m", "node-2", "")], 5, false);
     let budget: PodDisruptionBudget = object(
         r#"{"metadata": {"name": "web", "namespace": "d"}, "spec": {"selector": {"matchLabels": {"app": "web"}}},
@@ -413,7 +413,7 @@ fn a_disruption_budget_without_room_keeps_the_machine() {
 }
 
 #[test]
-fn a_node_may_ask_to_be_left_alone() {
+fn node_can_disable_scale_down() {
     let mut world = check_shrinking(vec![], 5, false);
     world.bench.edit::<Node>("", "node-2", |node| {
         let key = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
@@ -433,7 +433,7 @@ fn full_world() -> World {
 }
 
 #[test]
-fn a_machine_that_never_becomes_a_node_is_given_back_after_fifteen_minutes() {
+fn removes_unregistered_vm_after_fifteen_minutes() {
     let mut world = full_world();
     world.run(Duration::mins(15));
     assert_eq!(size(&mut world), 3);
@@ -454,7 +454,7 @@ fn a_machine_that_never_becomes_a_node_is_given_back_after_fifteen_minutes() {
 }
 
 #[test]
-fn a_group_whose_growth_failed_rests_for_five_minutes_and_then_for_ten() {
+fn failed_scale_up_backs_off_five_then_ten_minutes() {
     let mut world = full_world();
     let tries = |world: &mut World| {
         let before = world.cloud.machines().map(|machine| machine.number).max();
@@ -472,7 +472,7 @@ fn a_group_whose_growth_failed_rests_for_five_minutes_and_then_for_ten() {
 }
 
 #[test]
-fn a_machine_that_becomes_a_node_late_ends_the_groups_rest() {
+fn late_registration_ends_backoff() {
     let mut world = full_world();
     world.run(Duration::mins(14));
     world.add_node(3, false);
@@ -484,7 +484,7 @@ fn a_machine_that_becomes_a_node_late_ends_the_groups_rest() {
 }
 
 #[test]
-fn a_machine_that_is_no_node_stays_where_the_group_would_go_below_its_minimum() {
+fn keeps_unregistered_vm_at_group_minimum() {
     let mut world = world();
     world.bench.remove::<Node>("", "node-2");
     world.run(Duration::mins(17));
@@ -501,7 +501,7 @@ fn a_machine_that_is_no_node_stays_where_the_group_would_go_below_its_minimum() 
 }
 
 #[test]
-fn a_cloud_that_refuses_to_grow_a_group_is_not_asked_again_for_five_minutes() {
+fn rejected_scale_up_backs_off_five_minutes() {
     let mut world = full_world();
     // Listing the groups succeeds, but the scale-up request gets no response.
     while !world.bench.take_events().contains("size to 3 instead of 2") {
@@ -522,7 +522,7 @@ fn a_cloud_that_refuses_to_grow_a_group_is_not_asked_again_for_five_minutes() {
 }
 
 #[test]
-fn a_restarted_autoscaler_waits_anew_and_has_forgotten_that_it_grew_the_group() {
+fn restart_resets_timers_and_scale_up_state() {
     let mut world = full_world();
     world.run(Duration::mins(10));
     world.bench.restart();

@@ -3,24 +3,24 @@
 use api::core::v1::Pod;
 use api::object::Key;
 use base::{BTreeMap, Duration, Str};
-use client::cloud::{CloudRequest, GroupFacts};
+use client::cloud::{CloudRequest, GroupInfo};
 use client::resources::{Resources, of_pod};
 use client::{Cx, EventSpec, Plan};
 
-use super::room::{Room, is_choosy};
-use super::{After, Autoscaler, status_note};
+use super::sim_node::{SimulatedNode, has_inter_pod_constraints};
+use super::{Autoscaler, FollowUp, status_note};
 use crate::nodes::{UNINITIALIZED, is_ready, is_tainted};
 
 /// How long the scheduler may take to use a new node.
 const SETTLING: Duration = Duration::secs(60);
 /// The minimum interval between identical events for a Pod.
-const SAY_AGAIN: Duration = Duration::mins(5);
+const EVENT_INTERVAL: Duration = Duration::mins(5);
 const AT_MAX: &str = "max node group size reached";
 const RESTS: &str = "in backoff after failed scale-up";
 
 /// The estimated result of scaling up one group.
-struct Growth<'g, 'a> {
-    group: &'g GroupFacts,
+struct ScaleUpOption<'g, 'a> {
+    group: &'g GroupInfo,
     /// The number of nodes to add.
     count: usize,
     /// The Pods that would become schedulable.
@@ -33,14 +33,14 @@ impl Autoscaler {
     /// Adds nodes for unschedulable Pods. Returns `true` if there are any.
     ///
     /// One group scales up per scan. Pods that it doesn't help wait for the next scan.
-    pub(super) fn grow(&mut self, cx: &Cx<'_>, groups: &[GroupFacts], plan: &mut Plan) -> bool {
+    pub(super) fn grow(&mut self, cx: &Cx<'_>, groups: &[GroupInfo], plan: &mut Plan) -> bool {
         let waiting: Vec<&Pod> =
             cx.pods().on_node("").filter(|pod| is_unschedulable(pod)).collect();
         if waiting.is_empty() {
             return false;
         }
-        let rooms: Vec<Room<'_>> =
-            groups.iter().map(|group| Room::new_machine(cx, group)).collect();
+        let sim_nodes: Vec<SimulatedNode<'_>> =
+            groups.iter().map(|group| SimulatedNode::new_machine(cx, group)).collect();
         let (without_volume, waiting): (Vec<&Pod>, Vec<&Pod>) =
             waiting.into_iter().partition(|pod| lacks_volume(pod).is_some());
         for pod in without_volume {
@@ -49,16 +49,16 @@ impl Autoscaler {
                 self.say_seldom(cx, pod, text, plan);
             }
         }
-        let waiting = self.without_those_that_will_fit(cx, groups, &rooms, waiting);
-        let mut best: Option<Growth<'_, '_>> = None;
+        let waiting = self.still_unschedulable(cx, groups, &sim_nodes, waiting);
+        let mut best: Option<ScaleUpOption<'_, '_>> = None;
         // For each Pod, the groups' rejection reasons and whether any group fits.
         let mut verdicts: Vec<(Vec<String>, bool)> = vec![Default::default(); waiting.len()];
-        for (group, room) in groups.iter().zip(&rooms) {
-            if self.rests(cx.now, &group.name) {
+        for (group, sim_node) in groups.iter().zip(&sim_nodes) {
+            if self.in_backoff(cx.now, &group.name) {
                 verdicts.iter_mut().for_each(|(reasons, _)| reasons.push(RESTS.to_owned()));
                 continue;
             }
-            let growth = estimate(group, room, &waiting, &mut verdicts);
+            let growth = estimate(group, sim_node, &waiting, &mut verdicts);
             let is_better = best.as_ref().is_none_or(|best| growth.waste < best.waste);
             if growth.count > 0 && is_better {
                 best = Some(growth);
@@ -70,7 +70,7 @@ impl Autoscaler {
                 self.say_seldom(cx, pod, text, plan);
             }
         }
-        if let Some(Growth { group, count, helped, .. }) = &best {
+        if let Some(ScaleUpOption { group, count, helped, .. }) = &best {
             self.ask_for(cx, group, *count, helped, plan);
         }
         best.is_some()
@@ -79,12 +79,12 @@ impl Autoscaler {
     fn ask_for(
         &mut self,
         cx: &Cx<'_>,
-        group: &GroupFacts,
+        group: &GroupInfo,
         count: usize,
         helped: &[&Pod],
         plan: &mut Plan,
     ) {
-        let GroupFacts { name, size: old, max, .. } = group;
+        let GroupInfo { name, size: old, max, .. } = group;
         let new = old + count;
         let sizes = format!("{new} instead of {old} (max: {max})");
         let text = format!("Scale-up: setting group {name} size to {sizes}");
@@ -92,23 +92,23 @@ impl Autoscaler {
         let text = format!("Scale-up failed for group {name}: {{error}}");
         let failed = status_note("Warning", "FailedToScaleUpGroup", text);
         let request = CloudRequest::Grow { group: name.clone(), size: new };
-        plan.ask(request).or_said(failed);
+        plan.ask(request).on_failure(failed);
         let text = format!("Scale-up: group {name} size set to {sizes}");
         let mut notes = vec![status_note("Normal", "ScaledUpGroup", text)];
         let text =
             Str::from(format!("pod triggered scale-up: [{{{name} {old}->{new} (max: {max})}}]"));
         let note = |pod: &&Pod| EventSpec::new(*pod, "Normal", "TriggeredScaleUp", text.clone());
         notes.extend(helped.iter().map(note));
-        self.after.push_back(After { notes, grown: Some(name.clone()) });
+        self.after.push_back(FollowUp { notes, grown: Some(name.clone()) });
         self.grown = Some(cx.now);
     }
 
     /// Returns the Pods that fit neither on existing nodes nor on upcoming ones.
-    fn without_those_that_will_fit<'a>(
+    fn still_unschedulable<'a>(
         &self,
         cx: &Cx<'a>,
-        groups: &[GroupFacts],
-        empty: &[Room<'a>],
+        groups: &[GroupInfo],
+        empty: &[SimulatedNode<'a>],
         pods: Vec<&'a Pod>,
     ) -> Vec<&'a Pod> {
         let (mut coming, mut settled) = (Vec::new(), Vec::new());
@@ -125,42 +125,46 @@ impl Autoscaler {
             let young = born.is_none_or(|at| cx.now < at.instant() + SETTLING);
             let starts = is_tainted(node, UNINITIALIZED) || young;
             if starts {
-                coming.push(Room::of(cx, node));
+                coming.push(SimulatedNode::of(cx, node));
             } else if is_ready(node) {
-                settled.push(Room::of(cx, node));
+                settled.push(SimulatedNode::of(cx, node));
             }
         }
         let Some(first) = groups.first() else { return Vec::new() };
         let mut pods: Vec<&Pod> = by_size(first, &pods).into_iter().map(|(_, pod)| pod).collect();
         pods.retain(|pod| {
-            let soon = coming.iter_mut().any(|room| room.takes(pod));
+            let soon = coming.iter_mut().any(|sim_node| sim_node.takes(pod));
             // Trust the scheduler's result for Pods with inter-Pod constraints.
-            !soon && (is_choosy(pod) || !settled.iter_mut().any(|room| room.takes(pod)))
+            !soon
+                && (has_inter_pod_constraints(pod)
+                    || !settled.iter_mut().any(|sim_node| sim_node.takes(pod)))
         });
         pods
     }
 
     fn say_seldom(&mut self, cx: &Cx<'_>, pod: &Pod, text: String, plan: &mut Plan) {
         let (key, text) = (Key::of(&pod.metadata), Str::from(text));
-        let known = self.said.get(&key);
-        if known.is_some_and(|(said, at)| *said == text && cx.now < *at + SAY_AGAIN) {
+        let known = self.last_messages.get(&key);
+        if known.is_some_and(|(last_messages, at)| {
+            *last_messages == text && cx.now < *at + EVENT_INTERVAL
+        }) {
             return;
         }
         plan.event(pod, "Normal", "NotTriggerScaleUp", text.clone());
-        self.said.insert(key, (text, cx.now));
+        self.last_messages.insert(key, (text, cx.now));
     }
 }
 
 /// Estimates how many nodes the group should add, within its maximum, and which Pods they would
 /// fit.
 fn estimate<'g, 'a>(
-    group: &'g GroupFacts,
-    empty: &Room<'a>,
+    group: &'g GroupInfo,
+    empty: &SimulatedNode<'a>,
     waiting: &[&'a Pod],
     verdicts: &mut [(Vec<String>, bool)],
-) -> Growth<'g, 'a> {
+) -> ScaleUpOption<'g, 'a> {
     let free = group.max.saturating_sub(group.size);
-    let mut fresh: Vec<Room<'_>> = Vec::new();
+    let mut fresh: Vec<SimulatedNode<'_>> = Vec::new();
     let mut helped = Vec::new();
     let mut needs = Resources::default();
     for (at, pod) in by_size(group, waiting) {
@@ -169,19 +173,19 @@ fn estimate<'g, 'a>(
             reasons.push(AT_MAX.to_owned());
             continue;
         }
-        let mut room = empty.clone();
-        let refusals = room.refusals(pod);
+        let mut sim_node = empty.clone();
+        let refusals = sim_node.refusals(pod);
         if !refusals.is_empty() {
             reasons.extend(refusals);
             continue;
         }
         *is_helped = true;
-        if !fresh.iter_mut().any(|room| room.takes(pod)) {
+        if !fresh.iter_mut().any(|sim_node| sim_node.takes(pod)) {
             if fresh.len() == free {
                 continue;
             }
-            room.take(pod);
-            fresh.push(room);
+            sim_node.take(pod);
+            fresh.push(sim_node);
         }
         needs.add(&of_pod(&pod.spec, false));
         helped.push(pod);
@@ -192,12 +196,12 @@ fn estimate<'g, 'a>(
         (all - need as f64) / all
     };
     let waste = idle(needs.cpu, group.cpu_milli) + idle(needs.memory, group.memory);
-    Growth { group, count, helped, waste }
+    ScaleUpOption { group, count, helped, waste }
 }
 
 /// Returns the Pods with their indexes, ordered by the fraction of a node that they request,
 /// largest first.
-fn by_size<'a>(group: &GroupFacts, pods: &[&'a Pod]) -> Vec<(usize, &'a Pod)> {
+fn by_size<'a>(group: &GroupInfo, pods: &[&'a Pod]) -> Vec<(usize, &'a Pod)> {
     let mut pods: Vec<(usize, &Pod)> = pods.iter().copied().enumerate().collect();
     base::sort::by_key(&mut pods, |(_, pod)| {
         let needs = of_pod(&pod.spec, false);

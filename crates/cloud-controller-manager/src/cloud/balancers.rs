@@ -10,7 +10,7 @@ use client::cloud::{
 use network::Balancer as Site;
 
 use super::{Change, Cloud, Due};
-use crate::provider::BalancerShape;
+use crate::provider::BalancerBehavior;
 
 /// A load balancer.
 #[derive(Clone, Debug, PartialEq)]
@@ -18,7 +18,7 @@ pub struct Balancer {
     /// The requested configuration.
     pub spec: BalancerSpec,
     /// The provider-specific behavior.
-    pub shape: BalancerShape,
+    pub shape: BalancerBehavior,
     /// The public IP address.
     pub ip: IpAddr,
     /// Whether provisioning has finished.
@@ -103,7 +103,7 @@ impl Balancer {
     }
 
     /// Applies the results of one round of health checks.
-    fn judge(&mut self, results: &[(Str, bool)]) {
+    fn apply_results(&mut self, results: &[(Str, bool)]) {
         let (passes, fails) = (self.shape.passes, self.shape.fails);
         for (node, passed) in results {
             let health = self.health.entry(node.clone()).or_default();
@@ -207,7 +207,7 @@ impl Cloud {
     pub fn checked(&mut self, name: &str, results: &[(Str, bool)]) {
         let Some(balancer) = self.balancers.get_mut(name) else { return };
         let before = balancer.in_use();
-        balancer.judge(results);
+        balancer.apply_results(results);
         if balancer.in_use() != before {
             self.publish(name);
         }

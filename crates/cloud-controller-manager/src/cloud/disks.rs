@@ -2,7 +2,7 @@
 //! provider's limits.
 
 use base::{Duration, Instant, Str};
-use client::cloud::{CloudAnswer, CloudError, CloudReply, CloudRequest, DiskFacts, DiskSpec};
+use client::cloud::{CloudAnswer, CloudError, CloudReply, CloudRequest, DiskInfo, DiskSpec};
 
 use super::{Cloud, MachineState};
 
@@ -10,7 +10,7 @@ use super::{Cloud, MachineState};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Disk {
     /// The attributes that the API reports.
-    pub facts: DiskFacts,
+    pub facts: DiskInfo,
     /// The name given at creation.
     pub name: Str,
     /// The disk type, such as `gp3`.
@@ -67,7 +67,7 @@ impl Cloud {
             spec.zone.clone()
         };
         let id = Str::from(self.model.disk_id(&mut self.rng));
-        let facts = DiskFacts {
+        let facts = DiskInfo {
             id: id.clone(),
             gib: spec.gib,
             zone,
@@ -120,7 +120,7 @@ impl Cloud {
             return Err(CloudError::new(text));
         }
         let device = self.free_device(id, node);
-        let disk = self.disks.get_mut(id).expect("it was just found");
+        let disk = self.disks.get_mut(id).expect("the entry was just looked up");
         disk.node = Some(node.into());
         disk.facts.device = device;
         let facts = Box::new(disk.facts.clone());

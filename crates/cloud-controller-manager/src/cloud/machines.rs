@@ -3,7 +3,7 @@
 use core::net::{IpAddr, Ipv4Addr};
 
 use base::{Instant, Str};
-use client::cloud::{CloudAnswer, CloudError, CloudReply, GroupFacts, MachineFacts};
+use client::cloud::{CloudAnswer, CloudError, CloudReply, GroupInfo, MachineInfo};
 
 use super::{Change, Cloud, Due, Group};
 use crate::group::NodeGroup;
@@ -107,26 +107,26 @@ impl Cloud {
 
     /// Returns a group's configured zones. Empty means the provider's zones.
     fn zones_of<'a>(&'a self, group: &'a Group) -> &'a [Str] {
-        let own = &group.known.zones;
-        if own.is_empty() { &self.setup.zones } else { own }
+        let group_zones = &group.known.zones;
+        if group_zones.is_empty() { &self.setup.zones } else { group_zones }
     }
 
     fn zone(&self, group: usize, nth: usize) -> Str {
-        let (own, usual) = (self.zones_of(&self.groups[group]), self.model.zones());
-        match (own.len(), usual.len()) {
+        let (group_zones, usual) = (self.zones_of(&self.groups[group]), self.model.zones());
+        match (group_zones.len(), usual.len()) {
             (0, 0) => Str::new(),
             (0, count) => usual[nth % count].into(),
-            (count, _) => own[nth % count].clone(),
+            (count, _) => group_zones[nth % count].clone(),
         }
     }
 
-    pub(super) fn facts(&self, provider_id: &str, node: &str) -> Option<MachineFacts> {
+    pub(super) fn facts(&self, provider_id: &str, node: &str) -> Option<MachineInfo> {
         let machine = self.machines.get(node)?;
         let id = self.model.provider_id(machine);
         if !provider_id.is_empty() && provider_id != id {
             return None;
         }
-        Some(MachineFacts {
+        Some(MachineInfo {
             provider_id: id.into(),
             instance_type: machine.type_.name.into(),
             region: self.model.region().into(),
@@ -137,7 +137,7 @@ impl Cloud {
         })
     }
 
-    pub(super) fn groups(&self) -> Vec<GroupFacts> {
+    pub(super) fn groups(&self) -> Vec<GroupInfo> {
         let known = self.groups.iter().enumerate();
         known
             .filter(|(_, group)| !group.known.name.is_empty())
@@ -145,7 +145,7 @@ impl Cloud {
             .collect()
     }
 
-    fn group(&self, number: usize, group: &Group) -> GroupFacts {
+    fn group(&self, number: usize, group: &Group) -> GroupInfo {
         let stays = |machine: &&Machine| {
             machine.group == number && machine.state != MachineState::ShuttingDown
         };
@@ -158,7 +158,7 @@ impl Cloud {
         if let [zone] = self.zones_of(group) {
             labels.insert("topology.kubernetes.io/zone", zone.clone());
         }
-        GroupFacts {
+        GroupInfo {
             name: name.clone(),
             size: group.size,
             min: *min,
@@ -248,7 +248,7 @@ impl Cloud {
         match machine.state {
             MachineState::Stopping => {
                 self.spent_micros += cost;
-                let machine = self.machines.get_mut(node).expect("it was just seen");
+                let machine = self.machines.get_mut(node).expect("the entry was just looked up");
                 machine.state = MachineState::Stopped;
                 machine.paid_since = None;
                 self.changes.push(Change::Down(node.into()));

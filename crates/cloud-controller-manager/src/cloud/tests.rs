@@ -64,7 +64,7 @@ fn machines_are_spread_over_the_zones() {
 }
 
 #[test]
-fn a_new_machine_boots_for_a_while_and_no_more_are_given_than_allowed() {
+fn new_vms_take_time_to_boot_and_respect_group_maximum() {
     let mut cloud = cloud(Provider::Aws);
     let group = || Str::from("eks-workers");
     assert_eq!(ask(&mut cloud, CloudRequest::Grow { group: group(), size: 4 }), "Done");
@@ -93,7 +93,7 @@ fn a_stopped_machine_costs_nothing_and_comes_back() {
 }
 
 #[test]
-fn a_terminated_machine_is_gone_with_its_place_in_the_group() {
+fn terminating_a_vm_shrinks_its_group() {
     let mut cloud = cloud(Provider::Aws);
     cloud.end(Instant::START, "node-2");
     cloud.end(Instant::START, "node-2");
@@ -104,7 +104,7 @@ fn a_terminated_machine_is_gone_with_its_place_in_the_group() {
 }
 
 #[test]
-fn a_hostname_is_known_once_the_load_balancer_works() {
+fn hostname_resolves_once_load_balancer_is_active() {
     let mut cloud = cloud(Provider::Aws);
     let request = CloudRequest::EnsureBalancer(Box::new(spec(&["node-1"])));
     let (_, reply) = cloud.handle(Instant::START, request);
@@ -125,7 +125,7 @@ fn a_load_balancer_that_is_ensured_again_keeps_its_name() {
 }
 
 #[test]
-fn disks_are_made_once_within_their_limits() {
+fn disk_creation_is_idempotent_and_enforces_limits() {
     let mut cloud = cloud(Provider::Aws);
     let first = ask(&mut cloud, disk("pvc-1", 10));
     assert!(first.starts_with("vol-0"), "{first}");
@@ -154,7 +154,7 @@ fn a_disk_is_attached_to_one_machine_of_its_zone() {
 }
 
 #[test]
-fn a_machine_takes_so_many_disks() {
+fn enforces_disks_per_vm_limit() {
     let check = |provider: Provider, limit: usize| {
         let mut cloud = cloud(provider);
         for i in 0..=limit {
@@ -181,7 +181,7 @@ fn a_disk_grows_but_not_twice_in_six_hours() {
 }
 
 #[test]
-fn the_disks_of_a_machine_that_is_gone_are_free() {
+fn terminating_a_vm_detaches_its_disks() {
     let mut cloud = cloud(Provider::DigitalOcean);
     let id = Str::from(ask(&mut cloud, disk("pvc-1", 10)));
     ask(&mut cloud, CloudRequest::AttachDisk { disk: id, node: "node-1".into() });
@@ -227,7 +227,7 @@ fn spread(mut once: impl FnMut(u64) -> Duration) -> (i64, i64) {
 }
 
 #[test]
-fn attaching_a_disk_takes_as_long_as_the_provider_needs() {
+fn attach_latency_matches_provider() {
     let attach = |provider: Provider| {
         let mut cloud = cloud(provider);
         let id = Str::from(ask(&mut cloud, disk("pvc-1", 10)));
@@ -246,7 +246,7 @@ fn attaching_a_disk_takes_as_long_as_the_provider_needs() {
 }
 
 #[test]
-fn a_machine_boots_as_long_as_the_provider_needs() {
+fn boot_latency_matches_provider() {
     let boot = |provider: Provider, group: &'static str| {
         spread(|seed| {
             let mut cloud = Cloud::new(Setup { seed, ..cloud(provider).setup });
@@ -261,7 +261,7 @@ fn a_machine_boots_as_long_as_the_provider_needs() {
 
 /// The monthly list prices, which are capped at 672 billed hours.
 #[test]
-fn droplets_cost_what_the_price_list_says() {
+fn droplet_costs_match_price_list() {
     let hourly = |name: &str| {
         let types = Provider::DigitalOcean.model().types();
         types.iter().find(|type_| type_.name == name).expect("it is listed").price_micros
@@ -321,7 +321,7 @@ fn judged(health_port: u16, healthz: &[(&str, bool)]) -> Vec<Str> {
                 match (probe.port, probe.path.as_deref()) {
                     (31_000, Some("/healthz")) => good,
                     (30_080, None) => true,
-                    other => panic!("nobody listens at {other:?}"),
+                    other => panic!("unexpected probe of {other:?}"),
                 }
             };
             let results: Vec<_> =
@@ -330,11 +330,11 @@ fn judged(health_port: u16, healthz: &[(&str, bool)]) -> Vec<Str> {
             cloud.checked(&balancer, &results);
         }
     }
-    cloud.balancers().next().expect("there is one").in_use().to_vec()
+    cloud.balancers().next().expect("at least one exists").in_use().to_vec()
 }
 
 #[test]
-fn a_node_whose_healthz_says_no_gets_no_traffic_though_its_node_port_answers() {
+fn failing_healthz_stops_traffic_despite_open_node_port() {
     assert_eq!(judged(31_000, &[("node-1", true), ("node-2", false)]), ["node-1"]);
     assert_eq!(judged(31_000, &[("node-1", false), ("node-2", false)]), [""; 0]);
 }

@@ -12,7 +12,7 @@ use api::core::v1::NodeAddress;
 use base::{Duration, Rng, Str};
 use client::cloud::{BalancerSpec, CloudError};
 
-use super::{BalancerShape, Disks, MachineType, Model, Times, address_list, hex};
+use super::{BalancerBehavior, Disks, MachineType, Model, Times, address_list, hex};
 use crate::cloud::Machine;
 
 /// Amazon Web Services.
@@ -119,7 +119,7 @@ impl Model for Aws {
         true
     }
 
-    fn balancer(&self, spec: &BalancerSpec, rng: &mut Rng) -> Result<BalancerShape, CloudError> {
+    fn balancer(&self, spec: &BalancerSpec, rng: &mut Rng) -> Result<BalancerBehavior, CloudError> {
         if spec.sticky {
             return Err(CloudError::new("unsupported load balancer affinity: ClientIP"));
         }
@@ -139,7 +139,7 @@ impl Model for Aws {
             let host = format!("{name}-{number}.{REGION}.elb.amazonaws.com");
             (host, (Duration::secs(15), Duration::secs(45)))
         };
-        Ok(BalancerShape {
+        Ok(BalancerBehavior {
             hostname: Some(hostname.into()),
             ip_mode: None,
             waits: None,

@@ -9,7 +9,7 @@ use api::core::v1::NodeAddress;
 use base::{Duration, Rng, Str, lit};
 use client::cloud::{BalancerSpec, CloudError};
 
-use super::{BalancerShape, Disks, MachineType, Model, Times, address_list};
+use super::{BalancerBehavior, Disks, MachineType, Model, Times, address_list};
 use crate::cloud::Machine;
 
 /// DigitalOcean.
@@ -91,7 +91,7 @@ impl Model for DigitalOcean {
         false
     }
 
-    fn balancer(&self, spec: &BalancerSpec, _: &mut Rng) -> Result<BalancerShape, CloudError> {
+    fn balancer(&self, spec: &BalancerSpec, _: &mut Rng) -> Result<BalancerBehavior, CloudError> {
         let other = |protocol: &Str| !matches!(protocol.as_str(), "TCP" | "UDP");
         if let Some(port) = spec.ports.iter().find(|port| other(&port.protocol)) {
             let text = format!("only TCP or UDP protocol is supported, got: {:?}", port.protocol);
@@ -100,7 +100,7 @@ impl Model for DigitalOcean {
         let says_true = |key: &str| spec.annotations.text(key) == Some("true");
         let hostname = spec.annotations.text(HOSTNAME).filter(|name| !name.is_empty());
         let mode = if says_true(PROXY_PROTOCOL) { lit!("Proxy") } else { lit!("VIP") };
-        Ok(BalancerShape {
+        Ok(BalancerBehavior {
             ip_mode: hostname.is_none().then_some(mode),
             hostname: hostname.map(Str::from),
             waits: Some(Duration::secs(15)),

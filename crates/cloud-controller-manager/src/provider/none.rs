@@ -4,7 +4,7 @@ use api::core::v1::NodeAddress;
 use base::{Duration, Rng};
 use client::cloud::{BalancerSpec, CloudError};
 
-use super::{BalancerShape, Disks, MachineType, Model, Times, address_list};
+use super::{BalancerBehavior, Disks, MachineType, Model, Times, address_list};
 use crate::cloud::Machine;
 
 /// No provider.
@@ -69,7 +69,7 @@ impl Model for None {
         false
     }
 
-    fn balancer(&self, _: &BalancerSpec, _: &mut Rng) -> Result<BalancerShape, CloudError> {
+    fn balancer(&self, _: &BalancerSpec, _: &mut Rng) -> Result<BalancerBehavior, CloudError> {
         Err(CloudError::new("the cloud provider does not support external load balancers"))
     }
 

@@ -31,7 +31,7 @@ fn ingress(world: &World) -> String {
 
 /// The nodes that the only load balancer sends traffic to.
 fn in_use(world: &World) -> String {
-    let balancer = world.cloud.balancers().next().expect("there is one");
+    let balancer = world.cloud.balancers().next().expect("at least one exists");
     balancer.in_use().join(" ")
 }
 
@@ -52,7 +52,7 @@ fn on_aws_a_service_gets_a_hostname_at_once() {
 }
 
 #[test]
-fn on_digitalocean_it_gets_an_address_once_the_load_balancer_works() {
+fn digitalocean_assigns_ip_once_load_balancer_is_active() {
     let mut world = world(Provider::DigitalOcean, "");
     world.run(Duration::secs(5));
     assert_eq!(ingress(&world), "");
@@ -67,7 +67,7 @@ fn on_digitalocean_it_gets_an_address_once_the_load_balancer_works() {
 }
 
 #[test]
-fn with_the_proxy_protocol_the_address_is_no_short_cut() {
+fn proxy_protocol_prevents_load_balancer_bypass() {
     let mut world = world(Provider::DigitalOcean, "");
     world.bench.edit::<Service>("d", "web", |service| {
         let key = "service.beta.kubernetes.io/do-loadbalancer-enable-proxy-protocol";
@@ -96,7 +96,7 @@ fn a_deleted_service_stays_until_its_load_balancer_is_gone() {
 }
 
 #[test]
-fn a_service_of_another_type_gives_its_load_balancer_back() {
+fn changing_service_type_deletes_load_balancer() {
     let mut world = world(Provider::Aws, "");
     world.run(Duration::secs(60));
     world.bench.take_events();
@@ -112,7 +112,7 @@ fn a_service_of_another_type_gives_its_load_balancer_back() {
 }
 
 #[test]
-fn a_service_with_a_class_is_somebody_elses() {
+fn ignores_service_with_load_balancer_class() {
     let mut world = world(Provider::Aws, r#", "loadBalancerClass": "example.com/own""#);
     world.run(Duration::secs(60));
     assert_eq!(world.bench.take_events(), "");
@@ -121,7 +121,7 @@ fn a_service_with_a_class_is_somebody_elses() {
 }
 
 #[test]
-fn changed_source_ranges_are_said_and_sent() {
+fn source_range_change_records_event_and_updates() {
     let mut world = world(Provider::Aws, r#", "loadBalancerSourceRanges": ["10.0.0.0/8"]"#);
     world.run(Duration::secs(60));
     world.bench.take_events();
@@ -157,25 +157,25 @@ fn an_excluded_node_gets_no_traffic() {
 fn a_new_node_gets_traffic_after_its_first_good_check() {
     let mut world = world(Provider::Aws, "");
     world.run(Duration::secs(60));
-    world.sick.insert("node-3".into());
+    world.unhealthy.insert("node-3".into());
     world.add_node(3, false);
     world.run(Duration::secs(30));
     assert_eq!(in_use(&world), "node-1 node-2");
-    world.sick.clear();
+    world.unhealthy.clear();
     world.run(Duration::secs(11));
     assert_eq!(in_use(&world), "node-1 node-2 node-3");
 }
 
 #[test]
-fn a_node_that_fails_its_checks_is_left_out_and_taken_back() {
+fn unhealthy_node_is_removed_and_restored() {
     let mut world = world(Provider::Aws, "");
     world.run(Duration::secs(60));
-    world.sick.insert("node-1".into());
+    world.unhealthy.insert("node-1".into());
     world.run(Duration::secs(45));
     assert_eq!(in_use(&world), "node-1 node-2", "six checks must fail in a row");
     world.run(Duration::secs(20));
     assert_eq!(in_use(&world), "node-2");
-    world.sick.clear();
+    world.unhealthy.clear();
     world.run(Duration::secs(25));
     assert_eq!(in_use(&world), "node-1 node-2");
 }
@@ -193,7 +193,7 @@ fn without_any_node_the_service_is_warned() {
 }
 
 #[test]
-fn with_the_local_policy_checks_ask_the_health_check_node_port() {
+fn local_policy_probes_health_check_node_port() {
     let local = r#", "externalTrafficPolicy": "Local", "healthCheckNodePort": 31000"#;
     let mut world = world(Provider::Aws, local);
     world.run(Duration::secs(2));
@@ -201,7 +201,7 @@ fn with_the_local_policy_checks_ask_the_health_check_node_port() {
 }
 
 #[test]
-fn what_the_provider_cannot_do_is_said_and_tried_again_with_backoff() {
+fn provider_errors_are_reported_and_retried_with_backoff() {
     let mut world = world(Provider::Aws, r#", "sessionAffinity": "ClientIP""#);
     world.run(Duration::secs(2));
     assert_eq!(
@@ -217,7 +217,7 @@ fn what_the_provider_cannot_do_is_said_and_tried_again_with_backoff() {
 }
 
 #[test]
-fn a_cloud_that_does_not_answer_is_asked_again_until_it_does() {
+fn retries_until_cloud_is_reachable() {
     let mut world = world(Provider::Aws, "");
     world.cloud.set_reachable(false);
     world.run(Duration::secs(60));

@@ -8,7 +8,7 @@ use api::time::Time;
 use base::{Duration, Instant};
 use client::testing::object;
 use controller_manager::horizontal_pod_autoscaler::calculator::{
-    Sample, Samples, Setting, Tolerance, Youth, average, share, total, utilization,
+    CalculatorInput, Sample, Samples, StartupPeriods, Tolerance, average, share, total, utilization,
 };
 
 use crate::{Failure, same, text};
@@ -36,11 +36,11 @@ pub fn replicas(case: &Json) -> Result<(), Failure> {
         },
         _ => Tolerance::default(),
     };
-    let setting = Setting {
+    let setting = CalculatorInput {
         now,
         replicas: number(case, "currentReplicas") as i32,
         tolerance,
-        youth: Youth {
+        startup: StartupPeriods {
             initialization: seconds("cpuInitializationPeriodSeconds"),
             initial_readiness: seconds("delayOfInitialReadinessStatusSeconds"),
         },
@@ -92,7 +92,7 @@ fn loads(case: &Json) -> Vec<Load<'_>> {
 
 type Found = Result<(i32, String, String), String>;
 
-fn by_resource(case: &Json, resource: &Json, setting: &Setting, pods: &[&Pod]) -> Found {
+fn by_resource(case: &Json, resource: &Json, setting: &CalculatorInput, pods: &[&Pod]) -> Found {
     let container = Some(text(case, "container")).filter(|name| !name.is_empty());
     let of = |levels: &Json| -> i64 {
         let levels: Vec<i64> = levels.items().iter().filter_map(Json::as_i64).collect();
@@ -112,7 +112,7 @@ fn by_resource(case: &Json, resource: &Json, setting: &Setting, pods: &[&Pod]) -
     Ok((replicas, format!("{percent}% {value}"), format!("{}% {}", expected.0, expected.1)))
 }
 
-fn by_metric(metric: &Json, setting: &Setting, pods: &[&Pod]) -> Found {
+fn by_metric(metric: &Json, setting: &CalculatorInput, pods: &[&Pod]) -> Found {
     let levels: Vec<i64> = metric
         .get("levels")
         .map(Json::items)

@@ -95,7 +95,7 @@ fn used() -> World {
 }
 
 #[test]
-fn a_volume_is_attached_to_the_node_of_its_pod_and_the_node_is_told_once_it_is() {
+fn attaches_volume_and_updates_node_status() {
     let mut world = world("ReadWriteOnce", "");
     start(&mut world, "p", "n1");
     check(&world, "n1");
@@ -105,7 +105,7 @@ fn a_volume_is_attached_to_the_node_of_its_pod_and_the_node_is_told_once_it_is()
         world.take_events(),
         "Normal SuccessfulAttachVolume: AttachVolume.Attach succeeded for volume \"v\" "
     );
-    let node = world.api.get::<Node>("", "n1").expect("it exists");
+    let node = world.api.get::<Node>("", "n1").expect("the object exists");
     assert_eq!(node.status.volumes_attached[0].name, "kubernetes.io/csi/disk.example.com^h");
     let name = &world.api.all::<VolumeAttachment>()[0].metadata.name;
     assert!(name.starts_with("csi-") && name.len() == 68, "{name}");
@@ -122,7 +122,7 @@ fn refuse(world: &mut World, minute: i64) {
 }
 
 #[test]
-fn what_the_driver_could_not_attach_is_told_to_the_pods_once_a_failure() {
+fn reports_each_attach_error_once() {
     let count = |world: &World| world.api.all::<Event>()[0].count;
     let mut world = world("ReadWriteOnce", "");
     start(&mut world, "p", "n1");
@@ -138,14 +138,14 @@ fn what_the_driver_could_not_attach_is_told_to_the_pods_once_a_failure() {
 }
 
 #[test]
-fn a_driver_may_need_no_attaching() {
+fn skips_drivers_that_need_no_attach() {
     let mut world = world("ReadWriteOnce", r#""attachRequired": false"#);
     start(&mut world, "p", "n1");
     check(&world, "");
 }
 
 #[test]
-fn a_volume_for_one_node_is_not_attached_to_a_second() {
+fn prevents_multi_attach() {
     let mut world = used();
     start(&mut world, "q", "n2");
     check(&world, "n1*");
@@ -182,7 +182,7 @@ fn a_volume_is_detached_once_its_pod_is_gone_and_the_node_has_unmounted_it() {
 }
 
 #[test]
-fn a_volume_is_taken_from_a_lost_node_after_six_minutes() {
+fn force_detaches_from_unready_node_after_six_minutes() {
     let mut world = used();
     world.remove::<Pod>("d", "p");
     lose(&mut world, "n1");
@@ -193,7 +193,7 @@ fn a_volume_is_taken_from_a_lost_node_after_six_minutes() {
 }
 
 #[test]
-fn a_volume_is_taken_at_once_from_a_node_that_is_out_of_service() {
+fn force_detaches_from_out_of_service_node_immediately() {
     let mut world = used();
     world.remove::<Pod>("d", "p");
     lose(&mut world, "n1");

@@ -11,7 +11,7 @@ use api::object::{Key, Kind, KindInfo};
 use api::wire::Subresource;
 use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
-use super::{Asked, KUBELET_CLIENT, condition, is};
+use super::{KUBELET_CLIENT, ParsedRequest, condition, is};
 
 /// The CSR approving controller.
 #[derive(Clone, Default)]
@@ -56,7 +56,7 @@ fn approval(request: &CertificateSigningRequest) -> Option<&'static str> {
         return None;
     }
     let asked = pki::Request::of_pem(&spec.request.0)?;
-    Asked(&asked).check_kubelet_client(&spec.usages).ok()?;
+    ParsedRequest(&asked).check_kubelet_client(&spec.usages).ok()?;
     let is_in = |group: &str| spec.groups.iter().any(|known| known == group);
     if spec.username == asked.subject.common_name() && is_in("system:nodes") {
         return Some("Auto approving self kubelet client certificate after SubjectAccessReview.");

@@ -44,7 +44,7 @@ impl Reconcile for CsrCleaner {
         let old = all.filter(|request| is_old(cx.now, request));
         let delete = |request: &CertificateSigningRequest| {
             let mut write = Write::delete(request, Default::default());
-            write.or_failed();
+            write.ignore_failure();
             write
         };
         plan.batch(old.map(delete).collect());

@@ -11,7 +11,9 @@ use api::object::{Key, Kind, KindInfo};
 use base::{Duration, Instant};
 use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
-use super::{Asked, CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY, check_usages, condition, is};
+use super::{
+    CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY, ParsedRequest, check_usages, condition, is,
+};
 
 /// The certificate lifetime, unless the request specifies a shorter one.
 const DURATION_MAX: Duration = Duration::secs(365 * 24 * 3600);
@@ -73,8 +75,8 @@ impl Reconcile for CsrSigner {
 fn check(request: &CertificateSigningRequest, asked: &pki::Request) -> Result<(), String> {
     let usages = &request.spec.usages;
     match &*request.spec.signer_name {
-        KUBELET_CLIENT => Asked(asked).check_kubelet_client(usages),
-        KUBELET_SERVING => Asked(asked).check_kubelet_serving(usages),
+        KUBELET_CLIENT => ParsedRequest(asked).check_kubelet_client(usages),
+        KUBELET_SERVING => ParsedRequest(asked).check_kubelet_serving(usages),
         CLIENT => {
             check_usages(usages, &["client auth"], &["digital signature", "key encipherment"])
         }

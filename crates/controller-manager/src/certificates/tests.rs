@@ -88,9 +88,9 @@ fn decide(world: &mut World, type_: &'static str) {
 }
 
 #[test]
-fn the_names_of_a_request_are_seen() {
-    let request = pki::Request::of_pem(NODE_SERVING.as_bytes()).expect("it can be read");
-    let asked = Asked(&request);
+fn parses_request_names() {
+    let request = pki::Request::of_pem(NODE_SERVING.as_bytes()).expect("valid input");
+    let asked = ParsedRequest(&request);
     assert_eq!(
         ["DNS", "IP", "Email", "URI"].map(|sort| asked.has(sort)),
         [true, true, false, false]
@@ -100,7 +100,7 @@ fn the_names_of_a_request_are_seen() {
 }
 
 #[test]
-fn a_kubelet_gets_its_client_certificate_by_itself() {
+fn auto_approves_kubelet_client_certificates() {
     let user = "system:node:node-9";
     let world = ask(KUBELET_CLIENT, NODE, CLIENT_USAGES, user, "system:nodes");
     check(&world, "Approved AutoApproved, signed");
@@ -110,7 +110,7 @@ fn a_kubelet_gets_its_client_certificate_by_itself() {
 }
 
 #[test]
-fn nobody_else_does() {
+fn does_not_auto_approve_other_requesters() {
     check(&ask(KUBELET_CLIENT, NODE, CLIENT_USAGES, "ana", "dev"), "");
     let other = "system:node:other";
     check(&ask(KUBELET_CLIENT, PERSON, CLIENT_USAGES, other, "system:nodes"), "");
@@ -118,7 +118,7 @@ fn nobody_else_does() {
 }
 
 #[test]
-fn a_serving_certificate_waits_for_a_person() {
+fn serving_certificate_needs_manual_approval() {
     let user = "system:node:node-9";
     let mut world = ask(KUBELET_SERVING, NODE_SERVING, SERVER_USAGES, user, "system:nodes");
     check(&world, "");
@@ -127,20 +127,20 @@ fn a_serving_certificate_waits_for_a_person() {
 }
 
 #[test]
-fn what_does_not_fit_its_signer_fails() {
+fn request_invalid_for_its_signer_fails() {
     let mut world = ask(KUBELET_SERVING, NODE, SERVER_USAGES, "ana", "dev");
     decide(&mut world, "Approved");
     check(&world, "Approved ByPerson, Failed SignerValidationFailure");
-    let request = world.api.get::<CertificateSigningRequest>("", "r").expect("it is there");
+    let request = world.api.get::<CertificateSigningRequest>("", "r").expect("the object exists");
     assert_eq!(request.status.conditions[1].message, "DNS or IP subjectAltName is required");
 }
 
 #[test]
-fn an_approved_person_gets_a_certificate_and_a_denied_one_does_not() {
+fn signs_approved_but_not_denied_requests() {
     let mut world = ask(CLIENT, PERSON, CLIENT_USAGES, "ana", "dev");
     decide(&mut world, "Approved");
     check(&world, "Approved ByPerson, signed");
-    let request = world.api.get::<CertificateSigningRequest>("", "r").expect("it is there");
+    let request = world.api.get::<CertificateSigningRequest>("", "r").expect("the object exists");
     let made = pki::Certificate::of_pem(&request.status.certificate.0).expect("a certificate");
     assert_eq!(made.subject.to_string(), "O = dev, CN = ana");
     let mut world = ask(CLIENT, PERSON, CLIENT_USAGES, "ana", "dev");
@@ -149,14 +149,14 @@ fn an_approved_person_gets_a_certificate_and_a_denied_one_does_not() {
 }
 
 #[test]
-fn a_foreign_signer_is_left_to_others() {
+fn ignores_unknown_signers() {
     let mut world = ask("example.com/mine", PERSON, CLIENT_USAGES, "ana", "dev");
     decide(&mut world, "Approved");
     check(&world, "Approved ByPerson");
 }
 
 #[test]
-fn settled_requests_go_after_an_hour_and_open_ones_after_a_day() {
+fn deletes_decided_requests_after_an_hour_and_pending_after_a_day() {
     let mut world = ask(CLIENT, PERSON, CLIENT_USAGES, "ana", "dev");
     decide(&mut world, "Denied");
     world.run(Duration::mins(59));

@@ -51,7 +51,7 @@ const FIRST: &str = "Normal SuccessfulCreate: Created job tick-29453761";
 const SECOND: &str = "Normal SuccessfulCreate: Created job tick-29453762";
 
 #[test]
-fn a_job_is_made_every_minute_and_noted() {
+fn creates_and_tracks_a_job_every_minute() {
     check("", "", 59, &[""]);
     check("", "", 130, &[FIRST, SECOND]);
     let mut world = world("");
@@ -60,7 +60,7 @@ fn a_job_is_made_every_minute_and_noted() {
     let job = &world.api.all::<Job>()[0];
     assert_eq!(job.metadata.annotations.text(SCHEDULED), Some("2026-01-01T00:01:00Z"));
     assert_eq!(job.metadata.labels.text("a"), Some("b"));
-    let cron = world.api.get::<CronJob>("d", "tick").expect("it is there");
+    let cron = world.api.get::<CronJob>("d", "tick").expect("the object exists");
     assert_eq!(cron.status.active[0].name, job.metadata.name);
     assert_eq!(
         cron.status.last_schedule_time.map(|at| at.to_string()).as_deref(),
@@ -69,26 +69,26 @@ fn a_job_is_made_every_minute_and_noted() {
 }
 
 #[test]
-fn the_end_of_a_job_is_seen() {
+fn observes_job_completion() {
     let seen = "Normal SawCompletedJob: Saw completed job: tick-29453761, condition: Complete";
     check("", "70=1:Complete", 100, &[FIRST, seen]);
 }
 
 #[test]
-fn a_job_that_runs_forbids_the_next() {
+fn forbid_policy_skips_concurrent_runs() {
     let no = "Normal JobAlreadyActive: Not starting job because prior execution is running and \
               concurrency policy is Forbid";
     check(r#""concurrencyPolicy": "Forbid","#, "", 130, &[FIRST, no]);
 }
 
 #[test]
-fn a_job_that_runs_is_replaced() {
+fn replace_policy_replaces_running_job() {
     let gone = "Normal SuccessfulDelete: Deleted job tick-29453761";
     check(r#""concurrencyPolicy": "Replace","#, "", 130, &[FIRST, gone, SECOND]);
 }
 
 #[test]
-fn old_jobs_go_when_there_are_too_many() {
+fn deletes_jobs_beyond_history_limit() {
     let seen = |minute: i64, end: &str| {
         format!("Normal SawCompletedJob: Saw completed job: tick-2945376{minute}, condition: {end}")
     };
@@ -99,14 +99,14 @@ fn old_jobs_go_when_there_are_too_many() {
 }
 
 #[test]
-fn a_suspended_schedule_rests() {
+fn suspended_cron_job_creates_nothing() {
     check(r#""suspend": true,"#, "", 200, &[""]);
 }
 
 #[test]
-fn a_job_of_someone_else_is_pointed_out() {
+fn reports_unexpected_job() {
     let mut world = world("");
-    let cron = world.api.get::<CronJob>("d", "tick").expect("it is there");
+    let cron = world.api.get::<CronJob>("d", "tick").expect("the object exists");
     let mut job: Job =
         object(r#"{"metadata": {"name": "other", "namespace": "d"}, "spec": {"template": {}}}"#);
     Arc::make_mut(&mut job.metadata).owner_references = list![controller_reference(&*cron)];
@@ -116,7 +116,7 @@ fn a_job_of_someone_else_is_pointed_out() {
 }
 
 #[test]
-fn a_job_that_is_gone_is_missed() {
+fn reports_missing_job() {
     let mut world = world("");
     world.run(Duration::secs(61));
     world.remove::<Job>("d", "tick-29453761");
@@ -125,7 +125,7 @@ fn a_job_that_is_gone_is_missed() {
 }
 
 #[test]
-fn a_start_that_comes_too_late_is_given_up() {
+fn skips_run_past_starting_deadline() {
     let mut world = world(r#""startingDeadlineSeconds": 10, "suspend": true,"#);
     world.run(Duration::secs(90));
     world.edit::<CronJob>("d", "tick", |cron| Arc::make_mut(&mut cron.spec).suspend = None);
@@ -135,7 +135,7 @@ fn a_start_that_comes_too_late_is_given_up() {
 }
 
 #[test]
-fn a_bad_zone_or_schedule_is_told() {
+fn reports_invalid_time_zone_or_schedule() {
     let zone =
         "Warning UnknownTimeZone: invalid timeZone: \"Mars/Base\": unknown time zone Mars/Base";
     check(r#""timeZone": "Mars/Base","#, "", 100, &[zone]);
@@ -150,7 +150,7 @@ fn a_bad_zone_or_schedule_is_told() {
 }
 
 #[test]
-fn a_schedule_that_missed_too_many_starts_says_so() {
+fn reports_too_many_missed_times() {
     let mut world = world(r#""suspend": true,"#);
     world.run(Duration::mins(200));
     world.edit::<CronJob>("d", "tick", |cron| Arc::make_mut(&mut cron.spec).suspend = None);

@@ -9,7 +9,7 @@ use base::Str;
 use client::cloud::{CloudAnswer, CloudError, CloudRequest};
 use client::{Cx, Delta, Enqueue, Plan, Reconcile};
 
-use super::{ATTACHING, Driver};
+use super::{ATTACH_DURATION, Driver};
 use crate::provisioning::Work;
 
 /// The attacher. Its keys are attachments, and volumes under the namespace [`VOLUME`].
@@ -128,12 +128,12 @@ impl CsiAttacher {
             Arc::make_mut(&mut new.metadata).finalizers.push(finalizer);
             plan.update(new.clone());
         }
-        if let (true, Some(csi)) = (driver.is_of_cloud(), &volume.spec.csi) {
+        if let (true, Some(csi)) = (driver.is_cloud_backed(), &volume.spec.csi) {
             let (disk, node) = (csi.volume_handle.clone(), attachment.spec.node_name.clone());
             plan.ask(CloudRequest::AttachDisk { disk, node });
             return plan;
         }
-        match self.attaching.left(cx.now, &attachment.metadata.uid, ATTACHING).1 {
+        match self.attaching.left(cx.now, &attachment.metadata.uid, ATTACH_DURATION).1 {
             Some(wait) => plan.again(wait),
             None => {
                 let status = Arc::make_mut(&mut new.status);
@@ -158,7 +158,8 @@ impl CsiAttacher {
             plan.ask(CloudRequest::DetachDisk { disk, node });
             return plan;
         }
-        if let Some(wait) = self.detaching.left(cx.now, &attachment.metadata.uid, ATTACHING).1 {
+        if let Some(wait) = self.detaching.left(cx.now, &attachment.metadata.uid, ATTACH_DURATION).1
+        {
             plan.again(wait);
             return plan;
         }
@@ -177,7 +178,7 @@ impl CsiAttacher {
 /// Returns the attachment's cloud disk ID, if it has one.
 fn disk_of(cx: &Cx<'_>, attachment: &VolumeAttachment, driver: Driver<'_>) -> Option<Str> {
     let name = attachment.spec.source.persistent_volume_name.as_deref().unwrap_or("");
-    let volume = cx.volumes().named("", name).filter(|_| driver.is_of_cloud())?;
+    let volume = cx.volumes().named("", name).filter(|_| driver.is_cloud_backed())?;
     Some(volume.spec.csi.as_ref()?.volume_handle.clone())
 }
 
@@ -241,25 +242,25 @@ mod tests {
     }
 
     #[test]
-    fn a_volume_is_attached_after_a_while_and_held_meanwhile() {
+    fn attaches_after_delay_and_adds_finalizer() {
         let mut world = world("disk.example.com");
         check(&mut world, 0, "~PersistentVolume v; ~VolumeAttachment a");
         check(&mut world, 2, "~VolumeAttachment/status a");
-        let known = world.api.get::<VolumeAttachment>("", "a").expect("it exists");
+        let known = world.api.get::<VolumeAttachment>("", "a").expect("the object exists");
         assert!(known.status.attached);
         assert_eq!(known.metadata.finalizers[0], "external-attacher/disk-example-com");
     }
 
     #[test]
-    fn an_attachment_goes_once_the_volume_is_detached() {
+    fn deletes_attachment_after_detach() {
         let mut world = world("disk.example.com");
         world.run(Duration::secs(5));
         world.take_log();
         let request = client::plan::delete(
-            &*world.api.get::<VolumeAttachment>("", "a").expect("it exists"),
+            &*world.api.get::<VolumeAttachment>("", "a").expect("the object exists"),
             Default::default(),
         );
-        world.ask(&request).expect("it may");
+        world.ask(&request).expect("the request succeeds");
         check(&mut world, 2, "~VolumeAttachment/status a; ~VolumeAttachment a");
         assert!(world.api.get::<VolumeAttachment>("", "a").is_none());
     }

@@ -15,11 +15,13 @@ use api::core::v1::{
 use api::object::{Key, Kind, KindInfo};
 use api::storage::v1::{CSIDriver, CSINode, StorageClass, VolumeAttachment};
 use base::{BTreeSet, Str, list, lit};
-use client::cloud::{CloudAnswer, CloudRequest, DiskFacts, DiskSpec};
+use client::cloud::{CloudAnswer, CloudRequest, DiskInfo, DiskSpec};
 use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
-use super::{Driver, TAKES};
-use crate::provisioning::{ASKED, PROVISIONED_BY, Wish, Work, is_reclaimable, wish};
+use super::{Driver, OPERATION_DURATION};
+use crate::provisioning::{
+    PROVISIONED_BY, ProvisionRequest, STORAGE_PROVISIONER, Work, is_reclaimable, provision_request,
+};
 
 /// The finalizer that keeps a PV until its backing storage is deleted.
 const FINALIZER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
@@ -83,7 +85,7 @@ impl Reconcile for CsiProvisioner {
         match answer {
             CloudAnswer::Disk(facts) => {
                 if let Some(claim) = cx.claims().get(key) {
-                    hand_over(cx, claim, &facts, &mut plan);
+                    create_disk_volume(cx, claim, &facts, &mut plan);
                 }
             }
             // The disk is gone.
@@ -104,24 +106,26 @@ impl Reconcile for CsiProvisioner {
 impl CsiProvisioner {
     fn provide(&mut self, cx: &Cx<'_>, claim: &PersistentVolumeClaim) -> Plan {
         let mut plan = Plan::settled();
-        let name = claim.metadata.annotations.text(ASKED).unwrap_or("");
+        let name = claim.metadata.annotations.text(STORAGE_PROVISIONER).unwrap_or("");
         let Some(driver) = Driver::named(cx, name) else { return plan };
-        let Some(wish) = wish(cx, claim, name) else { return plan };
-        if driver.is_of_cloud() {
-            ask_for_disk(cx, &wish, driver, &mut plan);
+        let Some(provision_request) = provision_request(cx, claim, name) else { return plan };
+        if driver.is_cloud_backed() {
+            create_disk(cx, &provision_request, driver, &mut plan);
             return plan;
         }
-        let (is_new, wait) = self.work.left(cx.now, &claim.metadata.uid, TAKES);
+        let (is_new, wait) = self.work.left(cx.now, &claim.metadata.uid, OPERATION_DURATION);
         if is_new {
-            wish.announce(&mut plan);
+            provision_request.announce(&mut plan);
         }
         if let Some(wait) = wait {
             plan.again(wait);
             return plan;
         }
-        match segment(cx, &wish, driver) {
-            Ok(segment) => wish.fulfil(volume(&wish, driver, segment), &mut plan),
-            Err(why) => nowhere(&wish, &why, &mut plan),
+        match segment(cx, &provision_request, driver) {
+            Ok(segment) => {
+                provision_request.complete(volume(&provision_request, driver, segment), &mut plan)
+            }
+            Err(why) => nowhere(&provision_request, &why, &mut plan),
         }
         plan
     }
@@ -149,11 +153,11 @@ impl CsiProvisioner {
             plan.again_with_backoff();
             return plan;
         }
-        if driver.is_of_cloud() && !dying {
-            give_back_disk(volume, &mut plan);
+        if driver.is_cloud_backed() && !dying {
+            delete_disk(volume, &mut plan);
             return plan;
         }
-        if let Some(wait) = self.work.left(cx.now, &meta.uid, TAKES).1 {
+        if let Some(wait) = self.work.left(cx.now, &meta.uid, OPERATION_DURATION).1 {
             plan.again(wait);
             return plan;
         }
@@ -168,52 +172,68 @@ impl CsiProvisioner {
     }
 }
 
-fn nowhere(wish: &Wish<'_>, why: &str, plan: &mut Plan) {
-    wish.fail(&format!("error generating accessibility requirements: {why}"), plan);
+fn nowhere(provision_request: &ProvisionRequest<'_>, why: &str, plan: &mut Plan) {
+    provision_request.fail(&format!("error generating accessibility requirements: {why}"), plan);
     plan.again_with_backoff();
 }
 
-/// Requests a cloud disk. [`hand_over`] handles the response.
-fn ask_for_disk(cx: &Cx<'_>, wish: &Wish<'_>, driver: Driver<'_>, plan: &mut Plan) {
-    let segment = match segment(cx, wish, driver) {
+/// Requests a cloud disk. [`create_disk_volume`] handles the response.
+fn create_disk(
+    cx: &Cx<'_>,
+    provision_request: &ProvisionRequest<'_>,
+    driver: Driver<'_>,
+    plan: &mut Plan,
+) {
+    let segment = match segment(cx, provision_request, driver) {
         Ok(segment) => segment,
-        Err(why) => return nowhere(wish, &why, plan),
+        Err(why) => return nowhere(provision_request, &why, plan),
     };
-    wish.announce(plan);
-    let bytes = wish.claim.spec.resources.requests.get("storage").map_or(0, |size| size.value());
+    provision_request.announce(plan);
+    let bytes = provision_request
+        .claim
+        .spec
+        .resources
+        .requests
+        .get("storage")
+        .map_or(0, |size| size.value());
     let spec = DiskSpec {
-        name: wish.volume_name(),
+        name: provision_request.volume_name(),
         gib: (bytes + GIB - 1).div_euclid(GIB).max(1),
         zone: segment.into_iter().next().map(|(_, zone)| zone).unwrap_or_default(),
-        kind: wish.class.parameters.get("type").cloned().unwrap_or_default(),
+        kind: provision_request.class.parameters.get("type").cloned().unwrap_or_default(),
     };
-    let class = &wish.class.metadata.name;
+    let class = &provision_request.class.metadata.name;
     let text = format!("failed to provision volume with StorageClass {:?}: {{error}}", &**class);
-    let failed = EventSpec::new(wish.claim, "Warning", "ProvisioningFailed", text);
-    plan.ask(CloudRequest::CreateDisk(Box::new(spec))).or_said(failed);
+    let failed = EventSpec::new(provision_request.claim, "Warning", "ProvisioningFailed", text);
+    plan.ask(CloudRequest::CreateDisk(Box::new(spec))).on_failure(failed);
 }
 
 /// Creates the PV for a cloud disk.
-fn hand_over(cx: &Cx<'_>, claim: &PersistentVolumeClaim, facts: &DiskFacts, plan: &mut Plan) {
-    let name = claim.metadata.annotations.text(ASKED).unwrap_or("");
+fn create_disk_volume(
+    cx: &Cx<'_>,
+    claim: &PersistentVolumeClaim,
+    facts: &DiskInfo,
+    plan: &mut Plan,
+) {
+    let name = claim.metadata.annotations.text(STORAGE_PROVISIONER).unwrap_or("");
     let Some(driver) = Driver::named(cx, name) else { return };
-    let Some(wish) = wish(cx, claim, name) else { return };
+    let Some(provision_request) = provision_request(cx, claim, name) else { return };
     let zone = (!facts.zone.is_empty()).then(|| facts.zone.clone());
     let segment = driver.topology().next().map(Str::from).zip(zone);
-    let mut volume = volume(&wish, driver, segment.into_iter().collect());
+    let mut volume = volume(&provision_request, driver, segment.into_iter().collect());
     let spec = Arc::make_mut(&mut volume.spec);
     spec.capacity.insert("storage", Quantity::bytes(facts.gib * GIB));
     if let Some(csi) = &mut spec.csi {
         csi.volume_handle = facts.id.clone();
     }
-    wish.fulfil(volume, plan);
+    provision_request.complete(volume, plan);
 }
 
 /// Deletes a PV's cloud disk.
-fn give_back_disk(volume: &PersistentVolume, plan: &mut Plan) {
+fn delete_disk(volume: &PersistentVolume, plan: &mut Plan) {
     let Some(csi) = &volume.spec.csi else { return };
     let failed = EventSpec::new(volume, "Warning", "VolumeFailedDelete", "{error}");
-    plan.ask(CloudRequest::DeleteDisk(csi.volume_handle.clone())).or_said(failed);
+    plan.ask(CloudRequest::DeleteDisk(csi.volume_handle.clone())).on_failure(failed);
 }
 
 /// A topology segment: the node labels and values from which a volume is accessible.
@@ -221,18 +241,22 @@ type Segment = Vec<(Str, Str)>;
 
 /// Chooses the volume's topology: the selected node's, or one that the StorageClass and driver
 /// allow.
-fn segment(cx: &Cx<'_>, wish: &Wish<'_>, driver: Driver<'_>) -> Result<Segment, String> {
+fn segment(
+    cx: &Cx<'_>,
+    provision_request: &ProvisionRequest<'_>,
+    driver: Driver<'_>,
+) -> Result<Segment, String> {
     if driver.topology().next().is_none() {
         return Ok(Segment::new());
     }
-    if let Some(name) = wish.node {
+    if let Some(name) = provision_request.node {
         let node = cx.nodes().named("", name);
         let node = node.ok_or_else(|| format!("error getting node {name}: not found"))?;
         return segment_of(cx, node, driver)
             .ok_or_else(|| format!("no topology key found on CSINode {name}"));
     }
     let allowed = |segment: &Segment| {
-        let terms = &wish.class.allowed_topologies;
+        let terms = &provision_request.class.allowed_topologies;
         terms.is_empty()
             || terms.iter().any(|term| {
                 term.match_label_expressions.iter().all(|rule| {
@@ -242,7 +266,7 @@ fn segment(cx: &Cx<'_>, wish: &Wish<'_>, driver: Driver<'_>) -> Result<Segment, 
     };
     let segments: BTreeSet<Segment> =
         cx.nodes().all().filter_map(|node| segment_of(cx, node, driver)).filter(allowed).collect();
-    let name = &wish.claim.metadata.name;
+    let name = &provision_request.claim.metadata.name;
     let sum = name.bytes().fold(0usize, |n, byte| (n * 31 + usize::from(byte)) % 65_521);
     let chosen = segments.iter().nth(sum % segments.len().max(1));
     chosen.cloned().ok_or_else(|| "no available topology found".to_string())
@@ -256,8 +280,12 @@ fn segment_of(cx: &Cx<'_>, node: &Node, driver: Driver<'_>) -> Option<Segment> {
     entry.topology_keys.iter().map(value).collect()
 }
 
-fn volume(wish: &Wish<'_>, driver: Driver<'_>, segment: Segment) -> PersistentVolume {
-    let mut volume = wish.volume(driver.name());
+fn volume(
+    provision_request: &ProvisionRequest<'_>,
+    driver: Driver<'_>,
+    segment: Segment,
+) -> PersistentVolume {
+    let mut volume = provision_request.volume(driver.name());
     let meta = Arc::make_mut(&mut volume.metadata);
     for what in ["name", "namespace"] {
         let key = format!("volume.kubernetes.io/provisioner-deletion-secret-{what}");
@@ -268,7 +296,7 @@ fn volume(wish: &Wish<'_>, driver: Driver<'_>, segment: Segment) -> PersistentVo
         meta.finalizers.push(FINALIZER.into());
     }
     let is_block = spec.volume_mode.as_deref() == Some("Block");
-    let fs_type = wish.class.parameters.get(FS_TYPE).cloned().unwrap_or(lit!("ext4"));
+    let fs_type = provision_request.class.parameters.get(FS_TYPE).cloned().unwrap_or(lit!("ext4"));
     let mut attributes = api::Map::new();
     let identity = format!("1767225600000-8081-{}", driver.name());
     attributes.insert("storage.kubernetes.io/csiProvisionerIdentity", identity.into());
@@ -348,7 +376,7 @@ mod tests {
     fn check(mode: &str, annotations: &str, class_more: &str, expect: &str) -> World {
         let mut world = world(mode, annotations, class_more);
         world.run(Duration::mins(1));
-        let claim = world.api.get::<PersistentVolumeClaim>("d", "data").expect("it exists");
+        let claim = world.api.get::<PersistentVolumeClaim>("d", "data").expect("the object exists");
         let volumes = world.api.all::<PersistentVolume>();
         let place = |volume: &Arc<PersistentVolume>| {
             let affinity = volume.spec.node_affinity.clone().and_then(|affinity| affinity.required);
@@ -363,7 +391,7 @@ mod tests {
     const SELECTED: &str = r#""volume.kubernetes.io/selected-node": "n2""#;
 
     #[test]
-    fn a_volume_lies_in_the_zone_of_the_selected_node() {
+    fn provisions_in_selected_nodes_zone() {
         let mut world = check("WaitForFirstConsumer", SELECTED, "", "Bound zone=b");
         let volume = &world.api.all::<PersistentVolume>()[0];
         let csi = volume.spec.csi.as_ref().expect("it is a CSI volume");
@@ -377,14 +405,14 @@ mod tests {
     }
 
     #[test]
-    fn without_a_node_class_and_driver_decide_where_it_lies() {
+    fn class_and_driver_choose_topology_without_a_node() {
         let only = r#", "allowedTopologies": [{"matchLabelExpressions": [{"key": "zone", "values": ["a"]}]}]"#;
         check("Immediate", "", only, "Bound zone=a");
         check("WaitForFirstConsumer", "", "", "Pending");
     }
 
     #[test]
-    fn a_place_that_the_driver_does_not_know_is_told() {
+    fn reports_unsupported_topology() {
         let none = r#", "allowedTopologies": [{"matchLabelExpressions": [{"key": "zone", "values": ["z"]}]}]"#;
         let mut world = check("Immediate", "", none, "Pending");
         let events = world.take_events();
@@ -394,16 +422,16 @@ mod tests {
     }
 
     #[test]
-    fn a_node_tells_which_drivers_it_has_and_how_much_they_attach() {
+    fn csi_node_lists_drivers_and_attach_limits() {
         let world = check("WaitForFirstConsumer", "", "", "Pending");
-        let known = world.api.get::<CSINode>("", "n1").expect("it exists");
+        let known = world.api.get::<CSINode>("", "n1").expect("the object exists");
         let entry = &known.spec.drivers[0];
         let count = entry.allocatable.as_ref().and_then(|allocatable| allocatable.count);
         assert_eq!((&*entry.name, &*entry.node_id, count), ("disk.example.com", "n1", Some(8)));
     }
 
     #[test]
-    fn the_volume_goes_after_its_claim_once_it_is_detached() {
+    fn deletes_released_volume_after_detach() {
         let mut world = check("Immediate", "", "", "Bound zone=a");
         let name = world.api.all::<PersistentVolume>()[0].metadata.name.clone();
         world.put(object::<VolumeAttachment>(&format!(

@@ -49,7 +49,7 @@ impl Reconcile for CsiRegistrar {
         // Keep the entries of drivers that aren't simulated here, and drop those of uninstalled
         // drivers.
         let others = known.spec.drivers.iter().filter(|driver| {
-            ours.iter().all(|own| own.name != driver.name)
+            ours.iter().all(|installed| installed.name != driver.name)
                 && cx.all::<CSIDriver>().named("", &driver.name).is_some()
         });
         let drivers: List<CSINodeDriver> = others.cloned().chain(ours.iter().cloned()).collect();

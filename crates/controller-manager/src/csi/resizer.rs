@@ -19,13 +19,13 @@ use base::{Duration, List, Str, list, lit};
 use client::cloud::{CloudAnswer, CloudRequest};
 use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile};
 
-use super::{Driver, TAKES};
+use super::{Driver, OPERATION_DURATION};
 use crate::provisioning::Work;
 use crate::volume_protection::claims_of;
 
 const STORAGE: &str = "storage";
 /// How long a file system expansion takes.
-const GROWING: Duration = Duration::secs(1);
+const FS_RESIZE_DURATION: Duration = Duration::secs(1);
 
 /// The resizer. Its keys are claims.
 #[derive(Clone, Default)]
@@ -85,10 +85,10 @@ impl Reconcile for CsiResizer {
         if driver.is_none_or(|driver| Driver::named(cx, driver).is_none()) {
             return plan;
         }
-        let mut look = Look::at(cx, claim, volume);
-        self.resize(&mut look);
-        self.modify(&mut look);
-        look.end()
+        let mut sync = ResizeSync::at(cx, claim, volume);
+        self.resize(&mut sync);
+        self.modify(&mut sync);
+        sync.end()
     }
 
     fn answered(&mut self, cx: &Cx<'_>, key: &Key, _: CloudAnswer) -> Plan {
@@ -97,9 +97,9 @@ impl Reconcile for CsiResizer {
             return Plan::settled();
         };
         self.growing.forget(&claim.metadata.uid);
-        let mut look = Look::at(cx, claim, volume);
-        look.grown(&size(&claim.spec.resources.requests));
-        look.end()
+        let mut sync = ResizeSync::at(cx, claim, volume);
+        sync.grown(&size(&claim.spec.resources.requests));
+        sync.end()
     }
 
     fn reset(&mut self) {
@@ -108,7 +108,7 @@ impl Reconcile for CsiResizer {
 }
 
 /// The state of one PVC reconcile.
-struct Look<'a> {
+struct ResizeSync<'a> {
     cx: &'a Cx<'a>,
     claim: &'a PersistentVolumeClaim,
     volume: &'a PersistentVolume,
@@ -117,76 +117,76 @@ struct Look<'a> {
 }
 
 impl CsiResizer {
-    fn resize(&mut self, look: &mut Look<'_>) {
-        let uid = &look.claim.metadata.uid;
-        let wanted = size(&look.claim.spec.resources.requests);
-        if wanted <= size(&look.status.capacity) {
+    fn resize(&mut self, sync: &mut ResizeSync<'_>) {
+        let uid = &sync.claim.metadata.uid;
+        let wanted = size(&sync.claim.spec.resources.requests);
+        if wanted <= size(&sync.status.capacity) {
             return;
         }
-        if size(&look.volume.spec.capacity) < wanted {
-            let (is_new, wait) = self.growing.left(look.cx.now, uid, TAKES);
+        if size(&sync.volume.spec.capacity) < wanted {
+            let (is_new, wait) = self.growing.left(sync.cx.now, uid, OPERATION_DURATION);
             if is_new {
-                look.begin(&wanted);
-            } else if look.asks_cloud(&wanted) {
+                sync.begin(&wanted);
+            } else if sync.expand_cloud_disk(&wanted) {
                 return;
             }
             match wait {
-                Some(wait) => look.plan.again(wait),
+                Some(wait) => sync.plan.again(wait),
                 None => {
                     self.growing.forget(uid);
-                    look.grown(&wanted);
+                    sync.grown(&wanted);
                 }
             }
-        } else if let Some(pod) = look.running_pod() {
-            match self.on_node.left(look.cx.now, uid, GROWING).1 {
-                Some(wait) => look.plan.again(wait),
+        } else if let Some(pod) = sync.running_pod() {
+            match self.on_node.left(sync.cx.now, uid, FS_RESIZE_DURATION).1 {
+                Some(wait) => sync.plan.again(wait),
                 None => {
                     self.on_node.forget(uid);
-                    look.finished_on(pod, &wanted);
+                    sync.finished_on(pod, &wanted);
                 }
             }
         }
     }
 
-    fn modify(&mut self, look: &mut Look<'_>) {
-        let uid = &look.claim.metadata.uid;
-        let wanted = look.claim.spec.volume_attributes_class_name.clone().unwrap_or_default();
-        let current = look.status.current_volume_attributes_class_name.clone().unwrap_or_default();
+    fn modify(&mut self, sync: &mut ResizeSync<'_>) {
+        let uid = &sync.claim.metadata.uid;
+        let wanted = sync.claim.spec.volume_attributes_class_name.clone().unwrap_or_default();
+        let current = sync.status.current_volume_attributes_class_name.clone().unwrap_or_default();
         if wanted.is_empty() || wanted == current {
             return;
         }
-        if look.cx.all::<VolumeAttributesClass>().named("", &wanted).is_none() {
-            return look.set_modify("Pending", &wanted);
+        if sync.cx.all::<VolumeAttributesClass>().named("", &wanted).is_none() {
+            return sync.set_modify("Pending", &wanted);
         }
-        let name = look.claim.metadata.name.clone();
-        let (is_new, wait) = self.modifying.left(look.cx.now, uid, TAKES);
+        let name = sync.claim.metadata.name.clone();
+        let (is_new, wait) = self.modifying.left(sync.cx.now, uid, OPERATION_DURATION);
         if is_new {
             let message = format!("external resizer is modifying volume {name} with vac {wanted}");
-            look.plan.event(look.claim, "Normal", "VolumeModify", message);
+            sync.plan.event(sync.claim, "Normal", "VolumeModify", message);
         }
         if let Some(wait) = wait {
-            look.plan.again(wait);
-            return look.set_modify("InProgress", &wanted);
+            sync.plan.again(wait);
+            return sync.set_modify("InProgress", &wanted);
         }
         self.modifying.forget(uid);
-        let mut new = look.volume.clone();
+        let mut new = sync.volume.clone();
         Arc::make_mut(&mut new.spec).volume_attributes_class_name = Some(wanted.clone());
-        look.plan.update(new);
+        sync.plan.update(new);
         let message =
             format!("external resizer modified volume {name} with vac {wanted} successfully");
-        look.plan.event(look.claim, "Normal", "VolumeModifySuccessful", message);
-        look.status.current_volume_attributes_class_name = Some(wanted);
-        look.status.modify_volume_status = None;
+        sync.plan.event(sync.claim, "Normal", "VolumeModifySuccessful", message);
+        sync.status.current_volume_attributes_class_name = Some(wanted);
+        sync.status.modify_volume_status = None;
     }
 }
 
-impl<'a> Look<'a> {
+impl<'a> ResizeSync<'a> {
     fn at(
         cx: &'a Cx<'a>,
         claim: &'a PersistentVolumeClaim,
         volume: &'a PersistentVolume,
-    ) -> Look<'a> {
-        Look { cx, claim, volume, status: (*claim.status).clone(), plan: Plan::settled() }
+    ) -> ResizeSync<'a> {
+        ResizeSync { cx, claim, volume, status: (*claim.status).clone(), plan: Plan::settled() }
     }
 
     fn end(mut self) -> Plan {
@@ -198,10 +198,10 @@ impl<'a> Look<'a> {
     }
 
     /// Requests a cloud disk expansion. Returns `false` if the volume isn't a cloud disk.
-    fn asks_cloud(&mut self, wanted: &Quantity) -> bool {
+    fn expand_cloud_disk(&mut self, wanted: &Quantity) -> bool {
         let Some(csi) = &self.volume.spec.csi else { return false };
         let driver = Driver::named(self.cx, &csi.driver);
-        if !driver.is_some_and(|driver| driver.is_of_cloud()) {
+        if !driver.is_some_and(|driver| driver.is_cloud_backed()) {
             return false;
         }
         let text = format!(
@@ -210,7 +210,7 @@ impl<'a> Look<'a> {
         );
         let failed = EventSpec::new(self.claim, "Warning", "VolumeResizeFailed", text);
         let (disk, gib) = (csi.volume_handle.clone(), (wanted.value() + (1 << 30) - 1) >> 30);
-        self.plan.ask(CloudRequest::GrowDisk { disk, gib }).or_said(failed);
+        self.plan.ask(CloudRequest::GrowDisk { disk, gib }).on_failure(failed);
         true
     }
 
@@ -355,8 +355,8 @@ mod tests {
     /// Runs for `seconds`, and compares the PV and PVC sizes, the resize status and the conditions.
     fn check(world: &mut World, seconds: i64, expect: &str) {
         world.run(Duration::secs(seconds));
-        let volume = world.api.get::<PersistentVolume>("", "v").expect("it exists");
-        let claim = world.api.get::<PersistentVolumeClaim>("d", "c").expect("it exists");
+        let volume = world.api.get::<PersistentVolume>("", "v").expect("the object exists");
+        let claim = world.api.get::<PersistentVolumeClaim>("d", "c").expect("the object exists");
         let status = &claim.status;
         let stage = status.allocated_resource_statuses.text(STORAGE).unwrap_or("-");
         let conditions: Vec<&str> = status.conditions.iter().map(|known| &*known.type_).collect();
@@ -370,7 +370,7 @@ mod tests {
     }
 
     #[test]
-    fn a_volume_grows_first_and_its_file_system_when_a_pod_runs() {
+    fn expands_volume_then_file_system() {
         let mut world = world("Filesystem");
         ask(&mut world, "2Gi");
         check(&mut world, 0, "1Gi 1Gi ControllerResizeInProgress Resizing");
@@ -389,7 +389,7 @@ mod tests {
     }
 
     #[test]
-    fn a_volume_in_use_grows_without_a_restart() {
+    fn expands_volume_online() {
         let mut world = world("Filesystem");
         start_pod(&mut world);
         ask(&mut world, "2Gi");
@@ -399,7 +399,7 @@ mod tests {
     }
 
     #[test]
-    fn a_block_volume_needs_no_file_system() {
+    fn block_volume_skips_file_system_resize() {
         let mut world = world("Block");
         ask(&mut world, "2Gi");
         check(&mut world, 10, "2Gi 2Gi -");
@@ -407,13 +407,14 @@ mod tests {
     }
 
     #[test]
-    fn a_volume_gets_the_attributes_of_its_claims_class_once_there_is_one() {
+    fn applies_attributes_class_once_it_exists() {
         let mut world = world("Filesystem");
         world.edit::<PersistentVolumeClaim>("d", "c", |claim| {
             Arc::make_mut(&mut claim.spec).volume_attributes_class_name = Some(lit!("gold"));
         });
         let status = |world: &World| {
-            let claim = world.api.get::<PersistentVolumeClaim>("d", "c").expect("it exists");
+            let claim =
+                world.api.get::<PersistentVolumeClaim>("d", "c").expect("the object exists");
             let modify = claim.status.modify_volume_status.as_ref().map(|m| m.status.to_string());
             let current = claim.status.current_volume_attributes_class_name.clone();
             format!("{} {}", modify.unwrap_or("-".into()), current.unwrap_or(lit!("-")))
@@ -427,7 +428,7 @@ mod tests {
         assert_eq!(status(&world), "InProgress -");
         world.run(Duration::secs(5));
         assert_eq!(status(&world), "- gold");
-        let volume = world.api.get::<PersistentVolume>("", "v").expect("it exists");
+        let volume = world.api.get::<PersistentVolume>("", "v").expect("the object exists");
         assert_eq!(volume.spec.volume_attributes_class_name.as_deref(), Some("gold"));
         assert!(world.take_events().contains("VolumeModifySuccessful"));
     }

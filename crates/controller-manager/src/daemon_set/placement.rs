@@ -9,18 +9,27 @@ use super::tolerated;
 
 const NAME_FIELD: &str = "metadata.name";
 
+/// Whether a node is eligible for a DaemonSet's Pod.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Eligibility {
+    /// A Pod should be created if the node has none.
+    pub should_run: bool,
+    /// An existing Pod may keep running.
+    pub may_stay: bool,
+}
+
 /// Returns whether the node should get a Pod and whether an existing one may stay. Follows
 /// `NodeShouldRunDaemonPod`.
-pub fn verdict(set: &DaemonSet, node: &Node) -> (bool, bool) {
+pub fn eligibility(set: &DaemonSet, node: &Node) -> Eligibility {
     let spec = &set.spec.template.spec;
     let named = spec.node_name.is_empty() || spec.node_name == node.metadata.name;
     if !named || !node_fit::fits_affinity(spec, node) {
-        return (false, false);
+        return Eligibility { should_run: false, may_stay: false };
     }
     if tolerated(set, node, &["NoSchedule", "NoExecute"]) {
-        return (true, true);
+        return Eligibility { should_run: true, may_stay: true };
     }
-    (false, tolerated(set, node, &["NoExecute"]))
+    Eligibility { should_run: false, may_stay: tolerated(set, node, &["NoExecute"]) }
 }
 
 /// Pins the Pod to one node with node affinity.

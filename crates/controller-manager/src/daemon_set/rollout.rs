@@ -4,7 +4,7 @@ use api::apps::v1::DaemonSet;
 use api::core::v1::Pod;
 use base::Str;
 
-use super::Look;
+use super::DaemonSetSync;
 
 /// Resolves maxSurge and maxUnavailable to Pod counts. At least one is nonzero.
 pub fn fenceposts(set: &DaemonSet, desired: i64) -> (i32, i32) {
@@ -20,10 +20,10 @@ pub fn fenceposts(set: &DaemonSet, desired: i64) -> (i32, i32) {
     if surge == 0 && unavailable == 0 && desired > 0 { (0, 1) } else { (surge, unavailable) }
 }
 
-impl Look<'_> {
+impl DaemonSetSync<'_> {
     /// Replaces outdated Pods.
     pub(super) fn roll(&mut self) {
-        let should_run = self.nodes.iter().filter(|(_, (should_run, _))| *should_run);
+        let should_run = self.nodes.iter().filter(|(_, eligibility)| eligibility.should_run);
         let wanted: Vec<Str> = should_run.map(|(node, _)| node.metadata.name.clone()).collect();
         let (surge, unavailable) = fenceposts(self.set, wanted.len() as i64);
         if surge == 0 { self.replace(&wanted, unavailable) } else { self.surge(&wanted, surge) }

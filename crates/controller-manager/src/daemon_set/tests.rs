@@ -53,9 +53,10 @@ fn settle(world: &mut World) {
 
 /// The nodes with Pods, `*` where the Pod is of the newest template, and desired/available of the status.
 fn describe(world: &World) -> String {
-    let set = world.api.get::<DaemonSet>("d", "agent").expect("it exists");
+    let set = world.api.get::<DaemonSet>("d", "agent").expect("the object exists");
     let history = world.api.all::<ControllerRevision>();
-    let newest = history.iter().max_by_key(|revision| revision.revision).expect("there is one");
+    let newest =
+        history.iter().max_by_key(|revision| revision.revision).expect("at least one exists");
     let mut pods: Vec<String> = world
         .api
         .all::<Pod>()
@@ -81,7 +82,7 @@ fn every_node_gets_a_pod() {
 }
 
 #[test]
-fn only_nodes_that_fit_get_one() {
+fn only_eligible_nodes_get_a_pod() {
     let mut world = world(&["a", "b"], r#", "nodeSelector": {"kind": "b"}"#);
     settle(&mut world);
     assert_eq!(describe(&world), "b* 1/1");
@@ -155,7 +156,7 @@ fn a_failed_pod_is_replaced() {
 }
 
 #[test]
-fn pods_that_keep_failing_are_replaced_more_and_more_slowly() {
+fn backs_off_replacing_failed_pods() {
     let mut world = world(&["a"], "");
     let mut replaced = Vec::new();
     for _ in 0..600 {
@@ -175,7 +176,7 @@ fn pods_that_keep_failing_are_replaced_more_and_more_slowly() {
 }
 
 #[test]
-fn the_pod_is_meant_for_its_node_and_tolerates_its_troubles() {
+fn pod_has_node_affinity_and_default_tolerations() {
     let world = world(&["a"], "");
     let pod = &world.api.all::<Pod>()[0];
     assert_eq!(node_of(pod), "a");
@@ -192,7 +193,7 @@ fn the_pod_is_meant_for_its_node_and_tolerates_its_troubles() {
 }
 
 #[test]
-fn on_delete_waits_for_people() {
+fn on_delete_strategy_waits_for_manual_deletion() {
     let mut world = world(&["a"], "");
     settle(&mut world);
     world.edit::<DaemonSet>("d", "agent", |set| {
@@ -209,7 +210,7 @@ fn on_delete_waits_for_people() {
 }
 
 #[test]
-fn revisions_beyond_the_limit_are_forgotten() {
+fn deletes_revisions_beyond_history_limit() {
     let mut world = world(&["a"], "");
     settle(&mut world);
     for image in ["v2", "v3", "v4"] {
@@ -248,7 +249,7 @@ fn begin_update(surge: &str, unavailable: &str) -> (usize, usize) {
 }
 
 #[test]
-fn an_update_may_take_several_nodes_at_once_by_number_or_share() {
+fn rolling_update_limits_accept_counts_and_percentages() {
     assert_eq!(begin_update("0", "2"), (2, 4));
     assert_eq!(begin_update("0", r#""75%""#), (3, 4));
     assert_eq!(begin_update("0", r#""30%""#), (2, 4), "a share is rounded up");
@@ -258,7 +259,7 @@ fn an_update_may_take_several_nodes_at_once_by_number_or_share() {
 }
 
 #[test]
-fn an_update_goes_on_only_when_the_new_pod_has_been_ready_for_its_minimum() {
+fn rolling_update_waits_for_min_ready_seconds() {
     let mut world = world(&["a", "b"], "");
     settle(&mut world);
     world.edit::<DaemonSet>("d", "agent", |set| {
@@ -269,10 +270,10 @@ fn an_update_goes_on_only_when_the_new_pod_has_been_ready_for_its_minimum() {
     // The first old Pod terminates and its replacement becomes ready.
     let going = world.api.all::<Pod>();
     let going = going.iter().find(|pod| pod.metadata.deletion_timestamp.is_some());
-    world.remove::<Pod>("d", &going.expect("one goes").metadata.name);
+    world.remove::<Pod>("d", &going.expect("a Pod is terminating").metadata.name);
     let since = world.now;
     let pods = world.api.all::<Pod>();
-    let new = pods.iter().find(|pod| !pods::is_ready(pod)).expect("one is new");
+    let new = pods.iter().find(|pod| !pods::is_ready(pod)).expect("a new Pod exists");
     world.edit::<Pod>("d", &new.metadata.name, |pod| {
         pod.spec.node_name = node_of(pod);
         let status = Arc::make_mut(&mut pod.status);
@@ -296,7 +297,7 @@ fn an_update_goes_on_only_when_the_new_pod_has_been_ready_for_its_minimum() {
 }
 
 #[test]
-fn a_node_without_its_network_gets_only_pods_that_use_the_nodes_own() {
+fn network_unavailable_node_gets_only_host_network_pods() {
     let taint = r#", "spec": {"taints": [{"key": "node.kubernetes.io/network-unavailable", "effect": "NoSchedule"}]}"#;
     let pods = |spec: &str| {
         let mut world = world(&[], spec);

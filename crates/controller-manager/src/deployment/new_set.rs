@@ -19,7 +19,7 @@ use super::{
 impl Rollout<'_> {
     /// Splits the ReplicaSets into new and old. With `create`, creates the new one if it is
     /// missing.
-    pub(super) fn tell_apart(&mut self, create: bool) {
+    pub(super) fn split_sets(&mut self, create: bool) {
         let mut sets = std::mem::take(&mut self.sets);
         oldest_first(&mut sets);
         let template = &self.deployment.spec.template;
@@ -97,10 +97,15 @@ impl Rollout<'_> {
         let mut write = Write::create(set.clone());
         if count > 0 {
             let message = format!("Scaled up replica set {name} from 0 to {count}");
-            write.said(EventSpec::new(&self.deployment, "Normal", "ScalingReplicaSet", message));
+            write.on_success(EventSpec::new(
+                &self.deployment,
+                "Normal",
+                "ScalingReplicaSet",
+                message,
+            ));
         }
         let message = format!("Failed to create new replica set {:?}: {{error}}", &*name);
-        write.or_said(EventSpec::new(
+        write.on_failure(EventSpec::new(
             &self.deployment,
             "Warning",
             "ReplicaSetCreateError",
@@ -132,7 +137,7 @@ impl Rollout<'_> {
         let status = Arc::make_mut(&mut self.deployment.status);
         status.collision_count = Some(status.collision_count.unwrap_or(0) + 1);
         self.plan.status(self.deployment.clone());
-        self.given_up = true;
+        self.stopped = true;
     }
 }
 

@@ -9,8 +9,8 @@ use crate::pods;
 impl Rollout<'_> {
     /// Scales the new ReplicaSet up and the old ones down, within maxSurge and maxUnavailable.
     pub(super) fn roll(&mut self) {
-        self.tell_apart(true);
-        if self.given_up {
+        self.split_sets(true);
+        if self.stopped {
             return;
         }
         if self.grow_new() || self.shrink_old() {
@@ -24,7 +24,7 @@ impl Rollout<'_> {
 
     /// Recreate: new Pods only when the last old one is gone.
     pub(super) fn recreate(&mut self) {
-        self.tell_apart(false);
+        self.split_sets(false);
         let mut shrunk = false;
         for at in 0..self.old.len() {
             if replicas(&self.old[at]) > 0 {
@@ -36,7 +36,7 @@ impl Rollout<'_> {
             return self.write_rollout_status();
         }
         self.create_missing();
-        if self.given_up {
+        if self.stopped {
             return;
         }
         let want = self.want();

@@ -55,7 +55,7 @@ impl Rollout<'_> {
         let want = self.want();
         let active = self.old.iter().chain(&self.new).filter(|set| replicas(set) > 0).count();
         if active <= 1 {
-            return self.scale_the_only(want);
+            return self.scale_active_or_latest(want);
         }
         let saturated = self.new.as_ref().is_some_and(|set| {
             replicas(set) == want
@@ -74,7 +74,7 @@ impl Rollout<'_> {
     }
 
     /// Resizes the only active ReplicaSet, or the newest if none is active.
-    fn scale_the_only(&mut self, want: i32) {
+    fn scale_active_or_latest(&mut self, want: i32) {
         let only = self.old.iter().position(|set| replicas(set) > 0);
         if self.new.is_some() && only.is_none() {
             if self.new.as_ref().is_some_and(|set| replicas(set) != want) {
@@ -148,7 +148,12 @@ impl Rollout<'_> {
         if before != size {
             let way = if size > before { "up" } else { "down" };
             let message = format!("Scaled {way} replica set {name} from {before} to {size}");
-            write.said(EventSpec::new(&self.deployment, "Normal", "ScalingReplicaSet", message));
+            write.on_success(EventSpec::new(
+                &self.deployment,
+                "Normal",
+                "ScalingReplicaSet",
+                message,
+            ));
         }
         before != size
     }

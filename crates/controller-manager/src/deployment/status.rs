@@ -51,7 +51,7 @@ impl Rollout<'_> {
             Some(failure) => set_condition(&mut status.conditions, failure),
             None => status.conditions.retain(|known| known.type_ != "ReplicaFailure"),
         }
-        self.look_again(&status);
+        self.requeue_at_deadline(&status);
         self.store(status);
     }
 
@@ -100,7 +100,7 @@ impl Rollout<'_> {
     }
 
     /// Requeues the Deployment for just after its progress deadline.
-    fn look_again(&mut self, status: &DeploymentStatus) {
+    fn requeue_at_deadline(&mut self, status: &DeploymentStatus) {
         let known = status.conditions.iter().find(|condition| condition.type_ == "Progressing");
         let Some(known) = known.filter(|_| has_deadline(&self.deployment)) else { return };
         if is_complete(&self.deployment, status)

@@ -48,9 +48,9 @@ fn settle(world: &mut World) {
 }
 
 fn edit(world: &mut World, change: impl FnOnce(&mut api::apps::v1::DeploymentSpec)) {
-    let mut new = (*world.api.get::<Deployment>("d", "web").expect("it exists")).clone();
+    let mut new = (*world.api.get::<Deployment>("d", "web").expect("the object exists")).clone();
     change(Arc::make_mut(&mut new.spec));
-    world.ask(&api::wire::Request::update(Object::new(new))).expect("it may");
+    world.ask(&api::wire::Request::update(Object::new(new))).expect("the request succeeds");
 }
 
 /// The sets as `revision:replicas`, by revision, and the Deployment's conditions as `type=reason`.
@@ -62,7 +62,7 @@ fn describe(world: &World) -> String {
         .map(|set| format!("{}:{}", annotations::revision(set), replicas(set)))
         .collect();
     sets.sort();
-    let deployment = world.api.get::<Deployment>("d", "web").expect("it exists");
+    let deployment = world.api.get::<Deployment>("d", "web").expect("the object exists");
     let mut conditions: Vec<_> =
         deployment.status.conditions.iter().map(|c| format!("{}={}", c.type_, c.reason)).collect();
     conditions.sort();
@@ -97,7 +97,7 @@ fn a_new_deployment_creates_its_set_with_all_replicas() {
     assert_eq!(describe(&world), format!("1:4 {waiting}"));
     settle(&mut world);
     assert_eq!(describe(&world), format!("1:4 {DONE}"));
-    let stored = world.api.get::<Deployment>("d", "web").expect("it exists");
+    let stored = world.api.get::<Deployment>("d", "web").expect("the object exists");
     assert_eq!(stored.metadata.annotations.text(annotations::REVISION), Some("1"));
     assert_eq!(stored.status.available_replicas, 4);
 }
@@ -117,7 +117,7 @@ fn a_rolling_update_goes_in_steps_as_recorded_from_a_real_cluster() {
 }
 
 #[test]
-fn going_back_makes_the_old_set_the_newest_revision() {
+fn rollback_gives_old_replica_set_the_newest_revision() {
     let mut world = world(2);
     settle(&mut world);
     edit(&mut world, |spec| spec.template.spec.containers[0].image = lit!("v2"));
@@ -126,7 +126,7 @@ fn going_back_makes_the_old_set_the_newest_revision() {
     settle(&mut world);
     assert_eq!(describe(&world), format!("2:0 3:2 {DONE}"));
     let sets = world.api.all::<ReplicaSet>();
-    let back = sets.iter().find(|set| replicas(set) == 2).expect("it came back");
+    let back = sets.iter().find(|set| replicas(set) == 2).expect("the old ReplicaSet is scaled up");
     assert_eq!(back.metadata.annotations.text(annotations::HISTORY), Some("1"));
 }
 
@@ -164,7 +164,7 @@ fn a_paused_deployment_scales_but_does_not_roll() {
 }
 
 #[test]
-fn a_rollout_that_stands_still_times_out() {
+fn stalled_rollout_exceeds_progress_deadline() {
     let mut world = world(2);
     world.run(Duration::secs(605));
     assert_eq!(
@@ -189,7 +189,7 @@ fn old_sets_beyond_the_limit_are_deleted() {
 fn check(sets: &str, (want, surge): (i32, i32), expect: &str) {
     let mut deployment = deployment(want, "v0", "");
     let rolling = Arc::make_mut(&mut deployment.spec).strategy.rolling_update.as_mut();
-    let rolling = rolling.expect("it rolls");
+    let rolling = rolling.expect("the strategy is RollingUpdate");
     rolling.max_surge = Some(surge.into());
     rolling.max_unavailable = Some(0.into());
     let caches = caches([]);
@@ -217,7 +217,7 @@ fn check(sets: &str, (want, surge): (i32, i32), expect: &str) {
         new,
         old: sets,
         plan: Plan::settled(),
-        given_up: false,
+        stopped: false,
     };
     rollout.old.reverse();
     rollout.scale();
@@ -267,7 +267,7 @@ fn check_fenceposts(surge: &str, unavailable: &str, expect: (i32, i32)) {
 }
 
 #[test]
-fn surge_rounds_up_and_shortfall_down_and_they_are_never_both_nothing() {
+fn max_surge_rounds_up_and_max_unavailable_down_never_both_zero() {
     check_fenceposts(r#""25%""#, r#""25%""#, (3, 2));
     check_fenceposts("1", "0", (1, 0));
     check_fenceposts("0", r#""5%""#, (0, 1));
@@ -275,13 +275,13 @@ fn surge_rounds_up_and_shortfall_down_and_they_are_never_both_nothing() {
 }
 
 #[test]
-fn pods_must_have_been_ready_for_a_while_to_be_available() {
+fn availability_respects_min_ready_seconds() {
     let mut world = world(1);
     edit(&mut world, |spec| spec.min_ready_seconds = 30);
     world.edit::<Deployment>("d", "web", |_| {});
     settle(&mut world);
     let available = |world: &World| {
-        let known = world.api.get::<Deployment>("d", "web").expect("it exists");
+        let known = world.api.get::<Deployment>("d", "web").expect("the object exists");
         (known.status.ready_replicas, known.status.available_replicas)
     };
     assert_eq!(available(&world), (1, 0));
@@ -290,7 +290,7 @@ fn pods_must_have_been_ready_for_a_while_to_be_available() {
 }
 
 #[test]
-fn pods_that_are_going_are_counted_apart() {
+fn counts_terminating_replicas_separately() {
     let mut world = world(2);
     settle(&mut world);
     let name = world.api.all::<api::core::v1::Pod>()[0].metadata.name.clone();
@@ -298,12 +298,12 @@ fn pods_that_are_going_are_counted_apart() {
         pod.spec.node_name = lit!("n1");
         Arc::make_mut(&mut pod.metadata).deletion_timestamp = Some(time_of(Instant::START));
     });
-    let known = world.api.get::<Deployment>("d", "web").expect("it exists");
+    let known = world.api.get::<Deployment>("d", "web").expect("the object exists");
     assert_eq!((known.status.replicas, known.status.terminating_replicas), (2, Some(1)));
 }
 
 #[test]
-fn where_another_set_has_the_name_the_hash_is_made_anew() {
+fn name_collision_changes_the_hash() {
     let taken = world(1).api.all::<ReplicaSet>()[0].metadata.name.clone();
     let stranger: ReplicaSet = object(&format!(
         r#"{{"metadata": {{"name": "{taken}", "namespace": "d", "uid": "stranger"}}, "spec": {{"replicas": 0,
@@ -314,7 +314,7 @@ fn where_another_set_has_the_name_the_hash_is_made_anew() {
     let objects = [Object::new(deployment(1, "v1", "")), Object::new(stranger)];
     let mut world = Bench::new(runner, objects);
     settle(&mut world);
-    let known = world.api.get::<Deployment>("d", "web").expect("it exists");
+    let known = world.api.get::<Deployment>("d", "web").expect("the object exists");
     assert_eq!((known.status.collision_count, known.status.available_replicas), (Some(1), 1));
     let sets = world.api.all::<ReplicaSet>();
     let ours: Vec<_> = sets.iter().filter(|set| set.metadata.name != taken).collect();
@@ -322,7 +322,7 @@ fn where_another_set_has_the_name_the_hash_is_made_anew() {
 }
 
 #[test]
-fn a_set_that_may_not_be_created_shows_as_condition_and_event() {
+fn replica_set_creation_failure_sets_condition_and_event() {
     let mut world = world(1);
     settle(&mut world);
     world.api.refuse("+ReplicaSet", api::wire::failure(403, "Forbidden", "sets are forbidden"));
@@ -335,8 +335,8 @@ fn a_set_that_may_not_be_created_shows_as_condition_and_event() {
         describe(&world),
         "1:1 Available=MinimumReplicasAvailable Progressing=ReplicaSetCreateError"
     );
-    let known = world.api.get::<Deployment>("d", "web").expect("it exists");
-    let progressing = condition(&known, "Progressing").expect("it is there");
+    let known = world.api.get::<Deployment>("d", "web").expect("the object exists");
+    let progressing = condition(&known, "Progressing").expect("the object exists");
     assert_eq!(&*progressing.status, "False");
     world.api.allow();
     world.run(Duration::mins(1));

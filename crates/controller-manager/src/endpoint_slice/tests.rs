@@ -74,7 +74,7 @@ fn check(pods: &str, expect: &str) {
 }
 
 #[test]
-fn pods_show_with_their_conditions() {
+fn endpoints_reflect_pod_conditions() {
     check("1:ready 2:unready 3:ready,dying 4:done", "8080[+p001 -p002 ~p003]");
 }
 
@@ -111,7 +111,7 @@ fn one_change_writes_one_slice() {
 }
 
 #[test]
-fn the_empty_slice_takes_the_first_endpoints() {
+fn placeholder_slice_is_reused() {
     let mut bench = bench(&[]);
     assert_eq!(bench.take_log(), "+EndpointSlice web-");
     bench.put(pod("1:ready"));
@@ -119,16 +119,17 @@ fn the_empty_slice_takes_the_first_endpoints() {
     assert_eq!(describe(&bench), "8080[+p001]");
     bench.remove::<Pod>("d", "p001");
     assert_eq!(describe(&bench), "[]");
-    let slice = bench.api.get::<EndpointSlice>("d", "web-3").expect("it is still the same");
+    let slice = bench.api.get::<EndpointSlice>("d", "web-3").expect("the object still exists");
     assert_eq!(slice.metadata.labels.text(SERVICE_NAME), Some("web"));
 }
 
 /// The hints for the endpoint of one Pod, as `zone:z1 node:n1`.
-fn check_hints(wish: &'static str, pod: &str, expect: &str) {
+fn check_hints(distribution: &'static str, pod: &str, expect: &str) {
     let mut bench = bench(&[pod.into()]);
     bench.edit::<Service>("d", "web", |service| {
-        let wish = Some(wish.into()).filter(|wish: &Str| !wish.is_empty());
-        Arc::make_mut(&mut service.spec).traffic_distribution = wish;
+        let distribution =
+            Some(distribution.into()).filter(|distribution: &Str| !distribution.is_empty());
+        Arc::make_mut(&mut service.spec).traffic_distribution = distribution;
     });
     let slice = &bench.api.all::<EndpointSlice>()[0];
     let hints = slice.endpoints[0].hints.iter();
@@ -138,11 +139,11 @@ fn check_hints(wish: &'static str, pod: &str, expect: &str) {
             zones.chain(hints.for_nodes.iter().map(|node| format!("node:{}", node.name)))
         })
         .collect();
-    assert_eq!(words.join(" "), expect, "{wish} {pod}");
+    assert_eq!(words.join(" "), expect, "{distribution} {pod}");
 }
 
 #[test]
-fn every_wish_has_its_hints() {
+fn each_traffic_distribution_sets_its_hints() {
     check_hints("PreferClose", "1:ready", "zone:z1");
     check_hints("PreferSameZone", "1:ready", "zone:z1");
     check_hints("PreferSameNode", "1:ready", "zone:z1 node:n1");
@@ -151,7 +152,7 @@ fn every_wish_has_its_hints() {
 }
 
 #[test]
-fn hints_follow_the_wish_for_close_traffic() {
+fn hints_follow_traffic_distribution() {
     let mut bench = bench(&["1:ready".into()]);
     bench.edit::<Service>("d", "web", |service| {
         Arc::make_mut(&mut service.spec).traffic_distribution = Some(lit!("PreferSameZone"));
@@ -218,7 +219,7 @@ fn check_zones(nodes: &str, pods: &str, expect: &str, why: &str) {
 }
 
 #[test]
-fn endpoints_serve_their_own_zones_where_that_fits_the_zones_shares_of_cpu() {
+fn hints_keep_endpoints_in_zone_when_balanced() {
     check_zones("a=z1:4 b=z2:4", "1@a 2@b", "z1 z2", "");
     check_zones("a=z1:4 b=z2:4", "1@a 2@b 3@a 4@b 5@a!", "z1 z2 z1 z2 -", "");
 }
@@ -230,7 +231,7 @@ fn a_zone_with_too_many_endpoints_gives_some_to_a_zone_with_too_few() {
 }
 
 #[test]
-fn without_enough_to_go_by_no_endpoint_is_for_a_zone() {
+fn no_hints_with_insufficient_data() {
     let why =
         "Insufficient Node information: allocatable CPU or zone not specified on one or more nodes";
     check_zones("a=z1:4 b=-:4", "1@a 2@a", "- -", why);
@@ -244,7 +245,7 @@ fn without_enough_to_go_by_no_endpoint_is_for_a_zone() {
 }
 
 #[test]
-fn the_annotation_counts_before_the_wish_for_close_traffic() {
+fn topology_annotation_overrides_traffic_distribution() {
     let mut bench = zoned("a=z1:4 b=z2:4", "1@a 2@a 3@a 4@a");
     bench.edit::<Service>("d", "web", |service| {
         Arc::make_mut(&mut service.spec).traffic_distribution = Some(lit!("PreferSameZone"));
@@ -260,7 +261,7 @@ fn the_annotation_counts_before_the_wish_for_close_traffic() {
 }
 
 #[test]
-fn hints_follow_nodes_that_come_and_go() {
+fn hints_follow_added_and_removed_nodes() {
     let mut bench = zoned("a=z1:4 b=z2:4", "1@a 2@a 3@b 4@b");
     assert_eq!(zones(&bench), "z1 z1 z2 z2");
     assert_eq!(bench.take_events(), ON);
@@ -273,7 +274,7 @@ fn hints_follow_nodes_that_come_and_go() {
 }
 
 #[test]
-fn a_service_may_publish_pods_that_are_not_ready_or_are_going() {
+fn publish_not_ready_addresses_includes_unready_and_terminating_pods() {
     let mut bench = bench(&["1:ready".into(), "2:unready".into(), "3:ready,dying".into()]);
     bench.edit::<Service>("d", "web", |service| {
         Arc::make_mut(&mut service.spec).publish_not_ready_addresses = true;

@@ -15,13 +15,13 @@ const MODE: &str = "service.kubernetes.io/topology-mode";
 /// The deprecated annotation, which takes precedence.
 const OLD_MODE: &str = "service.kubernetes.io/topology-aware-hints";
 /// Nodes with these labels are excluded.
-const LEFT_OUT: [&str; 2] =
+const EXCLUDED_LABELS: [&str; 2] =
     ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
 /// The maximum load on an endpoint, as a multiple of its fair share.
 const LOAD_MAX: f64 = 1.2;
 
 /// Whether the Service enables topology-aware routing.
-pub(super) fn is_asked_for(service: &Service) -> bool {
+pub(super) fn is_enabled(service: &Service) -> bool {
     let annotations = &service.metadata.annotations;
     let mode = annotations.text(OLD_MODE).or_else(|| annotations.text(MODE));
     matches!(mode, Some("Auto" | "auto"))
@@ -32,7 +32,7 @@ pub(super) fn is_asked_for(service: &Service) -> bool {
 pub(super) fn share(node: &Node) -> Option<Option<(&Str, i64)>> {
     let labels = &node.metadata.labels;
     let ready = node.status.conditions.iter().any(|c| c.type_ == "Ready" && c.status == "True");
-    if !ready || LEFT_OUT.iter().any(|label| labels.contains_key(label)) {
+    if !ready || EXCLUDED_LABELS.iter().any(|label| labels.contains_key(label)) {
         return None;
     }
     let zone = labels.get(ZONE).filter(|zone| !zone.is_empty());
@@ -61,13 +61,13 @@ pub(super) fn give_hints<'a>(
     let surplus = |zone: &Str, wanted: &f64| given.get(zone).copied().unwrap_or(0.0) - wanted;
     let (mut giving, mut receiving) = moves(wanted.iter().map(|(z, w)| (z.clone(), surplus(z, w))));
     for endpoint in ready {
-        let own = endpoint.zone.clone().unwrap_or_default();
-        let other = giving.get_mut(&own).filter(|left| **left > 0).and_then(|left| {
+        let home_zone = endpoint.zone.clone().unwrap_or_default();
+        let other = giving.get_mut(&home_zone).filter(|left| **left > 0).and_then(|left| {
             let (zone, missing) = receiving.iter_mut().find(|(_, missing)| **missing > 0)?;
             (*left, *missing) = (*left - 1, *missing - 1);
             Some(zone.clone())
         });
-        let for_zones = list![ForZone { name: other.unwrap_or(own) }];
+        let for_zones = list![ForZone { name: other.unwrap_or(home_zone) }];
         endpoint.hints = Some(Box::new(EndpointHints { for_zones, ..EndpointHints::default() }));
     }
     Ok(())

@@ -197,14 +197,14 @@ mod tests {
     }
 
     #[test]
-    fn without_a_behaviour_a_set_at_most_doubles() {
+    fn default_behavior_at_most_doubles() {
         check("", 15, "15 DesiredWithinRange");
         check("", 25, "20 ScaleUpLimit");
         check("", 0, "1 TooFewReplicas");
     }
 
     #[test]
-    fn policies_count_what_was_changed_in_their_period() {
+    fn policies_count_changes_within_their_period() {
         let pods =
             r#"{"scaleUp": {"policies": [{"type": "Pods", "value": 4, "periodSeconds": 60}]}}"#;
         check(pods, 20, "12 ScaleUpLimit");
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn the_smallest_change_may_be_chosen_or_none() {
+    fn select_policy_min_and_disabled() {
         let policies = r#""policies": [{"type": "Pods", "value": 4, "periodSeconds": 15},
             {"type": "Percent", "value": 100, "periodSeconds": 15}]"#;
         check(&format!(r#"{{"scaleUp": {{{policies}}}}}"#), 50, "20 ScaleUpLimit");
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn a_set_shrinks_to_the_most_that_was_wanted_of_late() {
+    fn scale_down_uses_highest_recent_recommendation() {
         let mut history = History::default();
         let mut stabilize = |seconds: i64, wanted: i32| {
             let now = Instant::START + Duration::secs(seconds);
@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn windows_of_both_directions_hold_back_what_was_not_wanted_all_the_time() {
+    fn stabilization_windows_apply_in_both_directions() {
         let rules = behavior(
             r#"{"scaleUp": {"stabilizationWindowSeconds": 60}, "scaleDown": {"stabilizationWindowSeconds": 120}}"#,
         );

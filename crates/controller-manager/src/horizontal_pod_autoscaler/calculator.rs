@@ -43,7 +43,7 @@ impl Tolerance {
 
 /// The periods during which a new Pod's CPU samples may be ignored.
 #[derive(Clone, Copy, Debug)]
-pub struct Youth {
+pub struct StartupPeriods {
     /// The CPU initialization period. During it, a Pod counts only if it has been ready for the
     /// whole sample window.
     pub initialization: Duration,
@@ -52,15 +52,15 @@ pub struct Youth {
     pub initial_readiness: Duration,
 }
 
-impl Default for Youth {
-    fn default() -> Youth {
-        Youth { initialization: Duration::mins(5), initial_readiness: Duration::secs(30) }
+impl Default for StartupPeriods {
+    fn default() -> StartupPeriods {
+        StartupPeriods { initialization: Duration::mins(5), initial_readiness: Duration::secs(30) }
     }
 }
 
 /// The inputs shared by all calculations.
 #[derive(Clone, Copy, Debug)]
-pub struct Setting {
+pub struct CalculatorInput {
     /// The current virtual time.
     pub now: Instant,
     /// The current replica count.
@@ -68,13 +68,13 @@ pub struct Setting {
     /// The scaling tolerance.
     pub tolerance: Tolerance,
     /// The startup periods for CPU samples.
-    pub youth: Youth,
+    pub startup: StartupPeriods,
 }
 
 /// Returns the replica count for a utilization target, the current utilization in percent, and the
 /// average value.
 pub fn utilization(
-    setting: &Setting,
+    setting: &CalculatorInput,
     target: i32,
     samples: Samples,
     pods: &[&Pod],
@@ -92,12 +92,12 @@ pub fn utilization(
     let full = i64::from(target.max(100));
     groups.fill(ratio, |pod| requests.get(pod).copied().unwrap_or(0) * full / 100);
     let (new, ..) = ratio_to_requests(&groups.samples, &requests, target)?;
-    found(groups.cautious(setting, ratio, new))
+    found(groups.dampened(setting, ratio, new))
 }
 
 /// Returns the replica count for a per-Pod average target, and the current average.
 pub fn average(
-    setting: &Setting,
+    setting: &CalculatorInput,
     target: i64,
     samples: Samples,
     pods: &[&Pod],
@@ -110,11 +110,11 @@ pub fn average(
     }
     groups.fill(ratio, |_| target);
     let (new, _) = ratio_to_target(&groups.samples, target);
-    Ok((groups.cautious(setting, ratio, new), usage))
+    Ok((groups.dampened(setting, ratio, new), usage))
 }
 
 /// Returns the replica count for a `Value` target.
-pub fn total(setting: &Setting, usage: i64, target: i64, pods: &[&Pod]) -> i32 {
+pub fn total(setting: &CalculatorInput, usage: i64, target: i64, pods: &[&Pod]) -> i32 {
     let ratio = usage as f64 / target as f64;
     if setting.replicas == 0 {
         return ratio.ceil() as i32;
@@ -129,7 +129,7 @@ pub fn total(setting: &Setting, usage: i64, target: i64, pods: &[&Pod]) -> i32 {
 
 /// Returns the replica count for an `AverageValue` target on a single metric, and the current value
 /// per Pod. `replicas` is the actual count.
-pub fn share(setting: &Setting, replicas: i32, usage: i64, target: i64) -> (i32, i64) {
+pub fn share(setting: &CalculatorInput, replicas: i32, usage: i64, target: i64) -> (i32, i64) {
     let ratio = usage as f64 / (target as f64 * f64::from(replicas));
     let wanted = match setting.tolerance.allows(ratio) {
         true => replicas,
@@ -149,7 +149,7 @@ struct Groups {
 
 impl Groups {
     fn new(
-        setting: &Setting,
+        setting: &CalculatorInput,
         pods: &[&Pod],
         mut samples: Samples,
         resource: &str,
@@ -187,7 +187,7 @@ impl Groups {
         self.missing.is_empty() && (self.unready.is_empty() || ratio <= 1.0)
     }
 
-    fn by_ready(&self, setting: &Setting, ratio: f64) -> i32 {
+    fn by_ready(&self, setting: &CalculatorInput, ratio: f64) -> i32 {
         match setting.tolerance.allows(ratio) {
             true => setting.replicas,
             false => (ratio * self.ready as f64).ceil() as i32,
@@ -210,7 +210,7 @@ impl Groups {
 
     /// Returns the replica count for the filled-in samples, unless it would reverse the scaling
     /// direction.
-    fn cautious(&self, setting: &Setting, before: f64, ratio: f64) -> i32 {
+    fn dampened(&self, setting: &CalculatorInput, before: f64, ratio: f64) -> i32 {
         let turns = before < 1.0 && ratio > 1.0 || before > 1.0 && ratio < 1.0;
         if setting.tolerance.allows(ratio) || turns {
             return setting.replicas;
@@ -223,15 +223,15 @@ impl Groups {
 }
 
 /// Whether a running Pod's CPU sample should be ignored because the Pod is still starting.
-fn is_unready(setting: &Setting, pod: &Pod, sample: &Sample) -> bool {
+fn is_unready(setting: &CalculatorInput, pod: &Pod, sample: &Sample) -> bool {
     let Some(ready) = pods::condition(pod, "Ready") else { return true };
     let Some(start) = pod.status.start_time.map(Time::instant) else { return true };
     let since = ready.last_transition_time.map(Time::instant).unwrap_or(Instant(i64::MIN));
     let is_ready = ready.status != "False";
-    if start + setting.youth.initialization > setting.now {
+    if start + setting.startup.initialization > setting.now {
         return !is_ready || sample.at < since + sample.window;
     }
-    !is_ready && start + setting.youth.initial_readiness > since
+    !is_ready && start + setting.startup.initial_readiness > since
 }
 
 /// Returns the Pods' requests for a resource, in milli-units.
@@ -331,54 +331,54 @@ mod tests {
             .filter_map(|(pod, sample)| Some((pod.metadata.name.clone(), (*sample)?)))
             .collect();
         let pods: Vec<&Pod> = pods.iter().map(|(pod, _)| pod).collect();
-        let setting = Setting {
+        let setting = CalculatorInput {
             now: NOW,
             replicas: pods.len() as i32,
             tolerance: Tolerance::default(),
-            youth: Youth::default(),
+            startup: StartupPeriods::default(),
         };
         let found = utilization(&setting, 50, samples.clone(), &pods, resource, None);
         assert_eq!(found.map(|(count, ..)| count), Ok(expect), "{samples:?}");
     }
 
     #[test]
-    fn all_pods_that_are_measured_count() {
+    fn counts_all_pods_with_metrics() {
         check("cpu", "a=600 b=1000 c=800", 5);
         check("cpu", "a=100 b=100 c=100", 1);
         check("cpu", "a=540 b=540", 2);
     }
 
     #[test]
-    fn what_is_not_measured_counts_as_idle_for_growth_and_as_full_for_shrinking() {
+    fn missing_metrics_count_as_zero_up_and_full_down() {
         check("cpu", "a=1000 b=500 c", 3);
         check("cpu", "a=100 b=100 c=100 d", 3);
     }
 
     #[test]
-    fn what_is_not_running_yet_counts_as_idle_for_growth_and_not_at_all_for_shrinking() {
+    fn pending_pods_count_as_zero_up_and_are_ignored_down() {
         check("cpu", "a=600 b:pending c:pending d:pending", 4);
         check("cpu", "a=200 b:pending c:pending d:pending", 1);
     }
 
     #[test]
-    fn the_processor_time_of_a_pods_first_moments_does_not_count_and_its_memory_does() {
+    fn ignores_startup_cpu_but_not_memory() {
         check("cpu", "a=600 b=900:young c=900:young d=900:young", 4);
         check("memory", "a=600 b=900:young c=900:young d=900:young", 7);
     }
 
     #[test]
-    fn pods_that_failed_or_are_going_do_not_count() {
+    fn ignores_failed_and_terminating_pods() {
         check("cpu", "a=1000 b=1000:dying c=1000:failed", 2);
     }
 
     #[test]
-    fn without_any_measured_pod_there_is_no_count() {
+    fn fails_without_any_metrics() {
         let (pod, _) = pod("a");
-        let setting = Setting {
+        let setting = CalculatorInput {
             now: NOW,
             replicas: 1,
             tolerance: Tolerance::default(),
-            youth: Youth::default(),
+            startup: StartupPeriods::default(),
         };
         let found = average(&setting, 500, Samples::new(), &[&pod], "cpu");
         let why = "did not receive metrics for targeted pods (pods might be unready)";

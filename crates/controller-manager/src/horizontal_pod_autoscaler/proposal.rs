@@ -8,8 +8,8 @@ use api::autoscaling::v2::{
 use api::object::Key;
 use api::quantity::Quantity;
 
-use super::calculator::{self, Setting, Tolerance, Youth};
-use super::{Look, Proposal, Target, metrics};
+use super::calculator::{self, CalculatorInput, StartupPeriods, Tolerance};
+use super::{HpaSync, Proposal, Target, metrics};
 
 /// A metric failure: the condition reason, the message and the metric's name.
 struct Unknown {
@@ -18,7 +18,7 @@ struct Unknown {
     what: String,
 }
 
-impl Look<'_> {
+impl HpaSync<'_> {
     /// Returns the highest proposed replica count, or an error if no proposal is reliable.
     pub(super) fn propose(&mut self, target: &Target<'_>) -> Result<Proposal, String> {
         let specs = &self.scaler.spec.metrics;
@@ -93,7 +93,7 @@ impl Look<'_> {
         } else if let Some(source) = &spec.object {
             self.of_object(target, source)
         } else if let Some(source) = &spec.external {
-            self.of_outside(target, source)
+            self.of_external(target, source)
         } else {
             None
         };
@@ -148,7 +148,7 @@ impl Look<'_> {
     }
 
     /// Evaluates an External metric. Returns the replica count and the metric's name and status.
-    fn of_outside(
+    fn of_external(
         &self,
         target: &Target<'_>,
         source: &ExternalMetricSource,
@@ -234,7 +234,7 @@ impl Look<'_> {
         Ok((count, "utilization (percentage of request)", current))
     }
 
-    fn setting(&self, replicas: i32) -> Setting {
+    fn setting(&self, replicas: i32) -> CalculatorInput {
         let behavior = self.scaler.spec.behavior.as_deref();
         let of = |rules: Option<&HPAScalingRules>, default: f64| {
             rules.and_then(|rules| rules.tolerance.as_ref()).map_or(default, Quantity::as_f64)
@@ -244,7 +244,12 @@ impl Look<'_> {
             down: of(behavior.and_then(|known| known.scale_down.as_deref()), default.down),
             up: of(behavior.and_then(|known| known.scale_up.as_deref()), default.up),
         };
-        Setting { now: self.cx.now, replicas, tolerance, youth: Youth::default() }
+        CalculatorInput {
+            now: self.cx.now,
+            replicas,
+            tolerance,
+            startup: StartupPeriods::default(),
+        }
     }
 
     /// Returns the error that a cluster without a metrics adapter gives.

@@ -38,21 +38,21 @@ fn pod(n: i32) -> Pod {
 fn check(annotations: &str, spec: &str, seconds: i64, expect: &str, events: &str) {
     let mut world = world(annotations, spec);
     world.run(Duration::secs(seconds));
-    let scaler = world.api.get::<HorizontalPodAutoscaler>("d", "web").expect("it is there");
+    let scaler = world.api.get::<HorizontalPodAutoscaler>("d", "web").expect("the object exists");
     let conditions: Vec<String> = scaler
         .status
         .conditions
         .iter()
         .map(|known| format!("{}={}:{}", known.type_, known.status, known.reason))
         .collect();
-    let deployment = world.api.get::<Deployment>("d", "web").expect("it is there");
+    let deployment = world.api.get::<Deployment>("d", "web").expect("the object exists");
     let got = format!("{} {}", deployment.spec.replicas.unwrap_or(1), conditions.join(" "));
     assert_eq!(got, expect, "{annotations} {spec}");
     assert_eq!(world.take_events(), events, "{annotations} {spec}");
 }
 
 #[test]
-fn load_above_the_target_makes_the_set_grow() {
+fn scales_up_above_target() {
     check(
         r#""load.orrery.dev/cpu": "2""#,
         "",
@@ -78,7 +78,7 @@ fn nothing_happens_before_the_first_period_or_within_the_tolerance() {
 }
 
 #[test]
-fn a_set_shrinks_only_when_the_load_stays_low() {
+fn scales_down_only_after_sustained_low_load() {
     let down = "Normal SuccessfulRescale: New size: 1; reason: All metrics below target";
     check(
         r#""load.orrery.dev/cpu": "200m""#,
@@ -94,7 +94,7 @@ fn a_set_shrinks_only_when_the_load_stays_low() {
 }
 
 #[test]
-fn growth_is_limited_by_speed_and_by_the_maximum() {
+fn scale_up_is_limited_by_rate_and_max_replicas() {
     check(
         r#""load.orrery.dev/cpu": "8""#,
         "",
@@ -107,7 +107,7 @@ fn growth_is_limited_by_speed_and_by_the_maximum() {
 }
 
 #[test]
-fn without_metrics_the_set_stays_and_says_why() {
+fn reports_missing_metrics_without_scaling() {
     let why = "failed to get cpu utilization: unable to get metrics for resource cpu: unable to fetch metrics from \
                resource metrics API: the server could not find the requested resource (get pods.metrics.k8s.io)";
     check(
@@ -123,7 +123,7 @@ fn without_metrics_the_set_stays_and_says_why() {
 }
 
 #[test]
-fn a_missing_target_is_told() {
+fn reports_missing_target() {
     let mut world = world("", "");
     world.remove::<Deployment>("d", "web");
     world.run(Duration::secs(16));
@@ -131,7 +131,7 @@ fn a_missing_target_is_told() {
 }
 
 #[test]
-fn a_set_outside_the_bounds_is_brought_back() {
+fn enforces_min_and_max_replicas() {
     let mut world = world(r#""load.orrery.dev/cpu": "2""#, "");
     world.edit::<Deployment>("d", "web", |set| Arc::make_mut(&mut set.spec).replicas = Some(20));
     world.run(Duration::secs(16));
@@ -153,7 +153,7 @@ fn check_metric(metric: &str, more: &[Object], expect: &str) {
         Arc::make_mut(&mut scaler.spec).metrics = spec.spec.metrics.clone();
     });
     world.run(Duration::secs(20));
-    let wanted = world.api.get::<Deployment>("d", "web").expect("it is there").spec.replicas;
+    let wanted = world.api.get::<Deployment>("d", "web").expect("the object exists").spec.replicas;
     let events = world.take_events();
     let event = events.split("; Warning FailedCompute").next().unwrap_or("");
     let why = event.split_once("reason: ").map_or(event, |(_, why)| why);
@@ -161,7 +161,7 @@ fn check_metric(metric: &str, more: &[Object], expect: &str) {
 }
 
 #[test]
-fn pods_may_have_metrics_of_their_own() {
+fn scales_on_pods_metric() {
     let metric = |value: u32| {
         format!(
             r#"{{"type": "Pods", "pods": {{"metric": {{"name": "requests"}}, "target": {{"type": "AverageValue",
@@ -173,7 +173,7 @@ fn pods_may_have_metrics_of_their_own() {
 }
 
 #[test]
-fn another_object_may_tell_the_load() {
+fn scales_on_object_metric() {
     let service: Service = object(
         r#"{"metadata": {"name": "web", "namespace": "d", "annotations": {"metrics.orrery.dev/queue": "20"}},
         "spec": {}}"#,
@@ -195,7 +195,7 @@ fn another_object_may_tell_the_load() {
 }
 
 #[test]
-fn what_is_outside_may_tell_the_load() {
+fn scales_on_external_metric() {
     let namespace: Namespace = object(
         r#"{"metadata": {"name": "d", "annotations": {"metrics.orrery.dev/messages": "90"}}, "spec": {}}"#,
     );
@@ -205,7 +205,7 @@ fn what_is_outside_may_tell_the_load() {
 }
 
 #[test]
-fn a_container_may_be_looked_at_alone() {
+fn scales_on_container_resource_metric() {
     let metric = r#"{"type": "ContainerResource", "containerResource": {"name": "cpu", "container": "c", "target":
         {"type": "Utilization", "averageUtilization": 50}}}"#;
     let mut busy = pod(0);
@@ -217,12 +217,12 @@ fn a_container_may_be_looked_at_alone() {
 }
 
 #[test]
-fn the_tolerance_may_be_given() {
+fn tolerance_is_configurable() {
     let behavior = r#", "behavior": {"scaleUp": {"tolerance": "0.01", "selectPolicy": "Max",
         "policies": [{"type": "Pods", "value": 4, "periodSeconds": 15}]}}"#;
     let mut world = world(r#""load.orrery.dev/cpu": "1050m""#, behavior);
     world.run(Duration::secs(16));
-    let wanted = world.api.get::<Deployment>("d", "web").expect("it is there").spec.replicas;
+    let wanted = world.api.get::<Deployment>("d", "web").expect("the object exists").spec.replicas;
     assert_eq!(wanted, Some(3));
 }
 
@@ -230,7 +230,7 @@ fn the_tolerance_may_be_given() {
 fn two_autoscalers_for_the_same_pods_do_nothing() {
     let mut world = world(r#""load.orrery.dev/cpu": "2""#, "");
     let mut other =
-        (*world.api.get::<HorizontalPodAutoscaler>("d", "web").expect("it is there")).clone();
+        (*world.api.get::<HorizontalPodAutoscaler>("d", "web").expect("the object exists")).clone();
     let meta = Arc::make_mut(&mut other.metadata);
     (meta.name, meta.uid) = ("also".into(), "other".into());
     world.put(other);
@@ -238,7 +238,7 @@ fn two_autoscalers_for_the_same_pods_do_nothing() {
     let events = world.take_events();
     let text = "pods by selector app=web are controlled by multiple HPAs: [d/also d/web]";
     assert!(events.contains(&format!("Warning AmbiguousSelector: {text}")), "{events}");
-    let wanted = world.api.get::<Deployment>("d", "web").expect("it is there").spec.replicas;
+    let wanted = world.api.get::<Deployment>("d", "web").expect("the object exists").spec.replicas;
     assert_eq!(wanted, Some(2));
 }
 
@@ -248,7 +248,7 @@ const QUEUE: &str = r#"{"type": "Object", "object": {"describedObject": {"apiVer
     "web"}, "metric": {"name": "queue"}, "target": {"type": "AverageValue", "averageValue": "5"}}}"#;
 
 #[test]
-fn of_several_metrics_the_one_that_wants_most_wins() {
+fn highest_metric_proposal_wins() {
     let service: Service = object(
         r#"{"metadata": {"name": "web", "namespace": "d", "annotations": {"metrics.orrery.dev/queue": "20"}},
         "spec": {}}"#,
@@ -260,7 +260,7 @@ fn of_several_metrics_the_one_that_wants_most_wins() {
 }
 
 #[test]
-fn a_metric_that_is_not_known_keeps_a_set_from_shrinking_and_not_from_growing() {
+fn unknown_metric_blocks_scale_down_but_not_scale_up() {
     check_metric(&format!("{QUEUE}, {REQUESTS}"), &[], "3 pods metric requests above target");
     let low = REQUESTS.replace("100", "400");
     let wanted = |metrics: &str| {
@@ -276,7 +276,8 @@ fn a_metric_that_is_not_known_keeps_a_set_from_shrinking_and_not_from_growing() 
         });
         world.run(Duration::secs(20));
         let events = world.take_events();
-        let wanted = world.api.get::<Deployment>("d", "web").expect("it is there").spec.replicas;
+        let wanted =
+            world.api.get::<Deployment>("d", "web").expect("the object exists").spec.replicas;
         (wanted, events.contains("invalid metrics (1 invalid out of 2)"))
     };
     assert_eq!(wanted(&low), (Some(1), false));
@@ -284,7 +285,7 @@ fn a_metric_that_is_not_known_keeps_a_set_from_shrinking_and_not_from_growing() 
 }
 
 #[test]
-fn what_is_outside_may_have_a_value_for_all_pods_together() {
+fn external_metric_supports_value_target() {
     let namespace: Namespace = object(
         r#"{"metadata": {"name": "d", "annotations": {"metrics.orrery.dev/messages": "90"}}, "spec": {}}"#,
     );
@@ -294,7 +295,7 @@ fn what_is_outside_may_have_a_value_for_all_pods_together() {
 }
 
 #[test]
-fn containers_of_a_pod_have_equal_shares_of_its_use() {
+fn pod_usage_is_split_evenly_across_containers() {
     let metric = r#"{"type": "ContainerResource", "containerResource": {"name": "cpu", "container": "c", "target":
         {"type": "Utilization", "averageUtilization": 50}}}"#;
     let pair = |n: i32| {
@@ -312,7 +313,7 @@ fn containers_of_a_pod_have_equal_shares_of_its_use() {
 }
 
 #[test]
-fn without_annotations_the_metrics_server_is_asked() {
+fn falls_back_to_metrics_server() {
     use api::object::Key;
     use api::usage::{Measured, Measurements, Usage};
     let check = |cpu: i64, expect: i32| {
@@ -325,9 +326,9 @@ fn without_annotations_the_metrics_server_is_asked() {
         };
         let pods = ["web-0", "web-1"].into_iter().map(measured).collect();
         let known = Measurements { pods, ..Measurements::default() };
-        world.part.set_measured(Some(Arc::new(known)));
+        world.component.set_measured(Some(Arc::new(known)));
         world.run(Duration::secs(16));
-        let set = world.api.get::<Deployment>("d", "web").expect("it is there");
+        let set = world.api.get::<Deployment>("d", "web").expect("the object exists");
         assert_eq!(set.spec.replicas, Some(expect), "{cpu}m");
     };
     check(1000, 4);

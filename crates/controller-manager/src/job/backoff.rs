@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn waits_double_up_to_ten_minutes() {
+    fn backoff_doubles_up_to_ten_minutes() {
         check(0, 0);
         check(1, 10);
         check(2, 20);
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wait_that_is_over_is_no_wait() {
+    fn expired_backoff_is_zero() {
         let now = Instant::START + Duration::secs(12);
         assert_eq!(remaining(1, Instant::START, now), Duration::ZERO);
         assert_eq!(remaining(2, Instant::START, now), Duration::secs(8));

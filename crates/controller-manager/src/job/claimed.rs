@@ -63,7 +63,7 @@ fn release(pod: &Pod, job: &Job) -> Write {
     meta.set("uid", Json::Str(pod.metadata.uid.clone()));
     without_finalizer(&mut meta);
     let mut write = patch(pod, meta);
-    write.or_failed();
+    write.ignore_failure();
     write
 }
 
@@ -72,7 +72,7 @@ pub fn untrack(pod: &Pod) -> Write {
     let mut meta = Json::object();
     without_finalizer(&mut meta);
     let mut write = patch(pod, meta);
-    write.or_failed();
+    write.ignore_failure();
     write
 }
 

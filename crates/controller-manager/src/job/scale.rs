@@ -260,15 +260,15 @@ fn generate_name(job: &str, index: i32) -> Str {
 
 fn create(job: &Job, pod: Pod) -> Write {
     let mut write = Write::create(pod);
-    write.said(EventSpec::new(job, "Normal", "SuccessfulCreate", "Created pod: {name}"));
-    write.or_said(EventSpec::new(job, "Warning", "FailedCreate", "Error creating: {error}"));
+    write.on_success(EventSpec::new(job, "Normal", "SuccessfulCreate", "Created pod: {name}"));
+    write.on_failure(EventSpec::new(job, "Warning", "FailedCreate", "Error creating: {error}"));
     write
 }
 
 fn delete(job: &Job, pod: &Pod) -> Write {
     let mut write = Write::delete(pod, Default::default());
     let message = format!("Deleted pod: {}", pod.metadata.name);
-    write.said(EventSpec::new(job, "Normal", "SuccessfulDelete", message));
-    write.or_said(EventSpec::new(job, "Warning", "FailedDelete", "Error deleting: {error}"));
+    write.on_success(EventSpec::new(job, "Normal", "SuccessfulDelete", message));
+    write.on_failure(EventSpec::new(job, "Warning", "FailedDelete", "Error deleting: {error}"));
     write
 }

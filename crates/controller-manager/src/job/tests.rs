@@ -44,7 +44,7 @@ fn play(world: &mut World, script: &str) {
 }
 
 fn describe(world: &World) -> String {
-    let job = world.api.get::<Job>("d", "j").expect("it exists");
+    let job = world.api.get::<Job>("d", "j").expect("the object exists");
     let status = &job.status;
     let conditions: Vec<String> = status
         .conditions
@@ -86,7 +86,7 @@ fn pods_run_in_parallel_until_enough_have_succeeded() {
 }
 
 #[test]
-fn a_failed_pod_is_replaced_after_a_while_until_the_limit() {
+fn replaces_failed_pods_until_backoff_limit() {
     let spec = r#""completions": 1, "parallelism": 1, "backoffLimit": 1"#;
     check(spec, "f", "active=0 succeeded=0 failed=1");
     check(spec, "f ", "active=1 succeeded=0 failed=1");
@@ -121,7 +121,7 @@ fn a_job_ends_at_its_deadline() {
 }
 
 #[test]
-fn a_suspended_job_rests_until_it_is_resumed() {
+fn suspended_job_waits_until_resumed() {
     let mut world = world(r#""completions": 1, "parallelism": 1, "suspend": true"#);
     assert_eq!(describe(&world), "active=0 succeeded=0 failed=0 Suspended=True:JobSuspended");
     world.edit::<Job>("d", "j", |job| {
@@ -142,14 +142,14 @@ fn the_failure_policy_may_end_the_job_or_ignore_a_failure() {
 }
 
 #[test]
-fn an_index_may_fail_alone() {
+fn index_fails_independently() {
     let spec = r#""completions": 2, "parallelism": 2, "completionMode": "Indexed", "backoffLimitPerIndex": 0"#;
     let failed = "FailureTarget=True:FailedIndexes Failed=True:FailedIndexes";
     check(spec, "fs", &format!("active=0 succeeded=1 failed=1 done=1 {failed}"));
 }
 
 #[test]
-fn an_index_is_tried_again_after_its_own_wait() {
+fn index_retries_after_its_backoff() {
     let spec = r#""completions": 2, "parallelism": 2, "completionMode": "Indexed", "backoffLimitPerIndex": 1"#;
     let mut world = world(spec);
     play(&mut world, "f ");
@@ -171,7 +171,7 @@ fn the_success_policy_ends_the_job_early() {
 }
 
 #[test]
-fn the_end_is_written_down_in_the_order_that_a_real_cluster_shows() {
+fn completion_writes_match_real_cluster_order() {
     let mut world = world(r#""completions": 1, "parallelism": 1"#);
     assert_eq!(world.take_log(), "+Pod j-; ~Job/status j");
     play(&mut world, "s");
@@ -183,7 +183,7 @@ fn the_end_is_written_down_in_the_order_that_a_real_cluster_shows() {
 }
 
 #[test]
-fn pods_that_a_smaller_job_gives_up_do_not_count_as_failed() {
+fn pods_deleted_by_scale_down_do_not_count_as_failed() {
     let mut world = world(r#""completions": 5, "parallelism": 3"#);
     world.edit::<Job>("d", "j", |job| {
         Arc::make_mut(&mut job.spec).parallelism = Some(1);
@@ -194,7 +194,7 @@ fn pods_that_a_smaller_job_gives_up_do_not_count_as_failed() {
 }
 
 #[test]
-fn pods_of_a_job_that_is_gone_are_freed() {
+fn removes_finalizers_from_pods_of_deleted_job() {
     let mut world = world(r#""completions": 1, "parallelism": 1"#);
     world.remove::<Job>("d", "j");
     assert!(world.api.all::<Pod>().iter().all(|pod| !is_tracked(pod)));
@@ -209,9 +209,9 @@ fn a_matching_orphan_is_adopted_and_tracked() {
     );
     world.put(orphan);
     world.run(Duration::secs(3));
-    let adopted = world.api.get::<Pod>("d", "a").expect("it is there");
+    let adopted = world.api.get::<Pod>("d", "a").expect("the object exists");
     assert_eq!(adopted.metadata.owner_references.len(), 1);
-    let job = world.api.get::<Job>("d", "j").expect("it is there");
+    let job = world.api.get::<Job>("d", "j").expect("the object exists");
     assert_eq!(job.status.succeeded, 1);
 }
 
@@ -242,7 +242,7 @@ fn check_replacement(policy: &str, expect: usize) {
 }
 
 #[test]
-fn a_pod_that_is_going_is_replaced_at_once_or_when_it_has_ended() {
+fn replacement_policy_controls_terminating_pods() {
     check_replacement("TerminatingOrFailed", 2);
     check_replacement("Failed", 1);
 }
@@ -255,7 +255,7 @@ fn a_job_of_another_manager_is_left_alone() {
 }
 
 #[test]
-fn a_job_that_is_suspended_gives_up_its_pods() {
+fn suspending_deletes_active_pods() {
     let mut world = world(r#""completions": 3, "parallelism": 3"#);
     world.take_events();
     world.edit::<Job>("d", "j", |job| {
@@ -279,7 +279,7 @@ fn too_many_failed_indexes_end_the_job() {
 }
 
 #[test]
-fn the_success_policy_may_count() {
+fn success_policy_supports_succeeded_count() {
     let spec = r#""completions": 3, "parallelism": 3, "completionMode": "Indexed", "successPolicy":
         {"rules": [{"succeededIndexes": "1-2", "succeededCount": 1}]}"#;
     let done = "SuccessCriteriaMet=True:SuccessPolicy Complete=True:SuccessPolicy";
@@ -300,14 +300,14 @@ const BY_LIMIT: &str = "active=0 succeeded=0 failed=1 FailureTarget=True:Backoff
                         Failed=True:BackoffLimitExceeded";
 
 #[test]
-fn a_rule_may_be_for_all_exit_codes_but_some() {
+fn failure_rule_supports_not_in() {
     let rule = r#"{"action": "FailJob", "onExitCodes": {"operator": "NotIn", "values": [4, 5]}}"#;
     check_rule(rule, "3", BY_POLICY);
     check_rule(rule, "4", BY_LIMIT);
 }
 
 #[test]
-fn a_rule_may_be_for_one_container() {
+fn failure_rule_can_target_one_container() {
     let rule = |name: &str| {
         format!(
             r#"{{"action": "FailJob", "onExitCodes": {{"containerName": "{name}", "operator": "In", "values": [4]}}}}"#
@@ -318,7 +318,7 @@ fn a_rule_may_be_for_one_container() {
 }
 
 #[test]
-fn a_rule_that_counts_comes_before_those_after_it() {
+fn count_rule_overrides_later_rules() {
     let count = r#"{"action": "Count", "onExitCodes": {"operator": "In", "values": [4]}}"#;
     let ignore = r#"{"action": "Ignore", "onExitCodes": {"operator": "NotIn", "values": [9]}}"#;
     check_rule(&format!("{count}, {ignore}"), "4", BY_LIMIT);
@@ -326,21 +326,21 @@ fn a_rule_that_counts_comes_before_those_after_it() {
 }
 
 #[test]
-fn a_rule_may_fail_an_index_though_it_had_tries_left() {
+fn fail_index_rule_skips_remaining_retries() {
     let spec = r#""completions": 2, "parallelism": 2, "completionMode": "Indexed", "backoffLimitPerIndex": 5,
         "podFailurePolicy": {"rules": [{"action": "FailIndex", "onExitCodes": {"operator": "In", "values": [4]}}]}"#;
     let failed = "FailureTarget=True:FailedIndexes Failed=True:FailedIndexes";
     check(spec, "4s", &format!("active=0 succeeded=1 failed=1 done=1 {failed}"));
     let mut world = world(spec);
     play(&mut world, "4");
-    let job = world.api.get::<Job>("d", "j").expect("it exists");
+    let job = world.api.get::<Job>("d", "j").expect("the object exists");
     assert_eq!(job.status.failed_indexes.as_deref(), Some("0"));
     play(&mut world, " s");
     assert!(!describe(&world).contains("Complete"), "{}", describe(&world));
 }
 
 #[test]
-fn a_rule_may_be_for_a_condition_of_the_pod() {
+fn failure_rule_matches_pod_conditions() {
     let failed = |status: &str| {
         let mut world = world(
             r#""completions": 1, "parallelism": 1, "backoffLimit": 0, "podFailurePolicy": {"rules": [

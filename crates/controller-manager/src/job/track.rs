@@ -46,7 +46,7 @@ impl Sync<'_> {
         let job = Job { status: Arc::new(status), ..self.known.clone() };
         let write = self.plan.status(job);
         if is_last && let Some(note) = self.note.take() {
-            write.said(note);
+            write.on_success(note);
         }
     }
 

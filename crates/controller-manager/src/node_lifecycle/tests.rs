@@ -42,7 +42,7 @@ fn run(bench: &mut Bench<Runner>, seconds: i64, alive: &[&str]) {
 
 /// The Ready status of a node and its taints, as `key:effect` without the domain.
 fn describe(bench: &Bench<Runner>, name: &str) -> String {
-    let node = bench.api.get::<Node>("", name).expect("it exists");
+    let node = bench.api.get::<Node>("", name).expect("the object exists");
     let ready = condition(&node, "Ready").expect("it has the condition");
     let mut text = format!("{} {}", ready.status, ready.reason);
     for taint in &node.spec.taints {
@@ -61,7 +61,7 @@ fn a_node_that_renews_its_lease_stays_ready() {
 }
 
 #[test]
-fn a_silent_node_is_unknown_tainted_and_its_pods_are_not_ready() {
+fn unreachable_node_is_tainted_and_its_pods_not_ready() {
     let mut bench = bench(&["n1", "n2", "n3"]);
     run(&mut bench, 40, &["n2", "n3"]);
     assert_eq!(describe(&bench, "n1"), "True KubeletReady");
@@ -71,7 +71,7 @@ fn a_silent_node_is_unknown_tainted_and_its_pods_are_not_ready() {
         "Unknown NodeStatusUnknown unreachable:NoSchedule unreachable:NoExecute"
     );
     assert_eq!(describe(&bench, "n2"), "True KubeletReady");
-    let pod = bench.api.get::<Pod>("d", "p").expect("it exists");
+    let pod = bench.api.get::<Pod>("d", "p").expect("the object exists");
     assert!(!crate::pods::is_ready(&pod));
     assert_eq!(
         bench.take_events(),
@@ -80,7 +80,7 @@ fn a_silent_node_is_unknown_tainted_and_its_pods_are_not_ready() {
 }
 
 #[test]
-fn where_all_nodes_are_silent_none_is_emptied() {
+fn no_evictions_when_all_nodes_are_unreachable() {
     let mut bench = bench(&["n1"]);
     run(&mut bench, 300, &[]);
     assert_eq!(describe(&bench, "n1"), "Unknown NodeStatusUnknown unreachable:NoSchedule");
@@ -104,7 +104,7 @@ fn a_cordoned_node_is_tainted() {
 }
 
 #[test]
-fn where_all_nodes_fall_silent_evictions_are_taken_back() {
+fn full_disruption_cancels_evictions() {
     let mut bench = bench(&["n1", "n2"]);
     run(&mut bench, 100, &["n2"]);
     let emptied = "Unknown NodeStatusUnknown unreachable:NoSchedule unreachable:NoExecute";
@@ -131,27 +131,27 @@ fn check_rate(all: usize, failed: usize, seconds: i64, expect: std::ops::RangeIn
 }
 
 #[test]
-fn nodes_are_emptied_one_every_ten_seconds() {
+fn evicts_one_node_every_ten_seconds() {
     check_rate(10, 5, 0, 1..=2);
     check_rate(10, 5, 20, 3..=4);
     check_rate(10, 5, 60, 5..=5);
 }
 
 #[test]
-fn in_a_small_zone_where_most_nodes_fail_no_more_are_emptied() {
+fn small_unhealthy_zone_stops_evictions() {
     check_rate(4, 2, 120, 2..=2);
     check_rate(4, 3, 600, 0..=1);
 }
 
 #[test]
-fn in_a_large_zone_where_most_nodes_fail_one_is_emptied_every_hundred_seconds() {
+fn large_unhealthy_zone_evicts_every_hundred_seconds() {
     check_rate(51, 30, 60, 1..=2);
     check_rate(51, 30, 250, 3..=4);
 }
 
 #[test]
-fn nodes_are_told_of_as_they_come_and_go() {
-    let runner = Runner::new("kcm", vec![Box::new(NodeAnnouncer::default())]);
+fn records_node_registration_and_removal_events() {
+    let runner = Runner::new("kcm", vec![Box::new(NodeEventRecorder::default())]);
     let mut bench = Bench::new(runner, []);
     bench.put(node("n1"));
     assert_eq!(
@@ -196,17 +196,17 @@ fn check_zones(zones: &[(usize, usize)], seconds: i64, expect: &[std::ops::Range
 }
 
 #[test]
-fn each_zone_is_emptied_at_its_own_pace() {
+fn eviction_rate_is_per_zone() {
     check_zones(&[(3, 8), (3, 8)], 0, &[1..=2, 1..=2]);
     check_zones(&[(3, 8), (3, 8)], 40, &[3..=3, 3..=3]);
 }
 
 #[test]
-fn a_zone_that_is_lost_altogether_is_emptied_while_another_is_well() {
+fn evicts_fully_failed_zone_if_another_is_healthy() {
     check_zones(&[(3, 3), (0, 3)], 60, &[3..=3, 0..=0]);
 }
 
 #[test]
-fn a_small_zone_in_trouble_rests_while_another_is_emptied() {
+fn small_unhealthy_zone_pauses_while_another_evicts() {
     check_zones(&[(3, 4), (3, 8)], 600, &[0..=1, 3..=3]);
 }

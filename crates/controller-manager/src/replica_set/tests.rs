@@ -102,38 +102,38 @@ fn check(replicas: i32, pods: &str, expect: &str) {
 }
 
 #[test]
-fn creates_what_is_missing_in_growing_batches() {
+fn creates_missing_pods_with_slow_start() {
     check(2, "a:ready", "+Pod web- | replicas=1 ready=1 terminating=0");
     check(3, "", "+Pod web-; +Pod web- +Pod web- | replicas=0 ready=0 terminating=0");
 }
 
 #[test]
-fn is_content_with_the_right_number() {
+fn does_nothing_at_desired_replicas() {
     check(1, "a:ready", " | replicas=1 ready=1 terminating=0");
 }
 
 #[test]
-fn pods_that_failed_or_are_going_do_not_count() {
+fn ignores_failed_and_terminating_pods() {
     check(1, "a:failed b:ready,dying", "+Pod web- | replicas=0 ready=0 terminating=1");
 }
 
 #[test]
-fn gives_up_unready_pods_first() {
+fn deletes_unready_pods_first() {
     check(1, "a:ready b:pending", "-Pod b | replicas=2 ready=1 terminating=0");
 }
 
 #[test]
-fn gives_up_unbound_pods_before_all_others() {
+fn deletes_unscheduled_pods_first() {
     check(1, "a:pending b:pending,node=", "-Pod b | replicas=2 ready=0 terminating=0");
 }
 
 #[test]
-fn gives_up_cheap_pods_before_costly_ones() {
+fn deletes_lower_deletion_cost_first() {
     check(1, "a:ready,cost=-1 b:ready,cost=-5", "-Pod b | replicas=2 ready=2 terminating=0");
 }
 
 #[test]
-fn gives_up_pods_of_crowded_nodes_first() {
+fn deletes_pods_on_crowded_nodes_first() {
     check(
         2,
         "a:ready,node=n1 b:ready,node=n2 c:ready,node=n2",
@@ -142,12 +142,12 @@ fn gives_up_pods_of_crowded_nodes_first() {
 }
 
 #[test]
-fn gives_up_young_pods_before_much_older_ones() {
+fn deletes_much_younger_pods_first() {
     check(1, "a:ready,age=4000 b:ready,age=10", "-Pod b | replicas=2 ready=2 terminating=0");
 }
 
 #[test]
-fn pods_of_one_moment_stay_together_among_others_of_like_age() {
+fn age_order_is_total_for_equal_timestamps() {
     // By UID alone a comes before b and b before c, but c has restarted and goes before a.
     let pods = ["a:ready,age=20", "c:ready,age=20,restarts=1", "b:ready,age=21"];
     for order in [[0, 1, 2], [2, 1, 0], [1, 2, 0]] {
@@ -157,13 +157,13 @@ fn pods_of_one_moment_stay_together_among_others_of_like_age() {
 }
 
 #[test]
-fn adopts_matching_orphans_and_releases_strangers() {
+fn adopts_matching_orphans_and_releases_mismatched_pods() {
     check(1, "a:ready,orphan", "~Pod a | replicas=1 ready=1 terminating=0");
     check(1, "a:ready,label=db", "~Pod a; +Pod web- | replicas=0 ready=0 terminating=0");
 }
 
 #[test]
-fn a_bench_run_creates_pods_and_says_so() {
+fn creates_pods_and_records_events() {
     let mut bench = Bench::new(Runner::new("kcm", vec![Box::new(ReplicaSets)]), world(2, ""));
     assert_eq!(
         bench.take_log(),
@@ -176,7 +176,7 @@ fn a_bench_run_creates_pods_and_says_so() {
 }
 
 #[test]
-fn a_refused_pod_shows_as_condition_and_event() {
+fn pod_creation_failure_sets_condition_and_event() {
     let mut bench = Bench::new(Runner::new("kcm", vec![Box::new(ReplicaSets)]), world(0, ""));
     bench.api.refuse("+Pod", api::wire::failure(403, "Forbidden", "pods are forbidden: quota"));
     bench.take_log();
@@ -185,17 +185,17 @@ fn a_refused_pod_shows_as_condition_and_event() {
         bench.take_events(),
         "Warning FailedCreate: Error creating: pods are forbidden: quota"
     );
-    let stored = bench.api.get::<ReplicaSet>("d", "web").expect("it is there");
+    let stored = bench.api.get::<ReplicaSet>("d", "web").expect("the object exists");
     let condition = &stored.status.conditions[0];
     assert_eq!((&*condition.type_, &*condition.reason), ("ReplicaFailure", "FailedCreate"));
     bench.api.allow();
     bench.run(Duration::secs(1));
-    let stored = bench.api.get::<ReplicaSet>("d", "web").expect("it is there");
+    let stored = bench.api.get::<ReplicaSet>("d", "web").expect("the object exists");
     assert_eq!((stored.status.replicas, stored.status.conditions.len()), (5, 0));
 }
 
 #[test]
-fn no_more_than_five_hundred_pods_are_made_at_once() {
+fn creates_at_most_five_hundred_pods_at_once() {
     let caches = caches(world(700, ""));
     let cx = Cx { now: Instant::START, caches: &caches, trigger: Default::default() };
     let plan = ReplicaSets.reconcile(&cx, &Key::new("d", "web"));
@@ -203,7 +203,7 @@ fn no_more_than_five_hundred_pods_are_made_at_once() {
 }
 
 #[test]
-fn gives_up_often_restarted_pods_before_others_of_their_age() {
+fn deletes_pods_with_more_restarts_first() {
     check(1, "a:ready,restarts=1 b:ready,restarts=7", "-Pod b | replicas=2 ready=2 terminating=0");
     check(
         1,
@@ -213,7 +213,7 @@ fn gives_up_often_restarted_pods_before_others_of_their_age() {
 }
 
 #[test]
-fn pods_of_a_deployments_other_sets_crowd_a_node_too() {
+fn ranking_counts_pods_of_sibling_replica_sets() {
     let deleted = |owned: bool| {
         let owned_set = |name: &str, uid: &str| {
             let mut set = set(1);

@@ -13,7 +13,7 @@ use base::{List, Str};
 use client::owner::owner_reference;
 use client::{EventSpec, Write};
 
-use super::Look;
+use super::StatefulSetSync;
 use crate::template;
 
 /// The label with the name of a Pod's revision.
@@ -99,7 +99,7 @@ fn deletes(
     policy.is_some_and(|policy| when(policy) == "Delete")
 }
 
-impl Look<'_> {
+impl StatefulSetSync<'_> {
     /// Restores the Pod's StatefulSet identity labels.
     pub(super) fn keep_identity(&mut self, pod: &Pod, ordinal: i32) {
         let (name, index) = (&pod.metadata.name, ordinal.to_string());
@@ -114,9 +114,9 @@ impl Look<'_> {
         let set = &self.set.metadata.name;
         let mut write = Write::new(Request::update(new.into()));
         let message = format!("Update Pod {name} in StatefulSet {set} successful");
-        write.said(EventSpec::new(self.set, "Normal", "SuccessfulUpdate", message));
+        write.on_success(EventSpec::new(self.set, "Normal", "SuccessfulUpdate", message));
         let message = format!("Update Pod {name} in StatefulSet {set} failed error: {{error}}");
-        write.or_said(EventSpec::new(self.set, "Warning", "FailedUpdate", message));
+        write.on_failure(EventSpec::new(self.set, "Warning", "FailedUpdate", message));
         self.plan.batch(vec![write]);
     }
 
@@ -132,7 +132,7 @@ impl Look<'_> {
                 None => {}
                 Some(known) => {
                     let wanted = claim.metadata.owner_references.first().cloned();
-                    self.own(known, wanted, &pod.metadata.uid);
+                    self.set_claim_owner(known, wanted, &pod.metadata.uid);
                 }
             }
         }
@@ -146,13 +146,18 @@ impl Look<'_> {
         let Some(ordinal) = ordinal_in(self.set, &pod.metadata.name) else { return };
         for claim in claims(self.set, ordinal) {
             if let Some(known) = self.cx.claims().get(&Key::of(&claim.metadata)) {
-                self.own(known, Some(owner_reference(pod)), &Str::new());
+                self.set_claim_owner(known, Some(owner_reference(pod)), &Str::new());
             }
         }
     }
 
     /// Replaces the PVC's owner references to the StatefulSet and the Pod with `owner`.
-    fn own(&mut self, claim: &PersistentVolumeClaim, owner: Option<OwnerReference>, pod_uid: &Str) {
+    fn set_claim_owner(
+        &mut self,
+        claim: &PersistentVolumeClaim,
+        owner: Option<OwnerReference>,
+        pod_uid: &Str,
+    ) {
         let ours =
             |known: &OwnerReference| known.uid == self.set.metadata.uid || known.uid == *pod_uid;
         let mut owners: List<OwnerReference> =

@@ -2,10 +2,10 @@
 
 use api::core::v1::Pod;
 
-use super::{Look, Revision, identity};
+use super::{Revision, StatefulSetSync, identity};
 use crate::pods;
 
-impl Look<'_> {
+impl StatefulSetSync<'_> {
     /// The first ordinal that is updated.
     fn partition(&self) -> i32 {
         let rolling = self.set.spec.update_strategy.rolling_update.as_ref();

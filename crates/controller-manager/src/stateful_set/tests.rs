@@ -48,7 +48,7 @@ fn edit(world: &mut World, change: impl FnOnce(&mut api::apps::v1::StatefulSetSp
 
 /// The Pods' names with `*` for those of the newest revision, and the claims' owners by kind.
 fn describe(world: &World) -> String {
-    let set = world.api.get::<StatefulSet>("d", "db").expect("it exists");
+    let set = world.api.get::<StatefulSet>("d", "db").expect("the object exists");
     let pods = world.api.all::<Pod>();
     let pods = pods.iter().map(|pod| {
         let new = identity::revision_of(pod) == Some(&*set.status.update_revision);
@@ -64,7 +64,7 @@ fn describe(world: &World) -> String {
 }
 
 #[test]
-fn pods_come_one_after_the_other() {
+fn creates_pods_in_order() {
     let mut world = world(r#""replicas": 2"#);
     assert_eq!(world.take_log().matches("+Pod").count(), 1);
     settle(&mut world);
@@ -76,7 +76,7 @@ fn pods_come_one_after_the_other() {
          Normal SuccessfulCreate: Create Claim data-db-1 Pod db-1 in StatefulSet db success; \
          Normal SuccessfulCreate: Create Pod db-1 in StatefulSet db successful"
     );
-    let set = world.api.get::<StatefulSet>("d", "db").expect("it exists");
+    let set = world.api.get::<StatefulSet>("d", "db").expect("the object exists");
     assert_eq!((set.status.ready_replicas, set.status.available_replicas), (2, Some(2)));
 }
 
@@ -87,7 +87,7 @@ fn parallel_sets_create_all_pods_at_once() {
 }
 
 #[test]
-fn a_shrinking_set_gives_up_the_highest_and_keeps_its_claims() {
+fn scale_down_deletes_highest_ordinal_and_keeps_pvcs() {
     let mut world = world(r#""replicas": 3"#);
     settle(&mut world);
     world.take_log();
@@ -98,7 +98,7 @@ fn a_shrinking_set_gives_up_the_highest_and_keeps_its_claims() {
 }
 
 #[test]
-fn a_rolling_update_replaces_pods_from_the_top() {
+fn rolling_update_starts_at_highest_ordinal() {
     let mut world = world(r#""replicas": 2, "updateStrategy": {"type": "RollingUpdate"}"#);
     settle(&mut world);
     world.take_log();
@@ -107,7 +107,7 @@ fn a_rolling_update_replaces_pods_from_the_top() {
     let log = world.take_log();
     assert!(log.find("-Pod db-1") < log.find("-Pod db-0"), "{log}");
     assert_eq!(describe(&world), "db-0* db-1* data-db-0[] data-db-1[]");
-    let set = world.api.get::<StatefulSet>("d", "db").expect("it exists");
+    let set = world.api.get::<StatefulSet>("d", "db").expect("the object exists");
     assert_eq!(set.status.current_revision, set.status.update_revision);
     assert_eq!(world.api.all::<ControllerRevision>().len(), 2);
 }
@@ -127,7 +127,7 @@ fn pods_below_the_partition_keep_their_revision() {
 }
 
 #[test]
-fn on_delete_waits_for_people() {
+fn on_delete_strategy_waits_for_manual_deletion() {
     let mut world = world(r#""replicas": 1, "updateStrategy": {"type": "OnDelete"}"#);
     settle(&mut world);
     edit(&mut world, |spec| spec.template.spec.containers[0].image = lit!("v2"));
@@ -138,7 +138,7 @@ fn on_delete_waits_for_people() {
 }
 
 #[test]
-fn claims_may_go_with_the_set_or_with_their_pod() {
+fn retention_policy_deletes_pvcs_with_set_or_pod() {
     let policy = r#""persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": "Delete"}"#;
     let mut world = world(&format!(r#""replicas": 2, {policy}"#));
     settle(&mut world);
@@ -147,7 +147,7 @@ fn claims_may_go_with_the_set_or_with_their_pod() {
 }
 
 #[test]
-fn a_failed_pod_is_made_anew() {
+fn recreates_failed_pod() {
     let mut world = world(r#""replicas": 1"#);
     world.take_log();
     world.edit::<Pod>("d", "db-0", |pod| Arc::make_mut(&mut pod.status).phase = lit!("Failed"));
@@ -167,7 +167,7 @@ fn a_pod_without_its_labels_gets_them_back() {
     world.edit::<Pod>("d", "db-0", |pod| {
         drop(Arc::make_mut(&mut pod.metadata).labels.remove("apps.kubernetes.io/pod-index"));
     });
-    let pod = world.api.get::<Pod>("d", "db-0").expect("it is there");
+    let pod = world.api.get::<Pod>("d", "db-0").expect("the object exists");
     assert_eq!(pod.metadata.labels.text("apps.kubernetes.io/pod-index"), Some("0"));
 }
 
@@ -176,7 +176,7 @@ fn the_status_counts_pods_once_they_are_seen() {
     let mut world = world(r#""replicas": 1"#);
     let log = world.take_log();
     assert!(log.ends_with("+Pod db-0; ~StatefulSet/status db; ~StatefulSet/status db"), "{log}");
-    let set = world.api.get::<StatefulSet>("d", "db").expect("it is there");
+    let set = world.api.get::<StatefulSet>("d", "db").expect("the object exists");
     let status = &set.status;
     assert_eq!((status.replicas, status.ready_replicas, status.current_replicas), (1, 0, 1));
 }
@@ -189,7 +189,9 @@ fn a_broken_rollout_blocks_an_ordered_set_and_not_a_parallel_one() {
         edit(world, |spec| spec.template.spec.containers[0].image = lit!("v3"));
         world.take_log();
         world.run(Duration::secs(60));
-        world.api.get::<Pod>("d", "db-1").expect("it is there").spec.containers[0].image.clone()
+        world.api.get::<Pod>("d", "db-1").expect("the object exists").spec.containers[0]
+            .image
+            .clone()
     };
     let strategy = r#""replicas": 2, "updateStrategy": {"type": "RollingUpdate"}"#;
     assert_eq!(broken(&mut world(strategy)), "broken");
@@ -217,7 +219,7 @@ fn revision_names_are_those_of_a_real_cluster() {
 }
 
 #[test]
-fn ordinals_may_start_elsewhere() {
+fn supports_start_ordinal() {
     let mut world = world(r#""replicas": 2, "ordinals": {"start": 5}"#);
     settle(&mut world);
     assert_eq!(describe(&world), "db-5* db-6* data-db-5[] data-db-6[]");
@@ -237,7 +239,7 @@ fn a_rolling_update_may_take_several_pods_at_once() {
 }
 
 #[test]
-fn revisions_beyond_the_limit_are_forgotten() {
+fn deletes_revisions_beyond_history_limit() {
     let mut world = world(
         r#""replicas": 1, "revisionHistoryLimit": 1, "updateStrategy": {"type": "RollingUpdate"}"#,
     );
@@ -270,7 +272,7 @@ fn fail_and_hang(world: &mut World, name: &str) {
 }
 
 #[test]
-fn a_failed_pod_that_hangs_holds_up_an_ordered_set_and_not_a_parallel_one() {
+fn stuck_failed_pod_blocks_only_ordered_set() {
     let after = |policy: &str| {
         let mut world = world(&format!(r#""replicas": 4, "podManagementPolicy": "{policy}""#));
         settle(&mut world);
@@ -286,18 +288,18 @@ fn a_failed_pod_that_hangs_holds_up_an_ordered_set_and_not_a_parallel_one() {
 }
 
 #[test]
-fn a_failed_pod_is_deleted_once_though_a_rollout_wants_it_gone_too() {
+fn failed_outdated_pod_is_deleted_once() {
     let spec = r#""replicas": 2, "podManagementPolicy": "Parallel",
         "updateStrategy": {"type": "RollingUpdate"}"#;
     let mut world = world(spec);
     settle(&mut world);
     // Before the controller reconciles, the template changes and the first Pod to be replaced
     // fails.
-    let mut set = (*world.api.get::<StatefulSet>("d", "db").expect("it exists")).clone();
+    let mut set = (*world.api.get::<StatefulSet>("d", "db").expect("the object exists")).clone();
     Arc::make_mut(&mut set.spec).template.spec.containers[0].image = lit!("v2");
-    let mut last = (*world.api.get::<Pod>("d", "db-1").expect("it exists")).clone();
+    let mut last = (*world.api.get::<Pod>("d", "db-1").expect("the object exists")).clone();
     Arc::make_mut(&mut last.status).phase = lit!("Failed");
-    let first = (*world.api.get::<Pod>("d", "db-0").expect("it exists")).clone();
+    let first = (*world.api.get::<Pod>("d", "db-0").expect("the object exists")).clone();
     let history = world.api.all::<ControllerRevision>();
     let history = history.iter().map(|revision| (**revision).clone().into());
     let caches = caches([set.into(), first.into(), last.into()].into_iter().chain(history));
@@ -308,7 +310,7 @@ fn a_failed_pod_is_deleted_once_though_a_rollout_wants_it_gone_too() {
 }
 
 #[test]
-fn a_pod_counts_as_available_only_after_its_minimum_and_the_next_one_waits_for_that() {
+fn next_pod_waits_for_min_ready_seconds() {
     let mut world = world(r#""replicas": 2, "minReadySeconds": 30"#);
     let now = world.now;
     world.edit::<Pod>("d", "db-0", |pod| {
@@ -323,7 +325,7 @@ fn a_pod_counts_as_available_only_after_its_minimum_and_the_next_one_waits_for_t
         status.conditions = list![ready];
     });
     let counts = |world: &World| {
-        let set = world.api.get::<StatefulSet>("d", "db").expect("it exists");
+        let set = world.api.get::<StatefulSet>("d", "db").expect("the object exists");
         (set.status.ready_replicas, set.status.available_replicas, set.status.replicas)
     };
     world.run(Duration::secs(29));

@@ -8,7 +8,9 @@ use api::storage::v1::StorageClass;
 use base::Str;
 use client::{Cx, Plan};
 
-use super::{BIND_COMPLETED, PROVISIONER, PROVISIONER_BETA, SELECTED_NODE, bind, matching, means};
+use super::{
+    BIND_COMPLETED, PROVISIONER, PROVISIONER_BETA, SELECTED_NODE, bind, matching, refers_to,
+};
 
 /// Binds a PVC, or records why it is pending.
 pub(super) fn sync(cx: &Cx<'_>, claim: &PersistentVolumeClaim, plan: &mut Plan) {
@@ -101,7 +103,7 @@ fn sync_wanted(cx: &Cx<'_>, claim: &PersistentVolumeClaim, name: &str, plan: &mu
                 set_phase(claim, "Pending", plan);
             }
         },
-        Some(reference) if means(reference, claim) => bind(cx.now, volume, claim, plan),
+        Some(reference) if refers_to(reference, claim) => bind(cx.now, volume, claim, plan),
         Some(_) => {
             let message = format!("volume {name:?} already bound to a different claim.");
             plan.event(claim, "Warning", "FailedBinding", message);
@@ -126,7 +128,7 @@ fn sync_bound(cx: &Cx<'_>, claim: &PersistentVolumeClaim, plan: &mut Plan) {
             "Bound claim has lost its PersistentVolume. Data on the volume is lost!",
         ),
         Some(volume) => match &volume.spec.claim_ref {
-            Some(reference) if !means(reference, claim) => lost(
+            Some(reference) if !refers_to(reference, claim) => lost(
                 plan,
                 "ClaimMisbound",
                 "Two claims are bound to the same volume, this one is bound incorrectly",

@@ -18,7 +18,7 @@ pub(super) fn find<'a>(
     let mut best: Option<&PersistentVolume> = None;
     for volume in cx.volumes().all() {
         if let Some(reference) = &volume.spec.claim_ref {
-            let ours = super::means(reference, claim);
+            let ours = super::refers_to(reference, claim);
             if ours && (reference.uid == claim.metadata.uid || fits(claim, volume).is_ok()) {
                 return Some(volume);
             }

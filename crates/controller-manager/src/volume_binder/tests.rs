@@ -52,7 +52,7 @@ fn a_claim_is_bound_in_four_writes() {
          ~PersistentVolumeClaim/status c"
     );
     assert_eq!(describe(&world), "c=v Bound, v Bound");
-    let stored = world.api.get::<PersistentVolumeClaim>("d", "c").expect("it exists");
+    let stored = world.api.get::<PersistentVolumeClaim>("d", "c").expect("the object exists");
     assert_eq!(stored.metadata.annotations.text(BOUND_BY_CONTROLLER), Some("yes"));
     assert_eq!(stored.status.capacity.len(), 1);
 }
@@ -101,7 +101,7 @@ fn a_class_may_wait_for_the_first_consumer() {
         annotations.insert(SELECTED_NODE, lit!("n1"));
     });
     assert!(world.take_events().contains("external provisioner 'disk.example'"));
-    let stored = world.api.get::<PersistentVolumeClaim>("d", "c").expect("it exists");
+    let stored = world.api.get::<PersistentVolumeClaim>("d", "c").expect("the object exists");
     assert_eq!(stored.metadata.annotations.text(PROVISIONER), Some("disk.example"));
     // The provisioner makes a volume for just this claim.
     let reference = r#", "claimRef": {"name": "c", "namespace": "d", "uid": "c"}"#;
@@ -142,7 +142,7 @@ fn a_claim_may_name_its_volume() {
 }
 
 #[test]
-fn a_volume_must_have_the_modes_and_labels_and_attributes_that_are_asked_for() {
+fn pv_must_match_access_modes_labels_and_attributes() {
     let mut world = world();
     world.put(volume("v", "1Gi", "manual", ""));
     world.put(claim("many", "1Gi", "manual", r#", "selector": {"matchLabels": {"disk": "ssd"}}"#));
@@ -154,7 +154,7 @@ fn a_volume_must_have_the_modes_and_labels_and_attributes_that_are_asked_for() {
     world.put(volume("w", "1Gi", "manual", r#", "volumeAttributesClassName": "gold""#));
     world.run(Duration::secs(16));
     assert!(describe(&world).starts_with("gold=w Bound"), "{}", describe(&world));
-    let bound = world.api.get::<PersistentVolumeClaim>("d", "gold").expect("it exists");
+    let bound = world.api.get::<PersistentVolumeClaim>("d", "gold").expect("the object exists");
     assert_eq!(bound.status.current_volume_attributes_class_name.as_deref(), Some("gold"));
 }
 
@@ -198,7 +198,7 @@ fn released(source: &str, annotations: &str) -> (String, String) {
 }
 
 #[test]
-fn a_volume_that_nothing_can_remove_fails_and_says_so_once() {
+fn undeletable_pv_fails_with_one_event() {
     let plugin = |kind: &str| {
         format!(
             "Warning VolumeFailedDelete: error getting deleter volume plugin for volume \"v\": \
@@ -218,14 +218,14 @@ fn a_volume_that_nothing_can_remove_fails_and_says_so_once() {
 }
 
 #[test]
-fn a_volume_is_removed_by_who_made_it_and_one_in_tmp_here() {
+fn deletes_tmp_host_paths_and_leaves_others_to_provisioner() {
     let csi = r#", "csi": {"driver": "disk.example", "volumeHandle": "h"}"#;
     assert_eq!(released(csi, "disk.example"), ("v Released".into(), String::new()));
     assert_eq!(released(r#", "hostPath": {"path": "/tmp/a"}"#, ""), (String::new(), String::new()));
 }
 
 #[test]
-fn a_block_volume_does_not_suit_a_claim_for_files() {
+fn block_pv_does_not_match_filesystem_pvc() {
     let mut world = world();
     world.put(volume("raw", "1Gi", "manual", r#", "volumeMode": "Block""#));
     world.put(claim("files", "1Gi", "manual", ""));
@@ -250,7 +250,7 @@ fn a_selector_prefers_its_volume_to_a_smaller_one() {
 }
 
 #[test]
-fn a_claim_without_a_class_gets_the_default_one_that_is_made_later() {
+fn assigns_default_class_retroactively() {
     let mut world = world();
     let bare = |name: &str, more: &str| -> PersistentVolumeClaim {
         object(&format!(
@@ -266,7 +266,7 @@ fn a_claim_without_a_class_gets_the_default_one_that_is_made_later() {
     ));
     world.run(Duration::secs(20));
     let class = |name: &str| {
-        let stored = world.api.get::<PersistentVolumeClaim>("d", name).expect("it exists");
+        let stored = world.api.get::<PersistentVolumeClaim>("d", name).expect("the object exists");
         stored.spec.storage_class_name.clone().unwrap_or_default()
     };
     assert_eq!((&*class("early"), &*class("none")), ("late", ""));

@@ -97,7 +97,7 @@ mod tests {
 
     /// On `a` the deviation goes from 0.1 to 0.105, on `b` from 0 to 0.005: 90 and 89 points, 100 and 99.
     #[test]
-    fn points_are_whole_before_they_are_compared() {
+    fn scores_are_rounded_before_comparison() {
         let nodes = ["a cpu=1 memory=1000", "b cpu=1 memory=1000"];
         let pods = ["x on=a cpu=200m"];
         let got = scores("NodeResourcesBalancedAllocation", &nodes, &pods, "p cpu=10m");
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pod_that_asks_for_nothing_is_not_scored() {
+    fn pod_without_requests_is_not_scored() {
         check(&["x on=a cpu=2"], "p", "");
     }
 }

@@ -42,11 +42,11 @@ pub struct AffinityState {
     /// For each topology key, the Pods whose anti-affinity matches the incoming Pod.
     existing: Vec<Tally>,
     /// For each topology key, the score of each domain.
-    worth: Vec<Tally>,
+    domain_scores: Vec<Tally>,
     /// The cluster-wide number of Pods that match the affinity terms.
-    companions: i64,
+    matching_pods: i64,
     /// Whether the incoming Pod matches its own affinity terms.
-    own_kind: bool,
+    self_affine: bool,
     /// Each class's contribution to the counts.
     relations: HashMap<ClassId, Relation>,
 }
@@ -57,7 +57,7 @@ struct Relation {
     companion: bool,
     avoided: Vec<usize>,
     avoids: Vec<usize>,
-    worth: Vec<(usize, i64)>,
+    domain_scores: Vec<(usize, i64)>,
 }
 
 impl AffinityState {
@@ -67,7 +67,7 @@ impl AffinityState {
         };
         let namespace = pod.namespace().clone();
         let space = cache.namespaces.get(&namespace);
-        let own_kind = pod
+        let self_affine = pod
             .terms
             .affinity
             .iter()
@@ -82,9 +82,9 @@ impl AffinityState {
             anti: tallies(&pod.terms.anti_affinity),
             terms: pod.terms.clone(),
             existing: Vec::new(),
-            worth: Vec::new(),
-            companions: 0,
-            own_kind,
+            domain_scores: Vec::new(),
+            matching_pods: 0,
+            self_affine,
             relations: HashMap::default(),
         };
         let looks = !state.terms.is_empty();
@@ -104,7 +104,7 @@ impl AffinityState {
     /// Matches a class against the incoming Pod's terms, and vice versa.
     fn relation(&mut self, cache: &Cache, id: ClassId) -> Relation {
         let class = &cache.classes[id as usize];
-        let own = &cache.classes[self.class as usize];
+        let incoming_class = &cache.classes[self.class as usize];
         let there = cache.namespaces.get(&class.namespace);
         let here = cache.namespaces.get(&self.namespace);
         let terms = self.terms.clone();
@@ -112,7 +112,7 @@ impl AffinityState {
             term.matches(&self.namespace, &class.namespace, there, &class.labels)
         };
         let meant = |term: &&crate::needs::Term| {
-            term.matches(&class.namespace, &self.namespace, here, &own.labels)
+            term.matches(&class.namespace, &self.namespace, here, &incoming_class.labels)
         };
         let companion = !terms.affinity.is_empty() && terms.affinity.iter().all(means);
         let avoided = terms.anti_affinity.iter().enumerate();
@@ -124,22 +124,22 @@ impl AffinityState {
             .filter(meant)
             .map(|term| term.topology_key.clone())
             .collect();
-        let mut worth: Vec<(Str, i64)> = Vec::new();
+        let mut domain_scores: Vec<(Str, i64)> = Vec::new();
         for (weight, term) in terms.preferred.iter().filter(|(_, term)| means(term)) {
-            worth.push((term.topology_key.clone(), *weight));
+            domain_scores.push((term.topology_key.clone(), *weight));
         }
         let hard = class.terms.affinity.iter().map(|term| (self.hard_weight, term));
         let soft = class.terms.preferred.iter().map(|(weight, term)| (*weight, term));
         for (weight, term) in hard.chain(soft).filter(|(_, term)| meant(term)) {
-            worth.push((term.topology_key.clone(), weight));
+            domain_scores.push((term.topology_key.clone(), weight));
         }
         Relation {
             companion,
             avoided,
             avoids: avoids.iter().map(|key| tally_of(&mut self.existing, cache, key)).collect(),
-            worth: worth
+            domain_scores: domain_scores
                 .iter()
-                .map(|(key, weight)| (tally_of(&mut self.worth, cache, key), *weight))
+                .map(|(key, weight)| (tally_of(&mut self.domain_scores, cache, key), *weight))
                 .collect(),
         }
     }
@@ -150,7 +150,7 @@ impl AffinityState {
                 tally.add(node, by);
             }
             if self.affinity.iter().any(|tally| tally.domains.of(node).is_some()) {
-                self.companions += by;
+                self.matching_pods += by;
             }
         }
         for at in &relation.avoided {
@@ -159,8 +159,8 @@ impl AffinityState {
         for at in &relation.avoids {
             self.existing[*at].add(node, by);
         }
-        for (at, weight) in &relation.worth {
-            self.worth[*at].add(node, weight * by);
+        for (at, weight) in &relation.domain_scores {
+            self.domain_scores[*at].add(node, weight * by);
         }
     }
 
@@ -185,7 +185,7 @@ impl AffinityState {
         }
         // The first Pod of a group with self-affinity can be scheduled anywhere.
         self.affinity.iter().all(|tally| tally.is_positive(id))
-            || (self.companions == 0 && self.own_kind)
+            || (self.matching_pods == 0 && self.self_affine)
     }
 }
 
@@ -208,7 +208,7 @@ impl InterPodAffinity {
         let known = state
             .affinity
             .as_mut()
-            .is_some_and(|own| own.topology == cache.topology && own.follow(cache));
+            .is_some_and(|affinity| affinity.topology == cache.topology && affinity.follow(cache));
         if !known {
             state.affinity = Some(AffinityState::new(pod, cache, self.hard_weight));
         }
@@ -229,23 +229,26 @@ impl Plugin for InterPodAffinity {
         if !self.update(pod, cache, state) {
             return Prepared::Skip;
         }
-        let idle = state.affinity.as_ref().is_none_or(|own| {
-            own.affinity.is_empty()
-                && own.anti.is_empty()
-                && own.existing.iter().all(|tally| tally.counts.iter().all(|count| *count == 0))
+        let idle = state.affinity.as_ref().is_none_or(|affinity| {
+            affinity.affinity.is_empty()
+                && affinity.anti.is_empty()
+                && affinity
+                    .existing
+                    .iter()
+                    .all(|tally| tally.counts.iter().all(|count| *count == 0))
         });
         if idle { Prepared::Skip } else { Prepared::Run }
     }
 
     fn filter(&self, _: &Incoming, _: &Cache, id: NodeId, state: &State) -> Verdict {
-        let Some(own) = &state.affinity else { return Verdict::Pass };
-        if !own.affinity.is_empty() && !own.affinity_holds(id) {
+        let Some(affinity) = &state.affinity else { return Verdict::Pass };
+        if !affinity.affinity.is_empty() && !affinity.affinity_holds(id) {
             return Verdict::unresolvable(REASON_AFFINITY);
         }
-        if own.anti.iter().any(|tally| tally.is_positive(id)) {
+        if affinity.anti.iter().any(|tally| tally.is_positive(id)) {
             return Verdict::unschedulable(REASON_ANTI);
         }
-        if own.existing.iter().any(|tally| tally.is_positive(id)) {
+        if affinity.existing.iter().any(|tally| tally.is_positive(id)) {
             return Verdict::unschedulable(REASON_EXISTING);
         }
         Verdict::Pass
@@ -253,14 +256,17 @@ impl Plugin for InterPodAffinity {
 
     fn pre_score(&self, pod: &Incoming, cache: &Cache, _: &[NodeId], state: &mut State) -> bool {
         self.update(pod, cache, state)
-            && state.affinity.as_ref().is_some_and(|own| {
-                own.worth.iter().any(|tally| tally.counts.iter().any(|worth| *worth != 0))
+            && state.affinity.as_ref().is_some_and(|affinity| {
+                affinity
+                    .domain_scores
+                    .iter()
+                    .any(|tally| tally.counts.iter().any(|score| *score != 0))
             })
     }
 
     fn score(&self, _: &Incoming, _: &Cache, id: NodeId, state: &State) -> i64 {
-        let Some(own) = &state.affinity else { return 0 };
-        own.worth.iter().filter_map(|tally| tally.at(id)).sum()
+        let Some(affinity) = &state.affinity else { return 0 };
+        affinity.domain_scores.iter().filter_map(|tally| tally.at(id)).sum()
     }
 
     fn normalize(&self, _: &[NodeId], scores: &mut [i64], _: &State) {
@@ -310,21 +316,21 @@ mod tests {
     }
 
     #[test]
-    fn affinity_wants_company_in_the_same_domain() {
+    fn affinity_requires_matching_pod_in_domain() {
         let near_db = format!("p app=web | {}", required("podAffinity", &[zone("db")]));
         check(&["1 on=a app=db"], &near_db, "a:ok b:ok c:alone");
         check(&[], &near_db, "a:alone b:alone c:alone");
     }
 
     #[test]
-    fn the_first_of_a_group_may_start_anywhere() {
+    fn first_self_affine_pod_can_go_anywhere() {
         let near_own = format!("p app=web | {}", required("podAffinity", &[zone("web")]));
         check(&[], &near_own, "a:ok b:ok c:ok");
         check(&["1 on=c app=web"], &near_own, "a:alone b:alone c:ok");
     }
 
     #[test]
-    fn one_companion_must_be_what_all_terms_mean() {
+    fn one_pod_must_match_all_terms() {
         let both = required("podAffinity", &[zone("db"), zone("cache")]);
         check(
             &["1 on=a app=db", "2 on=a app=cache"],
@@ -341,14 +347,14 @@ mod tests {
     }
 
     #[test]
-    fn pods_that_are_there_keep_others_away() {
+    fn existing_anti_affinity_excludes_incoming_pod() {
         let there = format!("1 on=c app=db | {}", required("podAntiAffinity", &[zone("web")]));
         check(&[&there], "p app=web", "a:ok b:ok c:unwelcome");
         check(&[&there], "p app=db", "a:ok b:ok c:ok");
     }
 
     #[test]
-    fn namespaces_by_label() {
+    fn supports_namespace_selector() {
         let more = r#","namespaceSelector":{"matchLabels":{"team":"red"}}"#;
         let terms = [term("web", "topology.kubernetes.io/zone", more)];
         let mut cache = cluster(&NODES, &["1 on=a app=web ns=red", "2 on=c app=web ns=blue"]);
@@ -365,7 +371,7 @@ mod tests {
     }
 
     #[test]
-    fn label_keys_part_the_pods_by_the_incoming_pods_value() {
+    fn match_label_keys_use_incoming_pods_values() {
         let pods = ["1 on=a app=web rev=1", "2 on=c app=web rev=2"];
         let check = |keys: &str, expect: &str| {
             let terms = [term("web", "topology.kubernetes.io/zone", keys)];
@@ -386,7 +392,7 @@ mod tests {
     }
 
     #[test]
-    fn preferred_company_scores_and_preferred_distance_costs() {
+    fn preferred_affinity_adds_and_anti_affinity_subtracts() {
         let pods = ["1 on=a app=db"];
         let near = format!("p | {}", preferring("podAffinity", 10, "db"));
         assert_eq!(scores("InterPodAffinity", &NODES, &pods, &near), "a:100 b:100 c:0");
@@ -395,7 +401,7 @@ mod tests {
     }
 
     #[test]
-    fn what_existing_pods_prefer_or_require_counts_too() {
+    fn existing_pods_affinity_affects_score() {
         let soft = format!("1 on=a app=db | {}", preferring("podAffinity", 4, "web"));
         let hard = format!("2 on=c app=db | {}", required("podAffinity", &[zone("web")]));
         let got = scores("InterPodAffinity", &NODES, &[&soft, &hard], "p app=web");

@@ -27,7 +27,7 @@ use api::selector::Selector;
 use base::Str;
 
 use crate::cache::{Cache, ClassId, NodeId, NodeInfo};
-use crate::needs::{Needs, Terms};
+use crate::needs::{Requirements, Terms};
 
 /// A filter plugin's result for a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,7 +70,7 @@ pub struct Incoming {
     /// The Pod's equivalence class.
     pub class: ClassId,
     /// The Pod's scheduling requirements.
-    pub needs: Arc<Needs>,
+    pub needs: Arc<Requirements>,
     /// The Pod's affinity and anti-affinity terms.
     pub terms: Arc<Terms>,
     /// The default topology spread selector, from the Pod's Services and controller.

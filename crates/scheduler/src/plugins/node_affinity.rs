@@ -92,7 +92,7 @@ impl NodeAffinity {
 }
 
 /// Whether a node matches the Pod's node selector and required node affinity.
-pub fn required(needs: &crate::needs::Needs, labels: &Map<Str>, name: &str) -> bool {
+pub fn required(needs: &crate::needs::Requirements, labels: &Map<Str>, name: &str) -> bool {
     needs.spec.node_selector.iter().all(|(key, value)| labels.text(key) == Some(value))
         && needs
             .node_terms()
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_selector_wants_all_its_labels() {
+    fn node_selector_requires_all_labels() {
         check(r#"{"nodeSelector":{"disk":"ssd"}}"#, "a:ok b:no c:no");
         check(r#"{"nodeSelector":{"disk":"ssd","cores":"16"}}"#, "a:no b:no c:no");
     }
@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn terms_that_name_nodes_leave_only_those_to_look_at() {
+    fn name_terms_restrict_evaluated_nodes() {
         let term =
             r#"{"matchFields":[{"key":"metadata.name","operator":"In","values":["b","x"]}]}"#;
         check(&required(term), "a:- b:ok c:-");

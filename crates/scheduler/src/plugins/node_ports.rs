@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn all_addresses_together_collide_with_each() {
+    fn wildcard_address_conflicts_with_every_address() {
         let there = ports(r#"{"containerPort":1,"hostPort":53,"hostIP":"10.0.0.1"}"#);
         check(&[&format!("x on=a{there}")], "p port=53", "a:taken b:ok");
     }

@@ -53,7 +53,7 @@ mod tests {
     }
 
     #[test]
-    fn unless_they_tolerate_it() {
+    fn cordoned_node_accepts_tolerating_pods() {
         let toleration = r#"{"key":"node.kubernetes.io/unschedulable","operator":"Exists"}"#;
         check(&format!(r#"p | {{"tolerations":[{toleration}]}}"#), "a:ok b:ok");
     }

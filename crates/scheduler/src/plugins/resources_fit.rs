@@ -95,14 +95,14 @@ impl Strategy {
                 } else {
                     requested * 100 / capacity
                 };
-                along(shape, used)
+                interpolate(shape, used)
             }
         }
     }
 }
 
 /// Interpolates the score at a utilization. The points must be sorted by utilization.
-fn along(shape: &[(i64, i64)], used: i64) -> i64 {
+fn interpolate(shape: &[(i64, i64)], used: i64) -> i64 {
     for (i, (at, score)) in shape.iter().enumerate() {
         if used <= *at {
             let Some((before, low)) = i.checked_sub(1).map(|i| shape[i]) else { return *score };
@@ -192,25 +192,25 @@ mod tests {
     }
 
     #[test]
-    fn what_other_pods_asked_for_is_not_there_any_more() {
+    fn existing_requests_reduce_available_resources() {
         check(&["x on=a cpu=3"], "p cpu=1", "a:ok b:ok");
         check(&["x on=a cpu=3500m"], "p cpu=1", "a:Insufficient cpu b:ok");
     }
 
     #[test]
-    fn more_than_the_node_has_cannot_be_helped_by_taking_pods_away() {
+    fn request_above_capacity_is_unresolvable() {
         check(&[], "p cpu=2", "a:ok b:Insufficient cpu!");
     }
 
     #[test]
-    fn every_resource_that_is_short_is_named() {
+    fn reports_every_insufficient_resource() {
         let expect =
             "a:Insufficient cpu+Insufficient memory! b:Insufficient cpu+Insufficient memory!";
         check(&[], "p cpu=16 memory=64Gi", expect);
     }
 
     #[test]
-    fn a_node_takes_only_so_many_pods() {
+    fn enforces_max_pods() {
         check(&["x on=a", "y on=a", "z on=a"], "p", "a:Too many pods b:ok");
     }
 
@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn ignored_resources_are_not_looked_at() {
+    fn skips_ignored_resources() {
         use crate::cache::Cache;
         use crate::plugins::{Incoming, Plugin as _, State, Verdict};
         let plugin =
@@ -234,7 +234,7 @@ mod tests {
 
     /// CPU: (4000 - 1000 - 1000) / 4000 = 50; memory: (8 - 0.2 - 1) / 8 GiB = 85; together 67.
     #[test]
-    fn the_less_is_used_the_higher_the_score() {
+    fn scores_least_allocated() {
         let nodes = ["a cpu=4 memory=8Gi", "b cpu=8 memory=8Gi"];
         let got = scores("NodeResourcesFit", &nodes, &["x on=a cpu=1"], "p cpu=1 memory=1Gi");
         assert_eq!(got, "a:67 b:87");
@@ -251,12 +251,12 @@ mod tests {
     }
 
     #[test]
-    fn or_the_more_is_used_if_so_configured() {
+    fn scores_most_allocated() {
         strategy(Strategy::MostAllocated, "a:50 b:12");
     }
 
     #[test]
-    fn or_along_a_shape() {
+    fn scores_requested_to_capacity_ratio() {
         let shape = vec![(0, 0), (50, 100), (100, 0)];
         strategy(Strategy::RequestedToCapacityRatio(shape), "a:100 b:24");
     }

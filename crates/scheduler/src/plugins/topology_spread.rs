@@ -20,14 +20,14 @@ use crate::topology::Tally;
 pub struct PodTopologySpread {
     /// The constraints for Pods that have none. They select the Pods of the same Services and
     /// controller.
-    pub defaults: Vec<Usual>,
+    pub defaults: Vec<DefaultConstraint>,
     /// Whether the defaults were configured explicitly. If so, nodes need all the topology labels,
     /// as with a Pod's own constraints. The system defaults also score nodes without a zone.
     pub strict: bool,
 }
 
 /// A default topology spread constraint.
-pub struct Usual {
+pub struct DefaultConstraint {
     /// The node label that defines the domains.
     pub topology_key: Str,
     /// The maximum difference in Pod count between domains.
@@ -39,7 +39,8 @@ pub struct Usual {
 impl Default for PodTopologySpread {
     /// The system defaults.
     fn default() -> PodTopologySpread {
-        let soft = |topology_key, max_skew| Usual { topology_key, max_skew, hard: false };
+        let soft =
+            |topology_key, max_skew| DefaultConstraint { topology_key, max_skew, hard: false };
         PodTopologySpread {
             defaults: vec![
                 soft(lit!("kubernetes.io/hostname"), 3),
@@ -83,7 +84,7 @@ struct Counter {
     /// The matching Pods on each node, kept only if scoring needs them.
     per_node: Vec<i64>,
     /// 1 if the incoming Pod matches the selector, and otherwise 0.
-    own: i64,
+    self_match: i64,
     /// The minimum count across domains, used in filtering.
     least: i64,
     /// The weight of each matching Pod, used in scoring.
@@ -102,7 +103,7 @@ pub struct SpreadState {
     /// The soft constraints are the system's defaults, for which nodes need not have all labels.
     lenient: bool,
     /// For each class, a bitmask of the counters that match it, with hard constraints first.
-    means: HashMap<ClassId, u64>,
+    counters_by_class: HashMap<ClassId, u64>,
     /// Nodes that lack a label of the soft constraints and score nothing.
     ignored: Vec<bool>,
 }
@@ -134,7 +135,7 @@ impl Plugin for PodTopologySpread {
             let Some(here) = counter.tally.at(id) else {
                 return Verdict::unresolvable(REASON_NO_LABEL);
             };
-            if here + counter.own - counter.least > counter.constraint.max_skew {
+            if here + counter.self_match - counter.least > counter.constraint.max_skew {
                 return Verdict::unschedulable(REASON);
             }
         }
@@ -196,8 +197,8 @@ impl Plugin for PodTopologySpread {
 impl PodTopologySpread {
     /// Brings the state of a class up to date; false if there is nothing to count.
     fn update(&self, pod: &Incoming, cache: &Cache, state: &mut State) -> bool {
-        let own = &pod.needs.spec.topology_spread_constraints;
-        if own.is_empty() && (pod.spread.is_none() || self.defaults.is_empty()) {
+        let declared = &pod.needs.spec.topology_spread_constraints;
+        if declared.is_empty() && (pod.spread.is_none() || self.defaults.is_empty()) {
             state.spread = None;
             return false;
         }
@@ -211,16 +212,16 @@ impl PodTopologySpread {
     }
 
     fn count(&self, pod: &Incoming, cache: &Cache) -> SpreadState {
-        let own = &pod.needs.spec.topology_spread_constraints;
+        let declared = &pod.needs.spec.topology_spread_constraints;
         let of = |when: &str| -> Vec<Constraint> {
-            let list = own.iter().filter(|c| c.when_unsatisfiable == when);
+            let list = declared.iter().filter(|c| c.when_unsatisfiable == when);
             list.map(|c| Constraint::of(c, pod.labels())).collect()
         };
         let (mut hard, mut soft) = (of("DoNotSchedule"), of("ScheduleAnyway"));
-        if own.is_empty()
+        if declared.is_empty()
             && let Some(selector) = &pod.spread
         {
-            let constraint = |usual: &Usual| Constraint {
+            let constraint = |usual: &DefaultConstraint| Constraint {
                 max_skew: usual.max_skew,
                 topology_key: usual.topology_key.clone(),
                 selector: (**selector).clone(),
@@ -232,7 +233,7 @@ impl PodTopologySpread {
             (hard, soft) =
                 (of(true).map(constraint).collect(), of(false).map(constraint).collect());
         }
-        let lenient = own.is_empty() && !self.strict;
+        let lenient = declared.is_empty() && !self.strict;
         let mut state = SpreadState {
             topology: cache.topology,
             seen: cache.moves_end(),
@@ -241,16 +242,16 @@ impl PodTopologySpread {
             hard: counters(hard, pod, cache, true, false),
             soft: counters(soft, pod, cache, !lenient, true),
             lenient,
-            means: HashMap::default(),
+            counters_by_class: HashMap::default(),
             ignored: Vec::new(),
         };
         for (id, class) in cache.classes.iter().enumerate() {
             if class.on_node.is_empty() {
                 continue;
             }
-            let means = state.meaning(cache, id as ClassId);
+            let counters_by_class = state.meaning(cache, id as ClassId);
             for (node, (_, live)) in &class.on_node {
-                state.add(means, *node, i64::from(*live));
+                state.add(counters_by_class, *node, i64::from(*live));
             }
         }
         state
@@ -279,7 +280,7 @@ fn counters(
         }
         let per_node = for_scores && constraint.topology_key == HOSTNAME;
         Counter {
-            own: i64::from(constraint.selector.matches(|key| pod.labels().text(key))),
+            self_match: i64::from(constraint.selector.matches(|key| pod.labels().text(key))),
             tally: Tally::new(domains.clone()),
             counted,
             present_count: present.iter().filter(|p| **p).count(),
@@ -342,8 +343,8 @@ impl SpreadState {
         let Some(moves) = cache.moves_since(self.seen) else { return false };
         for Move { class, node, live, .. } in moves {
             if *live != 0 {
-                let means = self.meaning(cache, *class);
-                self.add(means, *node, *live);
+                let counters_by_class = self.meaning(cache, *class);
+                self.add(counters_by_class, *node, *live);
             }
         }
         self.seen = cache.moves_end();
@@ -352,28 +353,28 @@ impl SpreadState {
     }
 
     fn meaning(&mut self, cache: &Cache, id: ClassId) -> u64 {
-        if let Some(means) = self.means.get(&id) {
-            return *means;
+        if let Some(counters_by_class) = self.counters_by_class.get(&id) {
+            return *counters_by_class;
         }
         let class = &cache.classes[id as usize];
-        let mut means = 0;
+        let mut counters_by_class = 0;
         if class.namespace == self.namespace {
             for (bit, counter) in self.hard.iter().chain(&self.soft).enumerate().take(64) {
                 if counter.constraint.selector.matches(|key| class.labels.text(key)) {
-                    means |= 1 << bit;
+                    counters_by_class |= 1 << bit;
                 }
             }
         }
-        self.means.insert(id, means);
-        means
+        self.counters_by_class.insert(id, counters_by_class);
+        counters_by_class
     }
 
-    fn add(&mut self, means: u64, node: NodeId, by: i64) {
-        if means == 0 {
+    fn add(&mut self, counters_by_class: u64, node: NodeId, by: i64) {
+        if counters_by_class == 0 {
             return;
         }
         for (bit, counter) in self.hard.iter_mut().chain(&mut self.soft).enumerate().take(64) {
-            if means & (1 << bit) == 0 {
+            if counters_by_class & (1 << bit) == 0 {
                 continue;
             }
             if counter.counted.get(node as usize) == Some(&true) {
@@ -463,7 +464,7 @@ mod tests {
     }
 
     #[test]
-    fn no_zone_gets_more_than_the_skew_ahead() {
+    fn enforces_max_skew() {
         check(&["1 on=a app=w"], &[by_zone(1, "")], "a:uneven b:uneven c:ok d:unlabelled");
         check(&["1 on=a app=w"], &[by_zone(2, "")], "a:ok b:ok c:ok d:unlabelled");
     }
@@ -475,7 +476,7 @@ mod tests {
     }
 
     #[test]
-    fn with_fewer_domains_than_wanted_the_least_is_zero() {
+    fn minimum_is_zero_below_min_domains() {
         let pods = ["1 on=a app=w", "2 on=c app=w"];
         check(&pods, &[by_zone(1, "")], "a:ok b:ok c:ok d:unlabelled");
         let three = [by_zone(1, r#","minDomains":3"#)];
@@ -490,7 +491,7 @@ mod tests {
     }
 
     #[test]
-    fn label_keys_to_match_part_the_pods_by_the_incoming_pods_value() {
+    fn match_label_keys_use_incoming_pods_values() {
         let pods = ["1 on=a app=w rev=1"];
         let text = spreading(&[by_zone(1, r#","matchLabelKeys":["rev"]"#)]);
         let got = verdicts(
@@ -522,7 +523,7 @@ mod tests {
     }
 
     #[test]
-    fn policies_say_which_nodes_make_domains() {
+    fn inclusion_policies_select_eligible_nodes() {
         // The tainted node's zone counts as empty unless taints are honored. An unselected zone
         // counts only if the node selector is ignored.
         check_policies("", "a:uneven b:uneven o:ok t:ok");
@@ -575,7 +576,7 @@ mod tests {
     /// With configured defaults, a node without a zone scores zero, and a hard constraint rejects
     /// Pods.
     #[test]
-    fn defaults_that_are_written_hold_as_a_pods_own() {
+    fn configured_defaults_act_like_pod_constraints() {
         use crate::plugins::State;
         use crate::profile::configured;
         let plugin = |when: &str| {
@@ -584,7 +585,7 @@ mod tests {
                 {{"maxSkew":1,"topologyKey":"topology.kubernetes.io/zone","whenUnsatisfiable":"{when}"}}]}}"#
             );
             let args = api::Json::parse(args.as_bytes()).expect("JSON");
-            configured("PodTopologySpread", &args).expect("sound").expect("a plugin")
+            configured("PodTopologySpread", &args).expect("valid input").expect("a plugin")
         };
         let mut cache = cluster(&NODES, &["1 on=a app=w"]);
         let spread = Some(Arc::new(Selector::parse("app=w").expect("a selector")));
@@ -598,7 +599,7 @@ mod tests {
     }
 
     #[test]
-    fn pods_of_nothing_are_not() {
+    fn standalone_pods_get_no_default_spread() {
         assert_eq!(defaults(None), "");
     }
 }

@@ -11,7 +11,7 @@ use base::Str;
 
 use super::{Incoming, Plugin, Prepared, Scope, State, Verdict, node};
 use crate::cache::{Cache, NodeId};
-use crate::volumes::{Lack, Step, claims_of, is_bound, reaches};
+use crate::volumes::{Step, VolumeShortage, claims_of, is_bound, reaches};
 
 /// The VolumeBinding plugin.
 pub struct VolumeBinding;
@@ -50,11 +50,15 @@ impl Plugin for VolumeBinding {
             return Prepared::Skip;
         }
         match BindingState::new(pod, cache) {
-            Ok(own) if own.bound.is_empty() && own.waiting.is_empty() && !own.lost => {
+            Ok(binding_state)
+                if binding_state.bound.is_empty()
+                    && binding_state.waiting.is_empty()
+                    && !binding_state.lost =>
+            {
                 Prepared::Skip
             }
-            Ok(own) => {
-                state.binding = Some(own);
+            Ok(binding_state) => {
+                state.binding = Some(binding_state);
                 Prepared::Run
             }
             Err(why) => Prepared::Reject(Verdict::unresolvable(why)),
@@ -62,25 +66,25 @@ impl Plugin for VolumeBinding {
     }
 
     fn filter(&self, _: &Incoming, cache: &Cache, id: NodeId, state: &State) -> Verdict {
-        let (Some(own), Some(node)) = (&state.binding, &node(cache, id).node) else {
+        let (Some(binding_state), Some(node)) = (&state.binding, &node(cache, id).node) else {
             return Verdict::Pass;
         };
         let mut reasons: Vec<Str> = Vec::new();
-        if own.bound.iter().any(|volume| !reaches(volume, node)) {
+        if binding_state.bound.iter().any(|volume| !reaches(volume, node)) {
             reasons.push(REASON_NODE.into());
         }
-        if own.lost {
+        if binding_state.lost {
             reasons.push(REASON_LOST.into());
         }
         let mut taken: Vec<Str> = Vec::new();
-        for (key, claim) in &own.waiting {
+        for (key, claim) in &binding_state.waiting {
             match cache.volumes.step(key, claim, node, &taken) {
                 Ok(Step::Bind(_, volume)) => taken.push(volume.metadata.name.clone()),
                 Ok(Step::Provision(_)) => {}
                 Err(lack) => {
                     reasons.push(match lack {
-                        Lack::Volume => REASON_BIND.into(),
-                        Lack::Space => REASON_SPACE.into(),
+                        VolumeShortage::Volume => REASON_BIND.into(),
+                        VolumeShortage::Space => REASON_SPACE.into(),
                     });
                     break;
                 }
@@ -92,7 +96,7 @@ impl Plugin for VolumeBinding {
 
 impl BindingState {
     fn new(pod: &Incoming, cache: &Cache) -> Result<BindingState, String> {
-        let mut own = BindingState::default();
+        let mut binding_state = BindingState::default();
         let mut immediate = false;
         for key in claims_of(&pod.key, &pod.needs.spec) {
             let name = &key.name;
@@ -130,16 +134,16 @@ impl BindingState {
             }
             if is_bound(claim) {
                 match cache.volumes.volumes.get(volume) {
-                    Some(volume) => own.bound.push(volume.clone()),
-                    None => own.lost = true,
+                    Some(volume) => binding_state.bound.push(volume.clone()),
+                    None => binding_state.lost = true,
                 }
             } else if cache.volumes.waits_for_pod(claim) && volume.is_empty() {
-                own.waiting.push((key, claim.clone()));
+                binding_state.waiting.push((key, claim.clone()));
             } else {
                 immediate = true;
             }
         }
-        if immediate { Err(REASON_IMMEDIATE.into()) } else { Ok(own) }
+        if immediate { Err(REASON_IMMEDIATE.into()) } else { Ok(binding_state) }
     }
 }
 
@@ -155,7 +159,7 @@ pub fn steps(pod: &Incoming, cache: &mut Cache, id: NodeId) -> Vec<Step> {
             continue;
         }
         if let Ok(step) = cache.volumes.step(&key, &claim, &node, &[]) {
-            cache.volumes.promise(&step, &node.metadata.name);
+            cache.volumes.assume(&step, &node.metadata.name);
             steps.push(step);
         }
     }

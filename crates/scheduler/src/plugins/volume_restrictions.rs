@@ -30,12 +30,12 @@ impl Plugin for VolumeRestrictions {
     }
 
     fn filter(&self, pod: &Incoming, cache: &Cache, id: NodeId, _: &State) -> Verdict {
-        for own in pod.needs.spec.volumes.iter().filter(|v| is_disk(v)) {
+        for pod_volume in pod.needs.spec.volumes.iter().filter(|v| is_disk(v)) {
             let others = node(cache, id)
                 .pods
                 .values()
                 .flat_map(|placed| &cache.classes[placed.class as usize].needs.spec.volumes);
-            if others.into_iter().any(|other| conflict(own, other)) {
+            if others.into_iter().any(|other| conflict(pod_volume, other)) {
                 return Verdict::unschedulable(REASON_DISK);
             }
         }
@@ -79,28 +79,33 @@ fn conflict(a: &Volume, b: &Volume) -> bool {
 mod tests {
     use crate::testing::verdicts;
 
-    fn check(there: &str, own: &str, expect: &str) {
+    fn check(there: &str, pod_volume: &str, expect: &str) {
         let pod = |volume: &str| format!(r#" | {{"volumes":[{{"name":"v",{volume}}}]}}"#);
         let there = format!("1 on=a{}", pod(there));
-        let got = verdicts("VolumeRestrictions", &["a", "b"], &[&there], &format!("p{}", pod(own)));
+        let got = verdicts(
+            "VolumeRestrictions",
+            &["a", "b"],
+            &[&there],
+            &format!("p{}", pod(pod_volume)),
+        );
         assert_eq!(got.replace("node(s) had no available disk", "held"), expect);
     }
 
     #[test]
-    fn a_disk_is_on_a_node_once_if_anybody_writes() {
+    fn writable_disk_cannot_be_shared_on_a_node() {
         let disk = |ro: bool| format!(r#""gcePersistentDisk":{{"pdName":"d","readOnly":{ro}}}"#);
         check(&disk(false), &disk(true), "a:held b:ok");
         check(&disk(true), &disk(true), "a:ok b:ok");
     }
 
     #[test]
-    fn elastic_block_stores_are_never_shared() {
+    fn ebs_volumes_are_never_shared() {
         let disk = r#""awsElasticBlockStore":{"volumeID":"d","readOnly":true}"#;
         check(disk, disk, "a:held b:ok");
     }
 
     #[test]
-    fn images_of_one_pool_and_monitor_are_one_disk() {
+    fn rbd_images_conflict_by_pool_and_monitor() {
         let disk =
             |image: &str| format!(r#""rbd":{{"monitors":["m","n"],"image":"{image}","pool":"p"}}"#);
         check(&disk("i"), &disk("i"), "a:held b:ok");

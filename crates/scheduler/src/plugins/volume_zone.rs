@@ -42,9 +42,11 @@ impl Plugin for VolumeZone {
         for volume in volumes(pod, cache) {
             for key in KEYS {
                 let Some(allowed) = volume.metadata.labels.text(key) else { continue };
-                let own = labels.text(key).or_else(|| labels.text(&newer(key)));
+                let node_zone = labels.text(key).or_else(|| labels.text(&newer(key)));
                 // Multiple zones are separated by two underscores.
-                if !own.is_some_and(|own| allowed.split("__").any(|zone| zone == own)) {
+                if !node_zone
+                    .is_some_and(|node_zone| allowed.split("__").any(|zone| zone == node_zone))
+                {
                     return Verdict::unresolvable(REASON);
                 }
             }

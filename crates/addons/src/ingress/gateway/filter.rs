@@ -116,8 +116,8 @@ impl NewPath {
 pub fn redirect(filters: &[Filter], request: &HttpRequest, prefix: &str) -> Option<(u16, String)> {
     filters.iter().find_map(|filter| {
         let Filter::Redirect { scheme, host, port, path, status } = filter else { return None };
-        let own = if request.tls { "https" } else { "http" };
-        let scheme = if scheme.is_empty() { own } else { scheme };
+        let request_scheme = if request.tls { "https" } else { "http" };
+        let scheme = if scheme.is_empty() { request_scheme } else { scheme };
         let host = if host.is_empty() { request.hostname() } else { host };
         let usual = if scheme == "https" { 443 } else { 80 };
         let port = port.filter(|port| *port != usual).map(|port| format!(":{port}"));

@@ -13,7 +13,7 @@ pub type Addresses = Vec<(bool, Str)>;
 
 /// The context for building a status.
 #[derive(Debug)]
-pub struct From<'a> {
+pub struct StatusContext<'a> {
     /// The object's current status.
     pub old: &'a Json,
     /// The observed generation.
@@ -23,12 +23,12 @@ pub struct From<'a> {
 }
 
 /// A condition: its type, its problem if any, and the reason and message to use otherwise.
-type Said<'a> = (&'static str, Option<&'a Problem>, &'static str, &'static str);
+type ConditionSpec<'a> = (&'static str, Option<&'a Problem>, &'static str, &'static str);
 
-impl From<'_> {
+impl StatusContext<'_> {
     /// Builds a condition list. An unchanged condition keeps its transition time.
-    fn conditions(&self, old: Option<&Json>, said: &[Said<'_>]) -> Json {
-        let condition = |(type_, problem, reason, words): &Said<'_>| {
+    fn conditions(&self, old: Option<&Json>, specs: &[ConditionSpec<'_>]) -> Json {
+        let condition = |(type_, problem, reason, words): &ConditionSpec<'_>| {
             let status = if problem.is_none() { "True" } else { "False" };
             let (reason, words) =
                 problem.map_or((*reason, *words), |(reason, words)| (*reason, words));
@@ -47,18 +47,23 @@ impl From<'_> {
                 ("type", (*type_).into()),
             ])
         };
-        Json::Array(said.iter().map(condition).collect())
+        Json::Array(specs.iter().map(condition).collect())
     }
 }
 
 /// The status of a GatewayClass of this controller.
-pub fn of_class(from: &From<'_>) -> Json {
-    let said = ("Accepted", None, "Accepted", "The GatewayClass is accepted");
-    object([("conditions", from.conditions(from.old.get("conditions"), &[said]))])
+pub fn of_class(from: &StatusContext<'_>) -> Json {
+    let specs = ("Accepted", None, "Accepted", "The GatewayClass is accepted");
+    object([("conditions", from.conditions(from.old.get("conditions"), &[specs]))])
 }
 
 /// The status of a Gateway of this controller.
-pub fn of_gateway(from: &From<'_>, table: &Table, key: &Key, addresses: &Addresses) -> Json {
+pub fn of_gateway(
+    from: &StatusContext<'_>,
+    table: &Table,
+    key: &Key,
+    addresses: &Addresses,
+) -> Json {
     let listeners = table.listeners(key);
     let nowhere = ("AddressNotAssigned", "No address has been assigned to the Gateway".to_owned());
     let broken = ("ListenersNotValid", "A listener of the Gateway is not valid".to_owned());
@@ -80,7 +85,7 @@ pub fn of_gateway(from: &From<'_>, table: &Table, key: &Key, addresses: &Address
         let old = old.into_iter().find(|one| text(one, "name") == listener.name);
         let problem = listener.problem.as_ref();
         let refs = problem.filter(|(reason, _)| *reason == "RefNotPermitted");
-        let said = [
+        let specs = [
             (
                 "Accepted",
                 problem.filter(|_| refs.is_none()),
@@ -90,7 +95,7 @@ pub fn of_gateway(from: &From<'_>, table: &Table, key: &Key, addresses: &Address
             ("Programmed", problem, "Programmed", "The listener is programmed"),
             ("ResolvedRefs", refs, "ResolvedRefs", "All references are resolved"),
         ];
-        let conditions = from.conditions(old.and_then(|old| old.get("conditions")), &said);
+        let conditions = from.conditions(old.and_then(|old| old.get("conditions")), &specs);
         let kind = object([("group", GROUP.into()), ("kind", ROUTE.into())]);
         object([
             ("attachedRoutes", (listener.routes as i64).into()),
@@ -107,17 +112,17 @@ pub fn of_gateway(from: &From<'_>, table: &Table, key: &Key, addresses: &Address
 }
 
 /// The status of an HTTPRoute; none if it names no Gateway of this controller and never did.
-pub fn of_route(from: &From<'_>, table: &Table, key: &Key) -> Option<Json> {
+pub fn of_route(from: &StatusContext<'_>, table: &Table, key: &Key) -> Option<Json> {
     let old = || from.old.get("parents").into_iter().flat_map(Json::items);
     let ours = |one: &&Json| text(one, "controllerName") == CONTROLLER;
     let verdicts = table.verdicts(key);
     if verdicts.is_empty() && !old().any(|one| ours(&one)) {
         return None;
     }
-    let said = verdicts.iter().map(|verdict| {
+    let specs = verdicts.iter().map(|verdict| {
         let before = old().filter(ours).find(|one| one.get("parentRef") == Some(&verdict.parent));
         let refused = verdict.refused.as_ref();
-        let said = [
+        let specs = [
             ("Accepted", refused, "Accepted", "The route is accepted"),
             (
                 "ResolvedRefs",
@@ -126,7 +131,7 @@ pub fn of_route(from: &From<'_>, table: &Table, key: &Key) -> Option<Json> {
                 "All references are resolved",
             ),
         ];
-        let conditions = from.conditions(before.and_then(|one| one.get("conditions")), &said);
+        let conditions = from.conditions(before.and_then(|one| one.get("conditions")), &specs);
         object([
             ("conditions", conditions),
             ("controllerName", CONTROLLER.into()),
@@ -134,7 +139,7 @@ pub fn of_route(from: &From<'_>, table: &Table, key: &Key) -> Option<Json> {
         ])
     });
     let others = old().filter(|one| !ours(one)).cloned();
-    Some(object([("parents", Json::Array(others.chain(said).collect()))]))
+    Some(object([("parents", Json::Array(others.chain(specs).collect()))]))
 }
 
 fn object<const N: usize>(fields: [(&str, Json); N]) -> Json {

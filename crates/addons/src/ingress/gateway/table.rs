@@ -23,7 +23,7 @@ const STRIDE: usize = 7_919;
 
 /// An object of the Gateway API as the table reads it.
 #[derive(Clone, Copy, Debug)]
-pub struct Given<'a> {
+pub struct ObjectView<'a> {
     /// The object's metadata.
     pub meta: &'a ObjectMeta,
     /// The object's spec.
@@ -161,7 +161,7 @@ impl Entry {
         let query = request.path.split_once('?').map_or("", |(_, query)| query);
         let asked = |(name, value): &(Str, Value)| {
             let mut pairs = query.split('&').map(|pair| pair.split_once('=').unwrap_or((pair, "")));
-            pairs.any(|(own, given)| own == name.as_str() && value.fits(given))
+            pairs.any(|(param, given)| param == name.as_str() && value.fits(given))
         };
         self.tls == request.tls
             && path_fits
@@ -184,8 +184,8 @@ pub struct Table {
 impl Table {
     /// Builds the table for these Gateways. `has_port` checks whether a Service has a port.
     pub fn new(
-        gateways: &[Given<'_>],
-        routes: &[Given<'_>],
+        gateways: &[ObjectView<'_>],
+        routes: &[ObjectView<'_>],
         has_port: &dyn Fn(&Key, u16) -> bool,
     ) -> Table {
         let mut table = Table::default();
@@ -209,7 +209,7 @@ impl Table {
         table
     }
 
-    fn add(&mut self, route: Given<'_>, has_port: &dyn Fn(&Key, u16) -> bool) {
+    fn add(&mut self, route: ObjectView<'_>, has_port: &dyn Fn(&Key, u16) -> bool) {
         let key = Key::of(route.meta);
         let (rules, unresolved) = rules(&key, route.spec, has_port);
         let hosts = route.spec.get("hostnames").into_iter().flat_map(Json::items);
@@ -351,7 +351,7 @@ fn attach(
     };
     let lets_in = |l: &Listener| match &l.from {
         Namespaces::All => true,
-        Namespaces::Same => stays(parent, &route.namespace),
+        Namespaces::Same => is_same_namespace(parent, &route.namespace),
         Namespaces::Selected(selector) => {
             selector.matches(|label| (label == NAME_LABEL).then_some(&*route.namespace))
         }
@@ -383,9 +383,9 @@ fn attach(
 }
 
 /// Whether a reference stays in the namespace of the route: it names none, or that one.
-fn stays(reference: &Json, own: &Str) -> bool {
+fn is_same_namespace(reference: &Json, route_namespace: &Str) -> bool {
     let named = text(reference, "namespace");
-    named.is_empty() || named == *own
+    named.is_empty() || named == *route_namespace
 }
 
 /// Intersects two hostnames, returning the more specific one.
@@ -445,7 +445,7 @@ fn backend(
     if !kind.is_empty() && kind != "Service" {
         return Err(("InvalidKind", format!("A {kind} is no backend")));
     }
-    if !stays(given, &route.namespace) {
+    if !is_same_namespace(given, &route.namespace) {
         return Err(("RefNotPermitted", format!("No grant lets the route use {name}")));
     }
     let port = given.get("port").and_then(Json::as_i64).and_then(|port| u16::try_from(port).ok());

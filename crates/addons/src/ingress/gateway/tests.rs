@@ -2,7 +2,7 @@
 
 use api::meta::v1::ObjectMeta;
 
-use super::table::{Given, Table};
+use super::table::{ObjectView, Table};
 use super::*;
 
 fn json(text: &str) -> Json {
@@ -21,7 +21,7 @@ const GATEWAY_SPEC: &str = r#"{"gatewayClassName": "nginx", "listeners": [
 
 /// The table of that Gateway, in `edge`, and of routes in `edge`; every Service has port 80 but `none`.
 fn table(routes: &[&str]) -> Table {
-    let own = meta("edge", "front");
+    let fixture = meta("edge", "front");
     let spec = json(GATEWAY_SPEC);
     let routes: Vec<(ObjectMeta, Json)> = routes
         .iter()
@@ -31,9 +31,10 @@ fn table(routes: &[&str]) -> Table {
             (meta("edge", &format!("route-{at}")), json(&text))
         })
         .collect();
-    let routes: Vec<Given<'_>> = routes.iter().map(|(meta, spec)| Given { meta, spec }).collect();
+    let routes: Vec<ObjectView<'_>> =
+        routes.iter().map(|(meta, spec)| ObjectView { meta, spec }).collect();
     let has_port = |key: &Key, port: u16| key.name != "none" && port == 80;
-    Table::new(&[Given { meta: &own, spec: &spec }], &routes, &has_port)
+    Table::new(&[ObjectView { meta: &fixture, spec: &spec }], &routes, &has_port)
 }
 
 fn backend(name: &str, weight: usize) -> String {
@@ -60,7 +61,7 @@ fn reached(table: &Table, request: &HttpRequest) -> String {
 }
 
 #[test]
-fn the_most_telling_match_has_the_request() {
+fn most_specific_match_wins() {
     let rules = [
         rule("all", "{}"),
         rule("cart", r#"{"path": {"type": "PathPrefix", "value": "/cart"}}"#),
@@ -79,15 +80,15 @@ fn the_most_telling_match_has_the_request() {
     check("http://other.org/", "-");
     check("https://shop.example.com/cart", "cart");
     check("https://a.example.com/cart", "-");
-    let mut own = request("http://a.example.com/");
-    own.headers.push((lit!("x-env"), lit!("beta")));
-    assert_eq!(reached(&table, &own), "beta");
+    let mut fixture = request("http://a.example.com/");
+    fixture.headers.push((lit!("x-env"), lit!("beta")));
+    assert_eq!(reached(&table, &fixture), "beta");
     let post = HttpRequest { method: lit!("POST"), ..request("http://a.example.com/cart") };
     assert_eq!(reached(&table, &post), "post");
 }
 
 #[test]
-fn weights_are_shares() {
+fn traffic_is_split_by_weight() {
     let both = format!("{}, {}", backend("old", 90), backend("new", 10));
     let table = table(&[&format!(r#""rules": [{{"backendRefs": [{both}]}}]"#)]);
     let (rule, _) = table.find(&request("http://a.example.com/")).unwrap();
@@ -98,7 +99,7 @@ fn weights_are_shares() {
 }
 
 #[test]
-fn a_route_says_why_it_is_not_taken() {
+fn route_status_reports_rejection_reason() {
     let check = |route: &str, want: [Option<&str>; 2]| {
         let table = table(&[route]);
         let [verdict] = table.verdicts(&Key::new("edge", "route-0")) else { panic!("{route}") };
@@ -125,7 +126,7 @@ fn a_route_says_why_it_is_not_taken() {
 }
 
 #[test]
-fn requests_are_sent_away_or_changed() {
+fn filters_redirect_and_rewrite_requests() {
     let prefix = r#""matches": [{"path": {"type": "PathPrefix", "value": "/old"}}]"#;
     let filters = |filter: &str| {
         let table = table(&[&format!(r#""rules": [{{{prefix}, "filters": [{filter}]}}]"#)]);
@@ -156,7 +157,7 @@ fn requests_are_sent_away_or_changed() {
 }
 
 #[test]
-fn a_listener_shows_its_certificate() {
+fn listener_presents_its_certificate() {
     let table = table(&[]);
     assert_eq!(table.secret("shop.example.com"), Some(&Key::new("edge", "cert")));
     assert_eq!(table.secret("a.example.com"), None);

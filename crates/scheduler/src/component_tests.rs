@@ -31,7 +31,7 @@ fn node_of(bench: &Bench<Scheduler>, name: &str) -> String {
 
 /// `status reason: message` of PodScheduled.
 fn condition(bench: &Bench<Scheduler>, name: &str) -> String {
-    let pod = bench.api.get::<Pod>("default", name).expect("it exists");
+    let pod = bench.api.get::<Pod>("default", name).expect("the object exists");
     let found = pod.status.conditions.iter().find(|c| c.type_ == "PodScheduled");
     found.map(|c| format!("{} {}: {}", c.status, c.reason, c.message)).unwrap_or_default()
 }
@@ -42,7 +42,7 @@ const NO_VICTIMS: &str = "no new claims to deallocate, preemption: 0/1 nodes are
                           preemption victims found for incoming pod.";
 
 #[test]
-fn a_pod_is_bound_and_an_event_says_so() {
+fn binds_pod_and_records_event() {
     let mut bench = bench(&["a cpu=4", "b cpu=1"], &["p cpu=2"]);
     assert_eq!(bench.take_log(), "+Pod/binding p");
     assert_eq!(bench.take_events(), "Normal Scheduled: Successfully assigned default/p to a");
@@ -55,7 +55,7 @@ fn a_pod_that_fits_nowhere_gets_a_condition_and_an_event() {
     let text = format!("0/1 nodes are available: 1 Insufficient cpu. {HELPLESS}");
     assert_eq!(condition(&bench, "p"), format!("False Unschedulable: {text}"));
     assert_eq!(bench.take_events(), format!("Warning FailedScheduling: {text}"));
-    let decision = bench.part.decision("default", "p").expect("it is kept");
+    let decision = bench.component.decision("default", "p").expect("the decision is recorded");
     assert_eq!((decision.node.clone(), &*decision.message), (None, &*text));
     assert_eq!(decision.nodes[0].rejected.as_ref().expect("rejected").0, "NodeResourcesFit");
 }
@@ -68,7 +68,7 @@ fn without_nodes_there_is_nothing_to_preempt() {
 }
 
 #[test]
-fn a_new_node_lets_waiting_pods_through() {
+fn new_node_requeues_pending_pods() {
     let mut bench = bench(&["a cpu=1"], &["p cpu=2"]);
     bench.put(Object::new(node("b cpu=4")));
     bench.run(Duration::secs(2));
@@ -76,7 +76,7 @@ fn a_new_node_lets_waiting_pods_through() {
 }
 
 #[test]
-fn room_that_a_finished_pod_leaves_is_used() {
+fn reuses_resources_of_finished_pod() {
     let mut bench = bench(&["a cpu=2"], &["x on=a cpu=2", "p cpu=2"]);
     assert_eq!(node_of(&bench, "p"), "");
     bench.edit::<Pod>("default", "x", |pod| {
@@ -87,7 +87,7 @@ fn room_that_a_finished_pod_leaves_is_used() {
 }
 
 #[test]
-fn company_that_arrives_lets_pods_through_that_look_for_it() {
+fn new_pod_satisfies_pending_affinity() {
     let near = r#"p | {"affinity":{"podAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":
         [{"labelSelector":{"matchLabels":{"app":"db"}},"topologyKey":"kubernetes.io/hostname"}]}}}"#;
     let mut bench = bench(&["a cpu=4", "b cpu=4"], &[near]);
@@ -97,7 +97,7 @@ fn company_that_arrives_lets_pods_through_that_look_for_it() {
 }
 
 #[test]
-fn a_pod_that_comes_anew_under_the_same_name_is_scheduled_anew() {
+fn recreated_pod_is_scheduled_again() {
     let mut bench = bench(&["a cpu=4"], &["p cpu=1"]);
     bench.remove::<Pod>("default", "p");
     add(&mut bench, "p cpu=2");
@@ -145,14 +145,14 @@ fn a_restart_forgets_everything_and_schedules_what_is_listed() {
     let mut bench = bench(&["a cpu=2"], &["x cpu=1"]);
     let mut out = client::Outbox::default();
     use client::Component as _;
-    bench.part.handle(bench.now, client::Input::Start, &mut out);
-    assert_eq!(bench.part.queue_lengths(), (0, 0, 0));
-    assert!(bench.part.decision("default", "x").is_none());
-    assert!(out.requests.is_empty() && bench.part.next_wake().is_none());
+    bench.component.handle(bench.now, client::Input::Start, &mut out);
+    assert_eq!(bench.component.queue_lengths(), (0, 0, 0));
+    assert!(bench.component.decision("default", "x").is_none());
+    assert!(out.requests.is_empty() && bench.component.next_wake().is_none());
 }
 
 #[test]
-fn a_pod_of_high_priority_takes_the_place_of_one_of_low_priority() {
+fn preempts_lower_priority_pod() {
     let mut bench = bench(&["a cpu=4"], &["low on=a cpu=3 priority=1"]);
     add(&mut bench, "vip cpu=2 priority=1000");
     let events = bench.take_events();
@@ -173,7 +173,7 @@ fn a_pod_of_high_priority_takes_the_place_of_one_of_low_priority() {
             "default-scheduler: preempting to accommodate a higher priority pod"
         )
     );
-    let vip = bench.api.get::<Pod>("default", "vip").expect("it is there");
+    let vip = bench.api.get::<Pod>("default", "vip").expect("the object exists");
     assert_eq!(vip.status.nominated_node_name, "a");
     bench.remove::<Pod>("default", "low");
     bench.run(Duration::secs(1));
@@ -181,7 +181,7 @@ fn a_pod_of_high_priority_takes_the_place_of_one_of_low_priority() {
 }
 
 #[test]
-fn room_made_for_a_pod_is_not_given_to_one_of_lower_priority() {
+fn nominated_resources_are_not_given_to_lower_priority_pods() {
     let there = ["x on=a cpu=2 priority=1", "y on=a cpu=2 priority=1"];
     let mut bench = bench(&["a cpu=4"], &there);
     add(&mut bench, "vip cpu=4 priority=1000");
@@ -211,7 +211,7 @@ fn a_pod_that_waits_for_its_victims_takes_no_others() {
 }
 
 #[test]
-fn a_pod_that_must_not_preempt_says_so() {
+fn reports_preemption_policy_never() {
     let mut bench = bench(&["a cpu=4"], &["low on=a cpu=3"]);
     add(&mut bench, r#"vip cpu=2 priority=1000 | {"preemptionPolicy":"Never"}"#);
     let expect = "False Unschedulable: 0/1 nodes are available: 1 Insufficient cpu. no new claims to \
@@ -220,7 +220,7 @@ fn a_pod_that_must_not_preempt_says_so() {
 }
 
 #[test]
-fn pods_that_have_no_lower_neighbours_find_no_victims() {
+fn no_victims_without_lower_priority_pods() {
     let bench = bench(&["a cpu=4"], &["x on=a cpu=3", "p cpu=2"]);
     let expect =
         format!("False Unschedulable: 0/1 nodes are available: 1 Insufficient cpu. {NO_VICTIMS}");
@@ -240,7 +240,7 @@ fn a_protected_pod_is_spared_if_another_node_will_do() {
     );
     bench.put(Object::new(budget));
     add(&mut bench, "vip cpu=4 priority=1000");
-    let vip = bench.api.get::<Pod>("default", "vip").expect("it is there");
+    let vip = bench.api.get::<Pod>("default", "vip").expect("the object exists");
     assert_eq!(
         vip.status.nominated_node_name, "b",
         "although its victim is the more important one"
@@ -248,7 +248,7 @@ fn a_protected_pod_is_spared_if_another_node_will_do() {
 }
 
 #[test]
-fn the_fewest_and_least_important_victims_go() {
+fn preempts_fewest_and_lowest_priority_victims() {
     let there = ["x on=a cpu=1 priority=1", "y on=a cpu=3 priority=2", "z on=b cpu=4 priority=9"];
     let mut bench = bench(&["a cpu=4", "b cpu=4"], &there);
     add(&mut bench, "vip cpu=1 priority=1000");
@@ -275,13 +275,13 @@ fn check_preemption(nodes: &[&str], there: &[&str], allowed: i32, vip: &str, exp
     let log = bench.take_log();
     let mut gone: Vec<&str> = log.split("; ").filter_map(|l| l.strip_prefix("-Pod ")).collect();
     gone.sort_unstable();
-    let vip = bench.api.get::<Pod>("default", "vip").expect("it is there");
+    let vip = bench.api.get::<Pod>("default", "vip").expect("the object exists");
     let node = &vip.status.nominated_node_name;
     assert_eq!(format!("{node}: {}", gone.join(" ")), expect, "{log}");
 }
 
 #[test]
-fn on_a_node_the_pods_that_a_budget_protects_are_spared_before_more_important_ones() {
+fn reprieves_pdb_protected_pods_first() {
     let there = ["db on=a cpu=2 app=db priority=1", "web on=a cpu=2 app=web priority=9"];
     check_preemption(&["a cpu=4"], &there, 0, "cpu=2", "a: web");
     check_preemption(&["a cpu=4"], &there, 1, "cpu=2", "a: db");
@@ -300,14 +300,14 @@ fn a_budget_protects_only_as_many_pods_as_it_must() {
 }
 
 #[test]
-fn a_budget_is_broken_when_nothing_else_works() {
+fn violates_pdb_as_last_resort() {
     check_preemption(&["a cpu=4"], &["db on=a cpu=4 app=db"], 0, "cpu=4", "a: db");
     let there = ["db on=a cpu=2 app=db", "web on=a cpu=2 app=web"];
     check_preemption(&["a cpu=4"], &there, 0, "cpu=4", "a: db web");
 }
 
 #[test]
-fn of_nodes_alike_in_their_highest_victim_the_one_with_the_lowest_sum_is_chosen() {
+fn preemption_tie_breaks_by_priority_sum() {
     let there = [
         "a1 on=a cpu=2 priority=9",
         "a2 on=a cpu=2 priority=5",
@@ -320,7 +320,7 @@ fn of_nodes_alike_in_their_highest_victim_the_one_with_the_lowest_sum_is_chosen(
 }
 
 #[test]
-fn a_node_with_fewer_victims_is_chosen_although_each_is_as_important() {
+fn prefers_fewer_victims_of_equal_priority() {
     let there =
         ["a1 on=a cpu=2 priority=5", "a2 on=a cpu=2 priority=5", "b1 on=b cpu=4 priority=5"];
     check_preemption(&["a cpu=4", "b cpu=4"], &there, 0, "cpu=4", "b: b1");
@@ -328,7 +328,7 @@ fn a_node_with_fewer_victims_is_chosen_although_each_is_as_important() {
 
 /// The minimum priority adds nothing to the sum, so only the victim count distinguishes the nodes.
 #[test]
-fn of_nodes_with_equal_sums_the_one_with_fewer_victims_is_chosen() {
+fn preemption_tie_breaks_by_victim_count() {
     let lowest = i32::MIN;
     let there = [
         "a1 on=a cpu=2 priority=5".to_owned(),
@@ -342,7 +342,7 @@ fn of_nodes_with_equal_sums_the_one_with_fewer_victims_is_chosen() {
 }
 
 #[test]
-fn of_victims_alike_those_that_started_last_go() {
+fn preemption_tie_breaks_by_latest_start() {
     for latest in ["a", "b", "c"] {
         let nodes = ["a cpu=4", "b cpu=4", "c cpu=4"];
         let mut bench = bench(&nodes, &[]);
@@ -357,17 +357,17 @@ fn of_victims_alike_those_that_started_last_go() {
         }
         bench.run(Duration::millis(100));
         add(&mut bench, "vip cpu=4 priority=1000");
-        let vip = bench.api.get::<Pod>("default", "vip").expect("it is there");
+        let vip = bench.api.get::<Pod>("default", "vip").expect("the object exists");
         assert_eq!(vip.status.nominated_node_name, latest);
     }
 }
 
 #[test]
-fn a_pod_of_still_higher_priority_takes_room_that_was_being_made_for_another() {
+fn higher_priority_pod_displaces_nominated_pod() {
     let mut bench = bench(&["a cpu=4"], &["low on=a cpu=4 priority=1"]);
     add(&mut bench, "vip cpu=4 priority=100");
     let nominated = |bench: &Bench<Scheduler>, name: &str| {
-        let pod = bench.api.get::<Pod>("default", name).expect("it is there");
+        let pod = bench.api.get::<Pod>("default", name).expect("the object exists");
         pod.status.nominated_node_name.to_string()
     };
     assert_eq!(nominated(&bench, "vip"), "a");
@@ -406,7 +406,7 @@ const WITH_CLAIM: &str =
     r#"p | {"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"c"}}]}"#;
 
 #[test]
-fn a_missing_claim_is_named() {
+fn reports_missing_pvc() {
     let mut bench = bench(&["a cpu=4"], &[WITH_CLAIM]);
     // Preemption couldn't run, so the message ends with an error about its missing state.
     let text = r#"0/1 nodes are available: persistentvolumeclaim "c" not found. not found"#;
@@ -429,22 +429,22 @@ fn bind_claim(bench: &mut Bench<Scheduler>, volume: &str) {
 }
 
 #[test]
-fn a_claim_that_waits_is_provisioned_for_the_chosen_node_before_the_pod_is_bound() {
+fn provisions_delayed_pvc_before_binding_pod() {
     let mut bench = bench(&["a cpu=4"], &[]);
     bench.put(Object::new(class("local", "WaitForFirstConsumer", "example.com/disk")));
     bench.put(Object::new(claim("local", "")));
     add(&mut bench, WITH_CLAIM);
     assert_eq!(bench.take_log(), "~Pod/status p; ~PersistentVolumeClaim c");
-    let waits = bench.api.get::<Pod>("default", "p").expect("it waits");
+    let waits = bench.api.get::<Pod>("default", "p").expect("the Pod is pending");
     assert_eq!(waits.status.nominated_node_name, "a");
-    let chosen = bench.api.get::<PersistentVolumeClaim>("default", "c").expect("it is there");
+    let chosen = bench.api.get::<PersistentVolumeClaim>("default", "c").expect("the object exists");
     assert_eq!(chosen.metadata.annotations.text("volume.kubernetes.io/selected-node"), Some("a"));
     bind_claim(&mut bench, "pv-1");
     assert_eq!(bench.take_log(), "+Pod/binding p");
 }
 
 #[test]
-fn or_gets_the_smallest_volume_that_reaches_the_node() {
+fn delayed_pvc_binds_smallest_accessible_pv() {
     let mut bench = bench(&["a cpu=4 zone=x", "b cpu=4 zone=y"], &[]);
     bench.put(Object::new(class("local", "WaitForFirstConsumer", "kubernetes.io/no-provisioner")));
     for (name, size, zone) in [("big", "9Gi", "y"), ("fit", "1Gi", "y"), ("tiny", "1Mi", "x")] {
@@ -452,14 +452,14 @@ fn or_gets_the_smallest_volume_that_reaches_the_node() {
     }
     bench.put(Object::new(claim("local", "")));
     add(&mut bench, WITH_CLAIM);
-    let fit = bench.api.get::<PersistentVolume>("", "fit").expect("it is there");
+    let fit = bench.api.get::<PersistentVolume>("", "fit").expect("the object exists");
     assert_eq!(fit.spec.claim_ref.as_ref().expect("claimed").name, "c");
     bind_claim(&mut bench, "fit");
     assert_eq!(node_of(&bench, "p"), "b");
 }
 
 #[test]
-fn a_driver_that_tells_its_capacity_makes_volumes_only_where_they_fit() {
+fn respects_csi_storage_capacity() {
     let mut bench = bench(&["a cpu=4 zone=x"], &[]);
     bench.put(Object::new(class("local", "WaitForFirstConsumer", "example.com/disk")));
     bench.put(Object::new(object::<CSIDriver>(
@@ -496,7 +496,7 @@ fn a_profile_decides_how_its_pods_are_placed() {
         {"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[{"matchExpressions":
         [{"key":"pool","operator":"In","values":["packed"]}]}]}}}}]}]}"#;
     let config = api::Json::parse(config.as_bytes()).expect("JSON");
-    let config = crate::profile::Config::from_json(&config).expect("sound");
+    let config = crate::profile::Config::from_json(&config).expect("valid input");
     let nodes = ["a cpu=8 pool=packed", "b cpu=8 pool=packed", "c cpu=8"];
     let nodes = nodes.map(|text| Object::new(node(text)));
     let mut bench = Bench::new(Scheduler::with_config(1, config), nodes);
@@ -514,7 +514,7 @@ fn a_profile_decides_how_its_pods_are_placed() {
 }
 
 #[test]
-fn without_such_a_volume_there_is_no_node() {
+fn pod_without_matching_pv_is_unschedulable() {
     let mut bench = bench(&["a cpu=4 zone=x"], &[]);
     bench.put(Object::new(class("local", "WaitForFirstConsumer", "kubernetes.io/no-provisioner")));
     bench.put(Object::new(volume("far", "local", "9Gi", "y")));
@@ -526,7 +526,7 @@ fn without_such_a_volume_there_is_no_node() {
 }
 
 #[test]
-fn a_pod_gives_up_on_volumes_after_ten_minutes() {
+fn volume_binding_times_out_after_ten_minutes() {
     let mut bench = bench(&["a cpu=4"], &[]);
     bench.put(Object::new(class("local", "WaitForFirstConsumer", "example.com/disk")));
     bench.put(Object::new(claim("local", "")));
@@ -534,7 +534,7 @@ fn a_pod_gives_up_on_volumes_after_ten_minutes() {
     bench.run(Duration::mins(10));
     let text = condition(&bench, "p");
     assert!(text.starts_with("False SchedulerError: running PreBind plugin"), "{text}");
-    let waits = bench.api.get::<Pod>("default", "p").expect("it waits");
+    let waits = bench.api.get::<Pod>("default", "p").expect("the Pod is pending");
     assert_eq!(waits.status.nominated_node_name, "");
 }
 
@@ -558,7 +558,7 @@ fn a_volume_in_a_zone_is_used_in_the_zone() {
 }
 
 #[test]
-fn a_node_attaches_only_so_many_volumes_of_a_driver() {
+fn enforces_csi_attach_limit() {
     let mut bench = bench(&["a cpu=4"], &[]);
     bound(&mut bench, "");
     bench.put(Object::new(object::<CSINode>(
@@ -584,7 +584,7 @@ fn a_volume_that_pods_share_is_attached_once() {
 }
 
 #[test]
-fn a_volume_may_lie_in_several_zones() {
+fn volume_can_span_zones() {
     let mut bench = bench(&["a cpu=4 zone=x", "b cpu=1 zone=z"], &[]);
     bound(&mut bench, r#","labels":{"topology.kubernetes.io/zone":"y__z"}"#);
     add(&mut bench, WITH_CLAIM);
@@ -596,7 +596,7 @@ fn a_volume_may_lie_in_several_zones() {
 }
 
 #[test]
-fn a_claim_for_one_pod_alone_is_used_by_one_pod_alone() {
+fn enforces_read_write_once_pod() {
     let mut bench = bench(&["a cpu=4"], &[]);
     bound(&mut bench, "");
     bench.edit::<PersistentVolumeClaim>("default", "c", |claim| {
@@ -612,7 +612,7 @@ fn a_claim_for_one_pod_alone_is_used_by_one_pod_alone() {
 }
 
 #[test]
-fn a_daemons_pod_looks_only_at_its_node() {
+fn daemon_pod_evaluates_only_its_node() {
     let spec = r#"{"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":
         {"nodeSelectorTerms":[{"matchFields":[{"key":"metadata.name","operator":"In","values":["b"]}]}]}}}}"#;
     let bench = bench(&["a cpu=4", "b cpu=1", "c cpu=4"], &[&format!("p cpu=2 | {spec}")]);
@@ -623,15 +623,15 @@ fn a_daemons_pod_looks_only_at_its_node() {
 }
 
 #[test]
-fn what_would_be_decided_can_be_asked_for() {
+fn explain_dry_runs_scheduling() {
     let mut bench = bench(&["a cpu=1", "b cpu=1"], &["p cpu=2"]);
     let now = bench.now;
-    let told = bench.part.explain(now, "default", "p").expect("it waits");
+    let told = bench.component.explain(now, "default", "p").expect("the Pod is pending");
     let why: Vec<_> = told.nodes.iter().map(|r| r.rejected.clone().expect("rejected").1).collect();
     assert_eq!(why, [["Insufficient cpu"], ["Insufficient cpu"]]);
     bench.edit::<Node>("", "b", |node| *node = crate::testing::node("b cpu=4"));
     bench.run(Duration::secs(2));
-    let told = bench.part.explain(now, "default", "p").expect("it is kept");
+    let told = bench.component.explain(now, "default", "p").expect("the decision is recorded");
     assert_eq!(told.node.as_deref(), Some("b"));
 }
 
@@ -641,7 +641,7 @@ fn what_would_be_decided_can_be_asked_for() {
 fn every_score_of_a_placed_pod_is_kept() {
     let nodes = ["a cpu=4 memory=8Gi", "b cpu=8 memory=8Gi taint=x:PreferNoSchedule"];
     let bench = bench(&nodes, &["p cpu=1"]);
-    let decision = bench.part.decision("default", "p").expect("it is kept");
+    let decision = bench.component.decision("default", "p").expect("the decision is recorded");
     assert_eq!(decision.node.as_deref(), Some("a"));
     let mut reports = decision.nodes.clone();
     reports.sort_by(|one, other| one.node.cmp(&other.node));
@@ -680,20 +680,20 @@ fn kept(nodes: usize, pods: usize) -> (usize, usize) {
         bench.put(Object::new(pod(&format!("p{i} cpu=1"))));
     }
     bench.run(Duration::secs(10));
-    let last = bench.part.decision("default", &format!("p{}", pods - 1));
+    let last = bench.component.decision("default", &format!("p{}", pods - 1));
     assert!(last.is_some_and(|decision| decision.node.is_some()), "the last one is kept");
-    let found = (0..pods).filter_map(|i| bench.part.decision("default", &format!("p{i}")));
+    let found = (0..pods).filter_map(|i| bench.component.decision("default", &format!("p{i}")));
     let found: Vec<bool> = found.map(|decision| !decision.nodes.is_empty()).collect();
     (found.len(), found.iter().filter(|has_reports| **has_reports).count())
 }
 
 #[test]
-fn a_thousand_decisions_are_kept_and_a_hundred_with_what_was_found_on_each_node() {
+fn keeps_1000_decisions_and_100_node_reports() {
     assert_eq!(kept(2, 1_010), (1_000, 100));
 }
 
 #[test]
-fn of_more_than_a_hundred_nodes_there_are_no_reports() {
+fn no_node_reports_above_100_nodes() {
     assert_eq!(kept(100, 3), (3, 3));
     assert_eq!(kept(101, 3), (3, 0));
 }

@@ -10,7 +10,7 @@ use api::node_fit::{fits_affinity, tolerates_all};
 use api::selector::Selector;
 use base::Str;
 use client::Cx;
-use client::cloud::GroupFacts;
+use client::cloud::GroupInfo;
 use client::resources::{Resources, of_pod};
 
 use super::has_ended;
@@ -28,32 +28,32 @@ const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// A node's remaining capacity in the scheduling simulation.
 #[derive(Clone)]
-pub(super) struct Room<'a> {
+pub(super) struct SimulatedNode<'a> {
     node: Cow<'a, Node>,
     free: Resources,
     pods_left: i64,
     pods: Vec<&'a Pod>,
 }
 
-impl<'a> Room<'a> {
+impl<'a> SimulatedNode<'a> {
     /// Returns an existing node's remaining capacity, as if it had finished starting.
-    pub fn of(cx: &Cx<'a>, node: &'a Node) -> Room<'a> {
+    pub fn of(cx: &Cx<'a>, node: &'a Node) -> SimulatedNode<'a> {
         let mut node = Cow::Borrowed(node);
         let starts = |key: &Str| STARTUP_TAINTS.contains(&key.as_str());
         if node.spec.taints.iter().any(|taint| starts(&taint.key)) {
             let spec = Arc::make_mut(&mut node.to_mut().spec);
             spec.taints = spec.taints.iter().filter(|taint| !starts(&taint.key)).cloned().collect();
         }
-        let mut room = Room::empty(node);
-        let name = room.node.metadata.name.clone();
+        let mut sim_node = SimulatedNode::empty(node);
+        let name = sim_node.node.metadata.name.clone();
         for pod in cx.pods().on_node(&name).filter(|pod| !has_ended(pod)) {
-            room.take(pod);
+            sim_node.take(pod);
         }
-        room
+        sim_node
     }
 
     /// Returns the capacity of a new node in the group, less its DaemonSet Pods.
-    pub fn new_machine(cx: &Cx<'a>, group: &GroupFacts) -> Room<'a> {
+    pub fn new_machine(cx: &Cx<'a>, group: &GroupInfo) -> SimulatedNode<'a> {
         let mut node = Node::default();
         let labels = &mut Arc::make_mut(&mut node.metadata).labels;
         *labels = group.labels.clone();
@@ -65,24 +65,25 @@ impl<'a> Room<'a> {
         allocatable.insert("cpu", Quantity::millis(group.cpu_milli));
         allocatable.insert("memory", Quantity::bytes(group.memory));
         allocatable.insert("pods", Quantity::units(group.pods));
-        let mut room = Room::empty(Cow::Owned(node));
+        let mut sim_node = SimulatedNode::empty(Cow::Owned(node));
         for set in cx.all::<DaemonSet>().all() {
             let spec: &PodSpec = &set.spec.template.spec;
-            let taints = &room.node.spec.taints;
-            if fits_affinity(spec, &room.node) && tolerates_all(taints, &spec.tolerations, &EFFECTS)
+            let taints = &sim_node.node.spec.taints;
+            if fits_affinity(spec, &sim_node.node)
+                && tolerates_all(taints, &spec.tolerations, &EFFECTS)
             {
-                room.free.sub(&of_pod(spec, false));
-                room.pods_left -= 1;
+                sim_node.free.sub(&of_pod(spec, false));
+                sim_node.pods_left -= 1;
             }
         }
-        room
+        sim_node
     }
 
-    fn empty(node: Cow<'a, Node>) -> Room<'a> {
+    fn empty(node: Cow<'a, Node>) -> SimulatedNode<'a> {
         let allocatable = &node.status.allocatable;
         let free = Resources::of(allocatable);
         let pods_left = allocatable.get("pods").map_or(0, Quantity::value);
-        Room { node, free, pods_left, pods: Vec::new() }
+        SimulatedNode { node, free, pods_left, pods: Vec::new() }
     }
 
     /// Adds the Pod to the node.
@@ -102,7 +103,7 @@ impl<'a> Room<'a> {
     }
 
     /// Removes the most recently added Pod.
-    pub fn give_back(&mut self) {
+    pub fn remove_last(&mut self) {
         if let Some(pod) = self.pods.pop() {
             self.free.add(&of_pod(&pod.spec, false));
             self.pods_left += 1;
@@ -111,32 +112,32 @@ impl<'a> Room<'a> {
 
     /// Returns the reasons why the Pod doesn't fit, in the scheduler's wording.
     pub fn refusals(&self, pod: &Pod) -> Vec<String> {
-        let own = |text: &str| vec![text.to_owned()];
+        let single_reason = |text: &str| vec![text.to_owned()];
         let spec = &pod.spec;
         if self.node.spec.unschedulable {
-            return own("node(s) were unschedulable");
+            return single_reason("node(s) were unschedulable");
         }
         if !tolerates_all(&self.node.spec.taints, &spec.tolerations, &EFFECTS) {
-            return own("node(s) had untolerated taint(s)");
+            return single_reason("node(s) had untolerated taint(s)");
         }
         if !fits_affinity(spec, &self.node) {
-            return own("node(s) didn't match Pod's node affinity/selector");
+            return single_reason("node(s) didn't match Pod's node affinity/selector");
         }
         if self.ports_clash(pod) {
-            return own("node(s) didn't have free ports for the requested pod ports");
+            return single_reason("node(s) didn't have free ports for the requested pod ports");
         }
         let short = self.shortages(pod);
         if !short.is_empty() {
             return short;
         }
         if self.is_unevenly_spread(pod) {
-            return own("node(s) didn't match pod topology spread constraints");
+            return single_reason("node(s) didn't match pod topology spread constraints");
         }
         if self.pods.iter().any(|other| avoids(pod, other)) {
-            return own("node(s) didn't match pod anti-affinity rules");
+            return single_reason("node(s) didn't match pod anti-affinity rules");
         }
         if self.pods.iter().any(|other| avoids(other, pod)) {
-            return own("node(s) didn't satisfy existing pods anti-affinity rules");
+            return single_reason("node(s) didn't satisfy existing pods anti-affinity rules");
         }
         Vec::new()
     }
@@ -182,7 +183,7 @@ impl<'a> Room<'a> {
 }
 
 /// Whether the Pod has constraints that depend on more than its own node.
-pub(super) fn is_choosy(pod: &Pod) -> bool {
+pub(super) fn has_inter_pod_constraints(pod: &Pod) -> bool {
     let affinity = pod.spec.affinity.as_deref();
     affinity.is_some_and(|a| a.pod_affinity.is_some() || a.pod_anti_affinity.is_some())
         || !pod.spec.topology_spread_constraints.is_empty()
