@@ -40,23 +40,23 @@ impl NodeGroup {
     /// The error describes the invalid field.
     pub fn from_json(given: &Json, provider: Provider) -> Result<NodeGroup, String> {
         if let Some((key, _)) = given.fields().iter().find(|(key, _)| !FIELDS.contains(&&**key)) {
-            return Err(format!("unknown field {key:?}; known are {}", FIELDS.join(", ")));
+            return Err(format!("unknown field {key:?}; valid fields are {}", FIELDS.join(", ")));
         }
         let name = text(given, "name")?;
         if name.is_empty() {
-            return Err("a group has a name".to_owned());
+            return Err("a node group needs a name".to_owned());
         }
         if provider == Provider::None {
             return Err("without a provider there are no machines to add".to_owned());
         }
         if name == provider.model().group() {
-            return Err(format!("{name:?} is the group of the cluster's first nodes"));
+            return Err(format!("{name:?} is the name of the default node group"));
         }
         let machine_type = text(given, "type")?;
         if !machine_type.is_empty() && named(provider, &machine_type).is_none() {
             let types = provider.model().types().iter().map(|known| known.name);
             let known = types.collect::<Vec<_>>().join(", ");
-            return Err(format!("there is no machine type {machine_type:?}; use {known}"));
+            return Err(format!("unknown machine type {machine_type:?}; use {known}"));
         }
         let zones = given.get("zones").map_or(&[][..], Json::items);
         let zones: Option<Vec<Str>> =
@@ -65,7 +65,9 @@ impl NodeGroup {
         let nodes = whole(given, "nodes")?.unwrap_or(min);
         let max = whole(given, "max")?.unwrap_or(nodes.max(min));
         if max < min || nodes < min || nodes > max {
-            return Err(format!("min is {min}, nodes is {nodes}, max is {max}: they must rise"));
+            return Err(format!(
+                "min is {min}, nodes is {nodes}, max is {max}: nodes must be between min and max"
+            ));
         }
         let labels = given.get("labels").map_or(&[][..], Json::fields);
         let label = |(key, value): &(Str, Json)| Some((key.clone(), Str::from(value.as_str()?)));
@@ -74,11 +76,11 @@ impl NodeGroup {
         Ok(NodeGroup {
             name,
             machine_type,
-            zones: zones.ok_or("\"zones\" is a list of texts")?,
+            zones: zones.ok_or("\"zones\" must be a list of strings")?,
             nodes,
             min,
             max,
-            labels: labels.ok_or("\"labels\" are texts")?,
+            labels: labels.ok_or("\"labels\" must have string values")?,
             taints: taints.iter().map(taint).collect::<Result<_, _>>()?,
         })
     }
@@ -127,9 +129,10 @@ fn named(provider: Provider, name: &str) -> Option<&'static MachineType> {
 fn text(given: &Json, key: &str) -> Result<Str, String> {
     match given.get(key) {
         None | Some(Json::Null) => Ok(Str::new()),
-        Some(value) => {
-            value.as_str().map(Str::from).ok_or_else(|| format!("{key:?} is a text, not {value}"))
-        }
+        Some(value) => value
+            .as_str()
+            .map(Str::from)
+            .ok_or_else(|| format!("{key:?} must be a string, not {value}")),
     }
 }
 
@@ -137,7 +140,7 @@ fn whole(given: &Json, key: &str) -> Result<Option<usize>, String> {
     let Some(value) = given.get(key).filter(|value| !value.is_null()) else { return Ok(None) };
     let known = value.as_i64().filter(|n| (0..=MACHINES_MAX).contains(n));
     let known = known.ok_or_else(|| {
-        format!("{key:?} is a whole number from 0 to {MACHINES_MAX}, not {value}")
+        format!("{key:?} must be an integer from 0 to {MACHINES_MAX}, not {value}")
     })?;
     Ok(Some(known as usize))
 }
@@ -145,7 +148,7 @@ fn whole(given: &Json, key: &str) -> Result<Option<usize>, String> {
 fn taint(given: &Json) -> Result<Taint, String> {
     let (key, effect) = (text(given, "key")?, text(given, "effect")?);
     if key.is_empty() || !EFFECTS.contains(&&*effect) {
-        return Err(format!("a taint has a key and one of the effects {}", EFFECTS.join(", ")));
+        return Err(format!("a taint needs a key and one of the effects {}", EFFECTS.join(", ")));
     }
     Ok(Taint { key, value: text(given, "value")?, effect, time_added: None })
 }
@@ -188,28 +191,28 @@ mod tests {
 
     #[test]
     fn reports_invalid_groups() {
-        check("{}", "a group has a name");
+        check("{}", "a node group needs a name");
         check(
             r#"{"name": "a", "size": 3}"#,
-            "unknown field \"size\"; known are name, type, zones, nodes, min, max, labels, taints",
+            "unknown field \"size\"; valid fields are name, type, zones, nodes, min, max, labels, taints",
         );
         check(
             r#"{"name": "eks-workers"}"#,
-            "\"eks-workers\" is the group of the cluster's first nodes",
+            "\"eks-workers\" is the name of the default node group",
         );
         check(
             r#"{"name": "a", "min": 3, "max": 1}"#,
-            "min is 3, nodes is 3, max is 1: they must rise",
+            "min is 3, nodes is 3, max is 1: nodes must be between min and max",
         );
-        check(r#"{"name": "a", "max": -1}"#, "\"max\" is a whole number from 0 to 5000, not -1");
-        check(r#"{"name": "a", "labels": {"x": 1}}"#, "\"labels\" are texts");
+        check(r#"{"name": "a", "max": -1}"#, "\"max\" must be an integer from 0 to 5000, not -1");
+        check(r#"{"name": "a", "labels": {"x": 1}}"#, "\"labels\" must have string values");
         check(
             r#"{"name": "a", "taints": [{"key": "x", "effect": "No"}]}"#,
-            "a taint has a key and one of the effects NoSchedule, PreferNoSchedule, NoExecute",
+            "a taint needs a key and one of the effects NoSchedule, PreferNoSchedule, NoExecute",
         );
         let given = Json::parse(br#"{"name": "a", "type": "m1.small"}"#).expect("valid JSON");
         let why = NodeGroup::from_json(&given, Provider::DigitalOcean).expect_err("there is none");
-        assert!(why.starts_with("there is no machine type \"m1.small\"; use s-"), "{why}");
+        assert!(why.starts_with("unknown machine type \"m1.small\"; use s-"), "{why}");
         let why = NodeGroup::from_json(&given, Provider::None).expect_err("there is none");
         assert_eq!(why, "without a provider there are no machines to add");
     }
