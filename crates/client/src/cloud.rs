@@ -49,7 +49,7 @@ pub enum CloudRequest {
     },
     /// Terminates a VM and reduces its group's size by one.
     Terminate {
-        /// The machine's node.
+        /// The name of the VM's node.
         node: Str,
     },
     /// Creates a disk, unless one with this name exists.
@@ -74,7 +74,7 @@ pub enum CloudRequest {
     GrowDisk {
         /// The disk's ID.
         disk: Str,
-        /// Its size in GiB.
+        /// The new size in GiB.
         gib: i64,
     },
 }
@@ -232,9 +232,9 @@ pub struct GroupInfo {
     pub memory: i64,
     /// The Pod capacity of a new node.
     pub pods: i64,
-    /// Labels of a new machine's node.
+    /// The labels of a new node.
     pub labels: Map<Str>,
-    /// Taints of a new machine's node.
+    /// The taints of a new node.
     pub taints: List<Taint>,
 }
 
@@ -243,7 +243,7 @@ pub struct GroupInfo {
 pub struct DiskSpec {
     /// The disk's name, which makes creation idempotent.
     pub name: Str,
-    /// Its size in GiB.
+    /// The size in GiB.
     pub gib: i64,
     /// The zone to create the disk in. Empty lets the provider choose.
     pub zone: Str,
@@ -254,9 +254,9 @@ pub struct DiskSpec {
 /// A disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DiskInfo {
-    /// Its ID, which is the volume handle.
+    /// The disk ID, which is also the CSI volume handle.
     pub id: Str,
-    /// Its size in GiB.
+    /// The size in GiB.
     pub gib: i64,
     /// The disk's zone. Empty for a regional disk.
     pub zone: Str,

@@ -463,7 +463,10 @@ impl<P: Component> Bench<P> {
             self.cloud_requests.extend(out.cloud);
             requests.extend(out.requests);
         }
-        panic!("the component never became idle: {:?}", &self.log[self.log.len().saturating_sub(20)..]);
+        panic!(
+            "the component never became idle: {:?}",
+            &self.log[self.log.len().saturating_sub(20)..]
+        );
     }
 
     fn deliver(&mut self, requests: &mut std::collections::VecDeque<(u64, Request)>) {

@@ -146,9 +146,9 @@ pub fn type_for(model: &dyn Model, cpu_milli: i64, memory: i64) -> &'static Mach
 pub struct Times {
     /// A request to the API.
     pub call: Span,
-    /// From the request for a machine until its kubelet starts.
+    /// The time from requesting a VM until its kubelet starts.
     pub boot: Span,
-    /// From the request to stop or terminate a machine until it is down.
+    /// The time from a stop or terminate request until the VM is down.
     pub halt: Span,
     /// Creating a disk.
     pub disk: Span,
@@ -167,7 +167,7 @@ pub struct BalancerBehavior {
     pub waits: Option<Duration>,
     /// Whether nodes see the load balancer's address as the source instead of the client's.
     pub hides_client: bool,
-    /// Where no node passes the health check, traffic goes to all of them.
+    /// Whether traffic goes to all nodes when none is healthy.
     pub fails_open: bool,
     /// The time from the first request until the load balancer is active.
     pub provisioning: Span,
@@ -186,7 +186,7 @@ pub struct Disks {
     pub kinds: &'static [(&'static str, i64, i64)],
     /// The maximum number of disks per VM.
     pub per_machine: usize,
-    /// A disk can be attached only to machines of its own zone.
+    /// Whether a disk can be attached only to VMs in its zone.
     pub zonal: bool,
     /// The minimum interval between expansions of a disk.
     pub grow_pause: Duration,

@@ -82,7 +82,7 @@ struct Sync<'a> {
     cx: Cx<'a>,
     cron: &'a CronJob,
     status: CronJobStatus,
-    /// Its Jobs, oldest first.
+    /// The CronJob's Jobs, oldest first.
     jobs: Vec<&'a Job>,
     /// UIDs of the Jobs that the plan deletes.
     deleted: HashSet<Str>,
@@ -171,7 +171,7 @@ impl Sync<'_> {
         self.status.last_schedule_time = Some(Time::from(at));
     }
 
-    /// Returns the most recent scheduled time that is due. With `tell`, also records events for
+    /// Returns the most recent scheduled time that is due. With `record_events`, also reports
     /// problems.
     fn due(&mut self, schedule: &Schedule, record_events: bool) -> Option<Instant> {
         let cron = self.cron;

@@ -136,7 +136,7 @@ impl Proxy {
         arrived.filter(|_| since < self.recent.len())
     }
 
-    /// What is known of a node.
+    /// Returns the cached information about a node.
     pub fn node(&self, name: &str) -> Option<&Arc<NodeInfo>> {
         self.nodes.get(name)
     }

@@ -26,7 +26,8 @@ fn node(name: &str, ip: &str, zone: &str) -> Node {
     }
 }
 
-/// `ns1/web` at 10.96.0.1:80, node port 30080, load balancer 203.0.113.9, as `change` wants it.
+/// Builds `ns1/web` at 10.96.0.1:80, with node port 30080 and load balancer 203.0.113.9, and
+/// applies `change`.
 fn service(change: impl FnOnce(&mut ServiceSpec)) -> Service {
     let port = ServicePort { port: 80, node_port: 30080, ..ServicePort::default() };
     let mut spec = ServiceSpec {

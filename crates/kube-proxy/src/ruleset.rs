@@ -58,7 +58,7 @@ struct Compiled {
     shared: Option<Arc<Block>>,
 }
 
-/// What the rules need to know of a node.
+/// The node attributes that affect the rules.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct NodeInfo {
     /// The node's name.
@@ -173,7 +173,7 @@ impl RuleSet {
         }
     }
 
-    /// What a node answers on a health check port; `None` if no Service has it.
+    /// Returns a node's response on a health check port, or `None` if no Service uses the port.
     pub fn health_check(&self, node: &str, port: u16) -> Option<HttpResponse> {
         let (key, _) = self.by_health_port.get(&port)?.first()?;
         let service = self.services.get(key)?;

@@ -190,9 +190,9 @@ impl Profile {
                 }
             }
         }
-        for (point, filters, scores) in
-            [("multiPoint", true, true), ("filter", true, false), ("score", false, true)]
-        {
+        for point in ["multiPoint", "filter", "score"] {
+            let filters = point != "score";
+            let scores = point != "filter";
             for disabled in items(json, &["plugins", point, "disabled"]) {
                 for choice in &mut choices {
                     if matches!(text(disabled, "name"), "*")

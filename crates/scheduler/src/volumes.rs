@@ -22,7 +22,7 @@ pub const BOUND_BY_CONTROLLER: &str = "pv.kubernetes.io/bound-by-controller";
 /// The cached storage objects.
 #[derive(Clone, Debug, Default)]
 pub struct Volumes {
-    /// Claims.
+    /// PersistentVolumeClaims, by key.
     pub claims: BTreeMap<Key, Arc<PersistentVolumeClaim>>,
     /// Volumes.
     pub volumes: BTreeMap<Str, Arc<PersistentVolume>>,

@@ -21,7 +21,7 @@ pub enum Name<'a> {
         endpoint: &'a str,
         /// The Service.
         service: &'a str,
-        /// Its namespace.
+        /// The Service's namespace.
         namespace: &'a str,
     },
     /// A Pod record, named by its dashed IP address.

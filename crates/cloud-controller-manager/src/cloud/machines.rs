@@ -50,7 +50,7 @@ pub enum MachineState {
 }
 
 impl Cloud {
-    /// The machines, by the names of their nodes.
+    /// Returns the VMs, ordered by node name.
     pub fn machines(&self) -> impl Iterator<Item = &Machine> {
         self.machines.values()
     }
@@ -65,7 +65,7 @@ impl Cloud {
         self.machine(node).is_some_and(|machine| machine.state == MachineState::Stopped)
     }
 
-    /// What all machines have cost so far, in millionths of a dollar.
+    /// Returns the total cost of all VMs so far, in millionths of a dollar.
     pub fn spent_micros(&self, now: Instant) -> i64 {
         let running = self.machines.values().map(|machine| self.cost(machine, now));
         self.spent_micros + running.sum::<i64>()
@@ -79,7 +79,7 @@ impl Cloud {
 
     fn cost(&self, machine: &Machine, now: Instant) -> i64 {
         let Some(since) = machine.paid_since else { return 0 };
-        // Machines are paid for by the second.
+        // VMs are billed per second.
         now.since(since).as_secs() * machine.type_.price_micros / 3_600
     }
 

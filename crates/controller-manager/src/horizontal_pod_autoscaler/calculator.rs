@@ -304,7 +304,7 @@ mod tests {
             "status": "True"}}]}}}}"#
         ));
         let status = std::sync::Arc::make_mut(&mut pod.status);
-        // Its first measurement reaches back to before it was ready.
+        // A young Pod's first sample window starts before it became ready.
         let age = Duration::secs(if words == "young" { 60 } else { 3000 });
         status.start_time = Some(Time::from(NOW - age));
         status.conditions.iter_mut().for_each(|ready| {

@@ -141,7 +141,8 @@ fn enforces_min_and_max_replicas() {
     );
 }
 
-/// Replaces the metrics of the autoscaler, runs it once, and compares the asked-for replicas and the event's reason.
+/// Replaces the HPA's metrics, runs one sync, and compares the desired replicas and the event's
+/// reason.
 fn check_metric(metric: &str, more: &[Object], expect: &str) {
     let mut world = world(r#""load.orrery.dev/requests": "300""#, "");
     more.iter().for_each(|object| world.put(object.clone()));

@@ -30,7 +30,7 @@ pub fn ordinal_in(set: &StatefulSet, name: &str) -> Option<i32> {
     ordinal.parse().ok()
 }
 
-/// The name of the revision that a Pod was made from.
+/// Returns the name of the ControllerRevision that a Pod was created from.
 pub fn revision_of(pod: &Pod) -> Option<&str> {
     pod.metadata.labels.text(REVISION_LABEL)
 }
@@ -72,7 +72,7 @@ fn claim_name(set: &StatefulSet, claim: &PersistentVolumeClaim, ordinal: i32) ->
     format!("{}-{}-{ordinal}", claim.metadata.name, set.metadata.name).into()
 }
 
-/// The claims of one ordinal.
+/// Builds the PVCs for one ordinal.
 pub fn claims(set: &StatefulSet, ordinal: i32) -> Vec<PersistentVolumeClaim> {
     let of = |template: &PersistentVolumeClaim| {
         let mut claim = template.clone();
