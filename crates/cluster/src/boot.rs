@@ -78,6 +78,9 @@ pub(crate) fn cluster(config: Config) -> Cluster {
     cluster.start_control_plane();
     cluster.start_nodes();
     cluster.schedule_timeline();
+    for (name, text) in cluster.config.files.clone() {
+        cluster.put_file(&name, &text);
+    }
     cluster
 }
 

@@ -56,6 +56,8 @@ pub struct Config {
     /// Commands that the scenario runs on a schedule. [`Instant::START`] means the cluster's start
     /// time.
     pub timeline: Vec<Entry>,
+    /// The names and contents of the files that the terminal's home directory starts with.
+    pub files: Vec<(Str, Str)>,
 }
 
 /// The enabled control plane components and add-ons.
@@ -185,6 +187,7 @@ impl Default for Config {
             proxy_delay: base::Duration::ZERO,
             pull: None,
             timeline: Vec::new(),
+            files: Vec::new(),
         }
     }
 }

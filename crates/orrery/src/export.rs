@@ -30,14 +30,18 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     let dir = args.dir.display();
     std::fs::create_dir_all(&args.dir).with_context(|| format!("creating {dir}"))?;
     ensure!(std::fs::read_dir(&args.dir)?.next().is_none(), "{dir} is not empty");
-    for (name, text) in &files {
-        write(&args.dir.join(name), text)?;
+    let files = files.into_iter().map(|(name, text)| (name.to_owned(), text));
+    for (name, text) in files.chain(starter_files(&scenario)) {
+        write(&args.dir.join(&name), &text)?;
         println!("{dir}/{name}");
     }
     Ok(ExitCode::SUCCESS)
 }
 
 fn write(path: &Path, text: &str) -> Result<()> {
+    if let Some(dir) = path.parent() {
+        std::fs::create_dir_all(dir).with_context(|| format!("creating {}", dir.display()))?;
+    }
     std::fs::write(path, text).with_context(|| format!("writing {}", path.display()))
 }
 
@@ -62,6 +66,12 @@ fn files(scenario: &Scenario) -> Result<Files> {
         files.push(("check.sh", checks::script(scenario)));
     }
     Ok(files)
+}
+
+/// Returns the lesson's starter files. They get their own directory, because one may be named like a
+/// generated file.
+fn starter_files(scenario: &Scenario) -> Vec<(String, String)> {
+    scenario.files.iter().map(|(name, text)| (format!("files/{name}"), text.to_string())).collect()
 }
 
 /// Fails if the API server or kustomize would reject the manifests.
@@ -164,11 +174,15 @@ fn readme(scenario: &Scenario) -> String {
         });
     }
     text.push_str("kubectl apply -k .\n");
+    let up = if scenario.files.is_empty() { "" } else { "../" };
+    if !scenario.files.is_empty() {
+        text.push_str("cd files             # the starter files\n");
+    }
     if !scenario.timeline.is_empty() {
-        text.push_str("sh timeline.sh\n");
+        let _ = writeln!(text, "sh {up}timeline.sh");
     }
     if !scenario.steps.is_empty() {
-        text.push_str("sh check.sh          # waits for each step; needs jq\n");
+        let _ = writeln!(text, "sh {up}check.sh          # waits for each step; needs jq");
     }
     text.push_str("```\n\nThe nodes have the same names as in Orrery. In Docker, node-1 is the container kind-worker, node-2 is kind-worker2, and so on.\n");
     if !scenario.images.is_empty() {
@@ -271,6 +285,16 @@ mod tests {
                 simulated.filter_map(|node| node.at(&["metadata", "name"]).cloned()).collect();
             assert_eq!(named, simulated, "{}", scenario.name);
         }
+    }
+
+    #[test]
+    fn starter_files_get_their_own_directory() {
+        let mut scenario = lesson("self-heal");
+        scenario.files = vec![("kustomization.yaml".into(), "resources: []".into())];
+        let expected = ("files/kustomization.yaml".to_owned(), "resources: []".to_owned());
+        assert_eq!(starter_files(&scenario), [expected]);
+        let readme = readme(&scenario);
+        assert!(readme.contains("\ncd files ") && readme.contains("\nsh ../check.sh "), "{readme}");
     }
 
     #[test]

@@ -5,6 +5,7 @@ mod environment;
 mod lesson;
 mod paste;
 mod spec;
+mod starter_files;
 mod timeline;
 mod translation;
 mod variants;
@@ -59,6 +60,8 @@ pub struct Scenario {
     pub outside: Vec<Host>,
     /// The manifests to apply at the start, verbatim.
     pub manifests: Str,
+    /// The names and contents of the files that the terminal starts with.
+    pub files: Vec<(Str, Str)>,
     /// Actions that run automatically at fixed times.
     pub timeline: Vec<Event>,
     /// The diagram to show first.
@@ -69,6 +72,10 @@ pub struct Scenario {
     pub next: Str,
     /// Checks that must pass at the end of a headless run.
     pub checks: Vec<Check>,
+    /// Checks that must pass when an incident opens. Only validation evaluates them.
+    pub symptom: Vec<Check>,
+    /// Terms and their definitions, which the page shows wherever a term is in bold.
+    pub glossary: Vec<(Str, Str)>,
 }
 
 const KINDS: &[(&str, Kind)] = &[("Lesson", Kind::Lesson), ("Scenario", Kind::Scenario)];
@@ -113,11 +120,14 @@ impl Scenario {
             images: Vec::new(),
             outside: Vec::new(),
             manifests,
+            files: Vec::new(),
             timeline: Vec::new(),
             view: None,
             steps: Vec::new(),
             next: Str::default(),
             checks: Vec::new(),
+            symptom: Vec::new(),
+            glossary: Vec::new(),
         }
     }
 }
@@ -167,6 +177,9 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
     let view = root.object("view").and_then(environment::view);
     let next = root.text("next").unwrap_or_default();
     let checks = root.objects("checks").into_iter().filter_map(checks::check).collect();
+    let symptom = root.objects("symptom").into_iter().filter_map(checks::check).collect();
+    let files = starter_files::read(&root);
+    let glossary = root.text_map("glossary");
     root.finish();
     let (name, title, minutes, concepts) = head??;
     let kind = kind?;
@@ -183,11 +196,14 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
         images,
         outside,
         manifests,
+        files,
         timeline,
         view,
         steps,
         next,
         checks,
+        symptom,
+        glossary,
     };
     Some(scenario)
 }

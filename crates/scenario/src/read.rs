@@ -239,6 +239,19 @@ impl<'r> Fields<'r> {
         })
     }
 
+    /// Reads a mapping whose values are strings, in file order.
+    pub fn text_map(&self, key: &'static str) -> Vec<(Str, Str)> {
+        let Some(map) = self.object(key) else { return Vec::new() };
+        let mut entries = Vec::new();
+        for (name, value) in map.value.fields() {
+            match value {
+                Json::Str(text) => entries.push((name.clone(), text.clone())),
+                _ => self.report_error(key, format!("{:?} must be a string", map.below(name))),
+            }
+        }
+        entries
+    }
+
     pub fn ports(&self, key: &'static str) -> Vec<u16> {
         self.each(key, "a list of port numbers", |value| {
             u16::try_from(value.as_i64()?).ok().filter(|port| *port > 0)
@@ -276,10 +289,22 @@ impl<'r> Fields<'r> {
 
     /// Reads a list whose elements are strings or objects.
     pub fn entries(&self, key: &'static str) -> Vec<Entry<'r>> {
-        self.elements(key, "a string or an object", |path, item| match item {
+        self.elements(key, "a string or an object", |path, item| self.entry(path, item))
+    }
+
+    /// Reads a list of non-empty lists whose elements are strings or objects.
+    pub fn entry_lists(&self, key: &'static str) -> Vec<Vec<Entry<'r>>> {
+        self.elements(key, "a non-empty list of strings or objects", |path, list| {
+            let items = list.as_array().filter(|items| !items.is_empty())?.iter().enumerate();
+            items.map(|(i, item)| self.entry(format!("{path}[{i}]"), item)).collect()
+        })
+    }
+
+    fn entry(&self, path: String, item: &'r Json) -> Option<Entry<'r>> {
+        match item {
             Json::Str(text) => Some(Entry::Text(text.clone())),
             item => item.is_object().then(|| Entry::Object(self.fields(path, item))),
-        })
+        }
     }
 
     pub fn objects(&self, key: &'static str) -> Vec<Fields<'r>> {

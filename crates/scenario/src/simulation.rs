@@ -52,6 +52,7 @@ impl Scenario {
             pull: None,
             proxy_delay: spec.proxy_delay,
             timeline: self.timeline.iter().filter_map(entry).collect(),
+            files: self.files.clone(),
             control_plane_replicas: spec.control_plane_replicas as usize,
             control_plane_node: spec.control_plane_node,
             etcd_members: spec.etcd,

@@ -29,6 +29,8 @@ const SETTLE: Duration = Duration::secs(60);
 const FEEDBACK_MAX: Duration = Duration::secs(180);
 /// How many variants to test. More are tested if that's needed to cover every value once.
 const VARIANTS: u64 = 6;
+/// How many variants to check the symptom in. This is much cheaper than playing them.
+const SYMPTOM_VARIANTS: u64 = 64;
 
 /// The result of validating a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -69,6 +71,7 @@ pub fn validate(text: &str) -> Result<Validation, Invalid> {
     let variants = lesson.variant.sample(VARIANTS);
     let count = |of: fn(&Step) -> usize| lesson.steps.iter().map(of).sum();
     let mut findings: Vec<Finding> = lesson.steps.iter().flat_map(static_findings).collect();
+    findings.extend(check_symptom(text, &lesson)?);
     findings.extend(play(&lesson, Speed::NORMAL, true));
     // Only try other speeds and variants if the lesson works at normal speed.
     if findings.is_empty() {
@@ -93,6 +96,32 @@ pub fn validate(text: &str) -> Result<Validation, Invalid> {
     })
 }
 
+/// Reports the `symptom` checks that fail when the lesson opens, for each variant.
+fn check_symptom(text: &str, lesson: &Scenario) -> Result<Vec<Finding>, Invalid> {
+    let mut findings = Vec::new();
+    if lesson.symptom.is_empty() {
+        return Ok(findings);
+    }
+    let variants = lesson.variant.sample(SYMPTOM_VARIANTS);
+    for number in if variants.is_empty() { vec![0] } else { variants } {
+        let variant = Rc::new(Scenario::parse_variant(text, number)?);
+        // `play` reports a lesson that can't start.
+        let Ok(learner) = Learner::start(&variant, Speed::NORMAL) else { continue };
+        let prefix = match lesson.variant.count() {
+            0 => String::new(),
+            _ => format!("in variant {number}, "),
+        };
+        for check in &variant.symptom {
+            if learner.verdict_since_start(check) != Verdict::True {
+                let check = check.describe();
+                let what = format!("{prefix}the symptom is missing when the lesson opens: {check}");
+                findings.push(Finding { step: Str::new(), what });
+            }
+        }
+    }
+    Ok(findings)
+}
+
 /// Returns the problems in a step that can be found without running it.
 fn static_findings(step: &Step) -> Vec<Finding> {
     let late = step.hints.iter().any(|hint| hint.after > HINT_MAX);
@@ -115,7 +144,8 @@ fn static_findings(step: &Step) -> Vec<Finding> {
     lacks.map(|(_, what)| Finding { step: step.name.clone(), what }).collect()
 }
 
-/// Plays the lesson's solutions. With `closely`, also tests waiting, wrong solutions and hints.
+/// Plays the lesson's solutions. With `thorough`, also tests waiting, hints, and the alternative and
+/// wrong solutions.
 fn play(lesson: &Rc<Scenario>, pace: Speed, thorough: bool) -> Vec<Finding> {
     let mut findings = Vec::new();
     let mut learner = match Learner::start(lesson, pace) {
@@ -134,6 +164,7 @@ fn play(lesson: &Rc<Scenario>, pace: Speed, thorough: bool) -> Vec<Finding> {
             check_initial_state(&learner, step).into_iter().for_each(&mut note);
             wait(&learner, step, &mut seen).into_iter().for_each(&mut note);
             check_wrong_solutions(&learner, step, &mut seen).into_iter().for_each(&mut note);
+            check_alternatives(&learner, step).into_iter().for_each(&mut note);
         }
         let printed = learner.solve(step);
         if !learner.session.is_step_done() {
@@ -193,7 +224,24 @@ fn wait(learner: &Learner, step: &Step, seen: &mut BTreeSet<usize>) -> Vec<Strin
         .collect()
 }
 
-/// Runs each wrong solution, and reports those that don't trigger their hint or failure.
+/// Runs each alternative solution, and reports those that don't complete the step.
+fn check_alternatives(learner: &Learner, step: &Step) -> Vec<String> {
+    let mut findings = Vec::new();
+    for (number, actions) in (1..).zip(&step.alternatives) {
+        let mut learner = learner.clone();
+        let printed = learner.solve_with(step, actions);
+        if !learner.session.is_step_done() {
+            let missing = learner.session.missing().join(" ");
+            findings.push(format!(
+                "alternative {number} doesn't pass the checks. {missing} Output:\n{printed}"
+            ));
+        }
+    }
+    findings
+}
+
+/// Runs each wrong solution, and reports those that don't trigger their hint or failure, or that
+/// complete the step once the cluster has settled.
 fn check_wrong_solutions(
     learner: &Learner,
     step: &Step,
@@ -215,7 +263,7 @@ fn check_wrong_solutions(
                 Feedback::Failed => "the \"failed\" condition".into(),
             };
             findings.push(format!("`{way}` doesn't trigger {aim}. Output:\n{printed}"));
-        } else if learner.session.is_step_done() {
+        } else if learner.until(SETTLE, Session::is_step_done).is_some() {
             findings.push(format!("`{way}` is listed under \"wrong\" but completes the step"));
         }
         seen.extend(&learner.seen);

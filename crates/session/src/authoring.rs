@@ -106,9 +106,9 @@ impl Run {
         let session = self.branch_state.session.as_mut()?;
         let old = session.scenario();
         let starts = |lesson: &Scenario| {
-            let Scenario { cluster, seed, images, outside, manifests, timeline, .. } =
+            let Scenario { cluster, seed, images, outside, manifests, files, timeline, .. } =
                 lesson.clone();
-            (cluster, seed, images, outside, manifests, timeline)
+            (cluster, seed, images, outside, manifests, files, timeline)
         };
         (old.name == new.name && starts(old) == starts(&new)).then_some(())?;
         session.revise(Rc::new(new)).then(|| self.set_origin(Origin::File(text.into())))

@@ -26,10 +26,14 @@ pub struct Step {
     pub failed: Option<Failed>,
     /// The actions that complete the step, in order.
     pub solution: Vec<TimelineEvent>,
+    /// Other correct solutions, used to validate that the checks accept them.
+    pub alternatives: Vec<Vec<TimelineEvent>>,
     /// Common mistakes, each with the feedback that it must trigger.
     pub wrong: Vec<WrongSolution>,
     /// A multiple-choice question.
     pub quiz: Option<Quiz>,
+    /// Whether to hide the summary under the diagram, which would name the fault.
+    pub hide_diagnosis: bool,
 }
 
 /// A hint that appears after a delay, or while a condition holds.
@@ -117,6 +121,8 @@ pub struct Quiz {
     pub options: Vec<Str>,
     /// The index of the correct option.
     pub answer: usize,
+    /// For each option, why it is right or wrong, in Markdown. Empty if the file gives none.
+    pub explain: Vec<Str>,
 }
 
 pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
@@ -126,13 +132,32 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
     let hints: Vec<Hint> = fields.objects("hints").into_iter().filter_map(hint).collect();
     let predict = fields.object("predict").and_then(predict);
     let failed = fields.object("failed").and_then(failed);
-    let solution = fields.entries("solution").into_iter().filter_map(solution_action).collect();
+    let solution = solution_actions(fields.entries("solution"));
+    let alternatives =
+        fields.entry_lists("alternatives").into_iter().map(solution_actions).collect();
     let wrong = fields.objects("wrong").into_iter();
     let wrong =
         wrong.filter_map(|fields| wrong_solution(fields, &hints, failed.is_some())).collect();
     let quiz = fields.object("quiz").and_then(quiz);
+    let hide_diagnosis = fields.flag("hideDiagnosis");
     fields.finish();
-    Some(Step { name: name?, text: text?, checks, hints, predict, failed, solution, wrong, quiz })
+    Some(Step {
+        name: name?,
+        text: text?,
+        checks,
+        hints,
+        predict,
+        failed,
+        solution,
+        alternatives,
+        wrong,
+        quiz,
+        hide_diagnosis,
+    })
+}
+
+fn solution_actions(entries: Vec<Entry<'_>>) -> Vec<TimelineEvent> {
+    entries.into_iter().filter_map(solution_action).collect()
 }
 
 /// Parses a solution entry: a command line, or an object for any other action.
@@ -283,6 +308,19 @@ fn quiz(fields: Fields<'_>) -> Option<Quiz> {
         );
     }
     let answer = fields.integer("answer", 0, last);
+    let explain = explanations(&fields, options.len());
     fields.finish();
-    Some(Quiz { ask: ask?, options, answer: answer? as usize })
+    Some(Quiz { ask: ask?, options, answer: answer? as usize, explain })
+}
+
+/// Reads the `explain` field of a quiz that has this many options.
+pub(super) fn explanations(quiz: &Fields<'_>, options: usize) -> Vec<Str> {
+    let explain = quiz.texts("explain");
+    if quiz.has("explain") && explain.len() != options {
+        let found = explain.len();
+        let why =
+            format!("\"explain\" needs one entry per option: expected {options}, found {found}");
+        quiz.report_error("explain", why);
+    }
+    explain
 }

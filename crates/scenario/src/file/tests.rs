@@ -367,3 +367,27 @@ proptest::proptest! {
         let _ = Scenario::parse(&text);
     }
 }
+
+#[test]
+fn reads_starter_files_with_the_variant_filled_in() {
+    let text = format!(
+        "{HEAD}variants: {{app: [web]}}\nfiles: {{\"base/{{app}}.yaml\": \"name: {{app}}\"}}\n"
+    );
+    let files = Scenario::parse(&text).expect("a valid file").files;
+    assert_eq!(files, [(lit!("base/web.yaml"), lit!("name: web"))]);
+}
+
+#[test]
+fn rejects_starter_files_that_cannot_be_created() {
+    let check = |files: &str, expected: &str| {
+        let error = Scenario::parse(&format!("{HEAD}files: {files}\n")).expect_err(files);
+        assert!(error.to_string().contains(expected), "{files}: {error}");
+    };
+    for name in ["../a", "/a", "a//b", "a/", "a b", ""] {
+        check(&format!("{{{name:?}: text}}"), "is not a valid file name");
+    }
+    check("{a: text, a/b: text}", "\"a\" can't be both a file and a directory");
+    check("{a: 1}", "\"files.a\" must be a string");
+    check("[a]", "\"files\" must be an object, not a list");
+    check(&format!("{{a: {}}}", "x".repeat(70_000)), "\"a\" is larger than 64 KiB");
+}

@@ -5,6 +5,7 @@ use base::Str;
 
 use crate::read::{Fields, Invalid, Reader};
 
+use super::lesson::explanations;
 use super::{Scenario, Step, paste, single};
 
 impl Scenario {
@@ -38,6 +39,10 @@ fn lesson(root: Fields<'_>, lesson: &mut Scenario) {
         metadata.finish();
     }
     put(&root, "next", &mut lesson.next);
+    for (term, definition) in root.text_map("glossary") {
+        lesson.glossary.retain(|(known, _)| !known.eq_ignore_ascii_case(&term));
+        lesson.glossary.push((term, definition));
+    }
     for fields in root.objects("steps") {
         let name = fields.required_text("name").unwrap_or_default();
         match lesson.steps.iter_mut().find(|step| step.name == name) {
@@ -77,6 +82,10 @@ fn step(fields: &Fields<'_>, step: &mut Step) {
         if same(&fields, "options", options.len(), quiz.options.len()) {
             quiz.options = options;
         }
+        let explain = explanations(&fields, quiz.options.len());
+        if !explain.is_empty() {
+            quiz.explain = explain;
+        }
         fields.finish();
     }
 }
@@ -105,6 +114,7 @@ apiVersion: orrery.dev/v1
 kind: Lesson
 metadata: {name: x, title: One}
 variants: {app: [web]}
+glossary: {pod: A group.}
 steps:
 - name: kill
   text: Delete it.
@@ -139,6 +149,18 @@ steps:
         );
         assert_eq!(step.checks[0].why.as_deref(), Some("Noch nicht."));
         assert_eq!(step.quiz.as_ref().map(|quiz| (&*quiz.options[0], quiz.answer)), Some(("c", 1)));
+    }
+
+    #[test]
+    fn translates_explanations_and_the_glossary() {
+        let lesson = translated(
+            "glossary: {Pod: Eine Gruppe.}\nsteps: [{name: kill, quiz: {explain: [Nein., \"Ja, {app}.\"]}}]\n",
+        );
+        let lesson = lesson.expect("a matching translation");
+        assert_eq!(lesson.glossary, [("Pod".into(), "Eine Gruppe.".into())]);
+        assert_eq!(lesson.steps[0].quiz.as_ref().expect("a quiz").explain[1], "Ja, web.");
+        let error = translated("steps: [{name: kill, quiz: {explain: [Nein.]}}]\n");
+        assert!(error.is_err_and(|error| error.ends_with("expected 2, found 1")));
     }
 
     #[test]

@@ -89,7 +89,15 @@ impl Variant {
         let budget = Cell::new(manifest::TEXT_BYTES_MAX);
         if !self.selected.is_empty() {
             let parts = file.fields_mut().iter_mut().filter(|(key, _)| *key != "variants");
-            parts.for_each(|(_, value)| self.fill_value(value, &budget));
+            for (key, value) in parts {
+                self.fill_value(value, &budget);
+                // The keys of these mappings are text too: file names and terms.
+                if matches!(&**key, "files" | "glossary") && value.is_object() {
+                    for (name, _) in value.fields_mut().iter_mut() {
+                        *name = template::fill(name, |path| self.words(path, &budget)).into();
+                    }
+                }
+            }
         }
     }
 

@@ -78,6 +78,11 @@ impl Learner {
         check.verdict(&self.world(), self.cluster.now())
     }
 
+    /// Evaluates a check now, counting every change and command since the cluster started.
+    pub fn verdict_since_start(&self, check: &Check) -> Verdict {
+        check.verdict(&self.world(), Instant::START)
+    }
+
     /// Returns the lesson's cluster.
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
@@ -151,9 +156,14 @@ impl Learner {
 
     /// Performs the step's solution, waits for the checks to pass, and returns the output.
     pub fn solve(&mut self, step: &Step) -> String {
+        self.solve_with(step, &step.solution)
+    }
+
+    /// Like [`Self::solve`], but performs `actions` instead of the step's solution.
+    pub fn solve_with(&mut self, step: &Step, actions: &[TimelineEvent]) -> String {
         self.answer(step);
         let mut printed = String::new();
-        for what in &step.solution {
+        for what in actions {
             printed.push_str(&self.act(what));
             self.rest(self.pace.think);
         }

@@ -82,3 +82,58 @@ fn finds_hints_that_are_never_triggered() {
         ],
     );
 }
+
+#[test]
+fn finds_alternatives_that_do_not_pass() {
+    check(
+        &format!(
+            "  checks: [{{{THREE}}}]\n  solution: [{UP}]\n  alternatives:\n  \
+             - [kubectl get pods, {{run: kubectl scale deploy/web --replicas=3}}]\n  - [kubectl get pods]\n"
+        ),
+        &["step scale: alternative 2 doesn't pass the checks. Deployment web"],
+    );
+}
+
+#[test]
+fn finds_wrong_solutions_that_pass_after_their_hint() {
+    let scaled = "expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: 3}}";
+    check(
+        &format!(
+            "  checks: [{{{THREE}, hold: 20s}}]\n  solution: [{UP}]\n  hints: [{{when: {{{scaled}}}, text: Wait.}}]\n  \
+             wrong: [{{run: {UP}, hint: Wait}}]\n"
+        ),
+        &[&format!("step scale: `{UP}` is listed under \"wrong\" but completes the step")],
+    );
+}
+
+#[test]
+fn solutions_and_script_checks_can_read_starter_files() {
+    let script = "grep -q blue base/map.yaml && kubectl get configmap blue";
+    check(
+        &format!(
+            "  checks: [{{script: {script}}}]\n  solution: [kubectl apply -f base/map.yaml]\n\
+             files:\n  base/map.yaml: |\n    {{apiVersion: v1, kind: ConfigMap, metadata: {{name: blue}}}}\n"
+        ),
+        &[],
+    );
+}
+
+#[test]
+fn starter_files_do_not_change_the_trace_hash() {
+    let trace = |more: &str| {
+        let lesson = scenario::Scenario::parse(&format!("{HEAD}{more}")).expect("a valid lesson");
+        scenario::run(&lesson, &[], base::Duration::secs(20)).expect("it starts").trace
+    };
+    assert_eq!(trace("files: {a.txt: text, b/c.txt: text}\n"), trace(""));
+}
+
+#[test]
+fn finds_variants_without_the_symptom() {
+    let symptom = THREE.replace('3', "\"{count}\"");
+    check(
+        &format!(
+            "  checks: [{{{THREE}}}]\n  solution: [{UP}]\nvariants: {{count: [2, 5]}}\nsymptom: [{{{symptom}}}]\n"
+        ),
+        &["in variant 1, the symptom is missing when the lesson opens: Deployment web"],
+    );
+}
