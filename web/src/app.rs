@@ -126,7 +126,7 @@ pub fn App() -> Html {
                         <HistoryBanner {look} at={page.at} track={page.track.clone()} is_comparing={page.compared.is_some()} />
                     }
                     <Canvas view={page.view} board={page.board(page.view)} selected={page.selected.clone()}
-                        playing={page.clock.playing} {stop} {presenting} spotlight={page.spotlight} sight={page.sight} />
+                        playing={page.clock.playing} {stop} {presenting} spotlight={page.spotlight} grid_options={page.grid_options} />
                     if page.compared.is_some() {
                         <ComparedCanvas view={page.view} board={page.beside.clone()} names={names.clone()} selected={page.selected.clone()} />
                     }

@@ -13,7 +13,7 @@ mod zoom;
 use std::rc::Rc;
 
 use diagram::diagrams::TOP;
-use diagram::{Board, CROWD_FROM, Scene, Size, layout, whole};
+use diagram::{BATCH_FROM, Board, Scene, Size, layout, whole};
 use gloo_timers::callback::Timeout;
 use i18n::t;
 use protocol::{FollowCommand, GridOptions, Key, Stop, View};
@@ -65,7 +65,7 @@ pub struct CanvasProps {
     pub whole: bool,
     /// The grouping and coloring of the grid view.
     #[prop_or_default]
-    pub sight: GridOptions,
+    pub grid_options: GridOptions,
 }
 
 /// Renders the diagram, or its table view, above the status bar.
@@ -132,7 +132,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     }
                     // Large diagrams skip fade-ins, which would blur together and need a compositor
                     // layer each.
-                    <svg class={classes!("drawing", (scene.parts.len() >= CROWD_FROM).then_some("crowd"))}
+                    <svg class={classes!("drawing", (scene.parts.len() >= BATCH_FROM).then_some("crowd"))}
                         aria-hidden="true" width={&w} height={&h} viewBox={&view_box}>
                         <Drawing scene={scene.clone()} selected={props.selected.clone()} {select}
                             run={bus.run.clone()} closer={(!props.whole).then(|| bus.act.reform(|()| Action::OpenDiagram))} />
@@ -149,7 +149,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     }
                 </div>
             }
-            <StatusBar view={props.view} board={props.board.clone()} {scene} {as_table} sight={props.sight} zoom={larger} />
+            <StatusBar view={props.view} board={props.board.clone()} {scene} {as_table} grid_options={props.grid_options} zoom={larger} />
         </section>
     }
 }

@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use diagram::CROWD_FROM;
+use diagram::BATCH_FROM;
 use gloo_timers::callback::Timeout;
 use protocol::{Frame, Speed};
 use wasm_bindgen::JsCast;
@@ -81,7 +81,7 @@ impl FramePacer {
         let idle = if still { idle_ms(frame.clock.speed) } else { 0.0 };
         for view in &frame.views {
             let stays = self.0.is_large.get() && view.reset.is_none();
-            self.0.is_large.set(stays || view.ops.len() >= CROWD_FROM);
+            self.0.is_large.set(stays || view.ops.len() >= BATCH_FROM);
         }
         let pacer = self.clone();
         let drawn = Closure::once_into_js(move || {

@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use protocol::{
-    AppliedLine, ClockState, Compared, Found, GridOptions, Inspection, Item, Key, LessonCard,
-    LessonState, LogLine, Look, Message, Micros, Moment, Problem, Recording, Requests, Speed,
-    Story, Subscription, Talk, TimeCommand, Trace, UserAction, Value, View, Written,
+    AppliedLine, ClockState, Compared, FollowState, Found, GridOptions, Inspection, Item, Key,
+    LessonCard, LessonState, LogLine, Look, Message, Micros, Moment, Problem, Recording, Requests,
+    Speed, Subscription, Talk, TimeCommand, Trace, UserAction, Value, View, Written,
 };
 use yew::{AttrValue, Callback};
 
@@ -223,7 +223,7 @@ pub struct Page {
     /// once the worker confirms that the object exists.
     pub awaiting_selection: bool,
     /// The grouping and coloring of the grid view.
-    pub sight: GridOptions,
+    pub grid_options: GridOptions,
     /// The latest search results.
     pub found: Option<Rc<Found>>,
     /// Reports of the crashes that the simulator was restarted after, oldest first.
@@ -288,7 +288,7 @@ pub struct Page {
     /// times wouldn't work, because the simulator may still be seeking.
     pub moved: bool,
     /// The change or request being followed while the clock is paused.
-    pub story: Option<Rc<Story>>,
+    pub story: Option<Rc<FollowState>>,
     /// The ID of the editor's last change, for its Follow button.
     pub edited: Option<u32>,
     /// Whether the spotlight is on.
@@ -318,7 +318,7 @@ impl Default for Page {
             focus: BTreeMap::new(),
             selected: None,
             awaiting_selection: false,
-            sight: GridOptions::default(),
+            grid_options: GridOptions::default(),
             found: None,
             reports: Vec::new(),
             inspection: None,
@@ -512,7 +512,7 @@ impl Page {
         views
             .into_iter()
             .map(|view| Subscription {
-                sight: self.sight,
+                grid_options: self.grid_options,
                 view,
                 focus: self.focus.get(&view).cloned(),
             })

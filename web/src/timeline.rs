@@ -5,7 +5,7 @@ mod slider;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Clock, ClockState, Command, Key, Look, Micros, Speed, Story, TimeCommand};
+use protocol::{Clock, ClockState, Command, FollowState, Key, Look, Micros, Speed, TimeCommand};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -40,7 +40,7 @@ pub struct TimelineProps {
     /// Whether the controls are enabled.
     pub enabled: bool,
     /// The change or request being followed.
-    pub story: Option<Rc<Story>>,
+    pub story: Option<Rc<FollowState>>,
     /// The diagram's summary. Set only in Present mode.
     pub headline: Option<AttrValue>,
     /// Whether the spotlight is on.

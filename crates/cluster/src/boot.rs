@@ -6,7 +6,7 @@ use api::Quantity;
 use apiserver::ApiServer;
 use base::{BTreeMap, HashMap, Instant, Rng, Shared, Str, lit};
 use client::Elector;
-use network::{Fabric, IpAddr, Ipv4Addr, NodeSite};
+use network::{Fabric, IpAddr, Ipv4Addr, NodeLocation};
 use sim::Queue;
 
 use crate::command::Command;
@@ -73,7 +73,7 @@ pub(crate) fn cluster(config: Config) -> Cluster {
     };
     cluster.note_writes();
     let address = apiserver::bootstrap::ADDRESS.parse().expect("valid IP address");
-    let machine = NodeSite { ips: vec![address], zone: Str::new() };
+    let machine = NodeLocation { ips: vec![address], zone: Str::new() };
     cluster.fabric.set_node(lit!("control-plane"), machine);
     cluster.start_control_plane();
     cluster.start_nodes();
@@ -222,7 +222,7 @@ impl Cluster {
         if is_control_plane {
             control_plane::mark(&mut node);
         }
-        self.fabric.set_node(name.clone(), NodeSite { ips: vec![ip], zone });
+        self.fabric.set_node(name.clone(), NodeLocation { ips: vec![ip], zone });
         let part = kubelet::Kubelet::new(node, self.image_registry.clone(), config.seed);
         let body = Body::Kubelet(Shared::new(part));
         let pid = match self.retired.pop() {

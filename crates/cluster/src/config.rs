@@ -32,7 +32,7 @@ pub struct Config {
     /// Additional node groups. Their nodes are numbered after the default group's.
     pub groups: Vec<NodeGroup>,
     /// The enabled components.
-    pub parts: Parts,
+    pub parts: Components,
     /// The number of kube-controller-manager and kube-scheduler replicas. Leader election is used
     /// only with more than one.
     pub control_plane_replicas: usize,
@@ -62,7 +62,7 @@ pub struct Config {
 
 /// The enabled control plane components and add-ons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Parts {
+pub struct Components {
     /// kube-controller-manager
     pub controller_manager: bool,
     /// The controllers that a namespace needs to accept Pods. Used when kube-controller-manager is
@@ -87,9 +87,9 @@ pub struct Parts {
     pub storage: bool,
 }
 
-impl Parts {
+impl Components {
     /// All standard components, without the optional add-ons.
-    pub const ALL: Parts = Parts {
+    pub const ALL: Components = Components {
         controller_manager: true,
         namespace_basics: false,
         scheduler: true,
@@ -103,7 +103,7 @@ impl Parts {
     };
     /// Only the API server and the controllers that create a namespace's ServiceAccount and root CA
     /// ConfigMap.
-    pub const API_SERVER: Parts = Parts {
+    pub const API_SERVER: Components = Components {
         controller_manager: false,
         namespace_basics: true,
         scheduler: false,
@@ -129,7 +129,7 @@ impl Config {
     ///
     /// Returns the first unknown name as the error, leaving the configuration unchanged.
     pub fn restrict_to<'a>(&mut self, names: &'a [String]) -> Result<(), &'a str> {
-        let mut parts = Parts::API_SERVER;
+        let mut parts = Components::API_SERVER;
         let (mut nodes, mut machines, mut groups) = (0, Some((0, 0)), Vec::new());
         for name in names {
             match name.strip_prefix("kube-").unwrap_or(name) {
@@ -176,7 +176,7 @@ impl Default for Config {
             provider: Provider::None,
             machines: None,
             groups: Vec::new(),
-            parts: Parts::ALL,
+            parts: Components::ALL,
             control_plane_replicas: 1,
             etcd_members: 1,
             control_plane_node: false,

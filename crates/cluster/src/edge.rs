@@ -14,7 +14,7 @@ use crate::{Body, Cluster, Command, ComponentKind, Entry, Fault, Pid};
 pub enum HttpAnswer {
     /// A complete response.
     Response(Response),
-    /// An open watch. Read its events with [`Cluster::take_outside`].
+    /// An open watch. Read its events with [`Cluster::take_http_watch_events`].
     Watch(HttpWatch),
 }
 
@@ -89,7 +89,7 @@ impl Cluster {
     }
 
     /// Drains the encoded events of all open HTTP watches.
-    pub fn take_outside(&mut self) -> Vec<(WatchId, Vec<u8>)> {
+    pub fn take_http_watch_events(&mut self) -> Vec<(WatchId, Vec<u8>)> {
         let mut lines = Vec::new();
         for (id, events) in &mut self.outside {
             let Some(stream) = self.streams.get(id) else { continue };
@@ -109,7 +109,7 @@ impl Cluster {
     }
 
     /// Closes an external watch.
-    pub fn close_outside(&mut self, id: WatchId) {
+    pub fn close_external_watch(&mut self, id: WatchId) {
         self.routes.remove(&id);
         self.outside.remove(&id);
         self.streams.remove(&id);

@@ -35,7 +35,7 @@ use sim::Queue;
 
 pub use cloud_controller_manager::Cloud;
 pub use command::{Command, Entry, LogError, read_log, write_log};
-pub use config::{Config, NodeGroup, Parts, Provider, SchedulerConfig};
+pub use config::{Components, Config, NodeGroup, Provider, SchedulerConfig};
 pub use edge::{HttpAnswer, HttpWatch};
 pub use etcd::members::{MEMBERS_MAX, MemberState};
 pub use faults::{ComponentKind, Fault};
@@ -108,7 +108,7 @@ pub struct Cluster {
     /// The total number of requests from Pods, and the number that failed.
     asked: (u64, u64),
     /// Buffered Pod lifecycle events.
-    moments: std::collections::VecDeque<kubelet::Moment>,
+    moments: std::collections::VecDeque<kubelet::PodEvent>,
     /// The Pods that back cluster add-ons, by IP address.
     system_pods: BTreeMap<network::IpAddr, traffic::SystemPod>,
     /// The state of metrics-server, while it runs.
@@ -156,7 +156,7 @@ impl Cluster {
 
     /// Returns the last lines of a container's log, or of the previous instance's log if the
     /// current one is empty.
-    pub fn last_words(&self, pod: &api::Key, container: &str, lines: usize) -> Option<String> {
+    pub fn log_tail(&self, pod: &api::Key, container: &str, lines: usize) -> Option<String> {
         let object = self.server.get(Pod::INFO, &pod.namespace, &pod.name)?;
         let process = self.process(ComponentKind::Kubelet, &object.get::<Pod>()?.spec.node_name)?;
         let Body::Kubelet(kubelet) = &process.body else { return None };
@@ -240,7 +240,7 @@ impl Cluster {
 
     /// Drains the recorded requests from Pods and external clients, in time order. Only the newest
     /// are kept, with a larger limit for failed ones.
-    pub fn take_heard(&mut self) -> Vec<RequestRecord> {
+    pub fn take_request_records(&mut self) -> Vec<RequestRecord> {
         let mut all: Vec<RequestRecord> =
             self.succeeded.drain(..).chain(self.lost.drain(..)).collect();
         base::sort::by_key(&mut all, |record| record.at);
@@ -253,7 +253,7 @@ impl Cluster {
     }
 
     /// Drains the buffered Pod lifecycle events. On overflow, only the newest are kept.
-    pub fn take_moments(&mut self) -> Vec<kubelet::Moment> {
+    pub fn take_pod_events(&mut self) -> Vec<kubelet::PodEvent> {
         self.moments.drain(..).collect()
     }
 

@@ -217,7 +217,7 @@ impl Cluster {
                     response
                 }
                 HttpAnswer::Watch(watch) => {
-                    self.close_outside(watch.id);
+                    self.close_external_watch(watch.id);
                     plain(400, "a watch must use the GET method".into())
                 }
             },

@@ -241,7 +241,7 @@ impl Cluster {
     }
 
     /// Returns the current kubeconfig context and its namespace.
-    pub fn terminal_place(&self) -> (Str, Str) {
+    pub fn terminal_context(&self) -> (Str, Str) {
         (self.terminals.home.context().into(), self.terminals.home.namespace())
     }
 

@@ -11,7 +11,7 @@ use api::Kind as _;
 use api::core::v1::Pod;
 use base::{BTreeMap, Duration, Rng, Str};
 use kube_proxy::Proxy;
-use kubelet::{LifecycleEvent, Moment};
+use kubelet::{LifecycleEvent, PodEvent};
 use network::journey::Step;
 use network::tables::Ruleset;
 use network::{
@@ -140,7 +140,7 @@ impl Cluster {
             },
             // In-cluster watches get the initial events, and then the stream ends.
             HttpAnswer::Watch(watch) => {
-                self.close_outside(watch.id);
+                self.close_external_watch(watch.id);
                 HttpResponse::new(200, text(&watch.first))
             }
         }
@@ -219,9 +219,9 @@ impl Cluster {
         let changes = match &mut process.body {
             Body::Kubelet(kubelet) => {
                 let few = self.moments.len() < MOMENTS_MAX / 2;
-                let new = kubelet.take_moments().into_iter();
+                let new = kubelet.take_pod_events().into_iter();
                 let should_record =
-                    |one: &Moment| few || !matches!(one.what, LifecycleEvent::Probed(_));
+                    |one: &PodEvent| few || !matches!(one.what, LifecycleEvent::Probed(_));
                 self.moments.extend(new.filter(should_record));
                 let excess = self.moments.len().saturating_sub(MOMENTS_MAX);
                 self.moments.drain(..excess);

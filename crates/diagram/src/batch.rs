@@ -7,12 +7,12 @@
 use std::rc::Rc;
 
 use crate::marks::DEFS;
-use crate::pen::{Painter, Shape, n};
+use crate::painter::{Painter, Shape, n};
 use crate::scene::{Figure, Part, Scene};
 use crate::shapes::CHIP;
 
 /// The number of chips from which they are batched.
-pub const CROWD_FROM: usize = 150;
+pub const BATCH_FROM: usize = 150;
 /// The CSS class of every batched path.
 pub const CHIPS: &str = "chips";
 
@@ -26,7 +26,7 @@ struct Chip<'a> {
 
 impl Chip<'_> {
     fn of(figure: &Figure) -> Option<Chip<'_>> {
-        let [Shape::Glyph { name, x, y, w, h, .. }] = figure.ink.as_slice() else { return None };
+        let [Shape::Glyph { name, x, y, w, h, .. }] = figure.shapes.as_slice() else { return None };
         // A symbol keeps its aspect ratio and is centered in its box.
         let times = (w / CHIP.0).min(h / CHIP.1);
         let (dx, dy) = ((w - times * CHIP.0) / 2.0, (h - times * CHIP.1) / 2.0);
@@ -43,7 +43,7 @@ impl Scene {
     /// Returns the parts to render. If there are many chips, consecutive ones are merged into one
     /// part.
     pub fn merged(&self) -> Vec<Part> {
-        if self.parts.iter().filter_map(Chip::in_part).count() < CROWD_FROM {
+        if self.parts.iter().filter_map(Chip::in_part).count() < BATCH_FROM {
             return self.parts.clone();
         }
         let is_chip = |part: &Part| Chip::in_part(part).is_some();
@@ -64,17 +64,17 @@ impl Scene {
 /// Merges chips into one path per stroke of each symbol and scale.
 fn merge(run: &[Part]) -> Part {
     let mut chips: Vec<Chip> = run.iter().filter_map(Chip::in_part).collect();
-    let mut pen = Painter::default();
+    let mut painter = Painter::default();
     while let Some(look) = chips.first().map(|chip| chip.look) {
         let alike = chips.extract_if(.., |chip| chip.look == look);
         let places: Vec<String> =
             alike.map(|Chip { at: (x, y), .. }| format!("M{} {}", n(x), n(y))).collect();
         for (class, d) in strokes(look.0) {
             let d = scaled(d, look.1);
-            pen.path(places.join(&d) + &d, format!("{CHIPS} {class}"));
+            painter.path(places.join(&d) + &d, format!("{CHIPS} {class}"));
         }
     }
-    Part::Loose(Rc::new(pen.ink))
+    Part::Loose(Rc::new(painter.shapes))
 }
 
 /// Returns the classes and path data of each stroke of a chip's symbol. The path data is relative,
@@ -129,7 +129,7 @@ mod tests {
                 let pod = Rc::new(item(&format!("pod/{node}-{slot}"), Kind::Pod, None));
                 let mark = if slot == 0 { StatusIcon::Failed } else { StatusIcon::Ready };
                 let at = [x + 4.0, f64::from(slot) * 20.0, CHIP.0, CHIP.1, 7.0];
-                scene.item(&pod, at, "capsule", |pen| pen.chip(0.0, 0.0, mark));
+                scene.item(&pod, at, "capsule", |painter| painter.chip(0.0, 0.0, mark));
             }
         }
         scene
@@ -143,8 +143,8 @@ mod tests {
     fn batches_the_chips_of_a_node_into_one_path_per_stroke() {
         let merged = nodes(15).merged();
         assert_eq!(merged.len(), 2 * 15);
-        let Part::Loose(ink) = &merged[3] else { panic!("{:?}", merged[3]) };
-        let paths = ink.iter().map(|ink| match ink {
+        let Part::Loose(shapes) = &merged[3] else { panic!("{:?}", merged[3]) };
+        let paths = shapes.iter().map(|shapes| match shapes {
             Shape::Path { d, class } => (&**class, d.matches('M').count(), d.split('m').next()),
             other => panic!("{other:?}"),
         });

@@ -8,7 +8,7 @@ use i18n::t;
 use protocol::{GoalMarker, Item, Key, Kind, State, StatusIcon};
 
 use crate::board::Board;
-use crate::pen::{Shape, n};
+use crate::painter::{Shape, n};
 use crate::scene::{Figure, Part, Scene};
 
 /// The key prefix of outlines.
@@ -60,7 +60,7 @@ fn outline(kind: Kind, name: &str, parent: Option<Key>, number: u32) -> Item {
         tags: Vec::new(),
         spans: Vec::new(),
         facts: Vec::new(),
-        ties: Vec::new(),
+        edges: Vec::new(),
     }
 }
 
@@ -99,7 +99,7 @@ pub fn mark(scene: &mut Scene, board: &Board) {
         {
             let figure = Rc::make_mut(figure);
             figure.class = format!("{} wanted", figure.class).into();
-            figure.ink.extend(plus(figure));
+            figure.shapes.extend(plus(figure));
         }
     }
     for aim in &*board.aims {
@@ -107,14 +107,14 @@ pub fn mark(scene: &mut Scene, board: &Board) {
         let Some(figure) = scene.figure(key).cloned() else { continue };
         let (right, top) = (figure.x + figure.w + 2.0, figure.y - 2.0);
         let d = format!("M{} {1}H{2}V{3}Z", n(right - FLAG), n(top), n(right), n(top + FLAG));
-        scene.pen().path(d, "flag");
+        scene.painter().path(d, "flag");
     }
 }
 
 /// Returns a plus sign for a Pod outline, positioned where the status icon would be.
 fn plus(figure: &Figure) -> Option<Shape> {
     let is_pod = figure.item.as_ref().is_some_and(|item| item.kind == Kind::Pod);
-    let [left, ..] = figure.ink.iter().find_map(Shape::text_box).filter(|_| is_pod)?;
+    let [left, ..] = figure.shapes.iter().find_map(Shape::text_box).filter(|_| is_pod)?;
     let (arm, gap) = if figure.h > 36.0 { (4.5, 15.0) } else { (3.5, 10.5) };
     let (x, y) = (left - gap, figure.h / 2.0);
     let d = format!("M{} {}h{}M{} {}v{}", n(x - arm), n(y), arm * 2.0, n(x), n(y - arm), arm * 2.0);
@@ -187,10 +187,10 @@ mod tests {
         let flags = |aims: Vec<GoalMarker>| {
             let scene = layout(View::Deployment, &self::aims(aims, web()), SIZE);
             let loose = scene.parts.iter().filter_map(|part| match part {
-                Part::Loose(ink) => Some(ink.iter()),
+                Part::Loose(shapes) => Some(shapes.iter()),
                 Part::Figure(_) => None,
             });
-            let is_flag = |ink: &&crate::pen::Shape| matches!(ink, crate::pen::Shape::Path { class, .. } if class == "flag");
+            let is_flag = |shapes: &&crate::painter::Shape| matches!(shapes, crate::painter::Shape::Path { class, .. } if class == "flag");
             loose.flatten().filter(is_flag).count()
         };
         assert_eq!(

@@ -22,7 +22,7 @@ pub fn item(key: &str, kind: Kind, parent: Option<&str>) -> Item {
         tags: vec![],
         spans: vec![],
         facts: vec![],
-        ties: vec![],
+        edges: vec![],
     }
 }
 
@@ -53,7 +53,7 @@ pub fn reworded(board: &Board, words: &str) -> Board {
         put(&mut item.name);
         put(&mut item.state.note);
         item.gauges.iter_mut().for_each(|gauge| put(&mut gauge.text));
-        item.ties.iter_mut().for_each(|tie| put(&mut tie.word));
+        item.edges.iter_mut().for_each(|tie| put(&mut tie.word));
         for tag in &mut item.tags {
             put(&mut tag.value);
             // A Service's tag keys are fixed, not user-controlled.

@@ -6,7 +6,7 @@ use base::BTreeMap;
 use protocol::{Item, Kind, Pulse, Tone};
 
 use crate::cells::Cells;
-use crate::pen::{Class, Painter, Shape};
+use crate::painter::{Class, Painter, Shape};
 use crate::text::width_of;
 
 /// The space available to a diagram.
@@ -38,7 +38,7 @@ pub struct Figure {
     /// The CSS classes of the SVG group.
     pub class: Class,
     /// The shapes, relative to the figure's top-left corner.
-    pub ink: Vec<Shape>,
+    pub shapes: Vec<Shape>,
 }
 
 /// One layer of a scene.
@@ -74,7 +74,7 @@ pub struct Scene {
     pub ways: Vec<Way>,
     /// The grid cells, for diagrams that have a grid.
     pub cells: Option<Rc<Cells>>,
-    pen: Painter,
+    painter: Painter,
     /// The boxes that hide pulses, as left, top, right and bottom.
     covers: Vec<[f64; 4]>,
     index: BTreeMap<Rc<str>, usize>,
@@ -93,7 +93,7 @@ pub(crate) fn far((x, y): (f64, f64), dx: f64, dy: f64) -> Option<f64> {
 
 impl Figure {
     /// Returns the center point.
-    pub fn centre(&self) -> (f64, f64) {
+    pub fn center(&self) -> (f64, f64) {
         (self.x + self.w / 2.0, self.y + self.h / 2.0)
     }
 
@@ -105,13 +105,13 @@ impl Figure {
 
 impl Scene {
     /// Returns the painter for shapes that belong to no item. It draws on top of everything so far.
-    pub fn pen(&mut self) -> &mut Painter {
-        &mut self.pen
+    pub fn painter(&mut self) -> &mut Painter {
+        &mut self.painter
     }
 
     fn flush(&mut self) {
-        if !self.pen.ink.is_empty() {
-            self.parts.push(Part::Loose(Rc::new(std::mem::take(&mut self.pen.ink))));
+        if !self.painter.shapes.is_empty() {
+            self.parts.push(Part::Loose(Rc::new(std::mem::take(&mut self.painter.shapes))));
         }
     }
 
@@ -121,15 +121,15 @@ impl Scene {
         item: &Rc<Item>,
         [x, y, w, h, r]: [f64; 5],
         class: impl Into<Class>,
-        ink: impl FnOnce(&mut Painter),
+        shapes: impl FnOnce(&mut Painter),
     ) {
         self.flush();
-        let mut pen = Painter::default();
-        ink(&mut pen);
+        let mut painter = Painter::default();
+        shapes(&mut painter);
         self.index.insert(Rc::from(item.key.as_str()), self.parts.len());
         let item = Some(item.clone());
         let class = class.into();
-        let figure = Figure { item, run: None, x, y, w, h, r, class, ink: pen.ink };
+        let figure = Figure { item, run: None, x, y, w, h, r, class, shapes: painter.shapes };
         self.parts.push(Part::Figure(Rc::new(figure)));
     }
 
@@ -137,11 +137,12 @@ impl Scene {
     pub fn act(&mut self, x: f64, y: f64, w: f64, label: &str, line: &str) {
         const H: f64 = 28.0;
         self.flush();
-        let mut pen = Painter::default();
-        pen.rect(0.0, 0.0, w, H, 8.0, "act");
-        pen.text(w / 2.0, 18.5, crate::text::fit(label, w - 12.0, "t13 b"), "t13 b m acc");
+        let mut painter = Painter::default();
+        painter.rect(0.0, 0.0, w, H, 8.0, "act");
+        painter.text(w / 2.0, 18.5, crate::text::fit(label, w - 12.0, "t13 b"), "t13 b m acc");
         let (run, class) = (Some(line.to_owned()), Class::Borrowed("press"));
-        let figure = Figure { item: None, run, x, y, w, h: H, r: 8.0, class, ink: pen.ink };
+        let figure =
+            Figure { item: None, run, x, y, w, h: H, r: 8.0, class, shapes: painter.shapes };
         self.parts.push(Part::Figure(Rc::new(figure)));
     }
 
@@ -149,12 +150,13 @@ impl Scene {
     pub fn link(&mut self, right: f64, base: f64, label: &str, line: &str) {
         const H: f64 = 24.0;
         self.flush();
-        let (mut pen, w) = (Painter::default(), width_of(label, "t12 b") + 16.0);
-        pen.rect(0.0, 0.0, w, H, 4.0, "hit");
-        pen.text(w - 8.0, 16.5, label, "t12 b e acc");
+        let (mut painter, w) = (Painter::default(), width_of(label, "t12 b") + 16.0);
+        painter.rect(0.0, 0.0, w, H, 4.0, "hit");
+        painter.text(w - 8.0, 16.5, label, "t12 b e acc");
         let (run, class) = (Some(line.to_owned()), Class::Borrowed("press"));
         let (x, y) = (right + 8.0 - w, base - 16.5);
-        let figure = Figure { item: None, run, x, y, w, h: H, r: 4.0, class, ink: pen.ink };
+        let figure =
+            Figure { item: None, run, x, y, w, h: H, r: 4.0, class, shapes: painter.shapes };
         self.parts.push(Part::Figure(Rc::new(figure)));
     }
 
@@ -181,7 +183,7 @@ impl Scene {
 
     /// Draws a line between two items and registers it as a route for pulses.
     pub fn way(&mut self, from: &str, to: &str, points: &[(f64, f64)], class: impl Into<Class>) {
-        self.pen.line(points, class);
+        self.painter.line(points, class);
         self.route_only(from, to, points);
     }
 
@@ -216,12 +218,12 @@ impl Scene {
     fn shorten(&mut self) {
         let mut texts: Vec<(usize, usize, [f64; 4])> = Vec::new();
         for at in 0..self.parts.len() {
-            let (x, y, w, ink) = self.place(at);
-            for (i, ink) in ink.iter_mut().enumerate() {
-                let Some(seen) = ink.text_box() else { continue };
+            let (x, y, w, shapes) = self.place(at);
+            for (i, shapes) in shapes.iter_mut().enumerate() {
+                let Some(seen) = shapes.text_box() else { continue };
                 let [l, t, r, b] = if seen[0] < -1.0 || seen[2] > w + 1.0 {
-                    ink.shorten(0.0, w);
-                    ink.text_box().unwrap_or(seen)
+                    shapes.shorten(0.0, w);
+                    shapes.text_box().unwrap_or(seen)
                 } else {
                     seen
                 };
@@ -245,10 +247,10 @@ impl Scene {
     /// Returns a part's position, width and shapes.
     fn place(&mut self, at: usize) -> (f64, f64, f64, &mut [Shape]) {
         match &mut self.parts[at] {
-            Part::Loose(ink) => (0.0, 0.0, self.w, Rc::make_mut(ink).as_mut_slice()),
+            Part::Loose(shapes) => (0.0, 0.0, self.w, Rc::make_mut(shapes).as_mut_slice()),
             Part::Figure(figure) => {
                 let figure = Rc::make_mut(figure);
-                (figure.x, figure.y, figure.w, &mut figure.ink)
+                (figure.x, figure.y, figure.w, &mut figure.shapes)
             }
         }
     }
@@ -257,8 +259,8 @@ impl Scene {
     /// if it can.
     fn border(&mut self, a: &(usize, usize, [f64; 4]), b: &(usize, usize, [f64; 4])) -> f64 {
         let anchor = |scene: &mut Scene, text: &(usize, usize, [f64; 4])| {
-            let (x, _, _, ink) = scene.place(text.0);
-            ink[text.1].anchor() + x
+            let (x, _, _, shapes) = scene.place(text.0);
+            shapes[text.1].anchor() + x
         };
         let (from, to) = (anchor(self, a), anchor(self, b));
         let middle = (from + to) / 2.0;
@@ -274,9 +276,9 @@ impl Scene {
         if text.2[0] >= left && text.2[2] <= right {
             return;
         }
-        let (x, y, _, ink) = self.place(text.0);
-        ink[text.1].shorten(left - x, right - x);
-        if let Some([l, t, r, b]) = ink[text.1].text_box() {
+        let (x, y, _, shapes) = self.place(text.0);
+        shapes[text.1].shorten(left - x, right - x);
+        if let Some([l, t, r, b]) = shapes[text.1].text_box() {
             text.2 = [l + x, t + y, r + x, b + y];
         }
     }
@@ -316,7 +318,7 @@ impl Scene {
             }
             let between = self.between(a, b);
             if between.is_empty() {
-                points.extend([a.centre(), b.centre()]);
+                points.extend([a.center(), b.center()]);
             }
             points.extend(between);
         }
@@ -369,13 +371,13 @@ impl Scene {
                 Tone::Request => "dot tone-request",
                 Tone::Failed => "dot tone-failed",
             };
-            scene.pen.circle(x, y, 5.0, class);
+            scene.painter.circle(x, y, 5.0, class);
         }
         for (x, y, word, line) in write_markers {
             let half = width_of(word, "t12 b") / 2.0 + 8.0;
-            scene.pen.across(line, x, y, "lit");
-            scene.pen.rect(x - half, y - 11.0, 2.0 * half, 22.0, 4.0, "ticketf");
-            scene.pen.text(x, y + 4.5, word, "t12 b m tickett");
+            scene.painter.across(line, x, y, "lit");
+            scene.painter.rect(x - half, y - 11.0, 2.0 * half, 22.0, 4.0, "ticketf");
+            scene.painter.text(x, y + 4.5, word, "t12 b m tickett");
         }
         scene.flush();
         scene
@@ -471,9 +473,9 @@ impl Scene {
         let mut items = self.figures().filter(|figure| figure.item.is_some());
         let Some(from) = key.and_then(|key| self.figure(key)) else { return items.next() };
         let current = from.item.as_ref()?;
-        let (x, y) = from.centre();
+        let (x, y) = from.center();
         let score = |figure: &Figure| {
-            let (px, py) = figure.centre();
+            let (px, py) = figure.center();
             far((px - x, py - y), dx, dy)
         };
         items
@@ -496,12 +498,13 @@ impl Scene {
         let mut texts: Vec<([f64; 4], String)> = Vec::new();
         let mut faults = Vec::new();
         for part in &self.parts {
-            let (x, y, w, ink) = match part {
-                Part::Loose(ink) => (0.0, 0.0, self.w, ink.as_slice()),
-                Part::Figure(figure) => (figure.x, figure.y, figure.w, figure.ink.as_slice()),
+            let (x, y, w, shapes) = match part {
+                Part::Loose(shapes) => (0.0, 0.0, self.w, shapes.as_slice()),
+                Part::Figure(figure) => (figure.x, figure.y, figure.w, figure.shapes.as_slice()),
             };
-            for ink in ink {
-                let (Some([l, t, r, b]), Shape::Text { runs, .. }) = (ink.text_box(), ink) else {
+            for shapes in shapes {
+                let (Some([l, t, r, b]), Shape::Text { runs, .. }) = (shapes.text_box(), shapes)
+                else {
                     continue;
                 };
                 let words: String = runs.iter().map(|run| run.text.as_str()).collect();
@@ -556,20 +559,21 @@ mod tests {
     const SIZE: Size = Size { w: 200.0, h: 100.0 };
 
     fn words(scene: &Scene) -> Vec<&str> {
-        let ink = scene.parts.iter().flat_map(|part| match part {
-            Part::Loose(ink) => ink.iter(),
-            Part::Figure(figure) => figure.ink.iter(),
+        let shapes = scene.parts.iter().flat_map(|part| match part {
+            Part::Loose(shapes) => shapes.iter(),
+            Part::Figure(figure) => figure.shapes.iter(),
         });
-        let runs = ink
-            .filter_map(|ink| if let Shape::Text { runs, .. } = ink { Some(runs) } else { None });
+        let runs = shapes.filter_map(|shapes| {
+            if let Shape::Text { runs, .. } = shapes { Some(runs) } else { None }
+        });
         runs.flatten().map(|run| run.text.as_str()).collect()
     }
 
     #[test]
     fn the_longer_of_two_overlapping_texts_is_shortened() {
         let mut scene = Scene::default();
-        scene.pen().text(0.0, 20.0, "a name that is much too long for it", "t12");
-        scene.pen().text(200.0, 20.0, "3 pods", "t12 e");
+        scene.painter().text(0.0, 20.0, "a name that is much too long for it", "t12");
+        scene.painter().text(200.0, 20.0, "3 pods", "t12 e");
         scene.h = SIZE.h;
         scene.close(SIZE);
         assert_eq!(scene.faults(), [""; 0]);
@@ -580,8 +584,8 @@ mod tests {
     fn text_is_shortened_to_fit_its_item() {
         let mut scene = Scene::default();
         let pod = Rc::new(item("pod/a", Kind::Pod, None));
-        scene.item(&pod, [10.0, 10.0, 60.0, 20.0, 4.0], "capsule", |pen| {
-            pen.text(30.0, 14.0, "wider than its capsule", "t12 m");
+        scene.item(&pod, [10.0, 10.0, 60.0, 20.0, 4.0], "capsule", |painter| {
+            painter.text(30.0, 14.0, "wider than its capsule", "t12 m");
         });
         scene.h = SIZE.h;
         scene.close(SIZE);
@@ -636,9 +640,12 @@ mod tests {
         };
         let dots = |tone| {
             let still = scene.still(&[pulse(tone)]);
-            let Some(Part::Loose(ink)) = still.parts.last() else { return Vec::new() };
-            ink.iter()
-                .filter_map(|ink| if let Shape::Circle { x, .. } = ink { Some(*x) } else { None })
+            let Some(Part::Loose(shapes)) = still.parts.last() else { return Vec::new() };
+            shapes
+                .iter()
+                .filter_map(
+                    |shapes| if let Shape::Circle { x, .. } = shapes { Some(*x) } else { None },
+                )
                 .collect()
         };
         assert_eq!(dots(Tone::Request), [50.0]);

@@ -3,7 +3,7 @@
 use protocol::{Item, StatusIcon};
 
 use crate::marks::mark_name;
-use crate::pen::{Painter, n};
+use crate::painter::{Painter, n};
 use crate::text::{begin, fit, width_of};
 
 /// The size of a chip, the compact icon used when there are many Pods.
@@ -13,7 +13,7 @@ pub const CHIP_PITCH: (f64, f64) = (25.0, 18.0);
 
 /// Options for drawing a Pod.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct PodLook<'a> {
+pub struct PodStyle<'a> {
     /// An optional second line of text.
     pub word: Option<&'a str>,
     /// Whether the second line reports an error.
@@ -28,7 +28,7 @@ pub struct PodLook<'a> {
 
 impl Painter {
     /// Draws a Pod as a capsule with its status icon and name.
-    pub fn pod(&mut self, x: f64, y: f64, w: f64, h: f64, item: &Item, look: PodLook<'_>) {
+    pub fn pod(&mut self, x: f64, y: f64, w: f64, h: f64, item: &Item, look: PodStyle<'_>) {
         let mark = item.state.mark;
         let selected = if look.own && mark == StatusIcon::Ready { " sel" } else { "" };
         self.rect(x, y, w, h, h / 2.0, format!("pod p-{}{selected}", mark_name(mark)));
@@ -241,9 +241,9 @@ impl Painter {
     }
 
     /// Draws an access mode as pins: one for a single node, several for many nodes.
-    pub fn pins(&mut self, centre: f64, y: f64, count: usize, class: &'static str) {
+    pub fn pins(&mut self, center: f64, y: f64, count: usize, class: &'static str) {
         for i in 0..count {
-            let x = centre + (i as f64 - (count as f64 - 1.0) / 2.0) * 14.0;
+            let x = center + (i as f64 - (count as f64 - 1.0) / 2.0) * 14.0;
             self.circle(x, y, 4.0, class);
         }
     }
@@ -269,16 +269,16 @@ impl Painter {
     }
 
     /// Draws a centered tag for a label or value, at most `most` wide. Returns its width.
-    pub fn tag(&mut self, centre: f64, y: f64, most: f64, text: &str, class: &str) -> f64 {
+    pub fn tag(&mut self, center: f64, y: f64, most: f64, text: &str, class: &str) -> f64 {
         let text = fit(text, most - 20.0, "t15 mono b");
         let w = width_of(&text, "t15 mono b") + 20.0;
-        self.rect(centre - w / 2.0, y, w, 28.0, 4.0, format!("tag {class}"));
+        self.rect(center - w / 2.0, y, w, 28.0, 4.0, format!("tag {class}"));
         let words = match class {
             "on" => "ont",
             "no" => "not",
             _ => "",
         };
-        self.text(centre, y + 19.0, text, format!("t15 mono b m {words}"));
+        self.text(center, y + 19.0, text, format!("t15 mono b m {words}"));
         w
     }
 

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use protocol::Answer;
 
 use crate::marks::{DEFS, mark_name};
-use crate::pen::{Shape, n};
+use crate::painter::{Shape, n};
 use crate::scene::{Part, Scene};
 
 /// Renders a scene with its summary as the headline. `style` is the CSS for its classes. User text
@@ -39,7 +39,7 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
     }
     for part in &scene.parts {
         match part {
-            Part::Loose(ink) => ink.iter().for_each(|ink| put(&mut out, ink)),
+            Part::Loose(shapes) => shapes.iter().for_each(|shapes| put(&mut out, shapes)),
             Part::Figure(figure) => {
                 let (x, y) = (n(figure.x), n(figure.y));
                 let class = escaped(&figure.class);
@@ -47,7 +47,7 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
                     &mut out,
                     format_args!("<g class=\"{class}\" transform=\"translate({x} {y})\">"),
                 );
-                figure.ink.iter().for_each(|ink| put(&mut out, ink));
+                figure.shapes.iter().for_each(|shapes| put(&mut out, shapes));
                 out.push_str("</g>");
             }
         }
@@ -57,12 +57,12 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
 
 /// Renders shapes as SVG elements, for a document that already contains the symbols. `title` is the
 /// tooltip.
-pub fn markup(title: &str, ink: &[Shape]) -> String {
+pub fn markup(title: &str, shapes: &[Shape]) -> String {
     let mut out = String::new();
     if !title.is_empty() {
         write(&mut out, format_args!("<title>{}</title>", escaped(title)));
     }
-    ink.iter().for_each(|ink| put(&mut out, ink));
+    shapes.iter().for_each(|shapes| put(&mut out, shapes));
     out
 }
 
@@ -70,8 +70,8 @@ fn write(out: &mut String, what: std::fmt::Arguments<'_>) {
     out.write_fmt(what).expect("writing to a String cannot fail");
 }
 
-fn put(out: &mut String, ink: &Shape) {
-    match ink {
+fn put(out: &mut String, shapes: &Shape) {
+    match shapes {
         Shape::Rect { x, y, w, h, r, class } => write(
             out,
             format_args!(
@@ -168,7 +168,7 @@ mod tests {
     #[test]
     fn user_text_is_escaped() {
         let mut scene = Scene::default();
-        scene.pen().text(10.0, 20.0, "<script>alert(1)</script>\u{1}", "t13");
+        scene.painter().text(10.0, 20.0, "<script>alert(1)</script>\u{1}", "t13");
         scene.close(Size { w: 900.0, h: 400.0 });
         let answer =
             Answer { mark: StatusIcon::Failed, text: "a \"b\" & <c>".into(), ..Answer::default() };

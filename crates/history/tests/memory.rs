@@ -32,10 +32,10 @@ fn kept(nodes: usize, pods: usize, clients: usize) -> (usize, usize) {
         bench.cluster.command(Command::Terminal(line.into()));
     }
     bench.cluster.run_for(Duration::mins(1));
-    bench.cluster.take_heard();
+    bench.cluster.take_request_records();
     let past = RunHistory::new(&bench.cluster, "main");
     bench.cluster.run_for(Duration::mins(1));
-    bench.cluster.take_heard();
+    bench.cluster.take_request_records();
     let (said, with) = (past.bytes(), used());
     drop(past);
     (with - used(), said)

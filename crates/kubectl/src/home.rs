@@ -130,7 +130,7 @@ impl Home {
             let Some(certificate) = Certificate::of_pem(text.as_bytes()) else {
                 return fail("tls: failed to find any PEM data in certificate input");
             };
-            if !certificate.is_sealed {
+            if !certificate.is_cluster_signed {
                 return fail("You must be logged in to the server (Unauthorized)");
             }
             let subject = &certificate.subject;

@@ -110,7 +110,7 @@ pub enum Trust {
     /// Certificates signed by a CA given on the command line.
     Given,
     /// Any certificate, as with `curl -k`.
-    Anybody,
+    AnyCertificate,
 }
 
 /// The response to a [`Question`].

@@ -47,7 +47,7 @@ pub use config::{NodeConfig, Times};
 pub use kubelet::Kubelet;
 pub use runtime::probe::{Kind as Probe, Probed};
 pub use runtime::{
-    DefaultResponse, Image, ImageRegistry, LifecycleEvent, LogOptions, Moment, PodIpChange,
+    DefaultResponse, Image, ImageRegistry, LifecycleEvent, LogOptions, PodEvent, PodIpChange,
     Program, Server, Term,
 };
 pub use sessions::failure;

@@ -8,7 +8,7 @@ use base::{Duration, Instant, Str};
 use network::{IpAddr, Payload, Place, Reply, ResolvConf};
 
 use crate::kubelet::Kubelet;
-use runtime::machine::Moment;
+use runtime::machine::PodEvent;
 use runtime::{PodIpChange, Requests, Server};
 
 /// A response this slow could make a probe time out.
@@ -72,8 +72,8 @@ impl Kubelet {
     }
 
     /// Drains the recorded Pod lifecycle events.
-    pub fn take_moments(&mut self) -> Vec<Moment> {
-        self.machine.take_moments()
+    pub fn take_pod_events(&mut self) -> Vec<PodEvent> {
+        self.machine.take_pod_events()
     }
 
     /// Injects a crash with the given exit code. Returns `false` if the container is not running.

@@ -9,7 +9,7 @@ use crate::packet::{Payload, Protocol};
 use crate::request::{Call, Origin, To};
 
 /// The DNS query timeout.
-pub const PATIENCE: Duration = Duration::secs(5);
+pub const QUERY_TIMEOUT: Duration = Duration::secs(5);
 
 /// A DNS question.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub struct Question {
 pub fn call(from: Origin, server: Option<IpAddr>, questions: Vec<Question>) -> Call {
     let to = server.map_or(To::Resolver, To::Ip);
     let call = Call::new(from, to, 53, Payload::Connect);
-    Call { questions, protocol: Protocol::Udp, timeout: PATIENCE, ..call }
+    Call { questions, protocol: Protocol::Udp, timeout: QUERY_TIMEOUT, ..call }
 }
 
 /// Returns the reverse lookup name of an address, such as `1.0.96.10.in-addr.arpa.`

@@ -12,9 +12,9 @@ use crate::shards::Shards;
 /// The network topology of a cluster. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct Fabric {
-    nodes: Arc<BTreeMap<Str, NodeSite>>,
+    nodes: Arc<BTreeMap<Str, NodeLocation>>,
     node_of: Shards<IpAddr, Str>,
-    pods: Shards<IpAddr, PodSite>,
+    pods: Shards<IpAddr, PodLocation>,
     /// The host ports, by node name.
     host_ports: Arc<BTreeMap<Str, Vec<HostPort>>>,
     balancers: Arc<BTreeMap<IpAddr, Balancer>>,
@@ -24,7 +24,7 @@ pub struct Fabric {
 
 /// A node's addresses and zone.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub struct NodeSite {
+pub struct NodeLocation {
     /// The node's IP addresses. The first of each family is its source address.
     pub ips: Vec<IpAddr>,
     /// The zone, or an empty string.
@@ -33,7 +33,7 @@ pub struct NodeSite {
 
 /// A Pod's identity and location.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PodSite {
+pub struct PodLocation {
     /// The Pod's node.
     pub node: Str,
     /// The Pod's namespace.
@@ -57,7 +57,7 @@ pub struct Balancer {
 
 impl Fabric {
     /// Adds or updates a node.
-    pub fn set_node(&mut self, name: Str, site: NodeSite) {
+    pub fn set_node(&mut self, name: Str, site: NodeLocation) {
         self.remove_node(&name);
         for ip in &site.ips {
             self.node_of.insert(*ip, name.clone());
@@ -76,7 +76,7 @@ impl Fabric {
     }
 
     /// Returns a node by name.
-    pub fn node(&self, name: &str) -> Option<&NodeSite> {
+    pub fn node(&self, name: &str) -> Option<&NodeLocation> {
         self.nodes.get(name)
     }
 
@@ -91,7 +91,7 @@ impl Fabric {
     }
 
     /// Registers a Pod's IP address. Host-network Pods are not registered.
-    pub fn set_pod(&mut self, ip: IpAddr, site: PodSite) {
+    pub fn set_pod(&mut self, ip: IpAddr, site: PodLocation) {
         self.pods.insert(ip, site);
     }
 
@@ -119,7 +119,7 @@ impl Fabric {
     }
 
     /// Returns the Pod with the given IP address.
-    pub fn pod_at(&self, ip: IpAddr) -> Option<&PodSite> {
+    pub fn pod_at(&self, ip: IpAddr) -> Option<&PodLocation> {
         self.pods.get(&ip)
     }
 

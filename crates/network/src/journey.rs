@@ -8,7 +8,7 @@ use base::{Duration, Instant, Str};
 use core::net::{IpAddr, Ipv4Addr, SocketAddr};
 
 use crate::connection::Connection;
-use crate::dns::PATIENCE;
+use crate::dns::QUERY_TIMEOUT;
 use crate::evaluate::{Entry, Verdict, evaluate};
 use crate::packet::{HttpRequest, HttpResponse, Packet, Payload, Protocol};
 use crate::request::{Call, Origin, Reply, To, Trust, World};
@@ -283,12 +283,12 @@ impl Journey {
         let certificate = world.site.certificate(&arrival.place, greeted)?;
         let address = arrival.to.ip().to_string();
         let host = if greeted.is_empty() { address.as_str() } else { greeted };
-        let distrust = match self.call.trust {
-            Trust::Anybody => None,
+        let certificate_error = match self.call.trust {
+            Trust::AnyCertificate => None,
             trust => certificate.fault(host, world.now, trust == Trust::Given),
         };
-        let outcome = distrust.is_some().then_some(Outcome::Reset(arrival.to));
-        self.hop(Duration::ZERO, What::Greeted { certificate, distrust });
+        let outcome = certificate_error.is_some().then_some(Outcome::Reset(arrival.to));
+        self.hop(Duration::ZERO, What::TlsHandshake { certificate, certificate_error });
         outcome
     }
 
@@ -374,7 +374,7 @@ impl Journey {
                 Ok(arrival) => arrival,
                 Err(failure) => {
                     let refused = matches!(failure, Failure::Refused);
-                    let wait = if refused { Duration::ZERO } else { PATIENCE };
+                    let wait = if refused { Duration::ZERO } else { QUERY_TIMEOUT };
                     self.spent = self.spent + wait;
                     let why = if refused { NoAddress::Refused } else { NoAddress::Timeout };
                     failed = (Some(server), why);
@@ -520,7 +520,7 @@ impl Journey {
         if let Some(balancer) = fabric.balancer_at(to.ip()) {
             let fenced = !balancer.ranges.is_empty();
             if fenced && !balancer.ranges.iter().any(|range| range.contains(*client)) {
-                self.hop(Duration::ZERO, What::Fenced { at: *to, client: *client });
+                self.hop(Duration::ZERO, What::SourceBlocked { at: *to, client: *client });
                 return Err(Failure::Lost);
             }
             *client = balancer.sends_from.unwrap_or(*client);
@@ -624,7 +624,7 @@ fn preferred(from: &Origin, found: &[IpAddr]) -> IpAddr {
     same_family.or(found.first()).copied().unwrap_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED))
 }
 
-fn pod_place(site: &crate::fabric::PodSite, at: SocketAddr, protocol: Protocol) -> Place {
+fn pod_place(site: &crate::fabric::PodLocation, at: SocketAddr, protocol: Protocol) -> Place {
     let pod = Some((site.namespace.clone(), site.name.clone()));
     Place { node: site.node.clone(), pod, at, protocol }
 }

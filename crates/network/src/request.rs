@@ -43,7 +43,7 @@ pub enum To {
 pub enum Trust {
     /// Any certificate, like `curl -k` and kubelet probes.
     #[default]
-    Anybody,
+    AnyCertificate,
     /// Certificates from publicly trusted CAs.
     Public,
     /// Certificates from a CA that the client was given, as with `curl --cacert`.
@@ -94,7 +94,7 @@ impl Call {
             detail: true,
             resolver: None,
             server_name: None,
-            trust: Trust::Anybody,
+            trust: Trust::AnyCertificate,
         }
     }
 }
@@ -106,7 +106,7 @@ pub trait NodeTables {
 }
 
 /// The hosts inside and outside the cluster: their servers, name resolution and NetworkPolicies.
-pub trait Site {
+pub trait Environment {
     /// Looks up a name in the client's hosts file.
     fn hosts(&self, from: &Origin, name: &str) -> Option<Vec<IpAddr>>;
 
@@ -182,7 +182,7 @@ pub struct World<'a> {
     /// The network topology.
     pub fabric: &'a Fabric,
     /// The hosts and their servers.
-    pub site: &'a mut dyn Site,
+    pub site: &'a mut dyn Environment,
     /// The nodes' iptables rules.
     pub tables: &'a mut dyn NodeTables,
     /// The current virtual time.

@@ -1,8 +1,8 @@
 //! Tests request traces in a small two-node cluster.
 
 use super::*;
-use crate::dns::PATIENCE;
-use crate::fabric::{Balancer, NodeSite, PodSite};
+use crate::dns::QUERY_TIMEOUT;
+use crate::fabric::{Balancer, NodeLocation, PodLocation};
 use crate::packet::{HttpRequest, HttpResponse};
 use crate::tables::{Chain, Match, Rule, Ruleset, Sense, Table, Target};
 use crate::trace::What;
@@ -25,7 +25,7 @@ struct People<'a> {
     seen: &'a mut Vec<(String, IpAddr)>,
 }
 
-impl Site for People<'_> {
+impl Environment for People<'_> {
     fn hosts(&self, _: &Origin, name: &str) -> Option<Vec<IpAddr>> {
         (name == "localhost").then(|| vec!["127.0.0.1".parse().unwrap()])
     }
@@ -101,7 +101,7 @@ impl TestCluster {
     fn new() -> TestCluster {
         let mut fabric = Fabric::default();
         for (name, at) in [("node-1", "192.168.0.1"), ("node-2", "192.168.0.2")] {
-            fabric.set_node(name.into(), NodeSite { ips: vec![ip(at)], zone: "a".into() });
+            fabric.set_node(name.into(), NodeLocation { ips: vec![ip(at)], zone: "a".into() });
         }
         let pods = [
             ("node-1", "client", "10.244.1.2"),
@@ -110,7 +110,7 @@ impl TestCluster {
         ];
         for (node, name, at) in pods {
             let (node, namespace, name) = (node.into(), lit!("default"), name.into());
-            fabric.set_pod(ip(at), PodSite { node, namespace, name });
+            fabric.set_pod(ip(at), PodLocation { node, namespace, name });
         }
         let nodes = ["node-1".into()].into();
         fabric.set_balancer(ip("203.0.113.9"), Balancer { nodes, ..Balancer::default() });
@@ -251,7 +251,7 @@ fn a_cut_link_loses_dns_first() {
     lab.fabric.links.set_cut("node-2", "node-1", true);
     let want = "dial tcp: lookup web on 10.96.0.10:53: i/o timeout";
     let trace = check(&mut lab, client(), "web", 80, want);
-    assert_eq!(trace.latency, PATIENCE);
+    assert_eq!(trace.latency, QUERY_TIMEOUT);
     check(&mut lab, client(), "10.96.0.1", 80, "dial tcp 10.96.0.1:80: i/o timeout");
     lab.fabric.links.set_cut("node-1", "node-2", false);
     check(&mut lab, client(), "web", 80, "200 OK");
@@ -302,7 +302,7 @@ fn a_pod_reaches_a_node_port_of_another_node() {
     let mut lab = TestCluster::new();
     lab.fabric.set_pod(
         ip("10.244.2.9"),
-        PodSite { node: "node-2".into(), namespace: lit!("default"), name: lit!("other") },
+        PodLocation { node: "node-2".into(), namespace: lit!("default"), name: lit!("other") },
     );
     check(&mut lab, Origin::Pod(ip("10.244.2.9")), "192.168.0.1", 30080, "200 OK");
 }

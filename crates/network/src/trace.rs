@@ -72,7 +72,7 @@ pub enum What {
         node: Option<Str>,
     },
     /// A cloud load balancer blocked the client because of its source ranges.
-    Fenced {
+    SourceBlocked {
         /// The load balancer's address.
         at: SocketAddr,
         /// The client's IP address.
@@ -113,11 +113,11 @@ pub enum What {
         listening: bool,
     },
     /// The server presented its TLS certificate.
-    Greeted {
+    TlsHandshake {
         /// The certificate.
         certificate: Arc<Certificate>,
         /// The verification error, if any. The outcome is then [`Outcome::Reset`].
-        distrust: Option<CertificateError>,
+        certificate_error: Option<CertificateError>,
     },
     /// A DNS server's responses to the call's questions, in order.
     LookedUp(Vec<dns::Answer>),
@@ -212,7 +212,9 @@ impl Trace {
     /// Returns the server's certificate and its verification error, if any.
     pub fn certificate(&self) -> Option<(&Arc<Certificate>, Option<&CertificateError>)> {
         self.hops.iter().find_map(|hop| match &hop.what {
-            What::Greeted { certificate, distrust } => Some((certificate, distrust.as_ref())),
+            What::TlsHandshake { certificate, certificate_error } => {
+                Some((certificate, certificate_error.as_ref()))
+            }
             _ => None,
         })
     }
@@ -285,7 +287,7 @@ impl fmt::Display for What {
                 write!(f, "load balancer {at} picks node {node}")
             }
             What::Balance { at, node: None } => write!(f, "load balancer {at} has no healthy node"),
-            What::Fenced { at, client } => {
+            What::SourceBlocked { at, client } => {
                 write!(f, "load balancer {at} does not let {client} in")
             }
             What::Link { from, to, lost, cut } => {
@@ -305,9 +307,9 @@ impl fmt::Display for What {
             What::Arrive { place, listening: false, .. } => {
                 write!(f, "{place} has nothing listening on port {}", place.at.port())
             }
-            What::Greeted { certificate, distrust } => {
+            What::TlsHandshake { certificate, certificate_error } => {
                 write!(f, "the certificate of {}", certificate.subject)?;
-                distrust.as_ref().map_or(Ok(()), |why| write!(f, " is not taken: {why}"))
+                certificate_error.as_ref().map_or(Ok(()), |why| write!(f, " is not taken: {why}"))
             }
             What::LookedUp(answers) => {
                 let records = answers.iter().flat_map(|answer| &answer.answers);

@@ -224,7 +224,7 @@ MxRxo4w+Dg/czANlTLGpTHCCJhl2NA09
             assert_eq!(read.issuer.to_string(), "CN = kubernetes");
             assert_eq!((read.subject.common_name(), read.not_before), ("ana", Instant::START));
             assert_eq!((read.not_after - read.not_before).as_secs(), years * 365 * 86_400);
-            assert!(read.is_sealed && !read.is_authority);
+            assert!(read.is_cluster_signed && !read.is_authority);
         }
     }
 
@@ -234,14 +234,14 @@ MxRxo4w+Dg/czANlTLGpTHCCJhl2NA09
         let at = bytes.windows(3).position(|part| part == b"ana").expect("the name");
         bytes[at] = b'A';
         let read = Certificate::read(&bytes).expect("a certificate");
-        assert_eq!((read.subject.common_name(), read.is_sealed), ("Ana", false));
+        assert_eq!((read.subject.common_name(), read.is_cluster_signed), ("Ana", false));
     }
 
     #[test]
     fn the_authority_may_sign() {
         let bytes = authority(Instant::START, Instant::START + Duration::mins(60));
         let read = Certificate::read(&bytes).expect("a certificate");
-        assert!(read.is_authority && read.is_sealed && read.subject == read.issuer);
+        assert!(read.is_authority && read.is_cluster_signed && read.subject == read.issuer);
     }
 
     #[test]

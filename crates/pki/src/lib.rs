@@ -2,7 +2,7 @@
 //! tokens.
 //!
 //! Known deviations:
-//! - Signatures are keyless digests, which [`Certificate::is_sealed`] and [`token::claims`] verify.
+//! - Signatures are keyless digests, which [`Certificate::is_cluster_signed`] and [`token::claims`] verify.
 //!   Anyone can forge them. Real tools can parse these certificates and tokens, but reject their
 //!   signatures.
 //! - The only certificate extensions read are subject alternative names, key usages and the CA
@@ -54,7 +54,7 @@ pub struct Certificate {
     /// Whether this is a CA certificate.
     pub is_authority: bool,
     /// Whether the certificate has a valid simulated signature from the cluster CA.
-    pub is_sealed: bool,
+    pub is_cluster_signed: bool,
     /// The raw DER of the public key. The next fields hold the signed data and the signature.
     key_der: Vec<u8>,
     signed_der: Vec<u8>,
@@ -86,7 +86,7 @@ impl Certificate {
         let key_der = der::value(SEQUENCE, &[parts.content(SEQUENCE)?]);
         let found = parts.find(|part| part.0 == EXTENSIONS);
         let extensions = found.and_then(|part| only(part.1, SEQUENCE)).unwrap_or_default();
-        let is_sealed = signature == seal(signed);
+        let is_cluster_signed = signature == seal(signed);
         let names = alternative_names(extensions);
         let is_authority = extension(extensions, BASIC_CONSTRAINTS)
             .and_then(|value| only(value, SEQUENCE))
@@ -99,7 +99,7 @@ impl Certificate {
             not_before,
             not_after,
             is_authority,
-            is_sealed,
+            is_cluster_signed,
             key_der,
             signed_der: signed.to_vec(),
             signature,
@@ -110,7 +110,7 @@ impl Certificate {
     fn is_by(&self, other: &Certificate) -> bool {
         let sealed = seal(&[&self.signed_der[..], &other.key_der].concat());
         self.issuer == other.subject
-            && (self.is_sealed && other.is_sealed || self.signature == sealed)
+            && (self.is_cluster_signed && other.is_cluster_signed || self.signature == sealed)
     }
 
     /// Parses the first certificate in PEM text.

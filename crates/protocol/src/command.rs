@@ -47,13 +47,13 @@ pub struct Subscription {
     /// The object to focus on. With `None`, the worker chooses one.
     pub focus: Option<Key>,
     /// Grid options, for diagrams that have a grid.
-    pub sight: GridOptions,
+    pub grid_options: GridOptions,
 }
 
 impl Subscription {
     /// Creates a subscription with the default grid options.
     pub fn new(view: View, focus: Option<Key>) -> Subscription {
-        Subscription { view, focus, sight: GridOptions::default() }
+        Subscription { view, focus, grid_options: GridOptions::default() }
     }
 }
 

@@ -37,7 +37,7 @@ pub struct Stop {
 
 /// The change or request being followed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Story {
+pub struct FollowState {
     /// The command, or the requested URL.
     pub title: String,
     /// The steps, in order. Never empty.

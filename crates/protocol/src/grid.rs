@@ -31,14 +31,14 @@ pub struct GridBlock {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GridOptions {
     /// The property that determines a cell's shade.
-    pub colour: Colour,
+    pub colour: ColorBy,
     /// The property by which cells are grouped into blocks.
     pub group: Grouping,
 }
 
 /// The property that determines a cell's shade.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Colour {
+pub enum ColorBy {
     /// Health status.
     #[default]
     Status,

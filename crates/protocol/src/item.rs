@@ -197,7 +197,7 @@ pub struct Item {
     /// Further details, as name-value pairs.
     pub facts: Vec<Fact>,
     /// Edges to other items.
-    pub ties: Vec<Edge>,
+    pub edges: Vec<Edge>,
 }
 
 /// The kind of traffic that a [`Pulse`] represents, which determines its color.

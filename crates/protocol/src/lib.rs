@@ -25,8 +25,8 @@ mod view;
 pub use class::{ClassLink, ClassReport, Graded, Locks, Stopped};
 pub use command::{Clock, Command, Fault, Start, Subscription};
 pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, Hint, Template};
-pub use follow::{FollowCommand, Stop, Story};
-pub use grid::{Colour, Grid, GridBlock, GridOptions, Grouping};
+pub use follow::{FollowCommand, FollowState, Stop};
+pub use grid::{ColorBy, Grid, GridBlock, GridOptions, Grouping};
 pub use inspect::{
     Action, Cause, EventRow, Fact, Found, Hit, Inspection, Log, Section, UserAction, Verdict,
 };

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Answer, ClassReport, EditorMessage, Found, Grid, Inspection, Key, LessonCard, LessonState,
-    Micros, Op, Recording, Requests, Story, Subscription, Talk, TerminalMessage, TimeMessage,
+    Answer, ClassReport, EditorMessage, FollowState, Found, Grid, Inspection, Key, LessonCard,
+    LessonState, Micros, Op, Recording, Requests, Subscription, Talk, TerminalMessage, TimeMessage,
     Trace, View,
 };
 
@@ -187,7 +187,7 @@ pub enum Message {
         number: u32,
     },
     /// The state of Follow, sent at each step. `None` when Follow ends and the clock resumes.
-    Follow(Option<Box<Story>>),
+    Follow(Option<Box<FollowState>>),
     /// A message about history and branches.
     Time(TimeMessage),
     /// A share link.

@@ -29,6 +29,6 @@ pub use ::shell::{bytes, files};
 pub use container::{Container, ExecIo, Exit, Requests, Sandbox, Slot};
 pub use image::{Image, ImageRegistry, Reference};
 pub use log::LogOptions;
-pub use machine::{Disks, LifecycleEvent, Machine, Moment, PodIpChange};
+pub use machine::{Disks, LifecycleEvent, Machine, PodEvent, PodIpChange};
 pub use program::Program;
 pub use server::{DefaultResponse, Server, Term};

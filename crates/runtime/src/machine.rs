@@ -36,7 +36,7 @@ pub struct PodIpChange {
 
 /// A timestamped Pod lifecycle event that no API object records. Used by the UI's timelines.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct PodEvent {
     /// The time of the event.
     pub at: Instant,
     /// The Pod's namespace and name.
@@ -103,7 +103,7 @@ pub struct Machine {
     /// The Pod UID and time of each container exit. Drained by the kubelet.
     pub ended: Vec<(Str, Instant)>,
     changes: Vec<PodIpChange>,
-    moments: Vec<Moment>,
+    moments: Vec<PodEvent>,
     rng: Rng,
     node_ip: IpAddr,
     shared: Shared,
@@ -210,7 +210,7 @@ impl Machine {
     }
 
     /// Drains the recorded Pod lifecycle events.
-    pub fn take_moments(&mut self) -> Vec<Moment> {
+    pub fn take_pod_events(&mut self) -> Vec<PodEvent> {
         std::mem::take(&mut self.moments)
     }
 
@@ -264,7 +264,7 @@ impl Machine {
         }
         sandbox.ready = false;
         let pod = (sandbox.namespace.clone(), sandbox.name.clone());
-        self.moments.push(Moment { at: now, pod, what: LifecycleEvent::Gone });
+        self.moments.push(PodEvent { at: now, pod, what: LifecycleEvent::Gone });
         self.host_pods.remove(uid);
         if let Some(ip) = sandbox.ip.take()
             && !sandbox.host_network
@@ -373,7 +373,7 @@ impl Machine {
     pub fn record_event(&mut self, uid: &str, at: Instant, what: LifecycleEvent) {
         if let Some(sandbox) = self.pods.get(uid) {
             let pod = (sandbox.namespace.clone(), sandbox.name.clone());
-            self.moments.push(Moment { at, pod, what });
+            self.moments.push(PodEvent { at, pod, what });
         }
     }
 

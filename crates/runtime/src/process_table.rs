@@ -140,7 +140,7 @@ impl ContainerHost<'_> {
         server.greeting.iter().for_each(|line| self.log.line(at, line.clone()));
         let ends = server.ends.map(|(after, code)| (self.now + after, code));
         self.servers.push(RunningServer { pid, since: self.now, server: Box::new(server), ends });
-        Act::Stays
+        Act::RunsForever
     }
 
     /// Sends the scheduled calls that are due.

@@ -10,7 +10,7 @@ use cluster::{Cluster, Entry};
 use history::{BranchId, Seek};
 use protocol::LessonState;
 use scenario::{History, Looking, Session};
-use viewmodel::Remembered;
+use viewmodel::HistorySnapshot;
 
 use crate::actions::{self, UserAction};
 use crate::feed::{Feed, instant, micros};
@@ -26,7 +26,7 @@ const LESSONS_MAX: usize = 1_000;
 pub struct SuspendedCluster {
     cluster: Cluster,
     /// The diagrams' accumulated state.
-    memory: Remembered,
+    memory: HistorySnapshot,
     /// The terminal commands that are still running.
     running_commands: BTreeMap<usize, OutputTarget>,
     /// The watches on the cluster.
@@ -47,7 +47,7 @@ pub struct BranchState {
     /// The user's actions, oldest first.
     pub actions: Vec<UserAction>,
     /// The diagrams' accumulated state, saved while another branch is live.
-    memory: Remembered,
+    memory: HistorySnapshot,
     /// The watches on the cluster, saved while another branch is live.
     feed: Feed,
 }
@@ -154,7 +154,7 @@ impl Run {
         self.cluster.take_printed();
         self.turn(memory);
         self.drain();
-        self.views.hush();
+        self.views.discard_pending();
     }
 
     /// Advances the displayed copy one sample toward `until` and updates the diagrams. Returns true
@@ -166,7 +166,7 @@ impl Run {
         self.drain();
         let there = next == until;
         if there {
-            self.views.hush();
+            self.views.discard_pending();
         }
         there
     }
@@ -216,7 +216,7 @@ impl Run {
         let feed = std::mem::replace(&mut self.feed, self.branch_state.feed.clone());
         self.others.insert(left, BranchState { memory, feed, ..before });
         self.turn(self.branch_state.memory.clone());
-        self.views.hush();
+        self.views.discard_pending();
         Some(lines(std::mem::take(&mut self.running_commands)))
     }
 

@@ -10,7 +10,7 @@ use history::BranchId;
 use i18n::t;
 use protocol::{Compared, Differs, Key, Message, Requests, Subscription, TimeMessage, ViewFrame};
 use scenario::History;
-use viewmodel::{Remembered, Views, key_of, who};
+use viewmodel::{HistorySnapshot, Views, key_of, who};
 
 use crate::feed::{ClusterFacts, Feed, micros};
 use crate::run::Run;
@@ -49,7 +49,7 @@ impl Comparison {
         let mut cluster = begun.or_else(|| Some(seek()?.finish()))?;
         let (mut feed, mut comparison_views) = (run.feed.of_copy(), Views::default());
         comparison_views.subscribe(views);
-        feed.turn(&mut cluster, &mut comparison_views, Remembered::default());
+        feed.turn(&mut cluster, &mut comparison_views, HistorySnapshot::default());
         let left = run.newest(of)?.log()[cluster.log().len()..].iter().cloned().collect();
         let parted = (parted, requests(&cluster));
         Some(Comparison {
@@ -86,7 +86,7 @@ impl Comparison {
         let (Some(seek), Some(newest)) = (self.seek.take(), run.newest(self.of)) else { return };
         self.cluster = seek.finish();
         self.left = newest.log()[self.cluster.log().len()..].iter().cloned().collect();
-        self.feed.turn(&mut self.cluster, &mut self.views, Remembered::default());
+        self.feed.turn(&mut self.cluster, &mut self.views, HistorySnapshot::default());
     }
 
     /// Lists the differences between the two branches at the current time.

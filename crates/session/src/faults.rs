@@ -38,26 +38,28 @@ fn node(key: &str) -> Option<Str> {
 
 /// Returns the node or etcd member that is partitioned when the link between `a` and `b` is cut.
 fn partition_target(a: &str, b: &str) -> Option<Str> {
-    let member =
-        |key| viewmodel::part_of_key(key).map(|(name, _)| name).filter(|name| is_member(name));
+    let member = |key| {
+        viewmodel::parse_component_key(key).map(|(name, _)| name).filter(|name| is_member(name))
+    };
     node(a).or_else(|| node(b)).or_else(|| member(a).or_else(|| member(b)).map(Str::from))
 }
 
 fn component(key: &str) -> Option<(ComponentKind, Str)> {
-    let (name, node) = viewmodel::part_of_key(key)?;
+    let (name, node) = viewmodel::parse_component_key(key)?;
     Some((ComponentKind::parse(name)?, node.into()))
 }
 
 /// Returns whether `key` identifies the cloud provider.
 fn is_provider(key: &str) -> bool {
-    viewmodel::part_of_key(key).is_some_and(|(name, _)| cluster::Provider::parse(name).is_some())
+    viewmodel::parse_component_key(key)
+        .is_some_and(|(name, _)| cluster::Provider::parse(name).is_some())
 }
 
 /// Returns the diagram key of a fault's target.
 pub fn target(fault: &Fault) -> protocol::Key {
     match fault {
         Fault::CutLink(name) | Fault::MendLink(name) if is_member(name) => {
-            viewmodel::key_of_part(name, "")
+            viewmodel::component_key(name, "")
         }
         Fault::NodeOff(node)
         | Fault::NodeOn(node)
@@ -68,9 +70,9 @@ pub fn target(fault: &Fault) -> protocol::Key {
         | Fault::TerminateMachine(node) => format!("node/{node}"),
         Fault::Unplug(component, node)
         | Fault::ShutDown(component, node)
-        | Fault::Plug(component, node) => viewmodel::key_of_part(component.as_str(), node),
+        | Fault::Plug(component, node) => viewmodel::component_key(component.as_str(), node),
         Fault::CutCloud | Fault::MendCloud => {
-            viewmodel::key_of_part("cloud-controller-manager", "")
+            viewmodel::component_key("cloud-controller-manager", "")
         }
         Fault::Crash { namespace, pod, .. } => format!("pod/{namespace}/{pod}"),
     }

@@ -13,7 +13,7 @@ use cluster::{Body, Cluster, ComponentKind, MemberState};
 use kubelet::LifecycleEvent;
 use network::Family;
 use protocol::{Answer, Kind, View};
-use viewmodel::{Component, Facts, Infra, Machine, Remembered, Source, Usage, Views, Write};
+use viewmodel::{Component, Facts, HistorySnapshot, Infra, Machine, Source, Usage, Views, Write};
 
 use scenario::History;
 
@@ -113,7 +113,7 @@ impl Feed {
     }
 
     /// Resets the views to `cluster`'s current state, discarding pending watch events.
-    pub fn turn(&mut self, cluster: &mut Cluster, views: &mut Views, memory: Remembered) {
+    pub fn turn(&mut self, cluster: &mut Cluster, views: &mut Views, memory: HistorySnapshot) {
         self.discover(cluster);
         for watch in self.watches.iter().map(|(_, watch)| *watch).chain(self.events) {
             cluster.take_watched(watch);
@@ -162,7 +162,7 @@ impl Feed {
             views.write(write);
         }
         self.revision = cluster.server().revision();
-        for heard in cluster.take_heard() {
+        for heard in cluster.take_request_records() {
             match heard.from {
                 Some((namespace, name)) => {
                     views.request(heard.at, &Key::new(namespace, name), &heard.trace);
@@ -170,7 +170,7 @@ impl Feed {
                 None => views.visit(heard.at, &heard.trace),
             }
         }
-        for moment in cluster.take_moments() {
+        for moment in cluster.take_pod_events() {
             let pod = Key::new(moment.pod.0, moment.pod.1);
             match moment.what {
                 LifecycleEvent::Asked => {

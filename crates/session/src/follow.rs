@@ -10,8 +10,8 @@ use base::Duration;
 use cluster::{Cluster, Entry};
 use history::step;
 use i18n::t;
-use protocol::{FollowCommand, Message, Stop, Story};
-use viewmodel::{Thread, Write};
+use protocol::{FollowCommand, FollowState, Message, Stop};
+use viewmodel::{ChangeTracker, Write};
 
 use crate::Host;
 use crate::feed::{instant, write};
@@ -25,7 +25,7 @@ const EVENTS_MAX: u32 = 200_000;
 
 /// The command or request being followed.
 pub struct Following {
-    story: Story,
+    story: FollowState,
     /// The cluster just before the command, and the log from that command on. `None` for a request,
     /// which changes nothing.
     before: Option<(Cluster, VecDeque<Entry>)>,
@@ -41,7 +41,7 @@ impl Following {
 /// Finds a command's hops by running a copy of the cluster until the command has no further
 /// effects.
 fn hops(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
-    let mut thread = Thread::new(number, &ClusterSource(before));
+    let mut thread = ChangeTracker::new(number, &ClusterSource(before));
     let (mut cluster, mut left) = (before.clone(), log.clone());
     let (begun, mut seen) = (cluster.now(), cluster.server().revision());
     let mut until = begun + QUIET;
@@ -112,7 +112,7 @@ impl Host {
         let stops = hops(number, &before, &log);
         if !stops.is_empty() {
             let before = Some((before, log));
-            self.following = Some(Following { story: Story { title, stops, at: 0 }, before });
+            self.following = Some(Following { story: FollowState { title, stops, at: 0 }, before });
             self.hold(0);
         }
     }

@@ -4,7 +4,7 @@ use api::Kind as _;
 use api::core::v1::Pod;
 use api::wire::WatchSpec;
 use protocol::{
-    Clock, Command, Fault, FollowCommand, Frame, Message, Speed, Start, Story, Subscription,
+    Clock, Command, Fault, FollowCommand, FollowState, Frame, Message, Speed, Start, Subscription,
     TerminalCommand, Tone, View,
 };
 
@@ -14,7 +14,7 @@ use crate::Host;
 struct Page {
     host: Host,
     wall: f64,
-    story: Option<Story>,
+    story: Option<FollowState>,
     changed: Vec<u32>,
     frame: Option<Frame>,
     notice: String,

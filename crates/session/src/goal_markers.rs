@@ -3,7 +3,7 @@
 use api::Key;
 use protocol::GoalMarker;
 use scenario::Lack;
-use viewmodel::{key_of, key_of_part, kind_of};
+use viewmodel::{component_key, key_of, kind_of};
 
 /// Maximum number of goal markers shown.
 const MARKERS_MAX: usize = 12;
@@ -21,7 +21,7 @@ pub fn of(lacks: &[Lack]) -> Vec<GoalMarker> {
             Lack::Wrong { kind, namespace, name } => {
                 GoalMarker::Wrong(key_of(info(kind)?, &Key::new(namespace.clone(), name.clone())))
             }
-            Lack::Component { name, node } => GoalMarker::Wrong(key_of_part(name, node)),
+            Lack::Component { name, node } => GoalMarker::Wrong(component_key(name, node)),
         })
     };
     let mut markers: Vec<GoalMarker> = Vec::new();

@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use base::Instant;
 use cluster::Asked;
 use network::Trace;
-use protocol::{Key, Message, Story};
+use protocol::{FollowState, Key, Message};
 
 use crate::feed;
 use crate::host::{CommandContext, sender};
@@ -19,13 +19,13 @@ const TERMINAL: &str = "client/kubectl";
 /// The hops of recent requests, by trace ID.
 #[derive(Default)]
 pub struct RecentRequests {
-    kept: VecDeque<(u32, Story)>,
+    kept: VecDeque<(u32, FollowState)>,
     sent: u32,
 }
 
 impl RecentRequests {
     /// Returns the hops of request `id`, if it is still stored.
-    pub fn find(&self, id: u32) -> Option<&Story> {
+    pub fn find(&self, id: u32) -> Option<&FollowState> {
         self.kept.iter().find(|(kept, _)| *kept == id).map(|(_, story)| story)
     }
 
@@ -85,7 +85,7 @@ impl CommandContext<'_> {
         if self.requests.kept.len() == KEPT_MAX {
             self.requests.kept.pop_front();
         }
-        self.requests.kept.push_back((id, Story { title: url.clone(), stops, at: 0 }));
+        self.requests.kept.push_back((id, FollowState { title: url.clone(), stops, at: 0 }));
         self.out.push(Message::Trace(Box::new(viewmodel::trace(id, at, from, url, trace))));
         id
     }

@@ -14,7 +14,7 @@ use scenario::{
     Fragment, History, LessonProgress, Names, Origin, Recorder, Report, Scenario, Session, Share,
     ViewSpec, Way, catalogue, copy, parse_fragment, places, way_to,
 };
-use viewmodel::{Remembered, Views};
+use viewmodel::{HistorySnapshot, Views};
 
 use crate::branch::{BranchState, SuspendedCluster};
 use crate::feed::{ClusterFacts, Feed};
@@ -340,7 +340,7 @@ impl Run {
     }
 
     /// Resets the views after the displayed cluster was replaced.
-    pub fn turn(&mut self, memory: Remembered) {
+    pub fn turn(&mut self, memory: HistorySnapshot) {
         self.feed.turn(&mut self.cluster, &mut self.views, memory);
     }
 

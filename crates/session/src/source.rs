@@ -108,7 +108,7 @@ impl Source for ClusterSource<'_> {
         refused.take(VERDICTS_MAX).collect()
     }
 
-    fn last_words(&self, pod: &Key, container: &str) -> Option<String> {
-        self.0.last_words(pod, container, LINES_MAX)
+    fn log_tail(&self, pod: &Key, container: &str) -> Option<String> {
+        self.0.log_tail(pod, container, LINES_MAX)
     }
 }

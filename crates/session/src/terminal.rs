@@ -101,7 +101,7 @@ impl CommandContext<'_> {
 
     /// Sends the prompt's context and namespace, and any files that commands opened in the editor.
     pub(crate) fn send_prompt(&mut self) {
-        let (context, namespace) = self.run.cluster.terminal_place();
+        let (context, namespace) = self.run.cluster.terminal_context();
         let (context, namespace) = (context.to_string(), namespace.to_string());
         self.out.push(Message::Terminal(TerminalMessage::Prompt { context, namespace }));
         for (name, text) in self.run.cluster.take_edits() {
@@ -127,7 +127,7 @@ fn kind_of(word: &str) -> Option<&'static KindInfo> {
 
 /// Finds the object names and table cells in `text` that can become links.
 fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
-    let current = cluster.terminal_place().1;
+    let current = cluster.terminal_context().1;
     let tried: Vec<&KindInfo> = TRIED.split_whitespace().filter_map(kind_of).collect();
     let mut known: BTreeMap<(String, String), Option<Key>> = BTreeMap::new();
     let (mut mentions, mut first, mut spread, mut left) =

@@ -90,7 +90,7 @@ pub trait Source {
     }
 
     /// Returns the tail of a container's log, from its previous run if it is not running.
-    fn last_words(&self, _pod: &ObjectKey, _container: &str) -> Option<String> {
+    fn log_tail(&self, _pod: &ObjectKey, _container: &str) -> Option<String> {
         None
     }
 }
@@ -252,7 +252,7 @@ fn logs(pod: &Pod, source: &dyn Source) -> Vec<Log> {
     let log = |container: &api::core::v1::Container| {
         Some(Log {
             container: container.name.to_string(),
-            text: source.last_words(&key, &container.name)?,
+            text: source.log_tail(&key, &container.name)?,
         })
     };
     containers.take(LOGS_MAX).filter_map(log).collect()

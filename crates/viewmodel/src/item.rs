@@ -20,12 +20,12 @@ pub fn key_of(info: &KindInfo, key: &ObjectKey) -> Key {
 }
 
 /// Returns a component's item key. `node` is empty for control plane components.
-pub fn key_of_part(name: &str, node: &str) -> Key {
+pub fn component_key(name: &str, node: &str) -> Key {
     if node.is_empty() { format!("part/{name}") } else { format!("part/{name}/{node}") }
 }
 
 /// Parses a component's key into its name and node.
-pub fn part_of_key(key: &str) -> Option<(&str, &str)> {
+pub fn parse_component_key(key: &str) -> Option<(&str, &str)> {
     let rest = key.strip_prefix("part/")?;
     Some(rest.split_once('/').unwrap_or((rest, "")))
 }
@@ -133,7 +133,7 @@ pub fn plain(key: &str, kind: Kind, label: &str) -> Item {
         tags: Vec::new(),
         spans: Vec::new(),
         facts: Vec::new(),
-        ties: Vec::new(),
+        edges: Vec::new(),
     }
 }
 
@@ -232,7 +232,7 @@ mod tests {
     fn component_and_lane_keys_are_not_objects() {
         check("part/etcd", None);
         check("lane/waiting", None);
-        assert_eq!(part_of_key("part/kubelet/node-1"), Some(("kubelet", "node-1")));
-        assert_eq!(part_of_key("part/etcd"), Some(("etcd", "")));
+        assert_eq!(parse_component_key("part/kubelet/node-1"), Some(("kubelet", "node-1")));
+        assert_eq!(parse_component_key("part/etcd"), Some(("etcd", "")));
     }
 }

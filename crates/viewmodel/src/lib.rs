@@ -19,8 +19,8 @@ mod inspect;
 mod item;
 mod memory;
 mod order;
+mod pod_lifecycles;
 mod probes;
-mod races;
 mod status;
 mod story;
 mod trace;
@@ -35,13 +35,15 @@ mod write_markers;
 pub use facts::{Facts, NoFacts, Usage};
 pub use infra::{Component, Infra, Machine, Member};
 pub use inspect::{Source, Write, explain, inspect, who};
-pub use item::{DEFINED, key_of, key_of_part, kind_of, part_of_key, reference, subject_of};
+pub use item::{
+    DEFINED, component_key, key_of, kind_of, parse_component_key, reference, subject_of,
+};
+pub use pod_lifecycles::LifecycleEvent;
 pub use probes::{Probe, Probed};
-pub use races::LifecycleEvent;
 pub use status::pod_state;
-pub use story::{Thread, of_request};
+pub use story::{ChangeTracker, of_request};
 pub use trace::{bare, trace};
-pub use views::{Remembered, Views};
+pub use views::{HistorySnapshot, Views};
 
 i18n::catalog!(
     "../..",

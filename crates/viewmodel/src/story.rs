@@ -1,6 +1,6 @@
 //! Builds the steps of Follow for a command or a network request.
 //!
-//! A [`Thread`] receives every write in order, and uses the recorded causes to select those that
+//! A [`ChangeTracker`] receives every write in order, and uses the recorded causes to select those that
 //! stem from one command. Of similar writes, only the first becomes a step and the others are
 //! counted, so one Pod out of fifty is followed.
 
@@ -16,7 +16,7 @@ use protocol::{Key, StatusIcon, Stop, Tone};
 use crate::changes::micros;
 use crate::inspect::causes::who;
 use crate::inspect::{Source, Write, explain};
-use crate::item::{key_of, key_of_part, short_name, title};
+use crate::item::{component_key, key_of, short_name, title};
 use crate::status::pod_state;
 use crate::words;
 use crate::write_markers::sender;
@@ -34,7 +34,7 @@ struct Seen {
 }
 
 /// Collects the writes caused by one command.
-pub struct Thread {
+pub struct ChangeTracker {
     number: u32,
     /// The revisions whose effects may become steps.
     known: BTreeSet<i64>,
@@ -56,10 +56,10 @@ pub struct Thread {
     stops: Vec<Stop>,
 }
 
-impl Thread {
+impl ChangeTracker {
     /// Starts following the command with this number. `before` is the cluster just before the
     /// command.
-    pub fn new(number: u32, before: &dyn Source) -> Thread {
+    pub fn new(number: u32, before: &dyn Source) -> ChangeTracker {
         let slices = before.select(
             api::discovery::v1::EndpointSlice::INFO,
             "",
@@ -68,7 +68,7 @@ impl Thread {
         let ready = slices
             .iter()
             .filter_map(|slice| Some((ObjectKey::of(slice.meta()), words::answering(slice)?)));
-        Thread {
+        ChangeTracker {
             number,
             ready: ready.collect(),
             known: BTreeSet::new(),
@@ -141,14 +141,14 @@ impl Thread {
 
     /// Adds the two steps of the first write: the API request, and its storage in etcd.
     fn begin(&mut self, write: &Write, object: &Option<Object>) {
-        let api = key_of_part("kube-apiserver", "");
+        let api = component_key("kube-apiserver", "");
         let from = sender(write, None).unwrap_or_else(|| "client/kubectl".into());
         let text = request_text(write, object.as_ref());
         let word = words::of_write(write, object.as_ref());
         self.stops.push(Stop { path: vec![from, api.clone()], word, ..stop(write, text) });
         let text = t!("follow-step-stored", revision = write.revision);
         let word = t!("follow-step-revision", revision = write.revision);
-        let path = vec![api, key_of_part("etcd", "")];
+        let path = vec![api, component_key("etcd", "")];
         self.stops.push(Stop { path, word, ..stop(write, text) });
         self.root = Some((write.kind, write.key.clone(), write.revision));
     }
@@ -160,8 +160,9 @@ impl Thread {
             return;
         }
         let text = t!("follow-step-watch", kinds = plural(kind), actor = who(&write.actor));
-        let to = sender(write, None).unwrap_or_else(|| key_of_part("kube-controller-manager", ""));
-        let path = vec![key_of_part("kube-apiserver", ""), to];
+        let to =
+            sender(write, None).unwrap_or_else(|| component_key("kube-controller-manager", ""));
+        let path = vec![component_key("kube-apiserver", ""), to];
         let word = t!("follow-step-revision", revision);
         self.first_steps.insert("news".into(), self.stops.len());
         self.stops.push(Stop { path, word, tone: Tone::Watch, ..stop(write, text) });
@@ -173,7 +174,7 @@ impl Thread {
             return None;
         }
         let text = request_text(write, object.as_ref());
-        let path = vec!["client/kubectl".into(), key_of_part("kube-apiserver", "")];
+        let path = vec!["client/kubectl".into(), component_key("kube-apiserver", "")];
         let word = words::of_write(write, object.as_ref());
         let sort = format!("asked {} {}", write.verb, write.kind.kind);
         Some((sort, Stop { path, word, ..stop(write, text) }))
@@ -277,7 +278,7 @@ impl Thread {
             }
         };
         let from = sender(write, Some(node.as_str()).filter(|node| !node.is_empty()));
-        let path = from.into_iter().chain([key_of_part("kube-apiserver", "")]).collect();
+        let path = from.into_iter().chain([component_key("kube-apiserver", "")]).collect();
         let word = match pod {
             None if self.pods.contains_key(&write.key) => t!("marker-removed", name),
             _ => words::of_write(write, object.as_ref()),
@@ -404,13 +405,13 @@ pub fn of_request(
                 node.is_some()
             }
             What::Link { cut: false, .. } | What::Admitted { .. } | What::LookedUp(_) => continue,
-            What::Greeted { distrust, .. } => distrust.is_none(),
+            What::TlsHandshake { certificate_error, .. } => certificate_error.is_none(),
             What::Arrive { place, listening, .. } => {
                 to = place.pod.as_ref().map(|(namespace, name)| format!("pod/{namespace}/{name}"));
                 *listening
             }
             What::Link { .. }
-            | What::Fenced { .. }
+            | What::SourceBlocked { .. }
             | What::Denied { .. }
             | What::Nowhere { .. } => false,
         };

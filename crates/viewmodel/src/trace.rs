@@ -51,7 +51,9 @@ fn stop(after: u64, what: &What) -> Hop {
             let outcome = if node.is_some() { Outcome::Chosen } else { Outcome::Dropped };
             (t!("trace-hop-load-balancer", at), None, outcome)
         }
-        What::Fenced { at, .. } => (t!("trace-hop-load-balancer", at), None, Outcome::Dropped),
+        What::SourceBlocked { at, .. } => {
+            (t!("trace-hop-load-balancer", at), None, Outcome::Dropped)
+        }
         What::Link { from, to, cut, .. } => {
             let outcome = if *cut { Outcome::Dropped } else { Outcome::Passed };
             let name = |name: &str| {
@@ -65,8 +67,9 @@ fn stop(after: u64, what: &What) -> Hop {
         What::Denied { place, .. } => {
             (t!("trace-hop-policies", address = place.at), pod_key(place), Outcome::Dropped)
         }
-        What::Greeted { distrust, .. } => {
-            let outcome = if distrust.is_none() { Outcome::Passed } else { Outcome::Dropped };
+        What::TlsHandshake { certificate_error, .. } => {
+            let outcome =
+                if certificate_error.is_none() { Outcome::Passed } else { Outcome::Dropped };
             (t!("trace-hop-certificate").to_owned(), None, outcome)
         }
         What::LookedUp(_) => ("DNS".to_owned(), None, Outcome::Passed),

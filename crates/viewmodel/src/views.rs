@@ -23,8 +23,8 @@ use crate::infra::Infra;
 use crate::inspect::Write;
 use crate::item::{key_of_subject, subject_of};
 use crate::memory::Memory;
+use crate::pod_lifecycles::{LifecycleEvent, PodLifecycles};
 use crate::probes::Probed;
-use crate::races::{LifecycleEvent, Races};
 use crate::traffic::Traffic;
 use crate::world::World;
 use crate::{changes, external, write_markers};
@@ -37,7 +37,7 @@ const CHANGES_MAX: usize = 100;
 pub struct Views {
     world: World,
     traffic: Traffic,
-    races: Races,
+    pod_lifecycles: PodLifecycles,
     /// The subscribed diagrams, sorted by [`View`].
     open: Vec<Open>,
     choices_changed: bool,
@@ -47,9 +47,9 @@ pub struct Views {
 
 /// A snapshot of the history that diagrams show but API objects no longer contain.
 #[derive(Clone, Debug, Default)]
-pub struct Remembered {
+pub struct HistorySnapshot {
     memory: Memory,
-    races: Races,
+    pod_lifecycles: PodLifecycles,
 }
 
 /// A subscribed diagram.
@@ -59,7 +59,7 @@ struct Open {
     canvas: Canvas,
     /// The focus that the page requested.
     wanted: Option<Subject>,
-    sight: GridOptions,
+    grid_options: GridOptions,
     about: Subject,
     answer: Option<Answer>,
     dirty: bool,
@@ -72,7 +72,7 @@ impl Views {
         self.now = now;
         let Some((touched, before)) = self.world.apply(now, event) else { return };
         let after = self.world.object(touched.kind, &touched.key);
-        self.races.note(now, event.revision, before.as_ref(), after);
+        self.pod_lifecycles.note(now, event.revision, before.as_ref(), after);
         let line = match touched.kind {
             "Pod" => {
                 let pod = |object: Option<&api::Object>| object.and_then(|o| o.get()).cloned();
@@ -97,7 +97,7 @@ impl Views {
 
     /// Handles the first occurrence of a Kubernetes Event.
     pub fn event(&mut self, now: Instant, event: &Event) {
-        self.races.starts.event(now, event);
+        self.pod_lifecycles.starts.event(now, event);
         self.changes.extend(changes::of_events(now, event));
     }
 
@@ -119,7 +119,7 @@ impl Views {
         let new = self.traffic.note(now, from, &service, ok);
         let pod = self.world.get::<api::core::v1::Pod>(from);
         let node = pod.map(|pod| pod.spec.node_name.clone()).unwrap_or_default();
-        self.races.ask(now, node, service.clone(), story, ok);
+        self.pod_lifecycles.ask(now, node, service.clone(), story, ok);
         let world = &self.world;
         let Some(open) = find(&mut self.open, View::Service) else { return };
         if open.about.key != service {
@@ -163,7 +163,7 @@ impl Views {
 
     /// Records a Pod termination step reported by the container runtime.
     pub fn passes(&mut self, at: Instant, pod: &Key, what: LifecycleEvent) {
-        self.races.passes(at, pod, what);
+        self.pod_lifecycles.passes(at, pod, what);
     }
 
     /// Returns the Service whose cluster IP the request was sent to.
@@ -196,13 +196,16 @@ impl Views {
     /// Sets the time range of the Pod timeline. It applies until the cluster is shown at another
     /// time.
     pub fn set_stretch(&mut self, stretch: Option<Range<Instant>>) {
-        self.races.stretch = stretch;
+        self.pod_lifecycles.stretch = stretch;
         self.refresh(View::Race);
     }
 
     /// Returns a snapshot of the recorded history, to be passed to [`Views::turn`].
-    pub fn memory(&self) -> Remembered {
-        Remembered { memory: self.world.memory.clone(), races: self.races.clone() }
+    pub fn memory(&self) -> HistorySnapshot {
+        HistorySnapshot {
+            memory: self.world.memory.clone(),
+            pod_lifecycles: self.pod_lifecycles.clone(),
+        }
     }
 
     /// Jumps to the cluster's state at another time. Changed items are updated in place, without
@@ -211,7 +214,7 @@ impl Views {
         &mut self,
         now: Instant,
         lists: Vec<(&'static str, Vec<Object>)>,
-        then: Remembered,
+        then: HistorySnapshot,
     ) {
         let mut events = Vec::new();
         for (kind, list) in lists {
@@ -232,7 +235,7 @@ impl Views {
             }
         }
         self.world.memory = then.memory.until(now);
-        self.races = then.races.until(now);
+        self.pod_lifecycles = then.pod_lifecycles.until(now);
         self.traffic.turn(now);
         self.now = now;
         self.choices_changed = true;
@@ -243,7 +246,7 @@ impl Views {
     }
 
     /// Discards the activity log entries and pulses queued since the last frame.
-    pub fn hush(&mut self) {
+    pub fn discard_pending(&mut self) {
         self.changes.clear();
         self.still();
     }
@@ -285,16 +288,16 @@ impl Views {
     /// Replaces the subscriptions. A newly subscribed diagram is sent in full in the next frame.
     pub fn subscribe(&mut self, wanted: &[Subscription]) {
         self.open.retain(|open| wanted.iter().any(|s| s.view == open.entry.view));
-        for Subscription { view, focus, sight } in wanted {
+        for Subscription { view, focus, grid_options } in wanted {
             let asked = focus.as_deref().and_then(subject_of);
             match find(&mut self.open, *view) {
-                Some(open) if (&open.wanted, open.sight) == (&asked, *sight) => {}
+                Some(open) if (&open.wanted, open.grid_options) == (&asked, *grid_options) => {}
                 // A cluster-wide diagram keeps its state.
                 Some(open) if open.entry.about.is_empty() => {
-                    (open.wanted, open.sight, open.dirty) = (asked, *sight, true);
+                    (open.wanted, open.grid_options, open.dirty) = (asked, *grid_options, true);
                 }
-                Some(open) => *open = Open::new(*view, asked, *sight),
-                None => self.open.push(Open::new(*view, asked, *sight)),
+                Some(open) => *open = Open::new(*view, asked, *grid_options),
+                None => self.open.push(Open::new(*view, asked, *grid_options)),
             }
         }
         base::sort::by_key(&mut self.open, |open| open.entry.view);
@@ -304,7 +307,7 @@ impl Views {
     /// Returns the diagram changes and activity log entries since the last frame.
     pub fn frame(&mut self, facts: &dyn Facts) -> (Vec<ViewFrame>, Vec<LogLine>) {
         let fewer = self.traffic.forget(self.now);
-        self.races.follow(self.now, &self.world, facts);
+        self.pod_lifecycles.follow(self.now, &self.world, facts);
         let choices_changed = std::mem::take(&mut self.choices_changed);
         let mut frames = Vec::new();
         for open in &mut self.open {
@@ -317,17 +320,17 @@ impl Views {
             }
             let mut answer = None;
             if open.due(self.now) {
-                let look = DiagramContext {
+                let cx = DiagramContext {
                     world: &self.world,
                     now: self.now,
                     facts,
                     traffic: &self.traffic,
-                    races: &self.races,
+                    pod_lifecycles: &self.pod_lifecycles,
                     about: &open.about,
                     wanted: open.wanted.as_ref(),
-                    sight: open.sight,
+                    grid_options: open.grid_options,
                 };
-                let mut said = open.diagram.draw(&look, &mut open.canvas);
+                let mut said = open.diagram.draw(&cx, &mut open.canvas);
                 said.text = with_short_names(&said.text);
                 if open.answer.as_ref() != Some(&said) {
                     answer = Some(said.clone());
@@ -374,14 +377,14 @@ fn choice(subject: &Subject) -> Option<Choice> {
 }
 
 impl Open {
-    fn new(view: View, wanted: Option<Subject>, sight: GridOptions) -> Open {
+    fn new(view: View, wanted: Option<Subject>, grid_options: GridOptions) -> Open {
         let entry = entry(view);
         Open {
             entry,
             diagram: entry.draws.open(),
             canvas: Canvas::new(view, None),
             wanted,
-            sight,
+            grid_options,
             about: Subject::default(),
             answer: None,
             dirty: true,
@@ -409,7 +412,7 @@ impl Open {
             *self = Open {
                 canvas: Canvas::new(self.entry.view, key),
                 about,
-                ..Open::new(self.entry.view, self.wanted.take(), self.sight)
+                ..Open::new(self.entry.view, self.wanted.take(), self.grid_options)
             };
         }
     }

@@ -27,7 +27,7 @@ pub struct World {
 
 /// Identifies the object that a watch event changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Touched {
+pub struct ChangedObject {
     /// The object's kind.
     pub kind: &'static str,
     /// The object's namespace and name.
@@ -37,7 +37,11 @@ pub struct Touched {
 impl World {
     /// Applies a watch event. Returns the changed object's identity and previous state, or `None`
     /// for a bookmark.
-    pub fn apply(&mut self, now: Instant, event: &WatchEvent) -> Option<(Touched, Option<Object>)> {
+    pub fn apply(
+        &mut self,
+        now: Instant,
+        event: &WatchEvent,
+    ) -> Option<(ChangedObject, Option<Object>)> {
         let gone = match event.change {
             Change::Bookmark => return None,
             Change::Deleted => true,
@@ -75,7 +79,7 @@ impl World {
                 self.slices.remove(&service);
             }
         }
-        Some((Touched { kind, key }, before))
+        Some((ChangedObject { kind, key }, before))
     }
 
     fn disown(&mut self, owner: &(&'static str, Key), child: &(&'static str, Key)) {

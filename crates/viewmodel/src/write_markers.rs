@@ -6,7 +6,7 @@ use base::Str;
 use protocol::{Key, Kind, Pulse, Tone};
 
 use crate::inspect::Write;
-use crate::item::{key_of_part, title};
+use crate::item::{component_key, title};
 use crate::words;
 use crate::world::World;
 
@@ -16,7 +16,7 @@ pub fn of_write(world: &World, write: &Write) -> Vec<Pulse> {
         return Vec::new();
     }
     let node = node_of(world, write);
-    let api = key_of_part("kube-apiserver", "");
+    let api = component_key("kube-apiserver", "");
     let caption = format!("{} {} {}", write.actor, write.verb, title(write.kind, &write.key));
     let object = world.object(write.kind.kind, &write.key);
     let scaled = object.zip(world.memory.pods_before(write.revision));
@@ -33,7 +33,7 @@ pub fn of_write(world: &World, write: &Write) -> Vec<Pulse> {
     };
     let mut out = Vec::new();
     if let Some(from) = sender(write, node.as_deref()) {
-        out.push(pulse(vec![from, api.clone(), key_of_part("etcd", "")], Tone::Write));
+        out.push(pulse(vec![from, api.clone(), component_key("etcd", "")], Tone::Write));
     }
     for to in readers(world, write, node.as_deref()) {
         out.push(pulse(vec![api.clone(), to], Tone::Watch));
@@ -56,16 +56,16 @@ pub fn sender(write: &Write, node: Option<&str>) -> Option<Key> {
     let actor = write.actor.as_str();
     Some(match actor {
         "kubectl" | "kubectl-client-side-apply" => "client/kubectl".into(),
-        "kubelet" => key_of_part("kubelet", node?),
-        "kube-scheduler" | "default-scheduler" => key_of_part("kube-scheduler", ""),
-        "cloud-controller-manager" => key_of_part("cloud-controller-manager", ""),
+        "kubelet" => component_key("kubelet", node?),
+        "kube-scheduler" | "default-scheduler" => component_key("kube-scheduler", ""),
+        "cloud-controller-manager" => component_key("cloud-controller-manager", ""),
         "kube-apiserver" | "apiserver" | "" => return None,
         _ if actor.starts_with("kubectl") => "client/kubectl".into(),
         _ if actor.ends_with("-controller") || actor == "kube-controller-manager" => {
-            key_of_part("kube-controller-manager", "")
+            component_key("kube-controller-manager", "")
         }
         _ if write.by_hand => "client/kubectl".into(),
-        _ => key_of_part("kube-controller-manager", ""),
+        _ => component_key("kube-controller-manager", ""),
     })
 }
 
@@ -74,7 +74,7 @@ fn readers(world: &World, write: &Write, node: Option<&str>) -> Vec<Key> {
     let mut out = Vec::new();
     let mut plane = |kind: Kind, name: &str| {
         if world.infra.runs(kind) && !acted(write, name) {
-            out.push(key_of_part(name, ""));
+            out.push(component_key(name, ""));
         }
     };
     match (write.kind.kind, node) {
@@ -90,14 +90,14 @@ fn readers(world: &World, write: &Write, node: Option<&str>) -> Vec<Key> {
         let machine = world.infra.machine(node);
         let hears = machine.powered && machine.joined && machine.kubelet;
         if hears && write.actor != "kubelet" {
-            out.push(key_of_part("kubelet", node));
+            out.push(component_key("kubelet", node));
         }
     }
     if matches!(write.kind.kind, "Service" | "EndpointSlice") {
         for name in world.keys("Node").map(|key| &key.name).take(PROXIES_MAX) {
             let machine = world.infra.machine(name);
             if machine.powered && machine.joined && machine.kube_proxy == Some(true) {
-                out.push(key_of_part("kube-proxy", name));
+                out.push(component_key("kube-proxy", name));
             }
         }
     }

@@ -83,7 +83,7 @@ pub fn Drawing(props: &DrawingProps) -> Html {
     let onpointermove = batched_tooltip(scene.clone());
     let selected = props.selected.as_deref();
     let chosen = selected.and_then(|key| scene.figure(key));
-    let ties = scene.figures().filter(|figure| is_connected(scene, selected, figure));
+    let edges = scene.figures().filter(|figure| is_connected(scene, selected, figure));
     html! {
         <>
             <g ref={layer} {onclick} {onpointerover} {onpointermove}></g>
@@ -91,7 +91,7 @@ pub fn Drawing(props: &DrawingProps) -> Html {
             // content it doesn't manage.
             <g>
                 { selected.and_then(|key| ring_of_cell(scene, key)).unwrap_or_default() }
-                { for ties.map(|figure| ring(figure, "tied")) }
+                { for edges.map(|figure| ring(figure, "tied")) }
                 { chosen.map(|figure| ring(figure, "ring")).unwrap_or_default() }
             </g>
         </>
@@ -281,15 +281,15 @@ fn place(element: &Element, figure: &Figure) -> Result<(), JsValue> {
 /// Returns a part's SVG markup.
 fn content(part: &Part) -> String {
     match part {
-        Part::Loose(ink) => markup("", ink),
-        Part::Figure(figure) => markup(figure.run.as_deref().unwrap_or_default(), &figure.ink),
+        Part::Loose(shapes) => markup("", shapes),
+        Part::Figure(figure) => markup(figure.run.as_deref().unwrap_or_default(), &figure.shapes),
     }
 }
 
 /// Returns whether an edge connects `figure` to the selected item.
 fn is_connected(scene: &Scene, selected: Option<&str>, figure: &Figure) -> bool {
     let (Some(key), Some(item)) = (selected, &figure.item) else { return false };
-    let to = |from: &Item, to: &str| from.ties.iter().any(|tie| tie.to == to);
+    let to = |from: &Item, to: &str| from.edges.iter().any(|tie| tie.to == to);
     item.key != key
         && (to(item, key)
             || scene.figure(key).is_some_and(|f| f.item.as_ref().is_some_and(|i| to(i, &item.key))))

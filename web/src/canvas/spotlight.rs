@@ -26,7 +26,7 @@ pub fn Spotlight(props: &SpotlightProps) -> Html {
     let at = use_state(|| None::<(f64, f64)>);
     let figure = props.selected.as_deref().and_then(|key| props.scene.figure(key));
     let chosen =
-        figure.map(|figure| figure.centre()).map(|(x, y)| (x * props.zoom, (y - TOP) * props.zoom));
+        figure.map(|figure| figure.center()).map(|(x, y)| (x * props.zoom, (y - TOP) * props.zoom));
     {
         // A new selection moves the spotlight away from the pointer.
         let at = at.setter();

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use diagram::{Board, Scene, glyph_of, legend};
 use i18n::{Message, msg, t};
-use protocol::{Colour, GridOptions, Grouping, Kind, StatusIcon, View};
+use protocol::{ColorBy, GridOptions, Grouping, Kind, StatusIcon, View};
 use yew::prelude::*;
 
 use super::export;
@@ -14,11 +14,11 @@ use crate::page::{Action, Bus};
 use crate::select::Select;
 use crate::status_icon::Symbol;
 
-const COLORS: [(Colour, Message); 4] = [
-    (Colour::Status, msg!("web-canvas-color-status")),
-    (Colour::Age, msg!("web-canvas-color-age")),
-    (Colour::Cpu, msg!("web-canvas-color-cpu")),
-    (Colour::Memory, msg!("web-canvas-color-memory")),
+const COLORS: [(ColorBy, Message); 4] = [
+    (ColorBy::Status, msg!("web-canvas-color-status")),
+    (ColorBy::Age, msg!("web-canvas-color-age")),
+    (ColorBy::Cpu, msg!("web-canvas-color-cpu")),
+    (ColorBy::Memory, msg!("web-canvas-color-memory")),
 ];
 const GROUPS: [(Grouping, Message); 3] = [
     (Grouping::Zone, msg!("web-canvas-group-zone")),
@@ -38,7 +38,7 @@ pub struct StatusBarProps {
     /// Whether the table view replaces the diagram.
     pub as_table: UseStateHandle<bool>,
     /// The grouping and coloring of the grid view.
-    pub sight: GridOptions,
+    pub grid_options: GridOptions,
     /// The diagram's zoom state.
     pub zoom: Zoom,
 }
@@ -69,7 +69,7 @@ pub fn StatusBar(props: &StatusBarProps) -> Html {
                 }) }
             </ul>
             if props.view == View::Dense {
-                { grid_options(props.sight, &bus) }
+                { grid_options(props.grid_options, &bus) }
             }
             if props.scene.cells.is_some() || props.zoom.times != 1.0 {
                 { props.zoom.buttons() }
@@ -85,11 +85,11 @@ pub fn StatusBar(props: &StatusBarProps) -> Html {
 }
 
 /// Renders the grid view's grouping and coloring options.
-fn grid_options(sight: GridOptions, bus: &Bus) -> Html {
+fn grid_options(grid_options: GridOptions, bus: &Bus) -> Html {
     html! {
         <>
-            { one_of(t!("web-canvas-group"), &GROUPS, sight.group, bus.act.reform(move |group| Action::GridOptions(GridOptions { group, ..sight }))) }
-            { one_of(t!("web-canvas-color"), &COLORS, sight.colour, bus.act.reform(move |colour| Action::GridOptions(GridOptions { colour, ..sight }))) }
+            { one_of(t!("web-canvas-group"), &GROUPS, grid_options.group, bus.act.reform(move |group| Action::GridOptions(GridOptions { group, ..grid_options }))) }
+            { one_of(t!("web-canvas-color"), &COLORS, grid_options.colour, bus.act.reform(move |colour| Action::GridOptions(GridOptions { colour, ..grid_options }))) }
         </>
     }
 }

@@ -403,7 +403,7 @@ impl Reducible for Page {
             }
             Action::Select(key) => page.select(key),
             Action::OpenDiagram => page.closer(),
-            Action::GridOptions(sight) => page.sight = sight,
+            Action::GridOptions(grid_options) => page.grid_options = grid_options,
             Action::BottomTab(bottom_tab) => page.open_bottom_tab(bottom_tab),
             Action::Screen(screen) => {
                 (page.screen, page.spotlight) = (screen, false);

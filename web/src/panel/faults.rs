@@ -130,7 +130,7 @@ fn is_off(node: &Item) -> bool {
 }
 
 fn is_cut(node: &Item) -> bool {
-    node.ties.iter().any(|tie| tie.to == "part/kube-apiserver" && !tie.live)
+    node.edges.iter().any(|tie| tie.to == "part/kube-apiserver" && !tie.live)
 }
 
 /// Returns the fault actions for a node or component. Each injects its fault, or undoes it if it's
@@ -236,12 +236,12 @@ mod tests {
     #[test]
     fn offers_etcd_faults_only_with_several_members() {
         let labels = |name: &str, live| {
-            let ties = vec![protocol::Edge {
+            let edges = vec![protocol::Edge {
                 to: "part/kube-apiserver".into(),
                 word: String::new(),
                 live,
             }];
-            let item = Item { name: name.into(), ties, ..item("part/etcd-2", Kind::Etcd, None) };
+            let item = Item { name: name.into(), edges, ..item("part/etcd-2", Kind::Etcd, None) };
             of(&item).into_iter().map(|action| action.label).collect::<Vec<_>>()
         };
         assert_eq!(labels("etcd", true), [""; 0]);

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, FollowCommand, Story};
+use protocol::{Command, FollowCommand, FollowState};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
@@ -44,7 +44,7 @@ pub fn Follow(props: &FollowProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 pub struct CaptionProps {
     /// The change or request being followed.
-    pub story: Option<Rc<Story>>,
+    pub story: Option<Rc<FollowState>>,
     /// The caption to show when nothing is being followed.
     pub headline: AttrValue,
     /// Whether the page is in Present mode.

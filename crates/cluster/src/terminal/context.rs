@@ -28,12 +28,14 @@ impl Watches {
     pub fn close_from(&mut self, opened: u64, cluster: &mut Cluster) {
         let late: Vec<u64> = self.open.keys().copied().filter(|id| *id > opened).collect();
         let late = late.iter().filter_map(|id| self.open.remove(id));
-        late.for_each(|watch| cluster.close_outside(watch));
+        late.for_each(|watch| cluster.close_external_watch(watch));
     }
 
     /// Closes all open watches.
     pub fn close(&mut self, cluster: &mut Cluster) {
-        std::mem::take(&mut self.open).into_values().for_each(|watch| cluster.close_outside(watch));
+        std::mem::take(&mut self.open)
+            .into_values()
+            .for_each(|watch| cluster.close_external_watch(watch));
     }
 }
 
@@ -143,7 +145,7 @@ impl kubectl::Server for KubectlContext<'_, '_> {
                 answer(response)
             }
             HttpAnswer::Watch(watch) => {
-                self.cluster.close_outside(watch.id);
+                self.cluster.close_external_watch(watch.id);
                 Response { code: 500, ..Response::default() }
             }
         }
@@ -171,7 +173,7 @@ impl kubectl::Server for KubectlContext<'_, '_> {
 
     fn close_watch(&mut self, id: u64) {
         if let Some(watch) = self.watches.open.remove(&id) {
-            self.cluster.close_outside(watch);
+            self.cluster.close_external_watch(watch);
         }
     }
 
@@ -240,7 +242,7 @@ impl kubectl::Server for KubectlContext<'_, '_> {
         call.trust = match question.trust {
             kubectl::Trust::Public => Trust::Public,
             kubectl::Trust::Given => Trust::Given,
-            kubectl::Trust::Anybody => Trust::Anybody,
+            kubectl::Trust::AnyCertificate => Trust::AnyCertificate,
         };
         if !question.server_name.is_empty() {
             call.server_name = Some(question.server_name.as_str().into());

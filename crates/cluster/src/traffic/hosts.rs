@@ -1,4 +1,4 @@
-//! Implements [`Site`] for the cluster: the servers, DNS, NetworkPolicies and certificates that
+//! Implements [`Environment`] for the cluster: the servers, DNS, NetworkPolicies and certificates that
 //! requests encounter.
 
 use std::sync::Arc;
@@ -14,8 +14,8 @@ use client::Component as _;
 use kube_proxy::Proxy;
 use network::dns::{self, Question};
 use network::{
-    Certificate, DnsReply, Fabric, IpAddr, Origin, Outside, Payload, Place, Reply, ResolvConf,
-    Response, Site,
+    Certificate, DnsReply, Environment, Fabric, IpAddr, Origin, Outside, Payload, Place, Reply,
+    ResolvConf, Response,
 };
 
 use crate::process::{Body, Pid, Process};
@@ -163,7 +163,7 @@ impl Hosts<'_> {
     }
 }
 
-impl Site for Hosts<'_> {
+impl Environment for Hosts<'_> {
     fn hosts(&self, from: &Origin, name: &str) -> Option<Vec<IpAddr>> {
         if name == "localhost" {
             return Some(vec![IpAddr::V4(network::Ipv4Addr::LOCALHOST)]);

@@ -12,7 +12,7 @@ use addons::{Addon, IngressController};
 use api::Kind as _;
 use api::core::v1::{Container, Pod};
 use base::Str;
-use network::{HostPort, IpAddr, PodSite, Protocol, SocketAddr};
+use network::{HostPort, IpAddr, PodLocation, Protocol, SocketAddr};
 
 use crate::Cluster;
 use crate::faults::ComponentKind;
@@ -40,7 +40,7 @@ impl Cluster {
     /// Registers a Pod that was assigned an IP address, with its host ports and add-on role.
     pub(super) fn pod_added(&mut self, node: &Str, ip: IpAddr, namespace: Str, name: Str) {
         let object = self.server.get(Pod::INFO, &namespace, &name);
-        self.fabric.set_pod(ip, PodSite { node: node.clone(), namespace, name });
+        self.fabric.set_pod(ip, PodLocation { node: node.clone(), namespace, name });
         let Some(pod) = object.as_ref().and_then(|object| object.get::<Pod>()) else { return };
         let sidecars = pod.spec.init_containers.iter();
         for port in sidecars.chain(&pod.spec.containers).flat_map(|container| &container.ports) {

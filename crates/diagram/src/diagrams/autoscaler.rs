@@ -9,7 +9,7 @@ use protocol::{Item, Kind};
 use super::axis::Axis;
 use super::{MARGIN, TOP, fact};
 use crate::board::Board;
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -26,9 +26,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         return scene;
     };
     let h = 380.0;
-    scene.item(&hpa, [MARGIN, TOP + 8.0, DIAL_W, h, 8.0], "workload", |pen| {
-        pen.rect(0.0, 0.0, DIAL_W, h, 8.0, "hit");
-        dial(pen, &hpa);
+    scene.item(&hpa, [MARGIN, TOP + 8.0, DIAL_W, h, 8.0], "workload", |painter| {
+        painter.rect(0.0, 0.0, DIAL_W, h, 8.0, "hit");
+        dial(painter, &hpa);
     });
     let (left, right) = (MARGIN + 306.0, size.w - MARGIN - 20.0);
     let Some(axis) = Axis::of(&hpa, left, right) else { return scene };
@@ -74,15 +74,15 @@ impl Chart {
         let lines: Vec<Rc<Item>> =
             board.children(Some(&hpa.key), Kind::Cell).map(|seat| seat.item.clone()).collect();
         let chart = Chart::of(hpa, &lines, axis, heights);
-        chart.grid(scene.pen(), hpa, &lines);
+        chart.grid(scene.painter(), hpa, &lines);
         // Draw current replicas on top of recommended replicas.
         for item in lines.iter().rev() {
             chart.line(scene, item);
         }
-        axis.now(scene.pen(), chart.ceiling, chart.floor, t!("shared-label-now"));
-        let peak = chart.peak(scene.pen(), hpa, &lines);
+        axis.now(scene.painter(), chart.ceiling, chart.floor, t!("shared-label-now"));
+        let peak = chart.peak(scene.painter(), hpa, &lines);
         let window = axis.x(axis.now - number(hpa, "stabilizationWindowSeconds") * 1e6);
-        chart.words(scene.pen(), &lines, (peak, window));
+        chart.words(scene.painter(), &lines, (peak, window));
         chart.floor + 36.0
     }
 
@@ -102,22 +102,22 @@ impl Chart {
         self.floor - pods / self.top * (self.floor - self.ceiling)
     }
 
-    fn grid(&self, pen: &mut Painter, hpa: &Item, lines: &[Rc<Item>]) {
+    fn grid(&self, painter: &mut Painter, hpa: &Item, lines: &[Rc<Item>]) {
         let Chart { axis, left, right, ceiling, floor, .. } = *self;
         let (window, now) = (number(hpa, "stabilizationWindowSeconds"), axis.x(axis.now));
         let from = axis.x(axis.now - window * 1e6);
-        pen.rect(from, ceiling, now - from, floor - ceiling, 0.0, "times");
-        pen.text(left, ceiling - 14.0, "Pods", "t13 b");
-        self.window_label(pen, window, lines);
+        painter.rect(from, ceiling, now - from, floor - ceiling, 0.0, "times");
+        painter.text(left, ceiling - 14.0, "Pods", "t13 b");
+        self.window_label(painter, window, lines);
         let mut named: Vec<f64> = Vec::new();
         let mut name = |pods: f64, text: String| {
             let y = self.y(pods);
             if named.contains(&y) {
                 return;
             }
-            pen.across(left, right, y, "edge hair");
+            painter.across(left, right, y, "edge hair");
             if named.iter().all(|other| (other - y).abs() >= 15.0) {
-                pen.text(left - 8.0, y + 4.5, text, "t12 q e");
+                painter.text(left - 8.0, y + 4.5, text, "t12 q e");
                 named.push(y);
             }
         };
@@ -131,23 +131,23 @@ impl Chart {
             let pods = self.top * f64::from(i) / 4.0;
             name(pods, format!("{pods}"));
         }
-        pen.across(left, right, floor, "timel");
+        painter.across(left, right, floor, "timel");
         for (at, ago) in axis.ago(80.0) {
             let (x, seconds) = (axis.x(at), (ago / 1e6) as u64);
             let text = match seconds % 60 {
                 0 => t!("hpa-label-minutes-ago", count = seconds / 60),
                 _ => t!("hpa-label-seconds-ago", count = seconds),
             };
-            pen.down(x, floor, floor + 5.0, "timel hair");
+            painter.down(x, floor, floor + 5.0, "timel hair");
             if now - x > 52.0 {
-                pen.text(x, floor + 20.0, text, "t12 time m");
+                painter.text(x, floor + 20.0, text, "t12 time m");
             }
         }
     }
 
     /// Labels the shaded stabilization window: inside it if the lines leave space, otherwise above
     /// the chart.
-    fn window_label(&self, pen: &mut Painter, window: f64, lines: &[Rc<Item>]) {
+    fn window_label(&self, painter: &mut Painter, window: f64, lines: &[Rc<Item>]) {
         const LINE: f64 = 17.0;
         if window == 0.0 {
             return;
@@ -173,17 +173,17 @@ impl Chart {
             let text = two.join(" ");
             let half = width_of(&text, "t12 b") / 2.0;
             let middle = middle.max(self.left + 48.0 + half).min(self.right - half);
-            return pen.text(middle, self.ceiling - 14.0, text, "t12 b time m");
+            return painter.text(middle, self.ceiling - 14.0, text, "t12 b time m");
         };
         for (i, line) in two.into_iter().enumerate() {
-            pen.text(middle, top + i as f64 * LINE, line, "t12 b time m");
+            painter.text(middle, top + i as f64 * LINE, line, "t12 b time m");
         }
     }
 
     fn line(&self, scene: &mut Scene, item: &Rc<Item>) {
         let (left, need) = (self.left, is_line(item, "recommended"));
         let at = [left, self.ceiling, self.right - left, self.floor - self.ceiling, 0.0];
-        scene.item(item, at, "line", |pen| {
+        scene.item(item, at, "line", |painter| {
             let mut d = String::new();
             for span in &item.spans {
                 let Some(pods) = count(&span.word) else { continue };
@@ -195,22 +195,22 @@ impl Chart {
                 let step = if d.is_empty() { 'M' } else { 'L' };
                 d.push_str(&format!("{step}{:.1} {y:.1}H{:.1}", from - left, to - left));
             }
-            pen.path(d, if need { "curve2" } else { "curve" });
+            painter.path(d, if need { "curve2" } else { "curve" });
         });
     }
 
     /// Marks the last time that more replicas were recommended, and returns its x.
-    fn peak(&self, pen: &mut Painter, hpa: &Item, lines: &[Rc<Item>]) -> Option<f64> {
+    fn peak(&self, painter: &mut Painter, hpa: &Item, lines: &[Rc<Item>]) -> Option<f64> {
         let span = hpa.spans.get(2)?;
         let pods = count(&span.word).filter(|pods| *pods <= self.top)?;
         let (x, y) = (self.axis.x(span.from as f64), self.y(pods));
-        pen.circle(x, y, 6.0, "timef");
+        painter.circle(x, y, 6.0, "timef");
         let text = t!("hpa-label-peak", pods);
         let w = width_of(&text, "t12 b");
         if x + 10.0 + w < self.axis.x(self.axis.now) - 4.0 {
-            pen.text(x + 10.0, y + 18.0, text, "t12 b time");
+            painter.text(x + 10.0, y + 18.0, text, "t12 b time");
         } else if x - 10.0 - w > lines.iter().map(|line| self.step(line, x)).fold(0.0, f64::max) {
-            pen.text(x - 10.0, y + 18.0, text, "t12 b time e");
+            painter.text(x - 10.0, y + 18.0, text, "t12 b time e");
         }
         Some(x)
     }
@@ -223,7 +223,7 @@ impl Chart {
 
     /// Labels each line with its latest value, on the side away from the other line. `peak` is the
     /// x of the peak marker, and `window` is the x where the stabilization window starts.
-    fn words(&self, pen: &mut Painter, lines: &[Rc<Item>], (peak, window): (Option<f64>, f64)) {
+    fn words(&self, painter: &mut Painter, lines: &[Rc<Item>], (peak, window): (Option<f64>, f64)) {
         let last = |name: &str| {
             let span = lines.iter().find(|line| is_line(line, name))?.spans.last()?;
             Some((count(&span.word)?, self.axis.ends(span).0))
@@ -237,7 +237,7 @@ impl Chart {
         // Put the label left of the shaded window if the count was already the same there.
         let end = if ran + wide + 8.0 < window { window - 8.0 } else { x };
         if end - wide > self.left {
-            pen.text(end, at(pods, above), runs, "t15 b e");
+            painter.text(end, at(pods, above), runs, "t15 b e");
         }
         let Some((need, since)) = need.filter(|(need, _)| *need != pods) else { return };
         let then = peak.is_some_and(|peak| (peak - since).abs() < 1.0);
@@ -247,7 +247,7 @@ impl Chart {
         let apart = (self.y(need) - self.y(pods)).abs() >= 24.0;
         let y = at(need, !above);
         if apart && y < self.floor && x - since > width_of(&text, "t13") {
-            pen.text(x, y, text, "t13 q e");
+            painter.text(x, y, text, "t13 q e");
         }
     }
 }
@@ -263,20 +263,20 @@ fn duration(seconds: f64) -> String {
 }
 
 /// Draws the left panel: the utilization dial, the scaling formula and the replica limits.
-fn dial(pen: &mut Painter, hpa: &Item) {
+fn dial(painter: &mut Painter, hpa: &Item) {
     let (cx, cy) = (RADIUS + 10.0, 184.0);
     let fact = |name: &str| fact(hpa, name);
-    pen.glyph("k-hpa", 0.0, 4.0, 24.0);
-    pen.fitted(34.0, 21.0, DIAL_W - 34.0, &hpa.label, "t15 b");
-    pen.text(0.0, 44.0, t!("hpa-label-utilization"), "t12 q");
-    arcs(pen, hpa, (cx, cy, RADIUS));
-    pen.text(0.0, cy + 56.0, fit(fact("formula"), DIAL_W, "t15 mono"), "t15 mono");
-    pen.text(0.0, cy + 80.0, fit(fact("recommendation"), DIAL_W, "t15 b"), "t15 b");
+    painter.glyph("k-hpa", 0.0, 4.0, 24.0);
+    painter.fitted(34.0, 21.0, DIAL_W - 34.0, &hpa.label, "t15 b");
+    painter.text(0.0, 44.0, t!("hpa-label-utilization"), "t12 q");
+    arcs(painter, hpa, (cx, cy, RADIUS));
+    painter.text(0.0, cy + 56.0, fit(fact("formula"), DIAL_W, "t15 mono"), "t15 mono");
+    painter.text(0.0, cy + 80.0, fit(fact("recommendation"), DIAL_W, "t15 b"), "t15 b");
     let (min, max) = (fact("minReplicas"), fact("maxReplicas"));
     let scales = t!("hpa-label-range", target = fact("scaleTargetRef"), min, max);
-    pen.fitted(0.0, cy + 120.0, DIAL_W, &scales, "t13");
+    painter.fitted(0.0, cy + 120.0, DIAL_W, &scales, "t13");
     for (i, line) in scaling_delays(hpa).iter().enumerate() {
-        pen.fitted(0.0, cy + 142.0 + i as f64 * 20.0, DIAL_W, line, "t13 q");
+        painter.fitted(0.0, cy + 142.0 + i as f64 * 20.0, DIAL_W, line, "t13 q");
     }
 }
 
@@ -290,7 +290,7 @@ pub fn scaling_delays(hpa: &Item) -> [String; 2] {
 }
 
 /// Draws the dial, with an arc for current utilization and a tick for the target.
-pub fn arcs(pen: &mut Painter, hpa: &Item, (cx, cy, radius): (f64, f64, f64)) {
+pub fn arcs(painter: &mut Painter, hpa: &Item, (cx, cy, radius): (f64, f64, f64)) {
     // Utilization can exceed 100% of requests.
     let highest = hpa.gauges.first().map_or(0, |gauge| gauge.value.max(gauge.max));
     let end = if highest <= 100 { 100.0 } else { 200.0 };
@@ -302,20 +302,20 @@ pub fn arcs(pen: &mut Painter, hpa: &Item, (cx, cy, radius): (f64, f64, f64)) {
         let ((x1, y1), (x2, y2)) = (at(0.0, radius), at(to, radius));
         format!("M{x1:.1} {y1:.1}A{radius} {radius} 0 0 1 {x2:.1} {y2:.1}")
     };
-    pen.path(arc(end), "dial");
-    pen.text(cx - radius, cy + 17.0, "0", "t12 q m");
-    pen.text(cx + radius, cy + 17.0, format!("{end}%"), "t12 q m");
+    painter.path(arc(end), "dial");
+    painter.text(cx - radius, cy + 17.0, "0", "t12 q m");
+    painter.text(cx + radius, cy + 17.0, format!("{end}%"), "t12 q m");
     let Some(gauge) = hpa.gauges.first() else { return };
     let target = gauge.max as f64;
     if gauge.value > 0 {
-        pen.path(arc(gauge.value as f64), "dialv");
+        painter.path(arc(gauge.value as f64), "dialv");
     }
     if target > 0.0 {
         let ((x1, y1), (x2, y2)) = (at(target, radius - 16.0), at(target, radius + 16.0));
-        pen.path(format!("M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}"), "curve");
+        painter.path(format!("M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}"), "curve");
         let (x, y) = at(target, radius + 30.0);
         if x >= 16.0 {
-            pen.text(x, y + 4.5, format!("{target}%"), "t12 b m");
+            painter.text(x, y + 4.5, format!("{target}%"), "t12 b m");
         }
     }
     let class = match gauge.text.ends_with('%') {
@@ -323,8 +323,8 @@ pub fn arcs(pen: &mut Painter, hpa: &Item, (cx, cy, radius): (f64, f64, f64)) {
         true => "t28 b m",
         false => "t13 b m",
     };
-    pen.text(cx, cy - 14.0, fit(&gauge.text, 1.5 * radius, class), class);
+    painter.text(cx, cy - 14.0, fit(&gauge.text, 1.5 * radius, class), class);
     if target > 0.0 {
-        pen.text(cx, cy + 8.0, t!("hpa-label-target", percent = target), "t13 q m");
+        painter.text(cx, cy + 8.0, t!("hpa-label-target", percent = target), "t13 q m");
     }
 }

@@ -3,7 +3,7 @@
 
 use protocol::{Item, TimeRange};
 
-use crate::pen::Painter;
+use crate::painter::Painter;
 
 /// Maps a range of virtual time to x coordinates.
 #[derive(Clone, Copy, Debug)]
@@ -67,14 +67,14 @@ impl Axis {
     }
 
     /// Draws the marker for the current time, with its label below `y`.
-    pub fn now(&self, pen: &mut Painter, top: f64, y: f64, words: &str) {
+    pub fn now(&self, painter: &mut Painter, top: f64, y: f64, words: &str) {
         let x = self.x(self.now);
         let w = crate::text::width_of(words, "t12 b") + 14.0;
         // The label may overhang the axis by up to the diagram's margin.
         let end = self.to.1 - w + (w / 2.0).min(20.0);
         let plate = (x - w / 2.0).clamp(self.from.1, end);
-        pen.down(x, top, y, "timel");
-        pen.rect(plate, y + 4.0, w, 20.0, 4.0, "timef");
-        pen.text(plate + w / 2.0, y + 18.5, words, "t12 b m inv2");
+        painter.down(x, top, y, "timel");
+        painter.rect(plate, y + 4.0, w, 20.0, 4.0, "timef");
+        painter.text(plate + w / 2.0, y + 18.5, words, "t12 b m inv2");
     }
 }

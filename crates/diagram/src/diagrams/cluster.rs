@@ -12,7 +12,7 @@ use protocol::{Item, Kind, StatusIcon};
 use super::{MARGIN, TOP};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
-use crate::shapes::PodLook;
+use crate::shapes::PodStyle;
 
 const GAP: f64 = 12.0;
 /// Below this width, names are abbreviated and Pods use fewer columns.
@@ -64,11 +64,13 @@ fn runs(item: &Item) -> bool {
 }
 
 fn pod(scene: &mut Scene, item: &Rc<Item>, [x, y, w, h, r]: [f64; 5]) {
-    scene.item(item, [x, y, w, h, r], "capsule", |pen| {
-        pen.pod(0.0, 0.0, w, h, item, PodLook { short: w < 110.0, ..PodLook::default() });
+    scene.item(item, [x, y, w, h, r], "capsule", |painter| {
+        painter.pod(0.0, 0.0, w, h, item, PodStyle { short: w < 110.0, ..PodStyle::default() });
     });
 }
 
 fn chip(scene: &mut Scene, item: &Rc<Item>, (x, y): (f64, f64)) {
-    scene.item(item, [x, y, 22.0, 14.0, 7.0], "capsule", |pen| pen.chip(0.0, 0.0, item.state.mark));
+    scene.item(item, [x, y, 22.0, 14.0, 7.0], "capsule", |painter| {
+        painter.chip(0.0, 0.0, item.state.mark)
+    });
 }

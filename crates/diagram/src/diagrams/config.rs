@@ -12,7 +12,7 @@ use protocol::{Help, Item, Kind, StatusIcon};
 use super::{MARGIN, NAME_GAP, TOP, fact};
 use crate::board::{Board, Slot};
 use crate::marks::mark_name;
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::CHIP_PITCH;
 use crate::text::fit;
@@ -41,7 +41,7 @@ impl RowAssignment {
     /// Assigns rows to keys and consumers.
     pub fn of(keys: &[&Slot], uses: &[&Slot]) -> RowAssignment {
         let key_index = |seat: &&Slot| {
-            let tie = seat.item.ties.first()?;
+            let tie = seat.item.edges.first()?;
             keys.iter().position(|key| key.item.key == tie.to)
         };
         let mut places = RowAssignment {
@@ -116,7 +116,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     // The vertical center of the space below the last row.
     let foot = (FIRST + (rows as f64 - 1.0) * pitch + BOX_H + TOP + 16.0 + h) / 2.0;
     if sheet.kind == Kind::Secret {
-        draw_note(scene.pen(), &sheet, MARGIN + 16.0, foot);
+        draw_note(scene.painter(), &sheet, MARGIN + 16.0, foot);
     } else {
         scene.act(
             MARGIN + 16.0,
@@ -128,7 +128,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     if all > drawn {
         let text = t!("config-label-more-keys", count = all - drawn);
-        scene.pen().text(MARGIN + left_w - 16.0, foot + 4.5, text, "t12 b e");
+        scene.painter().text(MARGIN + left_w - 16.0, foot + 4.5, text, "t12 b e");
     }
     match &shown {
         Some(pod) => pod_box(&mut scene, pod, pods.len(), [pod_x, TOP + 16.0, pod_w, h]),
@@ -147,9 +147,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let end = pod_x + if free { 36.0 + Scene::help_w(&board.answer) } else { pod_w - 28.0 };
     scene.help(&board.answer, end, foot + 14.0);
     if let Some(help) = board.answer.help.first().filter(|_| free) {
-        scene.pen().text(end + 12.0, foot + 4.5, effect(help, &uses), "t12 q");
+        scene.painter().text(end + 12.0, foot + 4.5, effect(help, &uses), "t12 q");
     } else if free && shown.is_some() && sheet.kind != Kind::Secret {
-        draw_note(scene.pen(), &sheet, pod_x + 40.0, foot);
+        draw_note(scene.painter(), &sheet, pod_x + 40.0, foot);
     }
     scene.h = TOP + h + 40.0;
     scene
@@ -168,7 +168,7 @@ fn effect(help: &Help, uses: &[&Slot]) -> &'static str {
 
 /// Returns whether the Pod shown doesn't use this key.
 fn is_idle(key: &Item, uses: &[&Slot]) -> bool {
-    let other = |seat: &&Slot| match seat.item.ties.first() {
+    let other = |seat: &&Slot| match seat.item.edges.first() {
         Some(tie) => tie.to != key.key,
         None => seat.item.state.mark == StatusIcon::Failed,
     };
@@ -176,9 +176,9 @@ fn is_idle(key: &Item, uses: &[&Slot]) -> bool {
 }
 
 /// Draws the two-line note about ConfigMaps or Secrets, centered on `y`.
-fn draw_note(pen: &mut Painter, sheet: &Item, x: f64, y: f64) {
+fn draw_note(painter: &mut Painter, sheet: &Item, x: f64, y: f64) {
     for (i, words) in words(sheet).iter().enumerate() {
-        pen.text(x, y - 4.0 + i as f64 * 17.0, *words, "t12 q");
+        painter.text(x, y - 4.0 + i as f64 * 17.0, *words, "t12 q");
     }
 }
 
@@ -191,18 +191,18 @@ pub fn words(sheet: &Item) -> [&'static str; 2] {
 }
 
 fn object_box(scene: &mut Scene, sheet: &Rc<Item>, w: f64, h: f64) {
-    scene.item(sheet, [MARGIN, TOP + 16.0, w, h, 4.0], "sheetitem", |pen| {
+    scene.item(sheet, [MARGIN, TOP + 16.0, w, h, 4.0], "sheetitem", |painter| {
         if sheet.kind == Kind::Secret {
-            pen.rect(0.0, 0.0, w, h, 4.0, "sheet");
-            pen.circle(w - 32.0, 24.0, 19.0, "sealwax");
-            pen.glyph_as("m-lock", w - 40.0, 15.0, (16.0, 16.0), "oninv");
-            pen.glyph("k-secret", 16.0, 14.0, 26.0);
+            painter.rect(0.0, 0.0, w, h, 4.0, "sheet");
+            painter.circle(w - 32.0, 24.0, 19.0, "sealwax");
+            painter.glyph_as("m-lock", w - 40.0, 15.0, (16.0, 16.0), "oninv");
+            painter.glyph("k-secret", 16.0, 14.0, 26.0);
         } else {
-            pen.sheet(0.0, 0.0, w, h, 30.0);
-            pen.glyph("k-configmap", 16.0, 14.0, 26.0);
+            painter.sheet(0.0, 0.0, w, h, 30.0);
+            painter.glyph("k-configmap", 16.0, 14.0, 26.0);
         }
         let kind = if sheet.kind == Kind::Secret { "Secret" } else { "ConfigMap" };
-        pen.words(
+        painter.words(
             52.0,
             35.0,
             NAME_GAP,
@@ -212,18 +212,18 @@ fn object_box(scene: &mut Scene, sheet: &Rc<Item>, w: f64, h: f64) {
 }
 
 fn key(scene: &mut Scene, item: &Rc<Item>, (y, w): (f64, f64), idle: bool) {
-    scene.item(item, [MARGIN + 16.0, y, w, BOX_H, 8.0], "part", |pen| {
+    scene.item(item, [MARGIN + 16.0, y, w, BOX_H, 8.0], "part", |painter| {
         let changed = !item.state.note.is_empty();
-        pen.rect(0.0, 0.0, w, BOX_H, 8.0, if changed { "chg" } else { "trayf" });
+        painter.rect(0.0, 0.0, w, BOX_H, 8.0, if changed { "chg" } else { "trayf" });
         let value = item.facts.first().map_or("", |fact| fact.value.as_str());
         let text = if idle { t!("config-label-unused") } else { item.state.word.as_str() };
         let room = w - 36.0 - crate::text::width_of(text, "t12 b");
-        pen.text(16.0, 26.0, fit(&item.label, room, "t15 b mono"), "t15 b mono");
+        painter.text(16.0, 26.0, fit(&item.label, room, "t15 b mono"), "t15 b mono");
         let ago = item.state.note.as_str();
         let room = w - 36.0 - crate::text::width_of(ago, "t12");
-        pen.text(16.0, 52.0, fit(value, room, "t13 mono"), "t13 mono");
-        pen.text(w - 12.0, 26.0, text, if idle { "t12 q e" } else { "t12 time b e" });
-        pen.text(w - 12.0, 52.0, ago, "t12 time e");
+        painter.text(16.0, 52.0, fit(value, room, "t13 mono"), "t13 mono");
+        painter.text(w - 12.0, 26.0, text, if idle { "t12 q e" } else { "t12 time b e" });
+        painter.text(w - 12.0, 52.0, ago, "t12 time e");
     });
     if let Some(line) = item.facts.iter().find(|fact| fact.name == "read with") {
         scene.link(MARGIN + 4.0 + w, y + 52.0, t!("config-label-show"), &line.value);
@@ -231,9 +231,9 @@ fn key(scene: &mut Scene, item: &Rc<Item>, (y, w): (f64, f64), idle: bool) {
 }
 
 fn pod_box(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]) {
-    scene.item(pod, [x, y, w, h, 40.0], "capsule", |pen| {
-        pen.rect(0.0, 0.0, w, h, 40.0, format!("pod p-{}", mark_name(pod.state.mark)));
-        pen.mark(pod.state.mark, 24.0, 18.0, 16.0);
+    scene.item(pod, [x, y, w, h, 40.0], "capsule", |painter| {
+        painter.rect(0.0, 0.0, w, h, 40.0, format!("pod p-{}", mark_name(pod.state.mark)));
+        painter.mark(pod.state.mark, 24.0, 18.0, 16.0);
         let bad = pod.state.mark == StatusIcon::CrashLoop;
         let right = if bad {
             pod.state.word.clone()
@@ -243,16 +243,16 @@ fn pod_box(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]
             String::new()
         };
         let room = w - 76.0 - crate::text::width_of(&right, "t12") - 12.0;
-        pen.text(48.0, 31.0, fit(&pod.label, room, "t15 b"), "t15 b");
-        pen.text(w - 24.0, 31.0, right, if bad { "t12 badt e" } else { "t12 q e" });
+        painter.text(48.0, 31.0, fit(&pod.label, room, "t15 b"), "t15 b");
+        painter.text(w - 24.0, 31.0, right, if bad { "t12 badt e" } else { "t12 q e" });
     });
 }
 
 /// Draws a placeholder Pod that shows the two ways to consume an object that no Pod uses yet.
 fn empty_state(scene: &mut Scene, sheet: &Item, [x, y, w, h]: [f64; 4], pitch: f64) {
-    let pen = scene.pen();
-    pen.rect(x, y, w, h, 40.0, "next");
-    pen.text(x + 28.0, y + 31.0, t!("config-label-no-pod"), "t15 b q");
+    let painter = scene.painter();
+    painter.rect(x, y, w, h, 40.0, "next");
+    painter.text(x + 28.0, y + 31.0, t!("config-label-no-pod"), "t15 b q");
     let source = if sheet.kind == Kind::Secret { "secretKeyRef" } else { "configMapKeyRef" };
     let volume = if sheet.kind == Kind::Secret { "secret" } else { "configMap" };
     let ways = [
@@ -261,11 +261,11 @@ fn empty_state(scene: &mut Scene, sheet: &Item, [x, y, w, h]: [f64; 4], pitch: f
     ];
     for (row, (how, then, field)) in ways.iter().enumerate() {
         let top = FIRST + row as f64 * pitch;
-        pen.across(MARGIN + 300.0, x, top + BOX_H / 2.0 - 10.0, "edge gone");
-        pen.rect(x + 20.0, top, w - 40.0, BOX_H, 8.0, "trayf");
-        pen.text(x + 36.0, top + 26.0, *how, "t13 b");
-        pen.text(x + w - 36.0, top + 26.0, field.as_str(), "t12 mono q e");
-        pen.text(x + 36.0, top + 50.0, *then, "t12 q");
+        painter.across(MARGIN + 300.0, x, top + BOX_H / 2.0 - 10.0, "edge gone");
+        painter.rect(x + 20.0, top, w - 40.0, BOX_H, 8.0, "trayf");
+        painter.text(x + 36.0, top + 26.0, *how, "t13 b");
+        painter.text(x + w - 36.0, top + 26.0, field.as_str(), "t12 mono q e");
+        painter.text(x + 36.0, top + 50.0, *then, "t12 q");
     }
 }
 
@@ -280,16 +280,16 @@ fn consumer(
     let middle = |row: usize| FIRST + row as f64 * pitch + BOX_H / 2.0 - 10.0;
     let (y, mid) = (FIRST + row as f64 * pitch, middle(row));
     let missing = item.state.mark == StatusIcon::Failed;
-    let live = item.ties.first().is_none_or(|tie| tie.live);
+    let live = item.edges.first().is_none_or(|tie| tie.live);
     if missing {
         // Shorten the line if the similarly spelled key is in another row, to clear that key's
         // other lines.
         let aside = from.is_some_and(|(_, at)| at != row);
         let cx = if aside { left + (x - left) * 0.75 } else { (left + x) / 2.0 };
         let left = if aside { cx - 30.0 } else { left };
-        scene.pen().across(left, cx - 24.0, mid, "edge gone");
-        scene.pen().across(cx + 24.0, x, mid, "edge gone");
-        scene.pen().cross(cx, mid, 12.0);
+        scene.painter().across(left, cx - 24.0, mid, "edge gone");
+        scene.painter().across(cx + 24.0, x, mid, "edge gone");
+        scene.painter().cross(cx, mid, 12.0);
     } else if let Some((key, at)) = from {
         let class = if live { "edge" } else { "edge gone" };
         // All lines from one key branch at the same point.
@@ -297,15 +297,15 @@ fn consumer(
         let points = if at == row {
             vec![(left, mid), (x, mid)]
         } else {
-            scene.pen().circle(lane, top, 4.0, "edgef");
+            scene.painter().circle(lane, top, 4.0, "edgef");
             vec![(lane, top), (lane, mid), (x, mid)]
         };
         scene.way(&key.item.key, &item.key, &points, class);
     } else {
-        scene.pen().across(left, x, mid, "edge");
+        scene.painter().across(left, x, mid, "edge");
     }
     let box_w = w - 40.0;
-    scene.item(item, [x + 20.0, y, box_w, BOX_H, 8.0], "part", |pen| {
+    scene.item(item, [x + 20.0, y, box_w, BOX_H, 8.0], "part", |painter| {
         let (class, words) = match item.state.mark {
             StatusIcon::Failed => ("miss", "t12 b e badt"),
             StatusIcon::NotReady => ("stale", "t12 b e warnt"),
@@ -313,16 +313,21 @@ fn consumer(
             StatusIcon::Creating => ("trayf", "t12 b e"),
             _ => ("trayf", "t12 e q"),
         };
-        pen.rect(0.0, 0.0, box_w, BOX_H, 8.0, class);
-        pen.text(16.0, 26.0, item.facts.first().map_or("", |fact| fact.value.as_str()), "t12 q");
-        pen.text(box_w - 16.0, 26.0, item.state.word.as_str(), words);
+        painter.rect(0.0, 0.0, box_w, BOX_H, 8.0, class);
+        painter.text(
+            16.0,
+            26.0,
+            item.facts.first().map_or("", |fact| fact.value.as_str()),
+            "t12 q",
+        );
+        painter.text(box_w - 16.0, 26.0, item.state.word.as_str(), words);
         let value = item.facts.iter().find(|fact| fact.name == "value");
         let asked = item.tags.first().map_or("", |tag| tag.value.as_str());
         let key = value.map_or(asked, |fact| fact.value.as_str());
         let key = fit(key, box_w * 0.4, "t13 mono");
         let room = box_w - 44.0 - crate::text::width_of(&key, "t13 mono");
-        pen.text(16.0, 52.0, fit(&item.label, room, "t13 b mono"), "t13 b mono");
-        pen.text(
+        painter.text(16.0, 52.0, fit(&item.label, room, "t13 b mono"), "t13 b mono");
+        painter.text(
             box_w - 16.0,
             52.0,
             key,
@@ -351,14 +356,14 @@ fn others(
     let room = if few { 0.0 } else { (w - BEGIN - 28.0 - help) / CHIP_PITCH.0 };
     let room = room.floor().max(0.0) as usize;
     if room > 0 {
-        scene.pen().text(x + 32.0, y + 4.5, t!("config-label-others"), "t12 q");
+        scene.painter().text(x + 32.0, y + 4.5, t!("config-label-others"), "t12 q");
     }
     let rest = pods.iter().filter(|seat| Some(&seat.item) != shown);
     for (i, seat) in rest.enumerate() {
         let item = &seat.item;
         if i < room {
             let at = [x + BEGIN + i as f64 * CHIP_PITCH.0, y - 7.0, 22.0, 14.0, 7.0];
-            scene.item(item, at, "capsule", |pen| pen.chip(0.0, 0.0, item.state.mark));
+            scene.item(item, at, "capsule", |painter| painter.chip(0.0, 0.0, item.state.mark));
         } else if let Some(shown) = shown {
             scene.stand_in(&item.key, &shown.key);
         }

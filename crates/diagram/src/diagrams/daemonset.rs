@@ -8,9 +8,9 @@ use protocol::{Item, Kind};
 
 use super::{MARGIN, NAME_GAP, TOP, word};
 use crate::board::{Board, Slot};
-use crate::pen::n;
+use crate::painter::n;
 use crate::scene::{Scene, Size};
-use crate::shapes::PodLook;
+use crate::shapes::PodStyle;
 use crate::text::fit;
 
 /// Up to this many nodes are drawn in full, with their other Pods. More are drawn as tiles.
@@ -50,7 +50,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 /// Returns the DaemonSet's Pod on a node.
 pub fn daemon_pod<'a>(board: &'a Board, set: &Item, node: &str) -> Option<&'a Rc<Item>> {
     let mut pods = board.children(Some(node), Kind::Pod).map(|seat| &seat.item);
-    pods.find(|pod| pod.ties.iter().any(|tie| tie.to == set.key))
+    pods.find(|pod| pod.edges.iter().any(|tie| tie.to == set.key))
 }
 
 /// Returns a label for the taint that keeps the Pod off a node, or an empty string.
@@ -63,14 +63,14 @@ pub fn taint(node: &Item) -> String {
 
 fn node(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
     let ours = daemon_pod(board, set, &item.key);
-    scene.item(item, [x, y, w, h, 8.0], "node", |pen| {
-        pen.tray(0.0, 0.0, w, h, 30.0);
-        pen.mark(item.state.mark, 10.0, h - 22.0, 14.0);
-        pen.fitted(30.0, h - 10.5, w - 40.0, &item.label, "t13 b");
+    scene.item(item, [x, y, w, h, 8.0], "node", |painter| {
+        painter.tray(0.0, 0.0, w, h, 30.0);
+        painter.mark(item.state.mark, 10.0, h - 22.0, 14.0);
+        painter.fitted(30.0, h - 10.5, w - 40.0, &item.label, "t13 b");
         if ours.is_none() {
-            pen.slot(12.0, 20.0, w - 24.0, 44.0, t!("shared-label-no-pod"));
-            pen.text(w / 2.0, 86.0, fit(&taint(item), w - 16.0, "t12 mono"), "t12 mono m");
-            pen.text(w / 2.0, 103.0, fit(&item.state.note, w - 16.0, "t12"), "t12 q m");
+            painter.slot(12.0, 20.0, w - 24.0, 44.0, t!("shared-label-no-pod"));
+            painter.text(w / 2.0, 86.0, fit(&taint(item), w - 16.0, "t12 mono"), "t12 mono m");
+            painter.text(w / 2.0, 103.0, fit(&item.state.note, w - 16.0, "t12"), "t12 q m");
         }
     });
 }
@@ -79,9 +79,9 @@ fn node(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, [x, y, w,
 fn pods(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
     let ours = daemon_pod(board, set, &item.key).cloned();
     if let Some(pod) = &ours {
-        let look = PodLook { word: Some(word(pod)), tail: true, own: true, ..PodLook::default() };
-        scene.item(pod, [x + 12.0, y + 20.0, w - 24.0, 44.0, 22.0], "capsule", |pen| {
-            pen.pod(0.0, 0.0, w - 24.0, 44.0, pod, look);
+        let look = PodStyle { word: Some(word(pod)), tail: true, own: true, ..PodStyle::default() };
+        scene.item(pod, [x + 12.0, y + 20.0, w - 24.0, 44.0, 22.0], "capsule", |painter| {
+            painter.pod(0.0, 0.0, w - 24.0, 44.0, pod, look);
         });
     }
     let top = y + if ours.is_none() { 124.0 } else { 88.0 };
@@ -92,8 +92,8 @@ fn pods(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, [x, y, w,
             scene.stand_in(&pod.key, &item.key);
             continue;
         }
-        scene.item(pod, [x + 12.0, at, w - 24.0, 32.0, 16.0], "capsule dimmed", |pen| {
-            pen.pod(0.0, 0.0, w - 24.0, 32.0, pod, PodLook::default());
+        scene.item(pod, [x + 12.0, at, w - 24.0, 32.0, 16.0], "capsule dimmed", |painter| {
+            painter.pod(0.0, 0.0, w - 24.0, 32.0, pod, PodStyle::default());
         });
     }
 }
@@ -138,22 +138,22 @@ fn connectors(
         n(l + 4.0),
         n(HEAD_Y)
     ));
-    scene.item(set, [MARGIN, HEAD_Y, w, 44.0, 4.0], "workload", |pen| {
-        pen.rect(0.0, 0.0, w, 44.0, 4.0, "hit");
+    scene.item(set, [MARGIN, HEAD_Y, w, 44.0, 4.0], "workload", |painter| {
+        painter.rect(0.0, 0.0, w, 44.0, 4.0, "hit");
     });
-    let pen = scene.pen();
-    pen.path(d, "comb");
-    pen.glyph("k-daemonset", l + 12.0, HEAD_Y + 10.0, 24.0);
-    pen.words(
+    let painter = scene.painter();
+    painter.path(d, "comb");
+    painter.glyph("k-daemonset", l + 12.0, HEAD_Y + 10.0, 24.0);
+    painter.words(
         l + 46.0,
         HEAD_Y + 27.0,
         NAME_GAP,
         &[("DaemonSet", "t15 b"), (&fit(&set.label, w * 0.4, "t15 b"), "t15 b")],
     );
     let text = set.facts.first().map_or("", |fact| fact.value.as_str());
-    pen.text(r - 14.0, HEAD_Y + 27.0, text, "t13 e");
+    painter.text(r - 14.0, HEAD_Y + 27.0, text, "t13 e");
     for x in locks {
-        pen.glyph("m-lock", x - 11.0, TRAY_Y - 28.0, 22.0);
+        painter.glyph("m-lock", x - 11.0, TRAY_Y - 28.0, 22.0);
     }
 }
 
@@ -167,15 +167,15 @@ fn tiles(board: &Board, set: &Rc<Item>, nodes: &[&Slot], w: f64) -> Scene {
         let x = MARGIN + (seat.slot % cols) as f64 * (TILE.0 + 4.0);
         let y = HEAD_Y + 60.0 + (seat.slot / cols) as f64 * (TILE.1 + 4.0);
         let pod = daemon_pod(board, set, &seat.item.key);
-        scene.item(&seat.item, [x, y, TILE.0, TILE.1, 4.0], "node", |pen| {
-            pen.rect(0.0, 0.0, TILE.0, TILE.1, 4.0, "trayf");
+        scene.item(&seat.item, [x, y, TILE.0, TILE.1, 4.0], "node", |painter| {
+            painter.rect(0.0, 0.0, TILE.0, TILE.1, 4.0, "trayf");
             if pod.is_none() {
-                pen.rect(4.0, 10.0, 22.0, 14.0, 7.0, "slot bad");
+                painter.rect(4.0, 10.0, 22.0, 14.0, 7.0, "slot bad");
             }
         });
         if let Some(pod) = pod {
-            scene.item(pod, [x + 4.0, y + 10.0, 22.0, 14.0, 7.0], "capsule", |pen| {
-                pen.chip(0.0, 0.0, pod.state.mark)
+            scene.item(pod, [x + 4.0, y + 10.0, 22.0, 14.0, 7.0], "capsule", |painter| {
+                painter.chip(0.0, 0.0, pod.state.mark)
             });
         }
         for other in board.children(Some(&seat.item.key), Kind::Pod) {

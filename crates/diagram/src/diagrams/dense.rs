@@ -167,12 +167,12 @@ fn fill(at: usize, shade: &Count) -> &'static str {
 
 /// Draws the cells and block headings, and outlines the blocks with failures.
 fn paint(scene: &mut Scene, cells: &Cells) {
-    let (grid, pitch, pen) = (&cells.grid, cells.pitch, scene.pen());
+    let (grid, pitch, painter) = (&cells.grid, cells.pitch, scene.painter());
     let wide = cells.across as f64 * pitch;
     for (block, &(x, y)) in grid.blocks.iter().zip(&cells.corners) {
         let trouble =
             block.shades.iter().any(|at| grid.shades[*at as usize].mark == StatusIcon::Failed);
-        pen.fitted(
+        painter.fitted(
             x,
             y - 6.0,
             wide + GAP - 4.0,
@@ -181,7 +181,7 @@ fn paint(scene: &mut Scene, cells: &Cells) {
         );
         if trouble {
             let high = block.keys.len().div_ceil(cells.across) as f64 * pitch;
-            pen.rect(x - 3.0, y - 3.0, wide + 4.0, high + 4.0, 4.0, "ringbad");
+            painter.rect(x - 3.0, y - 3.0, wide + 4.0, high + 4.0, 4.0, "ringbad");
         }
     }
     let side = pitch as i32 - if pitch > 12.0 { 2 } else { 1 };
@@ -190,13 +190,13 @@ fn paint(scene: &mut Scene, cells: &Cells) {
         let shaded = cells.all().filter(|cell| cell.shade == at);
         let path: String =
             shaded.map(|cell| format!("M{} {}{square}", cell.x as i32, cell.y as i32)).collect();
-        pen.path(path, format!("cells {}", fill(at, shade)));
+        painter.path(path, format!("cells {}", fill(at, shade)));
     }
     for cell in cells.all().filter(|_| pitch >= NAMED) {
         let pale =
             matches!(fill(cell.shade, &grid.shades[cell.shade]), "cellok" | "step1" | "step2");
         let (half, class) = (f64::from(side) / 2.0, if pale { "t12 m" } else { "t12 b m mk" });
-        pen.fitted(cell.x + half, cell.y + half + 4.5, 2.0 * half - 4.0, cell.name(), class);
+        painter.fitted(cell.x + half, cell.y + half + 4.5, 2.0 * half - 4.0, cell.name(), class);
     }
 }
 
@@ -209,14 +209,14 @@ fn shades(scene: &mut Scene, grid: &Grid, [left, mut y, right]: [f64; 3]) -> f64
         if x + w > right {
             (x, y) = (left, y + 20.0);
         }
-        scene.pen().rect(x, y + 8.0, 10.0, 10.0, 0.0, fill(at, shade));
-        scene.pen().words(x + 16.0, y + 17.5, 6.0, &[(&number, "t13 b"), (&shade.word, "t13")]);
+        scene.painter().rect(x, y + 8.0, 10.0, 10.0, 0.0, fill(at, shade));
+        scene.painter().words(x + 16.0, y + 17.5, 6.0, &[(&number, "t13 b"), (&shade.word, "t13")]);
         x += w + 20.0;
     }
     if x + width_of(&grid.note, "t13") > right {
         (x, y) = (left, y + 20.0);
     }
-    scene.pen().text(x, y + 17.5, grid.note.as_str(), "t13 q");
+    scene.painter().text(x, y + 17.5, grid.note.as_str(), "t13 q");
     y + 32.0
 }
 
@@ -227,9 +227,9 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
     let mut seats: Vec<&Slot> = board.children(None, Kind::Node).collect();
     base::sort::by_key(&mut seats, |seat| seat.item.rank);
     let Some((first, others)) = seats.split_first() else {
-        scene.pen().rect(x, y, w, 72.0, 14.0, "card");
-        scene.pen().text(x + 16.0, y + 29.0, t!("grid-all-up"), "t15 b");
-        scene.pen().text(x + 16.0, y + 51.0, t!("grid-hint"), "t13 q");
+        scene.painter().rect(x, y, w, 72.0, 14.0, "card");
+        scene.painter().text(x + 16.0, y + 29.0, t!("grid-all-up"), "t15 b");
+        scene.painter().text(x + 16.0, y + 51.0, t!("grid-hint"), "t13 q");
         return y + 88.0;
     };
     let is_well = first.item.state.mark == StatusIcon::Ready;
@@ -247,15 +247,15 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
     let more = all.saturating_sub(1 + shown.len());
     let h = card_h + shown.len() as f64 * ROW_H + if more > 0 { 30.0 } else { 8.0 };
     let h = if others.is_empty() { card_h } else { h.max(least) };
-    scene.pen().rect(x, y, w, h, 14.0, if is_well { "card" } else { "card bad" });
+    scene.painter().rect(x, y, w, h, 14.0, if is_well { "card" } else { "card bad" });
     node_card(scene, board, &first.item, [x, y, w, card_h]);
     for (i, seat) in shown.iter().enumerate() {
         let (item, top) = (&seat.item, y + card_h + i as f64 * ROW_H);
-        scene.item(item, [x + 8.0, top, w - 16.0, ROW_H - 4.0, 6.0], "node", |pen| {
-            pen.rect(0.0, 0.0, w - 16.0, ROW_H - 4.0, 6.0, "hit");
-            pen.mark(StatusIcon::Failed, 8.0, 4.0, 14.0);
-            pen.fitted(30.0, 15.5, w - 54.0, &item.label, "t13 b");
-            pen.fitted(30.0, 32.0, w - 54.0, &item.state.note, "t12 q");
+        scene.item(item, [x + 8.0, top, w - 16.0, ROW_H - 4.0, 6.0], "node", |painter| {
+            painter.rect(0.0, 0.0, w - 16.0, ROW_H - 4.0, 6.0, "hit");
+            painter.mark(StatusIcon::Failed, 8.0, 4.0, 14.0);
+            painter.fitted(30.0, 15.5, w - 54.0, &item.label, "t13 b");
+            painter.fitted(30.0, 32.0, w - 54.0, &item.state.note, "t12 q");
         });
     }
     for seat in others {
@@ -268,7 +268,7 @@ fn names(scene: &mut Scene, board: &Board, [x, y, w, least]: [f64; 4], foot: f64
         }
     }
     if more > 0 {
-        scene.pen().text(x + 16.0, y + h - 14.0, t!("grid-more", more), "t12 q");
+        scene.painter().text(x + 16.0, y + h - 14.0, t!("grid-more", more), "t12 q");
     }
     y + h + 16.0
 }
@@ -286,24 +286,24 @@ fn node_card_h(board: &Board, node: &Item, w: f64) -> f64 {
 /// Draws a node's card with its Pods and, if it is NotReady, the time until their eviction.
 fn node_card(scene: &mut Scene, board: &Board, node: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
     let foot = h - 42.0;
-    scene.item(node, [x + 4.0, y + 4.0, w - 8.0, h - 8.0, 10.0], "node", |pen| {
-        pen.rect(0.0, 0.0, w - 8.0, h - 8.0, 10.0, "hit");
-        pen.fitted(12.0, 25.0, w - 32.0, &node.label, "t15 b");
+    scene.item(node, [x + 4.0, y + 4.0, w - 8.0, h - 8.0, 10.0], "node", |painter| {
+        painter.rect(0.0, 0.0, w - 8.0, h - 8.0, 10.0, "hit");
+        painter.fitted(12.0, 25.0, w - 32.0, &node.label, "t15 b");
         // Match the color of the node's cell.
         let (mark, words, class) = match node.state.mark {
             StatusIcon::Ready => (StatusIcon::Ready, &node.state.word, "t12"),
             _ => (StatusIcon::Failed, &node.state.note, "t12 b badt"),
         };
-        pen.mark(mark, 12.0, 36.0, 14.0);
-        pen.fitted(32.0, 47.5, w - 52.0, words, class);
-        pen.fitted(12.0, foot - 4.0, w - 32.0, fact_at(node, 0), "t13");
-        pen.fitted(12.0, foot + 14.0, w - 32.0, fact_at(node, 1), "t13 b time");
+        painter.mark(mark, 12.0, 36.0, 14.0);
+        painter.fitted(32.0, 47.5, w - 52.0, words, class);
+        painter.fitted(12.0, foot - 4.0, w - 32.0, fact_at(node, 0), "t13");
+        painter.fitted(12.0, foot + 14.0, w - 32.0, fact_at(node, 1), "t13 b time");
     });
     for seat in board.children(Some(&node.key), Kind::Pod) {
         let (col, row) = ((seat.slot % chips(w)) as f64, (seat.slot / chips(w)) as f64);
         let at = (x + 16.0 + col * CHIP_PITCH.0, y + 66.0 + row * CHIP_PITCH.1);
-        scene.item(&seat.item, [at.0, at.1, CHIP.0, CHIP.1, 7.0], "capsule", |pen| {
-            pen.chip(0.0, 0.0, seat.item.state.mark)
+        scene.item(&seat.item, [at.0, at.1, CHIP.0, CHIP.1, 7.0], "capsule", |painter| {
+            painter.chip(0.0, 0.0, seat.item.state.mark)
         });
     }
 }

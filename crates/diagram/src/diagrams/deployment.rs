@@ -11,7 +11,7 @@ use protocol::{Item, Kind, StatusIcon};
 use super::{MARGIN, NAME_GAP, TOP, word};
 use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
-use crate::shapes::{CHIP, CHIP_PITCH, PodLook};
+use crate::shapes::{CHIP, CHIP_PITCH, PodStyle};
 use crate::text::{fit, width_of};
 
 const ROW: f64 = 100.0;
@@ -51,16 +51,16 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let top = TOP + 14.0;
     let has_footer = !board.answer.why.is_empty() || !board.answer.help.is_empty();
     let (w, h) = (size.w - 2.0 * MARGIN, if has_footer { height } else { height - 34.0 });
-    scene.item(&head, [MARGIN, top, w, h, 6.0], "workload", |pen| {
-        pen.folder(0.0, 0.0, w, h, 172.0, "folder low");
-        pen.glyph("k-deployment", 9.0, 4.0, 20.0);
-        pen.words(
+    scene.item(&head, [MARGIN, top, w, h, 6.0], "workload", |painter| {
+        painter.folder(0.0, 0.0, w, h, 172.0, "folder low");
+        painter.glyph("k-deployment", 9.0, 4.0, 20.0);
+        painter.words(
             35.0,
             19.0,
             NAME_GAP,
             &[("Deployment", "t13 b"), (&fit(&head.label, 62.0, "t13 b"), "t13 b")],
         );
-        pen.text(200.0, 19.0, format!("replicas: {}", super::fact(&head, "replicas")), "t13 q");
+        painter.text(200.0, 19.0, format!("replicas: {}", super::fact(&head, "replicas")), "t13 q");
     });
     let first_row = top + 72.0;
     let (x, inner) = (MARGIN + 16.0, w - 32.0);
@@ -83,12 +83,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     if sets.len() > rows.len() {
         let text = t!("deployment-label-older", count = sets.len() - rows.len());
-        scene.pen().text(MARGIN + 16.0, y + 10.0, text, "t12 q");
+        scene.painter().text(MARGIN + 16.0, y + 10.0, text, "t12 q");
     }
     let answer = &board.answer;
     let foot = (top + h - 14.0).max(y + 40.0);
     let room: f64 = w - 40.0 - Scene::help_w(answer);
-    scene.pen().text(MARGIN + 16.0, foot - 9.0, fit(&answer.why, room, "t15 b"), "t15 b badt");
+    scene.painter().text(MARGIN + 16.0, foot - 9.0, fit(&answer.why, room, "t15 b"), "t15 b badt");
     scene.help(answer, right - 16.0, foot);
     scene.h = (top + h).max(foot) + 20.0;
     scene
@@ -212,8 +212,8 @@ fn limit_lines(
         // Near the right edge, end the label at its line.
         let middle = if x + half > right - 16.0 { x - half } else { x };
         let lift = if middle - half < end + 8.0 { 30.0 } else { 14.0 };
-        scene.pen().down(x, y - lift + 6.0, y + low - 12.0, "timel dash");
-        scene.pen().text(middle, y - lift, text, "t13 b time m");
+        scene.painter().down(x, y - lift + 6.0, y + low - 12.0, "timel dash");
+        scene.painter().text(middle, y - lift, text, "t13 b time m");
         end = middle + half;
     }
 }
@@ -223,33 +223,33 @@ fn folder(scene: &mut Scene, row: &Row, (x, y, w): (f64, f64, f64)) {
     let item = &row.set;
     let (h, padding) = (row.h - 12.0, row.padding / 2.0);
     let fact = |name: &str| super::fact(item, name);
-    scene.item(item, [x, y, w, h, 6.0], "workload", |pen| {
-        pen.folder(0.0, 0.0, w, h, 192.0, "folder");
-        pen.glyph("k-replicaset", 9.0, 4.0, 20.0);
-        pen.text(
+    scene.item(item, [x, y, w, h, 6.0], "workload", |painter| {
+        painter.folder(0.0, 0.0, w, h, 192.0, "folder");
+        painter.glyph("k-replicaset", 9.0, 4.0, 20.0);
+        painter.text(
             35.0,
             19.0,
             t!("deployment-label-replicaset", revision = fact("revision")),
             "t13 b",
         );
-        pen.text(16.0, 51.0 + padding, fit(fact("image"), 160.0, "t15 mono b"), "t15 mono b");
+        painter.text(16.0, 51.0 + padding, fit(fact("image"), 160.0, "t15 mono b"), "t15 mono b");
         if !row.pods.is_empty() || h - row.padding > 70.0 {
             let ready = item.gauges.first().map_or("", |gauge| gauge.text.as_str());
             let text = t!("deployment-label-ready", age = row.age, ready);
-            pen.text(16.0, 72.0 + padding, text, "t12 q");
+            painter.text(16.0, 72.0 + padding, text, "t12 q");
         }
         if row.pods.is_empty() {
-            return pen.text(FIRST - x, 51.0 + padding, t!("deployment-label-empty"), "t13 q");
+            return painter.text(FIRST - x, 51.0 + padding, t!("deployment-label-empty"), "t13 q");
         }
         // Put a note in the space left of the new Pods, above the old ones.
         let first = row.pods.iter().map(|(_, place)| *place).min().unwrap_or(0);
         let room = first as f64 * PITCH - 24.0;
         let text = t!("deployment-label-old-pods-stay");
         if row.age == "new" && !row.chips && width_of(text, "t13 q") <= room {
-            pen.text(FIRST - x, 61.5 + padding, text, "t13 q");
+            painter.text(FIRST - x, 61.5 + padding, text, "t13 q");
         }
         for place in row.empty_slots.iter().filter(|_| !row.chips) {
-            pen.slot(FIRST + *place as f64 * PITCH - x, 34.0 + padding, POD_W, 46.0, "");
+            painter.slot(FIRST + *place as f64 * PITCH - x, 34.0 + padding, POD_W, 46.0, "");
         }
     });
 }
@@ -262,16 +262,16 @@ fn pods(scene: &mut Scene, row: &Row, (x, y, w): (f64, f64, f64)) {
             let px = FIRST + (place % across) as f64 * CHIP_PITCH.0 * zoom;
             let py = y + 34.0 + (place / across) as f64 * CHIP_PITCH.1 * zoom;
             let (chip_w, chip_h) = (CHIP.0 * zoom, CHIP.1 * zoom);
-            scene.item(pod, [px, py, chip_w, chip_h, chip_h / 2.0], "capsule", |pen| {
-                pen.chip_as(0.0, 0.0, (chip_w, chip_h), pod.state.mark)
+            scene.item(pod, [px, py, chip_w, chip_h, chip_h / 2.0], "capsule", |painter| {
+                painter.chip_as(0.0, 0.0, (chip_w, chip_h), pod.state.mark)
             });
             continue;
         }
         let px = FIRST + *place as f64 * PITCH;
         let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
-        let look = PodLook { word: Some(word(pod)), bad, tail: true, ..PodLook::default() };
-        scene.item(pod, [px, y + 34.0, POD_W, 46.0, 23.0], "capsule", |pen| {
-            pen.pod(0.0, 0.0, POD_W, 46.0, pod, look)
+        let look = PodStyle { word: Some(word(pod)), bad, tail: true, ..PodStyle::default() };
+        scene.item(pod, [px, y + 34.0, POD_W, 46.0, 23.0], "capsule", |painter| {
+            painter.pod(0.0, 0.0, POD_W, 46.0, pod, look)
         });
     }
 }
@@ -281,7 +281,7 @@ mod tests {
     use protocol::{Fact, Gauge, Op, View, ViewFrame};
 
     use super::*;
-    use crate::pen::Shape;
+    use crate::painter::Shape;
     use crate::sample::{frame, item};
     use crate::scene::Part;
 
@@ -313,8 +313,9 @@ mod tests {
         let place = |pod: &Rc<Item>| (scene.figure(&pod.key).unwrap().x - FIRST) / PITCH;
         let mut actual: Vec<String> =
             pods.map(|pod| format!("{}:{}", pod.key, place(pod))).collect();
-        let is_line = |ink: &Shape| format!("{ink:?}").contains("≤ 4 Pods");
-        let has_line = |part: &Part| matches!(part, Part::Loose(ink) if ink.iter().any(is_line));
+        let is_line = |shapes: &Shape| format!("{shapes:?}").contains("≤ 4 Pods");
+        let has_line =
+            |part: &Part| matches!(part, Part::Loose(shapes) if shapes.iter().any(is_line));
         actual.extend(scene.parts.iter().any(has_line).then(|| "line".into()));
         assert_eq!(actual.join(" "), want, "{script}");
     }

@@ -10,7 +10,7 @@ use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP, fact};
 use crate::board::{Board, Slot};
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -58,7 +58,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     let mut y = at.row_y(board.capacity(Some(&ingress.key), Kind::Rule));
     for seat in board.children(Some(&ingress.key), Kind::More) {
-        scene.pen().text(rule_x(), y + 4.0, seat.item.label.clone(), "t13 q");
+        scene.painter().text(rule_x(), y + 4.0, seat.item.label.clone(), "t13 q");
         scene.stand_in(&seat.item.key, &ingress.key);
         y += 24.0;
     }
@@ -155,12 +155,12 @@ fn external_client(scene: &mut Scene, board: &Board, ingress: &Item, y: f64) {
     let class = if fact(ingress, "controller").is_empty() { "edge gone" } else { "edge" };
     scene.way(&item.key, &ingress.key, &[(MARGIN + 44.0, y), (ARCH_X, y)], class);
     let w = ARCH_X - MARGIN - 8.0;
-    scene.item(&item, [MARGIN, y - 22.0, w, 122.0, 8.0], "client", |pen| {
-        pen.glyph("k-client", 0.0, 2.0, 36.0);
-        pen.text(0.0, 60.0, fit(&item.label, w, "t13 b"), "t13 b");
-        pen.text(0.0, 78.0, t!("ingress-label-requests"), "t12 q");
-        pen.fitted(0.0, 98.0, w, fact(&item, "host"), "t12 mono");
-        pen.fitted(0.0, 117.0, w, fact(&item, "path"), "t13 mono b");
+    scene.item(&item, [MARGIN, y - 22.0, w, 122.0, 8.0], "client", |painter| {
+        painter.glyph("k-client", 0.0, 2.0, 36.0);
+        painter.text(0.0, 60.0, fit(&item.label, w, "t13 b"), "t13 b");
+        painter.text(0.0, 78.0, t!("ingress-label-requests"), "t12 q");
+        painter.fitted(0.0, 98.0, w, fact(&item, "host"), "t12 mono");
+        painter.fitted(0.0, 117.0, w, fact(&item, "path"), "t13 mono b");
     });
 }
 
@@ -169,19 +169,19 @@ fn external_client(scene: &mut Scene, board: &Board, ingress: &Item, y: f64) {
 fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, h: f64) -> f64 {
     let (runs, class) = (fact(ingress, "controller"), fact(ingress, "class"));
     scene.cover([ARCH_X, ARCH_Y, ARCH_W, h]);
-    scene.item(ingress, [ARCH_X, ARCH_Y, ARCH_W, h, 8.0], "ingress", |pen| {
-        pen.path(outline(h), "arch");
+    scene.item(ingress, [ARCH_X, ARCH_Y, ARCH_W, h, 8.0], "ingress", |painter| {
+        painter.path(outline(h), "arch");
         let mid = ARCH_W / 2.0;
         let kind = if ingress.key.starts_with("gateway/") { "Gateway" } else { "Ingress" };
         let both = format!("{kind} {}", ingress.label);
         let name = if width_of(&both, "t15 b") <= 130.0 { &both } else { &ingress.label };
-        pen.text(mid, 44.0, fit(name, 130.0, "t15 b"), "t15 b m");
+        painter.text(mid, 44.0, fit(name, 130.0, "t15 b"), "t15 b m");
         let by = match (runs, class) {
             ("", "") => t!("ingress-label-no-class").into(),
             ("", class) => t!("ingress-label-class-unserved", class),
             (runs, _) => t!("ingress-label-served-by", name = runs.trim_start_matches("ingress-")),
         };
-        pen.text(mid, 64.0, fit(&by, 176.0, "t12"), "t12 q m");
+        painter.text(mid, 64.0, fit(&by, 176.0, "t12"), "t12 q m");
     });
     let (x, w) = (ARCH_X + POST + 8.0, PORT_W);
     let secure = ingress.tags.iter().any(|tag| tag.value == "443");
@@ -191,32 +191,32 @@ fn arch(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, h: f64) -> f64 {
     let places = board.capacity(Some(&ingress.key), Kind::Secret) + usize::from(all.any(failed));
     let secure_h = 38.0 + places.clamp(1, CERTIFICATES) as f64 * CERTIFICATE_H;
     let certificates: Vec<&Slot> = board.children(Some(&ingress.key), Kind::Secret).collect();
-    let pen = scene.pen();
-    pen.rect(x, PORT_Y, w, secure_h, 6.0, "card");
-    pen.words(x + 12.0, PORT_Y + 24.0, 8.0, &[("443", "t20 b"), ("HTTPS", "t13 b")]);
+    let painter = scene.painter();
+    painter.rect(x, PORT_Y, w, secure_h, 6.0, "card");
+    painter.words(x + 12.0, PORT_Y + 24.0, 8.0, &[("443", "t20 b"), ("HTTPS", "t13 b")]);
     if !certificates.is_empty() && secure {
-        pen.glyph("m-lock", x + w - 28.0, PORT_Y + 10.0, 16.0);
+        painter.glyph("m-lock", x + w - 28.0, PORT_Y + 10.0, 16.0);
     }
     if certificates.is_empty() {
         let text = match ingress.key.starts_with("gateway/") {
             true => [t!("ingress-label-no-listener"), t!("ingress-label-no-listener-2")],
             false => [t!("ingress-label-no-tls"), t!("ingress-label-no-tls-2")],
         };
-        pen.text(x + 12.0, PORT_Y + 50.0, text[0], "t12 q");
-        pen.text(x + 12.0, PORT_Y + 68.0, text[1], "t12 q");
+        painter.text(x + 12.0, PORT_Y + 50.0, text[0], "t12 q");
+        painter.text(x + 12.0, PORT_Y + 68.0, text[1], "t12 q");
     }
     for seat in &certificates {
         certificate(scene, ingress, seat, (x, w));
     }
     let y = PORT_Y + secure_h + 12.0;
-    let pen = scene.pen();
-    pen.rect(x, y, w, PLAIN_H, 6.0, "card");
-    pen.words(x + 12.0, y + 24.0, 8.0, &[("80", "t20 b"), ("HTTP", "t13 b")]);
+    let painter = scene.painter();
+    painter.rect(x, y, w, PLAIN_H, 6.0, "card");
+    painter.words(x + 12.0, y + 24.0, 8.0, &[("80", "t20 b"), ("HTTP", "t13 b")]);
     let text = match fact(ingress, "HTTP") {
         "" => t!("ingress-label-no-response"),
         text => text,
     };
-    pen.fitted(x + 12.0, y + 44.0, w - 20.0, text, "t12 q");
+    painter.fitted(x + 12.0, y + 44.0, w - 20.0, text, "t12 q");
     y + PLAIN_H
 }
 
@@ -240,16 +240,16 @@ fn certificate(scene: &mut Scene, ingress: &Item, seat: &Slot, (x, w): (f64, f64
         return;
     }
     let y = PORT_Y + 36.0 + seat.slot as f64 * CERTIFICATE_H;
-    scene.item(item, [x, y, w, CERTIFICATE_H, 4.0], "certificate", |pen| {
-        pen.rect(0.0, 0.0, w, CERTIFICATE_H, 4.0, "hit");
-        pen.fitted(12.0, 15.0, w - 20.0, &item.label, "t12 mono b");
+    scene.item(item, [x, y, w, CERTIFICATE_H, 4.0], "certificate", |painter| {
+        painter.rect(0.0, 0.0, w, CERTIFICATE_H, 4.0, "hit");
+        painter.fitted(12.0, 15.0, w - 20.0, &item.label, "t12 mono b");
         let class = match item.state.mark {
             StatusIcon::Failed => "t12 b badt",
             StatusIcon::NotReady => "t12 b warnt",
             _ => "t12 b",
         };
-        pen.text(12.0, 32.0, t!("ingress-label-certificate"), "t12 q");
-        pen.fitted(12.0, 48.0, w - 20.0, &item.state.word, class);
+        painter.text(12.0, 32.0, t!("ingress-label-certificate"), "t12 q");
+        painter.fitted(12.0, 48.0, w - 20.0, &item.state.word, class);
     });
 }
 
@@ -258,22 +258,22 @@ fn default_row(scene: &mut Scene, ingress: &Item, item: &Rc<Item>, y: f64, at: &
     let (mid, x, w) = (y + ROW_H / 2.0, rule_x(), at.rule_w);
     let state = &item.state;
     scene.way(&ingress.key, &item.key, &at.connector_to(mid), "edge");
-    scene.item(item, [x, y, w, ROW_H, 8.0], "rule", |pen| {
-        pen.rect(0.0, 0.0, w, ROW_H, 8.0, "card");
-        pen.fitted(14.0, 24.0, w - 28.0, &item.label, "t12 q");
+    scene.item(item, [x, y, w, ROW_H, 8.0], "rule", |painter| {
+        painter.rect(0.0, 0.0, w, ROW_H, 8.0, "card");
+        painter.fitted(14.0, 24.0, w - 28.0, &item.label, "t12 q");
         let rule = if state.note.is_empty() {
             t!("ingress-label-no-rule")
         } else {
             t!("ingress-label-default")
         };
-        pen.text(14.0, 53.0, rule, "t20 b");
+        painter.text(14.0, 53.0, rule, "t20 b");
     });
     let word = if state.word.is_empty() { t!("ingress-label-no-response") } else { &state.word };
     let word = fit(word, at.gate_w, "t20 b");
     let note = fit(&state.note, at.right - at.gate_x - width_of(&word, "t20 b") - 16.0, "t12");
-    let pen = scene.pen();
-    pen.across(x + w + 6.0, at.gate_x, mid, "edge gone");
-    pen.words(at.gate_x + 8.0, mid + 7.0, 8.0, &[(&word, "t20 b"), (&note, "t12 q")]);
+    let painter = scene.painter();
+    painter.across(x + w + 6.0, at.gate_x, mid, "edge gone");
+    painter.words(at.gate_x + 8.0, mid + 7.0, 8.0, &[(&word, "t20 b"), (&note, "t12 q")]);
 }
 
 /// Draws a path rule, its Service and the Service's Pods.
@@ -289,17 +289,17 @@ fn row(
     let Geometry { rule_w, gate_x, gate_w, pods_x, right, .. } = *at;
     let bad = is_failing(rule);
     scene.way(&ingress.key, &rule.key, &at.connector_to(mid), "edge");
-    scene.item(rule, [x, y, rule_w, ROW_H, 8.0], "rule", |pen| {
-        pen.rect(0.0, 0.0, rule_w, ROW_H, 8.0, if bad { "card bad" } else { "card" });
+    scene.item(rule, [x, y, rule_w, ROW_H, 8.0], "rule", |painter| {
+        painter.rect(0.0, 0.0, rule_w, ROW_H, 8.0, if bad { "card bad" } else { "card" });
         let host = if rule.name.is_empty() { t!("ingress-label-any-host") } else { &rule.name };
         // The rule's header matches.
         let more = rule.facts.iter().filter(|fact| fact.name != "pathType");
         let more: Vec<String> = more.map(|f| format!("{}: {}", f.name, f.value)).collect();
         let more = fit(&more.join(", "), rule_w * 0.4, "t12");
         let room = rule_w - 34.0 - width_of(&more, "t12");
-        pen.fitted(14.0, 24.0, room, host, "t12 mono q");
-        pen.text(rule_w - 14.0, 24.0, more, "t12 q e");
-        pen.fitted(14.0, 53.0, rule_w - 28.0, &rule.label, "t20 mono b");
+        painter.fitted(14.0, 24.0, room, host, "t12 mono q");
+        painter.text(rule_w - 14.0, 24.0, more, "t12 q e");
+        painter.fitted(14.0, 53.0, rule_w - 28.0, &rule.label, "t20 mono b");
     });
     let service = board.children(Some(&rule.key), Kind::Service).next().map(|seat| &seat.item);
     let note = match service.and_then(|service| service.gauges.first()) {
@@ -311,46 +311,46 @@ fn row(
     };
     let said = (pods_x, mid, right - pods_x);
     let Some(service) = service else {
-        outcome(scene.pen(), rule, &note, said);
+        outcome(scene.painter(), rule, &note, said);
         return;
     };
     let missing = service.gauges.is_empty();
     let class = if missing { "edge gone" } else { "edge" };
     scene.way(&rule.key, &service.key, &[(x + rule_w, mid), (gate_x, mid)], class);
-    scene.item(service, [gate_x, mid - 26.0, gate_w, 52.0, 4.0], "service", |pen| {
+    scene.item(service, [gate_x, mid - 26.0, gate_w, 52.0, 4.0], "service", |painter| {
         if missing {
-            pen.rect(0.0, 0.0, gate_w, 52.0, 4.0, "nope");
-            pen.text(gate_w / 2.0, 40.0, t!("ingress-label-not-found"), "t12 badt m");
+            painter.rect(0.0, 0.0, gate_w, 52.0, 4.0, "nope");
+            painter.text(gate_w / 2.0, 40.0, t!("ingress-label-not-found"), "t12 badt m");
         } else {
-            pen.gate(0.0, 0.0, gate_w, 42.0, 10.0, 10.0);
+            painter.gate(0.0, 0.0, gate_w, 42.0, 10.0, 10.0);
         }
         let y = if missing { 22.0 } else { 36.0 };
         if !missing {
-            pen.text(gate_w / 2.0, 20.0, "Service", "t12 q m");
+            painter.text(gate_w / 2.0, 20.0, "Service", "t12 q m");
         }
-        pen.text(gate_w / 2.0, y, fit(&service.label, gate_w - 16.0, "t13 b"), "t13 b m");
+        painter.text(gate_w / 2.0, y, fit(&service.label, gate_w - 16.0, "t13 b"), "t13 b m");
     });
     let class = if bad { "edge gone bad" } else { "edge" };
     let gap = if bad { 6.0 } else { 0.0 };
-    scene.pen().across(gate_x + gate_w + gap, pods_x - gap, mid, class);
+    scene.painter().across(gate_x + gate_w + gap, pods_x - gap, mid, class);
     if bad {
-        outcome(scene.pen(), rule, &note, said);
+        outcome(scene.painter(), rule, &note, said);
         return;
     }
     let ready = service.gauges.first().map_or(0, |gauge| gauge.value);
-    let pen = scene.pen();
-    pen.rect(pods_x, mid - 22.0, Geometry::PODS_W, 44.0, 22.0, "pod p-ready");
-    pen.mark(StatusIcon::Ready, pods_x + 13.0, mid - 8.0, 16.0);
+    let painter = scene.painter();
+    painter.rect(pods_x, mid - 22.0, Geometry::PODS_W, 44.0, 22.0, "pod p-ready");
+    painter.mark(StatusIcon::Ready, pods_x + 13.0, mid - 8.0, 16.0);
     let pods = t!("ingress-label-pods", count = ready);
-    pen.text(pods_x + 36.0, mid - 2.0, pods, "t13 b");
-    pen.text(pods_x + 36.0, mid + 14.0, t!("ingress-label-ready"), "t12 q");
+    painter.text(pods_x + 36.0, mid - 2.0, pods, "t13 b");
+    painter.text(pods_x + 36.0, mid + 14.0, t!("ingress-label-ready"), "t12 q");
 }
 
 /// Draws a path's HTTP status and its cause, in place of the backend Pods.
-pub fn outcome(pen: &mut Painter, rule: &Item, note: &str, (x, mid, w): (f64, f64, f64)) {
+pub fn outcome(painter: &mut Painter, rule: &Item, note: &str, (x, mid, w): (f64, f64, f64)) {
     let class = if is_failing(rule) { "t20 b badt" } else { "t20 b" };
-    pen.text(x, mid + 7.0, fit(&rule.state.word, w, "t20 b"), class);
+    painter.text(x, mid + 7.0, fit(&rule.state.word, w, "t20 b"), class);
     for (i, line) in crate::text::lines(note, w, "t12", 2).into_iter().enumerate() {
-        pen.text(x, mid + 24.0 + i as f64 * 15.0, line, "t12 badt");
+        painter.text(x, mid + 24.0 + i as f64 * 15.0, line, "t12 badt");
     }
 }

@@ -8,9 +8,9 @@ use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP, fact};
 use crate::board::{Board, Slot};
-use crate::pen::n;
+use crate::painter::n;
 use crate::scene::{Scene, Size};
-use crate::shapes::PodLook;
+use crate::shapes::PodStyle;
 use crate::text::{fit, width_of};
 
 /// Up to this many completions are drawn with their Pods.
@@ -51,12 +51,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let rows = completions.len().div_ceil(per_row.max(1)).max(1) as f64;
     let heights = Rows::of(size.h);
     let h = if many { 58.0 + rows * 34.0 } else { 58.0 + heights.seat };
-    scene.item(&job, [MARGIN, TOP + 14.0, w, h, 4.0], "workload", |pen| {
+    scene.item(&job, [MARGIN, TOP + 14.0, w, h, 4.0], "workload", |painter| {
         let (tip, mid) = (w - 30.0, h / 2.0);
-        pen.path(format!("M0 0H{tip:.1}L{w:.1} {mid:.1}L{tip:.1} {h:.1}H0Z"), "folder");
-        pen.glyph("k-job", 14.0, 8.0, 24.0);
+        painter.path(format!("M0 0H{tip:.1}L{w:.1} {mid:.1}L{tip:.1} {h:.1}H0Z"), "folder");
+        painter.glyph("k-job", 14.0, 8.0, 24.0);
         let name = format!("Job {}", fit(&job.label, w * 0.4, "t15 b"));
-        pen.words(46.0, 25.0, 10.0, &[(&name, "t15 b"), (fact("summary"), "t13 q")]);
+        painter.words(46.0, 25.0, 10.0, &[(&name, "t15 b"), (fact("summary"), "t13 q")]);
     });
     for seat in &completions {
         if many {
@@ -86,12 +86,12 @@ fn completion(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w, rows): (
     let done = item.state.mark == StatusIcon::Succeeded;
     let (y, cx) = (TOP + 56.0, x + w / 2.0);
     let (h, mid) = (rows.seat, rows.seat / 2.0);
-    scene.item(item, [x, y, w, h, 4.0], "part", |pen| {
-        pen.rect(0.0, 0.0, w, h, 4.0, if done { "donef" } else { "seat" });
+    scene.item(item, [x, y, w, h, 4.0], "part", |painter| {
+        painter.rect(0.0, 0.0, w, h, 4.0, if done { "donef" } else { "seat" });
         let (shift, class) = if done { (-11.0, "t20 b m mk") } else { (0.0, "t20 b m") };
-        pen.text(w / 2.0 + shift, mid + 7.0, item.label.as_str(), class);
+        painter.text(w / 2.0 + shift, mid + 7.0, item.label.as_str(), class);
         if done {
-            pen.path(format!("M{} {}l3.5 3.5 6-7", n(w / 2.0 + 8.0), n(mid + 0.5)), "tick");
+            painter.path(format!("M{} {}l3.5 3.5 6-7", n(w / 2.0 + 8.0), n(mid + 0.5)), "tick");
         }
     });
     let pods: Vec<&Rc<Item>> =
@@ -104,25 +104,25 @@ fn completion(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w, rows): (
     for (i, pod) in pods[skipped..].iter().enumerate() {
         let top = rows.first + i as f64 * rows.pitch;
         let from = if i == 0 { y + h } else { top - rows.pitch + 48.0 };
-        scene.pen().down(cx, from, top, if i == 0 { "edge" } else { "timel" });
+        scene.painter().down(cx, from, top, if i == 0 { "edge" } else { "timel" });
         let waited = pod.facts.iter().find(|fact| fact.name == "waited");
         if let Some(waited) = waited.filter(|_| i > 0) {
             let text = fit(&waited.value, w / 2.0 - 8.0, "t12 b");
-            scene.pen().text(cx + 8.0, (from + top) / 2.0 + 4.5, text, "t12 b time");
+            scene.painter().text(cx + 8.0, (from + top) / 2.0 + 4.5, text, "t12 b time");
         }
         let bad = matches!(pod.state.mark, StatusIcon::Failed | StatusIcon::CrashLoop);
-        let look = PodLook { word: Some(&pod.state.note), bad, tail: true, ..PodLook::default() };
-        scene.item(pod, [x - 2.0, top, w + 4.0, 48.0, 24.0], "capsule", |pen| {
-            pen.pod(0.0, 0.0, w + 4.0, 48.0, pod, look);
+        let look = PodStyle { word: Some(&pod.state.note), bad, tail: true, ..PodStyle::default() };
+        scene.item(pod, [x - 2.0, top, w + 4.0, 48.0, 24.0], "capsule", |painter| {
+            painter.pod(0.0, 0.0, w + 4.0, 48.0, pod, look);
         });
     }
     if !again.is_empty() {
         let top = rows.first + (pods.len() - skipped) as f64 * rows.pitch;
-        let pen = scene.pen();
-        pen.down(cx, top - rows.pitch + 48.0, top, "timel dash");
-        pen.rect(x - 2.0, top, w + 4.0, 48.0, 24.0, "next");
-        pen.text(cx, top + 21.0, fit(t!("job-label-retry"), w - 12.0, "t12"), "t12 q m");
-        pen.text(cx, top + 37.0, fit(again, w - 12.0, "t12 b"), "t12 b time m");
+        let painter = scene.painter();
+        painter.down(cx, top - rows.pitch + 48.0, top, "timel dash");
+        painter.rect(x - 2.0, top, w + 4.0, 48.0, 24.0, "next");
+        painter.text(cx, top + 21.0, fit(t!("job-label-retry"), w - 12.0, "t12"), "t12 q m");
+        painter.text(cx, top + 37.0, fit(again, w - 12.0, "t12 b"), "t12 b time m");
     }
 }
 
@@ -134,8 +134,8 @@ pub fn small_completion(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, y
         StatusIcon::Creating => "newf",
         _ => "seat",
     };
-    scene.item(item, [x, y, 24.0, 28.0, 3.0], "part", |pen| {
-        pen.rect(0.0, 0.0, 24.0, 28.0, 3.0, class)
+    scene.item(item, [x, y, 24.0, 28.0, 3.0], "part", |painter| {
+        painter.rect(0.0, 0.0, 24.0, 28.0, 3.0, class)
     });
     for pod in board.children(Some(&item.key), Kind::Pod) {
         scene.stand_in(&pod.item.key, &item.key);
@@ -156,14 +156,14 @@ fn waits(scene: &mut Scene, waits: &str, failed: usize, (y, w): (f64, f64)) {
     if waits.is_empty() {
         return;
     }
-    let pen = scene.pen();
-    pen.text(MARGIN + 16.0, y, t!("job-label-backoff"), "t13 q");
+    let painter = scene.painter();
+    painter.text(MARGIN + 16.0, y, t!("job-label-backoff"), "t13 q");
     if failed + waits.split(", ").count() > BOXES_MAX {
-        return pen.fitted(BOXES, y, MARGIN + w - BOXES, waits, "t13 b time");
+        return painter.fitted(BOXES, y, MARGIN + w - BOXES, waits, "t13 b time");
     }
     for (i, wait) in waits.split(", ").enumerate() {
         let x = BOXES + (failed + i) as f64 * BOX + 27.0;
-        pen.text(x, y, fit(wait, BOX - 6.0, "t12 b"), "t12 b time m");
+        painter.text(x, y, fit(wait, BOX - 6.0, "t12 b"), "t12 b time m");
     }
 }
 
@@ -181,19 +181,19 @@ fn failures(
     y: f64,
     w: f64,
 ) {
-    let pen = scene.pen();
-    pen.text(MARGIN + 16.0, y + 18.0, t!("job-label-failures"), "t15 b");
+    let painter = scene.painter();
+    painter.text(MARGIN + 16.0, y + 18.0, t!("job-label-failures"), "t15 b");
     let boxes = (limit + 1).min(BOXES_MAX);
     for i in 0..boxes {
         let x = BOXES + i as f64 * BOX;
         let hit = i < failed;
-        pen.rect(x, y, 54.0, 24.0, 4.0, if hit { "badd" } else { "seat" });
+        painter.rect(x, y, 54.0, 24.0, 4.0, if hit { "badd" } else { "seat" });
         let code = exit_codes.get(i).filter(|code| hit && width_of(code, "t12 b") <= 50.0);
         let text = code.cloned().unwrap_or_else(|| (i + 1).to_string());
-        pen.text(x + 27.0, y + 16.5, text, if hit { "t12 b m mk" } else { "t12 q m" });
+        painter.text(x + 27.0, y + 16.5, text, if hit { "t12 b m mk" } else { "t12 q m" });
     }
     let x = BOXES + boxes as f64 * BOX + 6.0;
-    pen.glyph("m-failed", x, y + 4.0, 16.0);
+    painter.glyph("m-failed", x, y + 4.0, 16.0);
     let text = t!("job-label-limit", limit);
-    pen.text(x + 24.0, y + 17.0, fit(&text, MARGIN + w - x - 24.0, "t13"), "t13 q");
+    painter.text(x + 24.0, y + 17.0, fit(&text, MARGIN + w - x - 24.0, "t13"), "t13 q");
 }

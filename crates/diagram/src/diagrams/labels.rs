@@ -84,11 +84,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
             let x = geometry.margin + (seat.slot % cols) as f64 * pitch.0;
             let y = geometry.first + (seat.slot / cols) as f64 * pitch.1;
             let class = if is_matched(item, &head) { "capsule" } else { "capsule dimmed" };
-            scene.item(item, [x, y, cell.0, cell.1, cell.1 / 2.0], class, |pen| {
+            scene.item(item, [x, y, cell.0, cell.1, cell.1 / 2.0], class, |painter| {
                 if chips {
-                    pen.chip(0.0, 0.0, item.state.mark);
+                    painter.chip(0.0, 0.0, item.state.mark);
                 } else {
-                    pen.pod(0.0, 0.0, cell.0, cell.1, item, Default::default());
+                    painter.pod(0.0, 0.0, cell.0, cell.1, item, Default::default());
                 }
             });
         }
@@ -104,28 +104,33 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 }
 
 fn is_matched(pod: &Item, head: &Item) -> bool {
-    pod.ties.iter().any(|tie| tie.to == head.key)
+    pod.edges.iter().any(|tie| tie.to == head.key)
 }
 
 /// Draws the selector bar, leaving a width of `acts` free for buttons.
 fn selector(scene: &mut Scene, head: &Rc<Item>, geometry: Geometry, acts: f64) {
     let (w, h) = (geometry.w, geometry.head - TOP - 8.0);
-    scene.item(head, [geometry.margin, TOP + 8.0, w, h, 8.0], "workload", |pen| {
-        pen.rect(0.0, 0.0, w, h, 8.0, "card");
-        pen.glyph(glyph_of(head.kind), 12.0, 10.0, 24.0);
+    scene.item(head, [geometry.margin, TOP + 8.0, w, h, 8.0], "workload", |painter| {
+        painter.rect(0.0, 0.0, w, h, 8.0, "card");
+        painter.glyph(glyph_of(head.kind), 12.0, 10.0, 24.0);
         let text = match fact(head, "selector") {
             "" => t!("shared-label-no-selector"),
             text => text,
         };
         let text = fit(text, if geometry.tall { w - 76.0 } else { w * 0.4 }, "t15 mono b");
         let plate = width_of(&text, "t15 mono b") + 20.0;
-        pen.rect(46.0, 8.0, plate, 28.0, 4.0, "tag on");
-        pen.text(46.0 + plate / 2.0, 27.0, text, "t15 mono b m ont");
+        painter.rect(46.0, 8.0, plate, 28.0, 4.0, "tag on");
+        painter.text(46.0 + plate / 2.0, 27.0, text, "t15 mono b m ont");
         let summary = fact(head, "summary");
         if geometry.tall {
-            return pen.fitted(14.0, 57.0, w - 24.0, summary, "t13");
+            return painter.fitted(14.0, 57.0, w - 24.0, summary, "t13");
         }
-        pen.text(46.0 + plate + 14.0, 27.0, fit(summary, w - plate - acts - 80.0, "t15"), "t15");
+        painter.text(
+            46.0 + plate + 14.0,
+            27.0,
+            fit(summary, w - plate - acts - 80.0, "t15"),
+            "t15",
+        );
     });
 }
 
@@ -136,7 +141,7 @@ fn card(scene: &mut Scene, head: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4])
     let top = scene.figure(&head.key).map_or(TOP, |figure| figure.y + figure.h);
     if on {
         scene.way(&head.key, &item.key, &[(lane, top), (lane, y + 24.0), (x, y + 24.0)], "edge");
-        scene.pen().circle(x, y + 24.0, 4.0, "inkf");
+        scene.painter().circle(x, y + 24.0, 4.0, "inkf");
     } else if left && !item.state.note.is_empty() {
         scene.way(
             &head.key,
@@ -146,38 +151,38 @@ fn card(scene: &mut Scene, head: &Item, item: &Rc<Item>, [x, y, w, h]: [f64; 4])
         );
     }
     let class = if on || left { "capsule" } else { "capsule dimmed" };
-    scene.item(item, [x, y, w, h, 24.0], class, |pen| {
-        pen.rect(0.0, 0.0, w, h, 24.0, if on { "pod sel" } else { "pod" });
-        pen.mark(item.state.mark, 16.0, 16.0, 16.0);
+    scene.item(item, [x, y, w, h, 24.0], class, |painter| {
+        painter.rect(0.0, 0.0, w, h, 24.0, if on { "pod sel" } else { "pod" });
+        painter.mark(item.state.mark, 16.0, 16.0, 16.0);
         match item.label.split_once(" ·") {
             Some((name, id)) if width_of(name, "t15 b") + width_of(id, "t13") + 8.0 <= w - 54.0 => {
-                pen.words(40.0, 29.5, 4.0, &[(name, "t15 b"), (&format!("·{id}"), "t13 q")]);
+                painter.words(40.0, 29.5, 4.0, &[(name, "t15 b"), (&format!("·{id}"), "t13 q")]);
             }
-            _ => pen.pod_name(40.0, 29.0, w - 54.0, &item.label, false),
+            _ => painter.pod_name(40.0, 29.0, w - 54.0, &item.label, false),
         }
         let first = item.tags.first();
         for (i, tag) in item.tags.iter().take(2).enumerate() {
-            label(pen, tag, 20.0, 68.0 + i as f64 * 32.0, w - 40.0);
+            label(painter, tag, 20.0, 68.0 + i as f64 * 32.0, w - 40.0);
         }
         if first.is_none() {
-            pen.text(20.0, 68.0, t!("labels-label-no-labels"), "t13 q");
+            painter.text(20.0, 68.0, t!("labels-label-no-labels"), "t13 q");
         }
         let (note, class) = (item.state.note.as_str(), if left { "t12 badt" } else { "t12 q" });
         let more = item.tags.len().saturating_sub(2);
         let more = if more > 0 { t!("shared-label-more", count = more) } else { String::new() };
         let text = if note.is_empty() { more } else { note.to_owned() };
-        pen.text(20.0, h - 18.0, fit(&text, w - 32.0, "t12"), class);
+        painter.text(20.0, h - 18.0, fit(&text, w - 32.0, "t12"), class);
     });
 }
 
-fn label(pen: &mut crate::pen::Painter, tag: &Tag, x: f64, y: f64, w: f64) {
+fn label(painter: &mut crate::painter::Painter, tag: &Tag, x: f64, y: f64, w: f64) {
     let (plate, key, value) = match tag.fit {
         Fit::Fits => ("tag on", "t15 mono ont", "t15 mono ont b"),
         Fit::Differs => ("tag no", "t15 mono badt", "t15 mono badt b"),
         Fit::Plain => ("", "t15 mono q", "t15 mono"),
     };
     if !plate.is_empty() {
-        pen.rect(x - 8.0, y - 20.0, w + 16.0, 30.0, 4.0, plate);
+        painter.rect(x - 8.0, y - 20.0, w + 16.0, 30.0, 4.0, plate);
     }
     /// The x offset that aligns the values of short keys.
     const VALUE: f64 = 64.0;
@@ -186,5 +191,5 @@ fn label(pen: &mut crate::pen::Painter, tag: &Tag, x: f64, y: f64, w: f64) {
     let wide = width_of(&tag.value, "t15 mono b");
     let gap = if wide <= w - VALUE { (VALUE - taken).max(10.0) } else { 10.0 };
     let text = fit(&tag.value, w - taken - gap, "t15 mono b");
-    pen.words(x, y, gap, &[(&name, key), (&text, value)]);
+    painter.words(x, y, gap, &[(&name, key), (&text, value)]);
 }

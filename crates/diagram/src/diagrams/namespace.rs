@@ -10,7 +10,7 @@ use super::{MARGIN, TOP, fact, places};
 use crate::board::{Board, Slot};
 use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
-use crate::shapes::{CHIP_PITCH, PodLook};
+use crate::shapes::{CHIP_PITCH, PodStyle};
 use crate::text::{fit, width_of};
 
 /// The minimum height of a workload's box, and the vertical spacing of the boxes.
@@ -35,10 +35,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let rows = workloads.len().div_ceil(2).max(1) as f64;
     let needed = rows * FOLDER.1 + 260.0;
     let h = needed.max(size.h - TOP - 28.0);
-    scene.item(&namespace, [MARGIN, TOP + 12.0, w, h, 4.0], "plotitem", |pen| {
-        pen.plot(0.0, 0.0, w, h);
-        pen.glyph("k-namespace", 14.0, 10.0, 22.0);
-        pen.fitted(46.0, 28.0, w * 0.5, &namespace.label, "t20 b");
+    scene.item(&namespace, [MARGIN, TOP + 12.0, w, h, 4.0], "plotitem", |painter| {
+        painter.plot(0.0, 0.0, w, h);
+        painter.glyph("k-namespace", 14.0, 10.0, 22.0);
+        painter.fitted(46.0, 28.0, w * 0.5, &namespace.label, "t20 b");
     });
     // Distribute spare height between the rows and inside the workload boxes.
     let extra = h - needed;
@@ -59,13 +59,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         folder(&mut scene, board, item, [x, y, half, FOLDER.0 + more]);
     }
     if workloads.iter().all(Option::is_none) {
-        scene.pen().text(MARGIN + w / 2.0, top + 60.0, t!("namespace-label-empty"), "t15 q m");
+        scene.painter().text(MARGIN + w / 2.0, top + 60.0, t!("namespace-label-empty"), "t15 q m");
     }
     let foot = TOP + 12.0 + h;
     quota_bars(&mut scene, &of(Kind::Quota), (MARGIN + 16.0, foot - 84.0, w - 32.0));
     let answer = &board.answer;
     let room = w - 40.0 - answer.help.len() as f64 * 150.0;
-    scene.pen().text(MARGIN + 16.0, foot - 18.0, fit(&answer.why, room, "t13"), "t13");
+    scene.painter().text(MARGIN + 16.0, foot - 18.0, fit(&answer.why, room, "t13"), "t13");
     scene.help(answer, MARGIN + w - 16.0, foot - 10.0);
     let others: Vec<&Slot> = board
         .children(None, Kind::Namespace)
@@ -102,7 +102,7 @@ fn services_and_ingresses<'a>(
     let services = of(Kind::Service);
     for seat in &services {
         let item = &seat.item;
-        let leads = |to: &Rc<Item>| item.ties.iter().any(|tie| tie.to == to.key);
+        let leads = |to: &Rc<Item>| item.edges.iter().any(|tie| tie.to == to.key);
         let home = workloads.iter().take(2).position(|place| place.is_some_and(leads));
         let near = home.map_or(0..2 * each, |column| column * each..(column + 1) * each);
         let Some(spot) = near.into_iter().find(|spot| spots[*spot].is_none()) else {
@@ -112,18 +112,18 @@ fn services_and_ingresses<'a>(
         spots[spot] = Some(&item.key);
         let x = left(spot);
         if home.is_some() {
-            scene.pen().down(x + GATE.0 / 2.0, top + 148.0, top + 178.0, "edge");
+            scene.painter().down(x + GATE.0 / 2.0, top + 148.0, top + 178.0, "edge");
         }
-        scene.item(item, [x, top + 116.0, GATE.0, 40.0, 4.0], "service", |pen| {
-            pen.gate(0.0, 0.0, GATE.0, 32.0, 12.0, 8.0);
-            pen.text(58.0, 24.5, named("Service", &item.label, 104.0), "t13 b m");
+        scene.item(item, [x, top + 116.0, GATE.0, 40.0, 4.0], "service", |painter| {
+            painter.gate(0.0, 0.0, GATE.0, 32.0, 12.0, 8.0);
+            painter.text(58.0, 24.5, named("Service", &item.label, 104.0), "t13 b m");
         });
     }
     let mut arches = vec![false; spots.len()];
     for seat in of(Kind::Ingress) {
         let item = &seat.item;
         let leads = |spot: &Option<&str>| {
-            spot.is_some_and(|service| item.ties.iter().any(|tie| tie.to == service))
+            spot.is_some_and(|service| item.edges.iter().any(|tie| tie.to == service))
         };
         let Some(spot) = spots.iter().position(leads).filter(|spot| !arches[*spot]) else {
             scene.stand_in(&item.key, &namespace.key);
@@ -131,10 +131,10 @@ fn services_and_ingresses<'a>(
         };
         arches[spot] = true;
         let x = left(spot);
-        scene.pen().down(x + GATE.0 / 2.0, top + 98.0, top + 116.0, "edge");
-        scene.item(item, [x, top + 58.0, GATE.0, 40.0, 20.0], "service", |pen| {
-            pen.arch(0.0, 0.0, GATE.0, 40.0, 28.0);
-            pen.text(58.0, 28.0, named("Ingress", &item.label, 92.0), "t13 b m");
+        scene.painter().down(x + GATE.0 / 2.0, top + 98.0, top + 116.0, "edge");
+        scene.item(item, [x, top + 58.0, GATE.0, 40.0, 20.0], "service", |painter| {
+            painter.arch(0.0, 0.0, GATE.0, 40.0, 28.0);
+            painter.text(58.0, 28.0, named("Ingress", &item.label, 92.0), "t13 b m");
         });
     }
     let object_counts: Vec<&Slot> =
@@ -147,10 +147,10 @@ fn services_and_ingresses<'a>(
         if beside { (left(free) + 8.0, top + 66.0) } else { (right - needed, top + 24.0) };
     for (i, seat) in object_counts.iter().enumerate() {
         let (item, x) = (&seat.item, first + 140.0 * i as f64);
-        scene.item(item, [x, y, 132.0, 28.0, 4.0], "part", |pen| {
-            pen.rect(0.0, 0.0, 132.0, 28.0, 4.0, "hit");
-            pen.glyph(glyph_of(item.kind), 0.0, 1.0, 26.0);
-            pen.text(32.0, 18.0, fit(&item.label, 98.0, "t13"), "t13");
+        scene.item(item, [x, y, 132.0, 28.0, 4.0], "part", |painter| {
+            painter.rect(0.0, 0.0, 132.0, 28.0, 4.0, "hit");
+            painter.glyph(glyph_of(item.kind), 0.0, 1.0, 26.0);
+            painter.text(32.0, 18.0, fit(&item.label, 98.0, "t13"), "t13");
         });
     }
 }
@@ -167,16 +167,16 @@ pub fn rejected_pods(workload: &Item) -> usize {
 }
 
 fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
-    scene.item(item, [x, y, w, h, 6.0], "workload", |pen| {
-        pen.folder(0.0, 0.0, w, h, (w * 0.6).min(190.0), "folder clear");
-        pen.glyph(glyph_of(item.kind), 9.0, 4.0, 20.0);
+    scene.item(item, [x, y, w, h, 6.0], "workload", |painter| {
+        painter.folder(0.0, 0.0, w, h, (w * 0.6).min(190.0), "folder clear");
+        painter.glyph(glyph_of(item.kind), 9.0, 4.0, 20.0);
         let kind = match item.kind {
             Kind::StatefulSet => "StatefulSet",
             Kind::DaemonSet => "DaemonSet",
             _ => "Deployment",
         };
         let room = (w * 0.6).min(190.0) - 44.0;
-        pen.text(35.0, 19.0, named(kind, &item.label, room), "t13 b");
+        painter.text(35.0, 19.0, named(kind, &item.label, room), "t13 b");
     });
     let rejected_pods = rejected_pods(item);
     let slots = board.capacity(Some(&item.key), Kind::Pod);
@@ -194,8 +194,8 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, [x, y, w, h]: [f64;
                 x + 12.0 + (seat.slot % per_row) as f64 * CHIP_PITCH.0,
                 y + 38.0 + (seat.slot / per_row) as f64 * CHIP_PITCH.1,
             );
-            scene.item(pod, [at.0, at.1, 22.0, 14.0, 7.0], "capsule", |pen| {
-                pen.chip(0.0, 0.0, pod.state.mark)
+            scene.item(pod, [at.0, at.1, 22.0, 14.0, 7.0], "capsule", |painter| {
+                painter.chip(0.0, 0.0, pod.state.mark)
             });
         } else {
             let at = [
@@ -205,8 +205,8 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, [x, y, w, h]: [f64;
                 pod_h,
                 pod_h / 2.0,
             ];
-            scene.item(pod, at, "capsule", |pen| {
-                pen.pod(0.0, 0.0, cell, pod_h, pod, PodLook::default())
+            scene.item(pod, at, "capsule", |painter| {
+                painter.pod(0.0, 0.0, cell, pod_h, pod, PodStyle::default())
             });
         }
     }
@@ -221,9 +221,9 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, [x, y, w, h]: [f64;
     if rejected_pods > 0 && !chips {
         let (px, py) =
             (x + 12.0 + (slots % 2) as f64 * (cell + 8.0), y + 34.0 + (slots / 2) as f64 * pitch);
-        scene.pen().rect(px, py, cell, pod_h, pod_h / 2.0, "bads");
-        scene.pen().rect(px, py, cell, pod_h, pod_h / 2.0, "nope");
-        scene.pen().text(
+        scene.painter().rect(px, py, cell, pod_h, pod_h / 2.0, "bads");
+        scene.painter().rect(px, py, cell, pod_h, pod_h / 2.0, "nope");
+        scene.painter().text(
             px + cell / 2.0,
             py + pod_h / 2.0 + 4.5,
             t!("namespace-label-rejected"),
@@ -235,12 +235,12 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, [x, y, w, h]: [f64;
 /// Draws the PVC of a single-Pod workload next to the Pod.
 fn disk(scene: &mut Scene, claim: &Rc<Item>, (x, y): (f64, f64)) {
     const W: f64 = 64.0;
-    scene.pen().across(x, x + 28.0, y, "edge");
-    scene.item(claim, [x + 28.0, y - 16.0, W, 74.0, 4.0], "claim", |pen| {
-        pen.socket(0.0, 0.0, W, 12.0, 10.0, "");
-        pen.drum(11.0, 15.0, W - 22.0, 59.0, 6.0, "");
+    scene.painter().across(x, x + 28.0, y, "edge");
+    scene.item(claim, [x + 28.0, y - 16.0, W, 74.0, 4.0], "claim", |painter| {
+        painter.socket(0.0, 0.0, W, 12.0, 10.0, "");
+        painter.drum(11.0, 15.0, W - 22.0, 59.0, 6.0, "");
         let size = claim.facts.first().map_or("", |fact| fact.value.as_str());
-        pen.text(W / 2.0, 50.0, fit(size, W - 26.0, "t12 b"), "t12 b m");
+        painter.text(W / 2.0, 50.0, fit(size, W - 26.0, "t12 b"), "t12 b m");
     });
 }
 
@@ -248,7 +248,7 @@ fn disk(scene: &mut Scene, claim: &Rc<Item>, (x, y): (f64, f64)) {
 pub fn quota_bars(scene: &mut Scene, quotas: &[&Slot], (x, y, w): (f64, f64, f64)) {
     const SHOWN: usize = 3;
     let Some((first, others)) = quotas.split_first() else {
-        return scene.pen().text(x, y + 16.0, t!("namespace-label-no-quota"), "t13 q");
+        return scene.painter().text(x, y + 16.0, t!("namespace-label-no-quota"), "t13 q");
     };
     for other in others {
         scene.stand_in(&other.item.key, &first.item.key);
@@ -259,18 +259,18 @@ pub fn quota_bars(scene: &mut Scene, quotas: &[&Slot], (x, y, w): (f64, f64, f64
     let (gap, amount): (f64, f64) = if below { (14.0, 52.0) } else { (28.0, 14.0) };
     let h = amount.max(36.0) + 4.0;
     let each = (w - gap * (SHOWN as f64 - 1.0)) / SHOWN as f64;
-    scene.item(item, [x, y, w, h, 4.0], "part", |pen| {
-        pen.rect(0.0, 0.0, w, h, 4.0, "hit");
+    scene.item(item, [x, y, w, h, 4.0], "part", |painter| {
+        painter.rect(0.0, 0.0, w, h, 4.0, "hit");
         for (i, gauge) in item.gauges.iter().take(SHOWN).enumerate() {
             let left = i as f64 * (each + gap);
             let full = gauge.max > 0 && gauge.value >= gauge.max;
             let share = if gauge.max == 0 { 0.0 } else { gauge.value as f64 / gauge.max as f64 };
             let text = fit(&gauge.text, if below { each } else { each * 0.6 }, "t13");
             let room = if below { each } else { each - width_of(&text, "t13 b") - 8.0 };
-            pen.text(left, 14.0, fit(&gauge.name, room, "t13 b"), "t13 b");
-            pen.text(left + each, amount, text, if full { "t13 e badt b" } else { "t13 e q" });
-            pen.rect(left, 22.0, each, 16.0, 4.0, "card");
-            pen.rect(
+            painter.text(left, 14.0, fit(&gauge.name, room, "t13 b"), "t13 b");
+            painter.text(left + each, amount, text, if full { "t13 e badt b" } else { "t13 e q" });
+            painter.rect(left, 22.0, each, 16.0, 4.0, "card");
+            painter.rect(
                 left,
                 22.0,
                 each * share.min(1.0),
@@ -317,14 +317,14 @@ pub fn other_namespaces(
             pods.for_each(|pod| scene.stand_in(&pod.item.key, &namespace.key));
             continue;
         }
-        scene.item(item, [x, y, w, h, 4.0], "plotitem", |pen| {
-            pen.plot(0.0, 0.0, w, h);
-            pen.fitted(16.0, 28.0, w - 32.0, &item.label, "t15 b");
-            pen.text(16.0, h - 14.0, fact(item, "pods"), "t12 q");
+        scene.item(item, [x, y, w, h, 4.0], "plotitem", |painter| {
+            painter.plot(0.0, 0.0, w, h);
+            painter.fitted(16.0, 28.0, w - 32.0, &item.label, "t15 b");
+            painter.text(16.0, h - 14.0, fact(item, "pods"), "t12 q");
             if !same_name.is_empty() {
-                pen.gate(20.0, 40.0, 84.0, 28.0, 10.0, 7.0);
-                pen.text(62.0, 61.5, fit(same_name, 62.0, "t13 b"), "t13 b m");
-                pen.fitted(
+                painter.gate(20.0, 40.0, 84.0, 28.0, 10.0, 7.0);
+                painter.text(62.0, 61.5, fit(same_name, 62.0, "t13 b"), "t13 b m");
+                painter.fitted(
                     118.0,
                     61.5,
                     w - 132.0,
@@ -337,28 +337,30 @@ pub fn other_namespaces(
             let left = x + 16.0 + pod.slot as f64 * CHIP_PITCH.0;
             let at = [left, y + 44.0 + aside, 22.0, 14.0, 7.0];
             if pod.slot < 7 {
-                scene.item(&pod.item, at, "capsule", |pen| pen.chip(0.0, 0.0, pod.item.state.mark));
+                scene.item(&pod.item, at, "capsule", |painter| {
+                    painter.chip(0.0, 0.0, pod.item.state.mark)
+                });
             } else {
                 scene.stand_in(&pod.item.key, &item.key);
             }
         }
         y += h + 12.0;
     }
-    let pen = scene.pen();
+    let painter = scene.painter();
     if hidden > 0 {
-        pen.text(x, y + 6.0, t!("namespace-label-more", count = hidden), "t12 q");
+        painter.text(x, y + 6.0, t!("namespace-label-more", count = hidden), "t12 q");
         y += 22.0;
     }
     let top = y + 16.0;
-    pen.text(x, top, t!("namespace-label-cluster-scoped"), "t12 b q");
+    painter.text(x, top, t!("namespace-label-cluster-scoped"), "t12 b q");
     let kinds =
         [("k-node", "nodes"), ("k-volume", "volumes"), ("k-class", "classes"), ("k-role", "roles")];
     for (i, (glyph, word)) in kinds.into_iter().enumerate() {
         let (gx, gy) = (x, top + 10.0 + i as f64 * 24.0);
-        pen.glyph(glyph, gx, gy, 20.0);
+        painter.glyph(glyph, gx, gy, 20.0);
         let all = namespace.facts.iter().find(|fact| fact.name == word);
         let text = all.map_or(word, |fact| fact.value.as_str());
-        pen.fitted(gx + 28.0, gy + 14.5, w - 28.0, text, "t13");
+        painter.fitted(gx + 28.0, gy + 14.5, w - 28.0, text, "t13");
     }
     top + 106.0
 }

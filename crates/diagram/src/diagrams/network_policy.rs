@@ -11,9 +11,9 @@ use protocol::{Item, Kind, StatusIcon};
 use super::tall::{EDGE, acts};
 use super::{MARGIN, TOP, WIDE};
 use crate::board::{Board, Slot};
-use crate::pen::{Painter, n};
+use crate::painter::{Painter, n};
 use crate::scene::{Scene, Size};
-use crate::shapes::PodLook;
+use crate::shapes::PodStyle;
 use crate::text::{fit, lines, width_of};
 
 const LABEL_W: f64 = 96.0;
@@ -93,13 +93,18 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let cells: Vec<&Rc<Item>> =
             board.children(Some(&from.key), Kind::Cell).map(|seat| &seat.item).collect();
         for (column, to) in &columns {
-            let leads = |cell: &&&Rc<Item>| cell.ties.iter().any(|tie| tie.to == to.key);
+            let leads = |cell: &&&Rc<Item>| cell.edges.iter().any(|tie| tie.to == to.key);
             let at = (grid.x(*column), grid.y(*row));
             match cells.iter().find(leads) {
                 Some(item) => cell(&mut scene, item, at, grid.pitch),
                 None => {
                     let (w, h) = grid.pitch;
-                    scene.pen().circle(at.0 + w / 2.0 - 3.0, at.1 + h / 2.0 - 3.0, 2.5, "edgef");
+                    scene.painter().circle(
+                        at.0 + w / 2.0 - 3.0,
+                        at.1 + h / 2.0 - 3.0,
+                        2.5,
+                        "edgef",
+                    );
                 }
             }
         }
@@ -110,8 +115,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     };
     let [x, y, w, h] = panel;
     let room = if tall { w } else { x - MARGIN - 16.0 };
-    scene.pen().fitted(grid.left, foot + 18.0, room, key, "t12 q");
-    scene.pen().rect(x, y, w, h, 12.0, "trayf");
+    scene.painter().fitted(grid.left, foot + 18.0, room, key, "t12 q");
+    scene.painter().rect(x, y, w, h, 12.0, "trayf");
     match chosen {
         Some((cell, from, to)) => {
             let more = ((h - PANEL_H) / 4.0).clamp(0.0, 14.0);
@@ -139,7 +144,7 @@ fn highlighted_connection(
     ends.iter().find_map(|(_, from)| {
         let mut cells = board.children(Some(&from.key), Kind::Cell);
         let cell = &cells.find(|seat| seat.item.state.mark == StatusIcon::Failed)?.item;
-        let to = ends.iter().find(|(_, to)| cell.ties.iter().any(|tie| tie.to == to.key))?.1;
+        let to = ends.iter().find(|(_, to)| cell.edges.iter().any(|tie| tie.to == to.key))?.1;
         Some((cell.clone(), (*from).clone(), to.clone()))
     })
 }
@@ -153,9 +158,9 @@ fn column_headers(
 ) {
     let pitch = grid.pitch.0;
     let tight = columns.iter().any(|(_, item)| width_of(&item.label, "t13 b") > pitch - 8.0);
-    let pen = scene.pen();
-    pen.text(grid.left, HEAD_Y + 20.0, t!("network-policy-label-from"), "t12 q");
-    pen.text(
+    let painter = scene.painter();
+    painter.text(grid.left, HEAD_Y + 20.0, t!("network-policy-label-from"), "t12 q");
+    painter.text(
         grid.left + grid.names - 12.0,
         HEAD_Y + 20.0,
         t!("network-policy-label-to"),
@@ -169,11 +174,16 @@ fn column_headers(
         let class = if highlighted == Some(&item.key) { "t13 b m badt" } else { "t13 b m" };
         if item.kind == Kind::Service {
             let w = width_of(&text, "t13 b") + 4.0;
-            scene.item(item, [x - w / 2.0, HEAD_Y + 7.0 - up, w, 17.0, 4.0], "service", |pen| {
-                pen.text(w / 2.0, 13.0, text, class);
-            });
+            scene.item(
+                item,
+                [x - w / 2.0, HEAD_Y + 7.0 - up, w, 17.0, 4.0],
+                "service",
+                |painter| {
+                    painter.text(w / 2.0, 13.0, text, class);
+                },
+            );
         } else {
-            scene.pen().text(x, HEAD_Y + 20.0 - up, text, class);
+            scene.painter().text(x, HEAD_Y + 20.0 - up, text, class);
         }
     }
 }
@@ -182,15 +192,15 @@ fn column_headers(
 fn name(scene: &mut Scene, grid: &Grid, row: usize, item: &Rc<Item>, highlighted: bool) {
     let h = grid.pitch.1 - 6.0;
     let w = grid.names - 10.0;
-    scene.item(item, [grid.left, grid.y(row), w, h, 6.0], "group", |pen| {
-        pen.rect(0.0, 0.0, w, h, 6.0, "hit");
+    scene.item(item, [grid.left, grid.y(row), w, h, 6.0], "group", |painter| {
+        painter.rect(0.0, 0.0, w, h, 6.0, "hit");
         let pods = item.facts.iter().find(|fact| fact.name == "pods").map(|fact| &fact.value);
         let two = pods.filter(|_| h > 40.0);
         let base = h / 2.0 + if two.is_some() { -2.0 } else { 4.5 };
         let class = if highlighted { "t13 b badt" } else { "t13 b" };
-        pen.text(0.0, base, fit(&item.label, w, "t13 b"), class);
+        painter.text(0.0, base, fit(&item.label, w, "t13 b"), class);
         if let Some(pods) = two {
-            pen.text(0.0, base + 16.0, pods.clone(), "t12 q");
+            painter.text(0.0, base + 16.0, pods.clone(), "t12 q");
         }
     });
 }
@@ -199,7 +209,7 @@ fn name(scene: &mut Scene, grid: &Grid, row: usize, item: &Rc<Item>, highlighted
 fn cell(scene: &mut Scene, item: &Rc<Item>, (x, y): (f64, f64), pitch: (f64, f64)) {
     let (w, h) = (pitch.0 - 6.0, pitch.1 - 6.0);
     let bad = item.state.mark == StatusIcon::Failed;
-    let open = item.ties.iter().any(|tie| tie.live);
+    let open = item.edges.iter().any(|tie| tie.live);
     let ports = super::fact(item, "allowed ports");
     let some = open && !ports.is_empty() && h > 40.0;
     let ground = if bad {
@@ -209,22 +219,22 @@ fn cell(scene: &mut Scene, item: &Rc<Item>, (x, y): (f64, f64), pitch: (f64, f64
     } else {
         "shut"
     };
-    scene.item(item, [x, y, w, h, 8.0], "cell", |pen| {
-        pen.rect(0.0, 0.0, w, h, 8.0, ground);
+    scene.item(item, [x, y, w, h, 8.0], "cell", |painter| {
+        painter.rect(0.0, 0.0, w, h, 8.0, ground);
         let (cx, cy) = (w / 2.0, h / 2.0 - if some { 8.0 } else { 0.0 });
         if open {
             let (half, tip) = ((w / 2.0 - 8.0).min(16.0), 8.0);
             let (l, r, back) = (n(cx - half), n(cx + half), n(cx + half - tip));
             let (mid, up, down) = (n(cy), n(cy - tip), n(cy + tip));
-            pen.path(format!("M{l} {mid}H{r}M{back} {up}L{r} {mid}L{back} {down}"), "way");
+            painter.path(format!("M{l} {mid}H{r}M{back} {up}L{r} {mid}L{back} {down}"), "way");
         } else {
             let half = (h / 2.0 - 6.0).min(14.0);
             let class = if bad { "badf" } else { "edgef" };
-            pen.rect(cx - 2.5, cy - half, 5.0, 2.0 * half, 2.0, class);
+            painter.rect(cx - 2.5, cy - half, 5.0, 2.0 * half, 2.0, class);
         }
         if some {
             let text = t!("network-policy-label-ports", ports);
-            pen.text(cx, h - 7.0, fit(&text, w - 4.0, "t12"), "t12 q m");
+            painter.text(cx, h - 7.0, fit(&text, w - 4.0, "t12"), "t12 q m");
         }
     });
 }
@@ -240,11 +250,11 @@ fn direction_checks(
     let fact = |name: &str| super::fact(cell, name);
     let (left, w) = (x + 16.0, panel_w - 32.0);
     let line = left + 60.0;
-    let pen = scene.pen();
-    pen.fitted(left, top + 32.0, w, &cell.label, "t20 b");
-    pen.text(left, top + 54.0, t!("network-policy-label-both"), "t13 q");
+    let painter = scene.painter();
+    painter.fitted(left, top + 32.0, w, &cell.label, "t20 b");
+    painter.text(left, top + 54.0, t!("network-policy-label-both"), "t13 q");
     let mut y = top + 68.0;
-    end(pen, left, y, from);
+    end(painter, left, y, from);
     y += 32.0;
     let mut passes = true;
     for (direction, reason, who) in
@@ -257,40 +267,40 @@ fn direction_checks(
         let long = 24.0 + more;
         if denied && passes {
             // End the line at a cross before the first check that denies the connection.
-            pen.down(line, y, y + long / 2.0 - 4.0, class);
-            pen.cross(line, y + long / 2.0 + 1.0, 6.0);
+            painter.down(line, y, y + long / 2.0 - 4.0, class);
+            painter.cross(line, y + long / 2.0 + 1.0, 6.0);
         } else {
-            pen.down(line, y, y + long, class);
+            painter.down(line, y, y + long, class);
         }
         y += long;
-        pen.rect(left, y, w, h, 8.0, if denied { "bads" } else { "card" });
-        pen.glyph("k-policy", left + 12.0, y + h / 2.0 - 15.0, 30.0);
+        painter.rect(left, y, w, h, 8.0, if denied { "bads" } else { "card" });
+        painter.glyph("k-policy", left + 12.0, y + h / 2.0 - 15.0, 30.0);
         let (name, verdict) = (&who.label, fact(direction));
         let head = match direction {
             "egress" => t!("network-policy-label-egress", name, verdict),
             _ => t!("network-policy-label-ingress", name, verdict),
         };
         let bold = if denied { "t13 b badt" } else { "t13 b" };
-        pen.text(left + 52.0, y + 22.0, fit(&head, w - 60.0, "t13 b"), bold);
+        painter.text(left + 52.0, y + 22.0, fit(&head, w - 60.0, "t13 b"), bold);
         let quiet = if denied { "t12" } else { "t12 q" };
         for (i, text) in text.iter().enumerate() {
-            pen.text(left + 52.0, y + 40.0 + i as f64 * 16.0, text.clone(), quiet);
+            painter.text(left + 52.0, y + 40.0 + i as f64 * 16.0, text.clone(), quiet);
         }
         y += h;
         passes &= !denied;
     }
     let foot = y + 20.0 + more;
-    pen.down(line, y, foot, if passes { "edge" } else { "edge gone" });
-    end(pen, left, foot, to);
+    painter.down(line, y, foot, if passes { "edge" } else { "edge gone" });
+    end(painter, left, foot, to);
 }
 
-fn end(pen: &mut Painter, x: f64, y: f64, item: &Item) {
+fn end(painter: &mut Painter, x: f64, y: f64, item: &Item) {
     let one = item.facts.iter().find(|fact| fact.name == "example Pod");
     let label = one.map_or_else(|| item.label.clone(), |fact| fact.value.clone());
     let pod = Item { label, ..item.clone() };
-    pen.pod(x, y, 190.0, 32.0, &pod, PodLook::default());
+    painter.pod(x, y, 190.0, 32.0, &pod, PodStyle::default());
     if item.kind == Kind::Client {
-        pen.glyph("k-client", x + 6.0, y + 8.0, 16.0);
+        painter.glyph("k-client", x + 6.0, y + 8.0, 16.0);
     }
 }
 
@@ -299,20 +309,20 @@ fn policies(scene: &mut Scene, board: &Board, [x, top, panel_w]: [f64; 3]) {
     const ROW: f64 = 50.0;
     let (left, w) = (x + 16.0, panel_w - 32.0);
     let seats: Vec<&Slot> = board.children(None, Kind::Object).collect();
-    scene.pen().text(left, top + 32.0, "NetworkPolicies", "t20 b");
+    scene.painter().text(left, top + 32.0, "NetworkPolicies", "t20 b");
     if seats.is_empty() {
-        scene.pen().text(left, top + 56.0, t!("network-policy-label-none"), "t13 q");
+        scene.painter().text(left, top + 56.0, t!("network-policy-label-none"), "t13 q");
     }
     for seat in seats {
         let y = top + 50.0 + seat.slot as f64 * ROW;
         let facts = seat.item.facts.iter().filter(|fact| fact.name != "pods");
         let rules: Vec<String> =
             facts.map(|fact| format!("{}: {}", fact.name, fact.value)).collect();
-        scene.item(&seat.item, [left, y, w, ROW - 6.0, 8.0], "policy", |pen| {
-            pen.rect(0.0, 0.0, w, ROW - 6.0, 8.0, "card");
-            pen.glyph("k-policy", 10.0, 10.0, 24.0);
-            pen.fitted(44.0, 18.0, w - 52.0, &seat.item.label, "t13 b");
-            pen.fitted(44.0, 35.0, w - 52.0, &rules.join(" · "), "t12 q");
+        scene.item(&seat.item, [left, y, w, ROW - 6.0, 8.0], "policy", |painter| {
+            painter.rect(0.0, 0.0, w, ROW - 6.0, 8.0, "card");
+            painter.glyph("k-policy", 10.0, 10.0, 24.0);
+            painter.fitted(44.0, 18.0, w - 52.0, &seat.item.label, "t13 b");
+            painter.fitted(44.0, 35.0, w - 52.0, &rules.join(" · "), "t12 q");
         });
     }
 }

@@ -12,7 +12,7 @@ use protocol::{Item, Kind, StatusIcon};
 use super::{MARGIN, TOP};
 use crate::board::{Board, Slot};
 use crate::marks::mark_name;
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, lines, width_of};
 
@@ -51,8 +51,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let y = ROWS_Y + row as f64 * (block_h + ROW_GAP);
         let Some(gauge) = node.gauges.iter().find(|gauge| gauge.name == name) else { continue };
         let scale = if gauge.max == 0 { 0.0 } else { room / gauge.max as f64 };
-        scene.pen().words(LEFT + 6.0, y - 12.0, 8.0, &[(name, "t13 b"), (&gauge.text, "t12 q")]);
-        scene.pen().rect(LEFT - 6.0, y + block_h, room + 12.0, 10.0, 0.0, "lipf");
+        scene.painter().words(
+            LEFT + 6.0,
+            y - 12.0,
+            8.0,
+            &[(name, "t13 b"), (&gauge.text, "t12 q")],
+        );
+        scene.painter().rect(LEFT - 6.0, y + block_h, room + 12.0, 10.0, 0.0, "lipf");
         let mut x = LEFT;
         for seat in &pods {
             x = block(&mut scene, &seat.item, name, [x, y, block_h, scale], LEFT + room);
@@ -63,8 +68,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let free = fact.map_or("", |fact| fact.value.as_str());
         if width_of(free, "t20 b") + 8.0 <= left {
             let mid = y + block_h / 2.0;
-            scene.pen().text(x + left / 2.0, mid - 2.0, free, "t20 b m");
-            scene.pen().text(
+            scene.painter().text(x + left / 2.0, mid - 2.0, free, "t20 b m");
+            scene.painter().text(
                 x + left / 2.0,
                 mid + 16.0,
                 t!("node-resources-label-free"),
@@ -80,11 +85,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let end = waiting.map_or(LEFT + room, |pod| scene.figure(&pod.key).map_or(LEFT, |f| f.x));
     let (help, text_w) = (Scene::help_w(answer) - 12.0, width_of(&answer.why, "t15"));
     if MARGIN + text_w + 24.0 + help <= end - 24.0 {
-        scene.pen().text(MARGIN, TOP + 45.0, answer.why.as_str(), "t15");
+        scene.painter().text(MARGIN, TOP + 45.0, answer.why.as_str(), "t15");
         scene.help(answer, MARGIN + text_w + 24.0 + help, TOP + 54.0);
     } else {
         for (i, line) in lines(&answer.why, end - MARGIN - 24.0, "t13", 2).into_iter().enumerate() {
-            scene.pen().text(MARGIN, TOP + 24.0 + i as f64 * 18.0, line, "t13 q");
+            scene.painter().text(MARGIN, TOP + 24.0 + i as f64 * 18.0, line, "t13 q");
         }
         scene.help(answer, MARGIN + help, TOP + 82.0);
     }
@@ -95,18 +100,18 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 /// Draws the node's box, with its name and the legend along the bottom.
 fn tray(scene: &mut Scene, node: &Rc<Item>, (room, h): (f64, f64)) {
     let w = room + 28.0;
-    scene.item(node, [LEFT - 14.0, TRAY, w, h, 8.0], "node", |pen| {
-        pen.tray(0.0, 0.0, w, h, LIP);
+    scene.item(node, [LEFT - 14.0, TRAY, w, h, 8.0], "node", |painter| {
+        painter.tray(0.0, 0.0, w, h, LIP);
         let base = h - LIP / 2.0 + 5.0;
-        pen.mark(node.state.mark, 16.0, base - 12.0, 14.0);
+        painter.mark(node.state.mark, 16.0, base - 12.0, 14.0);
         let legend = w - 300.0;
-        pen.fitted(38.0, base, legend - 50.0, &node.label, "t15 b");
-        pen.rect(legend, base - 10.0, 26.0, 12.0, 3.0, "card");
-        pen.text(legend + 32.0, base, t!("node-resources-label-requested"), "t12");
-        pen.rect(legend + 106.0, base - 9.0, 26.0, 9.0, 3.0, "machf");
-        pen.text(legend + 138.0, base, t!("node-resources-label-in-use"), "t12");
-        pen.across(legend + 196.0, legend + 226.0, base - 4.0, "edge limit");
-        pen.text(legend + 232.0, base, t!("node-resources-label-limit"), "t12");
+        painter.fitted(38.0, base, legend - 50.0, &node.label, "t15 b");
+        painter.rect(legend, base - 10.0, 26.0, 12.0, 3.0, "card");
+        painter.text(legend + 32.0, base, t!("node-resources-label-requested"), "t12");
+        painter.rect(legend + 106.0, base - 9.0, 26.0, 9.0, 3.0, "machf");
+        painter.text(legend + 138.0, base, t!("node-resources-label-in-use"), "t12");
+        painter.across(legend + 196.0, legend + 226.0, base - 4.0, "edge limit");
+        painter.text(legend + 232.0, base, t!("node-resources-label-limit"), "t12");
     });
 }
 
@@ -124,14 +129,14 @@ fn block(
     let limit = gauge(name).map_or(0.0, |gauge| gauge.max as f64);
     let w = (request * scale).max(NO_REQUEST_W).min((end - x).max(2.0));
     let killed = name == "Memory" && item.state.word == "OOMKilled";
-    let draw = |pen: &mut Painter, ox: f64, oy: f64| {
+    let draw = |painter: &mut Painter, ox: f64, oy: f64| {
         let corner = 12.0_f64.min(w / 2.0 - 3.0).max(0.0);
         let class = if killed { "card bad" } else { "pod" };
-        pen.rect(ox + 3.0, oy, w - 6.0, h, corner, class);
+        painter.rect(ox + 3.0, oy, w - 6.0, h, corner, class);
         if w >= NAME_MIN_W {
             let short = item.label.split(" ·").next().unwrap_or_default();
             let inner = w - 20.0;
-            pen.fitted(
+            painter.fitted(
                 ox + 12.0,
                 oy + 24.0,
                 inner,
@@ -140,27 +145,27 @@ fn block(
             );
             if w >= AMOUNT_MIN_W {
                 let text = gauge(name).map_or("", |gauge| gauge.text.as_str());
-                pen.text(ox + 12.0, oy + 42.0, fit(text, inner, "t12"), "t12 q");
+                painter.text(ox + 12.0, oy + 42.0, fit(text, inner, "t12"), "t12 q");
             }
             let share = if request > 0.0 { (used / request).min(1.0) } else { 0.0 };
-            pen.rect(ox + 10.0, oy + h - 19.0, inner, 9.0, 3.0, "trayf");
+            painter.rect(ox + 10.0, oy + h - 19.0, inner, 9.0, 3.0, "trayf");
             // Less would look like a scratch.
             if inner * share >= 3.0 {
-                pen.rect(ox + 10.0, oy + h - 19.0, inner * share, 9.0, 3.0, "machf");
+                painter.rect(ox + 10.0, oy + h - 19.0, inner * share, 9.0, 3.0, "machf");
             }
             if killed {
-                pen.mark(StatusIcon::Failed, ox + w - 24.0, oy + 10.0, 16.0);
+                painter.mark(StatusIcon::Failed, ox + w - 24.0, oy + 10.0, 16.0);
             }
         }
         if limit > request {
-            pen.across(ox + 8.0, ox + (limit * scale).min(end - x), oy - 5.0, "edge limit");
+            painter.across(ox + 8.0, ox + (limit * scale).min(end - x), oy - 5.0, "edge limit");
         }
     };
     if name == "CPU" {
-        scene.item(item, [x, y, w, h, 12.0], "capsule", |pen| draw(pen, 0.0, 0.0));
+        scene.item(item, [x, y, w, h, 12.0], "capsule", |painter| draw(painter, 0.0, 0.0));
     } else {
         // Both rows show the same Pods, so only the CPU row's blocks are selectable.
-        draw(scene.pen(), x, y);
+        draw(scene.painter(), x, y);
     }
     x + w
 }
@@ -185,20 +190,20 @@ fn pending_pod(scene: &mut Scene, node: &Item, pod: &Rc<Item>, room: f64, free_a
     let end = (from + request * scale).clamp(wall + 24.0, wall + BESIDE - WALL - 8.0);
     let x = from.min(end - 150.0).max(LEFT);
     let (w, y) = (end - x, TOP + 12.0);
-    scene.item(pod, [x, y, w, 56.0, 12.0], "capsule", |pen| {
-        pen.rect(0.0, 0.0, w, 56.0, 12.0, format!("pod p-{}", mark_name(StatusIcon::Pending)));
-        pen.rect(wall - x, 0.0, end - wall, 56.0, 10.0, "over");
+    scene.item(pod, [x, y, w, 56.0, 12.0], "capsule", |painter| {
+        painter.rect(0.0, 0.0, w, 56.0, 12.0, format!("pod p-{}", mark_name(StatusIcon::Pending)));
+        painter.rect(wall - x, 0.0, end - wall, 56.0, 10.0, "over");
         let inner = wall - x - 20.0;
-        pen.fitted(14.0, 24.0, inner, &pod.label, "t15 b");
-        pen.text(
+        painter.fitted(14.0, 24.0, inner, &pod.label, "t15 b");
+        painter.text(
             14.0,
             42.0,
             fit(&t!("node-resources-label-requests", amount = text), inner, "t12"),
             "t12 q",
         );
     });
-    let pen = scene.pen();
-    pen.down(wall, y - 6.0, TRAY, "edge gone bad");
+    let painter = scene.painter();
+    painter.down(wall, y - 6.0, TRAY, "edge gone bad");
     let over = fit(fact("over"), BESIDE - WALL - 4.0, "t12 b");
-    pen.text(wall + 8.0, TRAY - 12.0, over, "t12 b badt");
+    painter.text(wall + 8.0, TRAY - 12.0, over, "t12 b badt");
 }

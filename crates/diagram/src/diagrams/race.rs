@@ -9,7 +9,7 @@ use protocol::{Item, Kind};
 use super::axis::Axis;
 use super::{MARGIN, TOP, WIDE};
 use crate::board::Board;
-use crate::pen::{Painter, n};
+use crate::painter::{Painter, n};
 use crate::scene::{Scene, Size};
 
 /// The width of the lane headings in the regular and the narrow layout.
@@ -34,24 +34,24 @@ fn begins(axis: &Axis) -> f64 {
 }
 
 /// Draws a lane's heading and subheading.
-fn names(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (name, below): (&str, &str)) {
+fn names(painter: &mut Painter, axis: &Axis, item: &Item, mid: f64, (name, below): (&str, &str)) {
     let room = begins(axis) - 10.0;
     let base = if below.is_empty() { mid + 4.5 } else { mid - 2.0 };
     if item.kind == Kind::Pod {
-        pen.pod_name(0.0, base, room, name, false);
+        painter.pod_name(0.0, base, room, name, false);
     } else {
-        pen.fitted(0.0, base, room, name, "t13 b");
+        painter.fitted(0.0, base, room, name, "t13 b");
     }
-    pen.fitted(0.0, base + 15.0, room, below, "t12 q");
+    painter.fitted(0.0, base + 15.0, room, below, "t12 q");
 }
 
 /// Draws the time axis, labeled in seconds.
 fn scale(scene: &mut Scene, axis: &Axis, y: f64) {
-    let pen = scene.pen();
-    pen.across(axis.from.1, axis.to.1, y + 4.0, "timel");
+    let painter = scene.painter();
+    painter.across(axis.from.1, axis.to.1, y + 4.0, "timel");
     for (at, after) in axis.steps(60.0) {
         let x = axis.x(at);
-        pen.path(format!("M{} {}v6", n(x), n(y + 4.0)), "timel");
-        pen.text(x, y + 26.0, format!("{} s", after / 1e6), "t12 time m");
+        painter.path(format!("M{} {}v6", n(x), n(y + 4.0)), "timel");
+        painter.text(x, y + 26.0, format!("{} s", after / 1e6), "t12 time m");
     }
 }

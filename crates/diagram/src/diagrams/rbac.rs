@@ -8,7 +8,7 @@ use protocol::{Fit, Item, Kind, StatusIcon};
 
 use super::{MARGIN, TOP, fact};
 use crate::board::{Board, Slot};
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -29,24 +29,24 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let left = size.w - MARGIN - spaces.len() as f64 * PITCH + (PITCH - COLUMN);
     let h = slots as f64 * row_h + 12.0;
     let refused = first.item.tags.iter().position(|tag| tag.fit == Fit::Differs);
-    example_request(scene.pen(), &first.item, size.w - 2.0 * MARGIN);
+    example_request(scene.painter(), &first.item, size.w - 2.0 * MARGIN);
     let (binding, role, _) = columns(left);
-    let pen = scene.pen();
+    let painter = scene.painter();
     for (x, word) in [
         (MARGIN, t!("rbac-label-subject")),
         (MARGIN + binding, t!("rbac-label-binding")),
         (MARGIN + role, t!("rbac-label-role")),
     ] {
-        pen.text(x, FIRST - 20.0, word, "t12 q");
+        painter.text(x, FIRST - 20.0, word, "t12 q");
     }
     for (i, space) in spaces.iter().enumerate() {
         let x = left + i as f64 * PITCH;
-        pen.text(x + COLUMN / 2.0, FIRST - 20.0, fit(space, PITCH - 6.0, "t13 b"), "t13 b m");
+        painter.text(x + COLUMN / 2.0, FIRST - 20.0, fit(space, PITCH - 6.0, "t13 b"), "t13 b m");
         let class = if refused == Some(i) { "bads" } else { "trayf" };
-        pen.rect(x, FIRST - 8.0, COLUMN, h, 0.0, class);
+        painter.rect(x, FIRST - 8.0, COLUMN, h, 0.0, class);
         let (r, foot) = (x + COLUMN, FIRST - 8.0 + h);
         let y = FIRST - 8.0;
-        pen.path(format!("M{x:.1} {:.1}V{y:.1}H{:.1}M{:.1} {y:.1}H{r:.1}V{:.1}M{r:.1} {:.1}V{foot:.1}H{:.1}M{:.1} {foot:.1}H{x:.1}V{:.1}",
+        painter.path(format!("M{x:.1} {:.1}V{y:.1}H{:.1}M{:.1} {y:.1}H{r:.1}V{:.1}M{r:.1} {:.1}V{foot:.1}H{:.1}M{:.1} {foot:.1}H{x:.1}V{:.1}",
             y + 16.0, x + 18.0, r - 18.0, y + 16.0, foot - 16.0, r - 18.0, x + 18.0, foot - 16.0), "stake");
     }
     let ends = ends(&rows, left);
@@ -65,19 +65,24 @@ pub fn access_label(level: &str) -> String {
 }
 
 /// Draws an example request and whether it is allowed or forbidden.
-fn example_request(pen: &mut Painter, first: &Item, w: f64) {
+fn example_request(painter: &mut Painter, first: &Item, w: f64) {
     let fact = |name: &str| first.facts.iter().find(|fact| fact.name == name);
-    pen.rect(MARGIN, TOP + 12.0, w, 48.0, 8.0, "card");
-    pen.glyph("k-client", MARGIN + 12.0, TOP + 24.0, 24.0);
+    painter.rect(MARGIN, TOP + 12.0, w, 48.0, 8.0, "card");
+    painter.glyph("k-client", MARGIN + 12.0, TOP + 24.0, 24.0);
     let Some(asked) = fact("denied request") else {
         let who = fact("subject").map_or("", |fact| fact.value.as_str());
         let text = t!("rbac-label-anywhere", access = access_label(&first.state.word), who);
-        pen.text(MARGIN + 50.0, TOP + 41.5, fit(&text, w - 180.0, "t15 mono b"), "t15 mono b");
-        return pen.text(MARGIN + w - 16.0, TOP + 41.5, t!("rbac-label-allowed"), "t15 b okt e");
+        painter.text(MARGIN + 50.0, TOP + 41.5, fit(&text, w - 180.0, "t15 mono b"), "t15 mono b");
+        return painter.text(
+            MARGIN + w - 16.0,
+            TOP + 41.5,
+            t!("rbac-label-allowed"),
+            "t15 b okt e",
+        );
     };
     let text = fit(&asked.value, w - 200.0, "t15 mono b");
-    pen.text(MARGIN + 50.0, TOP + 41.5, text, "t15 mono b");
-    pen.text(MARGIN + w - 16.0, TOP + 41.5, "403 Forbidden", "t15 b badt e");
+    painter.text(MARGIN + 50.0, TOP + 41.5, text, "t15 mono b");
+    painter.text(MARGIN + w - 16.0, TOP + 41.5, "403 Forbidden", "t15 b badt e");
 }
 
 /// Returns the x of the binding column, the x of the role column, and the row width.
@@ -109,36 +114,36 @@ fn row(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), (left, ends): (f6
     let (binding, role, w) = columns(left);
     let mid = (h - 12.0) / 2.0;
     let two = h > 60.0;
-    scene.item(item, [MARGIN, y, w, h - 12.0, 4.0], "binding", |pen| {
-        pen.rect(0.0, 0.0, w, h - 12.0, 4.0, "hit");
+    scene.item(item, [MARGIN, y, w, h - 12.0, 4.0], "binding", |painter| {
+        painter.rect(0.0, 0.0, w, h - 12.0, 4.0, "hit");
         let person = if fact("kind") == "ServiceAccount" { "k-account" } else { "k-client" };
-        pen.glyph(person, 0.0, mid - 14.0, 28.0);
-        pen.fitted(38.0, mid + 5.0, binding - 70.0, fact("subject"), "t15 b");
-        pen.across(ends[0], binding - 8.0, mid, "edge");
-        pen.glyph("k-binding", binding, mid - 14.0, 28.0);
+        painter.glyph(person, 0.0, mid - 14.0, 28.0);
+        painter.fitted(38.0, mid + 5.0, binding - 70.0, fact("subject"), "t15 b");
+        painter.across(ends[0], binding - 8.0, mid, "edge");
+        painter.glyph("k-binding", binding, mid - 14.0, 28.0);
         let shift = if two { -2.0 } else { 4.5 };
-        pen.fitted(binding + 36.0, mid + shift, role - binding - 66.0, fact("scope"), "t13 b");
-        pen.across(ends[1], role - 8.0, mid, "edge");
-        pen.glyph("k-role", role, mid - 14.0, 28.0);
-        pen.fitted(role + 36.0, mid + shift, w - role - 62.0, fact("role"), "t13 b");
+        painter.fitted(binding + 36.0, mid + shift, role - binding - 66.0, fact("scope"), "t13 b");
+        painter.across(ends[1], role - 8.0, mid, "edge");
+        painter.glyph("k-role", role, mid - 14.0, 28.0);
+        painter.fitted(role + 36.0, mid + shift, w - role - 62.0, fact("role"), "t13 b");
         if two {
-            pen.text(binding + 36.0, mid + 15.0, fact("binding"), "t12 q");
+            painter.text(binding + 36.0, mid + 15.0, fact("binding"), "t12 q");
             let bad = item.state.mark == StatusIcon::Failed;
             let text = fit(fact("verbs"), w - role - 62.0, "t12");
-            pen.text(role + 36.0, mid + 15.0, text, if bad { "t12 badt" } else { "t12 q" });
+            painter.text(role + 36.0, mid + 15.0, text, if bad { "t12 badt" } else { "t12 q" });
         }
-        pen.across(ends[2], w, mid, "edge");
+        painter.across(ends[2], w, mid, "edge");
     });
     for (i, _) in item.tags.iter().enumerate().filter(|(_, tag)| tag.fit == Fit::Differs) {
-        let (x, pen) = (left + i as f64 * PITCH + 8.0, scene.pen());
-        pen.rect(x, y + mid - 14.0, COLUMN - 16.0, 28.0, 4.0, "nope");
-        pen.cross(x + COLUMN / 2.0 - 8.0, y + mid, 7.0);
+        let (x, painter) = (left + i as f64 * PITCH + 8.0, scene.painter());
+        painter.rect(x, y + mid - 14.0, COLUMN - 16.0, 28.0, 4.0, "nope");
+        painter.cross(x + COLUMN / 2.0 - 8.0, y + mid, 7.0);
     }
     for (i, tag) in item.tags.iter().enumerate().filter(|(_, tag)| tag.fit == Fit::Fits) {
         let x = left + i as f64 * PITCH + 8.0;
         let strong = tag.value == "delete" || tag.value == "write";
-        let pen = scene.pen();
-        pen.rect(
+        let painter = scene.painter();
+        painter.rect(
             x,
             y + mid - 14.0,
             COLUMN - 16.0,
@@ -147,7 +152,7 @@ fn row(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), (left, ends): (f6
             if strong { "machine" } else { "seat" },
         );
         let class = if strong { "t12 b m inv" } else { "t12 m" };
-        pen.text(
+        painter.text(
             x + (COLUMN - 16.0) / 2.0,
             y + mid + 4.5,
             fit(&access_label(&tag.value), COLUMN - 18.0, "t12 b"),

@@ -11,7 +11,7 @@ use protocol::{Fit, Item, Kind, Tag};
 use super::{MARGIN, TOP};
 use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
-use crate::shapes::{CHIP_PITCH, PodLook};
+use crate::shapes::{CHIP_PITCH, PodStyle};
 use crate::text::{fit, lines, width_of};
 
 const COLS: usize = 4;
@@ -61,7 +61,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let rows = Rows::of(size.h);
 
     // Draw the port path in the column of the first Pod that gets traffic.
-    let picked = |seat: &&&Slot| seat.item.ties.iter().all(|tie| tie.live || tie.to != service.key);
+    let picked =
+        |seat: &&&Slot| seat.item.edges.iter().all(|tie| tie.live || tie.to != service.key);
     let entry = pods.iter().find(picked).map_or(0, |seat| seat.slot);
     let entry = if chips { 0 } else { entry };
     let leads = pods.iter().any(|seat| picked(&seat));
@@ -85,12 +86,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     gate(&mut scene, &service, (rows.gate, w), middle(cols - 1) - MARGIN);
     for seat in board.children(Some(&service.key), Kind::More) {
-        scene.item(&seat.item, [MARGIN, rows.pods + 82.0, w, 20.0, 4.0], "more", |pen| {
-            pen.text(0.0, 14.0, seat.item.label.as_str(), "t13 b");
+        scene.item(&seat.item, [MARGIN, rows.pods + 82.0, w, 20.0, 4.0], "more", |painter| {
+            painter.text(0.0, 14.0, seat.item.label.as_str(), "t13 b");
         });
     }
     for seat in board.children(Some(&service.key), Kind::Endpoint) {
-        let pod = seat.item.ties.first().map_or(service.key.as_str(), |tie| tie.to.as_str());
+        let pod = seat.item.edges.first().map_or(service.key.as_str(), |tie| tie.to.as_str());
         scene.stand_in(&seat.item.key, pod);
     }
     // iptables rules appear only in the table view, to keep the diagram simple for beginners.
@@ -119,16 +120,16 @@ fn port_path(scene: &mut Scene, service: &Rc<Item>, rows: Rows, path: PortPath) 
     // Ports up to and including the Service's `port` are drawn above the Service.
     let above = tags.iter().position(|tag| tag.key == "port").map_or(0, |at| at + 1);
     let outside = above > 1;
-    let pen = scene.pen();
+    let painter = scene.painter();
     if outside {
-        pen.glyph("k-client", x - 54.0, TOP + 10.0, 28.0);
-        pen.text(x - 18.0, TOP + 23.0, t!("service-label-client"), "t13 b");
-        pen.text(x - 18.0, TOP + 40.0, t!("service-label-external"), "t12 q");
+        painter.glyph("k-client", x - 54.0, TOP + 10.0, 28.0);
+        painter.text(x - 18.0, TOP + 23.0, t!("service-label-client"), "t13 b");
+        painter.text(x - 18.0, TOP + 40.0, t!("service-label-external"), "t12 q");
     }
     let top = if outside { TOP + 46.0 } else { rows.gate - 20.0 };
-    pen.down(x, top, rows.gate, "edge");
+    painter.down(x, top, rows.gate, "edge");
     if has_backend && ends_at_pod {
-        pen.down(x, rows.gate + GATE_H, rows.pods, "edge");
+        painter.down(x, rows.gate + GATE_H, rows.pods, "edge");
     }
     // Center the remaining ports between the Service and the Pod.
     let middle = (rows.gate + GATE_H + rows.pods) / 2.0;
@@ -142,8 +143,8 @@ fn port_path(scene: &mut Scene, service: &Rc<Item>, rows: Rows, path: PortPath) 
             first + 38.0 * (i - above) as f64
         };
         port_markers.push([x - 11.0, y - 11.0, 22.0, 22.0]);
-        pen.door(x, y, i + 1);
-        pen.words(x + 18.0, y + 4.5, 4.0, &[(&tag.value, "t12 b"), (&tag.key, "t12 q")]);
+        painter.door(x, y, i + 1);
+        painter.words(x + 18.0, y + 4.5, 4.0, &[(&tag.value, "t12 b"), (&tag.key, "t12 q")]);
     }
     port_markers.into_iter().for_each(|door| scene.cover(door));
 }
@@ -171,8 +172,8 @@ fn clients(
         }
         tube(scene, x, y + 46.0, gate - 14.0);
         scene.route_only(&seat.item.key, &service.key, &[(x, y + 32.0), (x, gate)]);
-        scene.item(&seat.item, [x - w / 2.0, y, w, 32.0, 16.0], "capsule", |pen| {
-            pen.pod(0.0, 0.0, w, 32.0, &seat.item, PodLook::default());
+        scene.item(&seat.item, [x - w / 2.0, y, w, 32.0, 16.0], "capsule", |painter| {
+            painter.pod(0.0, 0.0, w, 32.0, &seat.item, PodStyle::default());
         });
     }
     if let Some(col) = keeps {
@@ -182,8 +183,8 @@ fn clients(
     // Add a caption if the next column is empty.
     if let Some(col) = last.filter(|col| col + 1 < cols && col + 1 != entry) {
         let (x, y) = (middle(col) + 24.0, (TOP + 56.0 + gate - 14.0) / 2.0);
-        scene.pen().text(x, y - 3.0, t!("service-label-dot"), "t12 q");
-        scene.pen().text(x, y + 13.0, t!("service-label-dot-2"), "t12 q");
+        scene.painter().text(x, y - 3.0, t!("service-label-dot"), "t12 q");
+        scene.painter().text(x, y + 13.0, t!("service-label-dot-2"), "t12 q");
         return x + 140.0;
     }
     middle(last.unwrap_or(0).max(entry)) + 130.0
@@ -194,17 +195,17 @@ fn one_connection(scene: &mut Scene, (x, gate): (f64, f64), pitch: f64, is_last:
     let (x, class) = if is_last { (x - 18.0, "t12 q e") } else { (x + 18.0, "t12 q") };
     let rest = lines(t!("service-label-keep-alive-2"), pitch - 36.0, "t12", 2);
     let y = (TOP + 56.0 + gate - 14.0) / 2.0 + 5.0 - 8.0 * rest.len() as f64;
-    scene.pen().text(x, y, t!("service-label-keep-alive"), class);
+    scene.painter().text(x, y, t!("service-label-keep-alive"), class);
     for (i, line) in rest.into_iter().enumerate() {
-        scene.pen().text(x, y + 16.0 * (i + 1) as f64, line, class);
+        scene.painter().text(x, y + 16.0 * (i + 1) as f64, line, class);
     }
 }
 
 /// Draws a connection as a vertical tube that request dots move through.
 fn tube(scene: &mut Scene, x: f64, from: f64, to: f64) {
     if to > from {
-        scene.pen().down(x, from, to, "tube");
-        scene.pen().down(x, from, to, "tubein");
+        scene.painter().down(x, from, to, "tube");
+        scene.painter().down(x, from, to, "tubein");
     }
 }
 
@@ -220,21 +221,21 @@ fn gate(scene: &mut Scene, service: &Rc<Item>, (y, w): (f64, f64), column: f64) 
         address => address,
     };
     scene.cover([MARGIN, y, w, GATE_H]);
-    scene.item(service, [MARGIN, y, w, GATE_H, 4.0], "service", |pen| {
-        pen.gate(0.0, 0.0, w, GATE_H, 14.0, 12.0);
-        pen.text(24.0, 37.0, fit(&service.label, w * 0.28, "t28 b"), "t28 b");
-        pen.text(24.0, 60.0, format!("Service, {}", fact("type")), "t12 q");
-        pen.text(w / 2.0, 37.0, fit(address, w * 0.36, "t28 b"), "t28 b m");
+    scene.item(service, [MARGIN, y, w, GATE_H, 4.0], "service", |painter| {
+        painter.gate(0.0, 0.0, w, GATE_H, 14.0, 12.0);
+        painter.text(24.0, 37.0, fit(&service.label, w * 0.28, "t28 b"), "t28 b");
+        painter.text(24.0, 60.0, format!("Service, {}", fact("type")), "t12 q");
+        painter.text(w / 2.0, 37.0, fit(address, w * 0.36, "t28 b"), "t28 b m");
         let text = t!("service-label-balancing");
-        pen.text(w / 2.0, 60.0, fit(text, w * 0.4, "t12"), "t12 q m");
+        painter.text(w / 2.0, 60.0, fit(text, w * 0.4, "t12"), "t12 q m");
         let selector = fact("selector");
         if selector.is_empty() {
-            pen.text(w - 96.0, 42.0, t!("shared-label-no-selector"), "t12 q m");
+            painter.text(w - 96.0, 42.0, t!("shared-label-no-selector"), "t12 q m");
         } else {
             let half = width_of(selector, "t15 mono b") / 2.0 + 10.0;
             let x = if column + half <= w - 24.0 { column } else { w - 119.0 };
-            pen.text(x, 24.0, "selector", "t12 q m");
-            pen.tag(x, 34.0, 190.0, selector, "on");
+            painter.text(x, 24.0, "selector", "t12 q m");
+            painter.tag(x, 34.0, 190.0, selector, "on");
         }
     });
 }
@@ -249,13 +250,13 @@ fn backend(
     (x, w, first): (f64, f64, bool),
 ) {
     let cx = x + w / 2.0;
-    let cut = pod.ties.iter().find(|tie| !tie.live && tie.to == service.key);
+    let cut = pod.edges.iter().find(|tie| !tie.live && tie.to == service.key);
     let (top, foot) = (rows.gate + GATE_H, rows.pods);
     if let Some(tie) = cut {
-        let (pen, y) = (scene.pen(), (top + foot) / 2.0 - 22.0);
-        pen.text(cx, y, t!("service-label-no-traffic"), "t15 b badt m");
+        let (painter, y) = (scene.painter(), (top + foot) / 2.0 - 22.0);
+        painter.text(cx, y, t!("service-label-no-traffic"), "t15 b badt m");
         for (i, line) in lines(&tie.word, w, "t13", 1).into_iter().enumerate() {
-            pen.text(cx, y + 20.0 + i as f64 * 17.0, line, "t13 badt m");
+            painter.text(cx, y + 20.0 + i as f64 * 17.0, line, "t13 badt m");
         }
     } else {
         // The first Pod is already connected by the port path.
@@ -269,24 +270,24 @@ fn backend(
         protocol::StatusIcon::Ready => address.unwrap_or(t!("shared-label-no-ip")),
         _ => pod.state.word.as_str(),
     };
-    let look = PodLook { word: Some(word), ..PodLook::default() };
-    scene.item(pod, [x, rows.pods, w, 48.0, 24.0], "capsule", |pen| {
-        pen.pod(0.0, 0.0, w, 48.0, pod, look)
+    let look = PodStyle { word: Some(word), ..PodStyle::default() };
+    scene.item(pod, [x, rows.pods, w, 48.0, 24.0], "capsule", |painter| {
+        painter.pod(0.0, 0.0, w, 48.0, pod, look)
     });
     if let Some(tag) = pod.tags.iter().find(|tag| tag.fit == Fit::Differs).or(pod.tags.first()) {
         let class = if tag.fit == Fit::Differs { "no" } else { "" };
-        scene.pen().tag(cx, rows.pods + 54.0, w, &format!("{}={}", tag.key, tag.value), class);
+        scene.painter().tag(cx, rows.pods + 54.0, w, &format!("{}={}", tag.key, tag.value), class);
     }
 }
 
 /// Draws a placeholder Pod with the labels that the selector requires.
 fn placeholder_pod(scene: &mut Scene, service: &Item, rows: Rows, (x, w): (f64, f64)) {
-    let (cx, pen) = (x + w / 2.0, scene.pen());
-    pen.rect(x, rows.pods, w, 48.0, 24.0, "next");
-    pen.text(cx, rows.pods + 28.5, t!("shared-label-no-pod"), "t13 q m");
+    let (cx, painter) = (x + w / 2.0, scene.painter());
+    painter.rect(x, rows.pods, w, 48.0, 24.0, "next");
+    painter.text(cx, rows.pods + 28.5, t!("shared-label-no-pod"), "t13 q m");
     let selector = service.facts.iter().find(|fact| fact.name == "selector");
     if let Some(selector) = selector {
-        pen.tag(cx, rows.pods + 54.0, w, &selector.value, "");
+        painter.tag(cx, rows.pods + 54.0, w, &selector.value, "");
     }
 }
 
@@ -294,15 +295,15 @@ fn placeholder_pod(scene: &mut Scene, service: &Item, rows: Rows, (x, w): (f64, 
 fn pod_chips(scene: &mut Scene, service: &Rc<Item>, pods: &[&Slot], (rows, w): (Rows, f64)) {
     let per_row = (w / CHIP_PITCH.0).floor().max(1.0) as usize;
     let (top, foot) = (rows.gate + GATE_H, rows.pods);
-    scene.pen().rect(MARGIN + w * 0.25, top + 14.0, w * 0.5, foot - top - 26.0, 8.0, "flow");
+    scene.painter().rect(MARGIN + w * 0.25, top + 14.0, w * 0.5, foot - top - 26.0, 8.0, "flow");
     for seat in pods {
         let x = MARGIN + (seat.slot % per_row) as f64 * CHIP_PITCH.0;
         let y = rows.pods + (seat.slot / per_row) as f64 * CHIP_PITCH.1;
         let pod = &seat.item;
         let cx = MARGIN + w / 2.0;
         scene.route_only(&service.key, &pod.key, &[(cx, top), (cx, foot), (x + 11.0, y)]);
-        scene.item(pod, [x, y, 22.0, 14.0, 7.0], "capsule", |pen| {
-            pen.chip(0.0, 0.0, pod.state.mark)
+        scene.item(pod, [x, y, 22.0, 14.0, 7.0], "capsule", |painter| {
+            painter.chip(0.0, 0.0, pod.state.mark)
         });
     }
 }

@@ -7,9 +7,9 @@ use protocol::{Item, Kind, StatusIcon};
 
 use super::{MARGIN, NAME_GAP, TOP, word};
 use crate::board::Board;
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::shapes::PodLook;
+use crate::shapes::PodStyle;
 use crate::text::{fit, width_of};
 
 /// Up to this many ordinals get a column. More are drawn as chips above small volume icons.
@@ -28,10 +28,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let replicas = replicas(board, &set);
     let count = replicas.len();
     let w = size.w - 2.0 * MARGIN;
-    scene.item(&set, [MARGIN, TOP + 14.0, w, 146.0, 6.0], "workload", |pen| {
-        pen.folder(0.0, 0.0, w, 146.0, 172.0, "folder low");
-        pen.glyph("k-statefulset", 9.0, 4.0, 20.0);
-        pen.words(
+    scene.item(&set, [MARGIN, TOP + 14.0, w, 146.0, 6.0], "workload", |painter| {
+        painter.folder(0.0, 0.0, w, 146.0, 172.0, "folder low");
+        painter.glyph("k-statefulset", 9.0, 4.0, 20.0);
+        painter.words(
             35.0,
             19.0,
             NAME_GAP,
@@ -40,8 +40,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let order = set.facts.iter().find(|fact| fact.name == "order");
         let order = order.map_or("", |fact| fact.value.as_str());
         let order = fit(order, 262.0, "t12");
-        pen.across(208.0 + width_of(&order, "t12"), w - 8.0, 14.0, "timel arrow");
-        pen.text(196.0, 18.0, order, "t12 time");
+        painter.across(208.0 + width_of(&order, "t12"), w - 8.0, 14.0, "timel arrow");
+        painter.text(196.0, 18.0, order, "t12 time");
     });
     if count > COLUMNS_MAX {
         return chips(scene, board, &replicas, w);
@@ -60,7 +60,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         column(&mut scene, board, &set, (replica, domain.as_deref()), [x, col_w, extra]);
     }
     let note = t!("statefulset-label-note");
-    scene.pen().text(MARGIN, TOP + 410.0 + extra, note, "t13 q");
+    scene.painter().text(MARGIN, TOP + 410.0 + extra, note, "t13 q");
     scene.help(&board.answer, size.w - MARGIN, TOP + 420.0 + extra);
     scene.h = TOP + 430.0 + extra;
     scene
@@ -101,64 +101,70 @@ fn column(
     let (dns, address) = match &replica.pod {
         Some(pod) => {
             let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
-            let look = PodLook { word: Some(word(pod)), bad, ..PodLook::default() };
-            scene.item(pod, [x + 12.0, pod_y, inner, 52.0, 26.0], "capsule", |pen| {
-                pen.pod(0.0, 0.0, inner, 52.0, pod, look);
+            let look = PodStyle { word: Some(word(pod)), bad, ..PodStyle::default() };
+            scene.item(pod, [x + 12.0, pod_y, inner, 52.0, 26.0], "capsule", |painter| {
+                painter.pod(0.0, 0.0, inner, 52.0, pod, look);
             });
             let fact = |name: &str| pod.facts.iter().find(|fact| fact.name == name);
             let dns = fact("DNS").map_or(name.clone(), |fact| fact.value.clone());
             (dns, fact("IP").map_or(t!("shared-label-no-ip-yet"), |fact| fact.value.as_str()))
         }
         None => {
-            scene.pen().slot(x + 12.0, pod_y, inner, 52.0, &t!("statefulset-label-removed", name));
+            scene.painter().slot(
+                x + 12.0,
+                pod_y,
+                inner,
+                52.0,
+                &t!("statefulset-label-removed", name),
+            );
             (format!("{name}{}", domain.unwrap_or_default()), t!("shared-label-no-ip"))
         }
     };
     let class = if replica.pod.is_some() { "t13 mono b m" } else { "t13 mono q strike m" };
-    scene.pen().text(cx, pod_y + 76.0, fit(&dns, w, class), class);
-    scene.pen().text(cx, pod_y + 93.0, address, "t12 q m");
+    scene.painter().text(cx, pod_y + 76.0, fit(&dns, w, class), class);
+    scene.painter().text(cx, pod_y + 93.0, address, "t12 q m");
     let Some(claim) = &replica.claim else { return };
     let (socket_y, drum_y) = (TOP + 184.0, TOP + 230.0);
     let line = if replica.pod.is_some() { "edge" } else { "edge gone" };
-    scene.pen().down(cx, TOP + 160.0, socket_y, line);
+    scene.painter().down(cx, TOP + 160.0, socket_y, line);
     let width = w - 48.0;
-    scene.item(claim, [x + 24.0, socket_y, width, 38.0, 5.0], "claim", |pen| {
-        pen.socket(0.0, 0.0, width, 38.0, 22.0, "");
-        pen.text(width / 2.0, 24.0, fit(&claim.label, width - 12.0, "t13 b"), "t13 b m inv");
+    scene.item(claim, [x + 24.0, socket_y, width, 38.0, 5.0], "claim", |painter| {
+        painter.socket(0.0, 0.0, width, 38.0, 22.0, "");
+        painter.text(width / 2.0, 24.0, fit(&claim.label, width - 12.0, "t13 b"), "t13 b m inv");
     });
     for seat in board.children(Some(&claim.key), Kind::Volume) {
         let (drum, width, h) = (&seat.item, w - 76.0, VOLUME_H + extra);
-        scene.item(drum, [x + 38.0, drum_y, width, h, 8.0], "volume", |pen| {
-            pen.drum(0.0, 0.0, width, h, 11.0, "");
-            usage(pen, drum, (width, 36.0 + extra / 2.0));
+        scene.item(drum, [x + 38.0, drum_y, width, h, 8.0], "volume", |painter| {
+            painter.drum(0.0, 0.0, width, h, 11.0, "");
+            usage(painter, drum, (width, 36.0 + extra / 2.0));
         });
     }
     let (text, class) = match replica.pod {
         Some(_) => (t!("statefulset-label-used-by", name), "t12 q m"),
         None => (t!("statefulset-label-retained-for", name), "t12 b m"),
     };
-    scene.pen().text(cx, drum_y + extra + 140.0, fit(&text, w, class), class);
+    scene.painter().text(cx, drum_y + extra + 140.0, fit(&text, w, class), class);
 }
 
 /// Draws a volume's usage and capacity, starting at `y`, inside a cylinder of width `w`.
-fn usage(pen: &mut Painter, drum: &Item, (w, y): (f64, f64)) {
+fn usage(painter: &mut Painter, drum: &Item, (w, y): (f64, f64)) {
     let text = |name: &str| {
         let gauge = drum.gauges.iter().find(|gauge| gauge.name == name);
         gauge.map_or("", |gauge| gauge.text.as_str())
     };
     let (size, stored) = (text("size"), text("stored"));
     let Some(gauge) = drum.gauges.iter().find(|gauge| gauge.name == "stored") else {
-        return pen.text(w / 2.0, y + 24.0, fit(size, w - 8.0, "t20 b"), "t20 b m");
+        return painter.text(w / 2.0, y + 24.0, fit(size, w - 8.0, "t20 b"), "t20 b m");
     };
     let (first, second) = match stored {
         "" => (size, t!("statefulset-label-almost-empty").to_owned()),
         stored => (stored, t!("statefulset-label-of-size", size)),
     };
-    pen.text(w / 2.0, y + 17.0, fit(first, w - 8.0, "t20 b"), "t20 b m");
-    pen.text(w / 2.0, y + 37.0, fit(&second, w - 8.0, "t12"), "t12 q m");
+    painter.text(w / 2.0, y + 17.0, fit(first, w - 8.0, "t20 b"), "t20 b m");
+    painter.text(w / 2.0, y + 37.0, fit(&second, w - 8.0, "t12"), "t12 q m");
     let share = gauge.value as f64 / gauge.max.max(1) as f64;
-    pen.rect(16.0, y + 50.0, w - 32.0, 8.0, 2.0, "lipf");
-    pen.rect(16.0, y + 50.0, (w - 32.0) * share.clamp(0.0, 1.0), 8.0, 2.0, "fill");
+    painter.rect(16.0, y + 50.0, w - 32.0, 8.0, 2.0, "lipf");
+    painter.rect(16.0, y + 50.0, (w - 32.0) * share.clamp(0.0, 1.0), 8.0, 2.0, "fill");
 }
 
 fn chips(mut scene: Scene, board: &Board, replicas: &[Replica], w: f64) -> Scene {
@@ -170,13 +176,13 @@ fn chips(mut scene: Scene, board: &Board, replicas: &[Replica], w: f64) -> Scene
             TOP + 176.0 + (i / per_row) as f64 * PITCH.1,
         );
         if let Some(pod) = pod {
-            scene.item(pod, [x, y, 22.0, 14.0, 7.0], "capsule", |pen| {
-                pen.chip(0.0, 0.0, pod.state.mark)
+            scene.item(pod, [x, y, 22.0, 14.0, 7.0], "capsule", |painter| {
+                painter.chip(0.0, 0.0, pod.state.mark)
             });
         }
         if let Some(claim) = claim {
-            scene.item(claim, [x + 1.0, y + 18.0, 20.0, 24.0, 4.0], "volume", |pen| {
-                pen.drum(0.0, 0.0, 20.0, 24.0, 4.0, if pod.is_none() { "old" } else { "" });
+            scene.item(claim, [x + 1.0, y + 18.0, 20.0, 24.0, 4.0], "volume", |painter| {
+                painter.drum(0.0, 0.0, 20.0, 24.0, 4.0, if pod.is_none() { "old" } else { "" });
             });
             for volume in board.children(Some(&claim.key), Kind::Volume) {
                 scene.stand_in(&volume.item.key, &claim.key);

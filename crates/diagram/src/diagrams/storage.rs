@@ -10,9 +10,9 @@ use protocol::{Item, Kind, StatusIcon};
 use super::{MARGIN, NAME_GAP, TOP, fact};
 use crate::board::{Board, Slot};
 use crate::marks::mark_name;
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::shapes::PodLook;
+use crate::shapes::PodStyle;
 use crate::text::{fit, lines};
 
 /// Up to this many PVCs and PVs get a column. More are drawn as small icons.
@@ -62,7 +62,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     // Put the buttons below the affected PVC, or else at the bottom.
     let buttons_w = Scene::help_w(&board.answer) - 12.0;
     let middle =
-        column.filter(|figure| buttons_w <= figure.w + 8.0).map(|figure| figure.centre().0);
+        column.filter(|figure| buttons_w <= figure.w + 8.0).map(|figure| figure.center().0);
     let (right, y) = match middle {
         Some(middle) => (middle + buttons_w / 2.0, (VOLUME_Y + 184.0).min(foot - 20.0)),
         // With no PVCs, put them beside the placeholder.
@@ -78,13 +78,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 /// Draws a placeholder Pod, PVC and PV with an explanation, for a cluster that has no PVCs.
 fn empty_state(scene: &mut Scene, board: &Board, (x, w): (f64, f64), all: f64) {
     const VOLUME_H: f64 = 112.0;
-    let (cx, pen) = (x + w / 2.0, scene.pen());
-    pen.rect(x + 10.0, TOP + 12.0, w - 20.0, 36.0, 18.0, "next");
-    pen.down(cx, TOP + 48.0, CLAIM_Y, "edge gone");
-    pen.socket(x + 4.0, CLAIM_Y, w - 8.0, 70.0, 26.0, "ghost");
-    pen.drum(x + 20.0, VOLUME_Y, w - 40.0, VOLUME_H, 12.0, "ghost");
+    let (cx, painter) = (x + w / 2.0, scene.painter());
+    painter.rect(x + 10.0, TOP + 12.0, w - 20.0, 36.0, 18.0, "next");
+    painter.down(cx, TOP + 48.0, CLAIM_Y, "edge gone");
+    painter.socket(x + 4.0, CLAIM_Y, w - 8.0, 70.0, 26.0, "ghost");
+    painter.drum(x + 20.0, VOLUME_Y, w - 40.0, VOLUME_H, 12.0, "ghost");
     for (y, word) in [(TOP + 34.5, "Pod"), (CLAIM_Y + 40.0, "PVC"), (VOLUME_Y + 64.0, "PV")] {
-        pen.text(cx, y, word, "t15 b q m");
+        painter.text(cx, y, word, "t15 b q m");
     }
     let class = board.root(Kind::StorageClass).map(|seat| seat.item.label.as_str());
     let makes = match class {
@@ -98,9 +98,9 @@ fn empty_state(scene: &mut Scene, board: &Board, (x, w): (f64, f64), all: f64) {
     ];
     let left = x + w + 48.0;
     for (i, (y, head, more)) in steps.into_iter().enumerate() {
-        pen.door(left, y, i + 1);
-        pen.text(left + 26.0, y - 1.0, head, "t20 b");
-        pen.text(left + 26.0, y + 19.0, fit(more, MARGIN + all - left - 26.0, "t13"), "t13 q");
+        painter.door(left, y, i + 1);
+        painter.text(left + 26.0, y - 1.0, head, "t20 b");
+        painter.text(left + 26.0, y + 19.0, fit(more, MARGIN + all - left - 26.0, "t13"), "t13 q");
     }
 }
 
@@ -117,12 +117,17 @@ pub fn pins(item: &Item) -> usize {
 }
 
 /// Draws a PV's capacity and node inside a cylinder of width `w`. Its generated name is omitted.
-fn volume_label(pen: &mut Painter, volume: &Item, w: f64) {
+fn volume_label(painter: &mut Painter, volume: &Item, w: f64) {
     let size = volume.gauges.first().map_or("", |gauge| gauge.text.as_str());
-    pen.text(w / 2.0, 60.0, fit(size, w - 8.0, "t20 b"), "t20 b m");
+    painter.text(w / 2.0, 60.0, fit(size, w - 8.0, "t20 b"), "t20 b m");
     let node = fact(volume, "node");
     if !node.is_empty() {
-        pen.text(w / 2.0, 79.0, fit(&t!("storage-label-on-node", node), w - 8.0, "t12"), "t12 q m");
+        painter.text(
+            w / 2.0,
+            79.0,
+            fit(&t!("storage-label-on-node", node), w - 8.0, "t12"),
+            "t12 q m",
+        );
     }
 }
 
@@ -132,14 +137,14 @@ fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w): (f64, f64)) 
     let pod_at = [x + 10.0, TOP + 12.0, w - 20.0, 36.0, 18.0];
     match pod {
         Some(seat) => {
-            scene.pen().down(cx, TOP + 48.0, CLAIM_Y, "edge");
-            scene.item(&seat.item, pod_at, "capsule", |pen| {
-                pen.pod(0.0, 0.0, w - 20.0, 36.0, &seat.item, PodLook::default());
+            scene.painter().down(cx, TOP + 48.0, CLAIM_Y, "edge");
+            scene.item(&seat.item, pod_at, "capsule", |painter| {
+                painter.pod(0.0, 0.0, w - 20.0, 36.0, &seat.item, PodStyle::default());
             });
         }
         None => {
-            scene.pen().slot(x + 10.0, TOP + 12.0, w - 20.0, 36.0, t!("storage-label-no-pod"));
-            scene.pen().down(cx, TOP + 48.0, CLAIM_Y, "edge gone");
+            scene.painter().slot(x + 10.0, TOP + 12.0, w - 20.0, 36.0, t!("storage-label-no-pod"));
+            scene.painter().down(cx, TOP + 48.0, CLAIM_Y, "edge gone");
         }
     }
     let drum = board.children(Some(&item.key), Kind::Volume).next();
@@ -147,53 +152,58 @@ fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, (x, w): (f64, f64)) 
     let mode = item.tags.first().map_or("", |tag| tag.value.as_str());
     let request = item.facts.first().map_or("", |fact| fact.value.as_str());
     let width = w - 8.0;
-    scene.item(item, [x + 4.0, CLAIM_Y, width, 70.0, 5.0], "claim", |pen| {
-        pen.socket(0.0, 0.0, width, 70.0, 26.0, if open { "open" } else { "" });
+    scene.item(item, [x + 4.0, CLAIM_Y, width, 70.0, 5.0], "claim", |painter| {
+        painter.socket(0.0, 0.0, width, 70.0, 26.0, if open { "open" } else { "" });
         let (bold, quiet) =
             if open { ("t15 b m", "t12 m q") } else { ("t15 b m inv", "t12 m invq") };
-        pen.text(width / 2.0, 25.0, fit(&item.label, width - 16.0, "t15 b"), bold);
-        pen.text(width / 2.0, 43.0, fit(&format!("{request}, {mode}"), width - 12.0, "t12"), quiet);
-        pen.pins(width / 2.0, 58.0, pins(item), if open { "pin" } else { "pininv" });
+        painter.text(width / 2.0, 25.0, fit(&item.label, width - 16.0, "t15 b"), bold);
+        painter.text(
+            width / 2.0,
+            43.0,
+            fit(&format!("{request}, {mode}"), width - 12.0, "t12"),
+            quiet,
+        );
+        painter.pins(width / 2.0, 58.0, pins(item), if open { "pin" } else { "pininv" });
     });
     if let Some(seat) = drum {
         let (volume, width) = (&seat.item, w - 40.0);
         let h = volume_h(volume);
-        return scene.item(volume, [x + 20.0, VOLUME_Y, width, h, 8.0], "volume", |pen| {
-            pen.drum(0.0, 0.0, width, h, 12.0, "");
-            pen.pins(width / 2.0, 12.0, pins(volume), "pin");
-            volume_label(pen, volume, width);
+        return scene.item(volume, [x + 20.0, VOLUME_Y, width, h, 8.0], "volume", |painter| {
+            painter.drum(0.0, 0.0, width, h, 12.0, "");
+            painter.pins(width / 2.0, 12.0, pins(volume), "pin");
+            volume_label(painter, volume, width);
         });
     }
     let bad = item.state.mark == StatusIcon::Failed;
-    let pen = scene.pen();
-    pen.glyph(format!("m-{}", mark_name(item.state.mark)), cx - 11.0, VOLUME_Y + 12.0, 22.0);
-    pen.text(
+    let painter = scene.painter();
+    painter.glyph(format!("m-{}", mark_name(item.state.mark)), cx - 11.0, VOLUME_Y + 12.0, 22.0);
+    painter.text(
         cx,
         VOLUME_Y + 60.0,
         fit(&item.state.word, w, "t15 b"),
         if bad { "t15 b badt m" } else { "t15 b m" },
     );
     for (i, line) in lines(&item.state.note, w - 4.0, "t12", 4).into_iter().enumerate() {
-        pen.text(cx, VOLUME_Y + 82.0 + i as f64 * 16.0, line, "t12 q m");
+        painter.text(cx, VOLUME_Y + 82.0 + i as f64 * 16.0, line, "t12 q m");
     }
 }
 
 fn unbound_volume(scene: &mut Scene, item: &Rc<Item>, (x, w): (f64, f64)) {
     let (cx, width, h) = (x + w / 2.0, w - 40.0, volume_h(item).min(126.0));
     let free = item.state.word == "Available";
-    scene.pen().text(
+    scene.painter().text(
         cx,
         CLAIM_Y + 25.0,
         if free { t!("storage-label-no-claim") } else { t!("storage-label-claim-deleted") },
         "t13 q m",
     );
-    scene.item(item, [x + 20.0, VOLUME_Y, width, h, 8.0], "volume", |pen| {
-        pen.drum(0.0, 0.0, width, h, 12.0, if free { "" } else { "old" });
-        pen.pins(width / 2.0, 12.0, pins(item), "pin");
-        volume_label(pen, item, width);
+    scene.item(item, [x + 20.0, VOLUME_Y, width, h, 8.0], "volume", |painter| {
+        painter.drum(0.0, 0.0, width, h, 12.0, if free { "" } else { "old" });
+        painter.pins(width / 2.0, 12.0, pins(item), "pin");
+        volume_label(painter, item, width);
     });
-    scene.pen().text(cx, VOLUME_Y + h + 24.0, fit(&item.state.word, w, "t13 b"), "t13 b m");
-    scene.pen().text(cx, VOLUME_Y + h + 42.0, fit(&item.state.note, w, "t12"), "t12 q m");
+    scene.painter().text(cx, VOLUME_Y + h + 24.0, fit(&item.state.word, w, "t13 b"), "t13 b m");
+    scene.painter().text(cx, VOLUME_Y + h + 42.0, fit(&item.state.note, w, "t12"), "t12 q m");
 }
 
 /// Draws many PVCs and PVs as small icons. Returns the bottom y.
@@ -204,13 +214,13 @@ pub fn small(scene: &mut Scene, board: &Board, claims: &[&Slot], free: &[&Slot],
         let item = &seat.item;
         let at =
             (MARGIN + (i % per_row) as f64 * PITCH.0, TOP + 24.0 + (i / per_row) as f64 * PITCH.1);
-        scene.item(item, [at.0, at.1, 36.0, 50.0, 4.0], "claim", |pen| {
+        scene.item(item, [at.0, at.1, 36.0, 50.0, 4.0], "claim", |painter| {
             let bound = item.state.mark == StatusIcon::Ready;
             if item.kind == Kind::Claim {
-                pen.socket(0.0, 0.0, 36.0, 12.0, 6.0, if bound { "" } else { "open" });
+                painter.socket(0.0, 0.0, 36.0, 12.0, 6.0, if bound { "" } else { "open" });
             }
             if bound || item.kind == Kind::Volume {
-                pen.drum(
+                painter.drum(
                     6.0,
                     14.0,
                     24.0,
@@ -219,7 +229,7 @@ pub fn small(scene: &mut Scene, board: &Board, claims: &[&Slot], free: &[&Slot],
                     if item.kind == Kind::Volume { "old" } else { "" },
                 );
             } else {
-                pen.mark(item.state.mark, 11.0, 22.0, 14.0);
+                painter.mark(item.state.mark, 11.0, 22.0, 14.0);
             }
         });
         for kind in [Kind::Pod, Kind::Volume] {
@@ -238,8 +248,8 @@ fn classes(scene: &mut Scene, board: &Board, w: f64, y: f64) {
     let classes: Vec<&Slot> = board.children(None, Kind::StorageClass).collect();
     let Some(first) = classes.first() else {
         let words = t!("storage-label-no-class");
-        scene.pen().rect(MARGIN, y, w, CLASS_H, 8.0, "trayf");
-        return scene.pen().text(MARGIN + 24.0, y + 37.0, words, "t13 q");
+        scene.painter().rect(MARGIN, y, w, CLASS_H, 8.0, "trayf");
+        return scene.painter().text(MARGIN + 24.0, y + 37.0, words, "t13 q");
     };
     let shown = classes.len().min(SHOWN_MAX);
     let many = board.items().any(|item| pins(item) > 1);
@@ -273,29 +283,29 @@ fn class(
     ClassStyle { alone, many }: ClassStyle,
 ) {
     let fact = |name: &str| fact(item, name);
-    scene.item(item, [x, y, w, CLASS_H, 8.0], "class", |pen| {
-        pen.rect(0.0, 0.0, w, CLASS_H, 8.0, "trayf");
-        pen.glyph("k-class", 16.0, 18.0, 28.0);
+    scene.item(item, [x, y, w, CLASS_H, 8.0], "class", |painter| {
+        painter.rect(0.0, 0.0, w, CLASS_H, 8.0, "trayf");
+        painter.glyph("k-class", 16.0, 18.0, 28.0);
         if !alone {
-            pen.fitted(56.0, 28.0, w - 68.0, &item.label, "t15 b");
-            return pen.fitted(56.0, 48.0, w - 68.0, fact("volumeBindingMode"), "t12 q");
+            painter.fitted(56.0, 28.0, w - 68.0, &item.label, "t15 b");
+            return painter.fitted(56.0, 48.0, w - 68.0, fact("volumeBindingMode"), "t12 q");
         }
         let name = fit(&item.label, w * 0.2, "t15 b");
-        pen.words(56.0, 28.0, NAME_GAP, &[("StorageClass", "t15 b"), (&name, "t15 b")]);
-        pen.text(56.0, 48.0, fit(fact("summary"), w * 0.36, "t12"), "t12 q");
+        painter.words(56.0, 28.0, NAME_GAP, &[("StorageClass", "t15 b"), (&name, "t15 b")]);
+        painter.text(56.0, 48.0, fit(fact("summary"), w * 0.36, "t12"), "t12 q");
         // The legend for the access mode pins.
         let pins = w * 0.41;
         if many {
-            pen.pins(pins + 14.0, 24.0, 1, "pin");
-            pen.text(pins + 28.0, 28.5, "ReadWriteOnce", "t12 q");
-            pen.pins(pins, 42.0, 3, "pin");
-            pen.text(pins + 28.0, 46.5, "ReadWriteMany", "t12 q");
+            painter.pins(pins + 14.0, 24.0, 1, "pin");
+            painter.text(pins + 28.0, 28.5, "ReadWriteOnce", "t12 q");
+            painter.pins(pins, 42.0, 3, "pin");
+            painter.text(pins + 28.0, 46.5, "ReadWriteMany", "t12 q");
         } else {
-            pen.pins(pins, 32.5, 1, "pin");
-            pen.text(pins + 12.0, 37.0, "ReadWriteOnce", "t13");
+            painter.pins(pins, 32.5, 1, "pin");
+            painter.text(pins + 12.0, 37.0, "ReadWriteOnce", "t13");
         }
-        pen.text(w * 0.67, 37.0, fit(fact("volumeBindingMode"), w * 0.2, "t13"), "t13 m");
+        painter.text(w * 0.67, 37.0, fit(fact("volumeBindingMode"), w * 0.2, "t13"), "t13 m");
         let reclaim = format!("reclaimPolicy: {}", fact("reclaimPolicy"));
-        pen.text(w - 16.0, 37.0, fit(&reclaim, w * 0.22, "t13"), "t13 e");
+        painter.text(w - 16.0, 37.0, fit(&reclaim, w * 0.22, "t13"), "t13 e");
     });
 }

@@ -72,7 +72,7 @@ fn service(pods: usize) -> Vec<Op> {
         let pod = format!("pod/p{p}");
         let tie = Edge { to: pod.clone(), word: String::new(), live: true };
         let end = item(&format!("endpoint/e{p}"), Kind::Endpoint, Some("service/web"));
-        ops.push(up(Item { ties: vec![tie], ..end }));
+        ops.push(up(Item { edges: vec![tie], ..end }));
         ops.push(up(item(&pod, Kind::Pod, Some("service/web"))));
     }
     ops.extend((0..4).map(|r| up(item(&format!("rule/{r}"), Kind::Rule, Some("service/web")))));
@@ -145,7 +145,7 @@ fn a_write_goes_to_the_etcd_leader() {
     let scene = layout(View::Cluster, &board(members(3, 2)), size);
     let way = scene.route(&["part/kube-apiserver", "part/etcd"].map(String::from));
     let leads = scene.figure("part/etcd-2").expect("it is drawn");
-    assert_eq!(way.last().map(|end| end.0), Some(leads.centre().0));
+    assert_eq!(way.last().map(|end| end.0), Some(leads.center().0));
 }
 
 /// Returns `count` nodes with `pods` Pods each.

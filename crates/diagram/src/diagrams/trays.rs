@@ -7,7 +7,7 @@ use protocol::{Item, Kind, StatusIcon};
 use super::{MARGIN, TOP, fact_at};
 use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
-use crate::shapes::{CHIP, CHIP_PITCH, PodLook};
+use crate::shapes::{CHIP, CHIP_PITCH, PodStyle};
 use crate::text::{fit, width_of};
 
 const GAP: f64 = 14.0;
@@ -96,32 +96,32 @@ fn tray(
         let (row, col) = ((slot / room.cols) as f64, (slot % room.cols) as f64);
         (13.0 + col * room.pitch.0, HEAD + row * room.pitch.1)
     };
-    scene.item(node, [x, y, w, h, 8.0], "node", |pen| {
-        pen.tray(0.0, 0.0, w, h, LIP);
+    scene.item(node, [x, y, w, h, 8.0], "node", |painter| {
+        painter.tray(0.0, 0.0, w, h, LIP);
         for slot in (0..room.rows * room.cols).filter(|_| room.named) {
             let (px, py) = place(slot);
-            pen.slot(px, py, room.pod.0, room.pod.1, "");
+            painter.slot(px, py, room.pod.0, room.pod.1, "");
         }
         let trouble = node.state.mark != StatusIcon::Ready;
         if trouble {
-            pen.rect(0.0, 0.0, w, h, 8.0, "ringbad");
+            painter.rect(0.0, 0.0, w, h, 8.0, "ringbad");
         }
-        pen.mark(node.state.mark, 10.0, h - 22.0, 14.0);
+        painter.mark(node.state.mark, 10.0, h - 22.0, 14.0);
 
         let says = if trouble { node.state.note.as_str() } else { fact_at(node, 0) };
         let class = if trouble { "t12 b badt e" } else { "t12 q e" };
         let left = 42.0 + width_of(&node.label, "t13 b");
         let says = if left + width_of(says, class) + 12.0 <= w { says } else { "" };
-        pen.text(w - 12.0, h - 10.5, says, class);
+        painter.text(w - 12.0, h - 10.5, says, class);
         let taken = if says.is_empty() { 0.0 } else { width_of(says, class) + 12.0 };
-        pen.text(30.0, h - 10.5, fit(&node.label, w - 42.0 - taken, "t13 b"), "t13 b");
+        painter.text(30.0, h - 10.5, fit(&node.label, w - 42.0 - taken, "t13 b"), "t13 b");
     });
     for seat in board.children(Some(&node.key), Kind::Pod) {
         let ((px, py), (pod_w, pod_h)) = (place(seat.slot), room.pod);
         let at = [x + px, y + py, pod_w, pod_h, pod_h / 2.0];
-        scene.item(&seat.item, at, "capsule", |pen| match room.named {
-            true => pen.pod(0.0, 0.0, pod_w, pod_h, &seat.item, PodLook::default()),
-            false => pen.chip_as(0.0, 0.0, room.pod, seat.item.state.mark),
+        scene.item(&seat.item, at, "capsule", |painter| match room.named {
+            true => painter.pod(0.0, 0.0, pod_w, pod_h, &seat.item, PodStyle::default()),
+            false => painter.chip_as(0.0, 0.0, room.pod, seat.item.state.mark),
         });
     }
 }

@@ -15,7 +15,7 @@ const UNRESOLVED: [&str; 3] = ["bad address", "Could not resolve", "Name or serv
 /// If the container's last log lines show a DNS failure, returns the NetworkPolicy and field that
 /// block the Pod's DNS queries.
 pub(super) fn from_dns(cluster: &Cluster, pod: &Pod, container: &str) -> Option<(Object, String)> {
-    let words = cluster.last_words(&Key::of(&pod.metadata), container, 3)?;
+    let words = cluster.log_tail(&Key::of(&pod.metadata), container, 3)?;
     UNRESOLVED.iter().find(|complaint| words.contains(*complaint))?;
     let question = Question { name: "kubernetes.default".into(), kind: Type::A };
     let call = dns::call(Origin::Pod(pod.status.pod_ip.parse().ok()?), None, vec![question]);

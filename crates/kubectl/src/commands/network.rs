@@ -113,7 +113,7 @@ fn read(name: &str, words: &[String]) -> Options {
                 (_, "-w" | "--write-out") => options.format = shell::tools::unescape(&value),
                 (_, "--resolve") => options.resolve.push(value),
                 (_, "-k" | "--insecure" | "--no-check-certificate") => {
-                    options.question.trust = Trust::Anybody;
+                    options.question.trust = Trust::AnyCertificate;
                 }
                 (_, "--cacert" | "--ca-certificate") => options.question.trust = Trust::Given,
                 (_, "-X" | "--request") => options.question.method = value,
@@ -477,7 +477,7 @@ mod tests {
         let Question { url, method, headers, trust, .. } = options.question;
         let body =
             options.data.iter().map(|(_, value)| value.as_str()).collect::<Vec<_>>().join("&");
-        let insecure = trust == Trust::Anybody;
+        let insecure = trust == Trust::AnyCertificate;
         let flags =
             [(options.silent, 's'), (options.head, 'i'), (options.fail, 'f'), (insecure, 'k')];
         let flags: String = flags.iter().filter(|(on, _)| *on).map(|(_, flag)| *flag).collect();

@@ -91,12 +91,12 @@ impl Host {
 
     /// Sends pending watch events to their clients.
     pub fn flush(&mut self) {
-        for (watch, lines) in self.cluster.take_outside() {
+        for (watch, lines) in self.cluster.take_http_watch_events() {
             let open =
                 self.watches.get(&watch).is_some_and(|sender| sender.send(lines.into()).is_ok());
             if !open {
                 self.watches.remove(&watch);
-                self.cluster.close_outside(watch);
+                self.cluster.close_external_watch(watch);
             }
         }
     }

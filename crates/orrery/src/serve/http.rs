@@ -307,7 +307,7 @@ impl Drop for Watch {
         // notices this itself.
         if let Ok(mut host) = self.host.try_borrow_mut() {
             host.watches.remove(&self.id);
-            host.cluster.close_outside(self.id);
+            host.cluster.close_external_watch(self.id);
         }
     }
 }

@@ -64,7 +64,7 @@ impl Peer {
 /// Returns whether the cluster issued the certificate, it names a user, and it is valid at `now`.
 fn is_valid(certificate: &Certificate, now: Instant) -> bool {
     let is_current = (certificate.not_before..=certificate.not_after).contains(&now);
-    certificate.is_sealed && is_current && !certificate.subject.common_name().is_empty()
+    certificate.is_cluster_signed && is_current && !certificate.subject.common_name().is_empty()
 }
 
 #[cfg(test)]

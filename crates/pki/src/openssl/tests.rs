@@ -82,7 +82,7 @@ fn only_its_own_authority_verifies_a_certificate() {
 fn user_signed_certificates_are_not_cluster_signed() {
     let (_, files) = run_commands(&["req -x509 -keyout k -out crt -subj /CN=kubernetes"]);
     let read = Certificate::of_pem(files.get("crt").expect("it was written").as_bytes());
-    assert!(read.is_some_and(|read| !read.is_sealed));
+    assert!(read.is_some_and(|read| !read.is_cluster_signed));
 }
 
 #[test]

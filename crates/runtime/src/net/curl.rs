@@ -145,7 +145,7 @@ impl Curl {
             "m" | "max-time" | "connect-timeout" => {
                 self.wait_seconds = self.wait_seconds.min(value.parse().unwrap_or(f64::MAX));
             }
-            "k" | "insecure" => self.trust = Trust::Anybody,
+            "k" | "insecure" => self.trust = Trust::AnyCertificate,
             "cacert" => self.trust = Trust::Given,
             "resolve" => self.resolve.push(value.into()),
             "A" | "user-agent" => self.headers.push((base::lit!("User-Agent"), value.into())),
@@ -263,7 +263,8 @@ impl Curl {
         let (host, port, millis) = (&self.url.host, self.url.port, trace.latency.as_millis());
         let (mut out, mut err, mut code) = (String::new(), String::new(), 0);
         let goes_on = self.redirect_target(trace).is_some();
-        let distrust = trace.certificate().and_then(|(_, distrust)| distrust);
+        let certificate_error =
+            trace.certificate().and_then(|(_, certificate_error)| certificate_error);
         match &trace.outcome {
             Outcome::Answered(Response::Http(response)) => {
                 let status = response.status;
@@ -295,7 +296,7 @@ impl Curl {
                 code = 7;
             }
             Outcome::Reset(_) => {
-                (err, code) = match distrust {
+                (err, code) = match certificate_error {
                     Some(why) => {
                         let (code, words) = why.of_curl();
                         (format!("curl: ({code}) {words}\n"), code)
@@ -385,7 +386,9 @@ impl Curl {
             said += &format!("* Connected to {host} ({}) port {port}\n", at.ip());
         }
         said += &greeting(trace);
-        if trace.connected() && trace.certificate().is_none_or(|(_, distrust)| distrust.is_none()) {
+        if trace.connected()
+            && trace.certificate().is_none_or(|(_, certificate_error)| certificate_error.is_none())
+        {
             let host = self.header("Host").map_or(authority.as_str(), Str::as_str);
             said += &format!("> {} {path} HTTP/1.1\n> Host: {host}\n>\n", self.asked);
         }

@@ -40,7 +40,7 @@ pub(super) fn begin(args: &[&str], ask: &Ask<'_>, ip: IpAddr, files: &mut Files<
     let mut asked = HttpRequest::get(name, "/");
     asked.tls = true;
     let mut call = call(ip, host, port.parse().unwrap_or(443), Payload::Http(asked), 10.0);
-    (call.server_name, call.trust) = (Some(name.into()), Trust::Anybody);
+    (call.server_name, call.trust) = (Some(name.into()), Trust::AnyCertificate);
     let (shows_all, trusts) = (args.contains(&"-showcerts"), value("-CAfile").is_some());
     ToolStart::Calls(call, Tool::Tls(Client { target: target.into(), shows_all, trusts }))
 }

@@ -4,7 +4,7 @@ use api::wire::{Change, WatchEvent};
 use api::{Decode, Json, Object};
 use base::{Duration, Instant};
 use diagram::{Board, Scene, Size, layout};
-use protocol::{Colour, GridOptions, Grouping, Subscription, View};
+use protocol::{ColorBy, GridOptions, Grouping, Subscription, View};
 use viewmodel::{NoFacts, Views};
 
 const READY: &str = r#""conditions":[{"type":"Ready","status":"True"}]"#;
@@ -55,9 +55,15 @@ impl Diagram {
     }
 
     /// Renders the grid one second later, and checks the number of cells of each shade.
-    fn check(&mut self, group: Grouping, colour: Colour, focus: Option<&str>, want: &str) -> Scene {
-        let (sight, focus) = (GridOptions { colour, group }, focus.map(Into::into));
-        self.views.subscribe(&[Subscription { view: View::Dense, focus, sight }]);
+    fn check(
+        &mut self,
+        group: Grouping,
+        colour: ColorBy,
+        focus: Option<&str>,
+        want: &str,
+    ) -> Scene {
+        let (grid_options, focus) = (GridOptions { colour, group }, focus.map(Into::into));
+        self.views.subscribe(&[Subscription { view: View::Dense, focus, grid_options }]);
         self.now += Duration::secs(1);
         self.views.pass(self.now);
         self.views.frame(&NoFacts).0.iter().for_each(|frame| self.board.apply(frame));
@@ -81,12 +87,12 @@ impl Diagram {
 #[test]
 fn one_failing_pod_of_150000_has_its_cell() {
     let mut diagram = Diagram::of(5_000, 150_000);
-    diagram.check(Grouping::Zone, Colour::Status, None, "4999 ready, 1 with failing Pods");
+    diagram.check(Grouping::Zone, ColorBy::Status, None, "4999 ready, 1 with failing Pods");
     assert_eq!(diagram.board.answer.text, "5000 nodes are ready, but Pods are failing on 1 node.");
-    diagram.check(Grouping::Zone, Colour::Cpu, None, "5000 under 80%");
+    diagram.check(Grouping::Zone, ColorBy::Cpu, None, "5000 under 80%");
     let scene = diagram.check(
         Grouping::Owner,
-        Colour::Status,
+        ColorBy::Status,
         None,
         "149999 ready or completed, 1 failing",
     );
@@ -101,18 +107,18 @@ fn one_failing_pod_of_150000_has_its_cell() {
 #[test]
 fn shades_follow_the_pods() {
     let mut diagram = Diagram::of(30, 300);
-    diagram.check(Grouping::Zone, Colour::Cpu, None, "30 under 50%");
+    diagram.check(Grouping::Zone, ColorBy::Cpu, None, "30 under 50%");
     diagram.pod(Change::Deleted, 7);
     diagram.pod(Change::Modified, 8);
-    diagram.check(Grouping::Zone, Colour::Cpu, None, "1 under 25% requested, 29 under 50%");
-    diagram.check(Grouping::Zone, Colour::Status, None, "30 ready");
-    diagram.check(Grouping::Namespace, Colour::Memory, None, "299 no request");
+    diagram.check(Grouping::Zone, ColorBy::Cpu, None, "1 under 25% requested, 29 under 50%");
+    diagram.check(Grouping::Zone, ColorBy::Status, None, "30 ready");
+    diagram.check(Grouping::Namespace, ColorBy::Memory, None, "299 no request");
 }
 
 #[test]
 fn a_cell_is_reached_by_pointer_and_keys_and_shows_its_pods() {
     let pod = "pod/default/web-1-4";
-    let scene = Diagram::of(300, 6).check(Grouping::Zone, Colour::Status, Some(pod), "300 ready");
+    let scene = Diagram::of(300, 6).check(Grouping::Zone, ColorBy::Status, Some(pod), "300 ready");
     assert_eq!(scene.items().map(|item| &*item.key).collect::<Vec<_>>(), ["node/node-4", pod]);
     let cells = scene.cells.unwrap();
     let cell = cells.of("node/node-4").unwrap();

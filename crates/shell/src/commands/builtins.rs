@@ -108,7 +108,7 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
             let job = cx.process.job;
             cx.process.wait =
                 Wait::Jobs(pid.map(|pid| if pid < 64 && job > pid { job } else { pid }));
-            Step::Stays
+            Step::RunsForever
         }
         "read" => read(cx),
         "mapfile" | "readarray" => {

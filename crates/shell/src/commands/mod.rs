@@ -47,7 +47,7 @@ pub(crate) enum Step {
     /// Finish after this delay, with this exit status.
     Later(Duration, i32),
     /// Block until a signal ends the command.
-    Stays,
+    RunsForever,
     /// Run this other command instead.
     Becomes(Vec<String>),
     /// Run a script in a child process, with an optional timeout and the exit status to use if it
@@ -478,14 +478,14 @@ fn host(words: &[String], asked: &mut u64, open: bool, cx: &mut Cx<'_, '_>) -> O
         }
         Act::Waits => {
             cx.process.wait = Wait::Host(*asked);
-            Step::Stays
+            Step::RunsForever
         }
         Act::Reads => {
             cx.running.gathers = true;
             Step::More
         }
         Act::Runs(script, args) => Step::Child(script, args, None),
-        Act::Stays => Step::Stays,
+        Act::RunsForever => Step::RunsForever,
     })
 }
 

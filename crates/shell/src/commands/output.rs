@@ -322,7 +322,7 @@ pub(super) fn tail(cx: &mut Cx<'_, '_>) -> Step {
         return text_tool(cx);
     };
     if path == "/dev/null" {
-        return Step::Stays;
+        return Step::RunsForever;
     }
     let retries = flag.contains('F') || cx.args.contains(&"--retry");
     let text = match cx.load(&path) {

@@ -10,7 +10,7 @@ pub(super) fn sleep(cx: &mut Cx<'_, '_>) -> Step {
     for arg in cx.args.clone() {
         match parse_duration(arg) {
             Some(time) => total = total + time,
-            None if matches!(arg, "infinity" | "inf") => return Step::Stays,
+            None if matches!(arg, "infinity" | "inf") => return Step::RunsForever,
             None => {
                 cx.err = format!("sleep: invalid number '{arg}'\n");
                 return Step::Done(1);

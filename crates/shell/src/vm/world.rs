@@ -73,5 +73,5 @@ pub enum Act {
     /// Runs this script with these arguments.
     Runs(Arc<Script>, Vec<Str>),
     /// Runs until a signal ends it.
-    Stays,
+    RunsForever,
 }

@@ -6,7 +6,7 @@ use base::{Duration, Instant};
 use i18n::t;
 use protocol::{Answer, Gauge, Item, Kind, StatusIcon, TimeRange};
 
-use super::{DiagramContext, Picture, help, in_namespace, marked};
+use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::changes::micros;
 use crate::item::{fact, of_object, plain};
 
@@ -16,10 +16,10 @@ const CHART_RANGE: Duration = Duration::secs(600);
 const DEFAULT_WINDOW_SECS: i64 = 300;
 
 /// Builds the items and summary of the HPA diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let (key, now) = (&look.about.key, look.now);
-    let Some(hpa) = look.world.get::<HorizontalPodAutoscaler>(key) else {
-        return Picture::default();
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let (key, now) = (&cx.about.key, cx.now);
+    let Some(hpa) = cx.world.get::<HorizontalPodAutoscaler>(key) else {
+        return DiagramContent::default();
     };
     let (spec, status) = (&hpa.spec, &hpa.status);
     let (min_replicas, max_replicas) = (spec.min_replicas.unwrap_or(1), spec.max_replicas);
@@ -66,7 +66,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     ];
     let mut pods = line("current", t!("hpa-view-line-current"), &head);
     let mut need = line("recommended", t!("hpa-view-line-recommended"), &head);
-    for point in look.world.memory.course_of(key) {
+    for point in cx.world.memory.course_of(key) {
         step(&mut pods.spans, point.at, point.pods);
         let needed = point.percent.filter(|_| target_percent > 0).map(|percent| {
             (u64::from(point.pods) * u64::from(percent)).div_ceil(target_percent as u64) as u32
@@ -94,8 +94,8 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         mark: StatusIcon::Plain,
         word: peak.to_string(),
     }));
-    let answer = answer(hpa, look, used, target_percent, needed, highest, window);
-    Picture { items: vec![head, pods, need], answer, ..Picture::default() }
+    let answer = answer(hpa, cx, used, target_percent, needed, highest, window);
+    DiagramContent { items: vec![head, pods, need], answer, ..DiagramContent::default() }
 }
 
 fn line(id: &str, label: &str, head: &Item) -> Item {
@@ -125,7 +125,7 @@ fn highest(spans: &[TimeRange], now: u64, window: u64) -> Option<(i32, u64)> {
 
 fn answer(
     hpa: &HorizontalPodAutoscaler,
-    look: &DiagramContext<'_>,
+    cx: &DiagramContext<'_>,
     used: Option<i32>,
     target_percent: i32,
     needed: Option<i32>,
@@ -135,7 +135,7 @@ fn answer(
     let status = &hpa.status;
     let pods = status.current_replicas;
     let target = &hpa.spec.scale_target_ref;
-    let place = in_namespace(&look.about.key.namespace);
+    let place = in_namespace(&cx.about.key.namespace);
     let inactive =
         status.conditions.iter().find(|c| c.type_ == "ScalingActive" && c.status == "False");
     if let Some(inactive) = inactive {
@@ -177,7 +177,7 @@ fn answer(
     }
     match highest {
         Some((peak, until)) if needed.max(min_replicas) < pods && peak > needed => {
-            let passed = micros(look.now).saturating_sub(until);
+            let passed = micros(cx.now).saturating_sub(until);
             let left = Duration((window * 1_000_000 - passed as i64).max(0));
             let text = t!(
                 "hpa-view-stabilizing",

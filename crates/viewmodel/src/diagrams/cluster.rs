@@ -14,10 +14,10 @@ use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
 use crate::external;
 use crate::infra::{Component, Infra, Member};
-use crate::item::{fact, key_of_part, of_object, of_pod, plain, state};
+use crate::item::{component_key, fact, of_object, of_pod, plain, state};
 use crate::order::counted;
 use crate::status::{is_down, node_state, pod_state, running};
-use crate::world::{Touched, World};
+use crate::world::{ChangedObject, World};
 
 /// The key of the item that holds unscheduled Pods.
 const WAITING: &str = "lane/waiting";
@@ -109,7 +109,7 @@ impl Default for Cluster {
 }
 
 impl Diagram for Cluster {
-    fn touched(&mut self, touched: &Touched) {
+    fn touched(&mut self, touched: &ChangedObject) {
         match touched.kind {
             "Pod" => drop(self.dirty_pods.insert(touched.key.clone())),
             "Node" => drop(self.dirty_nodes.insert(touched.key.name.clone())),
@@ -122,9 +122,9 @@ impl Diagram for Cluster {
         self.infra_changed = true;
     }
 
-    fn draw(&mut self, look: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
-        let world = look.world;
-        self.is_starting = look.now < Instant::START + JOINING;
+    fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
+        let world = cx.world;
+        self.is_starting = cx.now < Instant::START + JOINING;
         if !std::mem::replace(&mut self.begun, true) {
             self.dirty_pods = world.keys("Pod").cloned().collect();
             self.dirty_nodes = world.keys("Node").map(|key| key.name.clone()).collect();
@@ -161,11 +161,11 @@ impl Diagram for Cluster {
         if std::mem::take(&mut self.services_changed) {
             self.without_endpoints = services(world, canvas);
         }
-        if look.traffic.has_external() {
-            canvas.put(external::item(look.traffic.external_per_second(look.now)));
+        if cx.traffic.has_external() {
+            canvas.put(external::item(cx.traffic.external_per_second(cx.now)));
         }
         let mut counts = self.counts();
-        let (all, lost) = look.traffic.per_second(look.now);
+        let (all, lost) = cx.traffic.per_second(cx.now);
         for (mark, word, number) in [
             (StatusIcon::Ready, t!("cluster-view-succeeded-rate"), all - lost),
             (StatusIcon::Failed, t!("cluster-view-failed-rate"), lost),
@@ -174,7 +174,7 @@ impl Diagram for Cluster {
                 counts.push(Count { mark, word: word.into(), number: number as u32 });
             }
         }
-        Answer { counts, ..self.answer(look) }
+        Answer { counts, ..self.answer(cx) }
     }
 }
 
@@ -184,12 +184,13 @@ impl Cluster {
         let node = world.get::<Node>(&Key::new("", name.clone()));
         // The control plane is drawn above the nodes. Its own node appears only if other Pods run
         // there.
-        let Some(node) = node.filter(|node| !has_parts(node) || self.by_node.contains_key(name))
+        let Some(node) =
+            node.filter(|node| !is_control_plane_node(node) || self.by_node.contains_key(name))
         else {
             self.nodes_hidden.remove(name);
             if self.nodes.remove(name) {
                 for part in ["kubelet", "kube-proxy"] {
-                    canvas.remove(&key_of_part(part, name));
+                    canvas.remove(&component_key(part, name));
                 }
                 canvas.remove(&key);
                 if let Some(next) = self.nodes_hidden.pop_first() {
@@ -215,7 +216,7 @@ impl Cluster {
             self.nodes.insert(name.clone());
         }
         let joined = Edge {
-            to: key_of_part("kube-apiserver", ""),
+            to: component_key("kube-apiserver", ""),
             word: String::new(),
             live: machine.joined,
         };
@@ -223,7 +224,7 @@ impl Cluster {
             spoken: name.to_string(),
             state,
             seat: place.filter(|place| *place < NODES_MAX).map(|place| place as u8),
-            ties: vec![joined],
+            edges: vec![joined],
             gauges: gauges(node, self.by_node.get(name).map(|room| room.asked).unwrap_or_default()),
             ..of_object(node, &Key::new("", name.clone()))
         });
@@ -234,7 +235,7 @@ impl Cluster {
                 parent: Some(key.clone()),
                 spoken: t!("cluster-view-component-on-node", component = part, name),
                 state: running(runs && machine.powered),
-                ..plain(&key_of_part(part, name), kind, part)
+                ..plain(&component_key(part, name), kind, part)
             });
         }
     }
@@ -317,9 +318,9 @@ impl Cluster {
 
     /// Returns the summary of the most serious problem: unplugged components, then nodes, then
     /// Pods.
-    fn answer(&self, look: &DiagramContext<'_>) -> Answer {
-        let (world, now) = (look.world, look.now);
-        let served = matches!(look.traffic.external_per_second(now), (1.., 0));
+    fn answer(&self, cx: &DiagramContext<'_>) -> Answer {
+        let (world, now) = (cx.world, cx.now);
+        let served = matches!(cx.traffic.external_per_second(now), (1.., 0));
         let waiting = self.by_node.get("").map_or(0, |room| room.shown.len() + room.hidden.len());
         let all = self.known.len();
         if let Some(answer) = unplugged(&world.infra, waiting, all, served) {
@@ -428,7 +429,7 @@ pub fn time_to_eviction(node: &Node, now: Instant) -> Option<Duration> {
 }
 
 /// Returns whether a node is a control plane node.
-pub fn has_parts(node: &Node) -> bool {
+pub fn is_control_plane_node(node: &Node) -> bool {
     node.metadata.labels.contains_key("node-role.kubernetes.io/control-plane")
 }
 
@@ -587,7 +588,7 @@ fn is_lost(part: &Component) -> bool {
 fn component_item(part: &Component) -> Item {
     let member = part.member.filter(|_| part.running);
     let joined = |member: Member| Edge {
-        to: key_of_part("kube-apiserver", ""),
+        to: component_key("kube-apiserver", ""),
         word: String::new(),
         live: member.joined,
     };
@@ -606,7 +607,7 @@ fn component_item(part: &Component) -> Item {
         // The layout recognizes the etcd leader by its rank.
         rank: i64::from(member.is_some_and(|member| member.joined && member.leads)),
         facts: vec![fact(t!("cluster-view-component-of"), t!("cluster-view-control-plane"))],
-        ties: member.map(joined).into_iter().collect(),
-        ..plain(&key_of_part(&part.name, ""), part.kind, &part.name)
+        edges: member.map(joined).into_iter().collect(),
+        ..plain(&component_key(&part.name, ""), part.kind, &part.name)
     }
 }

@@ -11,7 +11,9 @@ use i18n::t;
 use protocol::{Answer, Edge, Fit, Help, Item, Kind, StatusIcon, Tag};
 
 use super::service::alike;
-use super::{DiagramContext, Picture, Subject, help, in_namespace, marked, says, system_rank};
+use super::{
+    DiagramContent, DiagramContext, Subject, help, in_namespace, marked, says, system_rank,
+};
 use crate::item::{fact, key_of, of_object, of_pod, plain, short_name, state};
 use crate::memory::preview;
 use crate::world::World;
@@ -29,21 +31,21 @@ const FILES_MAX: usize = 6;
 const SYNC_DELAY_MAX: Duration = Duration::secs(90);
 
 /// Builds the items and summary of the ConfigMap diagram.
-pub fn config_map(look: &DiagramContext<'_>) -> Picture {
-    let key = &look.about.key;
-    let Some(map) = look.world.get::<ConfigMap>(key) else { return Picture::default() };
+pub fn config_map(cx: &DiagramContext<'_>) -> DiagramContent {
+    let key = &cx.about.key;
+    let Some(map) = cx.world.get::<ConfigMap>(key) else { return DiagramContent::default() };
     let texts = map.data.iter().map(|(name, value)| (name.clone(), preview(value)));
     let bytes =
         map.binary_data.iter().map(|(name, _)| (name.clone(), t!("config-view-binary").to_owned()));
-    picture(look, of_object(map, key), texts.chain(bytes).collect())
+    picture(cx, of_object(map, key), texts.chain(bytes).collect())
 }
 
 /// Builds the items and summary of the Secret diagram. Values are masked.
-pub fn secret(look: &DiagramContext<'_>) -> Picture {
-    let key = &look.about.key;
-    let Some(secret) = look.world.get::<Secret>(key) else { return Picture::default() };
+pub fn secret(cx: &DiagramContext<'_>) -> DiagramContent {
+    let key = &cx.about.key;
+    let Some(secret) = cx.world.get::<Secret>(key) else { return DiagramContent::default() };
     let masked = secret.data.iter().map(|(name, _)| (name.clone(), "••••••••".to_owned()));
-    picture(look, of_object(secret, key), masked.collect())
+    picture(cx, of_object(secret, key), masked.collect())
 }
 
 /// Returns the command that prints the decoded value of a Secret's key.
@@ -93,12 +95,12 @@ struct Reference {
     optional: bool,
 }
 
-fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) -> Picture {
-    let about = &look.about.key;
+fn picture(cx: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) -> DiagramContent {
+    let about = &cx.about.key;
     let secret = head.kind == Kind::Secret;
     let mut items = Vec::new();
     for (name, value) in keys.iter().take(KEYS_MAX) {
-        let changed = look.world.memory.changed(about, name);
+        let changed = cx.world.memory.changed(about, name);
         let mut cell = plain(&format!("key/{name}"), Kind::Cell, name);
         cell.parent = Some(head.key.clone());
         cell.facts.push(fact("value", value.as_str()));
@@ -107,7 +109,7 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
         }
         if let Some(at) = changed {
             cell.state = state(StatusIcon::Plain, t!("config-view-changed"));
-            cell.state.note = t!("config-view-ago", time = spoken(look.now.since(at)));
+            cell.state.note = t!("config-view-ago", time = spoken(cx.now.since(at)));
         }
         items.push(cell);
     }
@@ -119,7 +121,7 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
     let (mut users, mut old, mut missing) = (0, Vec::new(), None);
     // A key for which one Pod sees both the old value and the new one.
     let mut both: Option<Str> = None;
-    for (pod_key, pod) in look.world.within::<Pod>(&about.namespace).take(PODS_MAX) {
+    for (pod_key, pod) in cx.world.within::<Pod>(&about.namespace).take(PODS_MAX) {
         let uses = uses(pod, &about.name, secret, &keys);
         if uses.is_empty() {
             continue;
@@ -150,11 +152,11 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
                     state(StatusIcon::Failed, t!("config-view-no-key"))
                 }
                 Some(key) => {
-                    let changed = look.world.memory.changed(about, key);
+                    let changed = cx.world.memory.changed(about, key);
                     let after = changed.is_some_and(|at| started.is_some_and(|start| at > start));
                     let is_old = after && reference.fixed_at_start;
                     let follows = after && !is_old;
-                    let renewed = changed.is_none_or(|at| look.now.since(at) > SYNC_DELAY_MAX);
+                    let renewed = changed.is_none_or(|at| cx.now.since(at) > SYNC_DELAY_MAX);
                     if is_old {
                         stale = stale.or(Some(key.clone()));
                     } else if follows && renewed {
@@ -162,8 +164,8 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
                     }
                     if !secret {
                         let old = is_old || follows && !renewed;
-                        let then = started.filter(|_| old).unwrap_or(look.now);
-                        let was = look.world.memory.value_at(about, key, then);
+                        let then = started.filter(|_| old).unwrap_or(cx.now);
+                        let was = cx.world.memory.value_at(about, key, then);
                         let is = keys.iter().find(|(name, _)| name == key);
                         let value = was.or(is.map(|(_, value)| value.as_str()));
                         row.facts.push(fact("value", value.unwrap_or_default()));
@@ -186,7 +188,7 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
                 let near = || keys.iter().map(|(name, _)| name).find(|name| alike(name, key));
                 let to = if exists(key) { Some(key) } else { near() };
                 let word = key.to_string();
-                row.ties.extend(to.map(|to| Edge { to: format!("key/{to}"), word, live }));
+                row.edges.extend(to.map(|to| Edge { to: format!("key/{to}"), word, live }));
                 let fit = if exists(key) { Fit::Fits } else { Fit::Differs };
                 row.tags.push(Tag { key: "key".into(), value: key.to_string(), fit });
             }
@@ -198,9 +200,9 @@ fn picture(look: &DiagramContext<'_>, mut head: Item, keys: Vec<(Str, String)>) 
         }
         items.insert(0, of_pod(pod));
     }
-    let answer = answer(look, secret, users, (&old, both), missing);
+    let answer = answer(cx, secret, users, (&old, both), missing);
     items.insert(0, head);
-    Picture { items, answer, ..Picture::default() }
+    DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
 /// A key that a Pod references but that doesn't exist.
@@ -217,9 +219,9 @@ struct Missing {
 
 impl Missing {
     /// Returns a command that patches the Deployment to reference the similarly spelled key.
-    fn correct(&self, look: &DiagramContext<'_>, secret: bool) -> Option<Help> {
+    fn correct(&self, cx: &DiagramContext<'_>, secret: bool) -> Option<Help> {
         let (near, (container, variable)) = (self.near.as_ref()?, self.variable.as_ref()?);
-        let owner = deployment(look, &self.pod)?;
+        let owner = deployment(cx, &self.pod)?;
         let source = if secret { "secretKeyRef" } else { "configMapKeyRef" };
         let env =
             format!(r#"{{"name":"{variable}","valueFrom":{{"{source}":{{"key":"{near}"}}}}}}"#);
@@ -241,20 +243,20 @@ fn workload(pod: &Pod) -> String {
 }
 
 /// Returns the Deployment that owns a Pod.
-fn deployment(look: &DiagramContext<'_>, pod: &Key) -> Option<Key> {
-    let set = look.world.controller(&Subject { kind: "Pod", key: pod.clone() })?;
-    let owner = look.world.controller(&set)?;
+fn deployment(cx: &DiagramContext<'_>, pod: &Key) -> Option<Key> {
+    let set = cx.world.controller(&Subject { kind: "Pod", key: pod.clone() })?;
+    let owner = cx.world.controller(&set)?;
     (owner.kind == "Deployment").then_some(owner.key)
 }
 
 fn answer(
-    look: &DiagramContext<'_>,
+    cx: &DiagramContext<'_>,
     secret: bool,
     users: usize,
     (old, both): (&[&Key], Option<Str>),
     missing: Option<Missing>,
 ) -> Answer {
-    let (name, place) = (&look.about.key.name, in_namespace(&look.about.key.namespace));
+    let (name, place) = (&cx.about.key.name, in_namespace(&cx.about.key.namespace));
     let kind = if secret { "Secret" } else { "ConfigMap" };
     if let Some(missing) = missing {
         let (workload, key) = (&missing.workload, &missing.key);
@@ -263,9 +265,8 @@ fn answer(
             None => t!("config-view-missing-key", workload, kind, key),
         };
         let line = format!("kubectl describe {} {name}{place}", kind.to_lowercase());
-        let help = missing
-            .correct(look, secret)
-            .unwrap_or_else(|| help(t!("config-view-list-keys"), line));
+        let help =
+            missing.correct(cx, secret).unwrap_or_else(|| help(t!("config-view-list-keys"), line));
         return Answer { help: vec![help], ..marked(StatusIcon::CrashLoop, text) };
     }
     if let Some(first) = old.first() {
@@ -273,7 +274,7 @@ fn answer(
             Some(key) => t!("config-view-file-updated", key),
             None => t!("config-view-stale-pods", count = old.len(), name),
         };
-        let owner = deployment(look, first);
+        let owner = deployment(cx, first);
         let restart = owner.map(|owner| {
             let line = format!("kubectl rollout restart deployment/{}{place}", owner.name);
             help(t!("config-view-restart"), line)

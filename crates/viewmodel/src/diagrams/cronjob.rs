@@ -11,7 +11,7 @@ use i18n::t;
 use protocol::{Answer, Item, Kind, StatusIcon, TimeRange};
 
 use super::job::outcome;
-use super::{DiagramContext, Picture, help, in_namespace, marked};
+use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::changes::micros;
 use crate::item::{fact, of_object, plain, state};
 use crate::world::World;
@@ -24,9 +24,9 @@ const JOBS_MAX: usize = 24;
 const SCHEDULED: &str = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
 /// Builds the items and summary of the CronJob diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let (world, key, now) = (look.world, &look.about.key, look.now);
-    let Some(cron) = world.get::<CronJob>(key) else { return Picture::default() };
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let (world, key, now) = (cx.world, &cx.about.key, cx.now);
+    let Some(cron) = world.get::<CronJob>(key) else { return DiagramContent::default() };
     let mut head = of_object(cron, key);
     let forbids = cron.spec.concurrency_policy == "Forbid";
     head.facts = vec![
@@ -49,17 +49,17 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     ];
     let zone = cron.spec.time_zone.as_ref();
     let Ok(schedule) = api::cron::of(&cron.spec.schedule, zone) else {
-        return Picture {
+        return DiagramContent {
             items: vec![head],
             answer: marked(StatusIcon::Failed, t!("cronjob-view-invalid")),
-            ..Picture::default()
+            ..DiagramContent::default()
         };
     };
     let Some(next) = schedule.next(now) else {
-        return Picture {
+        return DiagramContent {
             items: vec![head],
             answer: marked(StatusIcon::Plain, t!("cronjob-view-never")),
-            ..Picture::default()
+            ..DiagramContent::default()
         };
     };
     let span = schedule.next(next).map_or(Duration::secs(3_600), |after| after.since(next));
@@ -156,8 +156,8 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         items.push(item);
     }
     items.insert(0, head);
-    let answer = answer(cron, look, next.since(now), skipped, &items);
-    Picture { items, answer, ..Picture::default() }
+    let answer = answer(cron, cx, next.since(now), skipped, &items);
+    DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
 /// Returns how a failed Job's last Pod ended, or a generic status if its Pods are gone.
@@ -223,12 +223,12 @@ fn clock(at: Instant, seconds: bool) -> String {
 
 fn answer(
     cron: &CronJob,
-    look: &DiagramContext<'_>,
+    cx: &DiagramContext<'_>,
     until: Duration,
     skipped: Option<Instant>,
     items: &[Item],
 ) -> Answer {
-    let (name, place) = (&look.about.key.name, in_namespace(&look.about.key.namespace));
+    let (name, place) = (&cx.about.key.name, in_namespace(&cx.about.key.namespace));
     if cron.spec.suspend == Some(true) {
         let line =
             format!("kubectl patch cronjob/{name} -p '{{\"spec\":{{\"suspend\":false}}}}'{place}");

@@ -8,7 +8,7 @@ use base::{BTreeMap, Str};
 use i18n::t;
 use protocol::{Edge, Fit, Item, StatusIcon, Tag};
 
-use super::{DiagramContext, Picture, help, marked};
+use super::{DiagramContent, DiagramContext, help, marked};
 use crate::item::{fact, of_object, of_pod, state};
 use crate::order::counted;
 use crate::status::{node_state, pod_state};
@@ -20,9 +20,9 @@ const DETAILED_NODES_MAX: usize = 8;
 const OTHER_PODS_MAX: usize = 3;
 
 /// Builds the items and summary of the DaemonSet diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let (world, key) = (look.world, &look.about.key);
-    let Some(set) = world.get::<DaemonSet>(key) else { return Picture::default() };
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let (world, key) = (cx.world, &cx.about.key);
+    let Some(set) = world.get::<DaemonSet>(key) else { return DiagramContent::default() };
     let spec = &set.spec.template.spec;
     let mut head = of_object(set, key);
     head.facts.push(fact("summary", t!("daemonset-view-summary")));
@@ -77,7 +77,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             have += 1;
             ready += usize::from(pod_state(pod).mark == StatusIcon::Ready);
             let tie = Edge { to: head.key.clone(), word: String::new(), live: true };
-            items.push(Item { parent: Some(node_key.clone()), ties: vec![tie], ..of_pod(pod) });
+            items.push(Item { parent: Some(node_key.clone()), edges: vec![tie], ..of_pod(pod) });
         }
         let near = others.get(&name.name).into_iter().flatten();
         items.extend(near.map(|pod| Item { parent: Some(node_key.clone()), ..of_pod(pod) }));
@@ -106,5 +106,5 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         ),
         None => marked(StatusIcon::Ready, t!("daemonset-view-ready", total = nodes.len(), name)),
     };
-    Picture { items, answer, ..Picture::default() }
+    DiagramContent { items, answer, ..DiagramContent::default() }
 }

@@ -20,7 +20,7 @@ use crate::canvas::Canvas;
 use crate::item::{fact, of_object, of_pod};
 use crate::order::counted;
 use crate::status::{is_down, node_state};
-use crate::world::Touched;
+use crate::world::ChangedObject;
 use cells::Tally;
 use census::PodStats;
 
@@ -36,29 +36,29 @@ const PODS_MAX: usize = 30;
 pub struct Dense(PodStats);
 
 impl Diagram for Dense {
-    fn touched(&mut self, touched: &Touched) {
+    fn touched(&mut self, touched: &ChangedObject) {
         self.0.touched(touched);
     }
 
-    fn draw(&mut self, look: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
-        self.0.count(look.world);
+    fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
+        self.0.count(cx.world);
         let few =
-            look.sight == GridOptions::default() && look.world.keys("Node").nth(FEW).is_none();
-        let (grid, tally) = cells::grid(look, &self.0);
-        canvas.replace(self.listed_nodes(look, few));
+            cx.grid_options == GridOptions::default() && cx.world.keys("Node").nth(FEW).is_none();
+        let (grid, tally) = cells::grid(cx, &self.0);
+        canvas.replace(self.listed_nodes(cx, few));
         canvas.cells((!few).then_some(grid));
-        sentence(&tally, look.sight.group, self.0.failing())
+        sentence(&tally, cx.grid_options.group, self.0.failing())
     }
 }
 
 impl Dense {
     /// Returns the items for the listed nodes, ranked, and for their Pods.
-    fn listed_nodes(&self, look: &DiagramContext<'_>, all: bool) -> Vec<Item> {
-        let world = look.world;
+    fn listed_nodes(&self, cx: &DiagramContext<'_>, all: bool) -> Vec<Item> {
+        let world = cx.world;
         let state = |key: &Key, node| node_state(node, world.infra.machine(&key.name).powered);
         let pod =
-            look.wanted.filter(|one| one.kind == "Pod").and_then(|one| world.get::<Pod>(&one.key));
-        let node = look.wanted.filter(|one| one.kind == "Node").map(|one| &one.key.name);
+            cx.wanted.filter(|one| one.kind == "Pod").and_then(|one| world.get::<Pod>(&one.key));
+        let node = cx.wanted.filter(|one| one.kind == "Node").map(|one| &one.key.name);
         let asked = node.or(pod.map(|pod| &pod.spec.node_name)).filter(|_| !all);
         let other = |key: &Key| asked != Some(&key.name);
         let is_listed = |&(key, node): &(&Key, _)| all || !other(key) || is_down(&state(key, node));
@@ -71,7 +71,7 @@ impl Dense {
         for (rank, (key, node)) in (0..).zip(nodes) {
             let mut item = Item { state: state(key, node), rank, ..of_object(node, key) };
             if is_down(&item.state) {
-                item.state.note = downtime(node, look.now);
+                item.state.note = downtime(node, cx.now);
             }
             let load = self.0.load(&key.name);
 
@@ -79,7 +79,7 @@ impl Dense {
             let pods = t!("grid-pod-count", count = load.pods.len());
             item.facts.push(fact(t!("grid-hosts"), pods));
             item.facts.extend(
-                time_to_eviction(node, look.now).map(|left| fact("Pods", eviction_text(left))),
+                time_to_eviction(node, cx.now).map(|left| fact("Pods", eviction_text(left))),
             );
             let parent = Some(item.key.clone());
             items.push(item);

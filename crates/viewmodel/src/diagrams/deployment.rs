@@ -6,7 +6,7 @@ use api::object::Key;
 use i18n::t;
 use protocol::{Answer, Gauge, Item, Kind, StatusIcon};
 
-use super::{DiagramContext, Picture, help, in_namespace, marked};
+use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, plain, state};
 use crate::status::{deployment_state, pod_state, waiting_message};
 use crate::world::World;
@@ -18,25 +18,31 @@ const SETS_MAX: usize = 8;
 const REVISION: &str = "deployment.kubernetes.io/revision";
 
 /// Builds the items and summary of the Deployment diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let key = &look.about.key;
-    let Some(deployment) = look.world.get::<Deployment>(key) else { return Picture::default() };
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let key = &cx.about.key;
+    let Some(deployment) = cx.world.get::<Deployment>(key) else {
+        return DiagramContent::default();
+    };
     let head = head(deployment, key);
     let parent = head.key.clone();
     let mut items = vec![head];
-    let mut sets: Vec<(&Key, &ReplicaSet)> = look.world.owned::<Deployment, _>(key).collect();
+    let mut sets: Vec<(&Key, &ReplicaSet)> = cx.world.owned::<Deployment, _>(key).collect();
     base::sort::by_key(&mut sets, |(key, set)| (std::cmp::Reverse(revision(set)), (*key).clone()));
     let mut room = SETS_MAX;
     for (key, set) in &sets {
         let empty = set.status.replicas == 0 && set.spec.replicas.unwrap_or(1) == 0;
-        let leaving = look.world.owned::<ReplicaSet, Pod>(key).next().is_some();
+        let leaving = cx.world.owned::<ReplicaSet, Pod>(key).next().is_some();
         if empty && !leaving && room == 0 {
             continue;
         }
         room = room.saturating_sub(1);
-        set_items(look.world, key, set, &parent, &mut items);
+        set_items(cx.world, key, set, &parent, &mut items);
     }
-    Picture { items, answer: answer(look.world, deployment, key, &sets), ..Picture::default() }
+    DiagramContent {
+        items,
+        answer: answer(cx.world, deployment, key, &sets),
+        ..DiagramContent::default()
+    }
 }
 
 fn head(deployment: &Deployment, key: &Key) -> Item {

@@ -18,7 +18,7 @@ use network::{Call, HttpRequest, To, Trace, What};
 use protocol::{Answer, Edge, Fit, Gauge, Item, Kind, Pulse, StatusIcon, Tag, Tone};
 
 use super::service::alike;
-use super::{DiagramContext, Picture, marked, shortened};
+use super::{DiagramContent, DiagramContext, marked, shortened};
 use crate::external::{VISITORS, is_answered};
 use crate::item::{fact, key_of, of_object, plain, short_name, state};
 use crate::world::World;
@@ -28,14 +28,14 @@ use routing::{PathRule, Routing, TlsHost};
 const PATHS_MAX: usize = 12;
 
 /// Builds the items and summary of the Ingress diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let key = &look.about.key;
-    let routing = match look.about.kind {
-        "Gateway" => look.world.object("Gateway", key).map(|one| gateway::routing(look, one)),
-        _ => look.world.get::<Ingress>(key).map(|ingress| routing::of_ingress(look, ingress)),
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let key = &cx.about.key;
+    let routing = match cx.about.kind {
+        "Gateway" => cx.world.object("Gateway", key).map(|one| gateway::routing(cx, one)),
+        _ => cx.world.get::<Ingress>(key).map(|ingress| routing::of_ingress(cx, ingress)),
     };
-    let Some(routing) = routing else { return Picture::default() };
-    let certificates = certificate::all(look, &routing);
+    let Some(routing) = routing else { return DiagramContent::default() };
+    let certificates = certificate::all(cx, &routing);
     let Routing { mut head, entry_point, path_rules, default, unserved_reason, .. } = routing;
     let mut calls = Vec::new();
     if let Some(to) = &entry_point {
@@ -49,15 +49,15 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         calls.push(probe::call(to, HttpRequest::get(probe::host(tls_hosts, to), "/")));
         calls.push(ask(HttpRequest::get(probe::host("", to), "/")));
     }
-    let mut traces = look.facts.tries(&calls, true);
+    let mut traces = cx.facts.tries(&calls, true);
     let (other, http) = (traces.pop(), traces.pop());
-    describe_entry_point(look, &mut head, &entry_point, &certificates, http.as_ref());
+    describe_entry_point(cx, &mut head, &entry_point, &certificates, http.as_ref());
 
     let mut items = Vec::new();
     let (mut found, mut legs) = (Vec::new(), Vec::new());
     for (i, path_rule) in path_rules.iter().take(PATHS_MAX).enumerate() {
-        let probe_result = traces.get(i).map(|trace| probe::probe_result(look, path_rule, trace));
-        let row = row(look.world, &head.key, path_rule, probe_result.as_ref());
+        let probe_result = traces.get(i).map(|trace| probe::probe_result(cx, path_rule, trace));
+        let row = row(cx.world, &head.key, path_rule, probe_result.as_ref());
         legs.push(row.iter().map(|item| item.key.clone()).collect::<Vec<protocol::Key>>());
         items.extend(row);
         found.extend(probe_result);
@@ -81,9 +81,9 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         .or_else(|| certificates.iter().find_map(|known| known.trouble.clone()))
         .or_else(|| first_failure(&path_rules, &found))
         .or_else(|| certificates.iter().find_map(|known| known.expiry_warning()))
-        .unwrap_or_else(|| healthy_summary(look.world, key, &path_rules));
+        .unwrap_or_else(|| healthy_summary(cx.world, key, &path_rules));
     items.push(head);
-    Picture { items, answer: shortened(answer), pulses }
+    DiagramContent { items, answer: shortened(answer), pulses }
 }
 
 /// Returns the item for the external client, with the host and path that it requests.
@@ -161,7 +161,7 @@ fn address(entry_point: &Option<To>) -> String {
 
 /// Adds the address, the ports and the controller Pod to the item of the Ingress or Gateway.
 fn describe_entry_point(
-    look: &DiagramContext<'_>,
+    cx: &DiagramContext<'_>,
     head: &mut Item,
     entry_point: &Option<To>,
     certificates: &[certificate::CertificateStatus],
@@ -185,7 +185,7 @@ fn describe_entry_point(
         None => t!("ingress-view-http").into(),
     };
     head.facts.push(fact("HTTP", says));
-    let pod = look.world.get::<Pod>(&Key::new(namespace, name.clone()));
+    let pod = cx.world.get::<Pod>(&Key::new(namespace, name.clone()));
     head.facts.push(fact("controller", pod.map_or_else(|| name.to_string(), short_name)));
     if !certificates.is_empty() {
         head.tags.push(Tag { key: "HTTPS".into(), value: "443".into(), fit: Fit::Plain });
@@ -224,7 +224,7 @@ fn row(
     let Some(service) = &path_rule.service else { return vec![rule] };
     let at = Key::new(path_rule.text.of.namespace.clone(), service.clone());
     let backend_key = format!("{}#{id}", key_of(<Service as api::Kind>::INFO, &at));
-    rule.ties.push(Edge {
+    rule.edges.push(Edge {
         to: backend_key.clone(),
         word: String::new(),
         live: rule.state.mark == StatusIcon::Ready,

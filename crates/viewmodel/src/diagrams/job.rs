@@ -9,7 +9,7 @@ use i18n::t;
 use protocol::{Answer, Gauge, Item, Kind, StatusIcon};
 
 use super::config::spoken;
-use super::{DiagramContext, Picture, help, in_namespace, marked};
+use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, plain, state};
 
 /// The maximum number of completions shown.
@@ -17,9 +17,9 @@ const COMPLETIONS_MAX: usize = 200;
 const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 
 /// Builds the items and summary of the Job diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let (world, key) = (look.world, &look.about.key);
-    let Some(job) = world.get::<Job>(key) else { return Picture::default() };
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let (world, key) = (cx.world, &cx.about.key);
+    let Some(job) = world.get::<Job>(key) else { return DiagramContent::default() };
     let (spec, status) = (&job.spec, &job.status);
     let parallelism = spec.parallelism.unwrap_or(1).max(0) as usize;
     let completions = spec.completions.map_or(parallelism.max(1), |n| n.max(0) as usize);
@@ -63,7 +63,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     let over =
         |type_: &str| status.conditions.iter().any(|c| c.type_ == type_ && c.status == "True");
     let ended_all = ["Failed", "FailureTarget", "Complete"].into_iter().any(over);
-    let again = (!ended_all && failed <= limit).then(|| next_retry(look.now, &cells.concat()));
+    let again = (!ended_all && failed <= limit).then(|| next_retry(cx.now, &cells.concat()));
     let mut items = vec![];
     for (n, attempts) in cells.iter().enumerate() {
         let last = attempts.last().map_or("", |pod| pod.status.phase.as_str());
@@ -108,7 +108,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         }
         None => answer(job, key, (done, completions), (failed, limit)),
     };
-    Picture { items, answer, ..Picture::default() }
+    DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
 /// Formats the time until the next retry. The backoff applies to the whole Job and starts at its

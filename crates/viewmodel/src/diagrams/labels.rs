@@ -8,7 +8,7 @@ use base::Str;
 use i18n::t;
 use protocol::{Edge, Fit, Item, StatusIcon, Tag};
 
-use super::{DiagramContext, Picture, Subject, help, in_namespace, marked};
+use super::{DiagramContent, DiagramContext, Subject, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, state};
 
 /// The maximum number of Pods shown.
@@ -19,8 +19,8 @@ const SCANNED_MAX: usize = 5_000;
 const HASH: &str = "pod-template-hash";
 
 /// Builds the items and summary of the labels diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let (world, about) = (look.world, look.about);
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let (world, about) = (cx.world, cx.about);
     let service = world.get::<Service>(&about.key).filter(|_| about.kind == "Service");
     let deployment = world.get::<Deployment>(&about.key).filter(|_| about.kind == "Deployment");
     let (mut head, match_labels, selector): (Item, Vec<(Str, Str)>, Selector) =
@@ -37,7 +37,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
                 let selector = Selector::of(labels).unwrap_or_else(|_| Selector::nothing());
                 (of_object(deployment, &about.key), match_labels.collect(), selector)
             }
-            _ => return Picture::default(),
+            _ => return DiagramContent::default(),
         };
     let text = selector.to_string();
     head.facts.push(fact("selector", text.as_str()));
@@ -75,7 +75,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         });
         let mut item = Item { tags: tags.collect(), ..of_pod(pod) };
         base::sort::by_key(&mut item.tags, |tag| tag.fit == Fit::Plain);
-        item.ties = if fits {
+        item.edges = if fits {
             vec![Edge { to: head.key.clone(), word: String::new(), live: true }]
         } else {
             Vec::new()
@@ -106,7 +106,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         let made = |item: &&mut Item| {
             let key = Key::new(item.namespace.as_str(), item.name.as_str());
             let created = world.get::<Pod>(&key).and_then(|pod| pod.metadata.creation_timestamp);
-            !item.ties.is_empty() && created > gone_since
+            !item.edges.is_empty() && created > gone_since
         };
         if let Some(new) = items.iter_mut().find(made) {
             new.state.note = t!("labels-view-replacement").into();
@@ -120,7 +120,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     }
     // Sort matching Pods first, then orphaned ones.
     let stays = |item: &Item| item.tags.iter().all(|tag| tag.fit != Fit::Differs);
-    base::sort::by_key(&mut items, |item| (item.ties.is_empty(), stays(item)));
+    base::sort::by_key(&mut items, |item| (item.edges.is_empty(), stays(item)));
     items.insert(0, head);
-    Picture { items, answer, ..Picture::default() }
+    DiagramContent { items, answer, ..DiagramContent::default() }
 }

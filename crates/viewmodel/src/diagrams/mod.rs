@@ -31,9 +31,9 @@ use protocol::{Answer, GridOptions, Help, Item, Pulse, StatusIcon, View};
 
 use crate::canvas::Canvas;
 use crate::facts::Facts;
-use crate::races::Races;
+use crate::pod_lifecycles::PodLifecycles;
 use crate::traffic::Traffic;
-use crate::world::{Touched, World};
+use crate::world::{ChangedObject, World};
 
 pub use config::shown as settings_shown;
 pub use service::{client_key, endpoint_key, service_key};
@@ -58,13 +58,13 @@ pub struct DiagramContext<'a> {
     /// Recent network traffic.
     pub traffic: &'a Traffic,
     /// Recent Pod startups and terminations.
-    pub races: &'a Races,
+    pub pod_lifecycles: &'a PodLifecycles,
     /// The object that the diagram focuses on.
     pub about: &'a Subject,
     /// The object that the user asked to see, which may differ from `about`.
     pub wanted: Option<&'a Subject>,
     /// The grid options.
-    pub sight: GridOptions,
+    pub grid_options: GridOptions,
 }
 
 impl DiagramContext<'_> {
@@ -97,7 +97,7 @@ fn shortened(mut answer: Answer) -> Answer {
 
 /// The contents of a diagram at one time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Picture {
+pub struct DiagramContent {
     /// The items, with parents before their children.
     pub items: Vec<Item>,
     /// The summary.
@@ -109,21 +109,21 @@ pub struct Picture {
 /// A subscribed diagram.
 pub trait Diagram {
     /// Called for every changed object, including those that the diagram does not show.
-    fn touched(&mut self, _touched: &Touched) {}
+    fn touched(&mut self, _touched: &ChangedObject) {}
 
     /// Called when a fault is injected into a node or component, or repaired.
     fn infra(&mut self) {}
 
     /// Updates the canvas and returns the summary.
-    fn draw(&mut self, look: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer;
+    fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer;
 }
 
 /// A diagram that is rebuilt from scratch each time. The canvas computes the difference.
-struct Whole(fn(&DiagramContext<'_>) -> Picture);
+struct Whole(fn(&DiagramContext<'_>) -> DiagramContent);
 
 impl Diagram for Whole {
-    fn draw(&mut self, look: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
-        let Picture { items, answer, pulses } = (self.0)(look);
+    fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
+        let DiagramContent { items, answer, pulses } = (self.0)(cx);
         canvas.replace(items);
         pulses.into_iter().for_each(|pulse| canvas.pulse(pulse));
         answer
@@ -132,19 +132,19 @@ impl Diagram for Whole {
 
 /// The strategy with which a diagram builds its items.
 #[derive(Clone, Copy)]
-pub enum Draws {
+pub enum DrawStrategy {
     /// Rebuilds all items each time.
-    Whole(fn(&DiagramContext<'_>) -> Picture),
+    Whole(fn(&DiagramContext<'_>) -> DiagramContent),
     /// Keeps state and updates it incrementally.
     Kept(fn() -> Box<dyn Diagram>),
 }
 
-impl Draws {
+impl DrawStrategy {
     /// Creates an instance of the diagram.
     pub fn open(self) -> Box<dyn Diagram> {
         match self {
-            Draws::Whole(draw) => Box::new(Whole(draw)),
-            Draws::Kept(open) => open(),
+            DrawStrategy::Whole(draw) => Box::new(Whole(draw)),
+            DrawStrategy::Kept(open) => open(),
         }
     }
 }
@@ -161,7 +161,7 @@ pub struct Entry {
     /// The redraw interval, for diagrams that change as time passes.
     pub ticks: Option<Duration>,
     /// How the diagram builds its items.
-    pub draws: Draws,
+    pub draws: DrawStrategy,
 }
 
 const SECOND: Option<Duration> = Some(Duration::secs(1));
@@ -173,70 +173,70 @@ pub static ENTRIES: &[Entry] = &[
         about: &[],
         reads: &["Pod", "Node", "Service", "EndpointSlice"],
         ticks: SECOND,
-        draws: Draws::Kept(|| Box::new(cluster::Cluster::default())),
+        draws: DrawStrategy::Kept(|| Box::new(cluster::Cluster::default())),
     },
     Entry {
         view: View::Shelf,
         about: &["Node"],
         reads: &["Node", "Pod"],
         ticks: SECOND,
-        draws: Draws::Whole(node_resources::draw),
+        draws: DrawStrategy::Whole(node_resources::draw),
     },
     Entry {
         view: View::Dense,
         about: &[],
         reads: &["Node"],
         ticks: SECOND,
-        draws: Draws::Kept(|| Box::new(dense::Dense::default())),
+        draws: DrawStrategy::Kept(|| Box::new(dense::Dense::default())),
     },
     Entry {
         view: View::Pod,
         about: &["Pod"],
         reads: &["Pod"],
         ticks: SECOND,
-        draws: Draws::Whole(pod::draw),
+        draws: DrawStrategy::Whole(pod::draw),
     },
     Entry {
         view: View::Labels,
         about: &["Deployment", "Service"],
         reads: &["Pod", "Deployment", "ReplicaSet", "Service"],
         ticks: None,
-        draws: Draws::Whole(labels::draw),
+        draws: DrawStrategy::Whole(labels::draw),
     },
     Entry {
         view: View::Deployment,
         about: &["Deployment"],
         reads: &["Deployment", "ReplicaSet", "Pod"],
         ticks: None,
-        draws: Draws::Whole(deployment::draw),
+        draws: DrawStrategy::Whole(deployment::draw),
     },
     Entry {
         view: View::DaemonSet,
         about: &["DaemonSet"],
         reads: &["DaemonSet", "Pod", "Node"],
         ticks: None,
-        draws: Draws::Whole(daemonset::draw),
+        draws: DrawStrategy::Whole(daemonset::draw),
     },
     Entry {
         view: View::StatefulSet,
         about: &["StatefulSet"],
         reads: &["StatefulSet", "Pod", "PersistentVolumeClaim", "PersistentVolume"],
         ticks: SECOND,
-        draws: Draws::Whole(statefulset::draw),
+        draws: DrawStrategy::Whole(statefulset::draw),
     },
     Entry {
         view: View::Autoscaler,
         about: &["HorizontalPodAutoscaler"],
         reads: &["HorizontalPodAutoscaler", "Pod", "Deployment"],
         ticks: SECOND,
-        draws: Draws::Whole(autoscaler::draw),
+        draws: DrawStrategy::Whole(autoscaler::draw),
     },
     Entry {
         view: View::Service,
         about: &["Service"],
         reads: &["Service", "EndpointSlice", "Pod"],
         ticks: SECOND,
-        draws: Draws::Whole(service::draw),
+        draws: DrawStrategy::Whole(service::draw),
     },
     Entry {
         view: View::Ingress,
@@ -252,49 +252,49 @@ pub static ENTRIES: &[Entry] = &[
             "Secret",
         ],
         ticks: SECOND,
-        draws: Draws::Whole(ingress::draw),
+        draws: DrawStrategy::Whole(ingress::draw),
     },
     Entry {
         view: View::Race,
         about: &["Service", "Namespace", "Pod"],
         reads: &["Service", "EndpointSlice", "Pod"],
         ticks: SECOND,
-        draws: Draws::Whole(race::draw),
+        draws: DrawStrategy::Whole(race::draw),
     },
     Entry {
         view: View::Storage,
         about: &[],
         reads: &["PersistentVolumeClaim", "PersistentVolume", "StorageClass", "Pod"],
         ticks: None,
-        draws: Draws::Whole(storage::draw),
+        draws: DrawStrategy::Whole(storage::draw),
     },
     Entry {
         view: View::ConfigMap,
         about: &["ConfigMap"],
         reads: &["ConfigMap", "Pod"],
         ticks: SECOND,
-        draws: Draws::Whole(config::config_map),
+        draws: DrawStrategy::Whole(config::config_map),
     },
     Entry {
         view: View::Secret,
         about: &["Secret"],
         reads: &["Secret", "Pod"],
         ticks: None,
-        draws: Draws::Whole(config::secret),
+        draws: DrawStrategy::Whole(config::secret),
     },
     Entry {
         view: View::Job,
         about: &["Job"],
         reads: &["Job", "Pod"],
         ticks: SECOND,
-        draws: Draws::Whole(job::draw),
+        draws: DrawStrategy::Whole(job::draw),
     },
     Entry {
         view: View::CronJob,
         about: &["CronJob"],
         reads: &["CronJob", "Job"],
         ticks: SECOND,
-        draws: Draws::Whole(cronjob::draw),
+        draws: DrawStrategy::Whole(cronjob::draw),
     },
     Entry {
         view: View::Namespace,
@@ -314,21 +314,21 @@ pub static ENTRIES: &[Entry] = &[
             "Namespace",
         ],
         ticks: None,
-        draws: Draws::Whole(namespace::draw),
+        draws: DrawStrategy::Whole(namespace::draw),
     },
     Entry {
         view: View::Reach,
         about: &["Namespace"],
         reads: &["Pod", "Service", "NetworkPolicy", "Namespace", "Ingress", "Gateway", "HTTPRoute"],
         ticks: SECOND,
-        draws: Draws::Whole(network_policy::draw),
+        draws: DrawStrategy::Whole(network_policy::draw),
     },
     Entry {
         view: View::Rights,
         about: &[],
         reads: &["RoleBinding", "ClusterRoleBinding", "Role", "ClusterRole"],
         ticks: None,
-        draws: Draws::Whole(rbac::draw),
+        draws: DrawStrategy::Whole(rbac::draw),
     },
 ];
 
@@ -352,7 +352,7 @@ impl Entry {
     }
 
     /// Returns whether a change may affect the diagram of `about`.
-    pub fn hears(&self, about: &Subject, touched: &Touched) -> bool {
+    pub fn hears(&self, about: &Subject, touched: &ChangedObject) -> bool {
         let space = match about.kind {
             "Namespace" => &about.key.name,
             _ => &about.key.namespace,
@@ -399,7 +399,7 @@ fn system_rank(world: &World, subject: &Subject) -> u8 {
     let key = &subject.key;
     let node = || world.get::<api::core::v1::Node>(key);
     match subject.kind {
-        "Node" => u8::from(node().is_some_and(cluster::has_parts)),
+        "Node" => u8::from(node().is_some_and(cluster::is_control_plane_node)),
         "Namespace" => u8::from(key.name.starts_with("kube-") || key.name == ADDON),
         _ if matches!(&*key.name, "kubernetes" | "kube-root-ca.crt") => 2,
         _ if key.namespace == ADDON => 2,

@@ -15,7 +15,7 @@ use i18n::t;
 use protocol::{Answer, Edge, Gauge, Item, Kind, StatusIcon};
 
 use super::node_resources::{milli, short_cores};
-use super::{DiagramContext, Picture, amount, help, marked};
+use super::{DiagramContent, DiagramContext, amount, help, marked};
 use crate::item::{fact, key_of, of_object, of_pod, plain, state};
 use crate::world::World;
 
@@ -28,11 +28,13 @@ const OTHER_PODS_MAX: usize = 7;
 const SCANNED_MAX: usize = 1_000;
 
 /// Builds the items and summary of the namespace diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let world = look.world;
-    let name = &look.about.key.name;
-    let Some(space) = world.get::<Namespace>(&look.about.key) else { return Picture::default() };
-    let mut head = of_object(space, &look.about.key);
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let world = cx.world;
+    let name = &cx.about.key.name;
+    let Some(space) = world.get::<Namespace>(&cx.about.key) else {
+        return DiagramContent::default();
+    };
+    let mut head = of_object(space, &cx.about.key);
     if space.metadata.deletion_timestamp.is_some() {
         head.state = state(StatusIcon::Terminating, "Terminating");
     }
@@ -50,7 +52,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     items.extend(world.within::<Ingress>(name).take(EACH_MAX).map(|(key, ingress)| {
         let to = first_backend(ingress).map(|service| Key::new(name.clone(), service.clone()));
         let to = to.map(|key| key_of(<Service as api::Kind>::INFO, &key));
-        Item { ties: to.into_iter().map(edge_to).collect(), ..inside(of_object(ingress, key)) }
+        Item { edges: to.into_iter().map(edge_to).collect(), ..inside(of_object(ingress, key)) }
     }));
     items.extend(world.within::<Service>(name).take(EACH_MAX).map(|(key, service)| {
         let selector = &service.spec.selector;
@@ -58,8 +60,8 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             |labels: &api::Map<Str>| selector.iter().all(|(k, v)| labels.get(k) == Some(v));
         let workload =
             workload_labels.iter().find(|(_, labels)| !selector.is_empty() && selects(labels));
-        let ties = workload.into_iter().map(|(workload, _)| edge_to(workload.clone())).collect();
-        Item { ties, ..inside(of_object(service, key)) }
+        let edges = workload.into_iter().map(|(workload, _)| edge_to(workload.clone())).collect();
+        Item { edges, ..inside(of_object(service, key)) }
     }));
     let mut rejected = None;
     for (key, deployment) in world.within::<Deployment>(name).take(EACH_MAX) {
@@ -155,7 +157,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     }
     items.insert(0, head);
     let answer = answer(world, name, rejected, full);
-    Picture { items, answer, ..Picture::default() }
+    DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
 /// Returns an item for each PVC that a workload's Pod mounts, with its requested size.

@@ -14,7 +14,7 @@ use i18n::t;
 use network::{Payload, Trace, What};
 use protocol::{Answer, Edge, Help, Item, Kind, StatusIcon};
 
-use super::{DiagramContext, Picture, create, help, in_namespace, marked, says, shortened};
+use super::{DiagramContent, DiagramContext, create, help, in_namespace, marked, says, shortened};
 use crate::item::{fact, of_object, plain, state};
 use crate::traffic::Refusal;
 use peers::Peer;
@@ -47,30 +47,30 @@ impl Pair {
 }
 
 /// Builds the items and summary of the NetworkPolicy diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let space = &look.about.key.name;
-    let peers = peers::all(look.world, space);
-    let pairs = pairs(look, &peers);
-    let (chosen, answer) = answer(look, &peers, &pairs);
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let space = &cx.about.key.name;
+    let peers = peers::all(cx.world, space);
+    let pairs = pairs(cx, &peers);
+    let (chosen, answer) = answer(cx, &peers, &pairs);
     let mut items: Vec<Item> = peers.iter().map(|end| end.item.clone()).collect();
     for (i, pair) in pairs.iter().enumerate() {
         let mut item = cell(&peers, pair);
         if chosen == Some(i) {
             item.state.mark = StatusIcon::Failed;
-            item.facts.extend(direction_verdicts(look, &peers, pair));
+            item.facts.extend(direction_verdicts(cx, &peers, pair));
         }
         items.push(item);
     }
-    let policies = look.world.within::<NetworkPolicy>(space).take(POLICIES_MAX);
+    let policies = cx.world.within::<NetworkPolicy>(space).take(POLICIES_MAX);
     items.extend(
         policies
             .map(|(key, policy)| Item { facts: describe::facts(policy), ..of_object(policy, key) }),
     );
-    Picture { items, answer: shortened(answer), ..Picture::default() }
+    DiagramContent { items, answer: shortened(answer), ..DiagramContent::default() }
 }
 
 /// Probes every pair of peers, omitting the pairs that have no route.
-fn pairs(look: &DiagramContext<'_>, peers: &[Peer]) -> Vec<Pair> {
+fn pairs(cx: &DiagramContext<'_>, peers: &[Peer]) -> Vec<Pair> {
     let (mut pairs, mut calls, mut asked) = (Vec::new(), Vec::new(), Vec::new());
     for from in 0..peers.len() {
         for to in 0..peers.len() {
@@ -83,7 +83,7 @@ fn pairs(look: &DiagramContext<'_>, peers: &[Peer]) -> Vec<Pair> {
             pairs.push(Pair { from, to, ports: Vec::new() });
         }
     }
-    let traces = look.facts.tries(&calls, true);
+    let traces = cx.facts.tries(&calls, true);
     for ((pair, port), (call, trace)) in asked.into_iter().zip(calls.iter().zip(&traces)) {
         let (by, pods) = (denied(trace).cloned(), &peers[pairs[pair].to].pods);
         // A request through an Ingress counts only if it was denied or reached one of the group's
@@ -126,7 +126,7 @@ fn cell(peers: &[Peer], pair: &Pair) -> Item {
     let mut item = Item {
         parent: Some(from.key.clone()),
         state: state(mark, word),
-        ties: vec![Edge { to: to.key.clone(), word: String::new(), live: !open.is_empty() }],
+        edges: vec![Edge { to: to.key.clone(), word: String::new(), live: !open.is_empty() }],
         ..plain(
             &format!("way/{}>{}", from.key, to.key),
             Kind::Cell,
@@ -148,25 +148,19 @@ fn cell(peers: &[Peer], pair: &Pair) -> Item {
 
 /// Returns the verdict and its reason for the source's egress and the destination's ingress. The
 /// verdicts `allowed` and `denied` are untranslated keys.
-fn direction_verdicts(
-    look: &DiagramContext<'_>,
-    peers: &[Peer],
-    pair: &Pair,
-) -> Vec<protocol::Fact> {
-    let space = &look.about.key.name;
+fn direction_verdicts(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair) -> Vec<protocol::Fact> {
+    let space = &cx.about.key.name;
     let by = pair.ports.iter().find_map(|(_, by)| by.as_ref());
     let egress_allowed = by.is_none_or(|by| !by.starts_with("egress"));
     let calls = peers::calls(&peers[pair.from], &peers[pair.to], pair.from == pair.to);
-    let beyond = look.facts.tries(calls.get(..1).unwrap_or_default(), false);
+    let beyond = cx.facts.tries(calls.get(..1).unwrap_or_default(), false);
     let ingress_denied_by = beyond.first().and_then(denied);
     let passes = beyond
         .iter()
         .flat_map(|trace| &trace.hops)
         .any(|hop| matches!(&hop.what, What::Admitted { by, .. } if by.contains("ingress")));
     let describe_allowed = |by: Option<&Str>, direction: &str| {
-        by.map_or_else(String::new, |by| {
-            describe::describe_allowed(look.world, space, by, direction)
-        })
+        by.map_or_else(String::new, |by| describe::describe_allowed(cx.world, space, by, direction))
     };
     let ingress_reason = if passes {
         t!("network-policy-view-policy-allows")
@@ -197,13 +191,13 @@ fn direction_verdicts(
 
 /// Returns the summary, and the index of the pair that it describes. Blocked DNS takes priority,
 /// then a recently denied connection, then the number of denied pairs.
-fn answer(look: &DiagramContext<'_>, peers: &[Peer], pairs: &[Pair]) -> (Option<usize>, Answer) {
+fn answer(cx: &DiagramContext<'_>, peers: &[Peer], pairs: &[Pair]) -> (Option<usize>, Answer) {
     let dns_denied =
         pairs.iter().position(|pair| peers[pair.to].is_dns() && pair.fully_denied().is_some());
     if let Some(at) = dns_denied {
-        return (Some(at), dns_denied_summary(look, &peers[pairs[at].from], &pairs[at]));
+        return (Some(at), dns_denied_summary(cx, &peers[pairs[at].from], &pairs[at]));
     }
-    for refusal in look.traffic.refusals() {
+    for refusal in cx.traffic.refusals() {
         let is = |end: &Peer, pod: &Key| end.pods.iter().any(|(member, _)| member == pod);
         let found = pairs.iter().position(|pair| {
             let from = match &refusal.from {
@@ -213,14 +207,13 @@ fn answer(look: &DiagramContext<'_>, peers: &[Peer], pairs: &[Pair]) -> (Option<
             from && is(&peers[pair.to], &refusal.to) && pair.denied_by(peers, refusal).is_some()
         });
         if let Some(at) = found {
-            return (Some(at), denied_summary(look, peers, &pairs[at], refusal));
+            return (Some(at), denied_summary(cx, peers, &pairs[at], refusal));
         }
     }
-    let space = &look.about.key.name;
+    let space = &cx.about.key.name;
     let groups = peers.iter().filter(|end| end.item.kind == Kind::Pod).count();
     let fully_denied: Vec<&Str> = pairs.iter().filter_map(Pair::fully_denied).collect();
-    let text = match (groups, look.world.within::<NetworkPolicy>(space).count(), fully_denied.len())
-    {
+    let text = match (groups, cx.world.within::<NetworkPolicy>(space).count(), fully_denied.len()) {
         (0, ..) => return (None, says(t!("network-policy-view-no-pods", space))),
         (_, 0, 0) => {
             let text = t!("network-policy-view-none");
@@ -257,12 +250,12 @@ fn deny_all(space: &str) -> Help {
 }
 
 /// Returns the summary for Pods whose egress to the cluster DNS is denied.
-fn dns_denied_summary(look: &DiagramContext<'_>, from: &Peer, pair: &Pair) -> Answer {
+fn dns_denied_summary(cx: &DiagramContext<'_>, from: &Peer, pair: &Pair) -> Answer {
     let by = pair.fully_denied().cloned().unwrap_or_default();
     let names = describe::names(&by, &from.namespace);
     let policy = |name: &String| {
         let (space, name) = name.split_once('/').unwrap_or((&from.namespace, name));
-        look.world.get::<NetworkPolicy>(&Key::new(space, name))
+        cx.world.get::<NetworkPolicy>(&Key::new(space, name))
     };
     let all: Vec<&NetworkPolicy> = names.iter().filter_map(policy).collect();
     let opens = all.iter().find(|policy| !policy.spec.egress.is_empty());
@@ -282,7 +275,7 @@ fn dns_denied_summary(look: &DiagramContext<'_>, from: &Peer, pair: &Pair) -> An
 
 /// Returns the summary for a connection that a client attempted and a policy denied.
 fn denied_summary(
-    look: &DiagramContext<'_>,
+    cx: &DiagramContext<'_>,
     peers: &[Peer],
     pair: &Pair,
     refusal: &Refusal,
@@ -292,7 +285,7 @@ fn denied_summary(
     let direction = if by.starts_with("egress") { "egress" } else { "ingress" };
     let (protected, other) = if direction == "egress" { (from, to) } else { (to, from) };
     let describe_allowed =
-        describe::describe_allowed(look.world, &protected.namespace, &by, direction);
+        describe::describe_allowed(cx.world, &protected.namespace, &by, direction);
     let text = t!(
         "network-policy-view-blocked",
         from = from.item.label,
@@ -301,7 +294,7 @@ fn denied_summary(
     );
     let names = describe::names(&by, &protected.namespace);
     let policy = names.first().and_then(|name| {
-        look.world.get::<NetworkPolicy>(&Key::new(protected.namespace.clone(), name.as_str()))
+        cx.world.get::<NetworkPolicy>(&Key::new(protected.namespace.clone(), name.as_str()))
     });
     let through = to.entry_points.iter().any(|(_, call)| matches!(call.payload, Payload::Http(_)));
     let peer = match from.is_outside() {

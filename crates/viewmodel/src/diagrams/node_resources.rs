@@ -7,7 +7,7 @@ use api::quantity::Quantity;
 use i18n::t;
 use protocol::{Answer, Gauge, Item, StatusIcon};
 
-use super::{DiagramContext, Picture, help, in_namespace, marked};
+use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::facts::Usage;
 use crate::item::{fact, of_object, of_pod};
 use crate::status::node_state;
@@ -18,16 +18,16 @@ const PODS_MAX: usize = 110;
 const GIB: f64 = 1_073_741_824.0;
 
 /// Builds the items and summary of the node resources diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let (world, name) = (look.world, &look.about.key.name);
-    let Some(node) = world.get::<Node>(&look.about.key) else { return Picture::default() };
-    let mut head = of_object(node, &look.about.key);
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let (world, name) = (cx.world, &cx.about.key.name);
+    let Some(node) = world.get::<Node>(&cx.about.key) else { return DiagramContent::default() };
+    let mut head = of_object(node, &cx.about.key);
     head.state = node_state(node, world.infra.machine(name).powered);
     let has = |what: &str| node.status.allocatable.get(what).cloned().unwrap_or_default();
     let (cpu, memory) = (milli(&has("cpu")), bytes(&has("memory")));
     let node_key = head.key.clone();
     let mut items = Vec::new();
-    let usage = look.facts.usage(name);
+    let usage = cx.facts.usage(name);
     let (mut requested, mut without_requests) = ((0, 0), 0);
     for (key, pod) in world.all::<Pod>().filter(|(_, pod)| pod.spec.node_name == *name) {
         if matches!(pod.status.phase.as_str(), "Succeeded" | "Failed") {
@@ -104,7 +104,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     };
     items.extend(stuck.map(|(_, _, pod_item, _)| pod_item));
     items.insert(0, head);
-    Picture { items, answer, ..Picture::default() }
+    DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
 pub(super) fn milli(quantity: &Quantity) -> u64 {

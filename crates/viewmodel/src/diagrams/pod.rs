@@ -8,7 +8,7 @@ use i18n::t;
 use protocol::{Answer, Item, Kind, StatusIcon, TimeRange};
 
 use super::config::spoken;
-use super::{DiagramContext, Picture, help, in_namespace, marked, says};
+use super::{DiagramContent, DiagramContext, help, in_namespace, marked, says};
 use crate::changes::micros;
 use crate::item::{fact, of_pod, plain, state};
 use crate::memory::back_off;
@@ -22,10 +22,10 @@ const LANES_MAX: usize = 40;
 const VOLUMES_MAX: usize = 4;
 
 /// Builds the items and summary of the Pod diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let key = &look.about.key;
-    let Some(pod) = look.world.get::<Pod>(key) else { return Picture::default() };
-    let now = look.now;
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let key = &cx.about.key;
+    let Some(pod) = cx.world.get::<Pod>(key) else { return DiagramContent::default() };
+    let now = cx.now;
     let created = pod.metadata.creation_timestamp.map_or(now, |at| at.instant());
     let mut head = of_pod(pod);
     let node = pod.spec.node_name.as_str();
@@ -50,7 +50,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         item.parent = Some(pod_key.clone());
         item.facts = vec![fact("role", role), fact("image", container.image.as_str())];
         item.facts.extend(probes(container, observed));
-        item.spans = spans(look, key, container, observed);
+        item.spans = spans(cx, key, container, observed);
         // Label a running sidecar differently from an app container.
         let lasts = item.spans.last_mut().filter(|span| span.to.is_none() && is_sidecar(container));
         if let Some(span) = lasts {
@@ -76,7 +76,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         length *= 2;
     }
     for item in &mut items {
-        let results = answers(look, key, item, length);
+        let results = answers(cx, key, item, length);
         item.spans.extend(results);
     }
     head.spans = vec![
@@ -96,21 +96,21 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
             .take(VOLUMES_MAX),
     );
     items.insert(0, head);
-    Picture { items, answer: answer(look, pod), ..Picture::default() }
+    DiagramContent { items, answer: answer(cx, pod), ..DiagramContent::default() }
 }
 
 /// Returns a container's probe results while it was running. Each result is a point in time, but
 /// results too close together to draw are merged into a range.
-fn answers(look: &DiagramContext<'_>, pod: &Key, lane: &Item, length: u64) -> Vec<TimeRange> {
+fn answers(cx: &DiagramContext<'_>, pod: &Key, lane: &Item, length: u64) -> Vec<TimeRange> {
     /// The number of separate results that fit on the timeline.
     const RESULTS_MAX: u64 = 90;
-    let now = micros(look.now);
+    let now = micros(cx.now);
     let runs = lane.spans.iter().filter(|span| span.mark != StatusIcon::Pending);
     let runs: Vec<(u64, u64)> = runs.map(|run| (run.from, run.to.unwrap_or(now))).collect();
     let mut out = Vec::new();
-    for (probe, answers) in look.world.memory.answers(pod, &lane.name) {
+    for (probe, answers) in cx.world.memory.answers(pod, &lane.name) {
         for row in answers.rows() {
-            let (first, last, every) = row.span(look.now);
+            let (first, last, every) = row.span(cx.now);
             let mark = if row.good { StatusIcon::Ready } else { StatusIcon::Failed };
             let mut push_result = |from: u64, to: u64| {
                 let word = probe_field(probe).into();
@@ -123,7 +123,7 @@ fn answers(look: &DiagramContext<'_>, pod: &Key, lane: &Item, length: u64) -> Ve
                 continue;
             }
             let ran = |at: &u64| runs.iter().any(|(from, to)| (*from..=*to).contains(at));
-            row.times(look.now).map(micros).filter(ran).for_each(|at| push_result(at, at));
+            row.times(cx.now).map(micros).filter(ran).for_each(|at| push_result(at, at));
             if let Some(last) = out.last_mut().filter(|_| row.fatal) {
                 last.mark = StatusIcon::CrashLoop;
             }
@@ -165,14 +165,14 @@ fn probes(container: &Container, observed: Option<&ContainerStatus>) -> Vec<prot
 
 /// Returns a container's past runs, the backoff delays between them, and its current run or delay.
 fn spans(
-    look: &DiagramContext<'_>,
+    cx: &DiagramContext<'_>,
     pod: &Key,
     container: &Container,
     observed: Option<&ContainerStatus>,
 ) -> Vec<TimeRange> {
     let mut spans: Vec<TimeRange> = Vec::new();
     let mut reported = None;
-    for run in look.world.memory.runs(pod, &container.name) {
+    for run in cx.world.memory.runs(pod, &container.name) {
         let mark = if run.code == 0 { StatusIcon::Succeeded } else { StatusIcon::Failed };
         let word = match run.reason.as_str() {
             "OOMKilled" => "OOMKilled".into(),
@@ -259,7 +259,7 @@ fn volume_item(volume: &Volume, pod_key: &str) -> Option<Item> {
     Some(item)
 }
 
-fn answer(look: &DiagramContext<'_>, pod: &Pod) -> Answer {
+fn answer(cx: &DiagramContext<'_>, pod: &Pod) -> Answer {
     let name = &pod.metadata.name;
     let place = in_namespace(&pod.metadata.namespace);
     let status = pod_state(pod);
@@ -274,7 +274,7 @@ fn answer(look: &DiagramContext<'_>, pod: &Pod) -> Answer {
         let ended = container.last_state.terminated.as_ref().and_then(|ended| ended.finished_at);
         let left = waits
             .zip(ended)
-            .map(|(wait, at)| Duration((at.instant().0 + wait.0 - look.now.0).max(0)));
+            .map(|(wait, at)| Duration((at.instant().0 + wait.0 - cx.now.0).max(0)));
         let last = container.last_state.terminated.as_ref();
         let crashing = &container.name;
         let problem = match last.map_or("", |ended| ended.reason.as_str()) {
@@ -290,12 +290,12 @@ fn answer(look: &DiagramContext<'_>, pod: &Pod) -> Answer {
         };
         let mut answer = marked(StatusIcon::CrashLoop, text);
         answer.why =
-            look.trouble().map(|results| results.text).or(waiting_message(pod)).unwrap_or_default();
+            cx.trouble().map(|results| results.text).or(waiting_message(pod)).unwrap_or_default();
         let line = format!("kubectl logs {name} -c {} --previous{place}", container.name);
         answer.help.push(help(t!("pod-view-previous-logs"), line));
         return answer;
     }
-    if let Some(trouble) = look.trouble() {
+    if let Some(trouble) = cx.trouble() {
         return trouble;
     }
     // A running init container blocks the containers after it.

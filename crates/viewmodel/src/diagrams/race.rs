@@ -15,10 +15,10 @@ use base::{Duration, Instant};
 use i18n::t;
 use protocol::{StatusIcon, TimeRange};
 
-use super::{DiagramContext, Picture};
+use super::{DiagramContent, DiagramContext};
 use crate::changes::micros;
 use crate::inspect::causes::plain_kind;
-use crate::races::picks;
+use crate::pod_lifecycles::picks;
 use end::Round;
 
 /// Startups or terminations less than this far apart count as one batch.
@@ -30,49 +30,49 @@ const STEPS_MAX: usize = 10;
 type PodFilter<'a> = &'a dyn Fn(&Pod) -> bool;
 
 /// Builds the Pod timeline.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let (kind, key) = (look.about.kind, &look.about.key);
-    if look.world.object(kind, key).is_none() {
-        return Picture::default();
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let (kind, key) = (cx.about.kind, &cx.about.key);
+    if cx.world.object(kind, key).is_none() {
+        return DiagramContent::default();
     }
-    let service = look.world.get::<Service>(key).filter(|_| kind == "Service");
+    let service = cx.world.get::<Service>(key).filter(|_| kind == "Service");
     let is_subject = |pod: &Pod| match service {
         Some(service) => picks(service, pod),
         None if kind == "Namespace" => pod.metadata.namespace == key.name,
         None => pod.metadata.namespace == key.namespace && pod.metadata.name == key.name,
     };
     let elsewhere = || {
-        let stretch = look.races.stretch.as_ref()?;
-        story(look, None, &|_| true).or_else(|| writes::draw(look, stretch))
+        let stretch = cx.pod_lifecycles.stretch.as_ref()?;
+        story(cx, None, &|_| true).or_else(|| writes::draw(cx, stretch))
     };
-    story(look, service, &is_subject)
+    story(cx, service, &is_subject)
         .or_else(elsewhere)
-        .unwrap_or_else(|| end::draw(look, service, None))
+        .unwrap_or_else(|| end::draw(cx, service, None))
 }
 
 /// Builds the timeline of the most relevant startup or termination among some Pods, if there is
 /// one.
 fn story(
-    look: &DiagramContext<'_>,
+    cx: &DiagramContext<'_>,
     service: Option<&Service>,
     among: PodFilter<'_>,
-) -> Option<Picture> {
-    let round = Round::last(look, service, among);
+) -> Option<DiagramContent> {
+    let round = Round::last(cx, service, among);
     let service = round.as_ref().map_or(service, |round| round.service);
-    let asked = end::asked(look, service, &end::within(look, round.as_ref()));
+    let asked = end::asked(cx, service, &end::within(cx, round.as_ref()));
     let lost = asked.iter().any(|asked| !asked.answered);
-    let slowest = start::slowest(look, among).filter(|(start, _)| match &round {
+    let slowest = start::slowest(cx, among).filter(|(start, _)| match &round {
         None => !lost,
-        Some(round) if look.races.stretch.is_some() => {
-            !lost && start.took(look.now) > round.chosen.took(look.now)
+        Some(round) if cx.pod_lifecycles.stretch.is_some() => {
+            !lost && start.took(cx.now) > round.chosen.took(cx.now)
         }
-        Some(round) if look.about.kind == "Pod" => start.made > round.chosen.deleted.0,
-        Some(round) if asked.is_empty() => start.end(look.now) + ROUND > round.chosen.deleted.0,
+        Some(round) if cx.about.kind == "Pod" => start.made > round.chosen.deleted.0,
+        Some(round) if asked.is_empty() => start.end(cx.now) + ROUND > round.chosen.deleted.0,
         Some(round) => start.made > round.within.end + ROUND,
     });
     match slowest {
-        Some((start, of)) => Some(start::draw(look, start, of)),
-        None => (lost || round.is_some()).then(|| end::draw(look, service, round)),
+        Some((start, of)) => Some(start::draw(cx, start, of)),
+        None => (lost || round.is_some()).then(|| end::draw(cx, service, round)),
     }
 }
 

@@ -8,7 +8,7 @@ use base::{List, Str};
 use i18n::t;
 use protocol::{Answer, Fit, Item, Kind, StatusIcon, Tag};
 
-use super::{DiagramContext, Picture, help, marked, says, shortened};
+use super::{DiagramContent, DiagramContext, help, marked, says, shortened};
 use crate::item::{fact, of_object, state};
 use crate::world::World;
 
@@ -19,8 +19,8 @@ const NAMESPACES_MAX: usize = 4;
 const NAMESPACES_MIN: usize = 3;
 
 /// Builds the items and summary of the RBAC diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let world = look.world;
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let world = cx.world;
     let mut rows = Vec::new();
     for (key, binding) in world.all::<RoleBinding>() {
         let item = of_object(binding, key);
@@ -73,7 +73,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         let asked = format!("{who}: {} {what} in {}", row.state.word, shown[space]);
         row.facts.push(fact("denied request", asked));
     }
-    Picture { items: rows, answer: shortened(answer), ..Picture::default() }
+    DiagramContent { items: rows, answer: shortened(answer), ..DiagramContent::default() }
 }
 
 fn fact_of<'a>(row: &'a Item, name: &str) -> &'a str {

@@ -7,7 +7,7 @@ use base::{BTreeMap, Str};
 use i18n::t;
 use protocol::{Answer, Edge, Fit, Item, Kind, StatusIcon, Tag};
 
-use super::{DiagramContext, Picture, Subject, help, in_namespace, marked};
+use super::{DiagramContent, DiagramContext, Subject, help, in_namespace, marked};
 use crate::item::{fact, key_of, of_object, of_pod, pairs, plain, state};
 use crate::world::World;
 
@@ -24,17 +24,17 @@ pub fn endpoint_key(service: &Key, ip: &str) -> String {
 }
 
 /// Builds the items and summary of the Service diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let key = &look.about.key;
-    let Some(service) = look.world.get::<Service>(key) else { return Picture::default() };
-    let backends = backends(look.world, key);
-    let first = backends.values().find_map(|end| look.world.get::<Pod>(end.pod.as_ref()?));
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let key = &cx.about.key;
+    let Some(service) = cx.world.get::<Service>(key) else { return DiagramContent::default() };
+    let backends = backends(cx.world, key);
+    let first = backends.values().find_map(|end| cx.world.get::<Pod>(end.pod.as_ref()?));
     let mut head = head(service, key, first);
-    let near = near(look.world, service, key, &backends);
+    let near = near(cx.world, service, key, &backends);
     let mut items = Vec::new();
     for (ip, end) in backends.iter().take(PODS_MAX) {
-        head.ties.push(Edge { to: endpoint_key(key, ip), word: String::new(), live: end.ready });
-        items.extend(endpoint_items(look.world, service, key, ip, end));
+        head.edges.push(Edge { to: endpoint_key(key, ip), word: String::new(), live: end.ready });
+        items.extend(endpoint_items(cx.world, service, key, ip, end));
     }
     if backends.len() > PODS_MAX {
         let label = t!("shared-view-more", count = backends.len() - PODS_MAX);
@@ -44,32 +44,32 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     for near in &near {
         let word = t!("service-view-label-differs", actual = near.actual, expected = near.expected);
         let mut pod = backend(near.pod, service, &head.key);
-        pod.ties.push(Edge { to: head.key.clone(), word, live: false });
+        pod.edges.push(Edge { to: head.key.clone(), word, live: false });
         items.push(pod);
     }
-    let clients = look.traffic.clients(key).take(CLIENTS_MAX);
-    items.extend(clients.filter_map(|key| client(look, key, &backends)));
-    items.extend(look.facts.rules(key).iter().enumerate().map(|(i, rule)| Item {
+    let clients = cx.traffic.clients(key).take(CLIENTS_MAX);
+    items.extend(clients.filter_map(|key| client(cx, key, &backends)));
+    items.extend(cx.facts.rules(key).iter().enumerate().map(|(i, rule)| Item {
         parent: Some(head.key.clone()),
         ..plain(&format!("rule/{i}"), Kind::Rule, rule)
     }));
     items.push(head);
     let answer = answer(service, key, &backends, &near);
     // Even with ready endpoints, `targetPort` may be a port that nothing listens on.
-    let trouble = if answer.mark == StatusIcon::Ready { look.trouble() } else { None };
+    let trouble = if answer.mark == StatusIcon::Ready { cx.trouble() } else { None };
     let trouble = trouble
-        .or_else(|| not_listening(look, &backends).filter(|_| answer.mark == StatusIcon::Ready));
-    Picture { items, answer: trouble.unwrap_or(answer), ..Picture::default() }
+        .or_else(|| not_listening(cx, &backends).filter(|_| answer.mark == StatusIcon::Ready));
+    DiagramContent { items, answer: trouble.unwrap_or(answer), ..DiagramContent::default() }
 }
 
 /// Reports a ready Pod that doesn't listen on the target port, which can happen without a readiness
 /// probe.
-fn not_listening(look: &DiagramContext<'_>, backends: &BTreeMap<Str, Endpoint>) -> Option<Answer> {
+fn not_listening(cx: &DiagramContext<'_>, backends: &BTreeMap<Str, Endpoint>) -> Option<Answer> {
     let ready = backends.values().filter(|end| end.ready && !end.terminating);
     let all = ready.clone().count();
     let mut not_listening = ready.take(PODS_MAX).filter_map(|end| {
-        let (pod, port) = (look.world.get::<Pod>(end.pod.as_ref()?)?, end.port?);
-        look.facts.is_closed(pod, port).then_some((&pod.metadata.name, port))
+        let (pod, port) = (cx.world.get::<Pod>(end.pod.as_ref()?)?, end.port?);
+        cx.facts.is_closed(pod, port).then_some((&pod.metadata.name, port))
     });
     let (name, port) = not_listening.next()?;
     let text = match all - 1 - not_listening.count() {
@@ -80,15 +80,11 @@ fn not_listening(look: &DiagramContext<'_>, backends: &BTreeMap<Str, Endpoint>) 
 }
 
 /// Returns the item for a client Pod, noting the backend that it keeps a connection open to.
-fn client(
-    look: &DiagramContext<'_>,
-    key: &Key,
-    backends: &BTreeMap<Str, Endpoint>,
-) -> Option<Item> {
-    let pod = look.world.get::<Pod>(key)?;
+fn client(cx: &DiagramContext<'_>, key: &Key, backends: &BTreeMap<Str, Endpoint>) -> Option<Item> {
+    let pod = cx.world.get::<Pod>(key)?;
     let mut item = Item { key: client_key(key), kind: Kind::Client, ..of_pod(pod) };
     let ours = |to: &&Key| backends.values().any(|end| end.pod.as_ref() == Some(to));
-    if let Some(to) = look.traffic.connection(key).filter(ours) {
+    if let Some(to) = cx.traffic.connection(key).filter(ours) {
         item.facts.push(fact("connection", to.name.as_str()));
     }
     Some(item)
@@ -160,9 +156,9 @@ fn endpoint_items(
         } else {
             t!("service-view-not-ready")
         };
-        pod.ties.push(Edge { to: parent, word: word.into(), live: false });
+        pod.edges.push(Edge { to: parent, word: word.into(), live: false });
     }
-    item.ties.push(Edge { to: pod.key.clone(), word: String::new(), live: end.ready });
+    item.edges.push(Edge { to: pod.key.clone(), word: String::new(), live: end.ready });
     vec![pod, item]
 }
 

@@ -8,7 +8,7 @@ use base::{BTreeMap, Duration};
 use i18n::t;
 use protocol::{Answer, Gauge, StatusIcon};
 
-use super::{DiagramContext, Picture, amount, help, in_namespace, marked};
+use super::{DiagramContent, DiagramContext, amount, help, in_namespace, marked};
 use crate::item::{fact, of_object, of_pod, state};
 use crate::status::pod_state;
 
@@ -16,9 +16,9 @@ use crate::status::pod_state;
 const ORDINALS_MAX: usize = 100;
 
 /// Builds the items and summary of the StatefulSet diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let (world, key) = (look.world, &look.about.key);
-    let Some(set) = world.get::<StatefulSet>(key) else { return Picture::default() };
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let (world, key) = (cx.world, &cx.about.key);
+    let Some(set) = world.get::<StatefulSet>(key) else { return DiagramContent::default() };
     let first = set.spec.ordinals.as_ref().map_or(0, |ordinals| ordinals.start.max(0));
     let wanted = set.spec.replicas.unwrap_or(1).max(0);
     let ordinal = |name: &str| {
@@ -56,7 +56,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
         let pod = pods.get(n);
         let made = |at: Option<api::time::Time>| at.map(api::time::Time::instant);
         let disk = claims.get(n).and_then(|(_, claim)| made(claim.metadata.creation_timestamp));
-        let since = pod.map_or(Some(look.now), |pod| made(pod.metadata.creation_timestamp));
+        let since = pod.map_or(Some(cx.now), |pod| made(pod.metadata.creation_timestamp));
         let starts = pod.is_none_or(|pod| pod_state(pod).mark != StatusIcon::Ready);
         starts && disk.zip(since).is_some_and(|(disk, pod)| pod.since(disk) > Duration::secs(5))
     });
@@ -98,7 +98,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
                 max: 0,
                 text: size.map_or_else(String::new, amount::size),
             });
-            if let Some((all, bytes)) = size.zip(look.facts.stored(&volume.metadata.name)) {
+            if let Some((all, bytes)) = size.zip(cx.facts.stored(&volume.metadata.name)) {
                 item.gauges.push(Gauge {
                     name: "stored".into(),
                     value: bytes,
@@ -114,7 +114,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     }
     items.insert(0, head);
     let answer = answer(set, key, &pods, (first, wanted), (retained, recreated));
-    Picture { items, answer, ..Picture::default() }
+    DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
 fn answer(

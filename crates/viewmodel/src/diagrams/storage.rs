@@ -8,7 +8,7 @@ use base::{BTreeMap, Str};
 use i18n::t;
 use protocol::{Answer, Fit, Gauge, Item, Kind, StatusIcon, Tag};
 
-use super::{DiagramContext, Picture, amount, create, help, in_namespace, marked, says};
+use super::{DiagramContent, DiagramContext, amount, create, help, in_namespace, marked, says};
 use crate::item::{fact, key_of, of_object, of_pod, plain, state};
 use crate::world::World;
 
@@ -19,8 +19,8 @@ const PODS_MAX: usize = 5_000;
 const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 
 /// Builds the items and summary of the storage diagram.
-pub fn draw(look: &DiagramContext<'_>) -> Picture {
-    let world = look.world;
+pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+    let world = cx.world;
     let users = users(world);
     let mut items = Vec::new();
     let (mut waits, mut misses) = (Vec::new(), Vec::new());
@@ -79,7 +79,7 @@ pub fn draw(look: &DiagramContext<'_>) -> Picture {
     {
         answer.help.push(help(t!("storage-view-create-claim"), create(&example_claim())));
     }
-    Picture { items, answer, ..Picture::default() }
+    DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
 /// Returns the manifest of a 1 GB PVC that uses the default StorageClass.

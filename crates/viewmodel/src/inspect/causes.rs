@@ -88,7 +88,7 @@ fn ended(pod: &Pod, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
             let text = t!("history-back-off", span, container = status.name);
             out.push(cause(at + Duration::millis(1), text, None));
         }
-        let said = source.last_words(key, &status.name).unwrap_or_default();
+        let said = source.log_tail(key, &status.name).unwrap_or_default();
         let said = last_message(&said).to_owned();
         let (container, code) = (&status.name, ended.exit_code);
         let text = if said.is_empty() {

@@ -8,7 +8,7 @@ use protocol::{Item, Kind, StatusIcon};
 use super::{Dimensions, TILES_FROM};
 use crate::board::Board;
 use crate::diagrams::{fact_at, places};
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::{Figure, Scene};
 use crate::text::width_of;
 
@@ -38,10 +38,10 @@ impl Uplink {
         let nodes = || scene.figures().filter(|figure| figure.item.as_ref().is_some_and(is_node));
         let last = nodes().map(|node| node.y + node.h).fold(0.0, f64::max);
         let uplink = |node: &Rc<Figure>| {
-            let (centre, y, first) = (node.centre().0, node.y + node.h, left + AWAY);
+            let (center, y, first) = (node.center().0, node.y + node.h, left + AWAY);
             let above = y < last;
             // A node that is only partly above the bus still gets a straight line.
-            let straight = if first <= node.x + node.w - AWAY { centre.max(first) } else { centre };
+            let straight = if first <= node.x + node.w - AWAY { center.max(first) } else { center };
             let aside = node.x - form.gap / 2.0;
             let aside = if aside < left { node.x + node.w + form.gap / 2.0 } else { aside };
             let x = if above { aside } else { straight };
@@ -80,11 +80,11 @@ pub(super) fn network(
             scene.route_only(&uplink.node, &other.node, &all);
         }
         if !uplink.above {
-            scene.pen().line(&uplink.way, "edge");
+            scene.painter().line(&uplink.way, "edge");
         }
         (left, right) = (left.min(uplink.way[0].0), right.max(uplink.way[0].0));
     }
-    scene.pen().across(left, right.max(left), y, "edge");
+    scene.painter().across(left, right.max(left), y, "edge");
     if let Some(item) = outside {
         external_clients(scene, form, item, (y, begin - form.margin - 4.0));
     }
@@ -105,14 +105,14 @@ fn external_clients(
         StatusIcon::Ready => "t12 b okt",
         _ => "t12 q",
     };
-    scene.item(item, [form.margin, network - H / 2.0, w, H, 4.0], "client", |pen| {
-        pen.rect(0.0, 0.0, w, H, 4.0, "hit");
+    scene.item(item, [form.margin, network - H / 2.0, w, H, 4.0], "client", |painter| {
+        painter.rect(0.0, 0.0, w, H, 4.0, "hit");
         if form.narrow {
-            return pen.fitted(0.0, H / 2.0 + 4.5, w, &item.label, class);
+            return painter.fitted(0.0, H / 2.0 + 4.5, w, &item.label, class);
         }
-        pen.glyph("k-client", 0.0, 4.0, 28.0);
-        pen.fitted(34.0, 15.0, w - 34.0, &item.label, "t13 b");
-        pen.fitted(34.0, 32.0, w - 34.0, &item.state.word, class);
+        painter.glyph("k-client", 0.0, 4.0, 28.0);
+        painter.fitted(34.0, 15.0, w - 34.0, &item.label, "t13 b");
+        painter.fitted(34.0, 32.0, w - 34.0, &item.state.word, class);
     });
 }
 
@@ -141,8 +141,8 @@ fn services(
     // Draw only the missing part of the bus, because a line drawn twice looks thicker.
     let from =
         uplinks.iter().map(|uplink| uplink.way[0].0.min(hook)).reduce(f64::max).unwrap_or(hook);
-    scene.pen().line(&[(from, network), (hook, network), (hook, y)], "edge");
-    scene.pen().rect(left, y, room, SERVICE_H, 4.0, "card edged");
+    scene.painter().line(&[(from, network), (hook, network), (hook, y)], "edge");
+    scene.painter().rect(left, y, room, SERVICE_H, 4.0, "card edged");
     for (place, item) in shown.into_iter().enumerate() {
         let Some(item) = item else { continue };
         let x = left + place as f64 * w;
@@ -151,28 +151,28 @@ fn services(
             scene.route_only(&item.key, &uplink.node, &[&up, &uplink.way[..]].concat());
         }
         if place > 0 {
-            scene.pen().down(x, y + 6.0, y + SERVICE_H - 6.0, "edge hair");
+            scene.painter().down(x, y + 6.0, y + SERVICE_H - 6.0, "edge hair");
         }
-        scene.item(item, [x, y, w, SERVICE_H, 4.0], "service", |pen| service(pen, item, w));
+        scene.item(item, [x, y, w, SERVICE_H, 4.0], "service", |painter| service(painter, item, w));
     }
 }
 
 /// Draws a Service's name, and below it the address or a warning that it has no endpoints.
-fn service(pen: &mut Painter, item: &Item, w: f64) {
+fn service(painter: &mut Painter, item: &Item, w: f64) {
     const INSET: f64 = 10.0;
     const KIND: &str = "Service";
     let (room, silent) = (w - 2.0 * INSET, item.state.mark == StatusIcon::NotReady);
-    pen.rect(0.0, 0.0, w, SERVICE_H, 4.0, if silent { "shutb" } else { "hit" });
+    painter.rect(0.0, 0.0, w, SERVICE_H, 4.0, if silent { "shutb" } else { "hit" });
     // Omit the word "Service" if the name needs the space.
     if width_of(KIND, "t12") + 5.0 + width_of(&item.label, "t13 b") <= room {
-        pen.words(INSET, 16.0, 5.0, &[(KIND, "t12 q"), (&item.label, "t13 b")]);
+        painter.words(INSET, 16.0, 5.0, &[(KIND, "t12 q"), (&item.label, "t13 b")]);
     } else {
-        pen.fitted(INSET, 16.0, room, &item.label, "t12 b");
+        painter.fitted(INSET, 16.0, room, &item.label, "t12 b");
     }
     let address = fact_at(item, 0);
     if silent {
-        pen.fitted(INSET, 31.0, room, &item.state.word, "t12 badt");
+        painter.fitted(INSET, 31.0, room, &item.state.word, "t12 badt");
     } else if width_of(address, "t12") <= room {
-        pen.text(INSET, 31.0, address, "t12 q");
+        painter.text(INSET, 31.0, address, "t12 q");
     }
 }

@@ -7,7 +7,7 @@ use protocol::{Item, Kind};
 
 use super::{Dimensions, TILES_FROM, chip, network, pod, runs};
 use crate::board::{Board, Slot};
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::CHIP_PITCH;
 use crate::text::{fit, width_of};
@@ -130,7 +130,7 @@ fn api_links(
     [x, y, w, fall]: [f64; 4],
 ) {
     let up = y - fall;
-    let joined = node.ties.iter().find(|tie| tie.to == api).is_none_or(|tie| tie.live);
+    let joined = node.edges.iter().find(|tie| tie.to == api).is_none_or(|tie| tie.live);
     let joined = joined && hears && runs(node);
     if parts.is_empty() {
         let cx = x + w / 2.0;
@@ -169,13 +169,13 @@ fn node(
         (x + 10.0 + col * across, y + room.head + row * room.pitch)
     };
     let more = board.children(Some(&item.key), Kind::More).next().map(|seat| &*seat.item);
-    scene.item(item, [x, y, w, h, 8.0], "node", |pen| {
-        pen.tray(0.0, 0.0, w, h, room.lip);
+    scene.item(item, [x, y, w, h, 8.0], "node", |painter| {
+        painter.tray(0.0, 0.0, w, h, room.lip);
         for slot in (0..room.rows * room.cols).filter(|_| !room.chips) {
             let (px, py) = place(slot);
-            pen.slot(px - x, py - y, cell, room.pod_h, "");
+            painter.slot(px - x, py - y, cell, room.pod_h, "");
         }
-        lip(pen, item, more, (w, h), room);
+        lip(painter, item, more, (w, h), room);
     });
     let parts = components(board, &item.key);
     let half = (inner - gap) / 2.0;
@@ -185,8 +185,8 @@ fn node(
             continue;
         }
         let px = x + 10.0 + i as f64 * (half + gap);
-        scene.item(part, [px, y + PARTS_Y, half, 26.0, 4.0], "part", |pen| {
-            pen.machine([0.0, 0.0, half, 26.0], &part.label, "", runs(part));
+        scene.item(part, [px, y + PARTS_Y, half, 26.0, 4.0], "part", |painter| {
+            painter.machine([0.0, 0.0, half, 26.0], &part.label, "", runs(part));
         });
     }
     // Requests travel up between the columns of Pods.
@@ -208,9 +208,15 @@ fn node(
 }
 
 /// Draws a node's footer: its status, its name, the number of hidden Pods and the resource gauges.
-fn lip(pen: &mut Painter, item: &Item, more: Option<&Item>, (w, h): (f64, f64), room: &PodLayout) {
+fn lip(
+    painter: &mut Painter,
+    item: &Item,
+    more: Option<&Item>,
+    (w, h): (f64, f64),
+    room: &PodLayout,
+) {
     let base = h - room.lip / 2.0 + 4.5;
-    pen.mark(item.state.mark, 10.0, h - room.lip / 2.0 - 7.0, 14.0);
+    painter.mark(item.state.mark, 10.0, h - room.lip / 2.0 - 7.0, 14.0);
     let bars = if w < WIDE_NODE {
         0
     } else if w < 300.0 {
@@ -224,14 +230,14 @@ fn lip(pen: &mut Painter, item: &Item, more: Option<&Item>, (w, h): (f64, f64), 
         const BAR: f64 = 56.0;
         right -= BAR;
         let share = if gauge.max == 0 { 0.0 } else { gauge.value as f64 / gauge.max as f64 };
-        pen.gauge(right, h - room.lip / 2.0 - 4.0, BAR, 8.0, share);
+        painter.gauge(right, h - room.lip / 2.0 - 4.0, BAR, 8.0, share);
 
-        pen.text(right - 6.0, base, name, "t12 e");
+        painter.text(right - 6.0, base, name, "t12 e");
         right -= 6.0 + width_of(name, "t12") + 12.0;
     }
     if let Some(number) = more.map(|more| more.name.as_str()) {
-        pen.text(right + 6.0, base, number, "t12 e");
+        painter.text(right + 6.0, base, number, "t12 e");
         right -= width_of(number, "t12") - 4.0;
     }
-    pen.text(30.0, base, fit(&item.label, right - 34.0, "t13 b"), "t13 b");
+    painter.text(30.0, base, fit(&item.label, right - 34.0, "t13 b"), "t13 b");
 }

@@ -9,7 +9,7 @@ use protocol::{Item, Kind};
 use super::{Dimensions, chip, pod, runs};
 use crate::board::Board;
 use crate::diagrams::places;
-use crate::pen::{Painter, n};
+use crate::painter::{Painter, n};
 use crate::scene::Scene;
 use crate::shapes::CHIP_PITCH;
 use crate::text::{fit, width_of};
@@ -70,7 +70,7 @@ pub(super) fn parts(
         api_link(scene, api, item, (cx, foot, api_y));
         // Draw the queue inside the stopped scheduler's empty box.
         if lane.is_some() && !runs(item) {
-            scene.pen().rect(x, top, width, form.part_h, 4.0, "machine off");
+            scene.painter().rect(x, top, width, form.part_h, 4.0, "machine off");
         }
         part(scene, form, item, [x, top, body], lane.is_some());
         if let Some(lane) = lane {
@@ -92,19 +92,19 @@ pub(super) fn parts(
 /// Draws the line from a component to the API server, or a pulled plug if either is stopped.
 fn api_link(scene: &mut Scene, api: &Item, item: &Item, (x, foot, api_y): (f64, f64, f64)) {
     let way = [(x, foot), (x, api_y)];
-    let joined = item.ties.iter().find(|tie| tie.to == api.key).is_none_or(|tie| tie.live);
+    let joined = item.edges.iter().find(|tie| tie.to == api.key).is_none_or(|tie| tie.live);
     match (runs(item) && runs(api), item.kind) {
-        (false, _) => plug(scene.pen(), x, foot, api_y),
+        (false, _) => plug(scene.painter(), x, foot, api_y),
         (true, _) if !joined => {
-            scene.pen().down(x, foot, api_y, "edge gone");
-            scene.pen().cross(x, (foot + api_y) / 2.0, 5.0);
+            scene.painter().down(x, foot, api_y, "edge gone");
+            scene.painter().cross(x, (foot + api_y) / 2.0, 5.0);
         }
         // Two lines, because the API server both writes to and reads from etcd.
         (true, Kind::Etcd) => {
-            scene.pen().down(x - 4.0, foot, api_y, "edge");
-            scene.pen().down(x + 4.0, foot, api_y, "edge");
+            scene.painter().down(x - 4.0, foot, api_y, "edge");
+            scene.painter().down(x + 4.0, foot, api_y, "edge");
         }
-        (true, _) => scene.pen().down(x, foot, api_y, "edge"),
+        (true, _) => scene.painter().down(x, foot, api_y, "edge"),
     }
     scene.route_only(&item.key, &api.key, &way);
 }
@@ -139,23 +139,28 @@ fn members(
         let left = x + i as f64 * pitch;
         api_link(scene, api, item, (left + each / 2.0, y + h, api_y));
         let (on, leads) = (runs(item), is_leader(item));
-        let (ink, quiet) = if on { ("inv", "invq") } else { ("", "q") };
+        let (shapes, quiet) = if on { ("inv", "invq") } else { ("", "q") };
         let says = if on { item.state.word.as_str() } else { t!("plane-off") };
-        let (size, tone) = if leads { ("t12 b", ink) } else { ("t12", quiet) };
+        let (size, tone) = if leads { ("t12 b", shapes) } else { ("t12", quiet) };
         let lines = match item.label.split_once('-') {
             // A narrow box shows the member's number below its name, instead of its role.
             Some((name, number)) if form.narrow => {
-                [(13.5, name, "t12", quiet), (27.0, number, "t12 b", ink)]
+                [(13.5, name, "t12", quiet), (27.0, number, "t12 b", shapes)]
             }
             _ => [
-                (h / 2.0 - 4.0, item.label.as_str(), "t13 b", ink),
+                (h / 2.0 - 4.0, item.label.as_str(), "t13 b", shapes),
                 (h / 2.0 + 14.0, says, size, tone),
             ],
         };
-        scene.item(item, [left, y, each, h, 4.0], "part", |pen| {
-            pen.rect(0.0, 0.0, each, h, 4.0, if on { "machine" } else { "machine off" });
+        scene.item(item, [left, y, each, h, 4.0], "part", |painter| {
+            painter.rect(0.0, 0.0, each, h, 4.0, if on { "machine" } else { "machine off" });
             for (base, text, size, tone) in lines {
-                pen.text(each / 2.0, base, fit(text, each - 6.0, size), format!("{size} m {tone}"));
+                painter.text(
+                    each / 2.0,
+                    base,
+                    fit(text, each - 6.0, size),
+                    format!("{size} m {tone}"),
+                );
             }
         });
     }
@@ -167,10 +172,10 @@ fn members(
 }
 
 /// Draws a plug pulled out of its socket, for a stopped component or API server.
-fn plug(pen: &mut Painter, x: f64, foot: f64, socket: f64) {
-    pen.down(x, foot, foot + 7.0, "edge");
+fn plug(painter: &mut Painter, x: f64, foot: f64, socket: f64) {
+    painter.down(x, foot, foot + 7.0, "edge");
     let (l, y) = (n(x - 10.0), n(foot + 7.0));
-    pen.path(
+    painter.path(
         format!(
             "M{l} {y}h20v6h-20zM{} {}v4M{} {}v4",
             n(x - 5.0),
@@ -180,7 +185,7 @@ fn plug(pen: &mut Painter, x: f64, foot: f64, socket: f64) {
         ),
         "plug",
     );
-    pen.path(format!("M{} {}v-2.5h22v2.5z", n(x - 11.0), n(socket)), "plug");
+    painter.path(format!("M{} {}v-2.5h22v2.5z", n(x - 11.0), n(socket)), "plug");
 }
 
 /// Returns a short description of a component's role.
@@ -214,28 +219,28 @@ fn short(item: &Item) -> &str {
 fn part(scene: &mut Scene, form: &Dimensions, item: &Rc<Item>, [x, y, w]: [f64; 3], open: bool) {
     let h = form.part_h;
     if item.kind == Kind::Client && !form.narrow {
-        return scene.item(item, [x, y, w, h, 4.0], "client", |pen| {
-            pen.rect(0.0, 0.0, w, h, 4.0, "hit");
-            pen.glyph("k-client", 0.0, 6.0, 28.0);
-            pen.text(34.0, 20.0, fit(&item.label, w - 34.0, "t13 b"), "t13 b");
-            pen.text(34.0, 38.0, t!("plane-you"), "t12 q");
+        return scene.item(item, [x, y, w, h, 4.0], "client", |painter| {
+            painter.rect(0.0, 0.0, w, h, 4.0, "hit");
+            painter.glyph("k-client", 0.0, 6.0, 28.0);
+            painter.text(34.0, 20.0, fit(&item.label, w - 34.0, "t13 b"), "t13 b");
+            painter.text(34.0, 38.0, t!("plane-you"), "t12 q");
         });
     }
-    scene.item(item, [x, y, w, h, 4.0], "part", |pen| {
+    scene.item(item, [x, y, w, h, 4.0], "part", |painter| {
         if form.narrow {
             let off = if runs(item) { "machine" } else { "machine off" };
             let yours = item.kind == Kind::Client;
-            pen.rect(0.0, 0.0, w, h, 4.0, if yours { "card edged" } else { off });
+            painter.rect(0.0, 0.0, w, h, 4.0, if yours { "card edged" } else { off });
             let class = if yours || !runs(item) { "t12 b m" } else { "t12 b m inv" };
-            pen.text(w / 2.0, h / 2.0 + 4.5, fit(short(item), w - 6.0, "t12 b"), class);
+            painter.text(w / 2.0, h / 2.0 + 4.5, fit(short(item), w - 6.0, "t12 b"), class);
         } else {
             let long = width_of(&item.label, "t13 b") + 26.0 <= w;
             let name = if long { item.label.as_str() } else { short(item) };
             if open && !runs(item) {
-                pen.rect(0.0, 0.0, w, h, 4.0, "hit");
-                return pen.plate([0.0, 0.0, w, h], name, role(item), false);
+                painter.rect(0.0, 0.0, w, h, 4.0, "hit");
+                return painter.plate([0.0, 0.0, w, h], name, role(item), false);
             }
-            pen.machine([0.0, 0.0, w, h], name, role(item), runs(item));
+            painter.machine([0.0, 0.0, w, h], name, role(item), runs(item));
         }
     });
 }
@@ -253,27 +258,27 @@ fn waiting(
     let room = w - 16.0;
     let chips = ((room - COUNT_W) / CHIP_PITCH.0) as usize;
     let (shown, hidden) = places(board, Some(&lane.key), &[Kind::Pod], 1 + chips);
-    scene.item(lane, [x, y, w, h, 4.0], "lane", |pen| {
+    scene.item(lane, [x, y, w, h, 4.0], "lane", |painter| {
         let (right, low) = (n(w - 4.0), n(h - 4.0));
         let class = if scheduled { "trayf" } else { "hit" };
-        pen.path(format!("M0 0H{right}a4 4 0 0 1 4 4V{low}a4 4 0 0 1 -4 4H0Z"), class);
+        painter.path(format!("M0 0H{right}a4 4 0 0 1 4 4V{low}a4 4 0 0 1 -4 4H0Z"), class);
         let mut pods = shown.iter().flatten().chain(&hidden);
         let Some(first) = pods.next() else {
-            pen.fitted(12.0, h / 2.0 - 4.0, w - 18.0, &lane.label, "t12 q");
-            return pen.text(12.0, h / 2.0 + 14.0, t!("plane-none-pending"), "t12 q");
+            painter.fitted(12.0, h / 2.0 - 4.0, w - 18.0, &lane.label, "t12 q");
+            return painter.text(12.0, h / 2.0 + 14.0, t!("plane-none-pending"), "t12 q");
         };
         if shown[0].is_none() {
-            pen.pod_name(8.0, h / 2.0 - 4.0, room, &first.label, false);
+            painter.pod_name(8.0, h / 2.0 - 4.0, room, &first.label, false);
         }
         if pods.next().is_some() {
-            pen.text(
+            painter.text(
                 w - 6.0,
                 h - 7.0,
                 t!("plane-pending-count", count = lane.state.word),
                 "t12 b e",
             );
         } else if shown[0].is_some() {
-            pen.fitted(w / 2.0, h - 9.0, room, t!("plane-pending-pod"), "t12 q m");
+            painter.fitted(w / 2.0, h - 9.0, room, t!("plane-pending-pod"), "t12 q m");
         }
     });
     for (place, item) in shown.into_iter().enumerate() {
@@ -288,19 +293,19 @@ fn waiting(
 
 pub(super) fn api_server(scene: &mut Scene, form: &Dimensions, api: &Rc<Item>, w: f64, y: f64) {
     let (wide, h) = (w - 2.0 * form.margin, form.api_h);
-    scene.item(api, [form.margin, y, wide, h, 4.0], "part", |pen| {
+    scene.item(api, [form.margin, y, wide, h, 4.0], "part", |painter| {
         let on = runs(api);
-        pen.rect(0.0, 0.0, wide, h, 4.0, if on { "machine" } else { "machine off" });
+        painter.rect(0.0, 0.0, wide, h, 4.0, if on { "machine" } else { "machine off" });
         let (bold, quiet) = if on { ("inv t15 b", "invq t13") } else { ("t15 b", "q t13") };
         let all = t!("plane-api-server-role");
         let says = if on { all } else { t!("plane-unplugged") };
         if form.narrow {
             let class = if on { "t13 b m inv" } else { "t13 b m" };
-            return pen.text(wide / 2.0, h / 2.0 + 4.5, api.label.as_str(), class);
+            return painter.text(wide / 2.0, h / 2.0 + 4.5, api.label.as_str(), class);
         }
-        pen.words(12.0, h / 2.0 + 5.0, 12.0, &[(&api.label, bold), (says, quiet)]);
+        painter.words(12.0, h / 2.0 + 5.0, 12.0, &[(&api.label, bold), (says, quiet)]);
         if on {
-            pen.circle(wide - 12.0, h / 2.0, 4.0, "lamp");
+            painter.circle(wide - 12.0, h / 2.0, 4.0, "lamp");
         }
     });
 }

@@ -12,7 +12,7 @@ use crate::board::Board;
 use crate::diagrams::axis::Axis;
 use crate::diagrams::tall::acts;
 use crate::diagrams::{MARGIN, WIDE};
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, width_of};
 
@@ -68,7 +68,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
         draw_lane(&mut scene, &axis, (rows, *lane), item, (end, &passes));
     }
     if find(&lanes, Kind::Pod).is_none() {
-        placeholder(scene.pen(), rows, (left, helped, right));
+        placeholder(scene.painter(), rows, (left, helped, right));
     }
     hops(&mut scene, &axis, rows, &lanes);
     scale(&mut scene, &axis, foot);
@@ -82,7 +82,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
 }
 
 /// Draws placeholder lanes that describe what happens when a Pod terminates.
-fn placeholder(pen: &mut Painter, rows: Rows, (left, helped, right): (f64, f64, f64)) {
+fn placeholder(painter: &mut Painter, rows: Rows, (left, helped, right): (f64, f64, f64)) {
     let steps = [
         ("Pod", t!("lane-preview-pod")),
         ("kubelet", t!("lane-preview-kubelet")),
@@ -92,9 +92,9 @@ fn placeholder(pen: &mut Painter, rows: Rows, (left, helped, right): (f64, f64, 
     ];
     for (lane, (who, does)) in steps.into_iter().enumerate() {
         let (y, end) = (rows.y_of(lane), if lane == 1 { helped } else { right });
-        pen.fitted(MARGIN, y + 4.5, left - MARGIN - 4.0, who, "t13 b q");
-        pen.across(left, end, y, "edge hair");
-        pen.fitted(left + 12.0, y - 6.0, end - left - 12.0, does, "t12 q");
+        painter.fitted(MARGIN, y + 4.5, left - MARGIN - 4.0, who, "t13 b q");
+        painter.across(left, end, y, "edge hair");
+        painter.fitted(left + 12.0, y - 6.0, end - left - 12.0, does, "t12 q");
     }
 }
 
@@ -135,7 +135,7 @@ fn tint(scene: &mut Scene, axis: &Axis, lanes: &[(usize, Rc<Item>)], foot: f64) 
     let known = old.filter_map(|(_, item)| item.spans.first()).map(|span| axis.ends(span).1);
     let to = known.fold(0.0, f64::max);
     if let Some(from) = closed(lanes).map(|at| axis.x(at)).filter(|from| *from < to) {
-        scene.pen().rect(from, FIRST, to - from, foot - FIRST, 0.0, "bads");
+        scene.painter().rect(from, FIRST, to - from, foot - FIRST, 0.0, "bads");
     }
 }
 
@@ -156,7 +156,7 @@ fn hops(scene: &mut Scene, axis: &Axis, rows: Rows, lanes: &[(usize, Rc<Item>)])
         }
     }
     let Some((to, down, endpoints)) = at(Kind::ControllerManager) else { return };
-    if endpoints.ties.iter().any(|tie| tie.live) {
+    if endpoints.edges.iter().any(|tie| tie.live) {
         hop(scene, (&server, x, y + 9.0), (&endpoints, to, down), -9.0);
     }
     for (lane, proxy) in lanes.iter().filter(|(_, item)| item.kind == Kind::KubeProxy) {
@@ -207,20 +207,20 @@ fn draw_lane(
         Kind::Kubelet | Kind::KubeProxy => (item.label.as_str(), item.name.clone()),
         _ => (item.label.as_str(), String::new()),
     };
-    scene.item(item, [MARGIN, y, right - MARGIN, rows.0, 4.0], "lane", |pen| {
-        pen.rect(0.0, 0.0, right - MARGIN, rows.0, 4.0, "hit");
-        names(pen, axis, item, mid, (name, &below));
+    scene.item(item, [MARGIN, y, right - MARGIN, rows.0, 4.0], "lane", |painter| {
+        painter.rect(0.0, 0.0, right - MARGIN, rows.0, 4.0, "hit");
+        names(painter, axis, item, mid, (name, &below));
         match item.kind {
-            Kind::Service | Kind::Object => requests(pen, axis, item, mid, right),
-            Kind::Pod | Kind::KubeProxy => bars(pen, axis, item, mid, (right, passes)),
-            _ => events(pen, axis, item, mid, (right, passes)),
+            Kind::Service | Kind::Object => requests(painter, axis, item, mid, right),
+            Kind::Pod | Kind::KubeProxy => bars(painter, axis, item, mid, (right, passes)),
+            _ => events(painter, axis, item, mid, (right, passes)),
         }
     });
 }
 
 /// Draws dots for successful requests, crosses for failed ones, and a note on where later requests
 /// went.
-fn requests(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, right: f64) {
+fn requests(painter: &mut Painter, axis: &Axis, item: &Item, mid: f64, right: f64) {
     let x = |span: &TimeRange| axis.x(span.from as f64) - MARGIN;
     let (later, mut marks): (Vec<&TimeRange>, Vec<&TimeRange>) =
         item.spans.iter().skip(2).partition(|span| span.mark == StatusIcon::Plain);
@@ -236,9 +236,9 @@ fn requests(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, right: f64) {
     let words = later.first().map(|span| (x(span).max(after) + 8.0, span.word.as_str()));
     let words = words.filter(|(x, word)| x + width_of(word, "t12") < right - MARGIN);
     let end = words.map_or(right - MARGIN, |(x, _)| x - 8.0);
-    pen.across(begins(axis), end, mid, "edge hair");
+    painter.across(begins(axis), end, mid, "edge hair");
     if let Some((x, word)) = words {
-        pen.text(x, mid + 4.5, word, "t12 q");
+        painter.text(x, mid + 4.5, word, "t12 q");
     }
     let mut lost = Vec::new();
     for (column, x) in marks.chunks(rows as usize).zip(places) {
@@ -246,11 +246,11 @@ fn requests(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, right: f64) {
             let y = mid + (row as f64 - (rows - 1.0) / 2.0) * CLOSE;
             match span.mark {
                 StatusIcon::Failed => lost.push((x, y)),
-                _ => pen.circle(x, y, size, "dot tone-request"),
+                _ => painter.circle(x, y, size, "dot tone-request"),
             }
         }
     }
-    pen.crosses(lost, size);
+    painter.crosses(lost, size);
 }
 
 /// Spreads out overlapping marks, keeping their order and staying left of `right`.
@@ -275,7 +275,7 @@ fn shortest<'a>(words: &'a str, room: f64, class: &str) -> Option<&'a str> {
 }
 
 /// Draws a lane's states over time as bars.
-fn bars(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64, &[f64])) {
+fn bars(painter: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64, &[f64])) {
     for span in &item.spans {
         let (a, b) = axis.ends(span);
         let (x, w) = (a - MARGIN, b.min(right) - a);
@@ -285,7 +285,7 @@ fn bars(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes): 
             _ => ("trayf", "t12 b q"),
         };
         if w > 0.0 {
-            pen.rect(x, mid - BAR / 2.0, w.max(3.0), BAR, 4.0, ground);
+            painter.rect(x, mid - BAR / 2.0, w.max(3.0), BAR, 4.0, ground);
         }
         let mut at = x + 9.0;
         for pass in passes.iter().filter(|pass| **pass < x + w) {
@@ -294,29 +294,35 @@ fn bars(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes): 
             }
         }
         if let Some(words) = shortest(&span.word, x + w - at - 7.0, class) {
-            pen.text(at, mid + 4.5, words, class);
+            painter.text(at, mid + 4.5, words, class);
         } else if span.mark == StatusIcon::Failed
             && let Some(words) = shortest(&span.word, right - b - 16.0, class)
         {
-            pen.text(x + w.max(3.0) + 8.0, mid + 4.5, words, class);
+            painter.text(x + w.max(3.0) + 8.0, mid + 4.5, words, class);
         }
     }
 }
 
 /// Draws a lane's point events as dots, and its waits as thin bars.
-fn events(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes): (f64, &[f64])) {
-    pen.across(begins(axis), right - MARGIN, mid, "edge hair");
+fn events(
+    painter: &mut Painter,
+    axis: &Axis,
+    item: &Item,
+    mid: f64,
+    (right, passes): (f64, &[f64]),
+) {
+    painter.across(begins(axis), right - MARGIN, mid, "edge hair");
     let mut free = f64::MIN;
     for span in &item.spans {
         let (a, b) = axis.ends(span);
         if span.to.is_some() {
-            pen.rect(a - MARGIN, mid - 5.0, b - a, 10.0, 5.0, "times");
+            painter.rect(a - MARGIN, mid - 5.0, b - a, 10.0, 5.0, "times");
             let word = fit(&span.word, b - a - 14.0, "t12");
-            pen.text((a + b) / 2.0 - MARGIN, mid - 9.0, word, "t12 time m");
+            painter.text((a + b) / 2.0 - MARGIN, mid - 9.0, word, "t12 time m");
             continue;
         }
         let x = a - MARGIN;
-        pen.circle(x, mid, 6.0, "inkf");
+        painter.circle(x, mid, 6.0, "inkf");
         if x + 12.0 < free {
             continue;
         }
@@ -325,11 +331,11 @@ fn events(pen: &mut Painter, axis: &Axis, item: &Item, mid: f64, (right, passes)
         let fits = behind + 14.0 + width_of(&span.word, "t12 b") <= right - MARGIN;
         let x = if fits && item.spans.len() == 1 { behind } else { x };
         if let Some(words) = shortest(&span.word, right - MARGIN - x - 14.0, "t12 b") {
-            pen.text(x + 12.0, mid - 6.0, words, "t12 b");
+            painter.text(x + 12.0, mid - 6.0, words, "t12 b");
             free = x + 20.0 + width_of(words, "t12 b");
         } else if let Some(words) = shortest(&span.word, x - 12.0 - free.max(begins(axis)), "t12 b")
         {
-            pen.text(x - 12.0, mid - 6.0, words, "t12 b e");
+            painter.text(x - 12.0, mid - 6.0, words, "t12 b e");
             free = x;
         }
     }

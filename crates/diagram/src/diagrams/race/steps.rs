@@ -10,7 +10,7 @@ use crate::board::Board;
 use crate::diagrams::axis::Axis;
 use crate::diagrams::tall::acts;
 use crate::diagrams::{MARGIN, WIDE};
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{begin, width_of};
 
@@ -34,7 +34,7 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
         |item: &Item| item.kind == Kind::Cell && item.state.mark == StatusIcon::Pending;
     for span in lanes.iter().filter(|item| is_longest(item)).flat_map(|item| &item.spans) {
         let (a, b) = axis.ends(span);
-        scene.pen().rect(a, FIRST, b - a, foot - FIRST, 0.0, "times");
+        scene.painter().rect(a, FIRST, b - a, foot - FIRST, 0.0, "times");
     }
     // The lane of the Pod's creator is otherwise empty, so the buttons go there.
     let helped = right - Scene::help_w(&board.answer);
@@ -42,15 +42,15 @@ pub(super) fn layout(board: &Board, size: Size, head: &Rc<Item>, axis: Axis) -> 
     for (lane, item) in lanes.iter().enumerate() {
         let w = if lane == 1 && beside { helped } else { right } - MARGIN;
         let mid = pitch / 2.0;
-        scene.item(item, [MARGIN, y_of(lane) - mid, w, pitch, 4.0], "lane", |pen| {
-            pen.rect(0.0, 0.0, w, pitch, 4.0, "hit");
-            names(pen, &axis, item, mid, (&item.label, &item.state.note));
+        scene.item(item, [MARGIN, y_of(lane) - mid, w, pitch, 4.0], "lane", |painter| {
+            painter.rect(0.0, 0.0, w, pitch, 4.0, "hit");
+            names(painter, &axis, item, mid, (&item.label, &item.state.note));
             let spans = &item.spans[if lane == 0 { 2 } else { 0 }..];
-            marks(pen, &axis, spans, (mid, w), (lane == 0, is_longest(item)));
+            marks(painter, &axis, spans, (mid, w), (lane == 0, is_longest(item)));
         });
     }
     for (lane, item) in lanes.iter().enumerate() {
-        let from = item.ties.first().and_then(|tie| lanes.iter().position(|i| i.key == tie.to));
+        let from = item.edges.first().and_then(|tie| lanes.iter().position(|i| i.key == tie.to));
         let (Some(from), Some(to)) = (from, item.spans.first()) else { continue };
         let Some(cause) = lanes[from].spans.iter().rfind(|span| span.from <= to.from) else {
             continue;
@@ -85,14 +85,14 @@ fn ends(axis: &Axis, span: &TimeRange) -> (f64, f64) {
 /// Draws the bars and dots of a lane that is `w` wide. A label goes inside its bar if it fits,
 /// otherwise beside the marks. In the first lane, it is omitted instead.
 fn marks(
-    pen: &mut Painter,
+    painter: &mut Painter,
     axis: &Axis,
     spans: &[TimeRange],
     (mid, w): (f64, f64),
     (is_head, is_longest): (bool, bool),
 ) {
     let (mut first, mut last, mut outside) = (w, f64::MIN, "");
-    pen.across(begins(axis), w, mid, "edge hair");
+    painter.across(begins(axis), w, mid, "edge hair");
     for span in spans {
         let (a, b) = ends(axis, span);
         let (a, b) = (a - MARGIN, b - MARGIN);
@@ -104,12 +104,12 @@ fn marks(
             _ => ("seat", "t12 b"),
         };
         if b > a {
-            pen.rect(a, mid - BAR / 2.0, b - a, BAR, 4.0, ground);
+            painter.rect(a, mid - BAR / 2.0, b - a, BAR, 4.0, ground);
         } else if a > last + 0.5 {
-            pen.circle(a, mid, DOT, "inkf");
+            painter.circle(a, mid, DOT, "inkf");
         }
         if !span.word.is_empty() && width_of(&span.word, class) + 12.0 <= b - a {
-            pen.text(a + 7.0, mid + 4.5, &span.word, class);
+            painter.text(a + 7.0, mid + 4.5, &span.word, class);
         } else if outside.is_empty() && !is_head {
             outside = &span.word;
         }
@@ -125,6 +125,6 @@ fn marks(
         outside = outside.rsplit(": ").next().unwrap_or_default();
     }
     if !outside.is_empty() && room > 20.0 {
-        pen.text(x, mid - 4.0, begin(outside, room, class), class);
+        painter.text(x, mid - 4.0, begin(outside, room, class), class);
     }
 }

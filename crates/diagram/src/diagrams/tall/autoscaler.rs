@@ -8,7 +8,7 @@ use super::super::axis::Axis;
 use super::super::fact;
 use super::{EDGE, START, acts};
 use crate::board::Board;
-use crate::pen::Painter;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::text::{fit, lines};
 
@@ -23,9 +23,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         return scene;
     };
     let w = size.w - 2.0 * EDGE;
-    scene.item(&hpa, [EDGE, START, w, DIAL_H, 8.0], "workload", |pen| {
-        pen.rect(0.0, 0.0, w, DIAL_H, 8.0, "hit");
-        dial(pen, &hpa, w);
+    scene.item(&hpa, [EDGE, START, w, DIAL_H, 8.0], "workload", |painter| {
+        painter.rect(0.0, 0.0, w, DIAL_H, 8.0, "hit");
+        dial(painter, &hpa, w);
     });
     let (left, right) = (EDGE + 58.0, size.w - EDGE - 6.0);
     let Some(axis) = Axis::of(&hpa, left, right) else { return scene };
@@ -36,24 +36,24 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene
 }
 
-fn dial(pen: &mut Painter, hpa: &Item, w: f64) {
+fn dial(painter: &mut Painter, hpa: &Item, w: f64) {
     const RADIUS: f64 = 56.0;
     const SUM: f64 = 2.0 * RADIUS + 44.0;
-    pen.glyph("k-hpa", 0.0, 0.0, 22.0);
-    pen.fitted(30.0, 16.0, w - 30.0, &hpa.label, "t15 b");
-    arcs(pen, hpa, (RADIUS + 12.0, 112.0, RADIUS));
+    painter.glyph("k-hpa", 0.0, 0.0, 22.0);
+    painter.fitted(30.0, 16.0, w - 30.0, &hpa.label, "t15 b");
+    arcs(painter, hpa, (RADIUS + 12.0, 112.0, RADIUS));
     let room = w - SUM;
     let mut y = 50.0;
     for line in lines(t!("hpa-label-utilization"), room, "t12", 2) {
-        pen.text(SUM, y, line, "t12 q");
+        painter.text(SUM, y, line, "t12 q");
         y += 16.0;
     }
     y += 4.0;
     for (name, class) in [("formula", "t13"), ("recommendation", "t13 b")] {
         for line in lines(fact(hpa, name), room, class, 2) {
-            pen.text(SUM, y, line, class);
+            painter.text(SUM, y, line, class);
             y += 18.0;
         }
     }
-    pen.text(0.0, DIAL_H - 8.0, fit(&scaling_delays(hpa).join(" "), w, "t12"), "t12 q");
+    painter.text(0.0, DIAL_H - 8.0, fit(&scaling_delays(hpa).join(" "), w, "t12"), "t12 q");
 }

@@ -70,8 +70,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
             }
         }
     } else {
-        scene.pen().rect(plan.pod_x, START, plan.pod_w, h, 28.0, "next");
-        scene.pen().text(plan.pod_x + 18.0, START + 28.0, t!("config-label-no-pod"), "t13 b q");
+        scene.painter().rect(plan.pod_x, START, plan.pod_w, h, 28.0, "next");
+        scene.painter().text(plan.pod_x + 18.0, START + 28.0, t!("config-label-no-pod"), "t13 b q");
     }
     for (seat, &(row, key)) in uses.iter().zip(&places.uses) {
         if row >= ROWS_MAX {
@@ -88,7 +88,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     let mut y = START + h + 20.0;
     for line in lines(&words(&sheet).join(" "), size.w - 2.0 * EDGE, "t12", 2) {
-        scene.pen().text(EDGE, y, line, "t12 q");
+        scene.painter().text(EDGE, y, line, "t12 q");
         y += 16.0;
     }
     scene.h = acts(&mut scene, &board.answer, size.w, y - 8.0);
@@ -97,26 +97,26 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
 fn object_box(scene: &mut Scene, sheet: &Rc<Item>, [w, h]: [f64; 2]) {
     let secret = sheet.kind == Kind::Secret;
-    scene.item(sheet, [EDGE, START, w, h, 4.0], "sheetitem", |pen| {
+    scene.item(sheet, [EDGE, START, w, h, 4.0], "sheetitem", |painter| {
         match secret {
-            true => pen.rect(0.0, 0.0, w, h, 4.0, "sheet"),
-            false => pen.sheet(0.0, 0.0, w, h, 22.0),
+            true => painter.rect(0.0, 0.0, w, h, 4.0, "sheet"),
+            false => painter.sheet(0.0, 0.0, w, h, 22.0),
         }
-        pen.glyph(if secret { "k-secret" } else { "k-configmap" }, 8.0, 11.0, 24.0);
-        pen.text(38.0, 20.0, if secret { "Secret" } else { "ConfigMap" }, "t12 q");
-        pen.fitted(38.0, 37.0, w - 66.0, &sheet.label, "t13 b");
+        painter.glyph(if secret { "k-secret" } else { "k-configmap" }, 8.0, 11.0, 24.0);
+        painter.text(38.0, 20.0, if secret { "Secret" } else { "ConfigMap" }, "t12 q");
+        painter.fitted(38.0, 37.0, w - 66.0, &sheet.label, "t13 b");
     });
 }
 
 fn key(scene: &mut Scene, item: &Rc<Item>, (y, w): (f64, f64)) {
-    scene.item(item, [EDGE + INSET, y, w, BOX_H, 8.0], "part", |pen| {
+    scene.item(item, [EDGE + INSET, y, w, BOX_H, 8.0], "part", |painter| {
         let changed = !item.state.note.is_empty();
-        pen.rect(0.0, 0.0, w, BOX_H, 8.0, if changed { "chg" } else { "trayf" });
+        painter.rect(0.0, 0.0, w, BOX_H, 8.0, if changed { "chg" } else { "trayf" });
         let value = item.facts.first().map_or("", |fact| fact.value.as_str());
-        pen.text(10.0, 22.0, fit(&item.label, w - 18.0, "t13 b mono"), "t13 b mono");
-        pen.text(10.0, 42.0, fit(value, w - 18.0, "t12 mono"), "t12 mono");
+        painter.text(10.0, 22.0, fit(&item.label, w - 18.0, "t13 b mono"), "t13 b mono");
+        painter.text(10.0, 42.0, fit(value, w - 18.0, "t12 mono"), "t12 mono");
         let ago = fit(&item.state.note, w - 74.0, "t12");
-        pen.words(10.0, 62.0, 4.0, &[(&item.state.word, "t12 time b"), (&ago, "t12 time")]);
+        painter.words(10.0, 62.0, 4.0, &[(&item.state.word, "t12 time b"), (&ago, "t12 time")]);
     });
     let show = fact(item, "read with");
     if !show.is_empty() {
@@ -125,16 +125,16 @@ fn key(scene: &mut Scene, item: &Rc<Item>, (y, w): (f64, f64)) {
 }
 
 fn pod_box(scene: &mut Scene, pod: &Rc<Item>, all: usize, [x, y, w, h]: [f64; 4]) {
-    scene.item(pod, [x, y, w, h, 28.0], "capsule", |pen| {
-        pen.rect(0.0, 0.0, w, h, 28.0, format!("pod p-{}", mark_name(pod.state.mark)));
-        pen.mark(pod.state.mark, 14.0, 11.0, 16.0);
-        pen.pod_name(36.0, 23.0, w - 50.0, &pod.label, false);
+    scene.item(pod, [x, y, w, h, 28.0], "capsule", |painter| {
+        painter.rect(0.0, 0.0, w, h, 28.0, format!("pod p-{}", mark_name(pod.state.mark)));
+        painter.mark(pod.state.mark, 14.0, 11.0, 16.0);
+        painter.pod_name(36.0, 23.0, w - 50.0, &pod.label, false);
         let (text, class) = match pod.state.mark {
             StatusIcon::CrashLoop => (pod.state.word.clone(), "t12 badt"),
             _ if all > 1 => (t!("shared-label-more", count = all - 1), "t12 q"),
             _ => (String::new(), "t12 q"),
         };
-        pen.text(18.0, 42.0, fit(&text, w - 28.0, "t12"), class);
+        painter.text(18.0, 42.0, fit(&text, w - 28.0, "t12"), class);
     });
 }
 
@@ -145,11 +145,11 @@ fn line(scene: &mut Scene, from: Option<(&Slot, usize)>, item: &Rc<Item>, row: u
     let (mid, lane) = (middle(row), (left + right) / 2.0);
     if item.state.mark == StatusIcon::Failed {
         let start = if from.is_some_and(|(_, at)| at != row) { lane } else { left };
-        scene.pen().across(start, right, mid, "edge gone");
-        return scene.pen().cross(lane, mid, 7.0);
+        scene.painter().across(start, right, mid, "edge gone");
+        return scene.painter().cross(lane, mid, 7.0);
     }
-    let Some((key, at)) = from else { return scene.pen().across(left, right, mid, "edge") };
-    let live = item.ties.first().is_none_or(|tie| tie.live);
+    let Some((key, at)) = from else { return scene.painter().across(left, right, mid, "edge") };
+    let live = item.edges.first().is_none_or(|tie| tie.live);
     let points = match at == row {
         true => vec![(left, mid), (right, mid)],
         false => vec![(lane, middle(at)), (lane, mid), (right, mid)],
@@ -159,21 +159,21 @@ fn line(scene: &mut Scene, from: Option<(&Slot, usize)>, item: &Rc<Item>, row: u
 
 /// Draws an environment variable or file of the Pod, with its value and status.
 fn consumer(scene: &mut Scene, item: &Rc<Item>, (x, y, w): (f64, f64, f64)) {
-    scene.item(item, [x, y, w, BOX_H, 8.0], "part", |pen| {
+    scene.item(item, [x, y, w, BOX_H, 8.0], "part", |painter| {
         let (ground, words) = match item.state.mark {
             StatusIcon::Failed => ("miss", "t12 b badt"),
             StatusIcon::NotReady => ("stale", "t12 b warnt"),
             StatusIcon::Ready => ("trayf", "t12 b okt"),
             _ => ("trayf", "t12 q"),
         };
-        pen.rect(0.0, 0.0, w, BOX_H, 8.0, ground);
+        painter.rect(0.0, 0.0, w, BOX_H, 8.0, ground);
         let asked = item.tags.first().map_or("", |tag| tag.value.as_str());
         let value = match fact(item, "value") {
             "" => asked,
             value => value,
         };
-        pen.text(10.0, 22.0, fit(&item.label, w - 18.0, "t12 b mono"), "t12 b mono");
-        pen.text(10.0, 42.0, fit(value, w - 18.0, "t12 mono"), "t12 mono");
-        pen.fitted(10.0, 62.0, w - 18.0, &item.state.word, words);
+        painter.text(10.0, 22.0, fit(&item.label, w - 18.0, "t12 b mono"), "t12 b mono");
+        painter.text(10.0, 42.0, fit(value, w - 18.0, "t12 mono"), "t12 mono");
+        painter.fitted(10.0, 62.0, w - 18.0, &item.state.word, words);
     });
 }

@@ -9,9 +9,9 @@ use super::super::daemonset::{self, daemon_pod, taint};
 use super::super::{NAME_GAP, word};
 use super::{EDGE, START, acts};
 use crate::board::{Board, Slot};
-use crate::pen::n;
+use crate::painter::n;
 use crate::scene::{Scene, Size};
-use crate::shapes::{CHIP_PITCH, PodLook};
+use crate::shapes::{CHIP_PITCH, PodStyle};
 use crate::text::{fit, lines};
 
 const HEAD_H: f64 = 44.0;
@@ -52,16 +52,16 @@ fn pod_w(w: f64) -> f64 {
 
 fn node(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, (y, w): (f64, f64)) {
     let h = ROW - 10.0;
-    scene.item(item, [LEFT, y, w, h, 8.0], "node", |pen| {
-        pen.tray(0.0, 0.0, w, h, LIP);
-        pen.mark(item.state.mark, 10.0, h - 19.0, 14.0);
-        pen.fitted(30.0, h - 7.5, w - 40.0, &item.label, "t13 b");
+    scene.item(item, [LEFT, y, w, h, 8.0], "node", |painter| {
+        painter.tray(0.0, 0.0, w, h, LIP);
+        painter.mark(item.state.mark, 10.0, h - 19.0, 14.0);
+        painter.fitted(30.0, h - 7.5, w - 40.0, &item.label, "t13 b");
         if daemon_pod(board, set, &item.key).is_none() {
             let slot_w = pod_w(w);
-            pen.slot(14.0, 7.0, slot_w, 34.0, t!("shared-label-no-pod"));
+            painter.slot(14.0, 7.0, slot_w, 34.0, t!("shared-label-no-pod"));
             let text = format!("{} {}", taint(item), item.state.note);
             for (i, line) in lines(&text, w - slot_w - 36.0, "t12", 2).into_iter().enumerate() {
-                pen.text(slot_w + 24.0, 20.5 + i as f64 * 15.0, line, "t12 q");
+                painter.text(slot_w + 24.0, 20.5 + i as f64 * 15.0, line, "t12 q");
             }
         }
     });
@@ -71,9 +71,9 @@ fn node(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, (y, w): (
 fn pods(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, (y, w): (f64, f64)) {
     let (ours, own_w) = (daemon_pod(board, set, &item.key).cloned(), pod_w(w));
     if let Some(pod) = &ours {
-        let look = PodLook { word: Some(word(pod)), tail: true, own: true, ..PodLook::default() };
-        scene.item(pod, [LEFT + 14.0, y + 3.0, own_w, 41.0, 20.5], "capsule", |pen| {
-            pen.pod(0.0, 0.0, own_w, 41.0, pod, look);
+        let look = PodStyle { word: Some(word(pod)), tail: true, own: true, ..PodStyle::default() };
+        scene.item(pod, [LEFT + 14.0, y + 3.0, own_w, 41.0, 20.5], "capsule", |painter| {
+            painter.pod(0.0, 0.0, own_w, 41.0, pod, look);
         });
     }
     let left = LEFT + own_w + 26.0;
@@ -86,7 +86,7 @@ fn pods(scene: &mut Scene, board: &Board, set: &Item, item: &Rc<Item>, (y, w): (
         }
         let x = left + (i % room) as f64 * CHIP_PITCH.0;
         let at = [x, y + 8.0 + (i / room) as f64 * CHIP_PITCH.1, 22.0, 14.0, 7.0];
-        scene.item(pod, at, "capsule dimmed", |pen| pen.chip(0.0, 0.0, pod.state.mark));
+        scene.item(pod, at, "capsule dimmed", |painter| painter.chip(0.0, 0.0, pod.state.mark));
     }
 }
 
@@ -108,17 +108,17 @@ fn connectors(scene: &mut Scene, board: &Board, set: &Rc<Item>, nodes: &[&Slot],
         }
     }
     d.push_str(&format!("V{}H{}Z", n(foot), n(l)));
-    scene.item(set, [l, START, w, HEAD_H, 4.0], "workload", |pen| {
-        pen.rect(0.0, 0.0, w, HEAD_H, 4.0, "hit");
+    scene.item(set, [l, START, w, HEAD_H, 4.0], "workload", |painter| {
+        painter.rect(0.0, 0.0, w, HEAD_H, 4.0, "hit");
     });
-    let pen = scene.pen();
-    pen.path(d, "comb");
-    pen.glyph("k-daemonset", l + 10.0, START + 10.0, 24.0);
+    let painter = scene.painter();
+    painter.path(d, "comb");
+    painter.glyph("k-daemonset", l + 10.0, START + 10.0, 24.0);
     let name = fit(&set.label, w - 140.0, "t13 b");
-    pen.words(l + 44.0, START + 19.0, NAME_GAP, &[("DaemonSet", "t13 b"), (&name, "t13 b")]);
+    painter.words(l + 44.0, START + 19.0, NAME_GAP, &[("DaemonSet", "t13 b"), (&name, "t13 b")]);
     let text = set.facts.first().map_or("", |fact| fact.value.as_str());
-    pen.fitted(l + 44.0, START + 35.0, w - 56.0, text, "t12 q");
+    painter.fitted(l + 44.0, START + 35.0, w - 56.0, text, "t12 q");
     for mid in locks {
-        pen.glyph("m-lock", LEFT - 16.0, mid - 8.0, 16.0);
+        painter.glyph("m-lock", LEFT - 16.0, mid - 8.0, 16.0);
     }
 }

@@ -9,7 +9,7 @@ use super::super::{NAME_GAP, fact, word};
 use super::{EDGE, START, acts, why};
 use crate::board::{Board, Slot};
 use crate::scene::{Scene, Size};
-use crate::shapes::{CHIP, CHIP_PITCH, PodLook};
+use crate::shapes::{CHIP, CHIP_PITCH, PodStyle};
 use crate::text::{fit, width_of};
 
 const ROWS_MAX: usize = 4;
@@ -61,12 +61,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let most = shown.iter().map(|seat| pods(seat)).max().unwrap_or(0);
     let grid = PodGrid::of(most, w - 36.0);
     let h = HEAD + shown.iter().map(|seat| grid.height(pods(seat)) + 8.0).sum::<f64>() + 4.0;
-    scene.item(&head, [EDGE, START, w, h, 6.0], "workload", |pen| {
-        pen.folder(0.0, 0.0, w, h, 172.0, "folder low");
-        pen.glyph("k-deployment", 9.0, 4.0, 20.0);
+    scene.item(&head, [EDGE, START, w, h, 6.0], "workload", |painter| {
+        painter.folder(0.0, 0.0, w, h, 172.0, "folder low");
+        painter.glyph("k-deployment", 9.0, 4.0, 20.0);
         let name = fit(&head.label, 62.0, "t13 b");
-        pen.words(35.0, 19.0, NAME_GAP, &[("Deployment", "t13 b"), (&name, "t13 b")]);
-        pen.fitted(
+        painter.words(35.0, 19.0, NAME_GAP, &[("Deployment", "t13 b"), (&name, "t13 b")]);
+        painter.fitted(
             186.0,
             19.0,
             w - 192.0,
@@ -82,7 +82,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
             } else {
                 format!("{}, {max}", t!("deployment-label-min-ready", count = least))
             };
-            pen.fitted(10.0, 45.0, w - 20.0, &text, "t12 b time");
+            painter.fitted(10.0, 45.0, w - 20.0, &text, "t12 b time");
         }
     });
     let mut y = START + HEAD;
@@ -112,10 +112,10 @@ fn revision(scene: &mut Scene, board: &Board, set: &Rc<Item>, at: (PodGrid, [f64
         (10.0 + col * grid.pitch.0, WORDS + row * grid.pitch.1)
     };
     let pod_w = grid.pitch.0 - 8.0;
-    scene.item(set, [x, y, w, h, 6.0], "workload", |pen| {
-        pen.folder(0.0, 0.0, w, h, 192.0, "folder");
-        pen.glyph("k-replicaset", 9.0, 4.0, 20.0);
-        pen.text(
+    scene.item(set, [x, y, w, h, 6.0], "workload", |painter| {
+        painter.folder(0.0, 0.0, w, h, 192.0, "folder");
+        painter.glyph("k-replicaset", 9.0, 4.0, 20.0);
+        painter.text(
             35.0,
             19.0,
             t!("deployment-label-replicaset", revision = fact(set, "revision")),
@@ -130,12 +130,12 @@ fn revision(scene: &mut Scene, board: &Board, set: &Rc<Item>, at: (PodGrid, [f64
             ),
         };
         let image = fit(fact(set, "image"), w - 34.0 - width_of(&text, "t12"), "t13 mono b");
-        pen.text(10.0, 50.0, image, "t13 mono b");
-        pen.text(w - 10.0, 50.0, text, "t12 q e");
+        painter.text(10.0, 50.0, image, "t13 mono b");
+        painter.text(w - 10.0, 50.0, text, "t12 q e");
         let free = |slot: &usize| !seats.iter().any(|seat| seat.slot == *slot);
         for slot in (0..slots).filter(free).filter(|_| !grid.chips && !seats.is_empty()) {
             let (px, py) = place(slot);
-            pen.slot(px, py, pod_w, 44.0, "");
+            painter.slot(px, py, pod_w, 44.0, "");
         }
     });
     for seat in seats {
@@ -143,13 +143,15 @@ fn revision(scene: &mut Scene, board: &Board, set: &Rc<Item>, at: (PodGrid, [f64
         if grid.chips {
             let chip = (CHIP.0 * ZOOM, CHIP.1 * ZOOM);
             let at = [x + px, y + py, chip.0, chip.1, chip.1 / 2.0];
-            scene.item(pod, at, "capsule", |pen| pen.chip_as(0.0, 0.0, chip, pod.state.mark));
+            scene.item(pod, at, "capsule", |painter| {
+                painter.chip_as(0.0, 0.0, chip, pod.state.mark)
+            });
             continue;
         }
         let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
-        let look = PodLook { word: Some(word(pod)), bad, tail: true, ..PodLook::default() };
-        scene.item(pod, [x + px, y + py, pod_w, 44.0, 22.0], "capsule", |pen| {
-            pen.pod(0.0, 0.0, pod_w, 44.0, pod, look);
+        let look = PodStyle { word: Some(word(pod)), bad, tail: true, ..PodStyle::default() };
+        scene.item(pod, [x + px, y + py, pod_w, 44.0, 22.0], "capsule", |painter| {
+            painter.pod(0.0, 0.0, pod_w, 44.0, pod, look);
         });
     }
 }

@@ -35,7 +35,7 @@ fn why(scene: &mut Scene, answer: &Answer, w: f64, y: f64) -> f64 {
     let wrapped = lines(&answer.why, w - 2.0 * EDGE, "t13", 3);
     let count = wrapped.len() as f64;
     for (i, line) in wrapped.into_iter().enumerate() {
-        scene.pen().text(EDGE, y + 14.0 + i as f64 * 18.0, line, "t13");
+        scene.painter().text(EDGE, y + 14.0 + i as f64 * 18.0, line, "t13");
     }
     y + 8.0 + count * 18.0
 }

@@ -11,7 +11,7 @@ use super::{EDGE, START, acts, why};
 use crate::board::{Board, Slot};
 use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
-use crate::shapes::{CHIP_PITCH, PodLook};
+use crate::shapes::{CHIP_PITCH, PodStyle};
 use crate::text::fit;
 
 const FOLDERS_MAX: usize = 4;
@@ -39,16 +39,16 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let heights: Vec<f64> = shown.iter().map(|seat| grid.height(board, &seat.item)).collect();
     let limits_y = folders + heights.iter().map(|h| h + 10.0).sum::<f64>().max(30.0) + 2.0;
     let foot = limits_y + 66.0;
-    scene.item(&namespace, [EDGE, START, w, foot - START, 4.0], "plotitem", |pen| {
-        pen.plot(0.0, 0.0, w, foot - START);
-        pen.glyph("k-namespace", 12.0, 9.0, 20.0);
-        pen.fitted(40.0, 25.0, w - 60.0, &namespace.label, "t15 b");
+    scene.item(&namespace, [EDGE, START, w, foot - START, 4.0], "plotitem", |painter| {
+        painter.plot(0.0, 0.0, w, foot - START);
+        painter.glyph("k-namespace", 12.0, 9.0, 20.0);
+        painter.fitted(40.0, 25.0, w - 60.0, &namespace.label, "t15 b");
     });
     object_counts(&mut scene, &things, (START + 38.0, w));
     let mut y = folders;
     let mut services = of(Kind::Service);
     for (seat, h) in shown.iter().zip(heights) {
-        let leads = |gate: &&Slot| gate.item.ties.iter().any(|tie| tie.to == seat.item.key);
+        let leads = |gate: &&Slot| gate.item.edges.iter().any(|tie| tie.to == seat.item.key);
         let gate = services.iter().position(leads).map(|at| services.remove(at));
         folder(&mut scene, board, &seat.item, (grid, [EDGE + 12.0, y, w - 24.0, h]));
         if let Some(gate) = gate {
@@ -65,7 +65,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
     services.iter().for_each(|gate| scene.stand_in(&gate.item.key, &namespace.key));
     if workloads.is_empty() {
-        scene.pen().text(EDGE + w / 2.0, folders + 18.0, t!("namespace-label-empty"), "t13 q m");
+        scene.painter().text(
+            EDGE + w / 2.0,
+            folders + 18.0,
+            t!("namespace-label-empty"),
+            "t13 q m",
+        );
     }
     quota_bars(&mut scene, &of(Kind::Quota), (EDGE + 12.0, limits_y, w - 24.0));
     let y = why(&mut scene, &board.answer, size.w, foot + 4.0);
@@ -107,11 +112,11 @@ impl PodGrid {
 
 fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, (grid, at): (PodGrid, [f64; 4])) {
     let [x, y, w, h] = at;
-    scene.item(item, [x, y, w, h, 6.0], "workload", |pen| {
+    scene.item(item, [x, y, w, h, 6.0], "workload", |painter| {
         let tab = (w * 0.56).min(190.0);
-        pen.folder(0.0, 0.0, w, h, tab, "folder clear");
-        pen.glyph(glyph_of(item.kind), 9.0, 4.0, 20.0);
-        pen.fitted(35.0, 19.0, tab - 44.0, &item.label, "t13 b");
+        painter.folder(0.0, 0.0, w, h, tab, "folder clear");
+        painter.glyph(glyph_of(item.kind), 9.0, 4.0, 20.0);
+        painter.fitted(35.0, 19.0, tab - 44.0, &item.label, "t13 b");
     });
     let slots = board.capacity(Some(&item.key), Kind::Pod);
     let chips = grid.chips(slots + rejected_pods(item).min(1));
@@ -127,11 +132,11 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, (grid, at): (PodGri
             scene.stand_in(&pod.key, &item.key);
         } else if chips {
             let at = [x + 10.0 + seat.slot as f64 * CHIP_PITCH.0, y + 42.0, 22.0, 14.0, 7.0];
-            scene.item(pod, at, "capsule", |pen| pen.chip(0.0, 0.0, pod.state.mark));
+            scene.item(pod, at, "capsule", |painter| painter.chip(0.0, 0.0, pod.state.mark));
         } else {
             let (px, py) = place(seat.slot);
-            scene.item(pod, [px, py, pod_w, 31.0, 15.5], "capsule", |pen| {
-                pen.pod(0.0, 0.0, pod_w, 31.0, pod, PodLook::default());
+            scene.item(pod, [px, py, pod_w, 31.0, 15.5], "capsule", |painter| {
+                painter.pod(0.0, 0.0, pod_w, 31.0, pod, PodStyle::default());
             });
         }
     }
@@ -140,9 +145,9 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, (grid, at): (PodGri
     }
     if rejected_pods(item) > 0 && !chips {
         let (px, py) = place(slots);
-        scene.pen().rect(px, py, pod_w, 31.0, 15.5, "bads");
-        scene.pen().rect(px, py, pod_w, 31.0, 15.5, "nope");
-        scene.pen().text(
+        scene.painter().rect(px, py, pod_w, 31.0, 15.5, "bads");
+        scene.painter().rect(px, py, pod_w, 31.0, 15.5, "nope");
+        scene.painter().text(
             px + pod_w / 2.0,
             py + 20.0,
             t!("namespace-label-rejected"),
@@ -154,9 +159,9 @@ fn folder(scene: &mut Scene, board: &Board, item: &Rc<Item>, (grid, at): (PodGri
 /// Draws a Service on the top edge of its workload's box, ending at x = `right`.
 fn service(scene: &mut Scene, item: &Rc<Item>, (right, y): (f64, f64)) {
     const W: f64 = 104.0;
-    scene.item(item, [right - W, y - 4.0, W, 30.0, 4.0], "service", |pen| {
-        pen.gate(0.0, 0.0, W, 22.0, 8.0, 8.0);
-        pen.text(W / 2.0, 17.0, fit(&item.label, W - 12.0, "t12 b"), "t12 b m");
+    scene.item(item, [right - W, y - 4.0, W, 30.0, 4.0], "service", |painter| {
+        painter.gate(0.0, 0.0, W, 22.0, 8.0, 8.0);
+        painter.text(W / 2.0, 17.0, fit(&item.label, W - 12.0, "t12 b"), "t12 b m");
     });
 }
 
@@ -165,10 +170,15 @@ fn object_counts(scene: &mut Scene, things: &[&Slot], (y, w): (f64, f64)) {
     let each = (w - 24.0) / 3.0;
     for (i, seat) in things.iter().enumerate() {
         let (item, at) = (&seat.item, ((i % 3) as f64 * each, (i / 3) as f64 * 30.0));
-        scene.item(item, [EDGE + 12.0 + at.0, y + at.1, each - 4.0, 26.0, 4.0], "part", |pen| {
-            pen.rect(0.0, 0.0, each - 4.0, 26.0, 4.0, "hit");
-            pen.glyph(glyph_of(item.kind), 0.0, 2.0, 22.0);
-            pen.fitted(28.0, 17.5, each - 34.0, &item.label, "t12");
-        });
+        scene.item(
+            item,
+            [EDGE + 12.0 + at.0, y + at.1, each - 4.0, 26.0, 4.0],
+            "part",
+            |painter| {
+                painter.rect(0.0, 0.0, each - 4.0, 26.0, 4.0, "hit");
+                painter.glyph(glyph_of(item.kind), 0.0, 2.0, 22.0);
+                painter.fitted(28.0, 17.5, each - 34.0, &item.label, "t12");
+            },
+        );
     }
 }

@@ -55,7 +55,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let stack = Stack { name, x, w: stack_w, floor: NODE_TOP + high, scale };
         let text = fit(fact(&node, &format!("allocatable {name}")), stack_w - 54.0, "t12");
         let base = stack.floor + 19.0;
-        scene.pen().words(x + 2.0, base, 6.0, &[(name, "t13 b"), (&text, "t12 q")]);
+        scene.painter().words(x + 2.0, base, 6.0, &[(name, "t13 b"), (&text, "t12 q")]);
         let mut top = stack.floor;
         for seat in &pods {
             top = block(&mut scene, &seat.item, stack, top);
@@ -69,7 +69,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
                     amount = fact(&node, &format!("free {name}"))
                 );
                 let free = fit(&free, stack_w - 8.0, "t15 b");
-                scene.pen().text(x + stack_w / 2.0, (NODE_TOP + top) / 2.0 + 5.0, free, "t15 b m");
+                scene.painter().text(
+                    x + stack_w / 2.0,
+                    (NODE_TOP + top) / 2.0 + 5.0,
+                    free,
+                    "t15 b m",
+                );
             }
             None => {}
         }
@@ -81,15 +86,15 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
 /// Draws the node's box, with its name and the legend along the bottom.
 fn tray(scene: &mut Scene, node: &Rc<Item>, w: f64, h: f64) {
-    scene.item(node, [EDGE, NODE_TOP, w, h, 8.0], "node", |pen| {
-        pen.tray(0.0, 0.0, w, h, LIP);
+    scene.item(node, [EDGE, NODE_TOP, w, h, 8.0], "node", |painter| {
+        painter.tray(0.0, 0.0, w, h, LIP);
         let base = h - LIP + 20.0;
-        pen.mark(node.state.mark, 14.0, base - 11.5, 14.0);
-        pen.fitted(36.0, base, w - 50.0, &node.label, "t13 b");
-        pen.rect(14.0, base + 9.0, 20.0, 10.0, 3.0, "card");
-        pen.text(40.0, base + 18.5, t!("node-resources-label-requested"), "t12");
-        pen.rect(110.0, base + 10.0, 20.0, 8.0, 3.0, "machf");
-        pen.text(136.0, base + 18.5, t!("node-resources-label-in-use"), "t12");
+        painter.mark(node.state.mark, 14.0, base - 11.5, 14.0);
+        painter.fitted(36.0, base, w - 50.0, &node.label, "t13 b");
+        painter.rect(14.0, base + 9.0, 20.0, 10.0, 3.0, "card");
+        painter.text(40.0, base + 18.5, t!("node-resources-label-requested"), "t12");
+        painter.rect(110.0, base + 10.0, 20.0, 8.0, 3.0, "machf");
+        painter.text(136.0, base + 18.5, t!("node-resources-label-in-use"), "t12");
     });
 }
 
@@ -101,9 +106,9 @@ fn block(scene: &mut Scene, item: &Rc<Item>, stack: Stack, foot: f64) -> f64 {
     let (request, used) = (number(gauge(name)), number(gauge(&format!("{name} in use"))));
     let h = (request * scale).max(5.0).min((foot - NODE_TOP).max(1.0));
     let killed = name == "Memory" && item.state.word == "OOMKilled";
-    let draw = |pen: &mut crate::Painter, ox: f64, oy: f64| {
+    let draw = |painter: &mut crate::Painter, ox: f64, oy: f64| {
         let corner = 10.0_f64.min(h / 2.0 - 1.0).max(0.0);
-        pen.rect(ox, oy, w, h - 2.0, corner, if killed { "card bad" } else { "pod" });
+        painter.rect(ox, oy, w, h - 2.0, corner, if killed { "card bad" } else { "pod" });
         if h < NAMED {
             return;
         }
@@ -112,25 +117,25 @@ fn block(scene: &mut Scene, item: &Rc<Item>, stack: Stack, foot: f64) -> f64 {
         let text = fit(text, w * 0.45, "t12");
         let short = item.label.split(" ·").next().unwrap_or_default();
         let room = w - 26.0 - width_of(&text, "t12") - if killed { 18.0 } else { 0.0 };
-        pen.fitted(ox + 10.0, base, room, short, "t13 b");
-        pen.text(ox + w - 10.0, base, text.clone(), "t12 q e");
+        painter.fitted(ox + 10.0, base, room, short, "t13 b");
+        painter.text(ox + w - 10.0, base, text.clone(), "t12 q e");
         if killed {
             let mark = ox + w - 28.0 - width_of(&text, "t12");
-            pen.mark(StatusIcon::Failed, mark, base - 11.0, 14.0);
+            painter.mark(StatusIcon::Failed, mark, base - 11.0, 14.0);
         }
         if h >= USED {
             let share = if request > 0.0 { (used / request).min(1.0) } else { 0.0 };
-            pen.rect(ox + 10.0, oy + h - 14.0, w - 20.0, 7.0, 3.0, "trayf");
+            painter.rect(ox + 10.0, oy + h - 14.0, w - 20.0, 7.0, 3.0, "trayf");
             if (w - 20.0) * share >= 3.0 {
-                pen.rect(ox + 10.0, oy + h - 14.0, (w - 20.0) * share, 7.0, 3.0, "machf");
+                painter.rect(ox + 10.0, oy + h - 14.0, (w - 20.0) * share, 7.0, 3.0, "machf");
             }
         }
     };
     if name == "CPU" {
-        scene.item(item, [x, foot - h, w, h, 10.0], "capsule", |pen| draw(pen, 0.0, 0.0));
+        scene.item(item, [x, foot - h, w, h, 10.0], "capsule", |painter| draw(painter, 0.0, 0.0));
     } else {
         // Both stacks show the same Pods, so only the CPU stack's blocks are selectable.
-        draw(scene.pen(), x, foot - h);
+        draw(scene.painter(), x, foot - h);
     }
     foot - h
 }
@@ -142,14 +147,19 @@ fn pending_pod(scene: &mut Scene, pod: &Rc<Item>, stack: Stack, foot: f64) {
     let (request, text) = gauge.map_or((0.0, ""), |g| (g.value as f64, g.text.as_str()));
     let top = (foot - request * scale).clamp(NODE_TOP - ABOVE + 22.0, NODE_TOP - 16.0);
     let h = (foot - top).max(46.0);
-    scene.item(pod, [x, top, w, h, 10.0], "capsule", |pen| {
-        pen.rect(0.0, 0.0, w, h, 10.0, format!("pod p-{}", mark_name(StatusIcon::Pending)));
-        pen.rect(0.0, 0.0, w, NODE_TOP - top, 10.0, "over");
+    scene.item(pod, [x, top, w, h, 10.0], "capsule", |painter| {
+        painter.rect(0.0, 0.0, w, h, 10.0, format!("pod p-{}", mark_name(StatusIcon::Pending)));
+        painter.rect(0.0, 0.0, w, NODE_TOP - top, 10.0, "over");
         let base = (NODE_TOP - top + h) / 2.0 + 5.0;
         let text = fit(&t!("node-resources-label-requests", amount = text), w * 0.55, "t12");
-        pen.fitted(10.0, base, w - 28.0 - width_of(&text, "t12"), &pod.label, "t13 b");
-        pen.text(w - 10.0, base, text, "t12 q e");
+        painter.fitted(10.0, base, w - 28.0 - width_of(&text, "t12"), &pod.label, "t13 b");
+        painter.text(w - 10.0, base, text, "t12 q e");
     });
-    scene.pen().across(EDGE, x + w + 10.0, NODE_TOP, "edge gone bad");
-    scene.pen().text(x + w / 2.0, top - 7.0, fit(fact(pod, "over"), w, "t12 b"), "t12 b badt m");
+    scene.painter().across(EDGE, x + w + 10.0, NODE_TOP, "edge gone bad");
+    scene.painter().text(
+        x + w / 2.0,
+        top - 7.0,
+        fit(fact(pod, "over"), w, "t12 b"),
+        "t12 b badt m",
+    );
 }

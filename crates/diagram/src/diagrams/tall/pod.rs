@@ -37,20 +37,20 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let w = size.w - 2.0 * EDGE;
     let shared_h = 56.0 + volumes.len().div_ceil(2) as f64 * 42.0;
     let h = HEAD + lanes_h + 40.0 + shared_h + 14.0;
-    scene.item(&pod, [EDGE, START, w, h, 28.0], "capsule", |pen| {
-        pen.rect(0.0, 0.0, w, h, 28.0, outline(&pod));
-        pen.fitted(INSET, 24.0, w * 0.5, &pod.label, "t15 b");
-        pen.fitted(INSET, 41.0, w * 0.5, fact(&pod, "placement"), "t12 q");
+    scene.item(&pod, [EDGE, START, w, h, 28.0], "capsule", |painter| {
+        painter.rect(0.0, 0.0, w, h, 28.0, outline(&pod));
+        painter.fitted(INSET, 24.0, w * 0.5, &pod.label, "t15 b");
+        painter.fitted(INSET, 41.0, w * 0.5, fact(&pod, "placement"), "t12 q");
         let word = fit(&pod.state.word, w * 0.4, "t12 b");
-        pen.mark(pod.state.mark, w - INSET - width_of(&word, "t12 b") - 20.0, 12.0, 15.0);
+        painter.mark(pod.state.mark, w - INSET - width_of(&word, "t12 b") - 20.0, 12.0, 15.0);
         let bad = matches!(pod.state.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
-        pen.text(w - INSET, 24.0, word, if bad { "t12 b badt e" } else { "t12 b e" });
+        painter.text(w - INSET, 24.0, word, if bad { "t12 b badt e" } else { "t12 b e" });
     });
     let top = START + HEAD;
     let foot = top + lanes_h + 4.0;
     let axis = Axis::of(&pod, EDGE + INSET, size.w - EDGE - INSET);
     if let Some(axis) = &axis {
-        ruler(scene.pen(), axis, top, foot);
+        ruler(scene.painter(), axis, top, foot);
     }
     let mut y = top;
     for item in shown {
@@ -61,7 +61,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         scene.stand_in(&item.key, &pod.key);
     }
     if let Some(axis) = &axis {
-        axis.now(scene.pen(), top, foot, t!("shared-label-now"));
+        axis.now(scene.painter(), top, foot, t!("shared-label-now"));
     }
     shared(&mut scene, &pod, &volumes, [EDGE + 8.0, foot + 36.0, w - 16.0, shared_h]);
     scene.h = acts(&mut scene, &board.answer, size.w, START + h + 4.0);
@@ -70,47 +70,47 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
 fn lane(scene: &mut Scene, item: &Rc<Item>, axis: Option<&Axis>, (y, w): (f64, f64)) {
     let x = EDGE + INSET;
-    scene.item(item, [x, y, w, LANE - 6.0, 4.0], "lane", |pen| {
-        pen.rect(0.0, 0.0, w, LANE - 6.0, 4.0, "hit");
+    scene.item(item, [x, y, w, LANE - 6.0, 4.0], "lane", |painter| {
+        painter.rect(0.0, 0.0, w, LANE - 6.0, 4.0, "hit");
         let name = fit(&item.label, w * 0.5, "t13 b");
-        pen.words(0.0, 14.0, 8.0, &[(&name, "t13 b"), (fact(item, "role"), "t12 q")]);
+        painter.words(0.0, 14.0, 8.0, &[(&name, "t13 b"), (fact(item, "role"), "t12 q")]);
         if let Some(axis) = axis {
-            runs(pen, axis, item, [x, 20.0, 26.0]);
+            runs(painter, axis, item, [x, 20.0, 26.0]);
         }
     });
     let probes = item.facts.iter().filter(|fact| fact.name.ends_with("Probe"));
     for (i, fact) in probes.enumerate() {
         let base = y + LANE + i as f64 * PROBE + 10.0;
-        scene.pen().words(x, base, 6.0, &[(&fact.name, "t12 b"), (&fact.value, "t12 q")]);
+        scene.painter().words(x, base, 6.0, &[(&fact.name, "t12 b"), (&fact.value, "t12 q")]);
         let Some(axis) = axis else { continue };
         for span in item.spans.iter().filter(|span| span.word == fact.name) {
-            answer(scene.pen(), axis.ends(span), base + 12.0, span.mark);
+            answer(scene.painter(), axis.ends(span), base + 12.0, span.mark);
         }
     }
 }
 
 /// Draws the Pod's IP address and the volumes that its containers can mount.
 fn shared(scene: &mut Scene, pod: &Item, volumes: &[&Slot], [x, y, w, h]: [f64; 4]) {
-    let pen = scene.pen();
-    pen.rect(x, y, w, h, 20.0, "trayf");
-    pen.text(x + 14.0, y + 20.0, t!("pod-label-shared"), "t12 b");
+    let painter = scene.painter();
+    painter.rect(x, y, w, h, 20.0, "trayf");
+    painter.text(x + 14.0, y + 20.0, t!("pod-label-shared"), "t12 b");
     let address = match fact(pod, "IP") {
         "" => t!("shared-label-no-ip-yet"),
         address => address,
     };
-    pen.text(x + 14.0, y + 42.0, fit(address, w - 28.0, "t15 b mono"), "t15 b mono");
+    painter.text(x + 14.0, y + 42.0, fit(address, w - 28.0, "t15 b mono"), "t15 b mono");
     let half = (w - 28.0) / 2.0;
     for (i, seat) in volumes.iter().enumerate() {
         let (item, room) = (&seat.item, half - 32.0);
         let at = (x + 14.0 + (i % 2) as f64 * half, y + 52.0 + (i / 2) as f64 * 42.0);
-        scene.item(item, [at.0, at.1, half - 4.0, 36.0, 4.0], "volume", |pen| {
-            pen.rect(0.0, 0.0, half - 4.0, 36.0, 4.0, "hit");
+        scene.item(item, [at.0, at.1, half - 4.0, 36.0, 4.0], "volume", |painter| {
+            painter.rect(0.0, 0.0, half - 4.0, 36.0, 4.0, "hit");
             match item.kind {
-                Kind::Volume => pen.drum(0.0, 3.0, 22.0, 30.0, 4.0, ""),
-                _ => pen.sheet(0.0, 3.0, 22.0, 30.0, 7.0),
+                Kind::Volume => painter.drum(0.0, 3.0, 22.0, 30.0, 4.0, ""),
+                _ => painter.sheet(0.0, 3.0, 22.0, 30.0, 7.0),
             }
-            pen.fitted(28.0, 15.0, room, &item.label, "t12 b");
-            pen.fitted(28.0, 31.0, room, &item.state.word, "t12 q");
+            painter.fitted(28.0, 15.0, room, &item.label, "t12 b");
+            painter.fitted(28.0, 31.0, room, &item.state.word, "t12 q");
         });
     }
 }

@@ -38,11 +38,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     for (i, tag) in first.item.tags.iter().enumerate() {
         let x = columns.left + i as f64 * pitch;
         let class = if tag.fit == Fit::Differs { "bads" } else { "trayf" };
-        let pen = scene.pen();
-        pen.rect(x + 2.0, FIRST, pitch - 4.0, slots * row, 4.0, class);
-        pen.text(x + pitch / 2.0, FIRST - 8.0, fit(&tag.key, pitch - 2.0, "t12 b"), "t12 b m");
+        let painter = scene.painter();
+        painter.rect(x + 2.0, FIRST, pitch - 4.0, slots * row, 4.0, class);
+        painter.text(x + pitch / 2.0, FIRST - 8.0, fit(&tag.key, pitch - 2.0, "t12 b"), "t12 b m");
     }
-    scene.pen().text(EDGE, FIRST - 8.0, t!("rbac-label-subject-and-role"), "t12 q");
+    scene.painter().text(EDGE, FIRST - 8.0, t!("rbac-label-subject-and-role"), "t12 q");
     for seat in &rows {
         binding(&mut scene, &seat.item, (FIRST + seat.slot as f64 * row, row), columns);
     }
@@ -52,9 +52,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
 /// Draws an example request and whether it is allowed or forbidden.
 fn example_request(scene: &mut Scene, first: &Item, w: f64) {
-    let pen = scene.pen();
-    pen.rect(EDGE, START, w, 56.0, 8.0, "card");
-    pen.glyph("k-client", EDGE + 10.0, START + 16.0, 24.0);
+    let painter = scene.painter();
+    painter.rect(EDGE, START, w, 56.0, 8.0, "card");
+    painter.glyph("k-client", EDGE + 10.0, START + 16.0, 24.0);
     let (text, says, class) = match fact(first, "denied request") {
         "" => {
             let text = t!(
@@ -66,39 +66,39 @@ fn example_request(scene: &mut Scene, first: &Item, w: f64) {
         }
         asked => (asked.to_owned(), "403 Forbidden", "t13 b badt"),
     };
-    pen.text(EDGE + 44.0, START + 23.0, fit(&text, w - 54.0, "t13 mono b"), "t13 mono b");
-    pen.text(EDGE + 44.0, START + 43.0, says, class);
+    painter.text(EDGE + 44.0, START + 23.0, fit(&text, w - 54.0, "t13 mono b"), "t13 mono b");
+    painter.text(EDGE + 44.0, START + 43.0, says, class);
 }
 
 fn binding(scene: &mut Scene, item: &Rc<Item>, (y, h): (f64, f64), columns: Columns) {
     let (w, mid) = (columns.left - EDGE - 6.0, h / 2.0);
-    scene.item(item, [EDGE, y + 2.0, w, h - 4.0, 4.0], "binding", |pen| {
-        pen.rect(0.0, 0.0, w, h - 4.0, 4.0, "hit");
+    scene.item(item, [EDGE, y + 2.0, w, h - 4.0, 4.0], "binding", |painter| {
+        painter.rect(0.0, 0.0, w, h - 4.0, 4.0, "hit");
         let person = if fact(item, "kind") == "ServiceAccount" { "k-account" } else { "k-client" };
-        pen.glyph(person, 0.0, mid - 22.0, 20.0);
-        pen.fitted(26.0, mid - 7.0, w - 28.0, fact(item, "subject"), "t13 b");
-        pen.glyph("k-role", 0.0, mid - 1.0, 20.0);
-        pen.fitted(26.0, mid + 13.5, w - 28.0, fact(item, "role"), "t12");
+        painter.glyph(person, 0.0, mid - 22.0, 20.0);
+        painter.fitted(26.0, mid - 7.0, w - 28.0, fact(item, "subject"), "t13 b");
+        painter.glyph("k-role", 0.0, mid - 1.0, 20.0);
+        painter.fitted(26.0, mid + 13.5, w - 28.0, fact(item, "role"), "t12");
     });
     let cell_w = columns.pitch - 8.0;
     for (i, tag) in item.tags.iter().enumerate() {
         let (x, top) = (columns.left + i as f64 * columns.pitch + 4.0, y + mid - 13.0);
         let strong = tag.value == "delete" || tag.value == "write";
         let label = access_label(&tag.value);
-        let (ground, ink) = match (tag.fit, strong) {
+        let (ground, shapes) = match (tag.fit, strong) {
             (Fit::Plain, _) => continue,
             (Fit::Differs, _) => ("nope", ""),
             (Fit::Fits, true) => ("machine", "t12 b m inv"),
             (Fit::Fits, false) => ("seat", "t12 m"),
         };
-        let pen = scene.pen();
-        pen.rect(x, top, cell_w, 26.0, 4.0, ground);
+        let painter = scene.painter();
+        painter.rect(x, top, cell_w, 26.0, 4.0, ground);
         if tag.fit == Fit::Differs {
-            pen.cross(x + cell_w / 2.0, top + 13.0, 6.0);
-        } else if width_of(&label, ink) <= cell_w {
-            pen.text(x + cell_w / 2.0, top + 17.5, label, ink);
+            painter.cross(x + cell_w / 2.0, top + 13.0, 6.0);
+        } else if width_of(&label, shapes) <= cell_w {
+            painter.text(x + cell_w / 2.0, top + 17.5, label, shapes);
         } else {
-            pen.mark(StatusIcon::Succeeded, x + cell_w / 2.0 - 7.0, top + 6.0, 14.0);
+            painter.mark(StatusIcon::Succeeded, x + cell_w / 2.0 - 7.0, top + 6.0, 14.0);
         }
     }
 }

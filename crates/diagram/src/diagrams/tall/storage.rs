@@ -11,7 +11,7 @@ use super::{EDGE, START, acts};
 use crate::board::{Board, Slot};
 use crate::marks::mark_name;
 use crate::scene::{Scene, Size};
-use crate::shapes::PodLook;
+use crate::shapes::PodStyle;
 use crate::text::{fit, lines};
 
 const ROW: (f64, f64) = (108.0, 128.0);
@@ -67,45 +67,45 @@ fn claim(scene: &mut Scene, board: &Board, item: &Rc<Item>, at: Row) {
     let Row { y, h, pod: pod_w, claim: (x, w) } = at;
     let pod = board.children(Some(&item.key), Kind::Pod).next();
     let line = if pod.is_some() { "edge" } else { "edge gone" };
-    scene.pen().across(EDGE + pod_w, x, y + 20.0, line);
+    scene.painter().across(EDGE + pod_w, x, y + 20.0, line);
     match pod {
         Some(seat) => {
-            scene.item(&seat.item, [EDGE, y + 2.0, pod_w, 36.0, 18.0], "capsule", |pen| {
-                pen.pod(0.0, 0.0, pod_w, 36.0, &seat.item, PodLook::default());
+            scene.item(&seat.item, [EDGE, y + 2.0, pod_w, 36.0, 18.0], "capsule", |painter| {
+                painter.pod(0.0, 0.0, pod_w, 36.0, &seat.item, PodStyle::default());
             });
         }
-        None => scene.pen().slot(EDGE, y + 2.0, pod_w, 36.0, t!("storage-label-no-pod")),
+        None => scene.painter().slot(EDGE, y + 2.0, pod_w, 36.0, t!("storage-label-no-pod")),
     }
     let disk = board.children(Some(&item.key), Kind::Volume).next();
     let open = disk.is_none();
-    scene.item(item, [x, y, w, 40.0, 5.0], "claim", |pen| {
-        pen.socket(0.0, 0.0, w, 40.0, 14.0, if open { "open" } else { "" });
+    scene.item(item, [x, y, w, 40.0, 5.0], "claim", |painter| {
+        painter.socket(0.0, 0.0, w, 40.0, 14.0, if open { "open" } else { "" });
         let (bold, quiet) =
             if open { ("t13 b m", "t12 m q") } else { ("t13 b m inv", "t12 m invq") };
         let mode = item.tags.first().map_or("", |tag| tag.value.as_str());
         let request = item.facts.first().map_or("", |fact| fact.value.as_str());
-        pen.text(w / 2.0, 17.0, fit(&item.label, w - 12.0, "t13 b"), bold);
-        pen.text(w / 2.0, 33.0, fit(&format!("{request}, {mode}"), w - 12.0, "t12"), quiet);
+        painter.text(w / 2.0, 17.0, fit(&item.label, w - 12.0, "t13 b"), bold);
+        painter.text(w / 2.0, 33.0, fit(&format!("{request}, {mode}"), w - 12.0, "t12"), quiet);
     });
     if let Some(seat) = disk {
         return drum(scene, &seat.item, [x + 14.0, y + 44.0, w - 28.0, h - 56.0]);
     }
-    let (pen, bad) = (scene.pen(), item.state.mark == StatusIcon::Failed);
-    pen.glyph(format!("m-{}", mark_name(item.state.mark)), EDGE, y + 48.0, 16.0);
+    let (painter, bad) = (scene.painter(), item.state.mark == StatusIcon::Failed);
+    painter.glyph(format!("m-{}", mark_name(item.state.mark)), EDGE, y + 48.0, 16.0);
     let word = fit(&item.state.word, pod_w - 24.0, "t13 b");
-    pen.text(EDGE + 22.0, y + 61.0, word, if bad { "t13 b badt" } else { "t13 b" });
+    painter.text(EDGE + 22.0, y + 61.0, word, if bad { "t13 b badt" } else { "t13 b" });
     for (i, line) in lines(&item.state.note, w - 32.0, "t12", 3).into_iter().enumerate() {
-        pen.text(x + 16.0, y + 61.0 + i as f64 * 15.0, line, "t12 q");
+        painter.text(x + 16.0, y + 61.0 + i as f64 * 15.0, line, "t12 q");
     }
 }
 
 fn drum(scene: &mut Scene, item: &Rc<Item>, [x, y, w, h]: [f64; 4]) {
     let free = matches!(item.state.word.as_str(), "Available" | "");
-    scene.item(item, [x, y, w, h, 8.0], "volume", |pen| {
-        pen.drum(0.0, 0.0, w, h, 7.0, if free { "" } else { "old" });
-        pen.pins(w / 2.0, 7.0, pins(item), "pin");
+    scene.item(item, [x, y, w, h, 8.0], "volume", |painter| {
+        painter.drum(0.0, 0.0, w, h, 7.0, if free { "" } else { "old" });
+        painter.pins(w / 2.0, 7.0, pins(item), "pin");
         let size = item.gauges.first().map_or("", |gauge| gauge.text.as_str());
-        pen.text(w / 2.0, h / 2.0 + 10.0, fit(size, w - 8.0, "t15 b"), "t15 b m");
+        painter.text(w / 2.0, h / 2.0 + 10.0, fit(size, w - 8.0, "t15 b"), "t15 b m");
     });
 }
 
@@ -118,10 +118,10 @@ fn unbound_volume(scene: &mut Scene, item: &Rc<Item>, at: Row) {
     } else {
         t!("storage-label-claim-deleted")
     };
-    let pen = scene.pen();
-    pen.text(EDGE, y + 40.0, text, "t12 q");
-    pen.text(EDGE, y + 58.0, fit(&item.state.word, pod + 16.0, "t13 b"), "t13 b");
-    pen.text(EDGE, y + 74.0, fit(&item.state.note, pod + 16.0, "t12"), "t12 q");
+    let painter = scene.painter();
+    painter.text(EDGE, y + 40.0, text, "t12 q");
+    painter.text(EDGE, y + 58.0, fit(&item.state.word, pod + 16.0, "t13 b"), "t13 b");
+    painter.text(EDGE, y + 74.0, fit(&item.state.note, pod + 16.0, "t12"), "t12 q");
 }
 
 /// Explains Pods, PVCs and PVs in three steps, for a cluster that has no PVCs. Returns the bottom
@@ -132,12 +132,12 @@ fn empty_state(scene: &mut Scene, w: f64) -> f64 {
         (t!("storage-label-step-2"), t!("storage-label-step-2-detail")),
         (t!("storage-label-step-3"), t!("storage-label-step-3-detail")),
     ];
-    let pen = scene.pen();
+    let painter = scene.painter();
     for (i, (head, more)) in steps.into_iter().enumerate() {
         let y = START + 20.0 + i as f64 * 52.0;
-        pen.door(EDGE + 12.0, y, i + 1);
-        pen.text(EDGE + 36.0, y, head, "t15 b");
-        pen.text(EDGE + 36.0, y + 18.0, fit(more, w - 2.0 * EDGE - 36.0, "t13"), "t13 q");
+        painter.door(EDGE + 12.0, y, i + 1);
+        painter.text(EDGE + 36.0, y, head, "t15 b");
+        painter.text(EDGE + 36.0, y + 18.0, fit(more, w - 2.0 * EDGE - 36.0, "t13"), "t13 q");
     }
     START + 166.0
 }
@@ -148,8 +148,8 @@ fn kinds(scene: &mut Scene, board: &Board, (y, w): (f64, f64)) -> f64 {
     const H: f64 = 50.0;
     let classes: Vec<&Slot> = board.children(None, Kind::StorageClass).collect();
     let Some(first) = classes.first() else {
-        scene.pen().rect(EDGE, y, w, 32.0, 8.0, "trayf");
-        scene.pen().text(EDGE + 12.0, y + 20.5, t!("storage-label-no-class"), "t13 q");
+        scene.painter().rect(EDGE, y, w, 32.0, 8.0, "trayf");
+        scene.painter().text(EDGE + 12.0, y + 20.5, t!("storage-label-no-class"), "t13 q");
         return y + 40.0;
     };
     for (i, seat) in classes.iter().enumerate() {
@@ -158,17 +158,17 @@ fn kinds(scene: &mut Scene, board: &Board, (y, w): (f64, f64)) -> f64 {
             scene.stand_in(&item.key, &first.item.key);
             continue;
         }
-        scene.item(item, [EDGE, y + i as f64 * (H + 8.0), w, H, 8.0], "class", |pen| {
-            pen.rect(0.0, 0.0, w, H, 8.0, "trayf");
-            pen.glyph("k-class", 10.0, 13.0, 24.0);
+        scene.item(item, [EDGE, y + i as f64 * (H + 8.0), w, H, 8.0], "class", |painter| {
+            painter.rect(0.0, 0.0, w, H, 8.0, "trayf");
+            painter.glyph("k-class", 10.0, 13.0, 24.0);
             let name = fit(&item.label, w - 150.0, "t13 b");
-            pen.words(44.0, 21.0, 3.6, &[("StorageClass", "t13 b"), (&name, "t13 b")]);
+            painter.words(44.0, 21.0, 3.6, &[("StorageClass", "t13 b"), (&name, "t13 b")]);
             let text = format!(
                 "{}, reclaimPolicy: {}",
                 fact(item, "volumeBindingMode"),
                 fact(item, "reclaimPolicy")
             );
-            pen.fitted(44.0, 38.0, w - 52.0, &text, "t12 q");
+            painter.fitted(44.0, 38.0, w - 52.0, &text, "t12 q");
         });
     }
     y + classes.len().min(SHOWN_MAX) as f64 * (H + 8.0)

@@ -19,7 +19,7 @@ fn reach(groups: usize, policies: usize, bad: bool) -> Vec<Op> {
             let chosen = bad && from.key.ends_with("-0") && n == 1;
             let mark = if chosen { StatusIcon::Failed } else { StatusIcon::Ready };
             let state = State { mark, word: "port 80, 8080 only".into(), note: String::new() };
-            let ties = vec![Edge { to: to.key.clone(), word: String::new(), live: !chosen }];
+            let edges = vec![Edge { to: to.key.clone(), word: String::new(), live: !chosen }];
             let long = "neither default-deny nor a-policy-with-a-long-name lets it out to anybody";
             let fact = |name: &str, value: &str| Fact {
                 name: name.into(),
@@ -32,7 +32,7 @@ fn reach(groups: usize, policies: usize, bad: bool) -> Vec<Op> {
                 fact("ingress reason", long),
                 fact("allowed ports", "80, 8080"),
             ];
-            ops.push(up(Item { state, ties, facts, ..item(&key, Kind::Cell, Some(&from.key)) }));
+            ops.push(up(Item { state, edges, facts, ..item(&key, Kind::Cell, Some(&from.key)) }));
         }
     }
     let policy = |n| item(&format!("networkpolicy/default/p{n}"), Kind::Object, None);

@@ -9,7 +9,7 @@ use api::core::v1::{Node, Pod};
 use api::object::Key;
 use base::{BTreeMap, Instant};
 use i18n::t;
-use protocol::{Colour, Count, Grid, GridBlock, GridOptions, Grouping, StatusIcon};
+use protocol::{ColorBy, Count, Grid, GridBlock, GridOptions, Grouping, StatusIcon};
 
 use super::census::PodStats;
 use crate::diagrams::DiagramContext;
@@ -61,18 +61,18 @@ struct Entry<'a> {
 type Groups<'a> = Vec<(String, Vec<Entry<'a>>)>;
 
 /// Builds the grid and its counts with the selected options.
-pub fn grid(look: &DiagramContext<'_>, census: &PodStats) -> (Grid, Tally) {
-    let (info, groups) = match look.sight.group {
-        Grouping::Zone => (Node::INFO, nodes(look, census)),
-        Grouping::Owner | Grouping::Namespace => (Pod::INFO, pods(look, census)),
+pub fn grid(cx: &DiagramContext<'_>, census: &PodStats) -> (Grid, Tally) {
+    let (info, groups) = match cx.grid_options.group {
+        Grouping::Zone => (Node::INFO, nodes(cx, census)),
+        Grouping::Owner | Grouping::Namespace => (Pod::INFO, pods(cx, census)),
     };
     let tally = tally(&groups);
     let each = tally.all.div_ceil(CELLS_MAX).max(1);
-    let note = match look.sight.group {
+    let note = match cx.grid_options.group {
         Grouping::Zone => t!("grid-cell-nodes", each),
         _ => t!("grid-cell-pods", each),
     };
-    let mut grid = Grid { blocks: Vec::new(), shades: shades(look.sight), note };
+    let mut grid = Grid { blocks: Vec::new(), shades: shades(cx.grid_options), note };
     for (group, things) in largest(groups) {
         things.iter().for_each(|thing| grid.shades[thing.shade].number += 1);
         for (number, block) in (1..).zip(things.chunks(BLOCK * each)) {
@@ -90,23 +90,23 @@ pub fn grid(look: &DiagramContext<'_>, census: &PodStats) -> (Grid, Tally) {
     (grid, tally)
 }
 
-fn nodes<'a>(look: &DiagramContext<'a>, census: &PodStats) -> Groups<'a> {
+fn nodes<'a>(cx: &DiagramContext<'a>, census: &PodStats) -> Groups<'a> {
     let mut zones: BTreeMap<&str, Vec<Entry>> = BTreeMap::new();
-    for (key, node) in look.world.all::<Node>() {
+    for (key, node) in cx.world.all::<Node>() {
         let (load, has) = (census.load(&key.name), &node.status.allocatable);
-        let down = is_down(&node_state(node, look.world.infra.machine(&key.name).powered));
+        let down = is_down(&node_state(node, cx.world.infra.machine(&key.name).powered));
         let full = |asked: i128, has: u64| {
             step((100 * asked / i128::from(has.max(1))).min(100) as u64, SHARES)
         };
-        let shade = match look.sight.colour {
-            Colour::Status if down => 3,
-            Colour::Status if load.failing > 0 => 2,
-            Colour::Status => usize::from(load.moving > 0),
-            Colour::Age => {
-                age_shade(look.now, node.metadata.creation_timestamp.map(|at| at.instant()))
+        let shade = match cx.grid_options.colour {
+            ColorBy::Status if down => 3,
+            ColorBy::Status if load.failing > 0 => 2,
+            ColorBy::Status => usize::from(load.moving > 0),
+            ColorBy::Age => {
+                age_shade(cx.now, node.metadata.creation_timestamp.map(|at| at.instant()))
             }
-            Colour::Cpu => full(load.asks[0], has.get("cpu").map_or(0, milli)),
-            Colour::Memory => full(load.asks[1], has.get("memory").map_or(0, bytes)),
+            ColorBy::Cpu => full(load.asks[0], has.get("cpu").map_or(0, milli)),
+            ColorBy::Memory => full(load.asks[1], has.get("memory").map_or(0, bytes)),
         };
         let zone = node.metadata.labels.get(ZONE).map_or("", |zone| zone.as_str());
         zones.entry(zone).or_default().push(Entry {
@@ -127,7 +127,7 @@ fn nodes<'a>(look: &DiagramContext<'a>, census: &PodStats) -> Groups<'a> {
     groups
 }
 
-fn pods<'a>(look: &DiagramContext<'_>, census: &'a PodStats) -> Groups<'a> {
+fn pods<'a>(cx: &DiagramContext<'_>, census: &'a PodStats) -> Groups<'a> {
     let mut groups: BTreeMap<(&str, &str), Vec<Entry>> = BTreeMap::new();
     for (key, pod) in &census.pods {
         let trouble = match pod.mark {
@@ -136,13 +136,13 @@ fn pods<'a>(look: &DiagramContext<'_>, census: &'a PodStats) -> Groups<'a> {
             StatusIcon::Pending | StatusIcon::NotReady => 2,
             _ => 3,
         };
-        let shade = match look.sight.colour {
-            Colour::Status => trouble,
-            Colour::Age => age_shade(look.now, pod.born),
-            Colour::Cpu => step(pod.asks[0], REQUESTS[0]),
-            Colour::Memory => step(pod.asks[1], REQUESTS[1]),
+        let shade = match cx.grid_options.colour {
+            ColorBy::Status => trouble,
+            ColorBy::Age => age_shade(cx.now, pod.born),
+            ColorBy::Cpu => step(pod.asks[0], REQUESTS[0]),
+            ColorBy::Memory => step(pod.asks[1], REQUESTS[1]),
         };
-        let owner = if look.sight.group == Grouping::Owner { pod.owner.as_str() } else { "" };
+        let owner = if cx.grid_options.group == Grouping::Owner { pod.owner.as_str() } else { "" };
         groups.entry((&key.namespace, owner)).or_default().push(Entry { key, shade, trouble });
     }
     let mut namesakes: BTreeMap<&str, usize> = BTreeMap::new();
@@ -167,19 +167,19 @@ fn age_shade(now: Instant, born: Option<Instant>) -> usize {
 /// Returns the legend, with all counts at 0.
 fn shades(GridOptions { colour, group }: GridOptions) -> Vec<Count> {
     let words = match (colour, group == Grouping::Zone) {
-        (Colour::Status, true) => [
+        (ColorBy::Status, true) => [
             t!("grid-ready"),
             t!("grid-with-changing-pods"),
             t!("grid-with-failing-pods"),
             t!("grid-down"),
         ],
-        (Colour::Status, false) => [
+        (ColorBy::Status, false) => [
             t!("grid-ready-or-completed"),
             t!("grid-changing"),
             t!("grid-not-ready"),
             t!("grid-failing"),
         ],
-        (Colour::Age, _) => [
+        (ColorBy::Age, _) => [
             t!("grid-older"),
             t!("grid-under-hour"),
             t!("grid-under-ten-minutes"),
@@ -191,20 +191,20 @@ fn shades(GridOptions { colour, group }: GridOptions) -> Vec<Count> {
             t!("grid-under-most"),
             t!("grid-most-requested"),
         ],
-        (Colour::Cpu, false) => [
+        (ColorBy::Cpu, false) => [
             t!("grid-no-request"),
             t!("grid-cpu-small"),
             t!("grid-cpu-medium"),
             t!("grid-cpu-large"),
         ],
-        (Colour::Memory, false) => [
+        (ColorBy::Memory, false) => [
             t!("grid-no-request"),
             t!("grid-memory-small"),
             t!("grid-memory-medium"),
             t!("grid-memory-large"),
         ],
     };
-    let marks = if colour == Colour::Status { MARKS } else { [StatusIcon::Plain; 4] };
+    let marks = if colour == ColorBy::Status { MARKS } else { [StatusIcon::Plain; 4] };
     words
         .into_iter()
         .zip(marks)

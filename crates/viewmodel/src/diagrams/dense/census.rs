@@ -8,7 +8,7 @@ use protocol::StatusIcon;
 use crate::diagrams::Subject;
 use crate::diagrams::node_resources::{bytes, milli};
 use crate::status::pod_state;
-use crate::world::{Touched, World};
+use crate::world::{ChangedObject, World};
 
 /// A record of every Pod, and the totals for each node.
 #[derive(Default)]
@@ -52,7 +52,7 @@ pub struct Load {
 
 impl PodStats {
     /// Marks a changed Pod for the next update.
-    pub fn touched(&mut self, touched: &Touched) {
+    pub fn touched(&mut self, touched: &ChangedObject) {
         if let Some(changed) = self.changed.as_mut().filter(|_| touched.kind == "Pod") {
             changed.insert(touched.key.clone());
         }

@@ -29,23 +29,23 @@ pub struct CertificateStatus {
 }
 
 /// Returns the certificate status of each TLS host.
-pub fn all(look: &DiagramContext<'_>, routing: &Routing) -> Vec<CertificateStatus> {
+pub fn all(cx: &DiagramContext<'_>, routing: &Routing) -> Vec<CertificateStatus> {
     let mut found: Vec<CertificateStatus> = Vec::new();
     for one in &routing.tls_hosts {
         if found.len() < SHOWN_MAX && !found.iter().any(|known| known.host == one.host) {
-            found.push(shown(look, &routing.namespace, one));
+            found.push(shown(cx, &routing.namespace, one));
         }
     }
     found
 }
 
 fn shown(
-    look: &DiagramContext<'_>,
+    cx: &DiagramContext<'_>,
     namespace: &Str,
     TlsHost { host, secret, text: named }: &TlsHost,
 ) -> CertificateStatus {
     let key = Key::new(namespace.clone(), secret.clone());
-    let certificate = look.facts.certificate(&key);
+    let certificate = cx.facts.certificate(&key);
     let asked = match certificate.as_ref().and_then(|certificate| certificate.names.first()) {
         // A listener without a hostname accepts any name on its certificate.
         Some(name) if host.is_empty() => name.to_string(),
@@ -53,8 +53,8 @@ fn shown(
     };
     let asked = asked.replacen('*', "www", usize::from(asked.starts_with('*')));
     let (listener_host, host) = (host.clone(), host_label(host));
-    let days = certificate.as_ref().map(|certificate| whole_days(certificate.not_after - look.now));
-    let exists = look.world.object("Secret", &key).is_some();
+    let days = certificate.as_ref().map(|certificate| whole_days(certificate.not_after - cx.now));
+    let exists = cx.world.object("Secret", &key).is_some();
     let wrong = match &certificate {
         None if !exists => Some((
             t!("ingress-view-no-secret", secret),
@@ -65,8 +65,8 @@ fn shown(
             Some((t!("ingress-view-empty-secret", secret), text))
         }
         Some(certificate) => certificate
-            .fault(&asked, look.now, true)
-            .map(|fault| describe_error(host, certificate, &fault, look.now)),
+            .fault(&asked, cx.now, true)
+            .map(|fault| describe_error(host, certificate, &fault, cx.now)),
     };
     let state = match &wrong {
         Some((word, _)) => state(StatusIcon::Failed, word.as_str()),
@@ -82,7 +82,7 @@ fn shown(
             let line = format!("kubectl describe secret {secret}{}", in_namespace(&key.namespace));
             help(t!("ingress-view-describe-secret"), line)
         };
-        let fix = valid_secret(look, &key, &asked).map(|other| {
+        let fix = valid_secret(cx, &key, &asked).map(|other| {
             named.put(t!("ingress-view-use-secret", name = other), "", &format!("\"{other}\""))
         });
         let help = fix.or_else(|| exists.then(look_at)).into_iter().collect();
@@ -124,13 +124,13 @@ fn whole_days(time: Duration) -> i64 {
 }
 
 /// Returns another Secret in the namespace whose certificate is valid for `host`.
-fn valid_secret(look: &DiagramContext<'_>, not: &Key, host: &str) -> Option<Str> {
+fn valid_secret(cx: &DiagramContext<'_>, not: &Key, host: &str) -> Option<Str> {
     const SCANNED_MAX: usize = 200;
-    let all = look.world.within::<Secret>(&not.namespace).take(SCANNED_MAX);
+    let all = cx.world.within::<Secret>(&not.namespace).take(SCANNED_MAX);
     let tls = all.filter(|(key, secret)| *key != not && secret.type_ == "kubernetes.io/tls");
     let fits = |key: &Key| {
-        let certificate = look.facts.certificate(key);
-        certificate.is_some_and(|certificate| certificate.fault(host, look.now, true).is_none())
+        let certificate = cx.facts.certificate(key);
+        certificate.is_some_and(|certificate| certificate.fault(host, cx.now, true).is_none())
     };
     tls.map(|(key, _)| key).find(|key| fits(key)).map(|key| key.name.clone())
 }

@@ -36,8 +36,8 @@ fn refusal(of: &Json) -> Option<Str> {
 }
 
 /// Converts a Gateway and its attached HTTPRoutes to the shared routing model.
-pub fn routing(look: &DiagramContext<'_>, gateway: &Object) -> Routing {
-    let key = &look.about.key;
+pub fn routing(cx: &DiagramContext<'_>, gateway: &Object) -> Routing {
+    let key = &cx.about.key;
     let (spec, status) = (field(gateway, "spec"), field(gateway, "status"));
     let class = text(spec, "gatewayClassName");
     let mut head = of_object(gateway.resource(), key);
@@ -54,11 +54,11 @@ pub fn routing(look: &DiagramContext<'_>, gateway: &Object) -> Routing {
         })
     });
     Routing {
-        unserved_reason: unserved_reason(look.world, key, &class, status, entry_point.is_some()),
+        unserved_reason: unserved_reason(cx.world, key, &class, status, entry_point.is_some()),
         head,
         namespace: key.namespace.clone(),
         entry_point,
-        path_rules: path_rules(look.world, key),
+        path_rules: path_rules(cx.world, key),
         tls_hosts: tls_hosts.collect(),
         default: None,
     }

@@ -76,7 +76,7 @@ fn last(trace: &Trace) -> Option<(&Place, bool)> {
 }
 
 /// Interprets the trace of a probe request, and suggests fixes if it failed.
-pub fn probe_result(look: &DiagramContext<'_>, path_rule: &PathRule, trace: &Trace) -> ProbeResult {
+pub fn probe_result(cx: &DiagramContext<'_>, path_rule: &PathRule, trace: &Trace) -> ProbeResult {
     let Some(http) = trace.http() else {
         let (word, why) = (trace.outcome.to_string(), t!("ingress-view-controller-down").into());
         return ProbeResult { mark: StatusIcon::Failed, word, why, help: Vec::new() };
@@ -84,9 +84,9 @@ pub fn probe_result(look: &DiagramContext<'_>, path_rule: &PathRule, trace: &Tra
     let arrivals = trace.hops.iter().filter(|hop| matches!(hop.what, What::Arrive { .. })).count();
     let (why, help) = match http.status {
         ..400 => (String::new(), Vec::new()),
-        _ if arrivals < 2 && !denied(trace) => by_controller(look, path_rule),
+        _ if arrivals < 2 && !denied(trace) => by_controller(cx, path_rule),
         502..=504 if last(trace).is_some_and(|(_, listening)| !listening) => {
-            refused(look, path_rule, trace)
+            refused(cx, path_rule, trace)
         }
         502..=504 => match trace.hops.iter().find_map(|hop| match &hop.what {
             What::Denied { by, .. } => Some(by),
@@ -95,7 +95,7 @@ pub fn probe_result(look: &DiagramContext<'_>, path_rule: &PathRule, trace: &Tra
             Some(by) => (t!("ingress-view-denied", policy = by), Vec::new()),
             None => (t!("ingress-view-timeout").into(), Vec::new()),
         },
-        404 if &*path_rule.path != "/" => no_page(look, path_rule),
+        404 if &*path_rule.path != "/" => no_page(cx, path_rule),
         _ => (t!("ingress-view-backend-status").into(), Vec::new()),
     };
     let mark = if http.status < 400 { StatusIcon::Ready } else { StatusIcon::Failed };
@@ -107,7 +107,7 @@ fn denied(trace: &Trace) -> bool {
 }
 
 /// Explains an error that the controller returned itself, because it had no backend to forward to.
-fn by_controller(look: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Vec<Help>) {
+fn by_controller(cx: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Vec<Help>) {
     if let Some(why) = &path_rule.refused {
         return (why.clone(), Vec::new());
     }
@@ -115,8 +115,8 @@ fn by_controller(look: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Ve
         return (t!("ingress-view-not-a-service").into(), Vec::new());
     };
     let key = Key::new(path_rule.text.of.namespace.clone(), name.clone());
-    let Some(service) = look.world.get::<Service>(&key) else {
-        let near = similar_service(look.world, &key);
+    let Some(service) = cx.world.get::<Service>(&key) else {
+        let near = similar_service(cx.world, &key);
         let name_it = |near| {
             path_rule.text.put(
                 t!("ingress-view-use-service", name = near),
@@ -145,8 +145,8 @@ fn by_controller(look: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Ve
         });
         return (t!("ingress-view-no-port", port = wanted, name), fix.into_iter().collect());
     }
-    let suggested_fixes = suggested_fixes(look, &key);
-    let why = match endpoint_counts(look.world, &key) {
+    let suggested_fixes = suggested_fixes(cx, &key);
+    let why = match endpoint_counts(cx.world, &key) {
         (_, 0) => t!("ingress-view-no-endpoints", name),
         (0, _) => t!("ingress-view-no-ready-endpoints", name),
         _ => t!("ingress-view-not-synced", name),
@@ -155,18 +155,18 @@ fn by_controller(look: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Ve
 }
 
 /// Returns suggested fixes for a Service, or else for its first Pod that isn't ready.
-fn suggested_fixes(look: &DiagramContext<'_>, service: &Key) -> Vec<Help> {
-    let told = look.facts.why(<Service as api::Kind>::INFO, service);
+fn suggested_fixes(cx: &DiagramContext<'_>, service: &Key) -> Vec<Help> {
+    let told = cx.facts.why(<Service as api::Kind>::INFO, service);
     let fixes = told.map(|told| told.help).unwrap_or_default();
     if !fixes.is_empty() {
         return fixes;
     }
-    let ends = look.world.slices_of(service).flat_map(|slice| &slice.endpoints);
+    let ends = cx.world.slices_of(service).flat_map(|slice| &slice.endpoints);
     let mut unready = ends.filter(|end| end.conditions.ready == Some(false));
     let pod = unready.find_map(|end| end.target_ref.as_ref()).map(|target| target.name.clone());
     let pod = pod.map(|name| Key::new(service.namespace.clone(), name));
     let Some(pod) = pod else { return Vec::new() };
-    let told = look.facts.why(<Pod as api::Kind>::INFO, &pod);
+    let told = cx.facts.why(<Pod as api::Kind>::INFO, &pod);
     let fixes = told.map(|told| told.help).unwrap_or_default();
     if !fixes.is_empty() {
         return fixes;
@@ -176,18 +176,18 @@ fn suggested_fixes(look: &DiagramContext<'_>, service: &Key) -> Vec<Help> {
 }
 
 /// Explains a connection that the backend Pod refused because nothing listens on the port.
-fn refused(look: &DiagramContext<'_>, path_rule: &PathRule, trace: &Trace) -> (String, Vec<Help>) {
+fn refused(cx: &DiagramContext<'_>, path_rule: &PathRule, trace: &Trace) -> (String, Vec<Help>) {
     let port = last(trace).map_or(0, |(place, _)| place.at.port());
     let name = path_rule.service.clone().unwrap_or_default();
     let key = Key::new(path_rule.text.of.namespace.clone(), name.clone());
-    (t!("ingress-view-refused", name, port), suggested_fixes(look, &key))
+    (t!("ingress-view-refused", name, port), suggested_fixes(cx, &key))
 }
 
 /// Explains a 404 from the backend, and suggests rewriting the path to `/`.
-fn no_page(look: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Vec<Help>) {
+fn no_page(cx: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Vec<Help>) {
     const REWRITE: &str = "nginx.ingress.kubernetes.io/rewrite-target";
     let label = t!("ingress-view-rewrite");
-    let fix = match look
+    let fix = match cx
         .world
         .get::<Ingress>(&path_rule.text.of)
         .filter(|_| path_rule.text.kind == "ingress")

@@ -149,8 +149,8 @@ pub fn entry_point_of(ingress: &Ingress) -> Option<To> {
 }
 
 /// Converts an Ingress to the shared routing model.
-pub fn of_ingress(look: &DiagramContext<'_>, ingress: &Ingress) -> Routing {
-    let key = &look.about.key;
+pub fn of_ingress(cx: &DiagramContext<'_>, ingress: &Ingress) -> Routing {
+    let key = &cx.about.key;
     let class = class_of(ingress);
     let mut head = of_object(ingress, key);
     head.facts.push(fact("class", class.unwrap_or_default()));
@@ -159,7 +159,7 @@ pub fn of_ingress(look: &DiagramContext<'_>, ingress: &Ingress) -> Routing {
     Routing {
         head,
         namespace: key.namespace.clone(),
-        unserved_reason: unserved_reason(look.world, ingress, class, entry_point.is_some()),
+        unserved_reason: unserved_reason(cx.world, ingress, class, entry_point.is_some()),
         entry_point,
         path_rules: path_rules(key, ingress),
         tls_hosts: tls_hosts(key, ingress),

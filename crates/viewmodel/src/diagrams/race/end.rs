@@ -16,9 +16,9 @@ use network::IpAddr;
 use protocol::{Answer, Edge, Help, Item, Kind, StatusIcon, TimeRange};
 
 use super::{PodFilter, ROUND, axis, seconds, stretch};
-use crate::diagrams::{DiagramContext, Picture, Subject, help, in_namespace, marked, says};
-use crate::item::{fact, key_of_part, of_object, of_pod, plain, short_name};
-use crate::races::{Asked, Left, picks};
+use crate::diagrams::{DiagramContent, DiagramContext, Subject, help, in_namespace, marked, says};
+use crate::item::{component_key, fact, of_object, of_pod, plain, short_name};
+use crate::pod_lifecycles::{Asked, Termination, picks};
 
 /// The minimum and maximum length of the visible range, and the margin before the deletion.
 const WINDOW_MIN: Duration = Duration::secs(4);
@@ -32,30 +32,33 @@ const BIN: Duration = Duration::millis(200);
 const LOST_MAX: usize = 5_000;
 
 /// Returns the visible time range.
-pub(super) fn within(look: &DiagramContext<'_>, round: Option<&Round<'_>>) -> Range<Instant> {
-    let chosen = round.map(|round| &round.within).or(look.races.stretch.as_ref());
-    chosen.cloned().unwrap_or(look.now - WINDOW..look.now)
+pub(super) fn within(cx: &DiagramContext<'_>, round: Option<&Round<'_>>) -> Range<Instant> {
+    let chosen = round.map(|round| &round.within).or(cx.pod_lifecycles.stretch.as_ref());
+    chosen.cloned().unwrap_or(cx.now - WINDOW..cx.now)
 }
 
 /// Returns the requests to a Service in a time range.
 pub(super) fn asked<'a>(
-    look: &DiagramContext<'a>,
+    cx: &DiagramContext<'a>,
     service: Option<&Service>,
     within: &Range<Instant>,
 ) -> Vec<&'a Asked> {
     let Some(key) = service.map(|service| Key::of(&service.metadata)) else { return Vec::new() };
-    look.races.asked().filter(|asked| within.contains(&asked.at) && asked.service == key).collect()
+    cx.pod_lifecycles
+        .asked()
+        .filter(|asked| within.contains(&asked.at) && asked.service == key)
+        .collect()
 }
 
 /// Builds the timeline of a batch of terminations, or of the requests alone if there is none.
 pub(super) fn draw(
-    look: &DiagramContext<'_>,
+    cx: &DiagramContext<'_>,
     service: Option<&Service>,
     round: Option<Round<'_>>,
-) -> Picture {
-    let key = &service.map_or_else(|| look.about.key.clone(), |service| Key::of(&service.metadata));
-    let within = within(look, round.as_ref());
-    let (from, all) = (within.start, asked(look, service, &within));
+) -> DiagramContent {
+    let key = &service.map_or_else(|| cx.about.key.clone(), |service| Key::of(&service.metadata));
+    let within = within(cx, round.as_ref());
+    let (from, all) = (within.start, asked(cx, service, &within));
     let ip = round.as_ref().and_then(|round| round.chosen.ip);
     let to_pod = all.iter().copied().filter(|asked| ip.is_some() && asked.to == ip).collect();
     // If only requests to other Pods failed, show all of the Service's requests.
@@ -65,7 +68,7 @@ pub(super) fn draw(
         Some(service) => of_object(service, key),
         None => plain("lane/requests", Kind::Object, t!("pod-timeline-requests")),
     };
-    head.spans = axis(&within, look.now);
+    head.spans = axis(&within, cx.now);
     head.spans.extend(requests(from, &asked));
     head.facts = vec![
         // The layout reads the first fact.
@@ -79,7 +82,7 @@ pub(super) fn draw(
     let Some(round) = round else {
         let length = seconds(within.end.since(from));
         let text = match (asked.len(), lost(&asked)) {
-            (0, _) if look.races.stretch.is_some() => {
+            (0, _) if cx.pod_lifecycles.stretch.is_some() => {
                 t!("pod-timeline-no-changes", length)
             }
             (0, _) if service.is_none() => t!("pod-timeline-no-pods").into(),
@@ -90,9 +93,9 @@ pub(super) fn draw(
             (all, lost) => t!("pod-timeline-some-failed", lost, all),
         };
         let mark = if lost(&asked) > 0 { StatusIcon::Failed } else { StatusIcon::Plain };
-        let help = end_one(look).into_iter().collect();
+        let help = end_one(cx).into_iter().collect();
         let answer = Answer { help, ..marked(mark, text) };
-        return Picture { items: vec![head], answer, ..Picture::default() };
+        return DiagramContent { items: vec![head], answer, ..DiagramContent::default() };
     };
     // Once the last node has updated its rules, responses come from other Pods.
     let moved = round.rules_updated().filter(|at| {
@@ -100,17 +103,17 @@ pub(super) fn draw(
     });
     head.spans
         .extend(moved.map(|at| stretch(at, None, StatusIcon::Plain, t!("pod-timeline-rerouted"))));
-    let mut items = lanes(look, &head.key, &round);
+    let mut items = lanes(cx, &head.key, &round);
     items.extend(proxies(&head.key, from, &round));
     items.push(head);
-    let answer = answer(look, &round, &asked, &all);
-    Picture { items, answer, ..Picture::default() }
+    let answer = answer(cx, &round, &asked, &all);
+    DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
 /// Suggests deleting one of the Service's Pods, to produce a termination to look at.
-pub(super) fn end_one(look: &DiagramContext<'_>) -> Option<Help> {
-    let key = Some(&look.about.key).filter(|_| look.about.kind == "Service")?;
-    let mut ends = look.world.slices_of(key).flat_map(|slice| &slice.endpoints);
+pub(super) fn end_one(cx: &DiagramContext<'_>) -> Option<Help> {
+    let key = Some(&cx.about.key).filter(|_| cx.about.kind == "Service")?;
+    let mut ends = cx.world.slices_of(key).flat_map(|slice| &slice.endpoints);
     let pod = &ends.find_map(|end| end.target_ref.as_ref()).filter(|to| to.kind == "Pod")?.name;
     let place = in_namespace(&key.namespace);
     Some(help(
@@ -131,9 +134,9 @@ pub(super) struct Round<'a> {
     /// The visible time range.
     pub within: Range<Instant>,
     /// All terminations in the batch.
-    all: Vec<&'a Left>,
+    all: Vec<&'a Termination>,
     /// The termination with the most failed requests.
-    pub chosen: &'a Left,
+    pub chosen: &'a Termination,
     /// The Service's client nodes, sorted by the time at which each stopped routing to the chosen
     /// Pod.
     nodes: Vec<(Str, Option<Instant>)>,
@@ -143,30 +146,33 @@ impl<'a> Round<'a> {
     /// Returns the latest batch, or all terminations in the selected time range. If `service` is
     /// `None`, finds a Service that selects the Pod.
     pub fn last(
-        look: &DiagramContext<'a>,
+        cx: &DiagramContext<'a>,
         service: Option<&'a Service>,
         among: PodFilter<'_>,
     ) -> Option<Self> {
-        let stretch = look.races.stretch.as_ref();
-        let asked_for = |left: &&Left| {
-            let (from, to) = (left.deleted.0, left.deleted.0 + left.took(look.now));
+        let stretch = cx.pod_lifecycles.stretch.as_ref();
+        let asked_for = |left: &&Termination| {
+            let (from, to) = (left.deleted.0, left.deleted.0 + left.took(cx.now));
             among(&left.pod) && stretch.is_none_or(|all| from < all.end && to >= all.start)
         };
-        let mut all: Vec<&Left> = look.races.left().filter(asked_for).collect();
-        let pause = |two: &[&Left]| two[1].deleted.0.since(two[0].deleted.0) >= ROUND;
+        let mut all: Vec<&Termination> = cx.pod_lifecycles.left().filter(asked_for).collect();
+        let pause = |two: &[&Termination]| two[1].deleted.0.since(two[0].deleted.0) >= ROUND;
         if let Some(last) = all.windows(2).rposition(pause).filter(|_| stretch.is_none()) {
             all.drain(..=last);
         }
         let since = stretch.map_or(all.first()?.deleted.0, |stretch| stretch.start);
         let mut costs = BTreeMap::<IpAddr, usize>::new();
-        for to in look.races.lost().filter(|asked| asked.at >= since).filter_map(|asked| asked.to) {
+        for to in
+            cx.pod_lifecycles.lost().filter(|asked| asked.at >= since).filter_map(|asked| asked.to)
+        {
             *costs.entry(to).or_default() += 1;
         }
-        let cost = |left: &Left| left.ip.and_then(|ip| costs.get(&ip)).copied().unwrap_or(0);
+        let cost = |left: &Termination| left.ip.and_then(|ip| costs.get(&ip)).copied().unwrap_or(0);
         let chosen = all.iter().rev().max_by_key(|left| cost(left)).copied()?;
-        let nodes = |service: &Service| look.races.nodes(&Key::of(&service.metadata), chosen);
+        let nodes =
+            |service: &Service| cx.pod_lifecycles.nodes(&Key::of(&service.metadata), chosen);
         let service = service.or_else(|| {
-            let near = look.world.within::<Service>(&chosen.key.namespace).map(|(_, one)| one);
+            let near = cx.world.within::<Service>(&chosen.key.namespace).map(|(_, one)| one);
             near.filter(|one| picks(one, &chosen.pod)).min_by_key(|one| nodes(one).is_empty())
         });
         let nodes = service.map(nodes).unwrap_or_default().into_iter();
@@ -174,7 +180,7 @@ impl<'a> Round<'a> {
             nodes.map(|node| (node.clone(), chosen.known.get(&node).copied())).collect();
         base::sort::by_key(&mut nodes, |(_, known)| (known.is_none(), *known));
         let steps = nodes.iter().map(|(_, known)| *known).chain([chosen.closed.or(chosen.gone)]);
-        let end = steps.map(|at| at.unwrap_or(look.now)).max().unwrap_or(look.now);
+        let end = steps.map(|at| at.unwrap_or(cx.now)).max().unwrap_or(cx.now);
         let from = chosen.deleted.0 - BEFORE;
         let within =
             stretch.cloned().unwrap_or_else(|| from..from + window_length(end.since(from)));
@@ -214,12 +220,12 @@ fn requests(from: Instant, asked: &[&Asked]) -> Vec<TimeRange> {
 }
 
 /// Returns the lanes of the Pod, its kubelet, the API server and the EndpointSlice controller.
-fn lanes(look: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
+fn lanes(cx: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
     let (left, begin) = (round.chosen, round.within.start);
     let (deleted, revision) = left.deleted;
     let part = |kind: Kind, name: &str, node: &str, label: &str| Item {
         parent: Some(head.to_owned()),
-        ..plain(&key_of_part(name, node), kind, label)
+        ..plain(&component_key(name, node), kind, label)
     };
     let mut pod = Item { parent: Some(head.to_owned()), ..of_pod(&left.pod) };
     pod.state.note = match round.all.len() {
@@ -245,7 +251,7 @@ fn lanes(look: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> 
         left.asked.map(|at| stretch(at, None, StatusIcon::Plain, t!("pod-timeline-sigterm"))),
     );
     let mut server = part(Kind::ApiServer, "kube-apiserver", "", t!("pod-timeline-api-server"));
-    let by = look.facts.write(revision).map(|write| write.actor).unwrap_or_default();
+    let by = cx.facts.write(revision).map(|write| write.actor).unwrap_or_default();
     let word = if by.is_empty() {
         t!("pod-timeline-deleted").into()
     } else {
@@ -261,12 +267,12 @@ fn lanes(look: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> 
         };
         endpoints.spans.push(stretch(at, None, StatusIcon::Plain, word));
         // The recorded cause shows whether this Pod triggered the update.
-        let because = look.facts.write(revision).and_then(|write| match write.trigger {
-            Trigger::Revision(earlier) => look.facts.write(earlier),
+        let because = cx.facts.write(revision).and_then(|write| match write.trigger {
+            Trigger::Revision(earlier) => cx.facts.write(earlier),
             _ => None,
         });
         let live = because.is_some_and(|write| write.key == left.key);
-        endpoints.ties.push(Edge { to: server.key.clone(), word: String::new(), live });
+        endpoints.edges.push(Edge { to: server.key.clone(), word: String::new(), live });
     }
     vec![pod, kubelet, server, endpoints]
 }
@@ -280,7 +286,7 @@ fn proxies(head: &str, from: Instant, round: &Round<'_>) -> Vec<Item> {
         let mut item = Item {
             parent: Some(head.to_owned()),
             name: node.to_string(),
-            ..plain(&key_of_part("kube-proxy", node), Kind::KubeProxy, "kube-proxy")
+            ..plain(&component_key("kube-proxy", node), Kind::KubeProxy, "kube-proxy")
         };
         if many && known.is_some() {
             item.state.note =
@@ -299,7 +305,7 @@ fn proxies(head: &str, from: Instant, round: &Round<'_>) -> Vec<Item> {
 /// Summarizes how many requests failed, and why. `asked` holds the requests shown, and `all` every
 /// request in the range.
 fn answer(
-    look: &DiagramContext<'_>,
+    cx: &DiagramContext<'_>,
     round: &Round<'_>,
     asked: &Vec<&Asked>,
     all: &[&Asked],
@@ -332,31 +338,31 @@ fn answer(
         _ => t!("pod-timeline-failed-late", lost, seconds = seconds(late)),
     };
     let others = all.iter().filter(|one| {
-        let to_other = |other: &&Left| other.ip != left.ip && other.ip == one.to;
+        let to_other = |other: &&Termination| other.ip != left.ip && other.ip == one.to;
         !one.answered && one.to.is_some() && round.all.iter().any(to_other)
     });
     let why = match others.count() {
         0 => String::new(),
         more => t!("pod-timeline-failed-others", more),
     };
-    let fix = if gone { add_pre_stop(look, left) } else { None };
+    let fix = if gone { add_pre_stop(cx, left) } else { None };
     Answer { why, help: fix.into_iter().collect(), ..marked(StatusIcon::Failed, text) }
 }
 
 /// Suggests adding a preStop sleep to the Pod's workload, unless it already has a preStop hook.
-fn add_pre_stop(look: &DiagramContext<'_>, left: &Left) -> Option<Help> {
+fn add_pre_stop(cx: &DiagramContext<'_>, left: &Termination) -> Option<Help> {
     let mut top = Subject { kind: "Pod", key: left.key.clone() };
     // The Pod may no longer exist, so read the owner from the recorded copy.
     let owner = left.pod.metadata.owner_references.iter().find(|o| o.controller == Some(true))?;
     let kind = api::KINDS.iter().find(|info| owner.kind == info.kind)?.kind;
     top = Subject { kind, key: Key::new(top.key.namespace, owner.name.clone()) };
-    while let Some(owner) = look.world.controller(&top) {
+    while let Some(owner) = cx.world.controller(&top) {
         top = owner;
     }
     let spec: &PodSpec = match top.kind {
-        "Deployment" => &look.world.get::<Deployment>(&top.key)?.spec.template.spec,
-        "StatefulSet" => &look.world.get::<StatefulSet>(&top.key)?.spec.template.spec,
-        "DaemonSet" => &look.world.get::<DaemonSet>(&top.key)?.spec.template.spec,
+        "Deployment" => &cx.world.get::<Deployment>(&top.key)?.spec.template.spec,
+        "StatefulSet" => &cx.world.get::<StatefulSet>(&top.key)?.spec.template.spec,
+        "DaemonSet" => &cx.world.get::<DaemonSet>(&top.key)?.spec.template.spec,
         _ => return None,
     };
     let container = spec.containers.first()?;

@@ -10,10 +10,10 @@ use i18n::t;
 use protocol::{Answer, Edge, Item, Kind, StatusIcon, TimeRange};
 
 use super::{PodFilter, ROUND, STEPS_MAX, axis, end, seconds, stretch, writer};
-use crate::diagrams::{DiagramContext, Picture, marked};
+use crate::diagrams::{DiagramContent, DiagramContext, marked};
 use crate::item::{of_pod, plain, short_name, state};
-use crate::races::KEPT;
-use crate::races::starts::{Start, Step, Wait, claims};
+use crate::pod_lifecycles::KEPT;
+use crate::pod_lifecycles::starts::{Start, Step, Wait, claims};
 
 /// Waits shorter than this are shown without a duration.
 const BRIEF: Duration = Duration::millis(100);
@@ -28,18 +28,18 @@ struct Lane<'a> {
 /// Returns the slowest startup in the selected time range or the latest batch, and the number of
 /// startups there.
 pub(super) fn slowest<'a>(
-    look: &DiagramContext<'a>,
+    cx: &DiagramContext<'a>,
     among: PodFilter<'_>,
 ) -> Option<(&'a Start, usize)> {
-    let (now, stretch) = (look.now, look.races.stretch.as_ref());
+    let (now, stretch) = (cx.now, cx.pod_lifecycles.stretch.as_ref());
     let counts = |start: &&Start| {
         let in_time = match stretch {
             Some(stretch) => start.made < stretch.end && start.end(now) >= stretch.start,
-            None => look.about.kind == "Pod" || now.since(start.end(now)) <= KEPT,
+            None => cx.about.kind == "Pod" || now.since(start.end(now)) <= KEPT,
         };
-        in_time && among(&start.pod) && (start.over.is_some() || present(look, start).is_some())
+        in_time && among(&start.pod) && (start.over.is_some() || present(cx, start).is_some())
     };
-    let mut all: Vec<&Start> = look.races.starts.all().filter(counts).collect();
+    let mut all: Vec<&Start> = cx.pod_lifecycles.starts.all().filter(counts).collect();
     // Ignore a Pod that has been stuck for a long time, so that it doesn't hide newer ones.
     let newest = all.iter().map(|start| start.made).max()?;
     let first = stretch.map_or(newest, |stretch| stretch.start.min(newest)) - ROUND;
@@ -49,19 +49,19 @@ pub(super) fn slowest<'a>(
 }
 
 /// Returns the Pod's current state, if it still exists.
-fn present<'a>(look: &DiagramContext<'a>, start: &Start) -> Option<&'a Pod> {
+fn present<'a>(cx: &DiagramContext<'a>, start: &Start) -> Option<&'a Pod> {
     let meta = &start.pod.metadata;
-    look.world.get::<Pod>(&Key::of(meta)).filter(|pod| pod.metadata.uid == meta.uid)
+    cx.world.get::<Pod>(&Key::of(meta)).filter(|pod| pod.metadata.uid == meta.uid)
 }
 
 /// Builds the timeline of a startup, the slowest among `of` startups.
-pub(super) fn draw(look: &DiagramContext<'_>, start: &Start, of: usize) -> Picture {
-    let pod = present(look, start).unwrap_or(&start.pod);
-    let lanes = lanes(start, look.now);
+pub(super) fn draw(cx: &DiagramContext<'_>, start: &Start, of: usize) -> DiagramContent {
+    let pod = present(cx, start).unwrap_or(&start.pod);
+    let lanes = lanes(start, cx.now);
     let longest = lanes.iter().max_by_key(|lane| lane.took);
-    let mut items = vec![head(look, start, pod, of)];
+    let mut items = vec![head(cx, start, pod, of)];
     let moment = |at, word| vec![stretch(at, None, StatusIcon::Plain, word)];
-    let by = look.facts.write(start.revision).map(|write| writer(&write.actor));
+    let by = cx.facts.write(start.revision).map(|write| writer(&write.actor));
     let (who, below) = by.unwrap_or((t!("pod-timeline-api-server").into(), ""));
     add(&mut items, (&who, below), moment(start.made, t!("pod-timeline-creates")));
     for lane in &lanes {
@@ -87,18 +87,18 @@ pub(super) fn draw(look: &DiagramContext<'_>, start: &Start, of: usize) -> Pictu
     if let Some((at, service)) = &start.listed {
         add(&mut items, ("EndpointSlice", service), moment(*at, t!("pod-timeline-endpoint-added")));
     }
-    Picture { items, answer: answer(look, start, longest), ..Picture::default() }
+    DiagramContent { items, answer: answer(cx, start, longest), ..DiagramContent::default() }
 }
 
 /// Returns the Pod's own lane, which also carries the time axis.
-fn head(look: &DiagramContext<'_>, start: &Start, pod: &Pod, of: usize) -> Item {
-    let end = start.end(look.now);
+fn head(cx: &DiagramContext<'_>, start: &Start, pod: &Pod, of: usize) -> Item {
+    let end = start.end(cx.now);
     let last = start.listed.as_ref().map_or(end, |(at, _)| *at);
     let length = (last.since(start.made).as_secs_f64() * 1.12).ceil().max(1.0) as u64;
     // While startup is in progress, round up to a power of two so that the scale rarely changes.
     let length = if start.over.is_some() { length } else { length.next_power_of_two().max(4) };
     let within = start.made..start.made + Duration::secs(length as i64);
-    let mut head = Item { spans: axis(&within, look.now.min(within.end)), ..of_pod(pod) };
+    let mut head = Item { spans: axis(&within, cx.now.min(within.end)), ..of_pod(pod) };
     head.state.note =
         if of == 1 { t!("pod-timeline-pod").into() } else { t!("pod-timeline-slowest", of) };
     head.spans.push(stretch(
@@ -128,7 +128,7 @@ fn add<'a>(
     let mut item = Item {
         state: state(StatusIcon::Plain, spans[0].word.clone()),
         rank: -(place as i64),
-        ties: cause
+        edges: cause
             .map(|to| Edge { to, word: t!("pod-timeline-after").into(), live: true })
             .into_iter()
             .collect(),
@@ -212,8 +212,8 @@ fn is_trouble(wait: Wait) -> bool {
 }
 
 /// Summarizes the startup's duration and its longest wait.
-fn answer(look: &DiagramContext<'_>, start: &Start, longest: Option<&Lane<'_>>) -> Answer {
-    let (pod, took) = (short_name(&start.pod), seconds(start.took(look.now)));
+fn answer(cx: &DiagramContext<'_>, start: &Start, longest: Option<&Lane<'_>>) -> Answer {
+    let (pod, took) = (short_name(&start.pod), seconds(start.took(cx.now)));
     let summary = match start.over {
         Some((_, true)) => t!("pod-timeline-started", pod, took),
         Some(_) => t!("pod-timeline-never-ready", pod, took),
@@ -230,14 +230,14 @@ fn answer(look: &DiagramContext<'_>, start: &Start, longest: Option<&Lane<'_>>) 
     };
     match start.over {
         Some((_, true)) => Answer {
-            help: end::end_one(look).into_iter().collect(),
+            help: end::end_one(cx).into_iter().collect(),
             ..marked(StatusIcon::Ready, text)
         },
         Some(_) => marked(StatusIcon::Failed, text),
         None => {
-            let stuck = start.waits(look.now).last().is_some_and(|(step, _)| is_trouble(step.0));
+            let stuck = start.waits(cx.now).last().is_some_and(|(step, _)| is_trouble(step.0));
             let key = Key::of(&start.pod.metadata);
-            match stuck.then(|| look.facts.why(Pod::INFO, &key)).flatten() {
+            match stuck.then(|| cx.facts.why(Pod::INFO, &key)).flatten() {
                 Some(told) => Answer { why: told.text, help: told.help, ..marked(told.mark, text) },
                 None => marked(StatusIcon::Creating, text),
             }

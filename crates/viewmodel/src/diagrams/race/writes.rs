@@ -9,7 +9,7 @@ use i18n::t;
 use protocol::{Edge, Item, Kind, StatusIcon};
 
 use super::{STEPS_MAX, axis, seconds, stretch, writer};
-use crate::diagrams::{DiagramContext, Picture, says};
+use crate::diagrams::{DiagramContent, DiagramContext, says};
 use crate::inspect::Write;
 use crate::item::{key_of, plain};
 
@@ -18,8 +18,8 @@ const WRITES_MAX: usize = 500;
 const HEAD: &str = "lane/stretch";
 
 /// Builds the timeline of the writes in a range. Returns `None` if there are none.
-pub(super) fn draw(look: &DiagramContext<'_>, within: &Range<Instant>) -> Option<Picture> {
-    let writes = look.facts.writes(within, WRITES_MAX);
+pub(super) fn draw(cx: &DiagramContext<'_>, within: &Range<Instant>) -> Option<DiagramContent> {
+    let writes = cx.facts.writes(within, WRITES_MAX);
     let mut lanes: Vec<Vec<&Write>> = Vec::new();
     for write in writes.iter().rev() {
         let same = |w: &Write| w.key == write.key && w.kind == write.kind && w.actor == write.actor;
@@ -49,14 +49,14 @@ pub(super) fn draw(look: &DiagramContext<'_>, within: &Range<Instant>) -> Option
         false => t!("pod-timeline-writes-shown", shown, all),
     };
     let mut head = Item {
-        spans: axis(within, look.now),
+        spans: axis(within, cx.now),
         ..plain(HEAD, Kind::Object, t!("pod-timeline-writes"))
     };
     let each = writes.iter().rev().map(|write| stretch(write.at, None, StatusIcon::Plain, ""));
     head.spans.extend(each);
     let items =
         std::iter::once(head).chain(lanes.iter().map(|writes| lane(writes, &lanes))).collect();
-    Some(Picture { items, answer, ..Picture::default() })
+    Some(DiagramContent { items, answer, ..DiagramContent::default() })
 }
 
 fn lane(writes: &[&Write], all: &[Vec<&Write>]) -> Item {
@@ -73,7 +73,7 @@ fn lane(writes: &[&Write], all: &[Vec<&Write>]) -> Item {
         parent: Some(HEAD.into()),
         rank: -first.revision,
         spans: writes.iter().map(|write| stretch(write.at, None, StatusIcon::Plain, "")).collect(),
-        ties: tie.into_iter().collect(),
+        edges: tie.into_iter().collect(),
         ..plain(&key(first), Kind::Cell, &who)
     };
     (item.spans[0].word, item.state.word, item.state.note) =

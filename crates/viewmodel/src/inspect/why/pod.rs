@@ -242,7 +242,7 @@ impl PodDiagnosis<'_> {
             t!("why-pod-crash-loop", name, code = ended.exit_code)
         };
         let pod = Key::of(&self.pod.metadata);
-        let log = self.source.last_words(&pod, &spec.name).unwrap_or_default();
+        let log = self.source.log_tail(&pod, &spec.name).unwrap_or_default();
         let setting = changeable.zip(missing_variable(&log)).map(|(workload, variable)| {
             let value = value_for(variable, &pod, self.source);
             help(

@@ -71,7 +71,7 @@ impl Source for FakeCluster {
         self.objects.iter().filter(fits).cloned().collect()
     }
 
-    fn last_words(&self, _pod: &Key, _container: &str) -> Option<String> {
+    fn log_tail(&self, _pod: &Key, _container: &str) -> Option<String> {
         (!self.log.is_empty()).then(|| self.log.to_owned())
     }
 }

@@ -47,7 +47,7 @@ pub enum LifecycleEvent {
 
 /// The termination of one Pod, in progress or finished.
 #[derive(Clone, Debug)]
-pub struct Left {
+pub struct Termination {
     /// The Pod's namespace and name.
     pub key: Key,
     /// The Pod just before its deletion.
@@ -68,7 +68,7 @@ pub struct Left {
     pub known: BTreeMap<Str, Instant>,
 }
 
-impl Left {
+impl Termination {
     /// Returns the time from the deletion until the Pod stopped listening and the nodes updated
     /// their rules, or until `now` if it is still listening.
     pub fn took(&self, now: Instant) -> Duration {
@@ -92,12 +92,12 @@ pub struct Asked {
 
 /// Recent Pod startups, terminations and requests.
 #[derive(Clone, Debug, Default)]
-pub struct Races {
+pub struct PodLifecycles {
     /// The time range that the user selected.
     pub stretch: Option<Range<Instant>>,
     /// Recent Pod startups.
     pub starts: Starts,
-    left: VecDeque<Left>,
+    left: VecDeque<Termination>,
     /// Successful and failed requests are stored separately, so that successes never evict
     /// failures.
     answered: VecDeque<Asked>,
@@ -106,9 +106,9 @@ pub struct Races {
     clients: BTreeMap<(Str, Key), (Instant, Instant)>,
 }
 
-impl Races {
+impl PodLifecycles {
     /// Discards everything that began after `now`.
-    pub fn until(mut self, now: Instant) -> Races {
+    pub fn until(mut self, now: Instant) -> PodLifecycles {
         self.starts.until(now);
         self.left.retain(|left| left.deleted.0 <= now);
         for all in [&mut self.answered, &mut self.lost] {
@@ -153,7 +153,7 @@ impl Races {
         if self.left.len() == LEFT_MAX {
             self.left.pop_front();
         }
-        self.left.push_back(Left {
+        self.left.push_back(Termination {
             key: Key::of(&pod.metadata),
             ip: pod.status.pod_ip.parse().ok(),
             pod,
@@ -211,7 +211,8 @@ impl Races {
         if self.clients.is_empty() {
             return;
         }
-        let lately = |left: &&mut Left| now.since(left.deleted.0) < WATCHED && left.off.is_some();
+        let lately =
+            |left: &&mut Termination| now.since(left.deleted.0) < WATCHED && left.off.is_some();
         for left in self.left.iter_mut().rev().filter(lately).take(FOLLOWED_MAX) {
             let Some(ip) = left.ip else { continue };
             let wanted: Vec<(Str, Key)> = near(&self.clients, left).cloned().collect();
@@ -227,7 +228,7 @@ impl Races {
     }
 
     /// Returns the terminations of Pods that were running, oldest first.
-    pub fn left(&self) -> impl Iterator<Item = &Left> {
+    pub fn left(&self) -> impl Iterator<Item = &Termination> {
         self.left.iter()
     }
 
@@ -242,7 +243,7 @@ impl Races {
     }
 
     /// Returns the nodes whose Pods sent requests to a Service around the time of a termination.
-    pub fn nodes(&self, service: &Key, left: &Left) -> Vec<Str> {
+    pub fn nodes(&self, service: &Key, left: &Termination) -> Vec<Str> {
         let all = near(&self.clients, left).filter(|(_, asked)| asked == service);
         all.map(|(node, _)| node.clone()).collect()
     }
@@ -252,7 +253,7 @@ impl Races {
 /// its termination.
 fn near<'a>(
     clients: &'a BTreeMap<(Str, Key), (Instant, Instant)>,
-    left: &'a Left,
+    left: &'a Termination,
 ) -> impl Iterator<Item = &'a (Str, Key)> {
     let (from, to) = (left.deleted.0 - Duration::secs(1), left.deleted.0 + Duration::secs(9));
     let asked = clients.iter().filter(move |((_, service), (first, last))| {

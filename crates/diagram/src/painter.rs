@@ -64,7 +64,7 @@ pub enum Shape {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Painter {
     /// The shapes drawn so far.
-    pub ink: Vec<Shape>,
+    pub shapes: Vec<Shape>,
 }
 
 /// Formats a length for path data, with at most one decimal.
@@ -76,17 +76,24 @@ pub fn n(length: f64) -> String {
 impl Painter {
     /// Draws a rounded rectangle.
     pub fn rect(&mut self, x: f64, y: f64, w: f64, h: f64, r: f64, class: impl Into<Class>) {
-        self.ink.push(Shape::Rect { x, y, w: w.max(0.0), h: h.max(0.0), r, class: class.into() });
+        self.shapes.push(Shape::Rect {
+            x,
+            y,
+            w: w.max(0.0),
+            h: h.max(0.0),
+            r,
+            class: class.into(),
+        });
     }
 
     /// Draws a circle.
     pub fn circle(&mut self, x: f64, y: f64, r: f64, class: impl Into<Class>) {
-        self.ink.push(Shape::Circle { x, y, r, class: class.into() });
+        self.shapes.push(Shape::Circle { x, y, r, class: class.into() });
     }
 
     /// Draws a path.
     pub fn path(&mut self, d: impl Into<String>, class: impl Into<Class>) {
-        self.ink.push(Shape::Path { d: d.into(), class: class.into() });
+        self.shapes.push(Shape::Path { d: d.into(), class: class.into() });
     }
 
     /// Draws a vertical line.
@@ -111,7 +118,7 @@ impl Painter {
     /// Draws a line of text.
     pub fn text(&mut self, x: f64, y: f64, text: impl Into<String>, class: impl Into<Class>) {
         let run = Run { text: text.into(), class: Class::Borrowed(""), gap: 0.0 };
-        self.ink.push(Shape::Text { x, y, class: class.into(), runs: vec![run] });
+        self.shapes.push(Shape::Text { x, y, class: class.into(), runs: vec![run] });
     }
 
     /// Draws a line of text, shortened in the middle to fit width `w`.
@@ -138,7 +145,7 @@ impl Painter {
             class: Class::Borrowed(class),
             gap: if i == 0 { 0.0 } else { gap },
         });
-        self.ink.push(Shape::Text { x, y, class: class.into(), runs: runs.collect() });
+        self.shapes.push(Shape::Text { x, y, class: class.into(), runs: runs.collect() });
     }
 
     /// Draws a square symbol.
@@ -155,7 +162,7 @@ impl Painter {
         (w, h): (f64, f64),
         class: impl Into<Class>,
     ) {
-        self.ink.push(Shape::Glyph { name: name.into(), x, y, w, h, class: class.into() });
+        self.shapes.push(Shape::Glyph { name: name.into(), x, y, w, h, class: class.into() });
     }
 }
 
