@@ -113,7 +113,7 @@ test("watch a change hop by hop, by keyboard, heard and without motion", async (
   await told(page).waitFor({ state: "detached" });
 });
 
-const WAY = ["asks for http://web/", "says web is", "kube-proxy has left rules", "accepts it from", "200 OK"];
+const WAY = ["asks for http://web/", "resolves web to ", "kube-proxy has left rules", "accepts the connection from", "200 OK"];
 
 test("trace a request, by mouse", async () => {
   const { page } = await play();

@@ -27,7 +27,7 @@ pub struct Policies {
     namespaces: BTreeMap<Str, Map<Str>>,
     /// A cache of the policies that select each Pod, by Pod IP.
     known: HashMap<IpAddr, Applied>,
-    /// Whether egress rules are skipped. See [`Policies::for_trial`].
+    /// Whether egress rules are skipped. See [`Policies::for_dry_run`].
     egress_open: bool,
 }
 
@@ -83,7 +83,7 @@ impl Policies {
 
     /// Returns a copy for evaluating hypothetical connections. If `egress` is false, only ingress
     /// rules apply.
-    pub fn for_trial(&self, egress: bool) -> Policies {
+    pub fn for_dry_run(&self, egress: bool) -> Policies {
         Policies {
             policies: self.policies.clone(),
             namespaces: self.namespaces.clone(),

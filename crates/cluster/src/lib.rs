@@ -28,7 +28,7 @@ use api::wire::{WatchEvent, WatchSpec};
 use apiserver::ledger::WriteRecord;
 use apiserver::{ApiServer, WatchId};
 use base::{BTreeMap, BTreeSet, HashMap, Instant, Rng, Shared, Str};
-use kube_proxy::Memories;
+use kube_proxy::ConntrackState;
 use kubelet::LogOptions;
 use network::Fabric;
 use sim::Queue;
@@ -94,7 +94,7 @@ pub struct Cluster {
     /// The contents of the disks that Pods have used.
     disks: runtime::Disks,
     fabric: Fabric,
-    memories: Memories,
+    memories: ConntrackState,
     rng: Rng,
     log: Shared<Vec<Entry>>,
     /// The number of the current or most recent command.

@@ -113,7 +113,7 @@ fn unavailable_reason(
 fn not_answered(known: &APIService) -> (&'static str, String) {
     let (group, version) = (&known.spec.group, &known.spec.version);
     let text = format!(
-        "failing or missing response from the server of /apis/{group}/{version}: the model does not run it"
+        "failing or missing response from the server of /apis/{group}/{version}: the simulator does not run it"
     );
     ("FailedDiscoveryCheck", text)
 }

@@ -100,7 +100,7 @@ impl Reconcile for CustomObjects {
             } else {
                 let (kind, name) = (object.info().kind, &operator.metadata.name);
                 let text = format!(
-                    "This cluster is a model: {name} runs, and nothing acts on this {kind}"
+                    "This cluster is simulated: {name} runs, but does not reconcile this {kind}"
                 );
                 plan.event(object.resource(), "Normal", "NotModelled", text);
             }

@@ -127,7 +127,7 @@ pods = { $n ->
 ready = Ready: { pods }
 braces = { \"{\" }{ $n }{ \"}\" }
 cycle = { cycle }
-broken = {
+broken = { 1 + }
 after = still here
 ";
 

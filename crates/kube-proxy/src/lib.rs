@@ -15,6 +15,6 @@ pub mod ruleset;
 pub mod service;
 
 pub use config::Config;
-pub use memory::{DataPlane, Memories};
+pub use memory::{ConntrackState, DataPlane};
 pub use proxy::{Proxy, Synced};
 pub use ruleset::{NodeInfo, NodeView, RuleSet};

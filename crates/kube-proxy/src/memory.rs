@@ -8,11 +8,11 @@ use crate::proxy::{Proxy, Synced};
 
 /// The conntrack state of every node that has handled a packet.
 #[derive(Clone, Debug, Default)]
-pub struct Memories {
+pub struct ConntrackState {
     nodes: HashMap<Str, Shared<NodeState>>,
 }
 
-impl Memories {
+impl ConntrackState {
     /// Combines the state with the rules of `proxy` at `now`, as [`network::request`] needs.
     pub fn with_proxy<'a>(&'a mut self, proxy: &'a Proxy, now: Instant) -> DataPlane<'a> {
         DataPlane { proxy, now, memories: self }
@@ -43,7 +43,7 @@ impl Memories {
 pub struct DataPlane<'a> {
     proxy: &'a Proxy,
     now: Instant,
-    memories: &'a mut Memories,
+    memories: &'a mut ConntrackState,
 }
 
 impl NodeTables for DataPlane<'_> {

@@ -120,7 +120,7 @@ impl Proxy {
 
     /// Returns when a node stopped routing traffic for `to` to the endpoint `ip`. Returns `None` if
     /// it still does, or if the history has expired.
-    pub fn let_go(&self, node: &str, to: SocketAddr, ip: IpAddr) -> Option<Instant> {
+    pub fn endpoint_removed_at(&self, node: &str, to: SocketAddr, ip: IpAddr) -> Option<Instant> {
         let info = self.nodes.get(node)?;
         if self.frozen.contains_key(node) {
             return None;
@@ -169,7 +169,7 @@ impl Proxy {
 
     /// Serves kube-proxy's HTTP endpoints: the proxy mode on localhost, and health to any client.
     /// The simulated `iptables-save` also gets its rules here, instead of from the kernel.
-    pub fn tells(
+    pub fn serve_http(
         &self,
         node: &str,
         at: SocketAddr,

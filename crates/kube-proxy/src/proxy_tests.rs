@@ -1,7 +1,7 @@
 //! Tests of how the rules route packets, and of incremental updates.
 
 use super::*;
-use crate::memory::Memories;
+use crate::memory::ConntrackState;
 use crate::names::{Purpose, service_chain};
 use api::core::v1::{LoadBalancerIngress, LoadBalancerStatus, NodeAddress, ServicePort};
 use api::core::v1::{NodeStatus, ServiceSpec, ServiceStatus};
@@ -269,7 +269,7 @@ fn conntrack_entries_last_until_endpoint_is_removed() {
     proxy.set_service(&service(|spec| spec.ports[0].protocol = "UDP".into()));
     proxy.set_slice(slice("web", "web-1", "UDP", "10.244.1.2@node-1"));
     proxy.sync(Instant::START);
-    let mut memories = Memories::default();
+    let mut memories = ConntrackState::default();
     let packet =
         Packet::new(Protocol::Udp, POD.parse().unwrap(), 5000, "10.96.0.1".parse().unwrap(), 80);
     memories.with_proxy(&proxy, Instant::START).with("node-1", &mut |tables, state| {
@@ -304,7 +304,8 @@ fn each_node_applies_rules_after_its_delay() {
     };
     let mut times = Vec::new();
     for name in &names {
-        let since = proxy.let_go(name, to, gone).expect("the node has received the rules");
+        let since =
+            proxy.endpoint_removed_at(name, to, gone).expect("the node has received the rules");
         assert!(
             (Duration::millis(200)..=delay).contains(&(since - change)),
             "{name}: {:?}",
@@ -316,5 +317,5 @@ fn each_node_applies_rules_after_its_delay() {
     times.sort();
     times.dedup();
     assert!(times.len() > 20, "the nodes differ: {times:?}");
-    assert_eq!(proxy.let_go("node-1", to, "10.244.2.2".parse().unwrap()), None);
+    assert_eq!(proxy.endpoint_removed_at("node-1", to, "10.244.2.2".parse().unwrap()), None);
 }

@@ -175,10 +175,10 @@ fn a_name_becomes_an_address_then_an_endpoint_on_another_node() {
         [
             "node-1 sends 10.96.0.10:53 to 10.244.2.53:53",
             "node-1 → node-2",
-            "DNS at 10.96.0.10:53 says web is 10.96.0.1",
+            "DNS at 10.96.0.10:53 resolves web to 10.96.0.1",
             "node-1 sends 10.96.0.1:80 to 10.244.2.3:8080",
             "node-1 → node-2",
-            "pod default/web-1 at 10.244.2.3:8080 accepts it from 10.244.1.2",
+            "pod default/web-1 at 10.244.2.3:8080 accepts the connection from 10.244.1.2",
         ]
     );
     assert!(trace.latency > Duration::millis(2) && trace.latency < Duration::millis(4));
@@ -315,7 +315,7 @@ fn a_policy_keeps_packets_out_silently() {
     let last = trace.hops.last().unwrap().what.to_string();
     assert_eq!(
         last,
-        "nothing in policy default/deny-all lets it through to pod default/web-1 at 10.244.2.3:8080"
+        "no rule in policy default/deny-all allows traffic to pod default/web-1 at 10.244.2.3:8080"
     );
 }
 

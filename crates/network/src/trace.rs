@@ -279,7 +279,7 @@ impl fmt::Display for What {
                 if ips.is_empty() {
                     write!(f, "{by} has no address for {name}")
                 } else {
-                    write!(f, "{by} says {name} is {}", ips.join(", "))
+                    write!(f, "{by} resolves {name} to {}", ips.join(", "))
                 }
             }
             What::Tables { node, to, passage } => write_passage(f, node, to, passage),
@@ -288,7 +288,7 @@ impl fmt::Display for What {
             }
             What::Balance { at, node: None } => write!(f, "load balancer {at} has no healthy node"),
             What::SourceBlocked { at, client } => {
-                write!(f, "load balancer {at} does not let {client} in")
+                write!(f, "load balancer {at} blocks {client}")
             }
             What::Link { from, to, lost, cut } => {
                 let name = |n: &Str| if n.is_empty() { "outside".into() } else { n.clone() };
@@ -296,31 +296,31 @@ impl fmt::Display for What {
                 match (cut, lost) {
                     (true, _) => write!(f, ": the link is cut"),
                     (false, 0) => Ok(()),
-                    (false, lost) => write!(f, ", {lost} packets lost on the way"),
+                    (false, lost) => write!(f, ", {lost} packets lost"),
                 }
             }
-            What::Admitted { place, by } => write!(f, "{by} lets it through to {place}"),
-            What::Denied { place, by } => write!(f, "nothing in {by} lets it through to {place}"),
+            What::Admitted { place, by } => write!(f, "{by} allows traffic to {place}"),
+            What::Denied { place, by } => write!(f, "no rule in {by} allows traffic to {place}"),
             What::Arrive { place, client, listening: true } => {
-                write!(f, "{place} accepts it from {client}")
+                write!(f, "{place} accepts the connection from {client}")
             }
             What::Arrive { place, listening: false, .. } => {
                 write!(f, "{place} has nothing listening on port {}", place.at.port())
             }
             What::TlsHandshake { certificate, certificate_error } => {
                 write!(f, "the certificate of {}", certificate.subject)?;
-                certificate_error.as_ref().map_or(Ok(()), |why| write!(f, " is not taken: {why}"))
+                certificate_error.as_ref().map_or(Ok(()), |why| write!(f, " is rejected: {why}"))
             }
             What::LookedUp(answers) => {
                 let records = answers.iter().flat_map(|answer| &answer.answers);
                 let records: Vec<String> = records.map(ToString::to_string).collect();
                 write!(
                     f,
-                    "DNS says: {}",
+                    "DNS answers: {}",
                     if records.is_empty() { "nothing".into() } else { records.join(", ") }
                 )
             }
-            What::Nowhere { to } => write!(f, "nobody answers at {to}"),
+            What::Nowhere { to } => write!(f, "no host has the address {to}"),
         }
     }
 }
@@ -338,7 +338,7 @@ fn write_passage(
     }
     let new = passage.destination;
     match (passage.translated, passage.tracked) {
-        (true, true) => write!(f, "{node} remembers the connection: {to} is {new}"),
+        (true, true) => write!(f, "conntrack on {node} maps {to} to {new}"),
         (true, false) => write!(f, "{node} sends {to} to {new}"),
         (false, _) => write!(f, "{node} forwards packets to {to} unchanged"),
     }

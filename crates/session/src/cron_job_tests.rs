@@ -40,8 +40,8 @@ fn check(at: &str, want: &str) {
 
 #[test]
 fn a_late_run_is_skipped_only_when_a_later_one_replaces_it() {
-    check("2m20s", "00:02 waits, 00:03 next");
+    check("2m20s", "00:02 waiting, 00:03 next");
     check("2m50s", "00:03 next");
-    check("3m20s", "00:03 waits, 00:04 next");
+    check("3m20s", "00:03 waiting, 00:04 next");
     check("4m30s", "00:03 skipped, 00:05 next");
 }

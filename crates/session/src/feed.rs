@@ -216,9 +216,14 @@ impl Facts for ClusterFacts<'_> {
         self.1.try_requests(calls, egress)
     }
 
-    fn let_go(&self, node: &str, to: network::SocketAddr, pod: network::IpAddr) -> Option<Instant> {
+    fn endpoint_removed_at(
+        &self,
+        node: &str,
+        to: network::SocketAddr,
+        pod: network::IpAddr,
+    ) -> Option<Instant> {
         match &self.1.process(ComponentKind::KubeProxy, "")?.body {
-            Body::Proxy(proxy) => proxy.let_go(node, to, pod),
+            Body::Proxy(proxy) => proxy.endpoint_removed_at(node, to, pod),
             _ => None,
         }
     }

@@ -229,9 +229,9 @@ fn follows_a_request_from_dns_to_the_response() {
     };
     let told = [
         "requests http://web/",
-        "says web is",
+        "resolves web to ",
         "This time they pick",
-        "accepts it from",
+        "accepts the connection from",
         "gets: 200 OK.",
     ];
     let story = follow("http://web/", &told);
@@ -241,7 +241,7 @@ fn follows_a_request_from_dns_to_the_response() {
     let story =
         follow("http://nobody/", &["requests", "has no address for nobody", "no such host"]);
     assert!(story.stops[1..].iter().all(|stop| stop.tone == Tone::Failed));
-    follow("http://web:81/", &["requests", "says web is", "Nobody answers", "i/o timeout"]);
+    follow("http://web:81/", &["requests", "resolves web to ", "Nobody answers", "i/o timeout"]);
 }
 
 #[test]
@@ -259,7 +259,13 @@ fn a_request_of_the_terminal_is_followed_like_one_of_the_page() {
     };
     follow("curl http://172.18.0.11:9/", &["The terminal requests http://172.18.0.11:9/"]);
     // The name resolves only inside the cluster, so a Pod sent the request.
-    let told = ["client-", "says web is", "This time they pick", "accepts it from", "200 OK"];
+    let told = [
+        "client-",
+        "resolves web to ",
+        "This time they pick",
+        "accepts the connection from",
+        "200 OK",
+    ];
     follow("wget -qO- http://web/", &told);
 }
 

@@ -114,7 +114,7 @@ mod tests {
         let (mut board, view, ops) = (Board::default(), View::Service, ops.collect());
         board.apply(&ViewFrame { view, reset: None, answer: None, grid: None, choices: None, ops });
         let drawn = svg(&layout(view, &board, Size { w: 994.0, h: 580.0 }), &board.answer, "");
-        assert_eq!(drawn.contains("all its requests to one pod"), want, "{command}");
+        assert_eq!(drawn.contains("all requests go to one Pod"), want, "{command}");
     }
 
     #[test]

@@ -45,7 +45,12 @@ pub trait Facts {
 
     /// Returns the time since which a node no longer routes a Service's traffic to a Pod, or `None`
     /// if it still does.
-    fn let_go(&self, _node: &str, _service: SocketAddr, _pod: IpAddr) -> Option<Instant> {
+    fn endpoint_removed_at(
+        &self,
+        _node: &str,
+        _service: SocketAddr,
+        _pod: IpAddr,
+    ) -> Option<Instant> {
         None
     }
 

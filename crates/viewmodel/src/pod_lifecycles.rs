@@ -219,7 +219,8 @@ impl PodLifecycles {
             for (node, service) in wanted {
                 let to = world.get::<Service>(&service).and_then(address);
                 if let Some(to) = to.filter(|_| !left.known.contains_key(&node))
-                    && let Some(at) = facts.let_go(&node, to, ip).filter(|at| *at <= now)
+                    && let Some(at) =
+                        facts.endpoint_removed_at(&node, to, ip).filter(|at| *at <= now)
                 {
                     left.known.insert(node, at);
                 }

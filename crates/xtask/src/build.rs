@@ -119,11 +119,7 @@ fn replace_once(text: &str, from: &str, to: &str) -> Result<String> {
 
 /// Returns a non-cryptographic hash of the concatenated parts, as 16 hexadecimal digits.
 fn content_hash<'a>(parts: impl IntoIterator<Item = &'a [u8]>) -> String {
-    let mut hash = 0xcbf2_9ce4_8422_2325_u64;
-    for byte in parts.into_iter().flatten() {
-        hash = (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
-    }
-    format!("{hash:016x}")
+    format!("{:016x}", parts.into_iter().fold(base::fnv::OFFSET_64, base::fnv::extend))
 }
 
 /// Reads every file below `dir`.

@@ -7,7 +7,7 @@ use addons::Addon;
 use api::core::v1::Secret;
 use api::{Key, Kind as _};
 use base::{BTreeMap, Rng};
-use kube_proxy::Memories;
+use kube_proxy::ConntrackState;
 use network::journey::Step;
 use network::{Call, Certificate, Journey, Trace, World};
 
@@ -33,7 +33,7 @@ impl Cluster {
                 Body::Proxy(part) => proxy = Some(&**part),
                 Body::Dns(part) if runs => dns = Some(part.clone()),
                 Body::Addon(part) => match &**part {
-                    Addon::Policies(part) => policies = Some(part.for_trial(egress)),
+                    Addon::Policies(part) => policies = Some(part.for_dry_run(egress)),
                     Addon::Ingress(part) if runs => ingress = Some(part.clone()),
                     Addon::Ingress(_) => {}
                 },
@@ -51,7 +51,7 @@ impl Cluster {
             disks: self.disks.clone(),
             rescheduled: Vec::new(),
         };
-        let mut memories = Memories::default();
+        let mut memories = ConntrackState::default();
         let tables = memories.with_proxy(proxy, self.now);
         let mut tables = Powered { tables, off: &self.off, fabric: &self.fabric };
         let mut world = World {

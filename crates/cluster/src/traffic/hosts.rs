@@ -231,7 +231,7 @@ impl Environment for Hosts<'_> {
         }
         if place.pod.is_none()
             && let Payload::Http(request) = payload
-            && let Some(response) = self.proxy.tells(&place.node, place.at, &request.path, now)
+            && let Some(response) = self.proxy.serve_http(&place.node, place.at, &request.path, now)
         {
             return Reply::Respond {
                 after: Duration::millis(1),
